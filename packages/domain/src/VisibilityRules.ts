@@ -79,9 +79,6 @@ const forbiddenBy = ({ disabled, mentioned, relationship, visibility }: ViewedPo
   return visibility === "private" && relationship.follows ? undefined : "visibility"
 }
 
-/** Whether the viewer may see the post at all. */
-const mayRead = (post: ViewedPost): boolean => forbiddenBy(post) === undefined
-
 /** Whether the viewer follows the author, but not for posts in this language. Posts without a language are always wanted. */
 const isUnwantedLanguage = ({ languages }: Relationship, { language }: ViewedPost): boolean =>
   languages !== undefined && typeof language === "string" && !languages.has(language)
