@@ -3,13 +3,13 @@ import type { AccountId, PostId } from "@rookery/domain/Ids"
 import type { Entry } from "@rookery/domain/TimelinePage"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { type AuthorPageRequest, type AuthorQuery, blockersMax, type HomeQuery, type TimelineStore } from "../TimelineStore.ts"
+import { type AuthorPageRequest, type AuthorQuery, type HomeQuery, type TimelineStore } from "../TimelineStore.ts"
 import type { ShownTo } from "../ShownTo.ts"
-import { blockedBetween, inExclusiveListText, mutedText, isMuteActive } from "./relationRules.ts"
+import { blockedBetween, inExclusiveListText, mutedText } from "./relationRules.ts"
 import { onlyVisible } from "./shownTo.ts"
 import { bools, int4s, int8s, operation, texts } from "./statement.ts"
 import { boundsOf, idMax } from "./paging.ts"
-import { type PackedWindow, windowOf } from "./windowRows.ts"
+import { loadWindows } from "./windowLoad.ts"
 
 const direction = (upwards: boolean): string => upwards ? "ASC" : "DESC"
 
@@ -147,76 +147,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TimelineStore["Servic
     })
   }
 
-  /**
-   * First reads a few posts of each author, to find how far back the window can reach.
-   *
-   * Posts of suspended authors are included, since each read checks the author again. So when a suspension ends, the posts are back
-   * in windows that stayed in memory.
-   */
-  const loadWindows: TimelineStore["Service"]["loadWindows"] = (readers, entriesMax, perAuthorMax) => {
-    const entitled = sql`
-      SELECT p.id, p.author_no FROM posts p
-      WHERE p.author = f.author AND p.deleted_at IS NULL AND p.id >= i.since AND (p.visibility < 3 OR p.author = i.reader)`
-    return operation(
-      "TimelineStore.loadWindows",
-      Effect.map(
-        sql<PackedWindow>`
-          SELECT i.reader, a.no AS "readerNo", r.follow_version AS "followVersion", known.nos AS followees, known.modes,
-            shunned.nos AS hidden, shunned.millis AS "hiddenMillis", found.entries, found.floor,
-            (SELECT array_agg(tag) FROM followed_tags WHERE account = i.reader) AS tags
-          FROM unnest(${int8s(readers.map((row) => row.reader))}, ${int8s(readers.map((row) => row.since))})
-            AS i (reader, since)
-          JOIN accounts a ON a.id = i.reader JOIN readers r ON r.account = i.reader
-          CROSS JOIN LATERAL (
-            SELECT string_agg(int4send(f.followee_no), '' ORDER BY f.followee_no) AS nos,
-              json_agg(json_build_array(m.account::text, m.no, m.mode, m.epoch)) FILTER (WHERE m.mode <> 0) AS modes
-            FROM follows f LEFT JOIN authors m ON m.account = f.followee AND m.mode <> 0
-            WHERE f.follower = i.reader AND f.active
-          ) known
-          CROSS JOIN LATERAL (
-            SELECT string_agg(int4send(h.no), '' ORDER BY h.no) AS nos,
-              (extract(epoch FROM min(h.expires_at) - clock_timestamp()) * 1000)::float8 AS millis
-            FROM (
-              SELECT no, min(expires_at) AS expires_at FROM (
-                SELECT target_no AS no, expires_at FROM mutes m WHERE account = i.reader AND ${sql.literal(isMuteActive)}
-                UNION ALL SELECT account_no, NULL FROM list_members WHERE owner = i.reader AND account <> i.reader AND exclusive
-                UNION ALL SELECT target_no, NULL FROM blocks WHERE account = i.reader
-                UNION ALL (SELECT account_no, NULL FROM blocks WHERE target = i.reader LIMIT ${blockersMax})
-              ) reasons GROUP BY no
-            ) h
-          ) shunned
-          CROSS JOIN LATERAL (
-            WITH f AS MATERIALIZED (
-              SELECT followee AS author FROM follows
-              WHERE follower = i.reader AND active AND NOT ${sql.literal(mutedText("follower", "followee"))}
-                AND NOT ${sql.literal(inExclusiveListText("follower", "followee"))}
-              UNION ALL SELECT i.reader
-            ), some_of AS MATERIALIZED (
-              SELECT least(${perAuthorMax}::bigint, 1 + ${2 * entriesMax}::bigint / count(*)) AS each FROM f
-            ), edge AS MATERIALIZED (
-              SELECT CASE WHEN count(*) > ${entriesMax} THEN min(id) ELSE 0 END AS id FROM (
-                SELECT e.id FROM f CROSS JOIN LATERAL (
-                  ${entitled} ORDER BY p.id DESC LIMIT (SELECT each FROM some_of)
-                ) e ORDER BY e.id DESC LIMIT ${entriesMax + 1}
-              ) nearest
-            )
-            SELECT string_agg(int8send(e.id) || int4send(e.author_no), '' ORDER BY e.id DESC) AS entries,
-              max(e.cut) AS floor
-            FROM (
-              SELECT p.id, p.author_no, CASE WHEN p.place = ${perAuthorMax} THEN p.id END AS cut FROM f
-              CROSS JOIN LATERAL (
-                SELECT n.*, row_number() OVER (ORDER BY n.id DESC) AS place FROM (
-                  ${entitled} AND p.id >= (SELECT id FROM edge) ORDER BY p.id DESC LIMIT ${perAuthorMax}
-                ) n
-              ) p
-              ORDER BY p.id DESC LIMIT ${entriesMax + 1}
-            ) e
-          ) found`,
-        (rows) => rows.map((row) => windowOf(row, entriesMax))
-      )
-    )
-  }
-
   const newestOf = (authors: ReadonlyArray<{ readonly author: AccountId; readonly since: bigint }>, limit: number) =>
     Effect.map(
       sql<{ author: AccountId; ids: ReadonlyArray<PostId> | null }>`
@@ -240,7 +170,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TimelineStore["Servic
     )
 
   return {
-    loadWindows,
+    loadWindows: loadWindows(sql),
     homePage: (reader, query) => operation("TimelineStore.homePage", homePage(reader, query)),
     authorPage: (author, query) =>
       operation(
