@@ -23,6 +23,7 @@ import { notify } from "./notify/notify.ts"
 import { archive } from "./archive/archive.ts"
 import { datacenterLatency } from "./datacenterLatency/datacenterLatency.ts"
 import { relations } from "./relations/relations.ts"
+import { restart } from "./restart/restart.ts"
 import { runSurgeChild, surgeChild } from "./surge/generator.ts"
 import { surge } from "./surge/surge.ts"
 import { scale } from "./scale/scale.ts"
@@ -30,7 +31,7 @@ import { stream } from "./stream/stream.ts"
 import { largeAuthor } from "./largeAuthor/largeAuthor.ts"
 import { web } from "./web/web.ts"
 
-const benches: ReadonlyArray<Bench> = [fanout, largeAuthor, feed, memory, redis, lists, graphJobs, notify, stream, hotPost, gossip, archive, datacenterLatency, neighbours, relations, surge, scale, web, compare]
+const benches: ReadonlyArray<Bench> = [fanout, largeAuthor, feed, memory, redis, lists, graphJobs, notify, stream, hotPost, gossip, archive, datacenterLatency, neighbours, relations, surge, restart, scale, web, compare]
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 

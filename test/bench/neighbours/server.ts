@@ -13,7 +13,7 @@ import type { TestData } from "./testData.ts"
 import { memoryOf } from "./watch.ts"
 
 const own = fileURLToPath(new URL("../../..", import.meta.url))
-const logName = "neighbours.log"
+const logName = "server.log"
 
 /**
  * Settings that exempt the reader from rate limits. The abuser has the normal limits. Other settings are the defaults, or come from the
@@ -36,27 +36,26 @@ export interface Server {
   readonly isRunning: () => boolean
 }
 
-/** Starts and warms up a server, with the code of `checkout`. It ends when the scope closes. */
-export const start = Effect.fnUntraced(function*({ people, postgres }: TestData, options: BenchOptions, checkout = own) {
-  const dataDir = yield* temporaryFolder
-  const port = yield* findFreePort
-  const log = join(options.out, logName)
-  const env = {
-    ...settingsFor({ address: "127.0.0.1", accountId: people[0]!.accountId }),
-    DATABASE_URL: postgres.socketUrl,
-    REDIS_URL: undefined,
-    NATS_URL: undefined,
-    DATA_DIR: dataDir,
-    HOST: "127.0.0.1",
-    PORT: `${port}`
-  }
-  const running = yield* MemberProcess.start({
+/** Starts the program of `checkout` with these settings. It stops when the scope closes. */
+export const launch = (
+  { dataDir, port, postgresUrl }: { readonly postgresUrl: string; readonly dataDir: string; readonly port: number },
+  options: BenchOptions,
+  settings: Readonly<Record<string, string>>,
+  checkout = own
+) =>
+  MemberProcess.start({
     name: "server",
     program: join(checkout, "cluster/src/singleProcess.ts"),
     args: [],
-    env,
-    onLine: (line) => appendFileSync(log, `${new Date().toISOString()} ${line}\n`)
+    env: { ...settings, DATABASE_URL: postgresUrl, REDIS_URL: undefined, NATS_URL: undefined, DATA_DIR: dataDir, HOST: "127.0.0.1", PORT: `${port}` },
+    onLine: (line) => appendFileSync(join(options.out, logName), `${new Date().toISOString()} ${line}\n`)
   })
+
+/** Starts and warms up a server, with the code of `checkout`. It ends when the scope closes. */
+export const start = Effect.fnUntraced(function*({ people, postgres }: TestData, options: BenchOptions, checkout = own) {
+  const port = yield* findFreePort
+  const place = { postgresUrl: postgres.socketUrl, dataDir: yield* temporaryFolder, port }
+  const running = yield* launch(place, options, settingsFor({ address: "127.0.0.1", accountId: people[0]!.accountId }), checkout)
   // Kill it at once: it may hang, and its state is not needed.
   yield* Effect.addFinalizer(() => running.kill("SIGKILL"))
   const mix = { home: 0.6, user: 0.3, post: 0.1, list: 0 }

@@ -1,5 +1,6 @@
 /** Sends requests of all priorities at planned times. If no connection is free, a request waits here, and its waiting time counts. */
 import * as Seeded from "@rookery/testkit/Seeded"
+import { Effect } from "effect"
 import * as childTask from "../harness/childTask.ts"
 import * as Histogram from "../harness/Histogram.ts"
 import * as Http from "../load/HttpConnection.ts"
@@ -151,5 +152,9 @@ const execute = (plan: SurgePlan): Promise<SurgeResult> =>
       })
     }, tickMillis)
   })
+
+/** Runs the plan in a separate process. */
+export const runPlan = (plan: SurgePlan): Effect.Effect<SurgeResult, Error> =>
+  Effect.scoped(Effect.flatten(childTask.start<SurgeResult>(surgeChild, plan)))
 
 export const runSurgeChild = (): Promise<number> => childTask.serve(execute)

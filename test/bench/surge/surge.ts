@@ -10,14 +10,13 @@ import { resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { say } from "../cluster/BenchCluster.ts"
 import { type Bench, type BenchOptions, whole } from "../harness/Bench.ts"
-import * as childTask from "../harness/childTask.ts"
 import { requireOpenFiles } from "../harness/openFiles.ts"
 import { microsOf, processCpu } from "../harness/processCpu.ts"
 import * as Server from "../neighbours/server.ts"
 import * as TestData from "../neighbours/testData.ts"
 import { memoryOf } from "../neighbours/watch.ts"
-import { surgeChild } from "./generator.ts"
-import type { Kind, Phase, SurgePlan, SurgeResult } from "./Plan.ts"
+import { runPlan } from "./generator.ts"
+import type { Kind, Phase, SurgeResult } from "./Plan.ts"
 import { surgeReport } from "./report.ts"
 
 const own = fileURLToPath(new URL("../../..", import.meta.url))
@@ -50,9 +49,6 @@ export interface Refusal {
   readonly answer: number
   readonly refusal: number
 }
-
-const runPlan = (plan: SurgePlan): Effect.Effect<SurgeResult, Error> =>
-  Effect.scoped(Effect.flatten(childTask.start<SurgeResult>(surgeChild, plan)))
 
 const goodOf = (tallies: SurgeResult["phases"][number]): number => tallies.core.good + tallies.normal.good + tallies.extra.good
 
