@@ -13,6 +13,7 @@ import { UserTimeline } from "@rookery/protocol/UserTimeline"
 import { AccountStore } from "@rookery/store/AccountStore"
 import { IdSource } from "@rookery/store/IdSource"
 import { OutboxStore } from "@rookery/store/OutboxStore"
+import type { TimelineStore } from "@rookery/store/TimelineStore"
 import { draft } from "@rookery/testkit/Drafts"
 import * as NoSnapshots from "@rookery/testkit/NoSnapshots"
 import * as TestCluster from "@rookery/testkit/TestCluster"
@@ -100,11 +101,12 @@ const makeClients = Effect.gen(function*() {
 /** Runs `use` with one runner and a fresh database. */
 export const withActors = <A, E>(
   settings: Partial<Settings>,
-  use: (clients: Effect.Success<typeof makeClients>) => Effect.Effect<A, E, never>
+  use: (clients: Effect.Success<typeof makeClients>) => Effect.Effect<A, E, never>,
+  timelines = (store: TimelineStore["Service"]) => store
 ) =>
   Effect.scoped(Effect.gen(function*() {
     const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
     yield* Effect.flatMap(makeClients, use).pipe(
-      Effect.provide(TestCluster.layer({ databaseUrl, snapshots: NoSnapshots.layer, settings }))
+      Effect.provide(TestCluster.layer({ databaseUrl, snapshots: NoSnapshots.layer, settings, timelines }))
     )
   }))

@@ -15,6 +15,7 @@ export const make = (random: Seeded): RandomSettings => ({
   settings: {
     threshold: { promoteAt: 3 + random.int(4), demoteShare: 0.7 },
     windowEntriesMax: random.pick([6, 10, 20, 60]),
+    firstLoadEntries: random.pick([2, 5, 60]),
     loadPostsPerAuthorMax: random.pick([3, 8, 40]),
     residentTimelinesMax: random.pick([5, never]),
     feedCacheMaxAgeMillis: random.pick([300, never]),

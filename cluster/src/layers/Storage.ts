@@ -25,6 +25,8 @@ export interface Options {
   readonly connectionsMax: number
   /** If undefined, snapshots stay in this process. */
   readonly redisUrl: string | undefined
+  /** Without Redis, this file keeps the snapshots from one run to the next. */
+  readonly snapshotFile?: string
   /** If undefined, this is a single process without a cluster. */
   readonly natsUrl: string | undefined
   /** Name of this process in the lists of the servers' connections. */
@@ -84,7 +86,7 @@ const layerIds = (options: Options) =>
 
 const layerSnapshots = (options: Options) => {
   const { retryPolicy, redisUrl } = options
-  if (redisUrl === undefined) return SnapshotStoreMemory.layer({ entriesMax: SNAPSHOT_ENTRIES_MAX, ttlSeconds: SNAPSHOT_TTL_S })
+  if (redisUrl === undefined) return SnapshotStoreMemory.layer({ entriesMax: SNAPSHOT_ENTRIES_MAX, ttlSeconds: SNAPSHOT_TTL_S, file: options.snapshotFile })
   const redis = SnapshotStoreRedis.layer({ url: Redacted.make(redisUrl), keyPrefix: PREFIX, ttlSeconds: SNAPSHOT_TTL_S })
   const check = Effect.flatMap(SnapshotStore, ({ ping }) =>
     awaitDependency({ name: "Redis", setting: "REDIS_URL", url: redisUrl, probe: ping, retryPolicy }))

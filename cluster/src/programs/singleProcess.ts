@@ -4,6 +4,7 @@ import * as Entities from "@rookery/entities/Entities"
 import * as Logs from "@rookery/observe/Logs"
 import { refuseNewerSchema } from "@rookery/store/postgres/migrate"
 import { Effect, Layer, Stream } from "effect"
+import { join } from "node:path"
 import * as adminInvalidations from "../layers/adminInvalidations.ts"
 import * as SearchAndTrends from "../layers/SearchAndTrends.ts"
 import * as DatabaseLock from "../layers/DatabaseLock.ts"
@@ -29,7 +30,8 @@ const nameOf = (configuration: derive.WithPorts): string => processName.make("on
 
 const layerInfrastructure = (configuration: derive.WithPorts, postgresUrl: string) => {
   const { natsUrl, redisUrl } = configuration
-  const storage = { ...derive.storage(configuration, nameOf(configuration)), postgresUrl, redisUrl, natsUrl }
+  const snapshotFile = join(configuration.dataDir, "snapshots.bin")
+  const storage = { ...derive.storage(configuration, nameOf(configuration)), postgresUrl, redisUrl, natsUrl, snapshotFile }
   const end = (error: Error) =>
     Effect.andThen(Effect.logFatal(error.message), Effect.sync(() => process.kill(process.pid, "SIGTERM")))
   const database = Layer.provideMerge(DatabaseLock.layer("alone", end), Storage.layerPostgres(storage))

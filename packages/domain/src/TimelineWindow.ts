@@ -246,5 +246,10 @@ export const raiseFloor = (window: TimelineWindow, hi: number, lo: number): void
   }
 }
 
+/** Removes all entries and the floor, so that the window can be filled anew. */
+export const clear = (window: TimelineWindow): void => {
+  window.length = window.floorHi = window.floorLoSigned = 0
+}
+
 /** The window's memory in bytes: 12 for each slot. */
 export const byteLength = (window: TimelineWindow): number => window.slots * stride * 4

@@ -23,8 +23,6 @@ export interface FollowChange {
 
 type NewestOf = TimelineStore["Service"]["newestOf"]
 
-const floorOf = (window: Window.TimelineWindow): bigint => Snowflake.fromWords(window.floorHi, Window.floorLo(window))
-
 /** Adds a followee's posts to a window. If the list was cut off at `limit`, the window's floor rises to the oldest post in it. */
 const fill = (
   runner: Runner,
@@ -61,7 +59,7 @@ export const backfill = (
     if (pulled?.feedCache !== undefined) yield* PulledAuthors.refresh(runner.pulled, pulled)
     const author = AccountId.make(followee.id)
     const limit = runner.settings.windowEntriesMax
-    const newest = yield* newestOf([{ author, since: floorOf(resident.window) }], limit)
+    const newest = yield* newestOf([{ author, since: Resident.floorOf(resident.window) }], limit)
     fill(runner, shard, resident, followee.no, newest.get(author) ?? [], limit)
   })
 

@@ -3,7 +3,8 @@
  * is lost.
  */
 import { AccountId } from "@rookery/domain/Ids"
-import { residentTimelines, windowEvictions } from "@rookery/observe/Metrics"
+import * as Window from "@rookery/domain/TimelineWindow"
+import { residentTimelines, windowEvictions, windowExtensions } from "@rookery/observe/Metrics"
 import { NotFound } from "@rookery/protocol/Errors"
 import { Cause, Deferred, Effect, Option, Schedule } from "effect"
 import * as PulledAuthors from "./PulledAuthors.ts"
@@ -51,7 +52,7 @@ const addPendingEvents = (
 
 const loadOnce = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow) =>
   Effect.gen(function*() {
-    const loaded = yield* runner.loader.load(AccountId.make(resident.reader))
+    const loaded = yield* runner.loader.load(AccountId.make(resident.reader), SessionTable.isOnline(shard.sessions, resident.readerNo))
     if (shard.byNo.get(resident.readerNo) !== resident) return yield* Effect.fail(new LoadAbandoned())
     if (loaded === undefined) return yield* Effect.fail(new NotFound({ what: "account" }))
     if (loaded.followVersion < resident.followVersionMin) return false
@@ -146,6 +147,28 @@ export const touch = (
   }
   return register(runner, shard, { reader, readerNo })
 }
+
+/**
+ * Loads the older entries of a partial window, which keeps serving meanwhile. If its follows or its floor change during the load, the window
+ * stays as it is, and a later read tries again.
+ */
+export const extend = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow): Effect.Effect<void, unknown> =>
+  Effect.suspend(() => {
+    if (!resident.isPartial || resident.latePosts !== undefined) return Effect.void
+    const { followVersion, window } = resident
+    const floor = Resident.floorOf(window)
+    const latePosts = resident.latePosts = Window.make(window.capacityMax)
+    return runner.loader.loadWhole(AccountId.make(resident.reader)).pipe(
+      Effect.map((rows) => {
+        // A window that was dropped has another floor too.
+        if (rows?.followVersion !== followVersion || resident.followVersion !== followVersion || Resident.floorOf(window) !== floor) return
+        addPendingEvents(runner, shard, resident, [rows.entries])
+        Resident.extend(resident, rows.entries, rows.floor, latePosts)
+        windowExtensions.value++
+      }),
+      Effect.ensuring(Effect.sync(() => void (resident.latePosts = undefined)))
+    )
+  })
 
 /** Drops a window that has missed a change. For an online reader it is loaded again at once, since they get no live events without a window. */
 export const reload = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow, pauseMillis?: number): void => {

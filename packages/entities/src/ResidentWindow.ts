@@ -27,6 +27,10 @@ export interface ResidentWindow {
   tags: ReadonlyArray<string>
   /** Ends with the load. Undefined once the window is loaded. */
   loading: Deferred.Deferred<void, unknown> | undefined
+  /** Whether only the newest entries were loaded. The first read below them extends the window. */
+  isPartial: boolean
+  /** Set while older entries load. Posts that arrive below the floor meanwhile wait here, since the load may miss them. */
+  latePosts: Window.TimelineWindow | undefined
   /** A load that read an older follow set than this version must run again. */
   followVersionMin: number
   /** Number of new followees whose older posts are still being loaded. Until then no snapshot is saved. */
@@ -54,6 +58,8 @@ export const make = (readerNo: number, reader: bigint, entriesMax: number, now: 
   pulledVersion: -1,
   tags: noTags,
   loading: undefined,
+  isPartial: false,
+  latePosts: undefined,
   followVersionMin: 0,
   filling: 0,
   lastReadAt: now,
@@ -115,7 +121,10 @@ export const accepts = (resident: ResidentWindow, authorNo: number): boolean =>
 /** Adds a pushed post. Returns false if it is not for this reader, or is in the window already. */
 export const deliver = (resident: ResidentWindow, hi: number, lo: number, authorNo: number): boolean => {
   if (!accepts(resident, authorNo)) return false
-  if (!Window.insert(resident.window, hi, lo, authorNo)) return false
+  if (!Window.insert(resident.window, hi, lo, authorNo)) {
+    if (resident.latePosts !== undefined) Window.insert(resident.latePosts, hi, lo, authorNo)
+    return false
+  }
   resident.dirty = true
   return true
 }
@@ -160,6 +169,9 @@ export const unhide = (resident: ResidentWindow, authorNo: number): boolean => {
   return true
 }
 
+/** Returns the floor of a window as an id. */
+export const floorOf = (window: Window.TimelineWindow): bigint => Snowflake.fromWords(window.floorHi, Window.floorLo(window))
+
 export interface Loaded {
   readonly followees: Uint32Array
   /** As in `ResidentWindow`. */
@@ -180,9 +192,30 @@ export const mergeLoaded = (resident: ResidentWindow, { entries, floor, followee
   Window.reserve(window, entries.reduce((sum, part) => sum + EntryBytes.countOf(part), window.length))
   for (const part of entries) EntryBytes.insertInto(window, part)
   Window.raiseFloor(window, Snowflake.high(floor), Snowflake.low(floor))
+  resident.isPartial = floor > 0n && window.length < window.capacityMax
   resident.pulledVersion = -1
   resident.dirty = true
 }
+
+/** Adds older entries to a partial window, and lowers its floor to theirs. They must be loaded with the window's follow version. */
+export const extend = (resident: ResidentWindow, entries: Uint8Array, floor: bigint, latePosts: Window.TimelineWindow): void => {
+  const { window } = resident
+  resident.isPartial = false
+  if (floor >= floorOf(window)) return
+  const older = entries.subarray(EntryBytes.above(entries, floorOf(window), window.capacityMax).byteLength)
+  const parts = [older, EntryBytes.pack(window), EntryBytes.pack(latePosts)]
+  // Appending is much cheaper than inserting at the old end.
+  Window.clear(window)
+  Window.raiseFloor(window, Snowflake.high(floor), Snowflake.low(floor))
+  Window.raiseFloor(window, latePosts.floorHi, Window.floorLo(latePosts))
+  Window.reserve(window, EntryBytes.countOf(entries))
+  for (const part of parts) EntryBytes.insertInto(window, part)
+  resident.dirty = true
+}
+
+/** Whether the post may be in the part of the window that is not loaded yet. */
+export const isInUnloadedPart = (resident: ResidentWindow, hi: number, lo: number, authorNo: number): boolean =>
+  resident.isPartial && Window.isBelowFloor(resident.window, hi, lo) && accepts(resident, authorNo)
 
 /**
  * Returns the pulled authors whom the reader follows and does not hide. The list is computed again only after a change of the runner's

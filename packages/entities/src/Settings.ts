@@ -6,6 +6,8 @@ export interface Settings {
   readonly threshold: FanoutMode.Threshold
   /** Maximum entries of a window, and of an author feed cache. */
   readonly windowEntriesMax: number
+  /** Entries that a window loads for its first read. A page of 20 also needs the 40 entries below it, to hide repeated reposts. */
+  readonly firstLoadEntries: number
   /** Maximum posts of one author that a window load reads. */
   readonly loadPostsPerAuthorMax: number
   /** Maximum windows in a runner's memory. Beyond it, the least recently read are evicted. */
@@ -50,6 +52,7 @@ export interface Settings {
 export const defaults: Settings = {
   threshold: FanoutMode.defaultThreshold,
   windowEntriesMax: Limits.windowEntriesMax,
+  firstLoadEntries: 64,
   loadPostsPerAuthorMax: Limits.loadPostsPerAuthorMax,
   residentTimelinesMax: 200_000,
   followerCacheBytesMax: 64 * 1024 * 1024,

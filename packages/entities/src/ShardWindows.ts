@@ -71,9 +71,12 @@ export const clear = (shard: ShardWindows): void => {
 
 const idOf = (record: DeliveryBatch.RecordView): bigint => (BigInt(record.hi) << 32n) | BigInt(record.lo)
 
-/** Whether the window contains the post, but its reader has not got the live event yet. */
-const isEventPending = (shard: ShardWindows, { readerNo, window }: Resident.ResidentWindow, record: DeliveryBatch.RecordView): boolean =>
-  shard.pendingEvents.has(readerNo) && Window.has(window, record.hi, record.lo) && PendingLiveEvents.take(shard.pendingEvents, readerNo, idOf(record))
+/** Whether the post is in the timeline already, but its reader has not got the live event yet. */
+const isEventPending = (shard: ShardWindows, resident: Resident.ResidentWindow, record: DeliveryBatch.RecordView): boolean => {
+  const { readerNo, window } = resident
+  if (Resident.isInUnloadedPart(resident, record.hi, record.lo, record.authorNo)) return true
+  return shard.pendingEvents.has(readerNo) && Window.has(window, record.hi, record.lo) && PendingLiveEvents.take(shard.pendingEvents, readerNo, idOf(record))
+}
 
 /**
  * Adds a post to the windows of the readers `words[from…to)`, and queues live events for those who are online. Returns true if there are
@@ -182,7 +185,7 @@ const edit = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
     if (!SessionTable.isOnline(shard.sessions, readerNo)) continue
     const resident = shard.byNo.get(readerNo)
     if (resident?.followees === undefined || !followsAuthor(resident, authorNo)) continue
-    if (!isPulled && !Window.has(resident.window, hi, lo)) continue
+    if (!isPulled && !Window.has(resident.window, hi, lo) && !Resident.isInUnloadedPart(resident, hi, lo, authorNo)) continue
     SessionTable.enqueue(shard.sessions, readerNo, EventBatch.kinds.edit, idOf(record), authorNo)
   }
 }
@@ -235,7 +238,7 @@ export const absorbFeedCache = (shard: ShardWindows, authorNo: number, feedCache
   for (const resident of shard.byNo.values()) {
     if (!Resident.accepts(resident, authorNo)) continue
     for (let rank = 0; rank < feedCache.length; rank++) {
-      Window.insert(resident.window, Window.hiAt(feedCache, rank), Window.loAt(feedCache, rank), authorNo)
+      Resident.deliver(resident, Window.hiAt(feedCache, rank), Window.loAt(feedCache, rank), authorNo)
     }
     Window.raiseFloor(resident.window, feedCache.floorHi, Window.floorLo(feedCache))
     resident.dirty = true

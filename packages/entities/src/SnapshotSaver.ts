@@ -6,12 +6,11 @@ import * as EntryBytes from "@rookery/domain/EntryBytes"
 import * as Limits from "@rookery/domain/Limits"
 import { AccountId } from "@rookery/domain/Ids"
 import * as Snowflake from "@rookery/domain/Snowflake"
-import * as Window from "@rookery/domain/TimelineWindow"
 import { snapshotFailures } from "@rookery/observe/Metrics"
 import { OutboxStore } from "@rookery/store/OutboxStore"
 import { SnapshotStore, type WindowSnapshot } from "@rookery/store/SnapshotStore"
 import { Effect, Schedule } from "effect"
-import { pulledOf, type ResidentWindow } from "./ResidentWindow.ts"
+import { floorOf, pulledOf, type ResidentWindow } from "./ResidentWindow.ts"
 import type { Runner } from "./Runner.ts"
 import type { ShardWindows } from "./ShardWindows.ts"
 
@@ -30,7 +29,7 @@ const completeBelow = (now: number) =>
 
 const snapshotOf = (resident: ResidentWindow, below: bigint): WindowSnapshot => ({
   followVersion: resident.followVersion,
-  floor: Snowflake.fromWords(resident.window.floorHi, Window.floorLo(resident.window)),
+  floor: floorOf(resident.window),
   completeBelow: below,
   entries: EntryBytes.pack(resident.window)
 })

@@ -89,7 +89,11 @@ const readSlowly = (
     const resident = Residency.touch(runner, shard, request.readerNo, request.reader)
     yield* Residency.ready(resident)
     yield* loadFeedCaches(runner, resident)
-    const page = fromMemory(runner, resident, request)
+    let page = fromMemory(runner, resident, request)
+    if (page?.complete === false && resident.isPartial) {
+      yield* Residency.extend(runner, shard, resident)
+      page = fromMemory(runner, resident, request)
+    }
     if (page === undefined) return yield* Effect.fail(new Residency.LoadAbandoned())
     return ok(page.complete ? page.entries : yield* completeFrom(readHomePage, resident, request, page))
   })

@@ -24,8 +24,13 @@ export interface Loaded extends Resident.Loaded {
 }
 
 export interface WindowLoader {
-  /** Undefined if the account does not exist. */
-  readonly load: (reader: AccountId) => Effect.Effect<Loaded | undefined, unknown>
+  /**
+   * Loads the snapshot and the newest entries, enough for a first page. People who are online have their own queue, since they get no live
+   * events until then. Undefined if the account does not exist.
+   */
+  readonly load: (reader: AccountId, isOnline: boolean) => Effect.Effect<Loaded | undefined, unknown>
+  /** Loads as many entries as a window can hold. */
+  readonly loadWhole: (reader: AccountId) => Effect.Effect<WindowRows | undefined, unknown>
 }
 
 interface Wanted {
@@ -50,37 +55,41 @@ export const make = (
     const snapshots = yield* SnapshotStore
     const timelines = yield* TimelineStore
 
-    const query = (wanted: ReadonlyArray<Wanted>) =>
+    const query = (entriesMax: number, wanted: ReadonlyArray<Wanted>) =>
       timelines.loadWindows(
         wanted.map(({ reader, snapshot }) => ({ reader, since: snapshot?.completeBelow ?? 0n })),
-        settings.windowEntriesMax,
+        entriesMax,
         settings.loadPostsPerAuthorMax
       )
 
-    const readWindows = (wanted: ReadonlyArray<Wanted>) =>
-      Effect.map(query(wanted), (rows) => {
-        windowLoads.value += wanted.length
+    const readWindows = (entriesMax: number) => (wanted: ReadonlyArray<Wanted>) =>
+      Effect.map(query(entriesMax, wanted), (rows) => {
         const byReader = new Map(rows.map((row) => [row.reader, row]))
         return wanted.map(({ reader }) => byReader.get(reader))
       })
 
-    const windows = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readWindows })
+    const readNewest = readWindows(Math.min(settings.firstLoadEntries, settings.windowEntriesMax))
+    const online = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readNewest })
+    const others = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readNewest })
+    const wholeWindows = yield* Batcher.make({ batchMax: readersMax, send: readWindows(settings.windowEntriesMax) })
 
     // If the snapshot store is unavailable, the load reads everything from the database.
     const snapshotOf = (reader: AccountId) =>
       Effect.catch(snapshots.loadWindow(reader), (error) =>
         Effect.as(Effect.logDebug("no window snapshot", error), undefined))
 
-    const load = (reader: AccountId): Effect.Effect<Loaded | undefined, unknown> =>
+    const load: WindowLoader["load"] = (reader, isOnline) =>
       Effect.gen(function*() {
+        const windows = isOnline ? online : others
         const snapshot = yield* snapshotOf(reader)
         const rows = yield* windows.request({ reader, snapshot })
+        windowLoads.value++
         if (rows === undefined) return undefined
         if (snapshot === undefined) return joined(rows, undefined)
         if (snapshot.followVersion === rows.followVersion) return joined(rows, snapshot)
-        const whole = yield* windows.request({ reader, snapshot: undefined })
-        return whole === undefined ? undefined : joined(whole, undefined)
+        const fresh = yield* windows.request({ reader, snapshot: undefined })
+        return fresh === undefined ? undefined : joined(fresh, undefined)
       })
 
-    return { load }
+    return { load, loadWhole: (reader) => wholeWindows.request({ reader, snapshot: undefined }) }
   })

@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import * as EntryBytes from "@rookery/domain/EntryBytes"
 import * as Window from "@rookery/domain/TimelineWindow"
 import * as WindowSlab from "@rookery/domain/WindowSlab"
 import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
@@ -18,9 +19,9 @@ const makeShard = (slab?: WindowSlab.Slab) =>
     slab
   )
 
-const addReader = (shard: ShardWindows.ShardWindows, no: number, followees: ReadonlyArray<number> = [author]) => {
+const addReader = (shard: ShardWindows.ShardWindows, no: number, followees: ReadonlyArray<number> = [author], floor = 0n) => {
   const resident = Resident.make(no, BigInt(no), 8, 0, shard.slab)
-  Resident.mergeLoaded(resident, { followees: Uint32Array.from([no, ...followees]).sort(), hidden: new Uint32Array(0), entries: [], floor: 0n, tags: [] })
+  Resident.mergeLoaded(resident, { followees: Uint32Array.from([no, ...followees]).sort(), hidden: new Uint32Array(0), entries: [], floor, tags: [] })
   shard.byNo.set(no, resident)
   return resident
 }
@@ -66,6 +67,20 @@ const received = (queue: Queue.Dequeue<Uint8Array, unknown>) =>
     chunks.flatMap(EventBatch.decode).map(({ kind, people, postId }) => [kind, Number(postId), people]))
 
 describe("ShardWindows", () => {
+  it.effect("sends live events for posts below a partial window, and keeps those that arrive while it is extended", () =>
+    Effect.gen(function*() {
+      const shard = makeShard()
+      const feed = yield* SessionTable.open(shard.sessions, "f1")
+      const reader = addReader(shard, 10, [author], 50n)
+      SessionTable.connect(shard.sessions, 10, "f1")
+      reader.latePosts = Window.make(8)
+      for (const [kind, post] of [["push", 60], ["push", 30], ["edit", 40]] as const) deliver(shard, kind, post, [10])
+      assert.deepStrictEqual((yield* received(feed)).map(([, post]) => post), [60, 30, 40])
+      // The window no longer has 55, so it was deleted during the load.
+      Resident.extend(reader, EntryBytes.of([55n, 40n, 20n].map((id) => ({ id, authorNo: author }))), 20n, reader.latePosts)
+      assert.deepStrictEqual([ids(reader), Resident.floorOf(reader.window)], [[20, 30, 40, 60], 20n])
+    }))
+
   it.effect("sends one live event for a post that was loaded before its fan-out, if the window still has it", () =>
     Effect.gen(function*() {
       const shard = makeShard()

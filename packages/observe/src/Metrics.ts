@@ -30,6 +30,7 @@ export const idMintRefusals = counter("rookery_id_mint_refusals_total", "Ids ref
 // Timelines
 export const residentTimelines = gauge("rookery_resident_timelines", "Home timelines held in memory")
 export const windowLoads = counter("rookery_window_loads_total", "Home timelines loaded into memory")
+export const windowExtensions = counter("rookery_window_extensions_total", "Home timelines whose older entries were loaded after their first page")
 export const windowHits = counter("rookery_window_hits_total", "Reads that found their home timeline in memory")
 export const windowEvictions = counter("rookery_window_evictions_total", "Home timelines dropped from memory")
 export const pagesFromMemory = counter("rookery_pages_from_memory_total", "Pages of home timelines answered from memory alone")

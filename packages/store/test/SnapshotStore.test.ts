@@ -5,7 +5,10 @@ import * as Snowflake from "@rookery/domain/Snowflake"
 import { Effect, Redacted, Schedule } from "effect"
 import { Redis } from "ioredis"
 import { randomBytes } from "node:crypto"
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs"
 import { type AddressInfo, connect, createServer, type Socket } from "node:net"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
 import { inject } from "vitest"
 import * as Memory from "../src/memory/SnapshotStoreMemory.ts"
 import * as InRedis from "../src/redis/SnapshotStoreRedis.ts"
@@ -34,6 +37,22 @@ const isGone = (effect: Effect.Effect<unknown, unknown>) =>
   Effect.repeat(effect, { until: (value) => value === undefined, schedule: Schedule.spaced("50 millis") }).pipe(
     Effect.timeout("5 seconds")
   )
+
+describe("snapshots in memory with a file", () => {
+  it.live("are there in the next run, unless the file is damaged", () =>
+    Effect.gen(function*() {
+      const folder = yield* Effect.acquireRelease(Effect.sync(() => mkdtempDisposableSync(join(tmpdir(), "snapshots-"))), (made) => Effect.sync(() => made.remove()))
+      const file = join(folder.path, "snapshots.bin")
+      const run = Effect.provide(Memory.layer({ entriesMax: 10_000, ttlSeconds: 60, file }))
+      const load = run(SnapshotStore.use((store) => store.loadWindow(reader)))
+      yield* run(SnapshotStore.use((store) => store.saveWindows([{ reader, snapshot: window(100) }])))
+      assert.deepStrictEqual(yield* load, window(100))
+      const bytes = readFileSync(file)
+      bytes[600]! ^= 1
+      writeFileSync(file, bytes)
+      assert.isUndefined(yield* load)
+    }))
+})
 
 describe.each([{ name: "Redis", store: inRedis }, { name: "memory", store: inMemory }])("SnapshotStore in $name", ({ store }) => {
   it.live("returns windows and author feed caches as they were saved", () =>

@@ -109,7 +109,7 @@ layer(Database.layer, { excludeTestServices: true })("TimelineStore", (it) => {
     Effect.gen(function*() {
       const timelines = yield* TimelineStore
       const network = yield* makeNetwork(8, 250, random(seed + 1))
-      for (const [entriesMax, perAuthorMax] of [[800, 100], [20, 100], [20, 5], [800, 3]] as const) {
+      for (const [entriesMax, perAuthorMax] of [[800, 100], [20, 100], [20, 5], [800, 3], [2, 100], [7, 2]] as const) {
         const asked = network.people.map((person) => ({ reader: person.id, since: 0n }))
         const windows = yield* timelines.loadWindows(asked, entriesMax, perAuthorMax)
         assert.strictEqual(windows.length, network.people.length)

@@ -68,9 +68,9 @@ export const join = Effect.fnUntraced(function*(postgresUrl: string) {
   const describe = (of: bigint) => Effect.timeout(author(String(of)).Describe(), readLimit)
 
   /** Reads the newest entries of several readers on one shard. */
-  const readShard = (shardNo: number, readers: ReadonlyArray<Reader>, limit: number) => {
+  const readShard = (shardNo: number, readers: ReadonlyArray<Reader>, limit: number, maxId?: bigint) => {
     const requests = readers.map(({ id, no }) => ({
-      reader: id as AccountId, readerNo: no, maxId: undefined, sinceId: 0n, minId: 0n, limit
+      reader: id as AccountId, readerNo: no, maxId, sinceId: 0n, minId: 0n, limit
     }))
     return shard(directory.timelineShardId(shardNo)).Read({ requests: PageBatch.encodeRequests(requests) }).pipe(
       Effect.map(PageBatch.decodeAnswers),
@@ -94,7 +94,7 @@ export const join = Effect.fnUntraced(function*(postgresUrl: string) {
     return groups
   }
 
-  /** Reads every timeline once, which loads it into memory. `onRead` receives the number so far. */
+  /** Reads the end of every timeline, which loads its whole window. `onRead` receives the number so far. */
   const makeResident = (readers: ReadonlyArray<Reader>, onRead: (count: number) => void) =>
     Effect.forEach(
       byShard(readers),
@@ -104,7 +104,7 @@ export const join = Effect.fnUntraced(function*(postgresUrl: string) {
           (_, i) => group.slice(i * residentBatch, (i + 1) * residentBatch)
         )
         return Effect.forEach(batches, (batch) =>
-          Effect.map(readShard(shardNo, batch, 1), () => onRead(batch.length)), { discard: true })
+          Effect.map(readShard(shardNo, batch, 1, 1n), () => onRead(batch.length)), { discard: true })
       },
       { concurrency: shardsAtOnce, discard: true }
     )

@@ -5,12 +5,15 @@
 import * as EntryBytes from "@rookery/domain/EntryBytes"
 import { Clock, Effect, Layer } from "effect"
 import * as FeedCacheBytes from "../feedCacheBytes.ts"
+import * as snapshotFile from "../folder/snapshotFile.ts"
 import { type FeedCacheSnapshot, SnapshotStore, type WindowSnapshot } from "../SnapshotStore.ts"
 
 export interface Settings {
   /** Maximum number of entries in all windows and feed caches together. An entry takes 12 bytes. */
   readonly entriesMax: number
   readonly ttlSeconds: number
+  /** If set, the snapshots of windows are written to this file at the end, and the next process starts with them. */
+  readonly file?: string | undefined
 }
 
 /** A window, or an author feed cache with version 0. */
@@ -88,8 +91,24 @@ const packFeedCache = ({ completeBelow, floor, ids }: FeedCacheSnapshot, expires
 
 const feedCacheOf = ({ completeBelow, floor, members }: Packed): FeedCacheSnapshot => ({ floor, completeBelow, ids: FeedCacheBytes.idsOf(members) })
 
-const make = (settings: Settings): SnapshotStore["Service"] => {
-  const cache: Cache = { entriesMax: settings.entriesMax, held: new Map(), entries: 0 }
+/** Fills the cache from a file, and writes the file when the scope closes. A failure only makes first reads slower. */
+const keepIn = (cache: Cache, file: string) => {
+  const attempt = (what: string, run: () => Promise<void>) =>
+    Effect.catch(Effect.tryPromise({ try: run, catch: String }), (reason) =>
+      Effect.annotateLogs(Effect.logWarning(`timeline snapshots could not be ${what}`), { file, reason }))
+  const read = attempt("read", async () => {
+    // Copy the entries, or a single snapshot would keep the whole file in memory.
+    for (const [key, packed] of await snapshotFile.take<[string, Packed]>(file)) put(cache, key, { ...packed, members: new Uint8Array(packed.members) })
+  })
+  // Feed caches stay out: they have no version that shows changes of the database between two runs.
+  const write = attempt("written", async () => {
+    const windows = [...cache.held].filter(([key]) => key.startsWith("w"))
+    if (windows.length > 0) await snapshotFile.write(file, windows)
+  })
+  return Effect.acquireRelease(read, () => write)
+}
+
+const make = (settings: Settings, cache: Cache): SnapshotStore["Service"] => {
   const now = Clock.currentTimeMillis
   const expiry = Effect.map(now, (millis) => millis + settings.ttlSeconds * 1_000)
   const load = <A>(key: string, unpack: (packed: Packed) => A): Effect.Effect<A | undefined> =>
@@ -111,4 +130,8 @@ const make = (settings: Settings): SnapshotStore["Service"] => {
 }
 
 export const layer = (settings: Settings): Layer.Layer<SnapshotStore> =>
-  Layer.sync(SnapshotStore, () => make(settings))
+  Layer.effect(SnapshotStore, Effect.gen(function*() {
+    const cache: Cache = { entriesMax: settings.entriesMax, held: new Map(), entries: 0 }
+    if (settings.file !== undefined) yield* keepIn(cache, settings.file)
+    return make(settings, cache)
+  }))
