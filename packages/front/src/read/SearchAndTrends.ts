@@ -30,6 +30,8 @@ export interface SearchAndTrends {
   /** Best first. */
   readonly trendingTags: Effect.Effect<ReadonlyArray<string>, StoreError>
   readonly trendingPosts: Effect.Effect<ReadonlyArray<bigint>, StoreError>
+  /** Not cached, since it depends on the viewer. A busy front returns none. */
+  readonly communityPosts: (viewerNo: number) => Effect.Effect<ReadonlyArray<bigint>, StoreError>
 }
 
 /** Maximum number of accounts in the directory. */
@@ -115,6 +117,7 @@ export const make = ({ accounts: accountStore, search, publicTimelines, trends }
           found[0] === prefix ? Effect.succeed(found) : Effect.map(search.hasTag(prefix), (isNew) => isNew ? [prefix, ...found] : found)),
       tagEntities: (names) =>
         Effect.map(days.all(names), (all) => names.map((name, i) => Tag.entity(name, all[i] ?? [], publicUrl))),
+      communityPosts: (viewerNo) => isSaving() ? Effect.succeed([]) : trends.communityPosts(viewerNo),
       trendingTags: tagTrends("now"),
       trendingPosts: postTrends("now")
     }

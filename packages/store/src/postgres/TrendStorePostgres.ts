@@ -21,6 +21,9 @@ const usesMax = 100_000
 const countsMax = 100_000
 /** Maximum number of tags that get a score. Posts have twice as many candidates. */
 const candidatesMax = 100
+/** Maximum number of candidates for the trends of one community, and of all communities together. */
+const communityPostsMax = 20
+const allCandidatesMax = 1_000
 /** If a post has more interactions than this, the query uses its counters instead of counting accounts. */
 const interactionsMax = 1_000
 
@@ -34,7 +37,14 @@ interface PostRow {
   readonly id: PostId
   readonly author: AccountId
   readonly accounts: bigint
+  /** The author's community and its run. Null if the author has none. */
+  readonly community: number | null
+  readonly run: bigint | null
 }
+
+type ScoredPost = PostRow & TrendingPost
+
+const publishedRun = "(SELECT id FROM graph_runs WHERE published_at IS NOT NULL)"
 
 /** Returns the most used tags by weight. Counts each account's latest use of a tag, in public posts that are not sensitive. */
 const usedTags = (sql: SqlClient.SqlClient, now: number, { accountsMin, halfLifeMillis }: TrendRules) =>
@@ -67,23 +77,32 @@ const scoredTags = (sql: SqlClient.SqlClient, now: number, rules: TrendRules) =>
     return Trends.rank(judged, ({ tag }) => tag, 1, trendsMax)
   })
 
-/** Returns candidates with the number of accounts that liked or reposted them. Only public posts that reply to nobody else, by discoverable authors. */
+/**
+ * Returns candidates with the number of accounts that liked or reposted them. Only public posts that reply to nobody else, by discoverable authors.
+ * A community says something about an author's follows, so authors who hide them have none here.
+ */
 const postsWithInteractions = (sql: SqlClient.SqlClient, now: number, { accountsMin, halfLifeMillis }: TrendRules) =>
   sql<PostRow>`
     WITH recent AS MATERIALIZED (
       SELECT post_id, likes, reposts FROM post_counts
       WHERE post_id >= ${Snowflake.floorAt(now - postWindow * halfLifeMillis)} AND post_id < ${Snowflake.floorAt(now + 1)}
       ORDER BY post_id DESC LIMIT ${countsMax}
-    ), candidate AS MATERIALIZED (
-      SELECT p.id, p.author, r.likes, r.reposts FROM recent r
-      JOIN posts p ON p.id = r.post_id JOIN accounts a ON a.id = p.author
+    ), eligible AS (
+      SELECT p.id, p.author, r.likes, r.reposts, s.run, s.community,
+        row_number() OVER (ORDER BY ln(r.likes + r.reposts) * 2 + ln(2::float8) * (p.id >> 22)::float8 / ${halfLifeMillis}::float8 DESC) AS rank
+      FROM recent r JOIN posts p ON p.id = r.post_id JOIN accounts a ON a.id = p.author
+      LEFT JOIN LATERAL (
+        SELECT run, community FROM graph_scores
+        WHERE run = ${sql.literal(publishedRun)} AND account_no = a.no AND NOT a.hide_collections AND NOT a.locked LIMIT 1
+      ) s ON true
       WHERE r.likes + r.reposts >= ${accountsMin}
         AND p.deleted_at IS NULL AND p.visibility = 0 AND NOT p.sensitive AND p.spoiler = '' AND p.repost_of IS NULL
         AND (p.reply_to IS NULL OR p.reply_to_author = p.author) AND a.disabled_at IS NULL AND a.discoverable
-      ORDER BY ln(r.likes + r.reposts) * 2 + ln(2::float8) * (p.id >> 22)::float8 / ${halfLifeMillis}::float8 DESC
-      LIMIT ${candidatesMax * 2}
+    ), candidate AS MATERIALIZED (
+      SELECT * FROM (SELECT *, row_number() OVER (PARTITION BY community ORDER BY rank) AS rank_in_community FROM eligible) e
+      WHERE rank <= ${candidatesMax * 2} OR rank_in_community <= ${communityPostsMax} ORDER BY rank LIMIT ${allCandidatesMax}
     )
-    SELECT c.id, c.author, CASE WHEN c.likes + c.reposts > ${interactionsMax} THEN greatest(c.likes, c.reposts)::bigint ELSE (
+    SELECT c.id, c.author, c.run, c.community, CASE WHEN c.likes + c.reposts > ${interactionsMax} THEN greatest(c.likes, c.reposts)::bigint ELSE (
       SELECT count(DISTINCT m.account) FROM (
         SELECT account FROM likes WHERE post_id = c.id UNION ALL SELECT account FROM reposts WHERE post_id = c.id
       ) m JOIN authors w ON w.account = m.account WHERE m.account <> c.author AND NOT w.disabled
@@ -93,13 +112,17 @@ const postsWithInteractions = (sql: SqlClient.SqlClient, now: number, { accounts
 const scoredPosts = (sql: SqlClient.SqlClient, now: number, rules: TrendRules) =>
   Effect.map(postsWithInteractions(sql, now, rules), (rows) => {
     const enough = rows.filter((row) => row.accounts >= rules.accountsMin)
-    const judged = enough.map(({ accounts, author, id }): TrendingPost => ({
-      id,
-      author,
-      score: Trends.postScore(Number(accounts), now - Snowflake.millisOf(id), rules.halfLifeMillis)
-    }))
-    return Trends.rank(judged, ({ author }) => author, postsPerAuthorMax, trendsMax)
+    return enough.map((row): ScoredPost =>
+      Object.assign(row, { score: Trends.postScore(Number(row.accounts), now - Snowflake.millisOf(row.id), rules.halfLifeMillis) }))
   })
+
+const saveCommunities = (sql: SqlClient.SqlClient, ranked: ReadonlyArray<ScoredPost>) => {
+  const posts = Trends.rank(ranked.filter(({ run }) => run !== null), ({ community }) => community, communityPostsMax, allCandidatesMax)
+  return Effect.andThen(sql`DELETE FROM community_trends`, sql`
+    INSERT INTO community_trends (run, community, post_id, score)
+    SELECT * FROM unnest(${int8s(posts.map((one) => one.run))}, ${int4s(posts.map((one) => one.community!))},
+      ${int8s(posts.map((one) => one.id))}, ${float8s(posts.map((one) => one.score))})`)
+}
 
 const save = (sql: SqlClient.SqlClient, tags: ReadonlyArray<TrendingTag>, posts: ReadonlyArray<TrendingPost>) =>
   Effect.gen(function*() {
@@ -124,7 +147,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TrendStore["Service"]
   const refresh = (now: number, rules: TrendRules) =>
     sql.withTransaction(Effect.gen(function*() {
       if (!(yield* claim(now, rules.everyMillis))) return false
-      yield* save(sql, yield* scoredTags(sql, now, rules), yield* scoredPosts(sql, now, rules))
+      const posts = Trends.rank(yield* scoredPosts(sql, now, rules), ({ author }) => author, postsPerAuthorMax, allCandidatesMax)
+      yield* save(sql, yield* scoredTags(sql, now, rules), posts.slice(0, trendsMax))
+      yield* saveCommunities(sql, posts)
       yield* sql`UPDATE trend_progress SET computed_at = to_timestamp(${now / 1_000}::float8)`
       return true
     }))
@@ -135,6 +160,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TrendStore["Service"]
       "TrendStore.posts",
       sql<TrendingPost>`SELECT post_id AS id, author, score FROM trending_posts ORDER BY score DESC, post_id DESC`
     ),
+    communityPosts: (accountNo) =>
+      operation("TrendStore.communityPosts", Effect.map(
+        sql<{ id: PostId }>`
+          SELECT post_id AS id FROM community_trends
+          WHERE run = ${sql.literal(publishedRun)}
+            AND community = (SELECT community FROM graph_scores WHERE run = ${sql.literal(publishedRun)} AND account_no = ${accountNo})
+          ORDER BY score DESC, post_id DESC`,
+        (rows) => rows.map(({ id }) => id)
+      )),
     refresh: (now, rules) => operation("TrendStore.refresh", refresh(now, rules))
   }
 })

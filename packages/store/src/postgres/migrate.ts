@@ -35,6 +35,7 @@ import postApps from "./migrations/0045_post_apps.ts"
 import graph from "./migrations/0047_graph.ts"
 import graphRuns from "./migrations/0048_graph_runs.ts"
 import ownAccounts from "./migrations/0050_own_accounts.ts"
+import communityTrends from "./migrations/0051_community_trends.ts"
 import { ensurePartitions, schemaLock } from "./partitions.ts"
 
 const migrations = {
@@ -71,7 +72,8 @@ const migrations = {
   "0045_post_apps": postApps,
   "0047_graph": graph,
   "0048_graph_runs": graphRuns,
-  "0050_own_accounts": ownAccounts
+  "0050_own_accounts": ownAccounts,
+  "0051_community_trends": communityTrends
 }
 
 const table = "rookery_migrations"

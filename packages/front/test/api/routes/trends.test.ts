@@ -1,6 +1,7 @@
 /** Tests trends as clients see them. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import { problems } from "../../fixtures/contract.ts"
 import { computeTrends, limits } from "../../fixtures/searchAndTrends.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/frontFixture.ts"
@@ -10,6 +11,23 @@ const ids = (list: ReadonlyArray<{ id: string }>): Array<string> => list.map((it
 const like = (client: Client, by: Someone, id: string) => client.ok("POST", `/api/v1/statuses/${id}/favourite`, { token: by.token })
 
 describe("trends", () => {
+  it.live("of a community contain posts of its people only, without those who hide their follows", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const sql = yield* SqlClient.SqlClient
+        const people = yield* Effect.forEach(["ann", "bob", "shy", "new"], (name) => client.signUp(name))
+        yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: people[2]!.token, json: { hide_collections: true } })
+        yield* sql`
+          WITH run AS (INSERT INTO graph_runs (published_at) VALUES (now()) RETURNING id)
+          INSERT INTO graph_scores SELECT run.id, no, 1, (username = 'bob')::int FROM run, accounts WHERE username <> 'new'`
+        const posts = ids(yield* Effect.forEach(people, (author) => client.post(author, "look")))
+        for (const post of posts) yield* Effect.forEach(people, (one) => like(client, one, post))
+        yield* computeTrends
+        const found = yield* Effect.forEach(people, ({ token }) => client.ok("GET", "/api/x/trends/community", { token }))
+        assert.deepStrictEqual(found.map(ids), [[posts[0]], [posts[1]], [posts[0]], []])
+        assert.sameMembers(ids(yield* client.ok("GET", "/api/v1/trends/statuses")), posts)
+      }), { limits }))
+
   it.live("contain tags and posts that several people used or liked, without those that the viewer may not or does not want to see", () =>
     withFront((client) =>
       Effect.gen(function*() {

@@ -20,7 +20,7 @@ const stores = (accounts: (words: ReadonlyArray<string>) => Effect.Effect<Readon
   accounts: directories,
   search: { posts: () => unused, accounts, followees: () => unused, tags: () => unused, hasTag: () => unused, index: unused, postsWithoutText: () => unused, addTexts: () => unused },
   publicTimelines: { page: () => unused, tagPage: () => unused, authorTagPage: () => unused, tagUsage: () => unused },
-  trends: { tags: unused, posts: unused, refresh: () => unused }
+  trends: { tags: unused, posts: unused, communityPosts: () => unused, refresh: () => unused }
 })
 
 describe("a result that is the same for all people", () => {

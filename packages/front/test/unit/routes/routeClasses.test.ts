@@ -245,6 +245,7 @@ const classes: Record<RouteClass, Array<string>> = {
     "GET /api/x/status",
     "GET /api/x/suggestions",
     "GET /api/x/timelines/home/explain",
+    "GET /api/x/trends/community",
     "GET /forgot-password",
     "GET /nodeinfo/2.0",
     "GET /oauth/authorize",
