@@ -38,13 +38,13 @@ interface Wanted {
   readonly snapshot: WindowSnapshot | undefined
 }
 
-/** Joins the rows with the older snapshot. */
+/** Joins the rows with the older snapshot. If the rows were cut off, there may be a gap below them. */
 const joined = (rows: WindowRows, snapshot: WindowSnapshot | undefined): Loaded => {
   if (snapshot === undefined) return { ...rows, entries: [rows.entries] }
   return {
     ...rows,
     entries: [snapshot.entries, rows.entries],
-    floor: rows.floor > snapshot.completeBelow ? rows.floor : snapshot.floor
+    floor: rows.floor > 0n ? rows.floor : snapshot.floor
   }
 }
 

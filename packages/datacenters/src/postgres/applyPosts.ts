@@ -87,6 +87,9 @@ const editedAt = "CASE WHEN i.edited_at > 0 THEN timestamptz 'epoch' + i.edited_
  */
 const lateBelow = (): bigint => Snowflake.floorAt(Date.now() - Limits.clockSkewMillisMax)
 
+const hourMillis = 3_600_000
+const endOfHour = (): bigint => Snowflake.floorAt(Math.ceil(Date.now() / hourMillis) * hourMillis)
+
 /** Inserts posts. Only authors with followers here need a fan-out. Returns the posts that have one. */
 const insert = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>): Sql<ReadonlyArray<PostId>> =>
   Effect.map(
@@ -104,7 +107,11 @@ const insert = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>
         ON CONFLICT (account, post_id) DO UPDATE SET wrapper = greatest(r.wrapper, excluded.wrapper)
       ), late AS (
         INSERT INTO post_changes (post_id, author, kind)
-        SELECT id, author, ${changeKinds.late} FROM input WHERE id < ${lateBelow()}
+        SELECT id, author, ${changeKinds.late} FROM input WHERE id < ${lateBelow()} RETURNING post_id
+      ), for_snapshots AS (
+        INSERT INTO late_posts (until, lowest)
+        SELECT * FROM (SELECT ${endOfHour()}::bigint AS until, min(post_id) AS lowest FROM late) n
+        WHERE lowest IS NOT NULL AND NOT EXISTS (SELECT FROM late_posts l WHERE l.until = n.until AND l.lowest <= n.lowest)
       )
       INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
       SELECT i.author, ${taskKinds.Fanout}, i.id,

@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { ReplicatedPost } from "../../src/messages/ReplicatedChange.ts"
+import * as EntryBytes from "@rookery/domain/EntryBytes"
 import type { PostId } from "@rookery/domain/Ids"
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
@@ -30,7 +31,7 @@ const notificationsOf = ({ run }: GossipFixture.Datacenter, who: { readonly id: 
   }))
 
 describe("replication of posts", () => {
-  it.live("sends posts that arrive late to open streams, once", () =>
+  it.live("sends posts that arrive late to open streams once, and adds them to timelines that load from a snapshot", () =>
     Effect.scoped(Effect.gen(function*() {
       const [north, south] = yield* makeDatacenters(2)
       const ann = yield* account(north!, "ann")
@@ -44,6 +45,9 @@ describe("replication of posts", () => {
       const hidden = yield* post(north!, ann, { visibility: "direct" }, GossipFixture.idOf(0, Date.now() - hour) as PostId)
       const young = yield* post(north!, ann)
       yield* replicateAll([north!, south!])
+      const afterSnapshot = [{ reader: bob.id, since: GossipFixture.idOf(0, Date.now() - hour / 2) }]
+      const [window] = yield* south!.run(TimelineStore.use((timelines) => timelines.loadWindows(afterSnapshot, 10, 10)))
+      assert.deepStrictEqual(EntryBytes.entriesOf(window!.entries).map(({ id }) => id), [young.id, late.id])
       const heard = (since: typeof from) =>
         south!.run(Effect.gen(function*() {
           const page = yield* (yield* StreamEventStore).after(bob.id, since, 100)

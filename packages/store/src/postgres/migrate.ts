@@ -36,6 +36,7 @@ import graph from "./migrations/0047_graph.ts"
 import graphRuns from "./migrations/0048_graph_runs.ts"
 import ownAccounts from "./migrations/0050_own_accounts.ts"
 import communityTrends from "./migrations/0051_community_trends.ts"
+import latePosts from "./migrations/0052_late_posts.ts"
 import { ensurePartitions, schemaLock } from "./partitions.ts"
 
 const migrations = {
@@ -73,7 +74,8 @@ const migrations = {
   "0047_graph": graph,
   "0048_graph_runs": graphRuns,
   "0050_own_accounts": ownAccounts,
-  "0051_community_trends": communityTrends
+  "0051_community_trends": communityTrends,
+  "0052_late_posts": latePosts
 }
 
 const table = "rookery_migrations"

@@ -65,13 +65,15 @@ export const loadWindows = (sql: SqlClient.SqlClient): TimelineStore["Service"][
     "TimelineStore.loadWindows",
     Effect.map(
       sql<PackedWindow>`
-        WITH newest AS MATERIALIZED (SELECT max(id) AS id FROM posts)
+        WITH newest AS MATERIALIZED (SELECT max(id) AS id FROM posts), i AS MATERIALIZED (
+          SELECT reader, least(since, (SELECT min(lowest) FROM late_posts WHERE since > 0 AND until >= since)) AS since
+          FROM unnest(${int8s(readers.map((row) => row.reader))}, ${int8s(readers.map((row) => row.since))}) AS asked (reader, since)
+        )
         SELECT i.reader, a.no AS "readerNo", r.follow_version AS "followVersion", followed.nos AS followees,
           hidden.nos AS hidden, hidden.millis AS "hiddenMillis", found.entries, found.floor,
           (SELECT json_agg(json_build_array(account::text, no, mode, epoch)) FROM authors WHERE account = ANY(followed.pulled)) AS modes,
           (SELECT array_agg(tag) FROM followed_tags WHERE account = i.reader) AS tags
-        FROM unnest(${int8s(readers.map((row) => row.reader))}, ${int8s(readers.map((row) => row.since))}) AS i (reader, since)
-        JOIN accounts a ON a.id = i.reader JOIN readers r ON r.account = i.reader
+        FROM i JOIN accounts a ON a.id = i.reader JOIN readers r ON r.account = i.reader
         CROSS JOIN LATERAL (${sql.literal(followed)}) followed
         CROSS JOIN LATERAL (${sql.literal(hidden)}) hidden
         CROSS JOIN LATERAL (SELECT least(${perAuthorMax}::bigint, 1 + ${Math.ceil(1.5 * entriesMax)}::bigint / (followed.count + 1)) AS each) size
