@@ -8,22 +8,21 @@ import { includes, intersection } from "./SortedNumbers.ts"
 import * as Viewer from "./Viewer.ts"
 
 /**
- * Returns those of `people` who follow an account. This reads whom each of `people` follows if the list of followers is not complete: because it is too
- * long, or because another datacenter owns the account.
+ * For each account, returns those of `people` who follow it. This reads whom each of `people` follows if a list of followers is not complete:
+ * because it is too long, or because another datacenter owns the account.
  */
-export const followersAmong = (lists: FollowLists, people: Uint32Array, account: number): Effect.Effect<Uint32Array, StoreError> =>
-  Effect.gen(function*() {
-    const [followers] = yield* lists.read("followers", [account])
-    const [about] = yield* lists.facts([account])
-    const isComplete = followers!.length < graphListMax && (about! & facts.remote) === 0
-    if (isComplete) return intersection(people, followers!)
-    const followed = yield* lists.read("followees", people)
-    return people.filter((_, i) => includes(followed[i]!, account))
-  })
+export const followersAmong = Effect.fnUntraced(function*(lists: FollowLists, people: Uint32Array, accounts: ReadonlyArray<number>) {
+  const followers = yield* lists.read("followers", accounts)
+  const about = yield* lists.facts(accounts)
+  const isComplete = followers.map((list, i) => list.length < graphListMax && (about[i]! & facts.remote) === 0)
+  const followed = isComplete.includes(false) ? yield* lists.read("followees", people) : []
+  return accounts.map((account, i) => isComplete[i] ? intersection(people, followers[i]!) : people.filter((_, at) => includes(followed[at]!, account)))
+})
 
-/** Returns the viewer's followees who follow an account. */
-export const familiarFollowers = (lists: FollowLists, viewer: Viewer.Viewer, account: number): Effect.Effect<Uint32Array, StoreError> =>
-  Effect.flatMap(followersAmong(lists, viewer.followees, account), (found) => Viewer.visibleFollowers(lists, viewer, found, account))
+/** For each account, returns the viewer's followees who follow it. */
+export const familiarFollowers = (lists: FollowLists, viewer: Viewer.Viewer, accounts: ReadonlyArray<number>): Effect.Effect<ReadonlyArray<Uint32Array>, StoreError> =>
+  Effect.flatMap(followersAmong(lists, viewer.followees, accounts), (all) =>
+    Effect.forEach(all, (found, i) => Viewer.visibleFollowers(lists, viewer, found, accounts[i]!)))
 
 /** Returns the accounts that both follow, as far as the viewer may learn about both follows. */
 export const commonFollowees = (lists: FollowLists, viewer: Viewer.Viewer, one: number, other: number): Effect.Effect<Uint32Array, StoreError> =>

@@ -59,7 +59,7 @@ export const make = (bytesMax: number, elsewhere?: FolloweesElsewhere) =>
 
     return {
       familiar: (asker, others) =>
-        Effect.flatMap(viewerOf(asker), (viewer) => Effect.forEach(others, (other) => CommonFollows.familiarFollowers(lists, viewer, other))),
+        Effect.flatMap(viewerOf(asker), (viewer) => CommonFollows.familiarFollowers(lists, viewer, others)),
       common: (asker, one, other) => Effect.flatMap(viewerOf(asker), (viewer) => CommonFollows.commonFollowees(lists, viewer, one, other)),
       path: (asker, from, to) => Effect.flatMap(viewerOf(asker), (viewer) => ShortestPath.find(lists, viewer, from, to)),
       suggest: (asker, tags, limit) =>

@@ -46,10 +46,9 @@ export const make = (): ScoreTable => {
         const no = keys[used[i]!]!
         const score = scores[used[i]!]!
         if ((top.length === count && score <= top[count - 1]!.score) || isSkipped(no)) continue
-        let at = top.length
-        while (at > 0 && top[at - 1]!.score < score) at--
-        top.splice(at, 0, { no, score })
-        if (top.length > count) top.pop()
+        let at = Math.min(top.length, count - 1)
+        for (; at > 0 && top[at - 1]!.score < score; at--) top[at] = top[at - 1]!
+        top[at] = { no, score }
       }
       return top.map(({ no }) => no)
     },

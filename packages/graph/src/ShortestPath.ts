@@ -38,8 +38,8 @@ const firstVisible = ({ lists, viewer }: Search, chains: ReadonlyArray<Chain>): 
   })
 
 const twoSteps = (search: Search): Effect.Effect<Chain | undefined, StoreError> =>
-  Effect.flatMap(followersAmong(search.lists, search.followees, search.to), (between) =>
-    firstVisible(search, Array.from(between, (no) => [search.from, no, search.to])))
+  Effect.flatMap(followersAmong(search.lists, search.followees, [search.to]), ([between]) =>
+    firstVisible(search, Array.from(between!, (no) => [search.from, no, search.to])))
 
 const threeSteps = (search: Search): Effect.Effect<Chain | undefined, StoreError> =>
   Effect.gen(function*() {

@@ -22,13 +22,12 @@ export const includes = (numbers: Uint32Array, no: number): boolean => numbers[l
 /** Returns the numbers that are in both. Takes time for the shorter one, times the logarithm of the other's length. */
 export const intersection = (one: Uint32Array, other: Uint32Array): Uint32Array => {
   const [short, long] = one.length <= other.length ? [one, other] : [other, one]
-  const common = new Uint32Array(short.length)
-  let count = 0
+  const common: Array<number> = []
   for (let i = 0, at = 0; i < short.length && at < long.length; i++) {
     at = lowerBound(long, short[i]!, at)
-    if (long[at] === short[i]) common[count++] = short[i]!
+    if (long[at] === short[i]) common.push(short[i]!)
   }
-  return common.subarray(0, count)
+  return new Uint32Array(common)
 }
 
 /** Returns the numbers that are in at least one of them. */

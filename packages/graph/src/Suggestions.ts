@@ -95,7 +95,7 @@ const readNeighbours = (lists: FollowLists, viewer: Viewer.Viewer) =>
     const byFriends = yield* lists.read("followees", friends)
     const followers = yield* lists.read("followers", friends)
     const chances = similarPeople(viewer, followers)
-    const similar = yield* open(lists, viewer, Uint32Array.from(chances.keys()))
+    const similar = yield* open(lists, viewer, new Uint32Array([...chances.keys()]))
     return { byFriends, followers, chances, similar, bySimilar: yield* lists.read("followees", similar) }
   })
 
@@ -112,7 +112,7 @@ const rank = (scores: ScoreTable, viewer: Viewer.Viewer, neighbours: Effect.Succ
   for (const list of byFriends) addFriend(scores, list)
   similar.forEach((no, i) => addAll(scores, bySimilar[i]!, bounds.followedBySimilar, chances.get(no)!))
   /** Popular people who have points from follows too. */
-  const known = new Set(sources.popular.flatMap(({ no }) => scores.get(no) > 0 ? [no] : []))
+  const known = sources.popular.filter(({ no }) => scores.get(no) > 0)
   sources.tagAuthors.forEach((no, i) => scores.add(no, tagWeight / (i + 1)))
   const unsure = followers.reduce((sum, list) => sum + fewFollowers / (list.length + fewFollowers), 0)
   for (const { no, share } of sources.popular) scores.add(no, popularWeight * (unsure + popularityAlone) * share)
@@ -123,22 +123,23 @@ const rank = (scores: ScoreTable, viewer: Viewer.Viewer, neighbours: Effect.Succ
   return { best, known }
 }
 
+const isAmong = (accounts: ReadonlyArray<PopularAccount>, no: number): boolean => accounts.some((account) => account.no === no)
+
 /** Returns the best suggestions, at most `limit`. `scores` must be empty, and is empty afterwards. */
 export const find = (lists: FollowLists, scores: ScoreTable, viewer: Viewer.Viewer, sources: Sources, limit: number): Effect.Effect<ReadonlyArray<Suggestion>, StoreError> =>
   Effect.gen(function*() {
     const { best, known } = rank(scores, viewer, yield* readNeighbours(lists, viewer), sources, 2 * limit + sparePeople)
     const candidates = yield* byCommunity(lists, viewer.no, best)
-    const popular = new Set(sources.popular.map(({ no }) => no))
     const tagAuthors = new Set(sources.tagAuthors)
     const found = yield* Viewer.factsOf(lists, viewer, candidates)
-    const chosen = candidates.filter((no, i) => mayBeSuggested(found[i]!, popular.has(no) || tagAuthors.has(no))).slice(0, limit)
+    const chosen = candidates.filter((no, i) => mayBeSuggested(found[i]!, isAmong(sources.popular, no) || tagAuthors.has(no))).slice(0, limit)
     const reasonOf = (no: number, followedBy: Uint32Array): Reason => {
       if (followedBy.length > 0) return "friends"
       if (tagAuthors.has(no)) return "tags"
-      return popular.has(no) && !known.has(no) ? "popular" : "similar"
+      return isAmong(sources.popular, no) && !isAmong(known, no) ? "popular" : "similar"
     }
-    return yield* Effect.forEach(chosen, (no) =>
-      Effect.map(familiarFollowers(lists, viewer, no), (followedBy): Suggestion => ({ no, followedBy, reason: reasonOf(no, followedBy) })))
+    const followedBy = yield* familiarFollowers(lists, viewer, chosen)
+    return chosen.map((no, i): Suggestion => ({ no, followedBy: followedBy[i]!, reason: reasonOf(no, followedBy[i]!) }))
   })
 
 /** Accounts that hide their follows are suggested only for reasons that have nothing to do with follows of single people. */
