@@ -3,7 +3,7 @@
  * second or fewer. With a single socket, new clients waited for seconds, and the kernel refused some.
  */
 import { Effect } from "effect"
-import { type AddressInfo, createServer, type ListenOptions, type Server } from "node:net"
+import { type AddressInfo, BlockList, createServer, type ListenOptions, type Server } from "node:net"
 
 /** Number of sockets. Only on Linux do they share the connections evenly. */
 const socketsMax = process.platform === "linux" ? 8 : 1
@@ -13,6 +13,17 @@ const socketsMax = process.platform === "linux" ? 8 : 1
  * for 50 ms.
  */
 const waitingMax = 128
+
+/** Node's HTTP server does not pass on the option `blockList`, but reads the property. */
+type WithBlockList = Server & { blockList?: BlockList }
+
+/**
+ * Closes connections from refused addresses before Node makes a `Socket` for them. A flood would make 10,000 sockets a second, and everybody
+ * would wait while they are collected. Call it before `open`.
+ */
+export const refuseEarly = (server: WithBlockList, isRefused: (address: string) => boolean): void => {
+  server.blockList = Object.assign(new BlockList(), { check: isRefused })
+}
 
 const listen = (server: Server, options: ListenOptions): Effect.Effect<Server, unknown> =>
   Effect.callback((resume) => {
@@ -36,13 +47,13 @@ const findPort = (host: string, port: number): Effect.Effect<number, unknown> =>
   })
 
 /** Returns all servers that accept connections for `server`, itself included. Close all of them. */
-export const open = (server: Server, host: string, port: number): Effect.Effect<ReadonlyArray<Server>, unknown> => {
+export const open = (server: WithBlockList, host: string, port: number): Effect.Effect<ReadonlyArray<Server>, unknown> => {
   if (socketsMax === 1) return Effect.map(listen(server, { host, port, backlog: waitingMax }), (only) => [only])
   return Effect.gen(function*() {
     const shared = { host, port: yield* findPort(host, port), backlog: waitingMax / socketsMax, reusePort: true }
     const others = Array.from({ length: socketsMax - 1 }, () =>
       // The same options as in Node's HTTP server.
-      createServer({ allowHalfOpen: true, noDelay: true }, (socket) => void server.emit("connection", socket)))
+      createServer({ allowHalfOpen: true, noDelay: true, blockList: server.blockList }, (socket) => void server.emit("connection", socket)))
     const all = [server, ...others]
     return yield* Effect.forEach(all, (one) => listen(one, shared)).pipe(
       Effect.onError(() => Effect.forEach(all.filter(({ listening }) => listening), close))

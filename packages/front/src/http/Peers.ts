@@ -21,6 +21,8 @@ export interface Peer extends Client {
 export interface Peers {
   /** Counts a new connection until it closes. False when the address has too many, or opens them too fast. */
   readonly connect: (socket: Socket) => boolean
+  /** Whether `connect` would refuse a connection from this address. Counts nothing. */
+  readonly refuses: (address: string) => boolean
   /** Returns the sender and counts one more active request for it; call `end` afterwards. Behind a trusted proxy the sender is the client. */
   readonly begin: (request: IncomingMessage) => Peer
   readonly end: (peer: Peer) => void
@@ -65,18 +67,20 @@ export const make = ({ addressOf, isExempt, isProxy, limits }: PeersOptions): Pe
   }
   const mayConnect = (peer: Peer): boolean =>
     !peer.isLimited ||
-    peer.connections < limits.connectionsPerAddressMax && ++opened.at(peer.address).used <= limits.newConnectionsPerAddressMax
+    peer.connections < limits.connectionsPerAddressMax && opened.at(peer.address).used < limits.newConnectionsPerAddressMax
 
   const of = (request: IncomingMessage): Peer =>
     (request.socket as { [peerKey]?: Peer })[peerKey] ?? peerAt(addressOf(request))
 
   return {
     of,
+    refuses: (address) => !mayConnect(peerAt(unmapIpv4(address))) && !isProxy(unmapIpv4(address)),
     connect: (socket) => {
       const address = unmapIpv4(socket.remoteAddress ?? "")
       if (isProxy(address)) return true
       const peer = peerAt(address)
       if (!mayConnect(peer)) return false
+      if (peer.isLimited) opened.at(peer.address).used++
       remember(peer)
       peer.connections++
       ;(socket as { [peerKey]?: Peer })[peerKey] = peer

@@ -67,8 +67,9 @@ const stopParsingWhenClosed = (socket: Socket): void => {
 /** The open connections of each server. */
 const connectionsOf = new WeakMap<Server, Set<Socket>>()
 
-/** Accepts up to `connectionsMax` connections, if `connect` returns true. Resets others before Node allocates anything for them. */
-const admitConnections = (server: Server, connectionsMax: number, connect: Peers["connect"]): void => {
+/** Accepts up to `connectionsMax` connections, if `connect` returns true. Resets others before they get an HTTP parser. */
+const admitConnections = (server: Server, connectionsMax: number, { connect, refuses }: Peers): void => {
+  Listeners.refuseEarly(server, refuses)
   const connections = new Set<Socket>()
   connectionsOf.set(server, connections)
   const [onConnection] = server.listeners("connection") as [(this: Server, socket: Socket) => void]
@@ -106,7 +107,7 @@ export const make = (
     if (request.headers.host === undefined && request.httpVersion === "1.1") refuse(response, 400, "The request has no Host")
     else if (!takes(request, response)) handle.onRequest(request, response)
   }))
-  admitConnections(server, limits.connectionsMax, peers.connect)
+  admitConnections(server, limits.connectionsMax, peers)
   // Closes connections without any traffic, such as those of clients that never read their answers. Longer than any request may take.
   server.timeout = 2 * Math.max(limits.requestMillisMax, limits.uploadMillisMax)
   server.on("clientError", onClientError)
