@@ -101,6 +101,8 @@ function run(node, args) {
   // The members of a local cluster get the same flags (cluster/src/local/MemberProcess.ts).
   const env = {
     MALLOC_MMAP_THRESHOLD_: `${LARGE_BLOCK_BYTES}`,
+    // Node keeps compiled modules here, which halves the time of a start. If it cannot write there, it works without them.
+    NODE_COMPILE_CACHE: join(modules, ".cache", "rookery-compiled"),
     ...process.env,
     PATH: path,
     ROOKERY_V8_FLAGS: V8_FLAGS.join(" ")

@@ -5,7 +5,7 @@
  * and stops everything when it ends.
  */
 import "@rookery/cluster/programs/nodeVersion"
-import { NodeServices } from "@effect/platform-node"
+import * as NodeServices from "@effect/platform-node/NodeServices"
 import { clusterFolder } from "@rookery/cluster/admin/database"
 import type * as ClusterFile from "@rookery/cluster/local/ClusterFile"
 import type * as ControlServer from "@rookery/cluster/local/ControlServer"

@@ -3,7 +3,7 @@
  *
  * With arguments (a path, `-t name`) it runs only the matching tests, and no checks.
  */
-import { NodeRuntime } from "@effect/platform-node"
+import * as NodeRuntime from "@effect/platform-node/NodeRuntime"
 import * as Debian from "@rookery/cluster/servers/debian"
 import * as LocalServers from "@rookery/cluster/servers/LocalServers"
 import { Effect } from "effect"

@@ -1,5 +1,5 @@
 /** A client that sends all messages to one runner, as if it had an old list of shard owners. */
-import { NodeClusterSocket } from "@effect/platform-node"
+import * as NodeClusterSocket from "@effect/platform-node/NodeClusterSocket"
 import type { Member } from "@rookery/cluster/local/LocalCluster"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Layer } from "effect"

@@ -4,7 +4,7 @@
  *
  * For all scripts, install fonts first: `apt-get install fonts-noto-core fonts-noto-cjk fonts-noto-color-emoji`.
  */
-import { NodeRuntime } from "@effect/platform-node"
+import * as NodeRuntime from "@effect/platform-node/NodeRuntime"
 import { requireServer } from "@rookery/cluster/servers/debian"
 import { Effect } from "effect"
 import { mkdir } from "node:fs/promises"

@@ -1,5 +1,6 @@
 /** A TCP server that sends all answers of one turn of the event loop together. One group commit can finish hundreds of calls at once. */
-import { NodeSocket, NodeSocketServer } from "@effect/platform-node"
+import * as NodeSocket from "@effect/platform-node/NodeSocket"
+import * as NodeSocketServer from "@effect/platform-node/NodeSocketServer"
 import { Effect, Layer, Option } from "effect"
 import { SocketServer } from "effect/socket"
 import { batchWrites } from "./batchWrites.ts"

@@ -8,7 +8,7 @@
  *
  * Messages are not stored. What must not be lost is in the outbox.
  */
-import { NodeSocket } from "@effect/platform-node"
+import * as NodeSocket from "@effect/platform-node/NodeSocket"
 import { Effect, type Latch, Layer } from "effect"
 import { MessageStorage, RunnerAddress, Runners, RunnerServer, ShardingConfig } from "effect/cluster"
 import { RpcClient, RpcSerialization, RpcServer } from "effect/rpc"

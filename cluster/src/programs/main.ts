@@ -1,5 +1,5 @@
 /** Runs a program as a process. It stops in order on Ctrl-C, on `SIGTERM` or when its parent ends, and prints why it failed. */
-import { NodeRuntime } from "@effect/platform-node"
+import * as NodeRuntime from "@effect/platform-node/NodeRuntime"
 import { Cause, Effect, Exit, References, Runtime } from "effect"
 import { READY_MESSAGE } from "../local/MemberProcess.ts"
 import { failureText } from "./failureText.ts"
