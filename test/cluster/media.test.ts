@@ -4,10 +4,8 @@ import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import { join } from "node:path"
+import { typeAt, upload } from "./pictures.ts"
 import * as program from "./program.ts"
-
-/** A PNG with one pixel. */
-const png = Buffer.from("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==", "base64")
 
 const makeToken = Effect.fnUntraced(function*(dataDir: string) {
   const env = { DATA_DIR: dataDir }
@@ -15,28 +13,6 @@ const makeToken = Effect.fnUntraced(function*(dataDir: string) {
   assert.strictEqual(created.code, 0, created.output)
   return (yield* program.run("rookery", ["accounts", "token", "ada"], env)).stdout.trim()
 })
-
-interface Picture {
-  readonly id: string
-  readonly url: string
-  readonly preview_url: string
-}
-
-const upload = (base: string, token: string) =>
-  Effect.promise(async (): Promise<Picture> => {
-    const form = new FormData()
-    form.set("file", new Blob([png]), "a.png")
-    const response = await fetch(`${base}/api/v2/media`, { method: "POST", body: form, headers: { authorization: `Bearer ${token}` } })
-    assert.strictEqual(response.status, 200)
-    return await response.json() as Picture
-  })
-
-const typeAt = (url: string) =>
-  Effect.promise(async () => {
-    const response = await fetch(url)
-    await response.arrayBuffer()
-    return `${response.status} ${response.headers.get("content-type")}`
-  })
 
 describe("pictures", () => {
   it.live("can be stored in a bucket by a single process", () =>

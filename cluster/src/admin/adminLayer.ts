@@ -6,9 +6,11 @@ import * as client from "@rookery/store/postgres/client"
 import * as postgres from "@rookery/store/postgres/layer"
 import { checkShardCount, migrate, requireSchema } from "@rookery/store/postgres/migrate"
 import { Effect, Latch, Layer, Redacted } from "effect"
+import type { SqlClient } from "effect/sql"
 import { awaitPostgres } from "../layers/awaitPostgres.ts"
 import * as ClusterSockets from "../layers/ClusterSockets.ts"
 import * as LocalSharding from "../layers/LocalSharding.ts"
+import * as MediaStorage from "../layers/MediaStorage.ts"
 import { findFreePort } from "../local/freePort.ts"
 import * as derive from "../programs/derive.ts"
 import * as database from "./database.ts"
@@ -16,19 +18,21 @@ import { isatty } from "node:tty"
 
 const NAME = "rookery cli"
 
-/** The database that the command works on. An embedded one is started if necessary. */
-const layerAnyShardCount = Layer.unwrap(Effect.gen(function*() {
-  const configuration = yield* load
-  const found = yield* database.find(configuration)
-  // No time limits: imports take long, and their query plans depend on the sizes of their arguments.
-  const pool = client.operatorLayer({ url: Redacted.make(found.url), applicationName: NAME })
-  const ready = Layer.effectDiscard(Effect.gen(function*() {
-    yield* awaitPostgres(found.url, derive.retryPolicy(configuration), NAME)
-    // Our own embedded database is migrated here. Other databases are only migrated by "rookery migrate".
-    if (found.isOurs) yield* migrate
-    else yield* requireSchema
+/** The database that the command works on. An embedded one is started if necessary. `prepare` runs when it answers. */
+const layerPool = <E>(mustExist: boolean, prepare: (found: database.Database) => Effect.Effect<unknown, E, SqlClient.SqlClient>) =>
+  Layer.unwrap(Effect.gen(function*() {
+    const configuration = yield* load
+    const found = yield* database.find(configuration, mustExist)
+    // No time limits: imports take long, and their query plans depend on the sizes of their arguments.
+    const pool = client.operatorLayer({ url: Redacted.make(found.url), applicationName: NAME })
+    const ready = Effect.andThen(awaitPostgres(found.url, derive.retryPolicy(configuration), NAME), prepare(found))
+    return Layer.provideMerge(Layer.effectDiscard(ready), pool)
   }))
-  return Layer.provideMerge(ready, pool)
+
+/** Our own embedded database is migrated here. Other databases are only migrated by "rookery migrate". */
+const layerAnyShardCount = layerPool(false, Effect.fnUntraced(function*({ isOurs }) {
+  if (isOurs) yield* migrate
+  else yield* requireSchema
 }))
 
 const layerDatabase = Layer.effectDiscard(Effect.flatMap(load, ({ shardsPerGroup }) => checkShardCount(shardsPerGroup))).pipe(
@@ -55,6 +59,14 @@ export const withStores = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
 /** For the command that changes the number of shards: it need not be that of the configuration. */
 export const withAnyShardCount = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.provide(effect, layerAnyShardCount).pipe(Effect.provide(layerLogs))
+
+/** For backup and restore: the database stays as it is, with any schema or none. */
+export const withAnySchema = (options: { readonly mustExist: boolean }) => <A, E, R>(effect: Effect.Effect<A, E, R>) =>
+  Effect.provide(effect, layerPool(options.mustExist, () => Effect.void)).pipe(Effect.provide(layerLogs))
+
+/** Provides the store of pictures. */
+export const withMedia = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
+  Effect.provide(effect, Layer.unwrap(Effect.map(Effect.flatMap(load, database.findMedia), MediaStorage.layer)))
 
 export const withIds = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.provide(effect, layerWithIds).pipe(Effect.provide(layerLogs))

@@ -27,7 +27,8 @@ export const embeddedFolder = (dataDir: string): string => join(dataDir, "postgr
 export const clusterFolder = (dataDir: string): string => join(dataDir, "cluster")
 export const datacentersFolder = (dataDir: string): string => join(dataDir, "datacenters")
 
-export const find = Effect.fnUntraced(function*(configuration: Configuration) {
+/** With `mustExist`, it fails instead of creating an embedded database. */
+export const find = Effect.fnUntraced(function*(configuration: Configuration, mustExist: boolean = false) {
   const { dataDir, databaseUrl } = configuration
   if (databaseUrl !== undefined) return { url: databaseUrl, what: "the database of DATABASE_URL", isOurs: false }
   const cluster = yield* stateOf(() => ClusterFile.read(dataDir))
@@ -37,7 +38,7 @@ export const find = Effect.fnUntraced(function*(configuration: Configuration) {
   }
   const one = yield* stateOf(() => SingleProcessFile.read(dataDir))
   if (one !== undefined) return { url: one.postgresUrl, what: "the running server's database", isOurs: false }
-  return yield* startEmbedded(dataDir)
+  return yield* startEmbedded(dataDir, mustExist)
 })
 
 const severalMessage = (datacenters: ReadonlyArray<{ readonly name: string; readonly envFile: string }>): string =>
@@ -58,6 +59,13 @@ export const findPublicUrl = Effect.fnUntraced(function*(configuration: Configur
   return (front ?? (yield* stateOf(() => SingleProcessFile.read(dataDir))))?.url ?? derive.publicUrlOf(configuration)
 })
 
+/** Where the pictures of this database are. A local cluster has its own folder for them. */
+export const findMedia = Effect.fnUntraced(function*(configuration: Configuration) {
+  const { dataDir, databaseUrl } = configuration
+  const isCluster = databaseUrl === undefined && (yield* stateOf(() => ClusterFile.read(dataDir))) !== undefined
+  return derive.mediaPlace(isCluster ? { ...configuration, dataDir: clusterFolder(dataDir), mediaFolder: "" } : configuration)
+})
+
 const stateOf = <A>(read: () => Promise<A>): Effect.Effect<A, AdminError> =>
   Effect.tryPromise({ try: read, catch: (cause) => new AdminError({ message: `cannot find out what runs here: ${cause instanceof Error ? cause.message : String(cause)}` }) })
 
@@ -70,11 +78,12 @@ const sleeping = [
 const sleepingMessage = (folder: string, start: string): string =>
   `${folder} has the data of a local cluster that is not running: start it with "${start}" first, or choose another database with DATA_DIR or DATABASE_URL`
 
-const startEmbedded = (dataDir: string): Effect.Effect<Database, AdminError, Scope.Scope> => {
+const startEmbedded = (dataDir: string, mustExist: boolean): Effect.Effect<Database, AdminError, Scope.Scope> => {
   const folder = embeddedFolder(dataDir)
   const isNew = !existsSync(folder)
   const asleep = sleeping.find((one) => isNew && existsSync(one.folder(dataDir)))
   if (asleep !== undefined) return Effect.fail(new AdminError({ message: sleepingMessage(asleep.folder(dataDir), asleep.start) }))
+  if (isNew && mustExist) return Effect.fail(new AdminError({ message: `${dataDir} has no database: set DATA_DIR or DATABASE_URL as for the server` }))
   return EmbeddedPostgres.start({ folder }).pipe(
     Effect.mapError((error) => new AdminError({ message: error.message })),
     Effect.map(({ url }) => ({ url, what: isNew ? `a new database in ${folder}` : `the database in ${folder}`, isOurs: true }))

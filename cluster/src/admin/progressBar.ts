@@ -1,4 +1,6 @@
 /** Shows a progress bar on standard error. A terminal gets a bar that is redrawn; a file gets a line every 2 seconds. */
+import { Effect, Exit } from "effect"
+import { count } from "./figures.ts"
 
 export interface Progress {
   /** Shows that `done` units are finished. */
@@ -60,7 +62,28 @@ export const render = (what: string, done: number, total: number, rate: number):
   return `${what} ${bar} ${Math.floor(share * 100)} %  ${counts}${left} left`
 }
 
-const count = (value: number): string => value.toLocaleString("en-US")
-
 const duration = (seconds: number): string =>
   seconds < 60 ? `${Math.ceil(seconds)} s` : `${Math.floor(seconds / 60)} min ${Math.ceil(seconds % 60)} s`
+
+/** Reports the finished share of a named step. A new name ends the step before. */
+export type OnStep = (step: string, share: number) => void
+
+const STEP_WIDTH = 8
+
+/** Shows a bar for each step of `work`. */
+export const withSteps = <A, E, R>(work: (onStep: OnStep) => Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
+  Effect.suspend(() => {
+    let current: { readonly step: string; readonly bar: Progress } | undefined
+    const end = (isDone: boolean) => {
+      if (isDone) current?.bar.at(1)
+      current?.bar.end()
+    }
+    const onStep: OnStep = (step, share) => {
+      if (current?.step !== step) {
+        end(true)
+        current = { step, bar: start(step.padEnd(STEP_WIDTH), 1, 0) }
+      }
+      current.bar.at(share)
+    }
+    return Effect.onExit(work(onStep), (exit) => Effect.sync(() => end(Exit.isSuccess(exit))))
+  })

@@ -2,7 +2,6 @@
 import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import { Bus } from "@rookery/bus/Bus"
 import * as BusNats from "@rookery/bus/nats/BusNats"
-import * as MediaStoreFolder from "@rookery/store/folder/MediaStoreFolder"
 import * as LeasedIds from "@rookery/store/LeasedIds"
 import * as RateLimitsMemory from "@rookery/store/memory/RateLimitsMemory"
 import * as SnapshotStoreMemory from "@rookery/store/memory/SnapshotStoreMemory"
@@ -10,15 +9,14 @@ import * as client from "@rookery/store/postgres/client"
 import * as postgres from "@rookery/store/postgres/layer"
 import * as RateLimitsRedis from "@rookery/store/redis/RateLimitsRedis"
 import * as SnapshotStoreRedis from "@rookery/store/redis/SnapshotStoreRedis"
-import * as MediaStoreS3 from "@rookery/store/s3/MediaStoreS3"
-import { MediaStore } from "@rookery/store/MediaStore"
 import { SnapshotStore } from "@rookery/store/SnapshotStore"
 import { checkShardCount, requireSchema } from "@rookery/store/postgres/migrate"
-import { Data, Effect, Layer, Redacted } from "effect"
+import { Effect, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { awaitDependency, type RetryPolicy } from "./awaitDependency.ts"
 import { awaitPostgres } from "./awaitPostgres.ts"
 import * as DependencyWatch from "./DependencyWatch.ts"
+import * as MediaStorage from "./MediaStorage.ts"
 
 export interface Options {
   readonly postgresUrl: string
@@ -31,18 +29,13 @@ export interface Options {
   readonly natsUrl: string | undefined
   /** Name of this process in the lists of the servers' connections. */
   readonly processName: string
-  readonly media: MediaPlace
+  readonly media: MediaStorage.MediaPlace
   /** Machine numbers of this datacenter, both ends inclusive. */
   readonly machineBlock: { readonly first: number; readonly last: number }
   readonly shardsPerGroup: number
   /** Policy for servers that do not answer at startup. */
   readonly retryPolicy: RetryPolicy
 }
-
-/** Where pictures are stored. */
-export type MediaPlace =
-  | { readonly kind: "folder"; readonly folder: string }
-  | { readonly kind: "s3"; readonly settings: MediaStoreS3.Settings }
 
 /** Prefix of every key and subject, so that Rookery can share its servers with other programs. */
 export const PREFIX = "rookery"
@@ -51,13 +44,6 @@ const SNAPSHOT_TTL_S = 7 * 24 * 3600
 
 /** Limit for snapshots in the process, 12 bytes an entry. */
 const SNAPSHOT_ENTRIES_MAX = 4_000_000
-
-/** Pictures cannot be stored in the configured folder. */
-class MediaFolderUnusable extends Data.TaggedError("MediaFolderUnusable")<{ readonly folder: string; readonly cause: unknown }> {
-  override get message(): string {
-    return `MEDIA_FOLDER ${this.folder} cannot be used: ${this.cause instanceof Error ? this.cause.message : String(this.cause)}`
-  }
-}
 
 /** Connection pool. It is ready when Postgres answers and the database belongs to this cluster. */
 export const layerPostgres = (options: Options) => {
@@ -109,14 +95,6 @@ const layerBus = (options: Options) => {
   return Layer.unwrap(Effect.as(awaitDependency({ name: "NATS", setting: "NATS_URL", url, probe, retryPolicy }), watched))
 }
 
-const layerMedia = ({ media }: Options) =>
-  media.kind === "folder" ? layerMediaFolder(media.folder) : MediaStoreS3.layer(media.settings)
-
-const layerMediaFolder = (folder: string) =>
-  MediaStoreFolder.layer(folder).pipe(
-    Layer.catch(({ cause }) => Layer.effect(MediaStore, Effect.fail(new MediaFolderUnusable({ folder, cause }))))
-  )
-
 /** Needs `layerPostgres`. */
 export const layer = (options: Options) =>
-  Layer.mergeAll(layerBus(options), layerSnapshots(options), layerRateLimits(options), layerMedia(options), Layer.provideMerge(layerIds(options), postgres.layer))
+  Layer.mergeAll(layerBus(options), layerSnapshots(options), layerRateLimits(options), MediaStorage.layer(options.media), Layer.provideMerge(layerIds(options), postgres.layer))

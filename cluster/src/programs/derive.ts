@@ -7,6 +7,7 @@ import type * as GraphJob from "@rookery/graph/jobs/GraphJob"
 import { readFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import type { RetryPolicy } from "../layers/awaitDependency.ts"
+import type { MediaPlace } from "../layers/MediaStorage.ts"
 import type { Knobs, Member } from "../layers/shardingKnobs.ts"
 import type * as Storage from "../layers/Storage.ts"
 
@@ -45,7 +46,7 @@ export const retryPolicy = (configuration: Configuration): RetryPolicy => ({
 
 const withoutSlash = (address: string): string => address.replace(/\/$/, "")
 
-const mediaPlace = (configuration: Configuration): Storage.MediaPlace => {
+export const mediaPlace = (configuration: Configuration): MediaPlace => {
   const { dataDir, mediaFolder, mediaStore, s3Endpoint, s3Region, s3SecretAccessKey } = configuration
   if (mediaStore === "folder") return { kind: "folder", folder: resolve(mediaFolder === "" ? join(dataDir, "media") : mediaFolder) }
   return {

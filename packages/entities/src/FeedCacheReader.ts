@@ -57,7 +57,9 @@ export const make = (options: {
       Effect.gen(function*() {
         const completeBelow = committedBelow(now())
         const snapshot = yield* orUndefined(snapshots.loadFeedCache(author))
-        const feedCache = yield* snapshot === undefined ? newest(author, 0n) : continueFrom(author, snapshot)
+        // A restore brings deleted posts back, which an older snapshot lacks.
+        const isValid = snapshot !== undefined && Snowflake.millisOf(snapshot.completeBelow) > (yield* timelines.rebuiltAt)
+        const feedCache = yield* isValid ? continueFrom(author, snapshot) : newest(author, 0n)
         const saved = { floor: feedCache.floor, completeBelow, ids: feedCache.ids.map((id) => PostId.make(id)) }
         runFork(Effect.asVoid(orUndefined(snapshots.saveFeedCache(author, saved))))
         return feedCache

@@ -14,14 +14,14 @@ const ann = AccountId.make(5n)
 const entriesMax = 4
 
 /** A database with the posts of one author. It records the lower bound of each read. */
-const makeDatabase = (ids: Array<bigint>) => {
+const makeDatabase = (ids: Array<bigint>, rebuiltAt = 0) => {
   const sinces: Array<bigint> = []
   const newestOf: TimelineStore["Service"]["newestOf"] = ([asked], limit) => {
     sinces.push(asked!.since)
     const newest = ids.filter((id) => id >= asked!.since).sort((a, b) => (a > b ? -1 : 1)).slice(0, limit)
     return Effect.succeed(new Map([[asked!.author, newest.map((id) => PostId.make(id))]]))
   }
-  const layer = Layer.mock(TimelineStore, { newestOf })
+  const layer = Layer.mock(TimelineStore, { newestOf, rebuiltAt: Effect.succeed(rebuiltAt) })
   return { layer, sinces }
 }
 
@@ -49,6 +49,17 @@ describe("FeedCacheReader", () => {
       ids.push(idAt(-1), idAt(10)) // The first one was committed late.
       assert.deepStrictEqual(yield* at(20), { ids: [idAt(10), idAt(-1), idAt(-5), idAt(-100)], floor: 0n })
       assert.deepStrictEqual(sinces, [0n, Snowflake.floorAt(start - Limits.overlapMillis)])
+    }).pipe(Effect.provide(Layer.merge(layer, SnapshotStoreMemory.layer({ entriesMax: 1_000, ttlSeconds: 3_600 }))))
+  })
+
+  it.effect("ignores a snapshot from before a restore", () => {
+    const ids = [idAt(-100)]
+    const { layer } = makeDatabase(ids, start + 10_000)
+    return Effect.gen(function*() {
+      const { at } = yield* reader
+      yield* at(0)
+      ids[0] = idAt(-200)
+      assert.deepStrictEqual((yield* at(20)).ids, [idAt(-200)])
     }).pipe(Effect.provide(Layer.merge(layer, SnapshotStoreMemory.layer({ entriesMax: 1_000, ttlSeconds: 3_600 }))))
   })
 

@@ -30,6 +30,11 @@ export const makeLayer = () =>
     return Layer.provideMerge(Stores.layer, Client.layer(settings))
   }))
 
+/** The same with the connections of an operator's command, which have no time limits. */
+export const makeOperatorLayer = () =>
+  Layer.unwrap(Effect.map(url(), (address) =>
+    Layer.provideMerge(Stores.layer, Client.operatorLayer({ url: Redacted.make(address), applicationName: "store tests" }))))
+
 export const layer = makeLayer()
 
 let lastId = 1_000n

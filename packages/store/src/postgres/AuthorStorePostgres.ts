@@ -6,6 +6,7 @@ import { SqlClient } from "effect/sql"
 import type { AuthorStore, FollowerRows, ModeRow } from "../AuthorStore.ts"
 import { authorColumns, authorOf, headings, type StoredAuthor } from "./authorRows.ts"
 import { followUpClaimMillis, taskKinds } from "./outboxTask.ts"
+import * as Moments from "./moments.ts"
 import { int8s, operation } from "./statement.ts"
 
 interface Packed {
@@ -85,7 +86,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): AuthorStore["Service"
 
   const importVersion = Effect.map(
     sql<{ mark: bigint }>`
-      SELECT (coalesce(sum(next_line), 0) + count(*) FILTER (WHERE finished))::bigint AS mark FROM imports`,
+      SELECT (coalesce(sum(next_line), 0) + count(*) FILTER (WHERE finished))::bigint + ${sql.literal(Moments.millisOf("timelinesRebuiltAt"))} AS mark
+      FROM imports`,
     ([row]) => row!.mark
   )
 

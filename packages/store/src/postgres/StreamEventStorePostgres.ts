@@ -7,6 +7,7 @@ import { SqlClient } from "effect/sql"
 import { type StreamEvent, type StreamEventKind, streamEventKinds, type StreamEventStore, type StreamEventPage, type Position, positionAgeMax } from "../StreamEventStore.ts"
 import { visibleCondition } from "./notificationRows.ts"
 import { changeKinds } from "./postChanges.ts"
+import * as Moments from "./moments.ts"
 import { operation } from "./statement.ts"
 
 type Store = StreamEventStore["Service"]
@@ -61,7 +62,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
     const since = sql`${String(from.transaction)}::text::xid8`
     const range = (column: string) => sql`${sql.literal(column)} >= ${since} AND ${sql.literal(column)} < s.oldest`
     const floor = Snowflake.floorAt(from.millis - lookBackMillis)
-    return sql<StreamEventRow & { oldest: bigint; next: bigint; now: number }>`
+    return sql<StreamEventRow & { oldest: bigint; next: bigint; now: number; restoredAt: bigint }>`
       WITH s AS MATERIALIZED (SELECT pg_snapshot_xmin(pg_current_snapshot()) AS oldest), authors AS MATERIALIZED (
         SELECT followee AS author FROM follows WHERE follower = ${account} AND active UNION ALL SELECT ${account}
       ), tags AS MATERIALIZED (
@@ -95,7 +96,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
         WHERE (arrived, kind, id) > (${since}, ${from.kind}::int, ${from.id}::bigint)
         GROUP BY arrived, kind, id ORDER BY arrived, kind, id LIMIT ${limit}
       )
-      SELECT snap.oldest, snap.next, snap.millis AS now, page.kind, page.id, page.arrived::text::bigint AS transaction, page.millis
+      SELECT snap.oldest, snap.next, snap.millis AS now, page.kind, page.id, page.arrived::text::bigint AS transaction, page.millis,
+        ${sql.literal(Moments.millisOf("restoredAt"))} AS "restoredAt"
       FROM (SELECT ${sql.literal(snapshotColumns)}) snap LEFT JOIN page ON true
       ORDER BY page.arrived, page.kind, page.id`
   }
@@ -105,8 +107,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
 
   const after = (account: AccountId, from: Position, limit: number) =>
     Effect.map(rows(account, from, limit), (found): StreamEventPage | undefined => {
-      const { next, now, oldest } = found[0]!
-      if (!isReadable(from, { oldest, next, millis: now })) return undefined
+      const { next, now, oldest, restoredAt } = found[0]!
+      // A position from before a restore counts the transactions of another server.
+      if (from.millis < restoredAt || !isReadable(from, { oldest, next, millis: now })) return undefined
       const events = found[0]!.id === null ? [] : found.map(eventOf)
       const more = events.length === limit
       const safePosition = positionAt({ oldest, next, millis: now })

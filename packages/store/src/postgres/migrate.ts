@@ -80,7 +80,12 @@ const migrations = {
 
 const table = "rookery_migrations"
 
-const run = Migrator.make({})({ table, loader: Migrator.fromRecord(migrations) })
+/** Runs the missing migrations up to `last`. The caller holds `schemaLock`. */
+export const migrateTo = (last: string) =>
+  Migrator.make({})({ table, loader: Migrator.fromRecord(Object.fromEntries(Object.entries(migrations).filter(([name]) => name <= last))) })
+
+/** Whether this program has the migration with this name. */
+export const isKnownSchema = (name: string): boolean => Object.hasOwn(migrations, name)
 
 /** Name of the newest migration that this program knows. */
 const newest = Object.keys(migrations).sort().at(-1)!
@@ -88,7 +93,7 @@ const newest = Object.keys(migrations).sort().at(-1)!
 const nameOf = (id: number, name: string): string => `${String(id).padStart(4, "0")}_${name}`
 
 /** Reads the name of the database's newest migration, such as `0030_ends`. Undefined for an empty database. */
-const schemaOf = Effect.gen(function*() {
+export const schemaOf = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const [found] = yield* sql<{ exists: boolean }>`SELECT to_regclass(${table}) IS NOT NULL AS exists`
   if (found?.exists !== true) return undefined
@@ -131,8 +136,9 @@ export const migrate = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const found = yield* schemaOf
   if (found !== undefined && found > newest) return []
-  const locked = Effect.andThen(sql`SELECT pg_advisory_xact_lock(${schemaLock})`, run)
-  const completed = yield* sql.withTransaction(locked)
+  const locked = Effect.andThen(sql`SELECT pg_advisory_xact_lock(${schemaLock})`, migrateTo(newest))
+  // A start with nothing to migrate must not wait for a backup, which holds the lock.
+  const completed = found === newest ? [] : yield* sql.withTransaction(locked)
   yield* ensurePartitions
   return completed
 })

@@ -216,3 +216,15 @@ export const index = <E>(
     }
     return { posts, more: true }
   })
+
+/**
+ * Replaces the transaction ids of another server after a restore. Changes that are not indexed yet get small ids, which every server has passed.
+ * Half a step shares one id, since the index moves on only if a step sees two.
+ */
+export const renumberChanges = (sql: SqlClient.SqlClient) =>
+  sql`
+    WITH progress AS (UPDATE search_progress SET changes_from = '1')
+    UPDATE post_changes c SET arrived = n.arrived::text::xid8 FROM (
+      SELECT id, CASE WHEN arrived < changes_from THEN 0 ELSE 1 + row_number() OVER (ORDER BY arrived DESC) / ${stepMax / 2}::int END AS arrived
+      FROM post_changes, search_progress
+    ) n WHERE n.id = c.id`

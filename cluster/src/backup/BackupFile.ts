@@ -1,0 +1,130 @@
+/**
+ * The file of a backup: lines of text, compressed with Zstandard. Each line has a kind, a name and data, with tabs between them.
+ *
+ *     rookery-backup  1       the header as JSON
+ *     rows            TABLE   a batch of rows as JSON
+ *     picture         KEY     the object in base64
+ *     end             sha256  the hash of all lines before
+ */
+import * as NodeStream from "@effect/platform-node/NodeStream"
+import * as Media from "@rookery/domain/Media"
+import { reasonOf } from "@rookery/observe/reasonOf"
+import { Layout, type Rows } from "@rookery/store/postgres/backup/layout"
+import { Effect, Schema, Stream } from "effect"
+import { createHash } from "node:crypto"
+import { createReadStream } from "node:fs"
+import { stat } from "node:fs/promises"
+import { createZstdCompress, createZstdDecompress } from "node:zlib"
+import { AdminError } from "../admin/AdminError.ts"
+
+const MAGIC = "rookery-backup"
+const FORMAT = "1"
+/** Most lines have about 1 MB. The limit keeps a damaged file from filling the memory. */
+const LINE_BYTES_MAX = 256 * 2 ** 20
+const CHUNK_BYTES = 2 ** 18
+
+const Header = Schema.Struct({ createdAt: Schema.String, hasPictures: Schema.Boolean, layout: Layout })
+export type Header = typeof Header.Type
+
+export type Entry =
+  | { readonly kind: "header"; readonly header: Header }
+  | { readonly kind: "rows" } & Rows
+  | { readonly kind: "picture"; readonly key: string; readonly bytes: Buffer }
+
+const fieldsOf = (entry: Entry): ReadonlyArray<string> => {
+  switch (entry.kind) {
+    case "header":
+      return [MAGIC, FORMAT, JSON.stringify(entry.header)]
+    case "rows":
+      return [entry.kind, entry.table, entry.json]
+    case "picture":
+      return [entry.kind, entry.key, entry.bytes.toString("base64")]
+  }
+}
+
+const lineOf = (fields: ReadonlyArray<string>): Buffer => Buffer.from(`${fields.join("\t")}\n`)
+
+/** Returns the bytes of a file with these entries. The header must be the first. */
+export const encode = <E, R>(entries: Stream.Stream<Entry, E, R>): Stream.Stream<Uint8Array, E | AdminError, R> =>
+  Stream.suspend(() => {
+    const hash = createHash("sha256")
+    return entries.pipe(
+      Stream.map((entry) => lineOf(fieldsOf(entry))),
+      Stream.tap((line) => Effect.sync(() => hash.update(line))),
+      Stream.concat(Stream.sync(() => lineOf(["end", "sha256", hash.digest("hex")]))),
+      NodeStream.pipeThroughDuplex({
+        evaluate: () => createZstdCompress({ chunkSize: CHUNK_BYTES }),
+        onError: (cause) => new AdminError({ message: `the backup cannot be compressed: ${reasonOf(cause)}` })
+      })
+    )
+  })
+
+/** Yields each complete line with its line break. */
+async function* linesOf(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  let parts: Array<Buffer> = []
+  let bytes = 0
+  for await (let chunk of chunks) {
+    for (let end = chunk.indexOf("\n"); end !== -1; end = chunk.indexOf("\n")) {
+      yield Buffer.concat([...parts, chunk.subarray(0, end + 1)])
+      chunk = chunk.subarray(end + 1)
+      parts = []
+      bytes = 0
+    }
+    parts.push(chunk)
+    bytes += chunk.length
+    if (bytes > LINE_BYTES_MAX) throw new Error("a line is too long")
+  }
+}
+
+const decodeHeader = Schema.decodeSync(Schema.fromJsonString(Header))
+
+async function* entriesOf(lines: AsyncIterable<Buffer>): AsyncGenerator<Entry> {
+  const hash = createHash("sha256")
+  let header: Header | undefined
+  for await (const line of lines) {
+    const [kind, name = "", data = ""] = line.toString("utf8", 0, line.length - 1).split("\t", 3)
+    if (header === undefined) {
+      if (kind !== MAGIC) throw new Error("it has no header")
+      if (name !== FORMAT) throw new AdminError({ message: "a newer Rookery wrote this backup: restore it with that version" })
+      header = decodeHeader(data)
+      yield { kind: "header", header }
+    } else if (kind === "rows" && header.layout.tables.some((table) => table.name === name)) yield { kind, table: name, json: data }
+    else if (kind === "picture" && Media.isKey(name)) yield { kind, key: name, bytes: Buffer.from(data, "base64") }
+    else if (kind === "end" && data === hash.digest("hex")) return
+    else throw new Error(kind === "end" ? "its checksum is wrong" : "it has an invalid line")
+    hash.update(line)
+  }
+  throw new Error("its end is missing")
+}
+
+async function* decompressed(path: string, onProgress: (share: number) => void): AsyncGenerator<Buffer> {
+  const { size } = await stat(path)
+  const file = createReadStream(path, { highWaterMark: CHUNK_BYTES })
+  const plain = file.pipe(createZstdDecompress({ chunkSize: CHUNK_BYTES }))
+  file.once("error", (error) => plain.destroy(error))
+  try {
+    for await (const chunk of plain) {
+      onProgress(file.bytesRead / size)
+      yield chunk
+    }
+  } finally {
+    file.destroy()
+  }
+}
+
+/** Reads the entries. If the file is damaged, the stream fails, at the latest at its end. */
+export const read = (path: string, onProgress: (share: number) => void): Stream.Stream<Entry, AdminError> =>
+  Stream.suspend(() =>
+    Stream.fromAsyncIterable(entriesOf(linesOf(decompressed(path, onProgress))), (cause) => {
+      if (cause instanceof AdminError) return cause
+      const problem = cause instanceof Error && "syscall" in cause ? "cannot be read" : "is damaged, or is not a backup of Rookery"
+      return new AdminError({ message: `${path} ${problem}: ${reasonOf(cause)}` })
+    }))
+
+/** Reads the whole file and compares its checksum. Returns its header. */
+export const check = (path: string, onProgress: (share: number) => void): Effect.Effect<Header, AdminError> =>
+  read(path, onProgress).pipe(
+    Stream.filter((entry) => entry.kind === "header"),
+    Stream.runCollect,
+    Effect.map(([first]) => first!.header)
+  )

@@ -1,0 +1,17 @@
+/** Times of an operator's actions that make older copies of data invalid. They are in `cluster_settings`, as milliseconds since 1970. */
+import type { SqlClient } from "effect/sql"
+
+/** `restoredAt` ends older cursors of streams. `timelinesRebuiltAt` ends older snapshots of author feed caches, and timelines in memory. */
+type Moment = "restoredAt" | "timelinesRebuiltAt"
+
+/** SQL for the clock of the database. */
+export const nowMillis = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint"
+
+/** SQL for the latest time at which it happened; 0 if it never did. */
+export const millisOf = (moment: Moment): string => `coalesce((SELECT value::bigint FROM cluster_settings WHERE name = '${moment}'), 0)`
+
+/** Records that it happens now. */
+export const record = (sql: SqlClient.SqlClient, moment: Moment) =>
+  sql`
+    INSERT INTO cluster_settings (name, value) VALUES (${moment}, ${sql.literal(nowMillis)}::text)
+    ON CONFLICT (name) DO UPDATE SET value = excluded.value`

@@ -1,0 +1,56 @@
+/** Backs up and restores the single process with its embedded database, as an operator does. */
+import { assert, describe, it } from "@effect/vitest"
+import { Effect } from "effect"
+import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { ask, makeToken, startOne } from "./one.ts"
+import { typeAt, upload } from "./pictures.ts"
+import * as program from "./program.ts"
+
+describe("a backup of the running server", () => {
+  it.live("brings back posts, pictures and tokens; a restore that is refused or fails changes nothing", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const folder = yield* program.folder
+      const [dataDir, file] = [join(folder, "data"), join(folder, "backup")]
+      const rookery = Effect.fnUntraced(function*(args: ReadonlyArray<string>, code: number, says: RegExp, env: Record<string, string> = {}) {
+        const ended = yield* program.run("rookery", args, { DATA_DIR: dataDir, ...env })
+        assert.match(ended.output, says)
+        assert.strictEqual(ended.code, code, ended.output)
+      })
+      yield* rookery(["backup", file], 1, /has no database/)
+      assert.isFalse(existsSync(file))
+
+      const { one, url } = yield* startOne(dataDir)
+      const token = yield* makeToken({ DATA_DIR: dataDir }, "ada")
+      const homeAt = (base: string) =>
+        Effect.map(ask(`${base}/api/v1/timelines/home`, token), ({ body }) => (body as Array<{ content: string }>).map(({ content }) => content))
+      const picture = yield* upload(url, token)
+      yield* ask(`${url}/api/v1/statuses`, token, { "status": "saved", "media_ids[]": picture.id })
+      yield* rookery(["backup", file], 1, /lacks 2 files of pictures that were not found/, { MEDIA_FOLDER: join(dataDir, "wrong") })
+      yield* rookery(["backup", file], 0, /wrote and checked .* 2 files of pictures/)
+      assert.sameMembers(readdirSync(folder), ["backup", "data"])
+      assert.strictEqual(statSync(file).mode & 0o777, 0o600)
+      yield* ask(`${url}/api/v1/statuses`, token, { status: "lost" })
+      assert.lengthOf(yield* homeAt(url), 2)
+
+      yield* rookery(["restore", file, "--replace"], 1, /stop all its processes/)
+      one.kill("SIGTERM")
+      yield* one.ended
+      yield* rookery(["restore", file], 1, /not empty/)
+
+      // A file takes the place of the picture's folder. So this restore fails after it has replaced all tables.
+      const path = new URL(picture.url).pathname
+      const blocked = join(folder, "blocked")
+      mkdirSync(blocked)
+      writeFileSync(join(blocked, path.split("/")[2]!), "")
+      yield* rookery(["restore", file, "--replace"], 1, /MediaStore.put/, { MEDIA_FOLDER: blocked })
+      yield* rookery(["accounts", "list"], 0, /ada +2 /)
+
+      rmSync(join(dataDir, "media"), { recursive: true })
+      yield* rookery(["restore", file, "--replace"], 0, /restored/)
+      const again = yield* startOne(dataDir)
+      yield* ask(`${again.url}/api/v1/statuses`, token, { status: "new" })
+      assert.deepStrictEqual(yield* homeAt(again.url), ["<p>new</p>", "<p>saved</p>"])
+      assert.strictEqual(yield* typeAt(again.url + path), "200 image/webp")
+    })), 240_000)
+})
