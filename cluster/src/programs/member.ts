@@ -14,6 +14,7 @@ import * as Storage from "../layers/Storage.ts"
 import * as derive from "./derive.ts"
 import * as logs from "./logs.ts"
 import { announceReady } from "./main.ts"
+import * as signals from "./signals.ts"
 
 /** Time limit for joining the cluster after Postgres answers. */
 const REGISTER_LIMIT_S = 30
@@ -63,6 +64,7 @@ export const run = <E>(
     }))
     const others = yield* OtherDatacenters.make(configuration, storage.processName, storage.retryPolicy)
     const readiness = yield* Effect.provideContext(serve(others), infrastructure)
+    yield* signals.start(configuration, [kind])
     yield* Layer.build(OpsServer.layer({ ...configuration, readiness }))
     yield* Effect.logInfo(Logs.names.ready).pipe(Effect.annotateLogs({ kind, address: addressOf(configuration) }))
     yield* announceReady

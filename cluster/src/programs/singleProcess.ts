@@ -24,6 +24,7 @@ import * as derive from "./derive.ts"
 import { serveClients } from "./serveClients.ts"
 import { announceReady } from "./main.ts"
 import * as migrate from "./migrate.ts"
+import * as signals from "./signals.ts"
 import { welcome } from "./welcome.ts"
 
 const nameOf = (configuration: derive.WithPorts): string => processName.make("one", "alone", derive.opsUrl(configuration))
@@ -77,6 +78,7 @@ export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boo
       Effect.provideContext(infrastructure),
       Effect.provideContext(actors)
     )
+    yield* signals.start(configuration, ["front", "runner"])
     yield* Layer.build(OpsServer.layer({ ...configuration, readiness: listening.readiness }))
     const url = derive.urlOf(configuration.host, listening.port)
     if (isEmbedded) yield* noteWhere(configuration.dataDir, { pid: process.pid, postgresUrl, url })

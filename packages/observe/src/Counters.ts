@@ -26,6 +26,7 @@ export interface Histogram {
 /** A metric with labels. `at` returns the counter for a combination of label values. Call it once if the labels are fixed. */
 export interface Family<M> {
   readonly at: (...values: ReadonlyArray<string>) => M
+  readonly all: () => ReadonlyArray<M>
 }
 
 /** Most combinations of label values in one family. Later ones are counted as `other`. */
@@ -76,7 +77,7 @@ const familyOf = <M extends Counter | Gauge | Histogram>(entry: Registered, make
     const rest = values.map(() => "other")
     return members.get(rest.join("\u0000"))?.metric ?? add(rest.join("\u0000"), rest)
   }
-  return { at }
+  return { at, all: () => Array.from(members.values(), ({ metric }) => metric) }
 }
 
 const makeCounter = (): Counter => ({ value: 0 })
@@ -130,3 +131,6 @@ export const gaugeValue = (gauge: Gauge): number => {
   for (const read of gauge.readers) value += read()
   return value
 }
+
+/** The sum of a counter over all its labels. */
+export const total = (family: Family<Counter>): number => family.all().reduce((sum, { value }) => sum + value, 0)

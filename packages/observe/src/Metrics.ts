@@ -4,6 +4,26 @@ import { counter, counters, gauge, gauges, histogram, histograms } from "./Count
 const sizes = [1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1_024, 2_048, 4_096]
 const seconds = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]
 
+// The process
+export const processRole = gauges("rookery_process_role", "1 for each role of this process: front, runner", ["role"])
+export const processStart = gauge("rookery_process_start_time_seconds", "When this process started, in Unix time")
+export const cpuSeconds = counter("rookery_process_cpu_seconds_total", "CPU time of all threads")
+export const memoryBytes = gauge("rookery_process_memory_bytes", "Resident memory")
+export const heapBytes = gauge("rookery_process_heap_bytes", "Used part of the JavaScript heap")
+export const heapBytesMax = gauge("rookery_process_heap_limit_bytes", "Size of the JavaScript heap at which the process crashes")
+export const busySeconds = counter("rookery_event_loop_busy_seconds_total", "Time in which the event loop did not wait")
+export const eventLoopDelay = histogram("rookery_event_loop_delay_seconds", "How late a timer runs; new requests wait as long", seconds)
+export const gcSeconds = histogram("rookery_gc_pause_seconds", "Pauses for garbage collection", seconds)
+export const frontsNeeded = gauge("rookery_fronts_needed", "Fronts that the load of this process needs; add up all processes")
+export const runnersNeeded = gauge("rookery_runners_needed", "Runners that the load of this process needs; add up all processes")
+
+// Postgres
+export const postgresOperations = counters("rookery_postgres_operations_total", "Operations on Postgres that ended", ["operation"])
+export const postgresSeconds = counters("rookery_postgres_seconds_total", "Time of these operations, with waits for a connection", ["operation"])
+export const postgresActive = gauge("rookery_postgres_operations_active", "Operations that run or wait for a connection")
+export const poolConnectionsMax = gauge("rookery_postgres_pool_size", "Most connections in the pool of this process")
+export const poolWaitSeconds = counter("rookery_postgres_pool_wait_seconds_total", "Estimated time that operations waited for a connection")
+
 // Fan-out
 export const deliveries = counter("rookery_deliveries_total", "Posts added to home timelines in memory")
 export const deliveryBatches = counter("rookery_delivery_batches_total", "Messages sent to timeline shards by fan-out")
@@ -51,6 +71,8 @@ export const streamsDropped = counters("rookery_streams_dropped_total", "Streams
 // Front
 export const httpRequests = counters("rookery_http_requests_total", "HTTP requests answered", ["route", "status"])
 export const httpSeconds = histograms("rookery_http_seconds", "Time to answer an HTTP request", ["route"], seconds)
+export const httpActive = gauge("rookery_http_requests_active", "HTTP requests that have arrived and have no answer yet")
+export const httpWaiting = gauge("rookery_http_requests_waiting", "Active HTTP requests that wait for the start of their batch")
 export const rateLimited = counters("rookery_rate_limited_total", "Requests refused by rate limits", ["class", "limit"])
 export const overloadLevel = gauge("rookery_overload_level", "Level of overload of this front: 0 normal, 1 saving, 2 reduced, 3 core")
 export const overloadRefused = counters("rookery_overload_refused_total", "Requests refused because the front was overloaded", ["priority"])

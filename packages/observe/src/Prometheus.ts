@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import { PrometheusMetrics } from "effect/observability"
 import * as Counters from "./Counters.ts"
+import * as ProcessMetrics from "./ProcessMetrics.ts"
 
 /** The content type of the rendered text. */
 export const contentType = "text/plain; version=0.0.4; charset=utf-8"
@@ -53,7 +54,7 @@ const familyLines = (metric: Counters.Registered): Array<string> => {
 export const renderOwn = (): string => `${Array.from(Counters.registered()).flatMap(familyLines).join("\n")}\n`
 
 /** Renders all metrics, for `/metrics`. */
-export const render: Effect.Effect<string> = Effect.map(
-  PrometheusMetrics.format(),
-  (effects) => renderOwn() + effects
-)
+export const render: Effect.Effect<string> = Effect.map(PrometheusMetrics.format(), (effects) => {
+  ProcessMetrics.refresh()
+  return renderOwn() + effects
+})

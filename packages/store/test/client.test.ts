@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Cause, Effect, Exit } from "effect"
+import * as Metrics from "@rookery/observe/Metrics"
+import { Cause, Effect, Exit, Fiber } from "effect"
 import { SqlClient, SqlError } from "effect/sql"
 import { operation } from "../src/postgres/statement.ts"
 import { StoreError } from "../src/StoreError.ts"
@@ -38,4 +39,21 @@ describe("a transaction with a lost connection", () => {
       const exit = yield* Effect.exit(sql.withTransaction(Effect.die("a mistake")))
       assert.isTrue(Exit.isFailure(exit) && Cause.hasDies(exit.cause))
     }).pipe(Effect.provide(layer)))
+})
+
+describe("the metrics of the pool", () => {
+  it.live("count waits only while more operations run than it has connections, and forget interrupted ones", () =>
+    Effect.gen(function*() {
+      const { poolConnectionsMax, poolWaitSeconds, postgresActive } = Metrics
+      const [active, waited] = [postgresActive.value, poolWaitSeconds.value]
+      poolConnectionsMax.value = active + 1
+      yield* Effect.addFinalizer(() => Effect.sync(() => void (poolConnectionsMax.value = 0)))
+      yield* operation("test", Effect.sleep(2))
+      assert.strictEqual(poolWaitSeconds.value, waited)
+      const endless = yield* Effect.forkChild(operation("test", Effect.never), { startImmediately: true })
+      yield* operation("test", Effect.sleep(2))
+      assert.isAbove(poolWaitSeconds.value, waited)
+      yield* Fiber.interrupt(endless)
+      assert.strictEqual(postgresActive.value, active)
+    }))
 })

@@ -2,6 +2,7 @@
  * Tracks active requests, from the arrival of the headers until the client has read the answer. A request takes one of the front's slots
  * only when its body has arrived, so slow clients hold none. Each address and each account has its own limit.
  */
+import * as Metrics from "@rookery/observe/Metrics"
 import * as Outages from "@rookery/observe/Outages"
 import type { ServerResponse } from "node:http"
 import type { FrontLimits } from "../Settings.ts"
@@ -115,6 +116,7 @@ export const make = (limits: FrontLimits, peers: Peers): ActiveRequests => {
     open: (peer, millisMax) => {
       const entry: Entry = { peer, millisMax, since: performance.now(), hasSlot: false, bodyBytes: 0, account: 0, onTimeout: nothing, interrupt: nothing }
       entries.add(entry)
+      Metrics.httpActive.value++
       return entry
     },
     takeBytes: (entry, bytes) => {
@@ -141,6 +143,7 @@ export const make = (limits: FrontLimits, peers: Peers): ActiveRequests => {
     },
     close: (entry, response, streamed) => {
       if (!entries.delete(entry)) return
+      Metrics.httpActive.value--
       forget(entry)
       if (entry.hasSlot) slotsUsed--
       bodyBytes -= entry.bodyBytes

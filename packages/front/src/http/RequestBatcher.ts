@@ -3,6 +3,7 @@
  * of them costs less. A request waits until enough time has passed since the last batch. On a quiet front it starts at once. Network cards
  * delay interrupts for the same reason (Mogul and Ramakrishnan, Eliminating Receive Livelock, 1997).
  */
+import * as Metrics from "@rookery/observe/Metrics"
 
 /** Up to this many active requests, no request waits. A client that sends one request after the other loses no time. */
 const quietMax = 4
@@ -26,11 +27,13 @@ export const make = (interval: () => number): RequestBatcher => {
   const startAll = (): void => {
     const all = waiting
     waiting = []
+    Metrics.httpWaiting.value -= all.length
     startedAt = performance.now()
     for (const begin of all) begin()
   }
   return (begin) => {
     waiting.push(begin)
+    Metrics.httpWaiting.value++
     // The first request of this batch has set the timer.
     if (waiting.length > 1) return
     const left = startedAt + interval() - performance.now()

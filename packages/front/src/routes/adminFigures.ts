@@ -25,12 +25,12 @@ const membersOf = (name: string) => {
 
 /** Adds up the histograms of all routes. */
 const answerSeconds = (): Spread => {
-  const histograms = membersOf("rookery_http_seconds").flatMap(({ metric }) => "buckets" in metric ? [metric] : [])
+  const histograms = Metrics.httpSeconds.all()
   const bounds = histograms[0]?.bounds ?? []
   return { bounds, buckets: Array.from({ length: bounds.length + 1 }, (_, i) => histograms.reduce((sum, { buckets }) => sum + buckets[i]!, 0)) }
 }
 
-const sumOf = (name: string, isCounted: (labels: ReadonlyArray<string>) => boolean = () => true): number =>
+const sumOf = (name: string, isCounted: (labels: ReadonlyArray<string>) => boolean): number =>
   membersOf(name).reduce((sum, { metric, values }) => "value" in metric && isCounted(values) ? sum + metric.value : sum, 0)
 
 const figures = () => {
@@ -38,9 +38,9 @@ const figures = () => {
   return {
     started_at: startedAt,
     at: new Date().toISOString(),
-    requests: sumOf("rookery_http_requests_total"),
+    requests: Counters.total(Metrics.httpRequests),
     failed_requests: sumOf("rookery_http_requests_total", ([, status = ""]) => status.startsWith("5")),
-    refused_requests: sumOf("rookery_rate_limited_total"),
+    refused_requests: Counters.total(Metrics.rateLimited),
     answer_seconds: answerSeconds(),
     streams: Counters.gaugeValue(Metrics.streams),
     stream_events: Metrics.streamEvents.value,

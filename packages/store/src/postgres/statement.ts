@@ -5,6 +5,7 @@ import * as Outages from "@rookery/observe/Outages"
 import { type Cause, Effect, Result, Schedule } from "effect"
 import type { SqlError } from "effect/sql"
 import { StoreError } from "../StoreError.ts"
+import { measured } from "./poolMetrics.ts"
 
 /** Creates an array parameter with an explicit type. Postgres cannot infer the type of an empty array, or of one with only nulls. */
 const array = (oid: number) => (values: ReadonlyArray<unknown>): PgTypes.Parameter =>
@@ -55,6 +56,7 @@ export const operation = <A, R>(
   Effect.suspend(() =>
     effect.pipe(
       Effect.retry({ while: isContention, times: retriesMax, schedule: backoff }),
+      measured(name),
       Effect.tap(answered),
       Effect.timeout(millisMax()),
       Effect.mapError(storeError(name))

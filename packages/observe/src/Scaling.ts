@@ -1,0 +1,68 @@
+/**
+ * Computes how many processes the load of this one needs. The sum over all fronts is the number of fronts to run, and likewise for runners.
+ * So no process must know the others (docs/decisions/0164).
+ */
+import { Effect, Schedule, type Scope } from "effect"
+import * as Counters from "./Counters.ts"
+import * as Metrics from "./Metrics.ts"
+
+/** The share of its capacity that a process should use. If one of three fails, the other two then use 90 %. */
+const targetShare = 0.6
+const sampleMillis = 1_000
+const windowMillis = 30_000
+/** Refusals multiply the need by this at most. Clients repeat refused requests, so their number overstates the demand. */
+const demandMax = 4
+
+/** What a process did during `millis`. */
+export interface Work {
+  readonly millis: number
+  /** Time in which the event loop did not wait. Unlike CPU time, it leaves out other threads, which do not limit the process. */
+  readonly busyMillis: number
+  /** All HTTP requests, and those of them that were refused because of overload. */
+  readonly requests: number
+  readonly refused: number
+}
+
+/** A young process counts as idle before its start. Otherwise filling its caches would ask for yet another process. */
+const busyShare = ({ busyMillis, millis }: Work): number => busyMillis / Math.max(millis, windowMillis)
+
+/** Fronts needed for this work. `streamShare` is the number of open streams divided by their limit. */
+export const frontsFor = (work: Work, streamShare: number): number => {
+  const demand = work.refused === 0 ? 1 : Math.min(demandMax, work.requests / Math.max(1, work.requests - work.refused))
+  return Math.max(busyShare(work) * demand, streamShare) / targetShare
+}
+
+/** Runners needed for this work. `onlineShare` is the number of connected people divided by the limit of timelines in memory. */
+export const runnersFor = (work: Work, onlineShare: number): number => Math.max(busyShare(work), onlineShare) / targetShare
+
+const workSinceStart = (): Work => ({
+  millis: performance.now(),
+  busyMillis: performance.eventLoopUtilization().active,
+  requests: Counters.total(Metrics.httpRequests),
+  refused: Counters.total(Metrics.overloadRefused)
+})
+
+const between = (from: Work, to: Work): Work => ({
+  millis: to.millis - from.millis,
+  busyMillis: to.busyMillis - from.busyMillis,
+  requests: to.requests - from.requests,
+  refused: to.refused - from.refused
+})
+
+const report = (gauge: Counters.Gauge, neededFor: (work: Work) => number): Effect.Effect<void, never, Scope.Scope> => {
+  const samples: Array<Work> = []
+  return Effect.sync(() => {
+    const now = workSinceStart()
+    if (samples.length > windowMillis / sampleMillis) samples.shift()
+    samples.push(now)
+    gauge.value = neededFor(between(samples[0]!, now))
+  }).pipe(Effect.repeat(Schedule.spaced(sampleMillis)), Effect.forkScoped, Effect.asVoid)
+}
+
+/** Updates `rookery_fronts_needed` until the scope closes. */
+export const reportFront = (streamsMax: number): Effect.Effect<void, never, Scope.Scope> =>
+  report(Metrics.frontsNeeded, (work) => frontsFor(work, Counters.gaugeValue(Metrics.streams) / streamsMax))
+
+/** Updates `rookery_runners_needed` until the scope closes. */
+export const reportRunner = (timelinesMax: number): Effect.Effect<void, never, Scope.Scope> =>
+  report(Metrics.runnersNeeded, (work) => runnersFor(work, Counters.gaugeValue(Metrics.sessions) / timelinesMax))
