@@ -2,8 +2,9 @@
 import * as RequestLimits from "@rookery/domain/RequestLimits"
 import { reservedByDefault } from "@rookery/domain/Usernames"
 import { isIP } from "node:net"
+import { logs } from "./LogSettings.ts"
 import { media } from "./MediaSettings.ts"
-import { boolean, integer, list, optional, oneOf, origin, prime, type Setting, fraction, text, url } from "./Setting.ts"
+import { boolean, integer, list, optional, origin, prime, type Setting, fraction, text, url } from "./Setting.ts"
 
 const hostPattern = /^[A-Za-z0-9.:_-]+$/
 const aHost = { allowed: "a host name or an address to listen on", pattern: hostPattern, lengthMax: 255 }
@@ -303,17 +304,6 @@ const graph = {
   graphFollowsMax: integer("GRAPH_FOLLOWS_MAX", 1_000, 1_000_000_000, {
     fallback: 20_000_000,
     doc: "Most follows for which a runner computes influence and communities. Each million takes up to 70 MB of memory meanwhile"
-  })
-}
-
-const logs = {
-  logLevel: oneOf("LOG_LEVEL", ["All", "Trace", "Debug", "Info", "Warn", "Error", "Fatal", "None"], {
-    fallback: "Info",
-    doc: "The lowest level that is logged"
-  }),
-  logFormat: oneOf("LOG_FORMAT", ["auto", "pretty", "json"], {
-    fallback: "auto",
-    doc: "Format of log lines: pretty for people, or json. With auto, it is pretty on a terminal and json elsewhere"
   })
 }
 

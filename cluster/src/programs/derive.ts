@@ -143,6 +143,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   reservedUsernames: configuration.reservedUsernames,
   passwordGrant: configuration.passwordGrant ?? false,
   mail: mailOf(configuration),
+  accessLog: configuration.accessLog,
   trustedProxies: configuration.trustedProxies,
   exemptAddresses: configuration.rateLimitExempt.filter(isAddress),
   exemptAccounts: configuration.rateLimitExempt.filter((item) => !isAddress(item)),

@@ -9,7 +9,7 @@ const STOP_LIMIT_MS = 20_000
 
 /**
  * Runs `program`. The exit code is 0 if it ends or is stopped, and 1 if it fails.
- * Tracing is off, since nothing exports spans. Effect would create one for each actor message and each SQL statement.
+ * Effect would create a span for each actor message and each SQL statement. So its tracing is off, except for sampled requests (observe/Tracing.ts).
  */
 export const run = <E>(program: Effect.Effect<unknown, E>): void => {
   stopWithParent()

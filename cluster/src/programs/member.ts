@@ -11,6 +11,7 @@ import * as OpsServer from "../layers/OpsServer.ts"
 import * as OtherDatacenters from "../layers/OtherDatacenters.ts"
 import * as processName from "../layers/processName.ts"
 import * as Storage from "../layers/Storage.ts"
+import * as TraceExport from "../layers/TraceExport.ts"
 import * as derive from "./derive.ts"
 import * as logs from "./logs.ts"
 import { announceReady } from "./main.ts"
@@ -53,6 +54,7 @@ export const run = <E>(
   serve: (others: OtherDatacenters.OtherDatacenters) => Effect.Effect<Effect.Effect<Dependencies.State>, E, Infrastructure | Scope.Scope>
 ) => {
   const life = Effect.gen(function*() {
+    yield* TraceExport.start(configuration, { serviceName: `rookery-${kind}`, serviceVersion: derive.version })
     const registered = Latch.makeUnsafe()
     const storage = yield* storageOptions(configuration, kind)
     yield* Effect.logInfo(Logs.names.starting).pipe(Effect.annotateLogs({ kind, address: addressOf(configuration) }))

@@ -17,6 +17,8 @@ import * as OpsServer from "../layers/OpsServer.ts"
 import * as OtherDatacenters from "../layers/OtherDatacenters.ts"
 import * as processName from "../layers/processName.ts"
 import * as Storage from "../layers/Storage.ts"
+import * as TracedActors from "../layers/TracedActors.ts"
+import * as TraceExport from "../layers/TraceExport.ts"
 import * as WebApp from "../layers/WebApp.ts"
 import { withPorts } from "../local/freePort.ts"
 import * as SingleProcessFile from "../local/SingleProcessFile.ts"
@@ -56,12 +58,13 @@ export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boo
   Effect.gen(function*() {
     const configuration = yield* withPorts(given)
     yield* migrate.on(postgresUrl, derive.retryPolicy(configuration), configuration.shardsPerGroup, refuseNewerSchema)
+    yield* TraceExport.start(configuration, { serviceName: "rookery", serviceVersion: derive.version })
     const infrastructure = yield* Layer.build(layerInfrastructure(configuration, postgresUrl))
     const others = yield* OtherDatacenters.make(configuration, nameOf(configuration), derive.retryPolicy(configuration))
     const replication = yield* Effect.provideContext(others.replication, infrastructure)
     const actors = yield* Layer.build(
       Layer.mergeAll(
-        Entities.layer(derive.entities(configuration), replication),
+        Layer.provide(Entities.layer(derive.entities(configuration), replication), TracedActors.layer),
         Housekeeping.layer(configuration),
         MediaHousekeeping.layer,
         Archive.layer(configuration),

@@ -2,6 +2,7 @@
 import { AccountId } from "@rookery/domain/Ids"
 import { visibilityNumber } from "@rookery/domain/Post"
 import * as FollowerSet from "@rookery/fanout/FollowerSet"
+import * as Tracing from "@rookery/observe/Tracing"
 import { Author } from "@rookery/protocol/Author"
 import { kinds } from "@rookery/protocol/DeliveryBatch"
 import { AuthorStore } from "@rookery/store/AuthorStore"
@@ -24,7 +25,7 @@ export const AuthorLive = (runner: Runner, publishing: Publishing) =>
       const driveLater = (row: Parameters<typeof FanoutDriver.drive>[3]) =>
         Effect.sync(() =>
           runner.runFork(
-            Effect.catch(FanoutDriver.drive(runner, state, authors, row), (error) =>
+            Effect.catch(FanoutDriver.drive(runner, state, authors, row).pipe(Tracing.span("fan-out")), (error) =>
               Effect.logDebug("a fan-out failed; the outbox will retry it", error))
           )
         )

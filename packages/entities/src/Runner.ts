@@ -10,6 +10,7 @@ import * as WindowSlab from "@rookery/domain/WindowSlab"
 import * as FollowGraph from "@rookery/graph/FollowGraph"
 import type { FolloweesElsewhere } from "@rookery/graph/RemoteFollowees"
 import { pauses } from "@rookery/observe/Metrics"
+import * as Tracing from "@rookery/observe/Tracing"
 import { Author } from "@rookery/protocol/Author"
 import * as Batcher from "@rookery/protocol/Batcher"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
@@ -85,7 +86,7 @@ export interface Runner {
   readonly authorsPosted: (posts: ReadonlyArray<Invalidations.NewPost>) => Effect.Effect<void>
   /** Tells the fronts that a bulk import may have changed anything. */
   readonly imported: Effect.Effect<void>
-  /** Runs work that continues after its actor has stopped. It ends with the runner. */
+  /** Runs work that continues after its actor has stopped. It ends with the runner, and stays in the caller's trace. */
   readonly runFork: (effect: Effect.Effect<void>) => void
   readonly now: () => number
 }
@@ -133,7 +134,9 @@ export const make = (settings: Settings, followeesElsewhere?: FolloweesElsewhere
     const outbox = yield* OutboxStore
     const directory = yield* ShardDirectory.make
     const actors = yield* makeActors
-    const runFork: Runner["runFork"] = yield* FiberSet.makeRuntime<never, void, never>()
+    // Delivery queues serve all authors for as long as posts come, so they must not join the trace of the first.
+    const runUntraced = yield* FiberSet.makeRuntime<never, void, never>()
+    const runFork: Runner["runFork"] = (effect) => runUntraced(Tracing.under(Tracing.current(), effect))
     const now = () => Date.now()
     const shards: Runner["shards"] = new Map()
     const pulled = PulledAuthors.make({
@@ -179,11 +182,11 @@ export const make = (settings: Settings, followeesElsewhere?: FolloweesElsewhere
       guard,
       deliveryQueues: DeliveryQueues.make({
         send: makeSend(settings, actors, { directory, guard, shards }),
-        deliverLocally: LocalDeliveries.make({ shards, guard, lingerMillis: settings.lingerMillis, runFork }),
+        deliverLocally: LocalDeliveries.make({ shards, guard, lingerMillis: settings.lingerMillis, runFork: runUntraced }),
         prefetch: LocalDeliveries.prefetch(shards),
         lingerMillis: settings.lingerMillis,
         queueBytesMax: settings.queueBytesMax,
-        runFork
+        runFork: runUntraced
       }),
       loader: yield* WindowLoader.make(settings),
       followerCache: yield* FollowerCache.make(settings.followerCacheBytesMax),

@@ -36,6 +36,7 @@ import type { Deps } from "./Deps.ts"
 import * as FairQueue from "./FairQueue.ts"
 import * as ClientAddress from "./http/ClientAddress.ts"
 import * as RequestHandler from "./http/RequestHandler.ts"
+import * as RequestLog from "./http/RequestLog.ts"
 import * as RouteMetrics from "./http/RouteMetrics.ts"
 import * as Router from "./http/Router.ts"
 import * as Upload from "./http/Upload.ts"
@@ -44,6 +45,7 @@ import * as PublicApi from "./http/PublicApi.ts"
 import * as Server from "./http/Server.ts"
 import * as Throttle from "./http/Throttle.ts"
 import * as Invalidations from "./Invalidations.ts"
+import { isStream } from "./live/EventStreams.ts"
 import * as StreamingServer from "./live/StreamingServer.ts"
 import * as MailSender from "./mail/MailSender.ts"
 import * as MediaAccess from "./media/MediaAccess.ts"
@@ -200,9 +202,11 @@ export const serve = (
     const run = Effect.runForkWith(yield* Effect.context<never>())
     const throttle = Throttle.make(settings.rateLimits ?? defaultRateLimits, yield* RateLimits, deps.tokens, (address) =>
       void run(Effect.annotateLogs(Effect.logWarning(Logs.names.proxyNotTrusted), { address })))
+    const router = yield* makeRouter(deps, web)
+    const record = RequestLog.make({ accessLog: settings.accessLog, router, peers, addressOf, isStream, run })
     const handle = RequestHandler.make({
       forwarder,
-      router: yield* makeRouter(deps, web),
+      router,
       throttle,
       addressOf,
       metrics: RouteMetrics.make(),
@@ -216,9 +220,10 @@ export const serve = (
       })
     }, yield* Effect.context<never>())
     const live = yield* StreamingServer.make(deps, Throttle.forStreams(throttle, peers.of), forwarder)
-    const server = Server.make(handle, limits, peers, live.tryServe)
+    const server = Server.make(handle, limits, peers, live.tryServe, record)
     const listening = yield* Server.listen(server, handle, settings.host, settings.port, limits)
     yield* live.attach(server)
+    server.prependListener("upgrade", (request) => record(request))
     yield* Effect.addFinalizer(() => forwarder.drain)
     const { authorPages, hydration, blocksAndMutes, listFeeds, tokens } = deps
     const caches = { hydration, authorPages, tokens, blocksAndMutes, listFeeds }

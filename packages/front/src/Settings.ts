@@ -27,6 +27,8 @@ export interface FrontSettings extends Addresses {
   readonly mail?: MailSettings | undefined
   /** Addresses and networks of trusted proxies, which report the client's address in `X-Forwarded-For`. None unless set. */
   readonly trustedProxies?: ReadonlyArray<string>
+  /** Which requests get a line in the log. `errors` have status 400 or higher. Default: `off`. */
+  readonly accessLog?: "off" | "errors" | "all"
   /** Addresses and networks without limits. */
   readonly exemptAddresses?: ReadonlyArray<string>
   /** Usernames and ids of accounts without rate limits. */

@@ -4,6 +4,7 @@
  * `Effect.logWarning(Logs.names.busLost).pipe(Effect.annotateLogs({ reason }))`.
  */
 import { Layer, Logger, References } from "effect"
+import * as LogLines from "./LogLines.ts"
 import * as Outages from "./Outages.ts"
 
 export const formats = ["auto", "pretty", "json"] as const
@@ -35,7 +36,7 @@ const unlessHeldBack = (logger: Logger.Logger<unknown, void>): Logger.Logger<unk
 export const layer = (options: LogOptions): Layer.Layer<never> =>
   Layer.mergeAll(
     Logger.layer([
-      unlessHeldBack(isPretty(options) ? Logger.consolePretty({ mode: "tty", colors: options.isTerminal }) : Logger.consoleJson)
+      unlessHeldBack(Logger.withConsoleLog(Logger.make(isPretty(options) ? LogLines.pretty(options.isTerminal) : LogLines.json)))
     ]),
     Layer.succeed(References.MinimumLogLevel, options.level)
   )
@@ -77,6 +78,9 @@ export const names = {
   graphFailed: "influence and communities could not be computed",
   snapshotFailed: "timeline snapshot failed",
   handlerDied: "a handler died",
+  tracesLost: "traces cannot be sent; check OTEL_EXPORTER_OTLP_ENDPOINT and the collector",
+  tracesBack: "traces are sent again",
+  request: "request",
   requestFailed: "a request failed",
   overloaded: "the front is overloaded and refuses some requests",
   overloadFalls: "the front is less overloaded",

@@ -14,6 +14,7 @@ export const heapBytesMax = gauge("rookery_process_heap_limit_bytes", "Size of t
 export const busySeconds = counter("rookery_event_loop_busy_seconds_total", "Time in which the event loop did not wait")
 export const eventLoopDelay = histogram("rookery_event_loop_delay_seconds", "How late a timer runs; new requests wait as long", seconds)
 export const gcSeconds = histogram("rookery_gc_pause_seconds", "Pauses for garbage collection", seconds)
+export const traceExports = counters("rookery_trace_exports_total", "Attempts to send spans to the collector", ["result"])
 export const frontsNeeded = gauge("rookery_fronts_needed", "Fronts that the load of this process needs; add up all processes")
 export const runnersNeeded = gauge("rookery_runners_needed", "Runners that the load of this process needs; add up all processes")
 

@@ -71,7 +71,8 @@ const isOutageError = (error: object): boolean =>
   "code" in error && outageCodes.has(error.code) ||
   error instanceof Error && outageMessage.test(error.message)
 
-const isCausedByOutage = (error: unknown): boolean => {
+/** Whether an error, or one of its causes, means that a server is down. */
+export const isCausedByOutage = (error: unknown): boolean => {
   let current = error
   for (let depth = 0; depth < chainMax && typeof current === "object" && current !== null; depth++) {
     if (isOutageError(current)) return true

@@ -6,6 +6,7 @@
  *
  * If a caller is interrupted before its item is sent, the item is dropped. So memory grows only with the number of callers that still wait.
  */
+import * as Tracing from "@rookery/observe/Tracing"
 import { Effect, Exit, FiberSet, type Scope } from "effect"
 
 export interface KeyedOptions<K, A, B, E> {
@@ -40,6 +41,7 @@ export interface Batcher<A, B, E> {
 
 interface Caller<A, B, E> {
   readonly item: A
+  readonly trace: Tracing.Parent | undefined
   /** Undefined after the caller was interrupted. */
   resume: ((result: Effect.Effect<B, E>) => void) | undefined
   isSent: boolean
@@ -91,7 +93,7 @@ export const makeKeyed = <K, A, B, E>(
         return caller.item
       })
       queue.inFlight++
-      run(Effect.suspend(() => send(key, items))).addObserver((exit) => {
+      run(Tracing.batch("batch", batch, Effect.suspend(() => send(key, items)))).addObserver((exit) => {
         queue.inFlight--
         finish(batch, exit)
         collect(key, queue)
@@ -139,7 +141,7 @@ export const makeKeyed = <K, A, B, E>(
             resume(Effect.fail(limit.full(key)))
             return
           }
-          const caller: Caller<A, B, E> = { item, resume, isSent: false }
+          const caller: Caller<A, B, E> = { item, trace: Tracing.current(), resume, isSent: false }
           queue.waiting.push(caller)
           pending++
           collect(key, queue)

@@ -7,7 +7,7 @@ const ports = ["domain", "protocol", "store", "bus", "observe"]
 export const PACKAGES: Readonly<Record<string, ReadonlyArray<string>>> = {
   domain: [],
   observe: [],
-  protocol: ["domain"],
+  protocol: ["domain", "observe"],
   store: ["domain", "observe"],
   bus: ["domain", "observe"],
   fanout: ports,

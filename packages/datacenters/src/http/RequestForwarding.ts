@@ -92,7 +92,7 @@ const collect = (from: IncomingMessage): Effect.Effect<Buffer, ApiError> =>
   })
 
 /** Headers that our own writer adds to each answer. */
-const ownHeaders = new Set(["content-length", "date", "x-content-type-options", "access-control-allow-origin", "access-control-expose-headers"])
+const ownHeaders = new Set(["content-length", "date", "x-request-id", "x-content-type-options", "access-control-allow-origin", "access-control-expose-headers"])
 
 const answerOf = (from: IncomingMessage, body: Buffer): Answer => {
   const headers: Array<string> = []

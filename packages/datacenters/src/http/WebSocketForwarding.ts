@@ -1,4 +1,5 @@
 /** Forwards WebSockets to another datacenter, message by message, so that each side learns why the other one closes. */
+import * as RequestLog from "@rookery/front/http/RequestLog"
 import * as Counters from "@rookery/observe/Counters"
 import * as Metrics from "@rookery/observe/Metrics"
 import { STATUS_CODES, type IncomingMessage } from "node:http"
@@ -72,6 +73,7 @@ const relayRefusal = (from: IncomingMessage, request: IncomingMessage, socket: D
   })
   from.on("close", () => {
     if (!from.complete) return WebSockets.refuse(request, socket, unavailable())
+    RequestLog.end(request, from.statusCode!)
     socket.end(refusalOf(from, Buffer.concat(chunks)), () => socket.destroy())
   })
 }
@@ -84,6 +86,7 @@ export const make = ({ addressOf, by, limits }: WebSocketForwardingOptions): Web
     maxPayload: clientMessageMax,
     handleProtocols: (protocols) => protocols.values().next().value ?? false
   })
+  RequestLog.watchUpgrades(server)
   server.on("wsClientError", (error: Error, socket: Duplex, request: IncomingMessage) =>
     WebSockets.refuse(request, socket, badRequest(error.message)))
   const pairs = new Set<Pair>()

@@ -2,7 +2,9 @@
 import * as Logs from "@rookery/observe/Logs"
 import type { StoreError } from "@rookery/store/StoreError"
 import { type Cause, Effect, Exit } from "effect"
+import type { IncomingMessage } from "node:http"
 import { ApiError, timedOut, unavailable } from "./Errors.ts"
+import * as RequestLog from "./RequestLog.ts"
 
 /** Minimum time between two log lines, in milliseconds. While a store is down, every request fails in the same way. */
 const logMillis = 1_000
@@ -11,12 +13,13 @@ const logMillis = 1_000
 export const makeLog = (run: (effect: Effect.Effect<void>) => unknown) => {
   let quietUntil = 0
   let heldBack = 0
-  return (cause: Cause.Cause<unknown>): void => {
+  return (cause: Cause.Cause<unknown>, request?: IncomingMessage): void => {
     if (performance.now() < quietUntil) {
       heldBack++
       return
     }
-    run(Effect.annotateLogs(Effect.logError(Logs.names.requestFailed, cause), { heldBack }))
+    const line = Effect.annotateLogs(Effect.logError(Logs.names.requestFailed, cause), { heldBack })
+    run(request === undefined ? line : RequestLog.within(request, line))
     quietUntil = performance.now() + logMillis
     heldBack = 0
   }

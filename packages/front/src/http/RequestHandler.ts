@@ -16,6 +16,7 @@ import type { RequestForwarder } from "./RequestForwarder.ts"
 import type { Overload } from "../overload/Overload.ts"
 import type { FrontLimits } from "../Settings.ts"
 import type { Peer, Peers } from "./Peers.ts"
+import * as RequestLog from "./RequestLog.ts"
 import type { Route } from "./Route.ts"
 import type { RouteMetrics } from "./RouteMetrics.ts"
 import type { Router } from "./Router.ts"
@@ -96,8 +97,10 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         identity
       })
     const identify = (fields: Fields.Fields) =>
-      Effect.flatMap(throttle.identify(counted, route.access, request.headers, fields), (identity) =>
-        identity?.account === undefined || active.takeAccount(entry, identity.account.no) ? Effect.succeed(identity) : Effect.fail(tooManyAtOnce))
+      Effect.flatMap(throttle.identify(counted, route.access, request.headers, fields), (identity) => {
+        RequestLog.setAccount(request, identity?.account?.id)
+        return identity?.account === undefined || active.takeAccount(entry, identity.account.no) ? Effect.succeed(identity) : Effect.fail(tooManyAtOnce)
+      })
     const handle = (fields: Fields.Fields) => Effect.flatMap(identify(fields), (identity) => handleAs(identity, fields, noFiles))
     const handleFiles = (names: Upload.FileNames) =>
       Effect.flatMap(identify(query), (identity) => {
@@ -134,7 +137,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
       Writer.answer(response, exit.value, head, Throttle.headersOf(counted))
       return exit.value.status
     }
-    const failure = Failures.toApiError(exit, log)
+    const failure = Failures.toApiError(exit, (cause) => log(cause, response.req))
     // A 429 already has the headers of the limit that refused the request.
     Writer.error(response, failure, head, failure.status === 429 ? undefined : Throttle.headersOf(counted))
     return failure.status
@@ -157,7 +160,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     const begin = (body: Buffer | undefined) =>
       startInBatch(() => {
         if (!active.isOpen(entry)) return
-        const interrupt = run(answer(routed, entry, counted, body), { onExit: end })
+        const interrupt = run(RequestLog.within(request, answer(routed, entry, counted, body)), { onExit: end })
         if (active.isOpen(entry)) entry.interrupt = interrupt
       })
     // With files, `answer` reads the body, and takes a slot when it has arrived.

@@ -4,6 +4,8 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo, Server as Listener, Socket } from "node:net"
 import type { FrontLimits } from "../Settings.ts"
 import * as Listeners from "./Listeners.ts"
+import * as RequestId from "./RequestId.ts"
+import type * as RequestLog from "./RequestLog.ts"
 import * as SecurityHeaders from "./SecurityHeaders.ts"
 import type { RequestHandler } from "./RequestHandler.ts"
 import type { Peers } from "./Peers.ts"
@@ -88,7 +90,8 @@ export const make = (
   handle: Pick<RequestHandler, "onRequest">,
   limits: FrontLimits,
   peers: Peers,
-  takes: (request: IncomingMessage, response: ServerResponse) => boolean
+  takes: (request: IncomingMessage, response: ServerResponse) => boolean,
+  record: RequestLog.Begin = (request) => RequestId.assign(request, false)
 ): Server => {
   const server = createServer({
     noDelay: true,
@@ -104,6 +107,7 @@ export const make = (
     // We refuse requests without `Host` ourselves, since Node's answer has no body.
     requireHostHeader: false
   }, inTurn(limits.pipelinedMax, (request, response) => {
+    record(request, response)
     if (request.headers.host === undefined && request.httpVersion === "1.1") refuse(response, 400, "The request has no Host")
     else if (!takes(request, response)) handle.onRequest(request, response)
   }))
@@ -111,13 +115,17 @@ export const make = (
   // Closes connections without any traffic, such as those of clients that never read their answers. Longer than any request may take.
   server.timeout = 2 * Math.max(limits.requestMillisMax, limits.uploadMillisMax)
   server.on("clientError", onClientError)
-  server.on("checkExpectation", (_request, response) => refuse(response, 417, "The only supported expectation is 100-continue"))
+  server.on("checkExpectation", (request, response) => {
+    record(request, response)
+    refuse(response, 417, "The only supported expectation is 100-continue")
+  })
   return server
 }
 
 /** Answers with an error. Closes the connection, since the body was not read. */
 const refuse = (response: ServerResponse, status: number, error: string): void =>
-  void response.writeHead(status, [...SecurityHeaders.headers, "content-type", "application/json; charset=utf-8", "connection", "close"])
+  void response.setHeader(RequestId.header, RequestId.of(response.req))
+    .writeHead(status, [...SecurityHeaders.headers, "content-type", "application/json; charset=utf-8", "connection", "close"])
     .end(JSON.stringify({ error }))
 
 const onClientError = (error: NodeJS.ErrnoException, socket: Socket): void => {

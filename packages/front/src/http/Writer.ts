@@ -2,6 +2,7 @@
 import type { ServerResponse } from "node:http"
 import { pipeline, type Readable } from "node:stream"
 import type { Answer } from "./Answer.ts"
+import * as RequestId from "./RequestId.ts"
 import * as SecurityHeaders from "./SecurityHeaders.ts"
 import * as Cors from "./Cors.ts"
 import { type ApiError, bodyOf } from "./Errors.ts"
@@ -53,6 +54,7 @@ const writeHead = (response: ServerResponse, answer: Answer, own: ReadonlyArray<
   // Pages have their own policy. They get no CORS headers, so other sites cannot read them.
   const isPage = headers?.includes(SecurityHeaders.policyName) === true
   const all = [...(isPage ? SecurityHeaders.noSniff : base), "cache-control", cache ?? "private, no-store"]
+  all.push(RequestId.header, RequestId.of(response.req))
   // A 304 has no body, and the client already knows the type and length.
   if (status !== 304) all.push("content-type", type ?? jsonType)
   if (status !== 304 && size !== undefined) all.push("content-length", String(size))
@@ -73,7 +75,7 @@ export const error = (response: ServerResponse, failure: ApiError, head: boolean
 }
 
 export const preflight = (response: ServerResponse): void => {
-  response.writeHead(204, [...Cors.preflight, ...SecurityHeaders.headers])
+  response.writeHead(204, [...Cors.preflight, ...SecurityHeaders.headers, RequestId.header, RequestId.of(response.req)])
   response.end()
 }
 

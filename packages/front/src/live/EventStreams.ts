@@ -1,6 +1,7 @@
 /** Server-sent events: the streams of the client API, and Rookery's own resumable stream. */
 import { Cause, Effect, Exit } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
+import * as RequestId from "../http/RequestId.ts"
 import * as SecurityHeaders from "../http/SecurityHeaders.ts"
 import * as Cors from "../http/Cors.ts"
 import { type ApiError, badRequest, forbidden, unavailable } from "../http/Errors.ts"
@@ -51,7 +52,7 @@ const closed = (response: ServerResponse): Effect.Effect<void> =>
   })
 
 const begin = (response: ServerResponse): void => {
-  response.writeHead(200, headers)
+  response.writeHead(200, [...headers, RequestId.header, RequestId.of(response.req)])
   response.write(Frames.heartbeat)
 }
 

@@ -3,6 +3,8 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
 import { tokenOf } from "../http/Authorize.ts"
+import * as RequestId from "../http/RequestId.ts"
+import * as RequestLog from "../http/RequestLog.ts"
 import * as SecurityHeaders from "../http/SecurityHeaders.ts"
 import { type ApiError, badRequest, bodyOf, notFound, unauthorized, unavailable } from "../http/Errors.ts"
 import * as Fields from "../http/Fields.ts"
@@ -63,7 +65,10 @@ export const identify = (
   const token = tokenOf(request.headers, fields) ?? protocolToken(request)
   return Effect.flatMap(
     authorize(request, access, { authorization: `Bearer ${token ?? ""}` }),
-    (identity) => identity === undefined ? Effect.fail(unauthorized()) : Effect.succeed(identity)
+    (identity) => {
+      RequestLog.setAccount(request, identity?.account?.id)
+      return identity === undefined ? Effect.fail(unauthorized()) : Effect.succeed(identity)
+    }
   )
 }
 
@@ -116,11 +121,11 @@ const phrases: Record<number, string> = {
 export const toApiError = (error: ApiError | StoreError): ApiError => error._tag === "ApiError" ? error : unavailable()
 
 /** Returns the raw HTTP answer that refuses a WebSocket. An answer to `HEAD` has no body. */
-export const refusal = (error: ApiError | StoreError, method: string | undefined): string => {
+export const refusal = (error: ApiError | StoreError, request: IncomingMessage): string => {
   const failure = toApiError(error)
   const body = bodyOf(failure)
   const retry = failure.retryAfter === undefined ? "" : `retry-after: ${failure.retryAfter}\r\n`
-  const more = (failure.headers ?? []).map((text, i) => i % 2 === 0 ? `${text}: ` : `${text}\r\n`).join("")
+  const more = [...failure.headers ?? [], RequestId.header, RequestId.of(request)].map((text, i) => i % 2 === 0 ? `${text}: ` : `${text}\r\n`).join("")
   return `HTTP/1.1 ${failure.status} ${phrases[failure.status] ?? "Error"}\r\ncontent-type: application/json; charset=utf-8\r\n` +
-    `${SecurityHeaders.lines}content-length: ${Buffer.byteLength(body)}\r\n${retry}${more}connection: close\r\n\r\n${method === "HEAD" ? "" : body}`
+    `${SecurityHeaders.lines}content-length: ${Buffer.byteLength(body)}\r\n${retry}${more}connection: close\r\n\r\n${request.method === "HEAD" ? "" : body}`
 }

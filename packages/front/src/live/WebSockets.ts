@@ -5,6 +5,7 @@ import type { Duplex } from "node:stream"
 import { type RawData, type WebSocket, WebSocketServer } from "ws"
 import { badRequest, unavailable } from "../http/Errors.ts"
 import type { RequestForwarder } from "../http/RequestForwarder.ts"
+import * as RequestLog from "../http/RequestLog.ts"
 import * as Client from "./Client.ts"
 import * as Streams from "./Streams.ts"
 import * as ClientMessages from "./ClientMessages.ts"
@@ -33,8 +34,9 @@ const refusalOf = (cause: Cause.Cause<Refusable>): Refusable => {
 
 /** Answers with an error instead of an upgrade. Reads and discards what else the client sends: unread data would keep the connection open. */
 export const refuse = (request: IncomingMessage, socket: Duplex, error: Refusable): void => {
+  RequestLog.end(request, StreamRequest.toApiError(error).status)
   socket.resume()
-  socket.end(StreamRequest.refusal(error, request.method), () => socket.destroy())
+  socket.end(StreamRequest.refusal(error, request), () => socket.destroy())
 }
 
 export interface WebSocketDeps {
@@ -48,6 +50,7 @@ export interface WebSocketDeps {
 /** Makes the server's listener for upgrades. */
 export const onUpgrade = ({ authorize, clients, forwarder, isDraining, run }: WebSocketDeps) => {
   const server = makeServer()
+  RequestLog.watchUpgrades(server)
   const { people } = clients
 
   // All sockets share these functions. With closures an idle socket would take twice the memory.

@@ -5,6 +5,7 @@
  */
 import * as ClockCache from "@rookery/domain/ClockCache"
 import type * as SlotAllocator from "@rookery/domain/SlotAllocator"
+import * as Tracing from "@rookery/observe/Tracing"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Exit } from "effect"
 import * as Revalidation from "./Revalidation.ts"
@@ -50,6 +51,8 @@ interface PendingLoad<K, V> {
   /** Emptied when the load ends. An old table of `pendingLoads` may keep this object in memory, and must not keep the readers too. */
   readonly listeners: Array<(exit: Exit.Exit<V | undefined, StoreError>) => void>
   stale: boolean
+  /** The first sampled request that waits for it. */
+  trace: Tracing.Parent | undefined
 }
 
 /** Size of an entry without its value. */
@@ -96,7 +99,7 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
         const batch = queue.slice(0, options.batchMax)
         queue = queue.slice(batch.length)
         loads++
-        run(options.load(batch.map((load) => load.key)), {
+        run(Tracing.batch("cache miss", batch, options.load(batch.map((load) => load.key))), {
           onExit: (exit) => {
             loads--
             finishLoads(batch, exit)
@@ -116,7 +119,7 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
     const pendingLoadOf = (key: K): PendingLoad<K, V> => {
       const known = pendingLoads.get(key)
       if (known !== undefined) return known
-      const load: PendingLoad<K, V> = { key, listeners: [], stale: false }
+      const load: PendingLoad<K, V> = { key, listeners: [], stale: false, trace: undefined }
       pendingLoads.set(key, load)
       queue.push(load)
       return load
@@ -125,7 +128,9 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
       Effect.callback<ReadonlyArray<V | undefined>, StoreError>((resume) => {
         let waiting = missing.length
         for (const at of missing) {
-          pendingLoadOf(keys[at]!).listeners.push((exit) => {
+          const load = pendingLoadOf(keys[at]!)
+          load.trace ??= Tracing.current()
+          load.listeners.push((exit) => {
             if (Exit.isSuccess(exit)) values[at] = exit.value
             else resume(Effect.failCause(exit.cause))
             if (--waiting === 0) resume(Effect.succeed(values))

@@ -2,6 +2,7 @@
 import { PgTypes } from "@effect/sql-pg"
 import * as Limits from "@rookery/domain/Limits"
 import * as Outages from "@rookery/observe/Outages"
+import * as Tracing from "@rookery/observe/Tracing"
 import { type Cause, Effect, Result, Schedule } from "effect"
 import type { SqlError } from "effect/sql"
 import { StoreError } from "../StoreError.ts"
@@ -57,6 +58,7 @@ export const operation = <A, R>(
     effect.pipe(
       Effect.retry({ while: isContention, times: retriesMax, schedule: backoff }),
       measured(name),
+      Tracing.span(name),
       Effect.tap(answered),
       Effect.timeout(millisMax()),
       Effect.mapError(storeError(name))

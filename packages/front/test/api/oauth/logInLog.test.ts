@@ -2,24 +2,13 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Logs from "@rookery/observe/Logs"
 import { makeBrowser } from "@rookery/testkit/Browser"
-import { Effect, Logger, References } from "effect"
+import { Effect } from "effect"
 import { withFront } from "../../fixtures/frontFixture.ts"
-
-const isOfLogIns = (message: unknown): boolean => message === Logs.names.loggedIn || message === Logs.names.logInFailed
-
-/** Collects the log messages about log-ins while `use` runs. */
-const withLog = <A, E, R>(use: (lines: ReadonlyArray<readonly [unknown, Record<string, unknown>]>) => Effect.Effect<A, E, R>) => {
-  const lines: Array<readonly [unknown, Record<string, unknown>]> = []
-  const logger = Logger.make(({ fiber, message }) => {
-    const [first] = Array.isArray(message) ? message : [message]
-    if (isOfLogIns(first)) lines.push([first, { ...fiber.getRef(References.CurrentLogAnnotations) }])
-  })
-  return Effect.provide(use(lines), Logger.layer([logger]))
-}
+import { withLog } from "../../fixtures/withLog.ts"
 
 describe("the log", () => {
   it.live("has every attempt to log in, without the typed names and passwords", () =>
-    withLog((lines) =>
+    withLog((logged) =>
       withFront((client) =>
         Effect.gen(function*() {
           const ann = yield* client.signUp("ann")
@@ -36,6 +25,10 @@ describe("the log", () => {
           yield* browser.logIn(yield* browser.visit(`/oauth/authorize?${query.toString()}`), "ann")
           const known = { address: "127.0.0.1", account: ann.id }
           const byApp = { way: "password grant", ...known }
+          const lines = logged(Logs.names.loggedIn, Logs.names.logInFailed).map(({ annotations: { requestId, ...details }, message }) => {
+            assert.isString(requestId)
+            return [message, details]
+          })
           assert.deepStrictEqual(lines, [
             [Logs.names.loggedIn, byApp],
             [Logs.names.logInFailed, { ...byApp, reason: "wrong password" }],
