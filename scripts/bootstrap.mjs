@@ -2,7 +2,7 @@
  * The entry point of every npm script. It runs on any Node from version 20.
  * It installs the dependencies if they are missing or older than the lock file. Then it starts the program with the Node that comes with them.
  *
- *   node scripts/bootstrap.mjs start|test|cluster|rookery|bench|soak|screenshots [arguments …]
+ *   node scripts/bootstrap.mjs start|test|cluster|rookery|bench|soak|dashboards|screenshots [arguments …]
  */
 import { spawn, spawnSync } from "node:child_process"
 import { createHash } from "node:crypto"
@@ -18,6 +18,7 @@ const PROGRAMS = {
   rookery: "cluster/src/rookery.ts",
   bench: "test/bench/main.ts",
   soak: "test/faults/soak.ts",
+  dashboards: "scripts/src/writeDashboards.ts",
   screenshots: "test/web/screenshots.ts"
 }
 /** V8 flags of every program. */

@@ -35,7 +35,7 @@ const removeFolder = async (folder: string): Promise<void> => {
 
 const startServers = Effect.fnUntraced(function*(folder: string) {
   const started = performance.now()
-  yield* Debian.ensureServers(["redis-server", "nats-server", "haproxy", "chromium"], (line) => console.log(line))
+  yield* Debian.ensureServers(["redis-server", "nats-server", "haproxy", "chromium", "prometheus"], (line) => console.log(line))
   const servers = yield* LocalServers.start(folder, LocalServers.UNSAFE_BUT_FAST)
   report("servers: PostgreSQL, Redis, NATS", true, started)
   return { postgresUrl: servers.postgres.url, redisUrl: servers.redis.url, natsUrl: servers.nats.url }

@@ -58,7 +58,7 @@ const temporaryFolder = Effect.acquireRelease(
 
 const startServers = Effect.gen(function*() {
   const folder = yield* temporaryFolder
-  yield* ensureServers(["redis-server", "nats-server", "haproxy", "chromium"], (line) => console.log(line))
+  yield* ensureServers(["redis-server", "nats-server", "haproxy", "chromium", "prometheus"], (line) => console.log(line))
   const { nats, postgres, redis } = yield* start(folder, UNSAFE_BUT_FAST)
   return { postgresUrl: postgres.url, redisUrl: redis.url, natsUrl: nats.url }
 })

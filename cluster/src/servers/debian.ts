@@ -1,5 +1,5 @@
 /**
- * Finds the binaries of Redis, NATS, HAProxy and Chromium on this machine, or else downloads Debian's packages and unpacks them into a cache folder.
+ * Finds the binaries of Redis, NATS, HAProxy, Chromium and Prometheus on this machine, or else downloads Debian's packages and unpacks them into a cache folder.
  *
  * Apt uses its own lists and archives in that folder, and `dpkg -x` unpacks them. This needs no root, changes nothing in the system, and starts no
  * services.
@@ -13,8 +13,8 @@ import { promisify } from "node:util"
 import { findBinary } from "./binaries.ts"
 import { ServerError } from "./ServerProcess.ts"
 
-/** Tests use HAProxy as the load balancer in front of fronts, and Chromium for the web app. */
-export type ServerName = "redis-server" | "nats-server" | "haproxy" | "chromium"
+/** Tests use HAProxy as the load balancer in front of fronts, Chromium for the web app, and Prometheus for the `promtool` beside it. */
+export type ServerName = "redis-server" | "nats-server" | "haproxy" | "chromium" | "prometheus"
 
 /** A binary and the environment variables that it needs. */
 export interface Program {

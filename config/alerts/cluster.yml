@@ -1,0 +1,120 @@
+# Alerts for one cluster or a single process, for Prometheus (`rule_files`). The job that scrapes the processes must be called `rookery`.
+# `page` means that people notice it now, or that data is at risk. `ticket` can wait for the morning.
+groups:
+  - name: rookery
+    rules:
+      - alert: RookeryNoFront
+        expr: absent(rookery_process_role{role="front"})
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: "No front is running"
+          description: "Start a front; its last log line says why it ended. If fronts run, Prometheus cannot reach their `OPS_PORT`."
+      - alert: RookeryNoRunner
+        expr: absent(rookery_process_role{role="runner"})
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: "No runner is running"
+          description: "Start a runner. Until then nobody can post or read a home timeline."
+      - alert: RookeryProcessDown
+        expr: up{job="rookery"} == 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} does not answer"
+          description: "Read its log and restart it, or remove it from the targets. The others do its work meanwhile."
+      - alert: RookeryProcessRestarts
+        expr: changes(rookery_process_start_time_seconds[30m]) > 3
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} keeps restarting"
+          description: "Read the last lines before each start. If there is no error, the kernel may have killed it for lack of memory."
+      - alert: RookeryPostgresDown
+        expr: min(rookery_dependency_up{name="postgres"}) == 0
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: "A process cannot reach Postgres"
+          description: "Start Postgres, or repair the network. The log line `a dependency is gone` has the address and the reason."
+      - alert: RookeryDependencyDown
+        expr: min by (name) (rookery_dependency_up{name!="postgres"}) == 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "A process cannot reach {{ $labels.name }}"
+          description: "Start Redis (`snapshots`), NATS (`bus`) or the runners, or repair the network. Processes reconnect by themselves."
+      - alert: RookeryRequestsFail
+        expr: sum(rate(rookery_http_requests_total{status=~"5.."}[5m])) / sum(rate(rookery_http_requests_total[5m])) > 0.02
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the requests fail"
+          description: "Follow the other alerts first. Without any, search the log for `a request failed`. After an upgrade, roll back."
+      - alert: RookeryHomeSlow
+        expr: histogram_quantile(0.99, sum by (le) (rate(rookery_http_seconds_bucket{route="/api/v1/timelines/home"}[5m]))) > 1
+        for: 10m
+        labels: { severity: page }
+        annotations:
+          summary: "The slowest 1 % of home timelines take more than a second"
+          description: "Look on the dashboard for a busy process, waits for Postgres, or many loads of timelines. A trace shows where the time goes."
+      - alert: RookeryOverloaded
+        expr: max(rookery_overload_level) >= 2
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "A front refuses requests"
+          description: "Start more fronts or runners, as the signals for scaling say. If somebody set a level by hand, `rookery degrade auto` ends it."
+      - alert: RookeryNeedsFronts
+        expr: sum(rookery_fronts_needed) > sum(rookery_process_role{role="front"})
+        for: 30m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The load needs {{ $value | humanize }} fronts"
+          description: "Start more fronts, or raise the maximum of the autoscaler."
+      - alert: RookeryNeedsRunners
+        expr: sum(rookery_runners_needed) > sum(rookery_process_role{role="runner"})
+        for: 30m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The load needs {{ $value | humanize }} runners"
+          description: "Start more runners, or raise the maximum of the autoscaler."
+      - alert: RookeryDeliveryLate
+        expr: max(rookery_outbox_oldest_seconds) > 30
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "Posts wait {{ $value | humanizeDuration }} for delivery"
+          description: "Run `rookery status`, and restart a runner that does not answer. If all are busy, add one. Nothing is lost meanwhile."
+      - alert: RookeryPoolFull
+        expr: rate(rookery_postgres_pool_wait_seconds_total[5m]) > 1
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} waits for connections to Postgres"
+          description: "If Postgres has CPU to spare, raise `DATABASE_POOL_MAX`. Otherwise the dashboard shows which operations take its time."
+      - alert: RookeryHeapFull
+        expr: rookery_process_heap_bytes / rookery_process_heap_limit_bytes > 0.85
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} is close to the limit of its heap"
+          description: "Add a process of the same kind, or raise `--max-old-space-size` in `NODE_OPTIONS`. If it grows under steady load, please report it."
+      - alert: RookeryRunnerPaused
+        expr: increase(rookery_pauses_total[15m]) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} was frozen and dropped its memory"
+          description: "Look for swapping, a CPU limit, or a virtual machine that was moved. The runner has recovered by itself."
+      - alert: RookeryTimelineWrong
+        expr: sum(increase(rookery_home_checks_total{result="different"}[30m])) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: "A home timeline differs from the database"
+          description: "Please report the log line `a home timeline differs from the database`. Restart the runners one by one, so that they load timelines anew."
+      - alert: RookeryArchiveDamaged
+        expr: sum(increase(rookery_archive_lost_total[1h])) > 0
+        labels: { severity: page }
+        annotations:
+          summary: "Archived posts have lost their text"
+          description: "Restore the table `past_chunks` from a backup, before that backup expires. The log names the chunk."

@@ -1,0 +1,10 @@
+/** `npm run dashboards`: writes the files for Grafana. They are committed, so that operators need no build. */
+import { writeFileSync } from "node:fs"
+import { fileURLToPath } from "node:url"
+import { fileOf, jsonOf } from "./dashboards/build.ts"
+import { dashboards } from "./dashboards/panels.ts"
+
+for (const dashboard of dashboards) {
+  writeFileSync(fileOf(dashboard), jsonOf(dashboard))
+  console.log(`Wrote ${fileURLToPath(fileOf(dashboard))}`)
+}
