@@ -1,7 +1,7 @@
-/** Settings for logs and traces. Those for traces have the names that OpenTelemetry gives them. */
+/** Settings for logs, traces and checks. Those for traces have the names that OpenTelemetry gives them. */
 import { Redacted } from "effect"
 import { unescape } from "node:querystring"
-import { fraction, oneOf, type Setting, url } from "./Setting.ts"
+import { fraction, integer, oneOf, type Setting, url } from "./Setting.ts"
 
 const headerOf = (item: string): readonly [string, string] | undefined => {
   const [, name, value] = /^([\w-]+)=([ -~]+)$/.exec(unescape(item.trim())) ?? []
@@ -38,6 +38,10 @@ export const logs = {
   accessLog: oneOf("ACCESS_LOG", ["off", "errors", "all"], {
     fallback: "off",
     doc: "Which requests get a line in the log, at the level Info. `errors` are those with status 400 or higher"
+  }),
+  homeCheckMillis: integer("HOME_CHECK_MILLIS", 10, 86_400_000, {
+    fallback: 10_000,
+    doc: "How often each front compares one home timeline with the database"
   }),
   // Node's `fetch` refuses a URL with a password, and its error would bring the password into the log.
   traceEndpoint: { ...collector, read: (text: string) => text.includes("@") ? undefined : collector.read(text) },

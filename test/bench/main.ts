@@ -29,9 +29,10 @@ import { surge } from "./surge/surge.ts"
 import { scale } from "./scale/scale.ts"
 import { stream } from "./stream/stream.ts"
 import { largeAuthor } from "./largeAuthor/largeAuthor.ts"
+import { watch } from "./watch/watch.ts"
 import { web } from "./web/web.ts"
 
-const benches: ReadonlyArray<Bench> = [fanout, largeAuthor, feed, memory, redis, lists, graphJobs, notify, stream, hotPost, gossip, archive, datacenterLatency, neighbours, relations, surge, restart, scale, web, compare]
+const benches: ReadonlyArray<Bench> = [fanout, largeAuthor, feed, memory, redis, lists, graphJobs, notify, stream, hotPost, gossip, archive, datacenterLatency, neighbours, relations, surge, restart, scale, watch, web, compare]
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 

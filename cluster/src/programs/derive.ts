@@ -112,7 +112,8 @@ const anyAddress = new Set(["0.0.0.0", "::"])
 export const opsUrl = ({ opsHost, opsPort, runnerHost }: WithPorts): string =>
   urlOf(anyAddress.has(opsHost) ? runnerHost : opsHost, opsPort)
 
-const cacheLimits = ({ edgeCacheSeconds, edgeCacheStaleSeconds, viewCountFlushMillis }: Configuration) => ({ edgeCacheSeconds, edgeCacheStaleSeconds, viewCountFlushMillis })
+const cacheLimits = ({ edgeCacheSeconds, edgeCacheStaleSeconds, homeCheckMillis, viewCountFlushMillis }: Configuration) =>
+  ({ edgeCacheSeconds, edgeCacheStaleSeconds, homeCheckMillis, viewCountFlushMillis })
 
 const waitLimit = ({ requestWaitMillisMax }: Configuration) => ({ requestWaitMillisMax: requestWaitMillisMax === 0 ? Infinity : requestWaitMillisMax })
 

@@ -45,8 +45,8 @@ export const make = Effect.fnUntraced(function*(options: BenchOptions, env: Read
   return { ...cluster, probeFolder } satisfies BenchCluster
 })
 
-export const startRunners = (cluster: LocalCluster.LocalCluster, count: number) =>
-  Effect.forEach(Array.from({ length: count }), () => cluster.startRunner(), { concurrency: "unbounded" })
+export const startRunners = (cluster: LocalCluster.LocalCluster, count: number, env: Readonly<Record<string, string>> = {}) =>
+  Effect.forEach(Array.from({ length: count }), () => cluster.startRunner({ env }), { concurrency: "unbounded" })
 
 /** All processes whose CPU time counts: the given members and the servers. */
 export const watched = (cluster: LocalCluster.LocalCluster, members: ReadonlyArray<Watched>): Array<Watched> => [

@@ -18,7 +18,7 @@ import { runStep, type Step, steps } from "./steps.ts"
  * fast the server was. Real users have one connection each.
  */
 const full = { accounts: 20_000, followsMin: 100, followsMax: 400, history: 20, runners: 1, fronts: 1, connections: 512, warm: 180, half: 30 }
-const mixed: LoadPlan["mix"] = { home: 0.6, user: 0.3, post: 0.1, list: 0 }
+export const mixed: LoadPlan["mix"] = { home: 0.6, user: 0.3, post: 0.1, list: 0 }
 const writesOnly: LoadPlan["mix"] = { home: 0, user: 0, post: 1, list: 0 }
 const mixedRates = [500, 1_000, 1_500, 2_000, 2_500, 3_000, 3_500, 4_000, 5_000, 6_000, 8_000]
 const writeRates = [250, 500, 750, 1_000, 1_250, 1_500, 2_000, 3_000]
@@ -48,7 +48,7 @@ const measureAlone = (postgresUrl: string, accounts: ReadonlyArray<bigint>, { se
   )
 
 /** Starts a cluster with people, follows and old posts, and with every home timeline in memory. */
-export const prepare = Effect.fnUntraced(function*(options: BenchOptions, withBaseline: boolean) {
+export const prepare = Effect.fnUntraced(function*(options: BenchOptions, withBaseline: boolean, runnerEnv: Readonly<Record<string, string>> = {}) {
   const accounts = whole(options, "accounts", Math.round(full.accounts * options.scale))
   const { followsMax, followsMin } = full
   const graph = Graph.socialGraph({ accounts, followsMin, followsMax, seed: options.seed })
@@ -63,7 +63,7 @@ export const prepare = Effect.fnUntraced(function*(options: BenchOptions, withBa
   })
   const ids = Array.from(loaded.ids)
   const lateral = withBaseline ? yield* measureAlone(cluster.postgresUrl, ids, options) : []
-  const runners = yield* BenchCluster.startRunners(cluster, whole(options, "runners", full.runners))
+  const runners = yield* BenchCluster.startRunners(cluster, whole(options, "runners", full.runners), runnerEnv)
   const fronts = yield* Effect.forEach(Array.from({ length: full.fronts }), () => cluster.startFront())
   const member = yield* Member.join(cluster.postgresUrl)
   yield* member.makeResident(ids.map((id, i) => ({ id, no: loaded.nos[i]! })), () => {})
