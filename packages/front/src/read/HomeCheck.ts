@@ -5,7 +5,7 @@
 import * as Snowflake from "@rookery/domain/Snowflake"
 import * as Logs from "@rookery/observe/Logs"
 import * as Metrics from "@rookery/observe/Metrics"
-import { Effect, Schedule, type Scope } from "effect"
+import { Cause, Effect, Schedule, type Scope } from "effect"
 import type { Deps } from "../Deps.ts"
 import type { Account } from "../oauth/Identity.ts"
 import * as HomeExplanation from "./HomeExplanation.ts"
@@ -25,15 +25,19 @@ const entriesMax = 40
 /** A difference must last for this many more looks. */
 const looksMax = 2
 
+/** They exist from the start. Prometheus sees no increase in a counter that appears with the value 1. */
+const results = { equal: Metrics.homeChecks.at("equal"), different: Metrics.homeChecks.at("different"), failed: Metrics.homeChecks.at("failed") }
+
 interface Difference {
   /** In the database, but not in the timeline that people get. */
   readonly missing: ReadonlyArray<bigint>
   readonly extra: ReadonlyArray<bigint>
 }
 
-const without = (ids: ReadonlyArray<bigint>, others: ReadonlyArray<bigint>): ReadonlyArray<bigint> => {
-  const known = new Set(others)
-  return ids.filter((id) => !known.has(id))
+/** Returns the ids that `page` should have too. A full page says nothing about posts below its last one. */
+const lackedBy = (page: ReadonlyArray<bigint>, ids: ReadonlyArray<bigint>): ReadonlyArray<bigint> => {
+  const floor = page.length < entriesMax ? 0n : page.at(-1)!
+  return ids.filter((id) => id > floor && !page.includes(id))
 }
 
 /** Reads the newest entries below `maxId` in both ways. Returns undefined if they are equal. */
@@ -45,7 +49,7 @@ const compare = (deps: Needs, reader: Account, maxId: bigint) => {
     page(HomeTimeline.idsOf(deps, reader)),
     page(HomeTimeline.idsFromDatabase(deps, reader)),
     (found, expected): Difference | undefined => {
-      const difference = { missing: without(expected, found), extra: without(found, expected) }
+      const difference = { missing: lackedBy(found, expected), extra: lackedBy(expected, found) }
       return difference.missing.length + difference.extra.length === 0 ? undefined : difference
     }
   )
@@ -69,9 +73,15 @@ const check = (deps: Needs, reader: Account, settleMillis: number) =>
       yield* Effect.sleep(settleMillis)
       difference = yield* compare(deps, reader, maxId)
     }
-    Metrics.homeChecks.at(difference === undefined ? "equal" : "different").value++
+    results[difference === undefined ? "equal" : "different"].value++
     if (difference !== undefined) yield* report(deps, reader, difference)
   })
+
+/** A check that cannot read says nothing about the timeline. Outages have their own log lines. */
+const failed = (cause: Cause.Cause<unknown>): Effect.Effect<void> => {
+  results.failed.value++
+  return (Cause.hasDies(cause) ? Effect.logError : Effect.logDebug)("a home timeline could not be checked", cause)
+}
 
 /**
  * Checks the timeline of the person who read last, every `homeCheckMillis`. Posts younger than `homeSettleMillis` do not count, and looks are that
@@ -83,8 +93,7 @@ export const start = (deps: Needs, { homeCheckMillis, homeSettleMillis }: Pick<F
     const next = Effect.suspend(() => {
       const reader = latest
       latest = undefined
-      // A check that cannot read says nothing about the timeline. Errors of reads have their own logs and metrics.
-      return reader === undefined || deps.overload.isSaving() ? Effect.void : Effect.ignore(check(deps, reader, homeSettleMillis))
+      return reader === undefined || deps.overload.isSaving() ? Effect.void : Effect.catchCause(check(deps, reader, homeSettleMillis), failed)
     })
     yield* next.pipe(Effect.repeat(Schedule.spaced(homeCheckMillis)), Effect.forkScoped)
     return { read: (reader) => void (latest = reader) }

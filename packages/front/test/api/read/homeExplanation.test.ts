@@ -1,9 +1,11 @@
 /** Tests why a post is in the home timeline or not, and the comparison of timelines with the database. */
 import { assert, describe, it } from "@effect/vitest"
+import * as Logs from "@rookery/observe/Logs"
 import * as Metrics from "@rookery/observe/Metrics"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/frontFixture.ts"
+import { withLog } from "../../fixtures/withLog.ts"
 
 const act = (client: Client, me: Someone, path: string, json: object = {}) => client.ok("POST", `/api/v1/${path}`, { token: me.token, json })
 
@@ -67,14 +69,16 @@ describe("the explanation of a home timeline", () => {
         for (const id of [secret, hidden, "1"]) assert.strictEqual((yield* explain(client, me, id)).status, 404, id)
       })), 60_000)
 
-  it.live("is right all the time: differences from the database are counted", () =>
-    withFront((client) =>
+  it.live("is right all the time: differences from the database are counted, and logged with their cause", () =>
+    withLog((logged) => withFront((client) =>
       Effect.gen(function*() {
         const sql = yield* SqlClient.SqlClient
         const [me, friend] = yield* Effect.forEach(["me", "friend"], (name) => client.signUp(name))
         yield* act(client, me!, `accounts/${friend!.id}/follow`)
-        yield* client.post(friend!, "hello")
-        yield* eventually(homeOf(client, me!), (ids) => ids.length === 1)
+        // The compared pages are full, so the wrong post pushes a right one out.
+        yield* Effect.forEach(Array.from({ length: 40 }), (_, n) => client.post(me!, `own ${n}`), { concurrency: 4 })
+        const { id } = yield* client.post(friend!, "hello")
+        yield* eventually(homeOf(client, me!), (ids) => ids.includes(id))
         const [equal, different] = [Metrics.homeChecks.at("equal"), Metrics.homeChecks.at("different")]
         const readUntil = (isThere: () => boolean) => eventually(homeOf(client, me!), isThere)
         const before = { equal: equal.value, different: different.value }
@@ -83,5 +87,7 @@ describe("the explanation of a home timeline", () => {
         // A change behind the server's back stands for a lost one.
         yield* sql`DELETE FROM follows WHERE follower = ${BigInt(me!.id)}`
         yield* readUntil(() => different.value > before.different)
-      }), { limits: { homeCheckMillis: 20, homeSettleMillis: 50 } }), 60_000)
+        yield* readUntil(() => logged(Logs.names.homeDiffers).length > 0)
+        assert.deepStrictEqual(logged(Logs.names.homeDiffers)[0]!.annotations, { reader: me!.id, missing: "", extra: id, reason: "not_followed" })
+      }), { limits: { homeCheckMillis: 20, homeSettleMillis: 50 } })), 60_000)
 })
