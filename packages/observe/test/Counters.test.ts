@@ -69,10 +69,10 @@ describe("Counters", () => {
 describe("Prometheus", () => {
   it.effect("renders the project's metrics and Effect's own", () =>
     Effect.gen(function*() {
-      Metrics.httpRequests.at("/api/v1/statuses", "200").value++
+      Metrics.httpRequests.at("/only/in/this/test", "200").value++
       yield* Metric.update(Metric.counter("test_of_effect"), 7)
       const text = yield* Prometheus.render
-      assert.include(text, "rookery_http_requests_total{route=\"/api/v1/statuses\",status=\"200\"} 1\n")
+      assert.include(text, "rookery_http_requests_total{route=\"/only/in/this/test\",status=\"200\"} 1\n")
       assert.include(text, "\ntest_of_effect 7\n")
     }))
 })
