@@ -23,6 +23,8 @@ import { join as joinPath } from "node:path"
 /** A server that can restart on its port with its data. */
 export interface Server<A> {
   readonly now: () => A
+  readonly stop: Effect.Effect<void>
+  readonly start: Effect.Effect<void, ServerError>
   /** Stops the server in order, waits, and starts it again. */
   readonly restart: (awayMillis: number) => Effect.Effect<void, ServerError>
 }
@@ -49,14 +51,12 @@ export const restartable = <A extends { readonly port: number }>(
     const parent = yield* Effect.scope
     let scope = yield* Scope.fork(parent)
     let server = yield* Scope.provide(start(undefined), scope)
-    const restart = (awayMillis: number) =>
-      Effect.gen(function*() {
-        yield* Scope.close(scope, Exit.void)
-        yield* Effect.sleep(awayMillis)
-        scope = yield* Scope.fork(parent)
-        server = yield* Scope.provide(start(server.port), scope)
-      })
-    return { now: () => server, restart }
+    const stop = Effect.suspend(() => Scope.close(scope, Exit.void))
+    const startAgain = Effect.gen(function*() {
+      scope = yield* Scope.fork(parent)
+      server = yield* Scope.provide(start(server.port), scope)
+    })
+    return { now: () => server, stop, start: startAgain, restart: (awayMillis) => Effect.andThen(stop, Effect.delay(startAgain, awayMillis)) }
   })
 
 const linesKept = 400

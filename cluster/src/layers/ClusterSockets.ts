@@ -10,14 +10,16 @@
  */
 import * as NodeSocket from "@effect/platform-node/NodeSocket"
 import { Effect, type Latch, Layer } from "effect"
-import { MessageStorage, RunnerAddress, Runners, RunnerServer, ShardingConfig } from "effect/cluster"
+import { MessageStorage, RunnerAddress, Runners, RunnerServer, type RunnerStorage, ShardingConfig } from "effect/cluster"
 import { RpcClient, RpcSerialization, RpcServer } from "effect/rpc"
 import { Socket, SocketServer } from "effect/socket"
 import { closesWithin } from "./closesWithin.ts"
 import * as FairScheduler from "./FairScheduler.ts"
 import * as BatchingServer from "./BatchingServer.ts"
+import * as GuardedRunners from "./GuardedRunners.ts"
 import { CannotListen } from "./listenError.ts"
 import * as MemberStorage from "./MemberStorage.ts"
+import * as ReadOnlyShards from "./ReadOnlyShards.ts"
 import * as RunnerProbe from "./RunnerProbe.ts"
 import { type Knobs, type Member, clusterConfig } from "./shardingKnobs.ts"
 
@@ -61,8 +63,11 @@ export const layer = (knobs: Knobs, member: Member, registered: Latch.Latch) => 
   )
   const server = RunnerServer.layer.pipe(Layer.provide(RpcServer.layerProtocolSocketServer))
   const watch = member.holdsShards ? RunnerProbe.layerWatch(address) : Layer.empty
+  // Runners repeat their messages from the outbox, and send one delivery at a time to each shard. So they need no breakers.
+  const guards: Layer.Layer<never, never, Runners.Runners | RunnerStorage.RunnerStorage> =
+    member.holdsShards ? ReadOnlyShards.layer(knobs) : GuardedRunners.layer(knobs)
   return Layer.merge(closesWithin(server, CLOSE_LIMIT_MS), watch).pipe(
-    Layer.provideMerge(Layer.provideMerge(FairScheduler.sharding, Runners.layerRpc)),
+    Layer.provideMerge(Layer.provideMerge(Layer.provide(FairScheduler.sharding, guards), Runners.layerRpc)),
     // Listen before registering: other members connect as soon as a member is registered.
     Layer.provide(closesWithin(listening, CLOSE_LIMIT_MS)),
     Layer.provide([layerClientProtocol, RunnerProbe.layerHealth, MessageStorage.layerNoop]),

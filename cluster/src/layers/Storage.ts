@@ -2,12 +2,15 @@
 import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import { Bus } from "@rookery/bus/Bus"
 import * as BusNats from "@rookery/bus/nats/BusNats"
+import * as Outages from "@rookery/observe/Outages"
 import * as LeasedIds from "@rookery/store/LeasedIds"
 import * as RateLimitsMemory from "@rookery/store/memory/RateLimitsMemory"
+import * as SharedResultsAlone from "@rookery/store/memory/SharedResultsAlone"
 import * as SnapshotStoreMemory from "@rookery/store/memory/SnapshotStoreMemory"
 import * as client from "@rookery/store/postgres/client"
 import * as postgres from "@rookery/store/postgres/layer"
 import * as RateLimitsRedis from "@rookery/store/redis/RateLimitsRedis"
+import * as SharedResultsRedis from "@rookery/store/redis/SharedResultsRedis"
 import * as SnapshotStoreRedis from "@rookery/store/redis/SnapshotStoreRedis"
 import { SnapshotStore } from "@rookery/store/SnapshotStore"
 import { checkShardCount, requireSchema } from "@rookery/store/postgres/migrate"
@@ -45,6 +48,9 @@ const SNAPSHOT_TTL_S = 7 * 24 * 3600
 /** Limit for snapshots in the process, 12 bytes an entry. */
 const SNAPSHOT_ENTRIES_MAX = 4_000_000
 
+/** If Redis takes longer than this, it is faster to ask Postgres. */
+const REDIS_SLOW_MS = 250
+
 /** Connection pool. It is ready when Postgres answers and the database belongs to this cluster. */
 export const layerPostgres = (options: Options) => {
   const pool = client.layer({
@@ -62,6 +68,7 @@ export const layerPostgres = (options: Options) => {
       part: "postgres",
       url: options.postgresUrl,
       probe: sql`SELECT 1`,
+      breaker: Outages.breakers.Postgres,
       meanwhile: "writes, and reads that are not in memory, get status 503"
     })))
   return Layer.provideMerge(watch, Layer.provideMerge(check, pool))
@@ -77,12 +84,28 @@ const layerSnapshots = (options: Options) => {
   const check = Effect.flatMap(SnapshotStore, ({ ping }) =>
     awaitDependency({ name: "Redis", setting: "REDIS_URL", url: redisUrl, probe: ping, retryPolicy }))
   const watch = Layer.unwrap(Effect.map(SnapshotStore, ({ ping }) =>
-    DependencyWatch.layer({ name: "Redis", part: "snapshots", url: redisUrl, probe: ping, meanwhile: "timelines load from Postgres, which is slower" })))
+    DependencyWatch.layer({
+      name: "Redis",
+      part: "snapshots",
+      url: redisUrl,
+      probe: ping,
+      breaker: Outages.breakers.Redis,
+      slowMillis: REDIS_SLOW_MS,
+      meanwhile: "timelines load from Postgres, which is slower"
+    })))
   return Layer.provideMerge(watch, Layer.provideMerge(Layer.effectDiscard(check), redis))
 }
 
 const layerRateLimits = ({ redisUrl }: Options) =>
   redisUrl === undefined ? RateLimitsMemory.layer : RateLimitsRedis.layer({ url: Redacted.make(redisUrl), keyPrefix: PREFIX })
+
+/** Results belong to one database, and several may share a Redis. */
+const layerSharedResults = ({ redisUrl }: Options) =>
+  redisUrl === undefined ? SharedResultsAlone.layer : Layer.unwrap(Effect.gen(function*() {
+    const sql = yield* SqlClient.SqlClient
+    const [database] = yield* sql<{ readonly name: string }>`SELECT current_database()::text AS name`
+    return SharedResultsRedis.layer({ url: Redacted.make(redisUrl), keyPrefix: `${PREFIX}:${database!.name}:` })
+  }))
 
 const layerBus = (options: Options) => {
   const { natsUrl: url, retryPolicy } = options
@@ -97,4 +120,11 @@ const layerBus = (options: Options) => {
 
 /** Needs `layerPostgres`. */
 export const layer = (options: Options) =>
-  Layer.mergeAll(layerBus(options), layerSnapshots(options), layerRateLimits(options), MediaStorage.layer(options.media), Layer.provideMerge(layerIds(options), postgres.layer))
+  Layer.mergeAll(
+    layerBus(options),
+    layerSnapshots(options),
+    layerRateLimits(options),
+    layerSharedResults(options),
+    MediaStorage.layer(options.media),
+    Layer.provideMerge(layerIds(options), postgres.layer)
+  )

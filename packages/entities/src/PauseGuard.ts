@@ -2,13 +2,16 @@
  * Detects that this process was paused (SIGSTOP, or a machine that swaps) for so long that its shard locks may be lost.
  *
  * Postgres advisory locks give no fencing token. After a long pause, another runner may own our shards. So reads are refused until the
- * locks are confirmed or lost.
+ * locks are confirmed or lost. While Postgres is away the locks are lost too, but then the runner may still read.
  */
+import type { ShardAccess } from "@rookery/observe/ClusterHealth"
 import { Effect, type Scope } from "effect"
 
 export interface PauseGuard {
   /** Returns false while the locks are uncertain. This holds from the first call after a pause. */
   readonly trusted: () => boolean
+  /** Like `trusted`, but also true while Postgres is away. */
+  readonly mayRead: () => boolean
 }
 
 const beatMillis = 200
@@ -19,10 +22,14 @@ export const make = (options: {
   readonly now: () => number
   /** Runs once for each pause, before any answer. */
   readonly onPause: () => void
+  readonly access: () => ShardAccess
+  /** Runs once each time that the runner loses its locks but keeps its shards. */
+  readonly onLocksLost: () => void
 }): Effect.Effect<PauseGuard, never, Scope.Scope> =>
   Effect.gen(function*() {
     let lastBeat = options.now()
     let untrustedUntil = 0
+    let access: ShardAccess = "all"
 
     const beat = () => {
       const now = options.now()
@@ -31,6 +38,9 @@ export const make = (options: {
         options.onPause()
       }
       lastBeat = now
+      const hadLocks = access === "all"
+      access = options.access()
+      if (hadLocks && access !== "all") options.onLocksLost()
     }
 
     yield* Effect.acquireRelease(
@@ -38,9 +48,9 @@ export const make = (options: {
       (timer) => Effect.sync(() => clearInterval(timer))
     )
 
-    const trusted = () => {
+    const mayRead = () => {
       beat()
-      return lastBeat >= untrustedUntil
+      return lastBeat >= untrustedUntil && access !== "none"
     }
-    return { trusted }
+    return { mayRead, trusted: () => mayRead() && access === "all" }
   })

@@ -9,6 +9,7 @@ import * as DeliveryQueues from "@rookery/fanout/DeliveryQueues"
 import * as WindowSlab from "@rookery/domain/WindowSlab"
 import * as FollowGraph from "@rookery/graph/FollowGraph"
 import type { FolloweesElsewhere } from "@rookery/graph/RemoteFollowees"
+import * as ClusterHealth from "@rookery/observe/ClusterHealth"
 import { pauses } from "@rookery/observe/Metrics"
 import * as Tracing from "@rookery/observe/Tracing"
 import { Author } from "@rookery/protocol/Author"
@@ -27,6 +28,7 @@ import * as LocalDeliveries from "./LocalDeliveries.ts"
 import * as PauseGuard from "./PauseGuard.ts"
 import * as PulledAuthors from "./PulledAuthors.ts"
 import * as FeedCacheReader from "./FeedCacheReader.ts"
+import * as SessionTable from "./SessionTable.ts"
 import type { Settings } from "./Settings.ts"
 import * as ShardWindows from "./ShardWindows.ts"
 import * as PublicTimelineCache from "./PublicTimelineCache.ts"
@@ -150,6 +152,9 @@ export const make = (settings: Settings, followeesElsewhere?: FolloweesElsewhere
       pauseMaxMillis: settings.pauseMaxMillis,
       confirmMillis: settings.confirmMillis,
       now: () => performance.now(),
+      access: ClusterHealth.shardAccess,
+      // Fronts must look for the owner again: perhaps only this runner has lost Postgres.
+      onLocksLost: () => shards.forEach((shard) => SessionTable.closeAll(shard.sessions)),
       onPause: () => dropMemory({ followedTags, pulled, shards })
     })
     const bus = yield* Bus

@@ -65,6 +65,8 @@ const saveBatch = (runner: Runner, batch: ReadonlyArray<DirtyWindow>) =>
   Effect.gen(function*() {
     const snapshots = yield* SnapshotStore
     const below = yield* completeBelow(runner.now())
+    // Without its locks, this runner may have missed deliveries.
+    if (!runner.guard.trusted()) return
     const copies = batch
       .filter((window) => window.resident.dirty && isResident(runner, window) && isWhole(runner, window.resident))
       .map(({ resident }) => {

@@ -39,7 +39,10 @@ const feedOpened = new Uint8Array(0)
 /** Maximum pages of public and hashtag timelines that one message reads in parallel. */
 const publicTimelinePagesMax = 16
 
-const untrusted = new Unavailable({ reason: "this runner's shard locks are uncertain after a pause" })
+const untrusted = new Unavailable({ reason: "this runner's shard locks are uncertain" })
+
+const onlyIf = (isAllowed: () => boolean) => <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E | Unavailable, R> =>
+  Effect.suspend((): Effect.Effect<A, E | Unavailable, R> => isAllowed() ? effect : Effect.fail(untrusted))
 
 export const TimelineShardLive = (runner: Runner) =>
   TimelineShard.toLayer(
@@ -49,10 +52,8 @@ export const TimelineShardLive = (runner: Runner) =>
       const publicTimelineStore = yield* PublicTimelineStore
       const shard = yield* acquire(runner, runner.directory.shardOf(entityId))
 
-      const whenTrusted = <A, E>(effect: Effect.Effect<A, E>): Effect.Effect<A, E | Unavailable> =>
-        Effect.suspend((): Effect.Effect<A, E | Unavailable> =>
-          runner.guard.trusted() ? effect : Effect.fail(untrusted)
-        )
+      const whenTrusted = onlyIf(runner.guard.trusted)
+      const whenReadable = onlyIf(runner.guard.mayRead)
 
       const options: PublicTimelineCache.CacheOptions = {
         page: publicTimelineStore.page,
@@ -84,13 +85,13 @@ export const TimelineShardLive = (runner: Runner) =>
             })
           ),
         Read: ({ payload }) =>
-          whenTrusted(
+          whenReadable(
             Effect.suspend(() =>
               TimelineReads.readBatch(runner, shard, homePage, PageBatch.decodeRequests(payload.requests))
             ).pipe(Effect.map(PageBatch.encodeAnswers))
           ),
         ReadMemory: ({ payload }) =>
-          whenTrusted(Effect.sync(() => {
+          whenReadable(Effect.sync(() => {
             const requests = PageBatch.decodeRequests(payload.requests)
             const answers = TimelineReads.readMemory(runner, WordCodec.words(payload.shards), requests)
             return { runner: runner.token, answers: PageBatch.encodeAnswers(answers) }
@@ -120,8 +121,8 @@ export const TimelineShardLive = (runner: Runner) =>
           whenTrusted(Effect.sync(() => {
             for (const { postId, topics: timelines } of payload.posts) PublicTimelineCache.publish(shard.publicTimelines, timelines, postId)
           })),
-        PublicTimelinePages: ({ payload }) => whenTrusted(Effect.forEach(payload.queries, publicTimelinePage, { concurrency: publicTimelinePagesMax })),
-        Events: ({ payload }) => Stream.unwrap(events(payload.front))
+        PublicTimelinePages: ({ payload }) => whenReadable(Effect.forEach(payload.queries, publicTimelinePage, { concurrency: publicTimelinePagesMax })),
+        Events: ({ payload }) => Stream.unwrap(whenTrusted(events(payload.front)))
       })
     }),
     { concurrency: "unbounded", maxIdleTime: "Infinity", disableFatalDefects: true }

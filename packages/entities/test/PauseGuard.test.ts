@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import type { ShardAccess } from "@rookery/observe/ClusterHealth"
 import { Effect } from "effect"
 import * as PauseGuard from "../src/PauseGuard.ts"
 
@@ -11,6 +12,8 @@ describe("PauseGuard", () => {
         pauseMaxMillis: 500,
         confirmMillis: 2_000,
         now: () => now,
+        access: () => "all",
+        onLocksLost: () => assert.fail("the locks were not lost"),
         onPause: () => pauses++
       })
       now += 400
@@ -25,5 +28,15 @@ describe("PauseGuard", () => {
       now += 101
       assert.isTrue(guard.trusted())
       assert.strictEqual(pauses, 1)
+    }))
+
+  it.effect("allows only reads while Postgres is away, and nothing once it is back", () =>
+    Effect.gen(function*() {
+      let access: ShardAccess = "read"
+      let losses = 0
+      const guard = yield* PauseGuard.make({ pauseMaxMillis: 1, confirmMillis: 1, now: () => 0, onPause: () => {}, access: () => access, onLocksLost: () => losses++ })
+      assert.deepStrictEqual([guard.mayRead(), guard.trusted()], [true, false])
+      access = "none"
+      assert.deepStrictEqual([guard.mayRead(), guard.trusted(), losses], [false, false, 1])
     }))
 })

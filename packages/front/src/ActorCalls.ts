@@ -6,7 +6,7 @@ import type { Post, PostDraft } from "@rookery/domain/Post"
 import * as Metrics from "@rookery/observe/Metrics"
 import * as Outages from "@rookery/observe/Outages"
 import { Author } from "@rookery/protocol/Author"
-import type { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
+import { type NotFound, NotSent, type Refused, type Unavailable } from "@rookery/protocol/Errors"
 import { type People, Relationships, type Suggestion } from "@rookery/protocol/Relationships"
 import { PostOwner } from "@rookery/protocol/PostOwner"
 import { trackRetries } from "@rookery/protocol/trackRetries"
@@ -14,7 +14,7 @@ import { Session } from "@rookery/protocol/Session"
 import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
 import { TimelineShard, type PublicTimelineQuery } from "@rookery/protocol/TimelineShard"
 import { type FollowFlags, UserTimeline } from "@rookery/protocol/UserTimeline"
-import { Duration, Effect, Schedule, type Stream } from "effect"
+import { Duration, Effect, flow, Schedule, type Stream } from "effect"
 import type { ClusterError, Sharding } from "effect/cluster"
 import { type ApiError, invalid, notFound, unavailable } from "./http/Errors.ts"
 
@@ -29,7 +29,7 @@ type CallError = Refusal | Unavailable | NotFound | Refused
 
 /** Whether a retry may help. While Postgres is down it does not. */
 const isRetryable = (error: CallError): boolean => {
-  if (error._tag === "NotFound" || error._tag === "Refused" || Outages.isDownForLong("Postgres")) return false
+  if (error._tag === "NotFound" || error._tag === "Refused" || error instanceof NotSent || Outages.isDownForLong("Postgres")) return false
   Metrics.retries.at(error._tag).value++
   return true
 }
@@ -49,6 +49,14 @@ const bounded = (millis: number) => <A>(call: Effect.Effect<A, CallError>): Effe
     Effect.mapError(answerOf),
     Effect.timeoutOrElse({ duration: millis, orElse: () => Effect.fail(unavailable()) })
   )
+
+/** Fails at once while Postgres is away. In the runner, the call would wait behind statements that hang. */
+const needsPostgres = <A>(call: Effect.Effect<A, ApiError>): Effect.Effect<A, ApiError> =>
+  Effect.suspend(() => {
+    if (!Outages.breakers.Postgres.isOpen()) return call
+    Outages.breakers.Postgres.refuse()
+    return Effect.fail(unavailable())
+  })
 
 /** Who asks about the follow graph. `hidden` has the local numbers of people whom they must not see, as 32-bit words. */
 export interface GraphViewer {
@@ -144,7 +152,7 @@ export const make = (
     const session = yield* Session.client
     const timelineShard = yield* TimelineShard.client
     const read = bounded(limits.readMillisMax)
-    const write = bounded(limits.writeMillisMax)
+    const write = flow(bounded(limits.writeMillisMax), needsPostgres)
     const relationships = yield* Relationships.client
     const graphOf = (viewer: AccountId) => relationships(directory.timelineShardId(directory.shardOf(String(viewer))))
 

@@ -26,6 +26,7 @@ import { RateLimits } from "@rookery/store/RateLimits"
 import { RelationStore } from "@rookery/store/RelationStore"
 import { ScheduledPostStore } from "@rookery/store/ScheduledPostStore"
 import { SearchStore } from "@rookery/store/SearchStore"
+import { SharedResults } from "@rookery/store/SharedResults"
 import { SnapshotStore } from "@rookery/store/SnapshotStore"
 import { TimelineStore } from "@rookery/store/TimelineStore"
 import { PublicTimelineStore } from "@rookery/store/PublicTimelineStore"
@@ -102,6 +103,7 @@ const makeDeps = (settings: FrontSettings, { registry, remotePosts, remoteProfil
     const publicTimelines = yield* PublicTimelineStore
     const search = yield* SearchStore
     const rateLimits = yield* RateLimits
+    const sharing = { results: yield* SharedResults, isSaving: overload.isSaving }
     const hashes = { waitingMax: limits.hashesWaiting, waitingPerKey: limits.hashesWaitingPerNetwork }
     const deps: Deps = {
       settings,
@@ -123,11 +125,11 @@ const makeDeps = (settings: FrontSettings, { registry, remotePosts, remoteProfil
       savedPosts,
       scheduledPosts: yield* ScheduledPostStore,
       views: yield* Views.make(savedPosts, limits.viewCountFlushMillis),
-      totals: Totals.make(accounts),
-      activity: Totals.makeActivity(accounts),
+      totals: yield* Totals.make(accounts, sharing),
+      activity: yield* Totals.makeActivity(accounts, sharing),
       publicTimelines,
       search,
-      searchAndTrends: yield* SearchAndTrends.make({ accounts, search, publicTimelines, trends: yield* TrendStore }, publicUrl, limits, overload.isSaving),
+      searchAndTrends: yield* SearchAndTrends.make({ accounts, search, publicTimelines, trends: yield* TrendStore }, publicUrl, limits, sharing),
       postSearch: PostSearch.make(search, reader, limits.searchMillisMax, () => performance.now()),
       conversations: yield* ConversationStore,
       lists,

@@ -77,6 +77,7 @@ export const httpWaiting = gauge("rookery_http_requests_waiting", "Active HTTP r
 export const rateLimited = counters("rookery_rate_limited_total", "Requests refused by rate limits", ["class", "limit"])
 export const overloadLevel = gauge("rookery_overload_level", "Level of overload of this front: 0 normal, 1 saving, 2 reduced, 3 core")
 export const overloadRefused = counters("rookery_overload_refused_total", "Requests refused because the front was overloaded", ["priority"])
+export const sharedResults = counters("rookery_shared_results_total", "Expensive results that were not fresh in this front", ["cache", "source"])
 export const homeChecks = counters("rookery_home_checks_total", "Home timelines compared with the database", ["result"])
 export const authorPageHits = counter("rookery_author_page_hits_total", "Pages of profiles' posts answered from memory")
 export const authorPageMisses = counter("rookery_author_page_misses_total", "Pages of profiles' posts read from the database")
@@ -131,4 +132,9 @@ export const archiveLost = counter("rookery_archive_lost_total", "Reads of archi
 // Bus and dependencies
 export const busMessages = counters("rookery_bus_messages_total", "Messages on the bus", ["direction"])
 export const busMaybeLost = counters("rookery_bus_maybe_lost_total", "Times that bus messages may have been lost for a subscriber", ["reason"])
+export const breakersOpen = gauges("rookery_breakers_open", "Circuit breakers that are open", ["dependency"])
+export const breakerOpenings = counters("rookery_breaker_openings_total", "Times that a circuit breaker opened", ["dependency"])
+export const breakerRefused = counters("rookery_breaker_refused_total", "Calls that failed at once because a circuit breaker was open", ["dependency"])
+export const throttled = counters("rookery_throttled_total", "Messages that this front did not send because the runner refuses most of them", ["actor"])
+export const runnersOverloaded = gauge("rookery_runners_overloaded", "Runners at which the messages of this front wait too long")
 export const dependencyUp = gauges("rookery_dependency_up", "1 while a dependency answers, 0 while it does not", ["name"])

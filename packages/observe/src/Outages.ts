@@ -3,6 +3,7 @@
  * and logs each outage once. All other code reads the result here. Like metrics, this state is global to the process.
  */
 import { type Cause, Latch } from "effect"
+import * as Breaker from "./Breaker.ts"
 
 export type Dependency = "Postgres" | "Redis" | "NATS"
 
@@ -10,6 +11,8 @@ interface State {
   /** Start of the current outage; undefined while the server responds. All times here are from `performance.now()`. */
   goneSince: number | undefined
   answeredAt: number
+  /** The server responds, but so slowly that the process works without it. */
+  isSlow: boolean
   /** A connection broke, and the loop has not checked the server since. */
   checkRequested: boolean
   isWatched: boolean
@@ -22,6 +25,7 @@ interface State {
 const makeState = (): State => ({
   goneSince: undefined,
   answeredAt: 0,
+  isSlow: false,
   checkRequested: false,
   isWatched: false,
   heldBack: 0,
@@ -29,6 +33,9 @@ const makeState = (): State => ({
 })
 
 const states: Readonly<Record<Dependency, State>> = { Postgres: makeState(), Redis: makeState(), NATS: makeState() }
+
+/** Circuit breakers that the loops open and close. NATS needs none, since requests do not wait for it. */
+export const breakers = { Postgres: Breaker.make("postgres"), Redis: Breaker.make("redis") } as const
 
 /** The state of a server. Only its loop may change it. */
 export const stateOf = (dependency: Dependency): State => states[dependency]
@@ -45,8 +52,11 @@ export const isDownForLong = (dependency: Dependency): boolean => {
   return goneSince !== undefined && performance.now() - goneSince >= longOutageMillis
 }
 
+/** Notes that a call succeeded. During an outage, the loop then checks the server at once. */
 export const answered = (dependency: Dependency): void => {
-  states[dependency].answeredAt = performance.now()
+  const state = states[dependency]
+  state.answeredAt = performance.now()
+  if (state.goneSince !== undefined) state.due.openUnsafe()
 }
 
 /** Makes the loop check the server at once. Call it when a connection breaks or cannot be opened. */
@@ -60,7 +70,7 @@ export const requestCheck = (dependency: Dependency): void => {
 const chainMax = 8
 
 /** Tags and codes of errors that mean that a server is down. They may also be in an error's cause. */
-const outageTags: ReadonlySet<unknown> = new Set(["ConnectionError", "TimeoutError", "BusError"])
+const outageTags: ReadonlySet<unknown> = new Set(["ConnectionError", "TimeoutError", "BusError", "BreakerOpen"])
 const outageCodes: ReadonlySet<unknown> = new Set(["ECONNREFUSED", "ECONNRESET", "EPIPE", "ETIMEDOUT", "ENOENT"])
 /** Texts of errors that mean an outage but have no code: errors of the Redis client, and of Postgres while it starts or stops. */
 const outageMessage =
@@ -86,7 +96,7 @@ const errorsOf = (cause: Cause.Cause<unknown>, message: unknown): ReadonlyArray<
   ...(Array.isArray(message) ? message : [message])
 ]
 
-const mayBeDown = ({ checkRequested, goneSince, isWatched }: State): boolean => isWatched && (checkRequested || goneSince !== undefined)
+const mayBeDown = ({ checkRequested, goneSince, isSlow, isWatched }: State): boolean => isWatched && (checkRequested || isSlow || goneSince !== undefined)
 
 /** Whether to leave out a log line, since it only repeats that a server is down. Counts the line then. */
 export const holdsBack = (cause: Cause.Cause<unknown>, message: unknown): boolean => {

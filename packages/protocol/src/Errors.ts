@@ -1,5 +1,6 @@
 /** Errors that actors return. */
 import { Schema } from "effect"
+import { ClusterError } from "effect/cluster"
 
 /** The actor could not do the work now. The caller may send the same request again, with the same request key if it has one. */
 export class Unavailable extends Schema.TaggedError<Unavailable>()("Unavailable", {
@@ -15,3 +16,9 @@ export class NotFound extends Schema.TaggedError<NotFound>()("NotFound", {
 export class Refused extends Schema.TaggedError<Refused>()("Refused", {
   reason: Schema.String
 }) {}
+
+/**
+ * The caller's own circuit breaker or throttle refused the message. Do not repeat it. It is a `MailboxFull`, since the cluster passes only its
+ * own errors to callers.
+ */
+export class NotSent extends ClusterError.MailboxFull {}

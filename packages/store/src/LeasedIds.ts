@@ -8,6 +8,7 @@
 import * as IdGenerator from "@rookery/domain/IdGenerator"
 import { idMintRefusals } from "@rookery/observe/Metrics"
 import * as Logs from "@rookery/observe/Logs"
+import * as Outages from "@rookery/observe/Outages"
 import { Clock, Deferred, Effect, Latch, Layer, type Scope } from "effect"
 import { randomUUID } from "node:crypto"
 import { IdSource, idsPerCallMax, IdsUnavailable } from "./IdSource.ts"
@@ -154,6 +155,8 @@ const makeMinting = (options: LeasedIdsOptions, state: State) => {
       if (count > idsPerCallMax) return Effect.die(new RangeError(`${count} ids at once`))
       const ids: Array<bigint> = []
       if (fill(state, ids, count) === undefined) return Effect.succeed(ids)
+      // The renewals go on in the background.
+      if (Outages.breakers.Postgres.isOpen()) return unavailable(state)
       return Effect.timeoutOrElse(fillPatiently(ids, count), {
         duration: options.mintMillisMax,
         orElse: () => unavailable(state)

@@ -11,6 +11,7 @@ import type { AuthorStore } from "@rookery/store/AuthorStore"
 import * as MediaStoreFolder from "@rookery/store/folder/MediaStoreFolder"
 import * as LocalIds from "@rookery/store/memory/LocalIds"
 import * as RateLimitsMemory from "@rookery/store/memory/RateLimitsMemory"
+import * as SharedResultsAlone from "@rookery/store/memory/SharedResultsAlone"
 import * as Postgres from "@rookery/store/postgres/client"
 import * as Migrate from "@rookery/store/postgres/migrate"
 import * as PostgresStores from "@rookery/store/postgres/layer"
@@ -98,6 +99,7 @@ export const layer = <E>(options: Options<E>) =>
       media,
       LocalIds.layer(options.machine),
       RateLimitsMemory.layer,
+      SharedResultsAlone.layer,
       BusMemory.layer
     ])
   )

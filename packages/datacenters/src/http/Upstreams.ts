@@ -1,4 +1,5 @@
 /** Chooses a front of another datacenter for each request. A front that failed gets none for a while. */
+import * as Breaker from "@rookery/observe/Breaker"
 
 export interface Upstream {
   /** Without a slash at the end. */
@@ -28,11 +29,14 @@ const slowMax = 3
 
 export const make = (urls: ReadonlyArray<string>, trialMillis: number, now: () => number = () => performance.now()): Upstreams => {
   const all = urls.map((url): Upstream => ({ url, failures: 0, slow: 0, pausedUntil: 0 }))
+  /** Shows in the metrics that all fronts have failed. The pauses decide which requests are sent. */
+  const breaker = Breaker.make("forwarding")
   let turn = 0
 
   const pause = (upstream: Upstream): void => {
     upstream.pausedUntil = now() + Math.min(pauseMillisMax, pauseMillis * 2 ** Math.min(upstream.failures, 10))
     upstream.failures++
+    breaker.setOpen(all.every(({ failures }) => failures > 0))
   }
 
   return {
@@ -46,9 +50,11 @@ export const make = (urls: ReadonlyArray<string>, trialMillis: number, now: () =
         if (upstream.failures > 0) upstream.pausedUntil = time + trialMillis
         return upstream
       }
+      if (tried.size === 0) breaker.refuse()
       return undefined
     },
     answered: (upstream) => {
+      breaker.setOpen(false)
       upstream.failures = 0
       upstream.slow = 0
       upstream.pausedUntil = 0

@@ -3,6 +3,7 @@
  * that answers.
  */
 import { type Msg, type NatsConnection, RequestError, TimeoutError } from "@nats-io/transport-node"
+import * as Breaker from "@rookery/observe/Breaker"
 import { linkRequests } from "@rookery/observe/Metrics"
 import { Effect, Option, type Scope, Semaphore } from "effect"
 import * as Answering from "../links/Answering.ts"
@@ -42,21 +43,33 @@ const count = (datacenter: string, result: "ok" | "refused" | "down" | "nobody" 
 export const asker = (connection: NatsConnection, datacenter: string, state: () => LinkState) => {
   const permits = Semaphore.makeUnsafe(asksUnderWayMax)
   const busy = new AskRefused({ datacenter, reason: "too many requests at once" })
+  // The link may be up while the processes behind it hang. Different processes answer different kinds of requests.
+  const breakers = new Map<string, Breaker.Breaker>()
+  let connectedSince = 0
+  const breakerOf = (kind: string): Breaker.Breaker => {
+    if (!breakers.has(kind)) breakers.set(kind, Breaker.make(`datacenter:${datacenter}`))
+    return breakers.get(kind)!
+  }
   const send = (kind: string, data: Uint8Array, timeout: number) =>
     Effect.tryPromise({
       try: () => connection.request(linkNames.question(datacenter, kind), data, { timeout }),
       catch: (cause) => errorOf(datacenter, state().connected)(cause)
     }).pipe(
+      (request) => breakerOf(kind).guard(request, ({ reason }) => reason === "timeout"),
+      Effect.catchTag("BreakerOpen", () => Effect.fail(new LinkDown({ datacenter, reason: "down" }))),
       Effect.flatMap((message) => decode(datacenter, message.data)),
       permits.withPermitsIfAvailable(1),
       Effect.flatMap(Option.match({ onNone: () => Effect.fail(busy), onSome: Effect.succeed }))
     )
   return (kind: string, data: Uint8Array, timeoutMillis: number): Effect.Effect<Uint8Array, AskError> =>
-    Effect.suspend(() =>
-      state().connected
-        ? send(kind, data, timeoutMillis)
-        : Effect.fail<AskError>(new LinkDown({ datacenter, reason: "down" }))
-    ).pipe(
+    Effect.suspend((): Effect.Effect<Uint8Array, AskError> => {
+      const { connected, since } = state()
+      if (!connected) return Effect.fail(new LinkDown({ datacenter, reason: "down" }))
+      // A link that was cut explains the earlier timeouts.
+      if (since !== connectedSince) breakers.forEach((breaker) => breaker.setOpen(false))
+      connectedSince = since
+      return send(kind, data, timeoutMillis)
+    }).pipe(
       Effect.tap(() => count(datacenter, "ok")),
       Effect.tapError((error) => count(datacenter, error._tag === "LinkDown" ? error.reason : "refused"))
     )

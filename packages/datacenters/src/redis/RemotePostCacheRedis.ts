@@ -8,7 +8,7 @@ import type { Media } from "@rookery/domain/Media"
 import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
 import { type CachedContent, type RemotePostCacheSettings, RemotePostCache } from "../posts/RemotePostCache.ts"
-import { acquire, attempt, type Connection, settled } from "@rookery/store/redis/connection"
+import { acquire, attempt, attemptAlways, type Connection, settled } from "@rookery/store/redis/connection"
 
 export interface Settings extends Connection, RemotePostCacheSettings {
   /** Prefix of every key; each cluster has its own. */
@@ -124,7 +124,7 @@ const make = (redis: Redis, settings: Settings): RemotePostCache["Service"] => {
     get: (ids) => attempt("RemotePostCache.get", () => get(ids)),
     put: (contents) => attempt("RemotePostCache.put", () => put(contents)),
     putMissing: (ids) => attempt("RemotePostCache.putMissing", () => putMissing(ids)),
-    drop: (ids) => attempt("RemotePostCache.drop", () => drop(ids)),
+    drop: (ids) => attemptAlways("RemotePostCache.drop", () => drop(ids)),
     size: attempt("RemotePostCache.size", () => redis.zcard(allKey))
   }
 }

@@ -7,7 +7,7 @@ import { jetstreamManager } from "@nats-io/jetstream"
 import { Effect, Layer, Schedule } from "effect"
 import { connect as connectSocket } from "node:net"
 import { type Name, names, overNats, until } from "./linksSetup.ts"
-import { bytes, describeWith, reading } from "./linksSuite.ts"
+import { bytes, connected, describeWith, reading } from "./linksSuite.ts"
 
 const consumersOfEast = ["west", "south"].flatMap(linkNames.consumers).length
 
@@ -47,6 +47,23 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
       if (info.state.consumer_count < consumersOfEast) throw new Error(`${info.state.consumer_count} consumers of ${consumersOfEast}`)
       return { messages: info.state.last_seq, consumers: info.state.consumer_count, pending: consumer.num_pending }
     }).pipe(Effect.retry({ schedule: Schedule.spaced("50 millis"), times: 600 }))
+
+  test("refuse questions of a kind that keeps timing out, until one is answered", () =>
+    Effect.gen(function*() {
+      const [east, west] = [yield* setup().open("east"), yield* setup().open("west")]
+      let hangs = false
+      yield* east.answer("moody", (data) => hangs ? Effect.never : Effect.succeed(data))
+      yield* connected(west, "east")
+      const ask = (millis: number) => west.ask("east", "moody", bytes(""), millis)
+      yield* Effect.eventually(ask(10_000))
+      hangs = true
+      const failure = Effect.map(Effect.flip(ask(20)), ({ reason }) => reason)
+      yield* Effect.replicateEffect(failure, 5)
+      assert.include(yield* Effect.replicateEffect(failure, 5, { concurrency: 5 }), "down")
+      hangs = false
+      yield* ask(10_000)
+      yield* Effect.replicateEffect(ask(10_000), 5, { concurrency: 5 })
+    }))
 
   test("prevent readers from writing to another datacenter's stream, at its own server or over the leaf connection", () =>
     Effect.gen(function*() {

@@ -5,6 +5,7 @@
 import * as Metrics from "@rookery/observe/Metrics"
 import * as Outages from "@rookery/observe/Outages"
 import type { ServerResponse } from "node:http"
+import type { Priority } from "../overload/Admission.ts"
 import type { FrontLimits } from "../Settings.ts"
 import type { Peer, Peers } from "./Peers.ts"
 
@@ -38,8 +39,8 @@ export interface ActiveRequests {
   readonly open: (peer: Peer, millisMax: number) => Entry
   /** Counts bytes of the body. Returns false if that exceeds a limit. */
   readonly takeBytes: (entry: Entry, bytes: number) => boolean
-  /** Takes a slot for the request. Returns false if none is free. */
-  readonly takeSlot: (entry: Entry) => boolean
+  /** Takes a slot for the request. Returns false if none is free for its class. */
+  readonly takeSlot: (entry: Entry, priority: Priority) => boolean
   /** Counts the request for its account. Returns false if the account has too many active requests. */
   readonly takeAccount: (entry: Entry, account: number) => boolean
   /**
@@ -63,6 +64,12 @@ const openEndedMillis = 3 * 3_600_000
 
 const millisFor = (bytes: number, streamed: number | undefined): number =>
   streamed === undefined ? openEndedMillis : unreadMillis + (bytes + streamed) / slowestBytesPerMilli
+
+/**
+ * Share of the slots in use from which on a class is refused. Requests pile up when Postgres or a runner is slow. They must leave slots for
+ * the more important ones, which may not need that server at all.
+ */
+const slotShares: Readonly<Record<Priority, number>> = { core: 1, normal: 0.75, extra: 0.25 }
 
 const nothing = (): void => {}
 
@@ -127,8 +134,8 @@ export const make = (limits: FrontLimits, peers: Peers): ActiveRequests => {
       bodyBytes += bytes
       return bodyBytes <= limits.bodiesBytesMax && (!peer.isLimited || peer.bodyBytes <= limits.bodiesPerAddressBytesMax)
     },
-    takeSlot: (entry) => {
-      if (slotsUsed >= limits.requestsInFlightMax || !entries.has(entry)) return false
+    takeSlot: (entry, priority) => {
+      if (slotsUsed >= limits.requestsInFlightMax * slotShares[priority] || !entries.has(entry)) return false
       slotsUsed++
       entry.hasSlot = true
       return true

@@ -4,6 +4,7 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { type Context, Effect, Exit } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import type { Identity } from "../oauth/Identity.ts"
+import * as WithoutDatabase from "../read/WithoutDatabase.ts"
 import type { Answer } from "./Answer.ts"
 import { hasToken } from "./Authorize.ts"
 import * as Body from "./Body.ts"
@@ -58,7 +59,7 @@ const tooManyAtOnce = new ApiError({ status: 429, error: "Too many requests at o
  */
 const refusalMillis = 500
 
-/** Names the level of overload on answers that are older or simpler because of it. */
+/** Says why an answer may be older or simpler than usual: the level of overload, or `database`. */
 const degradedHeader = "x-rookery-degraded"
 
 const noFiles: ReadonlyMap<string, Buffer> = new Map()
@@ -106,7 +107,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
       Effect.flatMap(identify(query), (identity) => {
         const sender = { account: identity?.account?.id, takeBytes: (bytes: number) => active.takeBytes(entry, bytes) }
         return options.uploads.read(request, names, sender, ({ fields, files }) =>
-          active.takeSlot(entry) ? handleAs(identity, merge(query, fields), files) : Effect.fail(unavailable()))
+          active.takeSlot(entry, route.priority) ? handleAs(identity, merge(query, fields), files) : Effect.fail(unavailable()))
       })
     const parse = (bytes: Buffer) =>
       Effect.map(Body.parse(bytes, request.headers["content-type"] ?? ""), (sent) => merge(query, sent))
@@ -166,7 +167,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     // With files, `answer` reads the body, and takes a slot when it has arrived.
     if (hasFiles) return begin(undefined)
     const arrived = (body: Buffer | undefined) =>
-      route.rateClass === "probe" || active.takeSlot(entry) ? begin(body) : end(Exit.fail(unavailable()))
+      route.rateClass === "probe" || active.takeSlot(entry, route.priority) ? begin(body) : end(Exit.fail(unavailable()))
     // Probes have no limits, so their bodies are never read.
     if (route.rateClass === "probe" || !Body.hasBody(request)) return arrived(undefined)
     Body.receive(request, limits.bodyBytesMax, (bytes) => active.takeBytes(entry, bytes), (body) => {
@@ -267,7 +268,8 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         peers.end(peer)
         return refuseByLoad(response, request, peer, match.route)
       }
-      if (match.route.priority === "extra" && overload.isSaving()) response.setHeader(degradedHeader, overload.level())
+      if (WithoutDatabase.isActive()) response.setHeader(degradedHeader, "database")
+      else if (match.route.priority === "extra" && overload.isSaving()) response.setHeader(degradedHeader, overload.level())
       const owner = forwarder.ownerOf(match.route, request, routed.rawQuery)
       if (owner === undefined) start(routed, peer)
       else forward(owner, routed, peer)

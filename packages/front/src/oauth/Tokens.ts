@@ -7,6 +7,7 @@ import type { OAuthStore, OAuthToken } from "@rookery/store/OAuthStore"
 import * as Batcher from "@rookery/protocol/Batcher"
 import { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
+import * as WithoutDatabase from "../read/WithoutDatabase.ts"
 import type { Identity } from "./Identity.ts"
 import * as Secrets from "./Secrets.ts"
 
@@ -102,6 +103,8 @@ const withCache = (loads: Effect.Success<ReturnType<typeof makeLoads>>, entriesM
    * tokens, since any client can change its account at any time.
    */
   const changes = new Map<bigint, number>()
+  /** Time of the latest change that was removed from `changes`. Older entries may be outdated. */
+  let forgottenAt = Number.NEGATIVE_INFINITY
 
   const clear = (): void => {
     drops++
@@ -111,7 +114,9 @@ const withCache = (loads: Effect.Success<ReturnType<typeof makeLoads>>, entriesM
   const noteChange = (account: bigint): void => {
     const now = performance.now()
     for (const [other, at] of changes) {
-      if (at > now - millis) break
+      // Expired entries may still be used while Postgres is away. Remember their changes until the map is full.
+      if (at > now - millis - (changes.size < changesMax ? WithoutDatabase.graceMillisMax : 0)) break
+      forgottenAt = at
       changes.delete(other)
     }
     if (changes.size >= changesMax) clear()
@@ -128,7 +133,9 @@ const withCache = (loads: Effect.Success<ReturnType<typeof makeLoads>>, entriesM
   }
   const known = (tokenHash: string): Identity | undefined => {
     const entry = cached.get(tokenHash)
-    return entry !== undefined && entry.until > performance.now() && !isOutdated(entry) ? entry.identity : undefined
+    if (entry === undefined || isOutdated(entry)) return undefined
+    const graceMillis = entry.readAt > forgottenAt ? WithoutDatabase.graceMillis() : 0
+    return entry.until + graceMillis > performance.now() ? entry.identity : undefined
   }
   const load = (tokenHash: string) =>
     Effect.suspend(() => {

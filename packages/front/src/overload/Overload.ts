@@ -2,6 +2,7 @@
  * Measures how long requests wait before they start, and protects the front when that takes too long: first by simpler answers, then by
  * refusing the least important requests. An operator can set a level too.
  */
+import * as ClusterHealth from "@rookery/observe/ClusterHealth"
 import * as Logs from "@rookery/observe/Logs"
 import * as Metrics from "@rookery/observe/Metrics"
 import { Effect, type Scope, Stream } from "effect"
@@ -38,12 +39,14 @@ export const makeState = (waitMillisMax: number, onChange: (from: Levels.Level, 
   let byLoad: Levels.Level = "normal"
   /** When `byLoad` may fall. */
   let heldUntil = 0
+  let byRunners: Levels.Level = "normal"
+  let runnersHeldUntil = 0
   let level: Levels.Level = "normal"
   /** Requests since the last short wait. */
   let requests = 0
 
   const update = (): void => {
-    const next = Levels.higher(byHand, byLoad)
+    const next = Levels.higher(Levels.higher(byHand, byLoad), byRunners)
     if (next === level) return
     const before = level
     level = next
@@ -60,6 +63,12 @@ export const makeState = (waitMillisMax: number, onChange: (from: Levels.Level, 
       admission.admits(priority, personNumber(sender, Date.now()), Levels.limitOf[byHand]),
     setByHand: (to: Levels.Level): void => {
       byHand = to
+      update()
+    },
+    /** Saving also relieves runners: they compute suggestions and know who is online. */
+    observeRunners: (isAnyOverloaded: boolean, now: number): void => {
+      if (isAnyOverloaded) runnersHeldUntil = now + holdMillis
+      byRunners = now < runnersHeldUntil ? "saving" : "normal"
       update()
     },
     observe: (waitMillis: number, busyShare: number, now: number): void => {
@@ -99,6 +108,7 @@ export const make = (waitMillisMax: number, levelsByHand: LevelsByHand): Effect.
       const now = performance.now()
       const use = performance.eventLoopUtilization()
       state.observe(now - last - measureMillis, performance.eventLoopUtilization(use, lastUse).utilization, now)
+      if (Number.isFinite(waitMillisMax)) state.observeRunners(ClusterHealth.state.overloadedRunners > 0, now)
       last = now
       lastUse = use
     }, measureMillis)

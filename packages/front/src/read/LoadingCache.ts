@@ -9,6 +9,7 @@ import * as Tracing from "@rookery/observe/Tracing"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Exit } from "effect"
 import * as Revalidation from "./Revalidation.ts"
+import * as WithoutDatabase from "./WithoutDatabase.ts"
 
 export interface Options<K, V> {
   readonly bytesMax: number
@@ -155,7 +156,8 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
     return {
       all: (keys) =>
         Effect.suspend(() => {
-          const now = performance.now()
+          // While Postgres is away, expired entries are better than none.
+          const now = performance.now() - WithoutDatabase.graceMillis()
           const values: Array<V | undefined> = new Array(keys.length)
           let missing: Array<number> | undefined
           for (let i = 0; i < keys.length; i++) {

@@ -13,6 +13,7 @@ import type { Account } from "../oauth/Identity.ts"
 import type { Hydrated } from "./Hydration.ts"
 import * as BlocksAndMutes from "./BlocksAndMutes.ts"
 import * as PostFilters from "./PostFilters.ts"
+import * as WithoutDatabase from "./WithoutDatabase.ts"
 
 /** The sources of relations between people. */
 export interface Relations {
@@ -131,15 +132,16 @@ const addPrivate = (viewer: Account, item: Hydrated, authors: Array<AccountId>):
   if (item.inner !== undefined) addPrivate(viewer, item.inner, authors)
 }
 
-/** Loads which authors the viewer follows, only for authors of private posts. */
+/** Loads which authors the viewer follows, only for authors of private posts. While Postgres is away, cached followees must do. */
 const followsAmong = (
-  { follows }: Relations,
+  { blocksAndMutes, follows }: Relations,
   viewer: Account,
   items: ReadonlyArray<Hydrated | undefined>
 ): Effect.Effect<Follows, StoreError> => {
   const authors: Array<AccountId> = []
   for (const item of items) if (item !== undefined) addPrivate(viewer, item, authors)
   if (authors.length === 0) return followsNobody
+  if (WithoutDatabase.graceMillis() > 0) return Effect.map(blocksAndMutes.followees(viewer.id), (isFollowed) => new Set(authors.filter(isFollowed)))
   return Effect.map(follows.relations(viewer.id, [...new Set(authors)]), (rows) =>
     new Set(rows.filter((row) => row.following).map((row) => row.id)))
 }

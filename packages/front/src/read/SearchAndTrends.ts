@@ -3,17 +3,18 @@
  * however many people ask, and expires soon. An overloaded front uses expired results too. The caches have size limits. Visibility is decided
  * later, for each viewer, so that old results show nothing that was deleted or hidden meanwhile.
  */
-import * as ClockCache from "@rookery/domain/ClockCache"
-import type { AccountId } from "@rookery/domain/Ids"
+import { AccountId } from "@rookery/domain/Ids"
 import type { AccountStore, DirectoryOrder } from "@rookery/store/AccountStore"
 import type { SearchStore } from "@rookery/store/SearchStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { TagUsageDay, PublicTimelineStore } from "@rookery/store/PublicTimelineStore"
 import type { TrendStore } from "@rookery/store/TrendStore"
-import { Effect } from "effect"
+import { Effect, Schema } from "effect"
 import * as Tag from "../render/Tag.ts"
 import type { FrontSettings } from "../Settings.ts"
 import * as LoadingCache from "./LoadingCache.ts"
+import * as SharedCache from "./SharedCache.ts"
+import * as WithoutDatabase from "./WithoutDatabase.ts"
 
 /** Maximum number of people or tags that one search finds. Pages are cut from this list. */
 export const foundMax = 500
@@ -46,42 +47,14 @@ interface Stores {
 
 type Limits = FrontSettings["limits"]
 
-/** Size limit of each cache. */
+/** Size limit of the cache of tag usage. */
 const bytesMax = 16 * 1024 * 1024
 const loadsMax = 4
 const tagsPerQuery = 50
 
-/** Age up to which an overloaded front uses old results, in milliseconds. */
-const copyMillisMax = 600_000
-
-/** A cache that loads each key with its own query. While `isSaving`, it returns the last result if there is one. */
-const makeSingle = (isSaving: () => boolean) => <V>(
-  millis: number,
-  sizeOf: (value: V) => number,
-  load: (key: string) => Effect.Effect<V, StoreError>
-): Effect.Effect<(key: string) => Effect.Effect<V, StoreError>> => {
-  const copies = ClockCache.make<string, V>(bytesMax)
-  const keep = (key: string, value: V): void => copies.set(key, value, sizeOf(value), performance.now() + copyMillisMax)
-  return Effect.map(
-    LoadingCache.make<string, V>({
-      bytesMax,
-      sizeOf,
-      millis,
-      missingMillis: () => 0,
-      batchMax: 1,
-      loadsMax,
-      load: ([key]) => Effect.map(load(key!), (value) => {
-        keep(key!, value)
-        return new Map([[key!, value]])
-      })
-    }),
-    (cache) => (key) =>
-      Effect.suspend(() => {
-        const copy = isSaving() ? copies.find(key, performance.now()) : -1
-        return copy === -1 ? Effect.map(cache.all([key]), ([value]) => value!) : Effect.succeed(copies.valueAt(copy))
-      })
-  )
-}
+const Names = Schema.Array(Schema.String)
+const PostIds = Schema.Array(Schema.BigIntFromString)
+const AccountIds = Schema.Array(Schema.BigIntFromString.pipe(Schema.decodeTo(AccountId)))
 
 const listBytes = (list: ReadonlyArray<unknown>): number => 64 + list.length * 48
 
@@ -96,18 +69,19 @@ const makeDays = (publicTimelines: PublicTimelineStore["Service"], millis: numbe
     load: publicTimelines.tagUsage
   })
 
-export const make = ({ accounts: accountStore, search, publicTimelines, trends }: Stores, publicUrl: string, limits: Limits, isSaving: () => boolean): Effect.Effect<SearchAndTrends> =>
+export const make = ({ accounts: accountStore, search, publicTimelines, trends }: Stores, publicUrl: string, limits: Limits, sharing: SharedCache.Sharing): Effect.Effect<SearchAndTrends> =>
   Effect.gen(function*() {
-    const single = makeSingle(isSaving)
-    const accounts = yield* single(limits.searchCacheMillis, listBytes, (words) => search.accounts(words.split(" "), foundMax))
-    const directories = yield* single(limits.searchCacheMillis, listBytes, (key) => {
+    const shared = <V>(name: string, schema: Schema.Codec<V, unknown>, freshMillis: number, load: SharedCache.Options<V>["load"]) =>
+      SharedCache.make(sharing, { name, schema, freshMillis, load })
+    const accounts = yield* shared("accounts", AccountIds, limits.searchCacheMillis, (words) => search.accounts(words.split(" "), foundMax))
+    const directories = yield* shared("directory", AccountIds, limits.searchCacheMillis, (key) => {
       const [order, place] = key.split(" ") as [DirectoryOrder, string]
       return accountStore.directory(order, place === "local", directoryMax)
     })
-    const tags = yield* single(limits.searchCacheMillis, listBytes, (prefix) => search.tags(prefix, foundMax))
+    const tags = yield* shared("tags", Names, limits.searchCacheMillis, (prefix) => search.tags(prefix, foundMax))
     const days = yield* makeDays(publicTimelines, limits.tagDaysMillis)
-    const tagTrends = yield* single(limits.trendsCacheMillis, listBytes, () => Effect.map(trends.tags, (all) => all.map(({ tag }) => tag)))
-    const postTrends = yield* single(limits.trendsCacheMillis, listBytes, () =>
+    const tagTrends = yield* shared("trending-tags", Names, limits.trendsCacheMillis, () => Effect.map(trends.tags, (all) => all.map(({ tag }) => tag)))
+    const postTrends = yield* shared("trending-posts", PostIds, limits.trendsCacheMillis, () =>
       Effect.map(trends.posts, (all): ReadonlyArray<bigint> => all.map(({ id }) => id)))
     return {
       accounts: (words) => words.length === 0 ? Effect.succeed([]) : accounts(words.join(" ")),
@@ -117,7 +91,7 @@ export const make = ({ accounts: accountStore, search, publicTimelines, trends }
           found[0] === prefix ? Effect.succeed(found) : Effect.map(search.hasTag(prefix), (isNew) => isNew ? [prefix, ...found] : found)),
       tagEntities: (names) =>
         Effect.map(days.all(names), (all) => names.map((name, i) => Tag.entity(name, all[i] ?? [], publicUrl))),
-      communityPosts: (viewerNo) => isSaving() ? Effect.succeed([]) : trends.communityPosts(viewerNo),
+      communityPosts: (viewerNo) => sharing.isSaving() || WithoutDatabase.isActive() ? Effect.succeed([]) : trends.communityPosts(viewerNo),
       trendingTags: tagTrends("now"),
       trendingPosts: postTrends("now")
     }

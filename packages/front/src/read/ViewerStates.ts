@@ -1,6 +1,7 @@
 /**
  * Loads what viewers did with posts: likes, reposts, bookmarks, mutes and votes. Adds which of their filters match, and the apps that sent
- * their own posts. One query serves many viewers. Posts without any interactions need no query.
+ * their own posts. One query serves many viewers. Posts without any interactions need no query. While Postgres is away, pages
+ * lack these states.
  */
 import type { AccountId, PostId } from "@rookery/domain/Ids"
 import * as Batcher from "@rookery/protocol/Batcher"
@@ -17,6 +18,7 @@ import * as PollVotes from "./PollVotes.ts"
 import * as PostApps from "./PostApps.ts"
 import * as PostFilters from "./PostFilters.ts"
 import { emptyState, type ViewerState, type ViewerStateByPost } from "./ViewerState.ts"
+import * as WithoutDatabase from "./WithoutDatabase.ts"
 
 export interface ViewerStates {
   readonly of: (viewer: Account | undefined, items: ReadonlyArray<Hydrated>) => Effect.Effect<ViewerStateByPost, StoreError>
@@ -51,14 +53,18 @@ export const make = (
       const interactions = Effect.flatMap(blocksAndMutes.of(viewer, () => [viewer.no]), (bits) => {
         const postIds = BlocksAndMutes.mutesAnyConversation(bits, viewer) ? idsOf(items) : withCounts(items)
         const complete = (states: ViewerStateByPost) => addFiltered(viewer, bits, items, addPins(viewer, items, states))
-        if (postIds.length === 0) return Effect.succeed(complete(none))
+        if (postIds.length === 0 || WithoutDatabase.isActive()) return Effect.succeed(complete(none))
         if (postIds.length <= postsMax) return Effect.map(lookups.request({ viewer: viewer.id, postIds }), complete)
         const parts = chunks(postIds, postsMax).map((part) => lookups.request({ viewer: viewer.id, postIds: part }))
         return Effect.map(Effect.all(parts, { concurrency: 4 }), (found) =>
           complete(new Map(found.flatMap((own) => [...own]))))
       })
-      const voted = items.some(PollVotes.hasPoll) ? Effect.flatMap(interactions, (found) => pollVotes.addTo(found, viewer, items)) : interactions
-      return items.some((item) => PostApps.showsApp(viewer, item)) ? Effect.flatMap(voted, (found) => postApps.addTo(found, viewer, items)) : voted
+      const voted = items.some(PollVotes.hasPoll)
+        ? Effect.flatMap(interactions, (found) => WithoutDatabase.orElse(pollVotes.addTo(found, viewer, items), found))
+        : interactions
+      return items.some((item) => PostApps.showsApp(viewer, item))
+        ? Effect.flatMap(voted, (found) => WithoutDatabase.orElse(postApps.addTo(found, viewer, items), found))
+        : voted
     }
     return { of }
   })

@@ -1,6 +1,7 @@
 /** Shared by all Postgres stores: array parameters, timeouts, retries and errors. */
 import { PgTypes } from "@effect/sql-pg"
 import * as Limits from "@rookery/domain/Limits"
+import type { BreakerOpen } from "@rookery/observe/Breaker"
 import * as Outages from "@rookery/observe/Outages"
 import * as Tracing from "@rookery/observe/Tracing"
 import { type Cause, Effect, Result, Schedule } from "effect"
@@ -39,10 +40,14 @@ const awayMillisMax = 1_000
 
 const millisMax = (): number => Outages.isDownForLong("Postgres") ? awayMillisMax : Limits.transactionMillisMax
 
-const storeError = (name: string) => (cause: SqlError.SqlError | Cause.TimeoutError): StoreError => {
+const storeError = (name: string) => (cause: SqlError.SqlError | Cause.TimeoutError | BreakerOpen): StoreError => {
   if (cause._tag === "SqlError" && cause.reason._tag === "ConnectionError") Outages.requestCheck("Postgres")
   return new StoreError({ operation: name, cause })
 }
+
+/** Only the watch of Postgres opens the breaker: statements also time out when the server is merely busy. */
+const throughBreaker = <A, E, R>(call: Effect.Effect<A, E, R>): Effect.Effect<A, E | BreakerOpen, R> =>
+  Outages.breakers.Postgres.isOpen() ? Outages.breakers.Postgres.guard(call, () => false) : call
 
 const answered = Effect.sync(() => Outages.answered("Postgres"))
 
@@ -61,6 +66,7 @@ export const operation = <A, R>(
       Tracing.span(name),
       Effect.tap(answered),
       Effect.timeout(millisMax()),
+      throughBreaker,
       Effect.mapError(storeError(name))
     )
   )

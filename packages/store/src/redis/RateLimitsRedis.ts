@@ -9,7 +9,7 @@ import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
 import { RateLimiterRedis } from "rate-limiter-flexible"
 import { exceeded, keysMax, type Limiter, RateLimits, type Rule, type Usage, usageOf } from "../RateLimits.ts"
-import { acquire, type Connection } from "./connection.ts"
+import { acquire, attempt, type Connection } from "./connection.ts"
 
 export interface Settings extends Connection {
   /** Prefix of every key; each cluster has its own. */
@@ -29,19 +29,17 @@ const limiter = (redis: Redis, { keyPrefix }: Settings) => (rule: Rule): Limiter
     duration: rule.windowSeconds,
     rejectIfRedisNotReady: true
   })
-  const attempt = <A>(run: () => Promise<A>): Effect.Effect<A | undefined> =>
-    Outages.isDownForLong("Redis")
-      ? Effect.undefined
-      : Effect.tryPromise(run).pipe(
-        Effect.timeout(waitMillis),
-        // Does not log: the check that `requestCheck` starts logs the outage.
-        Effect.catch(() => Effect.as(Effect.sync(() => Outages.requestCheck("Redis")), undefined))
-      )
+  const ask = <A>(run: () => Promise<A>): Effect.Effect<A | undefined> =>
+    attempt("RateLimits", run).pipe(
+      Effect.timeout(waitMillis),
+      // Does not log: the check that `requestCheck` starts logs the outage.
+      Effect.catch(() => Effect.as(Effect.sync(() => Outages.requestCheck("Redis")), undefined))
+    )
 
   const report = (key: string, window: RateWindows.RateWindow): Effect.Effect<Usage> => {
     const points = window.unshared
     window.unshared = 0
-    return Effect.map(attempt(() => shared.penalty(key, points)), (all) => {
+    return Effect.map(ask(() => shared.penalty(key, points)), (all) => {
       if (all !== undefined) {
         window.used = all.consumedPoints + window.unshared
         window.resetAt = Date.now() + all.msBeforeNext
@@ -75,14 +73,14 @@ const limiter = (redis: Redis, { keyPrefix }: Settings) => (rule: Rule): Limiter
       Effect.suspend(() => {
         const window = windows.at(key)
         if (window.used > 0) window.used--
-        if (window.unshared === 0) return Effect.asVoid(attempt(() => shared.reward(key, 1)))
+        if (window.unshared === 0) return Effect.asVoid(ask(() => shared.reward(key, 1)))
         window.unshared--
         return Effect.void
       }),
     reset: (key) =>
       Effect.suspend(() => {
         windows.forget(key)
-        return Effect.asVoid(attempt(() => shared.delete(key)))
+        return Effect.asVoid(ask(() => shared.delete(key)))
       })
   }
 }

@@ -8,7 +8,7 @@ import * as EntryBytes from "@rookery/domain/EntryBytes"
 import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
 import { type FeedCacheSnapshot, SnapshotStore, type WindowSnapshot } from "../SnapshotStore.ts"
-import { acquire, attempt, type Connection, ping } from "./connection.ts"
+import { acquire, attempt, attemptAlways, type Connection, ping } from "./connection.ts"
 import * as FeedCacheBytes from "../feedCacheBytes.ts"
 import * as Scripts from "./snapshotScripts.ts"
 
@@ -91,7 +91,7 @@ const make = (redis: Scripted, settings: Settings): SnapshotStore["Service"] => 
     saveWindows,
     loadWindow: (reader) => attempt("SnapshotStore.loadWindow", () => loadWindow(windowKey(reader))),
     dropWindow: (reader) =>
-      Effect.asVoid(attempt("SnapshotStore.dropWindow", () => redis.del(windowKey(reader), metaKey(windowKey(reader))))),
+      Effect.asVoid(attemptAlways("SnapshotStore.dropWindow", () => redis.del(windowKey(reader), metaKey(windowKey(reader))))),
     saveFeedCache: (author, feedCache) => Effect.asVoid(attempt("SnapshotStore.saveFeedCache", () => saveFeedCache(feedCacheKey(author), feedCache))),
     loadFeedCache: (author) => attempt("SnapshotStore.loadFeedCache", () => loadFeedCache(feedCacheKey(author))),
     ping: ping("SnapshotStore.ping", redis)

@@ -1,5 +1,6 @@
 /** Stores pictures in a bucket of any S3-compatible store. Uses three kinds of requests, signed by `aws4fetch`. */
 import * as Media from "@rookery/domain/Media"
+import * as Breaker from "@rookery/observe/Breaker"
 import { AwsClient } from "aws4fetch"
 import { Effect, Layer, Redacted, Schedule } from "effect"
 import { createHash } from "node:crypto"
@@ -63,6 +64,7 @@ const asker = (settings: Settings) => {
     service: "s3",
     retries: 0
   })
+  const breaker = Breaker.make("media")
   const send = async ({ body, expected, headers, key, method }: S3Request, signal: AbortSignal): Promise<Response> => {
     const hash = { "x-amz-content-sha256": sha256(body ?? new Uint8Array()) }
     const response = await client.fetch(`${base}/${key}`, {
@@ -84,7 +86,8 @@ const asker = (settings: Settings) => {
         duration: attemptMillisMax,
         orElse: () => Effect.fail(new S3Failure("the object store took too long", true))
       }),
-      Effect.retry({ while: (failure) => failure.isTemporary, times: retriesMax, schedule: backoff }),
+      (request) => breaker.guard(request, (failure) => failure.isTemporary),
+      Effect.retry({ while: (failure) => failure instanceof S3Failure && failure.isTemporary, times: retriesMax, schedule: backoff }),
       Effect.timeoutOrElse({
         duration: operationMillisMax,
         orElse: () => Effect.fail(new S3Failure("the object store took too long", false))

@@ -5,24 +5,32 @@ import * as ActiveRequests from "../../../src/http/ActiveRequests.ts"
 import * as Peers from "../../../src/http/Peers.ts"
 import { defaultLimits } from "../../../src/Settings.ts"
 
-const limits = { ...defaultLimits, bodiesBytesMax: 1_000, requestsInFlightMax: 1, requestsPerAccountMax: 1, unreadBytesMax: 1_000 }
+const limits = { ...defaultLimits, bodiesBytesMax: 1_000, requestsPerAccountMax: 1, unreadBytesMax: 1_000 }
 
-const setUp = () => {
+const setUp = (requestsInFlightMax = 1) => {
   const peers = Peers.make({ limits, addressOf: () => "192.0.2.1", isProxy: () => false, isExempt: () => false })
-  const active = ActiveRequests.make(limits, peers)
+  const active = ActiveRequests.make({ ...limits, requestsInFlightMax }, peers)
   return { peers, active, begin: () => active.open(peers.begin({ socket: {} } as IncomingMessage), 1_000) }
 }
 
 const sent = { writableFinished: true } as ServerResponse
+
+describe("requests that pile up", () => {
+  it("leave slots for the more important classes", () => {
+    const { active, begin } = setUp(8)
+    const taken = (["extra", "normal", "core"] as const).map((priority) => Array.from({ length: 8 }, begin).filter((entry) => active.takeSlot(entry, priority)).length)
+    assert.deepStrictEqual(taken, [2, 4, 2])
+  })
+})
 
 describe("a request that has ended", () => {
   it("counts nothing more, even if the rest of its body arrives", () => {
     const { active, begin, peers } = setUp()
     const ended = begin()
     active.close(ended, sent, 0)
-    assert.deepStrictEqual([active.takeBytes(ended, 1_000), active.takeSlot(ended), active.takeAccount(ended, 7)], [false, false, false])
+    assert.deepStrictEqual([active.takeBytes(ended, 1_000), active.takeSlot(ended, "core"), active.takeAccount(ended, 7)], [false, false, false])
     const next = begin()
-    assert.deepStrictEqual([active.takeBytes(next, 1_000), active.takeSlot(next), active.takeAccount(next, 7)], [true, true, true])
+    assert.deepStrictEqual([active.takeBytes(next, 1_000), active.takeSlot(next, "core"), active.takeAccount(next, 7)], [true, true, true])
     active.close(next, sent, 0)
     assert.deepStrictEqual([active.slotsUsed(), peers.size()], [0, 0])
   })

@@ -5,6 +5,7 @@ import type { AccountStore } from "@rookery/store/AccountStore"
 import type { OAuthStore, OAuthToken } from "@rookery/store/OAuthStore"
 import { Deferred, Effect, Fiber } from "effect"
 import * as Tokens from "../../../src/oauth/Tokens.ts"
+import { outageOf } from "../../fixtures/outage.ts"
 
 type StoredToken = OAuthToken & { readonly usedAt: number | null }
 
@@ -84,6 +85,23 @@ describe("tokens", () => {
       for (let other = 1_000n; other < 12_000n; other++) tokens.dropAccount(other)
       yield* tokens.resolveHash("a")
       assert.deepStrictEqual(batchSizes, [1, 1])
+    }))
+
+  it.live("outlive their cache entry while Postgres is away, unless their account has changed since", () =>
+    Effect.gen(function*() {
+      const { batchSizes, stores } = makeStores([token("a", 1n), token("b", 2n), token("c", 3n)])
+      const tokens = yield* Tokens.make(stores, 100, 1)
+      const isLoaded = (hash: string) => Effect.map(tokens.resolveHash(hash), () => batchSizes.splice(0).length > 0)
+      yield* Effect.forEach(["a", "b", "c"], isLoaded)
+      tokens.dropAccount(3n)
+      tokens.dropAccount(2n)
+      yield* Effect.sleep(5)
+      tokens.dropAccount(4n)
+      yield* outageOf("Postgres")
+      assert.deepStrictEqual(yield* Effect.forEach(["a", "b"], isLoaded), [false, true])
+      // The cache forgets the oldest change, that of "c", when it has too many.
+      for (let other = 1_000n; other < 10_998n; other++) tokens.dropAccount(other)
+      assert.isTrue(yield* isLoaded("c"))
     }))
 
   it.live("that are dropped while they load are not cached", () =>

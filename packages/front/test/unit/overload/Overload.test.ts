@@ -23,6 +23,15 @@ describe("the level of overload", () => {
     assert.deepStrictEqual(levels, [])
   })
 
+  it("is saving while a runner is overloaded, and for three more seconds", () => {
+    const { levels, state } = make()
+    state.observeRunners(true, 0)
+    state.observeRunners(false, 2_900)
+    assert.deepStrictEqual(levels, ["saving"])
+    state.observeRunners(false, 3_000)
+    assert.deepStrictEqual(levels, ["saving", "normal"])
+  })
+
   it("stays normal while other work than requests keeps the process busy", () => {
     const { levels, live } = make()
     live(0, 180, 50, 2)

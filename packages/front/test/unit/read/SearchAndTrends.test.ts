@@ -2,7 +2,9 @@
 import { assert, describe, it } from "@effect/vitest"
 import { AccountId, PostId } from "@rookery/domain/Ids"
 import type { AccountStore } from "@rookery/store/AccountStore"
+import * as SharedResultsAlone from "@rookery/store/memory/SharedResultsAlone"
 import type { PostHits, PostSearch as Asked } from "@rookery/store/SearchStore"
+import { SharedResults } from "@rookery/store/SharedResults"
 import { Deferred, Effect, Fiber } from "effect"
 import type { Account } from "../../../src/oauth/Identity.ts"
 import * as SearchAndTrends from "../../../src/read/SearchAndTrends.ts"
@@ -28,9 +30,10 @@ describe("a result that is the same for all people", () => {
     Effect.gen(function*() {
       let loads = 0
       let isSaving = false
+      const sharing = { results: yield* Effect.provide(SharedResults, SharedResultsAlone.layer), isSaving: () => isSaving }
       const answer = yield* Deferred.make<ReadonlyArray<AccountId>>()
       const made = (millis: number) =>
-        SearchAndTrends.make(stores(() => Effect.suspend(() => (loads++, Deferred.await(answer)))), "https://a.example", { ...defaultLimits, searchCacheMillis: millis }, () => isSaving)
+        SearchAndTrends.make(stores(() => Effect.suspend(() => (loads++, Deferred.await(answer)))), "https://a.example", { ...defaultLimits, searchCacheMillis: millis }, sharing)
       const cached = yield* made(3_600_000)
       const asks = yield* Effect.forEach(Array.from({ length: 50 }), () => Effect.forkChild(cached.accounts(["ann"]), { startImmediately: true }))
       yield* Deferred.succeed(answer, [AccountId.make(7n)])

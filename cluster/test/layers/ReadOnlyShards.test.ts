@@ -1,0 +1,34 @@
+import { assert, describe, it } from "@effect/vitest"
+import * as ReadOnlyShards from "@rookery/cluster/layers/ReadOnlyShards"
+import { shardAccess } from "@rookery/observe/ClusterHealth"
+import * as Outages from "@rookery/observe/Outages"
+import { Effect } from "effect"
+import { ClusterError, RunnerAddress, ShardId } from "effect/cluster"
+
+const address = RunnerAddress.make("runner", 1)
+const shards = [ShardId.make("default", 1)]
+const broken = Effect.fail(new ClusterError.PersistenceError({ cause: "broken" }))
+
+describe("a runner that cannot refresh its locks", () => {
+  it.live.each([{ how: "refuses connections", outage: broken }, { how: "hangs", outage: Effect.never }])(
+    "keeps its shards for reads while Postgres $how, and loses them when it is back",
+    ({ outage }) =>
+      Effect.gen(function*() {
+        let isAway = true
+        const refresh = ReadOnlyShards.keepInOutage((_, ids) => Effect.suspend(() => isAway ? outage : Effect.succeed([...ids])), 20)
+        yield* Effect.addFinalizer(() => Effect.ignore(ReadOnlyShards.keepInOutage(() => broken, 20)(address, [])))
+        assert.deepStrictEqual([yield* refresh(address, shards), yield* refresh(address, shards), shardAccess()], [shards, shards, "read"])
+        isAway = false
+        Outages.answered("Postgres")
+        assert.deepStrictEqual([shardAccess(), yield* Effect.isFailure(refresh(address, shards))], ["none", true])
+        yield* refresh(address, [])
+        assert.deepStrictEqual([yield* refresh(address, shards), shardAccess()], [shards, "all"])
+      })
+  )
+
+  it.live("reports that at once if Postgres still answers", () =>
+    Effect.gen(function*() {
+      const refresh = ReadOnlyShards.keepInOutage((_, ids) => [...ids].length === 0 ? Effect.succeed([]) : broken, 60_000)
+      assert.deepStrictEqual([yield* Effect.isFailure(refresh(address, shards)), shardAccess()], [true, "all"])
+    }))
+})
