@@ -1,8 +1,13 @@
-/** `rookery datacenters status` */
+/** `rookery datacenters …` */
+import { load } from "@rookery/config/Load"
+import type { Summary } from "@rookery/datacenters/rejoin/Rejoin"
 import { Console, Effect } from "effect"
-import { Command } from "effect/cli"
+import { Command, Flag } from "effect/cli"
 import * as adminLayer from "../admin/adminLayer.ts"
 import * as datacenters from "../admin/datacenters.ts"
+import { rejoin } from "../admin/rejoin.ts"
+import * as LocalSharding from "../layers/LocalSharding.ts"
+import * as derive from "../programs/derive.ts"
 
 const number = (value: number): string => value.toLocaleString("en-US")
 
@@ -42,7 +47,30 @@ const status = Command.make("status", {}, () => adminLayer.withStores(show)).pip
   Command.withDescription("Show the links to other datacenters: waiting messages, repairs, refused messages, and the cache hit rate of remote posts")
 )
 
+/** Provides the stores and the shards of accounts, without a lease of ids. */
+const withShards = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
+  adminLayer.withStores(Effect.flatMap(load, (configuration) => Effect.provide(effect, LocalSharding.layer(derive.knobs(configuration)))))
+
+const describeRejoin = (summary: Summary): string =>
+  [
+    `accounts: ${number(summary.accountsRecovered)} recovered, ${number(summary.accountsDeleted)} deleted again`,
+    `posts: ${number(summary.postsRecovered)} recovered, ${number(summary.postsLost)} lost, ${number(summary.postsDeleted)} deleted again`,
+    `edits: ${number(summary.editsRecovered)} recovered, ${number(summary.editsLost)} lost`,
+    ...(summary.accountsRecovered > 0 ? ['people without a password need a link from "rookery accounts password NAME"'] : []),
+    "this datacenter has rejoined: start its runners and fronts"
+  ].join("\n")
+
+const rejoinCommand = Command.make("rejoin", {
+  without: Flag.String("without").pipe(Flag.atLeast(0), Flag.withDescription("a datacenter that is lost too, and cannot be asked; may be repeated")),
+  acceptOldBackup: Flag.Boolean("accept-old-backup").pipe(
+    Flag.withDefault(false),
+    Flag.withDescription("go on with a backup older than TOMBSTONE_DAYS, although deleted posts may come back")
+  )
+}, ({ acceptOldBackup, without }) => withShards(Effect.flatMap(rejoin(without, acceptOldBackup), (summary) => Console.log(describeRejoin(summary))))).pipe(
+  Command.withDescription("After a restore and before servers start: recover the changes since the backup from the other datacenters")
+)
+
 export const command = Command.make("datacenters").pipe(
-  Command.withDescription("Inspect the links between datacenters"),
-  Command.withSubcommands([status])
+  Command.withDescription("Inspect the links between datacenters, or bring back a lost one"),
+  Command.withSubcommands([status, rejoinCommand])
 )

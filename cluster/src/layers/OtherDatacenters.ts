@@ -12,6 +12,7 @@ import * as LinksNats from "@rookery/datacenters/nats/LinksNats"
 import * as GossipStorePostgres from "@rookery/datacenters/postgres/GossipStorePostgres"
 import * as Copies from "@rookery/datacenters/posts/RemotePostCache"
 import * as RemotePostCacheRedis from "@rookery/datacenters/redis/RemotePostCacheRedis"
+import * as Restored from "@rookery/datacenters/rejoin/Restored"
 import type { Linked } from "@rookery/datacenters/Topology"
 import * as Replication from "@rookery/entities/Replication"
 import * as FrontPorts from "@rookery/front/OtherDatacenters"
@@ -50,7 +51,7 @@ export const link = (configuration: Configuration, processName: string, retryPol
   })
 
 /** Cache for the contents of remote posts. It is in memory if there is no Redis. */
-const remotePostCache = ({ redisUrl, remoteContentCacheMax }: Configuration) => {
+export const remotePostCache = ({ redisUrl, remoteContentCacheMax }: Configuration) => {
   const settings = { ...Copies.defaults, copiesMax: remoteContentCacheMax }
   const layer = redisUrl === undefined
     ? RemotePostCacheMemory.layer(settings)
@@ -67,19 +68,25 @@ const gossipSettings = (configuration: Configuration): GossipContext.GossipSetti
   tombstoneMillis: configuration.tombstoneDays * dayMillis
 })
 
+/** Makes the parts that replication needs. */
+export const gossipContext = Effect.fnUntraced(function*(configuration: Configuration, linked: Linked, copies: Copies.RemotePostCache["Service"]) {
+  const settings = gossipSettings(configuration)
+  const { shardOf } = yield* ShardDirectory.make
+  const stores = yield* Layer.build(GossipStorePostgres.layer({ datacenters: linked.datacenters, shardOf, tombstoneMillis: settings.tombstoneMillis }))
+  return { ...linked, gossip: Context.get(stores, GossipStore), copies, settings }
+})
+
 const connected = (configuration: Configuration, linked: Linked) =>
   Effect.gen(function*() {
     // A single process is runner and front, which then share the cache.
     const copies = yield* Effect.cached(Scope.provide(remotePostCache(configuration), yield* Effect.scope))
     return {
       replication: Effect.gen(function*() {
-        const settings = gossipSettings(configuration)
-        const { shardOf } = yield* ShardDirectory.make
-        const stores = yield* Layer.build(GossipStorePostgres.layer({ datacenters: linked.datacenters, shardOf, tombstoneMillis: settings.tombstoneMillis }))
-        return yield* Gossip.make({ ...linked, gossip: Context.get(stores, GossipStore), copies: yield* copies, settings })
+        yield* Restored.requireRejoined
+        return yield* Gossip.make(yield* gossipContext(configuration, linked, yield* copies))
       }),
       connectFront: (settings: FrontSettings) =>
-        Effect.flatMap(copies, (cache) =>
+        Effect.flatMap(Effect.andThen(Restored.requireRejoined, copies), (cache) =>
           forFronts.connect(settings, {
             ...linked,
             copies: cache,

@@ -78,6 +78,9 @@ export const stores = (databaseUrl: string, applicationName: string) =>
     Layer.provideMerge(Postgres.layer({ url: Redacted.make(databaseUrl), maxConnections: 8, applicationName }))
   )
 
+/** The stores and the shards of accounts, as an operator's command has them. */
+export const withoutActors = (databaseUrl: string) => Layer.merge(stores(databaseUrl, "test command"), sharding(60_000))
+
 const mediaFolder = Effect.acquireRelease(
   Effect.promise(() => mkdtemp(join(tmpdir(), "rookery-media-"))),
   (folder) => Effect.promise(() => rm(folder, { recursive: true, force: true }))

@@ -23,19 +23,19 @@ export interface Options<E> {
   readonly migrate: (url: string) => Effect.Effect<unknown, E>
 }
 
-/** Makes a database and returns its URL. Needs the real clock, so use it in `it.live` and in hooks. */
-export const make = <E>(options: Options<E>): Effect.Effect<string, E | SqlError.SqlError, Scope.Scope> => {
+const fromTemplate = <E>(serverUrl: string, template: (sql: PgClient.PgClient) => Effect.Effect<string, E>) => {
   const database = `test_${randomBytes(8).toString("hex")}`
-  const create = onServer(options.serverUrl, (sql) =>
-    Effect.andThen(
-      prepareTemplate(sql, options),
-      sql`CREATE DATABASE ${sql(database)} TEMPLATE ${sql(templateName(options))}`
-    ))
-  const drop = onServer(options.serverUrl, (sql) => sql`DROP DATABASE IF EXISTS ${sql(database)} WITH (FORCE)`)
-  return Effect.acquireRelease(create, () => Effect.orDie(drop)).pipe(
-    Effect.as(databaseUrl(options.serverUrl, database))
-  )
+  const create = onServer(serverUrl, (sql) => Effect.flatMap(template(sql), (name) => sql`CREATE DATABASE ${sql(database)} TEMPLATE ${sql(name)}`))
+  const drop = onServer(serverUrl, (sql) => sql`DROP DATABASE IF EXISTS ${sql(database)} WITH (FORCE)`)
+  return Effect.as(Effect.acquireRelease(create, () => Effect.orDie(drop)), databaseUrl(serverUrl, database))
 }
+
+/** Makes a database and returns its URL. Needs the real clock, so use it in `it.live` and in hooks. */
+export const make = <E>(options: Options<E>): Effect.Effect<string, E | SqlError.SqlError, Scope.Scope> =>
+  fromTemplate(options.serverUrl, (sql) => Effect.as(prepareTemplate(sql, options), templateName(options)))
+
+/** Copies a database that has no connections, and returns the URL of the copy. */
+export const copy = (serverUrl: string, url: string) => fromTemplate(serverUrl, () => Effect.succeed(new URL(url).pathname.slice(1)))
 
 const migrations = fileURLToPath(new URL("../../store/src/postgres/migrations", import.meta.url))
 

@@ -13,7 +13,8 @@ const MAY_KNOW = [
   "cluster/src/layers/OtherDatacenters.ts",
   "cluster/src/admin/otherDatacenters.ts",
   "cluster/src/admin/importReserved.ts",
-  // Shows the links to other datacenters.
+  // Commands that exist only with several datacenters.
+  "cluster/src/admin/rejoin.ts",
   "cluster/src/admin/datacenters.ts",
   "cluster/src/commands/datacenters.ts",
   // Runs several datacenters on one machine.

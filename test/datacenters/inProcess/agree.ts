@@ -15,11 +15,11 @@ const everywhere: Readonly<Record<string, (sql: SqlClient.SqlClient) => Effect.E
     SELECT id::text, author::text, visibility, version, reply_to::text, repost_of::text FROM posts
     WHERE deleted_at IS NULL AND visibility < 3 ORDER BY id`,
   tombstones: (sql) => sql`SELECT id::text FROM posts WHERE deleted_at IS NOT NULL ORDER BY id`,
-  accounts: (sql) => sql`SELECT id::text, username, display_name, locked, disabled_at IS NOT NULL AS disabled FROM accounts ORDER BY id`,
+  accounts: (sql) => sql`SELECT id::text, username, display_name, locked, disabled_at IS NOT NULL AS disabled FROM accounts WHERE NOT gone ORDER BY id`,
   numbers: (sql) => sql`
     SELECT a.id::text, w.statuses, CASE WHEN a.remote THEN 0 ELSE w.followers END + w.followers_elsewhere AS followers,
       coalesce(r.following, w.following_elsewhere) AS following
-    FROM accounts a JOIN authors w ON w.account = a.id LEFT JOIN readers r ON r.account = a.id ORDER BY a.id`,
+    FROM accounts a JOIN authors w ON w.account = a.id LEFT JOIN readers r ON r.account = a.id WHERE NOT a.gone ORDER BY a.id`,
   counters: (sql) => sql`
     SELECT p.id::text, coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts, coalesce(c.replies, 0) AS replies
     FROM posts p LEFT JOIN post_counts c ON c.post_id = p.id WHERE p.deleted_at IS NULL AND p.visibility < 3 ORDER BY p.id`

@@ -16,6 +16,7 @@ import * as GossipStorePostgres from "@rookery/datacenters/postgres/GossipStoreP
 import * as Client from "@rookery/testkit/Client"
 import * as Seeded from "@rookery/testkit/Seeded"
 import * as TestCluster from "@rookery/testkit/TestCluster"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Clock, Context, Effect, Exit, Layer, Scope } from "effect"
 import * as FaultyLinks from "./faultyLinks.ts"
 import * as Network from "./network.ts"
@@ -43,6 +44,7 @@ const wellKnown = ["east", "west", "south", "north"]
 const machinesEach = 100
 
 type Cluster = Layer.Success<ReturnType<typeof TestCluster.layer>>
+type CommandServices = Layer.Success<ReturnType<typeof TestCluster.withoutActors>>
 
 /** A running datacenter. */
 export interface RunningDatacenter {
@@ -60,6 +62,10 @@ export interface Datacenter {
   readonly running: () => RunningDatacenter | undefined
   readonly start: Effect.Effect<void, unknown>
   readonly stop: Effect.Effect<void>
+  /** Copies the database, with a short stop. Returns an effect that stops the datacenter, and leaves it only this copy. */
+  readonly backUp: Effect.Effect<Effect.Effect<void, unknown>, unknown, Scope.Scope>
+  /** Runs an operator's command with its own connections, also while the datacenter is stopped. */
+  readonly command: <A>(run: (context: GossipContext.GossipContext) => Effect.Effect<A, unknown, CommandServices>) => Effect.Effect<A, unknown>
   /** Fails while the datacenter is stopped. */
   readonly run: <A, E>(effect: Effect.Effect<A, E, Cluster | GossipStore>) => Effect.Effect<A, E>
 }
@@ -138,7 +144,7 @@ const begin = (plan: Plan, databaseUrl: string, of: Known, machine: number) =>
 /** Makes a datacenter that uses a new machine number after each start. */
 const makeOne = (plan: Plan, name: string, number: number) =>
   Effect.gen(function*() {
-    const databaseUrl = yield* TestCluster.database(plan.options.postgresUrl)
+    let databaseUrl = yield* TestCluster.database(plan.options.postgresUrl)
     const { delayMillisMax = 0, duplicateShare = 0, lostAnswerShare = 0 } = plan.options
     const of = { number, name, linkFaults: { away: false, delayMillisMax, duplicateShare, lostAnswerShare }, sent: { messages: 0, bytes: 0 } }
     const scope = yield* Effect.scope
@@ -161,6 +167,14 @@ const makeOne = (plan: Plan, name: string, number: number) =>
         running = undefined
         return ending
       }),
+      backUp: Effect.gen(function*() {
+        yield* datacenter.stop
+        const copy = yield* TestDatabase.copy(plan.options.postgresUrl, databaseUrl)
+        yield* datacenter.start
+        return Effect.map(Effect.andThen(datacenter.stop, plan.network.wipe(name)), () => void (databaseUrl = copy))
+      }),
+      command: (run) =>
+        Effect.suspend(() => Effect.flatMap(contextOf(plan, of), run).pipe(Effect.scoped, Effect.provide(TestCluster.withoutActors(databaseUrl), { local: true }))),
       run: (effect) =>
         Effect.suspend(() => running === undefined ? Effect.die(new Error(`${name} is stopped`)) : Effect.provideContext(effect, running.context))
     }

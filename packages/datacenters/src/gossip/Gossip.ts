@@ -8,6 +8,7 @@ import { GraphStore } from "@rookery/store/GraphStore"
 import { PollStore } from "@rookery/store/PollStore"
 import { PostStore } from "@rookery/store/PostStore"
 import { Effect, Latch, Queue } from "effect"
+import type { SqlClient } from "effect/sql"
 import type { Replication, ReplicationRunner } from "@rookery/entities/Replication"
 import * as ApplyListener from "./ApplyListener.ts"
 import * as ContentPrefetch from "../posts/ContentPrefetch.ts"
@@ -19,6 +20,7 @@ import { RemoteContentFetcherLive } from "../posts/RemoteContentFetcherLive.ts"
 import * as RemoteContents from "../posts/RemoteContents.ts"
 import * as RemoteSearchText from "../posts/RemoteSearchText.ts"
 import * as RemotePostDelivery from "./RemotePostDelivery.ts"
+import * as CopyAnswers from "../rejoin/CopyAnswers.ts"
 import * as RepairLoop from "./RepairLoop.ts"
 import * as Shipper from "./Shipper.ts"
 import * as RemoteFollowees from "../profiles/RemoteFollowees.ts"
@@ -66,6 +68,7 @@ const start = ({ publicTimelines, wake }: ReplicationRunner, context: GossipCont
     yield* ContentAnswers.start(context, yield* PostStore)
     yield* Votes.answer(context, yield* PollStore, bus)
     yield* RemoteFollowees.answer(context, yield* GraphStore)
+    yield* CopyAnswers.start(context)
     yield* Shipper.start(context, due)
     yield* Effect.forEach(others(context), (origin) => Applier.start(context, origin, { listener, askPosts }), { discard: true })
     yield* Effect.forEach(others(context), (origin) => RemoteSearchText.start(context, listener, origin), { discard: true })
@@ -75,7 +78,7 @@ const start = ({ publicTimelines, wake }: ReplicationRunner, context: GossipCont
 
 /** The loops use the services of the current context. */
 export const make = (context: GossipContext) =>
-  Effect.map(Effect.context<AuthorStore | Bus | GraphStore | PollStore | PostStore>(), (services): Replication => {
+  Effect.map(Effect.context<AuthorStore | Bus | GraphStore | PollStore | PostStore | SqlClient.SqlClient>(), (services): Replication => {
     const due = Latch.makeUnsafe(false)
     return {
       committed: () => due.openUnsafe(),

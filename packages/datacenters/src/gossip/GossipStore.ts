@@ -56,6 +56,8 @@ export interface AppliedChanges {
 export const gossipKinds = ["posts", "direct", "accounts", "counts", "accountCounts", "follows", "answers", "blocks", "likes", "polls"] as const
 export type GossipKind = (typeof gossipKinds)[number]
 
+export const buckets = 65_536n
+
 /** Records of `origin` that `asker` should have. `from` is inclusive, `to` exclusive. */
 export interface GossipRange {
   readonly kind: GossipKind
@@ -65,6 +67,8 @@ export interface GossipRange {
   readonly to: bigint
   /** Milliseconds since 1970. Leaves out older tombstones, since some datacenters may have deleted them already. */
   readonly deletedAfter: number
+  /** Includes all direct posts and their polls. Only for copies that go back to their owner. */
+  readonly withAllDirect?: boolean
 }
 
 /** `hash` is a 64-bit sum over the records. It is comparable between servers with the same major version of Postgres and the same byte order. */

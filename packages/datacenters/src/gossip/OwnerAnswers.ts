@@ -7,7 +7,8 @@ import { Effect, Semaphore } from "effect"
 import { nameOf } from "../Topology.ts"
 import type { GossipContext } from "./GossipContext.ts"
 
-const ownRange = ({ datacenters: { own } }: GossipContext, asker: number, { deletedAfter, from, kind, to }: ReplicationRequests.Range): GossipRange => ({
+/** Returns the range of this datacenter's records that a request names. */
+export const ownRange = ({ datacenters: { own } }: GossipContext, asker: number, { deletedAfter, from, kind, to }: ReplicationRequests.Range): GossipRange => ({
   kind: gossipKinds[kind]!,
   origin: own,
   asker,
@@ -22,10 +23,11 @@ const digestsAtOnce = 2
 /** Answers with records that are built in parallel. Each contains thousands. A request that waits too long times out and is repeated. */
 const recordAnswersAtOnce = 4
 
-const digests = (context: GossipContext, asker: number, data: Uint8Array) =>
+/** Answers a request for digests. */
+export const digests = (context: GossipContext, asker: number, data: Uint8Array, rangeOf = ownRange) =>
   Effect.gen(function*() {
     const { ranges } = yield* JsonMessage.decode(ReplicationRequests.DigestRequest, data)
-    const digest = (range: ReplicationRequests.Range) => context.gossip.digest(ownRange(context, asker, range), ReplicationRequests.digestRowsMax)
+    const digest = (range: ReplicationRequests.Range) => context.gossip.digest(rangeOf(context, asker, range), ReplicationRequests.digestRowsMax)
     const found = yield* Effect.forEach(ranges, digest, { concurrency: digestsAtOnce })
     return JsonMessage.encode(ReplicationRequests.DigestAnswer, { digests: found.map(({ count, hash, isWhole }) => ({ count, hash: String(hash), isWhole })) })
   })

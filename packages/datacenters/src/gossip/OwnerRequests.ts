@@ -26,9 +26,9 @@ export const rangeOf = ({ deletedAfter, from, kind, to }: GossipRange): Replicat
 })
 
 /** Requests the origin's digests of its records, in the order of the ranges. */
-export const digests = (context: GossipContext, origin: number, ranges: ReadonlyArray<GossipRange>) =>
+export const digests = (context: GossipContext, origin: number, ranges: ReadonlyArray<GossipRange>, name: string = ReplicationRequests.names.digest) =>
   Effect.gen(function*() {
-    const data = yield* request(context, origin, ReplicationRequests.names.digest, ReplicationRequests.DigestRequest, { ranges: ranges.map(rangeOf) })
+    const data = yield* request(context, origin, name, ReplicationRequests.DigestRequest, { ranges: ranges.map(rangeOf) })
     const reason = (problem: string) => new WrongAnswer({ datacenter: nameOf(context, origin), reason: problem })
     const { digests: answered } = yield* Effect.mapError(JsonMessage.decode(ReplicationRequests.DigestAnswer, data), reason)
     if (answered.length !== ranges.length) return yield* reason("the number of digests differs from the number of ranges")

@@ -35,10 +35,31 @@ const questionsAtOnce = 4
 /** Ranges that are fetched in parallel. Each holds two pages in memory: one is applied while the next one arrives. */
 const fetchesAtOnce = 3
 
+/** The other side of a comparison. */
+export interface Source {
+  readonly digests: (ranges: ReadonlyArray<GossipRange>) => Effect.Effect<ReadonlyArray<GossipDigest>, unknown>
+  readonly changes: (range: GossipRange) => Effect.Effect<ReadonlyArray<ReplicatedChange>, unknown>
+  /** Handles a page of a range that differs. `ours` is the digest of the whole range here. */
+  readonly onPage: (page: RangePages.Page, ours: GossipDigest) => Effect.Effect<void, unknown>
+}
+
+/** Applies each page. Then it requests by id the posts that this datacenter has in the same part, but the origin did not send. */
+const ownerAsSource = (context: GossipContext, listener: ApplyListener, origin: number): Source => ({
+  digests: (ranges) => OwnerRequests.digests(context, origin, ranges),
+  changes: (range) => OwnerRequests.changesOfRange(context, range),
+  onPage: Effect.fnUntraced(function*(page, ours) {
+    Metrics.gossipRepaired.at(nameOf(context, origin), page.range.kind).value += page.changes.length
+    yield* OwnerRequests.applyAnswer(context, listener, origin, page.changes)
+    if (ours.count > 0) yield* OwnerRequests.posts(context, listener, origin, yield* RangePages.missingAtOrigin(context.gossip, page))
+  })
+})
+
 export interface Pass {
   readonly context: GossipContext
   readonly listener: ApplyListener
   readonly origin: number
+  readonly source: Source
+  readonly asksMax: number
   asks: number
   /** Number of ranges that were repaired. */
   repaired: number
@@ -52,6 +73,8 @@ export const pass = (context: GossipContext, listener: ApplyListener, origin: nu
   context,
   listener,
   origin,
+  source: ownerAsSource(context, listener, origin),
+  asksMax,
   asks: 0,
   repaired: 0,
   questions: Semaphore.makeUnsafe(questionsAtOnce),
@@ -93,17 +116,11 @@ const isLeaf = ({ ours, range, theirs }: Differing): boolean => {
 const ask = (state: Pass, range: GossipRange): Effect.Effect<ReadonlyArray<ReplicatedChange>, unknown> =>
   Effect.suspend(() => {
     state.asks++
-    return state.questions.withPermits(1)(OwnerRequests.changesOfRange(state.context, range))
+    return state.questions.withPermits(1)(state.source.changes(range))
   })
 
-/** Applies a page. Then it requests by id the posts that this datacenter has in the same part, but the origin did not send. */
-const applyPage = (state: Pass, { ours, range }: Differing, page: RangePages.Page): Effect.Effect<void, unknown> =>
-  Effect.gen(function*() {
-    const { listener, origin, context } = state
-    Metrics.gossipRepaired.at(nameOf(context, origin), range.kind).value += page.changes.length
-    yield* OwnerRequests.applyAnswer(context, listener, origin, page.changes)
-    if (ours.count > 0) yield* OwnerRequests.posts(context, listener, origin, yield* RangePages.missingAtOrigin(context.gossip, page))
-  }).pipe(state.applying.withPermits(1))
+const applyPage = (state: Pass, { ours }: Differing, page: RangePages.Page): Effect.Effect<void, unknown> =>
+  state.applying.withPermits(1)(state.source.onPage(page, ours))
 
 /** Requests and applies a range. While one page is applied, the next one is requested. */
 const repair = (state: Pass, found: Differing): Effect.Effect<void, unknown> =>
@@ -122,7 +139,7 @@ const differing = (state: Pass, ranges: ReadonlyArray<GossipRange>) =>
     const { origin, context } = state
     state.asks++
     const [theirs, ours] = yield* Effect.all([
-      OwnerRequests.digests(context, origin, ranges),
+      state.source.digests(ranges),
       Effect.forEach(ranges, (range) => context.gossip.digest(range, ReplicationRequests.digestRowsMax))
     ], { concurrency: 2 })
     const found = ranges.map((range, i): Differing => ({ range, theirs: theirs[i]!, ours: ours[i]! }))
@@ -135,14 +152,14 @@ const differing = (state: Pass, ranges: ReadonlyArray<GossipRange>) =>
 
 const repairOrSplit = (state: Pass, found: Differing): Effect.Effect<void, unknown> =>
   Effect.suspend(() => {
-    if (state.asks >= asksMax) return Effect.void
+    if (state.asks >= state.asksMax) return Effect.void
     return isLeaf(found) ? state.fetches.withPermits(1)(repair(state, found)) : compare(state, split(found))
   })
 
 /** Compares ranges and repairs the differences, until the pass has used up its requests. */
 export const compare = (state: Pass, ranges: ReadonlyArray<GossipRange>): Effect.Effect<void, unknown> =>
   Effect.gen(function*() {
-    for (let from = 0; from < ranges.length && state.asks < asksMax; from += rangesMax) {
+    for (let from = 0; from < ranges.length && state.asks < state.asksMax; from += rangesMax) {
       const found = yield* state.questions.withPermits(1)(differing(state, ranges.slice(from, from + rangesMax)))
       yield* Effect.forEach(found, (one) => repairOrSplit(state, one), { concurrency: questionsAtOnce, discard: true })
     }

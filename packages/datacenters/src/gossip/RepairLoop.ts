@@ -7,7 +7,7 @@
  */
 import { LinkDown } from "../links/Links.ts"
 import * as Snowflake from "@rookery/domain/Snowflake"
-import type { GossipKind, GossipRange } from "./GossipStore.ts"
+import { buckets, type GossipKind, type GossipRange } from "./GossipStore.ts"
 import { Effect, Semaphore } from "effect"
 import type { ApplyListener } from "./ApplyListener.ts"
 import * as Repair from "./Repair.ts"
@@ -21,7 +21,6 @@ const day = 24 * hour
 const byId: ReadonlyArray<GossipKind> = ["posts", "direct", "accounts", "counts", "accountCounts", "polls"]
 const byBucket: ReadonlyArray<GossipKind> = ["follows", "answers", "blocks", "likes"]
 
-const buckets = 65_536n
 const bucketParts = 64n
 
 /** Margin for clock differences, and for tombstones that one datacenter deletes before the other. */

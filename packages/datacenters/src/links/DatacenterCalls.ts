@@ -8,14 +8,20 @@ import * as Topology from "../Topology.ts"
 /** Maximum time for an answer, in milliseconds. It is short, since a client's request waits for it. */
 const askMillis = 3_000
 
-export const ask = <Q, A>(topology: Topology.Linked, to: number, kind: JsonMessage.RequestKind<Q, A>, question: Q): Effect.Effect<A, DatacenterUnreachable> => {
+export const ask = <Q, A>(topology: Topology.Linked, to: number, kind: JsonMessage.RequestKind<Q, A>, question: Q, millis = askMillis): Effect.Effect<A, DatacenterUnreachable> => {
   const datacenter = Topology.nameOf(topology, to)
   const unanswered = (reason: string) => new DatacenterUnreachable({ datacenter, reason })
-  return topology.links.ask(datacenter, kind.name, JsonMessage.encode(kind.request, question), askMillis).pipe(
+  return topology.links.ask(datacenter, kind.name, JsonMessage.encode(kind.request, question), millis).pipe(
     Effect.mapError(({ reason }) => unanswered(reason)),
     Effect.flatMap((data) => Effect.mapError(JsonMessage.decode(kind.answer, data), unanswered))
   )
 }
+
+const commandMillis = 30_000
+
+/** Asks for an operator's command, which can wait longer than a client. */
+export const askPatiently = <Q, A>(topology: Topology.Linked, to: number, kind: JsonMessage.RequestKind<Q, A>, question: Q) =>
+  ask(topology, to, kind, question, commandMillis)
 
 /** Answers questions of one kind until the scope closes. `from` is the number of the datacenter that asks. */
 export const answer = <Q, A>(

@@ -1,8 +1,13 @@
 /** Requests and answers between datacenters that are JSON. */
+import { AccountId, PostId } from "@rookery/domain/Ids"
 import { Effect, Schema } from "effect"
 
 /** An id as text, since it may be larger than 2^53. */
 export const Id = Schema.String.check(Schema.isPattern(/^\d{1,19}$/))
+
+/** Ids that are text in the message, and numbers in the program. */
+export const Account = Schema.BigIntFromString.pipe(Schema.decodeTo(Schema.toType(AccountId)))
+export const Post = Schema.BigIntFromString.pipe(Schema.decodeTo(Schema.toType(PostId)))
 
 /** One kind of request: its name in the NATS subject, and the codecs of request and answer. */
 export interface RequestKind<Q, A> {
@@ -10,6 +15,10 @@ export interface RequestKind<Q, A> {
   readonly request: Schema.Codec<Q, string>
   readonly answer: Schema.Codec<A, string>
 }
+
+/** Describes a kind of request by the fields of request and answer. */
+export const kind = <Q extends Schema.Struct.Fields, A extends Schema.Struct.Fields>(name: string, request: Q, answer: A) =>
+  ({ name, request: Schema.fromJsonString(Schema.Struct(request)), answer: Schema.fromJsonString(Schema.Struct(answer)) })
 
 const utf8 = { encode: new TextEncoder(), decode: new TextDecoder() }
 

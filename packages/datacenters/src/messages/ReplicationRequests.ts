@@ -23,7 +23,7 @@ export const digestRowsMax = 100_000
  * A range of the owner's records that the requesting datacenter should have. `kind` is an index into `gossipKinds` (gossip/GossipStore.ts).
  * `to` is exclusive.
  */
-const Range = Schema.Struct({
+export const Range = Schema.Struct({
   kind: Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 9 })),
   from: Id,
   to: Id,

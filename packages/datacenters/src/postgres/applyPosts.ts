@@ -51,7 +51,7 @@ const classify = (set: ChangeSet, standing: ReadonlyMap<PostId, number>, oldBelo
 }
 
 /** Returns the version of each existing post, or 0 for a tombstone. No other transaction writes posts of this origin at the same time. */
-const standingOf = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<ReadonlyMap<PostId, number>> => {
+export const standingOf = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<ReadonlyMap<PostId, number>> => {
   const ids = [...set.Post, ...set.Tombstone].map((change) => change.id)
   return Effect.map(
     sql<{ id: PostId; version: number }>`
@@ -173,7 +173,7 @@ const columnsOf = (changes: ReadonlyArray<ReplicatedTombstone>) =>
   [int8s(changes.map((change) => change.id)), int8s(changes.map((change) => change.author)), int8s(changes.map((change) => BigInt(change.deletedAt)))] as const
 
 /** Inserts tombstones even for unknown posts, so that an announcement that arrives later has no effect. */
-const insertTombstones = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedTombstone>) => {
+export const insertTombstones = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedTombstone>) => {
   const [ids, authors, times] = columnsOf(changes)
   return sql`
     INSERT INTO posts (id, author, author_no, visibility, version, content, deleted_at)

@@ -25,9 +25,9 @@ const posts = (sql: SqlClient.SqlClient, { deletedAfter, from, origin, to }: Gos
           ELSE millis_of(deleted_at) >= ${BigInt(Math.floor(deletedAfter))} END AS asked, r
       FROM posts r WHERE id >= ${from} AND id < ${to}`
 
-const direct = (sql: SqlClient.SqlClient, { asker, from, origin, to }: GossipRange) =>
-  sql`SELECT id AS key, 0::bigint AS other, version::bigint AS state, home_of(id) = ${origin}::smallint AND EXISTS (
-        SELECT FROM jsonb_array_elements(mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint) AS asked, r
+const direct = (sql: SqlClient.SqlClient, { asker, from, origin, to, withAllDirect = false }: GossipRange) =>
+  sql`SELECT id AS key, 0::bigint AS other, version::bigint AS state, home_of(id) = ${origin}::smallint AND (${withAllDirect} OR EXISTS (
+        SELECT FROM jsonb_array_elements(mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint)) AS asked, r
       FROM posts r WHERE id >= ${from} AND id < ${to} AND visibility = 3 AND deleted_at IS NULL`
 
 /** The datacenter that owns an account keeps a record of its deletion in `accounts_gone`. */
@@ -44,9 +44,9 @@ const numbersOf = (table: string, key: string, whose: string) => (sql: SqlClient
       FROM ${sql.literal(table)} r WHERE ${sql.literal(key)} >= ${from} AND ${sql.literal(key)} < ${to}`
 
 /** Polls of direct posts are not compared, since they are rare and end soon. */
-const polls = (sql: SqlClient.SqlClient, { from, origin, to }: GossipRange) =>
+const polls = (sql: SqlClient.SqlClient, { from, origin, to, withAllDirect = false }: GossipRange) =>
   sql`SELECT post_id AS key, 0::bigint AS other, version AS state, home_of(post_id) = ${origin}::smallint AND EXISTS (
-        SELECT FROM posts p WHERE p.id = r.post_id AND p.visibility < 3 AND p.deleted_at IS NULL) AS asked, r
+        SELECT FROM posts p WHERE p.id = r.post_id AND (${withAllDirect} OR p.visibility < 3) AND p.deleted_at IS NULL) AS asked, r
       FROM polls r WHERE post_id >= ${from} AND post_id < ${to}`
 
 /** Selects pairs whose first side belongs to the origin and whose second side belongs to the asker. */

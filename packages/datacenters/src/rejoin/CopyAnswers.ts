@@ -1,0 +1,73 @@
+/** Answers a datacenter that rejoins. It gets only its own records and those that concern it. Nothing changes here. */
+import type { AccountId } from "@rookery/domain/Ids"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import * as Datacenters from "../Datacenters.ts"
+import type { GossipContext } from "../gossip/GossipContext.ts"
+import type { CountedVote } from "../gossip/GossipStore.ts"
+import * as OwnerAnswers from "../gossip/OwnerAnswers.ts"
+import * as DatacenterCalls from "../links/DatacenterCalls.ts"
+import * as JsonMessage from "../messages/JsonMessage.ts"
+import * as PostContentCodec from "../messages/PostContentCodec.ts"
+import * as RejoinRequests from "../messages/RejoinRequests.ts"
+import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
+import { nameOf } from "../Topology.ts"
+
+const { names, rowsMax } = RejoinRequests
+
+const copiedRange: typeof OwnerAnswers.ownRange = (context, owner, range) =>
+  ({ ...OwnerAnswers.ownRange(context, owner, range), origin: owner, asker: context.datacenters.own, withAllDirect: true })
+
+const changes = Effect.fnUntraced(function*(context: GossipContext, owner: number, data: Uint8Array) {
+  const range = copiedRange(context, owner, yield* JsonMessage.decode(RejoinRequests.ChangesRequest, data))
+  return ReplicationRequests.encodeChanges(nameOf(context, owner), yield* context.gossip.changes(range, ReplicationRequests.changesMax))
+})
+
+const contents = Effect.fnUntraced(function*({ copies, datacenters }: GossipContext, owner: number, data: Uint8Array) {
+  const wants = yield* Effect.try({ try: () => PostContentCodec.decodeWants(data), catch: String })
+  const cached = yield* copies.get(wants.map(({ id }) => id).filter((id) => Datacenters.ownerOf(datacenters, id) === owner))
+  const found = wants.flatMap(({ id, version }) => {
+    const copy = cached.get(id)
+    return typeof copy === "object" && copy.version === version ? [copy] : []
+  })
+  return PostContentCodec.encodeAnswer({ contents: found, later: [] })
+})
+
+/** If the asker's stream has survived, it may have changes that the backup lacks. They must be among the copies. */
+const ready = (context: GossipContext, asker: number) => {
+  const { connected, pending } = context.links.state(nameOf(context, asker))
+  if (!connected) return Effect.fail("its link to this datacenter is down")
+  return pending > 0 ? Effect.fail(`it has not applied ${pending} messages of this datacenter yet`) : Effect.succeed({})
+}
+
+const votes = (sql: SqlClient.SqlClient, asker: number, after: RejoinRequests.VoteKey | null) =>
+  Effect.map(
+    sql<CountedVote & { readonly isWanted: boolean }>`
+      SELECT post_id AS "postId", account, ballot, choices, ${asker}::smallint IN (home_of(post_id), home_of(account)) AS "isWanted"
+      FROM poll_votes WHERE (post_id, account) > (${after?.postId ?? 0n}, ${after?.account ?? 0n}) ORDER BY post_id, account LIMIT ${rowsMax}`,
+    (rows) => ({ rows: rows.filter((row) => row.isWanted), next: rows[rowsMax - 1] ?? null })
+  )
+
+/** Returns a page of this datacenter's usernames that `asker` decides about. */
+export const usernames = (sql: SqlClient.SqlClient, datacenters: Datacenters.Datacenters, asker: number, after: string | null) =>
+  Effect.map(
+    sql<{ key: string; account: AccountId }>`
+      SELECT * FROM (SELECT username_key AS key, id AS account FROM accounts UNION ALL SELECT key, account FROM retired_usernames) n
+      WHERE key > ${after ?? ""} ORDER BY key LIMIT ${rowsMax}`,
+    (rows) => ({
+      rows: rows.filter(({ account, key }) => Datacenters.isOwn(datacenters, account) && Datacenters.usernameOwnerOf(datacenters, key) === asker),
+      next: rows[rowsMax - 1]?.key ?? null
+    })
+  )
+
+/** Answers requests until the scope closes. */
+export const start = (context: GossipContext) =>
+  Effect.flatMap(SqlClient.SqlClient, (sql) =>
+    Effect.all([
+      OwnerAnswers.answer(context, names.digest, (asker, data) => OwnerAnswers.digests(context, asker, data, copiedRange)),
+      OwnerAnswers.answer(context, names.changes, (asker, data) => changes(context, asker, data)),
+      OwnerAnswers.answer(context, names.content, (asker, data) => contents(context, asker, data)),
+      DatacenterCalls.answer(context, RejoinRequests.ready, (_, asker) => ready(context, asker)),
+      DatacenterCalls.answer(context, RejoinRequests.votes, ({ after }, asker) => votes(sql, asker, after)),
+      DatacenterCalls.answer(context, RejoinRequests.usernames, ({ after }, asker) => usernames(sql, context.datacenters, asker, after))
+    ], { discard: true }))

@@ -1,0 +1,129 @@
+/**
+ * Brings a datacenter back whose database comes from a backup (decision 177). The others have heard later changes of it, and it has forgotten
+ * changes of theirs. Every step compares before it writes, so an interrupted rejoin can run again.
+ */
+import { Effect, Schedule } from "effect"
+import { SqlClient } from "effect/sql"
+import type { GossipContext } from "../gossip/GossipContext.ts"
+import { gossipKinds } from "../gossip/GossipStore.ts"
+import { ask, askPatiently } from "../links/DatacenterCalls.ts"
+import * as RejoinRequests from "../messages/RejoinRequests.ts"
+import * as RemoteAccounts from "../postgres/applyAccounts.ts"
+import { saveVotes } from "../postgres/applyPolls.ts"
+import { assignUsernames } from "../postgres/assignUsernames.ts"
+import * as ChangeSet from "../postgres/changeSet.ts"
+import { ageMarginMillis, type Settings } from "../postgres/settings.ts"
+import { Refused } from "../Refused.ts"
+import { nameOf } from "../Topology.ts"
+import * as OwnAccounts from "./adoptAccounts.ts"
+import { adoptPosts, type Outcome, recountPolls } from "./adoptPosts.ts"
+import { adoptRecords } from "./adoptRecords.ts"
+import * as CopyAnswers from "./CopyAnswers.ts"
+import * as CopyRequests from "./CopyRequests.ts"
+import * as CopyTable from "./CopyTable.ts"
+import * as Restored from "./Restored.ts"
+
+export interface Options {
+  /** Numbers of the datacenters to ask: all others, unless they are lost too. */
+  readonly others: ReadonlyArray<number>
+  /** How long to wait for each of them at the start, in milliseconds. */
+  readonly waitMillis: number
+  /** Accepts a backup that is older than the oldest tombstones. */
+  readonly acceptOldBackup: boolean
+  readonly shardOf: Settings["shardOf"]
+  /** Shows a line to the operator. */
+  readonly report: (line: string) => Effect.Effect<void>
+}
+
+/** What this run did with the changes since the backup. */
+export type Summary = Record<Outcome | "accountsRecovered" | "accountsDeleted", number>
+
+const check = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, context: GossipContext, { acceptOldBackup, others, waitMillis }: Options) {
+  if (!acceptOldBackup && (yield* Restored.ageMillis(sql)) > context.settings.tombstoneMillis - ageMarginMillis) {
+    return yield* new Refused({
+      message: "the backup is older than TOMBSTONE_DAYS, so deleted posts may come back: restore a newer one, or add --accept-old-backup"
+    })
+  }
+  const schedule = Schedule.spaced("250 millis").pipe(Schedule.upTo({ duration: waitMillis }))
+  for (const other of others) {
+    yield* ask(context, other, RejoinRequests.ready, {}).pipe(
+      Effect.retry({ schedule }),
+      Effect.mapError(({ datacenter, reason }) =>
+        new Refused({ message: `${datacenter} is not ready (${reason}): try again when it is. Only if it is lost too, add --without ${datacenter}` }))
+    )
+  }
+})
+
+const fetchVotesAndUsernames = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, context: GossipContext, others: ReadonlyArray<number>) {
+  const { datacenters } = context
+  yield* CopyRequests.forEachPage((after: string | null) => CopyAnswers.usernames(sql, datacenters, datacenters.own, after), (rows) => assignUsernames(sql, rows))
+  for (const other of others) {
+    yield* CopyRequests.forEachPage((after: string | null) => askPatiently(context, other, RejoinRequests.usernames, { after }), (rows) => assignUsernames(sql, rows))
+    yield* CopyRequests.forEachPage((after: RejoinRequests.VoteKey | null) => askPatiently(context, other, RejoinRequests.votes, { after }), (rows) => saveVotes(sql, rows))
+  }
+  yield* recountPolls(sql)
+})
+
+/** Creates the accounts that the copies name, and adopts all copies except profiles and posts. */
+const adoptQuietly = (sql: SqlClient.SqlClient, settings: Settings, copies: ChangeSet.ChangeSet) =>
+  sql.withTransaction(Effect.gen(function*() {
+    const accounts = ChangeSet.accountsOf(copies)
+    yield* sql`SELECT set_config('rookery.quiet', 'on', true)`
+    yield* RemoteAccounts.ensure(sql, settings, accounts)
+    yield* OwnAccounts.ensure(sql, settings, accounts)
+    yield* adoptRecords(sql, settings.datacenters.own, copies)
+  }))
+
+/** Runs all steps. No server of this datacenter may run meanwhile. Nothing changes until all others have sent their copies. */
+export const run = Effect.fnUntraced(function*(context: GossipContext, options: Options) {
+  const sql = yield* SqlClient.SqlClient
+  const { others, report, shardOf } = options
+  const settings = { datacenters: context.datacenters, shardOf, tombstoneMillis: context.settings.tombstoneMillis }
+  const summary: Summary = { accountsRecovered: 0, accountsDeleted: 0, postsRecovered: 0, postsLost: 0, postsDeleted: 0, editsRecovered: 0, editsLost: 0 }
+  yield* check(sql, context, options)
+  yield* context.gossip.enable
+
+  const table = yield* CopyTable.make
+  for (const other of others) {
+    yield* report(`comparing the backup with the copies in ${nameOf(context, other)}`)
+    for (const kind of gossipKinds) yield* CopyRequests.copies(context, other, kind, ({ changes }) => table.add(changes))
+  }
+  const newestIds = yield* table.newestIds
+  yield* Restored.mark
+  yield* Restored.skipUsedNumbers(sql, newestIds)
+  yield* Restored.holdScheduledPosts(sql, newestIds)
+
+  yield* report("recovering accounts, blocks, follows and likes")
+  yield* table.forEachPage("Account", Effect.fnUntraced(function*(copies) {
+    yield* adoptQuietly(sql, settings, copies)
+    const created = yield* sql.withTransaction(OwnAccounts.profiles(sql, copies.Account))
+    for (const { username } of created) yield* report(`  ${username} is newer than the backup, and has no password now`)
+    summary.accountsRecovered += created.length
+  }))
+  for (const kind of ["Block", "Follow", "Answer", "Like", "Counts", "AccountCounts"] as const) {
+    yield* table.forEachPage(kind, (copies) => adoptQuietly(sql, settings, copies))
+  }
+
+  // Our answers to follows are back now. Without them, we would accept a follower again whom somebody has removed.
+  for (const other of others) {
+    yield* report(`fetching the changes of ${nameOf(context, other)}`)
+    for (const kind of gossipKinds) yield* CopyRequests.catchUp(context, other, kind)
+  }
+
+  // Replies and reposts need the posts of the others.
+  yield* report("recovering posts")
+  yield* table.forEachPage("Post", Effect.fnUntraced(function*(copies) {
+    yield* adoptQuietly(sql, settings, copies)
+    for (const outcome of yield* adoptPosts(sql, copies, (posts) => CopyRequests.contents(context, others, posts))) summary[outcome]++
+  }))
+
+  yield* report("recovering polls and usernames")
+  yield* table.forEachPage("Poll", (copies) => adoptQuietly(sql, settings, copies))
+  yield* fetchVotesAndUsernames(sql, context, others)
+
+  // A deletion raises the versions of follows, so it comes after they are adopted.
+  yield* report("deleting accounts that were deleted since the backup")
+  summary.accountsDeleted = yield* OwnAccounts.removeQueued
+  yield* Restored.unmark
+  return summary
+}, Effect.scoped)
