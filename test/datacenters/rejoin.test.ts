@@ -1,23 +1,16 @@
 /** East is lost and comes back from a backup. West has heard all its later changes, and south only some. */
 import { assert, layer } from "@effect/vitest"
 import * as Datacenters from "@rookery/datacenters/Datacenters"
-import type { GossipContext } from "@rookery/datacenters/gossip/GossipContext"
 import * as PostContent from "@rookery/datacenters/posts/PostContent"
 import * as Votes from "@rookery/datacenters/posts/Votes"
-import * as Rejoin from "@rookery/datacenters/rejoin/Rejoin"
 import * as Restored from "@rookery/datacenters/rejoin/Restored"
 import type { PostId } from "@rookery/domain/Ids"
-import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { PollStore } from "@rookery/store/PollStore"
 import { PostStore } from "@rookery/store/PostStore"
 import { Context, Effect, Layer } from "effect"
 import { inject } from "vitest"
-import { agreed, named, postAt, query, serveUsernames, signUp, threeDatacenters } from "./inProcess/people.ts"
+import { agreed, named, postAt, query, rejoin, serveUsernames, signUp, threeDatacenters } from "./inProcess/people.ts"
 import { until } from "./people.ts"
-
-const rejoin = (context: GossipContext, more: Partial<Rejoin.Options> = {}) =>
-  Effect.flatMap(ShardDirectory.make, ({ shardOf }) =>
-    Rejoin.run(context, { others: [1, 2], waitMillis: 20_000, acceptOldBackup: false, shardOf, report: () => Effect.void, ...more }))
 
 const untilBackup = Effect.gen(function*() {
   const { deployment, east, south, west } = yield* threeDatacenters(inject("postgresUrl"))

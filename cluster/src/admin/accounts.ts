@@ -34,15 +34,18 @@ const passwordProblem = (password: string, words: ReadonlyArray<string>): string
     : `the password has ${password.length} characters; ${PasswordRules.lengthMin} to ${PasswordRules.lengthMax} are allowed`
 }
 
+/** Returns why no account can have this name; undefined if one can. */
+export const usernameProblem = (username: string): string | undefined =>
+  USERNAME.test(username) ? undefined : `"${username}" is not a valid name: 1 to 30 letters, digits and _ are allowed`
+
 const check = (person: NewPerson): string | undefined => {
-  if (!USERNAME.test(person.username)) return `"${person.username}" is not a valid name: 1 to 30 letters, digits and _ are allowed`
   if (!EMAIL.test(person.email)) return `"${person.email}" is not a valid e-mail address`
   return passwordProblem(person.password, [person.username, ...person.email.split("@")])
 }
 
 /** Creates an account that can log in at once. */
 export const create = Effect.fnUntraced(function*(person: NewPerson, registry: Registry) {
-  const problem = check(person)
+  const problem = usernameProblem(person.username) ?? check(person)
   if (problem !== undefined) return yield* new AdminError({ message: problem })
   const directory = yield* ShardDirectory.make
   const passwordHash = yield* Passwords.hashPassword(person.password)

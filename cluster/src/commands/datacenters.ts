@@ -1,10 +1,11 @@
 /** `rookery datacenters …` */
 import { load } from "@rookery/config/Load"
 import type { Summary } from "@rookery/datacenters/rejoin/Rejoin"
-import { Console, Effect } from "effect"
-import { Command, Flag } from "effect/cli"
+import { Console, Effect, Option } from "effect"
+import { Argument, Command, Flag } from "effect/cli"
 import * as adminLayer from "../admin/adminLayer.ts"
 import * as datacenters from "../admin/datacenters.ts"
+import { moveAccount } from "../admin/moveAccount.ts"
 import { rejoin } from "../admin/rejoin.ts"
 import * as LocalSharding from "../layers/LocalSharding.ts"
 import * as derive from "../programs/derive.ts"
@@ -70,7 +71,15 @@ const rejoinCommand = Command.make("rejoin", {
   Command.withDescription("After a restore and before servers start: recover the changes since the backup from the other datacenters")
 )
 
+const move = Command.make("move", {
+  name: Argument.String("name").pipe(Argument.withDescription("an account of this datacenter")),
+  datacenter: Argument.String("datacenter").pipe(Argument.withDescription("the datacenter that it moves to")),
+  formerName: Flag.String("former-name").pipe(Flag.optional, Flag.withDescription("name of the account that keeps the posts; for ann in east, ann_east by default"))
+}, ({ datacenter, formerName, name }) => withShards(Effect.flatMap(moveAccount(name, datacenter, Option.getOrUndefined(formerName)), Console.log))).pipe(
+  Command.withDescription("Move an account with its name, password, settings and followers. Its posts stay here. Safe to repeat after an interruption")
+)
+
 export const command = Command.make("datacenters").pipe(
-  Command.withDescription("Inspect the links between datacenters, or bring back a lost one"),
-  Command.withSubcommands([status, rejoinCommand])
+  Command.withDescription("Inspect the links between datacenters, bring back a lost one, or move an account"),
+  Command.withSubcommands([status, rejoinCommand, move])
 )

@@ -10,7 +10,7 @@ const encode = Schema.encodeSync(Schema.fromJsonString(BusMessages.Invalidation)
 const encodeStreamEvent = Schema.encodeSync(Schema.fromJsonString(BusMessages.PublicTimelineEvent))
 const utf8 = new TextEncoder()
 
-const send = (bus: Bus["Service"], message: BusMessages.Invalidation): Effect.Effect<void> =>
+export const send = (bus: Bus["Service"], message: BusMessages.Invalidation): Effect.Effect<void> =>
   Effect.suspend(() => bus.publish(BusMessages.invalidationSubject, utf8.encode(encode(message)))).pipe(
     Effect.catch((error) => Effect.logWarning("a cache invalidation could not be sent", error))
   )

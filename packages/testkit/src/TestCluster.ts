@@ -16,6 +16,7 @@ import * as Postgres from "@rookery/store/postgres/client"
 import * as Migrate from "@rookery/store/postgres/migrate"
 import * as PostgresStores from "@rookery/store/postgres/layer"
 import type { GraphStore } from "@rookery/store/GraphStore"
+import type { IdSource } from "@rookery/store/IdSource"
 import type { PollStore } from "@rookery/store/PollStore"
 import type { PostStore } from "@rookery/store/PostStore"
 import type { SnapshotStore } from "@rookery/store/SnapshotStore"
@@ -32,7 +33,7 @@ import * as TestDatabase from "./TestDatabase.ts"
 export const shardsPerGroup = 127
 
 type ReplicationServices =
-  | AuthorStore | Bus | GraphStore | PollStore | PostStore | Scope.Scope | Sharding.Sharding | ShardingConfig.ShardingConfig | SqlClient.SqlClient
+  | AuthorStore | Bus | GraphStore | IdSource | PollStore | PostStore | Scope.Scope | Sharding.Sharding | ShardingConfig.ShardingConfig | SqlClient.SqlClient
 
 export interface Options<E> {
   /** A migrated database, from {@link database}. */

@@ -14,6 +14,7 @@ const MAY_KNOW = [
   "cluster/src/admin/otherDatacenters.ts",
   "cluster/src/admin/importReserved.ts",
   // Commands that exist only with several datacenters.
+  "cluster/src/admin/moveAccount.ts",
   "cluster/src/admin/rejoin.ts",
   "cluster/src/admin/datacenters.ts",
   "cluster/src/commands/datacenters.ts",

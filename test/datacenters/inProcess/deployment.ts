@@ -63,7 +63,7 @@ export interface Datacenter {
   readonly start: Effect.Effect<void, unknown>
   readonly stop: Effect.Effect<void>
   /** Copies the database, with a short stop. Returns an effect that stops the datacenter, and leaves it only this copy. */
-  readonly backUp: Effect.Effect<Effect.Effect<void, unknown>, unknown, Scope.Scope>
+  readonly backUp: Effect.Effect<Effect.Effect<void, unknown>, unknown>
   /** Runs an operator's command with its own connections, also while the datacenter is stopped. */
   readonly command: <A>(run: (context: GossipContext.GossipContext) => Effect.Effect<A, unknown, CommandServices>) => Effect.Effect<A, unknown>
   /** Fails while the datacenter is stopped. */
@@ -169,7 +169,7 @@ const makeOne = (plan: Plan, name: string, number: number) =>
       }),
       backUp: Effect.gen(function*() {
         yield* datacenter.stop
-        const copy = yield* TestDatabase.copy(plan.options.postgresUrl, databaseUrl)
+        const copy = yield* Scope.provide(TestDatabase.copy(plan.options.postgresUrl, databaseUrl), scope)
         yield* datacenter.start
         return Effect.map(Effect.andThen(datacenter.stop, plan.network.wipe(name)), () => void (databaseUrl = copy))
       }),

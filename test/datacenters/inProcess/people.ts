@@ -1,10 +1,14 @@
-/** People who act in datacenters of this process, for tests that tell a fixed story. */
+/** People and operators who act in datacenters of this process, for tests that tell a fixed story. */
 import * as Registry from "@rookery/datacenters/identity/Registry"
+import type { GossipContext } from "@rookery/datacenters/gossip/GossipContext"
 import { buckets, gossipKinds } from "@rookery/datacenters/gossip/GossipStore"
 import { isPaged } from "@rookery/datacenters/gossip/RangePages"
+import * as Rejoin from "@rookery/datacenters/rejoin/Rejoin"
+import { others } from "@rookery/datacenters/Topology"
 import { AccountId, type PostId } from "@rookery/domain/Ids"
 import type { PostDraft } from "@rookery/domain/Post"
 import * as Snowflake from "@rookery/domain/Snowflake"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { type AccountRow, AccountStore, type ProfileChange } from "@rookery/store/AccountStore"
 import { FollowStore } from "@rookery/store/FollowStore"
 import { IdSource } from "@rookery/store/IdSource"
@@ -29,6 +33,11 @@ export const threeDatacenters = Effect.fnUntraced(function*(postgresUrl: string)
   yield* Effect.forEach(deployment.all, serveUsernames)
   return { deployment, east: deployment.all[0]!, west: deployment.all[1]!, south: deployment.all[2]! }
 })
+
+/** The command `datacenters rejoin`, for `Datacenter.command`. */
+export const rejoin = (context: GossipContext, more: Partial<Rejoin.Options> = {}) =>
+  Effect.flatMap(ShardDirectory.make, ({ shardOf }) =>
+    Rejoin.run(context, { others: others(context), waitMillis: 20_000, acceptOldBackup: false, shardOf, report: () => Effect.void, ...more }))
 
 export const named = (at: Datacenter, username: string) => at.run(Effect.flatMap(AccountStore, (accounts) => accounts.byUsername(username)))
 

@@ -5,9 +5,11 @@ import { RemoteContentFetcher, fetcherIdOf } from "../posts/RemoteContentFetcher
 import { encodeWants, wantsMax } from "../messages/PostContentCodec.ts"
 import { AuthorStore } from "@rookery/store/AuthorStore"
 import { GraphStore } from "@rookery/store/GraphStore"
+import type { IdSource } from "@rookery/store/IdSource"
 import { PollStore } from "@rookery/store/PollStore"
 import { PostStore } from "@rookery/store/PostStore"
 import { Effect, Latch, Queue } from "effect"
+import type { ShardingConfig } from "effect/cluster"
 import type { SqlClient } from "effect/sql"
 import type { Replication, ReplicationRunner } from "@rookery/entities/Replication"
 import * as ApplyListener from "./ApplyListener.ts"
@@ -21,6 +23,7 @@ import * as RemoteContents from "../posts/RemoteContents.ts"
 import * as RemoteSearchText from "../posts/RemoteSearchText.ts"
 import * as RemotePostDelivery from "./RemotePostDelivery.ts"
 import * as CopyAnswers from "../rejoin/CopyAnswers.ts"
+import * as Moves from "../moves/Moves.ts"
 import * as RepairLoop from "./RepairLoop.ts"
 import * as Shipper from "./Shipper.ts"
 import * as RemoteFollowees from "../profiles/RemoteFollowees.ts"
@@ -69,6 +72,7 @@ const start = ({ publicTimelines, wake }: ReplicationRunner, context: GossipCont
     yield* Votes.answer(context, yield* PollStore, bus)
     yield* RemoteFollowees.answer(context, yield* GraphStore)
     yield* CopyAnswers.start(context)
+    yield* Moves.serve(context)
     yield* Shipper.start(context, due)
     yield* Effect.forEach(others(context), (origin) => Applier.start(context, origin, { listener, askPosts }), { discard: true })
     yield* Effect.forEach(others(context), (origin) => RemoteSearchText.start(context, listener, origin), { discard: true })
@@ -78,7 +82,7 @@ const start = ({ publicTimelines, wake }: ReplicationRunner, context: GossipCont
 
 /** The loops use the services of the current context. */
 export const make = (context: GossipContext) =>
-  Effect.map(Effect.context<AuthorStore | Bus | GraphStore | PollStore | PostStore | SqlClient.SqlClient>(), (services): Replication => {
+  Effect.map(Effect.context<AuthorStore | Bus | GraphStore | IdSource | PollStore | PostStore | ShardingConfig.ShardingConfig | SqlClient.SqlClient>(), (services): Replication => {
     const due = Latch.makeUnsafe(false)
     return {
       committed: () => due.openUnsafe(),

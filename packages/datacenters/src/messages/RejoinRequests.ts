@@ -11,7 +11,7 @@ export const ChangesRequest = Schema.fromJsonString(Range)
 /** Is refused while messages of the asker still wait to be applied. */
 export const ready = kind("copy-ready", {}, {})
 
-/** Rows that one request for votes or usernames reads. The answer has those that concern the asker. */
+/** Rows that one request for votes, usernames or moves reads. The answer has those that concern the asker. */
 export const rowsMax = 2_000
 
 const VoteKey = Schema.Struct({ postId: Post, account: Account })
@@ -27,4 +27,10 @@ export const votes = kind("copy-votes", { after: Schema.NullOr(VoteKey) }, {
 export const usernames = kind("copy-usernames", { after: Schema.NullOr(Schema.String) }, {
   rows: Schema.Array(Schema.Struct({ key: Schema.String, account: Account })),
   next: Schema.NullOr(Schema.String)
+})
+
+/** Fetches the moves of accounts between the two datacenters. */
+export const moves = kind("copy-moves", { after: Schema.NullOr(Account) }, {
+  rows: Schema.Array(Schema.Struct({ former: Account, successor: Account, username: Schema.String })),
+  next: Schema.NullOr(Account)
 })

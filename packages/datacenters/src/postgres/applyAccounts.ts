@@ -16,7 +16,7 @@ const placeholderKey = (id: bigint): string => `#${id}`
 /** Creates placeholders for unknown remote accounts and returns their ids. Unknown ids of this datacenter belong to deleted accounts. */
 export const ensure = (
   sql: SqlClient.SqlClient,
-  { shardOf }: Settings,
+  { shardOf }: Pick<Settings, "shardOf">,
   ids: ReadonlyArray<bigint>
 ): Sql<ReadonlyArray<AccountId>> =>
   Effect.gen(function*() {
@@ -92,7 +92,7 @@ const fill = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedAccount
 const unnamedMax = 100
 
 /** Assigns names that were taken when their account arrived and may be free now. This is rare, since names are reserved across datacenters. */
-const assignFreeNames = (sql: SqlClient.SqlClient) =>
+export const assignFreeNames = (sql: SqlClient.SqlClient) =>
   Effect.gen(function*() {
     const waiting = yield* sql<{ id: AccountId; username: string }>`
       SELECT id, username FROM accounts WHERE remote AND NOT gone AND left(username_key, 1) = '#' AND username <> ''

@@ -109,7 +109,7 @@ const applyPairs = (sql: SqlClient.SqlClient, pairs: ReadonlyArray<Pair>) =>
   })
 
 /** Locks rows in the same order as all changes of relations: readers, then authors, each by id. */
-const lock = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
+export const lock = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
   Effect.andThen(
     sql`SELECT account FROM readers WHERE account = ANY(${int8s(ids)}) ORDER BY account FOR UPDATE`,
     sql`SELECT account FROM authors WHERE account = ANY(${int8s(ids)}) ORDER BY account FOR UPDATE`

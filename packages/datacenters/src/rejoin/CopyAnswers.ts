@@ -60,6 +60,14 @@ export const usernames = (sql: SqlClient.SqlClient, datacenters: Datacenters.Dat
     })
   )
 
+const moves = (sql: SqlClient.SqlClient, asker: number, after: AccountId | null) =>
+  Effect.map(
+    sql<{ former: AccountId; successor: AccountId; username: string }>`
+      SELECT former, successor, username FROM account_moves
+      WHERE former > ${after ?? 0n} AND ${asker}::smallint IN (home_of(former), home_of(successor)) ORDER BY former LIMIT ${rowsMax}`,
+    (rows) => ({ rows, next: rows[rowsMax - 1]?.former ?? null })
+  )
+
 /** Answers requests until the scope closes. */
 export const start = (context: GossipContext) =>
   Effect.flatMap(SqlClient.SqlClient, (sql) =>
@@ -69,5 +77,6 @@ export const start = (context: GossipContext) =>
       OwnerAnswers.answer(context, names.content, (asker, data) => contents(context, asker, data)),
       DatacenterCalls.answer(context, RejoinRequests.ready, (_, asker) => ready(context, asker)),
       DatacenterCalls.answer(context, RejoinRequests.votes, ({ after }, asker) => votes(sql, asker, after)),
+      DatacenterCalls.answer(context, RejoinRequests.moves, ({ after }, asker) => moves(sql, asker, after)),
       DatacenterCalls.answer(context, RejoinRequests.usernames, ({ after }, asker) => usernames(sql, context.datacenters, asker, after))
     ], { discard: true }))

@@ -65,7 +65,7 @@ export const contents = Effect.fnUntraced(function*(context: GossipContext, othe
   return found
 })
 
-/** Reads all pages of votes or usernames. */
+/** Reads all pages of votes, usernames or moves. */
 export const forEachPage = Effect.fnUntraced(function*<Key, Row>(
   read: (after: Key | null) => Effect.Effect<{ readonly rows: ReadonlyArray<Row>; readonly next: Key | null }, unknown>,
   use: (rows: ReadonlyArray<Row>) => Effect.Effect<unknown, unknown>

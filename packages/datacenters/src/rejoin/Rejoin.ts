@@ -2,6 +2,7 @@
  * Brings a datacenter back whose database comes from a backup (decision 177). The others have heard later changes of it, and it has forgotten
  * changes of theirs. Every step compares before it writes, so an interrupted rejoin can run again.
  */
+import type { AccountId } from "@rookery/domain/Ids"
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import type { GossipContext } from "../gossip/GossipContext.ts"
@@ -64,6 +65,13 @@ const fetchVotesAndUsernames = Effect.fnUntraced(function*(sql: SqlClient.SqlCli
   yield* recountPolls(sql)
 })
 
+const fetchMoves = (sql: SqlClient.SqlClient, context: GossipContext, other: number, report: Options["report"]) =>
+  CopyRequests.forEachPage((after: AccountId | null) => askPatiently(context, other, RejoinRequests.moves, { after }), Effect.fnUntraced(function*(rows) {
+    for (const { username } of yield* OwnAccounts.moves(sql, rows)) {
+      yield* report(`  ${username} has moved since the backup. When the servers run, repeat: rookery datacenters move ${username} ${nameOf(context, other)}`)
+    }
+  }))
+
 /** Creates the accounts that the copies name, and adopts all copies except profiles and posts. */
 const adoptQuietly = (sql: SqlClient.SqlClient, settings: Settings, copies: ChangeSet.ChangeSet) =>
   sql.withTransaction(Effect.gen(function*() {
@@ -124,6 +132,7 @@ export const run = Effect.fnUntraced(function*(context: GossipContext, options: 
   // A deletion raises the versions of follows, so it comes after they are adopted.
   yield* report("deleting accounts that were deleted since the backup")
   summary.accountsDeleted = yield* OwnAccounts.removeQueued
+  for (const other of others) yield* fetchMoves(sql, context, other, report)
   yield* Restored.unmark
   return summary
 }, Effect.scoped)

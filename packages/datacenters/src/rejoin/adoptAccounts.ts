@@ -3,10 +3,11 @@ import type { AccountId } from "@rookery/domain/Ids"
 import { AccountStore, usualSettings } from "@rookery/store/AccountStore"
 import { ModerationStore } from "@rookery/store/ModerationStore"
 import { usernameKey } from "@rookery/store/postgres/AccountStorePostgres"
-import { int2s, int8s } from "@rookery/store/postgres/statement"
+import { int2s, int8s, texts } from "@rookery/store/postgres/statement"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { ReplicatedAccount } from "../messages/ReplicatedChange.ts"
+import type { Move } from "../moves/Step.ts"
 import type { Settings } from "../postgres/settings.ts"
 
 /**
@@ -71,6 +72,22 @@ export const profiles = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, co
   }
   return created
 })
+
+/**
+ * Stores moves that began after the backup, so that they can be finished. A move to this datacenter is done here if its account is open.
+ * A move away must run again, since local followers are back with the former account. Returns the usernames of those.
+ */
+export const moves = (sql: SqlClient.SqlClient, known: ReadonlyArray<Move & { readonly username: string }>) =>
+  sql<{ username: string }>`
+    WITH stored AS (
+      INSERT INTO account_moves AS m (former, successor, username, finished)
+      SELECT i.*, a.id = i.successor AND a.disabled_at IS NULL
+      FROM unnest(${int8s(known.map(({ former }) => former))}, ${int8s(known.map(({ successor }) => successor))}, ${texts(known.map(({ username }) => username))})
+        AS i (former, successor, username)
+      JOIN accounts a ON a.id IN (i.former, i.successor) AND NOT a.remote
+      ON CONFLICT (former) DO UPDATE SET finished = excluded.finished WHERE NOT m.finished RETURNING former, username
+    )
+    SELECT username FROM stored WHERE NOT is_remote(former)`
 
 /** Deletes the queued accounts. Returns how many. */
 export const removeQueued = Effect.gen(function*() {

@@ -37,6 +37,7 @@ import graphRuns from "./migrations/0048_graph_runs.ts"
 import ownAccounts from "./migrations/0050_own_accounts.ts"
 import communityTrends from "./migrations/0051_community_trends.ts"
 import latePosts from "./migrations/0052_late_posts.ts"
+import accountMoves from "./migrations/0053_account_moves.ts"
 import { ensurePartitions, schemaLock } from "./partitions.ts"
 
 const migrations = {
@@ -75,7 +76,8 @@ const migrations = {
   "0048_graph_runs": graphRuns,
   "0050_own_accounts": ownAccounts,
   "0051_community_trends": communityTrends,
-  "0052_late_posts": latePosts
+  "0052_late_posts": latePosts,
+  "0053_account_moves": accountMoves
 }
 
 const table = "rookery_migrations"

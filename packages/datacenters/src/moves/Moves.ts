@@ -1,0 +1,133 @@
+/**
+ * Moves an account to another datacenter (decision 178). An id tells its owner, so the person gets a new account there: the successor. It takes
+ * over name, password, settings and relations. The former account keeps the posts, under another name.
+ */
+import { Bus } from "@rookery/bus/Bus"
+import { AccountId } from "@rookery/domain/Ids"
+import * as Invalidations from "@rookery/entities/Invalidations"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { type AccountRow, AccountStore } from "@rookery/store/AccountStore"
+import { IdSource } from "@rookery/store/IdSource"
+import { usernameKey } from "@rookery/store/postgres/AccountStorePostgres"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import * as Datacenters from "../Datacenters.ts"
+import { runStep } from "../identity/ReservationSteps.ts"
+import * as DatacenterCalls from "../links/DatacenterCalls.ts"
+import * as MoveRequests from "../messages/MoveRequests.ts"
+import * as Reservations from "../postgres/UsernameReservationStorePostgres.ts"
+import { Refused } from "../Refused.ts"
+import { type Linked, nameOf, others } from "../Topology.ts"
+import * as Accounts from "./accounts.ts"
+import * as Follows from "./follows.ts"
+import * as OwnData from "./ownData.ts"
+import * as References from "./references.ts"
+import type { Move, MoveContext } from "./Step.ts"
+
+export interface Options {
+  readonly username: string
+  /** The number of another datacenter. */
+  readonly to: number
+  /** A valid username for the former account. Ignored if an earlier run has renamed it. */
+  readonly formerName: string
+  /** Shows a line to the operator. */
+  readonly report: (line: string) => Effect.Effect<void>
+}
+
+/** Followers between two lines of progress. */
+const reportEvery = 1_000
+
+const refuse = (message: string) => new Refused({ message })
+
+/** Finds the account to move, and its successor if a move is under way. After the rename, both names lead to that move. */
+const find = Effect.fnUntraced(function*({ sql }: MoveContext, username: string) {
+  const accounts = yield* AccountStore
+  const named = yield* accounts.byUsername(username)
+  const [begun] = yield* sql<Move & { username: string }>`
+    SELECT former, successor, m.username FROM account_moves m JOIN accounts a ON a.id = m.former AND NOT a.remote
+    WHERE NOT finished AND (lower(m.username) = lower(${username}) OR former = ${named?.id ?? 0n})`
+  const account = begun === undefined ? named : (yield* accounts.byIds([begun.former]))[0]
+  return account === undefined ? yield* refuse(`there is no account ${username}`) : { account, begun }
+})
+
+const reserveName = Effect.fnUntraced(function*(context: MoveContext, { id, username }: AccountRow, name: string) {
+  const deps = { topology: context, usernameReservations: yield* Reservations.make }
+  const key = usernameKey(name)
+  const reservations = [{ key, account: id, datacenter: context.datacenters.own }]
+  if (key === usernameKey(username) || !(yield* runStep(deps, "reserve", reservations)).has(id)) {
+    return yield* refuse(`the name ${name} is taken: choose another one with --former-name`)
+  }
+  yield* runStep(deps, "confirm", reservations)
+})
+
+/** Checks that a new move can succeed, and returns an id for the successor. Changes nothing. */
+const prepare = Effect.fnUntraced(function*(context: MoveContext, { id, username }: AccountRow, email: string | null, to: number) {
+  const { sql } = context
+  if ((yield* sql`SELECT FROM account_moves WHERE former = ${id}`).length > 0) return yield* refuse(`${username} is what an earlier move left behind, and cannot move`)
+  if ((yield* sql`SELECT FROM scheduled_posts WHERE account = ${id} AND attempt_at IS NOT NULL LIMIT 1`).length > 0) {
+    return yield* refuse(`${username} has scheduled posts, which cannot move: wait until they are published or deleted`)
+  }
+  for (const other of others(context)) if (other !== to) yield* DatacenterCalls.askPatiently(context, other, MoveRequests.prepare, { email: null })
+  const answer = yield* DatacenterCalls.askPatiently(context, to, MoveRequests.prepare, { email })
+  return answer.isEmailTaken ? yield* refuse(`another account in ${nameOf(context, to)} has the e-mail address of ${username}`) : answer.id
+})
+
+/** Gives the successor everything that it needs before the person may use it. */
+const fill = Effect.fnUntraced(function*(context: MoveContext, move: Move, { report, to }: Options) {
+  yield* report("copying the profile, settings, blocks, lists and bookmarks")
+  yield* OwnData.copy(context, move, to)
+  for (const [datacenter, name] of context.datacenters.names.entries()) {
+    yield* report(`updating the blocks, mutes and lists of people in ${name}`)
+    yield* References.carryOver(context, move, datacenter)
+  }
+  yield* report("moving follows")
+  yield* Follows.moveFollowees(context, move, to)
+  yield* Accounts.open.at(context, to, move)
+})
+
+/**
+ * Moves an account of this datacenter, or continues an interrupted move. Returns the name of the former account, or undefined if the account
+ * is in the other datacenter already.
+ */
+export const run = Effect.fnUntraced(function*(context: MoveContext, options: Options) {
+  const { datacenters, sql } = context
+  const { report, to } = options
+  const { account, begun } = yield* find(context, options.username)
+  const { username } = begun ?? account
+  const owner = Datacenters.ownerOf(datacenters, begun?.successor ?? account.id)!
+  if (account.remote) return owner === to ? undefined : yield* refuse(`${username} belongs to ${nameOf(context, owner)}: run the command there`)
+  if (begun !== undefined && owner !== to) return yield* refuse(`${username} is moving to ${nameOf(context, owner)}: finish that move first`)
+  if (account.disabledAt !== null) return yield* refuse(`${account.username} is suspended`)
+
+  const email = (yield* (yield* AccountStore).credentials(account.username))?.email ?? null
+  const move = { former: account.id, successor: begun?.successor ?? (yield* prepare(context, account, email, to)) }
+  const isRenamed = account.username !== username
+  const formerName = isRenamed ? account.username : options.formerName
+  if (!isRenamed) yield* reserveName(context, account, formerName)
+  // If two operators begin at once, the second fails here.
+  if (begun === undefined) yield* sql`INSERT INTO account_moves (former, successor, username) VALUES (${move.former}, ${move.successor}, ${username})`
+
+  yield* report(`creating the account in ${nameOf(context, to)}`)
+  const { isOpen } = yield* Accounts.create.at(context, to, { ...move, username, email })
+  yield* Accounts.passUsername.at(context, Datacenters.usernameOwnerOf(datacenters, usernameKey(username)), { ...move, username })
+  yield* Accounts.renameFormer(context, move, formerName)
+  if (!isOpen) yield* fill(context, move, options)
+  yield* Accounts.closeFormer(context, move, username)
+
+  yield* report(`${username} can log in again; moving followers: ${account.followers}`)
+  let moved = 0
+  yield* Follows.moveFollowers(context, move, to, (count) => (moved += count) % reportEvery < count ? report(`  ${moved} of ${account.followers}`) : Effect.void)
+  yield* sql`UPDATE account_moves SET finished = true WHERE former = ${move.former}`
+  return formerName
+})
+
+/** Runs the steps that other datacenters ask for, until the scope closes. */
+export const serve = Effect.fnUntraced(function*({ datacenters, links }: Linked) {
+  const [sql, bus, ids, { shardOf }] = yield* Effect.all([SqlClient.SqlClient, Bus, IdSource, ShardDirectory.make])
+  const context: MoveContext = { datacenters, links, sql, shardOf, announce: (message) => Invalidations.send(bus, message) }
+  for (const step of [Accounts.create, Accounts.passUsername, Accounts.open, OwnData.receive, References.step, ...Follows.steps]) yield* step.serve(context)
+  yield* DatacenterCalls.answer(context, MoveRequests.prepare, Effect.fnUntraced(function*({ email }) {
+    const holders = yield* sql`SELECT FROM accounts WHERE email = ${email}::text`
+    return { id: AccountId.make(yield* ids.mint), isEmailTaken: holders.length > 0 }
+  }))
+})
