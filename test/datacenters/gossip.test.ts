@@ -1,7 +1,8 @@
 /** A short test of two complete datacenters. Users see what happens in the other one, also after a cut link and a lost stream. */
-import { assert, describe, it } from "@effect/vitest"
-import { Deferred, Effect } from "effect"
+import { assert, layer } from "@effect/vitest"
+import { Context, Deferred, Effect, Layer } from "effect"
 import * as EventStream from "./eventStream.ts"
+import { moveToWest, recoverEast } from "./lossAndMove.ts"
 import * as People from "./people.ts"
 import { cut, heal, metric, runnerOf, twoDatacenters } from "./twoDatacenters.ts"
 
@@ -34,10 +35,12 @@ const counts = (reader: People.Person, id: string, expected: readonly [likes: nu
 const known = (viewer: People.Person, other: People.Person) =>
   soon(`${viewer.name}'s home knows ${other.name}`, at(viewer).api<{ readonly id: string }>(`/accounts/lookup?acct=${other.name}`))
 
-describe("two datacenters", () => {
-  it.live("show each other's posts, edits, deletions, counters and notifications, and agree after a cut link and a lost stream", () =>
+class Both extends Context.Service<Both, Effect.Success<typeof twoDatacenters>>()("test/TwoDatacenters") {}
+
+layer(Layer.effect(Both, twoDatacenters), { excludeTestServices: true, timeout: startMillis })("two datacenters", (it) => {
+  it.effect("show each other's posts, edits, deletions, counters and notifications, and agree after a cut link and a lost stream", () =>
     Effect.scoped(Effect.gen(function*() {
-      const datacenters = yield* twoDatacenters
+      const datacenters = yield* Both
       const [east, west] = [datacenters.datacenter("east"), datacenters.datacenter("west")]
       const ann = yield* soon("sign-up in the east", People.signUp(east.frontsUrl, "ann"))
       const bob = yield* soon("sign-up in the west", People.signUp(west.frontsUrl, "bob"))
@@ -147,6 +150,12 @@ describe("two datacenters", () => {
       const familiar = at(ann).api<ReadonlyArray<{ readonly accounts: ReadonlyArray<{ readonly id: string }> }>>(`/accounts/familiar_followers?id=${bob.id}`)
       yield* until("ann sees that cid follows bob", familiar, ([row]) => row?.accounts[0]?.id === cid.id)
     })), startMillis)
+
+  it.effect("let an account move from one to the other", () =>
+    Effect.flatMap(Both, ({ datacenter }) => moveToWest(datacenter("east"), datacenter("west"))), startMillis)
+
+  it.effect("work together again after one is lost and comes back from a backup", () =>
+    Effect.flatMap(Both, ({ datacenter }) => recoverEast(datacenter("east"), datacenter("west"))), startMillis)
 })
 
 /** Returns the ids that the reader's resumable stream delivers from now on, until the scope ends. */

@@ -47,7 +47,7 @@ const longNote = "é".repeat(40_000)
 const manyRows = MoveRequests.pageMax + 5
 
 const beforeMove = Effect.gen(function*() {
-  const all = yield* threeDatacenters(inject("postgresUrl"))
+  const all = yield* threeDatacenters(inject("postgresUrl"), 15_000)
   const { deployment, east, south } = all
   const former = yield* signUp(east, "Ann")
   const circles = yield* Effect.forEach(deployment.all, (at) => {

@@ -5,6 +5,7 @@ import * as PostContent from "@rookery/datacenters/posts/PostContent"
 import * as Votes from "@rookery/datacenters/posts/Votes"
 import * as Restored from "@rookery/datacenters/rejoin/Restored"
 import type { PostId } from "@rookery/domain/Ids"
+import * as Snowflake from "@rookery/domain/Snowflake"
 import { PollStore } from "@rookery/store/PollStore"
 import { PostStore } from "@rookery/store/PostStore"
 import { Context, Effect, Layer } from "effect"
@@ -13,7 +14,7 @@ import { agreed, named, postAt, query, rejoin, serveUsernames, signUp, threeData
 import { until } from "./people.ts"
 
 const untilBackup = Effect.gen(function*() {
-  const { deployment, east, south, west } = yield* threeDatacenters(inject("postgresUrl"))
+  const { deployment, east, south, west } = yield* threeDatacenters(inject("postgresUrl"), 2_000)
   const people = yield* Effect.all({
     ann: signUp(east, "ann"), eve: signUp(east, "eve"), leaver: signUp(east, "leaver"),
     bob: signUp(west, "bob"), troll: signUp(west, "troll"), stalker: signUp(west, "stalker"), sue: signUp(south, "sue")
@@ -27,6 +28,10 @@ const untilBackup = Effect.gen(function*() {
   yield* agreed(deployment)
   yield* Effect.all([bob.follow(ann), troll.follow(ann), ann.follow(sue), leaver.follow(bob), ann.like(posts.unliked)])
   yield* agreed(deployment)
+  for (const due of ["now", "tomorrow 23:00"]) {
+    yield* query(east, `
+      INSERT INTO scheduled_posts (account, scheduled_at, draft, media, request_key, attempt_at) VALUES (${ann.id}, '${due}', '{}', '{}', '${due}', 'tomorrow 23:00')`)
+  }
   const lose = yield* east.backUp
   yield* serveUsernames(east)
   return { deployment, east, west, south, lose, ...people, ...posts }
@@ -139,6 +144,12 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
     const { east, newcomer, retiredName, south } = yield* Story
     assert.deepInclude(yield* named(east, "newcomer"), { id: newcomer.id, remote: false, disabledAt: null })
     for (const name of ["newcomer", "leaver", retiredName]) assert.equal(yield* Effect.flip(signUp(south, name)), "username")
+  }))
+
+  it.effect("publishes no scheduled post twice, and uses no id again", Effect.fnUntraced(function*() {
+    const { east, repost } = yield* Story
+    assert.deepEqual(yield* query(east, "SELECT request_key FROM scheduled_posts WHERE attempt_at IS NULL"), [{ request_key: "now" }])
+    assert.lengthOf(yield* query(east, `SELECT FROM machine_leases WHERE machine = ${Snowflake.machineOf(repost)} AND high_water >= ${Snowflake.millisOf(repost)}`), 1)
   }))
 
   it.effect("makes new changes that the others accept (I5)", Effect.fnUntraced(function*() {

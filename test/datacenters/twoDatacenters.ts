@@ -12,7 +12,7 @@ export const twoDatacenters = Effect.gen(function*() {
     folder,
     datacenters: names,
     latencyMillis: 20,
-    env: { LOG_LEVEL: "Warn", RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", RATE_LIMIT_EXEMPT: "127.0.0.1", REPAIR_INTERVAL_MILLIS: "2000", REMOTE_PREFETCH_FOLLOWERS: "2" },
+    env: { LOG_LEVEL: "Warn", PASSWORD_GRANT: "true", RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", RATE_LIMIT_EXEMPT: "127.0.0.1", REPAIR_INTERVAL_MILLIS: "2000", REMOTE_PREFETCH_FOLLOWERS: "2" },
     onLine: (datacenter, member, line) => {
       if (process.env["ROOKERY_LINES"] !== undefined) console.log(`${datacenter} ${member}: ${line}`)
     }

@@ -1,6 +1,6 @@
 /** `rookery backup FILE`, `rookery restore FILE`, `rookery recovered` */
 import { load } from "@rookery/config/Load"
-import { markRestored } from "@rookery/store/postgres/backup/restored"
+import { markRestored, mustRejoin } from "@rookery/store/postgres/backup/restored"
 import { checkShardCount } from "@rookery/store/postgres/migrate"
 import { Console, Effect } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
@@ -14,6 +14,9 @@ import * as Restore from "../backup/restore.ts"
 const file = Argument.String("file").pipe(Argument.withDescription("the file of the backup"))
 
 const toggle = (name: string, description: string) => Flag.Boolean(name).pipe(Flag.withDefault(false), Flag.withDescription(description))
+
+const printWithNextStep = (result: string) =>
+  Effect.flatMap(mustRejoin, (must) => Console.log(`${result}. ${must ? 'Run "rookery datacenters rejoin" now' : "You can start Rookery now"}`))
 
 export const backup = Command.make("backup", {
   file,
@@ -44,13 +47,13 @@ export const restore = Command.make("restore", {
   yield* Effect.gen(function*() {
     const leftOut = yield* withSteps((onStep) => Restore.restore(checked, { replace, onStep }))
     if (leftOut.length > 0) yield* Console.log(`left out, since they are not Rookery's: ${leftOut.join(", ")}`)
-    yield* Console.log("restored. You can start Rookery now")
+    yield* printWithNextStep("restored")
     yield* Effect.catchTag(checkShardCount((yield* load).shardsPerGroup), "ShardCountMismatch", ({ message }) => Console.log(message))
   }).pipe(adminLayer.withMedia, adminLayer.withAnySchema({ mustExist: false }))
 })).pipe(Command.withDescription("Restore a backup, while Rookery is stopped"))
 
 export const recovered = Command.make("recovered", {}, () =>
   Restore.whileStopped(markRestored).pipe(
-    Effect.andThen(Console.log("ids and timelines of the lost time will not be used again. You can start Rookery now")),
+    Effect.andThen(printWithNextStep("ids and timelines of the lost time will not be used again")),
     adminLayer.withStores
   )).pipe(Command.withDescription("Prepare a database that went back in time by point-in-time recovery, before Rookery starts"))

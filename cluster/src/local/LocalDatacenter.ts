@@ -2,7 +2,7 @@
 import type { Datacenter, Topology } from "@rookery/config/Topology"
 import { Effect, Exit, Scope } from "effect"
 import { writeFile } from "node:fs/promises"
-import { join } from "node:path"
+import { join, resolve } from "node:path"
 import * as EmbeddedPostgres from "../servers/EmbeddedPostgres.ts"
 import * as Flow from "../servers/LinkFlow.ts"
 import * as LinkProxy from "../servers/LinkProxy.ts"
@@ -168,6 +168,7 @@ const startServers = Effect.fnUntraced(function*({ name, options, ports, shared 
 })
 
 const envOf = (state: State, urls: LocalCluster.ServerUrls): Readonly<Record<string, string>> => ({
+  MEDIA_FOLDER: resolve(state.options.folder, "media"),
   ...state.options.env,
   DATABASE_URL: urls.postgresUrl,
   REDIS_URL: urls.redisUrl,

@@ -28,8 +28,8 @@ type Other = Pick<AccountRow, "id">
 export const serveUsernames = (at: Datacenter) => at.run(Scope.provide(Registry.serve(at.running()!.replication), at.running()!.scope))
 
 /** Starts three datacenters. They scan no old records and fetch no texts for search, which would only cost time. */
-export const threeDatacenters = Effect.fnUntraced(function*(postgresUrl: string) {
-  const deployment = yield* make({ postgresUrl, seed: 1, datacenters: 3, gossip: { searchAgeMillis: 0, fastFullScanMillis: 60_000, repairMillis: 1_000 } })
+export const threeDatacenters = Effect.fnUntraced(function*(postgresUrl: string, repairMillis: number) {
+  const deployment = yield* make({ postgresUrl, seed: 1, datacenters: 3, gossip: { searchAgeMillis: 0, fastFullScanMillis: 60_000, repairMillis } })
   yield* Effect.forEach(deployment.all, serveUsernames)
   return { deployment, east: deployment.all[0]!, west: deployment.all[1]!, south: deployment.all[2]! }
 })
@@ -90,12 +90,19 @@ const sameDigests = Effect.fnUntraced(function*(origin: Datacenter, asker: Datac
   }
 })
 
-/** Waits until the datacenters have sent all counters, and have the same data and versions. */
+const hasSentAll = (at: Datacenter) =>
+  Effect.filterOrFail(
+    query(at, "SELECT FROM gossip_marks UNION ALL SELECT FROM gossip_outbox"),
+    (rows) => rows.length === 0,
+    () => new Error(`${at.name} has unsent changes`)
+  )
+
+/** Waits until the datacenters have sent everything, and have the same data and versions. */
 export const agreed = (deployment: Deployment) =>
   soon("the datacenters agree", Effect.gen(function*() {
+    yield* Effect.forEach(deployment.all, hasSentAll)
+    yield* Agree.check(deployment)
     for (const origin of deployment.all) {
-      if ((yield* query(origin, "SELECT FROM gossip_marks")).length > 0) return yield* Effect.fail(new Error(`${origin.name} has unsent counters`))
       for (const asker of deployment.all) if (asker !== origin) yield* sameDigests(origin, asker)
     }
-    yield* Agree.check(deployment)
   }))

@@ -3,6 +3,7 @@
  * changes of theirs. Every step compares before it writes, so an interrupted rejoin can run again.
  */
 import type { AccountId } from "@rookery/domain/Ids"
+import { markRestored } from "@rookery/store/postgres/backup/restored"
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import type { GossipContext } from "../gossip/GossipContext.ts"
@@ -97,8 +98,9 @@ export const run = Effect.fnUntraced(function*(context: GossipContext, options: 
     for (const kind of gossipKinds) yield* CopyRequests.copies(context, other, kind, ({ changes }) => table.add(changes))
   }
   const newestIds = yield* table.newestIds
-  yield* Restored.mark
-  yield* Restored.skipUsedNumbers(sql, newestIds)
+  // This raises the versions of new changes above all copies. A restore by other tools has not done it.
+  yield* markRestored
+  yield* Restored.skipUsedIds(sql, newestIds)
   yield* Restored.holdScheduledPosts(sql, newestIds)
 
   yield* report("recovering accounts, blocks, follows and likes")

@@ -10,6 +10,13 @@ import * as Moments from "../moments.ts"
  */
 const aboveAllNumbers = `(${Moments.nowMillis} - ${Snowflake.epochMillis}) * 1000`
 
+/** This row of `cluster_settings` exists from a restore until the end of `rookery datacenters rejoin`. A single datacenter never has it. */
+export const mustRejoinSetting = "mustRejoin"
+
+/** Whether the database must fetch the lost time from other datacenters before servers may start. */
+export const mustRejoin = Effect.flatMap(SqlClient.SqlClient, (sql) =>
+  Effect.map(sql`SELECT FROM cluster_settings WHERE name = ${mustRejoinSetting}`, (rows) => rows.length > 0))
+
 /** Run it while no server uses the database. Safe to repeat. */
 export const markRestored = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
@@ -19,6 +26,8 @@ export const markRestored = Effect.gen(function*() {
     WHERE schemaname = current_schema() AND data_type = 'bigint'::regtype`
   // Runners ignore the snapshot of a window with another follow version.
   yield* sql`UPDATE readers SET follow_version = greatest(follow_version + 1, (SELECT ${sql.literal(aboveAllNumbers)}))`
+  yield* sql`
+    INSERT INTO cluster_settings (name, value) SELECT ${mustRejoinSetting}, 'true' FROM gossip_datacenters WHERE NOT own ON CONFLICT DO NOTHING`
   yield* Moments.record(sql, "restoredAt")
   yield* Moments.record(sql, "timelinesRebuiltAt")
 })
