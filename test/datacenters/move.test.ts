@@ -75,6 +75,7 @@ const beforeMove = Effect.gen(function*() {
   }
   const rows = { followed_tags: `, 'tag' || generate_series(1, ${manyRows})`, featured_tags: ", 'birds'", filters: ", 1, '[]'", conversation_mutes: ", 1", notification_policies: "", presence_hidden: "" }
   for (const [table, values] of Object.entries(rows)) yield* query(east, `INSERT INTO ${table} SELECT ${former.id} ${values}`)
+  for (const circle of circles) yield* until("the home timeline is in memory", circle.friend.home, (home) => home.includes(String(oldPost)))
   return { ...all, former, circles, oldPost }
 })
 

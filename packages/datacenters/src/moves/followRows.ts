@@ -34,11 +34,15 @@ const pairOf = (sql: SqlClient.SqlClient, [follower, followee]: Pair, flags: Fol
     SELECT a.id AS follower, a.no AS follower_no, a.shard, b.id AS followee, b.no AS followee_no, ${flagColumns(sql, flags)}
     FROM accounts a, accounts b WHERE a.id = ${follower} AND b.id = ${followee})`
 
+/** No actor makes this change, so an outbox row must bring it to the follower's home timeline. */
+const setEdge = (sql: SqlClient.SqlClient, pair: Pair, following: boolean, flags: FollowFlags = {}) =>
+  Effect.andThen(sql`WITH ${pairOf(sql, pair, flags)}, ${edgeChange(sql, following, 0)}`, sql`SELECT gossip_tell_window(${pair[0]}, ${pair[1]}, false)`)
+
 /** Ends a follow or a request of a local account, and returns its options. Undefined if there is none. Both accounts must be locked. */
 export const end = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, pair: Pair) {
   const [follower, followee] = pair
   const [edge] = yield* sql<FollowFlags>`SELECT reblogs, notify, languages FROM follows WHERE follower = ${follower} AND followee = ${followee} AND active`
-  if (edge !== undefined) return yield* Effect.as(sql`WITH ${pairOf(sql, pair, {})}, ${edgeChange(sql, false, 0)}`, edge)
+  if (edge !== undefined) return yield* Effect.as(setEdge(sql, pair, false), edge)
   const [request] = yield* sql<FollowFlags>`
     WITH ended AS (DELETE FROM follow_requests WHERE account = ${follower} AND target = ${followee} RETURNING *),
       ${withdrawNotifications(sql, sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint FROM ended`)}
@@ -58,7 +62,7 @@ export const start = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, pair:
       AND NOT EXISTS (SELECT FROM follow_requests WHERE account = ${follower} AND target = b.id)`
   if (target === undefined) return
   yield* isAccepted || !target.mustAsk
-    ? sql`WITH ${pairOf(sql, pair, flags)}, ${edgeChange(sql, true, 0)}`
+    ? setEdge(sql, pair, true, flags)
     : sql`
       WITH ${pairOf(sql, pair, flags)} INSERT INTO follow_requests (account, target, account_no, target_no, reblogs, notify, languages)
       SELECT follower, followee, follower_no, followee_no, reblogs, notify, languages FROM pair`
