@@ -100,6 +100,27 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is close to the limit of its heap"
           description: "Add a process of the same kind, or raise `--max-old-space-size` in `NODE_OPTIONS`. If it grows under steady load, please report it."
+      - alert: RookeryBreakerOpen
+        expr: sum by (dependency) (rate(rookery_breaker_refused_total[5m])) > 0
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The circuit breaker for {{ $labels.dependency }} keeps refusing calls"
+          description: "Repair that dependency, or the network to it. The breaker closes by itself."
+      - alert: RookeryRunnerSilent
+        expr: max(rookery_breakers_open{dependency="runners"}) > 0
+        for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: "A runner does not answer a front"
+          description: "The front's log names the runner. Restart it if it is frozen; otherwise repair the network between the two."
+      - alert: RookeryRunnerOverloaded
+        expr: max(rookery_runners_overloaded) > 0 or sum(rate(rookery_throttled_total[5m])) > 0
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "A runner answers late or refuses messages"
+          description: "Start another runner. If fronts throttle messages and runners have memory to spare, raise `RESIDENT_ENTITIES_MAX`."
       - alert: RookeryRunnerPaused
         expr: increase(rookery_pauses_total[15m]) > 0
         labels: { severity: ticket }

@@ -44,7 +44,13 @@ const cluster: Dashboard = {
     ],
     Failures: [
       ["Processes that cannot reach a dependency", "short", { "{{name}}": "sum by (name) (1 - rookery_dependency_up)" }],
-      ["Messages to actors sent again", "ops", { "{{reason}}": rate("rookery_retries_total", "reason") }],
+      ["Open circuit breakers", "short", { "{{dependency}}": "sum by (dependency) (rookery_breakers_open)" }],
+      ["Calls refused by circuit breakers", "ops", { "{{dependency}}": rate("rookery_breaker_refused_total", "dependency") }],
+      ["Messages to actors", "ops", {
+        "sent again: {{reason}}": rate("rookery_retries_total", "reason"),
+        "throttled: {{actor}}": rate("rookery_throttled_total", "actor")
+      }],
+      ["Runners in trouble", "short", { overloaded: "max(rookery_runners_overloaded)", silent: `max(rookery_breakers_open{dependency="runners"})` }],
       ["Freezes of runners in 10 minutes", "short", { freezes: "sum(increase(rookery_pauses_total[10m]))" }]
     ],
     Processes: [
