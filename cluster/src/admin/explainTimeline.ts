@@ -32,7 +32,7 @@ const makeParts = Effect.fnUntraced(function*(publicUrl: string) {
 
 /** Returns the id at the end of a post's address, or the id itself. */
 const idOf = (post: string) => {
-  const id = Snowflake.parse(/([0-9]+)\/?$/.exec(post)?.[1] ?? "")
+  const id = Snowflake.parse(/(?:^|\/)([0-9]{1,19})\/?$/.exec(post)?.[1] ?? "")
   return id === undefined ? new AdminError({ message: `"${post}" is neither the id nor the address of a post` }) : Effect.succeed(id)
 }
 
