@@ -51,7 +51,7 @@ describe("a member of a cluster", () => {
       yield* program.run("rookery", ["migrate"], { DATABASE_URL: url })
       const other = yield* program.run("rookery", ["runner"], { DATABASE_URL: url, ...urls, SHARDS_PER_GROUP: "131" })
       assert.strictEqual(other.code, 1)
-      assert.match(other.output, /made with shardsPerGroup 127; it cannot be used with shardsPerGroup 131/)
+      assert.match(other.output, /has 127 shards, but SHARDS_PER_GROUP is 131/)
     })), 60_000)
 
   it.live("does not share a database with a single process, whichever starts first", () =>
