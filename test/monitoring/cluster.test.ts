@@ -38,7 +38,7 @@ describe("a watched cluster", () => {
       yield* postUntraced
       const post = yield* traced("/api/v1/statuses", { method: "POST", body: new URLSearchParams({ status: secretText }) })
       const home = yield* traced("/api/v1/timelines/home")
-      yield* awaitPath(post, /^rookery-front: POST \/api\/v1\/statuses .*> rookery-runner: Author\.Publish > batch .*> postgres$/m)
+      yield* awaitPath(post, /^rookery-front: POST \/api\/v1\/statuses > message > rookery-runner: Author\.Publish > batch .*> postgres$/m)
       yield* awaitPath(post, /Author\.Publish > fan-out$/m)
       yield* awaitPath(home, /^rookery-front: GET \/api\/v1\/timelines\/home > batch .*> rookery-runner: TimelineShard\.Read.*> postgres$/m)
       yield* awaitPath(home, /home > cache miss .*> postgres$/m)

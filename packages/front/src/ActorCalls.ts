@@ -5,6 +5,7 @@ import type { PollDraft } from "@rookery/domain/Poll"
 import type { Post, PostDraft } from "@rookery/domain/Post"
 import * as Metrics from "@rookery/observe/Metrics"
 import * as Outages from "@rookery/observe/Outages"
+import * as Tracing from "@rookery/observe/Tracing"
 import { Author } from "@rookery/protocol/Author"
 import { type NotFound, NotSent, type Refused, type Unavailable } from "@rookery/protocol/Errors"
 import { type People, Relationships, type Suggestion } from "@rookery/protocol/Relationships"
@@ -45,6 +46,7 @@ const answerOf = (error: CallError): ApiError =>
 
 const bounded = (millis: number) => <A>(call: Effect.Effect<A, CallError>): Effect.Effect<A, ApiError> =>
   call.pipe(
+    Tracing.span("message", { kind: "client" }),
     Effect.retry({ while: isRetryable, schedule: backoff }),
     Effect.mapError(answerOf),
     Effect.timeoutOrElse({ duration: millis, orElse: () => Effect.fail(unavailable()) })
