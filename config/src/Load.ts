@@ -1,5 +1,6 @@
 /** Reads all settings when a program starts. Reports all wrong values together, so that operators can correct them at once. */
 import { Config, Effect, Option, Schema } from "effect"
+import { isDeepStrictEqual } from "node:util"
 import * as LinkCredentials from "./LinkCredentials.ts"
 import { type Setting, withoutPassword } from "./Setting.ts"
 import { type Settings, settings } from "./Settings.ts"
@@ -133,3 +134,10 @@ export const load: Effect.Effect<Configuration, ConfigurationError | Config.Conf
 /** Lists all settings for people: name, default, allowed values and purpose. */
 export const settingsTable = (): Array<{ name: string; fallback: string; allowed: string; doc: string }> =>
   entries.map(([, { allowed, doc, fallback, name, show }]) => ({ name, fallback: show(fallback), allowed, doc }))
+
+/** Lists the values in effect, without secrets. */
+export const valuesTable = (values: Settings): Array<{ name: string; value: string; isDefault: boolean }> =>
+  entries.map(([key, { fallback, isSecret, name, show }]) => {
+    const isDefault = isDeepStrictEqual(values[key], fallback)
+    return { name, value: isSecret === true && !isDefault ? "***" : show(values[key]), isDefault }
+  })

@@ -111,8 +111,10 @@ export const secret = (name: string, doc: string): Setting<Redacted.Redacted | u
   show: () => ""
 })
 
-/** Replaces the password in a URL by `***`. */
-export const withoutPassword = (address: string): string => address.replace(/^((?:[a-z][a-z0-9+.-]*:\/\/)?[^/@:]*):.*@/i, "$1:***@")
+/** Replaces the password in a URL by `***`. Postgres also takes it from the query. */
+export const withoutPassword = (address: string): string =>
+  address.replace(/^((?:[a-z][a-z0-9+.-]*:\/\/)?[^/@:]*):.*@/i, "$1:***@")
+    .replaceAll(/(pass|password|token|secret|key)=[^&]*/gi, "$1=***")
 
 /** A URL with one of the given schemes. Optional. */
 export const url = (

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { ConfigurationError, load, settingsTable } from "@rookery/config/Load"
+import { ConfigurationError, load, settingsTable, valuesTable } from "@rookery/config/Load"
 import * as Topology from "@rookery/config/Topology"
 import { ConfigProvider, Effect, Redacted } from "effect"
 import { mkdtemp, rm, writeFile } from "node:fs/promises"
@@ -24,6 +24,21 @@ describe("The configuration", () => {
       assert.isUndefined(settings.databaseUrl)
       assert.strictEqual(settings.shardsPerGroup, 127)
       assert.deepStrictEqual(settings.machines, { first: 0, last: 1_023 })
+    }))
+
+  it.effect("shows the values in effect without their secrets", () =>
+    Effect.gen(function*() {
+      const values = valuesTable(yield* withEnvironment({
+        PORT: "9000",
+        DATABASE_URL: "postgres://db/rookery?password=hunter2&sslmode=require",
+        REDIS_URL: "redis://:hunter2@cache",
+        NATS_URL: "nats://hunter2@bus:4222",
+        S3_SECRET_ACCESS_KEY: "hunter2"
+      }))
+      assert.sameMembers(
+        values.filter(({ isDefault }) => !isDefault).map(({ value }) => value),
+        ["9000", "postgres://db/rookery?password=***&sslmode=require", "redis://:***@cache", "nats:***@bus:4222", "***"]
+      )
     }))
 
   it("has default ports that Linux never uses for outgoing connections", () => {

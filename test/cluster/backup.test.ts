@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { ask, makeToken, startOne } from "./one.ts"
+import { ask, commandOn, homeAt, makeToken, startOne } from "./one.ts"
 import { typeAt, upload } from "./pictures.ts"
 import * as program from "./program.ts"
 
@@ -12,18 +12,12 @@ describe("a backup of the running server", () => {
     Effect.scoped(Effect.gen(function*() {
       const folder = yield* program.folder
       const [dataDir, file] = [join(folder, "data"), join(folder, "backup")]
-      const rookery = Effect.fnUntraced(function*(args: ReadonlyArray<string>, code: number, says: RegExp, env: Record<string, string> = {}) {
-        const ended = yield* program.run("rookery", args, { DATA_DIR: dataDir, ...env })
-        assert.match(ended.output, says)
-        assert.strictEqual(ended.code, code, ended.output)
-      })
+      const rookery = commandOn(dataDir)
       yield* rookery(["backup", file], 1, /has no database/)
       assert.isFalse(existsSync(file))
 
       const { one, url } = yield* startOne(dataDir)
       const token = yield* makeToken({ DATA_DIR: dataDir }, "ada")
-      const homeAt = (base: string) =>
-        Effect.map(ask(`${base}/api/v1/timelines/home`, token), ({ body }) => (body as Array<{ content: string }>).map(({ content }) => content))
       const picture = yield* upload(url, token)
       yield* ask(`${url}/api/v1/statuses`, token, { "status": "saved", "media_ids[]": picture.id })
       yield* rookery(["backup", file], 1, /lacks 2 files of pictures that were not found/, { MEDIA_FOLDER: join(dataDir, "wrong") })
@@ -31,7 +25,7 @@ describe("a backup of the running server", () => {
       assert.sameMembers(readdirSync(folder), ["backup", "data"])
       assert.strictEqual(statSync(file).mode & 0o777, 0o600)
       yield* ask(`${url}/api/v1/statuses`, token, { status: "lost" })
-      assert.lengthOf(yield* homeAt(url), 2)
+      assert.lengthOf(yield* homeAt(url, token), 2)
 
       yield* rookery(["restore", file, "--replace"], 1, /stop all its processes/)
       one.kill("SIGTERM")
@@ -50,7 +44,7 @@ describe("a backup of the running server", () => {
       yield* rookery(["restore", file, "--replace"], 0, /restored/)
       const again = yield* startOne(dataDir)
       yield* ask(`${again.url}/api/v1/statuses`, token, { status: "new" })
-      assert.deepStrictEqual(yield* homeAt(again.url), ["<p>new</p>", "<p>saved</p>"])
+      assert.deepStrictEqual(yield* homeAt(again.url, token), ["<p>new</p>", "<p>saved</p>"])
       assert.strictEqual(yield* typeAt(again.url + path), "200 image/webp")
     })), 240_000)
 })

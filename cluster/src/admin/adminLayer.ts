@@ -64,6 +64,10 @@ export const withAnyShardCount = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
 export const withAnySchema = (options: { readonly mustExist: boolean }) => <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.provide(effect, layerPool(options.mustExist, () => Effect.void)).pipe(Effect.provide(layerLogs))
 
+/** For commands that delete what the database does not know. A new, empty database would make them delete everything. */
+export const withExistingStores = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
+  Effect.provide(effect, Layer.provideMerge(postgres.layer, layerPool(true, () => requireSchema))).pipe(Effect.provide(layerLogs))
+
 /** Provides the store of pictures. */
 export const withMedia = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.provide(effect, Layer.unwrap(Effect.map(Effect.flatMap(load, database.findMedia), MediaStorage.layer)))

@@ -6,6 +6,7 @@ import { Console, Effect } from "effect"
 import { Command } from "effect/cli"
 import { AdminError } from "../admin/AdminError.ts"
 import * as adminLayer from "../admin/adminLayer.ts"
+import { count } from "../admin/figures.ts"
 import * as progressBar from "../admin/progressBar.ts"
 import { archiveCutoff } from "../layers/Archive.ts"
 
@@ -15,7 +16,6 @@ import { archiveCutoff } from "../layers/Archive.ts"
  */
 const WAITS_MAX = 60
 
-const count = (value: number): string => value.toLocaleString("en-US")
 const megabytes = (bytes: number): string => `${(bytes / 1_000_000).toFixed(1)} MB`.padStart(12)
 const saved = ({ bytesAfter, bytesBefore }: Pick<PartStatus, "bytesBefore" | "bytesAfter">): string =>
   bytesBefore === 0 ? "" : `${(100 * (1 - bytesAfter / bytesBefore)).toFixed(0)} % saved, ${(bytesBefore / bytesAfter).toFixed(2)} : 1`

@@ -108,6 +108,7 @@ const startOn = (prepared: Prepared, port: number): Effect.Effect<EmbeddedPostgr
   const socketUrl = bySocket(url, join(prepared.folder, "data"), port)
   return launch(prepared, port).pipe(
     Effect.retry({ while: hasBackendsLeft, schedule: Schedule.spaced("200 millis"), times: 50 }),
+    Effect.mapError(explainOtherVersion),
     Effect.map((server) => ({ url, socketUrl, port, pid: server.pid, process: server }))
   )
 }
@@ -136,6 +137,14 @@ const sayThatItIsSlow = Effect.forever(Effect.delay(
   Effect.annotateLogs(Effect.logWarning(Logs.names.serverSlow), { server: NAME, why: "it may be replaying its log after a crash" }),
   SLOW_MS
 ))
+
+const explainOtherVersion = (error: ServerError): ServerError => {
+  const [, version] = /initialized by PostgreSQL version (\d+)/.exec(error.output ?? "") ?? []
+  return version === undefined ? error : new ServerError({
+    server: NAME,
+    reason: `the data folder is from version ${version}. Make a backup with the Rookery that wrote it: see "A new major version of Postgres" in docs/operations.md`
+  })
+}
 
 /** The backends of a killed server end by themselves after a moment. */
 const hasBackendsLeft = (error: ServerError): boolean => /pre-existing shared memory block/.test(error.output ?? "")

@@ -51,6 +51,6 @@ export class AuthorStore extends Context.Service<AuthorStore, {
   ) => Effect.Effect<{ readonly row: AuthorRow; readonly outboxId: bigint | undefined } | undefined, StoreError>
   /** All authors that are not in mode `push`. Runners read them at the start and again from time to time. */
   readonly notInPushMode: Effect.Effect<ReadonlyArray<ModeRow>, StoreError>
-  /** Rises with every batch of rows that an import writes without the actors, in commit order. */
+  /** Rises with every batch of rows that an import writes without the actors, in commit order, and when an operator rebuilds all timelines. */
   readonly importVersion: Effect.Effect<bigint, StoreError>
 }>()("rookery/store/AuthorStore") {}

@@ -1,5 +1,5 @@
 /** Port for storing the bytes of pictures. An object is written once, under a key that we choose (domain/Media.ts), and never changes. */
-import { Context, type Effect } from "effect"
+import { Context, type Effect, type Stream } from "effect"
 import type { Readable } from "node:stream"
 import type { StoreError } from "./StoreError.ts"
 
@@ -18,6 +18,12 @@ export interface ByteRange {
   readonly end?: number
 }
 
+export interface ListedObject {
+  readonly key: string
+  /** In bytes. */
+  readonly size: number
+}
+
 export class MediaStore extends Context.Service<MediaStore, {
   /** Stores the whole object or nothing. The key determines the content type. */
   readonly put: (key: string, bytes: Uint8Array) => Effect.Effect<void, StoreError>
@@ -25,4 +31,6 @@ export class MediaStore extends Context.Service<MediaStore, {
   readonly get: (key: string, range?: ByteRange) => Effect.Effect<MediaObject | undefined, StoreError>
   /** Deletes objects. Missing ones are no error. */
   readonly remove: (keys: ReadonlyArray<string>) => Effect.Effect<void, StoreError>
+  /** All objects with a valid key, ordered by the folder in their key. */
+  readonly list: Stream.Stream<ListedObject, StoreError>
 }>()("rookery/store/MediaStore") {}

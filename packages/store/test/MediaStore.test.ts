@@ -2,7 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Media from "@rookery/domain/Media"
 import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
-import { Effect, Exit, Layer, Redacted } from "effect"
+import { Effect, Exit, Layer, Redacted, Stream } from "effect"
 import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -34,6 +34,15 @@ const bytesOf = (stream: Readable) => Effect.promise(() => buffer(stream))
 
 for (const [name, layer] of [["a folder", folderLayer], ["a bucket", s3Layer]] as const) {
   describe(`pictures in ${name}`, () => {
+    it.live("can be listed with their sizes", () =>
+      Effect.gen(function*() {
+        const store = yield* MediaStore
+        assert.isEmpty(yield* Stream.runCollect(store.list))
+        const objects = [1, 2, 3, 4, 5].map((size) => ({ key: keyOf(BigInt(size)), size }))
+        for (const { key, size } of objects) yield* store.put(key, Buffer.alloc(size))
+        assert.sameDeepMembers(yield* Stream.runCollect(store.list), objects)
+      }).pipe(Effect.provide(layer)))
+
     it.live("can be read completely or in part, until they are removed", () =>
       Effect.gen(function*() {
         const store = yield* MediaStore

@@ -75,6 +75,17 @@ const send = (request: IncomingMessage, response: ServerResponse, { bytes, heade
   response.writeHead(206, { ...headers, ...where }).end(part)
 }
 
+/** Small, so that tests need several pages. */
+const pageSize = 2
+
+const sendList = (request: IncomingMessage, response: ServerResponse, objects: ReadonlyMap<string, StoredObject>): void => {
+  const after = atob(new URL(request.url!, "http://host").searchParams.get("continuation-token") ?? "")
+  const keys = [...objects.keys()].filter((key) => key > after).sort()
+  const contents = keys.slice(0, pageSize).map((key) => `<Contents><Key>${key}</Key><Size>${objects.get(key)!.bytes.length}</Size></Contents>`)
+  const next = keys.length > pageSize ? `<NextContinuationToken>${btoa(keys[pageSize - 1]!)}</NextContinuationToken>` : ""
+  response.writeHead(200, { "content-type": "application/xml" }).end(`<ListBucketResult>${next}${contents.join("")}</ListBucketResult>`)
+}
+
 const bodyOf = async (request: IncomingMessage): Promise<Buffer> => {
   const chunks: Array<Buffer> = []
   for await (const chunk of request) chunks.push(chunk as Buffer)
@@ -103,6 +114,7 @@ const makeHandler = (options: Options, objects: Map<string, StoredObject>, faili
       objects.delete(key)
       return void response.writeHead(204).end()
     }
+    if (key === "") return sendList(request, response, objects)
     const found = objects.get(key)
     return found === undefined ? refuse(response, 404, "NoSuchKey") : send(request, response, found)
   }

@@ -1,26 +1,26 @@
 /** Stores pictures in a folder. The members of a cluster can share it on a network file system. */
 import * as Media from "@rookery/domain/Media"
-import { Effect, Layer } from "effect"
-import { open, rename, rm, writeFile } from "node:fs/promises"
+import { Effect, Layer, Stream } from "effect"
+import { open, opendir, readdir, rename, rm, stat, writeFile } from "node:fs/promises"
 import { dirname, join } from "node:path"
-import { type ByteRange, type MediaObject, MediaStore } from "../MediaStore.ts"
+import { type ByteRange, type ListedObject, type MediaObject, MediaStore } from "../MediaStore.ts"
 import { StoreError } from "../StoreError.ts"
 import { makeFolder } from "./makeFolder.ts"
 
 /** Maximum number of files deleted at the same time. */
 const removalsAtOnce = 8
 
-const isMissing = (cause: unknown): boolean => cause instanceof Error && "code" in cause && cause.code === "ENOENT"
+const undefinedIfMissing = (cause: unknown): undefined => {
+  if (cause instanceof Error && "code" in cause && cause.code === "ENOENT") return undefined
+  throw cause
+}
 
 const attempt = <A>(operation: string, run: () => Promise<A>): Effect.Effect<A, StoreError> =>
   Effect.tryPromise({ try: run, catch: (cause) => new StoreError({ operation, cause }) })
 
 /** Opens the file before it returns, so that the file can be read to its end even if it is deleted meanwhile. */
 const read = async (path: string, range: ByteRange | undefined): Promise<MediaObject | undefined> => {
-  const file = await open(path).catch((cause: unknown) => {
-    if (isMissing(cause)) return undefined
-    throw cause
-  })
+  const file = await open(path).catch(undefinedIfMissing)
   if (file === undefined) return undefined
   const { size: total } = await file.stat()
   const start = range === undefined || range.start >= total ? 0 : range.start
@@ -40,6 +40,16 @@ const remove = async (path: string): Promise<void> => {
   await rm(path, { force: true })
 }
 
+async function* list(folder: string): AsyncGenerator<ListedObject> {
+  for (const below of (await readdir(folder)).filter((name) => /^[0-9a-f]{2}$/.test(name)).sort()) {
+    for await (const { name } of await opendir(join(folder, below))) {
+      const key = `${below}/${name}`
+      const file = Media.isKey(key) ? await stat(join(folder, key)).catch(undefinedIfMissing) : undefined
+      if (file !== undefined) yield { key, size: file.size }
+    }
+  }
+}
+
 /** Creates the folder if it is missing. Fails if that is impossible. */
 export const layer = (folder: string): Layer.Layer<MediaStore, StoreError> => {
   /** Only valid keys become paths. */
@@ -57,6 +67,7 @@ export const layer = (folder: string): Layer.Layer<MediaStore, StoreError> => {
         const path = pathOf(key)
         return path === undefined ? Effect.succeed(undefined) : attempt("MediaStore.get", () => read(path, range))
       },
+      list: Stream.suspend(() => Stream.fromAsyncIterable(list(folder), (cause) => new StoreError({ operation: "MediaStore.list", cause }))),
       remove: (keys) =>
         Effect.forEach(keys, (key) =>
           Effect.flatMap(demand(key), (path) => attempt("MediaStore.remove", () => remove(path))), {

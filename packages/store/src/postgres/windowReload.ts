@@ -2,6 +2,7 @@
 import type { AccountId } from "@rookery/domain/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
+import * as Moments from "./moments.ts"
 import { followUpClaimMillis, taskKinds } from "./outboxTask.ts"
 
 /**
@@ -22,3 +23,25 @@ export const reloadWindow = (sql: SqlClient.SqlClient, reader: AccountId) =>
       FROM raised r JOIN accounts a ON a.id = r.account RETURNING id`,
     ([row]) => row?.id
   )
+
+const readersPerStep = 1_000
+
+/** Makes all snapshots invalid, and then makes runners drop all timelines in memory. Returns the number of readers. */
+export const reloadAllWindows = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, onProgress: (share: number) => void) {
+  const [all] = yield* sql<{ readers: bigint }>`SELECT count(*) AS readers FROM readers`
+  let done = 0
+  for (let after: bigint | null = -1n; after !== null;) {
+    const [step]: ReadonlyArray<{ readers: number; last: bigint | null }> = yield* sql<{ readers: number; last: bigint | null }>`
+      WITH raised AS (
+        UPDATE readers SET follow_version = follow_version + 2 WHERE account = ANY(ARRAY(
+          SELECT account FROM readers WHERE account > ${after} ORDER BY account LIMIT ${readersPerStep} FOR NO KEY UPDATE
+        )) RETURNING account
+      )
+      SELECT count(*)::int AS readers, max(account) AS last FROM raised`
+    after = step!.last
+    done += step!.readers
+    onProgress(done / Math.max(1, done, Number(all!.readers)))
+  }
+  yield* Moments.record(sql, "timelinesRebuiltAt")
+  return done
+})

@@ -1,11 +1,11 @@
-/** Stores pictures in a bucket of any S3-compatible store. Uses three kinds of requests, signed by `aws4fetch`. */
+/** Stores pictures in a bucket of any S3-compatible store. Uses four kinds of requests, signed by `aws4fetch`. */
 import * as Media from "@rookery/domain/Media"
 import * as Breaker from "@rookery/observe/Breaker"
 import { AwsClient } from "aws4fetch"
-import { Effect, Layer, Redacted, Schedule } from "effect"
+import { Effect, Layer, Option, Redacted, Schedule, Stream } from "effect"
 import { createHash } from "node:crypto"
 import { Readable } from "node:stream"
-import { type ByteRange, type MediaObject, MediaStore } from "../MediaStore.ts"
+import { type ByteRange, type ListedObject, type MediaObject, MediaStore } from "../MediaStore.ts"
 import { StoreError } from "../StoreError.ts"
 
 export interface Settings {
@@ -40,6 +40,7 @@ class S3Failure extends Error {
 
 interface S3Request {
   readonly method: "GET" | "PUT" | "DELETE"
+  /** The key of an object, or a query about the bucket. */
   readonly key: string
   readonly headers?: Record<string, string>
   readonly body?: Uint8Array<ArrayBuffer>
@@ -114,6 +115,16 @@ const demand = (key: string): string => {
   return key
 }
 
+/** The text of the first element with this name. Our keys, sizes and the tokens of pages have no characters that XML escapes. */
+const textOf = (xml: string, name: string): string | undefined => xml.split(`<${name}>`, 2)[1]?.split("<", 1)[0]
+
+/** Reads an answer of ListObjectsV2: its objects, and the query for the next page. */
+const pageOf = (xml: string): readonly [ReadonlyArray<ListedObject>, Option.Option<string>] => {
+  const objects = xml.split("<Contents>").slice(1).map((one) => ({ key: textOf(one, "Key") ?? "", size: Number(textOf(one, "Size")) }))
+  const token = textOf(xml, "NextContinuationToken")
+  return [objects.filter(({ key }) => Media.isKey(key)), token ? Option.some(`&continuation-token=${encodeURIComponent(token)}`) : Option.none()]
+}
+
 export const layer = (settings: Settings): Layer.Layer<MediaStore> => {
   const ask = asker(settings)
   const get = (key: string, range?: ByteRange): Effect.Effect<MediaObject | undefined, StoreError> => {
@@ -134,7 +145,14 @@ export const layer = (settings: Settings): Layer.Layer<MediaStore> => {
       expected: []
     })
   const remove = (key: string) => ask("MediaStore.remove", { method: "DELETE", key: demand(key), expected: [404] })
+  const listPage = (query: string) =>
+    Effect.flatMap(ask("MediaStore.list", { method: "GET", key: `?list-type=2${query}`, expected: [] }), (response) =>
+      Effect.tryPromise(() => response.text()).pipe(
+        Effect.timeout(operationMillisMax),
+        Effect.mapBoth({ onSuccess: pageOf, onFailure: (cause) => new StoreError({ operation: "MediaStore.list", cause }) })
+      ))
   return Layer.succeed(MediaStore, {
+    list: Stream.paginate("", listPage),
     put: (key, bytes) => Effect.flatMap(Effect.suspend(() => put(key, bytes)), discard),
     get: (key, range) => Media.isKey(key) ? get(key, range) : Effect.succeed(undefined),
     remove: (keys) =>

@@ -1,0 +1,120 @@
+/** Compares counters with the rows that they count, and corrects them, while people go on writing. */
+import { Effect, Option, Stream } from "effect"
+import { SqlClient, type SqlError } from "effect/sql"
+
+const idsPerStep = 1_000
+
+interface Counters {
+  readonly kind: "account" | "post" | "poll"
+  /** Query for the ids to check, as `id`. */
+  readonly ids: string
+  readonly table: string
+  readonly key: string
+  /** Whether a missing row means that all its counters are 0. */
+  readonly isSparse?: true
+  /** The right value of each column, for the id `i.id` and the row `c`. */
+  readonly columns: Readonly<Record<string, string>>
+}
+
+const countOf = (rows: string): string => `(SELECT count(*) FROM ${rows})`
+
+/** Each datacenter counts what its own people did, and reports that to the others. */
+const elsewhere = (column: string): string => `(
+  SELECT coalesce(sum(e.${column}), 0) FROM post_counts_elsewhere e
+  WHERE e.post_id = i.id AND e.datacenter NOT IN (SELECT number FROM gossip_datacenters WHERE own))`
+
+const openPosts = "posts p WHERE p.deleted_at IS NULL AND p.visibility <= 1 AND NOT is_remote(p.id)"
+const ownReposts = "reposts r WHERE r.post_id = i.id AND NOT is_remote(r.account)"
+const validVotes = "poll_votes v WHERE v.post_id = i.id AND v.ballot = c.ballot"
+const ownAccounts = "SELECT id FROM accounts WHERE NOT remote"
+
+const all: ReadonlyArray<Counters> = [{
+  kind: "account",
+  ids: "SELECT id FROM accounts",
+  table: "authors",
+  key: "account",
+  columns: { followers: countOf("follows WHERE followee = i.id AND active AND NOT is_remote(follower)") }
+}, {
+  kind: "account",
+  ids: ownAccounts,
+  table: "authors",
+  key: "account",
+  columns: {
+    followers_elsewhere: countOf("follows WHERE followee = i.id AND active AND is_remote(follower)"),
+    statuses: countOf(`${openPosts} AND p.author = i.id`)
+  }
+}, {
+  kind: "account",
+  ids: ownAccounts,
+  table: "readers",
+  key: "account",
+  columns: { following: countOf("follows WHERE follower = i.id AND active") }
+}, {
+  kind: "post",
+  ids: "SELECT id FROM posts WHERE deleted_at IS NULL",
+  table: "post_counts",
+  key: "post_id",
+  isSparse: true,
+  columns: {
+    likes: `${countOf("likes l WHERE l.post_id = i.id")} + ${elsewhere("likes")}`,
+    replies: `${countOf(`${openPosts} AND p.reply_to = i.id`)} + ${elsewhere("replies")}`,
+    reposts: `${countOf(`${ownReposts} AND NOT r.private`)} + ${elsewhere("reposts")}`,
+    private_reposts: countOf(`${ownReposts} AND r.private`)
+  }
+}, {
+  kind: "poll",
+  ids: "SELECT post_id AS id FROM polls WHERE NOT is_remote(post_id)",
+  table: "polls",
+  key: "post_id",
+  columns: {
+    voters: countOf(validVotes),
+    votes: `ARRAY(SELECT ${countOf(`${validVotes} AND v.choices & (1 << (place - 1)) <> 0`)} FROM generate_subscripts(c.options, 1) place ORDER BY place)`
+  }
+}]
+
+/** The result of one batch of ids. */
+export interface Step {
+  readonly kind: Counters["kind"]
+  /** The share of this pass over the ids that is done. */
+  readonly share: number
+  /** Each difference is a text such as `likes is 5, should be 4`. */
+  readonly wrong: ReadonlyArray<{ readonly id: bigint; readonly differences: string }>
+}
+
+/** One statement sees counters and rows at the same moment, so it needs no lock. */
+const compare = (sql: SqlClient.SqlClient, { columns, ids, key, table }: Counters, after: bigint) => {
+  const differences = Object.entries(columns).map(([name, right]) => {
+    const stored = `coalesce(c.${name}::text, '0')`
+    return `'${name} is ' || ${stored} || ', should be ' || nullif((${right})::text, ${stored})`
+  })
+  return sql.unsafe<Step["wrong"][number]>(`
+    SELECT i.id, concat_ws('; ', ${differences.join(", ")}) AS differences
+    FROM (SELECT id FROM (${ids}) ids WHERE id > $1 ORDER BY id LIMIT ${idsPerStep}) i
+    LEFT JOIN LATERAL (SELECT * FROM ${table} WHERE ${key} = i.id LIMIT 1) c ON true ORDER BY i.id`, [after])
+}
+
+/** Counts again while it locks the row. Writers wait for the lock, and then add their own change. */
+const correct = (sql: SqlClient.SqlClient, { columns, isSparse, key, table }: Counters, id: bigint) =>
+  sql.withTransaction(Effect.gen(function*() {
+    if (isSparse) yield* sql.unsafe(`INSERT INTO ${table} (${key}) VALUES ($1) ON CONFLICT DO NOTHING`, [id])
+    yield* sql.unsafe(`SELECT 1 FROM ${table} WHERE ${key} = $1 FOR NO KEY UPDATE`, [id])
+    const assignments = Object.entries(columns).map(([name, right]) => `${name} = ${right}`).join(", ")
+    yield* sql.unsafe(`UPDATE ${table} c SET ${assignments} FROM (SELECT $1::bigint AS id) i WHERE c.${key} = i.id`, [id])
+  }))
+
+/** Checks all counters. With `repair`, each step has corrected the wrong ones that it names. */
+export const checkCounters = (options: { readonly repair: boolean }): Stream.Stream<Step, SqlError.SqlError, SqlClient.SqlClient> =>
+  Stream.flatMap(Stream.fromIterable(all), (counters) =>
+    Stream.unwrap(Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const [found] = yield* sql.unsafe<{ total: bigint }>(`SELECT greatest(count(*), 1) AS total FROM (${counters.ids}) ids`)
+      let done = 0
+      return Stream.paginate(-1n, Effect.fnUntraced(function*(after: bigint) {
+        const rows = yield* compare(sql, counters, after)
+        const wrong = rows.filter(({ differences }) => differences !== "")
+        if (options.repair) yield* Effect.forEach(wrong, ({ id }) => correct(sql, counters, id), { discard: true })
+        done += rows.length
+        const step = { kind: counters.kind, share: Math.min(1, done / Number(found!.total)), wrong }
+        return [[step], rows.length < idsPerStep ? Option.none() : Option.some(rows.at(-1)!.id)] as const
+      }))
+    })))
