@@ -8,7 +8,6 @@ import { checkShardCount, migrate, requireSchema } from "@rookery/store/postgres
 import { Effect, Latch, Layer, Redacted } from "effect"
 import type { SqlClient } from "effect/sql"
 import { awaitPostgres } from "../layers/awaitPostgres.ts"
-import * as ClusterSockets from "../layers/ClusterSockets.ts"
 import * as LocalSharding from "../layers/LocalSharding.ts"
 import * as MediaStorage from "../layers/MediaStorage.ts"
 import { findFreePort } from "../local/freePort.ts"
@@ -77,7 +76,7 @@ export const withIds = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
 
 /** Joins the cluster without shards, to send messages to its actors. Needs the database. */
 export const asMember = (configuration: Configuration) => <A, E, R>(effect: Effect.Effect<A, E, R>) =>
-  Effect.flatMap(findFreePort, (port) => {
+  Effect.flatMap(Effect.zip(findFreePort, Effect.promise(() => import("../layers/ClusterSockets.ts"))), ([port, ClusterSockets]) => {
     const registered = Latch.makeUnsafe()
     // Nobody connects to this port: members answer on the connection that the request came from.
     const member = { host: "127.0.0.1", port, holdsShards: false }

@@ -1,17 +1,16 @@
-/** Connects a program to the other datacenters, if the topology has any. Runners and fronts only see the ports, with or without them. */
+/**
+ * Connects a program to the other datacenters, if the topology has any. Runners and fronts only see the ports, with or without them.
+ * The large parts load when they are needed, so that commands and single datacenters start faster.
+ */
 import type { Configuration } from "@rookery/config/Load"
 import * as Datacenters from "@rookery/datacenters/Datacenters"
-import * as forFronts from "@rookery/datacenters/forFronts"
-import * as Gossip from "@rookery/datacenters/gossip/Gossip"
 import * as GossipContext from "@rookery/datacenters/gossip/GossipContext"
 import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
 import * as SecretOwner from "@rookery/datacenters/http/SecretOwner"
 import { Links } from "@rookery/datacenters/links/Links"
 import * as RemotePostCacheMemory from "@rookery/datacenters/memory/RemotePostCacheMemory"
-import * as LinksNats from "@rookery/datacenters/nats/LinksNats"
 import * as GossipStorePostgres from "@rookery/datacenters/postgres/GossipStorePostgres"
 import * as Copies from "@rookery/datacenters/posts/RemotePostCache"
-import * as RemotePostCacheRedis from "@rookery/datacenters/redis/RemotePostCacheRedis"
 import * as Restored from "@rookery/datacenters/rejoin/Restored"
 import type { Linked } from "@rookery/datacenters/Topology"
 import * as Replication from "@rookery/entities/Replication"
@@ -20,7 +19,7 @@ import type { FrontSettings } from "@rookery/front/Settings"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { Context, Effect, Layer, Redacted, Scope } from "effect"
 import { awaitDependency, type RetryPolicy } from "./awaitDependency.ts"
-import { PREFIX } from "./Storage.ts"
+import { PREFIX } from "./prefix.ts"
 
 const dayMillis = 86_400_000
 
@@ -36,6 +35,7 @@ export const link = (configuration: Configuration, processName: string, retryPol
     if (links === undefined) return undefined
     const datacenters = datacentersOf(configuration)
     const { names, own } = datacenters
+    const LinksNats = yield* Effect.promise(() => import("@rookery/datacenters/nats/LinksNats"))
     const layer = LinksNats.layer({
       url: links.natsUrl,
       name: processName,
@@ -55,7 +55,8 @@ export const remotePostCache = ({ redisUrl, remoteContentCacheMax }: Configurati
   const settings = { ...Copies.defaults, copiesMax: remoteContentCacheMax }
   const layer = redisUrl === undefined
     ? RemotePostCacheMemory.layer(settings)
-    : RemotePostCacheRedis.layer({ ...settings, url: Redacted.make(redisUrl), keyPrefix: PREFIX })
+    : Layer.unwrap(Effect.promise(async () =>
+      (await import("@rookery/datacenters/redis/RemotePostCacheRedis")).layer({ ...settings, url: Redacted.make(redisUrl), keyPrefix: PREFIX })))
   return Effect.map(Layer.build(layer), (context) => Context.get(context, Copies.RemotePostCache))
 }
 
@@ -78,6 +79,8 @@ export const gossipContext = Effect.fnUntraced(function*(configuration: Configur
 
 const connected = (configuration: Configuration, linked: Linked) =>
   Effect.gen(function*() {
+    const Gossip = yield* Effect.promise(() => import("@rookery/datacenters/gossip/Gossip"))
+    const forFronts = yield* Effect.promise(() => import("@rookery/datacenters/forFronts"))
     // A single process is runner and front, which then share the cache.
     const copies = yield* Effect.cached(Scope.provide(remotePostCache(configuration), yield* Effect.scope))
     return {

@@ -20,6 +20,7 @@ import { awaitDependency, type RetryPolicy } from "./awaitDependency.ts"
 import { awaitPostgres } from "./awaitPostgres.ts"
 import * as DependencyWatch from "./DependencyWatch.ts"
 import * as MediaStorage from "./MediaStorage.ts"
+import { PREFIX } from "./prefix.ts"
 
 export interface Options {
   readonly postgresUrl: string
@@ -40,8 +41,6 @@ export interface Options {
   readonly retryPolicy: RetryPolicy
 }
 
-/** Prefix of every key and subject, so that Rookery can share its servers with other programs. */
-export const PREFIX = "rookery"
 /** Seconds until a snapshot expires. After that the timeline is loaded from Postgres. */
 const SNAPSHOT_TTL_S = 7 * 24 * 3600
 

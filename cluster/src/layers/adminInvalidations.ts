@@ -4,10 +4,9 @@
  */
 import { PgClient } from "@effect/sql-pg"
 import { Bus } from "@rookery/bus/Bus"
-import * as BusNats from "@rookery/bus/nats/BusNats"
 import { Invalidation, invalidationSubject } from "@rookery/protocol/BusMessages"
 import { Effect, Layer, Queue, Schedule, Schema } from "effect"
-import { PREFIX } from "./Storage.ts"
+import { PREFIX } from "./prefix.ts"
 
 const CHANNEL = "rookery_invalidations"
 const SEND_LIMIT = "5 seconds"
@@ -20,7 +19,7 @@ export const announce = (message: Invalidation, natsUrl: string | undefined) => 
   const overPostgres = Effect.flatMap(PgClient.PgClient, (sql) => sql.notify(CHANNEL, text))
   const overNats = (url: string) =>
     Effect.flatMap(Bus, (bus) => bus.publish(invalidationSubject, new TextEncoder().encode(text))).pipe(
-      Effect.provide(BusNats.layer({ url, name: "rookery cli", prefix: PREFIX }))
+      Effect.provide(Layer.unwrap(Effect.promise(async () => (await import("@rookery/bus/nats/BusNats")).layer({ url, name: "rookery cli", prefix: PREFIX }))))
     )
   return Effect.andThen(overPostgres, natsUrl === undefined ? Effect.void : overNats(natsUrl)).pipe(
     Effect.timeout(SEND_LIMIT),

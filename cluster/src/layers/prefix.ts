@@ -1,0 +1,2 @@
+/** Prefix of every key and subject, so that Rookery can share its servers with other programs. */
+export const PREFIX = "rookery"
