@@ -151,7 +151,7 @@ export class GossipStore extends Context.Service<GossipStore, {
   readonly keys: (range: GossipRange, limit: number) => Effect.Effect<ReadonlyArray<GossipKey>, StoreError>
   /**
    * Returns posts that this datacenter owns. A deleted or unknown post comes as a tombstone. Leaves out direct posts that do not
-   * concern the asker. At most 1,000.
+   * concern the asker, and unknown posts that are older than the first account. At most 1,000.
    */
   readonly postsOf: (ids: ReadonlyArray<PostId>, asker: number) => Effect.Effect<ReadonlyArray<ReplicatedChange>, StoreError>
   /** Returns profiles and counters of accounts that this datacenter owns. Deleted accounts come as `gone`. At most 1,000. */

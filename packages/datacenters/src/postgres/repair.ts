@@ -42,7 +42,13 @@ export const keys = (sql: SqlClient.SqlClient, range: GossipRange, limit: number
   alongIndex(sql, sql<GossipKey>`
     SELECT key, other FROM (${sources[range.kind].rows(sql, range)}) found WHERE asked ORDER BY key, other LIMIT ${limit}`)
 
-/** An id of this datacenter without a row belongs to a post that was deleted long ago or never existed. The answer is a tombstone without an author. */
+/** SQL for the id of the first account that this database has owned. */
+const firstAccount = "least((SELECT min(account) FROM readers), (SELECT min(id) FROM accounts_gone))"
+
+/**
+ * An id of this datacenter without a row belongs to a post that was deleted long ago or never existed. The answer is a tombstone without an author.
+ * Ids from before the first account get no answer. Otherwise a runner that starts on an empty database would delete all its posts everywhere.
+ */
 export const postsOf = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>, asker: number): Sql<ReadonlyArray<ReplicatedChange>> =>
   Effect.map(
     sql<StoredChange>`
@@ -52,7 +58,7 @@ export const postsOf = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>, as
           ELSE gossip_post(p.id, p.author, p.version, p.visibility, p.sensitive, p.reply_to, p.reply_to_author, p.repost_of,
             p.conversation, p.edited_at, p.mentions, ${sql.literal(partsOf("p"))}) END AS payload
       FROM unnest(${int8s(ids)}) AS i (id) LEFT JOIN posts p ON p.id = i.id
-      WHERE NOT is_remote(i.id) AND (p.id IS NULL OR p.deleted_at IS NOT NULL OR p.visibility < 3 OR EXISTS (
+      WHERE NOT is_remote(i.id) AND (p.id IS NULL AND i.id > ${sql.literal(firstAccount)} OR p.deleted_at IS NOT NULL OR p.visibility < 3 OR EXISTS (
         SELECT FROM jsonb_array_elements(p.mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint))`,
     (rows) => rows.map(changeOf)
   )
