@@ -12,7 +12,7 @@ type Refresh = RunnerStorage.RunnerStorage["Service"]["refresh"]
 
 /** Share of the cluster's own time limit for a refresh that we use. We must answer before it ends. */
 const timeShare = 0.95
-const probes = Schedule.spaced("100 millis")
+const retries = Schedule.spaced("100 millis")
 
 const locksLost = new ClusterError.PersistenceError({ cause: new Error("the shard locks were lost while Postgres was away") })
 
@@ -32,11 +32,10 @@ export const keepInOutage = (refresh: Refresh, millisMax: number): Refresh => (a
       return shards
     })
     const attempt = state.locksLostAt === undefined
-      // If only the connection with the locks broke, the cluster must learn it at once.
-      ? Effect.catchCause(refresh(address, shards), (cause) =>
-        Effect.matchCauseEffect(probe, { onFailure: () => keep, onSuccess: () => Effect.failCause(cause) }))
+      // A short restart of Postgres costs no shards: this runner's heartbeat is valid for longer than these retries take.
+      ? Effect.retry(refresh(address, shards), retries)
       // Another runner may have had the shards meanwhile, so they must start anew.
-      : Effect.andThen(Effect.retry(probe, probes), Effect.fail(locksLost))
+      : Effect.andThen(Effect.retry(probe, retries), Effect.fail(locksLost))
     return Effect.timeoutOrElse(attempt, { duration: millisMax * timeShare, orElse: () => keep })
   })
 

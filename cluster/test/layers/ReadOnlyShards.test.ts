@@ -26,9 +26,10 @@ describe("a runner that cannot refresh its locks", () => {
       })
   )
 
-  it.live("reports that at once if Postgres still answers", () =>
+  it.live("loses nothing if a retry succeeds in time", () =>
     Effect.gen(function*() {
-      const refresh = ReadOnlyShards.keepInOutage((_, ids) => [...ids].length === 0 ? Effect.succeed([]) : broken, 60_000)
-      assert.deepStrictEqual([yield* Effect.isFailure(refresh(address, shards)), shardAccess()], [true, "all"])
+      let attempts = 0
+      const refresh = ReadOnlyShards.keepInOutage((_, ids) => Effect.suspend(() => ++attempts < 3 ? broken : Effect.succeed([...ids])), 60_000)
+      assert.deepStrictEqual([yield* refresh(address, shards), shardAccess()], [shards, "all"])
     }))
 })
