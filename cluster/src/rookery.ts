@@ -6,8 +6,8 @@ import * as NodeServices from "@effect/platform-node/NodeServices"
 import { Effect } from "effect"
 import { Command } from "effect/cli"
 import * as commands from "./commands/all.ts"
-import * as derive from "./programs/derive.ts"
 import * as main from "./programs/main.ts"
+import { describeVersion } from "./programs/version.ts"
 
 const rookery = Command.make("rookery").pipe(
   Command.withDescription(
@@ -16,4 +16,4 @@ const rookery = Command.make("rookery").pipe(
   Command.withSubcommands(await commands.loadFor(process.argv[2]))
 )
 
-main.run(Command.run(rookery, { version: derive.version }).pipe(Effect.provide(NodeServices.layer)))
+main.run(Command.run(rookery, { version: describeVersion() }).pipe(Effect.provide(NodeServices.layer)))

@@ -16,6 +16,7 @@ import * as derive from "./derive.ts"
 import * as logs from "./logs.ts"
 import { announceReady } from "./main.ts"
 import * as signals from "./signals.ts"
+import { describeVersion } from "./version.ts"
 
 /** Time limit for joining the cluster after Postgres answers. */
 const REGISTER_LIMIT_S = 30
@@ -57,7 +58,7 @@ export const run = <E>(
     yield* TraceExport.start(configuration, { serviceName: `rookery-${kind}`, serviceVersion: derive.version })
     const registered = Latch.makeUnsafe()
     const storage = yield* storageOptions(configuration, kind)
-    yield* Effect.logInfo(Logs.names.starting).pipe(Effect.annotateLogs({ kind, address: addressOf(configuration) }))
+    yield* Effect.logInfo(Logs.names.starting).pipe(Effect.annotateLogs({ kind, address: addressOf(configuration), version: describeVersion() }))
     const infrastructure = yield* Layer.build(layerInfrastructure(configuration, storage, kind === "runner", registered))
     // Wait for the machine number. Requests with another member's number could be confused.
     yield* registered.await.pipe(Effect.timeoutOrElse({

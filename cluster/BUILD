@@ -1,0 +1,1 @@
+$Format:%h of %cs$
