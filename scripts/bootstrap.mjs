@@ -2,7 +2,7 @@
  * The entry point of every npm script. It runs on any Node from version 20.
  * It installs the dependencies if they are missing or older than the lock file. Then it starts the program with the Node that comes with them.
  *
- *   node scripts/bootstrap.mjs start|test|cluster|rookery|bench|soak|dashboards|screenshots [arguments …]
+ *   node scripts/bootstrap.mjs start|build|test|cluster|rookery|bench|soak|dashboards|screenshots [arguments …]
  */
 import { spawn, spawnSync } from "node:child_process"
 import { createHash } from "node:crypto"
@@ -13,6 +13,7 @@ import { fileURLToPath } from "node:url"
 
 const PROGRAMS = {
   start: "cluster/src/singleProcess.ts",
+  build: "cluster/src/build.ts",
   test: "scripts/src/test.ts",
   cluster: "scripts/src/localCluster.ts",
   rookery: "cluster/src/rookery.ts",

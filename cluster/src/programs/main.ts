@@ -5,7 +5,7 @@ import { READY_MESSAGE } from "../local/MemberProcess.ts"
 import { failureText } from "./failureText.ts"
 
 /** A stop that takes longer ends the process by force. */
-const STOP_LIMIT_MS = 20_000
+export const STOP_LIMIT_MS = 20_000
 
 /**
  * Runs `program`. The exit code is 0 if it ends or is stopped, and 1 if it fails.

@@ -1,0 +1,22 @@
+# Copy this folder and put in your own values. The guide is in docs/operations.md, "On Kubernetes".
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+namespace: rookery
+resources: [namespace.yaml, ../base, ingress.yaml]
+components: [../monitoring, ../autoscaling]
+images:
+  - { name: rookery, newName: registry.example/rookery, newTag: your-build }
+# The generated names contain a hash, so a changed setting replaces the pods one by one.
+configMapGenerator:
+  - name: rookery
+    literals:
+      - PUBLIC_URL=https://social.example
+      # The network of your ingress controller's pods.
+      - TRUSTED_PROXIES=10.0.0.0/8
+      # Pods share no folder, so pictures need a bucket.
+      - MEDIA_STORE=s3
+      - S3_ENDPOINT=https://s3.example
+      - S3_BUCKET=rookery
+secretGenerator:
+  - name: rookery
+    envs: [secrets.env]

@@ -1,0 +1,4 @@
+# Lets Prometheus read the metrics. Needs the Prometheus Operator.
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+resources: [monitor.yaml]
