@@ -2,7 +2,7 @@
 import { load } from "@rookery/config/Load"
 import * as client from "@rookery/store/postgres/client"
 import { reasonOf } from "@rookery/observe/reasonOf"
-import { checkShardCount, migrate, replaceSharedSettings } from "@rookery/store/postgres/migrate"
+import { checkShardCount, migrate, replaceSharedSettings, requireSchema } from "@rookery/store/postgres/migrate"
 import { Console, Effect, Redacted } from "effect"
 import type { SqlClient } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"
@@ -38,6 +38,8 @@ export const on = <E = never>(
   Effect.gen(function*() {
     yield* awaitPostgres(url, retryPolicy, "rookery migrate")
     yield* Effect.catchTag(migrate, "MigrationError", cannotMigrate)
+    // Warns if the schema is newer.
+    yield* requireSchema
     yield* checkShardCount(shardsPerGroup)
     yield* more
   }).pipe(Effect.provide(client.operatorLayer({ url: Redacted.make(url), applicationName: "rookery migrate" })))

@@ -1,7 +1,7 @@
 /** Tests that programs refuse a database with the wrong schema or server version. */
 import { assert, describe, it } from "@effect/vitest"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
-import { Effect, Redacted, References } from "effect"
+import { Effect, Latch, Layer, Logger, Redacted, References } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
 import * as Client from "../src/postgres/client.ts"
@@ -34,6 +34,22 @@ describe("the schema of a database", () => {
         yield* sql`DELETE FROM rookery_migrations WHERE migration_id > 9`
         assert.match(yield* messageOf(requireSchema), /has the schema 0009_media of an older Rookery, and this one needs \d{4}_\w+: run "npm run rookery -- migrate" first/)
       })))
+
+  it.live("is migrated after a long transaction, and does not wait in the way of other queries", () =>
+    withDatabase((sql) =>
+      Effect.gen(function*() {
+        const gaveWay = yield* Latch.make()
+        const logger = Logger.make(({ message }) => String(message).includes("waits for a long transaction") && gaveWay.openUnsafe())
+        const other = yield* sql.reserve
+        // A migration creates a table of this name, and so waits for this transaction.
+        for (const text of ["BEGIN", "CREATE TABLE accounts ()"]) yield* other.executeRaw(text, [])
+        const [done] = yield* Effect.all([
+          Effect.provide(migrate, [Logger.layer([logger]), Layer.succeed(References.MinimumLogLevel, "Warn")]),
+          gaveWay.whenOpen(other.executeRaw("ROLLBACK", []))
+        ], { concurrency: 2 })
+        assert.isNotEmpty(done)
+        yield* requireSchema
+      }).pipe(Effect.scoped)))
 
   it.live("is not created on a server that is too old", () =>
     withDatabase((sql) =>

@@ -1,5 +1,5 @@
 /** Migrates a database to the schema of this version, and checks that it belongs to this cluster. */
-import { Effect, Schema } from "effect"
+import { Cause, Effect, Predicate, Schedule, Schema } from "effect"
 import { Migrator, SqlClient } from "effect/sql"
 import accounts from "./migrations/0001_accounts.ts"
 import follows from "./migrations/0002_follows.ts"
@@ -131,6 +131,29 @@ export const refuseNewerSchema = Effect.gen(function*() {
 })
 
 /**
+ * While a migration waits for a table, all other queries of that table wait behind it. So it gives up after this time, and tries again.
+ * Autovacuum only yields after a second.
+ */
+const lockMillisMax = 1_500
+const lockRetries = { schedule: Schedule.spaced("2 seconds"), times: 100 }
+
+/** Whether an error, or one of its causes, is Postgres' `lock_not_available` or `deadlock_detected`. */
+const isLockConflict = (error: unknown): boolean =>
+  Predicate.isObject(error) && (error["code"] === "55P03" || error["code"] === "40P01" || isLockConflict(error["cause"]))
+
+const retryLockConflicts = <A, E, R>(attempt: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
+  Effect.exit(attempt).pipe(
+    Effect.repeat({
+      ...lockRetries,
+      while: (exit) =>
+        exit._tag === "Failure" && isLockConflict(Cause.squash(exit.cause))
+          ? Effect.as(Effect.logWarning("the migration waits for a long transaction, such as a backup"), true)
+          : Effect.succeed(false)
+    }),
+    Effect.flatten
+  )
+
+/**
  * Runs missing migrations in one transaction, and creates partitions for the coming months. Idempotent. If several processes start
  * together, one migrates and the others wait. Leaves a newer schema as it is.
  */
@@ -138,9 +161,12 @@ export const migrate = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const found = yield* schemaOf
   if (found !== undefined && found > newest) return []
-  const locked = Effect.andThen(sql`SELECT pg_advisory_xact_lock(${schemaLock})`, migrateTo(newest))
+  const locked = sql`SELECT pg_advisory_xact_lock(${schemaLock})`.pipe(
+    Effect.andThen(sql.unsafe(`SET LOCAL lock_timeout = ${lockMillisMax}`)),
+    Effect.andThen(migrateTo(newest))
+  )
   // A start with nothing to migrate must not wait for a backup, which holds the lock.
-  const completed = found === newest ? [] : yield* sql.withTransaction(locked)
+  const completed = found === newest ? [] : yield* retryLockConflicts(sql.withTransaction(locked))
   yield* ensurePartitions
   return completed
 })
