@@ -10,6 +10,7 @@ import { Author } from "@rookery/protocol/Author"
 import { type NotFound, NotSent, type Refused, type Unavailable } from "@rookery/protocol/Errors"
 import { type People, Relationships, type Suggestion } from "@rookery/protocol/Relationships"
 import { PostOwner } from "@rookery/protocol/PostOwner"
+import { ifActorIsUnknown } from "@rookery/protocol/ifActorIsUnknown"
 import { trackRetries } from "@rookery/protocol/trackRetries"
 import { Session } from "@rookery/protocol/Session"
 import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
@@ -59,6 +60,10 @@ const needsPostgres = <A>(call: Effect.Effect<A, ApiError>): Effect.Effect<A, Ap
     Outages.breakers.Postgres.refuse()
     return Effect.fail(unavailable())
   })
+
+/** Answers about the follow graph while a runner of an earlier version has the viewer. */
+const nobody: People = { count: 0, people: [] }
+const later = Effect.failSync(() => unavailable())
 
 /** Who asks about the follow graph. `hidden` has the local numbers of people whom they must not see, as 32-bit words. */
 export interface GraphViewer {
@@ -160,11 +165,12 @@ export const make = (
 
     return {
       relationships: {
-        familiar: ({ hidden, id, no }, others, limit) => read(graphOf(id).Familiar({ viewer: no, hidden, others, limit })),
-        common: ({ hidden, id, no }, one, other, limit) => read(graphOf(id).Common({ viewer: no, hidden, one, other, limit })),
-        path: ({ hidden, id, no }, from, to) => read(graphOf(id).Path({ viewer: no, hidden, from, to })),
-        suggest: ({ hidden, id, no }, tags, limit) => read(graphOf(id).Suggest({ viewer: no, hidden, tags, limit })),
-        dismiss: ({ id, no }, target) => write(graphOf(id).Dismiss({ viewer: no, account: id, target }))
+        familiar: ({ hidden, id, no }, others, limit) =>
+          ifActorIsUnknown(read(graphOf(id).Familiar({ viewer: no, hidden, others, limit })), Effect.succeed(others.map(() => nobody))),
+        common: ({ hidden, id, no }, one, other, limit) => ifActorIsUnknown(read(graphOf(id).Common({ viewer: no, hidden, one, other, limit })), later),
+        path: ({ hidden, id, no }, from, to) => ifActorIsUnknown(read(graphOf(id).Path({ viewer: no, hidden, from, to })), later),
+        suggest: ({ hidden, id, no }, tags, limit) => ifActorIsUnknown(read(graphOf(id).Suggest({ viewer: no, hidden, tags, limit })), Effect.succeed([])),
+        dismiss: ({ id, no }, target) => ifActorIsUnknown(write(graphOf(id).Dismiss({ viewer: no, account: id, target })), later)
       },
       publish: (id, requestKey, draft) => write(author(String(id)).Publish({ requestKey, draft })),
       edit: (id, change) => write(postOwner(String(id)).Edit(change)),
