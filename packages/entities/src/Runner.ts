@@ -127,7 +127,11 @@ const readPosts = (posts: PostStore["Service"]) => (ids: ReadonlyArray<PostId>) 
 const dropMemory = ({ followedTags, pulled, shards }: Pick<Runner, "followedTags" | "pulled" | "shards">): void => {
   pauses.value++
   PublicTimelineCache.clear(followedTags.cache)
-  for (const shard of shards.values()) ShardWindows.clear(shard)
+  for (const shard of shards.values()) {
+    ShardWindows.clear(shard)
+    // People get no live events without a window. Their fronts now connect them again, which loads it.
+    SessionTable.closeAll(shard.sessions)
+  }
   PulledAuthors.dropFeedCaches(pulled)
 }
 

@@ -120,7 +120,7 @@ export const close = (table: SessionTable, front: string, queue: Queue.Dequeue<U
   if (table.feeds.get(front)?.queue === queue) dropFront(table, front)
 }
 
-/** Ends all feeds, because the shard moves to another runner. */
+/** Ends all feeds, because the shard moves to another runner or may have moved. */
 export const closeAll = (table: SessionTable): void => {
   for (const [front, feed] of [...table.feeds]) {
     Queue.failCauseUnsafe(feed.queue, Cause.fail(new Unavailable({ reason: "the shard has moved" })))

@@ -224,13 +224,14 @@ export const serve = (
     const live = yield* StreamingServer.make(deps, Throttle.forStreams(throttle, peers.of), forwarder)
     const server = Server.make(handle, limits, peers, live.tryServe, record)
     const listening = yield* Server.listen(server, handle, settings.host, settings.port, limits)
-    yield* live.attach(server)
     server.prependListener("upgrade", (request) => record(request))
     yield* Effect.addFinalizer(() => forwarder.drain)
     const { authorPages, hydration, blocksAndMutes, listFeeds, tokens } = deps
     const caches = { hydration, authorPages, tokens, blocksAndMutes, listFeeds }
     yield* Invalidations.listen(deps.bus, { ...caches, streams: live.check, listStreams: live.lists, sendFiltersChanged: live.sendFiltersChanged })
     yield* Invalidations.revalidateWhenProcessesEnd(endedProcesses, hydration)
+    // Streams close first. That takes seconds, and they need invalidations until then.
+    yield* live.attach(server)
     yield* Effect.addFinalizer(() =>
       Effect.andThen(Effect.sync(() => void (draining.value = true)), Effect.sleep(settings.limits.shutdownDelayMillis)))
     return { ...listening, readiness: deps.readiness }

@@ -65,6 +65,9 @@ export const names = {
   leaseBlockFull: "all machine ids of this datacenter are leased",
   leaseRenewalFailed: "machine lease not renewed",
   memberEnded: "a member of the cluster ended; cached posts are revalidated step by step",
+  runnerGone: "a runner is gone; others take its shards",
+  runnerSilent: "a runner does not answer; others take its shards when its locks expire",
+  runnerBack: "a runner answers again",
   busLost: "messages on the bus may have been lost",
   busMessageBroken: "a message on the bus could not be read",
   linkLost: "another datacenter does not answer",
@@ -93,5 +96,7 @@ export const names = {
   logInFailed: "a log-in failed",
   mailFailed: "a mail could not be sent; trying again",
   mailLost: "a mail could not be sent, and nobody will try again",
+  catchUpFailed: "missed live events could not be loaded",
+  streamsNotHandedOver: "streams could not be handed over; their clients miss events until they reconnect",
   streamDropped: "a client's stream was closed"
 } as const

@@ -1,5 +1,6 @@
 /** Messages between processes over the bus. Some may get lost. Then a process uses stale data until it checks its cache again. */
 import { Schema } from "effect"
+import { kinds } from "./EventBatch.ts"
 
 /**
  * Posts were edited or deleted, or their counters changed. Cached renderings of them are stale. If `event` is set, it happened to the first
@@ -74,3 +75,20 @@ export const publicTimelineSubject = "topics"
 
 /** Subject of cache invalidations within one datacenter, under the bus's prefix. */
 export const invalidationSubject = "invalidate"
+
+/** How far the streams of a person had come when their front stopped. Times are in milliseconds since 1970. */
+const ClosedStream = Schema.Struct({
+  /** The person's local number. */
+  person: Schema.Int,
+  /** The person has all events from before this time. */
+  since: Schema.Int,
+  /** Later events that they have: kind, id, and when it was sent. */
+  sent: Schema.Array(Schema.Tuple([Schema.Literals(Object.values(kinds)), Schema.BigIntFromString, Schema.Int]))
+})
+export type ClosedStream = typeof ClosedStream.Type
+
+/** A front that stops sends `closed`. A front that continues such streams sends the people's numbers in `resumed`, so that no other does it again. */
+export const StreamMoves = Schema.fromJsonString(Schema.Struct({ closed: Schema.Array(ClosedStream), resumed: Schema.Array(Schema.Int) }))
+
+/** Subject of `StreamMoves`, under the bus's prefix. */
+export const streamMovesSubject = "streams"

@@ -36,6 +36,18 @@ export interface StreamEventPage {
   readonly hasOpenTransactions: boolean
 }
 
+/** Asks for the events of an account since a time, in milliseconds since 1970. */
+export interface EventsSince {
+  readonly account: AccountId
+  readonly since: number
+}
+
+export interface RecentEvent extends Pick<StreamEvent, "id" | "kind"> {
+  readonly account: AccountId
+  /** When it was written. Of several edits of a post, only the last counts. */
+  readonly millis: number
+}
+
 /** Maximum age of a position in milliseconds. Older changes of posts may be deleted. */
 export const positionAgeMax = 7 * 24 * 3_600_000
 
@@ -44,4 +56,6 @@ export class StreamEventStore extends Context.Service<StreamEventStore, {
   readonly currentPosition: Effect.Effect<Position, StoreError>
   /** Returns up to `limit` events after `position`. Undefined if the position is too old or belongs to another database. */
   readonly after: (account: AccountId, position: Position, limit: number) => Effect.Effect<StreamEventPage | undefined, StoreError>
+  /** Returns the newest `limit` events of each person, oldest first. Unlike `after`, it does not wait for open transactions. */
+  readonly recent: (people: ReadonlyArray<EventsSince>, limit: number) => Effect.Effect<ReadonlyArray<RecentEvent>, StoreError>
 }>()("rookery/store/StreamEventStore") {}

@@ -37,7 +37,6 @@ export interface EventStreamDeps {
   readonly authorize: StreamRequest.AuthorizeStream
   readonly forwarder: Pick<RequestForwarder, "tryForwardStream">
   readonly resume: ResumableStream.ResumableStreamDeps
-  readonly isDraining: () => boolean
   readonly run: (
     effect: Effect.Effect<void, ApiError | StoreError>,
     options: { readonly onExit: (exit: Exit.Exit<void, ApiError | StoreError>) => void }
@@ -144,8 +143,8 @@ export const tryServe = (deps: EventStreamDeps) => (request: IncomingMessage, re
     Writer.answer(response, { status: 200, body: "OK", type: "text/plain; charset=utf-8" }, false)
     return true
   }
-  if (!deps.isDraining() && deps.forwarder.tryForwardStream(request, response)) return true
-  if (deps.isDraining() || Streams.isFull(deps.clients)) {
+  if (!deps.clients.isClosed && deps.forwarder.tryForwardStream(request, response)) return true
+  if (deps.clients.isClosed || Streams.isFull(deps.clients)) {
     Writer.error(response, unavailable(), false)
     return true
   }

@@ -10,6 +10,8 @@ export interface Person {
   entering: number
   /** Whether the person's shard knows that they are connected here. */
   connected: boolean
+  /** The person gets the events from this time on, in milliseconds since 1970. */
+  since: number
 }
 
 export interface People {
@@ -29,7 +31,7 @@ export const beginEntering = (people: People, account: Account): Person => {
     known.entering++
     return known
   }
-  const person: Person = { account, clients: nobody, entering: 1, connected: false }
+  const person: Person = { account, clients: nobody, entering: 1, connected: false, since: Date.now() }
   people.byNo.set(account.no, person)
   people.byId.set(account.id, person)
   const shard = people.byShard.get(account.shard) ?? new Map<number, Person>()

@@ -24,7 +24,7 @@ import type * as StreamRequest from "./StreamRequest.ts"
 
 type Needs = Pick<
   Deps,
-  | "accounts" | "blocksAndMutes" | "bus" | "calls" | "conversations" | "follows" | "homePage" | "hydration" | "isDraining"
+  | "accounts" | "blocksAndMutes" | "bus" | "calls" | "conversations" | "follows" | "homePage" | "hydration"
   | "listFeeds" | "notifications" | "oauth" | "polls" | "posts" | "reader" | "remotePosts" | "settings" | "skeleton" | "streamEvents" | "tokens"
 >
 
@@ -47,7 +47,7 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
   Effect.gen(function*() {
     const { limits } = deps.settings
     const people = People.make()
-    const events = yield* LiveEvents.make(deps.calls, deps.settings.frontId, {
+    const events = yield* LiveEvents.make(deps, deps.settings.frontId, {
       people,
       blocksAndMutes: deps.blocksAndMutes,
       homePage: deps.homePage,
@@ -67,6 +67,7 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
     const clients: Streams.Streams = {
       open,
       entering: 0,
+      isClosed: false,
       people,
       subscriptions,
       lists: ListStreams.make({ ...deps, subscriptions, viewerStates, bufferMax: limits.socketBufferMax, run }),
@@ -77,6 +78,19 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
     }
     return { clients, check }
   })
+
+/** A front that stops spreads the closing of its streams over this many milliseconds for each stream, and at most `spreadMillisMax`. */
+const [spreadMillis, spreadMillisMax] = [30, 4_000]
+
+/** Hands the streams over to other fronts shard by shard, since clients that all reconnect at once would overload them. */
+const handOver = Effect.fnUntraced(function*({ events, open, people }: Streams.Streams) {
+  const shards = [...people.byShard].filter(([, own]) => own.size > 0)
+  const apartMillis = Math.min(spreadMillisMax, spreadMillis * open.size) / shards.length
+  yield* Effect.forEach(shards, ([shard, own], n) =>
+    Effect.map(Effect.delay(events.handOver(shard), n * apartMillis), () => {
+      for (const client of [...own.values()].flatMap(People.clientsOf)) Client.drop(client, Client.closeCodes.restart, "restart")
+    }), { concurrency: "unbounded", discard: true })
+})
 
 /** Tells all clients to reconnect, and ends connections that do not close in time. */
 const closeAll = ({ open }: Streams.Streams) =>
@@ -96,10 +110,11 @@ const attach = (clients: Streams.Streams, onUpgrade: ReturnType<typeof WebSocket
     server.on("upgrade", onUpgrade)
     yield* Effect.addFinalizer(() =>
       Effect.sync(() => {
+        clients.isClosed = true
         clearInterval(timer)
         clearInterval(closingTimer)
         removeReader()
-      }).pipe(Effect.andThen(closeAll(clients)))
+      }).pipe(Effect.andThen(handOver(clients)), Effect.andThen(closeAll(clients)))
     )
   })
 
@@ -119,13 +134,13 @@ export const make = (deps: Needs, authorize: StreamRequest.AuthorizeStream, forw
       isRemote: deps.remotePosts.isRemote,
       bufferMax: clients.limits.socketBufferMax
     })
-    const { blocksAndMutes, homePage, hydration, isDraining, notifications, posts, reader, skeleton, streamEvents } = deps
+    const { blocksAndMutes, homePage, hydration, notifications, posts, reader, skeleton, streamEvents } = deps
     const { pingMillis, socketBufferMax } = clients.limits
     const home = { blocksAndMutes, homePage, reader, skeleton }
     const resume = { ...home, streamEvents, notifications, posts, hydration, viewerStates, bufferMax: socketBufferMax, slowMillisMax: pingMillis }
     return {
-      tryServe: EventStreams.tryServe({ clients, authorize, forwarder, resume, isDraining, run: (effect, options) => run(effect, options) }),
-      attach: attach(clients, WebSockets.onUpgrade({ clients, authorize, forwarder, isDraining, run })),
+      tryServe: EventStreams.tryServe({ clients, authorize, forwarder, resume, run: (effect, options) => run(effect, options) }),
+      attach: attach(clients, WebSockets.onUpgrade({ clients, authorize, forwarder, run })),
       check,
       lists: clients.lists,
       sendFiltersChanged: (account) => Dispatch.sendFiltersChanged({ people: clients.people, bufferMax: socketBufferMax }, account)

@@ -15,6 +15,8 @@ export interface Streams {
   readonly open: Set<Client.Client>
   /** Number of streams that are still opening. */
   entering: number
+  /** Set when the front closes its streams. Until then it accepts new ones, since the load balancer may not know yet that it stops. */
+  isClosed: boolean
   readonly people: People.People
   readonly subscriptions: Subscriptions.Subscriptions
   readonly lists: ListStreams

@@ -43,12 +43,11 @@ export interface WebSocketDeps {
   readonly clients: Streams.Streams
   readonly authorize: StreamRequest.AuthorizeStream
   readonly forwarder: Pick<RequestForwarder, "tryForwardUpgrade">
-  readonly isDraining: () => boolean
   readonly run: (effect: Effect.Effect<void, Refusable>, options: { onExit: (exit: Exit.Exit<void, Refusable>) => void }) => unknown
 }
 
 /** Makes the server's listener for upgrades. */
-export const onUpgrade = ({ authorize, clients, forwarder, isDraining, run }: WebSocketDeps) => {
+export const onUpgrade = ({ authorize, clients, forwarder, run }: WebSocketDeps) => {
   const server = makeServer()
   RequestLog.watchUpgrades(server)
   const { people } = clients
@@ -104,8 +103,8 @@ export const onUpgrade = ({ authorize, clients, forwarder, isDraining, run }: We
 
   return (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     socket.on("error", () => socket.destroy())
-    if (!isDraining() && forwarder.tryForwardUpgrade(request, socket, head)) return
-    if (isDraining() || Streams.isFull(clients)) return refuse(request, socket, unavailable())
+    if (!clients.isClosed && forwarder.tryForwardUpgrade(request, socket, head)) return
+    if (clients.isClosed || Streams.isFull(clients)) return refuse(request, socket, unavailable())
     clients.entering++
     run(admit(request, socket, head), {
       onExit: (exit) => {

@@ -8,6 +8,7 @@ import { type StreamEvent, type StreamEventKind, streamEventKinds, type StreamEv
 import { visibleCondition } from "./notificationRows.ts"
 import { changeKinds } from "./postChanges.ts"
 import * as Moments from "./moments.ts"
+import { recentEvents } from "./recentEvents.ts"
 import { operation } from "./statement.ts"
 
 type Store = StreamEventStore["Service"]
@@ -124,6 +125,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
 
   return {
     currentPosition: operation("StreamEventStore.currentPosition", Effect.map(snapshot, positionAt)),
-    after: (account, from, limit) => operation("StreamEventStore.after", after(account, from, limit))
+    after: (account, from, limit) => operation("StreamEventStore.after", after(account, from, limit)),
+    recent: (people, limit) => operation("StreamEventStore.recent", recentEvents(sql, people, limit))
   }
 })

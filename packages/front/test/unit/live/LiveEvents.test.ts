@@ -7,6 +7,7 @@ import { Effect, Queue, Stream } from "effect"
 import { TestClock } from "effect/testing"
 import type { WebSocket } from "ws"
 import type { ActorCalls } from "../../../src/ActorCalls.ts"
+import type { Deps } from "../../../src/Deps.ts"
 import { unavailable } from "../../../src/http/Errors.ts"
 import * as Client from "../../../src/live/Client.ts"
 import * as LiveEvents from "../../../src/live/LiveEvents.ts"
@@ -69,9 +70,11 @@ const makeShard = () => {
 }
 
 const hydration = { dropPost: () => {}, posts: () => Effect.succeed([]) } as unknown as Hydration
+const bus = { subscribe: () => Effect.succeed(Stream.never) } as unknown as Deps["bus"]
+const streamEvents = { recent: () => Effect.succeed([]) } as unknown as Deps["streamEvents"]
 
 const make = (shard: ReturnType<typeof makeShard>, people: People.People) =>
-  LiveEvents.make(shard.calls, "front-1", {
+  LiveEvents.make({ calls: shard.calls, bus, streamEvents }, "front-1", {
     people,
     hydration,
     reader: {} as Reader,
@@ -115,7 +118,7 @@ describe("the feeds of a front", () => {
 
       // The cluster has moved the feed, and the same stream starts again.
       yield* Queue.offer(shard.feeds[1]!, opened)
-      yield* TestClock.adjust(1)
+      yield* TestClock.adjust(2_000)
       assert.deepStrictEqual(shard.reports.slice(4), ["+1", "+2"])
     }))
 

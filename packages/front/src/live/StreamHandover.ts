@@ -1,0 +1,78 @@
+/**
+ * Lets streams of the Mastodon API continue at another front, although they have no cursor. A front that stops tells the others how far each
+ * person has come. The front that the person reconnects to sends the rest (decision 173).
+ */
+import type { Bus } from "@rookery/bus/Bus"
+import * as Logs from "@rookery/observe/Logs"
+import { type ClosedStream, StreamMoves, streamMovesSubject } from "@rookery/protocol/BusMessages"
+import { Array as Arr, Effect, Schedule, Schema, type Scope, Stream } from "effect"
+import type { CatchUp } from "./CatchUp.ts"
+import type * as People from "./People.ts"
+
+export interface StreamHandover {
+  /** Starts a catch-up if another front has just closed the person's streams. */
+  readonly arrived: (person: People.Person) => void
+  /** Ends the live events of a shard at this front, and tells the other fronts. */
+  readonly handOver: (shard: number) => Effect.Effect<void>
+}
+
+/** How long a client has to reconnect. */
+const waitMillis = 30_000
+const waitingMax = 100_000
+/** A closed stream takes 900 bytes at most, a number 11, and a message may have 64 kB. */
+const [closedPerMessage, resumedPerMessage] = [64, 5_000]
+const sweepMillis = 500
+
+export const make = (bus: Bus["Service"], people: People.People, catchUp: CatchUp): Effect.Effect<StreamHandover, never, Scope.Scope> =>
+  Effect.gen(function*() {
+    const waiting = new Map<number, { readonly closed: ClosedStream; readonly until: number }>()
+    const warn = (error: unknown) => Effect.logWarning(Logs.names.streamsNotHandedOver, error)
+    /** People whose streams continue here. The other fronts do not know it yet. */
+    const resumed: Array<number> = []
+    let isStopping = false
+
+    const publish = (message: typeof StreamMoves.Type) =>
+      Effect.flatMap(Schema.encodeEffect(StreamMoves)(message), (text) => bus.publish(streamMovesSubject, Buffer.from(text)))
+
+    const resume = (person: People.Person, closed: ClosedStream): void => {
+      waiting.delete(closed.person)
+      resumed.push(closed.person)
+      catchUp.resume(person, closed)
+    }
+
+    const receive = Effect.fnUntraced(function*(data: Uint8Array) {
+      if (isStopping) return
+      const message = yield* Schema.decodeEffect(StreamMoves)(new TextDecoder().decode(data))
+      for (const no of message.resumed) waiting.delete(no)
+      for (const closed of message.closed) {
+        // The client may be faster than the message.
+        const person = people.byNo.get(closed.person)
+        if (person !== undefined && person.since > closed.since) resume(person, closed)
+        else if (waiting.size < waitingMax) waiting.set(closed.person, { closed, until: Date.now() + waitMillis })
+      }
+    }, Effect.catch(warn))
+
+    const sweep = Effect.suspend(() => {
+      const now = Date.now()
+      for (const [no, { until }] of waiting) if (until < now) waiting.delete(no)
+      return resumed.length === 0 || isStopping ? Effect.void : publish({ closed: [], resumed: resumed.splice(0, resumedPerMessage) })
+    })
+
+    yield* Stream.unwrap(bus.subscribe(streamMovesSubject, { bufferMax: Math.ceil(waitingMax / closedPerMessage) })).pipe(
+      Stream.runForEach((delivery) => delivery._tag === "Message" ? receive(delivery.data) : Effect.void),
+      Effect.catch(warn),
+      Effect.forkScoped
+    )
+    yield* sweep.pipe(Effect.catch(warn), Effect.repeat(Schedule.spaced(sweepMillis)), Effect.forkScoped)
+
+    return {
+      arrived: (person) => {
+        const found = waiting.get(person.account.no)
+        if (found !== undefined) resume(person, found.closed)
+      },
+      handOver: Effect.fnUntraced(function*(shard: number) {
+        isStopping = true
+        for (const closed of Arr.chunksOf(yield* catchUp.stop(shard), closedPerMessage)) yield* publish({ closed, resumed: [] })
+      }, Effect.catch(warn))
+    }
+  })
