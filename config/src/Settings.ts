@@ -256,6 +256,10 @@ const cluster = {
     fallback: 6_000,
     doc: "Time without renewal after which a runner loses its shards, in milliseconds. Also the longest pause of a process. Crashes are noticed sooner"
   }),
+  handoverMillis: integer("HANDOVER_MILLIS", 0, 10_000, {
+    fallback: 8_000,
+    doc: "How long a runner takes to get its shards when it starts, and to give them away when it stops, in milliseconds. 0 moves all at once"
+  }),
   assignmentsRefreshMillis: integer("ASSIGNMENTS_REFRESH_MILLIS", 100, 60_000, {
     fallback: 500,
     doc: "How often members read which runner has which shard, in milliseconds"

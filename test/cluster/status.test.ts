@@ -1,5 +1,6 @@
 /** Tests `rookery status` with a cluster, with a single process, and without any server. */
 import { assert, describe, it } from "@effect/vitest"
+import * as Logs from "@rookery/observe/Logs"
 import { Effect } from "effect"
 import { soon } from "./actors.ts"
 import { ask, makeToken, startOne } from "./one.ts"
@@ -12,7 +13,7 @@ const sumOf = (text: string, start: string, word: string): number =>
     .reduce((sum, line) => sum + Number(new RegExp(`(\\d+) ${word}`).exec(line)?.[1]), 0)
 
 describe("status", () => {
-  it.live("shows a cluster's runners, fronts, shards, resident timelines and backlog", () =>
+  it.live("shows a cluster's runners, fronts, shards, resident timelines and backlog, and a runner that is frozen", () =>
     Effect.scoped(Effect.gen(function*() {
       const { cluster, rookery, urls } = yield* startOperated()
       const shown = Effect.map(rookery("status"), ({ output }) => output)
@@ -28,6 +29,12 @@ describe("status", () => {
       assert.match(text, new RegExp(`^front +127\\.0\\.0\\.1:${front.clusterPort} +healthy .* ${front.opsUrl}$`, "m"))
       assert.match(text, /^1 accounts, 0 posts$/m)
       assert.notInclude(text, "single process")
+
+      const [frozen] = runners
+      yield* frozen.kill("SIGSTOP")
+      assert.match(yield* shown, new RegExp(`^runner +127\\.0\\.0\\.1:${frozen.clusterPort} +silent `, "m"))
+      yield* soon(Effect.sync(front.logs), (logs) =>
+        logs.split("\n").some((line) => line.includes(Logs.names.runnerSilent) && line.includes(`:${frozen.clusterPort}`)))
 
       yield* Effect.forEach(runners, ({ stop }) => stop, { concurrency: 2 })
       yield* rookery("author", "reader", "--fanout", "pull")

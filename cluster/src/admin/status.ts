@@ -3,9 +3,12 @@ import { OutboxStore } from "@rookery/store/OutboxStore"
 import { AccountStore } from "@rookery/store/AccountStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { get } from "node:http"
 import * as DatabaseLock from "../layers/DatabaseLock.ts"
 import * as processName from "../layers/processName.ts"
 import { PREFIX } from "../layers/MemberStorage.ts"
+
+const ANSWER_LIMIT_MS = 2000
 
 export interface MemberStatus {
   readonly address: string
@@ -16,6 +19,12 @@ export interface MemberStatus {
   readonly heartbeatSeconds: number
   /** URL of its metrics, if the member published it. */
   readonly opsUrl: string | undefined
+}
+
+/** A runner that starts or stops has no groups, like a front, but its weight is 0. */
+const kindOf = (entry: string): MemberStatus["kind"] => {
+  const { groups, weight } = JSON.parse(entry) as { readonly groups: ReadonlyArray<string>; readonly weight: number }
+  return groups.length === 0 && weight > 0 ? "front" : "runner"
 }
 
 /**
@@ -38,7 +47,7 @@ export const members = Effect.gen(function*() {
   return rows.map((row): MemberStatus => ({
     address: row.address,
     healthy: row.healthy,
-    kind: row.runner.includes("\"groups\":[]") ? "front" : "runner",
+    kind: kindOf(row.runner),
     shards: Number(row.shards),
     heartbeatSeconds: row.age,
     opsUrl: row.name === null ? undefined : processName.parse(row.name)?.opsUrl
@@ -52,10 +61,21 @@ export const singleProcess = Effect.map(DatabaseLock.singleProcessSession, (sess
 /** Reads one gauge or counter of a member. Undefined if the member does not answer. */
 export const metric = (opsUrl: string, name: string): Effect.Effect<number | undefined> =>
   Effect.tryPromise(async () => {
-    const response = await fetch(`${opsUrl}/metrics`, { signal: AbortSignal.timeout(2000) })
+    const response = await fetch(`${opsUrl}/metrics`, { signal: AbortSignal.timeout(ANSWER_LIMIT_MS) })
     const line = (await response.text()).split("\n").find((text) => text.startsWith(`${name} `))
     return line === undefined ? undefined : Number(line.slice(name.length + 1))
   }).pipe(Effect.orElseSucceed(() => undefined))
+
+/** Whether the process accepts a connection but gives no answer, as a frozen one does. False if a firewall is in the way. */
+export const hangs = (opsUrl: string): Effect.Effect<boolean> =>
+  Effect.callback((resume) => {
+    const request = get(`${opsUrl}/health`, { agent: false, timeout: ANSWER_LIMIT_MS })
+    const settle = (answer: boolean) => {
+      resume(Effect.succeed(answer))
+      request.destroy()
+    }
+    request.on("response", () => settle(false)).on("error", () => settle(false)).on("timeout", () => settle(request.socket?.connecting === false))
+  })
 
 export const backlog = Effect.flatMap(OutboxStore, (outbox) => outbox.backlog)
 export const totals = Effect.flatMap(AccountStore, (accounts) => accounts.totals)

@@ -13,11 +13,18 @@ const residentsOf = (opsUrl: string | undefined) =>
 const holds = (shards: number, residents: number | undefined): string =>
   `${number(shards).padStart(4)} shards  ${number(residents)} resident timelines`
 
-const describe = (member: status.MemberStatus, residents: number | undefined): string =>
+/** The heartbeat also shows a silent member whose `OPS_PORT` cannot be reached from here. */
+const healthOf = Effect.fnUntraced(function*({ healthy, heartbeatSeconds, opsUrl }: status.MemberStatus) {
+  if (!healthy) return "gone"
+  const isLate = heartbeatSeconds * 1000 > 2 * (yield* load).shardLockRefreshMillis
+  return isLate || (opsUrl !== undefined && (yield* status.hangs(opsUrl))) ? "silent" : "healthy"
+})
+
+const describe = (member: status.MemberStatus, health: string, residents: number | undefined): string =>
   [
     member.kind.padEnd(7),
     member.address.padEnd(22),
-    (member.healthy ? "healthy" : "gone").padEnd(8),
+    health.padEnd(8),
     `heartbeat ${member.heartbeatSeconds.toFixed(1)} s ago`.padEnd(22),
     member.kind === "runner" ? holds(member.shards, residents) : "",
     member.opsUrl ?? ""
@@ -37,7 +44,9 @@ const show = Effect.gen(function*() {
   const lines = [
     ...(singleProcess === undefined ? [] : [yield* describeSingleProcess(singleProcess)]),
     ...(yield* Effect.forEach(members, (member) =>
-      Effect.map(residentsOf(member.opsUrl), (residents) => describe(member, residents)), { concurrency: 8 }))
+      Effect.all([healthOf(member), residentsOf(member.opsUrl)], { concurrency: 2 }).pipe(
+        Effect.map(([health, residents]) => describe(member, health, residents))
+      ), { concurrency: 8 }))
   ]
   const backlog = yield* status.backlog
   const totals = yield* status.totals

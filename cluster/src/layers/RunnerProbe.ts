@@ -4,9 +4,11 @@
  * If the process is gone, its port refuses TCP connections at once. A paused or hanging process still accepts them. It keeps its shards until the
  * lease expires, so a long pause is never mistaken for a death.
  */
+import * as Logs from "@rookery/observe/Logs"
 import { Effect, Layer, Schedule } from "effect"
 import { type RunnerAddress, RunnerHealth, RunnerStorage } from "effect/cluster"
 import { connect } from "node:net"
+import { takesShards } from "./RunnerWeights.ts"
 
 /** Time limit for a connection to a host that does not answer, and the number of attempts. */
 const CONNECT_LIMIT_MS = 1000
@@ -47,17 +49,15 @@ export const layerWatch = (self: RunnerAddress.RunnerAddress): Layer.Layer<never
   Layer.effectDiscard(Effect.gen(function*() {
     const storage = yield* RunnerStorage.RunnerStorage
     const report = (address: RunnerAddress.RunnerAddress) =>
-      Effect.logWarning(`Runner ${address.host}:${address.port} is gone`).pipe(
+      Effect.logWarning(Logs.names.runnerGone).pipe(
+        Effect.annotateLogs({ runner: nameOf(address) }),
         Effect.andThen(storage.setRunnerHealth(address, false))
       )
     const look = Effect.gen(function*() {
-      const runners = yield* storage.getRunners
-      const others = runners.filter(([, healthy]) => healthy).map(([runner]) => runner.address)
-      const gone = yield* Effect.filter(neighbours(self, others), (address) => Effect.map(isAlive(address), (alive) => !alive), {
+      const gone = yield* Effect.filter(yield* neighboursOf(self), (address) => Effect.map(isAlive(address), (alive) => !alive), {
         concurrency: WATCHED_MAX
       })
-      // Never report all the others as gone: nobody would be left to readmit them.
-      if (gone.length < others.length) yield* Effect.forEach(gone, report, { discard: true })
+      yield* Effect.forEach(gone, report, { discard: true })
     })
     yield* look.pipe(
       // Without the database, leases decide.
@@ -67,7 +67,16 @@ export const layerWatch = (self: RunnerAddress.RunnerAddress): Layer.Layer<never
     )
   }))
 
-const nameOf = (address: RunnerAddress.RunnerAddress): string => `${address.host}:${address.port}`
+/** Returns the runners that `self` watches. None if it counts as gone itself: then its own network may be at fault. */
+export const neighboursOf = Effect.fnUntraced(function*(self: RunnerAddress.RunnerAddress) {
+  const members = yield* (yield* RunnerStorage.RunnerStorage).getRunners
+  const healthy = members.flatMap(([member, isHealthy]) => isHealthy ? [member] : [])
+  if (!healthy.some(({ address }) => nameOf(address) === nameOf(self))) return []
+  return neighbours(self, healthy.filter(takesShards).map(({ address }) => address))
+})
+
+/** The name of a member in logs and in `rookery status`. */
+export const nameOf = (address: RunnerAddress.RunnerAddress): string => `${address.host}:${address.port}`
 
 const neighbours = (
   self: RunnerAddress.RunnerAddress,

@@ -1,6 +1,7 @@
 /** Settings of `effect/cluster`, tuned so that users of a killed runner are served again within seconds. */
-import { Option } from "effect"
+import { Duration, Option } from "effect"
 import { RunnerAddress, type ShardingConfig } from "effect/cluster"
+import * as RunnerWeights from "./RunnerWeights.ts"
 
 /** Address and role of a process in the cluster. */
 export interface Member {
@@ -11,6 +12,8 @@ export interface Member {
   readonly listenHost?: string | undefined
   /** True for runners. Fronts are members without shards. */
   readonly holdsShards: boolean
+  /** If set, the runner gets its shards only through `Handover.join`, which takes this long. */
+  readonly handoverMillis?: number | undefined
 }
 
 export interface Knobs {
@@ -73,10 +76,12 @@ export const clusterConfig = (knobs: Knobs, member: Member): Partial<Config> => 
   runnerAddress: Option.some(RunnerAddress.make(member.host, member.port)),
   runnerListenAddress: Option.some(RunnerAddress.make(member.listenHost ?? member.host, member.port)),
   assignedShardGroups: member.holdsShards ? ["default"] : [],
+  runnerShardWeight: RunnerWeights.FULL,
   shardLockExpiration: knobs.lockExpirationMillis,
   shardLockRefreshInterval: knobs.lockRefreshMillis,
-  refreshAssignmentsInterval: knobs.assignmentsMillis,
+  // `ShardingClock` recognises this object.
+  refreshAssignmentsInterval: Duration.millis(knobs.assignmentsMillis),
   runnerHealthCheckInterval: knobs.healthCheckMillis,
   entityMessagePollInterval: knobs.pollMillis,
-  sendRetryInterval: "50 millis"
+  sendRetryInterval: "25 millis"
 })

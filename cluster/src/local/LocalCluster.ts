@@ -21,6 +21,8 @@ export interface Options {
   readonly servers?: ServerUrls | undefined
   /** Rookery's settings for every member, as environment variables. */
   readonly env?: Readonly<Record<string, string>> | undefined
+  /** Folder with another version of Rookery, which migrates the database and runs the members. This version by default. */
+  readonly checkout?: string | undefined
   /** Receives every output line of every member, with the member's name. */
   readonly onLine?: ((member: string, line: string) => void) | undefined
   /** Restarts crashed servers and members at the same addresses. `onGivenUp` runs for servers only; a lost member is only logged. */
@@ -63,7 +65,8 @@ export interface LocalCluster extends ServerUrls {
   readonly members: () => ReadonlyArray<Member>
 }
 
-const PROGRAM = fileURLToPath(new URL("../rookery.ts", import.meta.url))
+const programOf = ({ checkout }: Options): string =>
+  checkout === undefined ? fileURLToPath(new URL("../rookery.ts", import.meta.url)) : resolve(checkout, "cluster/src/rookery.ts")
 
 /** Starts the servers and migrates the database. Members start later, with `startRunner` and `startFront`. Everything stops with the scope. */
 export const make = Effect.fnUntraced(function*(options: Options) {
@@ -77,6 +80,8 @@ export const make = Effect.fnUntraced(function*(options: Options) {
       MEDIA_FOLDER: resolve(options.folder, "media"),
       // No load balancer needs time to notice the stop.
       SHUTDOWN_DELAY_MILLIS: "0",
+      // On one machine, a quick start matters more than a short pause.
+      HANDOVER_MILLIS: process.env["HANDOVER_MILLIS"] ?? "0",
       ...options.env,
       // Members run as this user, so they can open the Unix socket. Others who get the URL may not be allowed into its folder.
       DATABASE_URL: servers?.postgres.socketUrl ?? urls.postgresUrl,
@@ -144,7 +149,7 @@ const launch = Effect.fnUntraced(function*(state: State, identity: MemberIdentit
   const { clusterPort, httpPort, kind, number, opsPort } = identity
   const process = yield* MemberProcess.start({
     name: nameOf(identity),
-    program: PROGRAM,
+    program: programOf(state.options),
     args: [kind],
     env: {
       ...state.env,
@@ -170,7 +175,7 @@ const launch = Effect.fnUntraced(function*(state: State, identity: MemberIdentit
 const migrate = (state: State): Effect.Effect<void, ServerError> =>
   Effect.scoped(MemberProcess.runToEnd({
     name: "migrate",
-    program: PROGRAM,
+    program: programOf(state.options),
     args: ["migrate"],
     env: state.env,
     onLine: (line) => state.options.onLine?.("migrate", line)

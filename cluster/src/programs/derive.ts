@@ -36,7 +36,8 @@ export const knobs = (configuration: Configuration): Knobs => ({
 export const member = (configuration: Configuration, holdsShards: boolean): Member => ({
   host: configuration.runnerHost,
   port: configuration.runnerPort,
-  holdsShards
+  holdsShards,
+  handoverMillis: holdsShards ? configuration.handoverMillis : undefined
 })
 
 export const retryPolicy = (configuration: Configuration): RetryPolicy => ({

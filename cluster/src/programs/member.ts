@@ -4,12 +4,15 @@ import type * as Dependencies from "@rookery/observe/Dependencies"
 import * as Logs from "@rookery/observe/Logs"
 import { checkSharedSettings } from "@rookery/store/postgres/migrate"
 import { Effect, Latch, Layer, type Scope } from "effect"
+import { RunnerAddress } from "effect/cluster"
 import { AdminError } from "../admin/AdminError.ts"
 import * as ClusterSockets from "../layers/ClusterSockets.ts"
 import * as DatabaseLock from "../layers/DatabaseLock.ts"
+import { Handover } from "../layers/Handover.ts"
 import * as OpsServer from "../layers/OpsServer.ts"
 import * as OtherDatacenters from "../layers/OtherDatacenters.ts"
 import * as processName from "../layers/processName.ts"
+import * as SilentRunners from "../layers/SilentRunners.ts"
 import * as Storage from "../layers/Storage.ts"
 import * as TraceExport from "../layers/TraceExport.ts"
 import * as derive from "./derive.ts"
@@ -41,10 +44,13 @@ const layerInfrastructure = (configuration: Configuration, storage: Storage.Opti
   const agrees = Layer.effectDiscard(checkSharedSettings(derive.clusterWideSettings(configuration)))
   const database = Layer.provideMerge(Layer.provideMerge(agrees, DatabaseLock.layer("member", end)), Storage.layerPostgres(storage))
   const sockets = ClusterSockets.layer(derive.knobs(configuration), derive.member(configuration, holdsShards), registered)
-  return Layer.mergeAll(sockets, Storage.layer(storage)).pipe(Layer.provideMerge(database))
+  return Layer.provideMerge(sockets, Storage.layer(storage)).pipe(Layer.provideMerge(database))
 }
 
 type Infrastructure = Layer.Success<ReturnType<typeof layerInfrastructure>>
+
+/** Holds shards until the scope closes. It comes last at the start, so the shards leave before anything else stops. */
+const holdShards = Effect.flatMap(Handover, ({ join, leave }) => Effect.andThen(Effect.addFinalizer(() => leave), join))
 
 /**
  * Joins the cluster, runs `serve`, and stays until the process is stopped. `serve` returns the state that `/ready` shows.
@@ -69,6 +75,8 @@ export const run = <E>(
     const readiness = yield* Effect.provideContext(serve(others), infrastructure)
     yield* signals.start(configuration, [kind])
     yield* Layer.build(OpsServer.layer({ ...configuration, readiness }))
+    yield* Effect.provideContext(SilentRunners.watch(RunnerAddress.make(configuration.runnerHost, configuration.runnerPort)), infrastructure)
+    if (kind === "runner") yield* Effect.provideContext(holdShards, infrastructure)
     yield* Effect.logInfo(Logs.names.ready).pipe(Effect.annotateLogs({ kind, address: addressOf(configuration) }))
     yield* announceReady
     yield* Effect.never
