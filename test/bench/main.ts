@@ -10,6 +10,7 @@ import { loadChild, runLoadChild } from "./load/child.ts"
 import { bareChild, runBareChild } from "./baselines/bareServer.ts"
 import { redis } from "./baselines/redis.ts"
 import { compare } from "./compare/compare.ts"
+import { failover } from "./failover/failover.ts"
 import { fanout } from "./fanout/fanout.ts"
 import { feed } from "./feed/feed.ts"
 import { gossip } from "./gossip/gossip.ts"
@@ -32,7 +33,7 @@ import { largeAuthor } from "./largeAuthor/largeAuthor.ts"
 import { watch } from "./watch/watch.ts"
 import { web } from "./web/web.ts"
 
-const benches: ReadonlyArray<Bench> = [fanout, largeAuthor, feed, memory, redis, lists, graphJobs, notify, stream, hotPost, gossip, archive, datacenterLatency, neighbours, relations, surge, restart, scale, watch, web, compare]
+const benches: ReadonlyArray<Bench> = [fanout, largeAuthor, feed, memory, redis, lists, graphJobs, notify, stream, hotPost, gossip, archive, datacenterLatency, neighbours, relations, surge, failover, restart, scale, watch, web, compare]
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 

@@ -31,16 +31,21 @@ const settings: Readonly<Record<string, string>> = {
   LOG_LEVEL: "Warn"
 }
 
+/** Returns a function that adds a line of a member to the log file. */
+export const openLog = ({ out }: BenchOptions) =>
+  Effect.as(
+    Effect.promise(() => mkdir(out, { recursive: true })),
+    (member: string, line: string) => appendFileSync(join(out, logName), `${new Date().toISOString()} ${member}: ${line}\n`)
+  )
+
 /** Prepares the cluster without members, so that the bench can load its data first. `env` has settings for all members. */
 export const make = Effect.fnUntraced(function*(options: BenchOptions, env: Readonly<Record<string, string>> = {}) {
   const path = yield* temporaryFolder
   const probeFolder = join(path, "probe")
-  yield* Effect.promise(() => mkdir(options.out, { recursive: true }))
-  const log = join(options.out, logName)
   const cluster = yield* LocalCluster.make({
     folder: join(path, "servers"),
     env: { ...settings, ...env, ...Probing.environment(probeFolder) },
-    onLine: (member, line) => appendFileSync(log, `${new Date().toISOString()} ${member}: ${line}\n`)
+    onLine: yield* openLog(options)
   })
   return { ...cluster, probeFolder } satisfies BenchCluster
 })

@@ -1,0 +1,84 @@
+/** Upgrades a running cluster from an older commit, as docs/operations.md describes it, while people use it. */
+import { assert, describe, inject, it } from "@effect/vitest"
+import { findFreePort } from "@rookery/cluster/local/freePort"
+import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
+import * as NatsServer from "@rookery/cluster/servers/NatsServer"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
+import { Effect } from "effect"
+import { join } from "node:path"
+import { tokenOf } from "../bench/load/tokens.ts"
+import * as Balancer from "../faults/balancer.ts"
+import * as Traffic from "../faults/traffic.ts"
+import * as previousVersion from "./previousVersion.ts"
+import * as program from "./program.ts"
+
+const plan: Traffic.Plan = { people: 80, streams: 12, rate: 20, seed: 1 }
+const env = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false" }
+
+/** Uses each kind of actor through one front. Both people must have no stream, since their relation changes. */
+const useActors = (url: string, one: number, other: number) =>
+  Effect.promise(async () => {
+    const call = async (person: number, method: string, path: string, body?: object) => {
+      const headers = { authorization: `Bearer ${tokenOf(person)}`, "content-type": "application/json" }
+      const response = await fetch(`${url}/api/v1/${path}`, { method, headers, ...(body === undefined ? {} : { body: JSON.stringify(body) }) })
+      assert.strictEqual(response.status, 200, `${method} ${path}`)
+      return await response.json() as { readonly id: string; readonly content: string } & Record<"account" | "poll", { readonly id: string }>
+    }
+    const { account, id, poll } = await call(one, "POST", "statuses", { status: "Tea? #upgrade", poll: { options: ["yes", "no"], expires_in: 600 } })
+    await call(other, "POST", `polls/${poll.id}/votes`, { choices: [0] })
+    for (const action of ["favourite", "reblog"]) await call(other, "POST", `statuses/${id}/${action}`)
+    assert.include((await call(one, "PUT", `statuses/${id}`, { status: "Coffee?" })).content, "Coffee?")
+    for (const path of ["timelines/tag/upgrade", "notifications"]) await call(one, "GET", path)
+    for (const action of ["follow", "mute", "unmute", "block", "unblock"]) await call(other, "POST", `accounts/${account.id}/${action}`)
+    await call(one, "DELETE", `statuses/${id}`)
+  })
+
+describe("a cluster of the previous version", () => {
+  it.live("is upgraded under load, and clients see no error", ({ skip }) =>
+    Effect.scoped(Effect.gen(function*() {
+      if (!(yield* previousVersion.isInHistory)) {
+        const reason = `the upgrade is NOT tested: git does not have commit ${previousVersion.commit}. Use a full clone, or run "git fetch --unshallow"`
+        console.warn(reason)
+        skip(reason)
+      }
+      const folder = yield* program.folder
+      const postgresUrl = yield* TestDatabase.make({ serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void })
+      const nats = yield* NatsServer.start({ folder: join(folder, "nats") })
+      const lines: Array<string> = []
+      yield* Effect.addFinalizer((exit) => Effect.sync(() => exit._tag === "Failure" && console.log(lines.join("\n"))))
+      const optionsOf = (version: string): LocalCluster.Options => ({
+        folder,
+        servers: { postgresUrl, redisUrl: inject("redisUrl"), natsUrl: nats.url },
+        env,
+        onLine: (member, line) => lines.push(`${version} ${member}: ${line}`)
+      })
+
+      const old = yield* LocalCluster.make({ ...optionsOf("old"), checkout: yield* previousVersion.checkout })
+      const graph = yield* Traffic.populate(postgresUrl, plan)
+      const [oldRunner, oldFront] = yield* Effect.all([old.startRunner(), old.startFront({ env: { SHUTDOWN_DELAY_MILLIS: "3000" } })], { concurrency: 2 })
+      const port = yield* findFreePort
+      const traffic = yield* Traffic.start(yield* Balancer.start([oldFront.url, `http://127.0.0.1:${port}`]), graph, plan)
+      const use = (...fronts: ReadonlyArray<LocalCluster.Member>) =>
+        Effect.forEach(fronts, ({ url }, n) => useActors(url, plan.streams + 2 * n, plan.streams + 2 * n + 1), { concurrency: 2 })
+      // The old processes prepare their statements before the schema changes.
+      yield* use(oldFront)
+
+      // This migrates the database. Then each version of the front meets each version of the runner.
+      const next = yield* LocalCluster.make(optionsOf("new"))
+      const newFront = yield* next.startFront({ port })
+      yield* use(oldFront, newFront)
+      yield* next.startRunner({ env: { HANDOVER_MILLIS: "1000" } })
+      yield* use(oldFront, newFront)
+      yield* oldRunner.stop
+      yield* use(oldFront, newFront)
+      yield* oldFront.stop
+      yield* use(newFront)
+
+      // Fronts of the previous version lose live events while shards move, so this test does not count them.
+      yield* traffic.finish(0, 0)
+      const { errors, requests } = traffic.between(0)
+      console.log(`${requests.length} requests during the upgrade`)
+      assert.isAbove(requests.length, plan.rate)
+      assert.deepStrictEqual(errors, [])
+    })), 240_000)
+})
