@@ -133,8 +133,8 @@ export const layer = (millis: number | undefined) =>
       ...operations,
       register: () => Effect.andThen(standByAfterPause, register),
       refresh: (address, shards) => Effect.andThen(standByAfterPause, storage.refresh(address, shards)),
-      unregister: (address) => Effect.tap(storage.unregister(address), announce),
-      setRunnerHealth: (address, healthy) => Effect.tap(storage.setRunnerHealth(address, healthy), announce)
+      // Without healthy members, Effect marks itself healthy after each read. An announcement would start the next read at once.
+      setRunnerHealth: (address, healthy) => Effect.tap(storage.setRunnerHealth(address, healthy), Equal.equals(address, self) ? Effect.void : announce)
     })
     const clock = ShardingClock.make(yield* Clock.Clock, { membersInterval: config.refreshAssignmentsInterval, membersChanged, lockRetryMillis })
     return Context.make(RunnerStorage.RunnerStorage, wrapped).pipe(Context.add(Handover, { join, leave, clock }))
