@@ -1,7 +1,9 @@
 /** Measures how fast a server with empty memory answers home timelines, and how long people notice a restart under load. */
 import { findFreePort } from "@rookery/cluster/local/freePort"
+import * as Client from "@rookery/store/postgres/client"
 import * as Graph from "@rookery/testkit/GraphGenerator"
-import { Effect, Fiber } from "effect"
+import { Effect, Fiber, Redacted } from "effect"
+import { SqlClient } from "effect/sql"
 import { mkdir } from "node:fs/promises"
 import { say } from "../cluster/BenchCluster.ts"
 import { loadGraph } from "../cluster/loadGraph.ts"
@@ -49,6 +51,12 @@ const readAll = Effect.fnUntraced(function*(name: string, port: number, people: 
   return { name, perSecond, micros: microsOf(before, yield* processCpu(watched), people.length) } satisfies Reads
 })
 
+/** A server that restarts has indexed its old posts long ago. Here that would take half of the CPU time. */
+const skipSearchIndex = (url: string) =>
+  Effect.flatMap(SqlClient.SqlClient, (sql) => sql`UPDATE search_progress SET posts_to = (SELECT max(id) FROM posts)`).pipe(
+    Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName: "rookery bench" }))
+  )
+
 const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const { seed } = options
   yield* Effect.promise(() => mkdir(options.out, { recursive: true }))
@@ -56,9 +64,10 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const postgres = yield* Embedded.postgres
   const graph = Graph.socialGraph({ ...full, accounts: Math.round(full.accounts * options.scale), seed })
   const { ids } = yield* loadGraph(postgres.url, graph, { postsPerAccount: () => full.history, token: tokenOf, seed })
+  yield* skipSearchIndex(postgres.url)
   const people = Array.from(ids, (id, i) => ({ accountId: String(id), token: tokenOf(i) }))
   const place = { postgresUrl: postgres.socketUrl, dataDir: yield* temporaryFolder, port: yield* findFreePort }
-  const settings = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1" }
+  const settings = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1", GRAPH_RUN_AT: "off" }
   // To show its capacity, a server must refuse nothing. Only the one that starts under load protects itself.
   const start = Server.launch(place, options, { ...settings, REQUEST_WAIT_MILLIS_MAX: "0" })
   const read = (name: string, { pid }: { readonly pid: number }) =>
