@@ -12,8 +12,9 @@ import { Effect, type Scope } from "effect"
 import type * as Resident from "./ResidentWindow.ts"
 import type { Settings } from "./Settings.ts"
 
-/** Maximum readers in one query, and number of parallel queries. */
-const readersMax = 64
+/** Maximum readers in one query, for first loads and for whole windows, and number of parallel queries. */
+const readersMax = 256
+const wholeReadersMax = 64
 const queriesMax = 2
 
 export interface Loaded extends Resident.Loaded {
@@ -71,7 +72,7 @@ export const make = (
     const readNewest = readWindows(Math.min(settings.firstLoadEntries, settings.windowEntriesMax))
     const online = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readNewest })
     const others = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readNewest })
-    const wholeWindows = yield* Batcher.make({ batchMax: readersMax, send: readWindows(settings.windowEntriesMax) })
+    const wholeWindows = yield* Batcher.make({ batchMax: wholeReadersMax, send: readWindows(settings.windowEntriesMax) })
 
     // If the snapshot store is unavailable, the load reads everything from the database.
     const snapshotOf = (reader: AccountId) =>

@@ -58,10 +58,10 @@ export interface AuthorPageRequest {
 
 export class TimelineStore extends Context.Service<TimelineStore, {
   /**
-   * Loads the windows of many readers in one query: the newest posts of their followees and their own, not older than `since`.
+   * Loads the windows of many readers together: the newest posts of their followees and their own, not older than `since`.
    * If older posts have arrived from other datacenters after the time of `since`, it reads back to them.
-   * Returns at most `entriesMax` entries a reader and `perAuthorMax` an author; cutting raises the floor. Leaves out unknown
-   * readers. At most 64 readers.
+   * Returns at most `entriesMax` entries a reader, and may stop at `perAuthorMax` of an author; cutting raises the floor. Leaves out unknown
+   * readers. At most 256 readers.
    */
   readonly loadWindows: (
     readers: ReadonlyArray<{ readonly reader: AccountId; readonly since: bigint }>,

@@ -3,6 +3,8 @@ import * as EntryBytes from "@rookery/domain/EntryBytes"
 import type { AccountId, PostId } from "@rookery/domain/Ids"
 import { type Post, visibilities, type Visibility } from "@rookery/domain/Post"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { importPosts } from "../src/postgres/import.ts"
 import type { AccountRow } from "../src/AccountStore.ts"
 import { AuthorStore } from "../src/AuthorStore.ts"
 import { PostStore } from "../src/PostStore.ts"
@@ -111,10 +113,11 @@ layer(Database.layer, { excludeTestServices: true })("TimelineStore", (it) => {
       const network = yield* makeNetwork(8, 250, random(seed + 1))
       for (const [entriesMax, perAuthorMax] of [[800, 100], [20, 100], [20, 5], [800, 3], [2, 100], [7, 2]] as const) {
         const asked = network.people.map((person) => ({ reader: person.id, since: 0n }))
-        const windows = yield* timelines.loadWindows(asked, entriesMax, perAuthorMax)
-        assert.strictEqual(windows.length, network.people.length)
-        for (const reader of network.people) {
-          const window = windows.find((each) => each.reader === reader.id)!
+        // Eight readers share a scan, fewer do not.
+        const windows = (yield* Effect.forEach([asked, asked.slice(0, 4), asked.slice(4)], (some) => timelines.loadWindows(some, entriesMax, perAuthorMax))).flat()
+        assert.strictEqual(windows.length, 2 * network.people.length)
+        for (const window of windows) {
+          const reader = network.people.find(({ id }) => id === window.reader)!
           const model = homeOf(network, reader)
           const entries = EntryBytes.entriesOf(window.entries)
           assert.deepStrictEqual(entries, model.filter((entry) => entry.id >= window.floor))
@@ -124,6 +127,24 @@ layer(Database.layer, { excludeTestServices: true })("TimelineStore", (it) => {
           assert.deepStrictEqual([...window.followees], followees.map((each) => each.no).sort((a, b) => a - b))
         }
       }
+    }))
+
+  it.effect("loads many windows as it loads each alone, also if one author wrote all the newest posts", () =>
+    Effect.gen(function*() {
+      const timelines = yield* TimelineStore
+      const [loud, calm, ...readers] = yield* people(10)
+      const { id: first } = yield* post(calm!)
+      const idAt = (n: number) => first + BigInt(n) * 4_096n as PostId
+      yield* importPosts(Array.from({ length: 3_000 }, (_, n) => ({ id: idAt(n + 1) + 2_000n as PostId, author: loud!.id, authorNo: loud!.no, text: "more" })))
+      for (const reader of readers) yield* follow(reader, calm!)
+      for (const reader of readers.slice(0, 4)) yield* follow(reader, loud!)
+      yield* (yield* SqlClient.SqlClient)`
+        INSERT INTO mutes (account, account_no, target, target_no, notifications) VALUES (${readers[0]!.id}, ${readers[0]!.no}, ${loud!.id}, ${loud!.no}, true)`
+      const asked = readers.map(({ id }, i) => ({ reader: id, since: i % 2 === 0 ? 0n : idAt(2_998) }))
+      const alone = (yield* Effect.forEach(asked, (one) => timelines.loadWindows([one], 10, 100))).flat()
+      assert.deepStrictEqual(alone.map(({ entries }) => EntryBytes.countOf(entries)), [1, 3, 10, 3, 1, 0, 1, 0])
+      const plain = ({ entries, floor, reader }: (typeof alone)[number]) => [reader, floor, EntryBytes.entriesOf(entries)]
+      assert.sameDeepMembers((yield* timelines.loadWindows(asked, 10, 100)).map(plain), alone.map(plain))
     }))
 
   it.effect("starts windows at the requested id, with the version and the authors that are not in push mode", () =>

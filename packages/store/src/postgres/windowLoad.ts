@@ -1,7 +1,8 @@
-/** The query that loads windows. Its cost is the number of index lookups, so it looks at most followees only once. */
+/** Loads windows. The cost is the number of index lookups. So many readers share one scan, and the others look at most followees only once. */
 import { Effect } from "effect"
-import type { SqlClient } from "effect/sql"
+import type { SqlClient, Statement } from "effect/sql"
 import { blockersMax, type TimelineStore } from "../TimelineStore.ts"
+import * as NewestPosts from "./newestPosts.ts"
 import { isMuteActive } from "./relationRules.ts"
 import { int8s, operation } from "./statement.ts"
 import { type PackedWindow, windowOf } from "./windowRows.ts"
@@ -59,25 +60,48 @@ const entries = (sql: SqlClient.SqlClient, entriesMax: number, perAuthorMax: num
     SELECT (SELECT string_agg(int8send(id) || int4send(author_no), '' ORDER BY id DESC) FROM found) AS entries,
       (SELECT max(oldest) FROM (SELECT min(id) AS oldest FROM found GROUP BY author HAVING count(*) = ${perAuthorMax}) cut) AS floor`
 
-/** Implements `TimelineStore.loadWindows`. The bound `newest` lets Postgres skip the empty partitions of the future. */
-export const loadWindows = (sql: SqlClient.SqlClient): TimelineStore["Service"]["loadWindows"] => (readers, entriesMax, perAuthorMax) =>
-  operation(
-    "TimelineStore.loadWindows",
-    Effect.map(
-      sql<PackedWindow>`
-        WITH newest AS MATERIALIZED (SELECT max(id) AS id FROM posts), i AS MATERIALIZED (
-          SELECT reader, least(since, (SELECT min(lowest) FROM late_posts WHERE since > 0 AND until >= since)) AS since
-          FROM unnest(${int8s(readers.map((row) => row.reader))}, ${int8s(readers.map((row) => row.since))}) AS asked (reader, since)
-        )
-        SELECT i.reader, a.no AS "readerNo", r.follow_version AS "followVersion", followed.nos AS followees,
-          hidden.nos AS hidden, hidden.millis AS "hiddenMillis", found.entries, found.floor,
-          (SELECT json_agg(json_build_array(account::text, no, mode, epoch)) FROM authors WHERE account = ANY(followed.pulled)) AS modes,
-          (SELECT array_agg(tag) FROM followed_tags WHERE account = i.reader) AS tags
-        FROM i JOIN accounts a ON a.id = i.reader JOIN readers r ON r.account = i.reader
-        CROSS JOIN LATERAL (${sql.literal(followed)}) followed
-        CROSS JOIN LATERAL (${sql.literal(hidden)}) hidden
-        CROSS JOIN LATERAL (SELECT least(${perAuthorMax}::bigint, 1 + ${Math.ceil(1.5 * entriesMax)}::bigint / (followed.count + 1)) AS each) size
-        CROSS JOIN LATERAL (${entries(sql, entriesMax, perAuthorMax)}) found`,
-      (rows) => rows.map((row) => windowOf(row, entriesMax))
+type Readers = Parameters<TimelineStore["Service"]["loadWindows"]>[0]
+
+/** Reads the readers' rows. `found` joins their entries. The bound `newest` lets Postgres skip the empty partitions of the future. */
+const select = (sql: SqlClient.SqlClient, readers: Readers, found: Statement.Fragment) =>
+  sql<PackedWindow & { readonly since: bigint }>`
+    WITH newest AS MATERIALIZED (SELECT max(id) AS id FROM posts), i AS MATERIALIZED (
+      SELECT reader, least(since, (SELECT min(lowest) FROM late_posts WHERE since > 0 AND until >= since)) AS since
+      FROM unnest(${int8s(readers.map((row) => row.reader))}, ${int8s(readers.map((row) => row.since))}) AS asked (reader, since)
     )
+    SELECT i.reader, i.since, a.no AS "readerNo", r.follow_version AS "followVersion", followed.nos AS followees,
+      hidden.nos AS hidden, hidden.millis AS "hiddenMillis", found.entries, found.floor,
+      (SELECT json_agg(json_build_array(account::text, no, mode, epoch)) FROM authors WHERE account = ANY(followed.pulled)) AS modes,
+      (SELECT array_agg(tag) FROM followed_tags WHERE account = i.reader) AS tags
+    FROM i JOIN accounts a ON a.id = i.reader JOIN readers r ON r.account = i.reader
+    CROSS JOIN LATERAL (${sql.literal(followed)}) followed
+    CROSS JOIN LATERAL (${sql.literal(hidden)}) hidden
+    ${found}`
+
+const byLookups = (sql: SqlClient.SqlClient, readers: Readers, entriesMax: number, perAuthorMax: number) =>
+  Effect.map(
+    select(sql, readers, sql`
+      CROSS JOIN LATERAL (SELECT least(${perAuthorMax}::bigint, 1 + ${Math.ceil(1.5 * entriesMax)}::bigint / (followed.count + 1)) AS each) size
+      CROSS JOIN LATERAL (${entries(sql, entriesMax, perAuthorMax)}) found`),
+    (rows) => rows.map((row) => windowOf(row, entriesMax))
   )
+
+/** Rows that a scan reads for each reader. If it helps nobody, it adds about a tenth to the cost of their lookups. */
+const scannedPerReader = 300
+/** With fewer readers, a scan would be too short to help. */
+const scanReadersMin = 8
+
+/** Serves as many readers as possible from one scan, and the others by lookups. */
+const byScan = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, readers: Readers, entriesMax: number, perAuthorMax: number) {
+  // Follows first: the posts must be at least as new as the follow version.
+  const rows = yield* select(sql, readers, sql`CROSS JOIN (SELECT NULL::bytea AS entries, NULL::bigint AS floor) found`)
+  const posts = yield* NewestPosts.scan(sql, scannedPerReader * readers.length)
+  const windows = rows.map((row) => NewestPosts.fill(posts, windowOf(row, entriesMax), row.since, entriesMax))
+  const others = rows.filter((_, i) => windows[i] === undefined)
+  const filled = windows.filter((window) => window !== undefined)
+  return others.length === 0 ? filled : [...filled, ...yield* byLookups(sql, others, entriesMax, perAuthorMax)]
+})
+
+/** Implements `TimelineStore.loadWindows`. */
+export const loadWindows = (sql: SqlClient.SqlClient): TimelineStore["Service"]["loadWindows"] => (readers, entriesMax, perAuthorMax) =>
+  operation("TimelineStore.loadWindows", (readers.length < scanReadersMin ? byLookups : byScan)(sql, readers, entriesMax, perAuthorMax))
