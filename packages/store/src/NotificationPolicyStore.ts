@@ -49,7 +49,10 @@ export class NotificationPolicyStore extends Context.Service<NotificationPolicyS
   /** Dismisses these requests with their notifications, until the senders act again. */
   readonly dismissRequests: (account: AccountId, ids: ReadonlyArray<bigint>) => Effect.Effect<number, StoreError>
   readonly markers: (account: AccountId, timelines: ReadonlyArray<MarkerTimeline>) => Effect.Effect<ReadonlyArray<Marker>, StoreError>
-  /** Markers only move up: an older position changes nothing. Returns the current markers of the given timelines. */
+  /**
+   * The home marker is the reader's place, and moves both ways. That of notifications only moves up, so that they never become unread again.
+   * Returns the current markers of the given timelines.
+   */
   readonly setMarkers: (
     account: AccountId,
     positions: ReadonlyArray<{ readonly timeline: MarkerTimeline; readonly lastReadId: bigint }>

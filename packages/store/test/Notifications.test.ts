@@ -248,14 +248,15 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       assert.deepStrictEqual(yield* summaries(ann!), [`favourite ${bob!.id} ${hers.id}`])
     }))
 
-  it.effect("have read markers that only move up, with a version", () =>
+  it.effect("have a read marker that only moves up, with a version; that of home also moves back", () =>
     Effect.gen(function*() {
       const policies = yield* NotificationPolicyStore
       const [ann] = yield* people(1)
-      const set = (lastReadId: bigint) => policies.setMarkers(ann!.id, [{ timeline: "home", lastReadId }])
+      const set = (lastReadId: bigint) => policies.setMarkers(ann!.id, [{ timeline: "notifications", lastReadId }])
       assert.deepInclude((yield* set(5n))[0], { lastReadId: 5n, version: 1 })
       assert.deepInclude((yield* set(9n))[0], { lastReadId: 9n, version: 2 })
       assert.deepInclude((yield* set(7n))[0], { lastReadId: 9n, version: 2 })
       assert.strictEqual((yield* policies.markers(ann!.id, ["home", "notifications"])).length, 1)
+      for (const lastReadId of [9n, 7n]) assert.deepInclude((yield* policies.setMarkers(ann!.id, [{ timeline: "home", lastReadId }]))[0], { lastReadId })
     }))
 })

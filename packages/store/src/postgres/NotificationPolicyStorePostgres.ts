@@ -139,7 +139,8 @@ const makeMarkers = (sql: SqlClient.SqlClient) => {
         FROM unnest(${int2s(named.map((name) => markerTimelines.indexOf(name)))},
           ${int8s(positions.map((position) => position.lastReadId))}) AS i (timeline, id) ORDER BY i.timeline
         ON CONFLICT (account, timeline) DO UPDATE SET last_read_id = excluded.last_read_id, version = m.version + 1,
-          updated_at = now() WHERE excluded.last_read_id > m.last_read_id`.pipe(Effect.andThen(markers(account, named)))
+          updated_at = now()
+        WHERE m.timeline = ${markerTimelines.indexOf("home")}::smallint OR excluded.last_read_id > m.last_read_id`.pipe(Effect.andThen(markers(account, named)))
     )
   }
   return { markers, setMarkers }
