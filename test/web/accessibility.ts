@@ -10,13 +10,13 @@ interface Result {
 const source = readFile(fileURLToPath(import.meta.resolve("axe-core/axe.min.js")), "utf8")
 
 const check = async (page: Page, options: object): Promise<ReadonlyArray<string>> => {
-  const { violations } = await page.evaluate<Result>(`axe.run(${JSON.stringify({ resultTypes: ["violations"], ...options })})`)
+  const { violations } = await page.evaluate<Result>(`axe.run(${JSON.stringify({ resultTypes: ["violations"], preload: false, selectors: false, ...options })}).then(({ violations }) => ({ violations }))`)
   return violations.filter(({ impact }) => impact === "serious" || impact === "critical").map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)
 }
 
 /** Returns the serious problems of a page, each with its first element. In the dark theme only the colours differ, so only they are checked. */
 export const seriousProblems = async (page: Page): Promise<ReadonlyArray<string>> => {
-  await page.evaluate(await source)
+  if (await page.evaluate("typeof axe") === "undefined") await page.evaluate(await source)
   await page.emulateMedia({ colorScheme: "light" })
   const light = await check(page, {})
   await page.emulateMedia({ colorScheme: "dark" })

@@ -1,23 +1,22 @@
 /** Tests the web app in a real browser, as people use it. No page may log an error or lose a request. */
 import { assert, describe, it } from "@effect/vitest"
-import { useSite, visit, visitAs } from "./site.ts"
+import type { Locator, WebSocketRoute } from "playwright-core"
+import { seriousProblems } from "./accessibility.ts"
+import { callAs, postWith, soon, useSite, visit, visitAs } from "./site.ts"
 
 const site = useSite()
 
-const token = (name: string): string => site().seeded.people.get(name)!.token
+const write = async (name: string, status: string, more: object = {}): Promise<string> => (await callAs(site(), name, "POST", "statuses", { status, ...more }))["id"]!
 
-const api = async (name: string, method: string, path: string, body?: object) => {
-  const answer = await fetch(site().url + path, { method, headers: { authorization: `Bearer ${token(name)}`, "content-type": "application/json" }, ...(body === undefined ? {} : { body: JSON.stringify(body) }) })
-  assert.strictEqual(answer.status, 200)
-  return await answer.json() as { readonly id: string }
-}
+/** Pixels from the top of the screen. */
+const topOf = async (post: Locator): Promise<number> => (await post.boundingBox())!.y
 
 /** Most compressed bytes of JavaScript that the first visit of a post loads. */
 const scriptBytesMax = 130_000
 
 describe("the first visit", () => {
   it("loads little JavaScript, and shows the same post before and after it has started", async () => {
-    const { close, page, problems } = await visit(site(), "about:blank")
+    const { close, page, problems } = await visit(site(), "about:blank", { serviceWorkers: "block" })
     const sizes: Array<Promise<number>> = []
     page.on("response", (response) => response.url().endsWith(".js") && sizes.push(response.request().sizes().then(({ responseBodySize }) => responseBodySize)))
     await page.goto(`/@marta/${site().seeded.posts[0]}`)
@@ -32,60 +31,115 @@ describe("the first visit", () => {
   })
 })
 
-describe("reading", () => {
-  it("shows new posts only when the reader asks, edits and deletions at once", async () => {
+describe("the reader's place", () => {
+  it("stays when posts come and go, after Back, after a reload, and on another device", async () => {
+    const doomed = await write("lena", "Soon gone")
     const { close, page, problems } = await visitAs(site(), "ada", "/")
-    await page.getByText("Where should the new trees go?").waitFor()
-    const { id } = await api("lena", "POST", "/api/v1/statuses", { status: "A new bench by the river" })
-    await page.getByRole("button", { name: "1 new post" }).click()
-    await page.getByText("A new bench by the river").waitFor()
-    await api("lena", "PUT", `/api/v1/statuses/${id}`, { status: "Two new benches by the river" })
-    await page.getByText("Two new benches by the river").waitFor()
-    await api("lena", "DELETE", `/api/v1/statuses/${id}`)
-    await page.getByText("Two new benches by the river").waitFor({ state: "detached" })
-    assert.deepStrictEqual(problems, [])
-    await close()
-  })
+    await postWith(page, "Soon gone").waitFor()
+    const post = postWith(page, "eleven years")
+    const marker = async () => JSON.stringify(await callAs(site(), "ada", "GET", "markers?timeline[]=home"))
+    await soon(async () => assert.include(await marker(), doomed))
+    await page.evaluate(`scrollBy(0, ${await topOf(post) - 30})`)
+    await soon(async () => assert.notInclude(await marker(), doomed))
+    const before = await topOf(post)
+    const hasNotMoved = () => soon(async () => assert.closeTo(await topOf(post), before, 2))
 
-  it("returns to the same line, and keeps the place over a reload", async () => {
-    const { close, page, problems } = await visitAs(site(), "ada", "/")
-    await page.getByText("Where should the new trees go?").waitFor()
-    await page.mouse.wheel(0, 900)
-    await page.waitForFunction("scrollY > 600")
-    const before = await page.evaluate<number>("scrollY")
-    const post = page.locator("main .post:visible", { hasText: "أفضل قهوة" })
-    await post.getByText("أفضل قهوة").click()
-    await page.getByText("No replies yet").waitFor()
-    await page.goBack()
-    await post.waitFor()
-    assert.closeTo(await page.evaluate<number>("scrollY"), before, 2)
-    await page.waitForFunction("Object.keys(localStorage).some((key) => key.startsWith('rookery-place'))")
-    const first = page.locator("main .post").first()
-    const newest = await first.textContent()
+    await callAs(site(), "lena", "DELETE", `statuses/${doomed}`)
+    for (let i = 0; i < 12; i++) await write(i === 0 ? "ada" : "sam", `Train ${i}`)
+    await page.getByRole("button", { name: "12 new posts" }).waitFor()
+    await postWith(page, "Soon gone").waitFor({ state: "detached" })
+    await hasNotMoved()
+    for (const goHome of [() => page.goBack(), () => page.getByRole("link", { name: "Home" }).click()]) {
+      await post.getByText("eleven years").click()
+      await page.getByText("No replies yet").locator("visible=true").waitFor()
+      await goHome()
+      await page.getByRole("heading", { name: "Home" }).waitFor()
+      await hasNotMoved()
+    }
+
     await page.reload()
-    await page.locator("main .post").first().waitFor()
-    assert.notStrictEqual(await first.textContent(), newest)
+    await page.getByRole("button", { name: "12 new posts" }).waitFor()
+    const phone = await visitAs(site(), "ada", "/", { viewport: { width: 390, height: 844 } })
+    for (const one of [page, phone.page]) assert.include(await one.locator("main .post:visible").first().innerText(), "eleven years")
+    assert.deepStrictEqual([...problems, ...phone.problems], [])
+    await Promise.all([close(), phone.close()])
+  })
+
+  it("gets a summary after a break, and a line where the unread posts end", async () => {
+    const { close, page, problems } = await visitAs(site(), "noor", "/about")
+    await callAs(site(), "noor", "POST", "markers", { home: { last_read_id: await write("omar", "Good night") } })
+    const question = await write("omar", "Tea or coffee?")
+    for (const name of ["ada", "marta"]) await write(name, "Coffee", { in_reply_to_id: question })
+    for (let i = 0; i < 7; i++) await write("marta", `Seedling ${i}`)
+    await soon(async () => assert.include(JSON.stringify(await callAs(site(), "noor", "GET", "timelines/home")), "Seedling 6"))
+    await page.clock.setSystemTime(Date.now() + 3_600_000)
+    await page.goto("/")
+    const card = page.getByRole("region", { name: "While you were away" })
+    assert.match(await card.innerText(), /10 posts from 3 people\s+Marta\s+8 posts.*Tea or coffee\?\s+2 people you follow replied/s)
+    assert.deepStrictEqual(await seriousProblems(page), [])
+    await card.getByRole("button", { name: "Show new posts" }).click()
+    await postWith(page, "Seedling 0").scrollIntoViewIfNeeded()
+    assert.include(await page.locator(".caught-up + .post").textContent(), "Good night")
+    assert.deepStrictEqual(problems, [])
+    await close()
+  })
+})
+
+describe("reading", () => {
+  it("misses no post when the stream breaks", async () => {
+    const { close, page } = await visitAs(site(), "kenji", "/about", { serviceWorkers: "block" })
+    // These sockets never reach the server.
+    const sockets: Array<WebSocketRoute> = []
+    await page.routeWebSocket(/streaming/, (socket) => void sockets.push(socket))
+    await page.goto("/", { waitUntil: "networkidle" })
+    await page.locator("main .post:visible").first().waitFor()
+    const id = await write("lena", "Did you get this?")
+    await soon(async () => assert.include(JSON.stringify(await callAs(site(), "kenji", "GET", "timelines/home")), id))
+    await sockets[0]!.close()
+    await page.getByRole("button", { name: "1 new post" }).waitFor()
+    await close()
+  })
+
+  it("shows new bookmarks at each visit, and searches beyond their first page", async () => {
+    const { close, page, problems } = await visitAs(site(), "marta", "/bookmarks")
+    await page.getByText("No bookmarks yet").waitFor()
+    const bookmark = (id: string) => callAs(site(), "marta", "POST", `statuses/${id}/bookmark`)
+    await bookmark(site().seeded.posts[6]!)
+    for (let i = 0; i < 41; i++) await bookmark(await write("sam", `Timetable ${i}`))
+    await page.getByRole("link", { name: "About" }).click()
+    await page.getByRole("link", { name: "Bookmarks" }).click()
+    await page.getByRole("searchbox", { name: "Search these posts" }).fill("baume lena")
+    await postWith(page, "Bäume").waitFor()
+    assert.strictEqual(await postWith(page, "Timetable").count(), 0)
     assert.deepStrictEqual(problems, [])
     await close()
   })
 
-  it("shows a like at once on every copy of the post", async () => {
-    const { close, page, problems } = await visitAs(site(), "marta", "/")
-    const like = page.locator(".post", { hasText: "eleven years" }).first().getByRole("button", { name: /^Like|^Take back/ })
-    await like.click()
-    assert.strictEqual(await like.getAttribute("aria-pressed"), "false")
-    await page.goto("/favourites")
-    await page.getByRole("heading", { name: "Likes" }).waitFor()
-    assert.strictEqual(await page.getByText("eleven years").count(), 0)
-    assert.deepStrictEqual(problems, [])
+  it("shows what is popular in one's community, says why, and takes back a like that fails", async () => {
+    const { close, page } = await visitAs(site(), "omar", "/about", { serviceWorkers: "block" })
+    // Communities come from a nightly job over a larger graph.
+    const json = [await callAs(site(), "omar", "GET", `statuses/${site().seeded.posts[9]}`)]
+    await page.route("**/api/x/trends/community?*", (route) => route.fulfill({ json }))
+    await page.getByRole("link", { name: "Explore" }).click()
+    const section = page.getByRole("region", { name: "Popular in your community" })
+    await section.getByRole("button", { name: "More" }).click()
+    await page.getByRole("menuitem", { name: "Why do I see this?" }).click()
+    await page.getByText("It is popular among people near you").waitFor()
+    await page.route("**/favourite", (route) => section.getByRole("button", { name: "Take back like" }).waitFor().then(() => route.abort()))
+    await section.getByRole("button", { name: "Like" }).click()
+    await page.getByText("That did not work").waitFor()
+    assert.strictEqual(await section.getByRole("button", { name: "Like", exact: true }).getAttribute("aria-pressed"), "false")
     await close()
   })
 
   it("shows pictures over the whole screen, by keyboard", async () => {
     const { close, page, problems } = await visit(site(), `/@noor/${site().seeded.posts[10]}`)
+    // Until the app has started, the link opens the file. The server writes dates, and the app writes ages.
+    await page.locator("time", { hasText: /ago|now/ }).waitFor()
     await page.getByRole("img", { name: "The view from my window, evening 1" }).click()
     const viewer = page.getByRole("dialog")
     await viewer.getByText("evening 1").waitFor()
+    assert.deepStrictEqual(await seriousProblems(page), [])
     await page.keyboard.press("ArrowRight")
     await page.waitForFunction("document.querySelector('.viewer-strip').scrollLeft > 100")
     await page.keyboard.press("Escape")
@@ -94,22 +148,3 @@ describe("reading", () => {
     await close()
   })
 })
-
-describe("without a network", () => {
-  it("shows what was loaded, says so in one line, and continues when the network is back", async () => {
-    const { close, page } = await visitAs(site(), "kenji", "/")
-    await page.getByText("Where should the new trees go?").waitFor()
-    await page.waitForFunction("navigator.serviceWorker.ready.then(() => true)")
-    await page.reload()
-    await page.getByText("Where should the new trees go?").waitFor()
-    await page.context().setOffline(true)
-    await page.reload()
-    await page.getByText("Offline. Showing what was loaded.").waitFor()
-    await page.getByText("Where should the new trees go?").waitFor()
-    await page.context().setOffline(false)
-    await page.getByText("Offline. Showing what was loaded.").waitFor({ state: "detached" })
-    assert.strictEqual(await page.getByRole("button", { name: "Try again" }).count(), 0)
-    await close()
-  })
-})
-

@@ -1,28 +1,26 @@
 /** Tests how people find out about each other, keep each other away, and get help from moderators, in a real browser. */
-import { assert, describe, it, vi } from "@effect/vitest"
+import { assert, beforeAll, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
-import type { Page } from "playwright-core"
+import { readFile } from "node:fs/promises"
+import type { Page, Request } from "playwright-core"
 import * as program from "../cluster/program.ts"
 import { seriousProblems } from "./accessibility.ts"
 import { password } from "./seed.ts"
-import { useSite, type Visit, visitAs } from "./site.ts"
+import { callAs, hasTitle, postWith, soon, useSite, visit, type Visit, visitAs } from "./site.ts"
 
 const site = useSite()
 
-const call = async (name: string, path: string, body: object = {}) => {
-  const { token } = site().seeded.people.get(name)!
-  const answer = await fetch(`${site().url}/api/v1/${path}`, { method: "POST", headers: { authorization: `Bearer ${token}`, "content-type": "application/json" }, body: JSON.stringify(body) })
-  assert.strictEqual(answer.status, 200)
-}
+const call = (name: string, path: string, body: object = {}) => callAs(site(), name, "POST", path, body)
+
+beforeAll(async () => {
+  await Effect.runPromise(program.run("rookery", ["accounts", "create", "mona", "--email", "mona@rookery.example", "--password", password, "--admin"], { DATABASE_URL: site().databaseUrl }))
+})
 
 /** Closes the browser's profile. Returns what went wrong in it. */
 const finish = async ({ close, problems }: Visit): Promise<ReadonlyArray<string>> => {
   await close()
   return problems
 }
-
-/** Waits until the browser's tab has this title. */
-const hasTitle = (page: Page, title: RegExp): Promise<void> => vi.waitFor(async () => assert.match(await page.title(), title), { timeout: 10_000, interval: 100 })
 
 describe("notifications", () => {
   it("are counted in the title, and new ones wait until the reader wants them", async () => {
@@ -46,20 +44,26 @@ describe("notifications", () => {
 })
 
 describe("a profile's menu", () => {
-  it("mutes a person for some time, by keyboard alone", async () => {
-    const lena = await visitAs(site(), "lena", "/@sam")
+  it("mutes a person for some time, by keyboard alone, and their posts leave home", async () => {
+    const lena = await visitAs(site(), "lena", "/")
     const { page } = lena
+    await postWith(page, "Yes.").getByRole("link", { name: "@sam" }).press("Enter")
     await page.getByRole("button", { name: "Options for sam" }).focus()
     await page.keyboard.press("Enter")
     await page.getByRole("menuitem", { name: "Mute sam" }).waitFor()
+    assert.deepStrictEqual(await seriousProblems(page), [])
     await page.keyboard.type("Mute")
     await page.keyboard.press("Enter")
     const dialog = page.getByRole("dialog", { name: "Mute sam" })
     await dialog.getByLabel("1 day").focus()
+    assert.deepStrictEqual(await seriousProblems(page), [])
     await page.keyboard.press("Space")
     await page.keyboard.press("Enter")
     await dialog.waitFor({ state: "detached" })
     await page.getByText("Muted", { exact: true }).waitFor()
+    await page.goBack()
+    await postWith(page, "new trees").waitFor()
+    await postWith(page, "Yes.").waitFor({ state: "detached" })
     await page.goto("/settings/mutes")
     await page.getByText(/^Until /).waitFor()
     await page.getByRole("button", { name: "Unmute" }).click()
@@ -68,27 +72,8 @@ describe("a profile's menu", () => {
   })
 })
 
-describe("lists", () => {
-  it("are made, filled and read", async () => {
-    const omar = await visitAs(site(), "omar", "/lists")
-    const { page } = omar
-    await page.getByRole("main").getByRole("button", { name: "New list" }).last().click()
-    await page.getByLabel("Name").fill("Birds")
-    await page.getByRole("dialog").getByRole("button", { name: "New list" }).click()
-    await page.getByLabel("Search for people to add").fill("kenji")
-    await page.getByRole("button", { name: "Add", exact: true }).click()
-    await page.getByLabel("Search for people to add").fill("")
-    await page.getByRole("button", { name: "Remove", exact: true }).waitFor()
-    await page.getByRole("link", { name: "Lists" }).first().click()
-    await page.getByRole("main").getByRole("link", { name: "Birds" }).click()
-    await page.getByText("朝の鴨川").waitFor()
-    assert.deepStrictEqual(await finish(omar), [])
-  })
-})
-
 describe("a report", () => {
   it("reaches moderators, who delete the post and close it", async () => {
-    await Effect.runPromise(program.run("rookery", ["accounts", "create", "mona", "--email", "mona@rookery.example", "--password", password, "--admin"], { DATABASE_URL: site().databaseUrl }))
     const noor = await visitAs(site(), "noor", "/@sam")
     const dialog = noor.page.getByRole("dialog", { name: "Report sam" })
     await noor.page.getByRole("button", { name: "Options for sam" }).click()
@@ -118,20 +103,61 @@ describe("a report", () => {
   })
 })
 
-const paths = [
-  "/notifications", "/conversations", "/lists", "/followed-tags", "/follow-requests", "/@lena", "/@lena/followers", "/settings", "/settings/profile", "/settings/privacy",
-  "/settings/notifications", "/settings/filters", "/settings/appearance", "/settings/mutes"
-]
+/** Finds names in a source file of the app, so that new pages are checked too. Node cannot import the file, since it leads to JSX. */
+const namesIn = async (file: string, pattern: RegExp): Promise<ReadonlyArray<string>> => {
+  const names = [...(await readFile(new URL(`../../packages/web/src/${file}`, import.meta.url), "utf8")).matchAll(pattern)].map(([, name]) => name!)
+  assert.isNotEmpty(names)
+  return names
+}
 
-describe("every page about people", () => {
-  it("has no serious problem for people who use a screen reader, or see little", async () => {
-    const ada = await visitAs(site(), "ada", "/")
-    for (const path of paths) {
-      await ada.page.goto(path)
-      await ada.page.getByRole("heading", { level: 1 }).first().waitFor()
-      await ada.page.waitForLoadState("networkidle")
-      assert.deepStrictEqual(await seriousProblems(ada.page), [], path)
+/** Returns an address for each route of the app. */
+const allPaths = async (): Promise<ReadonlyArray<string>> => {
+  const { people, posts } = site().seeded
+  const kenji = people.get("kenji")!.id
+  const list = await call("ada", "lists", { title: "Birds" })
+  await call("ada", `lists/${list["id"]}/accounts`, { account_ids: [kenji] })
+  await call("kenji", "statuses", { status: "@ada between us", visibility: "direct" })
+  const report = await call("ada", "reports", { account_id: kenji, status_ids: [posts[5]] })
+  const examples = {
+    ":name/:id": `ada/${posts[1]}`, ":name": "lena", ":tag": "birds", "lists/:id": `lists/${list["id"]}`, "reports/:id": `reports/${report["id"]}`, "people/:id": `people/${kenji}`
+  }
+  const sections = await namesIn("pages/settings/Settings.tsx", /\{ name: "(\w+)"/g)
+  const paths = (await namesIn("routes.ts", /"(\/[^"]*)", \(\) => import/g))
+    .flatMap((pattern) => pattern.endsWith(":section") ? sections.map((name) => `/settings/${name}`) : [pattern])
+    .map((pattern) => Object.entries(examples).reduce((path, [part, example]) => path.replace(part, example), pattern))
+  assert.deepStrictEqual(paths.filter((path) => path.includes(":")), [], "these routes need an example")
+  return ["/search?q=birds", "/nothing", "/moderation?show=people", "/moderation?show=log", ...paths]
+}
+
+/** Opens pages as a link in the app does, and returns their problems. */
+const problemsOf = async (page: Page, paths: ReadonlyArray<string>): Promise<ReadonlyArray<string>> => {
+  const loading = new Set<Request>()
+  page.on("request", (request) => loading.add(request)).on("requestfinished", (request) => loading.delete(request)).on("requestfailed", (request) => loading.delete(request))
+  const problems: Array<string> = []
+  for (const path of paths) {
+    await page.evaluate(`history.pushState(null, "", "${path}"); dispatchEvent(new PopStateEvent("popstate")); new Promise(requestAnimationFrame)`)
+    await soon(async () => assert.strictEqual(await page.locator(".skeleton:visible").count() + loading.size, 0, path))
+    problems.push(...(await seriousProblems(page)).map((problem) => `${path} ${problem}`))
+  }
+  return problems
+}
+
+describe("axe finds nothing serious in either theme", () => {
+  it("on any page of the app", async () => {
+    const paths = (await allPaths()).filter((path) => path !== "/signed-in")
+    for (const [name, own] of Map.groupBy(paths, (path) => /^\/(?:moderation|operations)/.test(path) ? "mona" : "ada")) {
+      const person = await visitAs(site(), name, "/about", { serviceWorkers: "block" })
+      assert.deepStrictEqual(await problemsOf(person.page, own), [])
+      assert.deepStrictEqual(await finish(person), [])
     }
-    assert.deepStrictEqual(await finish(ada), [])
-  }, 120_000)
+  }, 180_000)
+
+  it("on the pages for visitors, with a tablet", async () => {
+    const { close, page } = await visit(site(), "about:blank", { viewport: { width: 820, height: 900 }, serviceWorkers: "block" })
+    for (const path of ["/", "/signed-in", "/log-in", "/sign-up", "/forgot-password", "/reset-password", "/oauth/authorize"]) {
+      await page.goto(path)
+      assert.deepStrictEqual(await seriousProblems(page), [], path)
+    }
+    await close()
+  })
 })

@@ -5,89 +5,108 @@
  * For all scripts, install fonts first: `apt-get install fonts-noto-core fonts-noto-cjk fonts-noto-color-emoji`.
  */
 import * as NodeRuntime from "@effect/platform-node/NodeRuntime"
-import { requireServer } from "@rookery/cluster/servers/debian"
 import { Effect } from "effect"
 import { mkdir } from "node:fs/promises"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { type Browser, chromium } from "playwright-core"
+import type { Page } from "playwright-core"
 import sharp from "sharp"
 import * as program from "../cluster/program.ts"
-import { password, seed, type Seeded } from "./seed.ts"
+import { logIn, startBrowser } from "./browser.ts"
+import { landscape } from "./pictures.ts"
+import { makeCall, seed, type Seeded } from "./seed.ts"
 
 const docs = fileURLToPath(new URL("../../docs/web", import.meta.url))
 
-type Theme = "dark" | "light"
+type View = readonly [width: number, theme: "dark" | "light"]
 
 interface Shot {
   readonly name: string
   readonly path: string
   /** Who looks at it. Undefined for a visitor. */
   readonly person?: string
-  readonly width: number
-  readonly theme: Theme
+  /** How the documentation shows it, if it does. */
+  readonly view?: View
+  readonly prepare?: (page: Page) => Promise<void>
 }
 
-const widths = [390, 820, 1_440]
+const allViews = [390, 820, 1_440].flatMap((width): Array<View> => [[width, "light"], [width, "dark"]])
 
-/** The main pages, by the name of their pictures. */
-const pagesOf = ({ posts }: Seeded): ReadonlyArray<Pick<Shot, "name" | "path" | "person">> => [
-  { name: "welcome", path: "/" },
-  { name: "home", path: "/", person: "ada" },
-  { name: "thread", path: `/@marta/${posts[0]}`, person: "ada" },
-  { name: "profile", path: "/@ada", person: "lena" },
-  { name: "write", path: "/write", person: "ada" },
-  { name: "notifications", path: "/notifications", person: "ada" },
-  { name: "search", path: "/search?q=birds", person: "ada" },
-  { name: "settings", path: "/settings", person: "ada" }
+const write = async (page: Page): Promise<void> => {
+  await page.getByLabel("Text of the post").fill("First light over the river. The rooks were up before me, as always.")
+  await page.locator("input[type=file]").setInputFiles({ name: "river.jpg", mimeType: "image/jpeg", buffer: await landscape(0) })
+  await page.getByRole("button", { name: "Describe" }).waitFor()
+}
+
+/** Opens home as if the reader had left at this post, hours ago. */
+const returnTo = (post: string) => async (page: Page): Promise<void> => {
+  const json = { home: { last_read_id: post, updated_at: new Date(Date.now() - 7_200_000).toISOString() } }
+  await page.route("**/markers?*", (route) => route.fulfill({ json }), { times: 1 })
+  await page.goto("/", { waitUntil: "networkidle" })
+}
+
+const showNew = (page: Page): Promise<void> => page.keyboard.press(".")
+
+const inArabic = async (page: Page): Promise<void> => {
+  await page.evaluate("localStorage.setItem('rookery-language', 'ar')")
+  await page.reload({ waitUntil: "networkidle" })
+}
+
+/** The shots of one person share a browser, in this order. `orphan` is a reply to a deleted post. */
+const shotsOf = ({ posts }: Seeded, orphan: string): ReadonlyArray<Shot> => [
+  { name: "away", path: "/about", person: "ada", view: [390, "light"], prepare: returnTo(posts[0]!) },
+  { name: "home", path: "/", person: "ada", view: [1_440, "light"], prepare: showNew },
+  { name: "thread", path: `/@marta/${posts[0]}`, person: "ada", view: [1_440, "dark"] },
+  { name: "deleted-parent", path: `/@sam/${orphan}`, person: "ada" },
+  { name: "notifications", path: "/notifications", person: "ada", view: [390, "dark"] },
+  { name: "settings", path: "/settings/account", person: "ada" },
+  { name: "write", path: "/write", person: "ada", view: [390, "light"], prepare: write },
+  { name: "profile", path: "/@ada", person: "lena", view: [820, "light"] },
+  { name: "search", path: "/search", person: "lena", view: [390, "dark"] },
+  { name: "explore", path: "/explore", person: "lena" },
+  { name: "arabic", path: "/@noor", person: "lena", view: [390, "light"], prepare: inArabic },
+  { name: "welcome", path: "/", view: [390, "light"] }
 ]
 
-const everything = (seeded: Seeded): ReadonlyArray<Shot> =>
-  pagesOf(seeded).flatMap((page) => widths.flatMap((width) => (["light", "dark"] as const).map((theme) => ({ ...page, name: `${page.name}-${width}-${theme}`, width, theme }))))
-
-/** The pictures of the documentation. */
-const chosen = (seeded: Seeded): ReadonlyArray<Shot> => {
-  const pages = new Map(pagesOf(seeded).map((page) => [page.name, page]))
-  const shot = (name: string, width: number, theme: Theme): Shot => ({ ...pages.get(name)!, width, theme })
-  return [shot("home", 1_440, "light"), shot("thread", 1_440, "dark"), shot("profile", 820, "light"), shot("write", 390, "light"), shot("notifications", 390, "dark"), shot("welcome", 390, "light")]
+const writeOrphan = async (url: string, { people }: Seeded): Promise<string> => {
+  const call = makeCall(url)
+  const { token } = people.get("sam")!
+  const parent = await call("POST", "/api/v1/statuses", token, { status: "The 7:14 is late." })
+  const reply = await call("POST", "/api/v1/statuses", token, { status: "My mistake. It was the clock.", in_reply_to_id: parent["id"] })
+  await call("DELETE", `/api/v1/statuses/${parent["id"]}`, token)
+  return reply["id"]!
 }
 
-/** Narrow pages are taken as a phone shows them, where scroll bars take no room. */
-const deviceOf = (width: number) => width < 700
-  ? { viewport: { width, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true }
-  : { viewport: { width, height: 900 }, deviceScaleFactor: 1 }
+const save = async (page: Page, [width, colorScheme]: View, file: string): Promise<void> => {
+  await page.setViewportSize({ width, height: 860 })
+  await page.emulateMedia({ colorScheme })
+  await page.waitForFunction("[...document.images].every((image) => image.complete || !image.checkVisibility() || image.y > innerHeight)")
+  await sharp(await page.screenshot({ scale: width < 700 ? "device" : "css" })).webp({ quality: 82 }).toFile(file)
+  console.log(file)
+}
 
-const take = async (browser: Browser, url: string, folder: string, { name, path, person, theme, width }: Shot): Promise<void> => {
-  const context = await browser.newContext({ baseURL: url, ...deviceOf(width), colorScheme: theme, reducedMotion: "reduce", locale: "en-GB" })
-  const page = await context.newPage()
-  if (person !== undefined) {
-    await page.goto("/log-in")
-    await page.getByLabel("Username or e-mail address").fill(person)
-    await page.getByLabel("Password").fill(password)
-    await page.getByRole("button", { name: "Log in" }).click()
-    await page.waitForURL(`${url}/`)
-  }
-  await page.goto(path)
-  await page.waitForLoadState("networkidle")
-  await sharp(await page.screenshot()).webp({ quality: 82 }).toFile(join(folder, `${name}.webp`))
-  await context.close()
+const take = async (page: Page, { name, path, prepare, view }: Shot, folder: string | undefined): Promise<void> => {
+  await page.goto(path, { waitUntil: "networkidle" })
+  await prepare?.(page)
+  if (folder !== undefined) for (const one of allViews) await save(page, one, join(folder, `${name}-${one.join("-")}.webp`))
+  else if (view !== undefined) await save(page, view, join(docs, `${name}.webp`))
 }
 
 const main = Effect.gen(function*() {
   const folder = process.argv[2]
   const one = yield* program.start("one", [], { DATA_DIR: yield* program.folder, PORT: "0", RATE_LIMITS: "off", TRENDS_MILLIS: "1000", TRENDS_ACCOUNTS_MIN: "2" })
-  const [, url] = yield* one.says(/is running at (http:\S+)/, 120_000)
-  const { env, file } = yield* requireServer("chromium")
+  const [, url = ""] = yield* one.says(/is running at (http:\S+)/, 120_000)
+  const browser = yield* startBrowser
   yield* Effect.promise(async () => {
-    const seeded = await seed(url!)
-    const browser = await chromium.launch({ executablePath: file, env: { ...process.env, ...env }, args: ["--no-sandbox"] })
-    const target = folder ?? docs
-    await mkdir(target, { recursive: true })
-    for (const shot of folder === undefined ? chosen(seeded) : everything(seeded)) {
-      await take(browser, url!, target, shot)
-      console.log(join(target, `${shot.name}.webp`))
+    const seeded = await seed(url)
+    await mkdir(folder ?? docs, { recursive: true })
+    for (const [person, shots] of Map.groupBy(shotsOf(seeded, await writeOrphan(url, seeded)), (shot) => shot.person)) {
+      // On mobile devices, scroll bars take no room.
+      const page = await browser.newPage({ baseURL: url, isMobile: true, hasTouch: true, deviceScaleFactor: 2, reducedMotion: "reduce", locale: "en-GB", serviceWorkers: "block" })
+      if (person !== undefined) await page.goto("/log-in?next=/about").then(() => logIn(page, person))
+      for (const shot of shots) await take(page, shot, folder)
+      await page.close()
     }
-    await browser.close()
   })
 })
 

@@ -12,7 +12,7 @@ export interface Seeded {
 export const password = "correct horse battery"
 
 /** Makes a function that calls the API. It throws if the server refuses. */
-const makeCall = (url: string) => async (method: string, path: string, token: string | undefined, body?: object | FormData): Promise<Record<string, string>> => {
+export const makeCall = (url: string) => async (method: string, path: string, token: string | undefined, body?: object | FormData): Promise<Record<string, string>> => {
   const isForm = body instanceof FormData
   const answer = await fetch(url + path, {
     method,

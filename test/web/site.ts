@@ -1,12 +1,12 @@
 /** A server with the people of `people.ts`, and a real browser, for all tests of one file. */
-import { afterAll, beforeAll, inject } from "@effect/vitest"
-import { requireServer } from "@rookery/cluster/servers/debian"
+import { afterAll, assert, beforeAll, inject, vi } from "@effect/vitest"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Exit, Scope } from "effect"
-import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core"
+import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core"
 import { startOne } from "../cluster/one.ts"
 import * as program from "../cluster/program.ts"
-import { password, seed, type Seeded } from "./seed.ts"
+import { logIn, startBrowser } from "./browser.ts"
+import { makeCall, seed, type Seeded } from "./seed.ts"
 
 export interface Site {
   readonly url: string
@@ -21,12 +21,7 @@ const settings = { RATE_LIMITS: "off", TRENDS_MILLIS: "1000", TRENDS_ACCOUNTS_MI
 const start = Effect.gen(function*() {
   const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
   const { url } = yield* startOne(yield* program.folder, { ...settings, DATABASE_URL: databaseUrl })
-  const { env, file } = yield* requireServer("chromium")
-  const browser = yield* Effect.acquireRelease(
-    // Chromium's own sandbox needs rights that containers rarely have. It only opens our pages here.
-    Effect.promise(() => chromium.launch({ executablePath: file, env: { ...process.env, ...env }, args: ["--no-sandbox"] })),
-    (running) => Effect.promise(() => running.close())
-  )
+  const browser = yield* startBrowser
   return { url, databaseUrl, browser, seeded: yield* Effect.promise(() => seed(url)) }
 })
 
@@ -51,7 +46,7 @@ export interface Visit {
 }
 
 const watch = (page: Page, problems: Array<string>): void => {
-  page.on("console", (message) => message.type() === "error" && problems.push(`console: ${message.text()}`))
+  page.on("console", (message) => message.type() === "error" && problems.push(`console: ${message.text()} ${message.location().url}`))
   page.on("pageerror", (error) => problems.push(`error: ${error.message}`))
   page.on("requestfailed", (request) => {
     const reason = request.failure()?.errorText ?? ""
@@ -72,10 +67,19 @@ export const visit = async ({ browser, url }: Site, path: string, options: Brows
 /** Opens a page as a person of `people.ts`, who logs in first. */
 export const visitAs = async (site: Site, name: string, path: string, options?: BrowserContextOptions): Promise<Visit> => {
   const visited = await visit(site, `/log-in?${new URLSearchParams({ next: path }).toString()}`, options)
-  const { page } = visited
-  await page.getByLabel("Username or e-mail address").fill(name)
-  await page.getByLabel("Password").fill(password)
-  await page.getByRole("button", { name: "Log in" }).click()
-  await page.waitForURL(site.url + path)
+  await logIn(visited.page, name)
   return visited
 }
+
+/** Calls the API below `/api/v1/` as a person of `people.ts`. */
+export const callAs = ({ seeded, url }: Site, name: string, method: string, path: string, body?: object) =>
+  makeCall(url)(method, `/api/v1/${path}`, seeded.people.get(name)!.token, body)
+
+/** Finds posts on the open page. Earlier pages stay in the document, hidden. */
+export const postWith = (page: Page, text: string): Locator => page.locator("main .post:visible", { hasText: text })
+
+/** Repeats a check until it passes, for as long as Playwright waits. */
+export const soon = (check: () => Promise<void> | void): Promise<void> => vi.waitFor(check, { timeout: 30_000, interval: 50 })
+
+/** Waits until the browser's tab has this title. */
+export const hasTitle = (page: Page, title: RegExp): Promise<void> => soon(async () => assert.match(await page.title(), title))

@@ -1,10 +1,9 @@
 /** Tests writing in the web app: drafts, pictures, undo, schedules, and the menu of a post. All by keyboard where people would. */
 import { assert, describe, it } from "@effect/vitest"
-import { readFile } from "node:fs/promises"
-import { fileURLToPath } from "node:url"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
-import { useSite, visit, visitAs } from "./site.ts"
+import { seriousProblems } from "./accessibility.ts"
+import { postWith, useSite, visit, visitAs } from "./site.ts"
 
 const site = useSite()
 
@@ -12,7 +11,6 @@ const site = useSite()
 const longMillisMax = 120_000
 
 const field = (page: Page) => page.getByLabel("Text of the post")
-const postWith = (page: Page, text: string) => page.locator("main .post:visible", { hasText: text })
 
 const openMenu = async (page: Page, text: string): Promise<void> => {
   await postWith(page, text).getByRole("button", { name: "More" }).press("Enter")
@@ -26,13 +24,6 @@ const postsOf = async (name: string): Promise<ReadonlyArray<string>> => {
 }
 
 const picture = () => sharp({ create: { width: 600, height: 400, channels: 3, background: "#47a" } }).png().toBuffer()
-
-/** Returns the rules of accessibility that a part of the page breaks. */
-const brokenRules = async (page: Page, part: string): Promise<ReadonlyArray<string>> => {
-  await page.evaluate(await readFile(fileURLToPath(import.meta.resolve("axe-core")), "utf8"))
-  const { violations } = await page.evaluate<{ readonly violations: ReadonlyArray<{ readonly id: string }> }>(`axe.run(${JSON.stringify(part)})`)
-  return violations.map(({ id }) => id)
-}
 
 describe("a new post", () => {
   it("completes names and hashtags, survives a reload, and shows at once; undo brings text and picture back", async () => {
@@ -49,10 +40,11 @@ describe("a new post", () => {
     await page.locator("input[type=file]").setInputFiles({ name: "heron.png", mimeType: "image/png", buffer: await picture() })
     await page.getByRole("button", { name: "Describe (picture 1)" }).press("Enter")
     await page.keyboard.type("A heron")
-    assert.deepStrictEqual(await brokenRules(page, ".write-dialog"), [])
+    assert.deepStrictEqual(await seriousProblems(page), [])
     await page.reload()
     await page.getByText("Your draft is back.").waitFor()
     assert.strictEqual(await field(page).inputValue(), "Look @kenji a heron #birds ")
+    await page.getByRole("heading", { name: "Home" }).waitFor()
     await page.keyboard.press("Control+Enter")
     await postWith(page, "a heron").getByRole("img", { name: "A heron" }).waitFor()
 

@@ -8,61 +8,91 @@ import "./styles/pages.css"
 import "./styles/people.css"
 import "./styles/write.css"
 import "./styles/timelines.css"
-import { type DehydratedState, hydrate, QueryClient, QueryClientProvider } from "@tanstack/react-query"
+import { type DehydratedState, hydrate, onlineManager, QueryCache, QueryClient, QueryClientProvider, useQueryClient } from "@tanstack/react-query"
+import { MastoHttpError } from "masto"
 import { type ReactNode, StrictMode, useEffect, useLayoutEffect, useMemo, useState } from "react"
 import { createRoot } from "react-dom/client"
-import { useMe } from "./account/accounts.ts"
-import { ApiContext, makeApi } from "./api/ApiContext.ts"
+import { isSignedIn, remove, type SignedIn, useMe } from "./account/accounts.ts"
+import { ApiContext, makeApi, useApi } from "./api/ApiContext.ts"
 import { useLive } from "./live/useLive.ts"
 import { useEntry } from "./navigation/history.ts"
 import { handleLinks } from "./navigation/links.ts"
 import { Pages } from "./navigation/Pages.tsx"
+import { keepCopies } from "./offline/copies.ts"
 import { Missing } from "./pages/Missing.tsx"
 import { handleKeys } from "./navigation/keys.ts"
 import { OfflineNote } from "./offline/OfflineNote.tsx"
 import { Dialogs } from "./parts/dialogs.tsx"
-import { Messages } from "./parts/messages.tsx"
+import { Messages, say } from "./parts/messages.tsx"
 import { findRoute, loadPage } from "./routes.ts"
 import { Shell } from "./shell/Shell.tsx"
 import { loadLocale, LocaleProvider } from "./words/Locale.tsx"
-import type { Locale } from "./words/words.ts"
+import { type Locale, useWords } from "./words/words.ts"
 
 /** Pages in memory keep their lists for as long. */
 const unusedMillis = 3_600_000
 
-const makeQueries = (): QueryClient =>
+/** Whether another attempt would get the same answer. */
+const isFinal = (error: Error): boolean => !navigator.onLine || (error instanceof MastoHttpError && error.statusCode === 404)
+
+/** `onLoggedOut` runs when the server refuses the token, for example after a new password. */
+const makeQueries = (onLoggedOut: () => void): QueryClient =>
   new QueryClient({
-    // Without a network, the service worker answers with what was loaded before.
-    defaultOptions: { queries: { networkMode: "always", gcTime: unusedMillis, staleTime: 30_000, retry: 1, refetchOnWindowFocus: false } }
+    queryCache: new QueryCache({ onError: (error) => error instanceof MastoHttpError && error.statusCode === 401 ? onLoggedOut() : undefined }),
+    defaultOptions: {
+      queries: {
+        // Without a network, the service worker answers with what was loaded before.
+        networkMode: "always",
+        gcTime: unusedMillis,
+        staleTime: 30_000,
+        retry: (failures, error) => failures < 1 && !isFinal(error),
+        refetchOnWindowFocus: false,
+        refetchOnReconnect: ({ state }) => state.data === undefined
+      }
+    }
   })
 
 /** Returns what the server has read for this page. Visitors see the same, so nothing needs to load again. */
 const fromServer = (): Partial<DehydratedState> => JSON.parse(document.getElementById("state")?.textContent || "{}") as Partial<DehydratedState>
 
-/** The form for posts and their menu load this long after the start. Then they open at once, also without a network. */
+/** The form for posts, their menu and their page load this long after the start. Then they open at once, also without a network. */
 const formMillis = 2_000
 
-const Live = (): ReactNode => {
-  useLive()
+const Live = ({ token }: { readonly token: string }): ReactNode => {
+  useLive(token)
+  const api = useApi()
+  const queries = useQueryClient()
   useEffect(() => {
-    const timer = setTimeout(() => void Promise.all([loadPage(findRoute("/write")!.route), import("./write/PostMenu.tsx")]).catch(() => {}), formMillis)
+    const load = () =>
+      Promise.allSettled([
+        ...["/write", "/@name/1"].map((path) => loadPage(findRoute(path)!.route)),
+        import("./write/PostMenu.tsx"),
+        import("./write/queries.ts").then(({ preferencesQuery }) => queries.prefetchQuery(preferencesQuery(api)))
+      ])
+    const timer = setTimeout(() => void load(), formMillis)
     return () => clearTimeout(timer)
-  }, [])
+  }, [api, queries])
   return null
 }
 
 /** The app for one account, or for a visitor. Each account has its own cache. */
-const Session = ({ token }: { readonly token: string | undefined }): ReactNode => {
+const Session = ({ me }: { readonly me: SignedIn | undefined }): ReactNode => {
+  const words = useWords()
+  const token = me?.token
   const api = useMemo(() => makeApi(token), [token])
   const [queries] = useState(() => {
-    const made = makeQueries()
+    const made = makeQueries(() => {
+      if (me === undefined || !isSignedIn(me)) return
+      remove(me.id)
+      say(words.loggedOut(me.acct))
+    })
     if (token === undefined) hydrate(made, fromServer())
     return made
   })
   return (
     <QueryClientProvider client={queries}>
       <ApiContext value={api}>
-        {token !== undefined && <Live />}
+        {token !== undefined && <Live token={token} />}
         <Shell path={useEntry().path}><Pages missing={<Missing />} /></Shell>
         <Dialogs />
         <OfflineNote />
@@ -73,20 +103,22 @@ const Session = ({ token }: { readonly token: string | undefined }): ReactNode =
 }
 
 const App = ({ locale }: { readonly locale: Locale }): ReactNode => {
-  const token = useMe()?.token
+  const me = useMe()
   useEffect(handleLinks, [])
   // `boot.ts` has hidden the server's page, which the app has replaced now.
   useLayoutEffect(() => void delete document.documentElement.dataset["member"], [])
   useEffect(handleKeys, [])
-  return <LocaleProvider locale={locale}><Session key={token} token={token} /></LocaleProvider>
+  return <LocaleProvider locale={locale}><Session key={me?.token} me={me} /></LocaleProvider>
 }
 
 const start = async (): Promise<void> => {
+  // TanStack Query assumes a network at the start, and would not notice its return.
+  onlineManager.setOnline(navigator.onLine)
   const match = findRoute(location.pathname)
   // Otherwise the content would disappear until the page's code has loaded.
   const [locale] = await Promise.all([loadLocale(), match && loadPage(match.route).catch(() => undefined)])
   createRoot(document.getElementById("app")!).render(<StrictMode><App locale={locale} /></StrictMode>)
-  if ("serviceWorker" in navigator) await navigator.serviceWorker.register("/worker.js")
+  await keepCopies()
 }
 
 void start()

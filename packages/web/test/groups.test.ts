@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
+import { isNewer } from "../src/api/ids.ts"
 import type { Page } from "../src/api/pages.ts"
-import { freshCount, type Group, type GroupPages, isNewer, withNewest } from "../src/notifications/groups.ts"
+import { freshCount, type Group, type GroupPages, withNewest } from "../src/notifications/groups.ts"
 
 const group = (id: string, newestId: string): Group => ({ id, kind: "favourite", count: 1, people: [], postId: undefined, newestId, at: "" })
 const page = (groups: ReadonlyArray<readonly [id: string, newestId: string]>, next?: string): Page<Group> =>

@@ -1,9 +1,10 @@
 /** Measures the web app in a real browser: Lighthouse's scores of a public post, and the memory of a tab after a long scroll. */
 import { requireServer } from "@rookery/cluster/servers/debian"
 import { Effect } from "effect"
-import { type CDPSession, chromium, type Page } from "playwright-core"
+import type { Browser, CDPSession } from "playwright-core"
 import * as program from "../../cluster/program.ts"
-import { password, seed, type Seeded } from "../../web/seed.ts"
+import { logIn, startBrowser } from "../../web/browser.ts"
+import { seed, type Seeded } from "../../web/seed.ts"
 import { say } from "../cluster/BenchCluster.ts"
 import { type Bench, type BenchOptions, type Report, whole } from "../harness/Bench.ts"
 import { type Audit, audit, categories } from "./lighthouse.ts"
@@ -11,6 +12,7 @@ import { type Audit, audit, categories } from "./lighthouse.ts"
 const postsDefault = 5_000
 const goals = { performance: 95, accessibility: 100, "best-practices": 100, seo: 100 } as const
 const heapGrowthMax = 40
+const scriptBytesMax = 130_000
 
 /** Posts at the same time. */
 const writersAtOnce = 16
@@ -35,47 +37,41 @@ const heapOf = async (session: CDPSession): Promise<number> => {
   return usedSize / 1e6
 }
 
-const logIn = async (page: Page, url: string): Promise<void> => {
+/** Scrolls to the end of the timeline. Returns how many different posts the page has rendered. */
+const scrollThrough = `(async () => {
+  const seen = new Set()
+  while (document.querySelector(".list-end")?.textContent !== "That is everything" || scrollY + innerHeight < document.body.scrollHeight - 2) {
+    if (document.querySelector("[role=alert]")) throw new Error("a page did not load")
+    scrollBy(0, innerHeight)
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))
+    for (const post of document.querySelectorAll(".post")) seen.add(post.dataset.href)
+  }
+  return seen.size
+})()`
+
+const measureMemory = async (browser: Browser, url: string) => {
+  const page = await browser.newPage({ viewport: { width: 820, height: 1_180 }, locale: "en-GB" })
   await page.goto(`${url}/log-in`)
-  await page.getByLabel("Username or e-mail address").fill("ada")
-  await page.getByLabel("Password").fill(password)
-  await page.getByRole("button", { name: "Log in" }).click()
+  await logIn(page, "ada")
   await page.locator("main .post").first().waitFor()
+  const session = await page.context().newCDPSession(page)
+  const before = await heapOf(session)
+  const posts = await page.evaluate<number>(scrollThrough)
+  return { before, after: await heapOf(session), posts }
 }
 
-/** Scrolls down until the page has shown the oldest of `count` posts. */
-const scrollThrough = async (page: Page): Promise<void> => {
-  while (await page.getByText("Note 1 from").count() === 0) {
-    await page.evaluate("scrollBy(0, 4 * innerHeight)")
-    await page.waitForTimeout(30)
-  }
-}
-
-const measureMemory = async (url: string, executablePath: string, env: Record<string, string>) => {
-  const browser = await chromium.launch({ executablePath, env: { ...process.env, ...env }, args: ["--no-sandbox"] })
-  try {
-    const page = await browser.newPage()
-    await logIn(page, url)
-    const session = await page.context().newCDPSession(page)
-    const before = await heapOf(session)
-    await scrollThrough(page)
-    return { before, after: await heapOf(session) }
-  } finally {
-    await browser.close()
-  }
-}
-
-const report = ({ failed, scores }: Audit, heap: { readonly before: number; readonly after: number }, posts: number): Report => ({
+const report = ({ failed, scores, scriptBytes }: Audit, heap: Awaited<ReturnType<typeof measureMemory>>): Report => ({
   tables: [
     { title: "Lighthouse, a public post", columns: ["category", "score"], rows: categories.map((name) => [name, scores[name]]) },
-    { title: `JavaScript heap of the tab, in MB, before and after ${posts} posts`, columns: ["before", "after", "growth"], rows: [[heap.before, heap.after, heap.after - heap.before]] }
+    { title: `JavaScript heap of the tab, in MB, before and after ${heap.posts} posts`, columns: ["before", "after", "growth"], rows: [[heap.before, heap.after, heap.after - heap.before]] }
   ],
   charts: [],
   goals: [
+    { what: "compressed JavaScript of the first load", goal: `≤ ${scriptBytesMax / 1_000} kB`, measured: `${Math.round(scriptBytes / 1_000)} kB`, isMet: scriptBytes <= scriptBytesMax },
     ...categories.map((name) => ({ what: `Lighthouse: ${name}`, goal: `≥ ${goals[name]}`, measured: String(scores[name]), isMet: scores[name] >= goals[name] })),
     { what: "growth of the heap", goal: `< ${heapGrowthMax} MB`, measured: `${(heap.after - heap.before).toFixed(1)} MB`, isMet: heap.after - heap.before < heapGrowthMax }
   ],
-  data: { scores, failed, heap }
+  data: { scores, failed, scriptBytes, heap }
 })
 
 const measure = Effect.fnUntraced(function*(options: BenchOptions) {
@@ -83,14 +79,15 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const one = yield* program.start("one", [], { DATA_DIR: yield* program.folder, PORT: "0", RATE_LIMITS: "off" })
   const [, url] = yield* one.says(/is running at (http:\S+)/, 120_000)
   const { env, file } = yield* requireServer("chromium")
-  yield* say(`writing ${posts} posts`)
   const seeded = yield* Effect.promise(() => seed(url!))
   yield* say("running Lighthouse")
-  const audited = yield* Effect.promise(() => audit(`${url}/@ada/${seeded.posts.at(-1)}`, file, env))
+  const audited = yield* Effect.promise(() => audit(`${url}/@marta/${seeded.posts[0]}`, file, env))
   for (const title of audited.failed) yield* say(`not passed: ${title}`)
+  yield* say(`writing ${posts} posts`)
   yield* Effect.promise(() => addPosts(url!, seeded, posts))
   yield* say("scrolling through them")
-  return report(audited, yield* Effect.promise(() => measureMemory(url!, file, env)), posts)
+  const browser = yield* startBrowser
+  return report(audited, yield* Effect.promise(() => measureMemory(browser, url!)))
 })
 
 export const web: Bench = {

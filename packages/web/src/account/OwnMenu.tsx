@@ -17,7 +17,7 @@ import { isModerator } from "./roles.ts"
 /** Phones have no room for these in the bar at the bottom. */
 const pages = (words: Words, me: SignedIn): ReadonlyArray<MenuItem> => [
   { id: "profile", icon: "user", label: words.profile, href: pathOfAccount(me) },
-  { id: "explore", icon: "compass", label: words.explore, href: "/public" },
+  { id: "explore", icon: "compass", label: words.explore, href: "/explore" },
   { id: "conversations", icon: "envelope", label: words.conversations.title, href: "/conversations" },
   { id: "lists", icon: "list", label: words.lists.title, href: "/lists" },
   { id: "tags", icon: "hash", label: words.lists.tags, href: "/followed-tags" },
@@ -44,10 +44,7 @@ export default function OwnMenu(frame: MenuFrame): ReactNode {
   const { data: own } = useQuery({ ...ownAccountQuery(useApi()), staleTime: 600_000 })
   const requests = own?.source.followRequestsCount ?? 0
   const others = accounts.filter(({ id }) => id !== me.id)
-  const leave = (): void => {
-    navigate("/")
-    void logOut(me).then((isDone) => isDone || say(words.notDone))
-  }
+  const leave = (): void => void logOut(me).then((isDone) => isDone ? navigate("/") : say(words.notDone))
   const items: ReadonlyArray<MenuItem> = [
     ...(requests > 0 ? [{ id: "requests", icon: "userPlus" as const, label: words.relations.requestsCount(requests), href: "/follow-requests" }] : []),
     ...pages(words, me),

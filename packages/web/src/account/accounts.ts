@@ -1,7 +1,9 @@
 /** The accounts that are logged in with this browser, in its local storage. All tabs share them. */
 import { useSyncExternalStore } from "react"
 import type { Account } from "../api/Api.ts"
+import { deleteCopies } from "../offline/copies.ts"
 import { accountsKey } from "../storageKeys.ts"
+import { forgetPlace } from "../timelines/place.ts"
 
 export interface SignedIn {
   readonly id: string
@@ -63,12 +65,17 @@ export const add = (account: Account, token: string): void => {
   write({ accounts: [...current().accounts.filter((one) => one.id !== id), { id, acct, displayName, avatar, token }], current: id })
 }
 
+/** Whether this browser still has that log-in. */
+export const isSignedIn = ({ token }: SignedIn): boolean => current().accounts.some((one) => one.token === token)
+
 export const switchTo = (id: string): void => write({ ...current(), current: id })
 
-/** Forgets an account. If it was in use, the first of the others follows. */
+/** Forgets an account and what it has read. If it was in use, the first of the others follows. */
 export const remove = (id: string): void => {
   const accounts = current().accounts.filter((one) => one.id !== id)
   write({ accounts, current: current().current === id ? accounts[0]?.id : current().current })
+  forgetPlace(id)
+  void deleteCopies()
 }
 
 export const useAccounts = (): Stored => useSyncExternalStore(subscribe, current, () => none)

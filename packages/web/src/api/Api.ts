@@ -20,6 +20,7 @@ export interface Explanation {
 /** Rookery's additions under `/api/x`. masto calls them like all others, but has no types for them. */
 interface Additions {
   readonly timelines: { readonly home: { readonly explain: { readonly fetch: (params: { readonly statusId: string }) => Promise<Explanation> } } }
+  readonly trends: { readonly community: mastodon.rest.Client["v1"]["trends"]["statuses"] }
   readonly suggestions: { readonly fetch: (params: { readonly limit: number }) => Promise<ReadonlyArray<Suggestion>> }
   readonly accounts: {
     readonly $select: (id: string) => { readonly path: { readonly fetch: (params: { readonly to: string }) => Promise<ReadonlyArray<Account>> } }

@@ -2,6 +2,7 @@
 import type { InfiniteData, QueryClient } from "@tanstack/react-query"
 import type { Post, SearchResults, Thread } from "./Api.ts"
 import type { Page } from "./pages.ts"
+import type { TimelineName } from "./queries.ts"
 
 /** Returns the changed post, or undefined to remove it. */
 export type Change = (post: Post) => Post | undefined
@@ -9,55 +10,65 @@ export type Change = (post: Post) => Post | undefined
 type Timeline = InfiniteData<Page<Post>>
 
 /** Everything that queries with a key `["posts", …]` hold. */
-type Holder = Post | Array<Post> | Thread | SearchResults | Timeline
+type Holder = Post | Array<Post> | Thread | SearchResults | Timeline | { readonly items: Array<Post> }
 
-const changed = (post: Post, id: string, change: Change): Post | undefined => {
-  if (post.id === id) return change(post)
-  if (post.reblog?.id !== id) return post
+type Matches = (post: Post) => boolean
+
+const changed = (post: Post, matches: Matches, change: Change): Post | undefined => {
+  if (matches(post)) return change(post)
+  if (!post.reblog || !matches(post.reblog)) return post
   const reblog = change(post.reblog)
   return reblog === undefined ? undefined : { ...post, reblog }
 }
 
-/** Returns the same array if it does not contain the post, so that React renders nothing again. */
-const changedList = (posts: Array<Post>, id: string, change: Change): Array<Post> =>
-  posts.some((post) => post.id === id || post.reblog?.id === id) ? posts.flatMap((post) => changed(post, id, change) ?? []) : posts
-
-const changedHolder = (holder: Holder, id: string, change: Change): Holder | undefined => {
-  if (Array.isArray(holder)) return changedList(holder, id, change)
+/** Returns undefined if no post matches. The query then stays as it is: nothing renders again, and it does not count as fresh. */
+const changedHolder = (holder: Holder, matches: Matches, change: Change): Holder | undefined => {
+  const has = (posts: Array<Post>): boolean => posts.some((post) => matches(post) || (post.reblog && matches(post.reblog)))
+  const list = (posts: Array<Post>): Array<Post> => posts.flatMap((post) => changed(post, matches, change) ?? [])
+  if (Array.isArray(holder)) return has(holder) ? list(holder) : undefined
   if ("pages" in holder) {
-    const pages = holder.pages.map((page) => {
-      const items = changedList(page.items, id, change)
-      return items === page.items ? page : { ...page, items }
-    })
-    return pages.some((page, i) => page !== holder.pages[i]) ? { ...holder, pages } : holder
+    return holder.pages.some(({ items }) => has(items)) ? { ...holder, pages: holder.pages.map((page) => ({ ...page, items: list(page.items) })) } : undefined
   }
   if ("ancestors" in holder) {
-    return { ancestors: changedList(holder.ancestors, id, change), descendants: changedList(holder.descendants, id, change) }
+    return has(holder.ancestors) || has(holder.descendants) ? { ancestors: list(holder.ancestors), descendants: list(holder.descendants) } : undefined
   }
-  if ("statuses" in holder) return { ...holder, statuses: changedList(holder.statuses, id, change) }
-  return changed(holder, id, change)
+  if ("statuses" in holder) return has(holder.statuses) ? { ...holder, statuses: list(holder.statuses) } : undefined
+  if ("items" in holder) return has(holder.items) ? { ...holder, items: list(holder.items) } : undefined
+  return has([holder]) ? changed(holder, matches, change) : undefined
 }
 
 /** Changes a post in every loaded list, also inside reposts. */
 export const changePost = (queries: QueryClient, id: string, change: Change): void =>
-  void queries.setQueriesData<Holder>({ queryKey: ["posts"] }, (holder) => holder && changedHolder(holder, id, change))
+  void queries.setQueriesData<Holder | null>({ queryKey: ["posts"] }, (holder) => holder && changedHolder(holder, (post) => post.id === id, change))
+
+/** Removes a person's posts and reposts from one timeline, or from all lists. Their profile keeps them. */
+export const removeAuthor = (queries: QueryClient, author: string, name?: TimelineName): void =>
+  void queries.setQueriesData<Holder | null>(
+    { queryKey: name === undefined ? ["posts"] : ["posts", name], predicate: ({ queryKey }) => (queryKey[1] as Partial<TimelineName>).kind !== "account" },
+    (holder) => holder && changedHolder(holder, ({ account }) => account.id === author, () => undefined)
+  )
+
+/** Ids of the posts that were deleted last. An answer that was already on its way must not bring them back. */
+const deleted = new Set<string>()
+const deletedMax = 1_000
+
+export const wasDeleted = (post: Pick<Post, "id" | "reblog">): boolean => deleted.has(post.id) || deleted.has(post.reblog?.id ?? "")
 
 /** Removes a deleted post from every loaded list. If its own page is open, that says so. */
 export const removePost = (queries: QueryClient, id: string): void => {
+  if (deleted.add(id).size > deletedMax) deleted.delete(deleted.values().next().value!)
   changePost(queries, id, () => undefined)
   void queries.resetQueries({ queryKey: ["posts", "one", id] })
 }
 
-/** Adds posts at the top of a timeline that is loaded. Posts that it already has are left out. */
-export const addNewest = (queries: QueryClient, queryKey: ReadonlyArray<unknown>, posts: ReadonlyArray<Post>): void =>
-  void queries.setQueryData<Timeline>(queryKey, (timeline) => {
-    if (timeline === undefined) return undefined
-    const [first, ...rest] = timeline.pages
-    if (first === undefined) return timeline
-    const known = new Set(timeline.pages.flatMap(({ items }) => items.map(({ id }) => id)))
-    const fresh = posts.filter(({ id }) => !known.has(id))
-    return { ...timeline, pages: [{ ...first, items: [...fresh, ...first.items] }, ...rest] }
-  })
+/** Returns the posts of a timeline. Undefined if it is not loaded. */
+export const loadedPosts = (queries: QueryClient, name: TimelineName): ReadonlyArray<Post> | undefined =>
+  queries.getQueryData<Timeline>(["posts", name])?.pages.flatMap(({ items }) => items)
+
+/** Adds a post at the top of a timeline, if that is on the screen. */
+export const addNewest = (queries: QueryClient, name: TimelineName, post: Post): void =>
+  void queries.setQueriesData<Timeline>({ queryKey: ["posts", name], type: "active" }, (timeline) =>
+    timeline && { ...timeline, pages: timeline.pages.map((page, i) => i === 0 ? { ...page, items: [post, ...page.items] } : page) })
 
 /** Adds a reply to all loaded threads that show the post which it answers. */
 export const addReply = (queries: QueryClient, reply: Post): void => {
@@ -75,13 +86,18 @@ export const findPost = (queries: QueryClient, id: string): Post | undefined => 
   let found: Post | undefined
   const note = (post: Post): Post => found = post
   // The change leaves every post as it is.
-  for (const [, holder] of queries.getQueriesData<Holder>({ queryKey: ["posts"] })) {
-    if (holder !== undefined) changedHolder(holder, id, note)
+  for (const [, holder] of queries.getQueriesData<Holder | null>({ queryKey: ["posts"] })) {
+    if (holder) changedHolder(holder, (post) => post.id === id, note)
     if (found !== undefined) return found
   }
   return undefined
 }
 
-/** Replaces a timeline that is loaded by newer posts. Older ones load again from there, so nothing between is missing. */
-export const startWith = (queries: QueryClient, queryKey: ReadonlyArray<unknown>, posts: Array<Post>): void =>
-  void queries.setQueryData<Timeline>(queryKey, { pages: [{ items: posts, next: { max_id: posts.at(-1)!.id } }], pageParams: [undefined] })
+/** Replaces the posts of a timeline. Older ones load from the last of them on, so nothing is missing. */
+export const startWith = (queries: QueryClient, name: TimelineName, posts: Array<Post>): void => {
+  const queryKey = ["posts", name]
+  const last = posts.at(-1)
+  // A page that is loading would bring the earlier posts back.
+  void queries.cancelQueries({ queryKey, exact: true })
+  queries.setQueryData<Timeline>(queryKey, { pages: [{ items: posts, next: last && { max_id: last.id } }], pageParams: [undefined] })
+}

@@ -7,26 +7,42 @@ import type { Api, Post } from "./Api.ts"
 import { type Cursor, type Page, readPage } from "./pages.ts"
 import { readRelationship } from "./relationships.ts"
 
-/** A timeline that the app can show. */
-export type TimelineName =
-  | { readonly kind: "home" | "public" | "favourites" | "bookmarks" | "popular" }
+type Source =
+  | { readonly kind: "home" | "public" | "favourites" | "bookmarks" | "popular" | "community" }
+  | { readonly kind: "search"; readonly text: string; readonly below: string }
   | { readonly kind: "tag"; readonly tag: string }
   | { readonly kind: "list"; readonly id: string }
   | { readonly kind: "account"; readonly id: string; readonly show: "posts" | "replies" | "media" }
 
-const readTimeline = (api: Api, name: TimelineName, cursor: Cursor | undefined): Promise<Page<Post>> => {
+/** A timeline that the app can show. `navigation/visit.ts` explains `visit`. */
+export type TimelineName = Source & { readonly visit?: string | undefined }
+
+export const home = { kind: "home" } as const
+
+/** Posts in a full page. The app looks through home and saved posts, so their pages are as large as the API allows. */
+export const pageSizeOf = ({ kind }: Pick<TimelineName, "kind">): number => kind === "home" || kind === "bookmarks" || kind === "favourites" ? 40 : 20
+
+/** Reads one page. Without a cursor, it has the newest posts. */
+export const readTimeline = (api: Api, name: TimelineName, cursor: Cursor | undefined): Promise<Page<Post>> => {
   const { timelines } = api.v1
   switch (name.kind) {
     case "home":
-      return readPage(timelines.home.list.$raw, cursor)
+      return readPage(timelines.home.list.$raw, cursor, pageSizeOf(name))
     case "public":
       return readPage(timelines.public.list.$raw, cursor)
     case "popular":
       return readPage(api.v1.trends.statuses.list.$raw, cursor)
+    case "community":
+      return readPage(api.x.trends.community.list.$raw, cursor)
+    case "search":
+      return readPage(async (params) => {
+        const { data, headers } = await api.v2.search.list.$raw({ q: name.text, type: "statuses", ...params })
+        return { data: data.statuses, headers }
+      }, cursor ?? { max_id: name.below })
     case "favourites":
-      return readPage(api.v1.favourites.list.$raw, cursor)
+      return readPage(api.v1.favourites.list.$raw, cursor, pageSizeOf(name))
     case "bookmarks":
-      return readPage(api.v1.bookmarks.list.$raw, cursor)
+      return readPage(api.v1.bookmarks.list.$raw, cursor, pageSizeOf(name))
     case "tag":
       return readPage(timelines.tag.$select(encodeURIComponent(name.tag)).list.$raw, cursor)
     case "list":
@@ -38,15 +54,12 @@ const readTimeline = (api: Api, name: TimelineName, cursor: Cursor | undefined):
   }
 }
 
-/**
- * A timeline never loads itself again: new posts wait until the reader asks for them. `start` is the cursor of the first page; by default, it
- * has the newest posts.
- */
-export const timelineQuery = (api: Api, name: TimelineName, start?: Cursor) =>
+/** A timeline never loads itself again: new posts wait until the reader asks for them. */
+export const timelineQuery = (api: Api, name: TimelineName) =>
   infiniteQueryOptions({
     queryKey: ["posts", name],
     queryFn: ({ pageParam }) => readTimeline(api, name, pageParam),
-    initialPageParam: start,
+    initialPageParam: undefined as Cursor | undefined,
     getNextPageParam: (page) => page.next,
     staleTime: Infinity,
     structuralSharing: false
@@ -75,4 +88,4 @@ export const relationshipQuery = (api: Api, id: string) =>
 
 /** People, posts and hashtags that match a text. */
 export const searchQuery = (api: Api, text: string) =>
-  queryOptions({ queryKey: ["posts", "search", text], queryFn: async () => await api.v2.search.list({ q: text, limit: 20 }), enabled: text !== "" })
+  queryOptions({ queryKey: ["posts", "search", text], queryFn: async () => await api.v2.search.list({ q: text, limit: pageSizeOf({ kind: "search" }) }), enabled: text !== "" })

@@ -2,17 +2,20 @@
  * Shows the page of the current history entry. The last pages stay in memory, hidden, with their scroll position and focus. So going back is
  * immediate, and ends at the same line.
  */
+import { useQueryClient } from "@tanstack/react-query"
 import { Activity, createElement, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react"
 import { useMe } from "../account/accounts.ts"
+import type { TimelineName } from "../api/queries.ts"
 import { Guard } from "../parts/Late.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { logInPath } from "../posts/addresses.ts"
 import { findRoute, loadPage, type Match, pageOf } from "../routes.ts"
 import { useWords } from "../words/words.ts"
-import { type Entry, useEntry } from "./history.ts"
+import { type Entry, startPage, useEntry } from "./history.ts"
+import { VisitContext } from "./visit.ts"
 
-/** Maximum number of pages in memory. */
+/** Maximum number of pages in memory, besides the start page. */
 const pagesMax = 8
 
 /** Where the reader was on a page. */
@@ -51,8 +54,14 @@ const LoadedPage = ({ match, search }: { readonly match: Match; readonly search:
 /** Returns the entries whose pages stay in memory: the current one, and those that were shown last. */
 const useRecent = (entry: Entry): ReadonlyArray<Entry> => {
   const [recent, setRecent] = useState([entry])
+  const queries = useQueryClient()
+  useEffect(() => {
+    // Timelines are unloaded with their pages.
+    const isGone = (name: Partial<TimelineName>): boolean => name.visit !== undefined && !recent.some(({ key }) => key === name.visit)
+    queries.removeQueries({ queryKey: ["posts"], predicate: ({ queryKey }) => isGone(queryKey[1] as Partial<TimelineName>) })
+  }, [queries, recent])
   if (recent[0]?.key === entry.key) return recent
-  const next = [entry, ...recent.filter(({ key }) => key !== entry.key)].slice(0, pagesMax)
+  const next = [entry, ...recent.filter(({ key }) => key !== entry.key)].filter((one, i) => i < pagesMax || one === startPage)
   setRecent(next)
   return next
 }
@@ -75,8 +84,6 @@ const usePlaces = (key: string): void => {
   }, [key])
 }
 
-const startPage: Entry = { key: "start", path: "/", search: "" }
-
 const isDialog = (entry: Entry): boolean => findRoute(entry.path)?.route.isDialog === true
 
 /** Returns the entry whose page fills the main column. Below a dialog, that is the page that was there before. */
@@ -91,6 +98,7 @@ export const Pages = ({ missing }: { readonly missing: ReactNode }): ReactNode =
   const current = useEntry()
   const entry = usePageBelow(current)
   const recent = useRecent(entry)
+  const [firstKey] = useState(entry.key)
   usePlaces(entry.key)
   useEffect(() => {
     history.scrollRestoration = "manual"
@@ -100,7 +108,9 @@ export const Pages = ({ missing }: { readonly missing: ReactNode }): ReactNode =
     const match = findRoute(path)
     return (
       <Activity key={key} mode={key === entry.key ? "visible" : "hidden"}>
-        {match === undefined ? missing : <Guard failed={<Failed onRetry={() => location.reload()} />}><LoadedPage match={match} search={search} /></Guard>}
+        <VisitContext value={key === firstKey ? undefined : key}>
+          {match === undefined ? missing : <Guard failed={<Failed onRetry={() => location.reload()} />}><LoadedPage match={match} search={search} /></Guard>}
+        </VisitContext>
       </Activity>
     )
   })

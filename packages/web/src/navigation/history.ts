@@ -3,6 +3,7 @@
  * new one with the same address.
  */
 import { useSyncExternalStore } from "react"
+import { randomKey } from "../randomKey.ts"
 
 export interface Entry {
   readonly key: string
@@ -20,12 +21,18 @@ interface State {
 const keyOf = (): string => {
   const state = history.state as State | null
   if (state !== null) return state.key
-  const key = crypto.randomUUID()
+  const key = randomKey()
   history.replaceState({ key, isFirst: true } satisfies State, "")
   return key
 }
 
-const read = (): Entry => ({ key: keyOf(), path: location.pathname, search: location.search })
+/** All visits of the start page are one page, so that the link to home also returns to the reader's place. */
+export const startPage: Entry = { key: "start", path: "/", search: "" }
+
+const read = (): Entry => {
+  const key = keyOf()
+  return location.pathname === startPage.path ? startPage : { key, path: location.pathname, search: location.search }
+}
 
 let entry: Entry | undefined
 const listeners = new Set<() => void>()
@@ -49,7 +56,7 @@ const subscribe = (listener: () => void): () => void => {
 /** Opens a page of the app. With `replace`, going back skips the page before. */
 export const navigate = (address: string, { replace = false } = {}): void => {
   const isFirst = replace && (history.state as State | null)?.isFirst === true
-  const state: State = { key: crypto.randomUUID(), isFirst }
+  const state: State = { key: randomKey(), isFirst }
   if (replace) history.replaceState(state, "", address)
   else history.pushState(state, "", address)
   update()

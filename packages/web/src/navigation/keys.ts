@@ -40,7 +40,9 @@ const actions: Readonly<Record<string, () => void>> = {
   b: () => press(".action-repost"),
   r: () => press(".action-reply"),
   n: () => navigate("/write"),
-  "/": () => navigate("/search")
+  ".": () => [...document.querySelectorAll<HTMLElement>(".new-posts button")].find((button) => button.checkVisibility())?.click(),
+  "/": () => navigate("/search"),
+  "?": () => navigate("/shortcuts")
 }
 
 /** Menus and dialogs have their own keys. */

@@ -28,7 +28,7 @@ export const handleLinks = (): () => void => {
     if (address === undefined) return
     event.preventDefault()
     if (address !== location.pathname + location.search) navigate(address)
-    else window.scrollTo({ top: 0, behavior: "smooth" })
+    else window.scrollTo({ top: 0 })
   }
   document.addEventListener("click", onClick)
   return () => document.removeEventListener("click", onClick)

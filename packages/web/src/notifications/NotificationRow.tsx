@@ -3,6 +3,7 @@ import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
+import { wasDeleted } from "../api/cache.ts"
 import { postQuery } from "../api/queries.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Icon, type IconName } from "../parts/Icon.tsx"
@@ -48,7 +49,7 @@ const Excerpt = ({ post }: { readonly post: Post }): ReactNode => {
 }
 
 const usePost = (group: Group): Post | undefined =>
-  useQuery({ ...postQuery(useApi(), group.postId ?? ""), enabled: group.postId !== undefined, staleTime: Infinity }).data
+  useQuery({ ...postQuery(useApi(), group.postId ?? ""), enabled: () => group.postId !== undefined && !wasDeleted({ id: group.postId }), staleTime: Infinity }).data
 
 /** Likes, reposts and follows: small, since the people are the news. */
 const Summary = ({ group }: { readonly group: Group }): ReactNode => {

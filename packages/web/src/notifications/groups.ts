@@ -2,6 +2,7 @@
 import type { InfiniteData } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import type { Account } from "../api/Api.ts"
+import { isNewer } from "../api/ids.ts"
 import type { Page } from "../api/pages.ts"
 
 export type Kind = "favourite" | "reblog" | "follow" | "follow_request" | "mention" | "update" | "status" | "poll"
@@ -40,12 +41,10 @@ export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNo
   })
 }
 
-/** Whether one id is newer than another. Ids are decimal numbers without leading zeros. */
-export const isNewer = (id: string, than: string): boolean => id.length === than.length ? id > than : id.length > than.length
-
 /** Counts the groups of the newest page that the list does not have yet, or that have grown. */
 export const freshCount = ({ pages }: GroupPages, newest: Page<Group>): number => {
-  const known = new Map(pages.flatMap(({ items }) => items.map((group) => [group.id, group.newestId])))
+  // A group can continue on a later page. Its first appearance has the newest id.
+  const known = new Map(pages.toReversed().flatMap(({ items }) => items.map((group) => [group.id, group.newestId])))
   return newest.items.filter(({ id, newestId }) => isNewer(newestId, known.get(id) ?? "")).length
 }
 

@@ -11,8 +11,11 @@ const subscribe = (listener: () => void): () => void => {
   }
 }
 
+/** Whether the browser has a network. */
+export const useOnline = (): boolean => useSyncExternalStore(subscribe, () => navigator.onLine, () => true)
+
 export const OfflineNote = (): ReactNode => {
   const words = useWords()
-  const isOnline = useSyncExternalStore(subscribe, () => navigator.onLine, () => true)
+  const isOnline = useOnline()
   return !isOnline && <output className="offline">{words.offline}</output>
 }

@@ -16,18 +16,18 @@ const openCache = (name: string): Promise<Cache> => worker.caches.open(name)
 
 const store = async (name: string, key: string, answer: Response): Promise<void> => {
   const cache = await openCache(name)
-  await cache.delete(key)
   await cache.put(key, answer)
   const keys = await cache.keys()
   await Promise.all(keys.slice(0, Math.max(0, keys.length - entriesMax[name]!)).map((old) => cache.delete(old)))
 }
 
 /** Returns the stored answer, or loads and stores it. For files that never change. */
-const storedFirst = async (name: string, request: Request): Promise<Response> => {
+const storedFirst = async (name: string, event: FetchEvent): Promise<Response> => {
+  const { request } = event
   const known = await (await openCache(name)).match(request.url)
   if (known !== undefined) return known
   const answer = await fetch(request)
-  if (answer.ok) await store(name, request.url, answer.clone())
+  if (answer.ok) event.waitUntil(store(name, request.url, answer.clone()))
   return answer
 }
 
@@ -42,10 +42,11 @@ const keyOf = async (request: Request): Promise<string> => {
 }
 
 /** Returns the answer from the network. Without one, returns the stored copy. */
-const networkFirst = async (name: string, request: Request, key: string): Promise<Response> => {
+const networkFirst = async (name: string, event: FetchEvent, key: string): Promise<Response> => {
   try {
-    const answer = await fetch(request)
-    if (answer.ok) await store(name, key, answer.clone())
+    const answer = await fetch(event.request)
+    // The reader does not wait for the copy, and a full disk fails no request.
+    if (answer.ok) event.waitUntil(store(name, key, answer.clone()))
     return answer
   } catch (error) {
     const known = await (await openCache(name)).match(key)
@@ -57,15 +58,16 @@ const networkFirst = async (name: string, request: Request, key: string): Promis
 /** The app's start page works for every path, since the app itself chooses what to show. */
 const startPage = "/"
 
-const answerTo = (request: Request): Promise<Response> | undefined => {
+const answerTo = (event: FetchEvent): Promise<Response> | undefined => {
+  const { request } = event
   const url = new URL(request.url)
   if (request.method !== "GET") return undefined
   if (request.mode === "navigate") {
-    return url.pathname === startPage ? networkFirst(caches.pages, request, startPage) : fetch(request).catch(async () => await (await openCache(caches.pages)).match(startPage) ?? Response.error())
+    return url.pathname === startPage ? networkFirst(caches.pages, event, startPage) : fetch(request).catch(async () => await (await openCache(caches.pages)).match(startPage) ?? Response.error())
   }
-  if (url.origin === location.origin && url.pathname.startsWith("/assets/")) return storedFirst(caches.files, request)
-  if (url.origin === location.origin && url.pathname.startsWith("/api/")) return keyOf(request).then((key) => networkFirst(caches.answers, request, key))
-  return request.destination === "image" && url.pathname.startsWith("/media/") ? storedFirst(caches.pictures, request) : undefined
+  if (url.origin === location.origin && url.pathname.startsWith("/assets/")) return storedFirst(caches.files, event)
+  if (url.origin === location.origin && url.pathname.startsWith("/api/")) return keyOf(request).then((key) => networkFirst(caches.answers, event, key))
+  return request.destination === "image" && url.pathname.startsWith("/media/") ? storedFirst(caches.pictures, event) : undefined
 }
 
 worker.addEventListener("install", (event) => {
@@ -76,6 +78,6 @@ worker.addEventListener("install", (event) => {
 worker.addEventListener("activate", (event) => event.waitUntil(worker.clients.claim()))
 
 worker.addEventListener("fetch", (event) => {
-  const answer = answerTo(event.request)
+  const answer = answerTo(event)
   if (answer !== undefined) event.respondWith(answer)
 })

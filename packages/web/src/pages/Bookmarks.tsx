@@ -2,7 +2,7 @@
 import type { ReactNode } from "react"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
-import { Timeline } from "../timelines/Timeline.tsx"
+import { SavedPosts } from "../timelines/SavedPosts.tsx"
 import { useWords } from "../words/words.ts"
 
 export default function BookmarksPage(): ReactNode {
@@ -10,7 +10,7 @@ export default function BookmarksPage(): ReactNode {
   return (
     <>
       <PageHeader title={words.bookmarks} />
-      <Timeline name={{ kind: "bookmarks" }} empty={<Empty title={words.bookmarksEmpty}><p>{words.bookmarksEmptyHint}</p></Empty>} />
+      <SavedPosts kind="bookmarks" empty={<Empty title={words.bookmarksEmpty}><p>{words.bookmarksEmptyHint}</p></Empty>} />
     </>
   )
 }

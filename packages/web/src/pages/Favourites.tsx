@@ -2,7 +2,7 @@
 import type { ReactNode } from "react"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
-import { Timeline } from "../timelines/Timeline.tsx"
+import { SavedPosts } from "../timelines/SavedPosts.tsx"
 import { useWords } from "../words/words.ts"
 
 export default function FavouritesPage(): ReactNode {
@@ -10,7 +10,7 @@ export default function FavouritesPage(): ReactNode {
   return (
     <>
       <PageHeader title={words.favourites} />
-      <Timeline name={{ kind: "favourites" }} empty={<Empty title={words.favouritesEmpty}></Empty>} />
+      <SavedPosts kind="favourites" empty={<Empty title={words.favouritesEmpty}><a className="button" href="/explore">{words.explore}</a></Empty>} />
     </>
   )
 }

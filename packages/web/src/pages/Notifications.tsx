@@ -3,8 +3,9 @@ import "../styles/notifications.css"
 import { useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
+import { isNewer } from "../api/ids.ts"
 import { notificationPolicyQuery, notificationsQuery, readMarkerQuery, type Show, shows, unreadQuery } from "../api/notificationQueries.ts"
-import { type GroupPages, isNewer } from "../notifications/groups.ts"
+import type { GroupPages } from "../notifications/groups.ts"
 import { NotificationRow } from "../notifications/NotificationRow.tsx"
 import { useFresh } from "../notifications/useFresh.ts"
 import { Icon } from "../parts/Icon.tsx"
@@ -51,7 +52,7 @@ const Loaded = ({ list, marker, show }: { readonly list: GroupPages; readonly ma
   }
   return (
     <>
-      {count > 0 && <button type="button" className="new-posts" onClick={toTop}>{words.notified.fresh}</button>}
+      {count > 0 && <div className="new-posts"><button type="button" onClick={toTop}>{words.notified.fresh}</button></div>}
       <PagedList query={query} empty={<Empty title={words.notified.emptyTitle}><p>{words.notified.empty[show]}</p><a className="button" href="/write">{words.notified.firstPost}</a></Empty>}>
         {(group) => <NotificationRow key={group.id} group={group} isUnread={isNewer(group.newestId, readUntil)} />}
       </PagedList>

@@ -1,6 +1,6 @@
 /** The newest public posts of everybody. */
 import type { ReactNode } from "react"
-import { PageHeader } from "../parts/PageHeader.tsx"
+import { ExploreHeader } from "../explore/ExploreHeader.tsx"
 import { Empty } from "../parts/States.tsx"
 import { Timeline } from "../timelines/Timeline.tsx"
 import { useWords } from "../words/words.ts"
@@ -9,7 +9,7 @@ export default function PublicPage(): ReactNode {
   const words = useWords()
   return (
     <>
-      <PageHeader title={words.explore} />
+      <ExploreHeader current="/public" />
       <Timeline name={{ kind: "public" }} empty={<Empty title={words.publicEmpty} />} />
     </>
   )

@@ -1,14 +1,21 @@
-/** Search for people, posts and hashtags. */
+/** Search for people, posts and hashtags. Before a search, the page shows what is popular. */
 import { useQuery } from "@tanstack/react-query"
-import type { ReactNode, SubmitEvent } from "react"
+import { type ReactNode, type SubmitEvent, useEffect, useRef } from "react"
+import { useMe } from "../account/accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { searchQuery } from "../api/queries.ts"
+import { pageSizeOf, searchQuery } from "../api/queries.ts"
+import { SearchTips } from "../explore/SearchTips.tsx"
+import { Trends } from "../explore/Trends.tsx"
 import { navigate } from "../navigation/history.ts"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { PersonRow } from "../people/PersonRow.tsx"
+import { WhoToFollow } from "../people/Suggestions.tsx"
+import { logInPath } from "../posts/addresses.ts"
 import { PostView } from "../posts/PostView.tsx"
 import type { PageProps } from "../routes.ts"
+import { Popular } from "../timelines/Popular.tsx"
+import { Timeline } from "../timelines/Timeline.tsx"
 import { useWords } from "../words/words.ts"
 
 const Results = ({ text }: { readonly text: string }): ReactNode => {
@@ -24,6 +31,7 @@ const Results = ({ text }: { readonly text: string }): ReactNode => {
         <section><h2 className="section-title">{words.hashtags}</h2><ul className="tag-list">{hashtags.map(({ name }) => <li key={name}><a href={`/tags/${encodeURIComponent(name)}`} dir="auto">#{name}</a></li>)}</ul></section>
       )}
       {statuses.length > 0 && <section><h2 className="section-title">{words.posts}</h2>{statuses.map((post) => <PostView key={post.id} post={post} />)}</section>}
+      {statuses.length === pageSizeOf({ kind: "search" }) && <Timeline name={{ kind: "search", text, below: statuses.at(-1)!.id }} empty={null} />}
     </>
   )
 }
@@ -31,6 +39,12 @@ const Results = ({ text }: { readonly text: string }): ReactNode => {
 export default function SearchPage({ query }: PageProps): ReactNode {
   const words = useWords()
   const text = (query.get("q") ?? "").trim()
+  const me = useMe()
+  const field = useRef<HTMLInputElement>(null)
+  useEffect(() => {
+    // On a phone, the keyboard would cover the trends.
+    if (text === "" && !matchMedia("(pointer: coarse)").matches) field.current!.focus({ preventScroll: true })
+  }, [text])
   const search = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const q = String(new FormData(event.currentTarget).get("q"))
@@ -41,10 +55,11 @@ export default function SearchPage({ query }: PageProps): ReactNode {
       <PageHeader title={words.search} />
       <search>
         <form className="search-form" action="/search" onSubmit={search}>
-          <input type="search" name="q" className="input" defaultValue={text} aria-label={words.searchFor} placeholder={words.searchFor} />
+          <input ref={field} type="search" name="q" className="input" defaultValue={text} aria-label={words.searchFor} placeholder={words.searchFor} />
         </form>
       </search>
-      {text !== "" && <Results text={text} />}
+      {me === undefined ? <p className="search-tips"><a href={logInPath(`/search?${query}`)}>{words.logInToSearch}</a></p> : <SearchTips />}
+      {text === "" ? <><Trends />{me !== undefined && <WhoToFollow />}<Popular /></> : <Results text={text} />}
     </>
   )
 }

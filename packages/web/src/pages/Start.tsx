@@ -1,13 +1,13 @@
 /** The page at the server's address: the home timeline, or for visitors what the server is and what people talk about. */
 import { useQuery } from "@tanstack/react-query"
-import type { ReactNode } from "react"
+import { type ReactNode, useEffect } from "react"
 import { useMe } from "../account/accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/queries.ts"
 import { PageHeader } from "../parts/PageHeader.tsx"
-import { Empty } from "../parts/States.tsx"
+import { setTitle } from "../parts/title.ts"
 import { HomeTimeline } from "../timelines/HomeTimeline.tsx"
-import { Timeline } from "../timelines/Timeline.tsx"
+import { Popular } from "../timelines/Popular.tsx"
 import { useWords } from "../words/words.ts"
 
 const Home = (): ReactNode => {
@@ -23,18 +23,19 @@ const Home = (): ReactNode => {
 const Welcome = (): ReactNode => {
   const words = useWords()
   const { data: instance } = useQuery(instanceQuery(useApi()))
+  const title = instance?.title ?? ""
+  useEffect(() => setTitle(title), [title])
   return (
     <>
       <section className="welcome">
-        <h1>{words.welcome(instance?.title ?? "")}</h1>
+        <h1>{words.welcome(title)}</h1>
         <p>{instance?.description}</p>
         <p className="welcome-actions">
           {instance?.registrations.enabled === true && <a className="button button-main" href="/sign-up">{words.signUp}</a>}
           <a className="button" href="/log-in">{words.logIn}</a>
         </p>
       </section>
-      <h2 className="section-title">{words.popular}</h2>
-      <Timeline name={{ kind: "popular" }} empty={<Empty title={words.publicEmpty} />} />
+      <Popular />
     </>
   )
 }

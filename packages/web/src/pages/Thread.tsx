@@ -1,8 +1,9 @@
 /** One post with everything before it and all replies, as a tree. */
-import { useQuery } from "@tanstack/react-query"
-import type { ReactNode } from "react"
+import { useQuery, useQueryClient } from "@tanstack/react-query"
+import { type ReactNode, useEffect, useRef } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
+import { findPost } from "../api/cache.ts"
 import { postQuery, threadQuery } from "../api/queries.ts"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
@@ -20,26 +21,43 @@ const Replies = ({ replies }: { readonly replies: ReadonlyArray<Reply> }): React
     </ol>
   )
 
-/** Returns what stands above and below a post in its thread. */
-const useThread = (post: Post): { readonly above: ReactNode; readonly below: ReactNode } => {
-  const words = useWords()
-  const { data, isError, refetch } = useQuery(threadQuery(useApi(), post.id))
-  if (data === undefined) return { above: null, below: isError ? <Failed onRetry={() => void refetch()} /> : <Loading /> }
-  const replies = treeOf(post, data.descendants)
-  return {
-    above: data.ancestors.length > 0 && <div className="ancestors">{data.ancestors.map((one) => <PostView key={one.id} post={one} />)}</div>,
-    below: replies.length > 0 ? <Replies replies={replies} /> : <Empty title={words.noReplies} />
-  }
+/** The post that the page is about. If earlier posts push it off the screen, the page opens at it. */
+const MainPost = ({ post }: { readonly post: Post }): ReactNode => {
+  const frame = useRef<HTMLDivElement>(null)
+  const hasOpened = useRef(false)
+  useEffect(() => {
+    // Effects run again when the reader comes back.
+    if (!hasOpened.current && post.inReplyToId) frame.current!.firstElementChild!.scrollIntoView({ block: "nearest" })
+    hasOpened.current = true
+  }, [post.inReplyToId])
+  return <div ref={frame}><PostView post={post} isMain /></div>
 }
 
 const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
-  const { above, below } = useThread(post)
-  return <>{above}<PostView post={post} isMain />{below}</>
+  const words = useWords()
+  const { data, isError, refetch } = useQuery(threadQuery(useApi(), post.id))
+  // A reply waits for the posts above it, which would push it down.
+  if (data === undefined && !isError && post.inReplyToId) return <Loading />
+  const { ancestors = [], descendants = [] } = data ?? {}
+  const lacksEarlier = data !== undefined && [...ancestors, post].some(({ inReplyToId }, i) => inReplyToId && inReplyToId !== ancestors[i - 1]?.id)
+  return (
+    <>
+      {lacksEarlier && <p className="thread-gap">{words.earlierMissing}</p>}
+      <div className="ancestors">{ancestors.map((one) => <PostView key={one.id} post={one} />)}</div>
+      <MainPost post={post} />
+      <Replies replies={treeOf(post, descendants)} />
+      {data === undefined && (isError ? <Failed onRetry={() => void refetch()} /> : <Loading />)}
+      {data?.descendants.length === 0 && <Empty title={words.noReplies} />}
+    </>
+  )
 }
 
 export default function ThreadPage({ params }: PageProps): ReactNode {
   const words = useWords()
-  const { data, error, refetch } = useQuery(postQuery(useApi(), params["id"]!))
+  const queries = useQueryClient()
+  const id = params["id"]!
+  // A post from a loaded list shows at once, also offline.
+  const { data = findPost(queries, id), error, refetch } = useQuery(postQuery(useApi(), id))
   if (isMissing(error)) return <Missing />
   return (
     <>

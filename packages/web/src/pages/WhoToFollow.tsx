@@ -1,10 +1,8 @@
-/** People to follow. */
+/** People whom the reader may want to follow. */
 import type { ReactNode } from "react"
-import { PageHeader } from "../parts/PageHeader.tsx"
+import { ExploreHeader } from "../explore/ExploreHeader.tsx"
 import { Suggestions } from "../people/Suggestions.tsx"
-import { useWords } from "../words/words.ts"
 
 export default function WhoToFollowPage(): ReactNode {
-  const words = useWords()
-  return <><PageHeader title={words.relations.suggestions} hasBack /><Suggestions /></>
+  return <><ExploreHeader current="/people" /><Suggestions /></>
 }

@@ -3,6 +3,7 @@ import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query
 import { type ReactElement, type ReactNode, type Ref, useCallback, useEffect, useRef } from "react"
 import { WindowVirtualizer, type WindowVirtualizerHandle } from "virtua"
 import type { Page } from "../api/pages.ts"
+import { useOnline } from "../offline/OfflineNote.tsx"
 import { isServer } from "../platform.ts"
 import { useWords } from "../words/words.ts"
 import { Failed, Loading } from "./States.tsx"
@@ -11,8 +12,9 @@ interface LongListProps<T> {
   readonly items: ReadonlyArray<T>
   /** Renders an item. The element needs a key. */
   readonly children: (item: T, index: number) => ReactElement
-  /** Called when the end of the list comes near. Undefined at the end. */
-  readonly onNearEnd: (() => void) | undefined
+  /** Whether the last change of `items` was above the screen. The list then scrolls by as much. */
+  readonly shift?: boolean
+  readonly onScroll?: () => void
   readonly onScrollEnd?: () => void
   readonly ref?: Ref<WindowVirtualizerHandle>
 }
@@ -31,17 +33,25 @@ const EndMarker = ({ onNear }: { readonly onNear: () => void }): ReactNode => {
   return <div ref={marker} />
 }
 
-/** Items that are rendered before the list knows the size of the screen. */
-const firstCount = 8
+export const LongList = <T,>({ children, items, ...more }: LongListProps<T>): ReactNode =>
+  isServer ? items.map(children) : <WindowVirtualizer data={items} bufferSize={800} {...more}>{children}</WindowVirtualizer>
 
-export const LongList = <T,>({ children, items, onNearEnd, ...more }: LongListProps<T>): ReactNode => {
-  if (isServer) return items.map(children)
-  return (
-    <>
-      <WindowVirtualizer data={items} ssrCount={Math.min(firstCount, items.length)} bufferSize={800} {...more}>{children}</WindowVirtualizer>
-      {onNearEnd && <EndMarker onNear={onNearEnd} />}
-    </>
-  )
+/** Stands below a list: loads the next page, or says that this failed, or that the list ends. */
+export const ListEnd = ({ query }: { readonly query: UseInfiniteQueryResult }): ReactNode => {
+  const words = useWords()
+  const isOnline = useOnline()
+  const { dataUpdatedAt, fetchNextPage, hasNextPage, isFetchingNextPage, isFetchNextPageError } = query
+  const loadMore = useCallback(() => void fetchNextPage({ cancelRefetch: false }), [fetchNextPage])
+  useEffect(() => {
+    if (!isFetchNextPageError) return
+    window.addEventListener("online", loadMore)
+    return () => window.removeEventListener("online", loadMore)
+  }, [isFetchNextPageError, loadMore])
+  if (!hasNextPage) return <p className="list-end">{words.endOfList}</p>
+  if (isFetchingNextPage) return <p className="list-end">{words.loading}</p>
+  if (isFetchNextPageError) return isOnline && <Failed onRetry={loadMore} />
+  // After a short page the end is still near. Only a new marker reports that.
+  return <EndMarker key={dataUpdatedAt} onNear={loadMore} />
 }
 
 interface PagedListProps<T> {
@@ -53,17 +63,8 @@ interface PagedListProps<T> {
 
 /** A list that loads page by page, with all its states. */
 export const PagedList = <T,>({ children, empty, query }: PagedListProps<T>): ReactNode => {
-  const words = useWords()
-  const { data, fetchNextPage, hasNextPage, isError, isFetchNextPageError, refetch } = query
-  const loadMore = useCallback(() => void fetchNextPage({ cancelRefetch: false }), [fetchNextPage])
+  const { data, hasNextPage, isError, refetch } = query
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
   const items = data.pages.flatMap((page) => page.items)
-  if (items.length === 0 && !hasNextPage) return empty
-  return (
-    <>
-      <LongList items={items} onNearEnd={hasNextPage && !isFetchNextPageError ? loadMore : undefined}>{children}</LongList>
-      {isFetchNextPageError && <Failed onRetry={loadMore} />}
-      {!hasNextPage && <p className="list-end">{words.endOfList}</p>}
-    </>
-  )
+  return items.length === 0 && !hasNextPage ? empty : <><LongList items={items}>{children}</LongList><ListEnd query={query} /></>
 }

@@ -19,6 +19,8 @@ const tick = (): void => {
 
 const subscribe = (listener: () => void): () => void => {
   listeners.add(listener)
+  document.addEventListener("visibilitychange", tick)
+  if (timer === undefined) now = Date.now()
   timer ??= setInterval(tick, tickMillis)
   return () => {
     listeners.delete(listener)

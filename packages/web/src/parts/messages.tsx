@@ -21,10 +21,10 @@ const update = (next: ReadonlyArray<Message>): void => {
 
 const dismiss = (id: number): void => update(messages.filter((message) => message.id !== id))
 
-/** Shows a message. Returns a function that removes it early. */
+/** Shows a message, in place of one with the same text. Returns a function that removes it early. */
 export const say = (text: string, action?: Message["action"]): () => void => {
   const id = ++count
-  update([...messages, { id, text, ...(action === undefined ? {} : { action }) }])
+  update([...messages.filter((message) => message.text !== text), { id, text, ...(action === undefined ? {} : { action }) }])
   const timer = setTimeout(() => dismiss(id), visibleMillis)
   return () => {
     clearTimeout(timer)

@@ -6,6 +6,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { tagQuery } from "../api/listQueries.ts"
 import { say } from "../parts/messages.tsx"
 import { logInPath } from "../posts/addresses.ts"
+import { catchUpWithFollow } from "../timelines/catchUp.ts"
 import { useWords } from "../words/words.ts"
 
 const Known = ({ tag }: { readonly tag: string }): ReactNode => {
@@ -20,7 +21,10 @@ const Known = ({ tag }: { readonly tag: string }): ReactNode => {
     queries.setQueryData(query.queryKey, { ...data, following: !isOn })
     const target = api.v1.tags.$select(encodeURIComponent(tag))
     const sent = isOn ? target.unfollow() : target.follow()
-    sent.then(() => queries.invalidateQueries({ queryKey: ["followed-tags"] }), () => {
+    sent.then(() => {
+      void queries.invalidateQueries({ queryKey: ["followed-tags"] })
+      catchUpWithFollow(api, queries)
+    }, () => {
       queries.setQueryData(query.queryKey, data)
       say(words.notDone)
     })

@@ -56,19 +56,19 @@ export const Suggestions = (): ReactNode => {
   const { data, dismiss, isError, refetch } = useSuggestions()
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
   if (data.length === 0) return <Empty title={relations.noSuggestions}>{relations.suggestionsHint}</Empty>
-  return <section aria-label={relations.suggestions}>{data.map((suggestion) => <Row key={suggestion.account.id} suggestion={suggestion} onDismiss={dismiss} />)}</section>
+  return <section className="who-to-follow" aria-label={relations.suggestions}>{data.map((suggestion) => <Row key={suggestion.account.id} suggestion={suggestion} onDismiss={dismiss} />)}</section>
 }
 
-/** The first few, beside a timeline. */
+/** The first few, beside or above a timeline. */
 export const WhoToFollow = (): ReactNode => {
   const { relations } = useWords()
   const { data = [], dismiss } = useSuggestions()
   if (data.length === 0) return null
   return (
     <section className="who-to-follow">
-      <h2>{relations.suggestions}</h2>
+      <h2 className="section-title">{relations.suggestions}</h2>
       {data.slice(0, shortLength).map((suggestion) => <Row key={suggestion.account.id} suggestion={suggestion} onDismiss={dismiss} />)}
-      <a href="/people">{relations.moreSuggestions}</a>
+      <a className="section-more" href="/people">{relations.moreSuggestions}</a>
     </section>
   )
 }

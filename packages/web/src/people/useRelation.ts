@@ -2,8 +2,10 @@
 import { useQueryClient } from "@tanstack/react-query"
 import type { Account, Api, Relationship } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { relationshipQuery } from "../api/queries.ts"
+import { removeAuthor } from "../api/cache.ts"
+import { home, relationshipQuery } from "../api/queries.ts"
 import { say } from "../parts/messages.tsx"
+import { catchUpWithFollow } from "../timelines/catchUp.ts"
 import { useWords } from "../words/words.ts"
 
 type Target = ReturnType<Api["v1"]["accounts"]["$select"]>
@@ -21,6 +23,11 @@ export const useChangeRelation = (account: Pick<Account, "id">): ChangeRelation 
     if (before !== undefined) queries.setQueryData(queryKey, { ...before, ...expected })
     send(api.v1.accounts.$select(account.id)).then((now) => {
       queries.setQueryData(queryKey, now)
+      if (expected.blocking === true || expected.muting === true) removeAuthor(queries, account.id)
+      else if (expected.following === false) removeAuthor(queries, account.id, home)
+      else if (expected.following === true || expected.muting === false) catchUpWithFollow(api, queries)
+      // The numbers of followers may have changed.
+      void queries.invalidateQueries({ queryKey: ["account"] })
       onDone?.()
     }, () => {
       if (before !== undefined) queries.setQueryData(queryKey, before)

@@ -31,7 +31,8 @@ export default function PictureViewer({ first, onClose, pictures }: PictureViewe
   }
   return (
     <dialog ref={dialog} className="viewer" aria-label={words.media} onClose={onClose} onKeyDown={onKeyDown}>
-      <div ref={strip} className="viewer-strip">
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must reach what scrolls */}
+      <div ref={strip} className="viewer-strip" tabIndex={0}>
         {pictures.map((picture) => (
           <figure key={picture.id}>
             <img src={picture.url ?? ""} alt={picture.description || words.picture} />

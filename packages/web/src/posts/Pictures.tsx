@@ -1,8 +1,9 @@
 /** The pictures of a post, in a grid. Each has its proportions before it loads, so that nothing moves. */
-import { lazy, type ReactNode, useState } from "react"
+import { type CSSProperties, lazy, type ReactNode, useState } from "react"
 import type { Picture, Post } from "../api/Api.ts"
 import { wantsStillPictures } from "../appearance.ts"
 import { Late } from "../parts/Late.tsx"
+import { isServer } from "../platform.ts"
 import { useWords } from "../words/words.ts"
 import { StillPicture } from "./StillPicture.tsx"
 
@@ -16,6 +17,12 @@ const movingEnding = ".webp"
 const sizeOf = ({ meta }: Picture): { readonly width: number; readonly height: number } => {
   const original = (meta as { readonly original?: { readonly width?: number; readonly height?: number } } | null)?.original
   return { width: original?.width ?? 16, height: original?.height ?? 9 }
+}
+
+/** Keeps the author's focal point visible when the picture is cut. Pages from the server may have no style attributes. */
+const positionOf = ({ meta }: Picture): CSSProperties | undefined => {
+  const focus = (meta as { readonly focus?: { readonly x: number; readonly y: number } } | null)?.focus
+  return isServer || !focus ? undefined : { objectPosition: `${(focus.x + 1) * 50}% ${(1 - focus.y) * 50}%` }
 }
 
 const Viewer = lazy(() => import("./PictureViewer.tsx"))
@@ -39,7 +46,7 @@ const PictureLink = ({ isAlone, onOpen, picture }: PictureLinkProps): ReactNode 
       <svg viewBox={`0 0 ${Math.round(ratio * 1_000)} 1000`} aria-hidden="true" />
       {wantsStillPictures() && address.endsWith(movingEnding)
         ? <StillPicture address={address} description={description} />
-        : <img src={address} width={width} height={height} alt={description} loading="lazy" decoding="async" />}
+        : <img src={address} width={width} height={height} style={positionOf(picture)} alt={description} loading="lazy" decoding="async" />}
     </a>
   )
 }

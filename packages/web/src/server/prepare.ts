@@ -2,6 +2,7 @@
 import type { QueryClient } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
 import type { Account, Api, Post } from "../api/Api.ts"
+import { loadedPosts } from "../api/cache.ts"
 import { peopleQuery } from "../api/peopleQueries.ts"
 import { accountQuery, instanceQuery, pinnedQuery, postQuery, searchQuery, threadQuery, timelineQuery, trendingTagsQuery } from "../api/queries.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "../posts/addresses.ts"
@@ -99,9 +100,16 @@ const prepareTag = async ({ api, params, queries, server }: Context): Promise<Pr
 const plain = (path: string, title?: string) => ({ server }: Context): Prepared =>
   found({ title: title === undefined ? server.title : `${title} · ${server.title}`, description: server.description, canonical: server.publicUrl + path })
 
-const prepareStart = async (context: Context): Promise<Prepared> => {
-  await context.queries.prefetchInfiniteQuery(timelineQuery(context.api, { kind: "popular" }))
-  return plain("/")(context)
+/** Reads what `Popular.tsx` shows to visitors. */
+const readPopular = async ({ api, queries }: Context): Promise<void> => {
+  const popular = { kind: "popular" } as const
+  await queries.prefetchInfiniteQuery(timelineQuery(api, popular))
+  if (!loadedPosts(queries, popular)?.length) await queries.prefetchInfiniteQuery(timelineQuery(api, { kind: "public" }))
+}
+
+const preparePopular = (path: string, title?: string) => async (context: Context): Promise<Prepared> => {
+  await readPopular(context)
+  return plain(path, title)(context)
 }
 
 const preparePublic = async (context: Context): Promise<Prepared> => {
@@ -111,14 +119,15 @@ const preparePublic = async (context: Context): Promise<Prepared> => {
 
 const prepareSearch = async (context: Context): Promise<Prepared> => {
   const text = (context.query.get("q") ?? "").trim()
-  if (text !== "") await context.queries.prefetchQuery(searchQuery(context.api, text))
+  await (text === "" ? readPopular(context) : context.queries.prefetchQuery(searchQuery(context.api, text)))
   const { head } = plain("/search", "Search")(context)
   return found({ ...head, isHidden: true })
 }
 
 /** How to prepare each public page, by the name of its route. Others show only their frame until the app has started. */
 const pages: Readonly<Record<string, (context: Context) => Prepared | Promise<Prepared>>> = {
-  start: prepareStart,
+  start: preparePopular("/"),
+  explore: preparePopular("/explore", "Explore"),
   post: preparePost,
   edits: prepareEdits,
   profile: prepareProfile,

@@ -22,6 +22,8 @@ export const useShowOwn = (): (account: OwnAccount) => void => {
     queries.setQueryData(ownAccountQuery(api).queryKey, account)
     queries.setQueryData(accountQuery(api, account.acct).queryKey, account)
     add(account, me.token)
+    // The next post must have the new visibility.
+    void queries.resetQueries({ queryKey: ["preferences"] })
   }
 }
 

@@ -1,10 +1,11 @@
 /** The frame around every page: the menu, the main column, and on wide screens a column with search and trends. */
 import { useQuery } from "@tanstack/react-query"
-import type { ReactNode, SubmitEvent } from "react"
+import type { MouseEvent, ReactNode, SubmitEvent } from "react"
 import { AccountButton } from "../account/AccountButton.tsx"
 import { useMe } from "../account/accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { instanceQuery, trendingTagsQuery } from "../api/queries.ts"
+import { instanceQuery } from "../api/queries.ts"
+import { Trends } from "../explore/Trends.tsx"
 import { navigate } from "../navigation/history.ts"
 import { useUnread } from "../notifications/useUnread.ts"
 import { Icon, type IconName } from "../parts/Icon.tsx"
@@ -26,7 +27,7 @@ const item = (icon: IconName, label: string, path: string, isMain = false): Menu
 
 const visitorMenu = (words: Words): ReadonlyArray<MenuItem> => [
   item("house", words.home, "/", true),
-  item("compass", words.explore, "/public", true),
+  item("compass", words.explore, "/explore", true),
   item("search", words.search, "/search", true),
   item("user", words.logIn, "/log-in", true)
 ]
@@ -36,7 +37,7 @@ const memberMenu = (words: Words): ReadonlyArray<MenuItem> => [
   item("search", words.search, "/search", true),
   item("bell", words.notifications, notificationsPath, true),
   item("envelope", words.conversations.title, "/conversations"),
-  item("compass", words.explore, "/public"),
+  item("compass", words.explore, "/explore"),
   item("bookmark", words.bookmarks, "/bookmarks"),
   item("list", words.lists.title, "/lists"),
   item("gear", words.settings, "/settings")
@@ -56,7 +57,7 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
   const items = me === undefined ? visitorMenu(words) : memberMenu(words)
   return (
     <nav className="menu" aria-label={words.mainMenu}>
-      <a className="menu-title" href="/"><Logo /><span>{instance?.title}</span></a>
+      <a className="menu-title" href="/" aria-label={instance?.title ?? words.home}><Logo /><span>{instance?.title}</span></a>
       {items.map(({ icon, isMain, label, path: target }) => (
         <a key={target} className={isMain ? "menu-item" : "menu-item menu-item-wide"} href={target} aria-current={path === target ? "page" : undefined}>
           <Icon name={icon} /><span>{label}</span>{target === notificationsPath && <UnreadBadge />}
@@ -73,22 +74,6 @@ const Logo = (): ReactNode => (
   <svg className="logo" viewBox="0 0 32 32" aria-hidden="true"><path d="M5 27c0-9 1-20 11-20 5 0 7 3 8 6l6 3c-3 1.500-6 2-9 1.500C20 22 16 25 12 27Z" fill="currentColor" /><circle cx="18.500" cy="12.500" r="1.500" fill="var(--surface)" /></svg>
 )
 
-const Trends = (): ReactNode => {
-  const words = useWords()
-  const { data: tags = [] } = useQuery(trendingTagsQuery(useApi()))
-  if (tags.length === 0) return null
-  return (
-    <section>
-      <h2>{words.trending}</h2>
-      <ul className="trends">
-        {tags.map(({ history, name }) => (
-          <li key={name}><a href={`/tags/${encodeURIComponent(name)}`} dir="auto">#{name}</a><span className="quiet">{words.talking(Number(history?.[0]?.accounts ?? 0))}</span></li>
-        ))}
-      </ul>
-    </section>
-  )
-}
-
 const search = (event: SubmitEvent<HTMLFormElement>): void => {
   event.preventDefault()
   const q = String(new FormData(event.currentTarget).get("q")).trim()
@@ -104,9 +89,15 @@ const Aside = (): ReactNode => {
       <search><form action="/search" onSubmit={search}><input className="input" type="search" name="q" aria-label={words.searchFor} placeholder={words.search} /></form></search>
       {me !== undefined && <WhoToFollow />}
       <Trends />
-      <p className="quiet"><a href="/about">{words.about}</a></p>
+      <p className="aside-links"><a href="/about">{words.about}</a><a href="/shortcuts">{words.keys}</a></p>
     </aside>
   )
+}
+
+/** The link itself would add an entry to the history, and so open the page again. */
+const skipMenu = (event: MouseEvent): void => {
+  event.preventDefault()
+  document.getElementById("main")!.focus({ preventScroll: true })
 }
 
 /** `path` is the path of the current page. */
@@ -114,7 +105,7 @@ export const Shell = ({ children, path }: { readonly children: ReactNode; readon
   const words = useWords()
   return (
     <div className="shell">
-      <a className="skip" href="#main">{words.skipToContent}</a>
+      <a className="skip" href="#main" onClick={skipMenu}>{words.skipToContent}</a>
       <Menu path={path} />
       <main id="main" className="main" tabIndex={-1}>{children}</main>
       <Aside />

@@ -1,52 +1,55 @@
-/** Offers the posts that arrived since the timeline was loaded. After a longer absence, it also says which ones people talk about. */
+/** Offers the posts that wait above a timeline. The button lies over the page's title, so it moves and covers no post. */
 import { useQueryClient } from "@tanstack/react-query"
-import type { ReactNode } from "react"
-import type { Post } from "../api/Api.ts"
+import { type ReactNode, useEffect, useEffectEvent } from "react"
+import { useMe } from "../account/accounts.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { isNewer } from "../api/ids.ts"
 import type { TimelineName } from "../api/queries.ts"
-import { nameOf, pathOfPost } from "../posts/addresses.ts"
-import { excerpt } from "../posts/plainText.ts"
 import { useWords } from "../words/words.ts"
+import { catchUp } from "./catchUp.ts"
 import { showWaiting, useWaiting } from "./waiting.ts"
 
-/** With fewer new posts, it is faster to read them than a summary. */
-const summaryMin = 10
-const highlightsMax = 3
-
-const answersTo = ({ reblog, ...post }: Post): number => {
-  const { favouritesCount, repliesCount } = reblog ?? post
-  // A reply takes more effort than a like.
-  return 3 * repliesCount + favouritesCount
-}
-
-/** The posts that got most answers. They come from the timeline itself, in no other order than this. */
-const highlightsOf = (posts: ReadonlyArray<Post>): ReadonlyArray<Post> =>
-  posts.filter((post) => answersTo(post) > 0).toSorted((a, b) => answersTo(b) - answersTo(a)).slice(0, highlightsMax).map((post) => post.reblog ?? post)
-
-export const NewPosts = ({ name }: { readonly name: TimelineName }): ReactNode => {
-  const words = useWords()
+/** Returns a function that shows the waiting posts, and goes to the top. */
+export const useShowWaiting = (name: TimelineName): () => void => {
+  const api = useApi()
   const queries = useQueryClient()
-  const { hasGap, posts } = useWaiting(name)
-  if (posts.length === 0) return null
-  const show = (): void => {
-    showWaiting(queries, name)
+  return () => {
     window.scrollTo({ top: 0 })
+    showWaiting(queries, name)
     // The button disappears, and would take the focus with it.
     document.querySelector<HTMLElement>("main")?.focus({ preventScroll: true })
+    // Makes these posts readable offline.
+    void catchUp(api, queries, name)
   }
-  if (name.kind !== "home" || posts.length < summaryMin) {
-    return <button type="button" className="new-posts" onClick={show}>{words.newPosts(posts.length)}</button>
-  }
-  const authors = new Set(posts.map(({ account }) => account.id)).size
-  return (
-    <section className="away">
-      <h2>{words.whileAway}</h2>
-      <p className="quiet">{hasGap ? words.manyPosts(posts.length) : words.awayPosts(posts.length, authors)}</p>
-      <ul>
-        {highlightsOf(posts).map((post) => (
-          <li key={post.id}><a href={pathOfPost(post)}><bdi className="name">{nameOf(post.account)}</bdi> <span dir="auto">{excerpt(post.spoilerText || post.content, 90)}</span></a></li>
-        ))}
-      </ul>
-      <button type="button" className="button button-main" onClick={show}>{words.showNew}</button>
-    </section>
-  )
+}
+
+/** Home gets live events. These timelines ask for new posts while they are on the screen. */
+const polledKinds: ReadonlySet<TimelineName["kind"]> = new Set(["list", "public", "tag"])
+const pollMillis = 60_000
+
+const usePolling = (name: TimelineName): void => {
+  const api = useApi()
+  const queries = useQueryClient()
+  const poll = useEffectEvent(() => {
+    if (!document.hidden && navigator.onLine) void catchUp(api, queries, name)
+  })
+  useEffect(() => {
+    if (!polledKinds.has(name.kind)) return
+    const timer = setInterval(() => poll(), pollMillis)
+    return () => clearInterval(timer)
+  }, [name.kind])
+}
+
+/** Posts up to `newestRead` wait too, if the timeline opened below them. They do not count as new, and neither do the reader's reposts. */
+export const NewPosts = ({ name, newestRead = "0" }: { readonly name: TimelineName; readonly newestRead: string | undefined }): ReactNode => {
+  const words = useWords()
+  const me = useMe()
+  const show = useShowWaiting(name)
+  const { hasGap, items } = useWaiting(name)
+  usePolling(name)
+  const offered = items.filter(({ account, reblog }) => !reblog || account.id !== me?.id)
+  if (offered.length === 0) return null
+  const count = offered.filter(({ id }) => isNewer(id, newestRead)).length
+  const label = count === 0 ? words.newerPosts : hasGap ? words.showNew : words.newPosts(count)
+  return <div className="new-posts"><button type="button" onClick={show}>{label}</button></div>
 }

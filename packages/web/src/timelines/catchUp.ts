@@ -1,19 +1,40 @@
-/** Loads the posts that the home timeline missed. They wait above it. */
+/** Loads the posts that a timeline missed. They wait above it. */
 import type { QueryClient } from "@tanstack/react-query"
-import type { Api } from "../api/Api.ts"
-import { timelineQuery } from "../api/queries.ts"
-import { addWaiting } from "./waiting.ts"
+import type { Api, Post } from "../api/Api.ts"
+import { loadedPosts } from "../api/cache.ts"
+import { home, pageSizeOf, readTimeline, type TimelineName, timelineQuery } from "../api/queries.ts"
+import { openingKey } from "./opening.ts"
+import { addNewestPage, addWaiting, showWaiting } from "./waiting.ts"
 
-const home = { kind: "home" } as const
+const whenOpened = (queries: QueryClient) => Promise.allSettled([queries.getQueryCache().find({ queryKey: openingKey })?.promise ?? Promise.resolve()])
 
-/** Maximum posts in one answer. If there are as many, there may be more. */
-const postsMax = 40
+/**
+ * Reads the newest page of a timeline that is loaded. The address has no cursor, so this also renews the copy that the service worker keeps.
+ * Returns whether it worked.
+ */
+export const catchUp = async (api: Api, queries: QueryClient, name: TimelineName): Promise<boolean> => {
+  // Home may be opening with posts from before this call.
+  await whenOpened(queries)
+  if (loadedPosts(queries, name) === undefined) return true
+  const page = await readTimeline(api, name, undefined).catch(() => undefined)
+  if (page !== undefined) addNewestPage(queries, name, page.items)
+  return page !== undefined
+}
 
-/** Loads what is newer than the loaded timeline, or else newer than `since`. */
-export const catchUp = async (api: Api, queries: QueryClient, since?: string): Promise<void> => {
-  const loaded = queries.getQueryData(timelineQuery(api, home).queryKey)?.pages[0]?.items[0]?.id
-  const sinceId = loaded ?? since
-  if (sinceId === undefined) return
-  const missed = await api.v1.timelines.home.list({ sinceId, limit: postsMax })
-  if (missed.length > 0) addWaiting(queries, home, missed, missed.length === postsMax)
+/** Brings the posts of a new followee into home. A nearly empty home loads again, so that a new person also sees earlier posts. */
+export const catchUpWithFollow = (api: Api, queries: QueryClient): void => {
+  const { queryKey } = timelineQuery(api, home)
+  const count = loadedPosts(queries, home)?.length ?? 0
+  const isNearlyEmpty = count <= pageSizeOf(home) && queries.getQueryData(queryKey)?.pages.at(-1)?.next === undefined
+  // An empty home suggests people. They must stay while the reader chooses.
+  const isChoosing = count === 0 && location.pathname === "/"
+  void (isNearlyEmpty && !isChoosing ? queries.resetQueries({ queryKey }) : catchUp(api, queries, home))
+}
+
+/** Brings the reader's new post into home. It waits like any other, unless they are at the top and have started a conversation. */
+export const addOwnPost = async (queries: QueryClient, post: Post): Promise<void> => {
+  const isAtTop = window.scrollY === 0 && queries.getQueryCache().find({ queryKey: openingKey })?.isActive() === true
+  await whenOpened(queries)
+  addWaiting(queries, home, [post])
+  if (isAtTop && !post.inReplyToId) showWaiting(queries, home)
 }

@@ -1,63 +1,57 @@
-/**
- * Where the reader was in the home timeline. This browser remembers the exact post. Other devices get the newest post that was read, through
- * the markers of the API.
- */
+/** Where the reader is in the home timeline. This browser stores it at once. Other devices get it through the markers of the API. */
 import type { Api } from "../api/Api.ts"
+import { isNewer } from "../api/ids.ts"
 import { placeKey } from "../storageKeys.ts"
 
-interface Place {
+export interface Place {
   /** The topmost post on the screen. */
   readonly post: string
-  /** Milliseconds since 1970. */
+  /** The newest post that has been there. A marker has only one id, so other devices do not learn this. */
+  readonly newestRead: string
+  /** When the reader was there, in milliseconds since 1970. */
   readonly at: number
 }
 
-/** A place in this browser counts for so long. Afterwards, another device may have read further. */
-const placeMillis = 3_600_000
+const keyOf = (account: string): string => `${placeKey}-${account}`
 
-const isNewer = (a: string, b: string): boolean => BigInt(a) > BigInt(b)
+const newerOf = (a: string, b: string | undefined): string => b !== undefined && isNewer(b, a) ? b : a
 
-const localPlace = (account: string): string | undefined => {
-  const stored = localStorage.getItem(`${placeKey}-${account}`)
-  if (stored === null) return undefined
-  const { at, post } = JSON.parse(stored) as Place
-  return Date.now() - at < placeMillis ? post : undefined
+/** Earlier versions stored no `newestRead`. */
+const localPlace = (account: string) => JSON.parse(localStorage.getItem(keyOf(account)) ?? "{}") as Partial<Place>
+
+/** Loads the place of the device that was used last. Undefined at the first visit. */
+export const loadPlace = async (api: Api, account: string): Promise<Place | undefined> => {
+  const { at = 0, newestRead, post } = localPlace(account)
+  // Home must also open without markers, for example offline.
+  const marker = await api.v1.markers.fetch({ timeline: ["home"] }).then(({ home }) => home, () => undefined)
+  const last = marker !== undefined && Date.parse(marker.updatedAt) > at ? { post: marker.lastReadId, at: Date.parse(marker.updatedAt) } : { post, at }
+  return last.post === undefined ? undefined : { post: last.post, at: last.at, newestRead: newerOf(last.post, newestRead) }
 }
 
-export interface ReadingPlace {
-  /** The post at the top of the screen when the reader left. */
-  readonly post: string | undefined
-  /** The newest post that was read on any device. */
-  readonly newestRead: string | undefined
-}
-
-/** Loads where to continue. */
-export const loadPlace = async (api: Api, account: string): Promise<ReadingPlace> => {
-  const { home } = await api.v1.markers.fetch({ timeline: ["home"] })
-  const newestRead = home?.lastReadId
-  return { post: localPlace(account) ?? newestRead, newestRead }
-}
-
-/** Saves are at least this far apart, in milliseconds. */
+/** Markers are sent at least this far apart, in milliseconds. */
 const saveMillis = 3_000
 
-/** Returns a function that notes which post is at the top of the screen. It saves the place in the background. */
-export const makeNote = (api: Api, account: string, newestRead: string | undefined) => {
-  let newest = newestRead
+/** Returns a function that notes which post is at the top of the screen. It sends the marker soon, or when the reader leaves the tab. */
+export const makeNote = (api: Api, account: string) => {
+  let latest = ""
   let timer: ReturnType<typeof setTimeout> | undefined
   const save = (): void => {
+    clearTimeout(timer)
     timer = undefined
-    // The next save repeats it if this one fails.
-    if (newest !== undefined) api.v1.markers.create({ home: { lastReadId: newest } }).catch(() => {})
+    document.removeEventListener("visibilitychange", save)
+    const isLoggedOut = localPlace(account).post === undefined
+    // If this fails, the next scroll sends a marker again.
+    if (!isLoggedOut) api.v1.markers.create({ home: { lastReadId: latest } }, { requestInit: { keepalive: true } }).catch(() => {})
   }
   return (post: string): void => {
-    const place: Place = { post, at: Date.now() }
-    localStorage.setItem(`${placeKey}-${account}`, JSON.stringify(place))
-    if (newest !== undefined && !isNewer(post, newest)) return
-    newest = post
+    const place: Place = { post, newestRead: newerOf(post, localPlace(account).newestRead), at: Date.now() }
+    localStorage.setItem(keyOf(account), JSON.stringify(place))
+    if (post === latest) return
+    latest = post
     timer ??= setTimeout(save, saveMillis)
+    document.addEventListener("visibilitychange", save)
   }
 }
 
-/** The cursor for a page that begins with this post. */
-export const cursorFrom = (post: string): { readonly max_id: string } => ({ max_id: String(BigInt(post) + 1n) })
+/** Removes the place from this browser. */
+export const forgetPlace = (account: string): void => localStorage.removeItem(keyOf(account))

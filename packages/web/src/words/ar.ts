@@ -48,6 +48,8 @@ export const ar: Words = {
   awayPosts: (count, from) => `${posts(count)} ${fromPeople(from)}`,
   manyPosts: counted("ar", { one: "أكثر من منشور واحد", two: "أكثر من منشورين", few: "أكثر من # منشورات", many: "أكثر من # منشورًا", other: "أكثر من # منشور" }),
   showNew: "عرض المنشورات الجديدة",
+  friendsReplied: counted("ar", { one: "ردّ شخص تتابعه", two: "ردّ شخصان تتابعهما", few: "ردّ # أشخاص تتابعهم", many: "ردّ # شخصًا تتابعهم", other: "ردّ # شخص تتابعهم" }),
+  newerPosts: "منشورات أحدث",
   next: "التالي",
   previous: "السابق",
   endOfList: "هذا كل شيء",
@@ -59,6 +61,9 @@ export const ar: Words = {
 
   // Keyboard
   keys: "اختصارات لوحة المفاتيح",
+  nextPost: "المنشور التالي",
+  previousPost: "المنشور السابق",
+  openPost: "فتح المنشور",
 
   // Posts
   reply: "رد",
@@ -84,6 +89,8 @@ export const ar: Words = {
   likedBy: counted("ar", { zero: "لا إعجابات", one: "إعجاب واحد", two: "إعجابان", few: "# إعجابات", many: "# إعجابًا", other: "# إعجاب" }),
   repostedBy: counted("ar", { zero: "لا إعادات نشر", one: "إعادة نشر واحدة", two: "إعادتا نشر", few: "# إعادات نشر", many: "# إعادة نشر", other: "# إعادة نشر" }),
   noReplies: "لا توجد ردود بعد",
+  earlierMissing: "حُذف منشور سابق، أو لا يمكنك رؤيته.",
+  replyCount: counted("ar", { one: "رد واحد", two: "ردّان", few: "# ردود", many: "# ردًا", other: "# رد" }),
 
   // Polls
   votes: counted("ar", { zero: "لا أصوات", one: "صوت واحد", two: "صوتان", few: "# أصوات", many: "# صوتًا", other: "# صوت" }),
@@ -117,6 +124,7 @@ export const ar: Words = {
   bookmarksEmptyHint: "ما يُضاف إلى العلامات المرجعية يسهل العثور عليه لاحقًا. لا يراها أحد غيرك.",
   favouritesEmpty: "لا توجد إعجابات بعد",
   popular: "الرائج الآن",
+  community: "رائج في مجتمعك",
   newest: "الأحدث",
   trending: "المتداول",
   talking: (count) => `عدد المتحدثين: ${number(count)}`,
@@ -131,9 +139,21 @@ export const ar: Words = {
 
   // Search
   searchFor: "البحث عن أشخاص ومنشورات ووسوم",
+  logInToSearch: "سجّل الدخول للبحث في المنشورات أيضًا",
+  searchThese: "ابحث في هذه المنشورات",
   nothingFound: (text) => `لا نتائج عن «${isolated(text)}»`,
   people: "الأشخاص",
   hashtags: "الوسوم",
+  searchTips: {
+    title: "نصائح للبحث",
+    phrase: "عبارة مطابقة",
+    without: "بدون كلمة",
+    from: "من شخص محدد",
+    has: "مع صور أو روابط",
+    reply: "الردود فقط",
+    language: "بلغة محددة",
+    date: "حسب التاريخ"
+  },
 
   write: {
     open: "كتابة",
@@ -260,6 +280,7 @@ export const ar: Words = {
     whyList: (name) => `${isolated(name)} ضمن هذه القائمة.`,
     whyPublic: "تعرض هذه الصفحة أحدث المنشورات العامة من الجميع.",
     whyPopular: "يتحدث عنه كثيرون الآن.",
+    whyCommunity: "رائج بين أشخاص متابعاتهم قريبة من متابعاتك.",
     whySearch: "يطابق بحثك.",
     whyBookmark: "ضمن علاماتك المرجعية.",
     whyLike: "ضمن إعجاباتك.",
@@ -278,6 +299,7 @@ export const ar: Words = {
   notSignedIn: "لم يتم تسجيل دخولك",
   notSignedInHint: "ربما انتهت صلاحية تسجيل الدخول.",
   logInFirst: "هذه الصفحة تتطلب تسجيل الدخول",
+  loggedOut: (name: string) => `انتهت جلسة ${isolated(`@${name}`)}. سجّل الدخول من جديد.`,
   logOut: "تسجيل الخروج",
 
   account: {

@@ -49,6 +49,8 @@ export const de: Words = {
   awayPosts: (count: number, from: number) => `${posts(count)} von ${people(from)}`,
   manyPosts: (count: number) => `Mehr als ${posts(count)}`,
   showNew: "Neue Beiträge anzeigen",
+  friendsReplied: counted("de", { one: "# Person, der du folgst, hat geantwortet", other: "# Personen, denen du folgst, haben geantwortet" }),
+  newerPosts: "Neuere Beiträge",
   next: "Weiter",
   previous: "Zurück",
   endOfList: "Das war alles",
@@ -60,6 +62,9 @@ export const de: Words = {
 
   // Keyboard
   keys: "Tastenkürzel",
+  nextPost: "Nächster Beitrag",
+  previousPost: "Vorheriger Beitrag",
+  openPost: "Beitrag öffnen",
 
   // Posts
   reply: "Antworten",
@@ -85,6 +90,8 @@ export const de: Words = {
   likedBy: counted("de", { other: "# Gefällt mir" }),
   repostedBy: counted("de", { other: "# Mal geteilt" }),
   noReplies: "Noch keine Antworten",
+  earlierMissing: "Ein früherer Beitrag wurde gelöscht oder ist für dich nicht sichtbar.",
+  replyCount: counted("de", { one: "# Antwort", other: "# Antworten" }),
 
   // Polls
   votes: counted("de", { one: "# Stimme", other: "# Stimmen" }),
@@ -118,6 +125,7 @@ export const de: Words = {
   bookmarksEmptyHint: "Setz ein Lesezeichen, um einen Beitrag wiederzufinden. Niemand sonst sieht deine Lesezeichen.",
   favouritesEmpty: "Noch nichts mit „Gefällt mir“",
   popular: "Gerade beliebt",
+  community: "Beliebt in deinem Umfeld",
   newest: "Neueste",
   trending: "Im Trend",
   talking: counted("de", { one: "# Person spricht darüber", other: "# sprechen darüber" }),
@@ -132,9 +140,21 @@ export const de: Words = {
 
   // Search
   searchFor: "Personen, Beiträge und Hashtags suchen",
+  logInToSearch: "Melde dich an, um auch Beiträge zu finden",
+  searchThese: "Diese Beiträge durchsuchen",
   nothingFound: (text: string) => `Nichts gefunden für „${text}“`,
   people: "Personen",
   hashtags: "Hashtags",
+  searchTips: {
+    title: "Tipps zur Suche",
+    phrase: "Genauer Wortlaut",
+    without: "Ohne ein Wort",
+    from: "Von einer Person",
+    has: "Mit Bildern oder Links",
+    reply: "Nur Antworten",
+    language: "In einer Sprache",
+    date: "Nach Datum"
+  },
 
   write: {
     open: "Schreiben",
@@ -261,6 +281,7 @@ export const de: Words = {
     whyList: (name: string) => `${name} ist in dieser Liste.`,
     whyPublic: "Diese Seite zeigt die neuesten öffentlichen Beiträge von allen.",
     whyPopular: "Viele sprechen gerade darüber.",
+    whyCommunity: "Er ist bei Leuten beliebt, die ähnlichen Personen folgen wie du.",
     whySearch: "Es passt zu deiner Suche.",
     whyBookmark: "Du hast ein Lesezeichen gesetzt.",
     whyLike: "Es gefällt dir.",
@@ -279,6 +300,7 @@ export const de: Words = {
   notSignedIn: "Du bist nicht angemeldet",
   notSignedInHint: "Vielleicht ist die Anmeldung abgelaufen.",
   logInFirst: "Melde dich an, um diese Seite zu sehen",
+  loggedOut: (name: string) => `@${name} wurde abgemeldet. Melde dich wieder an.`,
   logOut: "Abmelden",
 
   account: {

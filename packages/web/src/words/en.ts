@@ -45,6 +45,8 @@ export const en = {
   awayPosts: (count: number, from: number) => `${posts(count)} from ${people(from)}`,
   manyPosts: (count: number) => `More than ${posts(count)}`,
   showNew: "Show new posts",
+  friendsReplied: counted("en", { one: "# person you follow replied", other: "# people you follow replied" }),
+  newerPosts: "Newer posts",
   next: "Next",
   previous: "Previous",
   endOfList: "That is everything",
@@ -56,6 +58,9 @@ export const en = {
 
   // Keyboard
   keys: "Keyboard shortcuts",
+  nextPost: "Next post",
+  previousPost: "Previous post",
+  openPost: "Open post",
 
   // Posts
   reply: "Reply",
@@ -81,6 +86,8 @@ export const en = {
   likedBy: counted("en", { one: "# like", other: "# likes" }),
   repostedBy: counted("en", { one: "# repost", other: "# reposts" }),
   noReplies: "No replies yet",
+  earlierMissing: "An earlier post was deleted, or you cannot see it.",
+  replyCount: counted("en", { one: "# reply", other: "# replies" }),
 
   // Polls
   votes: counted("en", { one: "# vote", other: "# votes" }),
@@ -114,6 +121,7 @@ export const en = {
   bookmarksEmptyHint: "Bookmark a post to find it again. Nobody else sees your bookmarks.",
   favouritesEmpty: "No likes yet",
   popular: "Popular now",
+  community: "Popular in your community",
   newest: "Newest",
   trending: "Trending",
   talking: (count: number) => `${people(count)} talking`,
@@ -128,9 +136,21 @@ export const en = {
 
   // Search
   searchFor: "Search for people, posts and hashtags",
+  logInToSearch: "Log in to search posts, too",
+  searchThese: "Search these posts",
   nothingFound: (text: string) => `Nothing found for “${text}”`,
   people: "People",
   hashtags: "Hashtags",
+  searchTips: {
+    title: "Search tips",
+    phrase: "Exact words",
+    without: "Without a word",
+    from: "By one person",
+    has: "With pictures or links",
+    reply: "Only replies",
+    language: "In one language",
+    date: "By date"
+  },
 
   write: {
     open: "Write",
@@ -257,6 +277,7 @@ export const en = {
     whyList: (name: string) => `${name} is on this list.`,
     whyPublic: "This page shows the newest public posts of everybody.",
     whyPopular: "Many people talk about it now.",
+    whyCommunity: "It is popular among people near you in the network of follows.",
     whySearch: "It matches your search.",
     whyBookmark: "You bookmarked it.",
     whyLike: "You liked it.",
@@ -275,6 +296,7 @@ export const en = {
   notSignedIn: "You are not logged in",
   notSignedInHint: "The log-in may have expired.",
   logInFirst: "Log in to see this page",
+  loggedOut: (name: string) => `@${name} was logged out. Log in again to continue.`,
   logOut: "Log out",
 
   account: {

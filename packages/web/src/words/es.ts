@@ -50,6 +50,8 @@ export const es: Words = {
   awayPosts: (count: number, from: number) => `${posts(count)} de ${people(from)}`,
   manyPosts: (count: number) => `Más de ${posts(count)}`,
   showNew: "Ver las nuevas publicaciones",
+  friendsReplied: counted("es", { one: "Respondió # persona a la que sigues", other: "Respondieron # personas a las que sigues" }),
+  newerPosts: "Más recientes",
   next: "Siguiente",
   previous: "Anterior",
   endOfList: "Eso es todo",
@@ -61,6 +63,9 @@ export const es: Words = {
 
   // Keyboard
   keys: "Atajos de teclado",
+  nextPost: "Publicación siguiente",
+  previousPost: "Publicación anterior",
+  openPost: "Abrir publicación",
 
   // Posts
   reply: "Responder",
@@ -86,6 +91,8 @@ export const es: Words = {
   likedBy: counted("es", { many: "# de Me gusta", other: "# Me gusta" }),
   repostedBy: counted("es", { one: "Republicado # vez", many: "Republicado # de veces", other: "Republicado # veces" }),
   noReplies: "Aún no hay respuestas",
+  earlierMissing: "Una publicación anterior se eliminó o no puedes verla.",
+  replyCount: counted("es", { one: "# respuesta", other: "# respuestas" }),
 
   // Polls
   votes: counted("es", { one: "# voto", many: "# de votos", other: "# votos" }),
@@ -119,6 +126,7 @@ export const es: Words = {
   bookmarksEmptyHint: "Añade una publicación a marcadores para volver a encontrarla. Nadie más ve tus marcadores.",
   favouritesEmpty: "Aún no hay ningún Me gusta",
   popular: "Popular ahora",
+  community: "Popular en tu comunidad",
   newest: "Lo más nuevo",
   trending: "Tendencias",
   talking: counted("es", { one: "# persona hablando", many: "# de personas hablando", other: "# personas hablando" }),
@@ -133,9 +141,21 @@ export const es: Words = {
 
   // Search
   searchFor: "Buscar personas, publicaciones y hashtags",
+  logInToSearch: "Inicia sesión para buscar también publicaciones",
+  searchThese: "Buscar en estas publicaciones",
   nothingFound: (text: string) => `No hay resultados para «${text}»`,
   people: "Personas",
   hashtags: "Hashtags",
+  searchTips: {
+    title: "Consejos de búsqueda",
+    phrase: "Frase exacta",
+    without: "Sin una palabra",
+    from: "De una persona",
+    has: "Con imágenes o enlaces",
+    reply: "Solo respuestas",
+    language: "En un idioma",
+    date: "Por fecha"
+  },
 
   write: {
     open: "Escribir",
@@ -262,6 +282,7 @@ export const es: Words = {
     whyList: (name: string) => `${name} está en esta lista.`,
     whyPublic: "Esta página muestra las publicaciones públicas más recientes de todo el mundo.",
     whyPopular: "Mucha gente habla de ello ahora.",
+    whyCommunity: "Es popular entre personas que siguen a gente cercana a ti.",
     whySearch: "Coincide con tu búsqueda.",
     whyBookmark: "Lo añadiste a marcadores.",
     whyLike: "Te gusta.",
@@ -280,6 +301,7 @@ export const es: Words = {
   notSignedIn: "No has iniciado sesión",
   notSignedInHint: "Quizá la sesión haya caducado.",
   logInFirst: "Inicia sesión para ver esta página",
+  loggedOut: (name: string) => `Se cerró la sesión de @${name}. Vuelve a iniciarla.`,
   logOut: "Cerrar sesión",
 
   account: {

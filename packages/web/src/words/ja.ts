@@ -46,6 +46,8 @@ export const ja: Words = {
   awayPosts: (count, from) => `${people(from)}から${posts(count)}`,
   manyPosts: counted("ja", { other: "#件を超える投稿" }),
   showNew: "新しい投稿を表示",
+  friendsReplied: counted("ja", { other: "フォロー中の#人が返信しました" }),
+  newerPosts: "これより新しい投稿",
   next: "次へ",
   previous: "前へ",
   endOfList: "以上です",
@@ -57,6 +59,9 @@ export const ja: Words = {
 
   // Keyboard
   keys: "キーボードショートカット",
+  nextPost: "次の投稿",
+  previousPost: "前の投稿",
+  openPost: "投稿を開く",
 
   // Posts
   reply: "返信",
@@ -82,6 +87,8 @@ export const ja: Words = {
   likedBy: counted("ja", { other: "いいね#件" }),
   repostedBy: counted("ja", { other: "リポスト#件" }),
   noReplies: "返信はまだありません",
+  earlierMissing: "前の投稿は削除されたか、表示できません。",
+  replyCount: counted("ja", { other: "#件の返信" }),
 
   // Polls
   votes: counted("ja", { other: "#票" }),
@@ -115,6 +122,7 @@ export const ja: Words = {
   bookmarksEmptyHint: "ブックマークした投稿は、あとからここで読めます。ほかの人には見えません。",
   favouritesEmpty: "いいねはまだありません",
   popular: "いま人気",
+  community: "あなたのコミュニティで人気",
   newest: "新着",
   trending: "トレンド",
   talking: (count) => `${people(count)}が話題にしています`,
@@ -129,9 +137,21 @@ export const ja: Words = {
 
   // Search
   searchFor: "ユーザー、投稿、ハッシュタグを検索",
+  logInToSearch: "ログインすると投稿も検索できます",
+  searchThese: "この中から検索",
   nothingFound: (text) => `「${text}」は見つかりませんでした`,
   people: "ユーザー",
   hashtags: "ハッシュタグ",
+  searchTips: {
+    title: "検索のヒント",
+    phrase: "完全に一致",
+    without: "単語を除く",
+    from: "投稿者を指定",
+    has: "画像やリンクを含む",
+    reply: "返信のみ",
+    language: "言語を指定",
+    date: "日付を指定"
+  },
 
   write: {
     open: "投稿する",
@@ -258,6 +278,7 @@ export const ja: Words = {
     whyList: (name) => `${name}はこのリストに入っています。`,
     whyPublic: "このページには、全員の新しい公開投稿が表示されます。",
     whyPopular: "いま多くの人が話題にしています。",
+    whyCommunity: "フォローのつながりが近い人たちの間で人気です。",
     whySearch: "検索に一致しています。",
     whyBookmark: "ブックマークしています。",
     whyLike: "いいねしています。",
@@ -276,6 +297,7 @@ export const ja: Words = {
   notSignedIn: "ログインしていません",
   notSignedInHint: "ログインの有効期限が切れた可能性があります。",
   logInFirst: "このページを見るにはログインしてください",
+  loggedOut: (name: string) => `@${name} はログアウトされました。もう一度ログインしてください。`,
   logOut: "ログアウト",
 
   account: {

@@ -40,7 +40,8 @@ interface ComposerProps {
 /** Returns who sees the post and its language, unless the author has chosen them. */
 const useDefaults = (parent: Post | undefined): { readonly visibility: Visibility; readonly language: string } => {
   const { data: preferences } = useQuery(preferencesQuery(useApi()))
-  const preferred = preferences?.["posting:default:visibility"] ?? "public"
+  // If the setting could not be loaded, a post must not become more public than the author wants.
+  const preferred = preferences?.["posting:default:visibility"] ?? "private"
   return {
     visibility: parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
     language: preferences?.["posting:default:language"] ?? navigator.language.split("-")[0]!

@@ -16,7 +16,7 @@ import { useWords } from "../words/words.ts"
 import { Composer } from "./Composer.tsx"
 import { type Draft, empty, mentionsOf } from "./draft.ts"
 import { keyOf, load, save } from "./drafts.ts"
-import { editedQuery, parentQuery, rescheduledQuery } from "./queries.ts"
+import { editedQuery, parentQuery, preferencesQuery, rescheduledQuery } from "./queries.ts"
 import { WriteDialog } from "./WriteDialog.tsx"
 
 /** Names of the query's fields that say what the draft is for. `again` tells drafts of deleted posts from new ones. */
@@ -55,6 +55,7 @@ const Start = ({ me, query }: StartProps): ReactNode => {
   const parent = useQuery({ ...parentOptions, enabled: reply !== undefined })
   const edited = useQuery({ ...editedQuery(api, edit ?? ""), enabled: edit !== undefined })
   const rescheduled = useQuery({ ...rescheduledQuery(api, scheduled ?? ""), enabled: scheduled !== undefined })
+  const preferences = useQuery(preferencesQuery(api))
   const [start, setStart] = useState<Draft>()
   const wanted = [reply !== undefined && parent, edit !== undefined && edited, scheduled !== undefined && rescheduled].filter((one) => one !== false)
   const failed = wanted.find(({ data, isError }) => isError && data === undefined)
@@ -63,6 +64,7 @@ const Start = ({ me, query }: StartProps): ReactNode => {
   }
   if (wanted.some(({ data }) => data === undefined)) return <Loading />
   if (start === undefined) {
+    if (preferences.isLoading) return <Loading />
     // Later answers must not change the draft under the author's hands.
     const blank = query.get("visibility") === "direct" ? { ...empty, visibility: "direct" as const } : empty
     setStart(edited.data ?? rescheduled.data ?? (parent.data === undefined ? blank : { ...empty, text: mentionsOf(parent.data, me.acct) }))

@@ -1,5 +1,6 @@
 /** What one can do with a post, as items for its menu. */
 import { type QueryClient, useQueryClient } from "@tanstack/react-query"
+import { useContext } from "react"
 import { useMe } from "../account/accounts.ts"
 import type { Api, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
@@ -10,6 +11,7 @@ import { ask } from "../parts/ask.tsx"
 import type { MenuItem } from "../parts/MenuButton.tsx"
 import { say } from "../parts/messages.tsx"
 import { pathOfPost } from "../posts/addresses.ts"
+import { KindContext } from "../timelines/kind.ts"
 import { useWords, type Words } from "../words/words.ts"
 import { draftOf } from "./draft.ts"
 import { keyOf, save } from "./drafts.ts"
@@ -91,11 +93,12 @@ export const usePostItems = (post: Post, entry: Post): ReadonlyArray<MenuItem> =
   const queries = useQueryClient()
   const words = useWords()
   const me = useMe()?.id
+  const kind = useContext(KindContext)
   const copy = (): void => {
     navigator.clipboard.writeText(post.url ?? post.uri).then(() => say(words.write.copied), () => say(words.notDone))
   }
   const explain = (): void => {
-    findReason({ api, me, entry, path: location.pathname, words: words.write }).then(say, () => say(words.notDone))
+    findReason({ api, kind, entry, path: location.pathname, words: words.write }).then(say, () => say(words.notDone))
   }
   const items: ReadonlyArray<MenuItem> = [
     { id: "copy", icon: "link", label: words.write.copyLink, run: copy },

@@ -1,13 +1,14 @@
 /** Explains why a post is where the reader sees it. */
 import type { Api, Post } from "../api/Api.ts"
+import type { TimelineName } from "../api/queries.ts"
 import { nameOf } from "../posts/addresses.ts"
 import { findRoute } from "../routes.ts"
 import type { Words } from "../words/words.ts"
 
 interface Question {
   readonly api: Api
-  /** The id of the viewer. */
-  readonly me: string | undefined
+  /** The timeline with the post, if it is in one. */
+  readonly kind: TimelineName["kind"] | undefined
   /** The post, or the repost that brought it here. */
   readonly entry: Post
   /** The path of the page with the post. */
@@ -30,13 +31,15 @@ const homeReason = async ({ api, entry: { account, id, reblog }, words }: Questi
   }
 }
 
-/** Reasons of all other pages, by the name of their route. The first parameter of the route is a name or a hashtag. */
+/** All other reasons, by the kind of the timeline or the name of the route. The first parameter of the route is a name or a hashtag. */
 const reasons: Readonly<Record<string, (words: Words["write"], entry: Post, parameter: string) => string>> = {
   post: (words) => words.whyThread,
   profile: (words, _, name) => words.whyProfile(name),
   tag: (words, _, tag) => words.whyTagPage(tag),
   list: (words, { account }) => words.whyList(nameOf(account)),
   public: (words) => words.whyPublic,
+  popular: (words) => words.whyPopular,
+  community: (words) => words.whyCommunity,
   search: (words) => words.whySearch,
   bookmarks: (words) => words.whyBookmark,
   favourites: (words) => words.whyLike
@@ -44,8 +47,8 @@ const reasons: Readonly<Record<string, (words: Words["write"], entry: Post, para
 
 /** Returns one sentence for the reader. */
 export const findReason = async (question: Question): Promise<string> => {
-  const { entry, me, path, words } = question
+  const { entry, kind, path, words } = question
   const { params, route } = findRoute(path)!
-  if (route.name === "start") return me === undefined ? words.whyPopular : homeReason(question)
-  return reasons[route.name]?.(words, entry, Object.values(params)[0] ?? "") ?? words.whyUnknown
+  if (kind === "home") return homeReason(question)
+  return (reasons[kind ?? ""] ?? reasons[route.name])?.(words, entry, Object.values(params)[0] ?? "") ?? words.whyUnknown
 }

@@ -6,6 +6,8 @@ import type { QueryClient } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
 import type { Api, Post } from "../api/Api.ts"
 import { addNewest, addReply, changePost } from "../api/cache.ts"
+import { randomKey } from "../randomKey.ts"
+import { addOwnPost } from "../timelines/catchUp.ts"
 import type { Words } from "../words/words.ts"
 import { type Draft, type DraftPicture, fieldsOf, focusText } from "./draft.ts"
 import type { Attempt } from "./drafts.ts"
@@ -20,7 +22,7 @@ export interface Target {
 /** Returns the attempt to repeat, or a new one if the content has changed since. */
 export const attemptFor = (draft: Draft, before: Attempt | undefined): Attempt => {
   const content = JSON.stringify(draft)
-  return before?.content === content ? before : { key: crypto.randomUUID(), content }
+  return before?.content === content ? before : { key: randomKey(), content }
 }
 
 const isMissing = (error: unknown): boolean => error instanceof MastoHttpError && error.statusCode === 404
@@ -65,8 +67,8 @@ const countReply = (queries: QueryClient, { inReplyToId }: Post, difference: num
 
 /** Shows a new post everywhere at once. */
 export const showPublished = (queries: QueryClient, post: Post): void => {
-  addNewest(queries, ["posts", { kind: "home" }], [post])
-  addNewest(queries, ["posts", { kind: "account", id: post.account.id, show: post.inReplyToId ? "replies" : "posts" }], [post])
+  void addOwnPost(queries, post)
+  addNewest(queries, { kind: "account", id: post.account.id, show: post.inReplyToId ? "replies" : "posts" }, post)
   addReply(queries, post)
   if (post.visibility === "direct") void queries.invalidateQueries({ queryKey: ["notifications", "conversations"] })
   countReply(queries, post, 1)

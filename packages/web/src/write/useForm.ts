@@ -1,5 +1,5 @@
 /** Sends a form with Ctrl+Enter from each of its fields, and takes files that somebody drops on it. */
-import { type RefObject, useEffect, useEffectEvent, useState } from "react"
+import { type RefObject, useEffectEvent, useLayoutEffect, useState } from "react"
 
 interface FormActions {
   readonly onSend: () => void
@@ -20,7 +20,7 @@ export const useForm = (form: RefObject<HTMLFormElement | null>, { onFiles, onSe
     setOver(event.type === "dragover")
     if (event.type === "drop") onFiles([...event.dataTransfer.files])
   })
-  useEffect(() => {
+  useLayoutEffect(() => {
     const stop = new AbortController()
     const { signal } = stop
     form.current!.addEventListener("keydown", (event) => onKeyDown(event), { signal })

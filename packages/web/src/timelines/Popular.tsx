@@ -1,0 +1,35 @@
+/** What people talk about: in the reader's community, and on the whole server. A quiet server shows its newest posts instead. */
+import type { ReactNode } from "react"
+import { useMe } from "../account/accounts.ts"
+import { Empty, Loading } from "../parts/States.tsx"
+import { PostView } from "../posts/PostView.tsx"
+import { useWords } from "../words/words.ts"
+import { KindContext } from "./kind.ts"
+import { Timeline, useTimeline } from "./Timeline.tsx"
+
+/** Posts of the community that stand above the others. The rest have their own page. */
+const previewMax = 3
+
+export const Popular = (): ReactNode => {
+  const words = useWords()
+  const community = useTimeline({ kind: "community" }, useMe() !== undefined)
+  const popular = useTimeline({ kind: "popular" })
+  // Both appear together. Otherwise the first would push the second down.
+  if (community.query.isLoading || popular.query.isLoading) return <Loading />
+  const preview = community.posts.slice(0, previewMax)
+  const isOther = ({ id }: { readonly id: string }): boolean => !preview.some((post) => post.id === id)
+  const isQuiet = !popular.posts.some(isOther)
+  return (
+    <>
+      {preview.length > 0 && (
+        <section aria-label={words.community}>
+          <h2 className="section-title">{words.community}</h2>
+          <KindContext value="community">{preview.map((post) => <PostView key={post.id} post={post} />)}</KindContext>
+          {community.posts.length > previewMax && <a className="section-more" href="/explore/community">{words.showMore}</a>}
+        </section>
+      )}
+      <h2 className="section-title">{isQuiet ? words.newest : words.popular}</h2>
+      <Timeline name={{ kind: isQuiet ? "public" : "popular" }} filter={isOther} isSection empty={preview.length === 0 && <Empty title={words.publicEmpty} />} />
+    </>
+  )
+}

@@ -1,0 +1,200 @@
+/** Two new people use the web app in two browsers, from the sign-up to the log-out. Each step continues where the one before ended. */
+import { afterEach, assert, describe, it } from "@effect/vitest"
+import { readFile } from "node:fs/promises"
+import type { Page } from "playwright-core"
+import { logIn } from "./browser.ts"
+import { landscape } from "./pictures.ts"
+import { password } from "./seed.ts"
+import { hasTitle, postWith, useSite, visit, type Visit, visitAs } from "./site.ts"
+
+const site = useSite()
+
+const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true })
+const field = (page: Page) => page.getByLabel("Text of the post")
+const goTo = (page: Page, name: string) => page.getByRole("navigation", { name: "Main menu" }).getByRole("link", { name }).click()
+
+const chooseOwn = async (page: Page, name: string): Promise<void> => {
+  await button(page, /your pages and accounts$/).click()
+  await page.getByRole("menuitem", { name }).click()
+}
+
+const chooseForPost = async (page: Page, text: string, name: string): Promise<void> => {
+  await postWith(page, text).getByRole("button", { name: "More" }).click()
+  await page.getByRole("menuitem", { name, exact: true }).click()
+}
+
+const send = async (page: Page, text: string, label = "Post"): Promise<void> => {
+  await field(page).fill(text)
+  await button(page, label).click()
+  await field(page).waitFor({ state: "detached" })
+}
+
+const signUp = async ({ page }: Visit, name: string): Promise<void> => {
+  await page.getByRole("link", { name: "Create account" }).click()
+  await page.getByLabel("Username").fill(name)
+  await page.getByLabel("E-mail address").fill(`${name}@rookery.example`)
+  await page.getByLabel("Password").fill(password)
+  await page.getByRole("checkbox").check()
+  await button(page, "Create account").click()
+  await page.getByText("Your timeline is empty").waitFor()
+}
+
+const follow = async ({ page }: Visit, name: string): Promise<void> => {
+  await goTo(page, "Search")
+  await page.getByRole("main").getByRole("searchbox").fill(name)
+  await page.keyboard.press("Enter")
+  await page.getByRole("heading", { name: "People" }).waitFor()
+  const followed = page.waitForResponse("**/follow")
+  await page.locator("main .person:visible", { hasText: `@${name}` }).getByRole("button", { name: "Follow", exact: true }).click()
+  await followed
+  await goTo(page, "Home")
+}
+
+describe("two people, one at a desk and one with a phone", () => {
+  let ines: Visit
+  let theo: Visit
+
+  afterEach(() => assert.deepStrictEqual([...ines.problems.splice(0), ...theo.problems.splice(0)], []))
+
+  it("sign up, and are not alone", async () => {
+    ines = await visit(site(), "/")
+    theo = await visit(site(), "/", { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true })
+    await Promise.all([signUp(ines, "ines"), signUp(theo, "theo")])
+    await theo.page.getByRole("heading", { name: "Who to follow" }).waitFor()
+    await postWith(theo.page, "eleven years").waitFor()
+    assert.strictEqual(await theo.page.getByRole("heading", { name: "Popular in your community" }).count(), 0)
+  })
+
+  it("follow each other, and see a post with a picture arrive", async () => {
+    await Promise.all([follow(ines, "theo"), follow(theo, "ines")])
+    await goTo(ines.page, "Write")
+    await ines.page.locator("input[type=file]").setInputFiles({ name: "river.jpg", mimeType: "image/jpeg", buffer: await landscape(0) })
+    await button(ines.page, "Describe (picture 1)").press("Enter")
+    await ines.page.getByLabel("What is in the picture?").fill("A river")
+    await button(ines.page, "Done").click()
+    await send(ines.page, "A heron by the river")
+    await button(theo.page, "1 new post").waitFor()
+    assert.strictEqual(await postWith(theo.page, "A heron").count(), 0)
+    await button(theo.page, "1 new post").click()
+    await theo.page.waitForFunction("document.querySelector('img[alt=\"A river\"]')?.naturalWidth > 0")
+  })
+
+  it("reply, like, and get notified", async () => {
+    const post = postWith(theo.page, "A heron")
+    await post.getByRole("link", { name: "Reply" }).click()
+    await send(theo.page, "@ines I saw it too")
+    await post.getByRole("button", { name: "Like" }).click()
+    assert.strictEqual(await post.getByRole("button", { name: "Take back like, 1" }).getAttribute("aria-pressed"), "true")
+    await hasTitle(ines.page, /^\(3\) Home$/)
+    await goTo(ines.page, "Notifications")
+    await ines.page.getByText("theo liked your post").waitFor()
+    await postWith(ines.page, "I saw it too").waitFor()
+    await hasTitle(ines.page, /^Notifications$/)
+    await goTo(ines.page, "Home")
+  })
+
+  it("edit and delete, which the other sees at once", async () => {
+    await chooseForPost(ines.page, "A heron", "Edit")
+    await send(ines.page, "Two herons by the river", "Save")
+    await postWith(theo.page, "Two herons").waitFor()
+    assert.strictEqual(await postWith(theo.page, "A heron").count(), 0)
+    for (const { page } of [ines, theo]) await button(page, "1 new post").click()
+    await postWith(ines.page, "I saw it too").waitFor()
+    await chooseForPost(theo.page, "I saw it too", "Delete")
+    await button(theo.page, "Delete").click()
+    await postWith(ines.page, "I saw it too").waitFor({ state: "detached" })
+  })
+
+  it("vote", async () => {
+    await goTo(ines.page, "Write")
+    await button(ines.page, "Add a poll").click()
+    await ines.page.getByLabel("Option 1").fill("Saturday")
+    await ines.page.getByLabel("Option 2").fill("Sunday")
+    await send(ines.page, "When do we go?")
+    await button(theo.page, "1 new post").click()
+    await theo.page.getByLabel("Sunday").check()
+    await button(theo.page, "Vote").click()
+    assert.match(await theo.page.locator(".poll-option", { hasText: "Sunday" }).innerText(), /✓\s+100%/)
+  })
+
+  it("make a list, which is still there after a reload", async () => {
+    const { page } = ines
+    await goTo(page, "Lists")
+    await button(page, "New list").last().click()
+    await page.getByLabel("Name").fill("Birds")
+    await page.getByRole("dialog").getByRole("button", { name: "New list" }).click()
+    await page.getByLabel("Search for people to add").fill("kenji")
+    await button(page, "Add").click()
+    await page.getByLabel("Search for people to add").fill("")
+    await button(page, "Remove").waitFor()
+    await goTo(page, "Lists")
+    await page.getByRole("main").getByRole("link", { name: "Birds" }).click()
+    await postWith(page, "朝の鴨川").waitFor()
+    await page.reload()
+    await postWith(page, "朝の鴨川").waitFor()
+    assert.strictEqual(await postWith(page, "herons").count(), 0)
+  })
+
+  it("read on offline, and get what they missed when they are back", async () => {
+    const { page, problems } = theo
+    await page.context().setOffline(true)
+    await page.reload()
+    await page.getByText("Offline. Showing what was loaded.").waitFor()
+    await postWith(page, "When do we go?").waitFor()
+    assert.strictEqual(await page.getByRole("alert").count(), 0)
+    await goTo(ines.page, "Write")
+    await send(ines.page, "Sunday it is")
+    await page.context().setOffline(false)
+    await button(page, "1 new post").waitFor()
+    assert.deepStrictEqual(problems.splice(0).filter((problem) => !/net::ERR_(?:FAILED|INTERNET_DISCONNECTED)/.test(problem)), [])
+    await button(page, "1 new post").click()
+    await postWith(page, "Sunday it is").waitFor()
+    assert.strictEqual(await page.getByText("Offline.").count(), 0)
+  })
+
+  it("log out, and leave no timeline in the browser", async () => {
+    const copies = "caches.open('answers').then((cache) => cache.keys()).then((keys) => keys.map(({ url }) => url).join())"
+    for (const { close, page } of [ines, theo]) {
+      assert.include(await page.evaluate<string>(copies), "timelines/home")
+      await chooseOwn(page, "Log out")
+      await page.getByRole("heading", { name: "Welcome to Testville" }).waitFor()
+      assert.notInclude(await page.evaluate<string>(copies), "timelines/home")
+      await close()
+    }
+  })
+})
+
+describe("one's account", () => {
+  it("shares a browser with another, gets a new password that ends other log-ins, is downloaded and deleted", async () => {
+    const other = await visitAs(site(), "sam", "/about")
+    const { close, page } = await visitAs(site(), "sam", "/about")
+    await chooseOwn(page, "Add an account")
+    await logIn(page, "noor")
+    await postWith(page, "Moved the workshop").waitFor()
+    await chooseOwn(page, "Switch to sam")
+    await button(page, /^sam: /).waitFor()
+    await postWith(page, "eleven years").waitFor()
+    assert.strictEqual(await postWith(page, "Moved the workshop").count(), 0)
+
+    await page.goto("/settings/account")
+    await button(page, "Log out: Seed").click()
+    await button(page, "Log out: Seed").waitFor({ state: "detached" })
+    await page.getByLabel("Your password").fill(password)
+    await page.getByLabel("New password").fill("seven trains before noon")
+    await button(page, "Change password").click()
+    await page.getByText("Your password is changed").waitFor()
+    await other.page.reload()
+    await other.page.getByRole("link", { name: "Log in" }).waitFor()
+    await other.page.waitForFunction("!localStorage.getItem('rookery-accounts').includes('sam')")
+    await other.close()
+
+    const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download").click()])
+    assert.strictEqual((await readFile(await download.path())).toString("latin1", 0, 2), "PK")
+    await button(page, "Delete account").click()
+    await page.getByLabel("Your password").last().fill("seven trains before noon")
+    await button(page, "Delete for ever").click()
+    await button(page, /^Noor .*: /).waitFor()
+    assert.strictEqual((await fetch(`${site().url}/api/v1/statuses/${site().seeded.posts[9]}`)).status, 404)
+    await close()
+  })
+})
