@@ -20,5 +20,6 @@ export const StillPicture = ({ address, description }: StillPictureProps): React
     })
     picture.src = address
   }, [address])
-  return <><canvas ref={canvas} aria-hidden="true" /><span className="hidden">{description}</span></>
+  // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role, jsx-a11y/no-interactive-element-to-noninteractive-role -- An `img` would move.
+  return <canvas ref={canvas} role="img" aria-label={description} />
 }
