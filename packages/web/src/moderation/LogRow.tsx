@@ -16,7 +16,7 @@ export const LogRow = ({ entry }: { readonly entry: LogEntry }): ReactNode => {
   const by = useName(entry.by) ?? (entry.by === null ? texts.terminal : texts.deletedAccount)
   const target = useName(entry.accountId) ?? texts.deletedAccount
   return (
-    <div className="line">
+    <div className="line log-entry">
       <span>
         {texts.log[entry.action](by)} <a href={`/moderation/people/${entry.accountId}`} dir="auto">{target}</a>
         {entry.reason !== "" && <span className="quiet" dir="auto"><br />{entry.reason}</span>}
