@@ -44,7 +44,7 @@ export const scan = (sql: SqlClient.SqlClient, count: number) =>
 /** Adds the newest entries from `since` up to a window without entries. Undefined if the scan does not reach back far enough for this reader. */
 export const fill = ({ byAuthor, floor, view }: NewestPosts, window: WindowRows, since: bigint, entriesMax: number): WindowRows | undefined => {
   const hidden = new Set(window.hidden)
-  const found = byAuthor.get(-window.readerNo)?.slice(0, entriesMax) ?? []
+  const found = byAuthor.get(-1 * window.readerNo)?.slice(0, entriesMax) ?? []
   for (const author of window.followees) {
     const offsets = byAuthor.get(author)
     if (offsets === undefined || hidden.has(author)) continue
