@@ -167,10 +167,13 @@ layer(Database.layer, { excludeTestServices: true })("the posts that a query lea
           [{ ...anybody, viewer: bob!.id }, [named, first.id]]
         ] as const) {
           const [ids, rows] = yield* sql.withTransaction(Effect.gen(function*() {
-            const found = yield* authorPage(ann!.id, { ...query, minId, shownTo })
-            const [read] = yield* sql<{ rows: bigint }>`
+            // The counters also contain earlier transactions that the connection has not reported yet.
+            const counters = sql<{ rows: bigint }>`
               SELECT sum(coalesce(idx_tup_fetch, 0) + seq_tup_read)::bigint AS rows FROM pg_stat_xact_user_tables WHERE relname LIKE 'posts%'`
-            return [found, Number(read!.rows)] as const
+            const [before] = yield* counters
+            const found = yield* authorPage(ann!.id, { ...query, minId, shownTo })
+            const [after] = yield* counters
+            return [found, Number(after!.rows - before!.rows)] as const
           }))
           assert.deepStrictEqual(ids, expected)
           assert.isBelow(rows, 50)

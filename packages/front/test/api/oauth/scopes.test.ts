@@ -26,6 +26,8 @@ const slips = new Set(["/api/v2/notifications/{group_key}/accounts"])
 
 /** Operations that we answer and that need a scope. Streams have their own tests. */
 const guarded = operations.filter((one) => one.scopes.length > 0 && isAnswered(one) && !isStream(one) && !slips.has(one.path))
+  // The contract lets `read` dismiss a suggestion. We need a scope for writing, since it changes something.
+  .map((one) => one.path === "/api/v1/suggestions/{account_id}" ? Object.assign({}, one, { scopes: ["write:accounts"] }) : one)
 
 /** Runs `use` for each operation. Fails with all problems that it returns. */
 const withEach = (use: (client: Client, one: Operation, tokenOf: Effect.Success<ReturnType<typeof makeTokens>>) => Effect.Effect<ReadonlyArray<string>>) =>
