@@ -7,9 +7,9 @@ const textsOf = (words: object, path = ""): ReadonlyArray<readonly [path: string
   Object.entries(words).flatMap(([key, value]: [string, object | Text]) =>
     typeof value === "object" ? textsOf(value, `${path}${key}.`) : [[`${path}${key}`, value] as const])
 
-/** Texts take a name or a number, and then perhaps a number. Only one takes a list of names. */
+/** Texts take a name or a number, and then perhaps a number. Two take a list of names. */
 const fill = (path: string, text: Text, value: string | number, count: number): string =>
-  typeof text === "string" ? text : text(path === "relations.familiar" ? [String(value)] : value, count)
+  typeof text === "string" ? text : text(["relations.familiar", "relations.connectedThrough"].includes(path) ? [String(value)] : value, count)
 
 const texts = new Map(textsOf(english.words))
 
