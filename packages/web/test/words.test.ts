@@ -11,13 +11,15 @@ const textsOf = (words: object, path = ""): ReadonlyArray<readonly [path: string
 const fill = (path: string, text: Text, value: string | number, count: number): string =>
   typeof text === "string" ? text : text(["relations.familiar", "relations.connectedThrough"].includes(path) ? [String(value)] : value, count)
 
+/** Whether a text shows its name or number. Some languages format numbers, which would turn a name into "not a number". */
+const showsValue = (path: string, text: Text): boolean => fill(path, text, "Ada", 2).includes("Ada") || fill(path, text, 5, 2) !== fill(path, text, 7, 2)
+
 const texts = new Map(textsOf(english.words))
 
 test.each(languages)("$name has a text for every number, and names whom English names", async ({ load }) => {
   const wrong = textsOf(await load()).filter(([path, text]) => {
     const isEmpty = [0, 1, 2, 5, 21, 1_000_000].some((count) => fill(path, text, count, count).trim() === "")
-    const hasName = fill(path, text, "Ada", 2).includes("Ada")
-    return isEmpty || hasName !== fill(path, texts.get(path)!, "Ada", 2).includes("Ada")
+    return isEmpty || showsValue(path, text) !== showsValue(path, texts.get(path)!)
   })
   expect(wrong.map(([path]) => path)).toEqual([])
 })
