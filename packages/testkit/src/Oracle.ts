@@ -211,7 +211,9 @@ const isListed = (oracle: Oracle, { members, owner, repliesPolicy }: OracleList,
   if (!members.has(post.author) || !reachesFollowers(post.visibility) || isUnwanted(oracle, owner, post)) return false
   if (post.author === owner) return true
   const follows = oracle.follows.get(owner)!
-  if (post.visibility === "private" && !follows.has(post.author) && !mentionedIn(oracle, post).includes(owner)) return false
+  // A mention in the original gives no access to a followers-only repost.
+  const isMentioned = post.repostOf === null && mentionedIn(oracle, post).includes(owner)
+  if (post.visibility === "private" && !follows.has(post.author) && !isMentioned) return false
   return isReplyWanted(oracle, owner, post, { list: members, followed: follows, none: new Set<bigint>() }[repliesPolicy])
 }
 
