@@ -147,7 +147,7 @@ export const make = (settings: Settings, followeesElsewhere?: FolloweesElsewhere
     const shards: Runner["shards"] = new Map()
     const pulled = PulledAuthors.make({
       feedCacheEntriesMax: settings.windowEntriesMax,
-      readFeedCache: yield* FeedCacheReader.make({ entriesMax: settings.windowEntriesMax, now, runFork }),
+      readFeedCache: yield* FeedCacheReader.make(settings.windowEntriesMax),
       now,
       runFork
     })

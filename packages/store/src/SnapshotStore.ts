@@ -1,5 +1,5 @@
-/** Snapshots of home timeline windows and author feed caches. If one is lost, it is rebuilt with a query. */
-import type { AccountId, PostId } from "@rookery/domain/Ids"
+/** Snapshots of home timeline windows. If one is lost, it is rebuilt with a query. */
+import type { AccountId } from "@rookery/domain/Ids"
 import { Context, type Effect } from "effect"
 import type { StoreError } from "./StoreError.ts"
 
@@ -18,16 +18,6 @@ export class SnapshotStore extends Context.Service<SnapshotStore, {
     snapshots: ReadonlyArray<{ readonly reader: AccountId; readonly snapshot: WindowSnapshot }>
   ) => Effect.Effect<void, StoreError>
   readonly loadWindow: (reader: AccountId) => Effect.Effect<WindowSnapshot | undefined, StoreError>
-  readonly dropWindow: (reader: AccountId) => Effect.Effect<void, StoreError>
-  /** Saves the newest ids of an author. None is missing from `floor` up to `completeBelow` (exclusive). */
-  readonly saveFeedCache: (author: AccountId, feedCache: FeedCacheSnapshot) => Effect.Effect<void, StoreError>
-  readonly loadFeedCache: (author: AccountId) => Effect.Effect<FeedCacheSnapshot | undefined, StoreError>
   /** Fails while the store is unavailable. */
   readonly ping: Effect.Effect<void, StoreError>
 }>()("rookery/store/SnapshotStore") {}
-
-export interface FeedCacheSnapshot {
-  readonly floor: bigint
-  readonly completeBelow: bigint
-  readonly ids: ReadonlyArray<PostId>
-}

@@ -77,8 +77,6 @@ export class TimelineStore extends Context.Service<TimelineStore, {
   readonly authorPage: (author: AccountId, query: AuthorQuery) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
   /** Returns a page for each request, in order. `minId` must be 0, and `shownTo` must be missing. */
   readonly authorPages: (requests: ReadonlyArray<AuthorPageRequest>) => Effect.Effect<ReadonlyArray<ReadonlyArray<PostId>>, StoreError>
-  /** When an operator last rebuilt all timelines or restored the database, in milliseconds since 1970; 0 for never. */
-  readonly rebuiltAt: Effect.Effect<number, StoreError>
   /** Returns the newest post ids of each author that followers can see. Newest first, at most `limit` an author, not older than `since`. */
   readonly newestOf: (
     authors: ReadonlyArray<{ readonly author: AccountId; readonly since: bigint }>,

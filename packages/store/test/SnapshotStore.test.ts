@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as EntryBytes from "@rookery/domain/EntryBytes"
-import type { AccountId, PostId } from "@rookery/domain/Ids"
+import type { AccountId } from "@rookery/domain/Ids"
 import * as Snowflake from "@rookery/domain/Snowflake"
 import { Effect, Redacted, Schedule } from "effect"
 import { Redis } from "ioredis"
@@ -55,7 +55,7 @@ describe("snapshots in memory with a file", () => {
 })
 
 describe.each([{ name: "Redis", store: inRedis }, { name: "memory", store: inMemory }])("SnapshotStore in $name", ({ store }) => {
-  it.live("returns windows and author feed caches as they were saved", () =>
+  it.live("returns windows as they were saved", () =>
     Effect.gen(function*() {
       const snapshots = yield* SnapshotStore
       yield* snapshots.ping
@@ -64,13 +64,9 @@ describe.each([{ name: "Redis", store: inRedis }, { name: "memory", store: inMem
       yield* snapshots.saveWindows([...many, { reader, snapshot: window(800) }])
       assert.deepStrictEqual(yield* snapshots.loadWindow(reader), window(800))
       assert.deepStrictEqual(yield* snapshots.loadWindow(130n as AccountId), window(9))
-      const feedCache = { floor: 0n, completeBelow: newest, ids: entries(50).map((entry) => entry.id as PostId) }
-      yield* snapshots.saveFeedCache(reader, feedCache)
-      assert.deepStrictEqual(yield* snapshots.loadFeedCache(reader), feedCache)
-      assert.isUndefined(yield* snapshots.loadFeedCache(5n as AccountId))
     }).pipe(Effect.provide(store(60))))
 
-  it.live("replaces a window completely, and drops it", () =>
+  it.live("replaces a window completely", () =>
     Effect.gen(function*() {
       const snapshots = yield* SnapshotStore
       yield* snapshots.saveWindows([{ reader, snapshot: window(20) }])
@@ -78,8 +74,6 @@ describe.each([{ name: "Redis", store: inRedis }, { name: "memory", store: inMem
       assert.deepStrictEqual(yield* snapshots.loadWindow(reader), window(3, 4))
       yield* snapshots.saveWindows([{ reader, snapshot: window(0) }])
       assert.deepStrictEqual(yield* snapshots.loadWindow(reader), window(0))
-      yield* snapshots.dropWindow(reader)
-      assert.isUndefined(yield* snapshots.loadWindow(reader))
     }).pipe(Effect.provide(store(60))))
 
   it.live("deletes snapshots that are not saved again", () =>

@@ -3,7 +3,7 @@
  * Readers must see correct timelines all the same.
  */
 import type { AccountId } from "@rookery/domain/Ids"
-import { type FeedCacheSnapshot, SnapshotStore, type WindowSnapshot } from "@rookery/store/SnapshotStore"
+import { SnapshotStore, type WindowSnapshot } from "@rookery/store/SnapshotStore"
 import { StoreError } from "@rookery/store/StoreError"
 import { Effect, Layer } from "effect"
 import type { Seeded } from "./Seeded.ts"
@@ -19,12 +19,11 @@ export interface Faults {
 }
 
 /** The newest snapshot of each account, and the one before. */
-type Copies<A> = Map<AccountId, readonly [newest: A, before: A | undefined]>
+type Copies = Map<AccountId, readonly [newest: WindowSnapshot, before: WindowSnapshot | undefined]>
 
 export const layer = (faults: Faults): Layer.Layer<SnapshotStore> =>
   Layer.sync(SnapshotStore, () => {
-    const windows: Copies<WindowSnapshot> = new Map()
-    const feedCaches: Copies<FeedCacheSnapshot> = new Map()
+    const copies: Copies = new Map()
     const { random } = faults
 
     const unlessFailing = <A>(operation: string, call: () => A): Effect.Effect<A, StoreError> =>
@@ -33,10 +32,10 @@ export const layer = (faults: Faults): Layer.Layer<SnapshotStore> =>
           ? Effect.fail(new StoreError({ operation, cause: "a fault of the test" }))
           : Effect.sync(call)
       )
-    const save = <A>(copies: Copies<A>, account: AccountId, copy: A) => {
+    const save = (account: AccountId, copy: WindowSnapshot) => {
       copies.set(account, [copy, copies.get(account)?.[0]])
     }
-    const load = <A>(copies: Copies<A>, account: AccountId): A | undefined => {
+    const load = (account: AccountId): WindowSnapshot | undefined => {
       if (random.chance(faults.forgotten)) copies.delete(account)
       const [newest, before] = copies.get(account) ?? []
       return before !== undefined && random.chance(faults.outdated) ? before : newest
@@ -45,12 +44,9 @@ export const layer = (faults: Faults): Layer.Layer<SnapshotStore> =>
     return {
       saveWindows: (snapshots) =>
         unlessFailing("saveWindows", () => {
-          for (const { reader, snapshot } of snapshots) save(windows, reader, snapshot)
+          for (const { reader, snapshot } of snapshots) save(reader, snapshot)
         }),
-      loadWindow: (reader) => unlessFailing("loadWindow", () => load(windows, reader)),
-      dropWindow: (reader) => unlessFailing("dropWindow", () => void windows.delete(reader)),
-      saveFeedCache: (author, snapshot) => unlessFailing("saveFeedCache", () => save(feedCaches, author, snapshot)),
-      loadFeedCache: (author) => unlessFailing("loadFeedCache", () => load(feedCaches, author)),
+      loadWindow: (reader) => unlessFailing("loadWindow", () => load(reader)),
       ping: Effect.void
     }
   })

@@ -5,8 +5,5 @@ import { Effect, Layer } from "effect"
 export const layer = Layer.succeed(SnapshotStore, {
   saveWindows: () => Effect.void,
   loadWindow: () => Effect.succeed(undefined),
-  dropWindow: () => Effect.void,
-  saveFeedCache: () => Effect.void,
-  loadFeedCache: () => Effect.succeed(undefined),
   ping: Effect.void
 })

@@ -4,7 +4,7 @@ import { deserialize, serialize } from "node:v8"
 import { crc32 } from "node:zlib"
 
 /** The checksum starts from this number. Change it with the content's shape, so that files of other versions count as damaged. */
-const format = 1
+const format = 2
 const checksumBytes = 4
 
 /** Replaces the file. A write that is cut off leaves a file that `take` refuses. */

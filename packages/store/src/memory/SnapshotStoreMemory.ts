@@ -4,25 +4,19 @@
  */
 import * as EntryBytes from "@rookery/domain/EntryBytes"
 import { Clock, Effect, Layer } from "effect"
-import * as FeedCacheBytes from "../feedCacheBytes.ts"
 import * as snapshotFile from "../folder/snapshotFile.ts"
-import { type FeedCacheSnapshot, SnapshotStore, type WindowSnapshot } from "../SnapshotStore.ts"
+import { SnapshotStore, type WindowSnapshot } from "../SnapshotStore.ts"
 
 export interface Settings {
-  /** Maximum number of entries in all windows and feed caches together. An entry takes 12 bytes. */
+  /** Maximum number of entries in all windows together. An entry takes 12 bytes. */
   readonly entriesMax: number
   readonly ttlSeconds: number
-  /** If set, the snapshots of windows are written to this file at the end, and the next process starts with them. */
+  /** If set, the snapshots are written to this file at the end, and the next process starts with them. */
   readonly file?: string | undefined
 }
 
-/** A window, or an author feed cache with version 0. */
-interface Packed {
-  readonly version: number
-  readonly floor: bigint
-  readonly completeBelow: bigint
-  /** Packed as in Redis, since one object for each entry would take five times the memory. Never modified. */
-  readonly members: Uint8Array
+interface Held {
+  readonly snapshot: WindowSnapshot
   /** Number of entries. An empty snapshot counts as one, so that their number is limited too. */
   readonly weight: number
   readonly expiresAt: number
@@ -31,65 +25,38 @@ interface Packed {
 /** A `Map` keeps insertion order. Each use inserts the key again, so the first key is the least recently used. */
 interface Cache {
   readonly entriesMax: number
-  readonly held: Map<string, Packed>
+  readonly held: Map<bigint, Held>
   entries: number
 }
 
-const drop = (cache: Cache, key: string): void => {
-  const packed = cache.held.get(key)
-  if (packed === undefined) return
+const drop = (cache: Cache, key: bigint): void => {
+  const held = cache.held.get(key)
+  if (held === undefined) return
   cache.held.delete(key)
-  cache.entries -= packed.weight
+  cache.entries -= held.weight
 }
 
-const put = (cache: Cache, key: string, packed: Packed): void => {
+const put = (cache: Cache, key: bigint, held: Held): void => {
   drop(cache, key)
-  cache.held.set(key, packed)
-  cache.entries += packed.weight
+  cache.held.set(key, held)
+  cache.entries += held.weight
   for (const oldest of cache.held.keys()) {
     if (cache.entries <= cache.entriesMax) break
     drop(cache, oldest)
   }
 }
 
-const get = (cache: Cache, key: string, now: number): Packed | undefined => {
-  const packed = cache.held.get(key)
-  if (packed === undefined) return undefined
+const get = (cache: Cache, key: bigint, now: number): Held | undefined => {
+  const held = cache.held.get(key)
+  if (held === undefined) return undefined
   cache.held.delete(key)
-  if (packed.expiresAt > now) {
-    cache.held.set(key, packed)
-    return packed
+  if (held.expiresAt > now) {
+    cache.held.set(key, held)
+    return held
   }
-  cache.entries -= packed.weight
+  cache.entries -= held.weight
   return undefined
 }
-
-const packWindow = ({ completeBelow, entries, floor, followVersion }: WindowSnapshot, expiresAt: number): Packed => ({
-  version: followVersion,
-  floor,
-  completeBelow,
-  members: entries,
-  weight: Math.max(1, EntryBytes.countOf(entries)),
-  expiresAt
-})
-
-const windowOf = ({ completeBelow, floor, members, version }: Packed): WindowSnapshot => ({
-  followVersion: version,
-  floor,
-  completeBelow,
-  entries: members
-})
-
-const packFeedCache = ({ completeBelow, floor, ids }: FeedCacheSnapshot, expiresAt: number): Packed => ({
-  version: 0,
-  floor,
-  completeBelow,
-  members: FeedCacheBytes.of(ids),
-  weight: Math.max(1, ids.length),
-  expiresAt
-})
-
-const feedCacheOf = ({ completeBelow, floor, members }: Packed): FeedCacheSnapshot => ({ floor, completeBelow, ids: FeedCacheBytes.idsOf(members) })
 
 /** Fills the cache from a file, and writes the file when the scope closes. A failure only makes first reads slower. */
 const keepIn = (cache: Cache, file: string) => {
@@ -98,36 +65,25 @@ const keepIn = (cache: Cache, file: string) => {
       Effect.annotateLogs(Effect.logWarning(`timeline snapshots could not be ${what}`), { file, reason }))
   const read = attempt("read", async () => {
     // Copy the entries, or a single snapshot would keep the whole file in memory.
-    for (const [key, packed] of await snapshotFile.take<[string, Packed]>(file)) put(cache, key, { ...packed, members: new Uint8Array(packed.members) })
+    for (const [key, held] of await snapshotFile.take<[bigint, Held]>(file)) {
+      put(cache, key, { ...held, snapshot: { ...held.snapshot, entries: new Uint8Array(held.snapshot.entries) } })
+    }
   })
-  // Feed caches stay out: they have no version that shows changes of the database between two runs.
   const write = attempt("written", async () => {
-    const windows = [...cache.held].filter(([key]) => key.startsWith("w"))
-    if (windows.length > 0) await snapshotFile.write(file, windows)
+    if (cache.held.size > 0) await snapshotFile.write(file, [...cache.held])
   })
   return Effect.acquireRelease(read, () => write)
 }
 
-const make = (settings: Settings, cache: Cache): SnapshotStore["Service"] => {
-  const now = Clock.currentTimeMillis
-  const expiry = Effect.map(now, (millis) => millis + settings.ttlSeconds * 1_000)
-  const load = <A>(key: string, unpack: (packed: Packed) => A): Effect.Effect<A | undefined> =>
-    Effect.map(now, (millis) => {
-      const packed = get(cache, key, millis)
-      return packed && unpack(packed)
-    })
-  return {
-    saveWindows: (snapshots) =>
-      Effect.map(expiry, (expiresAt) => {
-        for (const { reader, snapshot } of snapshots) put(cache, `w${reader}`, packWindow(snapshot, expiresAt))
-      }),
-    loadWindow: (reader) => load(`w${reader}`, windowOf),
-    dropWindow: (reader) => Effect.sync(() => drop(cache, `w${reader}`)),
-    saveFeedCache: (author, feedCache) => Effect.map(expiry, (expiresAt) => put(cache, `r${author}`, packFeedCache(feedCache, expiresAt))),
-    loadFeedCache: (author) => load(`r${author}`, feedCacheOf),
-    ping: Effect.void
-  }
-}
+const make = (settings: Settings, cache: Cache): SnapshotStore["Service"] => ({
+  saveWindows: (snapshots) =>
+    Effect.map(Clock.currentTimeMillis, (now) => {
+      const expiresAt = now + settings.ttlSeconds * 1_000
+      for (const { reader, snapshot } of snapshots) put(cache, reader, { snapshot, weight: Math.max(1, EntryBytes.countOf(snapshot.entries)), expiresAt })
+    }),
+  loadWindow: (reader) => Effect.map(Clock.currentTimeMillis, (now) => get(cache, reader, now)?.snapshot),
+  ping: Effect.void
+})
 
 export const layer = (settings: Settings): Layer.Layer<SnapshotStore> =>
   Layer.effect(SnapshotStore, Effect.gen(function*() {

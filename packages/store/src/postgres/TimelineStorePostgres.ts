@@ -7,7 +7,6 @@ import { type AuthorPageRequest, type AuthorQuery, type HomeQuery, type Timeline
 import type { ShownTo } from "../ShownTo.ts"
 import { blockedBetween, inExclusiveListText, mutedText } from "./relationRules.ts"
 import { onlyVisible } from "./shownTo.ts"
-import * as Moments from "./moments.ts"
 import { bools, int4s, int8s, operation, texts } from "./statement.ts"
 import { boundsOf, idMax } from "./paging.ts"
 import { loadWindows } from "./windowLoad.ts"
@@ -163,11 +162,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TimelineStore["Servic
       (rows) => new Map(rows.map((row) => [row.author, row.ids ?? []]))
     )
 
-  const rebuiltAt = Effect.map(
-    sql<{ millis: bigint }>`SELECT ${sql.literal(Moments.millisOf("timelinesRebuiltAt"))} AS millis`,
-    ([row]) => Number(row!.millis)
-  )
-
   const followVersions = (readers: ReadonlyArray<AccountId>) =>
     Effect.map(
       sql<{ account: AccountId; version: bigint }>`
@@ -187,7 +181,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TimelineStore["Servic
       ),
     authorPages: (requests) => operation("TimelineStore.authorPages", authorPages(false, requests)),
     newestOf: (authors, limit) => operation("TimelineStore.newestOf", newestOf(authors, limit)),
-    rebuiltAt: operation("TimelineStore.rebuiltAt", rebuiltAt),
     followVersions: (readers) => operation("TimelineStore.followVersions", followVersions(readers))
   }
 })

@@ -1,7 +1,7 @@
 /** Times of an operator's actions that make older copies of data invalid. They are in `cluster_settings`, as milliseconds since 1970. */
 import type { SqlClient } from "effect/sql"
 
-/** `restoredAt` ends older cursors of streams. `timelinesRebuiltAt` ends older snapshots of author feed caches, and timelines in memory. */
+/** `restoredAt` ends older cursors of streams. `timelinesRebuiltAt` makes runners drop their timelines. */
 type Moment = "restoredAt" | "timelinesRebuiltAt"
 
 /** SQL for the clock of the database. */

@@ -7,9 +7,8 @@
 import * as EntryBytes from "@rookery/domain/EntryBytes"
 import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
-import { type FeedCacheSnapshot, SnapshotStore, type WindowSnapshot } from "../SnapshotStore.ts"
-import { acquire, attempt, attemptAlways, type Connection, ping } from "./connection.ts"
-import * as FeedCacheBytes from "../feedCacheBytes.ts"
+import { SnapshotStore, type WindowSnapshot } from "../SnapshotStore.ts"
+import { acquire, attempt, type Connection, ping } from "./connection.ts"
 import * as Scripts from "./snapshotScripts.ts"
 
 export interface Settings extends Connection {
@@ -21,15 +20,6 @@ export interface Settings extends Connection {
 
 /** Number of windows to send before waiting for the replies. A window with 800 entries has about 10 kB. */
 const windowsAtOnce = 64
-
-/** Snapshot as sent to Redis. Author feed caches have version 0. */
-interface StoredSnapshot {
-  readonly version: number
-  readonly floor: bigint
-  readonly completeBelow: bigint
-  /** Members of the sorted set, newest first, all of the same size. */
-  readonly members: Uint8Array
-}
 
 /** The client with the scripts as commands. It sends the text of each script once for each connection. */
 interface Scripted extends Redis {
@@ -46,23 +36,11 @@ const scripted = (redis: Redis): Scripted => {
 const bufferOf = (bytes: Uint8Array): Buffer => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 
 const make = (redis: Scripted, settings: Settings): SnapshotStore["Service"] => {
-  const windowKey = (id: bigint) => `${settings.keyPrefix}window:${id}`
-  const feedCacheKey = (id: bigint) => `${settings.keyPrefix}feed-cache:${id}`
-  const metaKey = (key: string) => `${key}:meta`
+  const keysOf = (reader: bigint) => [`${settings.keyPrefix}window:${reader}`, `${settings.keyPrefix}window:${reader}:meta`] as const
 
   /** Runs one script for each snapshot, so that Redis can serve other clients in between. */
-  const put = (key: string, width: number, { completeBelow, floor, members, version }: StoredSnapshot): Promise<number> =>
-    redis.saveSnapshot(key, metaKey(key), bufferOf(members), width, version, `${floor}`, `${completeBelow}`, settings.ttlSeconds)
-
-  const get = async (key: string): Promise<StoredSnapshot | undefined> => {
-    const found = await redis.loadSnapshotBuffer(key, metaKey(key))
-    if (found === null) return undefined
-    const [version, floor, below, members] = found as readonly [Buffer, Buffer, Buffer, Buffer]
-    return { version: Number(version), floor: BigInt(floor.toString()), completeBelow: BigInt(below.toString()), members }
-  }
-
-  const saveWindow = (id: bigint, { completeBelow, entries, floor, followVersion }: WindowSnapshot): Promise<number> =>
-    put(windowKey(id), EntryBytes.entryBytes, { version: followVersion, floor, completeBelow, members: entries })
+  const saveWindow = (reader: bigint, { completeBelow, entries, floor, followVersion }: WindowSnapshot): Promise<number> =>
+    redis.saveSnapshot(...keysOf(reader), bufferOf(entries), EntryBytes.entryBytes, followVersion, `${floor}`, `${completeBelow}`, settings.ttlSeconds)
 
   const saveWindows: SnapshotStore["Service"]["saveWindows"] = (snapshots) =>
     attempt("SnapshotStore.saveWindows", async () => {
@@ -72,28 +50,16 @@ const make = (redis: Scripted, settings: Settings): SnapshotStore["Service"] => 
       }
     })
 
-  const loadWindow = async (key: string): Promise<WindowSnapshot | undefined> => {
-    const found = await get(key)
-    if (found === undefined) return undefined
-    const { completeBelow, floor, members, version } = found
-    return { followVersion: version, floor, completeBelow, entries: members }
-  }
-
-  const saveFeedCache = (key: string, { completeBelow, floor, ids }: FeedCacheSnapshot): Promise<number> =>
-    put(key, FeedCacheBytes.idBytes, { version: 0, floor, completeBelow, members: FeedCacheBytes.of(ids) })
-
-  const loadFeedCache = async (key: string): Promise<FeedCacheSnapshot | undefined> => {
-    const found = await get(key)
-    return found && { floor: found.floor, completeBelow: found.completeBelow, ids: FeedCacheBytes.idsOf(found.members) }
+  const loadWindow = async (reader: bigint): Promise<WindowSnapshot | undefined> => {
+    const found = await redis.loadSnapshotBuffer(...keysOf(reader))
+    if (found === null) return undefined
+    const [version, floor, below, entries] = found as readonly [Buffer, Buffer, Buffer, Buffer]
+    return { followVersion: Number(version), floor: BigInt(floor.toString()), completeBelow: BigInt(below.toString()), entries }
   }
 
   return {
     saveWindows,
-    loadWindow: (reader) => attempt("SnapshotStore.loadWindow", () => loadWindow(windowKey(reader))),
-    dropWindow: (reader) =>
-      Effect.asVoid(attemptAlways("SnapshotStore.dropWindow", () => redis.del(windowKey(reader), metaKey(windowKey(reader))))),
-    saveFeedCache: (author, feedCache) => Effect.asVoid(attempt("SnapshotStore.saveFeedCache", () => saveFeedCache(feedCacheKey(author), feedCache))),
-    loadFeedCache: (author) => attempt("SnapshotStore.loadFeedCache", () => loadFeedCache(feedCacheKey(author))),
+    loadWindow: (reader) => attempt("SnapshotStore.loadWindow", () => loadWindow(reader)),
     ping: ping("SnapshotStore.ping", redis)
   }
 }
