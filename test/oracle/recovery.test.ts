@@ -3,6 +3,7 @@ import { LocalNo, PostId } from "@rookery/domain/Ids"
 import * as Snowflake from "@rookery/domain/Snowflake"
 import { IdSource } from "@rookery/store/IdSource"
 import { AuthorStore } from "@rookery/store/AuthorStore"
+import { FollowStore } from "@rookery/store/FollowStore"
 import { PostStore } from "@rookery/store/PostStore"
 import * as Client from "@rookery/testkit/Client"
 import { draft } from "@rookery/testkit/Drafts"
@@ -77,6 +78,23 @@ describe("after a crash between a post's commit and its fan-out", () => {
         const repeated = yield* scenario.client.publish(author.id, "key", draft("hello"))
         assert.strictEqual(repeated.id, id)
         assert.deepStrictEqual(yield* homeOf(scenario, author), [id])
+      })))
+})
+
+describe("a follow that commits while its answer is lost", () => {
+  it.live("reaches the follower's window, and so does its end", () =>
+    withPeople((scenario) =>
+      Effect.gen(function*() {
+        const [author, follower] = scenario.people as [Scenario.TestPerson, Scenario.TestPerson]
+        const { id } = yield* scenario.client.publish(author.id, "key", draft("hello"))
+        assert.deepStrictEqual(yield* homeOf(scenario, follower), [])
+        const follows = yield* FollowStore
+        for (const following of [true, false]) {
+          const { followVersion } = (yield* follows.reader(follower.id))!
+          yield* follows.set({ follower: follower.id, followee: author.id, following, followVersion, claimMillis: 1 })
+          yield* quiesce(10_000)
+          assert.deepStrictEqual(yield* homeOf(scenario, follower), following ? [id] : [])
+        }
       })))
 })
 

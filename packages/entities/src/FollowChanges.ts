@@ -3,6 +3,7 @@ import { AccountId } from "@rookery/domain/Ids"
 import * as Snowflake from "@rookery/domain/Snowflake"
 import * as Window from "@rookery/domain/TimelineWindow"
 import type { ModeRow } from "@rookery/store/AuthorStore"
+import type { EdgeRow } from "@rookery/store/FollowStore"
 import type { TimelineStore } from "@rookery/store/TimelineStore"
 import { Effect } from "effect"
 import * as PulledAuthors from "./PulledAuthors.ts"
@@ -88,6 +89,15 @@ const inOrder = (
   }
   resident.followVersion = change.followVersion
   return resident
+}
+
+/** Loads the reader's window again if it lacks a committed change. That happens when Postgres commits, but its answer is lost. */
+export const reloadIfBehind = (runner: Runner, { followerNo, followerShard, followVersion }: EdgeRow): void => {
+  const shard = runner.shards.get(followerShard)
+  const resident = shard?.byNo.get(followerNo)
+  if (shard === undefined || resident === undefined) return
+  if (resident.followees === undefined) resident.followVersionMin = Math.max(resident.followVersionMin, followVersion)
+  else if (resident.followVersion < followVersion) Residency.reload(runner, shard, resident)
 }
 
 export interface RelationChange {

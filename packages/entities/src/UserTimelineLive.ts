@@ -11,6 +11,7 @@ import { type EdgeRow, type FollowResult, FollowStore } from "@rookery/store/Fol
 import { type RelationChange, RelationStore } from "@rookery/store/RelationStore"
 import { Effect, Latch, Semaphore } from "effect"
 import { Entity } from "effect/cluster"
+import * as FollowChanges from "./FollowChanges.ts"
 import * as Invalidations from "./Invalidations.ts"
 import * as RelationWriter from "./RelationWriter.ts"
 import * as NotificationDelivery from "./NotificationDelivery.ts"
@@ -171,6 +172,7 @@ export const UserTimelineLive = (runner: Runner) =>
           const row = yield* runner.claimOutboxRow(outboxId)
           if (row?.task._tag === "Edge") {
             const { follower, followee } = row.task.edge
+            FollowChanges.reloadIfBehind(runner, row.task.edge)
             // The process that wrote the edge may have ended before it announced this.
             yield* Invalidations.relationsChanged(bus, [follower, followee])
             yield* deliverEdge(runner, row.task.edge, row.id)
