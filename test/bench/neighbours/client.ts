@@ -11,8 +11,8 @@ export type Kind = keyof typeof abuses
 
 /** In the order of the table. */
 export const kinds: ReadonlyArray<Kind> = [
-  "slow-bodies", "unread-answers", "hostile-texts", "passwords", "connections", "sign-ups", "posts", "deletions", "follows", "searches",
-  "uploads", "streams"
+  "slow-bodies", "slow-bodies-careful", "unread-answers", "unread-answers-careful", "hostile-texts", "passwords", "connections", "sign-ups",
+  "posts", "deletions", "follows", "searches", "uploads", "streams"
 ]
 
 export type ClientPlan =

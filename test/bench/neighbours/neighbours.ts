@@ -65,6 +65,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const rows: Array<Row> = []
   for (const kind of chosen) {
     yield* say(kind)
+    // On a used server, the abuser would be over its rate limits from the start.
     const server = yield* servers.fresh
     const access = yield* accessOf(testData, server)
     const abused = yield* Phase.run(testData, server, options.seconds, { _tag: "Abuse", kind, seconds: 0, access })

@@ -5,15 +5,12 @@ import { processCpu } from "../harness/processCpu.ts"
 import type { TestData } from "./testData.ts"
 import { read } from "./reader.ts"
 import * as Server from "./server.ts"
-import { memoryOf } from "./watch.ts"
 
 /** An idle server and its Postgres together use fewer cores than this. */
 const quietCores = 0.2
 const lookSeconds = 0.5
 /** How long to wait for a server to become idle before it is replaced. */
 const patience = "8 seconds"
-/** A server whose memory has grown by more than this is replaced before the next abuse. */
-const grownMax = 1.15
 /** Maximum number of attempts to start a server. On a busy machine a start may take too long. */
 const startsMax = 3
 
@@ -56,12 +53,5 @@ export const make = Effect.fnUntraced(function*(testData: TestData, options: Ben
     return Effect.flatMap(becomesQuiet(testData, server), (is) => is ? Effect.succeed(server) : replace)
   })
 
-  /** Returns an idle server whose memory has not grown much since its start. */
-  const fresh = Effect.gen(function*() {
-    const server = yield* quiet
-    const bytes = yield* memoryOf(server.pid)
-    return bytes <= server.restBytes * grownMax ? server : yield* replace
-  })
-
-  return { quiet, fresh }
+  return { quiet, fresh: replace }
 })

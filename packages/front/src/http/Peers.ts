@@ -21,7 +21,7 @@ export interface Peer extends Client {
 export interface Peers {
   /** Counts a new connection until it closes. False when the address has too many, or opens them too fast. */
   readonly connect: (socket: Socket) => boolean
-  /** Whether `connect` would refuse a connection from this address. Counts nothing. */
+  /** Whether `connect` would refuse a connection from this address. Counts only refusals. */
   readonly refuses: (address: string) => boolean
   /** Returns the sender and counts one more active request for it; call `end` afterwards. Behind a trusted proxy the sender is the client. */
   readonly begin: (request: IncomingMessage) => Peer
@@ -47,12 +47,20 @@ export interface PeersOptions {
 /** Maximum number of addresses whose new connections are counted at the same time. */
 const addressesMax = 50_000
 
+/**
+ * An address is banned for `banMillis` when `refusalsMax` of its connections are refused within a second. Otherwise a flood takes its whole
+ * allowance in a burst at the start of each window, and others wait behind it.
+ */
+export const flood = { refusalsMax: 1_000, banMillis: 30_000 }
+
 /** Property of a socket that holds its peer, which is faster than a look-up for each request. Sockets of proxies do not have it. */
 const peerKey = Symbol("peer")
 
 export const make = ({ addressOf, isExempt, isProxy, limits }: PeersOptions): Peers => {
   const peers = new Map<string, Peer>()
   const opened = RateWindows.make(limits.newConnectionsMillis, addressesMax)
+  const refused = RateWindows.make(1_000, addressesMax)
+  const banned = RateWindows.make(flood.banMillis, addressesMax)
 
   /** Returns the peer of an address. A new one is stored only when it has a connection or a request. */
   const peerAt = (full: string): Peer => {
@@ -65,9 +73,13 @@ export const make = ({ addressOf, isExempt, isProxy, limits }: PeersOptions): Pe
   const forgetIdle = (peer: Peer): void => {
     if (peer.connections === 0 && peer.requests === 0) peers.delete(peer.address)
   }
-  const mayConnect = (peer: Peer): boolean =>
-    !peer.isLimited ||
-    peer.connections < limits.connectionsPerAddressMax && opened.at(peer.address).used < limits.newConnectionsPerAddressMax
+  const mayConnect = ({ address, connections, isLimited }: Peer): boolean => {
+    if (!isLimited) return true
+    if (banned.peek(address) !== undefined) return false
+    if (connections < limits.connectionsPerAddressMax && opened.at(address).used < limits.newConnectionsPerAddressMax) return true
+    if (++refused.at(address).used >= flood.refusalsMax) banned.at(address)
+    return false
+  }
 
   const of = (request: IncomingMessage): Peer =>
     (request.socket as { [peerKey]?: Peer })[peerKey] ?? peerAt(addressOf(request))

@@ -55,9 +55,9 @@ const tooManyAtOnce = new ApiError({ status: 429, error: "Too many requests at o
 
 /**
  * Delay of a 429 in milliseconds. A client in a flood sends its next request as soon as it has an answer, and each costs the server as much
- * as the client. Proxies get the answer at once, since other clients need the connection.
+ * as the client. Proxies get the answer at once, since other clients need the connection. A random part spreads a burst over time.
  */
-const refusalMillis = 500
+const refusalMillis = () => 500 + 250 * Math.random()
 
 /** Says why an answer may be older or simpler than usual: the level of overload, or `database`. */
 const degradedHeader = "x-rookery-degraded"
@@ -229,7 +229,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   /** Refuses a request over a limit. */
   const refuseByLimit = (response: ServerResponse, request: IncomingMessage, refusal: ApiError, label: string): void => {
     const answer = () => refuse(response, request, refusal, label)
-    if (peers.isDirect(request)) setTimeout(answer, refusalMillis)
+    if (peers.isDirect(request)) setTimeout(answer, refusalMillis())
     else answer()
   }
 

@@ -18,12 +18,14 @@ interface CrowdOptions {
   readonly openMax: number
   /** Whether to replace the oldest connection by a new one when all are open. Otherwise they stay until the server closes them. */
   readonly isChanging?: boolean
+  /** Opens one connection in this many milliseconds, instead of as many as possible. */
+  readonly everyMillis?: number
   /** What a connection does once it is open. */
   readonly begin: (connection: Connection, access: AbuserAccess) => void
 }
 
 /** Opens connections as fast as the server takes them. */
-const crowd = ({ begin, isChanging = false, openMax }: CrowdOptions): Abuse => (access, tally) => {
+const crowd = ({ begin, everyMillis, isChanging = false, openMax }: CrowdOptions): Abuse => (access, tally) => {
   /** Open connections, the oldest first, each with a function that ends it. */
   const open = new Map<Socket, (end: Parameters<Tally["add"]>[0]) => void>()
   const opening = new Set<Socket>()
@@ -50,14 +52,16 @@ const crowd = ({ begin, isChanging = false, openMax }: CrowdOptions): Abuse => (
   }
   const mayOpen = (): boolean => !isOver && opening.size < openingMax && (isChanging || open.size < openMax)
   const fill = (): void => {
-    while (mayOpen()) {
+    while (everyMillis === undefined && mayOpen()) {
       const [oldest] = open.values()
       if (open.size >= openMax) oldest?.("held")
       openOne()
     }
   }
   fill()
+  const timer = everyMillis === undefined ? undefined : setInterval(() => mayOpen() && openOne(), everyMillis)
   return () => {
+    clearInterval(timer)
     isOver = true
     for (const end of open.values()) end("held")
   }
@@ -66,7 +70,7 @@ const crowd = ({ begin, isChanging = false, openMax }: CrowdOptions): Abuse => (
 const statusOf = (chunk: Buffer): number => Number(chunk.toString("latin1", 9, 12))
 
 /** Sends request bodies very slowly. An answer means that the server did not wait for the rest. */
-const slowBodies = crowd({
+const slowBodies: CrowdOptions = {
   openMax: 5_000,
   begin: ({ end, enter, socket }) => {
     socket.write("POST /api/v1/apps HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\nContent-Length: 10000\r\n\r\n{")
@@ -75,10 +79,10 @@ const slowBodies = crowd({
     socket.once("data", (chunk) => end(statusOf(chunk)))
     enter()
   }
-})
+}
 
 /** Requests large answers all the time and reads none. */
-const unreadAnswers = crowd({
+const unreadAnswers: CrowdOptions = {
   openMax: 400,
   begin: ({ enter, socket }, { token }) => {
     const pipelined = 300
@@ -90,7 +94,7 @@ const unreadAnswers = crowd({
     ask()
     enter()
   }
-})
+}
 
 const streams = crowd({
   openMax: 5_000,
@@ -122,9 +126,14 @@ const both = (one: Abuse, other: Abuse): Abuse => (access, tally) => {
   return () => ends.forEach((end) => end())
 }
 
+/** A flood gets its address banned. A careful abuser opens only as many connections as the server allows. */
+const careful = { everyMillis: 5 }
+
 export const crowds = {
-  "slow-bodies": slowBodies,
-  "unread-answers": unreadAnswers,
+  "slow-bodies": crowd(slowBodies),
+  "slow-bodies-careful": crowd({ ...slowBodies, ...careful }),
+  "unread-answers": crowd(unreadAnswers),
+  "unread-answers-careful": crowd({ ...unreadAnswers, ...careful }),
   connections: both(silent, brief),
   streams
 }
