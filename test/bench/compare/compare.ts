@@ -43,10 +43,11 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const args = compared[bench]
   if (args === undefined) throw new RangeError(`--bench must be one of ${Object.keys(compared).join(", ")}`)
   const more = options.more.get("with")?.split(/\s+/) ?? []
+  const onlyHere = options.more.get("here")?.split(/\s+/) ?? []
   const pairs: Array<Pair> = []
   for (let i = 0; i < whole(options, "pairs", pairsAtFull); i++) {
     const both = [...args, "--seconds", `${options.seconds}`, "--seed", `${options.seed + i}`, ...more]
-    const [before, now] = [costsOf(resolve(other), bench, both), costsOf(own, bench, both)]
+    const [before, now] = [costsOf(resolve(other), bench, both), costsOf(own, bench, [...both, ...onlyHere])]
     // The checkouts take turns in running first, so slow changes of the machine affect both.
     const pair = i % 2 === 0
       ? yield* Effect.all({ before, now })
@@ -64,6 +65,7 @@ export const compare: Bench = {
     other: "folder of the other checkout, with installed dependencies and benches that know the options below",
     bench: `the bench to run (${Object.keys(compared).join(", ")}; feed)`,
     pairs: `runs of each (${pairsAtFull})`,
+    here: `options for this checkout only, such as "--limits on"`,
     with: `further options of the bench, in quotes (${Object.entries(compared).map(([name, args]) => `${name}: "${args.join(" ")}"`).join(", ")})`
   },
   run: (options) => measure(options)

@@ -39,6 +39,9 @@ const settleSeconds = 10
 /** Seconds of warming up before measuring the CPU time of a request. */
 const fixedWarm = 30
 
+/** All rate limits count every request. Only the limits of the address are raised, since all requests come from one. */
+const limitsOn = { RATE_LIMITS: "address=1000000/300", RATE_LIMIT_EXEMPT: "192.0.2.1", TRUSTED_PROXIES: "127.0.0.1" }
+
 const tokenOf = (index: number): string => `bench-token-${index}`.padEnd(43, "x")
 
 const measureAlone = (postgresUrl: string, accounts: ReadonlyArray<bigint>, { seconds, seed }: BenchOptions) =>
@@ -64,7 +67,7 @@ export const prepare = Effect.fnUntraced(function*(options: BenchOptions, withBa
   const ids = Array.from(loaded.ids)
   const lateral = withBaseline ? yield* measureAlone(cluster.postgresUrl, ids, options) : []
   const runners = yield* BenchCluster.startRunners(cluster, whole(options, "runners", full.runners), runnerEnv)
-  const fronts = yield* Effect.forEach(Array.from({ length: full.fronts }), () => cluster.startFront())
+  const fronts = yield* Effect.forEach(Array.from({ length: full.fronts }), () => cluster.startFront({ env: options.more.get("limits") === "on" ? limitsOn : {} }))
   const member = yield* Member.join(cluster.postgresUrl)
   yield* member.makeResident(ids.map((id, i) => ({ id, no: loaded.nos[i]! })), () => {})
   yield* BenchCluster.say("every timeline is resident")
@@ -132,6 +135,7 @@ export const feed: Bench = {
   options: {
     accounts: `accounts (${full.accounts} × scale)`,
     rate: "only measure the CPU time of a request, at this many requests/s",
+    limits: "on or off: rate limits (off)",
     rates: `requests/s to try, in order (${mixedRates.join(",")})`,
     "write-rates": `posts/s to try, in order (${writeRates.join(",")})`,
     warm: `seconds of warming up, at ${warmRate} requests/s (${full.warm}), or at --rate (${fixedWarm})`,
