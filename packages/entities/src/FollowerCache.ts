@@ -24,6 +24,8 @@ export interface FollowerCache {
   readonly row: (author: AccountId) => Effect.Effect<AuthorRow | undefined, unknown>
   /** Returns the followers as of `edgeSequence` or later. `edgeSequence` must just have been read from the database. */
   readonly followers: (author: AccountId, edgeSequence: number) => Effect.Effect<CachedFollowers, unknown>
+  /** Returns the set in memory, which may be stale. Loads nothing. */
+  readonly peek: (author: AccountId) => CachedFollowers | undefined
   /** Stores a follower set again after a change, with its new size. */
   readonly put: (author: AccountId, cached: CachedFollowers) => void
   /** Rises when a bulk import changes rows without the actors. Actors must reload what they read under an older generation. */
@@ -74,12 +76,17 @@ export const make = (bytesMax: number) =>
         return Effect.succeed(cached)
       })
 
+    const peek = (author: AccountId): CachedFollowers | undefined => {
+      const slot = cache.find(author, 0)
+      return slot === -1 ? undefined : cache.valueAt(slot)
+    }
+
     return {
       row: rows.request,
+      peek,
       followers: (author, edgeSequence) =>
         Effect.suspend(() => {
-          const slot = cache.find(author, 0)
-          const known = slot === -1 ? undefined : cache.valueAt(slot)
+          const known = peek(author)
           if (known?.edgeSequence !== edgeSequence) return load(author)
           followerCacheHits.value++
           return Effect.succeed(known)

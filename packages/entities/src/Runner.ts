@@ -31,6 +31,7 @@ import * as FeedCacheReader from "./FeedCacheReader.ts"
 import * as SessionTable from "./SessionTable.ts"
 import type { Settings } from "./Settings.ts"
 import * as ShardWindows from "./ShardWindows.ts"
+import * as SharedFollows from "./SharedFollows.ts"
 import * as PublicTimelineCache from "./PublicTimelineCache.ts"
 import * as PublicTimelineDelivery from "./PublicTimelineDelivery.ts"
 import * as WindowLoader from "./WindowLoader.ts"
@@ -180,6 +181,8 @@ export const make = (settings: Settings, followeesElsewhere?: FolloweesElsewhere
           rows.map(() => undefined)
         )
     })
+    const followerCache = yield* FollowerCache.make(settings.followerCacheBytesMax)
+    const sharedFollows = SharedFollows.make(shards, followeesElsewhere === undefined ? followerCache : undefined)
     const runner: Runner = {
       token: 1 + randomInt(tokenMax),
       settings,
@@ -198,8 +201,8 @@ export const make = (settings: Settings, followeesElsewhere?: FolloweesElsewhere
         runFork: runUntraced
       }),
       loader: yield* WindowLoader.make(settings),
-      followerCache: yield* FollowerCache.make(settings.followerCacheBytesMax),
-      graph: yield* FollowGraph.make(settings.graphBytesMax, followeesElsewhere),
+      followerCache,
+      graph: yield* FollowGraph.make(settings.graphBytesMax, sharedFollows, followeesElsewhere),
       actors,
       postsChanged: (ids) => Invalidations.postsChanged(bus, ids),
       postEvent: (kind, post, parents) => Invalidations.postEvent(bus, kind, post, parents),

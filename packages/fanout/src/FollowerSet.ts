@@ -103,6 +103,12 @@ export const forEachShard = (
   for (let i = 0; i < set.shards; i++) visit(shardAt(set, i), set.words, endAt(set, i - 1), endAt(set, i))
 }
 
+/** Returns all followers, shard after shard, without copying them. */
+export const numbersOf = (set: FollowerSet): Uint32Array => {
+  if (set.changes !== undefined) merge(set, set.changes)
+  return set.words.subarray(0, set.count)
+}
+
 /** Returns the shards that have followers, in ascending order. */
 export const shardsOf = (set: FollowerSet): ReadonlyArray<number> => {
   if (set.changes !== undefined) merge(set, set.changes)

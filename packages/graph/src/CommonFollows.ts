@@ -4,7 +4,7 @@ import { graphListMax } from "@rookery/store/GraphStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { FollowLists } from "./FollowLists.ts"
-import { includes, intersection } from "./SortedNumbers.ts"
+import { includes, intersection, intersectionWithUnsorted } from "./SortedNumbers.ts"
 import * as Viewer from "./Viewer.ts"
 
 /**
@@ -16,7 +16,8 @@ export const followersAmong = Effect.fnUntraced(function*(lists: FollowLists, pe
   const about = yield* lists.facts(accounts)
   const isComplete = followers.map((list, i) => list.length < graphListMax && (about[i]! & facts.remote) === 0)
   const followed = isComplete.includes(false) ? yield* lists.read("followees", people) : []
-  return accounts.map((account, i) => isComplete[i] ? intersection(people, followers[i]!) : people.filter((_, at) => includes(followed[at]!, account)))
+  return accounts.map((account, i) =>
+    isComplete[i] ? intersectionWithUnsorted(people, followers[i]!) : people.filter((_, at) => includes(followed[at]!, account)))
 })
 
 /** For each account, returns the viewer's followees who follow it. */

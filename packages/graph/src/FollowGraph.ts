@@ -3,6 +3,7 @@ import type { AccountId } from "@rookery/domain/Ids"
 import { GraphStore } from "@rookery/store/GraphStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Exit } from "effect"
+import * as ActorLists from "./ActorLists.ts"
 import * as CommonFollows from "./CommonFollows.ts"
 import * as FollowLists from "./FollowLists.ts"
 import type { FolloweesElsewhere } from "./RemoteFollowees.ts"
@@ -30,8 +31,8 @@ export interface FollowGraph {
 }
 
 const popularMax = 200
-/** Finding the most followed accounts reads all accounts, and they rarely change. */
-const popularLife = "10 minutes"
+/** Finding the most followed accounts reads all accounts. They rarely change, except on a new server. */
+const popularLife = (found: number) => found < popularMax ? "30 seconds" : "10 minutes"
 
 /** Hashtags matter as long as a person follows fewer people than this. */
 const fewFollowees = 20
@@ -41,10 +42,10 @@ const tagAuthorsMax = 50
 const nobody: ReadonlyArray<number> = []
 
 /** `elsewhere` asks other datacenters whom their people follow. */
-export const make = (bytesMax: number, elsewhere?: FolloweesElsewhere) =>
+export const make = (bytesMax: number, actors = ActorLists.none, elsewhere?: FolloweesElsewhere) =>
   Effect.gen(function*() {
     const store = yield* GraphStore
-    const lists = yield* FollowLists.make(bytesMax, elsewhere)
+    const lists = yield* FollowLists.make(bytesMax, actors, elsewhere)
     const scores = ScoreTable.make()
     let run: bigint | undefined
     /** Also forgets old communities when the whole-graph job has published new ones. */
@@ -54,7 +55,7 @@ export const make = (bytesMax: number, elsewhere?: FolloweesElsewhere) =>
       run = published
       return yield* store.popular(popularMax)
     })
-    const popular = yield* Effect.cachedWithTTL(findPopular, (exit) => Exit.isSuccess(exit) ? popularLife : 0)
+    const popular = yield* Effect.cachedWithTTL(findPopular, (exit) => Exit.isSuccess(exit) ? popularLife(exit.value.length) : 0)
     const viewerOf = ({ hidden, no }: Asker) => Viewer.make(lists, no, hidden)
 
     return {

@@ -1,6 +1,6 @@
 /**
- * The follow graph in a runner's memory: whom accounts follow and who follows them, as sorted local numbers. Lists are loaded from Postgres when
- * they are needed, many in one query. Those that are read most stay in memory.
+ * The follow graph in a runner's memory: whom accounts follow and who follows them, as local numbers. Lists come from the runner's actors if
+ * these hold them. Others are loaded from Postgres when they are needed, many in one query. Those that are read most stay in memory.
  *
  * A changed list is dropped, and loaded again by its next reader. Changes by this runner's people call `drop` at once. All others come over the bus.
  */
@@ -10,13 +10,14 @@ import { graphLists, graphListsLoaded, graphMemory } from "@rookery/observe/Metr
 import { type GraphList, type GraphListKind, GraphStore } from "@rookery/store/GraphStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Deferred, Effect, FiberSet, Semaphore } from "effect"
+import * as ActorLists from "./ActorLists.ts"
 import * as ListMemory from "./ListMemory.ts"
 import * as RemoteFollowees from "./RemoteFollowees.ts"
 import type { FolloweesElsewhere } from "./RemoteFollowees.ts"
 import { union } from "./SortedNumbers.ts"
 
 export interface FollowLists {
-  /** Returns the lists of these accounts, in their order. Unknown accounts have empty lists. Callers must not change them. */
+  /** Returns a list for each account, which callers must not change. Followers may be in any order. Unknown accounts have empty lists. */
   readonly read: (kind: GraphListKind, nos: ArrayLike<number>) => Effect.Effect<ReadonlyArray<Uint32Array>, StoreError>
   /** Returns the facts of these accounts (domain/FollowVisibility.ts), in their order. */
   readonly facts: (nos: ArrayLike<number>) => Effect.Effect<ReadonlyArray<number>, StoreError>
@@ -51,7 +52,7 @@ interface Load {
 const byNo = (rows: ReadonlyArray<GraphList>) => new Map(rows.map(({ no, numbers }) => [no, numbers]))
 
 /** `elsewhere` asks other datacenters. Undefined if there are none. */
-export const make = (bytesMax: number, elsewhere?: FolloweesElsewhere) =>
+export const make = (bytesMax: number, actors: ActorLists.ActorLists, elsewhere?: FolloweesElsewhere) =>
   Effect.gen(function*() {
     const store = yield* GraphStore
     const run = yield* FiberSet.makeRuntime<never, void, never>()
@@ -120,12 +121,13 @@ export const make = (bytesMax: number, elsewhere?: FolloweesElsewhere) =>
         return Effect.forEach(joined, ({ result }) => Deferred.await(result), { concurrency: "unbounded" })
       })
 
-    const read: FollowLists["read"] = (kind, nos) =>
+    /** `shared` has the lists that came from actors. */
+    const readOrLoad = (kind: GraphListKind, nos: ArrayLike<number>, shared: ReadonlyArray<Uint32Array | undefined> = []) =>
       Effect.suspend(() => {
         const missing: Array<number> = []
         const lists: Array<Uint32Array | undefined> = []
         for (let i = 0; i < nos.length; i++) {
-          const list = memory.get(kinds[kind], nos[i]!)
+          const list = shared[i] ?? memory.get(kinds[kind], nos[i]!)
           if (list === undefined) missing.push(nos[i]!)
           lists.push(list)
         }
@@ -135,6 +137,11 @@ export const make = (bytesMax: number, elsewhere?: FolloweesElsewhere) =>
           return lists.map((list, i) => list ?? loadedOf(nos[i]!) ?? (kind === "facts" ? gone : nothing))
         })
       })
+
+    const read: FollowLists["read"] = (kind, nos) =>
+      kind === "followees" || kind === "followers"
+        ? Effect.flatMap(readOrLoad("facts", nos), (all) => readOrLoad(kind, nos, all.map((own, i) => ActorLists.find(actors, kind, nos[i]!, own))))
+        : readOrLoad(kind, nos)
 
     const factsOf: FollowLists["facts"] = (nos) =>
       Effect.suspend(() => {

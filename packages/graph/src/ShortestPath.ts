@@ -4,7 +4,7 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { followersAmong } from "./CommonFollows.ts"
 import type { FollowLists } from "./FollowLists.ts"
-import { includes, intersection, sample } from "./SortedNumbers.ts"
+import { includes, intersection, intersectionWithUnsorted, sample } from "./SortedNumbers.ts"
 import * as Viewer from "./Viewer.ts"
 
 /**
@@ -46,13 +46,14 @@ const threeSteps = (search: Search): Effect.Effect<Chain | undefined, StoreError
     const { followees, from, lists, to } = search
     const [followers] = yield* lists.read("followers", [to])
     const isForward = followees.length <= followers!.length
-    const [near, far] = isForward ? [followees, followers!] : [followers!, followees]
+    const [near, far] = isForward ? [followees, followers!.toSorted()] : [followers!.toSorted(), followees]
+    const intersect = isForward ? intersection : intersectionWithUnsorted
     const checked = sample(near, neighboursMax)
     for (let at = 0; at < checked.length; at += groupSize) {
       const group = checked.subarray(at, at + groupSize)
       const neighbours = yield* lists.read(isForward ? "followees" : "followers", group)
       const chains = Array.from(group, (no, i) =>
-        Array.from(intersection(neighbours[i]!, far), (middle) => isForward ? [from, no, middle, to] : [from, middle, no, to]))
+        Array.from(intersect(far, neighbours[i]!), (middle) => isForward ? [from, no, middle, to] : [from, middle, no, to]))
       const found = yield* firstVisible(search, chains.flat())
       if (found !== undefined) return found
     }

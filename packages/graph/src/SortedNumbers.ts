@@ -30,6 +30,19 @@ export const intersection = (one: Uint32Array, other: Uint32Array): Uint32Array 
   return new Uint32Array(common)
 }
 
+/** A Bloom filter with one hash: the low bits of a number. It is empty between calls. */
+const filter = new Uint8Array(2 ** 14)
+
+/** Like {@link intersection}, but `other` may be in any order. Takes time for both lengths. */
+export const intersectionWithUnsorted = (sorted: Uint32Array, other: Uint32Array): Uint32Array => {
+  const mask = filter.length - 1
+  const common: Array<number> = []
+  for (let i = 0; i < sorted.length; i++) filter[sorted[i]! & mask] = 1
+  for (let i = 0; i < other.length; i++) if (filter[other[i]! & mask] === 1 && includes(sorted, other[i]!)) common.push(other[i]!)
+  filter.fill(0)
+  return new Uint32Array(common).sort()
+}
+
 /** Returns the numbers that are in at least one of them. */
 export const union = (one: Uint32Array, other: Uint32Array): Uint32Array => Uint32Array.from(new Set([...one, ...other])).sort()
 

@@ -105,19 +105,20 @@ const compareSuggestions = (graph: FollowGraph.FollowGraph, model: Model.Model, 
   })
 
 describe("the follow graph equals the model", () => {
-  it.effect("on random graphs, also after changes", () =>
+  it.effect("on random graphs, also after changes that the actors have missed", () =>
     Effect.gen(function*() {
       for (let round = 0; round < 6; round++) {
         const random = Seeded.make(seedOf() + round)
         const model = Model.generate(random, 120, 600)
         yield* Effect.scoped(Effect.gen(function*() {
-          const graph = yield* FollowGraph.make(bytesMax)
+          const graph = yield* FollowGraph.make(bytesMax, Model.actorsOf(model, Model.accountsOf(model).filter(() => random.chance(0.5))))
           let answers = yield* compare(graph, model, random, 60)
           yield* compareSuggestions(graph, model, random, 40)
           for (let change = 0; change < 100; change++) {
             const [follower, followee] = [1 + random.int(120), 1 + random.int(120)]
             if (follower === followee) continue
             if (!model.follows[follower]!.delete(followee)) model.follows[follower]!.add(followee)
+            for (const no of [follower, followee]) model.versions![no]!++
             graph.lists.drop([follower, followee])
           }
           answers += yield* compare(graph, model, random, 60)

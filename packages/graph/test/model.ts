@@ -5,18 +5,22 @@ import type * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Layer } from "effect"
 import { readFileSync } from "node:fs"
 import { gunzipSync } from "node:zlib"
+import type { ActorLists } from "../src/ActorLists.ts"
 
 export interface Model {
   /** Whom each account follows. Accounts are numbered from 1. */
   readonly follows: ReadonlyArray<Set<number>>
   /** The facts of each account for everybody. */
   readonly facts: Array<number>
+  /** Counts the changes of each account's follows, in both directions. */
+  readonly versions?: Array<number>
 }
 
 export const accountsOf = (model: Model): ReadonlyArray<number> => Array.from(model.follows.keys()).slice(1)
 
 const withFacts = (random: Seeded.Seeded, follows: ReadonlyArray<Set<number>>): Model => ({
   follows,
+  versions: follows.map(() => 0),
   facts: follows.map(() => {
     const draw = (share: number, bit: number) => random.chance(share) ? bit : 0
     return draw(0.1, facts.hidesFollows) | draw(0.15, facts.locked) | draw(0.05, facts.suspended) | draw(0.9, facts.discoverable)
@@ -52,6 +56,16 @@ export const read = (random: Seeded.Seeded, file: string): Model => {
 export const followersOf = ({ follows }: Model, no: number): Array<number> =>
   follows.flatMap((followees, follower) => followees.has(no) ? [follower] : [])
 
+const versionOf = (model: Model, no: number): number => model.versions?.[no] ?? 0
+
+/** Actors that hold the lists of some accounts as they are now. They miss all later changes. */
+export const actorsOf = (model: Model, accounts: ReadonlyArray<number>): ActorLists => {
+  const hold = (numbersOf: (no: number) => Uint32Array) => new Map(accounts.map((no) => [no, { version: versionOf(model, no), numbers: numbersOf(no) }]))
+  const followees = hold((no) => Uint32Array.of(no, ...model.follows[no]!).sort())
+  const followers = hold((no) => Uint32Array.from(followersOf(model, no)).reverse())
+  return { followees: (_, reader) => followees.get(reader), followers: (author) => followers.get(Number(author)) }
+}
+
 /** The model as a store. */
 export const layerOf = (model: Model, dismissed: ReadonlyMap<number, ReadonlyArray<number>> = new Map()) => {
   const numbersOf: Readonly<Record<GraphListKind, (no: number) => Iterable<number>>> = {
@@ -59,10 +73,14 @@ export const layerOf = (model: Model, dismissed: ReadonlyMap<number, ReadonlyArr
     followers: (no) => followersOf(model, no),
     dismissed: (no) => dismissed.get(no) ?? [],
     community: () => [],
-    facts: (no) => [model.facts[no]!]
+    facts: (no) => [model.facts[no]!, 1, 0, no, versionOf(model, no), versionOf(model, no)]
+  }
+  const listOf = (kind: GraphListKind, no: number) => {
+    const numbers = Uint32Array.from(numbersOf[kind](no))
+    return kind === "facts" ? numbers : numbers.sort()
   }
   return Layer.succeed(GraphStore, {
-    lists: (kind, nos) => Effect.sync(() => nos.map((no) => ({ no, numbers: Uint32Array.from(numbersOf[kind](no)).sort() }))),
+    lists: (kind, nos) => Effect.sync(() => nos.map((no) => ({ no, numbers: listOf(kind, no) }))),
     numbersOf: () => Effect.succeed([]),
     remoteAmong: () => Effect.succeed([]),
     latestFollowees: () => Effect.succeed([]),

@@ -8,13 +8,16 @@ import type { StoreError } from "./StoreError.ts"
  * - `followees`, `followers`: whom the account follows, and who follows it.
  * - `dismissed`: suggestions that it does not want to see again.
  * - `community`: a single number above 0, from the published run of the whole-graph job (GraphRunStore.ts). Empty if there is none.
- * - `facts`: a single number, the sum of `facts` in domain/FollowVisibility.ts.
+ * - `facts`: the sum of `facts` in domain/FollowVisibility.ts, and then the numbers of {@link factWords}.
  */
 export type GraphListKind = "followees" | "followers" | "dismissed" | "community" | "facts"
 
+/** Positions in the list `facts`. They find the account's actors, and show whether these are up to date. Versions are cut to 32 bits. */
+export const factWords = { shard: 1, idHigh: 2, idLow: 3, followVersion: 4, edgeSequence: 5 } as const
+
 export interface GraphList {
   readonly no: number
-  /** Local numbers, ascending. */
+  /** Local numbers are ascending. */
   readonly numbers: Uint32Array
 }
 

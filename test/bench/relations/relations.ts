@@ -1,8 +1,9 @@
 /** Measures questions about the follow graph in a runner's memory, beside SQL on the same Postgres, and how good the suggestions are. */
+import type { ActorLists, VersionedList } from "@rookery/graph/ActorLists"
 import * as RunnerGraph from "@rookery/graph/FollowGraph"
 import * as Client from "@rookery/store/postgres/client"
 import * as GraphStorePostgres from "@rookery/store/postgres/GraphStorePostgres"
-import { GraphStore } from "@rookery/store/GraphStore"
+import { factWords, GraphStore } from "@rookery/store/GraphStore"
 import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Layer, Redacted } from "effect"
@@ -39,6 +40,22 @@ const bytesPerEdge = ({ followees }: GraphGenerator.FollowGraph, { nos }: Loaded
     }
     return lists.bytes() / followees.length / 2
   }))
+
+/** Stands in for actors that hold the lists of every second account, as on one of two runners. */
+const actorsOf = Effect.fnUntraced(function*({ ids, nos }: LoadedGraph) {
+  const { lists } = yield* RunnerGraph.make(memoryMax)
+  const [followees, followers] = [new Map<number, VersionedList>(), new Map<bigint, VersionedList>()]
+  const held = nos.filter((_, i) => i % 2 === 0)
+  for (let at = 0; at < held.length; at += listsAtOnce) {
+    const some = held.subarray(at, at + listsAtOnce)
+    const [facts, followed, following] = yield* Effect.all([lists.read("facts", some), lists.read("followees", some), lists.read("followers", some)])
+    some.forEach((no, i) => {
+      followees.set(no, { version: facts[i]![factWords.followVersion]!, numbers: Uint32Array.of(no, ...followed[i]!).sort() })
+      followers.set(ids[2 * (at + i)]!, { version: facts[i]![factWords.edgeSequence]!, numbers: following[i]! })
+    })
+  }
+  return { followees: (_, reader) => followees.get(reader), followers: (author) => followers.get(author) } satisfies ActorLists
+})
 
 interface Results {
   readonly accounts: number
@@ -102,7 +119,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   return yield* Effect.gen(function*() {
     yield* say("loading all lists")
     const edgeBytes = yield* bytesPerEdge(graph, loaded)
-    const runner = yield* RunnerGraph.make(memoryMax)
+    const runner = yield* RunnerGraph.make(memoryMax, yield* actorsOf(loaded))
     yield* say("asking")
     const questions = Questions.draw(graph, random, whole(options, "questions", full.questions))
     const answers = yield* Questions.measure(runner, loaded, questions, whole(options, "sql", full.sql))

@@ -32,12 +32,15 @@ const columns: Readonly<Record<GraphListKind, string>> = {
     WHERE s.run = (SELECT id FROM graph_runs WHERE published_at IS NOT NULL) AND s.account_no = a.no)`,
   facts: `int4send(a.hide_collections::int * ${facts.hidesFollows} + a.locked::int * ${facts.locked}
     + (a.disabled_at IS NOT NULL)::int * ${facts.suspended} + a.discoverable::int * ${facts.discoverable}
-    + a.remote::int * ${facts.remote})`
+    + a.remote::int * ${facts.remote}) || coalesce((
+      SELECT int4send(a.shard) || int8send(a.id) || substr(int8send(r.follow_version), 5) || substr(int8send(w.edge_sequence), 5)
+      FROM readers r, authors w WHERE r.account = a.id AND w.account = a.id AND NOT a.remote), '')`
 }
 
-const numbersIn = (packed: Uint8Array): Uint32Array => {
+const numbersIn = (kind: GraphListKind, packed: Uint8Array): Uint32Array => {
   const bytes = Buffer.from(new Uint8Array(packed).buffer)
-  return new Uint32Array(bytes.swap32().buffer).sort()
+  const numbers = new Uint32Array(bytes.swap32().buffer)
+  return kind === "facts" ? numbers : numbers.sort()
 }
 
 const nothing = new Uint32Array(0)
@@ -49,7 +52,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): GraphStore["Service"]
   const lists = (kind: GraphListKind, nos: ReadonlyArray<number>) =>
     Effect.map(
       sql<Packed>`SELECT a.no, ${sql.literal(columns[kind])} AS packed FROM accounts a WHERE a.no = ANY(${int4s(nos)})`,
-      (rows) => rows.map(({ no, packed }): GraphList => ({ no, numbers: packed === null ? nothing : numbersIn(packed) }))
+      (rows) => rows.map(({ no, packed }): GraphList => ({ no, numbers: packed === null ? nothing : numbersIn(kind, packed) }))
     )
 
   const numbersOf = (ids: ReadonlyArray<AccountId>) => sql<NumberedAccount>`SELECT id, no FROM accounts WHERE id = ANY(${int8s(ids)})`

@@ -1,5 +1,6 @@
 /** Tests suggestions, common follows and chains over HTTP. packages/graph/test compares the answers with a model. */
 import { assert, describe, it } from "@effect/vitest"
+import { graphLists } from "@rookery/observe/Metrics"
 import { Effect } from "effect"
 import { problems } from "../../fixtures/contract.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/frontFixture.ts"
@@ -29,6 +30,19 @@ interface Suggested {
 const ids = (accounts: ReadonlyArray<{ readonly id: string }>) => accounts.map(({ id }) => id)
 
 describe("the follow graph", () => {
+  it.live("loads no follows that a home timeline or an author holds already", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const { act, ask, familiar } = speak(client)
+        const [ann, bob, cat] = yield* Effect.all([client.signUp("ann"), client.signUp("bob"), client.signUp("cat")])
+        for (const [by, other] of [[ann, bob], [ann, cat], [bob, cat]] as const) yield* act(by, other, "follow")
+        yield* ask(ann, "/api/v1/timelines/home")
+        yield* client.post(cat, "hello")
+        yield* eventually(ask(ann, "/api/v1/timelines/home"), (page) => page.length === 1)
+        assert.deepStrictEqual(yield* familiar(ann, cat), [bob.id])
+        assert.strictEqual(graphLists.value, 3, "only the facts of the three accounts")
+      })))
+
   it.live("answers with suggestions, common follows and chains, right after each change, and keeps hidden follows secret", () =>
     withFront((client) =>
       Effect.gen(function*() {
