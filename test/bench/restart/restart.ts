@@ -59,6 +59,7 @@ const skipSearchIndex = (url: string) =>
 
 const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const { seed } = options
+  const checkout = options.more.get("checkout")
   yield* Effect.promise(() => mkdir(options.out, { recursive: true }))
   yield* say("preparing the database")
   const postgres = yield* Embedded.postgres
@@ -69,7 +70,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const place = { postgresUrl: postgres.socketUrl, dataDir: yield* temporaryFolder, port: yield* findFreePort }
   const settings = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1", GRAPH_RUN_AT: "off" }
   // To show its capacity, a server must refuse nothing. Only the one that starts under load protects itself.
-  const start = Server.launch(place, options, { ...settings, REQUEST_WAIT_MILLIS_MAX: "0" })
+  const start = Server.launch(place, options, { ...settings, REQUEST_WAIT_MILLIS_MAX: "0" }, checkout)
   const read = (name: string, { pid }: { readonly pid: number }) =>
     readAll(name, place.port, people, [{ name: "server", pid }, { name: "postgres", pid: postgres.pid }])
 
@@ -82,7 +83,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const load = yield* Effect.forkChild(runPlan({ port: place.port, people, connections: 4 * connections, only: "core", phases, seed }))
   // The generator needs some seconds to start, and the stop must not fall into its phase "before".
   yield* Effect.sleep(1_000 * (seconds.warmUp + seconds.before + 5))
-  const second = yield* Effect.andThen(first.stop, Server.launch(place, options, settings))
+  const second = yield* Effect.andThen(first.stop, Server.launch(place, options, settings, checkout))
   const underLoad = yield* Fiber.join(load)
 
   reads.push(yield* read("first reads after a restart", yield* Effect.andThen(second.stop, start)))
@@ -92,6 +93,9 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
 export const restart: Bench = {
   name: "restart",
   about: "first reads of home timelines after a start, and a restart under load",
-  options: { rate: `requests/s during the restart (${full.rate})` },
+  options: {
+    checkout: "folder of another checkout with the same migrations, whose server is measured instead",
+    rate: `requests/s during the restart (${full.rate})`
+  },
   run: (options) => Effect.scoped(measure(options))
 }
