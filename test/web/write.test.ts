@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
 import { seriousProblems } from "./accessibility.ts"
-import { postWith, useSite, visit, visitAs } from "./site.ts"
+import { callAs, postWith, useSite, visit, visitAs } from "./site.ts"
 
 const site = useSite()
 
@@ -74,6 +74,17 @@ describe("a new post", () => {
     await page.getByRole("button", { name: "Post", exact: true }).click()
     await page.getByText("Posted", { exact: true }).waitFor()
     assert.deepStrictEqual((await postsOf("sam")).filter((text) => text === "The 7:14 is on time").length, 1)
+    await close()
+  })
+
+  it("is not public if the author's default visibility cannot be loaded", async () => {
+    await callAs(site(), "kenji", "PATCH", "accounts/update_credentials", { source: { privacy: "private" } })
+    const { close, page } = await visitAs(site(), "kenji", "/about", { serviceWorkers: "block" })
+    await page.route("**/api/v1/preferences", (route) => route.fulfill({ status: 403, json: { error: "No" } }))
+    await page.goto("/write")
+    await field(page).fill("Only for friends")
+    const [answer] = await Promise.all([page.waitForResponse("**/api/v1/statuses"), page.keyboard.press("Control+Enter")])
+    assert.propertyVal(await answer.json(), "visibility", "private")
     await close()
   })
 

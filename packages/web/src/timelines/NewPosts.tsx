@@ -40,7 +40,7 @@ const usePolling = (name: TimelineName): void => {
   }, [name.kind])
 }
 
-/** Posts up to `newestRead` wait too, if the timeline opened below them. They do not count as new, and neither do the reader's reposts. */
+/** Posts up to `newestRead` wait too, if the timeline opened below them. They do not count as new, and neither do the reader's own. */
 export const NewPosts = ({ name, newestRead = "0" }: { readonly name: TimelineName; readonly newestRead: string | undefined }): ReactNode => {
   const words = useWords()
   const me = useMe()
@@ -49,7 +49,7 @@ export const NewPosts = ({ name, newestRead = "0" }: { readonly name: TimelineNa
   usePolling(name)
   const offered = items.filter(({ account, reblog }) => !reblog || account.id !== me?.id)
   if (offered.length === 0) return null
-  const count = offered.filter(({ id }) => isNewer(id, newestRead)).length
+  const count = offered.filter(({ account, id }) => account.id !== me?.id && isNewer(id, newestRead)).length
   const label = count === 0 ? words.newerPosts : hasGap ? words.showNew : words.newPosts(count)
   return <div className="new-posts"><button type="button" onClick={show}>{label}</button></div>
 }
