@@ -247,6 +247,10 @@ const cluster = {
     doc: "Number of shards of the cluster. For an existing database, `rookery shards COUNT` changes it"
   }),
   runnerHost: text("RUNNER_HOST", { ...aHost, fallback: "127.0.0.1", doc: "Address on which other members reach this one" }),
+  runnerListenHost: optional(
+    host("RUNNER_LISTEN_HOST", { fallback: "127.0.0.1", doc: "Local address on which to listen for other members, for example behind NAT" }),
+    "as RUNNER_HOST"
+  ),
   runnerPort: integer("RUNNER_PORT", 1, 65_535, { fallback: 4_431, doc: "Port for other members" }),
   shardLockRefreshMillis: integer("SHARD_LOCK_REFRESH_MILLIS", 100, 60_000, {
     fallback: 2_000,

@@ -78,6 +78,7 @@ const faultsOf = ({ nats, postgres, redis }: Fixture.Fixture, { fronts, liked, l
     { name: "Postgres hangs", begin: links.postgres.change({ isCut: true }), end: links.postgres.change({ isCut: false }), ...withoutPostgres },
     { name: "NATS is slow", ...slow(links.nats) },
     { name: "NATS is away", begin: Effect.andThen(nats.stop, Effect.sleep(4_000)), end: nats.start, noticed: readyNames(members, "bus") },
+    { name: "the runner is slow", ...slow(links.runner) },
     {
       name: "the runner hangs for a moment",
       begin: Effect.all([runner.kill("SIGSTOP"), Effect.ensuring(Effect.raceAll(fronts.map((front) => breakersOpen([front], "runners", 1))), runner.kill("SIGCONT"))]),

@@ -12,14 +12,17 @@ import type { Fixture } from "./fixture.ts"
 import * as RequestLoops from "./requestLoops.ts"
 import * as Visitors from "./visitors.ts"
 
-/** A proxy in front of a server. `change` delays or holds back the server's answers. */
+/** A proxy in front of a server. `change` delays or holds back the server's answers. A server without a port uses that of the proxy. */
 const linkTo = Effect.fnUntraced(function*(serverUrl: string) {
-  const url = new URL(serverUrl)
-  const target = { host: url.hostname, port: Number(url.port) }
+  const [server, url] = [new URL(serverUrl), new URL(serverUrl)]
+  const target = () => ({ host: server.hostname, port: Number(server.port || url.port) })
   const conditions = { forth: LinkFlow.makeDirection(0, 0), back: LinkFlow.makeDirection(0, 0) }
-  url.port = String((yield* LinkProxy.start({ target: () => target, conditions })).port)
+  url.port = String((yield* LinkProxy.start({ target, conditions })).port)
   return { url: url.href, change: (what: Parameters<typeof LinkFlow.change>[1]) => Effect.sync(() => LinkFlow.change(conditions.back, what)) }
 })
+
+/** The runner listens here. Other members reach its proxy, at the same port of 127.0.0.1. */
+const runnerHost = "127.0.0.2"
 
 const bucket = { bucket: "pictures", region: "eu-test-1", accessKeyId: "AKIATEST", secretAccessKey: "secret" }
 
@@ -60,7 +63,8 @@ export const start = Effect.fnUntraced(function*(fixture: Fixture) {
     postgres: linkTo(fixture.postgresUrl),
     redis: linkTo(fixture.redisUrl),
     nats: linkTo(fixture.natsUrl),
-    objects: linkTo(objects.endpoint)
+    objects: linkTo(objects.endpoint),
+    runner: linkTo(`tcp://${runnerHost}`)
   })
   const env = {
     DATABASE_URL: links.postgres.url,
@@ -74,7 +78,8 @@ export const start = Effect.fnUntraced(function*(fixture: Fixture) {
     S3_SECRET_ACCESS_KEY: bucket.secretAccessKey,
     S3_PATH_STYLE: "true"
   }
-  const [runner, ...fronts] = yield* Effect.all([fixture.startRunner({ env }), fixture.startFront({ env }), fixture.startFront({ env })], { concurrency: 3 })
+  const startRunner = fixture.startRunner({ env: { ...env, RUNNER_LISTEN_HOST: runnerHost, RUNNER_PORT: new URL(links.runner.url).port } })
+  const [runner, ...fronts] = yield* Effect.all([startRunner, fixture.startFront({ env }), fixture.startFront({ env })], { concurrency: 3 })
   const url = yield* Balancer.start(fronts.map((front) => front.url))
   const { liked, requests, writer } = yield* makePeople(url)
   return { fronts, liked, links, objects, runner, traffic: yield* RequestLoops.start(requests), url, writer }

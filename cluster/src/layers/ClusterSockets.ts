@@ -33,7 +33,7 @@ const CLOSE_LIMIT_MS = 2000
 export const layer = (knobs: Knobs, member: Member, registered: Latch.Latch) => {
   const address = RunnerAddress.make(member.host, member.port)
   const host = member.listenHost ?? member.host
-  const settings = { host: "RUNNER_HOST", port: "RUNNER_PORT" }
+  const settings = { host: member.listenHost === undefined ? "RUNNER_HOST" : "RUNNER_LISTEN_HOST", port: "RUNNER_PORT" }
   const listening = BatchingServer.layer({ host, port: member.port }).pipe(
     Layer.catch((error) => Layer.effect(SocketServer.SocketServer, Effect.fail(new CannotListen({ host, port: member.port, settings, error }))))
   )

@@ -35,6 +35,7 @@ export const knobs = (configuration: Configuration): Knobs => ({
 
 export const member = (configuration: Configuration, holdsShards: boolean): Member => ({
   host: configuration.runnerHost,
+  listenHost: configuration.runnerListenHost,
   port: configuration.runnerPort,
   holdsShards,
   handoverMillis: holdsShards ? configuration.handoverMillis : undefined

@@ -3,7 +3,7 @@ import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { type Fixture, disrupting, replace } from "./fixture.ts"
 
-export const kinds = ["cut", "oneWay", "flap", "killRunner", "killFront", "stop", "restartNats", "wipeNats"] as const
+export const kinds = ["cut", "oneWay", "flap", "slow", "killRunner", "killFront", "stop", "restartNats", "wipeNats"] as const
 export type Kind = (typeof kinds)[number]
 
 const flaps = 8
@@ -17,6 +17,16 @@ const flap = ({ network }: Fixture, here: string, there: string) =>
       network.heal(here, there)
       yield* Effect.sleep(flapMillis)
     }), { discard: true })
+
+const slowness = { addedMillis: 500, lastsMillis: 3_000 }
+
+/** Delays all links in both directions for a while. */
+const slow = ({ latencyMillis, network }: Fixture) =>
+  Effect.gen(function*() {
+    network.setConditions({ latencyMillis: latencyMillis + slowness.addedMillis })
+    yield* Effect.sleep(slowness.lastsMillis)
+    network.setConditions({ latencyMillis })
+  })
 
 const awayMillis = 1_500
 
@@ -46,6 +56,8 @@ export const inject = (fixture: Fixture, kind: Kind, random: Seeded): Effect.Eff
         return Effect.sync(() => fixture.network.cut(here, there, kind === "oneWay"))
       case "flap":
         return flap(fixture, here, there)
+      case "slow":
+        return slow(fixture)
       case "killRunner":
         return replace(fixture, here, "runner", random)
       case "killFront":

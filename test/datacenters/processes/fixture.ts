@@ -8,6 +8,8 @@ import { Effect } from "effect"
 
 export interface Fixture extends LocalDatacenters.LocalDatacenters {
   readonly names: ReadonlyArray<string>
+  /** The usual delay of links, one way. */
+  readonly latencyMillis: number
   /** The last time when a front or the whole datacenter was stopped, by `performance.now()`. Infinity while the fault lasts. */
   readonly disruptedAt: Map<string, number>
   /** The latest output of all members, for the error message of a failed test. */
@@ -43,11 +45,12 @@ export const make = (folder: string, size: Size, random: Seeded) =>
   Effect.gen(function*() {
     const names = LocalDatacenters.namesOf(size.datacenters)
     const lines: Array<string> = []
+    const latencyMillis = random.int(latencyMillisMax)
     const datacenters = yield* LocalDatacenters.make({
       folder,
       datacenters: names,
       postgresSettings: UNSAFE_BUT_FAST,
-      latencyMillis: random.int(latencyMillisMax),
+      latencyMillis,
       loss: random.pick([0, 0, 0.005]),
       env: settingsFrom(random),
       onLine: (datacenter, member, line) => {
@@ -56,7 +59,7 @@ export const make = (folder: string, size: Size, random: Seeded) =>
     })
     const members = { runners: size.runners, fronts: size.fronts }
     yield* Effect.forEach(names, (name) => datacenters.datacenter(name).start(members), { concurrency: "unbounded", discard: true })
-    const fixture: Fixture = { ...datacenters, names, disruptedAt: new Map(), recentLogs: () => lines.join("\n") }
+    const fixture: Fixture = { ...datacenters, names, latencyMillis, disruptedAt: new Map(), recentLogs: () => lines.join("\n") }
     return fixture
   })
 
