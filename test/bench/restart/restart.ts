@@ -14,6 +14,7 @@ import { temporaryFolder } from "../harness/temporaryFolder.ts"
 import * as Http from "../load/HttpConnection.ts"
 import type { Person } from "../load/Plan.ts"
 import { tokenOf } from "../load/tokens.ts"
+import * as Probing from "../memory/probing.ts"
 import * as Server from "../neighbours/server.ts"
 import { runPlan } from "../surge/generator.ts"
 import { type Reads, restartReport } from "./report.ts"
@@ -68,11 +69,14 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   yield* skipSearchIndex(postgres.url)
   const people = Array.from(ids, (id, i) => ({ accountId: String(id), token: tokenOf(i) }))
   const place = { postgresUrl: postgres.socketUrl, dataDir: yield* temporaryFolder, port: yield* findFreePort }
-  const settings = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1", GRAPH_RUN_AT: "off" }
+  const probeFolder = yield* temporaryFolder
+  const settings = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1", GRAPH_RUN_AT: "off", ...Probing.environment(probeFolder) }
   // To show its capacity, a server must refuse nothing. Only the one that starts under load protects itself.
   const start = Server.launch(place, options, { ...settings, REQUEST_WAIT_MILLIS_MAX: "0" }, checkout)
-  const read = (name: string, { pid }: { readonly pid: number }) =>
-    readAll(name, place.port, people, [{ name: "server", pid }, { name: "postgres", pid: postgres.pid }])
+  const read = (name: string, { pid }: { readonly pid: number }) => {
+    const reading = readAll(name, place.port, people, [{ name: "server", pid }, { name: "postgres", pid: postgres.pid }])
+    return options.isProfiled ? Probing.profiled([pid], probeFolder, name.replaceAll(" ", "-"), options.out, reading) : reading
+  }
 
   const first = yield* start
   const reads = [yield* read("first reads after a crash", first), yield* read("later reads", first)]
