@@ -1,5 +1,6 @@
 /** The pages of the app by path. Each page's code loads when it is first needed. */
 import type { ComponentType } from "react"
+import { isId } from "./api/ids.ts"
 
 export interface PageProps {
   /** Values of the parameters in the route's pattern. */
@@ -88,6 +89,9 @@ const decoded = (text: string): string => {
   }
 }
 
+/** Parameters become parts of API paths. A value such as `../statuses` would let a link choose what the app calls with the reader's token. */
+const isSafe = (name: string, value: string): boolean => name === "id" ? isId(value) : !/^\.|[\s/\\?#%]/.test(value)
+
 const paramsOf = (segments: ReadonlyArray<Segment>, parts: ReadonlyArray<string>): Match["params"] | undefined => {
   if (parts.length !== segments.length) return undefined
   const params: Record<string, string> = {}
@@ -96,7 +100,7 @@ const paramsOf = (segments: ReadonlyArray<Segment>, parts: ReadonlyArray<string>
     if (name === undefined ? part !== start : !part.startsWith(start) || part.length === start.length) return undefined
     if (name !== undefined) params[name] = decoded(part.slice(start.length))
   }
-  return params
+  return Object.entries(params).every(([name, value]) => isSafe(name, value)) ? params : undefined
 }
 
 /** Finds the page for a path. Undefined if the app has none. */

@@ -2,6 +2,7 @@
 import { MastoHttpError } from "masto"
 import type { Api, Post } from "../api/Api.ts"
 import { nameOf, pathOfAccount } from "../posts/addresses.ts"
+import { findRoute } from "../routes.ts"
 import type { ServerFacts } from "./renderer.ts"
 import { escape } from "./document.ts"
 import { excerpt } from "../posts/plainText.ts"
@@ -39,13 +40,14 @@ const ofTag = async (tag: string, { publicUrl, title }: ServerFacts, api: Api): 
 
 /** Returns the feed at a path such as `/@ada.rss` or `/tags/birds.rss`. Undefined for other paths. */
 export const feedOf = async (path: string, server: ServerFacts, api: Api) => {
-  const [, acct, tag] = /^\/(?:@([^/]+)|tags\/([^/]+))\.rss$/.exec(path) ?? []
-  if (acct === undefined && tag === undefined) return undefined
+  const match = path.endsWith(".rss") ? findRoute(path.slice(0, -".rss".length)) : undefined
+  if (match === undefined || !["profile", "tag"].includes(match.route.name)) return undefined
+  const { name: acct, tag } = match.params
   try {
-    const channel = acct === undefined ? await ofTag(decodeURIComponent(tag!), server, api) : await ofAccount(acct, server, api)
+    const channel = acct === undefined ? await ofTag(tag!, server, api) : await ofAccount(acct, server, api)
     return { status: 200, type: "application/rss+xml; charset=utf-8", body: rss(channel, server.publicUrl + path) }
   } catch (error) {
-    if (error instanceof MastoHttpError || error instanceof URIError) return undefined
+    if (error instanceof MastoHttpError) return undefined
     throw error
   }
 }

@@ -6,6 +6,7 @@ import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
 import { type SignedIn, useMe } from "../account/accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
+import { isId } from "../api/ids.ts"
 import { leave } from "../navigation/history.ts"
 import { isMissing } from "../pages/Missing.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
@@ -50,7 +51,7 @@ const Start = ({ me, query }: StartProps): ReactNode => {
     addShared(query, key)
     return key
   })
-  const [reply, edit, scheduled] = ["reply", "edit", "scheduled"].map((name) => query.get(name) ?? undefined)
+  const [reply, edit, scheduled] = ["reply", "edit", "scheduled"].map((name) => query.get(name) ?? "").map((id) => isId(id) ? id : undefined)
   const [parentOptions] = useState(() => parentQuery(api, queries, reply ?? ""))
   const parent = useQuery({ ...parentOptions, enabled: reply !== undefined })
   const edited = useQuery({ ...editedQuery(api, edit ?? ""), enabled: edit !== undefined })
