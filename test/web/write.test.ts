@@ -88,6 +88,15 @@ describe("a new post", () => {
     await close()
   })
 
+  it("has sensitive pictures if the author's settings say so", async () => {
+    await callAs(site(), "omar", "PATCH", "accounts/update_credentials", { source: { sensitive: true } })
+    const { close, page } = await visitAs(site(), "omar", "/write", { serviceWorkers: "block" })
+    await page.locator("input[type=file]").setInputFiles({ name: "heron.png", mimeType: "image/png", buffer: await picture() })
+    const [answer] = await Promise.all([page.waitForResponse("**/api/v1/statuses"), page.getByRole("button", { name: "Post", exact: true }).click()])
+    assert.propertyVal(await answer.json(), "sensitive", true)
+    await close()
+  })
+
   it("can wait for its time, and be changed and deleted until then", async () => {
     const { close, page, problems } = await visitAs(site(), "lena", "/write")
     await field(page).fill("Tomorrow")

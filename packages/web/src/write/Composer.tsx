@@ -37,14 +37,15 @@ interface ComposerProps {
   readonly parent: Post | undefined
 }
 
-/** Returns who sees the post and its language, unless the author has chosen them. */
-const useDefaults = (parent: Post | undefined): { readonly visibility: Visibility; readonly language: string } => {
+/** Returns who sees the post, its language, and whether its pictures are sensitive, unless the author has chosen that. */
+const useDefaults = (parent: Post | undefined): { readonly visibility: Visibility; readonly language: string; readonly isSensitive: boolean } => {
   const { data: preferences } = useQuery(preferencesQuery(useApi()))
   // If the setting could not be loaded, a post must not become more public than the author wants.
   const preferred = preferences?.["posting:default:visibility"] ?? "private"
   return {
     visibility: parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
-    language: preferences?.["posting:default:language"] ?? navigator.language.split("-")[0]!
+    language: preferences?.["posting:default:language"] ?? navigator.language.split("-")[0]!,
+    isSensitive: preferences?.["posting:default:sensitive"] ?? true
   }
 }
 
@@ -75,8 +76,9 @@ export const Composer = ({ address, draftKey, me, parent, start, target }: Compo
   const { isSending, problem, send } = useSend(target, draftKey, address)
   const isUploading = pictures.uploads.length > 0
   const mayPost = !isSending && !isUploading && JSON.stringify(draft) !== JSON.stringify(start) && isReady(draft, limits, now)
+  const isSensitive = draft.isSensitive ?? defaults.isSensitive
   const post = (): void => {
-    if (mayPost) send({ ...draft, visibility: draft.visibility ?? defaults.visibility, language: draft.language ?? defaults.language })
+    if (mayPost) send({ ...draft, isSensitive, visibility: draft.visibility ?? defaults.visibility, language: draft.language ?? defaults.language })
   }
   const form = useRef<HTMLFormElement>(null)
   const isOver = useForm(form, { onSend: post, onFiles: pictures.add })
@@ -118,7 +120,7 @@ export const Composer = ({ address, draftKey, me, parent, start, target }: Compo
               onRetry={pictures.retry}
               onRemoveUpload={pictures.remove}
             />
-            {draft.pictures.length > 0 && <label className="check"><input type="checkbox" checked={draft.isSensitive === true} onChange={(event) => change({ isSensitive: event.target.checked })} />{words.sensitivePictures}</label>}
+            {draft.pictures.length > 0 && <label className="check"><input type="checkbox" checked={isSensitive} onChange={(event) => change({ isSensitive: event.target.checked })} />{words.sensitivePictures}</label>}
             {draft.poll !== undefined && <PollFields poll={draft.poll} limits={limits} isPublished={isPublished} onChange={(poll) => change({ poll })} />}
             {draft.scheduledAt !== undefined && <TimeField value={draft.scheduledAt} onChange={(scheduledAt) => change({ scheduledAt })} />}
           </div>

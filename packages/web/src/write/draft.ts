@@ -83,7 +83,7 @@ export const draftOf = (post: Post, text: string): Draft => ({
   text,
   warning: post.spoilerText === "" ? undefined : post.spoilerText,
   pictures: post.mediaAttachments.map(pictureOf),
-  isSensitive: post.sensitive,
+  isSensitive: post.mediaAttachments.length === 0 ? undefined : post.sensitive,
   visibility: post.visibility,
   language: post.language ?? undefined,
   poll: post.poll ? pollOf(post.poll) : undefined

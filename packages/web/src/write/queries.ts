@@ -72,7 +72,7 @@ export const rescheduledQuery = (api: Api, id: string) =>
         text,
         warning: spoilerText === "" ? undefined : spoilerText,
         pictures: mediaAttachments.map(pictureOf),
-        isSensitive: sensitive,
+        isSensitive: mediaAttachments.length === 0 ? undefined : sensitive,
         visibility,
         language: language ?? undefined,
         poll: poll === null ? undefined : { options: poll.options, seconds: poll.expiresIn, isMultiple: poll.multiple, hidesTotals: poll.hideTotals },
