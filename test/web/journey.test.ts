@@ -29,6 +29,15 @@ const send = async (page: Page, text: string, label = "Post"): Promise<void> => 
   await field(page).waitFor({ state: "detached" })
 }
 
+const writeDraft = async (page: Page): Promise<void> => {
+  await goTo(page, "Write")
+  await field(page).fill("My secret")
+  await page.keyboard.press("Escape")
+  await field(page).waitFor({ state: "detached" })
+}
+
+const hasDraft = (page: Page): Promise<boolean> => page.evaluate("JSON.stringify(localStorage).includes('My secret')")
+
 const signUp = async ({ page }: Visit, name: string): Promise<void> => {
   await page.getByRole("link", { name: "Create account" }).click()
   await page.getByLabel("Username").fill(name)
@@ -152,13 +161,15 @@ describe("two people, one at a desk and one with a phone", () => {
     assert.strictEqual(await page.getByText("Offline.").count(), 0)
   })
 
-  it("log out, and leave no timeline in the browser", async () => {
+  it("log out, and leave no timeline and no draft in the browser", async () => {
     const copies = "caches.open('answers').then((cache) => cache.keys()).then((keys) => keys.map(({ url }) => url).join())"
     for (const { close, page } of [ines, theo]) {
       assert.include(await page.evaluate<string>(copies), "timelines/home")
+      await writeDraft(page)
       await chooseOwn(page, "Log out")
       await page.getByRole("heading", { name: "Welcome to Testville" }).waitFor()
       assert.notInclude(await page.evaluate<string>(copies), "timelines/home")
+      assert.isFalse(await hasDraft(page))
       await close()
     }
   })
@@ -176,6 +187,7 @@ describe("one's account", () => {
     await postWith(page, "eleven years").waitFor()
     assert.strictEqual(await postWith(page, "Moved the workshop").count(), 0)
 
+    await Promise.all([page, other.page].map(writeDraft))
     await page.goto("/settings/account")
     await button(page, "Log out: Seed").click()
     await button(page, "Log out: Seed").waitFor({ state: "detached" })
@@ -186,6 +198,7 @@ describe("one's account", () => {
     await other.page.reload()
     await other.page.getByRole("link", { name: "Log in" }).waitFor()
     await other.page.waitForFunction("!localStorage.getItem('rookery-accounts').includes('sam')")
+    assert.isTrue(await hasDraft(other.page))
     await other.close()
 
     const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download").click()])
@@ -194,6 +207,7 @@ describe("one's account", () => {
     await page.getByLabel("Your password").last().fill("seven trains before noon")
     await button(page, "Delete for ever").click()
     await button(page, /^Noor .*: /).waitFor()
+    assert.isFalse(await hasDraft(page))
     assert.strictEqual((await fetch(`${site().url}/api/v1/statuses/${site().seeded.posts[9]}`)).status, 404)
     await close()
   })

@@ -62,7 +62,9 @@ describe("drafts", () => {
     for (let i = 0; i <= Drafts.draftsMax; i++) Drafts.save(store, Drafts.keyOf("1", `reply=${i}`), { draft: draft({ text: String(i) }), at: i })
     Drafts.save(store, Drafts.keyOf("2", ""), { draft: draft({ text: "other" }), at: 1_000 })
     const own = Drafts.list(store, "1")
-    assert.deepStrictEqual([own.length, own[0]?.target, own.at(-1)?.target], [Drafts.draftsMax - 1, `reply=${Drafts.draftsMax}`, "reply=2"])
+    assert.deepStrictEqual([own.length, own[0]?.target, own.at(-1)?.target], [Drafts.draftsMax, `reply=${Drafts.draftsMax}`, "reply=1"])
+    Drafts.removeAll(store, "1")
+    assert.isEmpty(Drafts.list(store, "1"))
     assert.strictEqual(Drafts.load(store, Drafts.keyOf("2", ""))?.draft.text, "other")
   })
 

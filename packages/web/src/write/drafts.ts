@@ -21,7 +21,7 @@ type Store = Pick<Storage, "getItem" | "key" | "length" | "removeItem" | "setIte
 
 const prefix = "rookery-draft:"
 
-/** Maximum number of drafts in a browser. The oldest go first. */
+/** Maximum number of drafts of one account. The oldest go first. */
 export const draftsMax = 20
 
 /** `target` is the query of the page that the draft belongs to, such as `reply=123`. It is empty for a new post. */
@@ -55,7 +55,8 @@ export const list = (store: Store, account: string): ReadonlyArray<Saved & { rea
 export const save = (store: Store, key: string, saved: Saved): boolean => {
   try {
     store.setItem(key, JSON.stringify(saved))
-    for (const old of all(store, prefix).slice(draftsMax)) store.removeItem(old.key)
+    const ofAccount = key.slice(0, key.indexOf(":", prefix.length) + 1)
+    for (const old of all(store, ofAccount).slice(draftsMax)) store.removeItem(old.key)
     return true
   } catch {
     return false
@@ -63,3 +64,7 @@ export const save = (store: Store, key: string, saved: Saved): boolean => {
 }
 
 export const remove = (store: Store, key: string): void => store.removeItem(key)
+
+export const removeAll = (store: Store, account: string): void => {
+  for (const { key } of all(store, keyOf(account, ""))) store.removeItem(key)
+}

@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from "react"
-import { remove, useMe } from "../../../account/accounts.ts"
+import { useMe } from "../../../account/accounts.ts"
+import { removeWithDrafts } from "../../../account/logOut.ts"
 import { navigate } from "../../../navigation/history.ts"
 import { say } from "../../../parts/messages.tsx"
 import { useWords } from "../../../words/words.ts"
@@ -14,7 +15,7 @@ export const DeleteAccount = (): ReactNode => {
   const { isSending, problems, submit } = useConfirmed("/delete", () => {
     say(removal.done)
     navigate("/")
-    if (me !== undefined) remove(me.id)
+    if (me !== undefined) removeWithDrafts(me.id)
   })
   return (
     <section className="setting">
