@@ -111,7 +111,7 @@ export class OAuthStore extends Context.Service<OAuthStore, {
   readonly logins: (account: AccountId) => Effect.Effect<ReadonlyArray<Login>, StoreError>
   /**
    * Revokes the account's tokens, except one. `only` limits this to tokens whose hash begins with this text. Also ends the account's logins on
-   * the authorize page, which could create new tokens. Returns the number of revoked tokens.
+   * the authorize page, which could create new tokens, and the links to download its data. Returns the number of revoked tokens.
    */
   readonly endLogins: (account: AccountId, which: { readonly except: string; readonly only?: string }) => Effect.Effect<number, StoreError>
   readonly revoke: (tokenHash: string) => Effect.Effect<boolean, StoreError>

@@ -54,7 +54,8 @@ export const make = (sql: SqlClient.SqlClient): Part => ({
       "OAuthStore.endLogins",
       Effect.map(
         sql`
-          WITH codes AS (DELETE FROM oauth_codes WHERE account = ${account}), logins AS (DELETE FROM oauth_logins WHERE account = ${account})
+          WITH codes AS (DELETE FROM oauth_codes WHERE account = ${account}), logins AS (DELETE FROM oauth_logins WHERE account = ${account}),
+          keys AS (DELETE FROM account_keys WHERE account = ${account} AND purpose = 'archive')
           UPDATE oauth_tokens SET revoked_at = now() WHERE account = ${account} AND revoked_at IS NULL
             AND token_hash <> ${except} AND (${only ?? null}::text IS NULL OR starts_with(token_hash, ${only ?? null}::text)) RETURNING 1`,
         (rows) => rows.length
