@@ -97,6 +97,18 @@ describe("a new post", () => {
     await close()
   })
 
+  it("can be a reply to a post that is gone, and then reaches no more people", async () => {
+    const { id } = await callAs(site(), "ada", "POST", "statuses", { status: "@noor between us", visibility: "direct" })
+    const { close, page } = await visitAs(site(), "noor", `/write?reply=${id}`, { serviceWorkers: "block" })
+    await field(page).fill("@ada of course")
+    await callAs(site(), "ada", "DELETE", `statuses/${id}`)
+    await page.reload()
+    await page.getByText("You can send the draft as a new post").waitFor()
+    const [answer] = await Promise.all([page.waitForResponse("**/api/v1/statuses"), field(page).press("Control+Enter")])
+    assert.include(await answer.json(), { visibility: "direct", in_reply_to_id: null })
+    await close()
+  })
+
   it("can wait for its time, and be changed and deleted until then", async () => {
     const { close, page, problems } = await visitAs(site(), "lena", "/write")
     await field(page).fill("Tomorrow")

@@ -191,6 +191,7 @@ export const de: Words = {
     loggedOut: "Deine Anmeldung ist abgelaufen. Dein Text ist gespeichert. Melde dich an und komm zurück.",
     refused: (reason: string) => `Der Server hat das nicht angenommen: ${reason}`,
     noRoom: "Dieser Browser hat keinen Platz für deinen Entwurf. Schließ diese Seite nicht.",
+    targetGone: "Den Beitrag zu diesem Entwurf gibt es nicht mehr. Du kannst den Entwurf als neuen Beitrag senden. Prüfe, wer ihn sehen kann.",
     parentMissing: "Den Beitrag, auf den du antworten willst, gibt es nicht mehr.",
 
     // Pictures

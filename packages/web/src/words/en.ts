@@ -187,6 +187,7 @@ export const en = {
     loggedOut: "Your log-in has expired. Your text is saved. Log in and come back.",
     refused: (reason: string) => `The server did not take this: ${reason}`,
     noRoom: "This browser has no room for your draft. Do not close this page.",
+    targetGone: "The post that this draft belongs to is gone. You can send the draft as a new post. Check who can see it.",
     parentMissing: "The post that you want to answer is gone.",
 
     // Pictures

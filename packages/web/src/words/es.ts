@@ -192,6 +192,7 @@ export const es: Words = {
     loggedOut: "Tu sesión ha caducado. Tu texto está guardado. Inicia sesión y vuelve.",
     refused: (reason: string) => `El servidor no lo aceptó: ${reason}`,
     noRoom: "Este navegador no tiene espacio para tu borrador. No cierres esta página.",
+    targetGone: "La publicación de este borrador ya no existe. Puedes enviarlo como publicación nueva. Comprueba quién puede verla.",
     parentMissing: "La publicación a la que quieres responder ya no existe.",
 
     // Pictures

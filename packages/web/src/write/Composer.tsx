@@ -31,6 +31,8 @@ interface ComposerProps {
   readonly me: SignedIn
   readonly start: Draft
   readonly target: Target
+  /** Whether the draft was for a post that is gone. `target` then lacks that post. */
+  readonly isTargetGone: boolean
   /** The address of this page, and where its draft is saved. */
   readonly address: string
   readonly draftKey: string
@@ -38,12 +40,13 @@ interface ComposerProps {
 }
 
 /** Returns who sees the post, its language, and whether its pictures are sensitive, unless the author has chosen that. */
-const useDefaults = (parent: Post | undefined): { readonly visibility: Visibility; readonly language: string; readonly isSensitive: boolean } => {
+const useDefaults = (parent: Post | undefined, isTargetGone: boolean): { readonly visibility: Visibility; readonly language: string; readonly isSensitive: boolean } => {
   const { data: preferences } = useQuery(preferencesQuery(useApi()))
   // If the setting could not be loaded, a post must not become more public than the author wants.
   const preferred = preferences?.["posting:default:visibility"] ?? "private"
   return {
-    visibility: parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
+    // A post that is gone may have been a direct message.
+    visibility: isTargetGone ? "direct" : parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
     language: preferences?.["posting:default:language"] ?? navigator.language.split("-")[0]!,
     isSensitive: preferences?.["posting:default:sensitive"] ?? true
   }
@@ -64,12 +67,12 @@ const TimeField = ({ onChange, value }: { readonly value: string; readonly onCha
   )
 }
 
-export const Composer = ({ address, draftKey, me, parent, start, target }: ComposerProps): ReactNode => {
+export const Composer = ({ address, draftKey, isTargetGone, me, parent, start, target }: ComposerProps): ReactNode => {
   const words = useWords().write
   const { data: instance } = useQuery(instanceQuery(useApi()))
   const limits = limitsOf(instance)
   const now = useNow()
-  const defaults = useDefaults(parent)
+  const defaults = useDefaults(parent, isTargetGone)
   const { change, discard, draft, hasNoRoom, isRestored, update } = useDraft(draftKey, start)
   const isPublished = target.edit !== undefined
   const pictures = usePictures({ draft, update, token: me.token, limits, mayBeGone: isRestored && !isPublished })
@@ -105,6 +108,7 @@ export const Composer = ({ address, draftKey, me, parent, start, target }: Compo
       </header>
       <div className="composer-body">
         {notice !== undefined && <p className="notice" role="alert">{notice}</p>}
+        {isTargetGone && <p className="notice" role="alert">{words.targetGone}</p>}
         {isRestored && <p className="restored quiet">{words.draftRestored} <button type="button" className="button-quiet" onClick={startAgain}>{words.discard}</button></p>}
         {parent !== undefined && <Parent post={parent} />}
         <div className="composer-fields">

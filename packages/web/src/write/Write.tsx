@@ -35,6 +35,8 @@ const addShared = (query: URLSearchParams, key: string): void => {
   save(localStorage, key, { draft: { ...draft, text: draft.text.trim() === "" ? shared : `${draft.text.trimEnd()}\n\n${shared}` }, at: Date.now() })
 }
 
+const unlessGone = <T,>({ error }: { readonly error: unknown }, value: T): T | undefined => isMissing(error) ? undefined : value
+
 interface StartProps {
   readonly me: SignedIn
   readonly query: URLSearchParams
@@ -59,11 +61,15 @@ const Start = ({ me, query }: StartProps): ReactNode => {
   const preferences = useQuery(preferencesQuery(api))
   const [start, setStart] = useState<Draft>()
   const wanted = [reply !== undefined && parent, edit !== undefined && edited, scheduled !== undefined && rescheduled].filter((one) => one !== false)
-  const failed = wanted.find(({ data, isError }) => isError && data === undefined)
+  const isTargetGone = wanted.some(({ error }) => isMissing(error))
+  // The author's text must stay within reach if its target is gone.
+  const hasText = start !== undefined || load(localStorage, draftKey) !== undefined || (scheduled !== undefined && !rescheduled.isError)
+  const needed = wanted.filter(({ error }) => !hasText || !isMissing(error))
+  const failed = needed.find(({ data, isError }) => isError && data === undefined)
   if (failed !== undefined) {
     return <Failed message={isMissing(failed.error) ? words.write.parentMissing : words.notLoaded} onRetry={() => void failed.refetch()} />
   }
-  if (wanted.some(({ data }) => data === undefined)) return <Loading />
+  if (needed.some(({ data }) => data === undefined)) return <Loading />
   if (start === undefined) {
     if (preferences.isLoading) return <Loading />
     // Later answers must not change the draft under the author's hands.
@@ -71,7 +77,17 @@ const Start = ({ me, query }: StartProps): ReactNode => {
     setStart(edited.data ?? rescheduled.data ?? (parent.data === undefined ? blank : { ...empty, text: mentionsOf(parent.data, me.acct) }))
     return null
   }
-  return <Composer me={me} start={start} target={{ replyTo: reply, edit, scheduled }} address={`/write?${target}`} draftKey={draftKey} parent={parent.data} />
+  return (
+    <Composer
+      me={me}
+      start={start}
+      target={{ replyTo: unlessGone(parent, reply), edit: unlessGone(edited, edit), scheduled: unlessGone(rescheduled, scheduled) }}
+      isTargetGone={isTargetGone}
+      address={`/write?${target}`}
+      draftKey={draftKey}
+      parent={unlessGone(parent, parent.data)}
+    />
+  )
 }
 
 const Page = ({ query }: { readonly query: URLSearchParams }): ReactNode => {
