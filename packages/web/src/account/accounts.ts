@@ -65,6 +65,10 @@ export const add = (account: Account, token: string): void => {
   write({ accounts: [...current().accounts.filter((one) => one.id !== id), { id, acct, displayName, avatar, token }], current: id })
 }
 
+/** Stores the new name and picture of an account. The answer may come after a switch or a log-out, so nothing else changes. */
+export const updateProfile = ({ acct, avatar, displayName, id }: Pick<Account, "acct" | "avatar" | "displayName" | "id">): void =>
+  write({ ...current(), accounts: current().accounts.map((one) => one.id === id ? { ...one, acct, displayName, avatar } : one) })
+
 /** Whether this browser still has that log-in. */
 export const isSignedIn = ({ token }: SignedIn): boolean => current().accounts.some((one) => one.token === token)
 

@@ -1,7 +1,7 @@
 /** The viewer's own account, and a way to change it. */
 import { type UseQueryResult, useQuery, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
-import { add, useMe } from "../account/accounts.ts"
+import { updateProfile } from "../account/accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { ownAccountQuery } from "../api/peopleQueries.ts"
 import { accountQuery } from "../api/queries.ts"
@@ -17,11 +17,10 @@ export const useOwnAccount = (): UseQueryResult<OwnAccount> => useQuery(ownAccou
 export const useShowOwn = (): (account: OwnAccount) => void => {
   const api = useApi()
   const queries = useQueryClient()
-  const me = useMe()!
   return (account) => {
     queries.setQueryData(ownAccountQuery(api).queryKey, account)
     queries.setQueryData(accountQuery(api, account.acct).queryKey, account)
-    add(account, me.token)
+    updateProfile(account)
     // The next post must have the new visibility.
     void queries.resetQueries({ queryKey: ["preferences"] })
   }
