@@ -114,6 +114,19 @@ describe("reading", () => {
     await close()
   })
 
+  it("keeps no offline copy of a post that the server says is gone", async () => {
+    const id = await write("lena", "A mistake")
+    const { close, page } = await visit(site(), "/about")
+    await page.waitForFunction("navigator.serviceWorker.controller !== null")
+    const copiesAfterRead = () =>
+      page.evaluate<string>(`fetch("/api/v1/statuses/${id}", { cache: "no-store" })
+        .then(() => caches.open("answers")).then((cache) => cache.keys()).then((keys) => keys.map(({ url }) => url).join())`)
+    await soon(async () => assert.include(await copiesAfterRead(), id))
+    await callAs(site(), "lena", "DELETE", `statuses/${id}`)
+    await soon(async () => assert.notInclude(await copiesAfterRead(), id))
+    await close()
+  })
+
   it("shows new bookmarks at each visit, and searches beyond their first page", async () => {
     const { close, page, problems } = await visitAs(site(), "marta", "/bookmarks")
     await page.getByText("No bookmarks yet").waitFor()

@@ -41,12 +41,16 @@ const keyOf = async (request: Request): Promise<string> => {
   return url.href
 }
 
+/** These statuses say that the reader may no longer see something, or that it is gone. Its copy must not come back offline. */
+const refusals: ReadonlySet<number> = new Set([401, 403, 404, 410])
+
 /** Returns the answer from the network. Without one, returns the stored copy. */
 const networkFirst = async (name: string, event: FetchEvent, key: string): Promise<Response> => {
   try {
     const answer = await fetch(event.request)
     // The reader does not wait for the copy, and a full disk fails no request.
     if (answer.ok) event.waitUntil(store(name, key, answer.clone()))
+    else if (refusals.has(answer.status)) event.waitUntil(openCache(name).then((cache) => cache.delete(key)))
     return answer
   } catch (error) {
     const known = await (await openCache(name)).match(key)
