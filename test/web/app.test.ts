@@ -127,6 +127,20 @@ describe("reading", () => {
     await close()
   })
 
+  it("takes back a like in all lists, also in one that has not seen it", async () => {
+    const id = await write("lena", "Liked elsewhere")
+    const { close, page } = await visitAs(site(), "sam", "/@lena")
+    const post = postWith(page, "Liked elsewhere")
+    await post.waitFor()
+    await callAs(site(), "sam", "POST", `statuses/${id}/favourite`)
+    await post.getByText("Liked elsewhere").click()
+    await post.getByRole("button", { name: "Take back like" }).click()
+    await page.goBack()
+    await page.locator(".post-main").waitFor({ state: "hidden" })
+    assert.strictEqual(await post.locator(".action-like").getAttribute("aria-pressed"), "false")
+    await close()
+  })
+
   it("shows new bookmarks at each visit, and searches beyond their first page", async () => {
     const { close, page, problems } = await visitAs(site(), "marta", "/bookmarks")
     await page.getByText("No bookmarks yet").waitFor()

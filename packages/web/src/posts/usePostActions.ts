@@ -10,8 +10,9 @@ type Mark = "favourited" | "reblogged" | "bookmarked"
 
 const counts = { favourited: "favouritesCount", reblogged: "reblogsCount", bookmarked: undefined } as const
 
-const toggled = (post: Post, mark: Mark): Post => {
-  const isSet = post[mark] !== true
+/** Lists load at different times, so some copies of a post may have the wanted value already. */
+const withMark = (post: Post, mark: Mark, isSet: boolean): Post => {
+  if ((post[mark] === true) === isSet) return post
   const count = counts[mark]
   return { ...post, [mark]: isSet, ...(count === undefined ? {} : { [count]: Math.max(0, post[count] + (isSet ? 1 : -1)) }) }
 }
@@ -29,10 +30,11 @@ export const useToggle = (post: Post): (mark: Mark) => void => {
   const queries = useQueryClient()
   const words = useWords()
   return (mark) => {
-    const toggle = () => changePost(queries, post.id, (current) => toggled(current, mark))
-    toggle()
+    const wasSet = post[mark] === true
+    const set = (isSet: boolean) => changePost(queries, post.id, (current) => withMark(current, mark, isSet))
+    set(!wasSet)
     send(api, post, mark).catch(() => {
-      toggle()
+      set(wasSet)
       say(words.notDone)
     })
   }
