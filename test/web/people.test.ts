@@ -101,6 +101,17 @@ describe("a report", () => {
     await page.getByText("Requests a second").waitFor()
     assert.deepStrictEqual(await finish(mona), [])
   })
+
+  it("shows the earlier posts that the moderator may see, and says where one is missing", async () => {
+    const hidden = await call("noor", "statuses", { status: "A note to myself", visibility: "private" })
+    const open = await call("noor", "statuses", { status: "An open question", in_reply_to_id: hidden["id"] })
+    const rude = await call("sam", "statuses", { status: "@noor a rude answer", visibility: "direct", in_reply_to_id: open["id"] })
+    const report = await call("noor", "reports", { account_id: site().seeded.people.get("sam")!.id, status_ids: [rude["id"]] })
+    const { close, page } = await visitAs(site(), "mona", `/moderation/reports/${report["id"]}`)
+    await soon(async () => assert.match(await page.locator(".reported-post").innerText(), /^An earlier post was deleted.*An open question.*a rude answer/s))
+    assert.strictEqual(await postWith(page, "A note to myself").count(), 0)
+    await close()
+  })
 })
 
 /** Finds names in a source file of the app, so that new pages are checked too. Node cannot import the file, since it leads to JSX. */

@@ -1,4 +1,4 @@
-/** One report: the person, the posts, and what a moderator can do. */
+/** One report: the person, the posts with those that they answer, and what a moderator can do. */
 import "../styles/forms.css"
 import "../styles/moderation.css"
 import { useQuery } from "@tanstack/react-query"
@@ -6,6 +6,7 @@ import type { ReactNode } from "react"
 import { type ModeratedReport, moderatedAccountQuery, reportQuery, useAdmin } from "../api/admin.ts"
 import type { Account } from "../api/Api.ts"
 import { ActionButton, SuspendButton } from "../moderation/actions.tsx"
+import { Ancestors } from "../moderation/Ancestors.tsx"
 import { ForModerators } from "../moderation/ForModerators.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
@@ -24,6 +25,7 @@ const Posts = ({ report: { statuses } }: { readonly report: ModeratedReport }): 
       {statuses.length === 0 && <p className="list-end">{texts.noPosts}</p>}
       {statuses.map((post) => (
         <div key={post.id} className="reported-post">
+          <div className="ancestors"><Ancestors post={post} /></div>
           <PostView post={post} />
           <ActionButton action={{ title: texts.deletePost, hint: texts.deletePostHint, method: "DELETE", path: `posts/${post.id}`, isDangerous: true }} />
         </div>
