@@ -73,6 +73,14 @@ describe("a link to a post", () => {
     assert.deepStrictEqual([status, headers.get("location")], [301, postPath(0, "marta")])
   })
 
+  it("has the forms for one's account in the browser's language", async () => {
+    for (const path of ["/log-in", "/sign-up", "/forgot-password", "/reset-password"]) {
+      const { text } = await get(path, { ...browserLike, "accept-language": "fr, ar-EG;q=0.8, en;q=0.5" })
+      assert.include(text, "<html lang=\"ar\" dir=\"rtl\">", path)
+      assert.notMatch(text.split("<body>")[1]!.replaceAll(/<[^<>]*>/g, "\n"), /[a-z] [a-z]/i, path)
+    }
+  })
+
   it("says for a missing post that there is nothing, to people and to programs", async () => {
     const page = await get("/@marta/1")
     assert.strictEqual(page.status, 404)

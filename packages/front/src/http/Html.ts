@@ -37,7 +37,7 @@ label.check { display: flex; gap: .6rem; align-items: baseline; font-weight: 400
 input, button { font: inherit; color: inherit; background: var(--soft); padding: .6rem .9rem; border: 1px solid var(--line); border-radius: 8px; box-sizing: border-box; min-height: 44px; }
 input { width: 100%; margin-top: .3rem; }
 input[type=checkbox] { width: auto; min-height: 0; margin: 0; accent-color: var(--accent); }
-button { margin: 1.4rem .6rem 0 0; cursor: pointer; }
+button { margin-block: 1.4rem 0; margin-inline: 0 .6rem; cursor: pointer; }
 button.first { background: var(--accent); border-color: var(--accent); color: var(--on-accent); font-weight: 600; }
 button.plain { background: none; border: 0; padding: 0; margin: 0; min-height: 0; text-decoration: underline; color: inherit; }
 :focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
@@ -49,11 +49,11 @@ button.plain { background: none; border: 0; padding: 0; margin: 0; min-height: 0
 .address { font-family: ui-monospace, monospace; overflow-wrap: anywhere; }
 .error { color: var(--danger); margin: .3rem 0 0; }
 .error[role=alert] { border-inline-start: 3px solid; padding: .3rem .8rem; margin: 1rem 0; }
-ul { padding-left: 1.2rem; }
+ul { padding-inline-start: 1.2rem; }
 code { overflow-wrap: anywhere; font-size: .875em; color: var(--quiet); }
 .code { display: block; font-size: 1.1rem; padding: .8rem; border: 1px dashed var(--line); border-radius: 8px; user-select: all; color: inherit; }
 dt { font-weight: 600; margin-top: .6rem; }
-dd { margin-left: 1rem; }`
+dd { margin-inline-start: 1rem; }`
 
 const styleHash = createHash("sha256").update(style).digest("base64")
 
@@ -66,16 +66,20 @@ export interface Page {
   readonly status?: number
   /** Where the page's forms may lead: `form-action` of the Content-Security-Policy. Nowhere unless set. */
   readonly formAction?: string
+  /** `lang` and `dir` of the page. English unless set. */
+  readonly language?: { readonly code: string; readonly direction: string }
   readonly wide?: boolean
   /** More headers: name, value, name, value. */
   readonly headers?: ReadonlyArray<string>
 }
 
+const english = { code: "en", direction: "ltr" }
+
 /** Returns a whole page. Its headers forbid scripts, frames and foreign content, and hide its address from other sites. */
-export const page = ({ body, formAction = "'none'", headers = [], status = 200, title, wide = false }: Page): Answer => ({
+export const page = ({ body, formAction = "'none'", headers = [], language = english, status = 200, title, wide = false }: Page): Answer => ({
   status,
   type: "text/html; charset=utf-8",
-  body: `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>${Text.escape(title)}</title>` +
+  body: `<!doctype html><html lang="${language.code}" dir="${language.direction}"><head><meta charset="utf-8"><title>${Text.escape(title)}</title>` +
     `<meta name="viewport" content="width=device-width, initial-scale=1"><style>${style}</style></head>` +
     `<body><main${wide ? " class=\"wide\"" : ""}>${body.markup}</main></body></html>`,
   headers: [

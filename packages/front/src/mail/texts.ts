@@ -1,5 +1,6 @@
 /** The texts of mails, in the languages that we can write. */
 import type { MailKind } from "@rookery/store/MailStore"
+import { preferredLanguage } from "../http/AcceptLanguage.ts"
 
 export interface MailFacts {
   /** Title of the server. */
@@ -87,8 +88,7 @@ ${link}`
 
 const languages: Readonly<Record<string, Texts>> = { en: english, de: german, es: spanish }
 
-/** Returns the first language of an `Accept-Language` header that we can write. Browsers send the preferred one first. */
-export const languageOf = (header: string | undefined): string =>
-  (header ?? "").split(",", 20).map((item) => item.trim().slice(0, 2).toLowerCase()).find((code) => Object.hasOwn(languages, code)) ?? "en"
+/** Returns the first language of an `Accept-Language` header that we can write. */
+export const languageOf = (header: string | undefined): string => preferredLanguage(header, languages)
 
 export const textOf = (kind: MailKind, language: string, facts: MailFacts): Text => (languages[language] ?? english)[kind](facts)

@@ -4,6 +4,7 @@ import { html, type Markup, page } from "../http/Html.ts"
 import { type BrowserSession, csrfField, csrfToken } from "./BrowserSession.ts"
 import * as Pages from "./pages.ts"
 import * as PasswordRules from "./PasswordRules.ts"
+import type { Words } from "./words/en.ts"
 
 interface Server {
   readonly title: string
@@ -25,19 +26,20 @@ const formFields = (browser: BrowserSession, next: string): Markup =>
 
 const linkTo = (path: string, next: string): string => next === "/" ? path : `${path}?${new URLSearchParams({ next }).toString()}`
 
-export const logIn = (server: Server, browser: BrowserSession, options: FormPage & { readonly problem?: string; readonly name?: string }): Answer =>
+export const logIn = (server: Server, words: Words, browser: BrowserSession, options: FormPage & { readonly problem?: string; readonly name?: string }): Answer =>
   page({
-    title: `Log in · ${server.title}`,
+    language: words.language,
+    title: `${words.logIn} · ${server.title}`,
     status: options.status ?? 200,
     formAction: "'self'",
     headers: [...browser.headers, ...(options.headers ?? [])],
-    body: html`<h1>Log in to ${server.title}</h1>
+    body: html`<h1>${words.logInTo(server.title)}</h1>
 ${Pages.problemLine(options.problem)}
 <form method="post" action="${logInPath}">${formFields(browser, options.next)}
-${Pages.loginFields(options.name ?? "")}
-<button class="first">Log in</button></form>
-${server.registrationsOpen ? html`<p>New here? <a href="${linkTo(signUpPath, options.next)}">Create an account</a></p>` : html``}
-<p><a href="/">Back to ${server.title}</a></p>`
+${Pages.loginFields(words, options.name ?? "")}
+<button class="first">${words.logIn}</button></form>
+${server.registrationsOpen ? html`<p>${words.newHere} <a href="${linkTo(signUpPath, options.next)}">${words.signUp}</a></p>` : html``}
+<p><a href="/">${words.backTo(server.title)}</a></p>`
   })
 
 /** Problems by field: `username`, `email`, `password`, `agreement`. */
@@ -56,7 +58,7 @@ const field = ({ autocomplete, hint, label, name, type = "text", value = "" }: F
   const problem = problems[name]
   const about = [hint === undefined ? "" : `${name}-hint`, problem === undefined ? "" : `${name}-problem`].filter((id) => id !== "").join(" ")
   return html`<label for="${name}">${label}</label>
-<input id="${name}" name="${name}" type="${type}" value="${value}" autocomplete="${autocomplete}" autocapitalize="none" spellcheck="false" required aria-describedby="${about}">
+<input id="${name}" name="${name}" type="${type}" dir="ltr" value="${value}" autocomplete="${autocomplete}" autocapitalize="none" spellcheck="false" required aria-describedby="${about}">
 ${hint === undefined ? html`` : html`<p class="hint" id="${name}-hint">${hint}</p>`}
 ${problem === undefined ? html`` : html`<p class="error" id="${name}-problem">${problem}</p>`}`
 }
@@ -69,28 +71,30 @@ interface SignUpPage extends FormPage {
   readonly email?: string
 }
 
-export const signUp = (server: Server, browser: BrowserSession, { email = "", headers = [], next, problem, problems = {}, status = 200, username = "" }: SignUpPage): Answer =>
+export const signUp = (server: Server, words: Words, browser: BrowserSession, { email = "", headers = [], next, problem, problems = {}, status = 200, username = "" }: SignUpPage): Answer =>
   page({
-    title: `Create an account · ${server.title}`,
+    language: words.language,
+    title: `${words.signUp} · ${server.title}`,
     status,
     formAction: "'self'",
     headers: [...browser.headers, ...headers],
-    body: html`<h1>Join ${server.title}</h1>
+    body: html`<h1>${words.join(server.title)}</h1>
 ${Pages.problemLine(problem)}
 <form method="post" action="${signUpPath}">${formFields(browser, next)}
-${field({ name: "username", label: "Username", hint: "Letters, numbers and underscores. You cannot change it later.", value: username, autocomplete: "username" }, problems)}
-${field({ name: "email", label: "E-mail address", value: email, type: "email", autocomplete: "email" }, problems)}
-${field({ name: "password", label: "Password", hint: `At least ${PasswordRules.lengthMin} characters. A few random words are easy to remember and hard to guess.`, type: "password", autocomplete: "new-password" }, problems)}
-<label class="check"><input name="agreement" type="checkbox" value="1" required> I will treat other people with respect</label>
+${field({ name: "username", label: words.username, hint: words.usernameHint, value: username, autocomplete: "username" }, problems)}
+${field({ name: "email", label: words.email, value: email, type: "email", autocomplete: "email" }, problems)}
+${field({ name: "password", label: words.password, hint: words.passwordHint(PasswordRules.lengthMin), type: "password", autocomplete: "new-password" }, problems)}
+<label class="check"><input name="agreement" type="checkbox" value="1" required> ${words.agreement}</label>
 ${problems["agreement"] === undefined ? html`` : html`<p class="error">${problems["agreement"]}</p>`}
-<button class="first">Create account</button></form>
-<p>You have an account? <a href="${linkTo(logInPath, next)}">Log in</a></p>`
+<button class="first">${words.create}</button></form>
+<p>${words.haveAccount} <a href="${linkTo(logInPath, next)}">${words.logIn}</a></p>`
   })
 
-export const signUpClosed = (server: Server): Answer =>
+export const signUpClosed = (server: Server, words: Words): Answer =>
   page({
-    title: `Create an account · ${server.title}`,
+    language: words.language,
+    title: `${words.signUp} · ${server.title}`,
     status: 403,
-    body: html`<h1>${server.title} takes no new accounts</h1>
-<p>Only the people who run this server can create accounts at the moment.</p><p><a href="/">Back to ${server.title}</a></p>`
+    body: html`<h1>${words.closed(server.title)}</h1>
+<p>${words.closedHint}</p><p><a href="/">${words.backTo(server.title)}</a></p>`
   })

@@ -4,6 +4,7 @@ import { html, type Markup, page } from "../http/Html.ts"
 import { type AuthorizeRequest, fieldsOf, type Return } from "./AuthorizeRequest.ts"
 import { type BrowserSession, csrfToken, csrfField } from "./BrowserSession.ts"
 import type * as RedirectUri from "./RedirectUri.ts"
+import { en, type Words } from "./words/en.ts"
 
 /** What the pages show about the server. */
 interface Server {
@@ -63,12 +64,12 @@ export const problemLine = (problem: string | undefined): Markup =>
   problem === undefined ? html`` : html`<p class="error" role="alert">${problem}</p>`
 
 /** The fields of a form that asks for a name and a password. */
-export const loginFields = (name: string): Markup =>
-  html`<label for="name">Username or e-mail address</label>
-<input id="name" name="username" value="${name}" autocomplete="username" autocapitalize="none" spellcheck="false" required>
-<label for="password">Password</label>
-<input id="password" name="password" type="password" autocomplete="current-password" required>
-<p class="hint"><a href="${forgotPath}">Forgot your password?</a></p>`
+export const loginFields = (words: Words, name: string): Markup =>
+  html`<label for="name">${words.name}</label>
+<input id="name" name="username" value="${name}" autocomplete="username" autocapitalize="none" spellcheck="false" dir="ltr" required>
+<label for="password">${words.password}</label>
+<input id="password" name="password" type="password" autocomplete="current-password" dir="ltr" required>
+<p class="hint"><a href="${forgotPath}">${words.forgot}</a></p>`
 
 interface LoginPage {
   readonly status?: number
@@ -88,7 +89,7 @@ export const login = (server: Server, request: AuthorizeRequest, browser: Browse
 ${recipientOf(request)}
 ${problemLine(options.problem)}
 <form method="post" action="${path}">${hiddenFieldsOf(request, browser)}
-${loginFields(options.name ?? "")}
+${loginFields(en, options.name ?? "")}
 <button class="first" name="step" value="log_in">Log in</button></form>`
   })
 

@@ -12,6 +12,7 @@ import * as BrowserSession from "../oauth/BrowserSession.ts"
 import { logIn } from "../oauth/LogIn.ts"
 import * as Pages from "../oauth/pages.ts"
 import * as Secrets from "../oauth/Secrets.ts"
+import { en, type Words } from "../oauth/words/en.ts"
 import { activeAccount } from "./shared.ts"
 
 type Needs = Pick<Deps, "accounts" | "loginHashes" | "loginThrottle" | "oauth" | "registry" | "settings">
@@ -50,10 +51,7 @@ const show = (deps: Needs, authRequest: AuthRequest, browser: BrowserSession.Bro
 export const textOf = (value: unknown): string => typeof value === "string" ? value.replaceAll("\0", "") : ""
 
 /** Explains a failed log-in to people. */
-export const problemOf = ({ error, status }: ApiError): string =>
-  status === 429
-    ? "Too many wrong passwords. Try again later, or on a device or network where you have logged in before."
-    : `${error}.`
+export const problemOf = (words: Words, { error, status }: ApiError): string => status === 429 ? words.tooManyGuesses : words.failed(error)
 
 export const headersOf = ({ retryAfter }: ApiError): ReadonlyArray<string> =>
   retryAfter === undefined ? [] : ["retry-after", String(retryAfter)]
@@ -68,7 +66,7 @@ const enter = (deps: Needs, request: Request, authRequest: AuthRequest, browser:
       account === undefined
         ? Effect.succeed(again(422, "The username or the password is wrong."))
         : Effect.map(BrowserSession.logIn(deps, browser, account), (headers) => goTo(Pages.addressOf(authRequest), headers))),
-    Effect.catchTag("ApiError", (error) => Effect.succeed(again(error.status, problemOf(error), headersOf(error))))
+    Effect.catchTag("ApiError", (error) => Effect.succeed(again(error.status, problemOf(en, error), headersOf(error))))
   )
 }
 

@@ -11,7 +11,9 @@ import { forgotPath } from "../oauth/pages.ts"
 import * as Pages from "../oauth/recoveryPages.ts"
 import * as ResetLink from "../oauth/ResetLink.ts"
 import * as Secrets from "../oauth/Secrets.ts"
+import { wordsFor } from "../oauth/words/words.ts"
 import { headersOf, textOf } from "./authorize.ts"
+import { problemsOf } from "./fieldProblems.ts"
 import { anyAccount, announceChange } from "./shared.ts"
 
 type Needs = Pick<Deps, "accounts" | "bus" | "hydration" | "mails" | "mailSender" | "oauth" | "rateLimits" | "settings" | "signUpHashes" | "tokens">
@@ -40,22 +42,23 @@ const askForLink = (deps: Needs) => {
 const forgotRoutes = (deps: Needs): ReadonlyArray<Route> => {
   const ask = askForLink(deps)
   return [
-    route("GET", forgotPath, open, (request) => Effect.map(BrowserSession.read(deps, request), (browser) => Pages.forgot(deps.settings, browser))),
+    route("GET", forgotPath, open, (request) => Effect.map(BrowserSession.read(deps, request), (browser) => Pages.forgot(deps.settings, wordsFor(request), browser))),
     withRateClass("log-in", route("POST", forgotPath, open, (request) =>
       Effect.gen(function*() {
+        const words = wordsFor(request)
         const browser = yield* BrowserSession.read(deps, request)
         const name = textOf(request.fields["username"]).trim()
-        if (deps.settings.mail === undefined || name === "" || name.length > nameMax) return Pages.forgot(deps.settings, browser)
+        if (deps.settings.mail === undefined || name === "" || name.length > nameMax) return Pages.forgot(deps.settings, words, browser)
         if (!BrowserSession.hasCsrfToken(browser, request)) {
-          return Pages.forgot(deps.settings, browser, { status: 403, problem: "The page was open for too long. Try again." })
+          return Pages.forgot(deps.settings, words, browser, { status: 403, problem: words.outdated })
         }
         return yield* ask(request, name).pipe(
-          Effect.as(Pages.sent(deps.settings)),
+          Effect.as(Pages.sent(deps.settings, words)),
           Effect.catchTag("ApiError", (error) =>
-            Effect.succeed(Pages.forgot(deps.settings, browser, {
+            Effect.succeed(Pages.forgot(deps.settings, words, browser, {
               status: error.status,
               headers: headersOf(error),
-              problem: "We have sent several mails already. Look among the unwanted mails, or try again in an hour."
+              problem: words.tooManyMails
             })))
         )
       })))
@@ -74,18 +77,24 @@ const resetRoutes = (deps: Needs, logInPath: string | undefined): ReadonlyArray<
     // Programs that check mails open their links, so only the form uses up the key.
     route("GET", ResetLink.path, open, (request) =>
       Effect.map(ownerOf(request), (row) =>
-        row === undefined ? Pages.expired(deps.settings) : Pages.reset(deps.settings, { key: keyOf(request), username: row.username }))),
+        row === undefined
+          ? Pages.expired(deps.settings, wordsFor(request))
+          : Pages.reset(deps.settings, wordsFor(request), { key: keyOf(request), username: row.username }))),
     withRateClass("log-in", route("POST", ResetLink.path, open, (request) =>
       Effect.gen(function*() {
+        const words = wordsFor(request)
         const row = yield* ownerOf(request)
         const found = row && (yield* deps.accounts.credentials(row.username))
-        if (found === undefined) return Pages.expired(deps.settings)
+        if (found === undefined) return Pages.expired(deps.settings, words)
         return yield* hashFor(deps, request, found, textOf(request.fields["password"]), "password").pipe(
           Effect.flatMap((hash) => deps.oauth.resetPassword(Secrets.digest(keyOf(request)), hash)),
           Effect.tap(() => announceChange(deps, row!)),
-          Effect.map((id) => id === undefined ? Pages.expired(deps.settings) : Pages.done(deps.settings, logInPath)),
+          Effect.map((id) => id === undefined ? Pages.expired(deps.settings, words) : Pages.done(deps.settings, words, logInPath)),
           Effect.catchTag("ApiError", (error) =>
-            Effect.succeed(Pages.reset(deps.settings, { key: keyOf(request), username: found.username, status: error.status, headers: headersOf(error), problem: `${error.error}.` })))
+            Effect.succeed(Pages.reset(deps.settings, words, {
+              key: keyOf(request), username: found.username, status: error.status, headers: headersOf(error),
+              problem: problemsOf(words, error)["password"] ?? words.failed(error.error)
+            })))
         )
       })))
   ]

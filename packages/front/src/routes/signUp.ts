@@ -18,7 +18,7 @@ import { giveToken } from "./oauth.ts"
 
 type Needs = Pick<Deps, "accounts" | "directory" | "ids" | "oauth" | "registry" | "settings" | "signUpHashes">
 
-const usernameMax = 30
+export const usernameMax = 30
 const emailMax = 320
 
 const decodeSignUp = Input.decoder(Schema.Struct({

@@ -14,8 +14,9 @@ import * as Pages from "../oauth/accountPages.ts"
 import * as BrowserSession from "../oauth/BrowserSession.ts"
 import { deviceName } from "../oauth/deviceName.ts"
 import { logIn } from "../oauth/LogIn.ts"
-import type { Detail } from "../oauth/NewPassword.ts"
+import { wordsFor } from "../oauth/words/words.ts"
 import { goTo, headersOf, problemOf, textOf } from "./authorize.ts"
+import { problemsOf } from "./fieldProblems.ts"
 import { giveToken } from "./oauth.ts"
 import { makeSignUp } from "./signUp.ts"
 
@@ -36,33 +37,27 @@ const nextOf = (request: Request): string => {
 
 const enter = (next: string, headers: ReadonlyArray<string>): Answer.Answer => goTo(`${signedInPath}?${new URLSearchParams({ next }).toString()}`, headers)
 
-const outdated = "The page was open for too long. Try again."
-
 const logInPages = (deps: Needs): ReadonlyArray<Route> => [
   route("GET", Pages.logInPath, open, (request) =>
-    Effect.map(BrowserSession.read(deps, request), (browser) => Pages.logIn(deps.settings, browser, { next: nextOf(request) }))),
+    Effect.map(BrowserSession.read(deps, request), (browser) => Pages.logIn(deps.settings, wordsFor(request), browser, { next: nextOf(request) }))),
   withRateClass("log-in", route("POST", Pages.logInPath, open, (request) =>
     Effect.gen(function*() {
+      const words = wordsFor(request)
       const browser = yield* BrowserSession.read(deps, request)
       const name = textOf(request.fields["username"]).trim()
       const again = (status: number, problem: string, headers: ReadonlyArray<string> = []) =>
-        Pages.logIn(deps.settings, browser, { next: nextOf(request), name, status, problem, headers })
-      if (!BrowserSession.hasCsrfToken(browser, request)) return again(403, outdated)
+        Pages.logIn(deps.settings, words, browser, { next: nextOf(request), name, status, problem, headers })
+      if (!BrowserSession.hasCsrfToken(browser, request)) return again(403, words.outdated)
       const password = textOf(request.fields["password"])
       return yield* logIn(deps, { way: "page", address: request.address(), name, password, device: browser.device, isGone: request.isGone }).pipe(
         Effect.flatMap((account) =>
           account === undefined
-            ? Effect.succeed(again(422, "The username or the password is wrong."))
+            ? Effect.succeed(again(422, words.wrongPassword))
             : Effect.map(BrowserSession.logIn(deps, browser, account), (headers) => enter(nextOf(request), headers))),
-        Effect.catchTag("ApiError", (error) => Effect.succeed(again(error.status, problemOf(error), headersOf(error))))
+        Effect.catchTag("ApiError", (error) => Effect.succeed(again(error.status, problemOf(words, error), headersOf(error))))
       )
     })))
 ]
-
-/** Returns the first problem of each field, as a sentence. */
-const problemsOf = ({ details }: ApiError): Pages.Problems =>
-  Object.fromEntries(Object.entries((details ?? {}) as Record<string, ReadonlyArray<Detail>>).map(([field, [first]]) =>
-    [field, `This ${first?.description ?? "is not valid"}.`]))
 
 const signUpPages = (deps: Needs): ReadonlyArray<Route> => {
   const signUp = makeSignUp(deps)
@@ -70,11 +65,12 @@ const signUpPages = (deps: Needs): ReadonlyArray<Route> => {
   return [
     route("GET", Pages.signUpPath, open, (request) =>
       registrationsOpen
-        ? Effect.map(BrowserSession.read(deps, request), (browser) => Pages.signUp(deps.settings, browser, { next: nextOf(request) }))
-        : Effect.succeed(Pages.signUpClosed(deps.settings))),
+        ? Effect.map(BrowserSession.read(deps, request), (browser) => Pages.signUp(deps.settings, wordsFor(request), browser, { next: nextOf(request) }))
+        : Effect.succeed(Pages.signUpClosed(deps.settings, wordsFor(request)))),
     withRateClass("sign-up", route("POST", Pages.signUpPath, open, (request) =>
       Effect.gen(function*() {
-        if (!registrationsOpen) return Pages.signUpClosed(deps.settings)
+        const words = wordsFor(request)
+        if (!registrationsOpen) return Pages.signUpClosed(deps.settings, words)
         const browser = yield* BrowserSession.read(deps, request)
         const input = {
           username: textOf(request.fields["username"]).trim(),
@@ -82,16 +78,16 @@ const signUpPages = (deps: Needs): ReadonlyArray<Route> => {
           password: textOf(request.fields["password"]),
           agreement: request.fields["agreement"] === "1"
         }
-        const again = (error: Pick<ApiError, "details" | "error" | "retryAfter" | "status">) => {
-          const problems = problemsOf(error as ApiError)
+        const form = { next: nextOf(request), username: input.username, email: input.email }
+        const again = (error: ApiError) => {
+          const problems = problemsOf(words, error)
           const isAboutFields = Object.keys(problems).length > 0
-          const { email, username } = input
-          return Pages.signUp(deps.settings, browser, {
-            next: nextOf(request), status: error.status, headers: headersOf(error as ApiError), problems, username, email,
-            ...(isAboutFields ? {} : { problem: `${error.error}.` })
+          return Pages.signUp(deps.settings, words, browser, {
+            ...form, status: error.status, headers: headersOf(error), problems,
+            ...(isAboutFields ? {} : { problem: words.failed(error.error) })
           })
         }
-        if (!BrowserSession.hasCsrfToken(browser, request)) return again(forbidden(outdated.slice(0, -1)))
+        if (!BrowserSession.hasCsrfToken(browser, request)) return Pages.signUp(deps.settings, words, browser, { ...form, status: 403, problem: words.outdated })
         return yield* signUp(request, input).pipe(
           Effect.flatMap((account) => BrowserSession.logIn(deps, browser, account)),
           Effect.map((headers) => enter(nextOf(request), headers)),

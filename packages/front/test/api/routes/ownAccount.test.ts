@@ -64,7 +64,7 @@ describe("one's own account", () => {
         const page = yield* browser.visit(link)
         assert.include(page.text, "@ann")
         const weak = yield* browser.submit(page, { password: "ann12345" })
-        assert.deepStrictEqual([weak.status, weak.text.includes("easy to guess")], [422, true])
+        assert.deepStrictEqual([weak.status, weak.text.includes("leicht zu erraten")], [422, true])
         assert.strictEqual((yield* browser.submit(page, { password: next })).status, 200)
         assert.deepStrictEqual([(yield* logIn(client, "ann", next)).status, yield* statusOf(client, ann)], [200, 401])
         assert.strictEqual((yield* browser.visit(link)).status, 410)
