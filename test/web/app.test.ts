@@ -141,6 +141,15 @@ describe("reading", () => {
     await close()
   })
 
+  it("takes no letters as shortcuts while the search still loads", async () => {
+    const { close, page } = await visit(site(), "/public", { serviceWorkers: "block" })
+    await page.locator("time", { hasText: /ago|now/ }).first().waitFor()
+    await page.route("**/assets/*.js", () => {})
+    await page.keyboard.type("/nest")
+    assert.strictEqual(await page.evaluate("location.pathname"), "/search")
+    await close()
+  })
+
   it("shows new bookmarks at each visit, and searches beyond their first page", async () => {
     const { close, page, problems } = await visitAs(site(), "marta", "/bookmarks")
     await page.getByText("No bookmarks yet").waitFor()

@@ -38,6 +38,7 @@ describe("notifications", () => {
     await page.waitForTimeout(1_600)
     await call("marta", `statuses/${site().seeded.posts[4]}/favourite`)
     await page.getByRole("button", { name: "New notifications" }).click()
+    assert.strictEqual(await page.locator("main:focus").count(), 1)
     await page.getByText(/^Marta .*liked your post/).locator("visible=true").last().waitFor()
     assert.deepStrictEqual(await finish(ada), [])
   })

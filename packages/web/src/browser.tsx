@@ -55,7 +55,7 @@ const makeQueries = (onLoggedOut: () => void): QueryClient =>
 /** Returns what the server has read for this page. Visitors see the same, so nothing needs to load again. */
 const fromServer = (): Partial<DehydratedState> => JSON.parse(document.getElementById("state")?.textContent || "{}") as Partial<DehydratedState>
 
-/** The form for posts, their menu and their page load this long after the start. Then they open at once, also without a network. */
+/** The form for posts, their menu, their page and the search load this long after the start. Then they open at once, also without a network. */
 const formMillis = 2_000
 
 const Live = ({ token }: { readonly token: string }): ReactNode => {
@@ -65,7 +65,7 @@ const Live = ({ token }: { readonly token: string }): ReactNode => {
   useEffect(() => {
     const load = () =>
       Promise.allSettled([
-        ...["/write", "/@name/1"].map((path) => loadPage(findRoute(path)!.route)),
+        ...["/write", "/@name/1", "/search"].map((path) => loadPage(findRoute(path)!.route)),
         import("./write/PostMenu.tsx"),
         import("./write/queries.ts").then(({ preferencesQuery }) => queries.prefetchQuery(preferencesQuery(api)))
       ])

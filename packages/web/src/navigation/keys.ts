@@ -1,4 +1,5 @@
 /** Keyboard shortcuts, as in other clients of the Mastodon API. They do nothing while one types. */
+import { findRoute, pageOf } from "../routes.ts"
 import { navigate } from "./history.ts"
 
 const isTyping = (target: EventTarget | null): boolean => target instanceof HTMLElement && (target.isContentEditable || target.matches("input, select, textarea"))
@@ -48,12 +49,18 @@ const actions: Readonly<Record<string, () => void>> = {
 /** Menus and dialogs have their own keys. */
 const overlays = "dialog[open], [role='dialog'], [role='alertdialog'], [role='menu']"
 
+/** On a slow network, people type before the field for a reply or a search is there. Their letters must not like or repost anything. */
+const isPageLoading = (): boolean => {
+  const match = findRoute(location.pathname)
+  return match !== undefined && pageOf(match.route) === undefined
+}
+
 /** Handles shortcuts until the returned function is called. */
 export const handleKeys = (): () => void => {
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.metaKey || event.ctrlKey || event.altKey || isTyping(event.target) || document.querySelector(overlays) !== null) return
     const action = actions[event.key]
-    if (action === undefined || (event.key === "Enter" && !(event.target instanceof HTMLElement && event.target.matches(".post")))) return
+    if (action === undefined || isPageLoading() || (event.key === "Enter" && !(event.target instanceof HTMLElement && event.target.matches(".post")))) return
     event.preventDefault()
     action()
   }

@@ -49,6 +49,8 @@ const Loaded = ({ list, marker, show }: { readonly list: GroupPages; readonly ma
   const toTop = (): void => {
     showAll()
     window.scrollTo({ top: 0 })
+    // The button disappears, and would take the focus with it.
+    document.querySelector<HTMLElement>("main")?.focus({ preventScroll: true })
   }
   return (
     <>
