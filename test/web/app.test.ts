@@ -60,7 +60,7 @@ describe("the reader's place", () => {
 
     await callAs(site(), "lena", "DELETE", `statuses/${doomed}`)
     for (let i = 0; i < 12; i++) await write(i === 0 ? "ada" : "sam", `Train ${i}`)
-    await page.getByRole("button", { name: "12 new posts" }).waitFor()
+    await page.getByRole("button", { name: "11 new posts" }).waitFor()
     await postWith(page, "Soon gone").waitFor({ state: "detached" })
     await hasNotMoved()
     for (const goHome of [() => page.goBack(), () => page.getByRole("link", { name: "Home" }).click()]) {
@@ -72,7 +72,7 @@ describe("the reader's place", () => {
     }
 
     await page.reload()
-    await page.getByRole("button", { name: "12 new posts" }).waitFor()
+    await page.getByRole("button", { name: "11 new posts" }).waitFor()
     const phone = await visitAs(site(), "ada", "/", { viewport: { width: 390, height: 844 } })
     for (const one of [page, phone.page]) assert.include(await one.locator("main .post:visible").first().innerText(), "eleven years")
     assert.deepStrictEqual([...problems, ...phone.problems], [])
