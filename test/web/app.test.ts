@@ -2,7 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { Locator, WebSocketRoute } from "playwright-core"
 import { seriousProblems } from "./accessibility.ts"
-import { callAs, postWith, soon, useSite, visit, visitAs } from "./site.ts"
+import { callAs, postWith, soon, until, useSite, visit, visitAs } from "./site.ts"
 
 const site = useSite()
 
@@ -117,7 +117,6 @@ describe("reading", () => {
   it("keeps no offline copy of a post that the server says is gone", async () => {
     const id = await write("lena", "A mistake")
     const { close, page } = await visit(site(), "/about")
-    await page.waitForFunction("navigator.serviceWorker.controller !== null")
     const copiesAfterRead = () =>
       page.evaluate<string>(`fetch("/api/v1/statuses/${id}", { cache: "no-store" })
         .then(() => caches.open("answers")).then((cache) => cache.keys()).then((keys) => keys.map(({ url }) => url).join())`)
@@ -191,7 +190,7 @@ describe("reading", () => {
     await viewer.getByText("evening 1").waitFor()
     assert.deepStrictEqual(await seriousProblems(page), [])
     await page.keyboard.press("ArrowRight")
-    await page.waitForFunction("document.querySelector('.viewer-strip').scrollLeft > 100")
+    await until(page, "document.querySelector('.viewer-strip').scrollLeft > 100")
     await page.keyboard.press("Escape")
     await viewer.waitFor({ state: "detached" })
     assert.deepStrictEqual(problems, [])

@@ -5,7 +5,7 @@ import type { Page } from "playwright-core"
 import { logIn } from "./browser.ts"
 import { landscape } from "./pictures.ts"
 import { password } from "./seed.ts"
-import { hasTitle, postWith, useSite, visit, type Visit, visitAs } from "./site.ts"
+import { hasTitle, postWith, until, useSite, visit, type Visit, visitAs } from "./site.ts"
 
 const site = useSite()
 
@@ -85,7 +85,7 @@ describe("two people, one at a desk and one with a phone", () => {
     await button(theo.page, "1 new post").waitFor()
     assert.strictEqual(await postWith(theo.page, "A heron").count(), 0)
     await button(theo.page, "1 new post").click()
-    await theo.page.waitForFunction("document.querySelector('img[alt=\"A river\"]')?.naturalWidth > 0")
+    await until(theo.page, "document.querySelector('img[alt=\"A river\"]')?.naturalWidth > 0")
   })
 
   it("reply, like, and get notified", async () => {
@@ -198,7 +198,7 @@ describe("one's account", () => {
     await page.getByText("Your password is changed").waitFor()
     await other.page.reload()
     await other.page.getByRole("link", { name: "Log in" }).waitFor()
-    await other.page.waitForFunction("!localStorage.getItem('rookery-accounts').includes('sam')")
+    await until(other.page, "!localStorage.getItem('rookery-accounts').includes('sam')")
     assert.isTrue(await hasDraft(other.page))
     await other.close()
 

@@ -83,3 +83,6 @@ export const soon = (check: () => Promise<void> | void): Promise<void> => vi.wai
 
 /** Waits until the browser's tab has this title. */
 export const hasTitle = (page: Page, title: RegExp): Promise<void> => soon(async () => assert.match(await page.title(), title))
+
+/** Waits until an expression is true in the page. `waitForFunction` repeats with `eval`, which the app's Content-Security-Policy forbids. */
+export const until = (page: Page, expression: string): Promise<void> => soon(async () => assert.isTrue(await page.evaluate(expression), expression))

@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
 import { seriousProblems } from "./accessibility.ts"
-import { callAs, postWith, useSite, visit, visitAs } from "./site.ts"
+import { callAs, postWith, until, useSite, visit, visitAs } from "./site.ts"
 
 const site = useSite()
 
@@ -139,7 +139,7 @@ describe("the menu of a post", () => {
 
     await openMenu(page, "up at four")
     await page.getByRole("menuitem", { name: "Edit" }).press("Enter")
-    await page.waitForFunction("document.querySelector('textarea')?.value.includes('four')")
+    await until(page, "document.querySelector('textarea')?.value.includes('four')")
     await field(page).fill("@ada They are up at three now")
     await page.getByRole("button", { name: "Save", exact: true }).click()
     await postWith(page, "up at three").getByRole("link", { name: "edited" }).click()
