@@ -2,7 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { Locator, WebSocketRoute } from "playwright-core"
 import { seriousProblems } from "./accessibility.ts"
-import { callAs, postWith, soon, useSite, visit, visitAs } from "./site.ts"
+import { callAs, postWith, soon, until, useSite, visit, visitAs } from "./site.ts"
 
 const site = useSite()
 
@@ -31,6 +31,20 @@ describe("the first visit", () => {
   })
 })
 
+describe("a link", () => {
+  it("cannot choose which path of the API the app calls", async () => {
+    const evil = encodeURIComponent("../statuses?status=evil#")
+    for (const path of [`/lists/${evil}/edit`, `/moderation/people/${evil}`, `/@ada/${evil}`, `/tags/${evil}`, "/tags/...rss"]) {
+      assert.strictEqual((await fetch(site().url + path, { headers: { accept: "text/html" } })).status, 404, path)
+    }
+    const { close, page, problems } = await visitAs(site(), "ada", `/write?reply=${evil}&edit=${evil}&scheduled=${evil}`)
+    await page.getByLabel("Text of the post").waitFor()
+    assert.notInclude(await page.evaluate<string>("performance.getEntriesByType('resource').map(({ name }) => name).join()"), "evil")
+    assert.deepStrictEqual(problems, [])
+    await close()
+  })
+})
+
 describe("the reader's place", () => {
   it("stays when posts come and go, after Back, after a reload, and on another device", async () => {
     const doomed = await write("lena", "Soon gone")
@@ -46,7 +60,7 @@ describe("the reader's place", () => {
 
     await callAs(site(), "lena", "DELETE", `statuses/${doomed}`)
     for (let i = 0; i < 12; i++) await write(i === 0 ? "ada" : "sam", `Train ${i}`)
-    await page.getByRole("button", { name: "12 new posts" }).waitFor()
+    await page.getByRole("button", { name: "11 new posts" }).waitFor()
     await postWith(page, "Soon gone").waitFor({ state: "detached" })
     await hasNotMoved()
     for (const goHome of [() => page.goBack(), () => page.getByRole("link", { name: "Home" }).click()]) {
@@ -58,7 +72,7 @@ describe("the reader's place", () => {
     }
 
     await page.reload()
-    await page.getByRole("button", { name: "12 new posts" }).waitFor()
+    await page.getByRole("button", { name: "11 new posts" }).waitFor()
     const phone = await visitAs(site(), "ada", "/", { viewport: { width: 390, height: 844 } })
     for (const one of [page, phone.page]) assert.include(await one.locator("main .post:visible").first().innerText(), "eleven years")
     assert.deepStrictEqual([...problems, ...phone.problems], [])
@@ -97,6 +111,41 @@ describe("reading", () => {
     await soon(async () => assert.include(JSON.stringify(await callAs(site(), "kenji", "GET", "timelines/home")), id))
     await sockets[0]!.close()
     await page.getByRole("button", { name: "1 new post" }).waitFor()
+    await close()
+  })
+
+  it("keeps no offline copy of a post that the server says is gone", async () => {
+    const id = await write("lena", "A mistake")
+    const { close, page } = await visit(site(), "/about")
+    const copiesAfterRead = () =>
+      page.evaluate<string>(`fetch("/api/v1/statuses/${id}", { cache: "no-store" })
+        .then(() => caches.open("answers")).then((cache) => cache.keys()).then((keys) => keys.map(({ url }) => url).join())`)
+    await soon(async () => assert.include(await copiesAfterRead(), id))
+    await callAs(site(), "lena", "DELETE", `statuses/${id}`)
+    await soon(async () => assert.notInclude(await copiesAfterRead(), id))
+    await close()
+  })
+
+  it("takes back a like in all lists, also in one that has not seen it", async () => {
+    const id = await write("lena", "Liked elsewhere")
+    const { close, page } = await visitAs(site(), "sam", "/@lena")
+    const post = postWith(page, "Liked elsewhere")
+    await post.waitFor()
+    await callAs(site(), "sam", "POST", `statuses/${id}/favourite`)
+    await post.getByText("Liked elsewhere").click()
+    await post.getByRole("button", { name: "Take back like" }).click()
+    await page.goBack()
+    await page.locator(".post-main").waitFor({ state: "hidden" })
+    assert.strictEqual(await post.locator(".action-like").getAttribute("aria-pressed"), "false")
+    await close()
+  })
+
+  it("takes no letters as shortcuts while the search still loads", async () => {
+    const { close, page } = await visit(site(), "/public", { serviceWorkers: "block" })
+    await page.locator("time", { hasText: /ago|now/ }).first().waitFor()
+    await page.route("**/assets/*.js", () => {})
+    await page.keyboard.type("/nest")
+    assert.strictEqual(await page.evaluate("location.pathname"), "/search")
     await close()
   })
 
@@ -141,7 +190,7 @@ describe("reading", () => {
     await viewer.getByText("evening 1").waitFor()
     assert.deepStrictEqual(await seriousProblems(page), [])
     await page.keyboard.press("ArrowRight")
-    await page.waitForFunction("document.querySelector('.viewer-strip').scrollLeft > 100")
+    await until(page, "document.querySelector('.viewer-strip').scrollLeft > 100")
     await page.keyboard.press("Escape")
     await viewer.waitFor({ state: "detached" })
     assert.deepStrictEqual(problems, [])

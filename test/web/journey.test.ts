@@ -5,7 +5,7 @@ import type { Page } from "playwright-core"
 import { logIn } from "./browser.ts"
 import { landscape } from "./pictures.ts"
 import { password } from "./seed.ts"
-import { hasTitle, postWith, useSite, visit, type Visit, visitAs } from "./site.ts"
+import { hasTitle, postWith, until, useSite, visit, type Visit, visitAs } from "./site.ts"
 
 const site = useSite()
 
@@ -28,6 +28,15 @@ const send = async (page: Page, text: string, label = "Post"): Promise<void> => 
   await button(page, label).click()
   await field(page).waitFor({ state: "detached" })
 }
+
+const writeDraft = async (page: Page): Promise<void> => {
+  await goTo(page, "Write")
+  await field(page).fill("My secret")
+  await page.keyboard.press("Escape")
+  await field(page).waitFor({ state: "detached" })
+}
+
+const hasDraft = (page: Page): Promise<boolean> => page.evaluate("JSON.stringify(localStorage).includes('My secret')")
 
 const signUp = async ({ page }: Visit, name: string): Promise<void> => {
   await page.getByRole("link", { name: "Create account" }).click()
@@ -76,7 +85,7 @@ describe("two people, one at a desk and one with a phone", () => {
     await button(theo.page, "1 new post").waitFor()
     assert.strictEqual(await postWith(theo.page, "A heron").count(), 0)
     await button(theo.page, "1 new post").click()
-    await theo.page.waitForFunction("document.querySelector('img[alt=\"A river\"]')?.naturalWidth > 0")
+    await until(theo.page, "document.querySelector('img[alt=\"A river\"]')?.naturalWidth > 0")
   })
 
   it("reply, like, and get notified", async () => {
@@ -98,7 +107,8 @@ describe("two people, one at a desk and one with a phone", () => {
     await send(ines.page, "Two herons by the river", "Save")
     await postWith(theo.page, "Two herons").waitFor()
     assert.strictEqual(await postWith(theo.page, "A heron").count(), 0)
-    for (const { page } of [ines, theo]) await button(page, "1 new post").click()
+    await button(ines.page, "1 new post").click()
+    await button(theo.page, "Newer posts").click()
     await postWith(ines.page, "I saw it too").waitFor()
     await chooseForPost(theo.page, "I saw it too", "Delete")
     await button(theo.page, "Delete").click()
@@ -152,13 +162,15 @@ describe("two people, one at a desk and one with a phone", () => {
     assert.strictEqual(await page.getByText("Offline.").count(), 0)
   })
 
-  it("log out, and leave no timeline in the browser", async () => {
+  it("log out, and leave no timeline and no draft in the browser", async () => {
     const copies = "caches.open('answers').then((cache) => cache.keys()).then((keys) => keys.map(({ url }) => url).join())"
     for (const { close, page } of [ines, theo]) {
       assert.include(await page.evaluate<string>(copies), "timelines/home")
+      await writeDraft(page)
       await chooseOwn(page, "Log out")
       await page.getByRole("heading", { name: "Welcome to Testville" }).waitFor()
       assert.notInclude(await page.evaluate<string>(copies), "timelines/home")
+      assert.isFalse(await hasDraft(page))
       await close()
     }
   })
@@ -176,6 +188,7 @@ describe("one's account", () => {
     await postWith(page, "eleven years").waitFor()
     assert.strictEqual(await postWith(page, "Moved the workshop").count(), 0)
 
+    await Promise.all([page, other.page].map(writeDraft))
     await page.goto("/settings/account")
     await button(page, "Log out: Seed").click()
     await button(page, "Log out: Seed").waitFor({ state: "detached" })
@@ -185,7 +198,8 @@ describe("one's account", () => {
     await page.getByText("Your password is changed").waitFor()
     await other.page.reload()
     await other.page.getByRole("link", { name: "Log in" }).waitFor()
-    await other.page.waitForFunction("!localStorage.getItem('rookery-accounts').includes('sam')")
+    await until(other.page, "!localStorage.getItem('rookery-accounts').includes('sam')")
+    assert.isTrue(await hasDraft(other.page))
     await other.close()
 
     const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download").click()])
@@ -194,6 +208,7 @@ describe("one's account", () => {
     await page.getByLabel("Your password").last().fill("seven trains before noon")
     await button(page, "Delete for ever").click()
     await button(page, /^Noor .*: /).waitFor()
+    assert.isFalse(await hasDraft(page))
     assert.strictEqual((await fetch(`${site().url}/api/v1/statuses/${site().seeded.posts[9]}`)).status, 404)
     await close()
   })

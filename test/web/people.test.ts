@@ -38,6 +38,7 @@ describe("notifications", () => {
     await page.waitForTimeout(1_600)
     await call("marta", `statuses/${site().seeded.posts[4]}/favourite`)
     await page.getByRole("button", { name: "New notifications" }).click()
+    assert.strictEqual(await page.locator("main:focus").count(), 1)
     await page.getByText(/^Marta .*liked your post/).locator("visible=true").last().waitFor()
     assert.deepStrictEqual(await finish(ada), [])
   })
@@ -100,6 +101,17 @@ describe("a report", () => {
     await page.goto("/operations")
     await page.getByText("Requests a second").waitFor()
     assert.deepStrictEqual(await finish(mona), [])
+  })
+
+  it("shows the earlier posts that the moderator may see, and says where one is missing", async () => {
+    const hidden = await call("noor", "statuses", { status: "A note to myself", visibility: "private" })
+    const open = await call("noor", "statuses", { status: "An open question", in_reply_to_id: hidden["id"] })
+    const rude = await call("sam", "statuses", { status: "@noor a rude answer", visibility: "direct", in_reply_to_id: open["id"] })
+    const report = await call("noor", "reports", { account_id: site().seeded.people.get("sam")!.id, status_ids: [rude["id"]] })
+    const { close, page } = await visitAs(site(), "mona", `/moderation/reports/${report["id"]}`)
+    await soon(async () => assert.match(await page.locator(".reported-post").innerText(), /^An earlier post was deleted.*An open question.*a rude answer/s))
+    assert.strictEqual(await postWith(page, "A note to myself").count(), 0)
+    await close()
   })
 })
 

@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
 import { seriousProblems } from "./accessibility.ts"
-import { callAs, postWith, useSite, visit, visitAs } from "./site.ts"
+import { callAs, postWith, until, useSite, visit, visitAs } from "./site.ts"
 
 const site = useSite()
 
@@ -88,6 +88,27 @@ describe("a new post", () => {
     await close()
   })
 
+  it("has sensitive pictures if the author's settings say so", async () => {
+    await callAs(site(), "omar", "PATCH", "accounts/update_credentials", { source: { sensitive: true } })
+    const { close, page } = await visitAs(site(), "omar", "/write", { serviceWorkers: "block" })
+    await page.locator("input[type=file]").setInputFiles({ name: "heron.png", mimeType: "image/png", buffer: await picture() })
+    const [answer] = await Promise.all([page.waitForResponse("**/api/v1/statuses"), page.getByRole("button", { name: "Post", exact: true }).click()])
+    assert.propertyVal(await answer.json(), "sensitive", true)
+    await close()
+  })
+
+  it("can be a reply to a post that is gone, and then reaches no more people", async () => {
+    const { id } = await callAs(site(), "ada", "POST", "statuses", { status: "@noor between us", visibility: "direct" })
+    const { close, page } = await visitAs(site(), "noor", `/write?reply=${id}`, { serviceWorkers: "block" })
+    await field(page).fill("@ada of course")
+    await callAs(site(), "ada", "DELETE", `statuses/${id}`)
+    await page.reload()
+    await page.getByText("You can send the draft as a new post").waitFor()
+    const [answer] = await Promise.all([page.waitForResponse("**/api/v1/statuses"), field(page).press("Control+Enter")])
+    assert.include(await answer.json(), { visibility: "direct", in_reply_to_id: null })
+    await close()
+  })
+
   it("can wait for its time, and be changed and deleted until then", async () => {
     const { close, page, problems } = await visitAs(site(), "lena", "/write")
     await field(page).fill("Tomorrow")
@@ -118,7 +139,7 @@ describe("the menu of a post", () => {
 
     await openMenu(page, "up at four")
     await page.getByRole("menuitem", { name: "Edit" }).press("Enter")
-    await page.waitForFunction("document.querySelector('textarea')?.value.includes('four')")
+    await until(page, "document.querySelector('textarea')?.value.includes('four')")
     await field(page).fill("@ada They are up at three now")
     await page.getByRole("button", { name: "Save", exact: true }).click()
     await postWith(page, "up at three").getByRole("link", { name: "edited" }).click()

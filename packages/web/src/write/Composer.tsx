@@ -31,20 +31,24 @@ interface ComposerProps {
   readonly me: SignedIn
   readonly start: Draft
   readonly target: Target
+  /** Whether the draft was for a post that is gone. `target` then lacks that post. */
+  readonly isTargetGone: boolean
   /** The address of this page, and where its draft is saved. */
   readonly address: string
   readonly draftKey: string
   readonly parent: Post | undefined
 }
 
-/** Returns who sees the post and its language, unless the author has chosen them. */
-const useDefaults = (parent: Post | undefined): { readonly visibility: Visibility; readonly language: string } => {
+/** Returns who sees the post, its language, and whether its pictures are sensitive, unless the author has chosen that. */
+const useDefaults = (parent: Post | undefined, isTargetGone: boolean): { readonly visibility: Visibility; readonly language: string; readonly isSensitive: boolean } => {
   const { data: preferences } = useQuery(preferencesQuery(useApi()))
   // If the setting could not be loaded, a post must not become more public than the author wants.
   const preferred = preferences?.["posting:default:visibility"] ?? "private"
   return {
-    visibility: parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
-    language: preferences?.["posting:default:language"] ?? navigator.language.split("-")[0]!
+    // A post that is gone may have been a direct message.
+    visibility: isTargetGone ? "direct" : parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
+    language: preferences?.["posting:default:language"] ?? navigator.language.split("-")[0]!,
+    isSensitive: preferences?.["posting:default:sensitive"] ?? true
   }
 }
 
@@ -63,20 +67,21 @@ const TimeField = ({ onChange, value }: { readonly value: string; readonly onCha
   )
 }
 
-export const Composer = ({ address, draftKey, me, parent, start, target }: ComposerProps): ReactNode => {
+export const Composer = ({ address, draftKey, isTargetGone, me, parent, start, target }: ComposerProps): ReactNode => {
   const words = useWords().write
   const { data: instance } = useQuery(instanceQuery(useApi()))
   const limits = limitsOf(instance)
   const now = useNow()
-  const defaults = useDefaults(parent)
+  const defaults = useDefaults(parent, isTargetGone)
   const { change, discard, draft, hasNoRoom, isRestored, update } = useDraft(draftKey, start)
   const isPublished = target.edit !== undefined
   const pictures = usePictures({ draft, update, token: me.token, limits, mayBeGone: isRestored && !isPublished })
   const { isSending, problem, send } = useSend(target, draftKey, address)
   const isUploading = pictures.uploads.length > 0
   const mayPost = !isSending && !isUploading && JSON.stringify(draft) !== JSON.stringify(start) && isReady(draft, limits, now)
+  const isSensitive = draft.isSensitive ?? defaults.isSensitive
   const post = (): void => {
-    if (mayPost) send({ ...draft, visibility: draft.visibility ?? defaults.visibility, language: draft.language ?? defaults.language })
+    if (mayPost) send({ ...draft, isSensitive, visibility: draft.visibility ?? defaults.visibility, language: draft.language ?? defaults.language })
   }
   const form = useRef<HTMLFormElement>(null)
   const isOver = useForm(form, { onSend: post, onFiles: pictures.add })
@@ -103,6 +108,7 @@ export const Composer = ({ address, draftKey, me, parent, start, target }: Compo
       </header>
       <div className="composer-body">
         {notice !== undefined && <p className="notice" role="alert">{notice}</p>}
+        {isTargetGone && <p className="notice" role="alert">{words.targetGone}</p>}
         {isRestored && <p className="restored quiet">{words.draftRestored} <button type="button" className="button-quiet" onClick={startAgain}>{words.discard}</button></p>}
         {parent !== undefined && <Parent post={parent} />}
         <div className="composer-fields">
@@ -118,7 +124,7 @@ export const Composer = ({ address, draftKey, me, parent, start, target }: Compo
               onRetry={pictures.retry}
               onRemoveUpload={pictures.remove}
             />
-            {draft.pictures.length > 0 && <label className="check"><input type="checkbox" checked={draft.isSensitive === true} onChange={(event) => change({ isSensitive: event.target.checked })} />{words.sensitivePictures}</label>}
+            {draft.pictures.length > 0 && <label className="check"><input type="checkbox" checked={isSensitive} onChange={(event) => change({ isSensitive: event.target.checked })} />{words.sensitivePictures}</label>}
             {draft.poll !== undefined && <PollFields poll={draft.poll} limits={limits} isPublished={isPublished} onChange={(poll) => change({ poll })} />}
             {draft.scheduledAt !== undefined && <TimeField value={draft.scheduledAt} onChange={(scheduledAt) => change({ scheduledAt })} />}
           </div>
