@@ -13,10 +13,12 @@ describe("a backup of the running server", () => {
       const folder = yield* program.folder
       const [dataDir, file] = [join(folder, "data"), join(folder, "backup")]
       const rookery = commandOn(dataDir)
+      yield* rookery(["media", "usage"], 1, /has no database/)
       yield* rookery(["backup", file], 1, /has no database/)
       assert.isFalse(existsSync(file))
 
       const { one, url } = yield* startOne(dataDir)
+      yield* rookery(["media", "clean", "--orphans"], 1, /has no accounts/)
       const token = yield* makeToken({ DATA_DIR: dataDir }, "ada")
       const picture = yield* upload(url, token)
       yield* ask(`${url}/api/v1/statuses`, token, { "status": "saved", "media_ids[]": picture.id })

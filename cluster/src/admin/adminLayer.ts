@@ -29,14 +29,15 @@ const layerPool = <E>(mustExist: boolean, prepare: (found: database.Database) =>
   }))
 
 /** Our own embedded database is migrated here. Other databases are only migrated by "rookery migrate". */
-const layerAnyShardCount = layerPool(false, Effect.fnUntraced(function*({ isOurs }) {
+const prepareSchema = Effect.fnUntraced(function*({ isOurs }: database.Database) {
   if (isOurs) yield* migrate
   else yield* requireSchema
-}))
+})
 
-const layerDatabase = Layer.effectDiscard(Effect.flatMap(load, ({ shardsPerGroup }) => checkShardCount(shardsPerGroup))).pipe(
-  Layer.provideMerge(layerAnyShardCount)
-)
+const layerDatabase = (options: { readonly mustExist: boolean }) =>
+  Layer.effectDiscard(Effect.flatMap(load, ({ shardsPerGroup }) => checkShardCount(shardsPerGroup))).pipe(
+    Layer.provideMerge(layerPool(options.mustExist, prepareSchema))
+  )
 
 const layerIds = (configuration: Configuration) =>
   LeasedIds.layer({ ...LeasedIds.defaults, block: configuration.machines, process: NAME })
@@ -45,32 +46,30 @@ const layerIds = (configuration: Configuration) =>
 const layerWithIds = Layer.unwrap(Effect.map(load, (configuration) =>
   Layer.merge(LocalSharding.layer(derive.knobs(configuration)), layerIds(configuration)).pipe(
     Layer.provideMerge(postgres.layer)
-  ))).pipe(Layer.provideMerge(layerDatabase))
+  ))).pipe(Layer.provideMerge(layerDatabase({ mustExist: false })))
 
-const layerStores = Layer.provideMerge(postgres.layer, layerDatabase)
+const layerStores = Layer.provideMerge(postgres.layer, layerDatabase({ mustExist: true }))
 
 /** A command prints its own results, so the log shows only warnings and errors. */
 const layerLogs = Logs.layer({ format: "pretty", level: "Warn", isTerminal: isatty(2) })
 
+/** Creates no database. If the operator only forgot `DATABASE_URL`, later commands would take the empty one for the real one. */
 export const withStores = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.provide(effect, layerStores).pipe(Effect.provide(layerLogs))
 
 /** For the command that changes the number of shards: it need not be that of the configuration. */
 export const withAnyShardCount = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
-  Effect.provide(effect, layerAnyShardCount).pipe(Effect.provide(layerLogs))
+  Effect.provide(effect, layerPool(true, prepareSchema)).pipe(Effect.provide(layerLogs))
 
 /** For backup and restore: the database stays as it is, with any schema or none. */
 export const withAnySchema = (options: { readonly mustExist: boolean }) => <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.provide(effect, layerPool(options.mustExist, () => Effect.void)).pipe(Effect.provide(layerLogs))
 
-/** For commands that delete what the database does not know. A new, empty database would make them delete everything. */
-export const withExistingStores = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
-  Effect.provide(effect, Layer.provideMerge(postgres.layer, layerPool(true, () => requireSchema))).pipe(Effect.provide(layerLogs))
-
 /** Provides the store of pictures. */
 export const withMedia = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.provide(effect, Layer.unwrap(Effect.map(Effect.flatMap(load, database.findMedia), MediaStorage.layer)))
 
+/** For commands that create accounts. They may run before the first start, so they create a missing embedded database. */
 export const withIds = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.provide(effect, layerWithIds).pipe(Effect.provide(layerLogs))
 

@@ -4,6 +4,8 @@ import { sweepMedia } from "@rookery/store/mediaSweep"
 import { type Use, type UsedObject, usedObjects } from "@rookery/store/postgres/mediaUsage"
 import { Console, Effect, Stream } from "effect"
 import { Command, Flag } from "effect/cli"
+import { SqlClient } from "effect/sql"
+import { AdminError } from "../admin/AdminError.ts"
 import * as adminLayer from "../admin/adminLayer.ts"
 import { bytes, count } from "../admin/figures.ts"
 import { withSteps } from "../admin/progressBar.ts"
@@ -55,6 +57,10 @@ const usage = Command.make("usage", {}, () =>
   )
 
 const deleteOrphans = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  if ((yield* sql`SELECT 1 FROM accounts LIMIT 1`).length === 0) {
+    return yield* new AdminError({ message: "this database has no accounts, so all files seem to be orphans: set DATA_DIR or DATABASE_URL as for the server" })
+  }
   const store = yield* MediaStore
   const deleted: Sums = new Map()
   yield* forEachBatch((objects) => {
@@ -76,7 +82,7 @@ const clean = Command.make("clean", {
     for (let deleted = yield* sweepMedia; deleted > 0; deleted = yield* sweepMedia) total += deleted
     yield* Console.log(`deleted expired pictures: ${count(total)}`)
     if (orphans) yield* deleteOrphans
-  }).pipe(adminLayer.withMedia, adminLayer.withExistingStores)).pipe(Command.withDescription("Delete expired pictures now"))
+  }).pipe(adminLayer.withMedia, adminLayer.withStores)).pipe(Command.withDescription("Delete expired pictures now"))
 
 export const command = Command.make("media").pipe(
   Command.withDescription("Show and free the space that pictures take"),
