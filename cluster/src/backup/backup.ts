@@ -55,7 +55,10 @@ const entriesOf = (source: dump.Dump, hasPictures: boolean, counts: Counts, onSt
   return Stream.succeed(header).pipe(Stream.concat(rows), Stream.concat(hasPictures ? pictures : Stream.empty))
 }
 
-/** Writes a temporary file, and reads it again. Only then the file gets its name, so a failure leaves an earlier backup as it was. */
+/**
+ * Writes a temporary file, and reads it again. Only then the file gets its name, so a failure leaves an earlier backup as it was.
+ * If pictures are missing, the file gets another name. It is kept, since the pictures may be lost for good.
+ */
 export const backup = Effect.fnUntraced(function*(path: string, options: { readonly withPictures: boolean; readonly onStep: OnStep }) {
   const cannotWrite = (reason: string) => new AdminError({ message: `${path} cannot be written: ${reason}` })
   const attempt = <A>(run: () => Promise<A>) => Effect.tryPromise({ try: run, catch: (cause) => cannotWrite(reasonOf(cause)) })
@@ -74,6 +77,7 @@ export const backup = Effect.fnUntraced(function*(path: string, options: { reado
       attempt(() => file.appendFile(bytes)))))
   yield* attempt(() => file.sync())
   yield* BackupFile.check(draft, (share) => options.onStep("check", share))
-  yield* attempt(() => rename(draft, path))
-  return { ...counts, bytes: (yield* attempt(() => file.stat())).size }
+  const target = counts.missing === 0 ? path : `${path}.incomplete`
+  yield* attempt(() => rename(draft, target))
+  return { ...counts, path: target, bytes: (yield* attempt(() => file.stat())).size }
 }, Effect.scoped)

@@ -26,7 +26,7 @@ export const backup = Command.make("backup", {
     adminLayer.withMedia,
     adminLayer.withAnySchema({ mustExist: true })
   )
-  yield* Console.log(`wrote and checked ${file}: ${count(written.rows)} rows, ${count(written.pictures)} files of pictures, ${bytes(written.bytes)}`)
+  yield* Console.log(`wrote and checked ${written.path}: ${count(written.rows)} rows, ${count(written.pictures)} files of pictures, ${bytes(written.bytes)}`)
   if (written.deleted > 0) yield* Console.log(`it lacks ${count(written.deleted)} files of pictures that were deleted meanwhile`)
   if (written.missing === 0) return
   return yield* new AdminError({
