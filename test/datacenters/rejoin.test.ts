@@ -6,6 +6,7 @@ import * as Votes from "@rookery/datacenters/posts/Votes"
 import * as Restored from "@rookery/datacenters/rejoin/Restored"
 import type { PostId } from "@rookery/domain/Ids"
 import * as Snowflake from "@rookery/domain/Snowflake"
+import { ModerationStore } from "@rookery/store/ModerationStore"
 import { PollStore } from "@rookery/store/PollStore"
 import { PostStore } from "@rookery/store/PostStore"
 import { Context, Effect, Layer } from "effect"
@@ -17,7 +18,7 @@ const untilBackup = Effect.gen(function*() {
   const { deployment, east, south, west } = yield* threeDatacenters(inject("postgresUrl"), 2_000)
   const people = yield* Effect.all({
     ann: signUp(east, "ann"), eve: signUp(east, "eve"), leaver: signUp(east, "leaver"),
-    bob: signUp(west, "bob"), troll: signUp(west, "troll"), stalker: signUp(west, "stalker"), sue: signUp(south, "sue")
+    bob: signUp(west, "Bob"), troll: signUp(west, "troll"), stalker: signUp(west, "stalker"), sue: signUp(south, "sue")
   })
   const { ann, bob, leaver, sue, troll } = people
   const posts = yield* Effect.all({
@@ -54,11 +55,25 @@ const untilLoss = Effect.gen(function*() {
   const question = yield* bob.post("a question")
   const regretted = yield* ann.post("regretted")
   yield* ann.edit(before.editLost, "second")
+  const [rude, withdrawn, ofTroll] = yield* Effect.all([signUp(east, "rude"), bob.post("withdrawn"), before.troll.post("of troll")])
+  yield* agreed(deployment)
+
+  const refusedToday = yield* Effect.all([
+    eve.post("to a deleted post of east", { replyTo: regretted }), eve.post("to a deleted post of west", { replyTo: withdrawn }),
+    eve.post("before the block", { replyTo: ofTroll }), rude.post("before the suspension"), rude.post("", { repostOf: ofTroll })
+  ])
+  const rowsOfRefused = query(east, `
+    SELECT text, reply_to, reply_to_author, conversation, repost_of, deleted_at FROM posts WHERE id IN (${refusedToday.join()}) ORDER BY id`)
+  const rowsBeforeLoss = yield* rowsOfRefused
+  yield* Effect.forEach(refusedToday, readInWest)
+  yield* Effect.all([bob.remove(withdrawn), before.troll.block(eve)])
+  yield* east.run(Effect.flatMap(ModerationStore, (moderation) => moderation.setSuspended(rude.id, true, { by: null, reason: "" })))
   yield* agreed(deployment)
 
   deployment.network.cut("east", "south")
   const later = yield* Effect.all({
-    read: newcomer.post("an answer", { replyTo: question }), unread: ann.post("unread", { replyTo: question }), repost: ann.post("", { repostOf: ofBob })
+    read: newcomer.post("an answer", { replyTo: question, mentions: ["bob"] }),
+    unread: ann.post("unread", { replyTo: question }), repost: ann.post("", { repostOf: ofBob })
   })
   yield* Effect.all([ann.remove(before.deleted), ann.remove(regretted), ann.edit(before.edited, "second"), ann.edit(before.editLost, "third")])
   yield* Effect.all([ann.change(stalker, { _tag: "RemoveFollower" }), ann.update({ displayName: "Ann", locked: true }), before.leaver.leave])
@@ -66,7 +81,7 @@ const untilLoss = Effect.gen(function*() {
   yield* until("west has applied all messages", Effect.sync(() => west.running()!.replication.links.state("east").pending), (pending) => pending === 0)
   yield* Effect.forEach([later.read, before.edited], readInWest)
   yield* before.lose
-  return { ...before, ...later, newcomer, question, regretted, retiredName }
+  return { ...before, ...later, newcomer, question, regretted, retiredName, rowsOfRefused, rowsBeforeLoss }
 })
 
 const story = Effect.gen(function*() {
@@ -98,7 +113,7 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
 
   it.effect("continues after an interruption, and does nothing the next time", () =>
     Effect.map(Story, ({ summaries }) => {
-      assert.deepInclude(summaries[0], { accountsDeleted: 2, postsRecovered: 2, postsLost: 1, postsDeleted: 2, editsRecovered: 1, editsLost: 1 })
+      assert.deepInclude(summaries[0], { accountsDeleted: 2, postsRecovered: 7, postsLost: 1, postsDeleted: 2, editsRecovered: 1, editsLost: 1 })
       assert.deepEqual(Object.entries(summaries[1]!).filter(([, count]) => count > 0), [])
     }))
 
@@ -116,6 +131,16 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
     assert.deepInclude(yield* postAt(east, edited), { text: "second" })
     assert.deepInclude(yield* postAt(east, editLost), { text: "first", version: 4 })
     assert.isUndefined(yield* postAt(west, unread))
+  }))
+
+  it.effect("recovers mentions of names with capital letters", Effect.fnUntraced(function*() {
+    const { bob, east, read } = yield* Story
+    assert.deepInclude(yield* postAt(east, read), { mentions: [{ id: bob.id, username: "Bob" }] })
+  }))
+
+  it.effect("recovers posts from before a block, a suspension, or the deletion of their parent", Effect.fnUntraced(function*() {
+    const { rowsBeforeLoss, rowsOfRefused } = yield* Story
+    assert.deepEqual(yield* rowsOfRefused, rowsBeforeLoss)
   }))
 
   it.effect("keeps later profiles, blocks, follows and removed followers", Effect.fnUntraced(function*() {

@@ -120,7 +120,7 @@ export const run = Effect.fnUntraced(function*(context: GossipContext, options: 
     for (const kind of gossipKinds) yield* CopyRequests.catchUp(context, other, kind)
   }
 
-  // Replies and reposts need the posts of the others.
+  // Reposts need the posts of the others.
   yield* report("recovering posts")
   yield* table.forEachPage("Post", Effect.fnUntraced(function*(copies) {
     yield* adoptQuietly(sql, settings, copies)

@@ -5,7 +5,9 @@
 import type { PostId } from "@rookery/domain/Ids"
 import { visibilities } from "@rookery/domain/Post"
 import { AccountStore } from "@rookery/store/AccountStore"
+import { usernameKey } from "@rookery/store/postgres/AccountStorePostgres"
 import { removeReposts } from "@rookery/store/postgres/postChanges"
+import { republish } from "@rookery/store/postgres/postPublish"
 import { int8s } from "@rookery/store/postgres/statement"
 import { PostStore } from "@rookery/store/PostStore"
 import { Effect } from "effect"
@@ -37,7 +39,7 @@ const addTombstones = (sql: SqlClient.SqlClient, tombstones: ReadonlyArray<Repli
 const textOf = Effect.fnUntraced(function*({ mentions, sensitive }: ReplicatedPost, content: PostContent | undefined) {
   const mentioned = mentions.length === 0 ? [] : yield* (yield* AccountStore).byIds(mentions)
   const { language = null, spoiler = "", text = "" } = content ?? {}
-  return { text, spoiler, language, sensitive, mentions: mentioned.map(({ username }) => username) }
+  return { text, spoiler, language, sensitive, mentions: mentioned.map(({ username }) => usernameKey(username)) }
 })
 
 /** Makes the post here newer than every copy, so that the others drop the texts in their caches. */
@@ -49,8 +51,8 @@ const publishAgain = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, copy:
   const { author, id, replyTo, repostOf } = copy
   const draft = { ...(yield* textOf(copy, content)), replyTo, repostOf, visibility: visibilities[copy.visibility]! }
   if (draft.text === "" && repostOf === null) return false
-  const [result] = yield* (yield* PostStore).publish([{ id, author, draft, version: undefined, requestKey: `recovered ${id}`, claimMillis: 0 }])
-  if (result?._tag !== "Published") return false
+  const row = { id, author, draft, version: undefined, requestKey: `recovered ${id}`, claimMillis: 0 }
+  if (!(yield* republish(sql, row, copy))) return false
   if (copy.version > 1 || copy.pictures) yield* supersede(sql, copy)
   return true
 })
@@ -62,7 +64,7 @@ const editAgain = Effect.fnUntraced(function*(copy: ReplicatedPost, content: Pos
   yield* posts.edit(copy.id, post!.version, { ...(yield* textOf(copy, content)), media })
 })
 
-/** Adopts a page of posts and tombstones. Pages must come in the order of ids, so that a reply finds its parent. */
+/** Adopts a page of posts and tombstones. Pages must come in the order of ids, so that a repost finds its original. */
 export const adoptPosts = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, copies: ChangeSet, fetchContents: FetchContents) {
   const versions = yield* standingOf(sql, copies)
   const outcomes: Array<Outcome> = []

@@ -52,7 +52,19 @@ export const notifySubscribers = (sql: SqlClient.SqlClient): Statement.Fragment 
       ) f
       WHERE a.wrapped IS NULL AND a.visibility < 3 AND (a.answered IS NULL OR a.answered_author = a.author)`
 
-const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>) => {
+/** The parts of the statement that decide which rows it accepts. Each is SQL. */
+interface Rules {
+  /** Condition on the author row `a`. */
+  readonly author: string
+  /** Joins the post `p` that the candidate `c` replies to. */
+  readonly parent: Statement.Fragment
+  readonly mayReply: string
+  /** Joins the post `p` that the candidate `c` reposts. */
+  readonly original: Statement.Fragment
+  readonly mayRepost: string
+}
+
+const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules: Rules) => {
   const columns = columnsOf(rows)
   return sql<PublishedRow>`
     WITH input AS MATERIALIZED (
@@ -64,7 +76,7 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>) => {
       SELECT DISTINCT i.author, coalesce(i.version, a.version) AS version FROM input i JOIN authors a ON a.account = i.author
     ), fence AS MATERIALIZED (
       SELECT a.account, a.no FROM known k
-      JOIN authors a ON a.account = k.author AND a.version = k.version AND NOT a.disabled
+      JOIN authors a ON a.account = k.author AND a.version = k.version AND ${sql.literal(rules.author)}
       ORDER BY a.account FOR UPDATE OF a
     ), candidate AS MATERIALIZED (
       SELECT i.*, fence.no, coalesce(i.repost_of, i.reply_to) AS named,
@@ -72,16 +84,16 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>) => {
       FROM fence JOIN input i ON i.author = fence.account
       WHERE NOT EXISTS (SELECT FROM write_keys k WHERE k.account = i.author AND k.key = i.key)
     ), ${lockMedia(sql, rows)}, reposted AS MATERIALIZED (
-      SELECT c.ord, c.author, p.id FROM candidate c ${sql.literal(target)}
-      WHERE c.repost_of IS NOT NULL AND c.use = 1 AND ${sql.literal(mayRepost)}
+      SELECT c.ord, c.author, p.id FROM candidate c ${rules.original}
+      WHERE c.repost_of IS NOT NULL AND c.use = 1 AND ${sql.literal(rules.mayRepost)}
         AND NOT EXISTS (SELECT FROM reposts r WHERE r.account = c.author AND r.post_id = p.id)
       ORDER BY p.id FOR SHARE OF p
     ), accepted AS MATERIALIZED (
       SELECT c.*, NULL::bigint AS answered, NULL::bigint AS answered_author, NULL::bigint AS wrapped, NULL::bigint AS thread
       FROM candidate c WHERE c.named IS NULL AND c.use = 1 AND c.ord NOT IN (SELECT ord FROM lacking)
       UNION ALL
-      SELECT c.*, p.id, p.author, NULL, coalesce(p.conversation, p.id) FROM candidate c ${sql.literal(target)}
-      WHERE c.reply_to IS NOT NULL AND c.use = 1 AND ${sql.literal(mayReply)} AND c.ord NOT IN (SELECT ord FROM lacking)
+      SELECT c.*, p.id, p.author, NULL, coalesce(p.conversation, p.id) FROM candidate c ${rules.parent}
+      WHERE c.reply_to IS NOT NULL AND c.use = 1 AND ${sql.literal(rules.mayReply)} AND c.ord NOT IN (SELECT ord FROM lacking)
       UNION ALL
       SELECT c.*, NULL, NULL, r.id, NULL FROM candidate c
       JOIN (SELECT min(ord) AS ord, id FROM reposted GROUP BY author, id) r ON r.ord = c.ord
@@ -154,7 +166,8 @@ export const publish = (
     if (rows.length === 0) return []
     const results: Array<PublishResult | undefined> = rows.map(() => undefined)
     const bumped = new Map<AccountId, number>()
-    for (const row of yield* insert(sql, rows)) {
+    const rules = { author: "NOT a.disabled", parent: sql.literal(target), mayReply, original: sql.literal(target), mayRepost }
+    for (const row of yield* insert(sql, rows, rules)) {
       const at = Number(row.ord) - 1
       results[at] = publishedOf(rows[at]!, row)
       bumped.set(rows[at]!.author, Number(row.version))
@@ -163,3 +176,20 @@ export const publish = (
     let next = 0
     return results.map((result) => result ?? refusals[next++]!)
   })
+
+/**
+ * Publishes a post that the database has lost. It was allowed at its time, so later blocks and suspensions do not count, and its parent may be
+ * gone. Returns false if its author is deleted, or the post that it reposts.
+ */
+export const republish = (
+  sql: SqlClient.SqlClient,
+  row: PublishRow,
+  thread: { readonly replyToAuthor: AccountId | null; readonly conversation: PostId | null }
+): Effect.Effect<boolean, SqlError.SqlError> =>
+  insert(sql, [row], {
+    author: "NOT EXISTS (SELECT FROM account_removals r WHERE r.account = a.account)",
+    parent: sql`CROSS JOIN LATERAL (SELECT c.reply_to AS id, ${thread.replyToAuthor}::bigint AS author, ${thread.conversation}::bigint AS conversation) p`,
+    mayReply: "true",
+    original: sql`JOIN posts p ON p.id = c.repost_of AND p.deleted_at IS NULL`,
+    mayRepost: "true"
+  }).pipe(Effect.map((published) => published.length > 0))
