@@ -36,7 +36,7 @@ const allFiles = [...manifests, ...find("systemd/**/*.{service,conf}", "systemd/
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-const image = parseEnv(matches(read("Containerfile"), /^ENV (.*)/gm).join(" ").replaceAll(" ", "\n"))
+const { NODE_COMPILE_CACHE: compileCache, ...image } = parseEnv(matches(read("Containerfile"), /^ENV (.*)/gm).join(" ").replaceAll(" ", "\n"))
 const unit = (name: string, instance = ""): Environment =>
   parseEnv(matches(read(`systemd/units/rookery-${name}.service`), /^Environment=(.*)/gm).join(" ").replaceAll(" ", "\n").replaceAll("%i", instance))
 const { services }: { services: Record<string, { command: unknown; environment: Environment }> } =
@@ -62,7 +62,7 @@ describe("settings and metrics", () => {
     }))
 
   it("every setting that a file names exists", () => {
-    const ofOtherPrograms = /^(AF_|POSTGRES_|HTTPS?_PORT$|NODE_ENV$|(REDIS|NATS)_PASSWORD$)/
+    const ofOtherPrograms = /^(AF_|POSTGRES_|HTTPS?_PORT$|NODE_|(REDIS|NATS)_PASSWORD$)/
     const named = allFiles.split(/\W/).filter((word) => /^[A-Z][A-Z0-9]*_/.test(word) && !ofOtherPrograms.test(word))
     assert.include(named, "RUNNER_HOST")
     assert.deepStrictEqual(named.filter((name) => !settingNames.includes(name)), [])
@@ -105,6 +105,11 @@ describe("ports and paths", () => {
     const ports = [settings.port.fallback, settings.runnerPort.fallback, image["OPS_PORT"]].map(String)
     assert.sameMembers(matches(allFiles, /containerPort: (\d+)/g), ports)
     assert.includeMembers(matches(read("kubernetes/base/network.yaml"), /port: (\d+)/g), ports)
+  })
+
+  it("commands can write their compile cache", () => {
+    assert.match(compileCache ?? "", /^\/tmp\//)
+    assert.match(read("systemd/rookery"), /CacheDirectory=(\w+) .*NODE_COMPILE_CACHE=\/var\/cache\/\1 /)
   })
 
   it("units name files that exist", () => {
