@@ -10,6 +10,7 @@ import * as Counters from "@rookery/observe/Counters"
 import "@rookery/observe/Metrics"
 import { ConfigProvider, Effect } from "effect"
 import { Deployment } from "kubernetes-models/apps/v1/Deployment"
+import { StatefulSet } from "kubernetes-models/apps/v1/StatefulSet"
 import { Ingress } from "kubernetes-models/networking.k8s.io/v1/Ingress"
 import { NetworkPolicy } from "kubernetes-models/networking.k8s.io/v1/NetworkPolicy"
 import { PodDisruptionBudget } from "kubernetes-models/policy/v1/PodDisruptionBudget"
@@ -118,7 +119,7 @@ describe("ports and paths", () => {
 })
 
 describe("Kubernetes", () => {
-  const models = { Deployment, Ingress, Namespace, NetworkPolicy, PodDisruptionBudget, PodMonitor, ScaledObject, Service }
+  const models = { Deployment, Ingress, Namespace, NetworkPolicy, PodDisruptionBudget, PodMonitor, ScaledObject, Service, StatefulSet }
   const objects = manifests.filter((path) => !path.endsWith("kustomization.yaml"))
     .flatMap((path) => parseAllDocuments(read(path)).map((document) => document.toJS()))
   const ofKind = (kind: keyof typeof models) => objects.filter((object) => object.kind === kind)
