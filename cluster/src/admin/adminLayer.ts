@@ -3,12 +3,10 @@ import { type Configuration, load } from "@rookery/config/Load"
 import * as Logs from "@rookery/observe/Logs"
 import * as LeasedIds from "@rookery/store/LeasedIds"
 import * as client from "@rookery/store/postgres/client"
-import * as postgres from "@rookery/store/postgres/layer"
 import { checkShardCount, migrate, requireSchema } from "@rookery/store/postgres/migrate"
 import { Effect, Latch, Layer, Redacted } from "effect"
 import type { SqlClient } from "effect/sql"
 import { awaitPostgres } from "../layers/awaitPostgres.ts"
-import * as LocalSharding from "../layers/LocalSharding.ts"
 import * as MediaStorage from "../layers/MediaStorage.ts"
 import { findFreePort } from "../local/freePort.ts"
 import * as derive from "../programs/derive.ts"
@@ -39,23 +37,29 @@ const layerDatabase = (options: { readonly mustExist: boolean }) =>
     Layer.provideMerge(layerPool(options.mustExist, prepareSchema))
   )
 
+// These two load about 200 modules, which not every command needs.
+const layerPostgres = Layer.unwrap(Effect.promise(async () => (await import("@rookery/store/postgres/layer")).layer))
+
+const layerSharding = (configuration: Configuration) =>
+  Layer.unwrap(Effect.promise(async () => (await import("../layers/LocalSharding.ts")).layer(derive.knobs(configuration))))
+
 const layerIds = (configuration: Configuration) =>
   LeasedIds.layer({ ...LeasedIds.defaults, block: configuration.machines, process: NAME })
 
 /** Leases ids only for commands that create some: a lease takes a moment and a machine number. */
 const layerWithIds = Layer.unwrap(Effect.map(load, (configuration) =>
-  Layer.merge(LocalSharding.layer(derive.knobs(configuration)), layerIds(configuration)).pipe(
-    Layer.provideMerge(postgres.layer)
+  Layer.merge(layerSharding(configuration), layerIds(configuration)).pipe(
+    Layer.provideMerge(layerPostgres)
   ))).pipe(Layer.provideMerge(layerDatabase({ mustExist: false })))
-
-const layerStores = Layer.provideMerge(postgres.layer, layerDatabase({ mustExist: true }))
 
 /** A command prints its own results, so the log shows only warnings and errors. */
 const layerLogs = Logs.layer({ format: "pretty", level: "Warn", isTerminal: isatty(2) })
 
 /** Creates no database. If the operator only forgot `DATABASE_URL`, later commands would take the empty one for the real one. */
-export const withStores = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
-  Effect.provide(effect, layerStores).pipe(Effect.provide(layerLogs))
+export const withDatabase = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
+  Effect.provide(effect, layerDatabase({ mustExist: true })).pipe(Effect.provide(layerLogs))
+
+export const withStores = <A, E, R>(effect: Effect.Effect<A, E, R>) => withDatabase(Effect.provide(effect, layerPostgres))
 
 /** For the command that changes the number of shards: it need not be that of the configuration. */
 export const withAnyShardCount = <A, E, R>(effect: Effect.Effect<A, E, R>) =>

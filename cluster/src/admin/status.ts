@@ -1,12 +1,13 @@
 /** Reads the state of a cluster: its members, their shards, and the outbox backlog. */
-import { OutboxStore } from "@rookery/store/OutboxStore"
-import { AccountStore } from "@rookery/store/AccountStore"
+import * as Accounts from "@rookery/store/postgres/AccountStorePostgres"
+import * as Outbox from "@rookery/store/postgres/OutboxStorePostgres"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { get } from "node:http"
+import { get, type IncomingMessage } from "node:http"
+import { text } from "node:stream/consumers"
 import * as DatabaseLock from "../layers/DatabaseLock.ts"
 import * as processName from "../layers/processName.ts"
-import { PREFIX } from "../layers/MemberStorage.ts"
+import { MEMBERS_PREFIX } from "../layers/prefix.ts"
 
 const ANSWER_LIMIT_MS = 2000
 
@@ -33,11 +34,11 @@ const kindOf = (entry: string): MemberStatus["kind"] => {
  */
 export const members = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  const [table] = yield* sql<{ exists: boolean }>`SELECT to_regclass(${`${PREFIX}_runners`}) IS NOT NULL AS exists`
+  const [table] = yield* sql<{ exists: boolean }>`SELECT to_regclass(${`${MEMBERS_PREFIX}_runners`}) IS NOT NULL AS exists`
   if (!table?.exists) return []
   const rows = yield* sql<{ address: string; healthy: boolean; runner: string; age: number; name: string | null; shards: bigint }>`
     SELECT r.address, r.healthy, r.runner, extract(epoch FROM now() - r.last_heartbeat)::float8 AS age, s.name, coalesce(s.shards, 0) AS shards
-    FROM ${sql(`${PREFIX}_runners`)} r
+    FROM ${sql(`${MEMBERS_PREFIX}_runners`)} r
     LEFT JOIN (
       SELECT a.application_name AS name, count(l.objid) AS shards
       FROM pg_stat_activity a LEFT JOIN pg_locks l ON l.pid = a.pid AND l.locktype = 'advisory' AND l.objsubid = 2 AND l.granted
@@ -61,8 +62,11 @@ export const singleProcess = Effect.map(DatabaseLock.singleProcessSession, (sess
 /** Reads one gauge or counter of a member. Undefined if the member does not answer. */
 export const metric = (opsUrl: string, name: string): Effect.Effect<number | undefined> =>
   Effect.tryPromise(async () => {
-    const response = await fetch(`${opsUrl}/metrics`, { signal: AbortSignal.timeout(ANSWER_LIMIT_MS) })
-    const line = (await response.text()).split("\n").find((text) => text.startsWith(`${name} `))
+    // The first `fetch` of a process is slow: it compiles its HTTP parser.
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      get(`${opsUrl}/metrics`, { agent: false, signal: AbortSignal.timeout(ANSWER_LIMIT_MS) }, resolve).on("error", reject)
+    })
+    const line = (await text(response)).split("\n").find((one) => one.startsWith(`${name} `))
     return line === undefined ? undefined : Number(line.slice(name.length + 1))
   }).pipe(Effect.orElseSucceed(() => undefined))
 
@@ -77,5 +81,5 @@ export const hangs = (opsUrl: string): Effect.Effect<boolean> =>
     request.on("response", () => settle(false)).on("error", () => settle(false)).on("timeout", () => settle(request.socket?.connecting === false))
   })
 
-export const backlog = Effect.flatMap(OutboxStore, (outbox) => outbox.backlog)
-export const totals = Effect.flatMap(AccountStore, (accounts) => accounts.totals)
+export const backlog = Effect.flatMap(Outbox.make, (outbox) => outbox.backlog)
+export const totals = Effect.flatMap(Accounts.make, (accounts) => accounts.totals)

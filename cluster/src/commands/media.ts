@@ -52,7 +52,7 @@ const usage = Command.make("usage", {}, () =>
         }
       }))
     yield* Console.log(byUse.size === 0 ? "there are no pictures" : `${largest(byUse)}\n\n${largest(byAccount)}`.trimEnd())
-  }).pipe(adminLayer.withMedia, adminLayer.withStores)).pipe(
+  }).pipe(adminLayer.withMedia, adminLayer.withDatabase)).pipe(
     Command.withDescription("Show the space that pictures take, by their use and for the largest accounts")
   )
 

@@ -57,6 +57,6 @@ const show = Effect.gen(function*() {
   ].join("\n"))
 })
 
-export const command = Command.make("status", {}, () => adminLayer.withStores(show)).pipe(
+export const command = Command.make("status", {}, () => adminLayer.withDatabase(show)).pipe(
   Command.withDescription("Show runners and fronts, their shards and timelines, and the fan-out backlog")
 )

@@ -9,9 +9,7 @@ import { Effect, type Latch, Layer } from "effect"
 import { MachineId, RunnerStorage, type ShardingConfig, SqlRunnerStorage } from "effect/cluster"
 import { PersistenceError } from "effect/cluster/ClusterError"
 import { SqlClient, type SqlError } from "effect/sql"
-
-/** Prefix of the tables and of the lock names. Each prefix is one cluster. */
-export const PREFIX = "cluster"
+import { MEMBERS_PREFIX } from "./prefix.ts"
 
 const MACHINES = 1024
 /** We do not run clusters with more living members than machine numbers. */
@@ -24,7 +22,7 @@ export const layer = (
   Layer.effect(
     RunnerStorage.RunnerStorage,
     Effect.gen(function*() {
-      const storage = yield* SqlRunnerStorage.make({ prefix: PREFIX })
+      const storage = yield* SqlRunnerStorage.make({ prefix: MEMBERS_PREFIX })
       const sql = yield* SqlClient.SqlClient
       const register: RunnerStorage.RunnerStorage["Service"]["register"] = Effect.fnUntraced(function*(runner, healthy) {
         for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
@@ -43,6 +41,6 @@ export const layer = (
 
 const isShared = (sql: SqlClient.SqlClient, machine: number): Effect.Effect<boolean, PersistenceError> =>
   sql`
-    SELECT 1 FROM ${sql(`${PREFIX}_runners`)}
+    SELECT 1 FROM ${sql(`${MEMBERS_PREFIX}_runners`)}
     WHERE machine_id % ${MACHINES} = ${machine % MACHINES} AND machine_id <> ${machine} LIMIT 1
   `.pipe(PersistenceError.refail, Effect.map((rows) => rows.length > 0))
