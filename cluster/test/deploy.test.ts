@@ -10,6 +10,7 @@ import * as Counters from "@rookery/observe/Counters"
 import "@rookery/observe/Metrics"
 import { ConfigProvider, Effect } from "effect"
 import { Deployment } from "kubernetes-models/apps/v1/Deployment"
+import { StatefulSet } from "kubernetes-models/apps/v1/StatefulSet"
 import { Ingress } from "kubernetes-models/networking.k8s.io/v1/Ingress"
 import { NetworkPolicy } from "kubernetes-models/networking.k8s.io/v1/NetworkPolicy"
 import { PodDisruptionBudget } from "kubernetes-models/policy/v1/PodDisruptionBudget"
@@ -36,7 +37,7 @@ const allFiles = [...manifests, ...find("systemd/**/*.{service,conf}", "systemd/
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-const image = parseEnv(matches(read("Containerfile"), /^ENV (.*)/gm).join(" ").replaceAll(" ", "\n"))
+const { NODE_COMPILE_CACHE: compileCache, ...image } = parseEnv(matches(read("Containerfile"), /^ENV (.*)/gm).join(" ").replaceAll(" ", "\n"))
 const unit = (name: string, instance = ""): Environment =>
   parseEnv(matches(read(`systemd/units/rookery-${name}.service`), /^Environment=(.*)/gm).join(" ").replaceAll(" ", "\n").replaceAll("%i", instance))
 const { services }: { services: Record<string, { command: unknown; environment: Environment }> } =
@@ -62,7 +63,7 @@ describe("settings and metrics", () => {
     }))
 
   it("every setting that a file names exists", () => {
-    const ofOtherPrograms = /^(AF_|POSTGRES_|HTTPS?_PORT$|NODE_ENV$|(REDIS|NATS)_PASSWORD$)/
+    const ofOtherPrograms = /^(AF_|POSTGRES_|HTTPS?_PORT$|NODE_|(REDIS|NATS)_PASSWORD$)/
     const named = allFiles.split(/\W/).filter((word) => /^[A-Z][A-Z0-9]*_/.test(word) && !ofOtherPrograms.test(word))
     assert.include(named, "RUNNER_HOST")
     assert.deepStrictEqual(named.filter((name) => !settingNames.includes(name)), [])
@@ -107,13 +108,18 @@ describe("ports and paths", () => {
     assert.includeMembers(matches(read("kubernetes/base/network.yaml"), /port: (\d+)/g), ports)
   })
 
+  it("commands can write their compile cache", () => {
+    assert.match(compileCache ?? "", /^\/tmp\//)
+    assert.match(read("systemd/rookery"), /CacheDirectory=(\w+) .*NODE_COMPILE_CACHE=\/var\/cache\/\1 /)
+  })
+
   it("units name files that exist", () => {
     assert.deepStrictEqual(matches(allFiles, /\/opt\/rookery\/current\/(\S+)/g).filter((path) => !existsSync(join(folder, "../..", path))), [])
   })
 })
 
 describe("Kubernetes", () => {
-  const models = { Deployment, Ingress, Namespace, NetworkPolicy, PodDisruptionBudget, PodMonitor, ScaledObject, Service }
+  const models = { Deployment, Ingress, Namespace, NetworkPolicy, PodDisruptionBudget, PodMonitor, ScaledObject, Service, StatefulSet }
   const objects = manifests.filter((path) => !path.endsWith("kustomization.yaml"))
     .flatMap((path) => parseAllDocuments(read(path)).map((document) => document.toJS()))
   const ofKind = (kind: keyof typeof models) => objects.filter((object) => object.kind === kind)

@@ -13,16 +13,18 @@ describe("a backup of the running server", () => {
       const folder = yield* program.folder
       const [dataDir, file] = [join(folder, "data"), join(folder, "backup")]
       const rookery = commandOn(dataDir)
+      yield* rookery(["media", "usage"], 1, /has no database/)
       yield* rookery(["backup", file], 1, /has no database/)
       assert.isFalse(existsSync(file))
 
       const { one, url } = yield* startOne(dataDir)
+      yield* rookery(["media", "clean", "--orphans"], 1, /has no accounts/)
       const token = yield* makeToken({ DATA_DIR: dataDir }, "ada")
       const picture = yield* upload(url, token)
       yield* ask(`${url}/api/v1/statuses`, token, { "status": "saved", "media_ids[]": picture.id })
-      yield* rookery(["backup", file], 1, /lacks 2 files of pictures that were not found/, { MEDIA_FOLDER: join(dataDir, "wrong") })
       yield* rookery(["backup", file], 0, /wrote and checked .* 2 files of pictures/)
-      assert.sameMembers(readdirSync(folder), ["backup", "data"])
+      yield* rookery(["backup", file], 1, /lacks 2 files of pictures that were not found/, { MEDIA_FOLDER: join(dataDir, "wrong") })
+      assert.sameMembers(readdirSync(folder), ["backup", "backup.incomplete", "data"])
       assert.strictEqual(statSync(file).mode & 0o777, 0o600)
       yield* ask(`${url}/api/v1/statuses`, token, { status: "lost" })
       assert.lengthOf(yield* homeAt(url, token), 2)
