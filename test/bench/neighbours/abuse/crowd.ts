@@ -52,7 +52,8 @@ const crowd = ({ begin, everyMillis, isChanging = false, openMax }: CrowdOptions
   }
   const mayOpen = (): boolean => !isOver && opening.size < openingMax && (isChanging || open.size < openMax)
   const fill = (): void => {
-    while (everyMillis === undefined && mayOpen()) {
+    if (everyMillis !== undefined) return
+    while (mayOpen()) {
       const [oldest] = open.values()
       if (open.size >= openMax) oldest?.("held")
       openOne()
