@@ -86,7 +86,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const phases = Object.entries(seconds).map(([name, length]) => ({ name, rate, seconds: length }))
   const load = yield* Effect.forkChild(runPlan({ port: place.port, people, connections: 4 * connections, only: "core", phases, seed }))
   // The generator needs some seconds to start, and the stop must not fall into its phase "before".
-  yield* Effect.sleep(1_000 * (seconds.warmUp + seconds.before + 5))
+  yield* Effect.sleep(1_000 * (seconds.warmUp + seconds.before + 6))
   const second = yield* Effect.andThen(first.stop, Server.launch(place, options, settings, checkout))
   const underLoad = yield* Fiber.join(load)
 

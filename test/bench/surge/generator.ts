@@ -18,6 +18,8 @@ const kindOf: Readonly<Record<Name, Kind>> = {
 /** Longest queue. Later requests count as failed, as if people had given up. */
 const waitingMax = 20_000
 const drainMillis = 10_000
+/** Time for opening all connections. It must not count as the latency of quiet times. */
+const connectMillis = 1_000
 const tickMillis = 1
 /** Time between two new connections. */
 const newConnectionMillis = 100
@@ -77,7 +79,7 @@ const execute = (plan: SurgePlan): Promise<SurgeResult> =>
     const total = phases.reduce((sum, { seconds }) => sum + seconds, 0)
     const byPhase = phases.map(newCounts)
     const bySecond = Array.from({ length: total }, newCounts)
-    const start = performance.now()
+    const start = performance.now() + connectMillis
     const idle = Array.from({ length: plan.connections }, () => Http.open(plan.port))
     const connections = new Set(idle)
     let queue: Array<Due> = []

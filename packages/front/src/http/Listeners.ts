@@ -6,13 +6,10 @@ import { Effect } from "effect"
 import { type AddressInfo, BlockList, createServer, type ListenOptions, type Server } from "node:net"
 
 /** Number of sockets. Only on Linux do they share the connections evenly. */
-const socketsMax = process.platform === "linux" ? 8 : 1
+const socketsMax = process.platform === "linux" ? 64 : 1
 
-/**
- * Maximum connections that wait to be accepted, over all sockets. With 1,024, a client that opens connections as fast as it can made others wait
- * for 50 ms.
- */
-const waitingMax = 128
+/** Maximum connections that wait to be accepted, over all sockets. The kernel drops further ones, and their clients retry after a second. */
+const waitingMax = 2_048
 
 /** Node's HTTP server does not pass on the option `blockList`, but reads the property. */
 type WithBlockList = Server & { blockList?: BlockList }

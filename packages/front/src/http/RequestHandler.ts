@@ -217,7 +217,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
 
   /** Whether an overloaded front takes the request. */
   const admits = (peer: Peer, { priority, rateClass }: Route, { headers }: IncomingMessage): boolean =>
-    !overload.mustDecide() || rateClass === "probe" || overload.admits(priority, headers.authorization ?? peer.address)
+    !overload.mustDecide() || rateClass === "probe" || overload.admits(priority, headers.authorization ?? peer.address, active.slotsUsed())
 
   /** Refuses a request because the front is overloaded. It counts for its address, so that a flood still reaches the rate limits. */
   const refuseByLoad = (response: ServerResponse, request: IncomingMessage, peer: Peer, route: Route): void => {

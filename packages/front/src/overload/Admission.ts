@@ -14,7 +14,7 @@ const falling = 0.9
  * Share of its time that an overloaded front works at least. A front that rests is late because other processes use the machine. Refusals would
  * not help then, and would go on for ever.
  */
-const busyMin = 0.95
+export const busyMin = 0.95
 /** Requests since the last change that justify a refusal. With fewer, something else keeps the process busy. */
 export const requestsMin = 20
 /** Measurements without overload after which more requests are admitted. */
@@ -27,6 +27,16 @@ const busyGoal = 0.98
 /** Share of the people who are served however long requests wait. Without any request, nothing would show that the overload has ended. */
 const shareMin = 0.02
 
+/** Requests under way at which a late front begins to refuse, and at which it refuses nearly all. The latter are some 150 ms of work. */
+export const backlog = { from: 48, to: 288 }
+
+/**
+ * Returns the highest limit for a late front with so many requests under way. It acts on each request. The measured limit changes only once in
+ * a turn of the event loop, and a sudden surge makes turns very long.
+ */
+export const limitAtBacklog = (underWay: number): number =>
+  clamp(priorities.length * (backlog.to - underWay) / (backlog.to - backlog.from), shareMin, priorities.length)
+
 export interface Admission {
   /**
    * Sum of the shares of people who are served in each class: 3 means everybody, 1.4 means core requests of all people and normal requests of
@@ -35,7 +45,7 @@ export interface Admission {
   readonly limit: () => number
   /**
    * Counts a request, and returns whether it is admitted. `person` is a number from 0 to 1 that belongs to the sender (`personNumber`).
-   * `limitMax` is a lower limit that an operator may have set.
+   * `limitMax` lowers the limit for this request.
    */
   readonly admits: (priority: Priority, person: number, limitMax?: number) => boolean
   /**

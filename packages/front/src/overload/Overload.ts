@@ -20,8 +20,8 @@ export interface Overload {
   readonly isSaving: () => boolean
   /** Notes that a request came. Returns whether `admits` must decide about it. On a quiet front that is all a request pays for. */
   readonly mustDecide: () => boolean
-  /** Returns whether a request is admitted. `sender` identifies the person: their token, or their address without one. */
-  readonly admits: (priority: Admission.Priority, sender: string) => boolean
+  /** Returns whether a request is admitted. `sender` identifies the person: their token, or their address without one. `underWay` counts running requests. */
+  readonly admits: (priority: Admission.Priority, sender: string, underWay: number) => boolean
 }
 
 /**
@@ -31,6 +31,8 @@ export interface Overload {
 const measureMillis = 20
 /** How long a level lasts after the load has fallen, in milliseconds, so that it does not change all the time. */
 const holdMillis = 3_000
+/** A front is also overloaded after this many long waits without a rest. Even in a surge, short waits come between them. */
+const longWaitsMax = 4
 
 /** Makes the decisions without timers. `observe` gets the same numbers as `Admission.observe`, and the time in milliseconds. */
 export const makeState = (waitMillisMax: number, onChange: (from: Levels.Level, to: Levels.Level) => void = () => {}) => {
@@ -44,6 +46,8 @@ export const makeState = (waitMillisMax: number, onChange: (from: Levels.Level, 
   let level: Levels.Level = "normal"
   /** Requests since the last short wait. */
   let requests = 0
+  /** Long waits since the process last rested. Without any, requests pile up because of another server, and refusals would not help. */
+  let longWaits = 0
 
   const update = (): void => {
     const next = Levels.higher(Levels.higher(byHand, byLoad), byRunners)
@@ -59,8 +63,8 @@ export const makeState = (waitMillisMax: number, onChange: (from: Levels.Level, 
       requests++
       return level !== "normal"
     },
-    admits: (priority: Admission.Priority, sender: string): boolean =>
-      admission.admits(priority, personNumber(sender, Date.now()), Levels.limitOf[byHand]),
+    admits: (priority: Admission.Priority, sender: string, underWay = 0): boolean =>
+      admission.admits(priority, personNumber(sender, Date.now()), Math.min(Levels.limitOf[byHand], Admission.limitAtBacklog(longWaits > 0 ? underWay : 0))),
     setByHand: (to: Levels.Level): void => {
       byHand = to
       update()
@@ -73,8 +77,12 @@ export const makeState = (waitMillisMax: number, onChange: (from: Levels.Level, 
     },
     observe: (waitMillis: number, busyShare: number, now: number): void => {
       // First save work. Refuse requests if that does not help.
-      const isOverloaded = admission.observe(waitMillis, busyShare, level !== "normal")
-      if (waitMillis <= waitMillisMax) requests = 0
+      const isGettingWorse = admission.observe(waitMillis, busyShare, level !== "normal")
+      const isLong = waitMillis > waitMillisMax
+      if (isLong) longWaits++
+      else requests = 0
+      if (busyShare < Admission.busyMin) longWaits = 0
+      const isOverloaded = isGettingWorse || (isLong && longWaits >= longWaitsMax)
       // With fewer requests, something else keeps the process busy, such as its start.
       if (level === "normal" && (!isOverloaded || requests < Admission.requestsMin)) return
       const needed = Levels.higher(Levels.ofLimit(admission.limit()), isOverloaded ? "saving" : "normal")

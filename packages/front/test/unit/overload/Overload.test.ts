@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import { backlog } from "../../../src/overload/Admission.ts"
 import type { Level } from "../../../src/overload/Levels.ts"
 import * as Overload from "../../../src/overload/Overload.ts"
 
@@ -21,6 +22,25 @@ describe("the level of overload", () => {
     for (const wait of [0, 150, 80, 40, 0]) state.observe(wait, 1, 0)
     live(0, 1_000, 0)
     assert.deepStrictEqual(levels, [])
+  })
+
+  it("refuses at once by class while the front is late and requests pile up, but not when they only wait for another server", () => {
+    const { live, state } = make()
+    const admitted = (underWay: number) => (["core", "normal", "extra"] as const).filter((priority) => state.admits(priority, "Bearer a", underWay))
+    const step = (backlog.to - backlog.from) / 3
+    live(0, 40, 50)
+    assert.deepStrictEqual([0, 1, 2].map((steps) => admitted(backlog.from + steps * step)), [["core", "normal", "extra"], ["core", "normal"], ["core"]])
+    live(40, 500, 0)
+    assert.lengthOf(admitted(backlog.to), 3)
+  })
+
+  it("rises if long and short waits take turns, and the front never rests", () => {
+    const { levels, live, state } = make()
+    for (let now = 0; now < 160; now += 40) {
+      live(now, 20, 30)
+      state.observe(5, 1, now + 20)
+    }
+    assert.deepStrictEqual(levels, ["saving"])
   })
 
   it("is saving while a runner is overloaded, and for three more seconds", () => {
