@@ -80,7 +80,7 @@ const writeOrphan = async (url: string, { people }: Seeded): Promise<string> => 
 const save = async (page: Page, [width, colorScheme]: View, file: string): Promise<void> => {
   await page.setViewportSize({ width, height: 860 })
   await page.emulateMedia({ colorScheme })
-  await page.waitForFunction("[...document.images].every((image) => image.complete || !image.checkVisibility() || image.y > innerHeight)")
+  await page.evaluate("Promise.all([...document.images].filter((image) => image.checkVisibility() && image.y < innerHeight && image.y > 0).map((image) => image.decode()))")
   await sharp(await page.screenshot({ scale: width < 700 ? "device" : "css" })).webp({ quality: 82 }).toFile(file)
   console.log(file)
 }
