@@ -119,11 +119,12 @@ const answerSlowly = (runner: Runner, shard: ShardWindows, readHomePage: ReadHom
 const readAtOnce = (
   runner: Runner,
   shard: ShardWindows,
-  request: PageBatch.PageRequest
+  request: PageBatch.PageRequest,
+  isAfterLoad = false
 ): PageBatch.PageAnswer | undefined => {
   const resident = shard.byNo.get(request.readerNo)
   if (resident === undefined || resident.loading !== undefined || Residency.isOutdated(runner, resident)) return undefined
-  windowHits.value++
+  if (!isAfterLoad) windowHits.value++
   resident.lastReadAt = runner.now()
   const page = fromMemory(runner, resident, request)
   if (page === undefined || !page.complete) return undefined
@@ -158,9 +159,20 @@ const notInMemory: PageBatch.PageAnswer = { status: PageBatch.statuses.notInMemo
 export const readMemory = (
   runner: Runner,
   shards: Uint32Array,
-  requests: ReadonlyArray<PageBatch.PageRequest>
+  requests: ReadonlyArray<PageBatch.PageRequest>,
+  isAfterLoad: boolean
 ): Array<PageBatch.PageAnswer> =>
   requests.map((request, i) => {
     const shard = runner.shards.get(shards[i]!)
-    return shard === undefined ? wrongRunner : readAtOnce(runner, shard, request) ?? notInMemory
+    return shard === undefined ? wrongRunner : readAtOnce(runner, shard, request, isAfterLoad) ?? notInMemory
+  })
+
+/** Loads the readers' windows together. It ignores failures, since the front then asks the reader's own shard, which reports them. */
+export const loadWindows = (runner: Runner, shards: Uint32Array, requests: ReadonlyArray<PageBatch.PageRequest>): Effect.Effect<void> =>
+  Effect.suspend(() => {
+    const windows = requests.flatMap(({ reader, readerNo }, i) => {
+      const shard = runner.shards.get(shards[i]!)
+      return shard === undefined ? [] : [Residency.touch(runner, shard, readerNo, reader)]
+    })
+    return Effect.forEach(windows, (resident) => Effect.ignore(Residency.ready(resident)), { discard: true })
   })

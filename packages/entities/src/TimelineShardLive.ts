@@ -90,11 +90,11 @@ export const TimelineShardLive = (runner: Runner) =>
               TimelineReads.readBatch(runner, shard, homePage, PageBatch.decodeRequests(payload.requests))
             ).pipe(Effect.map(PageBatch.encodeAnswers))
           ),
-        ReadMemory: ({ payload }) =>
-          whenReadable(Effect.sync(() => {
-            const requests = PageBatch.decodeRequests(payload.requests)
-            const answers = TimelineReads.readMemory(runner, WordCodec.words(payload.shards), requests)
-            return { runner: runner.token, answers: PageBatch.encodeAnswers(answers) }
+        ReadMemory: ({ payload: { load = false, ...payload } }) =>
+          whenReadable(Effect.suspend(() => {
+            const [shards, requests] = [WordCodec.words(payload.shards), PageBatch.decodeRequests(payload.requests)]
+            const read = Effect.sync(() => ({ runner: runner.token, answers: PageBatch.encodeAnswers(TimelineReads.readMemory(runner, shards, requests, load)) }))
+            return load ? Effect.andThen(TimelineReads.loadWindows(runner, shards, requests), whenReadable(read)) : read
           })),
         ApplyModes: ({ payload }) => orUnavailable(Modes.apply(runner, payload.modes)),
         ChangeFollow: ({ payload }) => orUnavailable(FollowChanges.apply(runner, shard, newestOf, payload)),

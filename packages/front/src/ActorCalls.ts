@@ -126,12 +126,13 @@ export interface ActorCalls {
   readonly readPages: (shard: number, requests: Uint8Array) => Effect.Effect<Uint8Array, ApiError>
   /**
    * Like `readPages`, for people of several shards on one runner. `shards` are 32-bit words. Reads only the runner's memory, and also
-   * returns the runner's number.
+   * returns the runner's number. With `load`, the runner first loads missing windows.
    */
   readonly readMemory: (
     shard: number,
     shards: Uint8Array,
-    requests: Uint8Array
+    requests: Uint8Array,
+    load: boolean
   ) => Effect.Effect<{ readonly runner: number; readonly answers: Uint8Array }, ApiError>
   /** Reads pages of public and hashtag timelines from the shard that owns them, in order. Null for a page that could not be read. */
   readonly readPublicTimelines: (
@@ -186,8 +187,8 @@ export const make = (
       removeFollower: (id, follower) => write(userTimeline(String(id)).RemoveFollower({ follower })),
       resumeRelation: (id, outboxId) => write(userTimeline(String(id)).ResumeEdge({ outboxId })),
       readPages: (shard, requests) => read(timelineShard(directory.timelineShardId(shard)).Read({ requests })),
-      readMemory: (shard, shards, requests) =>
-        read(timelineShard(directory.timelineShardId(shard)).ReadMemory({ shards, requests })),
+      readMemory: (shard, shards, requests, load) =>
+        read(timelineShard(directory.timelineShardId(shard)).ReadMemory({ shards, requests, load })),
       readPublicTimelines: (shard, queries) => read(timelineShard(directory.timelineShardId(shard)).PublicTimelinePages({ queries })),
       online: (shard, people) => read(timelineShard(directory.timelineShardId(shard)).Online({ people })),
       connect: (id, accountNo, front) => read(session(String(id)).Connect({ accountNo, front })),

@@ -22,11 +22,12 @@ export const Read = Rpc.make("Read", {
 })
 
 /**
- * Reads pages from memory only, and never waits. The people may be on any shard of the same runner; `shards` has the shard of each
+ * Reads pages from memory only. The people may be on any shard of the same runner; `shards` has the shard of each
  * request, as a 32-bit word. `runner` is a random number that identifies the running process.
+ * It never waits, unless `load` is set. Then it first loads the missing windows.
  */
 export const ReadMemory = Rpc.make("ReadMemory", {
-  payload: { shards: Schema.Uint8Array, requests: Schema.Uint8Array },
+  payload: { shards: Schema.Uint8Array, requests: Schema.Uint8Array, load: Schema.optionalKey(Schema.Boolean) },
   success: Schema.Struct({ runner: Schema.Int, answers: Schema.Uint8Array }),
   error: Unavailable
 })

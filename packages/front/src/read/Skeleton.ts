@@ -1,6 +1,7 @@
 /**
  * Step one of a read: gets the ids of a home timeline from the timeline shards. Reads that memory can answer share messages with all others
- * for the same runner. If a window must be loaded first, the read is sent again to its own shard, where it can wait.
+ * for the same runner. First pages that are not in memory share a second message, which loads their windows.
+ * All others go to their own shard, where they can wait.
  */
 import type { Entry, PageQuery } from "@rookery/domain/TimelinePage"
 import * as Metrics from "@rookery/observe/Metrics"
@@ -39,7 +40,11 @@ export const make = (calls: ActorCalls): Effect.Effect<Skeleton, never, Scope.Sc
     const memory = yield* Batcher.makeKeyed<number, MemoryRead, PageBatch.PageAnswer, ApiError>({
       ...options,
       inFlightMax: memoryInFlightMax,
-      send: (route, reads) => sendMemoryReads(calls, routes, route, reads)
+      send: (route, reads) => sendMemoryReads(calls, routes, route, reads, false)
+    })
+    const loads = yield* Batcher.makeKeyed<number, MemoryRead, PageBatch.PageAnswer, ApiError>({
+      ...options,
+      send: (route, reads) => sendMemoryReads(calls, routes, route, reads, true)
     })
     const pages = yield* Batcher.makeKeyed<number, PageBatch.PageRequest, PageBatch.PageAnswer, ApiError>({
       ...options,
@@ -55,8 +60,13 @@ export const make = (calls: ActorCalls): Effect.Effect<Skeleton, never, Scope.Sc
     return {
       home: (reader, query) => {
         const request = { ...query, reader: reader.id, readerNo: reader.no }
-        return Effect.flatMap(memory.request(routes.of(reader.shard), { shard: reader.shard, request }), (answer) =>
-          answer.status === PageBatch.statuses.ok ? Effect.succeed(answer.entries) : readWithRetries(reader, request, 0))
+        const read = { shard: reader.shard, request }
+        const finish = ({ entries, status }: PageBatch.PageAnswer) =>
+          status === PageBatch.statuses.ok ? Effect.succeed(entries) : readWithRetries(reader, request, 0)
+        return Effect.flatMap(memory.request(routes.of(reader.shard), read), (answer) =>
+          answer.status === PageBatch.statuses.notInMemory && query.maxId === undefined
+            ? Effect.flatMap(loads.request(routes.of(reader.shard), read), finish)
+            : finish(answer))
       }
     }
   })
@@ -73,14 +83,14 @@ const sendBatch = (calls: ActorCalls, shard: number, requests: ReadonlyArray<Pag
 
 const wrongRunner: PageBatch.PageAnswer = { status: PageBatch.statuses.wrongRunner, entries: [] }
 
-const sendMemoryReads = (calls: ActorCalls, routes: RunnerRoutes.RunnerRoutes, route: number, reads: ReadonlyArray<MemoryRead>) => {
+const sendMemoryReads = (calls: ActorCalls, routes: RunnerRoutes.RunnerRoutes, route: number, reads: ReadonlyArray<MemoryRead>, load: boolean) => {
   const address = routes.addressOf(route)
   // The route disappeared while the reads waited.
   if (address === undefined) return Effect.succeed(reads.map(() => wrongRunner))
   Metrics.readBatchSize.observe(reads.length)
   const shards = new Uint8Array(Uint32Array.from(reads, (read) => read.shard).buffer)
   const requests = PageBatch.encodeRequests(reads.map((read) => read.request))
-  return calls.readMemory(address, shards, requests).pipe(
+  return calls.readMemory(address, shards, requests, load).pipe(
     Effect.tapError(() => Effect.sync(() => routes.markFailed(route))),
     Effect.map(({ answers: bytes, runner }) => {
       const answers = decode(bytes, reads.length)

@@ -12,25 +12,26 @@ const personOf = (shard: number) => ({ id: AccountId.make(BigInt(shard)), no: Lo
 const entriesOf = (shard: number) => [{ id: BigInt(shard) * 100n, authorNo: shard }]
 const query = { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 }
 
-/** Runners by number, each with its shards. Pages of people on `cold` shards are not in memory. */
+/** Runners by number, each with its shards. Pages of people on `cold` shards are never in memory; on `unloaded` ones, after a load. */
 const makeCluster = () => {
   const runners = new Map<number, Set<number>>()
   const cold = new Set<number>()
+  const unloaded = new Set<number>()
   const dead = new Set<number>()
-  const sent: Array<{ readonly rpc: "memory" | "shard"; readonly address: number; readonly count: number }> = []
+  const sent: Array<{ readonly rpc: "load" | "memory" | "shard"; readonly address: number; readonly count: number }> = []
   const runnerOf = (shard: number) => [...runners].find(([, shards]) => shards.has(shard))!
   const calls = {
-    readMemory: (address: number, shards: Uint8Array, requests: Uint8Array) =>
+    readMemory: (address: number, shards: Uint8Array, requests: Uint8Array, load: boolean) =>
       Effect.suspend(() => {
         const requested = [...WordCodec.words(shards)]
-        sent.push({ rpc: "memory", address, count: PageBatch.decodeRequests(requests).length })
+        sent.push({ rpc: load ? "load" : "memory", address, count: PageBatch.decodeRequests(requests).length })
         if (dead.has(address)) return Effect.fail(unavailable())
         const [runner, held] = runnerOf(address)
         return Effect.succeed({
           runner,
           answers: PageBatch.encodeAnswers(requested.map((shard): PageBatch.PageAnswer => {
             if (!held.has(shard)) return { status: PageBatch.statuses.wrongRunner, entries: [] }
-            if (cold.has(shard)) return { status: PageBatch.statuses.notInMemory, entries: [] }
+            if (cold.has(shard) || (unloaded.has(shard) && !load)) return { status: PageBatch.statuses.notInMemory, entries: [] }
             return { status: PageBatch.statuses.ok, entries: entriesOf(shard) }
           }))
         })
@@ -42,7 +43,7 @@ const makeCluster = () => {
         return PageBatch.encodeAnswers(requested.map(() => ({ status: PageBatch.statuses.ok, entries: entriesOf(address) })))
       })
   }
-  return { calls: calls as unknown as ActorCalls, cold, dead, runners, sent }
+  return { calls: calls as unknown as ActorCalls, cold, dead, runners, sent, unloaded }
 }
 
 const readAll = (skeleton: Skeleton.Skeleton, shards: ReadonlyArray<number>) =>
@@ -65,7 +66,7 @@ describe("reads of home timelines", () => {
       assert.deepStrictEqual(messages(cluster), ["memory 1: 3", "memory 2: 2"])
     }))
 
-  it.effect("go to their own shard if they must wait for a load, and delay no others", () =>
+  it.effect("share a second message that loads their windows, and go to their own shard if that is not enough", () =>
     Effect.gen(function*() {
       const cluster = makeCluster()
       cluster.runners.set(1_000, new Set([1, 2, 3]))
@@ -74,7 +75,11 @@ describe("reads of home timelines", () => {
       messages(cluster)
       cluster.cold.add(2)
       yield* readAll(skeleton, [1, 2, 3])
-      assert.deepStrictEqual(messages(cluster), ["memory 1: 3", "shard 2: 1"])
+      assert.deepStrictEqual(messages(cluster), ["memory 1: 3", "load 1: 1", "shard 2: 1"])
+      cluster.cold.clear()
+      cluster.unloaded.add(2).add(3)
+      yield* readAll(skeleton, [1, 2, 3])
+      assert.deepStrictEqual(messages(cluster), ["memory 1: 3", "load 1: 2"])
     }))
 
   it.effect("follow shards that move, also the shard through which the front reaches a runner", () =>
