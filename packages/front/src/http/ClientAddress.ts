@@ -30,10 +30,24 @@ const listOf = (networks: ReadonlyArray<string>): BlockList => {
 /** Returns `1.2.3.4` for `::ffff:1.2.3.4`, and other addresses unchanged. */
 export const unmapIpv4 = (address: string): string => address.startsWith("::ffff:") && address.includes(".") ? address.slice(7) : address
 
-/** Returns a function that tells whether an address belongs to `networks`. */
+const knownAddressesMax = 1_000
+
+/**
+ * Returns a function that tells whether an address belongs to `networks`. It remembers its answers. Node makes a native object for each check,
+ * and collecting thousands of them pauses the process.
+ */
 export const isAmong = (networks: ReadonlyArray<string>): (address: string) => boolean => {
+  if (networks.length === 0) return () => false
   const list = listOf(networks)
-  return (address) => isIP(address) !== 0 && list.check(address, familyOf(address))
+  const known = new Map<string, boolean>()
+  return (address) => {
+    let isListed = known.get(address)
+    if (isListed !== undefined) return isListed
+    isListed = isIP(address) !== 0 && list.check(address, familyOf(address))
+    if (known.size >= knownAddressesMax) known.clear()
+    known.set(address, isListed)
+    return isListed
+  }
 }
 
 /**
