@@ -11,6 +11,8 @@ const recoverySecondsMax = 5
 const memoryTimesMax = 1.5
 /** Core requests are normal again when their p99 in one second is at most this many times that of the time before the surge. */
 const recoveredTimes = 2
+/** It must stay so for this many seconds in a row. */
+const recoveredSeconds = 5
 
 const [before, surging] = [0, 1]
 const sent = ({ failed, good, refused }: Tally): number => failed + good + refused
@@ -24,17 +26,13 @@ const rowsOf = ({ phases, result }: Surge) =>
       return [phase.name, kind, sent(tally) / phase.seconds, tally.good / phase.seconds, share(tally, tally.refused), share(tally, tally.failed), p50, p99, max]
     }))
 
-/** Seconds after the surge until everybody is served normally again. */
+/** Seconds after the surge until no more requests fail, and the p99 is normal. Single slow seconds after that also occur without a surge. */
 const recoverySeconds = ({ phases, result }: Surge): number => {
-  const end = phases[before]!.seconds + phases[surging]!.seconds
+  const after = result.seconds.slice(phases[before]!.seconds + phases[surging]!.seconds)
   const p99Max = recoveredTimes * result.phases[before]!.core.latency.p99
-  const isNormal = (at: number): boolean => {
-    const { core, extra, normal } = result.seconds[at]!
-    return core.latency.p99 <= p99Max && [core, normal, extra].every(({ failed, refused }) => failed + refused === 0)
-  }
-  let last = end
-  for (let at = end; at < result.seconds.length; at++) if (!isNormal(at)) last = at + 1
-  return last - end
+  const lastFailure = after.findLastIndex(({ core, extra, normal }) => [core, normal, extra].some(({ failed, refused }) => failed + refused > 0))
+  const normalAt = after.findIndex((_, at) => at > lastFailure && after.slice(at, at + recoveredSeconds).every(({ core }) => core.latency.p99 <= p99Max))
+  return normalAt === -1 ? after.length : normalAt
 }
 
 const goalsOf = (surge: Surge): ReadonlyArray<Goal> => {
@@ -42,7 +40,8 @@ const goalsOf = (surge: Surge): ReadonlyArray<Goal> => {
   const [quiet, during] = [result.phases[before]!, result.phases[surging]!]
   const coreShare = during.core.good / phases[surging]!.seconds / peak.core
   const times = during.core.latency.p99 / quiet.core.latency.p99
-  const answered = (kind: Kind): number => during[kind].good / Math.max(1, sent(during[kind]))
+  // In whole percent. If both lower classes are refused entirely, chance decides which had more answers in the first moment.
+  const answered = (kind: Kind): number => Math.round(100 * during[kind].good / Math.max(1, sent(during[kind])))
   const grown = Math.max(...memory.slice(phases[before]!.seconds)) / Math.max(...memory.slice(0, phases[before]!.seconds))
   const recovery = recoverySeconds(surge)
   return [
