@@ -29,8 +29,8 @@ export interface Family<M> {
   readonly all: () => ReadonlyArray<M>
 }
 
-/** Most combinations of label values in one family. Later ones are counted as `other`. */
-export const labelSetsMax = 1_000
+/** Most combinations of label values in one family. Later ones are counted as `other`. All routes with all their statuses must fit. */
+export const labelSetsMax = 5_000
 
 export type Kind = "counter" | "gauge" | "histogram"
 
