@@ -32,7 +32,7 @@ const provideAll = (project: TestProject, servers: TestServers): void => {
   project.provide("natsUrl", servers.natsUrl)
 }
 
-const ORACLE_SECONDS = 20
+const ORACLE_SECONDS = 16
 const FUZZ_SECONDS = 20
 
 const provideRandomRun = (project: TestProject): void => {

@@ -31,20 +31,6 @@ describe("the first visit", () => {
   })
 })
 
-describe("a link", () => {
-  it("cannot choose which path of the API the app calls", async () => {
-    const evil = encodeURIComponent("../statuses?status=evil#")
-    for (const path of [`/lists/${evil}/edit`, `/moderation/people/${evil}`, `/@ada/${evil}`, `/tags/${evil}`, "/tags/...rss"]) {
-      assert.strictEqual((await fetch(site().url + path, { headers: { accept: "text/html" } })).status, 404, path)
-    }
-    const { close, page, problems } = await visitAs(site(), "ada", `/write?reply=${evil}&edit=${evil}&scheduled=${evil}`)
-    await page.getByLabel("Text of the post").waitFor()
-    assert.notInclude(await page.evaluate<string>("performance.getEntriesByType('resource').map(({ name }) => name).join()"), "evil")
-    assert.deepStrictEqual(problems, [])
-    await close()
-  })
-})
-
 describe("the reader's place", () => {
   it("stays when posts come and go, after Back, after a reload, and on another device", async () => {
     const doomed = await write("lena", "Soon gone")
@@ -193,6 +179,21 @@ describe("reading", () => {
     await until(page, "document.querySelector('.viewer-strip').scrollLeft > 100")
     await page.keyboard.press("Escape")
     await viewer.waitFor({ state: "detached" })
+    assert.deepStrictEqual(problems, [])
+    await close()
+  })
+})
+
+// This comes last, since home opens behind the dialog and moves the marker of its reader.
+describe("a link", () => {
+  it("cannot choose which path of the API the app calls", async () => {
+    const evil = encodeURIComponent("../statuses?status=evil#")
+    for (const path of [`/lists/${evil}/edit`, `/moderation/people/${evil}`, `/@ada/${evil}`, `/tags/${evil}`, "/tags/...rss"]) {
+      assert.strictEqual((await fetch(site().url + path, { headers: { accept: "text/html" } })).status, 404, path)
+    }
+    const { close, page, problems } = await visitAs(site(), "ada", `/write?reply=${evil}&edit=${evil}&scheduled=${evil}`)
+    await page.getByLabel("Text of the post").waitFor()
+    assert.notInclude(await page.evaluate<string>("performance.getEntriesByType('resource').map(({ name }) => name).join()"), "evil")
     assert.deepStrictEqual(problems, [])
     await close()
   })

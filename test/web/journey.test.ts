@@ -70,7 +70,8 @@ describe("two people, one at a desk and one with a phone", () => {
     theo = await visit(site(), "/", { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true })
     await Promise.all([signUp(ines, "ines"), signUp(theo, "theo")])
     await theo.page.getByRole("heading", { name: "Who to follow" }).waitFor()
-    await postWith(theo.page, "eleven years").waitFor()
+    // Which posts are popular depends on when the trends were computed.
+    await theo.page.locator("main .post:visible").first().waitFor()
     assert.strictEqual(await theo.page.getByRole("heading", { name: "Popular in your community" }).count(), 0)
   })
 
