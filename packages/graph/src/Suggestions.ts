@@ -1,7 +1,7 @@
 /**
  * Suggests people to follow. Three things give a person points:
- * - People whom the viewer follows follow them. Who follows few people gives more points to each (as in Adamic and Adar, 2003).
- * - People with the same taste follow them: a random walk from the viewer to a followee, back to one of the followee's followers, and on to somebody
+ * - People whom the viewer follows follow them. A followee who follows few people gives more points to each (as in Adamic and Adar, 2003).
+ * - People with the same taste follow them. A random walk goes from the viewer to a followee, back to one of the followee's followers, and on to somebody
  *   whom this follower follows (as in SALSA; Gupta et al., "WTF: The Who to Follow Service at Twitter", 2013).
  * - Many people follow them. This matters only as long as the first two say little.
  *
