@@ -53,5 +53,6 @@ export const make = Effect.fnUntraced(function*(testData: TestData, options: Ben
     return Effect.flatMap(becomesQuiet(testData, server), (is) => is ? Effect.succeed(server) : replace)
   })
 
-  return { quiet, fresh: replace }
+  // As before the baseline, the server first ends its own work, and the reader makes some requests.
+  return { quiet, fresh: Effect.tap(replace, (server) => becomesQuiet(testData, server)) }
 })

@@ -100,7 +100,8 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     const identify = (fields: Fields.Fields) =>
       Effect.flatMap(throttle.identify(counted, route.access, request.headers, fields), (identity) => {
         RequestLog.setAccount(request, identity?.account?.id)
-        return identity?.account === undefined || active.takeAccount(entry, identity.account.no) ? Effect.succeed(identity) : Effect.fail(tooManyAtOnce)
+        const mayRun = identity?.account === undefined || active.takeAccount(entry, identity.account.no, route.rateClass === "search")
+        return mayRun ? Effect.succeed(identity) : Effect.fail(tooManyAtOnce)
       })
     const handle = (fields: Fields.Fields) => Effect.flatMap(identify(fields), (identity) => handleAs(identity, fields, noFiles))
     const handleFiles = (names: Upload.FileNames) =>
