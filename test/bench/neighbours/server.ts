@@ -3,7 +3,7 @@ import * as MemberProcess from "@rookery/cluster/local/MemberProcess"
 import { findFreePort } from "@rookery/cluster/local/freePort"
 import { Effect } from "effect"
 import { appendFileSync } from "node:fs"
-import { join } from "node:path"
+import { join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { say } from "../cluster/BenchCluster.ts"
 import type { BenchOptions } from "../harness/Bench.ts"
@@ -35,6 +35,9 @@ export interface Server {
   readonly restBytes: number
   readonly isRunning: () => boolean
 }
+
+/** Returns the absolute path of `--checkout`, if that option is given. */
+export const otherCheckout = ({ more }: BenchOptions): string | undefined => more.has("checkout") ? resolve(more.get("checkout")!) : undefined
 
 /** Starts the program of `checkout` with these settings. It stops when the scope closes. */
 export const launch = (

@@ -33,8 +33,8 @@ const postsOf = (postgresUrl: string, author: bigint) =>
   )
 
 /** Prepares the database. The reader and the abuser have few followers and do not follow each other, so they share only the server. */
-export const prepare = Effect.fnUntraced(function*({ seed }: BenchOptions) {
-  const postgres = yield* Embedded.postgres
+export const prepare = Effect.fnUntraced(function*({ seed }: BenchOptions, checkout?: string) {
+  const postgres = yield* Embedded.postgresFor(checkout)
   const graph = Graph.socialGraph({ accounts, followsMin, followsMax, seed })
   const reader = accounts - 1
   const followed = new Set(graph.followees.subarray(graph.starts[reader], graph.starts[reader + 1]))

@@ -60,10 +60,10 @@ const skipSearchIndex = (url: string) =>
 
 const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const { seed } = options
-  const checkout = options.more.get("checkout")
+  const checkout = Server.otherCheckout(options)
   yield* Effect.promise(() => mkdir(options.out, { recursive: true }))
   yield* say("preparing the database")
-  const postgres = yield* Embedded.postgres
+  const postgres = yield* Embedded.postgresFor(checkout)
   const graph = Graph.socialGraph({ ...full, accounts: Math.round(full.accounts * options.scale), seed })
   const { ids } = yield* loadGraph(postgres.url, graph, { postsPerAccount: () => full.history, token: tokenOf, seed })
   yield* skipSearchIndex(postgres.url)
@@ -98,7 +98,7 @@ export const restart: Bench = {
   name: "restart",
   about: "first reads of home timelines after a start, and a restart under load",
   options: {
-    checkout: "folder of another checkout with the same migrations, whose server is measured instead",
+    checkout: "folder of another checkout, whose server is measured instead",
     rate: `requests/s during the restart (${full.rate})`
   },
   run: (options) => Effect.scoped(measure(options))

@@ -6,8 +6,6 @@ import * as OverloadLevel from "@rookery/cluster/layers/OverloadLevel"
 import * as Client from "@rookery/store/postgres/client"
 import { Effect, Redacted } from "effect"
 import { mkdir } from "node:fs/promises"
-import { resolve } from "node:path"
-import { fileURLToPath } from "node:url"
 import { say } from "../cluster/BenchCluster.ts"
 import { type Bench, type BenchOptions, whole } from "../harness/Bench.ts"
 import { requireOpenFiles } from "../harness/openFiles.ts"
@@ -18,8 +16,6 @@ import { memoryOf } from "../neighbours/watch.ts"
 import { runPlan } from "./generator.ts"
 import type { Kind, Phase, SurgeResult } from "./Plan.ts"
 import { surgeReport } from "./report.ts"
-
-const own = fileURLToPath(new URL("../../..", import.meta.url))
 
 const defaults = { surge: 60, connections: 1_500, times: 3 }
 /** Few connections, so that the server is busy and nobody waits long. */
@@ -60,7 +56,7 @@ const withMemory = <A, E, R>(pid: number, effect: Effect.Effect<A, E, R>) => {
 }
 
 /** Starts the server, finds out how much it answers, and runs the surge. */
-const measureSurge = Effect.fnUntraced(function*(options: BenchOptions, testData: TestData.TestData, checkout: string) {
+const measureSurge = Effect.fnUntraced(function*(options: BenchOptions, testData: TestData.TestData, checkout?: string) {
   const server = yield* Server.start(testData, options, checkout)
   const plan = { port: server.port, people: testData.people, seed: options.seed }
   const full = { rate: peakRate, seconds: peakSeconds }
@@ -106,9 +102,9 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   yield* requireOpenFiles(2 * whole(options, "connections", defaults.connections))
   yield* Effect.promise(() => mkdir(options.out, { recursive: true }))
   yield* say("preparing the database")
-  const testData = yield* TestData.prepare(options)
-  const other = options.more.get("checkout")
-  const found = yield* Effect.scoped(measureSurge(options, testData, other === undefined ? own : resolve(other)))
+  const other = Server.otherCheckout(options)
+  const testData = yield* TestData.prepare(options, other)
+  const found = yield* Effect.scoped(measureSurge(options, testData, other))
   if (other !== undefined) return surgeReport(found)
   yield* say("measuring refusals")
   return surgeReport(found, yield* Effect.scoped(measureRefusal(options, testData)))
@@ -118,7 +114,7 @@ export const surge: Bench = {
   name: "surge",
   about: "three times as many requests as the server can answer, and the CPU time of a refusal",
   options: {
-    checkout: "folder of another checkout with the same migrations, whose server is measured instead, without the refusals",
+    checkout: "folder of another checkout, whose server is measured instead, without the refusals",
     surge: `seconds of the surge (${defaults.surge})`,
     times: `requests in the surge, as a multiple of what the server can answer (${defaults.times})`,
     connections: `connections of the load generator (${defaults.connections})`
