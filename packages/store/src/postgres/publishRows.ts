@@ -33,9 +33,10 @@ export const textOf = (row: PublishRow): string => row.draft.repostOf === null ?
  * repost.
  * People may reply to posts that they can see (domain/VisibilityRules.ts). They may repost public posts, and their own unless
  * direct.
+ * `OFFSET 0` makes Postgres start with the request. A plan from the time when `posts` was empty would otherwise join all posts with all posts.
  */
 export const target = `
-  JOIN posts t ON ${unprunedMatch("t.id", "c.named")} AND t.deleted_at IS NULL
+  CROSS JOIN LATERAL (SELECT id, repost_of FROM posts WHERE ${unprunedMatch("id", "c.named")} AND deleted_at IS NULL OFFSET 0) t
   JOIN posts p ON ${unprunedMatch("p.id", "coalesce(t.repost_of, t.id)")} AND p.deleted_at IS NULL
   JOIN authors o ON o.account = p.author AND NOT o.disabled`
 
