@@ -129,20 +129,21 @@ layer(Database.layer, { excludeTestServices: true })("TimelineStore", (it) => {
       }
     }))
 
-  it.effect("loads many windows as it loads each alone, also if one author wrote all the newest posts", () =>
+  // With 8 readers the only scan is too short. With 40, a second one reaches the older post.
+  it.effect.each([8, 40])("loads %i windows as it loads each alone, also if one author wrote all the newest posts", (count) =>
     Effect.gen(function*() {
       const timelines = yield* TimelineStore
-      const [loud, calm, ...readers] = yield* people(10)
+      const [loud, calm, ...readers] = yield* people(count + 2)
       const { id: first } = yield* post(calm!)
       const idAt = (n: number) => first + BigInt(n) * 4_096n as PostId
-      yield* importPosts(Array.from({ length: 3_000 }, (_, n) => ({ id: idAt(n + 1) + 2_000n as PostId, author: loud!.id, authorNo: loud!.no, text: "more" })))
+      yield* importPosts(Array.from({ length: 5_000 }, (_, n) => ({ id: idAt(n + 1) + 2_000n as PostId, author: loud!.id, authorNo: loud!.no, text: "more" })))
       for (const reader of readers) yield* follow(reader, calm!)
       for (const reader of readers.slice(0, 4)) yield* follow(reader, loud!)
       yield* (yield* SqlClient.SqlClient)`
         INSERT INTO mutes (account, account_no, target, target_no, notifications) VALUES (${readers[0]!.id}, ${readers[0]!.no}, ${loud!.id}, ${loud!.no}, true)`
-      const asked = readers.map(({ id }, i) => ({ reader: id, since: i % 2 === 0 ? 0n : idAt(2_998) }))
+      const asked = readers.map(({ id }, i) => ({ reader: id, since: i % 2 === 0 ? 0n : idAt(4_998) }))
       const alone = (yield* Effect.forEach(asked, (one) => timelines.loadWindows([one], 10, 100))).flat()
-      assert.deepStrictEqual(alone.map(({ entries }) => EntryBytes.countOf(entries)), [1, 3, 10, 3, 1, 0, 1, 0])
+      assert.deepStrictEqual(alone.slice(0, 8).map(({ entries }) => EntryBytes.countOf(entries)), [1, 3, 10, 3, 1, 0, 1, 0])
       const plain = ({ entries, floor, reader }: (typeof alone)[number]) => [reader, floor, EntryBytes.entriesOf(entries)]
       assert.sameDeepMembers((yield* timelines.loadWindows(asked, 10, 100)).map(plain), alone.map(plain))
     }))

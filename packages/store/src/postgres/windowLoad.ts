@@ -1,7 +1,7 @@
 /** Loads windows. The cost is the number of index lookups. So many readers share one scan, and the others look at most followees only once. */
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
-import { blockersMax, type TimelineStore } from "../TimelineStore.ts"
+import { blockersMax, type TimelineStore, type WindowRows } from "../TimelineStore.ts"
 import * as NewestPosts from "./newestPosts.ts"
 import { isMuteActive } from "./relationRules.ts"
 import { int8s, operation } from "./statement.ts"
@@ -86,19 +86,27 @@ const byLookups = (sql: SqlClient.SqlClient, readers: Readers, entriesMax: numbe
     (rows) => rows.map((row) => windowOf(row, entriesMax))
   )
 
-/** Rows that a scan reads for each reader. If it helps nobody, it adds about a tenth to the cost of their lookups. */
+/** Maximum rows that a scan reads for each reader who still needs it. Scans that help nobody add up to a fifth to the cost of the lookups. */
 const scannedPerReader = 300
 /** With fewer readers, a scan would be too short to help. */
 const scanReadersMin = 8
+/** Rows of the first scan. Each further one reads `scanGrowth` times as many. */
+const firstScanRows = 4_096
+const scanGrowth = 4
 
-/** Serves as many readers as possible from one scan, and the others by lookups. */
+/** Serves as many readers as possible from scans, and the others by lookups. It starts with a short scan, which is often enough for most readers. */
 const byScan = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, readers: Readers, entriesMax: number, perAuthorMax: number) {
   // Follows first: the posts must be at least as new as the follow version.
   const rows = yield* select(sql, readers, sql`CROSS JOIN (SELECT NULL::bytea AS entries, NULL::bigint AS floor) found`)
-  const posts = yield* NewestPosts.scan(sql, scannedPerReader * readers.length)
-  const windows = rows.map((row) => NewestPosts.fill(posts, windowOf(row, entriesMax), row.since, entriesMax))
-  const others = rows.filter((_, i) => windows[i] === undefined)
-  const filled = windows.filter((window) => window !== undefined)
+  let others = rows.map((row) => ({ reader: row.reader, since: row.since, window: windowOf(row, entriesMax) }))
+  const filled: Array<WindowRows> = []
+  const nextCount = (last: number): number => Math.min(scanGrowth * last, scannedPerReader * others.length)
+  for (let last = 0, count = nextCount(firstScanRows / scanGrowth); count > 2 * last; last = count, count = nextCount(last)) {
+    const posts = yield* NewestPosts.scan(sql, count)
+    const windows = others.map(({ since, window }) => NewestPosts.fill(posts, window, since, entriesMax))
+    filled.push(...windows.filter((window) => window !== undefined))
+    others = others.filter((_, i) => windows[i] === undefined)
+  }
   return others.length === 0 ? filled : [...filled, ...yield* byLookups(sql, others, entriesMax, perAuthorMax)]
 })
 
