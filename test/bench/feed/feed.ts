@@ -122,11 +122,12 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
 /** Measures only the CPU time of a request, without the baseline and the goals. */
 const measureAtRate = Effect.fnUntraced(function*(options: BenchOptions) {
   const rate = whole(options, "rate", 0)
-  const { bed, target } = yield* prepare(options, false)
+  const { bed, cluster, target } = yield* prepare(options, false)
   const plan = { ...target, rate, mix: mixed, warmSeconds: 0 }
   yield* BenchCluster.say("warming up")
   yield* runLoad({ ...plan, seconds: whole(options, "warm", fixedWarm), seed: options.seed + 1 })
-  return yield* measureCost(bed, { ...plan, seed: options.seed })
+  const cost = measureCost(bed, { ...plan, seed: options.seed })
+  return yield* options.isProfiled ? profiled(bed.members.map(({ pid }) => pid), cluster.probeFolder, "feed-rate", options.out, cost) : cost
 })
 
 export const feed: Bench = {

@@ -12,7 +12,7 @@ export type Kind = keyof typeof abuses
 /** In the order of the table. */
 export const kinds: ReadonlyArray<Kind> = [
   "slow-bodies", "slow-bodies-careful", "unread-answers", "unread-answers-careful", "hostile-texts", "passwords", "connections", "sign-ups",
-  "posts", "deletions", "follows", "searches", "uploads", "streams"
+  "posts", "deletions", "follows", "searches", "uploads", "streams", "large-answers", "pages"
 ]
 
 export type ClientPlan =

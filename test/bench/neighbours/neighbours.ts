@@ -23,18 +23,34 @@ const only = (options: BenchOptions): ReadonlyArray<Kind> => {
   return kinds.filter((kind) => names === undefined || names.includes(kind))
 }
 
-const ask = <A>(port: number, path: string, body: unknown): Effect.Effect<A, Error> =>
+const ask = <A>(port: number, path: string, body: unknown, token = "", method = "POST"): Effect.Effect<A, Error> =>
   Effect.callback((resume) => {
     const connection = Http.open(port)
-    connection.send(Http.request("POST", path, "127.0.0.1", "", JSON.stringify(body)), (answer) => {
+    connection.send(Http.request(method, path, "127.0.0.1", token, JSON.stringify(body)), (answer) => {
       connection.close()
       const text = answer?.body.toString() ?? ""
       resume(answer?.status === 200 ? Effect.succeed(JSON.parse(text) as A) : Effect.fail(new Error(`${path}: ${answer?.status} ${text}`)))
     })
   })
 
-/** Registers the abuser's app. */
-const accessOf = Effect.fnUntraced(function*(testData: TestData.TestData, { port }: Server) {
+const threadLength = 200
+
+/** Gives the abuser a profile and a thread that are about as large as the server allows. */
+const writeThread = Effect.fnUntraced(function*(port: number, token: string) {
+  const quotes = (count: number): string => "\"".repeat(count)
+  const link = (length: number): string => `https://example.org/?${"&".repeat(length)}x`
+  const fields = Array.from({ length: 4 }, () => ({ name: quotes(255), value: link(190) }))
+  const profile = { note: link(350), avatar_description: "\u0001".repeat(1_500), header_description: "\u0001".repeat(1_500), fields_attributes: fields }
+  yield* ask(port, "/api/v1/accounts/update_credentials", profile, token, "PATCH")
+  const thread: Array<string> = []
+  while (thread.length < threadLength) {
+    thread.push((yield* ask<{ id: string }>(port, "/api/v1/statuses", { status: link(1_300), in_reply_to_id: thread[0] }, token)).id)
+  }
+  return thread
+})
+
+/** Registers the abuser's app, and prepares what this kind of abuse needs. */
+const accessOf = Effect.fnUntraced(function*(testData: TestData.TestData, { port }: Server, kind: Kind) {
   const scopes = "read write follow"
   const app = yield* ask<{ client_id: string; client_secret: string }>(port, "/api/v1/apps", {
     client_name: "abuser", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes
@@ -51,7 +67,8 @@ const accessOf = Effect.fnUntraced(function*(testData: TestData.TestData, { port
     appToken,
     people: testData.people.slice(1).map(({ accountId }) => accountId),
     names: testData.names,
-    posts: testData.posts
+    posts: testData.posts,
+    thread: kind === "large-answers" || kind === "pages" ? yield* writeThread(port, testData.abuser.token) : []
   } satisfies AbuserAccess
 })
 
@@ -67,7 +84,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
     yield* say(kind)
     // On a used server, the abuser would be over its rate limits from the start.
     const server = yield* servers.fresh
-    const access = yield* accessOf(testData, server)
+    const access = yield* accessOf(testData, server, kind)
     const abused = yield* Phase.run(testData, server, options.seconds, { _tag: "Abuse", kind, seconds: 0, access })
     const quiet = yield* servers.quiet
     const baseline = yield* Phase.run(testData, quiet, options.seconds, { _tag: "Burn", cores: abused.client.cores, seconds: 0 })

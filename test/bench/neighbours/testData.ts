@@ -21,7 +21,7 @@ export interface TestData {
   readonly people: ReadonlyArray<Person>
   /** Their usernames, in the same order. */
   readonly names: ReadonlyArray<string>
-  readonly abuser: Person
+  readonly abuser: Person & { readonly name: string }
   /** The abuser's posts, by id. */
   readonly posts: ReadonlyArray<string>
 }
@@ -52,7 +52,7 @@ export const prepare = Effect.fnUntraced(function*({ seed }: BenchOptions, check
     postgres,
     people: people.map(personAt),
     names: people.map(usernameOf),
-    abuser: personAt(abuser),
+    abuser: { ...personAt(abuser), name: usernameOf(abuser) },
     posts: yield* postsOf(postgres.url, loaded.ids[abuser]!)
   } satisfies TestData
 })

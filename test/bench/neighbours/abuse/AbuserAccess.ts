@@ -3,6 +3,7 @@
 export interface AbuserAccess {
   readonly port: number
   readonly accountId: string
+  readonly name: string
   readonly token: string
   /** A registered app, with its own token for sign-ups. */
   readonly clientId: string
@@ -13,6 +14,8 @@ export interface AbuserAccess {
   readonly names: ReadonlyArray<string>
   /** Ids of the abuser's own posts, to delete. */
   readonly posts: ReadonlyArray<string>
+  /** Ids of a thread of the abuser's huge posts, from its start. Empty for kinds of abuse that do not read it. */
+  readonly thread: ReadonlyArray<string>
 }
 
 /** Results of all requests, or of all connections if the abuse consists of connections. */

@@ -34,6 +34,8 @@ const host = "127.0.0.1"
 const post = (access: AbuserAccess, path: string, body: unknown, token = access.token): Buffer =>
   Http.request("POST", path, host, token, JSON.stringify(body))
 
+const anonymous = (path: string): Buffer => Buffer.from(`GET ${path} HTTP/1.1\r\nHost: ${host}\r\n\r\n`)
+
 const at = <A>(list: ReadonlyArray<A>, number: number): A => list[number % list.length]!
 
 /** Requests that each took the server a second or more in earlier versions. */
@@ -43,6 +45,8 @@ const hostileTexts: Requests = (access) => {
   const requests = [
     Http.request("GET", `/api/v1/tags/-@${"a".repeat(15_000)}@`, host, access.token),
     post(access, "/api/v1/statuses", { status: `#a${"\u200c".repeat(7_900)}b` }),
+    // The longest such text that is still valid.
+    post(access, "/api/v1/statuses", { status: `#a${"\u200c".repeat(2_600)}b` }),
     post(access, "/api/v1/statuses", { status: "x", media_ids: Array.from({ length: 64_000 }, () => 1) }),
     Http.request("POST", "/api/v1/statuses", host, access.token, nested)
   ]
@@ -97,6 +101,16 @@ const uploads: Requests = (access) => {
   return () => request
 }
 
+/** Reads the largest answers that valid posts can cause, with and without a token. */
+const largeAnswers: Requests = ({ accountId, thread, token }) => {
+  const paths = [`/api/v1/statuses/${thread[0]}/context`, `/api/x/posts?ids=${thread.slice(0, 128).join(",")}`, `/api/v1/accounts/${accountId}/statuses?limit=40`]
+  const requests = paths.flatMap((path) => [Http.request("GET", path, host, token), anonymous(path)])
+  return (number) => at(requests, number)
+}
+
+/** Makes the server render pages of the web app: profiles, and now and then a huge thread. */
+const pages: Requests = ({ name, names, thread }) => (number) => anonymous(number % 100 < 99 ? `/@${at(names, number)}` : `/@${name}/${thread[0]}`)
+
 export const floods = {
   "hostile-texts": flood(hostileTexts),
   passwords: flood(wrongPasswords),
@@ -105,5 +119,7 @@ export const floods = {
   deletions: flood(deletions),
   follows: flood(follows),
   searches: flood(searches),
-  uploads: flood(uploads)
+  uploads: flood(uploads),
+  "large-answers": flood(largeAnswers),
+  pages: flood(pages)
 }
