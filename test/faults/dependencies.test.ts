@@ -48,7 +48,7 @@ const isOk = ({ status }: Answers[number]): boolean => status === 200
 const allSucceed = (traffic: Site.Site["traffic"]) =>
   RequestLoops.until("all requests succeed", Effect.map(Effect.orDie(traffic.sample), (answers) => answers.every(isOk)))
 
-const faultsOf = ({ nats, postgres, redis }: Fixture.Fixture, { fronts, liked, links, objects, runner, traffic }: Site.Site): ReadonlyArray<Fault> => {
+const faultsOf = ({ nats, postgres, redis }: Fixture.Fixture, { fronts, liked, links, objects, runner, startRunner, traffic }: Site.Site): ReadonlyArray<Fault> => {
   const members = [runner, ...fronts]
   const slow = (link: typeof links.redis) => ({ begin: link.change({ latencyMillis: 500 }), end: link.change({ latencyMillis: 0 }) })
   const withoutPostgres = {
@@ -73,6 +73,7 @@ const faultsOf = ({ nats, postgres, redis }: Fixture.Fixture, { fronts, liked, l
       noticed: breakersOpen(fronts, "media", 1),
       failing: ["picture"]
     },
+    { name: "the object store is away", begin: objects.stop, end: objects.start, noticed: breakersOpen(fronts, "media", 1), failing: ["picture"] },
     { name: "Postgres is slow", ...slow(links.postgres) },
     { name: "Postgres is away", begin: postgres.stop, end: postgres.start, ...withoutPostgres },
     { name: "Postgres hangs", begin: links.postgres.change({ isCut: true }), end: links.postgres.change({ isCut: false }), ...withoutPostgres },
@@ -87,6 +88,7 @@ const faultsOf = ({ nats, postgres, redis }: Fixture.Fixture, { fronts, liked, l
       // After a longer pause, the runner refuses reads until it has confirmed its locks.
       disturbed: ["home", "post"]
     },
+    { name: "the only runner is killed", begin: runner.kill("SIGKILL"), end: startRunner, failing: ["home", "post"] },
     { name: "a front stops", begin: fronts[0].stop, end: Effect.void }
   ]
 }

@@ -82,7 +82,7 @@ export const start = Effect.fnUntraced(function*(fixture: Fixture) {
   const [runner, ...fronts] = yield* Effect.all([startRunner, fixture.startFront({ env }), fixture.startFront({ env })], { concurrency: 3 })
   const url = yield* Balancer.start(fronts.map((front) => front.url))
   const { liked, requests, writer } = yield* makePeople(url)
-  return { fronts, liked, links, objects, runner, traffic: yield* RequestLoops.start(requests), url, writer }
+  return { fronts, liked, links, objects, runner, startRunner, traffic: yield* RequestLoops.start(requests), url, writer }
 })
 
 export type Site = Effect.Success<ReturnType<typeof start>>

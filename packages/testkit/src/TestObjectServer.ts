@@ -25,6 +25,9 @@ export interface TestObjectServer {
   readonly objects: ReadonlyMap<string, StoredObject>
   /** Makes the next `count` requests fail with 503. */
   readonly failNext: (count: number) => void
+  /** Closes the port and all connections. `start` opens it again, with the same objects. */
+  readonly stop: Effect.Effect<void>
+  readonly start: Effect.Effect<void>
 }
 
 const sha256 = (data: string | Buffer): string => createHash("sha256").update(data).digest("hex")
@@ -119,7 +122,7 @@ const makeHandler = (options: Options, objects: Map<string, StoredObject>, faili
     return found === undefined ? refuse(response, 404, "NoSuchKey") : send(request, response, found)
   }
 
-const listen = (server: Server) => Effect.callback<void>((resume) => void server.listen(0, "127.0.0.1", () => resume(Effect.void)))
+const listen = (server: Server, port = 0) => Effect.callback<void>((resume) => void server.listen(port, "127.0.0.1", () => resume(Effect.void)))
 
 const close = (server: Server) =>
   Effect.callback<void>((resume) => {
@@ -136,5 +139,5 @@ export const make = (options: Options): Effect.Effect<TestObjectServer, never, S
     const server = createServer((request, response) => void handle(request, response))
     yield* Effect.acquireRelease(listen(server), () => close(server))
     const { port } = server.address() as AddressInfo
-    return { endpoint: `http://127.0.0.1:${port}`, objects, failNext: (count) => void (failing.count = count) }
+    return { endpoint: `http://127.0.0.1:${port}`, objects, failNext: (count) => void (failing.count = count), stop: close(server), start: listen(server, port) }
   })
