@@ -16,7 +16,7 @@ export interface Client {
   streams: string | ReadonlyArray<string>
   /** Whether the client answered, or read what we wrote, since the last sweep. */
   alive: boolean
-  /** Messages and pings of a WebSocket since the last sweep. */
+  /** Messages, pings and pongs of a WebSocket since the last sweep. */
   messages: number
   /** Only for resumable streams: called instead of sending an event. The stream then reads new events from the store. */
   readonly wake: (() => void) | undefined
@@ -91,11 +91,13 @@ export const terminate = (client: Client): void => {
 /** Maximum number of messages and pings between two sweeps. Normal clients send a few at the start, and then some pings. */
 const messagesMax = 500
 
-/** Counts a message or ping. Returns false, and closes the stream, if the client sends too many. */
-export const countMessage = (client: Client): boolean => {
-  client.messages++
+/** Counts `count` messages, pings or pongs. Returns false, and closes the stream, if the client sends too many. */
+export const countMessage = (client: Client, count = 1): boolean => {
+  client.messages += count
   if (client.messages <= messagesMax) return true
-  drop(client, closeCodes.policy, "too many messages")
+  // A closing socket is still read. So cut off a client that goes on sending.
+  if (client.messages > 2 * messagesMax) terminate(client)
+  else drop(client, closeCodes.policy, "too many messages")
   return false
 }
 

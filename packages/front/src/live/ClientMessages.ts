@@ -1,6 +1,6 @@
 /** Handles messages from clients on an open stream, which start and stop streams. */
 import { Exit, Schema } from "effect"
-import { answer, type Client } from "./Client.ts"
+import { answer, type Client, countMessage } from "./Client.ts"
 import * as Frames from "./Frames.ts"
 import * as StreamNames from "./StreamNames.ts"
 import type { Streams } from "./Streams.ts"
@@ -14,6 +14,9 @@ const decode = Schema.decodeUnknownExit(Schema.fromJsonString(Schema.Struct({
   tag: Schema.optionalKey(Schema.NullOr(Schema.String)),
   list: Schema.optionalKey(Schema.NullOr(Schema.Union([Schema.String, Schema.Int])))
 })))
+
+/** A subscription to a list counts as this many more messages, since it costs a query. */
+const listWeight = 9
 
 const covers = (client: Client, key: string): boolean =>
   StreamNames.scopeOf(key) === "read:notifications" ? client.mayReadNotifications : client.mayReadStatuses
@@ -35,6 +38,7 @@ export const receive = (clients: Needs, client: Client, data: string): void => {
   const key = StreamNames.parse(stream, { tag: tag ?? undefined, list: list?.toString() })
   if (key === undefined) return answer(client, Frames.error("Unknown stream type"), bufferMax)
   if (type === "unsubscribe") return Subscriptions.remove(clients.subscriptions, client, key)
+  if (StreamNames.listOf(key) !== undefined && !countMessage(client, listWeight)) return
   const wrong = start(clients, client, key)
   if (wrong !== undefined) answer(client, Frames.error(wrong), bufferMax)
 }

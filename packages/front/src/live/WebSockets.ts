@@ -21,6 +21,8 @@ const makeServer = () =>
     clientTracking: false,
     perMessageDeflate: false,
     maxPayload: messageBytesMax,
+    // Only whole messages are counted, so one must not consist of thousands of empty pieces.
+    maxFragments: 16,
     // Browsers close the connection unless the answer repeats a subprotocol that they offered.
     handleProtocols: (protocols) => protocols.values().next().value ?? false
   })
@@ -55,7 +57,7 @@ export const onUpgrade = ({ authorize, clients, forwarder, run }: WebSocketDeps)
   // All sockets share these functions. With closures an idle socket would take twice the memory.
   function onMessage(this: WebSocket, data: RawData, isBinary: boolean): void {
     const client = Client.ofSocket(this)
-    if (client === undefined || isBinary || !Client.countMessage(client)) return
+    if (client === undefined || !Client.countMessage(client) || isBinary) return
     ClientMessages.receive(clients, client, data.toString())
   }
   function onPing(this: WebSocket): void {
@@ -64,7 +66,7 @@ export const onUpgrade = ({ authorize, clients, forwarder, run }: WebSocketDeps)
   }
   function onPong(this: WebSocket): void {
     const client = Client.ofSocket(this)
-    if (client !== undefined) client.alive = true
+    if (client !== undefined && Client.countMessage(client)) client.alive = true
   }
   function onClose(this: WebSocket): void {
     const client = Client.ofSocket(this)
