@@ -1,10 +1,11 @@
 /** Lets people download their data. The app asks for a link, which a browser can open without a token. */
 import type { AccountRow } from "@rookery/store/AccountStore"
-import { Effect } from "effect"
+import { Effect, Exit } from "effect"
 import { contentsOf, type Sources } from "../archive/contents.ts"
 import { zipOf } from "../archive/zip.ts"
 import type { Deps } from "../Deps.ts"
 import * as Answer from "../http/Answer.ts"
+import { networkOf } from "../http/ClientAddress.ts"
 import { tooMany } from "../http/Errors.ts"
 import { html, page } from "../http/Html.ts"
 import type { ReadAs } from "../http/PublicApi.ts"
@@ -21,6 +22,8 @@ const linksPerDay = 5
 const linkMillis = 3_600_000
 /** Downloads at the same time from one front. Each reads from the database without a pause. */
 const downloadsMax = 4
+/** Downloads of one account in a day. A link works more than once, since a download may break off. */
+export const downloadsPerDay = 10
 const postsPerPage = 100
 
 export const downloadPath = "/archive/:key"
@@ -75,23 +78,37 @@ const problem = (deps: Needs, status: number, title: string, text: string): Answ
 
 /** Sends the archive. `readAs` reads the API for a person. */
 export const downloads = (deps: Needs, readAs: ReadAs): ReadonlyArray<Route> => {
-  const active = new Set<bigint>()
+  const allowed = deps.rateLimits.limiter({ name: "downloads of an account", limit: downloadsPerDay, windowSeconds: 86_400 })
+  /** The network of each download, by account. A network gets only one, or a few slow readers would hold all places for hours. */
+  const active = new Map<bigint, string>()
+
+  const download = Effect.fnUntraced(function*(request: Request, id: AccountRow["id"]) {
+    if (!(yield* allowed.take(String(id))).isAllowed) {
+      return problem(deps, 429, "Too many downloads", `You can download your data ${downloadsPerDay} times a day. Try again tomorrow.`)
+    }
+    const row = yield* activeAccount(deps, id)
+    const sources = yield* sourcesOf(deps, readAs, request, row)
+    const log = Effect.runForkWith(yield* Effect.context<never>())
+    const bytes = zipOf(contentsOf(sources), (error) => void log(Effect.logWarning("a download of somebody's data broke off", error)))
+    const name = `${row.username}-${new Date().toISOString().slice(0, 10)}.zip`
+    return { status: 200, body: "", type: "application/zip", stream: { size: undefined, bytes }, headers: ["content-disposition", `attachment; filename="${name}"`] }
+  })
+
   return [
     withRateClass("file", route("GET", downloadPath, open, (request) =>
       Effect.gen(function*() {
         const id = yield* deps.oauth.keyOwner(Secrets.digest(request.params[0]!), "archive")
         if (id === undefined) return problem(deps, 410, "This link does not work any more", "Get a new one in the settings of your account.")
-        if (active.has(id) || active.size >= downloadsMax) {
+        const network = networkOf(request.address())
+        if (active.has(id) || active.size >= downloadsMax || [...active.values()].includes(network)) {
           return problem(deps, 503, "One moment", "The server is busy with other downloads, or with an earlier one of yours. Reload this page in a few minutes.")
         }
-        const row = yield* activeAccount(deps, id)
-        const sources = yield* sourcesOf(deps, readAs, request, row)
-        const log = Effect.runForkWith(yield* Effect.context<never>())
-        const bytes = zipOf(contentsOf(sources), (error) => void log(Effect.logWarning("a download of somebody's data broke off", error)))
-        active.add(id)
-        bytes.once("close", () => active.delete(id))
-        const name = `${row.username}-${new Date().toISOString().slice(0, 10)}.zip`
-        return { status: 200, body: "", type: "application/zip", stream: { size: undefined, bytes }, headers: ["content-disposition", `attachment; filename="${name}"`] }
+        // Take the place before anything waits, so that simultaneous requests do not all pass the check.
+        return yield* Effect.acquireUseRelease(Effect.sync(() => active.set(id, network)), () => download(request, id), (_, exit) =>
+          Effect.sync(() => {
+            if (Exit.isSuccess(exit) && exit.value.stream !== undefined) exit.value.stream.bytes.once("close", () => active.delete(id))
+            else active.delete(id)
+          }))
       })))
   ]
 }

@@ -4,7 +4,7 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../Deps.ts"
 import * as Answer from "../http/Answer.ts"
-import { type ApiError, invalid, notFound } from "../http/Errors.ts"
+import { type ApiError, invalid, notFound, tooMany } from "../http/Errors.ts"
 import * as Input from "../http/Input.ts"
 import { documented, personal, type Request, type Route, withRateClass } from "../http/Route.ts"
 import { languageOf } from "../mail/texts.ts"
@@ -13,7 +13,7 @@ import { logIn, rememberNetwork } from "../oauth/LogIn.ts"
 import { type Detail, hashFor } from "../oauth/NewPassword.ts"
 import { activeAccount, announceChange } from "./shared.ts"
 
-type Needs = Pick<Deps, "accounts" | "bus" | "hydration" | "loginHashes" | "loginThrottle" | "mails" | "mailSender" | "moderation" | "oauth" | "settings" | "signUpHashes" | "tokens">
+type Needs = Pick<Deps, "accounts" | "bus" | "hydration" | "loginHashes" | "loginThrottle" | "mails" | "mailSender" | "moderation" | "oauth" | "rateLimits" | "settings" | "signUpHashes" | "tokens">
 
 const path = "/api/x/account"
 
@@ -43,12 +43,18 @@ const confirm = (deps: Needs, request: Request, me: Account, password: string | 
     return account === undefined || found === undefined ? yield* Effect.fail(invalid("The password is wrong", { password: [wrong] })) : found
   })
 
-const changePassword = (deps: Needs) =>
-  documented(withRateClass("log-in", personal("POST", `${path}/password`, "write", (request, me) =>
+/** Each change sends a mail, and nobody has confirmed that the address is the person's own. */
+export const changesPerHour = 5
+
+const changePassword = (deps: Needs) => {
+  const changes = deps.rateLimits.limiter({ name: "new passwords of an account", limit: changesPerHour, windowSeconds: 3_600 })
+  return documented(withRateClass("log-in", personal("POST", `${path}/password`, "write", (request, me) =>
     Effect.gen(function*() {
       const { new_password: next = "", password } = yield* decodePasswords(request.fields)
       const found = yield* confirm(deps, request, me, password)
       const hash = yield* hashFor(deps, request, found, next, "new_password")
+      const usage = yield* changes.take(String(me.id))
+      if (!usage.isAllowed) return yield* Effect.fail(tooMany(usage.limit, usage.resetAt))
       yield* deps.oauth.setPassword(me.id, hash, request.identity!.tokenHash)
       yield* rememberNetwork(deps, me.id, request.address())
       yield* announceChange(deps, me)
@@ -58,10 +64,11 @@ const changePassword = (deps: Needs) =>
       }
       return Answer.json({})
     }))), {
-    summary: "Change the password. Ends all other log-ins, but not the one that sends this",
+    summary: "Change the password. Ends all other log-ins, but not the one that sends this. Five times an hour",
     fields: { password: "The current password", new_password: "The new one: 8 to 128 characters" },
     answer: "An empty object. Status 422 names what is wrong in `details.password` or `details.new_password`"
   })
+}
 
 /** Number of digits that name a log-in. They are the start of the token's hash, which gives no access. */
 const idLength = 32

@@ -3,6 +3,8 @@ import { assert, describe, it } from "@effect/vitest"
 import { makeBrowser } from "@rookery/testkit/Browser"
 import { MailStore } from "@rookery/store/MailStore"
 import { Effect } from "effect"
+import { downloadsPerDay } from "../../../src/routes/archive.ts"
+import { changesPerHour } from "../../../src/routes/ownAccount.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/frontFixture.ts"
 import { added } from "../../fixtures/pictures.ts"
 import { nextMail, pathIn, type ReceivedMail, smtpSink } from "../../fixtures/smtpSink.ts"
@@ -135,6 +137,28 @@ describe("one's own account", () => {
 
         const refused = yield* Effect.promise(() => fetch(`${client.base}/archive/${"x".repeat(43)}`))
         assert.strictEqual(refused.status, 410)
+      })))
+
+  it.live("is downloaded once at a time, and not without end", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const { url } = yield* client.ok("POST", "/api/x/account/archive", { token: (yield* client.signUp("ann")).token })
+        const download = Effect.map(client.call("GET", new URL(url).pathname), ({ status }) => status)
+        const together = yield* Effect.replicateEffect(download, 30, { concurrency: "unbounded" })
+        assert.notInclude(together, 429)
+        let done = together.filter((status) => status === 200).length
+        while ((yield* eventually(download, (status) => status !== 503)) === 200 && done < 100) done++
+        assert.strictEqual(done, downloadsPerDay)
+      })))
+
+  it.live("cannot cause many mails by changing its password again and again", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const { token } = yield* client.signUp("ann")
+        const change = client.call("POST", "/api/x/account/password", { token, json: { password: old, new_password: old } })
+        const replies = yield* Effect.replicateEffect(change, changesPerHour + 1)
+        assert.strictEqual(replies.findIndex(({ status }) => status !== 200), changesPerHour)
+        assert.strictEqual(replies.at(-1)!.status, 429)
       })))
 
   it.live("disappears at once when its owner deletes it, and then its data does too", () =>
