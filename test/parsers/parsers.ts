@@ -26,6 +26,7 @@ import type { Client } from "@rookery/front/live/Client"
 import * as ClientMessages from "@rookery/front/live/ClientMessages"
 import * as StreamNames from "@rookery/front/live/StreamNames"
 import * as BrowserSession from "@rookery/front/oauth/BrowserSession"
+import { deviceName } from "@rookery/front/oauth/deviceName"
 import * as Scopes from "@rookery/front/oauth/Scopes"
 import * as Text from "@rookery/front/render/Text"
 import { localName } from "@rookery/front/routes/accounts"
@@ -35,6 +36,7 @@ import { defaultLimits } from "@rookery/front/Settings"
 import * as JsonMessage from "@rookery/datacenters/messages/JsonMessage"
 import * as IdentityRequests from "@rookery/datacenters/messages/IdentityRequests"
 import { parseLine } from "@rookery/cluster/admin/graphFile"
+import { excerpt } from "@rookery/web/posts/plainText"
 import { Effect } from "effect"
 import type { IncomingMessage } from "node:http"
 
@@ -89,6 +91,9 @@ export const parsers: ReadonlyArray<Parser> = [
   { name: "mentions, hashtags and links of a post", lengthMax: post, read: (text) => PostParts.parse(text) },
   { name: "a post as HTML", lengthMax: post, read: (text) => Text.toHtml(text, { publicUrl: "https://a.b", host: "a.b", people: new Map([["a", "a"]]) }) },
   { name: "the length check of a text", lengthMax: body, read: (text) => TextLength.fits(text, 500) },
+  { name: "the length check of a post", lengthMax: body, read: (text) => TextLength.fitsInPost(text, 5_000) },
+  { name: "a post as plain text, for pages and feeds", lengthMax: body, read: (text) => excerpt(text, 300) },
+  { name: "the name of a device", lengthMax: headers, read: (text) => deviceName(text) },
   { name: "words of a post", lengthMax: post, read: (text) => SearchText.wordsOf(text) },
   { name: "a post that filters read", lengthMax: post, read: (text) => Filters.matchesOf(filters, "1", Filters.textOf([text]), 0) },
   { name: "the keyword of a filter", lengthMax: Filters.keywordMax, read: (text) => Filters.compile([filterOf([text])]) },

@@ -37,6 +37,7 @@ const fields: ReadonlyArray<readonly [route: string, lengthMax: number, ...names
   ["PUT /api/v1/media/:id", body, "description", "focus"],
   ["POST /api/v2/filters/:id/keywords", body, "keyword"],
   ["PUT /api/v2/filters/:id", body, "title", "context", "expires_in", "keywords_attributes"],
+  ["POST /api/v1/lists", body, "title"],
   ["PUT /api/v1/scheduled_statuses/:id", body, "scheduled_at"],
   ["POST /api/v1/accounts/:id/follow", body, "languages"],
   ["POST /api/v1/accounts/:id/mute", body, "duration"],

@@ -110,8 +110,8 @@ const patternOf = ({ keyword, wholeWord }: FilterKeyword): string => {
 /** Whether a keyword has no visible character. It would match nothing, or everything. */
 export const isBlank = (keyword: string): boolean => searchable(keyword).trim() === ""
 
-/** The length of a keyword after folding, which makes some characters longer. */
-export const sizeOf = ({ keyword }: FilterKeyword): number => searchable(keyword).length
+/** The length of a keyword, before or after folding, whichever is more. Folding drops invisible characters, and makes some others longer. */
+export const sizeOf = ({ keyword }: FilterKeyword): number => Math.max(keyword.length, searchable(keyword).length)
 
 /** The filters of one account, ready to match many posts. */
 export interface FilterMatcher {
@@ -177,6 +177,24 @@ export const matchesOf = ({ byPost, finder, owners }: FilterMatcher, postId: str
   }
   return [...keywords].flatMap(([filter, own]) =>
     filter.expiresAt !== null && filter.expiresAt <= now ? [] : [{ filter, keywords: own, isNamed: named.includes(filter) }])
+}
+
+/** Filters that a post names in any case, and the characters of all keywords that it names. */
+const reportedMax = { filters: 4, keywordCharacters: keywordMax }
+
+/**
+ * Returns the matches that a client needs to know. Each post repeats them, so a thousand keywords would make a page huge. After the first few
+ * filters it takes only those that add an action in some context.
+ */
+export const toReport = (matches: ReadonlyArray<FilterMatch>): ReadonlyArray<FilterMatch> => {
+  const effects = new Set<string>()
+  const needed = matches.filter(({ filter: { action, contexts } }, i) => {
+    const before = effects.size
+    for (const context of contexts) effects.add(`${action} ${context}`)
+    return i < reportedMax.filters || effects.size > before
+  })
+  let characters = 0
+  return needed.map((match) => ({ ...match, keywords: match.keywords.filter(({ length }) => (characters += length) <= reportedMax.keywordCharacters) }))
 }
 
 /** Whether a match removes the post from pages of this kind. */

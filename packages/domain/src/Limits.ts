@@ -40,6 +40,9 @@ export const overlapMillis = transactionMillisMax + clockSkewMillisMax
 
 export const pinsMax = 5
 
+/** Maximum edits of one post. Its history shows all versions in one answer. */
+export const editsMax = 25
+
 /** Maximum scheduled posts of one account, in total and for one day, and how far ahead they must be scheduled. As in Mastodon. */
 export const scheduledPostsMax = 300
 export const scheduledPostsPerDayMax = 25

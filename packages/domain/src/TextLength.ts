@@ -6,17 +6,39 @@ const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" })
 /** Every URL counts as this many characters, whatever its length. */
 export const charactersPerUrl = 23
 
-/** Maximum average number of code units for one character. It stops texts that consist of piles of combining marks. */
-const unitsPerCharacterMax = 16
+/**
+ * Maximum size of a text in answers, in bytes, for its limit of characters. Characters alone bound nothing: one can have any number of combining
+ * marks, and a URL any length. A post may consist of the longest emoji. Other texts get less, since every post repeats its author's profile.
+ */
+const bytesMaxOfPost = (charactersMax: number): number => 32 * charactersMax
+const bytesMaxOfText = (charactersMax: number): number => 8 * charactersMax + 512
 
-/** Whether `text` has at most `max` characters as a person counts them. */
-export const fits = (text: string, max: number): boolean => {
-  if (text.length > max * unitsPerCharacterMax) return false
+/** Bytes of the longest escape in HTML or JSON, such as `&quot;`, and of the HTML around a link. */
+const [escapeBytes, linkBytes] = [6, 100]
+
+const unitBytes = (unit: number): number => {
+  if (unit < 0x20 || unit === 0x22 || unit === 0x26 || unit === 0x27 || unit === 0x3c || unit === 0x3e) return escapeBytes
+  if (unit < 0x80) return 1
+  return unit < 0x8_00 || (unit >= 0xd8_00 && unit < 0xe0_00) ? 2 : 3
+}
+
+/** Estimates the size of a text as HTML inside JSON. */
+const bytesOf = (text: string): number => {
+  let bytes = 0
+  for (let i = 0; i < text.length; i++) bytes += unitBytes(text.charCodeAt(i))
+  return bytes
+}
+
+const hasAtMost = (text: string, max: number): boolean => {
   if (text.length <= max) return true
   let characters = 0
   for (const _ of segmenter.segment(text)) if (++characters > max) return false
   return true
 }
+
+/** Whether `text` has at most `max` characters as a person counts them, and no excessive size for that. */
+export const fits = (text: string, max: number): boolean =>
+  text.length <= bytesMaxOfText(max) && bytesOf(text) <= bytesMaxOfText(max) && hasAtMost(text, max)
 
 const countCharacters = (text: string): number => {
   let characters = 0
@@ -27,10 +49,10 @@ const countCharacters = (text: string): number => {
 const urlPlaceholder = "x".repeat(charactersPerUrl)
 
 /** Returns a text of the length that counts, as in Mastodon: a URL has {@link charactersPerUrl} characters, and a mention has no host. */
-const countedPartsOf = (text: string): string => {
+const countedPartsOf = (text: string, parts = PostParts.parse(text)): string => {
   let counted = ""
   let at = 0
-  for (const part of PostParts.parse(text)) {
+  for (const part of parts) {
     if (part.kind === "tag") continue
     counted += text.slice(at, part.start) + (part.kind === "link" ? urlPlaceholder : `@${part.name}`)
     at = part.end
@@ -38,9 +60,21 @@ const countedPartsOf = (text: string): string => {
   return counted + text.slice(at)
 }
 
-/** Like `fits`, for a text whose links are shown as links. `warning` has no links, but its characters count too. */
-export const fitsWithLinks = (text: string, max: number, warning = ""): boolean =>
-  text.length + warning.length <= max * unitsPerCharacterMax && fits(warning + countedPartsOf(text), max)
+const fitsLinked = (text: string, warning: string, max: number, bytesMax: number): boolean => {
+  if (text.length + warning.length > bytesMax) return false
+  const plainBytes = bytesOf(text) + bytesOf(warning)
+  if (plainBytes > bytesMax) return false
+  const parts = PostParts.parse(text)
+  // A link has its text twice: as the target, and to show it.
+  const bytes = parts.reduce((sum, { end, start }) => sum + linkBytes + bytesOf(text.slice(start, end)), plainBytes)
+  return bytes <= bytesMax && hasAtMost(warning + countedPartsOf(text, parts), max)
+}
+
+/** Like `fits`, for a text of a profile whose links are shown as links. */
+export const fitsWithLinks = (text: string, max: number): boolean => fitsLinked(text, "", max, bytesMaxOfText(max))
+
+/** Like `fitsWithLinks`, for a post. `warning` has no links, but its characters count too. */
+export const fitsInPost = (text: string, max: number, warning = ""): boolean => fitsLinked(text, warning, max, bytesMaxOfPost(max))
 
 /** Returns how many characters of a post's limit its text and its content warning use. */
 export const charactersOfPost = (text: string, warning = ""): number => countCharacters(warning + countedPartsOf(text))

@@ -1,6 +1,7 @@
 /** Implements the `PostOwner` actor, the only writer of its post. Likes and votes that arrive together are one transaction. */
 import { Bus } from "@rookery/bus/Bus"
 import { type AccountId, PostId } from "@rookery/domain/Ids"
+import * as Limits from "@rookery/domain/Limits"
 import * as Media from "@rookery/domain/Media"
 import * as Poll from "@rookery/domain/Poll"
 import { parentsOf, type Post } from "@rookery/domain/Post"
@@ -22,6 +23,8 @@ const asAnswer = (error: unknown): NotFound | Refused | Unavailable =>
   error instanceof NotFound || error instanceof Refused || error instanceof Unavailable ? error : new Unavailable({ reason: String(error) })
 
 const gone = new NotFound({ what: "post" })
+
+const tooManyEdits = new Refused({ reason: `Validation failed: A post can be edited ${Limits.editsMax} times at most` })
 
 /** The error texts of Mastodon. */
 const voteRefusals = {
@@ -76,6 +79,7 @@ export const PostOwnerLive = (runner: Runner, interactions: InteractionBatches) 
         Effect.gen(function*() {
           const post = yield* owned(by)
           if (isSame(post, change)) return post
+          if (post.version > Limits.editsMax) return yield* Effect.fail(tooManyEdits)
           const written = yield* Effect.catchTag(posts.edit(id, post.version, change), "NoMedia", () =>
             Effect.fail(new Refused({ reason: Media.unusable })))
           if (written === undefined) return undefined

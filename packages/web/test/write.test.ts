@@ -37,8 +37,8 @@ describe("the counter", () => {
         const rest = charactersLeft(draft({ text, warning }), limits)
         const fitting = text + "x".repeat(rest)
         assert.strictEqual(charactersLeft(draft({ text: fitting, warning }), limits), 0, sample)
-        assert.strictEqual(TextLength.fitsWithLinks(fitting, limits.characters, warning), true, sample)
-        assert.strictEqual(TextLength.fitsWithLinks(`${fitting}x`, limits.characters, warning), false, sample)
+        assert.strictEqual(TextLength.fitsInPost(fitting, limits.characters, warning), true, sample)
+        assert.strictEqual(TextLength.fitsInPost(`${fitting}x`, limits.characters, warning), false, sample)
       }
     }
   })

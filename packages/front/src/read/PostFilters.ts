@@ -1,5 +1,6 @@
 /** Applies a viewer's filters (domain/Filters.ts) to posts. The viewer's own posts are never filtered. For a repost, the reposted post counts. */
 import * as Filters from "@rookery/domain/Filters"
+import * as Limits from "@rookery/domain/Limits"
 import type { DisplayContext } from "@rookery/domain/VisibilityRules"
 import type { Account } from "../oauth/Identity.ts"
 import type { Hydrated } from "./Hydration.ts"
@@ -16,11 +17,14 @@ export const usualContexts: Readonly<Record<DisplayContext, Filters.FilterContex
 /** Texts of posts as filters need them. All viewers of a live event share one entry, and so do all steps of a read. */
 const texts = new WeakMap<Hydrated, string>()
 
+/** Cuts a description that folding would make huge: it turns U+FDFA into 18 characters. No script needs more than three for one. */
+const shortened = (description: string): string => description.normalize("NFKD").slice(0, 3 * Limits.mediaDescriptionMax)
+
 const textOf = (item: Hydrated): string => {
   const known = texts.get(item)
   if (known !== undefined) return known
   const { media, poll, spoiler, text } = item.rendered.post
-  const made = Filters.textOf([spoiler, text, ...(poll?.options ?? []), ...media.map(({ description }) => description ?? "")])
+  const made = Filters.textOf([spoiler, text, ...(poll?.options ?? []), ...media.map(({ description }) => shortened(description ?? ""))])
   texts.set(item, made)
   return made
 }

@@ -62,6 +62,12 @@ const withPoll = (item: Hydrated, state: ViewerState | undefined): Hydrated => {
 const viewerStateOf = (item: Hydrated, states: ViewerStateByPost): ViewerState | undefined =>
   states.size === 0 ? undefined : states.get((item.inner ?? item).rendered.id)
 
+/** Returns the first items whose JSON has at most about `bytesMax` bytes together. */
+export const within = (items: ReadonlyArray<Hydrated>, bytesMax: number): ReadonlyArray<Hydrated> => {
+  let bytes = 0
+  return items.filter((item) => (bytes += sizeOf(item, undefined)) <= bytesMax)
+}
+
 /** Returns one `Status` as JSON. */
 export const one = (plain: Hydrated, states: ViewerStateByPost): Buffer => {
   const state = viewerStateOf(plain, states)

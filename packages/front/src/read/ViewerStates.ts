@@ -3,6 +3,7 @@
  * their own posts. One query serves many viewers. Posts without any interactions need no query. While Postgres is away, pages
  * lack these states.
  */
+import * as Filters from "@rookery/domain/Filters"
 import type { AccountId, PostId } from "@rookery/domain/Ids"
 import * as Batcher from "@rookery/protocol/Batcher"
 import type { OAuthStore } from "@rookery/store/OAuthStore"
@@ -101,7 +102,7 @@ const addFiltered = (viewer: Account, { filters }: BlocksAndMutes.Bits, items: R
   for (const item of items) {
     const { id } = (item.inner ?? item).rendered
     const matches = PostFilters.matchesOf(filters, viewer, item)
-    if (matches.length > 0) all.set(id, { ...(all.get(id) ?? emptyState), filtered: Filter.results(id, matches) })
+    if (matches.length > 0) all.set(id, { ...(all.get(id) ?? emptyState), filtered: Filter.results(id, Filters.toReport(matches)) })
   }
   return all
 }

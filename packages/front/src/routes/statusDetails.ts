@@ -11,6 +11,7 @@ import * as LinkHeader from "../http/LinkHeader.ts"
 import { optional, personal, type Route, route } from "../http/Route.ts"
 import type { Account } from "../oauth/Identity.ts"
 import type { Hydrated } from "../read/Hydration.ts"
+import * as Presentation from "../read/Presentation.ts"
 import * as Json from "../render/JsonBytes.ts"
 import type { Addresses } from "../render/Addresses.ts"
 import * as Media from "../render/Media.ts"
@@ -22,6 +23,8 @@ type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "posts" | "reader" | "re
 
 const ancestorsMax = 100
 const descendantsMax = 200
+/** Maximum size of the ancestors, and of the descendants, in bytes. Ordinary posts reach a sixth of it. */
+const threadBytesMax = 2 * 1024 * 1024
 const peopleDefault = 40
 const peopleMax = 80
 
@@ -42,8 +45,9 @@ const context = (deps: Needs) => route("GET", "/api/v1/statuses/:id/context", op
       deps.posts.ancestors(post.id, ancestorsMax),
       repliesTo(deps, viewer, post.id)
     ], { concurrency: 2 })
-    const [ancestors, descendants] = yield* Effect.all([above, below].map((ids) =>
-      Effect.flatMap(deps.reader.visible(viewer, ids, "offered", "thread"), (items) => deps.reader.present(viewer, items))), { concurrency: 2 })
+    const [older, newer] = yield* Effect.all([above, below].map((ids) => deps.reader.visible(viewer, ids, "offered", "thread")), { concurrency: 2 })
+    const nearest = [Presentation.within(older!.toReversed(), threadBytesMax).toReversed(), Presentation.within(newer!, threadBytesMax)]
+    const [ancestors, descendants] = yield* Effect.all(nearest.map((items) => deps.reader.present(viewer, items)), { concurrency: 2 })
     return Answer.bytes(Buffer.concat([
       Buffer.from("{\"ancestors\":"),
       ancestors!,

@@ -57,7 +57,7 @@ export const contentOf = (input: StatusInput, charactersMax: number, hasMedia: b
   const text = isWarningOnly ? input.spoiler_text ?? "" : given
   const spoiler = isWarningOnly ? "" : input.spoiler_text ?? ""
   if (text.trim() === "" && !hasMedia) return Effect.fail(invalid("Validation failed: Text can't be blank"))
-  if (!TextLength.fitsWithLinks(text, charactersMax, spoiler)) {
+  if (!TextLength.fitsInPost(text, charactersMax, spoiler)) {
     return Effect.fail(invalid(`Validation failed: Text character limit of ${charactersMax} exceeded`))
   }
   return Effect.succeed({

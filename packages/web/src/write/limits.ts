@@ -47,7 +47,7 @@ export const charactersLeft = ({ text, warning }: Draft, { characters }: Limits)
 export const isReady = (draft: Draft, limits: Limits, now: number): boolean => {
   const { pictures, poll, scheduledAt, text, warning = "" } = draft
   if (text.trim() === "" && warning.trim() === "" && pictures.length === 0) return false
-  if (!TextLength.fitsWithLinks(text, limits.characters, warning)) return false
+  if (!TextLength.fitsInPost(text, limits.characters, warning)) return false
   if (scheduledAt !== undefined && isTooSoon(scheduledAt, now)) return false
   if (poll === undefined) return true
   const options = writtenOptions(poll)

@@ -56,7 +56,7 @@ describe("input that is too large", () => {
     withFront((client) =>
       Effect.gen(function*() {
         const ann = yield* client.signUp("ann")
-        for (const text of ["[".repeat(400), "{\"\\,".repeat(100), ",".repeat(499), "\\\"".repeat(200), `#a${"\u200c".repeat(7_900)}b`]) {
+        for (const text of ["[".repeat(400), "{\"\\,".repeat(100), ",".repeat(499), "\\\"".repeat(200), `#a${"\u200c".repeat(2_500)}b`]) {
           const { id } = yield* client.post(ann, text)
           assert.strictEqual((yield* client.ok("GET", `/api/v1/statuses/${id}/source`, { token: ann.token })).text, text)
         }
