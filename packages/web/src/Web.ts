@@ -2,7 +2,7 @@
 import { readdir, readFile } from "node:fs/promises"
 import { extname, join, relative, sep } from "node:path"
 import { pathToFileURL } from "node:url"
-import type { Assets, RenderPage } from "./server/renderer.ts"
+import * as RenderThread from "./server/RenderThread.ts"
 
 const types: Readonly<Record<string, string>> = {
   ".css": "text/css; charset=utf-8",
@@ -57,15 +57,8 @@ export const load = async (folder: string) => {
   const files = await readFiles(client)
   const entries = entriesOf(JSON.parse(Buffer.from(files.get("/manifest.json")!).toString("utf8")) as Manifest)
   const fonts = [...files.keys()].filter((path) => path.includes("-latin-wght-normal") && path.endsWith(".woff2"))
-  /** Loads at the first page. It takes some 100 ms, and fronts that only serve apps never need it. */
-  let render: Promise<RenderPage> | undefined
-  const loadRenderer = async () => {
-    const { makeRenderer } = await import(pathToFileURL(join(folder, "server", "server.js")).href) as { readonly makeRenderer: (assets: Assets) => RenderPage }
-    return makeRenderer({ ...entries, fonts })
-  }
-  const page: RenderPage = async (...request) => (await (render ??= loadRenderer()))(...request)
   return {
-    page,
+    page: RenderThread.make({ renderer: pathToFileURL(join(folder, "server", "server.js")).href, assets: { ...entries, fonts } }),
     files: ["/assets/:name", ...[...files.keys()].filter((path) => !path.startsWith("/assets/") && path !== "/manifest.json" && !/\.(?:br|gz)$/.test(path))],
     file: makeFind(files)
   }

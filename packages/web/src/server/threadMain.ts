@@ -1,0 +1,16 @@
+/** The program of the thread that `RenderThread.ts` starts. */
+import { parentPort, workerData } from "node:worker_threads"
+import type { Assets, ReadPublic, RenderPage } from "./renderer.ts"
+import type { FromThread, PageRequest, ReadResult, ThreadData } from "./RenderThread.ts"
+
+const { assets, renderer } = workerData as ThreadData
+const { makeRenderer } = await import(renderer) as { readonly makeRenderer: (assets: Assets) => RenderPage }
+const render = makeRenderer(assets)
+
+parentPort!.on("message", ({ path, port, search, server }: PageRequest) => {
+  const send = (message: FromThread): void => port.postMessage(message)
+  const reads: Array<(answer: ReadResult["answer"]) => void> = []
+  const read: ReadPublic = (address) => new Promise((resolve) => send({ _tag: "Read", id: reads.push(resolve) - 1, address }))
+  port.on("message", ({ answer, id }: ReadResult) => reads[id]!(answer))
+  render(path, search, server, read).then((page) => send({ _tag: "Done", page }), (error: unknown) => send({ _tag: "Failed", error }))
+})

@@ -1,0 +1,20 @@
+import { assert, describe, expect, it, vi } from "@effect/vitest"
+import * as RenderThread from "../src/server/RenderThread.ts"
+
+const assets = { boot: "", script: "", styles: [], preloads: [], fonts: [] }
+const render = RenderThread.make({ renderer: new URL("programs/renderer.mjs", import.meta.url).href, assets })
+const pageAt = (path: string) =>
+  render(path, "", { title: "", description: "", publicUrl: "" }, (address) => Promise.resolve({ status: 200, body: path + address, link: undefined }))
+
+describe("pages", () => {
+  it("are rendered in another thread, each with its own reads", async () => {
+    const pages = await Promise.all([pageAt("/a"), pageAt("/b")])
+    assert.deepStrictEqual(pages.map((page) => `${page?.type}: ${page?.body}`), ["thread: /a/one /a/two", "thread: /b/one /b/two"])
+  })
+
+  it("work again after one has failed, or has ended the thread", async () => {
+    await expect(pageAt("/throw")).rejects.toThrow("broken page")
+    await expect(pageAt("/exit")).rejects.toThrow("has ended")
+    await vi.waitFor(() => pageAt("/a"), { timeout: 30_000 })
+  })
+})
