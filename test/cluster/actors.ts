@@ -102,11 +102,12 @@ const makeClients = Effect.gen(function*() {
 export const withActors = <A, E>(
   settings: Partial<Settings>,
   use: (clients: Effect.Success<typeof makeClients>) => Effect.Effect<A, E, never>,
-  timelines = (store: TimelineStore["Service"]) => store
+  timelines = (store: TimelineStore["Service"]) => store,
+  mustSave = Effect.succeed(false)
 ) =>
   Effect.scoped(Effect.gen(function*() {
     const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
     yield* Effect.flatMap(makeClients, use).pipe(
-      Effect.provide(TestCluster.layer({ databaseUrl, snapshots: NoSnapshots.layer, settings, timelines }))
+      Effect.provide(TestCluster.layer({ databaseUrl, snapshots: NoSnapshots.layer, settings, timelines, mustSave }))
     )
   }))

@@ -1,6 +1,6 @@
 /** Tests how home timelines get into memory: the newest entries first, the others when somebody reads them. */
 import { assert, describe, it } from "@effect/vitest"
-import { pagesFromDatabase, windowExtensions } from "@rookery/observe/Metrics"
+import { pagesFromDatabase, windowExtensions, windowsOfAwayPeople } from "@rookery/observe/Metrics"
 import type { TimelineStore } from "@rookery/store/TimelineStore"
 import { Effect, Fiber, Latch } from "effect"
 import { soon, withActors } from "./actors.ts"
@@ -62,5 +62,33 @@ describe("a home timeline that is not in memory", () => {
         assert.lengthOf(loads.sizes, 3)
         yield* loads.latch.open
       })), loads.timelines)
+  })
+})
+
+describe("an overloaded runner", () => {
+  it.live("delivers nothing to people who are away, and they miss nothing", () => {
+    const loads = watchLoads(() => false)
+    const runner = { isOverloaded: false, checks: 0 }
+    const mustSave = Effect.sync(() => (runner.checks++, runner.isOverloaded))
+    return withActors({ awayMillis: 0, awayCheckMillis: 10 }, ({ follow, home, listen, publish, quiet, signUp }) =>
+      Effect.scoped(Effect.gen(function*() {
+        const [ann, away, online] = [yield* signUp("ann"), yield* signUp("away"), yield* signUp("online")]
+        yield* Effect.all([follow(away, ann), follow(online, ann), home(away)])
+        const received = yield* listen(online)
+        const before = windowsOfAwayPeople.value
+        const droppedAfterChecks = Effect.suspend(() => {
+          const checks = runner.checks + 2
+          return Effect.map(soon(Effect.sync(() => runner.checks), (now) => now >= checks), () => windowsOfAwayPeople.value - before)
+        })
+        assert.strictEqual(yield* droppedAfterChecks, 0)
+        runner.isOverloaded = true
+        assert.strictEqual(yield* droppedAfterChecks, 1)
+        const { id } = yield* publish(ann)
+        yield* quiet
+        yield* soon(Effect.succeed(received), (ids) => ids.includes(id))
+        runner.isOverloaded = false
+        assert.strictEqual(yield* droppedAfterChecks, 1)
+        assert.deepStrictEqual([yield* home(away), loads.sizes.length], [[id], 3])
+      })), loads.timelines, mustSave)
   })
 })

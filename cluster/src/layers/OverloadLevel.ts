@@ -1,4 +1,4 @@
-/** The level of overload that an operator sets for all fronts. It is a row in Postgres, so that fronts that start later know it too. */
+/** The level of overload that an operator sets for all processes. It is a row in Postgres, so that those that start later know it too. */
 import { isLevel, type Level } from "@rookery/front/overload/Levels"
 import { Effect, Schedule, Stream } from "effect"
 import { SqlClient } from "effect/sql"
@@ -21,3 +21,18 @@ export const write = (level: Level) =>
 export const stream: Stream.Stream<Level, never, SqlClient.SqlClient> = Stream.fromEffectSchedule(Effect.option(read), Schedule.spaced(lookInterval)).pipe(
   Stream.flatMap((found) => found._tag === "Some" ? Stream.make(found.value) : Stream.empty)
 )
+
+/** Share of its time that the event loop of an overloaded runner works at least. */
+const busyMin = 0.9
+
+/** Returns a check whether a runner must save work: it has hardly rested since the last check, or an operator has set a level. */
+export const forRunner = (): Effect.Effect<boolean, never, SqlClient.SqlClient> => {
+  let last = performance.eventLoopUtilization()
+  return Effect.suspend(() => {
+    const now = performance.eventLoopUtilization()
+    const isBusy = performance.eventLoopUtilization(now, last).utilization >= busyMin
+    last = now
+    // Without Postgres a dropped timeline could not be loaded again.
+    return Effect.match(read, { onFailure: () => false, onSuccess: (level) => isBusy || level !== "normal" })
+  })
+}

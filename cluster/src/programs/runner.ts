@@ -9,6 +9,7 @@ import * as MediaHousekeeping from "../layers/MediaHousekeeping.ts"
 import type { OtherDatacenters } from "../layers/OtherDatacenters.ts"
 import * as Archive from "../layers/Archive.ts"
 import * as GraphJob from "../layers/GraphJob.ts"
+import * as OverloadLevel from "../layers/OverloadLevel.ts"
 import * as TracedActors from "../layers/TracedActors.ts"
 import { withPorts } from "../local/freePort.ts"
 import * as derive from "./derive.ts"
@@ -18,7 +19,7 @@ export const program = Effect.gen(function*() {
   const configuration = yield* Effect.flatMap(load, withPorts)
   const serve = Effect.fnUntraced(function*(others: OtherDatacenters) {
     const tables = Layer.mergeAll(Housekeeping.layer(configuration), MediaHousekeeping.layer, Archive.layer(configuration), GraphJob.layer(configuration), SearchAndTrends.layer(configuration))
-    const actors = Layer.provide(Entities.layer(derive.entities(configuration), yield* others.replication), TracedActors.layer)
+    const actors = Layer.provide(Entities.layer(derive.entities(configuration), yield* others.replication, OverloadLevel.forRunner()), TracedActors.layer)
     yield* Layer.build(Layer.mergeAll(actors, tables))
     return Effect.sync(() => Dependencies.stateOf())
   })

@@ -15,6 +15,7 @@ import * as GraphJob from "../layers/GraphJob.ts"
 import * as LocalSharding from "../layers/LocalSharding.ts"
 import * as OpsServer from "../layers/OpsServer.ts"
 import * as OtherDatacenters from "../layers/OtherDatacenters.ts"
+import * as OverloadLevel from "../layers/OverloadLevel.ts"
 import * as processName from "../layers/processName.ts"
 import * as Storage from "../layers/Storage.ts"
 import * as TracedActors from "../layers/TracedActors.ts"
@@ -64,7 +65,7 @@ export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boo
     const replication = yield* Effect.provideContext(others.replication, infrastructure)
     const actors = yield* Layer.build(
       Layer.mergeAll(
-        Layer.provide(Entities.layer(derive.entities(configuration), replication), TracedActors.layer),
+        Layer.provide(Entities.layer(derive.entities(configuration), replication, OverloadLevel.forRunner()), TracedActors.layer),
         Housekeeping.layer(configuration),
         MediaHousekeeping.layer,
         Archive.layer(configuration),

@@ -23,16 +23,14 @@ import * as SnapshotSaver from "./SnapshotSaver.ts"
 import { TimelineShardLive } from "./TimelineShardLive.ts"
 import { UserTimelineLive } from "./UserTimelineLive.ts"
 
-/** Registers the actors with the cluster. It reads the authors' fan-out modes before any actor serves. */
-export const layer = (settings: Partial<Settings>, replication: Replication) =>
+/** Registers the actors with the cluster. It reads the authors' fan-out modes before any actor serves. `mustSave` tells whether the runner is overloaded. */
+export const layer = <R = never>(settings: Partial<Settings>, replication: Replication, mustSave: Effect.Effect<boolean, never, R> = Effect.succeed(false)) =>
   Layer.unwrap(
     Effect.gen(function*() {
       const runner = yield* Runner.make({ ...defaults, ...settings }, replication.followeesElsewhere)
       const publishing = yield* Publishing.make(runner.settings.claimMillis, {
-        onCommit: () => {
-          NotificationDelivery.wake(runner)
-          replication.committed()
-        },
+        onCommit: () => replication.committed(),
+        onNotified: () => NotificationDelivery.wake(runner),
         onPosted: runner.authorsPosted
       })
       const interactions = yield* InteractionBatches.make(replication, () => NotificationDelivery.wake(runner))
@@ -45,6 +43,7 @@ export const layer = (settings: Partial<Settings>, replication: Replication) =>
       yield* AccountRemovals.start
       yield* SnapshotSaver.start(runner)
       yield* Residency.keepCurrent(runner)
+      yield* Residency.dropAwayPeople(runner, mustSave)
       yield* FollowedTags.listen(runner)
       yield* GraphUpdates.listen(runner.graph)
       const wake = () => {

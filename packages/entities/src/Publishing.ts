@@ -50,6 +50,8 @@ export interface Publishing {
 /** Callbacks after each write. They must not fail. */
 export interface PublishHooks {
   readonly onCommit: () => void
+  /** Called if there may be new notifications. Most posts cause none, and looking for them costs a query. */
+  readonly onNotified: () => void
   /** Called with new posts, but not with those of repeated requests. */
   readonly onPosted: (posts: ReadonlyArray<Post>) => Effect.Effect<void>
 }
@@ -98,6 +100,7 @@ export const make = (claimMillis: number, hooks: PublishHooks) =>
           claimMillis
         })))
         hooks.onCommit()
+        if (results.some((result) => result._tag === "Repeated" || (result._tag === "Published" && result.mayHaveNotified))) hooks.onNotified()
         const published = results.flatMap((result) => result._tag === "Published" ? [result.post] : [])
         if (published.length > 0) yield* hooks.onPosted(published)
         learnResults(submissions, results)

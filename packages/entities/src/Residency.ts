@@ -4,7 +4,7 @@
  */
 import { AccountId } from "@rookery/domain/Ids"
 import * as Window from "@rookery/domain/TimelineWindow"
-import { residentTimelines, windowEvictions, windowExtensions } from "@rookery/observe/Metrics"
+import { residentTimelines, windowEvictions, windowExtensions, windowsOfAwayPeople } from "@rookery/observe/Metrics"
 import { NotFound } from "@rookery/protocol/Errors"
 import { Cause, Deferred, Effect, Option, Schedule } from "effect"
 import * as PulledAuthors from "./PulledAuthors.ts"
@@ -99,13 +99,15 @@ const failed = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resi
   else reload(runner, shard, resident, retryMillis)
 }
 
+const isHeld = (shard: ShardWindows.ShardWindows, { loading, readerNo }: Resident.ResidentWindow): boolean =>
+  loading !== undefined || SessionTable.isOnline(shard.sessions, readerNo)
+
 /** Evicts the least recently read windows, down to 90 % of the limit. Windows of online readers stay. */
 const evict = (runner: Runner): void => {
   const candidates: Array<[shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow]> = []
   for (const shard of runner.shards.values()) {
     for (const resident of shard.byNo.values()) {
-      const isHeld = resident.loading !== undefined || SessionTable.isOnline(shard.sessions, resident.readerNo)
-      if (!isHeld) candidates.push([shard, resident])
+      if (!isHeld(shard, resident)) candidates.push([shard, resident])
     }
   }
   candidates.sort((a, b) => a[1].lastReadAt - b[1].lastReadAt)
@@ -192,6 +194,24 @@ export const keepCurrent = (runner: Runner) =>
       }
     }
   }).pipe(Effect.repeat(Schedule.spaced(currentMillis)), Effect.forkScoped)
+
+/**
+ * Stops the fan-out to people who are away, while `mustSave` is true. It drops their windows, so they get no deliveries and no snapshots. Their
+ * next read loads the window with everything that they missed (decision 151).
+ */
+export const dropAwayPeople = <R>(runner: Runner, mustSave: Effect.Effect<boolean, never, R>) => {
+  const dropIn = (shard: ShardWindows.ShardWindows): void => {
+    const awaySince = runner.now() - runner.settings.awayMillis
+    for (const resident of shard.byNo.values()) {
+      if (resident.lastReadAt > awaySince || isHeld(shard, resident)) continue
+      ShardWindows.forget(shard, resident.readerNo)
+      windowsOfAwayPeople.value++
+    }
+  }
+  // Other work runs between two shards.
+  const drop = Effect.suspend(() => Effect.forEach([...runner.shards.values()], (shard) => Effect.delay(Effect.sync(() => dropIn(shard)), 1), { discard: true }))
+  return Effect.when(drop, mustSave).pipe(Effect.schedule(Schedule.spaced(runner.settings.awayCheckMillis)), Effect.forkScoped)
+}
 
 /** Waits until the window is loaded. */
 export const ready = (resident: Resident.ResidentWindow): Effect.Effect<void, unknown> =>

@@ -12,6 +12,10 @@ export interface Settings {
   readonly loadPostsPerAuthorMax: number
   /** Maximum windows in a runner's memory. Beyond it, the least recently read are evicted. */
   readonly residentTimelinesMax: number
+  /** People who are not online and have not read their timeline for this long are away. An overloaded runner delivers nothing to them. */
+  readonly awayMillis: number
+  /** How often a runner checks whether it is overloaded. */
+  readonly awayCheckMillis: number
   /** Memory for cached follower sets, in bytes. An author who posts again needs no new load. */
   readonly followerCacheBytesMax: number
   /** Memory for lists of the follow graph, in bytes. */
@@ -55,6 +59,8 @@ export const defaults: Settings = {
   firstLoadEntries: 64,
   loadPostsPerAuthorMax: Limits.loadPostsPerAuthorMax,
   residentTimelinesMax: 200_000,
+  awayMillis: 3_600_000,
+  awayCheckMillis: 5_000,
   followerCacheBytesMax: 64 * 1024 * 1024,
   graphBytesMax: 256 * 1024 * 1024,
   feedCacheMaxAgeMillis: 3_000,

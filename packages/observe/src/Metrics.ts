@@ -54,6 +54,7 @@ export const windowLoads = counter("rookery_window_loads_total", "Home timelines
 export const windowExtensions = counter("rookery_window_extensions_total", "Home timelines whose older entries were loaded after their first page")
 export const windowHits = counter("rookery_window_hits_total", "Reads that found their home timeline in memory")
 export const windowEvictions = counter("rookery_window_evictions_total", "Home timelines dropped from memory")
+export const windowsOfAwayPeople = counter("rookery_away_windows_dropped_total", "Home timelines that an overloaded runner dropped because their readers are away")
 export const pagesFromMemory = counter("rookery_pages_from_memory_total", "Pages of home timelines answered from memory alone")
 export const pagesFromDatabase = counter("rookery_pages_from_database_total", "Pages of home timelines that needed Postgres")
 export const feedCacheLoads = counter("rookery_feed_cache_loads_total", "Feed caches of pulled authors loaded")

@@ -26,7 +26,7 @@ export interface PublishRow {
 }
 
 /**
- * - `Published`: committed; `author` is the new state of the author row.
+ * - `Published`: committed; `author` is the new state of the author row. `mayHaveNotified` is false if the whole batch notified nobody.
  * - `Repeated`: nothing was written, because the request key was used before or the repost exists. `post` is the earlier post.
  * - `Stale`: nothing was written, because another owner wrote the author row.
  * - `NotFound`: nothing was written, because the post to reply to or to repost is gone.
@@ -34,7 +34,7 @@ export interface PublishRow {
  * - `NoMedia`: nothing was written, because a picture belongs to somebody else, is not stored, or is in another post.
  */
 export type PublishResult =
-  | { readonly _tag: "Published"; readonly post: Post; readonly author: AuthorRow; readonly outboxId: bigint }
+  | { readonly _tag: "Published"; readonly post: Post; readonly author: AuthorRow; readonly outboxId: bigint; readonly mayHaveNotified: boolean }
   | { readonly _tag: "Repeated"; readonly post: Post }
   | { readonly _tag: "Stale" }
   | { readonly _tag: "NotFound" }

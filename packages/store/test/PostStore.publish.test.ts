@@ -39,6 +39,14 @@ layer(Database.layer, { excludeTestServices: true })("PostStore.publish", (it) =
       })
     }))
 
+  it.effect("says whether anybody was notified", () =>
+    Effect.gen(function*() {
+      const posts = yield* PostStore
+      const [ann, bob] = yield* people(2)
+      const results = [...yield* posts.publish([row(ann!, 1)]), ...yield* posts.publish([row(ann!, 2, { mentions: [bob!.username.toLowerCase()] })])]
+      assert.deepStrictEqual(results.map((result) => result._tag === "Published" && result.mayHaveNotified), [false, true])
+    }))
+
   it.effect("returns the earlier post for a used request key, before any other check", () =>
     Effect.gen(function*() {
       const posts = yield* PostStore

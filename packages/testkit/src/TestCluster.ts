@@ -42,6 +42,8 @@ export interface Options<E> {
   readonly settings?: Partial<Settings>
   /** Replaces the timeline store of the actors, to slow it down or to make it fail. */
   readonly timelines?: (store: TimelineStore["Service"]) => TimelineStore["Service"]
+  /** Whether the runner is overloaded. By default it never is. */
+  readonly mustSave?: Effect.Effect<boolean>
   /** Actors end after this idle time. The cluster checks for idle actors every 5 s. */
   readonly entityIdleMillis?: number
   /** The machine number in new ids; 0 by default. */
@@ -93,7 +95,7 @@ const media = Layer.unwrap(Effect.map(mediaFolder, MediaStoreFolder.layer))
 /** The actors, and the services that their callers need: sharding, stores, ids and bus. */
 export const layer = <E>(options: Options<E>) =>
   Layer.unwrap(
-    Effect.map(Effect.orDie(options.replication ?? Effect.succeed(Replication.none)), (replication) => Entities.layer(options.settings ?? {}, replication))
+    Effect.map(Effect.orDie(options.replication ?? Effect.succeed(Replication.none)), (replication) => Entities.layer(options.settings ?? {}, replication, options.mustSave))
   ).pipe(
     Layer.updateService(TimelineStore, options.timelines ?? identity),
     Layer.provideMerge(sharding(options.entityIdleMillis ?? 60_000)),

@@ -35,6 +35,7 @@ interface PublishedRow extends StoredAuthor {
   readonly repostOf: PostId | null
   readonly mentions: StoredMentions
   readonly media: StoredMedia
+  readonly mayHaveNotified: boolean
 }
 
 /** Selects the people whom the posts in `accepted` concern: authors of reposted posts, and mentioned people. */
@@ -125,7 +126,7 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules
       FROM accepted ORDER BY ord RETURNING id, post_id
     )
     SELECT a.ord, b.*, told.id AS "outboxId", a.answered AS "replyTo", a.answered_author AS "replyToAuthor",
-      a.wrapped AS "repostOf", n.mentions, m.media
+      a.wrapped AS "repostOf", n.mentions, m.media, EXISTS (SELECT FROM fresh_notices) AS "mayHaveNotified"
     FROM accepted a LEFT JOIN named_of n ON n.post_id = a.id LEFT JOIN media_of m ON m.ord = a.ord JOIN told ON told.post_id = a.id JOIN bumped b ON b.author = a.author`
 }
 
@@ -155,7 +156,7 @@ const publishedOf = (input: PublishRow, row: PublishedRow): PublishResult => {
     app: appOf(input),
     ...(draft.poll === undefined || row.repostOf !== null ? {} : { poll: Poll.ofDraft(draft.poll, Snowflake.millisOf(input.id)) })
   }
-  return { _tag: "Published", post, author: authorOf(row), outboxId: row.outboxId }
+  return { _tag: "Published", post, author: authorOf(row), outboxId: row.outboxId, mayHaveNotified: row.mayHaveNotified }
 }
 
 export const publish = (
