@@ -1,6 +1,8 @@
 /** Tests the pages that everybody may see, without scripts: as browsers, search engines and chat programs read them. */
 import { assert, describe, it } from "@effect/vitest"
-import { useSite, visit } from "./site.ts"
+import { Effect } from "effect"
+import * as program from "../cluster/program.ts"
+import { postWith, soon, until, useSite, visit, visitAs } from "./site.ts"
 
 const site = useSite()
 
@@ -120,5 +122,29 @@ describe("files of the app", () => {
     assert.strictEqual(file.headers.get("content-encoding"), "br")
     assert.match(headers.get("content-security-policy")!, /default-src 'none'; script-src 'self'; style-src 'self'/)
     assert.deepStrictEqual([...text.matchAll(/(?:src|href)="(https?:[^"]+)"/g)].filter(([, url]) => !url!.startsWith(site().url)), [])
+  })
+})
+
+describe("after `rookery degrade`", () => {
+  const degrade = async (argument: string, level = argument): Promise<void> => {
+    const { code, output } = await Effect.runPromise(program.run("rookery", ["degrade", argument], { DATABASE_URL: site().databaseUrl }))
+    assert.strictEqual(code, 0, output)
+    await soon(async () => assert.strictEqual(JSON.parse((await get("/api/x/status")).text).level, level))
+  }
+
+  it("pages leave out what is refused, and people can still log in and read home", async () => {
+    const isFound = async () => (await get("/search?q=marta")).text.includes("@marta")
+    assert.isTrue(await isFound())
+    await degrade("reduced")
+    assert.deepStrictEqual([await isFound(), (await get("/@marta")).status], [false, 200])
+    await degrade("core")
+    assert.strictEqual((await get("/@marta")).status, 503)
+    const { close, page } = await visitAs(site(), "sam", "/")
+    await postWith(page, "").first().waitFor()
+    await until(page, "navigator.serviceWorker.controller !== null")
+    await page.goto("/write")
+    await page.getByRole("button", { name: "Post", exact: true }).first().waitFor()
+    await close()
+    await degrade("auto", "normal")
   })
 })

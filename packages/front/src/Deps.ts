@@ -13,6 +13,7 @@ import type { FilterStore } from "@rookery/store/FilterStore"
 import type { FollowedTagStore } from "@rookery/store/FollowedTagStore"
 import type { FeaturedTagStore } from "@rookery/store/FeaturedTagStore"
 import type { FollowStore } from "@rookery/store/FollowStore"
+import type { GraphStore } from "@rookery/store/GraphStore"
 import type { IdSource } from "@rookery/store/IdSource"
 import type { ListStore } from "@rookery/store/ListStore"
 import type { SavedPostStore } from "@rookery/store/SavedPostStore"
@@ -68,6 +69,7 @@ export interface Deps {
   readonly featuredTags: FeaturedTagStore["Service"]
   readonly follows: FollowStore["Service"]
   readonly followedTags: FollowedTagStore["Service"]
+  readonly graph: GraphStore["Service"]
   readonly relations: RelationStore["Service"]
   readonly filters: FilterStore["Service"]
   readonly blocksAndMutes: BlocksAndMutes
@@ -114,6 +116,8 @@ export interface Deps {
   /** Queues for password hashes: one for log-ins, one for sign-ups. */
   readonly loginHashes: FairQueue
   readonly signUpHashes: FairQueue
+  /** Queue for searches of posts, by account. Each occupies a connection and a core of Postgres for up to seconds. */
+  readonly searches: FairQueue
   readonly loginThrottle: LoginThrottle
   /** The state that `/ready` shows. It is cheap, because it reads memory only. */
   readonly readiness: Effect.Effect<State>

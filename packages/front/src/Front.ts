@@ -11,6 +11,7 @@ import { FilterStore } from "@rookery/store/FilterStore"
 import { FollowedTagStore } from "@rookery/store/FollowedTagStore"
 import { FeaturedTagStore } from "@rookery/store/FeaturedTagStore"
 import { FollowStore } from "@rookery/store/FollowStore"
+import { GraphStore } from "@rookery/store/GraphStore"
 import { IdSource } from "@rookery/store/IdSource"
 import { ListStore } from "@rookery/store/ListStore"
 import { SavedPostStore } from "@rookery/store/SavedPostStore"
@@ -116,6 +117,7 @@ const makeDeps = (settings: FrontSettings, { registry, remotePosts, remoteProfil
       featuredTags: yield* FeaturedTagStore,
       follows,
       followedTags: yield* FollowedTagStore,
+      graph: yield* GraphStore,
       relations,
       filters,
       blocksAndMutes,
@@ -155,10 +157,11 @@ const makeDeps = (settings: FrontSettings, { registry, remotePosts, remoteProfil
       reader,
       remotePosts,
       remoteProfiles,
-      tokens: yield* Tokens.make({ oauth, accounts }, limits.tokensCached, limits.tokenMillis, Tokens.isLimitedUnless(settings.exemptAccounts ?? [])),
+      tokens: yield* Tokens.make(oauth, limits.tokensCached, limits.tokenMillis, Tokens.isLimitedUnless(settings.exemptAccounts ?? [])),
       rateLimits,
       loginHashes: FairQueue.make({ ...hashes, atOnce: limits.loginHashesAtOnce }),
       signUpHashes: FairQueue.make({ ...hashes, atOnce: limits.signUpHashesAtOnce }),
+      searches: FairQueue.make(limits.searches),
       loginThrottle: LoginThrottle.make(rateLimits, limits),
       readiness: Readiness.make({ calls, directory, isDraining }),
       isDraining
@@ -170,9 +173,11 @@ const makeDeps = (settings: FrontSettings, { registry, remotePosts, remoteProfil
 const makeRouter = (deps: Deps, web: WebApp | undefined) =>
   Effect.map(Effect.context<never>(), (services) => {
     const api = Router.make(routes(deps, web !== undefined))
-    const readAs = PublicApi.make(api, services)
-    const pages = web === undefined ? [] : WebPages.routes(deps, web, readAs)
-    return Router.withPages(api, Router.make([...Archive.downloads(deps, readAs), ...pages]))
+    const { overload } = deps
+    // A page leaves out what an overloaded front refuses. An archive must be complete.
+    const readAdmitted = PublicApi.make(api, services, ({ priority }, from) => !overload.isSaving() || overload.admits(priority, ClientAddress.networkOf(from.address())))
+    const pages = web === undefined ? [] : WebPages.routes(deps, web, readAdmitted)
+    return Router.withPages(api, Router.make([...Archive.downloads(deps, PublicApi.make(api, services)), ...pages]))
   })
 
 /**

@@ -4,6 +4,7 @@ import * as Limits from "@rookery/domain/Limits"
 import type { RequestLimits } from "@rookery/domain/RequestLimits"
 import type { MailSettings } from "./mail/Smtp.ts"
 import type { Addresses } from "./render/Addresses.ts"
+import type { Bounds } from "./FairQueue.ts"
 
 export interface FrontSettings extends Addresses {
   /** Address to listen on; port 0 takes a free one. */
@@ -110,6 +111,8 @@ export interface FrontLimits {
   readonly missingMillis: number
   /** Maximum time for one page of search results. After it, the page shows the results so far. */
   readonly searchMillisMax: number
+  /** Searches of posts that run at the same time, and that wait. Keep `atOnce` well below the size of the pool for Postgres. */
+  readonly searches: Bounds
   /** How long the front caches search results for names and tags, the daily figures of tags, and trends. */
   readonly searchCacheMillis: number
   readonly tagDaysMillis: number
@@ -189,6 +192,7 @@ export const defaultLimits: FrontLimits = {
   postMillis: 600_000,
   missingMillis: 60_000,
   searchMillisMax: 2_000,
+  searches: { atOnce: 4, waitingMax: 256, waitingPerKey: 8 },
   searchCacheMillis: 5_000,
   tagDaysMillis: 60_000,
   trendsCacheMillis: 15_000,

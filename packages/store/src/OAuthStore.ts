@@ -1,5 +1,5 @@
 /** Registered client apps and their tokens. Secrets are stored as hashes. */
-import type { AccountId } from "@rookery/domain/Ids"
+import type { AccountId, LocalNo } from "@rookery/domain/Ids"
 import { Context, type Effect } from "effect"
 import type { StoreError } from "./StoreError.ts"
 
@@ -22,6 +22,14 @@ export interface OAuthToken {
   readonly scopes: string
   /** Milliseconds since 1970. */
   readonly createdAt: number
+}
+
+/** A token with everything that a request needs to know about its sender. */
+export interface TokenInUse extends OAuthToken {
+  /** When `markUsed` was last called for it, in milliseconds since 1970. */
+  readonly usedAt: number | null
+  /** Null for a token of the app itself, and if the account is gone. */
+  readonly owner: { readonly no: LocalNo; readonly shard: number; readonly username: string; readonly isSuspended: boolean } | null
 }
 
 export interface NewToken extends OAuthToken {
@@ -103,8 +111,8 @@ export class OAuthStore extends Context.Service<OAuthStore, {
   readonly createToken: (token: NewToken) => Effect.Effect<void, StoreError>
   /** Returns the token unless it was revoked or its account was deleted. Tokens of suspended accounts are included. */
   readonly token: (tokenHash: string) => Effect.Effect<OAuthToken | undefined, StoreError>
-  /** Returns the valid tokens among many, in any order. At most 1,000. `usedAt` is when `markUsed` was last called for the token. */
-  readonly tokens: (tokenHashes: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<OAuthToken & Pick<Login, "usedAt">>, StoreError>
+  /** Returns the valid tokens among many, in any order. At most 1,000. */
+  readonly tokens: (tokenHashes: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<TokenInUse>, StoreError>
   /** Records that tokens are in use. Call it once a day for each token. */
   readonly markUsed: (tokenHashes: ReadonlyArray<string>) => Effect.Effect<void, StoreError>
   /** Returns the apps and browsers that are logged in to an account. The last used one comes first. */

@@ -18,7 +18,7 @@ export interface Entry {
   hasSlot: boolean
   /** Bytes of its body in memory. */
   bodyBytes: number
-  /** Local number of the caller's account; 0 while it is unknown. Negative for searches, which are counted apart. */
+  /** Local number of the caller's account; 0 while it is unknown. */
   account: number
   /** Sends an error because the request took too long. */
   onTimeout: () => void
@@ -42,7 +42,7 @@ export interface ActiveRequests {
   /** Takes a slot for the request. Returns false if none is free for its class. */
   readonly takeSlot: (entry: Entry, priority: Priority) => boolean
   /** Counts the request for its account. Returns false if the account has too many active requests. */
-  readonly takeAccount: (entry: Entry, account: number, isSearch?: boolean) => boolean
+  readonly takeAccount: (entry: Entry, account: number) => boolean
   /**
    * Releases the slot when the handler has finished. The request still counts for its peer and account until the client has read the
    * answer. `streamed` is the size in bytes of an answer that is sent piece by piece, and undefined if nobody knows it yet; otherwise 0.
@@ -70,9 +70,6 @@ const millisFor = (bytes: number, streamed: number | undefined): number =>
  * the more important ones, which may not need that server at all.
  */
 const slotShares: Readonly<Record<Priority, number>> = { core: 1, normal: 0.75, extra: 0.25 }
-
-/** Each search can occupy a connection and a core of Postgres for seconds. */
-export const searchesPerAccountMax = 4
 
 const nothing = (): void => {}
 
@@ -143,11 +140,10 @@ export const make = (limits: FrontLimits, peers: Peers): ActiveRequests => {
       entry.hasSlot = true
       return true
     },
-    takeAccount: (entry, no, isSearch = false) => {
+    takeAccount: (entry, account) => {
       if (!entries.has(entry)) return false
-      const account = isSearch ? -no : no
       const others = accounts.get(account) ?? 0
-      if (others >= (isSearch ? searchesPerAccountMax : limits.requestsPerAccountMax) && entry.peer.isLimited) return false
+      if (others >= limits.requestsPerAccountMax && entry.peer.isLimited) return false
       accounts.set(account, others + 1)
       entry.account = account
       return true

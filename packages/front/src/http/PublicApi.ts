@@ -4,10 +4,10 @@ import { type Context, Effect, Exit } from "effect"
 import type { Identity } from "../oauth/Identity.ts"
 import type { PublicAnswer, ReadPublic } from "../WebApp.ts"
 import type { Answer } from "./Answer.ts"
-import { type ApiError, bodyOf, notFound } from "./Errors.ts"
+import { type ApiError, bodyOf, notFound, overloaded } from "./Errors.ts"
 import * as Failures from "./Failures.ts"
 import * as Fields from "./Fields.ts"
-import type { Request } from "./Route.ts"
+import type { Request, Route } from "./Route.ts"
 import type { Router } from "./Router.ts"
 
 const noFiles: ReadonlyMap<string, Buffer> = new Map()
@@ -26,7 +26,8 @@ const failureOf = (failure: ApiError): PublicAnswer => ({ status: failure.status
  */
 export type ReadAs = (from: Request, identity?: Identity) => ReadPublic
 
-export const make = (router: Router, services: Context.Context<never>): ReadAs => {
+/** If `admits` returns false for a read, its answer is 503. */
+export const make = (router: Router, services: Context.Context<never>, admits: (route: Route, from: Request) => boolean = () => true): ReadAs => {
   const run = Effect.runPromiseExitWith(services)
   const log = Failures.makeLog((effect) => void run(effect))
   const resultOf = (exit: Exit.Exit<Answer, ApiError | StoreError>) =>
@@ -38,6 +39,7 @@ export const make = (router: Router, services: Context.Context<never>): ReadAs =
     const match = router.find("GET", path)
     const mayRead = match._tag === "Found" && (identity !== undefined || match.route.access.kind === "open" || match.route.access.kind === "optional")
     if (!mayRead) return failureOf(notFound())
+    if (!admits(match.route, from)) return failureOf(overloaded())
     return resultOf(await run(match.route.handle({
       method: "GET",
       path,

@@ -9,6 +9,7 @@ import type { Answer } from "./Answer.ts"
 import { hasToken } from "./Authorize.ts"
 import * as Body from "./Body.ts"
 import type { Client, ClientAddress } from "./ClientAddress.ts"
+import * as ClientQueues from "./ClientQueues.ts"
 import { ApiError, notFound, overloaded, requestTooSlow, timedOut, unavailable } from "./Errors.ts"
 import * as Failures from "./Failures.ts"
 import * as Fields from "./Fields.ts"
@@ -49,6 +50,10 @@ export interface RequestHandler {
 /** Returns the names of files that the request may contain; undefined if its body is read like any other. */
 const fileNamesOf = (route: Route, request: IncomingMessage) => Upload.isMultipart(request) ? route.files : undefined
 
+const isRead = ({ rateClass }: Route): boolean => rateClass === "read" || rateClass === "search"
+
+const makeQueues = () => ClientQueues.make(({ body }: Answer) => body.length)
+
 const withoutSlash = (path: string): string => path.length > 1 && path.endsWith("/") ? path.slice(0, -1) : path
 
 const tooManyAtOnce = new ApiError({ status: 429, error: "Too many requests at once, try again shortly", retryAfter: 1 })
@@ -78,14 +83,16 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   const { addressOf, forwarder, limits, metrics, overload, peers, router, throttle } = options
   const run = Effect.runCallbackWith(services)
   const active = ActiveRequests.make(limits, peers)
+  // Each class has its own queues, so that slow searches of a person do not delay their home timeline.
+  const queues = { core: makeQueues(), normal: makeQueues(), extra: makeQueues() }
   const log = Failures.makeLog(run)
   const startInBatch = RequestBatcher.make(() => RequestBatcher.intervalMillis(active.slotsUsed()))
 
   /** Runs the route's handler. `body` is undefined if there is none, or if it contains files. */
   const answer = ({ params, path, rawQuery, request, route }: RoutedRequest, entry: ActiveRequests.Entry, counted: Throttle.CountedRequest, body: Buffer | undefined) => {
     const query = Fields.ofQuery(rawQuery)
-    const handleAs = (identity: Identity | undefined, fields: Fields.Fields, files: ReadonlyMap<string, Buffer>) =>
-      route.handle({
+    const handleAs = (identity: Identity | undefined, fields: Fields.Fields, files: ReadonlyMap<string, Buffer>) => {
+      const handled = Effect.suspend(() => route.handle({
         method: request.method!,
         path,
         rawQuery,
@@ -96,11 +103,14 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         fields,
         files,
         identity
-      })
+      }))
+      const isQueued = isRead(route) && entry.peer.isLimited && identity?.isLimited !== false
+      return isQueued ? queues[route.priority](identity?.account?.no ?? entry.peer.address, handled) : handled
+    }
     const identify = (fields: Fields.Fields) =>
       Effect.flatMap(throttle.identify(counted, route.access, request.headers, fields), (identity) => {
         RequestLog.setAccount(request, identity?.account?.id)
-        const mayRun = identity?.account === undefined || active.takeAccount(entry, identity.account.no, route.rateClass === "search")
+        const mayRun = identity?.account === undefined || active.takeAccount(entry, identity.account.no)
         return mayRun ? Effect.succeed(identity) : Effect.fail(tooManyAtOnce)
       })
     const handle = (fields: Fields.Fields) => Effect.flatMap(identify(fields), (identity) => handleAs(identity, fields, noFiles))
@@ -217,8 +227,11 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   }
 
   /** Whether an overloaded front takes the request. */
-  const admits = (peer: Peer, { priority, rateClass }: Route, { headers }: IncomingMessage): boolean =>
-    !overload.mustDecide() || rateClass === "probe" || overload.admits(priority, headers.authorization ?? peer.address, active.slotsUsed())
+  const admits = (peer: Peer, { access, priority, rateClass }: Route, { headers }: IncomingMessage): boolean => {
+    if (!overload.mustDecide(active.slotsUsed()) || rateClass === "probe") return true
+    // Open routes do not check tokens. A client could send any text that is always admitted.
+    return overload.admits(priority, access.kind === "open" ? peer.address : headers.authorization ?? peer.address)
+  }
 
   /** Refuses a request because the front is overloaded. It counts for its address, so that a flood still reaches the rate limits. */
   const refuseByLoad = (response: ServerResponse, request: IncomingMessage, peer: Peer, route: Route): void => {

@@ -2,8 +2,7 @@
  * Finds the owner of a token, and caches it for a short time. The bus reports revocations and suspensions at once. If a report is lost,
  * they take effect when the entry expires.
  */
-import type { AccountRow, AccountStore } from "@rookery/store/AccountStore"
-import type { OAuthStore, OAuthToken } from "@rookery/store/OAuthStore"
+import type { OAuthStore, TokenInUse } from "@rookery/store/OAuthStore"
 import * as Batcher from "@rookery/protocol/Batcher"
 import { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
@@ -32,10 +31,7 @@ export interface Tokens {
   readonly clear: () => void
 }
 
-interface Stores {
-  readonly oauth: OAuthStore["Service"]
-  readonly accounts: AccountStore["Service"]
-}
+type Store = Pick<OAuthStore["Service"], "markUsed" | "tokens">
 
 /** Tokens in one query, and tokens that may wait. Many people who are not in the cache may connect at the same time. */
 const tokensAtOnce = 256
@@ -45,51 +41,48 @@ const waitingMax = 16_384
 const usedMillis = 86_400_000
 
 /** Records the use of tokens that have not been used for a day. A failure does not matter. */
-const markUsed = (oauth: Stores["oauth"], tokens: Effect.Success<ReturnType<Stores["oauth"]["tokens"]>>): Effect.Effect<void> => {
+const markUsed = (oauth: Store, tokens: ReadonlyArray<TokenInUse>): Effect.Effect<void> => {
   const before = Date.now() - usedMillis
   const hashes = tokens.flatMap(({ account, tokenHash, usedAt }) => account !== null && (usedAt ?? 0) < before ? [tokenHash] : [])
   return hashes.length === 0 ? Effect.void : Effect.ignore(oauth.markUsed(hashes))
 }
 
 /** Whether rate limits apply to an account. The settings can exempt accounts by lower-case username or by id. */
-type IsLimited = (account: AccountRow) => boolean
+type IsLimited = (id: bigint, username: string) => boolean
 
 export const isLimitedUnless = (exempt: ReadonlyArray<string>): IsLimited => {
   const names = new Set(exempt.map((name) => name.toLowerCase()))
   // Ignore usernames that are numbers. Otherwise somebody could register the id of an exempt account as their name.
-  return ({ id, username }) => !names.has(String(id)) && (/^[0-9]+$/.test(username) || !names.has(username.toLowerCase()))
+  return (id, username) => !names.has(String(id)) && (/^[0-9]+$/.test(username) || !names.has(username.toLowerCase()))
 }
 
 /** Loads tokens with their accounts, in the order of the hashes. */
-const identities = ({ accounts, oauth }: Stores, isLimited: IsLimited) => (hashes: ReadonlyArray<string>) =>
+const identities = (oauth: Store, isLimited: IsLimited) => (hashes: ReadonlyArray<string>) =>
   Effect.gen(function*() {
     const tokens = yield* oauth.tokens(hashes)
     yield* markUsed(oauth, tokens)
-    const ids = new Set(tokens.flatMap(({ account }) => account ?? []))
-    const rows = ids.size === 0 ? [] : yield* accounts.byIds([...ids])
-    const people = new Map(rows.map((row) => [row.id, row]))
     const byHash = new Map(tokens.map((token) => [token.tokenHash, token]))
     return hashes.map((hash) => {
       const token = byHash.get(hash)
-      return token && identityOf(token, token.account === null ? undefined : people.get(token.account), isLimited)
+      return token && identityOf(token, isLimited)
     })
   })
 
-const makeLoads = (stores: Stores, isLimited: IsLimited) =>
+const makeLoads = (oauth: Store, isLimited: IsLimited) =>
   Batcher.make<string, Identity | undefined, StoreError>({
     inFlightMax: 2,
     batchMax: tokensAtOnce,
     limit: { waitingMax, full: () => new StoreError({ operation: "tokens", cause: new Error("too many tokens wait") }) },
-    send: identities(stores, isLimited)
+    send: identities(oauth, isLimited)
   })
 
 export const make = (
-  stores: Stores,
+  oauth: Store,
   entriesMax: number,
   millis: number,
   isLimited: IsLimited = () => true
 ): Effect.Effect<Tokens, never, Scope.Scope> =>
-  Effect.map(makeLoads(stores, isLimited), (loads) => withCache(loads, entriesMax, millis))
+  Effect.map(makeLoads(oauth, isLimited), (loads) => withCache(loads, entriesMax, millis))
 
 /** Maximum number of changed accounts to remember. With more, the whole cache is cleared. */
 const changesMax = 10_000
@@ -170,14 +163,9 @@ const withCache = (loads: Effect.Success<ReturnType<typeof makeLoads>>, entriesM
   }
 }
 
-const identityOf = (token: OAuthToken, row: AccountRow | undefined, isLimited: IsLimited): Identity | undefined => {
-  if (token.account !== null && row === undefined) return undefined
-  return {
-    tokenHash: token.tokenHash,
-    appId: token.appId,
-    scopes: new Set(token.scopes.split(" ")),
-    account: row === undefined ? undefined : { id: row.id, no: row.no, shard: row.shard },
-    suspended: row !== undefined && row.disabledAt !== null,
-    isLimited: row === undefined || isLimited(row)
-  }
+const identityOf = ({ account: id, appId, owner, scopes, tokenHash }: TokenInUse, isLimited: IsLimited): Identity | undefined => {
+  const ofApp: Identity = { tokenHash, appId, scopes: new Set(scopes.split(" ")), account: undefined, suspended: false, isLimited: true }
+  if (id === null) return ofApp
+  if (owner === null) return undefined
+  return { ...ofApp, account: { id, no: owner.no, shard: owner.shard }, suspended: owner.isSuspended, isLimited: isLimited(id, owner.username) }
 }

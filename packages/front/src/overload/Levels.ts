@@ -8,7 +8,7 @@ export const meanings: Readonly<Record<Level, string>> = {
   normal: "Everything works",
   saving: "Search, trends and the directory may be older than usual, and nobody is shown as online",
   reduced: "Search, trends, suggestions and the directory fail for some people or for all. Profiles, threads and notifications may fail for some",
-  core: "Log-in, posting, the home timeline and streams work, for most people or for all. Everything else fails"
+  core: "Log-in, posting texts, the home timeline and streams work, for most people or for all. Everything else fails"
 }
 
 /** The limit of `Admission.ts` that an operator sets with a level. */

@@ -18,10 +18,13 @@ export interface Overload {
   readonly level: () => Levels.Level
   /** Whether routes must save work, with an older or a simpler answer. */
   readonly isSaving: () => boolean
-  /** Notes that a request came. Returns whether `admits` must decide about it. On a quiet front that is all a request pays for. */
-  readonly mustDecide: () => boolean
-  /** Returns whether a request is admitted. `sender` identifies the person: their token, or their address without one. `underWay` counts running requests. */
-  readonly admits: (priority: Admission.Priority, sender: string, underWay: number) => boolean
+  /**
+   * Notes that a request came while `underWay` others run. Returns whether `admits` must decide about it. On a quiet front that is all a request
+   * pays for.
+   */
+  readonly mustDecide: (underWay: number) => boolean
+  /** Returns whether a request is admitted. `sender` identifies the person: their token, or their address without one. */
+  readonly admits: (priority: Admission.Priority, sender: string) => boolean
 }
 
 /**
@@ -35,7 +38,7 @@ const holdMillis = 3_000
 const longWaitsMax = 4
 
 /** Makes the decisions without timers. `observe` gets the same numbers as `Admission.observe`, and the time in milliseconds. */
-export const makeState = (waitMillisMax: number, onChange: (from: Levels.Level, to: Levels.Level) => void = () => {}) => {
+export const makeState = (waitMillisMax: number, onChange: (level: Levels.Level) => void = () => {}) => {
   const admission = Admission.make(waitMillisMax)
   let byHand: Levels.Level = "normal"
   let byLoad: Levels.Level = "normal"
@@ -48,23 +51,33 @@ export const makeState = (waitMillisMax: number, onChange: (from: Levels.Level, 
   let requests = 0
   /** Long waits since the process last rested. Without any, requests pile up because of another server, and refusals would not help. */
   let longWaits = 0
+  let underWay = 0
+  /** Requests that were under way while the front rested, before it became overloaded. They wait for other servers, so they are no backlog. */
+  let waitingElsewhere = 0
+  /** The lowest limit that the backlog has caused since the last measurement. */
+  let lowestLimit = Levels.limitOf.normal
 
   const update = (): void => {
     const next = Levels.higher(Levels.higher(byHand, byLoad), byRunners)
     if (next === level) return
-    const before = level
     level = next
-    onChange(before, next)
+    onChange(next)
   }
   return {
     level: () => level,
     isSaving: () => level !== "normal",
-    mustDecide: () => {
+    mustDecide: (running: number) => {
       requests++
+      underWay = running
+      waitingElsewhere = Math.min(waitingElsewhere, running)
       return level !== "normal"
     },
-    admits: (priority: Admission.Priority, sender: string, underWay = 0): boolean =>
-      admission.admits(priority, personNumber(sender, Date.now()), Math.min(Levels.limitOf[byHand], Admission.limitAtBacklog(longWaits > 0 ? underWay : 0))),
+    admits: (priority: Admission.Priority, sender: string): boolean => {
+      const limit = Admission.limitAtBacklog(longWaits > 0 ? underWay - waitingElsewhere : 0)
+      lowestLimit = Math.min(lowestLimit, limit)
+      return admission.admits(priority, personNumber(sender, Date.now()), Math.min(Levels.limitOf[byHand], limit))
+    },
+    isByHand: () => byHand !== "normal",
     setByHand: (to: Levels.Level): void => {
       byHand = to
       update()
@@ -82,10 +95,13 @@ export const makeState = (waitMillisMax: number, onChange: (from: Levels.Level, 
       if (isLong) longWaits++
       else requests = 0
       if (busyShare < Admission.busyMin) longWaits = 0
+      if (busyShare < Admission.busyMin && byLoad === "normal") waitingElsewhere = underWay
+      const limit = Math.min(admission.limit(), lowestLimit)
+      lowestLimit = Levels.limitOf.normal
       const isOverloaded = isGettingWorse || (isLong && longWaits >= longWaitsMax)
       // With fewer requests, something else keeps the process busy, such as its start.
       if (level === "normal" && (!isOverloaded || requests < Admission.requestsMin)) return
-      const needed = Levels.higher(Levels.ofLimit(admission.limit()), isOverloaded ? "saving" : "normal")
+      const needed = Levels.higher(Levels.ofLimit(limit), isOverloaded ? "saving" : "normal")
       if (needed !== "normal" && needed === Levels.higher(needed, byLoad)) heldUntil = now + holdMillis
       if (now <= heldUntil) byLoad = Levels.higher(needed, byLoad)
       else byLoad = needed
@@ -94,22 +110,30 @@ export const makeState = (waitMillisMax: number, onChange: (from: Levels.Level, 
   }
 }
 
-const logChange = (from: Levels.Level, to: Levels.Level): Effect.Effect<void> => {
-  // A short peak only starts to save work for a moment. That is not worth a line.
-  const isNews = Levels.rankOf(Levels.higher(from, to)) > Levels.rankOf("saving")
-  if (!isNews) return Effect.void
-  const line = Levels.rankOf(to) > Levels.rankOf(from) ? Effect.logWarning(Logs.names.overloaded) : Effect.logInfo(Logs.names.overloadFalls)
-  return Effect.annotateLogs(line, { level: to, means: Levels.meanings[to] })
+/** How long a front must save work before the log says so, in milliseconds. Short peaks are not worth a line. */
+const savingLogMillis = 10_000
+
+/** Returns a function that gets the level after each measurement, and returns the line to log, if any. */
+export const makeLog = () => {
+  let logged: Levels.Level = "normal"
+  let lastNormalAt: number | undefined
+  return (level: Levels.Level, isByHand: boolean, now: number): Effect.Effect<void> | undefined => {
+    if (level === "normal" || lastNormalAt === undefined) lastNormalAt = now
+    const isShortPeak = level === "saving" && logged === "normal" && !isByHand && now - lastNormalAt < savingLogMillis
+    if (level === logged || isShortPeak) return undefined
+    const hasRisen = Levels.rankOf(level) > Levels.rankOf(logged)
+    logged = level
+    const line = hasRisen ? Effect.logWarning(level === "saving" ? Logs.names.savingWork : Logs.names.overloaded) : Effect.logInfo(Logs.names.overloadFalls)
+    return Effect.annotateLogs(line, { level, means: Levels.meanings[level], byHand: isByHand })
+  }
 }
 
 /** Measures until the scope closes. `waitMillisMax` is the longest acceptable wait of a request before it starts; `Infinity` never refuses any. */
 export const make = (waitMillisMax: number, levelsByHand: LevelsByHand): Effect.Effect<Overload, never, Scope.Scope> =>
   Effect.gen(function*() {
     const run = Effect.runForkWith(yield* Effect.context<never>())
-    const state = makeState(waitMillisMax, (from, to) => {
-      Metrics.overloadLevel.value = Levels.rankOf(to)
-      run(logChange(from, to))
-    })
+    const state = makeState(waitMillisMax, (level) => void (Metrics.overloadLevel.value = Levels.rankOf(level)))
+    const lineFor = makeLog()
     let last = performance.now()
     let lastUse = performance.eventLoopUtilization()
     const timer = setInterval(() => {
@@ -117,6 +141,8 @@ export const make = (waitMillisMax: number, levelsByHand: LevelsByHand): Effect.
       const use = performance.eventLoopUtilization()
       state.observe(now - last - measureMillis, performance.eventLoopUtilization(use, lastUse).utilization, now)
       if (Number.isFinite(waitMillisMax)) state.observeRunners(ClusterHealth.state.overloadedRunners > 0, now)
+      const line = lineFor(state.level(), state.isByHand(), now)
+      if (line !== undefined) run(line)
       last = now
       lastUse = use
     }, measureMillis)

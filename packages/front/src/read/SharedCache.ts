@@ -101,6 +101,9 @@ export const make = <V>({ isSaving, results }: Sharing, { freshMillis, load, nam
       const stale = refreshing.has(key) || isSaving() || WithoutDatabase.isActive() ? copyOf(key, graceMillis) : undefined
       if (stale !== undefined) return Effect.succeed(count("stale", stale))
       refreshing.add(key)
-      return Effect.map(refreshes.all([key]), ([value]) => value!)
+      return Effect.catch(Effect.map(refreshes.all([key]), ([value]) => value!), (error) => {
+        const last = copyOf(key, graceMillis)
+        return last === undefined ? Effect.fail(error) : Effect.as(Effect.logDebug("a shared result could not be refreshed", error), count("stale", last))
+      })
     }))
 }

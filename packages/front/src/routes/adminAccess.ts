@@ -6,14 +6,17 @@ import { Effect, Schema } from "effect"
 import type { Deps } from "../Deps.ts"
 import { forbidden, invalid } from "../http/Errors.ts"
 import * as Input from "../http/Input.ts"
-import { documented, personal, type Request, type Route, type RouteDoc } from "../http/Route.ts"
+import { core, documented, personal, type Request, type Route, type RouteDoc } from "../http/Route.ts"
 import type { Account } from "../oauth/Identity.ts"
 
 type Handle = Parameters<typeof personal>[3]
 
 export const notAllowed = forbidden("This action is not allowed")
 
-/** A route for admins, which also needs a scope. Each call reads from the database whether the account is still an admin. */
+/**
+ * A route for admins, which also needs a scope. Each call reads from the database whether the account is still an admin. It is `core`, since
+ * admins are needed most while many people come.
+ */
 export const administrative = (
   deps: Pick<Deps, "accounts">,
   method: Route["method"],
@@ -22,11 +25,11 @@ export const administrative = (
   doc: RouteDoc,
   handle: Handle
 ): Route =>
-  documented(
+  core(documented(
     personal(method, `/api/x/admin/${pattern}`, scope, (request, me) =>
       Effect.flatMap(deps.accounts.byIds([me.id]), ([row]) => row?.admin === true ? handle(request, me) : Effect.fail(notAllowed))),
     doc
-  )
+  ))
 
 const decodeReason = Input.decoder(Schema.Struct({ reason: Schema.optionalKey(Schema.NullOr(Input.Text)) }))
 

@@ -81,4 +81,4 @@ const verify = (deps: Needs) => route("GET", "/api/v1/apps/verify_credentials", 
   Effect.flatMap(deps.oauth.appById(request.identity!.appId), (app) =>
     app === undefined ? Effect.fail(unauthorized()) : Effect.succeed(Answer.json(entity(app)))))
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => [core(withRateClass("new-app", create(deps))), verify(deps)]
+export const routes = (deps: Needs): ReadonlyArray<Route> => [core(withRateClass("new-app", create(deps))), core(verify(deps))]

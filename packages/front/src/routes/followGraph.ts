@@ -5,7 +5,7 @@ import type { Deps } from "../Deps.ts"
 import * as Answer from "../http/Answer.ts"
 import { invalid } from "../http/Errors.ts"
 import * as Input from "../http/Input.ts"
-import { documented, personal, type Request, type Route } from "../http/Route.ts"
+import { documented, extra, personal, type Request, type Route, withRateClass } from "../http/Route.ts"
 import * as FollowGraph from "../read/FollowGraph.ts"
 import * as AccountRendering from "../render/Account.ts"
 import { activeAccount } from "./shared.ts"
@@ -46,6 +46,9 @@ const path = (deps: Needs) => personal("GET", "/api/x/accounts/:id/path", "read:
     return Answer.json(entities(deps, chain.every((no) => rows.has(no)) ? chain.map((no) => rows.get(no)!) : []))
   }))
 
+/** One question can load a thousand lists of follows. */
+const asSearch = (route: Route): Route => extra(withRateClass("search", route))
+
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(common(deps), {
     summary: "The accounts that two people both follow",
@@ -57,4 +60,4 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     fields: { to: "The id of the person at the end" },
     answer: "A list of `Account` with both ends. Empty if there is no such chain, or none that you may see"
   })
-]
+].map(asSearch)

@@ -35,7 +35,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       Effect.succeed(Answer.json({
         links: [{ rel: "http://nodeinfo.diaspora.software/ns/schema/2.0", href: `${settings.publicUrl}/nodeinfo/2.0` }]
       }))),
-    withRateClass("file", route("GET", Account.avatarPath, open, () => picture(avatar))),
-    withRateClass("file", route("GET", Account.headerPath, open, () => picture(header)))
+    core(withRateClass("file", route("GET", Account.avatarPath, open, () => picture(avatar)))),
+    core(withRateClass("file", route("GET", Account.headerPath, open, () => picture(header))))
   ]
 }

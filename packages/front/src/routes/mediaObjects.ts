@@ -9,7 +9,7 @@ import type { Deps } from "../Deps.ts"
 import type { Answer } from "../http/Answer.ts"
 import { notFound, unavailable } from "../http/Errors.ts"
 import { path } from "../render/Media.ts"
-import { withRateClass, open, type Request, type Route, route } from "../http/Route.ts"
+import { core, open, type Request, type Route, route, withRateClass } from "../http/Route.ts"
 
 type Needs = Pick<Deps, "mediaAccess" | "objects" | "settings">
 
@@ -59,7 +59,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
     found.bytes.once("close", () => void streams--)
   }
   return [
-    withRateClass("file", route("GET", path, open, (request) =>
+    // Pictures are a part of the home timeline.
+    core(withRateClass("file", route("GET", path, open, (request) =>
       Effect.gen(function*() {
         const [folder, name] = request.params
         const key = `${folder}/${name}`
@@ -71,6 +72,6 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
         if (found === undefined) return yield* Effect.fail(notFound())
         count(found)
         return answerOf(name!, found)
-      })))
+      }))))
   ]
 }

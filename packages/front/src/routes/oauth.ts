@@ -176,6 +176,6 @@ const userinfo = (deps: Needs, method: "GET" | "POST") => personal(method, "/oau
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   core(withRateClass("log-in", create(deps))),
   revoke(deps),
-  userinfo(deps, "GET"),
-  userinfo(deps, "POST")
+  core(userinfo(deps, "GET")),
+  core(userinfo(deps, "POST"))
 ]

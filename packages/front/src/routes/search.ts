@@ -17,7 +17,7 @@ import * as SearchAccounts from "./searchAccounts.ts"
 import { statusesPage } from "./searchStatuses.ts"
 import { accountList, tagList, viewerOf } from "./shared.ts"
 
-type Needs = Pick<Deps, "featuredTags" | "accounts" | "blocksAndMutes" | "postSearch" | "reader" | "search" | "searchAndTrends" | "settings">
+type Needs = Pick<Deps, "featuredTags" | "accounts" | "blocksAndMutes" | "postSearch" | "reader" | "search" | "searchAndTrends" | "searches" | "settings">
 
 const kinds = ["accounts", "hashtags", "statuses"] as const
 

@@ -15,7 +15,7 @@ import type { FoundPosts, PostQuestion } from "../read/PostSearch.ts"
 import type { OffsetCursors } from "../read/OffsetCursors.ts"
 import { addressOf } from "./shared.ts"
 
-type Needs = Pick<Deps, "accounts" | "postSearch" | "settings">
+type Needs = Pick<Deps, "accounts" | "postSearch" | "searches" | "settings">
 
 export interface StatusesQuestion {
   readonly text: string
@@ -106,7 +106,7 @@ export const statusesPage = (
     const known = input.offset === 0 ? undefined : offsetCursors.get(keyOf(input.offset))
     const skipped = known === undefined ? input.offset : 0
     const bounds = known === undefined ? {} : question.upwards ? { above: known } : { below: known }
-    const found = yield* deps.postSearch.page(me, { ...question, ...bounds, limit: question.limit + skipped })
+    const found = yield* deps.searches(String(me.no), deps.postSearch.page(me, { ...question, ...bounds, limit: question.limit + skipped }), request.isGone)
     if (skipped > 0 && found.items.length <= skipped && !found.isWhole) return yield* Effect.fail(unavailable())
     const items = question.upwards
       ? found.items.slice(0, Math.max(0, found.items.length - skipped))

@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import type { Deps } from "../Deps.ts"
 import * as Answer from "../http/Answer.ts"
-import { core, documented, open, type Route, route } from "../http/Route.ts"
+import { core, documented, open, type Route, route, withRateClass } from "../http/Route.ts"
 import { meanings } from "../overload/Levels.ts"
 
 type Needs = Pick<Deps, "overload">
@@ -14,7 +14,8 @@ const status = (deps: Needs) => route("GET", "/api/x/status", open, () =>
   }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  documented(core(status(deps)), {
+  // It is as cheap as a health check, and is never refused either.
+  documented(core(withRateClass("probe", status(deps))), {
     summary: "Whether the server is overloaded, and what does not work because of it",
     answer: "`level`: `normal`, `saving`, `reduced` or `core`. `meaning`: the same as a sentence"
   })

@@ -154,6 +154,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   core(withRateClass("post", create(deps))),
   read(deps),
   readMany(deps),
-  edit(deps),
+  // An edit is delivered to all followers, like a post.
+  withRateClass("post", edit(deps)),
   withRateClass("delete", remove(deps))
 ]

@@ -10,10 +10,11 @@ import type { Account } from "../oauth/Identity.ts"
 import * as FollowGraph from "../read/FollowGraph.ts"
 import * as AccountRendering from "../render/Account.ts"
 
-type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "overload" | "relations" | "searchAndTrends" | "settings">
+type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "graph" | "overload" | "relations" | "searchAndTrends" | "settings">
 
 const pageDefault = 40
 const pageMost = 80
+const sparePeople = 40
 
 const decode = Input.decoder(Schema.Struct({ limit: Schema.optionalKey(Input.WholeNumber) }))
 
@@ -36,12 +37,13 @@ const strangersAmong = (deps: Needs, me: Account, rows: ReadonlyArray<AccountRow
   Effect.map(rows.length === 0 ? Effect.succeed([]) : deps.relations.between(me.id, rows.map(({ id }) => id)), (relations) =>
     new Set(relations.filter(({ following, requested }) => !following && !requested).map(({ id }) => id)))
 
-/** The same active people for everybody. A busy server computes nothing for a single person. */
-const popular = (deps: Needs, limit: number) =>
+/** The same active people for everybody, since a busy server ranks nothing for a single person. Returns spare ones, as the viewer may follow some. */
+const popular = (deps: Needs, me: Account, limit: number) =>
   Effect.gen(function*() {
     const ids = yield* deps.searchAndTrends.directory("active", true)
-    const rows = yield* deps.accounts.byIds(ids.slice(0, limit))
-    return rows.map(({ no }): Suggestion => ({ no, reason: "popular", followedBy: { count: 0, people: [] } }))
+    const rows = yield* deps.accounts.byIds(ids.slice(0, limit + sparePeople))
+    const [dismissed] = yield* deps.graph.lists("dismissed", [me.no])
+    return rows.filter(({ no }) => no !== me.no && dismissed?.numbers.includes(no) !== true).map(({ no }): Suggestion => ({ no, reason: "popular", followedBy: { count: 0, people: [] } }))
   })
 
 const forPerson = (deps: Needs, me: Account, limit: number) =>
@@ -49,7 +51,7 @@ const forPerson = (deps: Needs, me: Account, limit: number) =>
 
 const find = (deps: Needs, me: Account, limit: number) =>
   Effect.gen(function*() {
-    const suggested = yield* deps.overload.isSaving() ? popular(deps, limit) : forPerson(deps, me, limit)
+    const suggested = yield* deps.overload.isSaving() ? popular(deps, me, limit) : forPerson(deps, me, limit)
     const rows = yield* FollowGraph.load(deps, me, suggested.flatMap(({ followedBy, no }) => [no, ...followedBy.people]), true)
     const strangers = yield* strangersAmong(deps, me, suggested.flatMap(({ no }) => rows.get(no) ?? []))
     // The runner may learn a moment later that somebody hides their follows.
@@ -57,7 +59,7 @@ const find = (deps: Needs, me: Account, limit: number) =>
     return suggested.flatMap(({ followedBy, no, reason }): ReadonlyArray<Found> => {
       const row = rows.get(no)
       return row === undefined || !row.discoverable || !strangers.has(row.id) ? [] : [{ row, reason, followedBy: FollowGraph.withAccounts(followedBy, open) }]
-    })
+    }).slice(0, limit)
   })
 
 const entity = (deps: Needs, row: AccountRow) => AccountRendering.entity(row, deps.settings)

@@ -4,7 +4,7 @@
  */
 import { Effect } from "effect"
 import * as Answer from "../http/Answer.ts"
-import { extra, type Access, open, optional, person, type Route, route } from "../http/Route.ts"
+import { type Access, core, open, optional, person, type Route, route } from "../http/Route.ts"
 
 const lists: ReadonlyArray<readonly [pattern: string, access: Access]> = [
   ["/api/v1/custom_emojis", open],
@@ -27,7 +27,8 @@ const fixed: ReadonlyArray<readonly [pattern: string, access: Access, value: unk
   ["/api/v1/instance/translation_languages", open, {}]
 ]
 
+/** The lists are `core`. Apps ask for them when they start, and a refusal would cost as much as the answer. */
 export const routes: ReadonlyArray<Route> = [
-  ...lists.map(([pattern, access]) => extra(route("GET", pattern, access, () => Effect.succeed(Answer.json([]))))),
+  ...lists.map(([pattern, access]) => core(route("GET", pattern, access, () => Effect.succeed(Answer.json([]))))),
   ...fixed.map(([pattern, access, value]) => route("GET", pattern, access, () => Effect.succeed(Answer.json(value))))
 ]

@@ -1,7 +1,10 @@
 /** Serves the pages and files of the web app. */
 import { Effect } from "effect"
 import type { Deps } from "../Deps.ts"
+import * as FairQueue from "../FairQueue.ts"
 import type { Answer } from "../http/Answer.ts"
+import { networkOf } from "../http/ClientAddress.ts"
+import * as ClientQueues from "../http/ClientQueues.ts"
 import * as Compression from "../http/Compression.ts"
 import * as EdgeCaching from "../http/EdgeCaching.ts"
 import { ApiError, notFound } from "../http/Errors.ts"
@@ -9,7 +12,7 @@ import { wantsPage } from "../http/Html.ts"
 import { core, open, type Request, type Route, route, withRateClass } from "../http/Route.ts"
 import * as SecurityHeaders from "../http/SecurityHeaders.ts"
 import type { FrontSettings } from "../Settings.ts"
-import type { ReadPublic, WebApp, WebFile } from "../WebApp.ts"
+import type { PublicAnswer, ReadPublic, WebApp, WebFile, WebPage } from "../WebApp.ts"
 
 type Needs = Pick<Deps, "settings">
 
@@ -53,14 +56,46 @@ const policyOf = ({ mediaUrl, pictureUrls = [], publicUrl }: FrontSettings): Rea
 const missing = new ApiError({ status: 404, error: notFound("Not found").error, headers: ["vary", "Accept"] })
 
 /** Most segments of a page's path, as in `/@ada/123/edits`. */
-const patterns = ["/", "/:a", "/:a/:b", "/:a/:b/:c"]
+const patterns = ["/:a", "/:a/:b", "/:a/:b/:c"]
+
+/** The start of the app, and the end of a log-in. Browsers that have the app start it from its stored copy if another page is refused. */
+const corePaths = ["/", "/signed-in"]
+
+/** A page leaves out longer answers of the API, and the app loads them in the browser. The longest thread of ordinary posts is half as long. */
+const readLengthMax = 1024 * 1024
+const tooLarge: PublicAnswer = { status: 503, body: JSON.stringify({ error: "This is too large for a page" }), link: undefined }
+
+/** One thread renders all pages. It takes several at a time, since they also wait for the API. */
+const renderBounds: FairQueue.Bounds = { atOnce: 16, waitingMax: 512, waitingPerKey: 128 }
+
+/** Returns a function that renders a page when it is the client's turn. */
+const makeRender = (web: WebApp, settings: FrontSettings, reader: (request: Request) => ReadPublic) => {
+  const thread = FairQueue.make(renderBounds)
+  // Every page counts as a large answer, with twice the size of what it read. A profile then causes a pause of some 70 ms.
+  const clients = ClientQueues.make(({ bytesRead }: { readonly page: WebPage | undefined; readonly bytesRead: number }) => ClientQueues.largeBytes + 2 * bytesRead)
+  return (request: Request) => {
+    const network = networkOf(request.address())
+    const render = Effect.promise(async () => {
+      const read = reader(request)
+      let bytesRead = 0
+      const page = await web.page(request.path, request.rawQuery, settings, async (address) => {
+        const answer = await read(address)
+        bytesRead += answer.body.length
+        return answer.body.length <= readLengthMax ? answer : tooLarge
+      })
+      return { page, bytesRead }
+    })
+    return clients(network, thread(network, render, request.isGone))
+  }
+}
 
 /** `reader` makes the app's access to the public API, for one request. */
 export const routes = ({ settings }: Needs, web: WebApp, reader: (request: Request) => ReadPublic): ReadonlyArray<Route> => {
   const policy = policyOf(settings)
+  const render = makeRender(web, settings, reader)
   const pageAt = (request: Request) =>
     Effect.gen(function*() {
-      const page = yield* Effect.promise(() => web.page(request.path, request.rawQuery, settings, reader(request)))
+      const { page } = yield* render(request)
       // Clients of the API expect errors as JSON, also for unknown paths.
       if (page === undefined || (page.status === 404 && !wantsPage(request))) return yield* Effect.fail(missing)
       const { body, location, status, type } = page
@@ -72,6 +107,7 @@ export const routes = ({ settings }: Needs, web: WebApp, reader: (request: Reque
       const file = web.file(request.path, request.headers["accept-encoding"] ?? "")
       return file === undefined ? Effect.fail(missing) : Effect.succeed(fileAnswer(file, policy))
     })
-  const pages = patterns.map((pattern) => route("GET", pattern, open, pageAt))
+  const pageRoute = (pattern: string) => route("GET", pattern, open, pageAt)
+  const pages = [...corePaths.map(pageRoute).map(core), ...patterns.map(pageRoute)]
   return [...pages, ...web.files.map((path) => core(withRateClass("file", route("GET", path, open, fileAt))))]
 }

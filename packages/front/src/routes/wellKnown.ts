@@ -4,7 +4,7 @@ import type { Deps } from "../Deps.ts"
 import * as Answer from "../http/Answer.ts"
 import { badRequest, notFound } from "../http/Errors.ts"
 import * as Input from "../http/Input.ts"
-import { open, type Route, route } from "../http/Route.ts"
+import { core, open, type Route, route } from "../http/Route.ts"
 import * as Scopes from "../oauth/Scopes.ts"
 import * as Account from "../render/Account.ts"
 import * as Text from "../render/Text.ts"
@@ -78,5 +78,5 @@ const authorizationServer = ({ settings }: Needs): Route => {
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   webfinger(deps),
   ...hostMeta(deps.settings.publicUrl),
-  authorizationServer(deps)
+  core(authorizationServer(deps))
 ]

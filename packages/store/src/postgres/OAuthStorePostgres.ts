@@ -1,18 +1,13 @@
 /** Client apps and tokens in Postgres. */
-import type { AccountId } from "@rookery/domain/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { OAuthApp, OAuthStore } from "../OAuthStore.ts"
+import type { OAuthApp, OAuthStore, TokenInUse } from "../OAuthStore.ts"
 import * as KnownPlaces from "./knownPlaces.ts"
 import * as Logins from "./logins.ts"
 import * as Codes from "./oauthCodes.ts"
 import { operation, storable, texts } from "./statement.ts"
 
-interface TokenRow {
-  readonly tokenHash: string
-  readonly appId: bigint
-  readonly account: AccountId | null
-  readonly scopes: string
+interface TokenRow extends Omit<TokenInUse, "createdAt" | "usedAt"> {
   readonly createdAt: Date
   readonly usedAt: Date | null
 }
@@ -34,7 +29,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): OAuthStore["Service"]
   const tokens = (tokenHashes: ReadonlyArray<string>) =>
     Effect.map(
       sql<TokenRow>`
-        SELECT t.token_hash AS "tokenHash", t.app_id AS "appId", t.account, t.scopes, t.created_at AS "createdAt", t.used_at AS "usedAt"
+        SELECT t.token_hash AS "tokenHash", t.app_id AS "appId", t.account, t.scopes, t.created_at AS "createdAt", t.used_at AS "usedAt",
+          (SELECT json_build_object('no', no, 'shard', shard, 'username', username, 'isSuspended', disabled_at IS NOT NULL) FROM accounts WHERE id = t.account) AS owner
         FROM oauth_tokens t WHERE t.token_hash = ANY(${texts(tokenHashes)}) AND t.revoked_at IS NULL`,
       (rows) => rows.map((row) => ({ ...row, createdAt: row.createdAt.getTime(), usedAt: row.usedAt?.getTime() ?? null }))
     )

@@ -62,13 +62,19 @@ const networkFirst = async (name: string, event: FetchEvent, key: string): Promi
 /** The app's start page works for every path, since the app itself chooses what to show. */
 const startPage = "/"
 
+/** Starts the app from its stored copy if there is no network, or if an overloaded server refuses the page. */
+const pageOrStart = async (request: Request): Promise<Response> => {
+  const answer = await fetch(request).catch(() => undefined)
+  const isRefused = answer?.status === 503 && answer.headers.has("retry-after")
+  if (answer !== undefined && !isRefused) return answer
+  return await (await openCache(caches.pages)).match(startPage) ?? answer ?? Response.error()
+}
+
 const answerTo = (event: FetchEvent): Promise<Response> | undefined => {
   const { request } = event
   const url = new URL(request.url)
   if (request.method !== "GET") return undefined
-  if (request.mode === "navigate") {
-    return url.pathname === startPage ? networkFirst(caches.pages, event, startPage) : fetch(request).catch(async () => await (await openCache(caches.pages)).match(startPage) ?? Response.error())
-  }
+  if (request.mode === "navigate") return url.pathname === startPage ? networkFirst(caches.pages, event, startPage) : pageOrStart(request)
   if (url.origin === location.origin && url.pathname.startsWith("/assets/")) return storedFirst(caches.files, event)
   if (url.origin === location.origin && url.pathname.startsWith("/api/")) return keyOf(request).then((key) => networkFirst(caches.answers, event, key))
   return request.destination === "image" && url.pathname.startsWith("/media/") ? storedFirst(caches.pictures, event) : undefined
@@ -76,7 +82,7 @@ const answerTo = (event: FetchEvent): Promise<Response> | undefined => {
 
 worker.addEventListener("install", (event) => {
   // The first visit loaded everything before this worker existed.
-  event.waitUntil(fetch(startPage).then((answer) => store(caches.pages, startPage, answer)).then(() => worker.skipWaiting()))
+  event.waitUntil(fetch(startPage).then((answer) => answer.ok ? store(caches.pages, startPage, answer) : undefined).then(() => worker.skipWaiting()))
 })
 
 worker.addEventListener("activate", (event) => event.waitUntil(worker.clients.claim()))

@@ -47,7 +47,8 @@ export const feedOf = async (path: string, server: ServerFacts, api: Api) => {
     const channel = acct === undefined ? await ofTag(tag!, server, api) : await ofAccount(acct, server, api)
     return { status: 200, type: "application/rss+xml; charset=utf-8", body: rss(channel, server.publicUrl + path) }
   } catch (error) {
-    if (error instanceof MastoHttpError) return undefined
-    throw error
+    if (!(error instanceof MastoHttpError)) throw error
+    // After a 404, feed readers would drop the feed.
+    return error.statusCode < 500 ? undefined : { status: error.statusCode, type: "text/plain; charset=utf-8", body: error.message }
   }
 }

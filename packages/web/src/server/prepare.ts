@@ -141,7 +141,7 @@ const pages: Readonly<Record<string, (context: Context) => Prepared | Promise<Pr
 
 const missing = (server: ServerFacts, status = 404): Prepared => ({
   status,
-  head: { title: `Not found · ${server.title}`, description: "", canonical: "", isHidden: true }
+  head: { title: status < 500 ? `Not found · ${server.title}` : server.title, description: "", canonical: "", isHidden: true }
 })
 
 /** Reads everything that the page needs into `queries`. If the API fails, the page's status is that of the API. */

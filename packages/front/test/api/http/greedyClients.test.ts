@@ -3,8 +3,10 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { once } from "node:events"
 import { connect } from "node:net"
+import { WebSocket } from "ws"
 import * as Answer from "../../../src/http/Answer.ts"
-import { open as anyone, route, withFiles, withRateClass } from "../../../src/http/Route.ts"
+import { readsAtOnce } from "../../../src/http/ClientQueues.ts"
+import { core, open as anyone, route, withFiles, withRateClass } from "../../../src/http/Route.ts"
 import { eventually, withFront } from "../../fixtures/frontFixture.ts"
 import { get, open, post, type RawClient, read, serve, statuses } from "../../fixtures/rawClient.ts"
 import * as Streams from "../../fixtures/streams.ts"
@@ -227,6 +229,22 @@ describe("one address", () => {
       assert.isBelow(performance.now() - started, 5_000)
     }))
 
+  it.live("runs few reads at a time, which delays neither its more important reads nor others", () =>
+    Effect.scoped(Effect.gen(function*() {
+      let started = 0
+      const held = route("GET", "/held", anyone, () => (started++, Effect.never))
+      const { base, port, server } = yield* serve([held, small, core({ ...small, pattern: "/core" })], { drainMillis: 0 })
+      let arrived = 0
+      server.on("request", () => void arrived++)
+      for (const _ of many(10)) (yield* open(port)).socket.write(get("/held"))
+      yield* eventually(Effect.sync(() => arrived), (count) => count === 10)
+      const other = yield* open(port, "127.0.0.2")
+      read(other)
+      other.socket.write(get("/small"))
+      yield* eventually(Effect.sync(() => statuses(other)), ([status]) => status === "200")
+      assert.deepStrictEqual([yield* statusOf(base, "/core"), started], [200, readsAtOnce])
+    })))
+
   it.live("has a limit of requests that are being answered", () =>
     Effect.scoped(Effect.gen(function*() {
       const held = route("GET", "/held", anyone, () => Effect.never)
@@ -263,6 +281,26 @@ describe("one account", () => {
         yield* Streams.ended(first)
         yield* eventually(Effect.exit(Streams.socket(client.base, path, { token: ann.token })), (exit) => exit._tag === "Success")
       })), { limits: { streamsPerAccountMax: 2 } }))
+
+  it.live("is disconnected when it floods a stream with any kind of frame, also if it ignores the request to close", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const { token } = yield* client.signUp("ann")
+        const floods: ReadonlyArray<readonly [count: number, send: (socket: WebSocket, n: number) => void]> = [
+          [1_100, (socket) => socket.pong()],
+          [1_100, (socket) => socket.send(Buffer.alloc(1))],
+          [110, (socket, n) => socket.send(JSON.stringify({ type: "subscribe", stream: "list", list: n + 1 }))]
+        ]
+        for (const [count, send] of floods) {
+          const socket = new WebSocket(`${client.base.replace("http", "ws")}/api/v1/streaming?access_token=${token}`).on("error", () => {})
+          yield* Effect.promise(() => once(socket, "open"))
+          // It reads nothing, so it only learns of the end when a write fails.
+          socket.pause()
+          for (const n of many(count)) send(socket, n)
+          yield* eventually(Effect.sync(() => (socket.ping(), socket.readyState)), (state) => state !== WebSocket.OPEN, 5_000)
+          socket.terminate()
+        }
+      })))
 
   it.live("is disconnected when it sends too many messages on a stream", () =>
     withFront((client) =>

@@ -145,8 +145,8 @@ describe("the front over HTTP", () => {
     })))
 })
 
+const heldRequest = (client: number) => ({ url: "/held", method: "GET", headers: {}, complete: true, socket: { remoteAddress: `192.0.2.${client}` } }) as IncomingMessage
 /** The response of a client that has disconnected. The front writes nothing to it. */
-const heldRequest = { url: "/held", method: "GET", headers: {}, complete: true, socket: {} } as IncomingMessage
 const closedResponse = { destroyed: true, end: () => {} } as unknown as ServerResponse
 
 describe("a front with more than four active requests", () => {
@@ -158,7 +158,7 @@ describe("a front with more than four active requests", () => {
     const state = { started: 0 }
     const held = route("GET", "/held", open, () => Effect.andThen(Effect.sync(() => void state.started++), Effect.never))
     const handle = RequestHandler.make({ ...bareHandle, router: Router.make([held]), limits: { ...defaultLimits, requestMillisMax: 5 } }, Context.empty())
-    for (let i = 0; i < 8; i++) handle.onRequest(heldRequest, closedResponse)
+    for (let i = 0; i < 8; i++) handle.onRequest(heldRequest(i), closedResponse)
     return { handle, state }
   }
 

@@ -1,9 +1,13 @@
 /** Tests what clients notice of an overloaded front. The overload is artificial: the event loop does other work. */
 import { assert, describe, it } from "@effect/vitest"
-import { Effect } from "effect"
+import * as Logs from "@rookery/observe/Logs"
+import { Effect, Queue, Stream } from "effect"
 import { connect } from "node:net"
-import { eventually, type Reply, withFront } from "../../fixtures/frontFixture.ts"
+import type { Level } from "../../../src/overload/Levels.ts"
+import { counterOf } from "../../fixtures/counterOf.ts"
+import { type Client, eventually, type Reply, withFront } from "../../fixtures/frontFixture.ts"
 import { serve } from "../../fixtures/rawClient.ts"
+import { withLog } from "../../fixtures/withLog.ts"
 
 const busyMillis = 200
 /** So long that the front is not overloaded because other tests use the machine. */
@@ -45,6 +49,50 @@ describe("an overloaded front", () => {
         assert.strictEqual(answer.headers.get("x-rookery-degraded"), yield* level)
         yield* eventually(level, (now) => now === "normal")
       }), { limits: { requestWaitMillisMax } }))
+})
+
+/** Runs `use` with a front, and a function that sets its level as an operator does. */
+const withLevels = <A, E>(use: (client: Client, set: (level: Level) => Effect.Effect<unknown>) => Effect.Effect<A, E>) =>
+  Effect.flatMap(Queue.unbounded<Level>(), (levels) =>
+    withFront((client) =>
+      use(client, (level) => Effect.andThen(Queue.offer(levels, level), eventually(client.ok("GET", "/api/x/status"), (status) => status.level === level))), {
+      levelsByHand: Stream.fromQueue(levels)
+    }))
+
+describe("a level that an operator sets", () => {
+  it.live("refuses one class after the other, and shows in metrics and in the log", () =>
+    withLog((logged) =>
+      withLevels((client, set) =>
+        Effect.gen(function*() {
+          const { token } = yield* client.signUp("ann")
+          const paths = ["/ready", "/avatars/missing.svg", "/api/v1/timelines/home", "/api/v1/notifications", "/api/v1/trends/tags"]
+          const refusals = () => counterOf("rookery_overload_refused_total{priority=\"extra\"}")
+          const before = refusals()
+          const seen: Array<unknown> = []
+          for (const level of ["saving", "reduced", "core", "normal"] as const) {
+            yield* set(level)
+            const replies = yield* Effect.forEach(paths, (path) => client.call("GET", path, { token }))
+            seen.push([counterOf("rookery_overload_level"), replies.filter(isRefused).length, replies.findIndex(isRefused)])
+            const lines = Effect.sync(() => logged(Logs.names.savingWork, Logs.names.overloaded, Logs.names.overloadFalls))
+            yield* eventually(lines, (all) => all.at(-1)?.annotations["level"] === level)
+          }
+          assert.deepStrictEqual([seen, refusals() - before], [[[1, 0, -1], [2, 1, 4], [3, 2, 3], [0, 0, -1]], 2])
+        }))))
+
+  it.live("suggests active people, but not the viewer, their followees, or people whom they dismissed", () =>
+    withLevels((client, set) =>
+      Effect.gen(function*() {
+        const [dan, cat, bob, ann] = [yield* client.signUp("dan"), yield* client.signUp("cat"), yield* client.signUp("bob"), yield* client.signUp("ann")]
+        for (const person of [dan, cat, bob, ann]) {
+          yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: person.token, json: { discoverable: true } })
+          yield* client.post(person, "hello")
+        }
+        yield* client.ok("POST", `/api/v1/accounts/${bob.id}/follow`, { token: ann.token })
+        yield* client.ok("DELETE", `/api/v1/suggestions/${cat.id}`, { token: ann.token })
+        yield* set("saving")
+        const { body, headers } = yield* client.call("GET", "/api/v1/suggestions?limit=1", { token: ann.token })
+        assert.deepStrictEqual([body.map(({ id }: { id: string }) => id), headers.get("x-rookery-degraded")], [[dan.id], "saving"])
+      })))
 })
 
 describe("new connections", () => {

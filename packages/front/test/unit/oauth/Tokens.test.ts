@@ -1,47 +1,42 @@
 /** Tests how tokens are loaded and cached, for many requests at once and when a token is dropped. */
 import { assert, describe, it } from "@effect/vitest"
-import { AccountId } from "@rookery/domain/Ids"
-import type { AccountStore } from "@rookery/store/AccountStore"
-import type { OAuthStore, OAuthToken } from "@rookery/store/OAuthStore"
+import { AccountId, LocalNo } from "@rookery/domain/Ids"
+import type { TokenInUse } from "@rookery/store/OAuthStore"
 import { Deferred, Effect, Fiber } from "effect"
 import * as Tokens from "../../../src/oauth/Tokens.ts"
 import { outageOf } from "../../fixtures/outage.ts"
 
-type StoredToken = OAuthToken & { readonly usedAt: number | null }
-
-const token = (tokenHash: string, account: bigint | null, usedAt: number | null = Date.now()): StoredToken => ({
+/** Accounts from 100 on are gone. */
+const token = (tokenHash: string, account: bigint | null, usedAt: number | null = Date.now()): TokenInUse => ({
   tokenHash,
   usedAt,
   appId: 1n,
   account: account === null ? null : AccountId.make(account),
+  owner: account === null || account >= 100n ? null : { no: LocalNo.make(Number(account)), shard: 1, username: "ann", isSuspended: false },
   scopes: "read",
   createdAt: 0
 })
 
-const makeStores = (known: ReadonlyArray<StoredToken>, before: Effect.Effect<void> = Effect.void) => {
+const makeStore = (known: ReadonlyArray<TokenInUse>, before: Effect.Effect<void> = Effect.void) => {
   const batchSizes: Array<number> = []
   const marked: Array<string> = []
-  const oauth = {
+  const store = {
     markUsed: (hashes: ReadonlyArray<string>) => Effect.sync(() => void marked.push(...hashes)),
     tokens: (hashes: ReadonlyArray<string>) =>
       Effect.andThen(before, Effect.sync(() => {
         batchSizes.push(hashes.length)
         return known.filter(({ tokenHash }) => hashes.includes(tokenHash))
       }))
-  } as unknown as OAuthStore["Service"]
-  const accounts = {
-    byIds: (ids: ReadonlyArray<AccountId>) =>
-      Effect.succeed(ids.filter((id) => id < 100n).map((id) => ({ id, no: Number(id), shard: 1, disabledAt: null })))
-  } as unknown as AccountStore["Service"]
-  return { batchSizes, marked, stores: { oauth, accounts } }
+  }
+  return { batchSizes, marked, store }
 }
 
 describe("tokens", () => {
   it.live("of people are marked as used when the last mark is more than a day old", () =>
     Effect.gen(function*() {
       const now = Date.now()
-      const { marked, stores } = makeStores([token("new", 1n, null), token("old", 2n, now - 90_000_000), token("today", 3n, now - 80_000_000), token("program", null, null)])
-      const tokens = yield* Tokens.make(stores, 100, 60_000)
+      const { marked, store } = makeStore([token("new", 1n, null), token("old", 2n, now - 90_000_000), token("today", 3n, now - 80_000_000), token("program", null, null)])
+      const tokens = yield* Tokens.make(store, 100, 60_000)
       yield* Effect.forEach(["new", "old", "today", "program"], tokens.resolveHash)
       assert.deepStrictEqual(marked, ["new", "old"])
     }))
@@ -49,8 +44,8 @@ describe("tokens", () => {
   it.live("of many requests are loaded together, and each gets its own account or none", () =>
     Effect.gen(function*() {
       const known = [...Array.from({ length: 50 }, (_, i) => token(`t${i}`, BigInt(i + 1))), token("program", null), token("gone", 200n)]
-      const { batchSizes, stores } = makeStores(known)
-      const tokens = yield* Tokens.make(stores, 100, 60_000)
+      const { batchSizes, store } = makeStore(known)
+      const tokens = yield* Tokens.make(store, 100, 60_000)
       const hashes = [...known.map(({ tokenHash }) => tokenHash), "unknown"]
       const found = yield* Effect.forEach(hashes, tokens.resolveHash, { concurrency: "unbounded" })
       assert.deepStrictEqual(found.map((identity) => identity?.account?.id), [...known.slice(0, 50).map(({ account }) => account!), undefined, undefined, undefined])
@@ -63,8 +58,8 @@ describe("tokens", () => {
   it.live("of a changed account are loaded again, even if a load had already started; other tokens are not", () =>
     Effect.gen(function*() {
       const latch = yield* Deferred.make<void>()
-      const { batchSizes, stores } = makeStores([token("a", 1n), token("b", 2n)], Deferred.await(latch))
-      const tokens = yield* Tokens.make(stores, 100, 60_000)
+      const { batchSizes, store } = makeStore([token("a", 1n), token("b", 2n)], Deferred.await(latch))
+      const tokens = yield* Tokens.make(store, 100, 60_000)
       const reading = yield* Effect.forkChild(Effect.all([tokens.resolveHash("a"), tokens.resolveHash("b")], { concurrency: 2 }), { startImmediately: true })
       tokens.dropAccount(1n)
       yield* Deferred.succeed(latch, undefined)
@@ -78,8 +73,8 @@ describe("tokens", () => {
 
   it.live("are all loaded again after more changes than the cache remembers", () =>
     Effect.gen(function*() {
-      const { batchSizes, stores } = makeStores([token("a", 1n)])
-      const tokens = yield* Tokens.make(stores, 100, 60_000)
+      const { batchSizes, store } = makeStore([token("a", 1n)])
+      const tokens = yield* Tokens.make(store, 100, 60_000)
       yield* tokens.resolveHash("a")
       tokens.dropAccount(1n)
       for (let other = 1_000n; other < 12_000n; other++) tokens.dropAccount(other)
@@ -89,8 +84,8 @@ describe("tokens", () => {
 
   it.live("outlive their cache entry while Postgres is away, unless their account has changed since", () =>
     Effect.gen(function*() {
-      const { batchSizes, stores } = makeStores([token("a", 1n), token("b", 2n), token("c", 3n)])
-      const tokens = yield* Tokens.make(stores, 100, 1)
+      const { batchSizes, store } = makeStore([token("a", 1n), token("b", 2n), token("c", 3n)])
+      const tokens = yield* Tokens.make(store, 100, 1)
       const isLoaded = (hash: string) => Effect.map(tokens.resolveHash(hash), () => batchSizes.splice(0).length > 0)
       yield* Effect.forEach(["a", "b", "c"], isLoaded)
       tokens.dropAccount(3n)
@@ -107,8 +102,8 @@ describe("tokens", () => {
   it.live("that are dropped while they load are not cached", () =>
     Effect.gen(function*() {
       const latch = yield* Deferred.make<void>()
-      const { batchSizes, stores } = makeStores([token("t", 1n)], Deferred.await(latch))
-      const tokens = yield* Tokens.make(stores, 100, 60_000)
+      const { batchSizes, store } = makeStore([token("t", 1n)], Deferred.await(latch))
+      const tokens = yield* Tokens.make(store, 100, 60_000)
       const reading = yield* Effect.forkChild(tokens.resolveHash("t"), { startImmediately: true })
       tokens.dropToken("t")
       yield* Deferred.succeed(latch, undefined)

@@ -5,15 +5,20 @@ import * as Overload from "../../../src/overload/Overload.ts"
 
 const make = () => {
   const levels: Array<Level> = []
-  const state = Overload.makeState(20, (_, to) => void levels.push(to))
+  const state = Overload.makeState(20, (to) => void levels.push(to))
   /** Requests of all people for each measurement, 20 ms apart. Starts after `from` milliseconds. */
   const live = (from: number, millis: number, waitMillis: number, requests = 50) => {
     for (let now = from; now < from + millis; now += 20) {
-      for (let i = 0; i < requests; i++) if (state.mustDecide()) state.admits(i % 2 === 0 ? "core" : "extra", `Bearer ${now} ${i}`)
+      for (let i = 0; i < requests; i++) if (state.mustDecide(0)) state.admits(i % 2 === 0 ? "core" : "extra", `Bearer ${now} ${i}`)
       state.observe(waitMillis, waitMillis === 0 ? 0.1 : 1, now)
     }
   }
-  return { levels, live, state }
+  /** Returns the classes that are admitted beside so many running requests. */
+  const admitted = (underWay: number) => {
+    state.mustDecide(underWay)
+    return (["core", "normal", "extra"] as const).filter((priority) => state.admits(priority, "Bearer a"))
+  }
+  return { admitted, levels, live, state }
 }
 
 describe("the level of overload", () => {
@@ -25,13 +30,38 @@ describe("the level of overload", () => {
   })
 
   it("refuses at once by class while the front is late and requests pile up, but not when they only wait for another server", () => {
-    const { live, state } = make()
-    const admitted = (underWay: number) => (["core", "normal", "extra"] as const).filter((priority) => state.admits(priority, "Bearer a", underWay))
+    const { admitted, live } = make()
     const step = (backlog.to - backlog.from) / 3
     live(0, 40, 50)
     assert.deepStrictEqual([0, 1, 2].map((steps) => admitted(backlog.from + steps * step)), [["core", "normal", "extra"], ["core", "normal"], ["core"]])
     live(40, 500, 0)
     assert.lengthOf(admitted(backlog.to), 3)
+  })
+
+  it("does not count requests as a backlog that already waited for another server while the front rested", () => {
+    const { admitted, state } = make()
+    const waiting = 2 * backlog.to
+    state.mustDecide(waiting)
+    state.observe(0, 0.3, 0)
+    state.observe(50, 1, 70)
+    assert.deepStrictEqual([admitted(waiting), admitted(waiting + backlog.to)].map(({ length }) => length), [3, 0])
+  })
+
+  it("shows refusals because of a backlog", () => {
+    const { admitted, live, state } = make()
+    live(0, 40, 50)
+    admitted(backlog.to)
+    state.observe(0, 1, 60)
+    assert.strictEqual(state.level(), "core")
+  })
+
+  it("is logged at once, except that a front may save work for some seconds by itself", () => {
+    const logged = (...steps: ReadonlyArray<readonly [Level, now: number, isByHand?: boolean]>) => {
+      const lineFor = Overload.makeLog()
+      return steps.map(([level, now, isByHand = false]) => lineFor(level, isByHand, now) !== undefined)
+    }
+    assert.deepStrictEqual(logged(["saving", 0], ["normal", 3_000], ["saving", 12_000], ["saving", 14_000], ["saving", 15_000], ["normal", 16_000]), [false, false, false, true, false, true])
+    assert.deepStrictEqual(logged(["saving", 0, true], ["core", 20], ["saving", 40]), [true, true, true])
   })
 
   it("rises if long and short waits take turns, and the front never rests", () => {

@@ -39,6 +39,12 @@ describe("an expensive result", () => {
       assert.deepStrictEqual([yield* Fiber.join(loading), yield* yield* front(hour, Effect.succeed(3))], [2, 2])
     }).pipe(inRedis()))
 
+  it.live("is the last good copy if it cannot be loaded", () =>
+    Effect.gen(function*() {
+      yield* yield* front(0, Effect.succeed(1))
+      assert.strictEqual(yield* yield* front(0, Effect.fail(new StoreError({ operation: "test", cause: "too slow" }))), 1)
+    }).pipe(inRedis()))
+
   it.live("can be loaded by another front at once after a failure", () =>
     Effect.gen(function*() {
       yield* Effect.flip(yield* front(hour, Effect.fail(new StoreError({ operation: "test", cause: "broken" }))))

@@ -1,25 +1,31 @@
 import { assert, it } from "@effect/vitest"
 import type { RouteClass } from "@rookery/domain/RequestLimits"
-import { routed } from "../../fixtures/contractPaths.ts"
+import { routedWithPages as routed } from "../../fixtures/contractPaths.ts"
 
 /** All routes by rate limit class. Add new routes here. Consider what a flood of such requests would cost. */
 const classes: Record<RouteClass, Array<string>> = {
   probe: [
+    "GET /api/x/status",
     "GET /health",
     "GET /ready"
   ],
   file: [
+    "GET /archive/:key",
+    "GET /assets/:name",
     "GET /avatars/missing.svg",
     "GET /headers/missing.svg",
     "GET /media/:folder/:name"
   ],
   "sign-up": [
-    "POST /api/v1/accounts"
+    "POST /api/v1/accounts",
+    "POST /sign-up"
   ],
   "log-in": [
     "POST /api/x/account/delete",
     "POST /api/x/account/password",
     "POST /forgot-password",
+    "POST /log-in",
+    "POST /log-in/token",
     "POST /oauth/authorize",
     "POST /oauth/token",
     "POST /reset-password"
@@ -29,7 +35,8 @@ const classes: Record<RouteClass, Array<string>> = {
   ],
   post: [
     "POST /api/v1/statuses",
-    "POST /api/v1/statuses/:id/reblog"
+    "POST /api/v1/statuses/:id/reblog",
+    "PUT /api/v1/statuses/:id"
   ],
   delete: [
     "DELETE /api/v1/statuses/:id",
@@ -50,7 +57,9 @@ const classes: Record<RouteClass, Array<string>> = {
   ],
   search: [
     "GET /api/v1/accounts/search",
-    "GET /api/v2/search"
+    "GET /api/v2/search",
+    "GET /api/x/accounts/:id/common",
+    "GET /api/x/accounts/:id/path"
   ],
   stream: [
     "GET /api/x/stream"
@@ -120,13 +129,13 @@ const classes: Record<RouteClass, Array<string>> = {
     "POST /api/x/admin/accounts/:id/unsuspend",
     "POST /api/x/admin/reports/:id/reopen",
     "POST /api/x/admin/reports/:id/resolve",
+    "POST /log-out",
     "POST /oauth/revoke",
     "POST /oauth/userinfo",
     "PUT /api/v1/filters/:id",
     "PUT /api/v1/lists/:id",
     "PUT /api/v1/media/:id",
     "PUT /api/v1/scheduled_statuses/:id",
-    "PUT /api/v1/statuses/:id",
     "PUT /api/v2/filters/:id",
     "PUT /api/v2/filters/keywords/:id",
     "PUT /api/v2/notifications/policy",
@@ -139,6 +148,9 @@ const classes: Record<RouteClass, Array<string>> = {
     "GET /.well-known/nodeinfo",
     "GET /.well-known/oauth-authorization-server",
     "GET /.well-known/webfinger",
+    "GET /:a",
+    "GET /:a/:b",
+    "GET /:a/:b/:c",
     "GET /api/v1/accounts",
     "GET /api/v1/accounts/:id",
     "GET /api/v1/accounts/:id/endorsements",
@@ -230,8 +242,6 @@ const classes: Record<RouteClass, Array<string>> = {
     "GET /api/x",
     "GET /api/x/account",
     "GET /api/x/account/logins",
-    "GET /api/x/accounts/:id/common",
-    "GET /api/x/accounts/:id/path",
     "GET /api/x/admin/accounts",
     "GET /api/x/admin/accounts/:id",
     "GET /api/x/admin/figures",
@@ -242,15 +252,17 @@ const classes: Record<RouteClass, Array<string>> = {
     "GET /api/x/posts",
     "GET /api/x/posts/:id/views",
     "GET /api/x/presence",
-    "GET /api/x/status",
     "GET /api/x/suggestions",
     "GET /api/x/timelines/home/explain",
     "GET /api/x/trends/community",
     "GET /forgot-password",
+    "GET /log-in",
     "GET /nodeinfo/2.0",
     "GET /oauth/authorize",
     "GET /oauth/userinfo",
-    "GET /reset-password"
+    "GET /reset-password",
+    "GET /sign-up",
+    "GET /signed-in"
   ]
 }
 
@@ -260,4 +272,74 @@ it("every route has the expected rate limit class", () => {
     routed.filter(({ rateClass }) => rateClass === name).map(({ method, pattern }) => `${method} ${pattern}`).toSorted()
   ]))
   assert.deepStrictEqual(found, classes)
+})
+
+/** Routes that an overloaded front refuses last, and first. All others are `normal`. */
+const priorities = {
+  core: [
+    "DELETE /api/x/admin/posts/:id",
+    "GET /",
+    "GET /.well-known/oauth-authorization-server",
+    "GET /api/v1/accounts/:id/identity_proofs",
+    "GET /api/v1/accounts/verify_credentials",
+    "GET /api/v1/announcements",
+    "GET /api/v1/apps/verify_credentials",
+    "GET /api/v1/custom_emojis",
+    "GET /api/v1/domain_blocks",
+    "GET /api/v1/instance",
+    "GET /api/v1/instance/domain_blocks",
+    "GET /api/v1/instance/peers",
+    "GET /api/v1/instance/rules",
+    "GET /api/v1/timelines/home",
+    "GET /api/v1/timelines/link",
+    "GET /api/v1/trends/links",
+    "GET /api/v2/instance",
+    "GET /api/x/admin/accounts",
+    "GET /api/x/admin/accounts/:id",
+    "GET /api/x/admin/figures",
+    "GET /api/x/admin/log",
+    "GET /api/x/admin/reports",
+    "GET /api/x/admin/reports/:id",
+    "GET /api/x/status",
+    "GET /api/x/stream",
+    "GET /assets/:name",
+    "GET /avatars/missing.svg",
+    "GET /headers/missing.svg",
+    "GET /log-in",
+    "GET /media/:folder/:name",
+    "GET /oauth/authorize",
+    "GET /oauth/userinfo",
+    "GET /signed-in",
+    "POST /api/v1/apps",
+    "POST /api/v1/statuses",
+    "POST /api/x/admin/accounts/:id/suspend",
+    "POST /api/x/admin/accounts/:id/unsuspend",
+    "POST /api/x/admin/reports/:id/reopen",
+    "POST /api/x/admin/reports/:id/resolve",
+    "POST /log-in",
+    "POST /log-in/token",
+    "POST /oauth/authorize",
+    "POST /oauth/token",
+    "POST /oauth/userinfo"
+  ],
+  extra: [
+    "GET /api/v1/accounts/search",
+    "GET /api/v1/directory",
+    "GET /api/v1/suggestions",
+    "GET /api/v1/trends",
+    "GET /api/v1/trends/statuses",
+    "GET /api/v1/trends/tags",
+    "GET /api/v2/search",
+    "GET /api/v2/suggestions",
+    "GET /api/x/accounts/:id/common",
+    "GET /api/x/accounts/:id/path",
+    "GET /api/x/presence",
+    "GET /api/x/suggestions",
+    "GET /api/x/trends/community"
+  ]
+}
+
+it("every route has the expected priority", () => {
+  const found = (wanted: string) => routed.filter(({ priority }) => priority === wanted).map(({ method, pattern }) => `${method} ${pattern}`).toSorted()
+  assert.deepStrictEqual({ core: found("core"), extra: found("extra") }, priorities)
 })
