@@ -1,5 +1,24 @@
 /** Formats dates and times for people. */
 
+/** Keeps one formatter for each language. Making one is slow and takes much memory outside the heap, and every post needs several. */
+const perLanguage = <Format>(make: (language: string) => Format) => {
+  const made = new Map<string, Format>()
+  return (language: string): Format => {
+    if (!made.has(language)) made.set(language, make(language))
+    return made.get(language)!
+  }
+}
+
+const formats = {
+  shortAgo: perLanguage((language) => new Intl.RelativeTimeFormat(language, { numeric: "auto", style: "short" })),
+  ago: perLanguage((language) => new Intl.RelativeTimeFormat(language, { numeric: "auto" })),
+  day: perLanguage((language) => new Intl.DateTimeFormat(language, { day: "numeric", month: "short" })),
+  dayOfYear: perLanguage((language) => new Intl.DateTimeFormat(language, { day: "numeric", month: "short", year: "numeric" })),
+  full: perLanguage((language) => new Intl.DateTimeFormat(language, { dateStyle: "long", timeStyle: "short" })),
+  date: perLanguage((language) => new Intl.DateTimeFormat(language, { dateStyle: "long" })),
+  compact: perLanguage((language) => new Intl.NumberFormat(language, { notation: "compact" }))
+}
+
 const units: ReadonlyArray<readonly [unit: Intl.RelativeTimeFormatUnit, seconds: number]> = [
   ["day", 86_400],
   ["hour", 3_600],
@@ -13,24 +32,24 @@ const day = 86_400_000
 export const relative = (time: number, now: number, language: string): string => {
   const seconds = Math.round((time - now) / 1_000)
   const [unit, size] = units.find(([, size]) => Math.abs(seconds) >= size) ?? units.at(-1)!
-  return new Intl.RelativeTimeFormat(language, { numeric: "auto", style: "short" }).format(Math.trunc(seconds / size), unit)
+  return formats.shortAgo(language).format(Math.trunc(seconds / size), unit)
 }
 
 /** The day of a time, in UTC: `today`, `yesterday`, or a date after a week. */
 export const dayOf = (time: number, now: number, language: string): string => {
   const days = Math.floor(now / day) - Math.floor(time / day)
-  return days < 7 ? new Intl.RelativeTimeFormat(language, { numeric: "auto" }).format(-days, "day") : date(time, language)
+  return days < 7 ? formats.ago(language).format(-days, "day") : date(time, language)
 }
 
 /** A short time for lists: relative within a week, then the date. */
 export const short = (time: number, now: number, language: string): string => {
   if (now - time < 7 * day) return relative(time, now, language)
   const isThisYear = new Date(time).getFullYear() === new Date(now).getFullYear()
-  return new Intl.DateTimeFormat(language, { day: "numeric", month: "short", ...(isThisYear ? {} : { year: "numeric" }) }).format(time)
+  return (isThisYear ? formats.day : formats.dayOfYear)(language).format(time)
 }
 
-export const full = (time: number, language: string): string => new Intl.DateTimeFormat(language, { dateStyle: "long", timeStyle: "short" }).format(time)
+export const full = (time: number, language: string): string => formats.full(language).format(time)
 
-export const date = (time: number, language: string): string => new Intl.DateTimeFormat(language, { dateStyle: "long" }).format(time)
+export const date = (time: number, language: string): string => formats.date(language).format(time)
 
-export const compactNumber = (count: number, language: string): string => new Intl.NumberFormat(language, { notation: "compact" }).format(count)
+export const compactNumber = (count: number, language: string): string => formats.compact(language).format(count)
