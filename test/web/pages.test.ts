@@ -144,6 +144,7 @@ describe("after `rookery degrade`", () => {
     await until(page, "navigator.serviceWorker.controller !== null")
     await page.goto("/write")
     await page.getByRole("button", { name: "Post", exact: true }).first().waitFor()
+    assert.strictEqual((await page.goto("/forgot-password"))?.status(), 503)
     await close()
     await degrade("auto", "normal")
   })

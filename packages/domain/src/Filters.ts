@@ -179,7 +179,7 @@ export const matchesOf = ({ byPost, finder, owners }: FilterMatcher, postId: str
     filter.expiresAt !== null && filter.expiresAt <= now ? [] : [{ filter, keywords: own, isNamed: named.includes(filter) }])
 }
 
-/** Filters that a post names in any case, and the characters of all keywords that it names. */
+/** A post always reports its first `filters` matches. All its reported keywords together have at most `keywordCharacters`. */
 const reportedMax = { filters: 4, keywordCharacters: keywordMax }
 
 /**

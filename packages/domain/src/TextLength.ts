@@ -7,10 +7,11 @@ const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" })
 export const charactersPerUrl = 23
 
 /**
- * Maximum size of a text in answers, in bytes, for its limit of characters. Characters alone bound nothing: one can have any number of combining
- * marks, and a URL any length. A post may consist of the longest emoji. Other texts get less, since every post repeats its author's profile.
+ * Limits in bytes of HTML, derived from the limits in characters. One character can have any number of combining marks, and a URL can have any length.
+ * A post has room for the longest emoji in every place. Profiles get less, since each post in an answer repeats its author's profile.
  */
 const bytesMaxOfPost = (charactersMax: number): number => 32 * charactersMax
+const bytesMaxWithLinks = (charactersMax: number): number => 16 * charactersMax
 const bytesMaxOfText = (charactersMax: number): number => 8 * charactersMax + 512
 
 /** Bytes of the longest escape in HTML or JSON, such as `&quot;`, and of the HTML around a link. */
@@ -71,10 +72,14 @@ const fitsLinked = (text: string, warning: string, max: number, bytesMax: number
 }
 
 /** Like `fits`, for a text of a profile whose links are shown as links. */
-export const fitsWithLinks = (text: string, max: number): boolean => fitsLinked(text, "", max, bytesMaxOfText(max))
+export const fitsWithLinks = (text: string, max: number): boolean => fitsLinked(text, "", max, bytesMaxWithLinks(max))
 
 /** Like `fitsWithLinks`, for a post. `warning` has no links, but its characters count too. */
 export const fitsInPost = (text: string, max: number, warning = ""): boolean => fitsLinked(text, warning, max, bytesMaxOfPost(max))
+
+/** For a text that does not fit: whether it has few enough characters, so that only its size is the problem. */
+export const isOnlyTooLarge = (text: string, max: number, warning = ""): boolean =>
+  text.length + warning.length <= bytesMaxOfPost(max) && hasAtMost(warning + countedPartsOf(text), max)
 
 /** Returns how many characters of a post's limit its text and its content warning use. */
 export const charactersOfPost = (text: string, warning = ""): number => countCharacters(warning + countedPartsOf(text))

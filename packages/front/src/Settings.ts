@@ -111,7 +111,7 @@ export interface FrontLimits {
   readonly missingMillis: number
   /** Maximum time for one page of search results. After it, the page shows the results so far. */
   readonly searchMillisMax: number
-  /** Searches of posts that run at the same time, and that wait. Keep `atOnce` well below the size of the pool for Postgres. */
+  /** Searches of posts that run at the same time, and that wait. Keep `atOnce` above the reads of one client (`readsAtOnce`), and well below the pool for Postgres. */
   readonly searches: Bounds
   /** How long the front caches search results for names and tags, the daily figures of tags, and trends. */
   readonly searchCacheMillis: number
@@ -192,7 +192,7 @@ export const defaultLimits: FrontLimits = {
   postMillis: 600_000,
   missingMillis: 60_000,
   searchMillisMax: 2_000,
-  searches: { atOnce: 4, waitingMax: 256, waitingPerKey: 8 },
+  searches: { atOnce: 5, waitingMax: 256, waitingPerKey: 8 },
   searchCacheMillis: 5_000,
   tagDaysMillis: 60_000,
   trendsCacheMillis: 15_000,

@@ -75,6 +75,7 @@ export const httpRequests = counters("rookery_http_requests_total", "HTTP reques
 export const httpSeconds = histograms("rookery_http_seconds", "Time to answer an HTTP request", ["route"], seconds)
 export const httpActive = gauge("rookery_http_requests_active", "HTTP requests that have arrived and have no answer yet")
 export const httpWaiting = gauge("rookery_http_requests_waiting", "Active HTTP requests that wait for the start of their batch")
+export const httpQueued = gauge("rookery_http_reads_queued", "Reads that wait for earlier reads of the same client, or for the end of its pause")
 export const rateLimited = counters("rookery_rate_limited_total", "Requests refused by rate limits", ["class", "limit"])
 export const overloadLevel = gauge("rookery_overload_level", "Level of overload of this front: 0 normal, 1 saving, 2 reduced, 3 core")
 export const overloadRefused = counters("rookery_overload_refused_total", "Requests refused because the front was overloaded", ["priority"])

@@ -2,6 +2,7 @@
  * Gives each client its own queue for reads. Rate limits only count requests, but one read can cost a thousand times as much as another. So a
  * client runs few reads at a time, and must pause after a large answer (decision 112).
  */
+import * as Metrics from "@rookery/observe/Metrics"
 import { Effect, Exit } from "effect"
 
 /** Reads of one client that run at the same time. After a large answer it is one, until the queue is empty. */
@@ -10,6 +11,11 @@ export const readsAtOnce = 4
 export const largeBytes = 128 * 1024
 /** Bytes above `largeBytes` for each millisecond of the pause: 1 MB a second. */
 export const bytesPerMilli = 1024
+/** Longest pause, in milliseconds. People also get large answers that somebody else has caused. */
+export const pauseMillisMax = 3_000
+
+/** Number of reads that wait in all queues of this process. */
+export const waiting = (): number => Metrics.httpQueued.value
 
 /** Runs `read` when it is its turn in the queue of `client`. The caller bounds how many reads wait, and for how long. */
 export type ClientQueues<A> = <E>(client: number | string, read: Effect.Effect<A, E>) => Effect.Effect<A, E>
@@ -41,6 +47,7 @@ export const make = <A>(bytesOf: (answer: A) => number): ClientQueues<A> => {
     if (queue.pausedUntil > performance.now()) return schedule(client, queue)
     const next = queue.waiting.splice(0, Math.max(0, queue.atOnce - queue.running))
     queue.running += next.length
+    Metrics.httpQueued.value -= next.length
     if (queue.running === 0) queues.delete(client)
     for (const read of next) read.hasTurn = true
     for (const read of next) read.start()
@@ -55,9 +62,13 @@ export const make = <A>(bytesOf: (answer: A) => number): ClientQueues<A> => {
   }
   const end = (client: number | string, queue: Queue, read: Read, bytes: number): void => {
     if (read.hasTurn) queue.running--
-    else queue.waiting = queue.waiting.filter((other) => other !== read)
+    else {
+      queue.waiting = queue.waiting.filter((other) => other !== read)
+      Metrics.httpQueued.value--
+    }
     if (bytes > largeBytes) {
-      queue.pausedUntil = Math.max(queue.pausedUntil, performance.now()) + (bytes - largeBytes) / bytesPerMilli
+      const now = performance.now()
+      queue.pausedUntil = Math.min(now + pauseMillisMax, Math.max(queue.pausedUntil, now) + (bytes - largeBytes) / bytesPerMilli)
       queue.atOnce = 1
     }
     if (bytes > largeBytes || queue.waiting.length > 0) schedule(client, queue)
@@ -76,7 +87,10 @@ export const make = <A>(bytesOf: (answer: A) => number): ClientQueues<A> => {
       const queue = queueOf(client)
       const read: Read = { hasTurn: queue.running < queue.atOnce && queue.waiting.length === 0 && !queue.isScheduled, start: nothing }
       if (read.hasTurn) queue.running++
-      else queue.waiting.push(read)
+      else {
+        queue.waiting.push(read)
+        Metrics.httpQueued.value++
+      }
       const inTurn = read.hasTurn ? work : Effect.andThen(turnOf(read), work)
       return Effect.onExit(restore(inTurn), (exit) => Effect.sync(() => end(client, queue, read, Exit.isSuccess(exit) ? bytesOf(exit.value) : 0)))
     })

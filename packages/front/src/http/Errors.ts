@@ -30,6 +30,9 @@ export const notFound = (error = "Record not found") => new ApiError({ status: 4
 export const invalid = (error: string, details?: unknown) =>
   new ApiError(details === undefined ? { status: 422, error } : { status: 422, error, details })
 
+/** Returns a 422 for a text that has few enough characters, but too many bytes (domain/TextLength.ts). */
+export const textTooLarge = (field: string) => invalid(`Validation failed: ${field} is too large: use fewer hashtags, shorter links or fewer combining marks`)
+
 /** Returns an OAuth error, which has a code and a description. */
 export const oauthError = (status: number, error: string, description: string) =>
   new ApiError({ status, error, description })

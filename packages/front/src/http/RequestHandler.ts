@@ -86,13 +86,16 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   // Each class has its own queues, so that slow searches of a person do not delay their home timeline.
   const queues = { core: makeQueues(), normal: makeQueues(), extra: makeQueues() }
   const log = Failures.makeLog(run)
-  const startInBatch = RequestBatcher.make(() => RequestBatcher.intervalMillis(active.slotsUsed()))
+  /** Queued reads do not count as load. Otherwise one client could make the front refuse others. */
+  const running = (): number => active.slotsUsed() - ClientQueues.waiting()
+  const startInBatch = RequestBatcher.make(() => RequestBatcher.intervalMillis(running()))
 
   /** Runs the route's handler. `body` is undefined if there is none, or if it contains files. */
   const answer = ({ params, path, rawQuery, request, route }: RoutedRequest, entry: ActiveRequests.Entry, counted: Throttle.CountedRequest, body: Buffer | undefined) => {
     const query = Fields.ofQuery(rawQuery)
     const handleAs = (identity: Identity | undefined, fields: Fields.Fields, files: ReadonlyMap<string, Buffer>) => {
-      const handled = Effect.suspend(() => route.handle({
+      const isExempt = !entry.peer.isLimited || identity?.isLimited === false
+      const call = () => route.handle({
         method: request.method!,
         path,
         rawQuery,
@@ -102,10 +105,11 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         isGone: () => request.socket.destroyed,
         fields,
         files,
-        identity
-      }))
-      const isQueued = isRead(route) && entry.peer.isLimited && identity?.isLimited !== false
-      return isQueued ? queues[route.priority](identity?.account?.no ?? entry.peer.address, handled) : handled
+        identity,
+        isExempt
+      })
+      if (isExempt || !isRead(route)) return call()
+      return queues[route.priority](identity?.account?.no ?? entry.peer.address, Effect.suspend(() => request.socket.destroyed ? Effect.interrupt : call()))
     }
     const identify = (fields: Fields.Fields) =>
       Effect.flatMap(throttle.identify(counted, route.access, request.headers, fields), (identity) => {
@@ -228,8 +232,8 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
 
   /** Whether an overloaded front takes the request. */
   const admits = (peer: Peer, { access, priority, rateClass }: Route, { headers }: IncomingMessage): boolean => {
-    if (!overload.mustDecide(active.slotsUsed()) || rateClass === "probe") return true
-    // Open routes do not check tokens. A client could send any text that is always admitted.
+    if (!overload.mustDecide(running()) || rateClass === "probe") return true
+    // Open routes do not check tokens. There a client could choose a token text that is never refused.
     return overload.admits(priority, access.kind === "open" ? peer.address : headers.authorization ?? peer.address)
   }
 

@@ -28,6 +28,8 @@ export interface Request {
   /** Uploaded files by field name. Files that the route does not take are missing. */
   readonly files: ReadonlyMap<string, Buffer>
   readonly identity: Identity | undefined
+  /** Whether the settings exempt the address or the account from limits. */
+  readonly isExempt?: boolean
 }
 
 export type Handler = (request: Request) => Effect.Effect<Answer, ApiError | StoreError>

@@ -17,7 +17,7 @@ export const usualContexts: Readonly<Record<DisplayContext, Filters.FilterContex
 /** Texts of posts as filters need them. All viewers of a live event share one entry, and so do all steps of a read. */
 const texts = new WeakMap<Hydrated, string>()
 
-/** Cuts a description that folding would make huge: it turns U+FDFA into 18 characters. No script needs more than three for one. */
+/** Cuts a description that folding would make huge: it turns U+FDFA into 18 characters. Ordinary text grows three times at most. */
 const shortened = (description: string): string => description.normalize("NFKD").slice(0, 3 * Limits.mediaDescriptionMax)
 
 const textOf = (item: Hydrated): string => {

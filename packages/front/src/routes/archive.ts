@@ -79,11 +79,11 @@ const problem = (deps: Needs, status: number, title: string, text: string): Answ
 /** Sends the archive. `readAs` reads the API for a person. */
 export const downloads = (deps: Needs, readAs: ReadAs): ReadonlyArray<Route> => {
   const allowed = deps.rateLimits.limiter({ name: "downloads of an account", limit: downloadsPerDay, windowSeconds: 86_400 })
-  /** The network of each download, by account. A network gets only one, or a few slow readers would hold all places for hours. */
+  /** The network of each download, by account. A network gets half of the places, or one client could hold all of them for hours. */
   const active = new Map<bigint, string>()
 
   const download = Effect.fnUntraced(function*(request: Request, id: AccountRow["id"]) {
-    if (!(yield* allowed.take(String(id))).isAllowed) {
+    if (request.method === "GET" && !(yield* allowed.take(String(id))).isAllowed) {
       return problem(deps, 429, "Too many downloads", `You can download your data ${downloadsPerDay} times a day. Try again tomorrow.`)
     }
     const row = yield* activeAccount(deps, id)
@@ -100,7 +100,7 @@ export const downloads = (deps: Needs, readAs: ReadAs): ReadonlyArray<Route> => 
         const id = yield* deps.oauth.keyOwner(Secrets.digest(request.params[0]!), "archive")
         if (id === undefined) return problem(deps, 410, "This link does not work any more", "Get a new one in the settings of your account.")
         const network = networkOf(request.address())
-        if (active.has(id) || active.size >= downloadsMax || [...active.values()].includes(network)) {
+        if (active.has(id) || active.size >= downloadsMax || [...active.values()].filter((other) => other === network).length >= downloadsMax / 2) {
           return problem(deps, 503, "One moment", "The server is busy with other downloads, or with an earlier one of yours. Reload this page in a few minutes.")
         }
         // Take the place before anything waits, so that simultaneous requests do not all pass the check.

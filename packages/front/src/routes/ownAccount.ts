@@ -43,7 +43,7 @@ const confirm = (deps: Needs, request: Request, me: Account, password: string | 
     return account === undefined || found === undefined ? yield* Effect.fail(invalid("The password is wrong", { password: [wrong] })) : found
   })
 
-/** Each change sends a mail, and nobody has confirmed that the address is the person's own. */
+/** Each change sends a mail. Addresses are not confirmed, so somebody could flood a stranger with these mails. */
 export const changesPerHour = 5
 
 const changePassword = (deps: Needs) => {

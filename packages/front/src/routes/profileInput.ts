@@ -3,7 +3,7 @@ import * as Limits from "@rookery/domain/Limits"
 import * as TextLength from "@rookery/domain/TextLength"
 import type { ProfileChange, ProfileField } from "@rookery/store/AccountStore"
 import { Effect, Schema } from "effect"
-import { type ApiError, invalid } from "../http/Errors.ts"
+import { type ApiError, invalid, textTooLarge } from "../http/Errors.ts"
 import * as Input from "../http/Input.ts"
 
 /** Maximum number of fields in a request. It is higher than the limit for a profile, because clients send empty fields too. */
@@ -99,7 +99,9 @@ const settingsOf = (input: ProfileInput): ProfileChange => ({
 const textsOf = (input: ProfileInput): Effect.Effect<ProfileChange, ApiError> => {
   const { avatar_description: avatar, display_name: name, header_description: header, note } = input
   if (name && !TextLength.fits(name, Limits.displayNameMax)) return Effect.fail(tooLong("Display name", Limits.displayNameMax))
-  if (note && !TextLength.fitsWithLinks(note, Limits.noteMax)) return Effect.fail(tooLong("Note", Limits.noteMax))
+  if (note && !TextLength.fitsWithLinks(note, Limits.noteMax)) {
+    return Effect.fail(TextLength.isOnlyTooLarge(note, Limits.noteMax) ? textTooLarge("Note") : tooLong("Note", Limits.noteMax))
+  }
   const max = Limits.mediaDescriptionMax
   if (!TextLength.fits(avatar ?? "", max) || !TextLength.fits(header ?? "", max)) return Effect.fail(tooLong("The description of a picture", max))
   return Effect.succeed(present({ note, displayName: name?.trim(), avatarDescription: avatar?.trim(), headerDescription: header?.trim() }))

@@ -4,7 +4,7 @@ import { visibilities } from "@rookery/domain/Post"
 import * as TextLength from "@rookery/domain/TextLength"
 import type { AccountRow } from "@rookery/store/AccountStore"
 import { Effect, Schema } from "effect"
-import { type ApiError, invalid } from "../http/Errors.ts"
+import { type ApiError, invalid, textTooLarge } from "../http/Errors.ts"
 import * as Input from "../http/Input.ts"
 import { AllowedMentions } from "./allowedMentions.ts"
 import * as MediaInput from "./mediaInput.ts"
@@ -58,6 +58,7 @@ export const contentOf = (input: StatusInput, charactersMax: number, hasMedia: b
   const spoiler = isWarningOnly ? "" : input.spoiler_text ?? ""
   if (text.trim() === "" && !hasMedia) return Effect.fail(invalid("Validation failed: Text can't be blank"))
   if (!TextLength.fitsInPost(text, charactersMax, spoiler)) {
+    if (TextLength.isOnlyTooLarge(text, charactersMax, spoiler)) return Effect.fail(textTooLarge("Text"))
     return Effect.fail(invalid(`Validation failed: Text character limit of ${charactersMax} exceeded`))
   }
   return Effect.succeed({

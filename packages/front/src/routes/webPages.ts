@@ -58,7 +58,7 @@ const missing = new ApiError({ status: 404, error: notFound("Not found").error, 
 /** Most segments of a page's path, as in `/@ada/123/edits`. */
 const patterns = ["/:a", "/:a/:b", "/:a/:b/:c"]
 
-/** The start of the app, and the end of a log-in. Browsers that have the app start it from its stored copy if another page is refused. */
+/** An overloaded front refuses these pages last. `/` starts the app, and `/signed-in` completes a log-in. */
 const corePaths = ["/", "/signed-in"]
 
 /** A page leaves out longer answers of the API, and the app loads them in the browser. The longest thread of ordinary posts is half as long. */
@@ -71,7 +71,7 @@ const renderBounds: FairQueue.Bounds = { atOnce: 16, waitingMax: 512, waitingPer
 /** Returns a function that renders a page when it is the client's turn. */
 const makeRender = (web: WebApp, settings: FrontSettings, reader: (request: Request) => ReadPublic) => {
   const thread = FairQueue.make(renderBounds)
-  // Every page counts as a large answer, with twice the size of what it read. A profile then causes a pause of some 70 ms.
+  // Rendering is slow, so a client pauses after every page: 2 ms for each kB that the page read from the API, or some 70 ms for a profile.
   const clients = ClientQueues.make(({ bytesRead }: { readonly page: WebPage | undefined; readonly bytesRead: number }) => ClientQueues.largeBytes + 2 * bytesRead)
   return (request: Request) => {
     const network = networkOf(request.address())
@@ -85,7 +85,8 @@ const makeRender = (web: WebApp, settings: FrontSettings, reader: (request: Requ
       })
       return { page, bytesRead }
     })
-    return clients(network, thread(network, render, request.isGone))
+    const inTurn = thread(network, render, request.isGone)
+    return request.isExempt === true ? inTurn : clients(`${corePaths.includes(request.path) ? "core" : "normal"} ${network}`, inTurn)
   }
 }
 

@@ -86,7 +86,7 @@ const byLookups = (sql: SqlClient.SqlClient, readers: Readers, entriesMax: numbe
     (rows) => rows.map((row) => windowOf(row, entriesMax))
   )
 
-/** Maximum rows that a scan reads for each reader who still needs it. Scans that help nobody add up to a fifth to the cost of the lookups. */
+/** Maximum rows that a scan reads for each reader who still needs it. If the scans help nobody, the load costs at most 20 % more. */
 const scannedPerReader = 300
 /** With fewer readers, a scan would be too short to help. */
 const scanReadersMin = 8

@@ -62,10 +62,14 @@ const networkFirst = async (name: string, event: FetchEvent, key: string): Promi
 /** The app's start page works for every path, since the app itself chooses what to show. */
 const startPage = "/"
 
+/** Paths that only the server can answer. The app would say that they do not exist. */
+const serverPaths = /^\/(?:api|archive|forgot-password|log-in|media|oauth|reset-password|sign-up)(?:\/|$)/
+const isOfApp = ({ pathname }: URL): boolean => !serverPaths.test(pathname) && !pathname.endsWith(".rss")
+
 /** Starts the app from its stored copy if there is no network, or if an overloaded server refuses the page. */
 const pageOrStart = async (request: Request): Promise<Response> => {
   const answer = await fetch(request).catch(() => undefined)
-  const isRefused = answer?.status === 503 && answer.headers.has("retry-after")
+  const isRefused = answer?.status === 503 && answer.headers.has("retry-after") && isOfApp(new URL(request.url))
   if (answer !== undefined && !isRefused) return answer
   return await (await openCache(caches.pages)).match(startPage) ?? answer ?? Response.error()
 }

@@ -27,21 +27,26 @@ export interface ReadResult {
   readonly answer: Awaited<ReturnType<ReadPublic>>
 }
 
-/** The thread ends if its heap grows beyond this, in MB. An ordinary page needs less than one. */
+/** The thread ends if its heap grows beyond this, in MB. `--max-old-space-size` overrides it. */
 const heapMax = 96
 /** Size of each half of its young generation, in MB. */
 const semiSpaceMax = 4
+const semiSpaceFlag = "--max-semi-space-size="
 
-/** Returns a renderer. Its thread starts with the first page, and again after it has ended. Pages under way at that moment fail. */
-export const make = (workerData: ThreadData): RenderPage => {
+/**
+ * Returns a renderer. Its thread starts with the first page, and again after it has ended. Pages under way at that moment fail. If a page takes
+ * longer than `millisMax`, the thread may be in an endless loop, so it is ended.
+ */
+export const make = (workerData: ThreadData, millisMax = 30_000): RenderPage => {
   let thread: Worker | undefined
   /** Why the last thread ended. */
   let cause: unknown
 
   const start = (): Worker => {
-    // The programs start with a large young generation, and that flag wins over `resourceLimits`. Threads that already run keep their size.
-    setFlagsFromString(`--max-semi-space-size=${semiSpaceMax}`)
+    // The programs start with a large value of this flag, and V8 prefers it to `resourceLimits`. A thread reads it once, when it starts.
+    setFlagsFromString(`${semiSpaceFlag}${semiSpaceMax}`)
     const started = new Worker(new URL("./threadMain.ts", import.meta.url), { name: "pages", workerData, resourceLimits: { maxOldGenerationSizeMb: heapMax } })
+    started.once("online", () => setFlagsFromString(process.execArgv.find((flag) => flag.startsWith(semiSpaceFlag)) ?? `${semiSpaceFlag}0`))
     started.on("error", (error) => void (cause = error))
     started.once("exit", () => void (thread = undefined))
     started.unref()
@@ -58,8 +63,15 @@ export const make = (workerData: ThreadData): RenderPage => {
       })
       port.once("close", () => reject(new Error("the thread that renders pages has ended", { cause })))
     })
-    thread ??= start()
-    thread.postMessage({ path, search, server: { description, publicUrl, title }, port: threadPort } satisfies PageRequest, [threadPort])
-    return page.finally(() => port.close())
+    const current = thread ??= start()
+    const deadline = setTimeout(() => {
+      cause = new Error(`${path} took more than ${millisMax} ms`)
+      void current.terminate()
+    }, millisMax)
+    current.postMessage({ path, search, server: { description, publicUrl, title }, port: threadPort } satisfies PageRequest, [threadPort])
+    return page.finally(() => {
+      clearTimeout(deadline)
+      port.close()
+    })
   }
 }

@@ -1,7 +1,14 @@
 /** The program of the thread that `RenderThread.ts` starts. */
+import { getPriority, setPriority } from "node:os"
 import { parentPort, workerData } from "node:worker_threads"
 import type { Assets, ReadPublic, RenderPage } from "./renderer.ts"
 import type { FromThread, PageRequest, ReadResult, ThreadData } from "./RenderThread.ts"
+
+/** On a busy machine, pages get a third of the CPU time that the API gets. */
+const priority = 5
+
+// On Linux this changes only the current thread. Elsewhere it would slow down the whole server.
+if (process.platform === "linux") setPriority(Math.max(priority, getPriority()))
 
 const { assets, renderer } = workerData as ThreadData
 const { makeRenderer } = await import(renderer) as { readonly makeRenderer: (assets: Assets) => RenderPage }

@@ -5,7 +5,7 @@ import { once } from "node:events"
 import { connect } from "node:net"
 import { WebSocket } from "ws"
 import * as Answer from "../../../src/http/Answer.ts"
-import { readsAtOnce } from "../../../src/http/ClientQueues.ts"
+import { readsAtOnce, waiting } from "../../../src/http/ClientQueues.ts"
 import { core, open as anyone, route, withFiles, withRateClass } from "../../../src/http/Route.ts"
 import { eventually, withFront } from "../../fixtures/frontFixture.ts"
 import { get, open, post, type RawClient, read, serve, statuses } from "../../fixtures/rawClient.ts"
@@ -233,7 +233,7 @@ describe("one address", () => {
     Effect.scoped(Effect.gen(function*() {
       let started = 0
       const held = route("GET", "/held", anyone, () => (started++, Effect.never))
-      const { base, port, server } = yield* serve([held, small, core({ ...small, pattern: "/core" })], { drainMillis: 0 })
+      const { base, port, server } = yield* serve([held, small, core({ ...small, pattern: "/core" })], { drainMillis: 0, requestMillisMax: 3_000 })
       let arrived = 0
       server.on("request", () => void arrived++)
       for (const _ of many(10)) (yield* open(port)).socket.write(get("/held"))
@@ -243,6 +243,8 @@ describe("one address", () => {
       other.socket.write(get("/small"))
       yield* eventually(Effect.sync(() => statuses(other)), ([status]) => status === "200")
       assert.deepStrictEqual([yield* statusOf(base, "/core"), started], [200, readsAtOnce])
+      // Other tests of this process expect empty queues.
+      yield* eventually(Effect.sync(waiting), (count) => count === 0)
     })))
 
   it.live("has a limit of requests that are being answered", () =>
@@ -265,6 +267,14 @@ describe("one address", () => {
 })
 
 describe("one account", () => {
+  it.live("shares a queue with all others for searches of posts", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const { token } = yield* client.signUp("ann")
+        const search = (type: string) => Effect.map(client.call("GET", `/api/v2/search?q=tea&type=${type}`, { token }), ({ status }) => status)
+        assert.deepStrictEqual([yield* search("statuses"), yield* search("accounts")], [503, 200])
+      }), { limits: { searches: { atOnce: 0, waitingMax: 0, waitingPerKey: 0 } } }))
+
   it.live("has a limit of open streams, of both kinds together", () =>
     withFront((client) =>
       Effect.scoped(Effect.gen(function*() {

@@ -20,7 +20,8 @@ describe("one account", () => {
         const change = statusOf("PATCH", "/api/v1/accounts/update_credentials")
         const profiles = [{ note: link(1_900) }, { note: "#a ".repeat(160) }, { avatar_description: marked(1_500) }, { fields_attributes: [{ name: "a", value: link(1_900) }] }]
         assert.deepStrictEqual(yield* Effect.forEach(profiles, change), [422, 422, 422, 422])
-        const usual = [{ note: "क्षि".repeat(200) + "👍🏽".repeat(200) }, { note: "#birds ".repeat(30) }, { display_name: "👨‍👩‍👧‍👦".repeat(30) }, { avatar_description: "\"".repeat(1_500) }]
+        assert.match((yield* client.call("POST", "/api/v1/statuses", { token, json: posts[0] })).body.error, /too large: use .*shorter links/)
+        const usual = [{ note: "क्षि".repeat(200) + "👍🏽".repeat(200) }, { note: "#birds ".repeat(70) }, { display_name: "👨‍👩‍👧‍👦".repeat(30) }, { avatar_description: "\"".repeat(1_500) }]
         assert.deepStrictEqual(yield* Effect.forEach(usual, change), [200, 200, 200, 200])
       })))
 

@@ -139,13 +139,12 @@ describe("one's own account", () => {
         assert.strictEqual(refused.status, 410)
       })))
 
-  it.live("is downloaded once at a time, and not without end", () =>
+  it.live("is downloaded only a few times a day, also by simultaneous requests", () =>
     withFront((client) =>
       Effect.gen(function*() {
         const { url } = yield* client.ok("POST", "/api/x/account/archive", { token: (yield* client.signUp("ann")).token })
         const download = Effect.map(client.call("GET", new URL(url).pathname), ({ status }) => status)
         const together = yield* Effect.replicateEffect(download, 30, { concurrency: "unbounded" })
-        assert.notInclude(together, 429)
         let done = together.filter((status) => status === 200).length
         while ((yield* eventually(download, (status) => status !== 503)) === 200 && done < 100) done++
         assert.strictEqual(done, downloadsPerDay)

@@ -23,11 +23,15 @@ describe("the reads of one client", () => {
 
   it("run a few at a time, beside those of others", () => {
     const { read, started, startedAfter } = setUp()
-    read("ann", 20)
+    const before = ClientQueues.waiting()
+    const reads = read("ann", 20)
     read("bob")
     assert.strictEqual(startedAfter(1_000), readsAtOnce + 1)
     started[0]!(largeBytes)
     assert.strictEqual(startedAfter(1), readsAtOnce + 2)
+    assert.strictEqual(ClientQueues.waiting() - before, 20 - readsAtOnce - 1)
+    for (const fiber of reads) fiber.interruptUnsafe()
+    assert.strictEqual(ClientQueues.waiting(), before)
   })
 
   it("pause after a large answer, and then run one by one", () => {
@@ -48,7 +52,15 @@ describe("the reads of one client", () => {
     const { read, startedAfter } = setUp()
     for (const fiber of read("ann", 2 * readsAtOnce)) fiber.interruptUnsafe()
     assert.strictEqual(startedAfter(1), readsAtOnce)
-    read("ann", 2 * readsAtOnce)
+    read("ann", readsAtOnce)
     assert.strictEqual(startedAfter(1), 2 * readsAtOnce)
+  })
+
+  it("pause only for some seconds, however large the answer was", () => {
+    const { read, started, startedAfter } = setUp()
+    read("ann")
+    started[0]!(1e9)
+    read("ann")
+    assert.strictEqual(startedAfter(ClientQueues.pauseMillisMax + 1), 2)
   })
 })
