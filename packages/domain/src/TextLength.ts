@@ -8,7 +8,7 @@ export const charactersPerUrl = 23
 
 /**
  * Limits in bytes of HTML, derived from the limits in characters. One character can have any number of combining marks, and a URL can have any length.
- * A post has room for the longest emoji in every place. Profiles get less, since each post in an answer repeats its author's profile.
+ * A post has enough bytes for 500 of the longest emoji. Profiles get less, since each post in an answer repeats its author's profile.
  */
 const bytesMaxOfPost = (charactersMax: number): number => 32 * charactersMax
 const bytesMaxWithLinks = (charactersMax: number): number => 16 * charactersMax

@@ -41,7 +41,8 @@ const strangersAmong = (deps: Needs, me: Account, rows: ReadonlyArray<AccountRow
 const popular = (deps: Needs, me: Account, limit: number) =>
   Effect.gen(function*() {
     const ids = yield* deps.searchAndTrends.directory("active", true)
-    const rows = yield* deps.accounts.byIds(ids.slice(0, limit + sparePeople))
+    const first = ids.slice(0, limit + sparePeople)
+    const rows = (yield* deps.accounts.byIds(first)).toSorted((one, other) => first.indexOf(one.id) - first.indexOf(other.id))
     const [dismissed] = yield* deps.graph.lists("dismissed", [me.no])
     return rows.filter(({ no }) => no !== me.no && dismissed?.numbers.includes(no) !== true).map(({ no }): Suggestion => ({ no, reason: "popular", followedBy: { count: 0, people: [] } }))
   })
