@@ -1,4 +1,4 @@
-/** The level of overload that an operator sets for all processes. It is a row in Postgres, so that those that start later know it too. */
+/** The level of overload that an operator sets for all processes. It is a row in Postgres, so processes that start later know it too. */
 import { isLevel, type Level } from "@rookery/front/overload/Levels"
 import { Effect, Schedule, Stream } from "effect"
 import { SqlClient } from "effect/sql"

@@ -7,7 +7,7 @@ import { Effect, Exit } from "effect"
 
 /** Reads of one client that run at the same time. After a large answer it is one, until the queue is empty. */
 export const readsAtOnce = 4
-/** Answers above this size are large, in bytes. An ordinary page of 40 posts has some 70 kB. */
+/** Answers above this size are large, in bytes. An ordinary page of 40 posts is smaller. */
 export const largeBytes = 128 * 1024
 /** Bytes above `largeBytes` for each millisecond of the pause: 1 MB a second. */
 export const bytesPerMilli = 1024

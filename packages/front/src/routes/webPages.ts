@@ -71,7 +71,7 @@ const renderBounds: FairQueue.Bounds = { atOnce: 16, waitingMax: 512, waitingPer
 /** Returns a function that renders a page when it is the client's turn. */
 const makeRender = (web: WebApp, settings: FrontSettings, reader: (request: Request) => ReadPublic) => {
   const thread = FairQueue.make(renderBounds)
-  // Rendering is slow, so a client pauses after every page: 2 ms for each kB that the page read from the API, or some 70 ms for a profile.
+  // Rendering is slow, so a client pauses after every page: 2 ms for each kB that the page read from the API.
   const clients = ClientQueues.make(({ bytesRead }: { readonly page: WebPage | undefined; readonly bytesRead: number }) => ClientQueues.largeBytes + 2 * bytesRead)
   return (request: Request) => {
     const network = networkOf(request.address())

@@ -86,7 +86,7 @@ const byLookups = (sql: SqlClient.SqlClient, readers: Readers, entriesMax: numbe
     (rows) => rows.map((row) => windowOf(row, entriesMax))
   )
 
-/** Maximum rows that a scan reads for each reader who still needs it. If the scans help nobody, the load costs at most 20 % more. */
+/** Maximum rows that a scan reads for each reader who still needs it. That is little beside their lookups, in case the scans help nobody. */
 const scannedPerReader = 300
 /** With fewer readers, a scan would be too short to help. */
 const scanReadersMin = 8
