@@ -41,8 +41,13 @@ const untilBackup = Effect.gen(function*() {
 const untilLoss = Effect.gen(function*() {
   const before = yield* untilBackup
   const { ann, bob, deployment, east, eve, kept, ofBob, poll, stalker, sue, west } = before
-  const { copies, datacenters } = west.running()!.replication
-  const readInWest = (id: PostId) => Effect.flatMap(postAt(east, id), (post) => copies.put([PostContent.ofPost(post!)]))
+  const { copies, datacenters, links } = west.running()!.replication
+  // West drops its copy of a post when a message about the post arrives. So all messages must have arrived first.
+  const readInWest = Effect.fnUntraced(function*(ids: ReadonlyArray<PostId>) {
+    yield* agreed({ ...deployment, all: [east, west] })
+    yield* until("west has applied all messages", Effect.sync(() => links.state("east").pending), (pending) => pending === 0)
+    for (const id of ids) yield* copies.put([PostContent.ofPost((yield* postAt(east, id))!)])
+  })
 
   const newcomer = yield* signUp(east, "newcomer")
   const retiredName = Array.from({ length: 50 }, (_, i) => `gone${i}`).find((name) => Datacenters.usernameOwnerOf(datacenters, name) === east.number)!
@@ -65,7 +70,7 @@ const untilLoss = Effect.gen(function*() {
   const rowsOfRefused = query(east, `
     SELECT text, reply_to, reply_to_author, conversation, repost_of, deleted_at FROM posts WHERE id IN (${refusedToday.join()}) ORDER BY id`)
   const rowsBeforeLoss = yield* rowsOfRefused
-  yield* Effect.forEach(refusedToday, readInWest)
+  yield* readInWest(refusedToday)
   yield* Effect.all([bob.remove(withdrawn), before.troll.block(eve)])
   yield* east.run(Effect.flatMap(ModerationStore, (moderation) => moderation.setSuspended(rude.id, true, { by: null, reason: "" })))
   yield* agreed(deployment)
@@ -77,9 +82,7 @@ const untilLoss = Effect.gen(function*() {
   })
   yield* Effect.all([ann.remove(before.deleted), ann.remove(regretted), ann.edit(before.edited, "second"), ann.edit(before.editLost, "third")])
   yield* Effect.all([ann.change(stalker, { _tag: "RemoveFollower" }), ann.update({ displayName: "Ann", locked: true }), before.leaver.leave])
-  yield* agreed({ ...deployment, all: [east, west] })
-  yield* until("west has applied all messages", Effect.sync(() => west.running()!.replication.links.state("east").pending), (pending) => pending === 0)
-  yield* Effect.forEach([later.read, before.edited], readInWest)
+  yield* readInWest([later.read, before.edited])
   yield* before.lose
   return { ...before, ...later, newcomer, question, regretted, retiredName, rowsOfRefused, rowsBeforeLoss }
 })
