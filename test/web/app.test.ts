@@ -141,6 +141,10 @@ describe("reading", () => {
     const bookmark = (id: string) => callAs(site(), "marta", "POST", `statuses/${id}/bookmark`)
     await bookmark(site().seeded.posts[6]!)
     for (let i = 0; i < 41; i++) await bookmark(await write("sam", `Timetable ${i}`))
+    // A busy browser reports an older position of the list's end together with the current one.
+    await page.evaluate(`window.IntersectionObserver = class extends IntersectionObserver {
+      constructor(report, options) { super((entries) => report([{ isIntersecting: false }, ...entries]), options) }
+    }; undefined`)
     await page.getByRole("link", { name: "About" }).click()
     await page.getByRole("link", { name: "Bookmarks" }).click()
     await page.getByRole("searchbox", { name: "Search these posts" }).fill("baume lena")

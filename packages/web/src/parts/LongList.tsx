@@ -26,7 +26,8 @@ const aheadPixels = 2_000
 const EndMarker = ({ onNear }: { readonly onNear: () => void }): ReactNode => {
   const marker = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    const observer = new IntersectionObserver(([entry]) => entry?.isIntersecting === true && onNear(), { rootMargin: `${aheadPixels}px` })
+    // A busy browser reports several positions at once. The last one is the current one.
+    const observer = new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting === true && onNear(), { rootMargin: `${aheadPixels}px` })
     observer.observe(marker.current!)
     return () => observer.disconnect()
   }, [onNear])
