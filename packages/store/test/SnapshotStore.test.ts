@@ -21,7 +21,6 @@ const inMemory = (ttlSeconds: number) => Memory.layer({ entriesMax: 10_000, ttlS
 
 const reader = 77n as AccountId
 
-/** Ids with the same millisecond and machine share a score in Redis. */
 const newest = Snowflake.make(Date.UTC(2026, 0, 1), 1_023, 4_095)
 const entries = (count: number) =>
   Array.from({ length: count }, (_, i) => ({ id: newest - BigInt(i), authorNo: 0xffff_ffff - i }))
@@ -127,21 +126,6 @@ const startProxy = (isSilent: boolean) =>
 const ping = Effect.flatMap(SnapshotStore, (snapshots) => snapshots.ping)
 
 describe("SnapshotStore in Redis", () => {
-  it.live("stores a window as a sorted set, with scores from the ids", () =>
-    Effect.gen(function*() {
-      const snapshots = yield* SnapshotStore
-      const admin = new Redis(inject("redisUrl"))
-      const ids = [newest, newest - 4_000_000n, 5n]
-      yield* snapshots.saveWindows([{
-        reader,
-        snapshot: { ...window(0), entries: EntryBytes.of(ids.map((id) => ({ id, authorNo: 7 }))) }
-      }])
-      const scored = yield* Effect.promise(() => admin.zrangeBuffer(`${keyPrefix}window:${reader}`, 0, "-1", "WITHSCORES"))
-      const found = ids.map((_, i) => [scored[2 * i]!.readBigUInt64BE(0), scored[2 * i]!.readUInt32BE(8), Number(scored[2 * i + 1])])
-      assert.deepStrictEqual(found, ids.toReversed().map((id) => [id, 7, Number(id >> 11n)]))
-      admin.disconnect()
-    }).pipe(Effect.provide(inRedis(60))))
-
   it.live("fails in limited time when Redis is down or does not answer", () =>
     Effect.scoped(Effect.gen(function*() {
       const away = yield* Effect.flip(Effect.timeout(Effect.provide(ping, inRedis(60, "redis://127.0.0.1:1")), "5 seconds"))
@@ -164,13 +148,16 @@ describe("SnapshotStore in Redis", () => {
       }).pipe(Effect.provide(inRedis(60, url)))
     })))
 
-  it.live("ignores a window if Redis evicted a part of it", () =>
+  it.live("ignores a value that is cut off", () =>
     Effect.gen(function*() {
       const snapshots = yield* SnapshotStore
-      const admin = new Redis(inject("redisUrl"))
+      const admin = yield* Effect.acquireRelease(Effect.sync(() => new Redis(inject("redisUrl"))), (redis) => Effect.sync(() => redis.disconnect()))
+      const key = `${keyPrefix}snapshot:${reader}`
       yield* snapshots.saveWindows([{ reader, snapshot: window(20) }])
-      yield* Effect.promise(() => admin.del(`${keyPrefix}window:${reader}`))
-      assert.isUndefined(yield* snapshots.loadWindow(reader))
-      admin.disconnect()
+      const whole = (yield* Effect.promise(() => admin.getBuffer(key)))!
+      for (const length of [whole.length - 1, 12, 0]) {
+        yield* Effect.promise(() => admin.set(key, whole.subarray(0, length), "KEEPTTL"))
+        assert.isUndefined(yield* snapshots.loadWindow(reader))
+      }
     }).pipe(Effect.provide(inRedis(60))))
 })
