@@ -6,6 +6,7 @@ import type { OAuthStore, TokenInUse } from "@rookery/store/OAuthStore"
 import * as Batcher from "@rookery/protocol/Batcher"
 import { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
+import * as RefreshAhead from "../read/RefreshAhead.ts"
 import * as WithoutDatabase from "../read/WithoutDatabase.ts"
 import type { Identity } from "./Identity.ts"
 import * as Secrets from "./Secrets.ts"
@@ -68,26 +69,53 @@ const identities = (oauth: Store, isLimited: IsLimited) => (hashes: ReadonlyArra
     })
   })
 
-const makeLoads = (oauth: Store, isLimited: IsLimited) =>
-  Batcher.make<string, Identity | undefined, StoreError>({
-    inFlightMax: 2,
-    batchMax: tokensAtOnce,
-    limit: { waitingMax, full: () => new StoreError({ operation: "tokens", cause: new Error("too many tokens wait") }) },
-    send: identities(oauth, isLimited)
-  })
-
+/** Makes the cache of tokens. It holds `entriesMax` of them for `millis` each. */
 export const make = (
   oauth: Store,
   entriesMax: number,
   millis: number,
   isLimited: IsLimited = () => true
 ): Effect.Effect<Tokens, never, Scope.Scope> =>
-  Effect.map(makeLoads(oauth, isLimited), (loads) => withCache(loads, entriesMax, millis))
+  Effect.gen(function*() {
+    const cache = makeCache(entriesMax, millis)
+    const load = cache.filledBy(identities(oauth, isLimited))
+    const loads = yield* Batcher.make<string, Identity | undefined, StoreError>({
+      inFlightMax: 2,
+      batchMax: tokensAtOnce,
+      limit: { waitingMax, full: () => new StoreError({ operation: "tokens", cause: new Error("too many tokens wait") }) },
+      send: load
+    })
+    const refreshAhead = yield* RefreshAhead.make({ millis, batchMax: tokensAtOnce, reload: load })
+
+    const known = (tokenHash: string): Identity | undefined => {
+      const entry = cache.get(tokenHash)
+      if (entry === undefined) return undefined
+      const now = performance.now()
+      if (entry.until + cache.graceMillisOf(entry) <= now) return undefined
+      refreshAhead(tokenHash, entry.until, now)
+      return entry.identity
+    }
+    const resolveHash = (tokenHash: string) =>
+      Effect.suspend(() => {
+        const identity = known(tokenHash)
+        return identity === undefined ? loads.request(tokenHash) : Effect.succeed(identity)
+      })
+
+    return {
+      peek: (token) => known(Secrets.digest(token)),
+      wasGood: (token) => cache.get(Secrets.digest(token)) !== undefined,
+      resolve: (token) => resolveHash(Secrets.digest(token)),
+      resolveHash,
+      dropToken: cache.dropToken,
+      dropAccount: cache.dropAccount,
+      clear: cache.clear
+    }
+  })
 
 /** Maximum number of changed accounts to remember. With more, the whole cache is cleared. */
 const changesMax = 10_000
 
-const withCache = (loads: Effect.Success<ReturnType<typeof makeLoads>>, entriesMax: number, millis: number): Tokens => {
+const makeCache = (entriesMax: number, millis: number) => {
   const cached = new Map<string, Cached>()
   /** Number of times that tokens were dropped. The cache takes no result of a query that started before the last drop. */
   let drops = 0
@@ -124,37 +152,29 @@ const withCache = (loads: Effect.Success<ReturnType<typeof makeLoads>>, entriesM
     if (cached.size >= entriesMax) cached.delete(cached.keys().next().value!)
     cached.set(identity.tokenHash, { identity, readAt, until: readAt + millis })
   }
-  const known = (tokenHash: string): Identity | undefined => {
-    const entry = cached.get(tokenHash)
-    if (entry === undefined || isOutdated(entry)) return undefined
-    const graceMillis = entry.readAt > forgottenAt ? WithoutDatabase.graceMillis() : 0
-    return entry.until + graceMillis > performance.now() ? entry.identity : undefined
-  }
-  const load = (tokenHash: string) =>
-    Effect.suspend(() => {
-      const before = drops
-      const readAt = performance.now()
-      return Effect.tap(loads.request(tokenHash), (identity) =>
-        Effect.sync(() => {
-          if (identity !== undefined && before === drops) remember(identity, readAt)
-        }))
-    })
-
-  const resolveHash = (tokenHash: string) =>
-    Effect.suspend(() => {
-      const identity = known(tokenHash)
-      return identity === undefined ? load(tokenHash) : Effect.succeed(identity)
-    })
 
   return {
-    peek: (token) => known(Secrets.digest(token)),
-    wasGood: (token) => {
-      const entry = cached.get(Secrets.digest(token))
-      return entry !== undefined && !isOutdated(entry)
+    /** Returns an entry, even an expired one, unless its account has changed since. */
+    get: (tokenHash: string): Cached | undefined => {
+      const entry = cached.get(tokenHash)
+      return entry === undefined || isOutdated(entry) ? undefined : entry
     },
-    resolve: (token) => resolveHash(Secrets.digest(token)),
-    resolveHash,
-    dropToken: (tokenHash) => {
+    /** How long the entry may be used after it has expired, in milliseconds. */
+    graceMillisOf: ({ readAt }: Cached): number => readAt > forgottenAt ? WithoutDatabase.graceMillis() : 0,
+    /** Wraps a query, so that the cache takes its valid tokens and forgets the others. */
+    filledBy: (query: ReturnType<typeof identities>) => (hashes: ReadonlyArray<string>) =>
+      Effect.suspend(() => {
+        const before = drops
+        const readAt = performance.now()
+        return Effect.map(query(hashes), (found) => {
+          found.forEach((identity, i) => {
+            if (identity === undefined) cached.delete(hashes[i]!)
+            else if (before === drops) remember(identity, readAt)
+          })
+          return found
+        })
+      }),
+    dropToken: (tokenHash: string): void => {
       drops++
       cached.delete(tokenHash)
     },

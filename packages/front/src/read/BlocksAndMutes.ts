@@ -118,6 +118,7 @@ export const make = ({ filters, follows, relations }: Stores): Effect.Effect<Blo
       bytesMax,
       sizeOf,
       millis: knownMillis,
+      refreshesAhead: true,
       missingMillis: () => 0,
       slots: SlotAllocator.ofIds,
       batchMax: viewersPerQuery,

@@ -8,6 +8,7 @@ import type * as SlotAllocator from "@rookery/domain/SlotAllocator"
 import * as Tracing from "@rookery/observe/Tracing"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Exit } from "effect"
+import * as RefreshAhead from "./RefreshAhead.ts"
 import * as Revalidation from "./Revalidation.ts"
 import * as WithoutDatabase from "./WithoutDatabase.ts"
 
@@ -19,6 +20,8 @@ export interface Options<K, V> {
   readonly sizeOf: (value: V) => number
   /** Lifetime of a value, in milliseconds. */
   readonly millis: number
+  /** Whether values in use are reloaded before they expire (RefreshAhead.ts). It pays if many keys are read several times in each lifetime. */
+  readonly refreshesAhead?: boolean
   /** How long to remember that a key is absent, in milliseconds. 0 means not at all. */
   readonly missingMillis: (key: K) => number
   /** Makes the index of keys. Default: a `Map`. */
@@ -60,8 +63,8 @@ interface PendingLoad<K, V> {
 const entryBytes = 120
 
 export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K, V>> =>
-  Effect.map(Effect.context<never>(), (services) => {
-    const run = Effect.runCallbackWith(services)
+  Effect.gen(function*() {
+    const run = Effect.runCallbackWith(yield* Effect.context<never>())
     const entries = ClockCache.make<K, V | undefined>(options.bytesMax, options.slots?.())
     const pendingLoads = new Map<K, PendingLoad<K, V>>()
     const revalidation = Revalidation.make(options.millis)
@@ -139,6 +142,8 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
         }
         scheduleLoads()
       })
+    const reload = (keys: ReadonlyArray<K>) => loadAll([], keys, keys.map((_, i) => i))
+    const refreshAhead = options.refreshesAhead === true ? yield* RefreshAhead.make({ millis: options.millis, batchMax: options.batchMax, reload }) : undefined
 
     const forgetLoads = (): void => {
       for (const load of pendingLoads.values()) load.stale = true
@@ -164,6 +169,7 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
             const slot = find(keys[i]!, now)
             if (slot === -1) (missing ??= []).push(i)
             else values[i] = entries.valueAt(slot)
+            if (values[i] !== undefined) refreshAhead?.(keys[i]!, entries.untilAt(slot), now)
           }
           options.onHit?.(keys.length - (missing?.length ?? 0))
           if (missing === undefined) return Effect.succeed(values)

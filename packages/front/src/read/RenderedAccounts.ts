@@ -79,6 +79,7 @@ export const make = (store: AccountStore["Service"], addresses: Addresses, limit
       bytesMax: limits.accountCacheBytes,
       sizeOf: ({ json }) => json.length + 400,
       millis: limits.accountMillis,
+      refreshesAhead: true,
       missingMillis: () => limits.accountMillis,
       batchMax,
       loadsMax,

@@ -3,6 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { AccountId, LocalNo } from "@rookery/domain/Ids"
 import type { TokenInUse } from "@rookery/store/OAuthStore"
 import { Deferred, Effect, Fiber } from "effect"
+import { vi } from "vitest"
 import * as Tokens from "../../../src/oauth/Tokens.ts"
 import { outageOf } from "../../fixtures/outage.ts"
 
@@ -31,6 +32,12 @@ const makeStore = (known: ReadonlyArray<TokenInUse>, before: Effect.Effect<void>
   return { batchSizes, marked, store }
 }
 
+/** Holds the first query after it has started. */
+const makeGate = () => {
+  const [started, open] = [Deferred.makeUnsafe<void>(), Deferred.makeUnsafe<void>()]
+  return { pass: Effect.andThen(Deferred.succeed(started, undefined), Deferred.await(open)), reached: Deferred.await(started), open: Deferred.succeed(open, undefined) }
+}
+
 describe("tokens", () => {
   it.live("of people are marked as used when the last mark is more than a day old", () =>
     Effect.gen(function*() {
@@ -57,12 +64,13 @@ describe("tokens", () => {
 
   it.live("of a changed account are loaded again, even if a load had already started; other tokens are not", () =>
     Effect.gen(function*() {
-      const latch = yield* Deferred.make<void>()
-      const { batchSizes, store } = makeStore([token("a", 1n), token("b", 2n)], Deferred.await(latch))
+      const gate = makeGate()
+      const { batchSizes, store } = makeStore([token("a", 1n), token("b", 2n)], gate.pass)
       const tokens = yield* Tokens.make(store, 100, 60_000)
-      const reading = yield* Effect.forkChild(Effect.all([tokens.resolveHash("a"), tokens.resolveHash("b")], { concurrency: 2 }), { startImmediately: true })
+      const reading = yield* Effect.forkChild(Effect.all([tokens.resolveHash("a"), tokens.resolveHash("b")], { concurrency: 2 }))
+      yield* gate.reached
       tokens.dropAccount(1n)
-      yield* Deferred.succeed(latch, undefined)
+      yield* gate.open
       yield* Fiber.join(reading)
       for (const hash of ["b", "a", "a"]) yield* tokens.resolveHash(hash)
       assert.deepStrictEqual(batchSizes, [2, 1])
@@ -99,14 +107,34 @@ describe("tokens", () => {
       assert.isTrue(yield* isLoaded("c"))
     }))
 
+  it.live("in use are loaded again before they expire, and a revoked one is then forgotten", () =>
+    Effect.gen(function*() {
+      const clock = yield* Effect.acquireRelease(Effect.sync(() => vi.spyOn(performance, "now").mockReturnValue(1)), (spy) => Effect.sync(() => spy.mockRestore()))
+      const rows = [token("used", 1n), token("idle", 2n), token("revoked", 3n)]
+      const { batchSizes, store } = makeStore(rows)
+      const tokens = yield* Tokens.make(store, 100, 60_000)
+      yield* Effect.forEach(["used", "idle", "revoked"], tokens.resolveHash, { concurrency: 3 })
+      rows.pop()
+      for (const [now, hash] of [[40_000, "used"], [45_000, "revoked"]] as const) {
+        clock.mockReturnValue(now)
+        assert.isDefined(yield* tokens.resolveHash(hash))
+      }
+      assert.deepStrictEqual(batchSizes.splice(0), [3, 2])
+      assert.isUndefined(yield* tokens.resolveHash("revoked"))
+      clock.mockReturnValue(61_000)
+      const isLoaded = (hash: string) => Effect.map(tokens.resolveHash(hash), () => batchSizes.splice(0).length > 0)
+      assert.deepStrictEqual(yield* Effect.forEach(["revoked", "used", "idle"], isLoaded), [true, false, true])
+    }))
+
   it.live("that are dropped while they load are not cached", () =>
     Effect.gen(function*() {
-      const latch = yield* Deferred.make<void>()
-      const { batchSizes, store } = makeStore([token("t", 1n)], Deferred.await(latch))
+      const gate = makeGate()
+      const { batchSizes, store } = makeStore([token("t", 1n)], gate.pass)
       const tokens = yield* Tokens.make(store, 100, 60_000)
-      const reading = yield* Effect.forkChild(tokens.resolveHash("t"), { startImmediately: true })
+      const reading = yield* Effect.forkChild(tokens.resolveHash("t"))
+      yield* gate.reached
       tokens.dropToken("t")
-      yield* Deferred.succeed(latch, undefined)
+      yield* gate.open
       assert.isDefined(yield* Fiber.join(reading))
       yield* tokens.resolveHash("t")
       assert.deepStrictEqual(batchSizes, [1, 1])

@@ -143,6 +143,28 @@ describe.each(kinds)("LoadingCache with keys of kind '$kind'", ({ slots }) => {
       assert.deepStrictEqual(yield* ask, [])
     }))
 
+  it.effect("reloads values in use before they expire, lets nobody wait for that, and keeps no value that changed meanwhile", () =>
+    Effect.gen(function*() {
+      const clock = yield* Effect.acquireRelease(Effect.sync(() => vi.spyOn(performance, "now").mockReturnValue(0)), (spy) => Effect.sync(() => spy.mockRestore()))
+      const store = makeStore(new Map([[1, "one"], [2, "two"], [3, "three"]]))
+      const cache = yield* makeCache(store, { slots, refreshesAhead: true })
+      const readAfterLoad = (n: number) =>
+        Effect.flatMap(Effect.forkChild(cache.all([1, 2, 3])), (reading) => turns.pipe(Effect.andThen(() => release(store, n)), Effect.andThen(Fiber.join(reading))))
+      yield* readAfterLoad(0)
+      store.rows.set(1, "new one")
+      for (const now of [40_000, 45_000]) {
+        clock.mockReturnValue(now)
+        assert.deepStrictEqual(yield* cache.all([1, 2]), ["one", "two"])
+      }
+      yield* turns
+      store.rows.set(2, "new two")
+      cache.invalidate(2)
+      yield* release(store, 1)
+      clock.mockReturnValue(61_000)
+      assert.deepStrictEqual(yield* readAfterLoad(2), ["new one", "new two", "three"])
+      assert.deepStrictEqual(store.loads.map((load) => load.keys), [[1, 2, 3], [1, 2], [2, 3]])
+    }))
+
   it.effect("fails only the waiting callers when a load fails", () =>
     Effect.gen(function*() {
       const store = makeStore(new Map([[1, "one"]]))
