@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { startTime } from "@rookery/cluster/servers/processIdentity"
 import * as Logs from "@rookery/observe/Logs"
 import { Effect, Fiber, Schedule } from "effect"
-import { readFile, rename } from "node:fs/promises"
+import { readFile, rename, rm, writeFile } from "node:fs/promises"
 import { join } from "node:path"
 import { setTimeout as delay } from "node:timers/promises"
 import { ask, makeToken, startOne } from "../cluster/one.ts"
@@ -36,6 +36,18 @@ const writer = async (url: string, token: string, done: () => boolean) => {
 const isThere = (url: string, token: string, id: string) =>
   Effect.map(ask(`${url}/api/v1/statuses/${id}`, token), ({ status }) => status === 200)
 
+/** A folder on a disk of its own, in memory. Undefined if this user may not mount one. */
+const smallDisk = Effect.gen(function*() {
+  const folder = yield* program.folder
+  const { code } = yield* Effect.acquireRelease(program.shell(`mount -t tmpfs -o size=200m,mode=700 tmpfs '${folder}'`), () => program.shell(`umount -l '${folder}'`))
+  return code === 0 ? folder : undefined
+})
+
+function* zeros() {
+  const piece = Buffer.alloc(1 << 20)
+  while (true) yield piece
+}
+
 describe("the single process after its database crashed", () => {
   it.live("serves again without a restart, with all acknowledged posts", () =>
     Effect.scoped(Effect.gen(function*() {
@@ -57,6 +69,35 @@ describe("the single process after its database crashed", () => {
       assert.isAbove(acknowledged.length, 0)
       const found = yield* Effect.forEach(acknowledged, (id) => isThere(url, token, id), { concurrency: 8 })
       assert.strictEqual(found.filter((is) => !is).length, 0)
+      one.kill("SIGINT")
+      assert.strictEqual((yield* one.ended).code, 0)
+    })), 120_000)
+
+  it.live("says that its disk is full, and serves all acknowledged posts when there is space again", ({ skip }) =>
+    Effect.scoped(Effect.gen(function*() {
+      const dataDir = (yield* smallDisk) ?? skip("only root can mount a small disk")
+      const { one, url } = yield* startOne(dataDir, { RATE_LIMITS: "off", CONNECT_PAUSE_MILLIS: "100" })
+      const token = yield* makeToken({ DATA_DIR: dataDir }, "ada")
+      const post = ask(`${url}/api/v1/statuses`, token, { status: "word ".repeat(90) })
+      const acknowledged: Array<string> = []
+      const postUntil = (wanted: number) =>
+        Effect.repeat(Effect.tap(post, ({ body, status }) => Effect.sync(() => status === 200 ? acknowledged.push((body as { id: string }).id) : assert.strictEqual(status, 503))), {
+          until: ({ status }) => status === wanted,
+          schedule: Schedule.spaced(5)
+        })
+      yield* postUntil(200)
+
+      const filler = join(dataDir, "filler")
+      assert.include(yield* Effect.flip(Effect.tryPromise({ try: () => writeFile(filler, zeros()), catch: String })), "ENOSPC")
+      yield* postUntil(503)
+      yield* one.says(/No space left on device/)
+      // Postgres ends by itself when its log needs a new file, but that takes thousands of posts.
+      yield* killDatabase(dataDir)
+      yield* one.says(new RegExp(`${Logs.names.serverEnded}[^]*(${Logs.names.serverEnded}|${Logs.names.serverRestarted})`), 60_000)
+
+      yield* Effect.promise(() => rm(filler))
+      yield* postUntil(200)
+      assert.notInclude(yield* Effect.forEach(acknowledged, (id) => isThere(url, token, id), { concurrency: 4 }), false)
       one.kill("SIGINT")
       assert.strictEqual((yield* one.ended).code, 0)
     })), 120_000)

@@ -5,10 +5,13 @@ import * as Logs from "@rookery/observe/Logs"
 import * as Outages from "@rookery/observe/Outages"
 import { StoreError } from "@rookery/store/StoreError"
 import { Effect, Layer } from "effect"
+import { SqlError } from "effect/sql"
 import { TestClock, TestConsole } from "effect/testing"
 
 const refused = Object.assign(new Error("connect ECONNREFUSED"), { code: "ECONNREFUSED" })
 const ofAbsence = new StoreError({ operation: "test", cause: refused })
+const diskFull = new SqlError.UnknownError({ cause: new Error("could not write init file: No space left on device"), operation: "connect" })
+const ofFullDisk = new StoreError({ operation: "test", cause: new SqlError.SqlError({ reason: diskFull }) })
 const ofAnythingElse = new StoreError({ operation: "test", cause: new Error("syntax error") })
 
 interface Line {
@@ -45,7 +48,7 @@ describe("DependencyWatch", () => {
         for (let second = 0; second < 100; second++) {
           yield* TestClock.adjust(1_000)
           yield* Effect.logWarning("something failed", ofAbsence)
-          yield* Effect.logError("a request failed", ofAbsence)
+          yield* Effect.logError("a request failed", ofFullDisk)
         }
         server.isThere = true
         yield* TestClock.adjust(1_000)

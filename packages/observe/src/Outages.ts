@@ -78,6 +78,8 @@ const outageMessage =
 
 const isOutageError = (error: object): boolean =>
   "_tag" in error && outageTags.has(error._tag) ||
+  // Postgres may run and still refuse connections, for example when its disk is full.
+  "operation" in error && error.operation === "connect" ||
   "code" in error && outageCodes.has(error.code) ||
   error instanceof Error && outageMessage.test(error.message)
 
