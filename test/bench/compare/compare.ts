@@ -12,9 +12,12 @@ import { compareReport, type Pair, totalOf } from "./report.ts"
 
 const own = fileURLToPath(new URL("../../..", import.meta.url))
 
-/** Benches to compare, with options that skip baselines and keep a run short. */
+/**
+ * Benches to compare, with options that skip baselines and keep a run short. `feed` warms up for a minute: only then do cache entries expire,
+ * and rate limits report to Redis, as often as in a running server.
+ */
 const compared: Readonly<Record<string, ReadonlyArray<string>>> = {
-  feed: ["--rate", "800", "--accounts", "3000"],
+  feed: ["--rate", "800", "--accounts", "3000", "--warm", "60"],
   fanout: ["--readers", "20000", "--redis-timelines", "0"]
 }
 
