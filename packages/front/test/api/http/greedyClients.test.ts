@@ -299,6 +299,7 @@ describe("one account", () => {
         const floods: ReadonlyArray<readonly [count: number, send: (socket: WebSocket, n: number) => void]> = [
           [1_100, (socket) => socket.pong()],
           [1_100, (socket) => socket.send(Buffer.alloc(1))],
+          [20, (socket) => socket.send("", { fin: false })],
           [110, (socket, n) => socket.send(JSON.stringify({ type: "subscribe", stream: "list", list: n + 1 }))]
         ]
         for (const [count, send] of floods) {
