@@ -150,6 +150,7 @@ describe("streams", () => {
         const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
         yield* act(client, bob, `accounts/${ann.id}/follow`)
         const mine = yield* client.post(bob, "mine")
+        yield* Streams.earlierTransactionsEnded
         const brief = yield* Streams.serverSent(client.base, "/api/x/stream", bob.token)
         yield* eventually(Effect.sync(() => brief.ended.lastId), (id) => id !== undefined)
         brief.close()

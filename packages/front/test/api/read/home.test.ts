@@ -36,6 +36,7 @@ const walk = (client: Client, me: Someone, upwards: boolean) =>
 /** Opens both kinds of home streams. Returns the ids that both have received, in order. */
 const listen = (client: Client, me: Someone) =>
   Effect.gen(function*() {
+    yield* Streams.earlierTransactionsEnded
     const user = yield* Streams.socket(client.base, "/api/v1/streaming?stream=user", { token: me.token })
     const resumable = yield* Streams.serverSent(client.base, "/api/x/stream", me.token)
     yield* eventually(Effect.sync(() => resumable.ended.lastId), (id) => id !== undefined)
