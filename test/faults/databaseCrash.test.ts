@@ -90,7 +90,7 @@ describe("the single process after its database crashed", () => {
       const filler = join(dataDir, "filler")
       assert.include(yield* Effect.flip(Effect.tryPromise({ try: () => writeFile(filler, zeros()), catch: String })), "ENOSPC")
       yield* postUntil(503)
-      yield* one.says(/No space left on device/)
+      yield* one.says(new RegExp(`${Logs.names.requestFailed}.*No space left on device`))
       // Postgres ends by itself when its log needs a new file, but that takes thousands of posts.
       yield* killDatabase(dataDir)
       yield* one.says(new RegExp(`${Logs.names.serverEnded}[^]*(${Logs.names.serverEnded}|${Logs.names.serverRestarted})`), 60_000)

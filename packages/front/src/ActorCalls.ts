@@ -16,9 +16,10 @@ import { Session } from "@rookery/protocol/Session"
 import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
 import { TimelineShard, type PublicTimelineQuery } from "@rookery/protocol/TimelineShard"
 import { type FollowFlags, UserTimeline } from "@rookery/protocol/UserTimeline"
-import { Duration, Effect, flow, Schedule, type Stream } from "effect"
+import { Cause, Duration, Effect, flow, Schedule, type Stream } from "effect"
 import type { ClusterError, Sharding } from "effect/cluster"
 import { type ApiError, invalid, notFound, unavailable } from "./http/Errors.ts"
+import * as Failures from "./http/Failures.ts"
 
 /** Errors of the cluster when it cannot deliver a message. */
 export type Refusal =
@@ -45,13 +46,21 @@ const backoff = Schedule.exponential(20).pipe(
 const answerOf = (error: CallError): ApiError =>
   error._tag === "NotFound" ? notFound() : error._tag === "Refused" ? invalid(error.reason) : unavailable()
 
-const bounded = (millis: number) => <A>(call: Effect.Effect<A, CallError>): Effect.Effect<A, ApiError> =>
-  call.pipe(
-    Tracing.span("message", { kind: "client" }),
-    Effect.retry({ while: isRetryable, schedule: backoff }),
-    Effect.mapError(answerOf),
-    Effect.timeoutOrElse({ duration: millis, orElse: () => Effect.fail(unavailable()) })
-  )
+/** Retries a call for `millis`. If the actor has said why it cannot answer, `log` gets the reason, since the client only sees a 503. */
+const bounded = (millis: number, log: (cause: Cause.Cause<unknown>) => void) => <A>(call: Effect.Effect<A, CallError>): Effect.Effect<A, ApiError> =>
+  Effect.suspend(() => {
+    let last: CallError | undefined
+    const giveUp = () => {
+      if (last?._tag === "Unavailable") log(Cause.fail(last))
+      return Effect.fail(unavailable())
+    }
+    return call.pipe(
+      Tracing.span("message", { kind: "client" }),
+      Effect.retry({ while: (error) => isRetryable(last = error), schedule: backoff }),
+      Effect.mapError(answerOf),
+      Effect.timeoutOrElse({ duration: millis, orElse: giveUp })
+    )
+  })
 
 /** Fails at once while Postgres is away. In the runner, the call would wait behind statements that hang. */
 const needsPostgres = <A>(call: Effect.Effect<A, ApiError>): Effect.Effect<A, ApiError> =>
@@ -159,8 +168,9 @@ export const make = (
     const userTimeline = yield* UserTimeline.client
     const session = yield* Session.client
     const timelineShard = yield* TimelineShard.client
-    const read = bounded(limits.readMillisMax)
-    const write = flow(bounded(limits.writeMillisMax), needsPostgres)
+    const log = Failures.makeLog(Effect.runForkWith(yield* Effect.context<never>()))
+    const read = bounded(limits.readMillisMax, log)
+    const write = flow(bounded(limits.writeMillisMax, log), needsPostgres)
     const relationships = yield* Relationships.client
     const graphOf = (viewer: AccountId) => relationships(directory.timelineShardId(directory.shardOf(String(viewer))))
 
