@@ -24,11 +24,11 @@ const lines = Effect.map(TestConsole.logLines, (all): ReadonlyArray<Line> => all
 const messages = Effect.map(lines, (all) => all.map(({ message }) => message))
 
 /** Runs `use` with a server that it can switch off. */
-const withServer = <A, E>(use: (server: { isThere: boolean }) => Effect.Effect<A, E>) =>
+const withServer = <A, E>(use: (server: { isThere: boolean }) => Effect.Effect<A, E>, name: Outages.Dependency = "NATS") =>
   Effect.suspend(() => {
     const server = { isThere: true }
     const watch = DependencyWatch.layer({
-      name: "NATS",
+      name,
       part: "bus",
       url: "nats://name:secret@127.0.0.1:4222",
       probe: Effect.suspend(() => server.isThere ? Effect.void : Effect.fail(refused)),
@@ -48,7 +48,7 @@ describe("DependencyWatch", () => {
         for (let second = 0; second < 100; second++) {
           yield* TestClock.adjust(1_000)
           yield* Effect.logWarning("something failed", ofAbsence)
-          yield* Effect.logError("a request failed", ofFullDisk)
+          yield* Effect.logError("a request failed", ofAbsence)
         }
         server.isThere = true
         yield* TestClock.adjust(1_000)
@@ -75,6 +75,19 @@ describe("DependencyWatch", () => {
         assert.deepStrictEqual([lost, back], [Logs.names.dependencyLost, Logs.names.dependencyBack])
         assert.deepStrictEqual([wrong, host], ["a statement is wrong", "a host does not answer"])
       })))
+
+  it.effect("leaves out connections that Postgres refuses during its own outage, but not during that of another server", () =>
+    Effect.gen(function*() {
+      for (const name of ["Postgres", "Redis"] as const) {
+        yield* withServer((server) =>
+          Effect.gen(function*() {
+            server.isThere = false
+            yield* TestClock.adjust(1_000)
+            yield* Effect.logWarning(`refused while ${name} is away`, ofFullDisk)
+          }), name)
+      }
+      assert.deepStrictEqual((yield* messages).filter((message) => message !== Logs.names.dependencyLost), ["refused while Redis is away"])
+    }))
 
   it.effect("probes at once when a connection breaks, and logs one line if only that connection broke", () =>
     withServer((server) =>

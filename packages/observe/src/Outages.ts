@@ -78,20 +78,26 @@ const outageMessage =
 
 const isOutageError = (error: object): boolean =>
   "_tag" in error && outageTags.has(error._tag) ||
-  // Postgres may run and still refuse connections, for example when its disk is full.
-  "operation" in error && error.operation === "connect" ||
   "code" in error && outageCodes.has(error.code) ||
   error instanceof Error && outageMessage.test(error.message)
 
-/** Whether an error, or one of its causes, means that a server is down. */
-export const isCausedByOutage = (error: unknown): boolean => {
+/** Postgres may run and still refuse connections, for example when its disk is full. The driver's error then has this `operation`. */
+const isRefusedConnection = (error: object): boolean => "operation" in error && error.operation === "connect"
+
+/** Makes a check of an error and its causes. */
+const anyCause = (holds: (error: object) => boolean) => (error: unknown): boolean => {
   let current = error
   for (let depth = 0; depth < chainMax && typeof current === "object" && current !== null; depth++) {
-    if (isOutageError(current)) return true
+    if (holds(current)) return true
     current = "reason" in current && typeof current.reason === "object" ? current.reason : "cause" in current ? current.cause : undefined
   }
   return false
 }
+
+/** Whether an error, or one of its causes, means that a server is down. */
+export const isCausedByOutage: (error: unknown) => boolean = anyCause(isOutageError)
+
+const isCausedByPostgresOutage = anyCause((error) => isOutageError(error) || isRefusedConnection(error))
 
 const errorsOf = (cause: Cause.Cause<unknown>, message: unknown): ReadonlyArray<unknown> => [
   ...cause.reasons.map((reason) => reason._tag === "Fail" ? reason.error : reason._tag === "Die" ? reason.defect : undefined),
@@ -103,7 +109,7 @@ const mayBeDown = ({ checkRequested, goneSince, isSlow, isWatched }: State): boo
 /** Whether to leave out a log line, since it only repeats that a server is down. Counts the line then. */
 export const holdsBack = (cause: Cause.Cause<unknown>, message: unknown): boolean => {
   const state = Object.values(states).find(mayBeDown)
-  if (state === undefined || !errorsOf(cause, message).some(isCausedByOutage)) return false
+  if (state === undefined || !errorsOf(cause, message).some(state === states.Postgres ? isCausedByPostgresOutage : isCausedByOutage)) return false
   state.heldBack++
   return true
 }
