@@ -5,7 +5,7 @@
 import type { OAuthStore, TokenInUse } from "@rookery/store/OAuthStore"
 import * as Batcher from "@rookery/protocol/Batcher"
 import { StoreError } from "@rookery/store/StoreError"
-import { Effect, type Scope } from "effect"
+import { Effect, FiberSet, type Scope } from "effect"
 import * as RefreshAhead from "../read/RefreshAhead.ts"
 import * as WithoutDatabase from "../read/WithoutDatabase.ts"
 import type { Identity } from "./Identity.ts"
@@ -85,7 +85,8 @@ export const make = (
       limit: { waitingMax, full: () => new StoreError({ operation: "tokens", cause: new Error("too many tokens wait") }) },
       send: load
     })
-    const refreshAhead = yield* RefreshAhead.make({ millis, batchMax: tokensAtOnce, reload: load })
+    const fork = yield* FiberSet.makeRuntime()
+    const refreshAhead = RefreshAhead.make<string>({ millis, batchMax: tokensAtOnce, reload: (hashes) => fork(load(hashes)) })
 
     const known = (tokenHash: string): Identity | undefined => {
       const entry = cache.get(tokenHash)
@@ -117,7 +118,7 @@ const changesMax = 10_000
 
 const makeCache = (entriesMax: number, millis: number) => {
   const cached = new Map<string, Cached>()
-  /** Number of times that tokens were dropped. The cache takes no result of a query that started before the last drop. */
+  /** Number of times that tokens were dropped. Results of a query that started before the last drop are not cached. */
   let drops = 0
   /**
    * Times of changes by account, the latest last. They stay as long as an older cache entry may be valid. A change does not search all
@@ -161,7 +162,7 @@ const makeCache = (entriesMax: number, millis: number) => {
     },
     /** How long the entry may be used after it has expired, in milliseconds. */
     graceMillisOf: ({ readAt }: Cached): number => readAt > forgottenAt ? WithoutDatabase.graceMillis() : 0,
-    /** Wraps a query, so that the cache takes its valid tokens and forgets the others. */
+    /** Wraps a query: caches the tokens that it finds, and removes those that it does not find. */
     filledBy: (query: ReturnType<typeof identities>) => (hashes: ReadonlyArray<string>) =>
       Effect.suspend(() => {
         const before = drops

@@ -20,7 +20,7 @@ export interface Options<K, V> {
   readonly sizeOf: (value: V) => number
   /** Lifetime of a value, in milliseconds. */
   readonly millis: number
-  /** Whether values in use are reloaded before they expire (RefreshAhead.ts). It pays if many keys are read several times in each lifetime. */
+  /** Whether values in use are reloaded before they expire (RefreshAhead.ts). Useful if many keys are read several times in each lifetime. */
   readonly refreshesAhead?: boolean
   /** How long to remember that a key is absent, in milliseconds. 0 means not at all. */
   readonly missingMillis: (key: K) => number
@@ -63,8 +63,8 @@ interface PendingLoad<K, V> {
 const entryBytes = 120
 
 export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K, V>> =>
-  Effect.gen(function*() {
-    const run = Effect.runCallbackWith(yield* Effect.context<never>())
+  Effect.map(Effect.context<never>(), (services) => {
+    const run = Effect.runCallbackWith(services)
     const entries = ClockCache.make<K, V | undefined>(options.bytesMax, options.slots?.())
     const pendingLoads = new Map<K, PendingLoad<K, V>>()
     const revalidation = Revalidation.make(options.millis)
@@ -142,8 +142,9 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
         }
         scheduleLoads()
       })
-    const reload = (keys: ReadonlyArray<K>) => loadAll([], keys, keys.map((_, i) => i))
-    const refreshAhead = options.refreshesAhead === true ? yield* RefreshAhead.make({ millis: options.millis, batchMax: options.batchMax, reload }) : undefined
+    /** Loads all keys as if they were missing. Readers get the cached values meanwhile. */
+    const reload = (keys: ReadonlyArray<K>) => Effect.runForkWith(services)(loadAll([], keys, keys.map((_, i) => i)))
+    const refreshAhead = options.refreshesAhead === true ? RefreshAhead.make({ millis: options.millis, batchMax: options.batchMax, reload }) : undefined
 
     const forgetLoads = (): void => {
       for (const load of pendingLoads.values()) load.stale = true
@@ -161,7 +162,7 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
     return {
       all: (keys) =>
         Effect.suspend(() => {
-          // While Postgres is away, expired entries are better than none.
+          // While Postgres is away, expired entries are better than none. They look fresh then, so nothing reloads them ahead.
           const now = performance.now() - WithoutDatabase.graceMillis()
           const values: Array<V | undefined> = new Array(keys.length)
           let missing: Array<number> | undefined

@@ -32,7 +32,7 @@ const makeStore = (known: ReadonlyArray<TokenInUse>, before: Effect.Effect<void>
   return { batchSizes, marked, store }
 }
 
-/** Holds the first query after it has started. */
+/** Holds queries until the test opens it. `reached` waits for the first one. */
 const makeGate = () => {
   const [started, open] = [Deferred.makeUnsafe<void>(), Deferred.makeUnsafe<void>()]
   return { pass: Effect.andThen(Deferred.succeed(started, undefined), Deferred.await(open)), reached: Deferred.await(started), open: Deferred.succeed(open, undefined) }

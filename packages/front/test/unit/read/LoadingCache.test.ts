@@ -143,7 +143,7 @@ describe.each(kinds)("LoadingCache with keys of kind '$kind'", ({ slots }) => {
       assert.deepStrictEqual(yield* ask, [])
     }))
 
-  it.effect("reloads values in use before they expire, lets nobody wait for that, and keeps no value that changed meanwhile", () =>
+  it.effect("reloads values in use before they expire, serves the old ones meanwhile, and keeps no value that changed meanwhile", () =>
     Effect.gen(function*() {
       const clock = yield* Effect.acquireRelease(Effect.sync(() => vi.spyOn(performance, "now").mockReturnValue(0)), (spy) => Effect.sync(() => spy.mockRestore()))
       const store = makeStore(new Map([[1, "one"], [2, "two"], [3, "three"]]))

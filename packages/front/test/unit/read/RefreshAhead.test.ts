@@ -6,14 +6,14 @@ import * as RefreshAhead from "../../../src/read/RefreshAhead.ts"
 const until = 30_000
 
 /** Each reload waits until the test ends it. */
-const make = Effect.gen(function*() {
+const make = Effect.sync(() => {
   const reloads: Array<{ readonly keys: ReadonlyArray<string>; readonly end: Deferred.Deferred<void, string> }> = []
   const reload = (keys: ReadonlyArray<string>) => {
     const end = Deferred.makeUnsafe<void, string>()
     reloads.push({ keys, end })
-    return Deferred.await(end)
+    return Effect.runFork(Deferred.await(end))
   }
-  const onHit = yield* RefreshAhead.make({ millis: until, batchMax: 3, reload })
+  const onHit = RefreshAhead.make({ millis: until, batchMax: 3, reload })
   return {
     reloads,
     read: (now: number, ...keys: ReadonlyArray<string>) => keys.forEach((key) => onHit(key, until, now)),
