@@ -7,6 +7,8 @@ import { type ApiError, unavailable } from "./http/Errors.ts"
 
 export interface Bounds {
   readonly atOnce: number
+  /** Tasks of one key that may run at the same time. Default: `atOnce`. */
+  readonly atOncePerKey?: number
   readonly waitingMax: number
   /** Tasks of one key that may wait. */
   readonly waitingPerKey: number
@@ -23,14 +25,16 @@ interface Place {
   start: () => void
 }
 
-export const make = ({ atOnce, waitingMax, waitingPerKey }: Bounds): FairQueue => {
+export const make = ({ atOnce, atOncePerKey = atOnce, waitingMax, waitingPerKey }: Bounds): FairQueue => {
   /** Waiting tasks by key. The first key is next; after its turn it moves to the end. */
   const keys = new Map<string, Array<Place>>()
-  let running = 0
+  /** The key of each running task. */
+  const running: Array<string> = []
   let waiting = 0
 
-  const begin = (place: Place): void => {
-    running++
+  const mayRun = (key: string): boolean => running.length < atOnce && running.filter((other) => other === key).length < atOncePerKey
+  const begin = (key: string, place: Place): void => {
+    running.push(key)
     place.hasTurn = true
     place.start()
   }
@@ -42,20 +46,21 @@ export const make = ({ atOnce, waitingMax, waitingPerKey }: Bounds): FairQueue =
     waiting--
     if (places.length === 0) keys.delete(key)
   }
-  const end = (): void => {
-    running--
+  const end = (ended: string): void => {
+    running.splice(running.indexOf(ended), 1)
     for (const [key, places] of keys) {
+      if (!mayRun(key)) continue
       const place = places[0]!
       leave(key, place)
       if (keys.delete(key)) keys.set(key, places)
-      return begin(place)
+      return begin(key, place)
     }
   }
 
   const turn = (key: string, place: Place): Effect.Effect<void, ApiError> =>
     Effect.callback((resume) => {
       place.start = () => resume(Effect.void)
-      if (running < atOnce) return begin(place)
+      if (mayRun(key)) return begin(key, place)
       const places = keys.get(key) ?? []
       if (waiting >= waitingMax || places.length >= waitingPerKey) return resume(Effect.fail(unavailable()))
       places.push(place)
@@ -69,7 +74,7 @@ export const make = ({ atOnce, waitingMax, waitingPerKey }: Bounds): FairQueue =
       return restore(turn(key, place)).pipe(
         Effect.andThen(Effect.suspend(() => isGone?.() === true ? Effect.interrupt : work)),
         // This also runs if the caller is interrupted after its turn began and before the work starts.
-        Effect.ensuring(Effect.sync(() => place.hasTurn ? end() : leave(key, place)))
+        Effect.ensuring(Effect.sync(() => place.hasTurn ? end(key) : leave(key, place)))
       )
     })
 }

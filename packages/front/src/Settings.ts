@@ -168,7 +168,7 @@ export const defaultLimits: FrontLimits = {
   uploadsBufferedMax: 128 * 1024 * 1024,
   picturesAtOnce: 2,
   picturesWaiting: 16,
-  picturesWaitingPerAccount: 4,
+  picturesWaitingPerAccount: 5,
   picturePixelsMax: 7_680 * 4_320,
   pictureStreamsMax: 512,
   keepAliveMillis: 65_000,

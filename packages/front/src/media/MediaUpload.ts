@@ -46,6 +46,8 @@ const random = (): string => randomBytes(16).toString("hex")
 export const make = ({ attachments, ids, objects }: Stores, limits: MediaUploadLimits): MediaUpload => {
   const queue = FairQueue.make({
     atOnce: limits.picturesAtOnce,
+    // A picture takes seconds and much memory, so one account gets only half of the places.
+    atOncePerKey: Math.ceil(limits.picturesAtOnce / 2),
     waitingMax: limits.picturesWaiting,
     waitingPerKey: limits.picturesWaitingPerAccount
   })

@@ -36,6 +36,18 @@ describe("a fair queue", () => {
       assert.deepStrictEqual(started, ["flood", "flood", "ann", "bob", "flood", "ann", "flood"])
     }))
 
+  it.live("keeps places free for others, if one key may use only some", () =>
+    Effect.gen(function*() {
+      const { add, started, endOne } = makeQueue({ atOnce: 2, atOncePerKey: 1, waitingMax: 100, waitingPerKey: 50 })
+      for (const key of ["ann", "flood", "flood", "flood", "bob"]) yield* add(key)
+      yield* endOne
+      assert.deepStrictEqual(started, ["ann", "flood", "bob"])
+      yield* endOne
+      yield* endOne
+      yield* add("flood")
+      assert.deepStrictEqual(started, ["ann", "flood", "bob", "flood"])
+    }))
+
   it.live("fails with 503 over the limit of one key, and over the limit of all", () =>
     Effect.gen(function*() {
       const { add, started } = makeQueue({ atOnce: 1, waitingMax: 3, waitingPerKey: 2 })
