@@ -1,4 +1,4 @@
-import { assert, describe, it } from "@effect/vitest"
+import { afterEach, assert, beforeEach, describe, it, vi } from "@effect/vitest"
 import { backlog } from "../../../src/overload/Admission.ts"
 import type { Level } from "../../../src/overload/Levels.ts"
 import * as Overload from "../../../src/overload/Overload.ts"
@@ -22,6 +22,10 @@ const make = () => {
 }
 
 describe("the level of overload", () => {
+  // Who is refused first changes every hour, and a few people never are.
+  beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"], now: Date.UTC(2026, 0, 1) }))
+  afterEach(() => void vi.useRealTimers())
+
   it("stays normal after one long wait, such as a pause of the garbage collector", () => {
     const { levels, live, state } = make()
     for (const wait of [0, 150, 80, 40, 0]) state.observe(wait, 1, 0)
