@@ -3,8 +3,8 @@ import { assert, describe, it } from "@effect/vitest"
 import { AccountId, LocalNo } from "@rookery/domain/Ids"
 import type { TokenInUse } from "@rookery/store/OAuthStore"
 import { Deferred, Effect, Fiber } from "effect"
-import { vi } from "vitest"
 import * as Tokens from "../../../src/oauth/Tokens.ts"
+import { clockAt } from "../../fixtures/clock.ts"
 import { outageOf } from "../../fixtures/outage.ts"
 
 /** Accounts from 100 on are gone. */
@@ -109,7 +109,7 @@ describe("tokens", () => {
 
   it.live("in use are loaded again before they expire, and a revoked one is then forgotten", () =>
     Effect.gen(function*() {
-      const clock = yield* Effect.acquireRelease(Effect.sync(() => vi.spyOn(performance, "now").mockReturnValue(1)), (spy) => Effect.sync(() => spy.mockRestore()))
+      const clock = yield* clockAt(1)
       const rows = [token("used", 1n), token("idle", 2n), token("revoked", 3n)]
       const { batchSizes, store } = makeStore(rows)
       const tokens = yield* Tokens.make(store, 100, 60_000)

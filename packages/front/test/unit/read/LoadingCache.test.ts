@@ -1,8 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import { StoreError } from "@rookery/store/StoreError"
 import { Deferred, Effect, Fiber } from "effect"
-import { vi } from "vitest"
 import * as LoadingCache from "../../../src/read/LoadingCache.ts"
+import { clockAt } from "../../fixtures/clock.ts"
 import { kinds, type Row } from "./loadingCacheKinds.ts"
 
 /** A store in which each load waits until the test releases it. */
@@ -123,9 +123,7 @@ describe.each(kinds)("LoadingCache with keys of kind '$kind'", ({ slots }) => {
 
   it.effect("reloads possibly stale rows after a while", () =>
     Effect.gen(function*() {
-      const clock = vi.spyOn(performance, "now")
-      yield* Effect.addFinalizer(() => Effect.sync(() => clock.mockRestore()))
-      clock.mockReturnValue(1_000)
+      const clock = yield* clockAt(1_000)
       const loaded: Array<number> = []
       const cache = yield* makeCache(makeStore(new Map()), {
         slots,
@@ -145,7 +143,7 @@ describe.each(kinds)("LoadingCache with keys of kind '$kind'", ({ slots }) => {
 
   it.effect("reloads values in use before they expire, serves the old ones meanwhile, and keeps no value that changed meanwhile", () =>
     Effect.gen(function*() {
-      const clock = yield* Effect.acquireRelease(Effect.sync(() => vi.spyOn(performance, "now").mockReturnValue(0)), (spy) => Effect.sync(() => spy.mockRestore()))
+      const clock = yield* clockAt(0)
       const store = makeStore(new Map([[1, "one"], [2, "two"], [3, "three"]]))
       const cache = yield* makeCache(store, { slots, refreshesAhead: true })
       const readAfterLoad = (n: number) =>

@@ -3,7 +3,8 @@ import { LocalNo } from "@rookery/domain/Ids"
 import type { AccountRow, AccountStore } from "@rookery/store/AccountStore"
 import { Deferred, Effect, Fiber } from "effect"
 import * as RenderedAccounts from "../../../src/read/RenderedAccounts.ts"
-import { settingsOf } from "../../fixtures/frontFixture.ts"
+import { clockAt } from "../../fixtures/clock.ts"
+import { eventually, settingsOf } from "../../fixtures/frontFixture.ts"
 import { rowOf } from "../../fixtures/remotePost.ts"
 
 const accountOf = (no: number): AccountRow => ({ ...rowOf(LocalNo.make(no)), id: BigInt(no) * 10n as AccountRow["id"] })
@@ -20,6 +21,20 @@ const make = (before: Effect.Effect<void> = Effect.void) =>
     const cache = yield* RenderedAccounts.make({ byNos } as unknown as AccountStore["Service"], settings, settings.limits)
     return { cache, loaded }
   })
+
+describe("accounts in use", () => {
+  it.live("are reloaded before they expire", () =>
+    Effect.gen(function*() {
+      const clock = yield* clockAt(0)
+      const { cache, loaded } = yield* make()
+      for (const now of [0, 20_000, 25_000]) {
+        clock.mockReturnValue(now)
+        yield* cache.all([1, 2])
+      }
+      yield* eventually(Effect.sync(() => loaded.length), (count) => count > 2, 5_000)
+      assert.deepStrictEqual(loaded, [1, 2, 1, 2])
+    }))
+})
 
 describe("a changed account", () => {
   it.effect("is loaded again, and no other account is", () =>
