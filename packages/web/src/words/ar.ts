@@ -6,6 +6,10 @@ import { notified } from "./ar/notified.ts"
 import { operations } from "./ar/operations.ts"
 import { preferences } from "./ar/preferences.ts"
 import { relations } from "./ar/relations.ts"
+import { setup } from "./ar/setup.ts"
+import { threads } from "./ar/threads.ts"
+import { transfer } from "./ar/transfer.ts"
+import { viewer } from "./ar/viewer.ts"
 import type { Words } from "./en.ts"
 import { counted, isolated } from "./grammar.ts"
 
@@ -364,5 +368,9 @@ export const ar: Words = {
   notified,
   operations,
   preferences,
-  relations
+  relations,
+  setup,
+  threads,
+  transfer,
+  viewer
 }

@@ -9,6 +9,10 @@ import { notified } from "./de/notified.ts"
 import { operations } from "./de/operations.ts"
 import { preferences } from "./de/preferences.ts"
 import { relations } from "./de/relations.ts"
+import { setup } from "./de/setup.ts"
+import { threads } from "./de/threads.ts"
+import { transfer } from "./de/transfer.ts"
+import { viewer } from "./de/viewer.ts"
 import type { Words } from "./en.ts"
 import { counted } from "./grammar.ts"
 
@@ -365,5 +369,9 @@ export const de: Words = {
   notified,
   operations,
   preferences,
-  relations
+  relations,
+  setup,
+  threads,
+  transfer,
+  viewer
 }

@@ -6,6 +6,10 @@ import { notified } from "./en/notified.ts"
 import { operations } from "./en/operations.ts"
 import { preferences } from "./en/preferences.ts"
 import { relations } from "./en/relations.ts"
+import { setup } from "./en/setup.ts"
+import { threads } from "./en/threads.ts"
+import { transfer } from "./en/transfer.ts"
+import { viewer } from "./en/viewer.ts"
 import { counted, type WordsOf } from "./grammar.ts"
 
 const posts = counted("en", { one: "# post", other: "# posts" })
@@ -361,7 +365,11 @@ export const en = {
   notified,
   operations,
   preferences,
-  relations
+  relations,
+  setup,
+  threads,
+  transfer,
+  viewer
 }
 
 export type Words = WordsOf<typeof en>

@@ -11,6 +11,10 @@ import { notified } from "./es/notified.ts"
 import { operations } from "./es/operations.ts"
 import { preferences } from "./es/preferences.ts"
 import { relations } from "./es/relations.ts"
+import { setup } from "./es/setup.ts"
+import { threads } from "./es/threads.ts"
+import { transfer } from "./es/transfer.ts"
+import { viewer } from "./es/viewer.ts"
 import { counted } from "./grammar.ts"
 
 const posts = counted("es", { one: "# publicación", many: "# de publicaciones", other: "# publicaciones" })
@@ -366,5 +370,9 @@ export const es: Words = {
   notified,
   operations,
   preferences,
-  relations
+  relations,
+  setup,
+  threads,
+  transfer,
+  viewer
 }

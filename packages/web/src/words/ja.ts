@@ -8,6 +8,10 @@ import { notified } from "./ja/notified.ts"
 import { operations } from "./ja/operations.ts"
 import { preferences } from "./ja/preferences.ts"
 import { relations } from "./ja/relations.ts"
+import { setup } from "./ja/setup.ts"
+import { threads } from "./ja/threads.ts"
+import { transfer } from "./ja/transfer.ts"
+import { viewer } from "./ja/viewer.ts"
 
 const posts = counted("ja", { other: "#件の投稿" })
 const people = counted("ja", { other: "#人" })
@@ -362,5 +366,9 @@ export const ja: Words = {
   notified,
   operations,
   preferences,
-  relations
+  relations,
+  setup,
+  threads,
+  transfer,
+  viewer
 }

@@ -1,0 +1,2 @@
+/** Texts about importing and downloading one's data. */
+export const transfer = {}

@@ -1,0 +1,2 @@
+/** Texts about the picture viewer and paged lists. */
+export const viewer = {}
