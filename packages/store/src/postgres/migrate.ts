@@ -38,6 +38,8 @@ import ownAccounts from "./migrations/0050_own_accounts.ts"
 import communityTrends from "./migrations/0051_community_trends.ts"
 import latePosts from "./migrations/0052_late_posts.ts"
 import accountMoves from "./migrations/0053_account_moves.ts"
+import scripts from "./migrations/0054_scripts.ts"
+import owner from "./migrations/0055_owner.ts"
 import { ensurePartitions, schemaLock } from "./partitions.ts"
 
 const migrations = {
@@ -77,7 +79,9 @@ const migrations = {
   "0050_own_accounts": ownAccounts,
   "0051_community_trends": communityTrends,
   "0052_late_posts": latePosts,
-  "0053_account_moves": accountMoves
+  "0053_account_moves": accountMoves,
+  "0054_scripts": scripts,
+  "0055_owner": owner
 }
 
 const table = "rookery_migrations"
