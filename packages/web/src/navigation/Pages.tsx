@@ -12,7 +12,8 @@ import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { logInPath } from "../posts/addresses.ts"
 import { findRoute, loadPage, type Match, pageOf } from "../routes.ts"
 import { useWords } from "../words/words.ts"
-import { type Entry, startPage, useEntry } from "./history.ts"
+import { type Entry, startPage, useDialogPage, useEntry } from "./history.ts"
+import { overlays } from "./keys.ts"
 import { VisitContext } from "./visit.ts"
 
 /** Maximum number of pages in memory, besides the start page. */
@@ -72,9 +73,14 @@ const usePlaces = (key: string): void => {
   useLayoutEffect(() => {
     const place = places.current.get(key)
     window.scrollTo(0, place?.scroll ?? 0)
-    const target = place?.focused ?? document.querySelector("main")
+    const target = place?.focused?.isConnected === true ? place.focused : document.querySelector("main")
     if (target instanceof HTMLElement) target.focus({ preventScroll: true })
-    const note = () => void places.current.set(key, { scroll: window.scrollY, focused: document.activeElement })
+    const note = (): void => {
+      // An overlay is gone when the reader returns. The button that opened it is still there.
+      const isInOverlay = document.activeElement?.closest(overlays) instanceof Element
+      const focused = isInOverlay ? places.current.get(key)?.focused ?? null : document.activeElement
+      places.current.set(key, { scroll: window.scrollY, focused })
+    }
     window.addEventListener("scroll", note, { passive: true })
     document.addEventListener("focusin", note)
     return () => {
@@ -100,6 +106,7 @@ export const Pages = ({ missing }: { readonly missing: ReactNode }): ReactNode =
   const recent = useRecent(entry)
   const [firstKey] = useState(entry.key)
   usePlaces(entry.key)
+  useDialogPage(current, current !== entry)
   useEffect(() => {
     history.scrollRestoration = "manual"
   }, [])

@@ -2,8 +2,8 @@
  * The browser's history, for an app whose pages stay in memory. Each entry has a key, so that going back shows the same page again and not a
  * new one with the same address.
  */
-import { useSyncExternalStore } from "react"
-import { randomKey } from "../randomKey.ts"
+import { useEffectEvent, useLayoutEffect, useSyncExternalStore } from "react"
+import { HistoryStack } from "./HistoryStack.ts"
 
 export interface Entry {
   readonly key: string
@@ -12,60 +12,58 @@ export interface Entry {
   readonly search: string
 }
 
-interface State {
-  readonly key: string
-  /** Whether the app started here. Going back would leave it. */
-  readonly isFirst?: boolean
-}
-
-const keyOf = (): string => {
-  const state = history.state as State | null
-  if (state !== null) return state.key
-  const key = randomKey()
-  history.replaceState({ key, isFirst: true } satisfies State, "")
-  return key
-}
-
 /** All visits of the start page are one page, so that the link to home also returns to the reader's place. */
 export const startPage: Entry = { key: "start", path: "/", search: "" }
 
-const read = (): Entry => {
-  const key = keyOf()
-  return location.pathname === startPage.path ? startPage : { key, path: location.pathname, search: location.search }
-}
-
+let made: HistoryStack | undefined
 let entry: Entry | undefined
 const listeners = new Set<() => void>()
+
+const read = (): Entry => {
+  const { key } = stack()
+  return location.pathname === startPage.path ? startPage : { key, path: location.pathname, search: location.search }
+}
 
 const update = (): void => {
   entry = read()
   for (const listener of listeners) listener()
 }
 
+/** Made on first use, since the server's renderer imports this file too. */
+const stack = (): HistoryStack => {
+  if (made === undefined) window.addEventListener("popstate", () => stack().arrived())
+  return made ??= new HistoryStack(history, update)
+}
+
 const current = (): Entry => entry ??= read()
 
 const subscribe = (listener: () => void): () => void => {
-  if (listeners.size === 0) window.addEventListener("popstate", update)
   listeners.add(listener)
-  return () => {
-    listeners.delete(listener)
-    if (listeners.size === 0) window.removeEventListener("popstate", update)
-  }
-}
-
-/** Opens a page of the app. With `replace`, going back skips the page before. */
-export const navigate = (address: string, { replace = false } = {}): void => {
-  const isFirst = replace && (history.state as State | null)?.isFirst === true
-  const state: State = { key: randomKey(), isFirst }
-  if (replace) history.replaceState(state, "", address)
-  else history.pushState(state, "", address)
-  update()
+  return () => void listeners.delete(listener)
 }
 
 export const useEntry = (): Entry => useSyncExternalStore(subscribe, current, current)
 
+/** Opens a page of the app, and closes all overlays. With `replace`, going back skips the page before. */
+export const navigate = (address: string, { replace = false } = {}): void => stack().open(address, replace)
+
 /** Closes the current page: goes back, or to the start page if the app started here. */
-export const leave = (): void => {
-  if ((history.state as State | null)?.isFirst === true) navigate("/", { replace: true })
-  else history.back()
+export const leave = (): void => stack().leave(startPage.path)
+
+/** Opens a page that is not part of the app, such as the log-in. In a menu or dialog, `location.assign` would be cancelled. */
+export const loadDocument = (address: string): void => stack().unload(() => location.assign(address))
+
+export const closeOverlays = (): void => stack().closeOverlays()
+
+/**
+ * Makes a component an overlay while it is mounted and `isOpen`: Back closes it before anything below it, and so does leaving its page.
+ * `Late` calls this, and with it every `MenuButton` and `openDialog`.
+ */
+export const useOverlay = (onClose: () => void, isOpen = true): void => {
+  const close = useEffectEvent(onClose)
+  useLayoutEffect(() => isOpen ? stack().addOverlay(() => close()) : undefined, [isOpen])
 }
+
+/** Says whether the current page is a dialog. Back from a page that a dialog links to does not open the dialog again. */
+export const useDialogPage = ({ key }: Entry, isDialog: boolean): void =>
+  useLayoutEffect(() => void (stack().isDialogPage = isDialog), [key, isDialog])

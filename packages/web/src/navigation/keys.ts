@@ -47,7 +47,7 @@ const actions: Readonly<Record<string, () => void>> = {
 }
 
 /** Menus and dialogs have their own keys. */
-const overlays = "dialog[open], [role='dialog'], [role='alertdialog'], [role='menu']"
+export const overlays = "dialog[open], [role='dialog'], [role='alertdialog'], [role='menu']"
 
 /** On a slow network, people type before the field for a reply or a search is there. Their letters must not like or repost anything. */
 const isPageLoading = (): boolean => {

@@ -3,7 +3,7 @@
  * beside the links of a post opens `data-href` of the post.
  */
 import { findRoute } from "../routes.ts"
-import { navigate } from "./history.ts"
+import { closeOverlays, navigate } from "./history.ts"
 
 const isPlain = (event: MouseEvent): boolean =>
   event.button === 0 && !event.defaultPrevented && !event.metaKey && !event.ctrlKey && !event.shiftKey && !event.altKey
@@ -27,8 +27,9 @@ export const handleLinks = (): () => void => {
     const address = event.target instanceof Element && isPlain(event) ? addressOf(event.target) : undefined
     if (address === undefined) return
     event.preventDefault()
-    if (address !== location.pathname + location.search) navigate(address)
-    else window.scrollTo({ top: 0 })
+    if (address !== location.pathname + location.search) return navigate(address)
+    closeOverlays()
+    window.scrollTo({ top: 0 })
   }
   document.addEventListener("click", onClick)
   return () => document.removeEventListener("click", onClick)

@@ -1,5 +1,6 @@
 /** Keeps the app alive if a part of it fails, for example because its code cannot be loaded. */
 import { Component, type ReactNode, Suspense, useEffect } from "react"
+import { useOverlay } from "../navigation/history.ts"
 import { useWords } from "../words/words.ts"
 import { say } from "./messages.tsx"
 
@@ -28,7 +29,8 @@ const NotLoaded = ({ onClose }: { readonly onClose: () => void }): ReactNode => 
   return null
 }
 
-/** A menu or dialog whose code loads when it opens. If that fails, it says so and closes. */
-export const Late = ({ children, onClose }: { readonly children: ReactNode; readonly onClose: () => void }): ReactNode => (
-  <Guard failed={<NotLoaded onClose={onClose} />}><Suspense fallback={null}>{children}</Suspense></Guard>
-)
+/** A menu or dialog whose code loads when it opens. If that fails, it says so and closes. Back closes it too. */
+export const Late = ({ children, onClose }: { readonly children: ReactNode; readonly onClose: () => void }): ReactNode => {
+  useOverlay(onClose)
+  return <Guard failed={<NotLoaded onClose={onClose} />}><Suspense fallback={null}>{children}</Suspense></Guard>
+}

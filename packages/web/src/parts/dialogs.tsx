@@ -1,6 +1,5 @@
-/** Opens dialogs. A dialog belongs to no page, so it stays open if the post or menu that opened it disappears. */
+/** Opens dialogs. A dialog stays open if the post or menu that opened it disappears, and closes with its page. */
 import { lazy, type ReactNode, useEffect, useSyncExternalStore } from "react"
-import { useEntry } from "../navigation/history.ts"
 import { Late } from "./Late.tsx"
 
 interface OpenDialog {
@@ -29,19 +28,9 @@ export const openDialog = (title: string, content: OpenDialog["content"]): void 
 
 const Dialog = lazy(() => import("./Dialog.tsx"))
 
-/** Closes the dialog when it ends: another page, or another account, has nothing to do with the dialog. */
-const ClosesWithPage = (): ReactNode => {
-  useEffect(() => close, [])
-  return null
-}
-
 export const Dialogs = (): ReactNode => {
   const current = useSyncExternalStore(subscribe, () => open, () => undefined)
-  const { key } = useEntry()
-  return (
-    <>
-      <ClosesWithPage key={key} />
-      {current && <Late onClose={close}><Dialog title={current.title} onClose={close}>{current.content(close)}</Dialog></Late>}
-    </>
-  )
+  // Another account has nothing to do with the dialog.
+  useEffect(() => close, [])
+  return current && <Late onClose={close}><Dialog title={current.title} onClose={close}>{current.content(close)}</Dialog></Late>
 }

@@ -1,5 +1,5 @@
 /** Shows the pictures of a post over the whole screen. Swipe, or use the arrow keys; Escape closes it. */
-import { type KeyboardEvent, type ReactNode, useEffect, useRef } from "react"
+import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef } from "react"
 import type { Picture } from "../api/Api.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { useWords } from "../words/words.ts"
@@ -15,9 +15,11 @@ export default function PictureViewer({ first, onClose, pictures }: PictureViewe
   const words = useWords()
   const dialog = useRef<HTMLDialogElement>(null)
   const strip = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    dialog.current!.showModal()
+  useLayoutEffect(() => {
+    const current = dialog.current!
+    current.showModal()
     strip.current!.children[first]!.scrollIntoView({ behavior: "instant" })
+    return () => current.close()
   }, [first])
   const move = (by: number): void => {
     const isReversed = getComputedStyle(strip.current!).direction === "rtl"
@@ -30,7 +32,7 @@ export default function PictureViewer({ first, onClose, pictures }: PictureViewe
     strip.current!.scrollBy({ left: by * strip.current!.clientWidth })
   }
   return (
-    <dialog ref={dialog} className="viewer" aria-label={words.media} onClose={onClose} onKeyDown={onKeyDown}>
+    <dialog ref={dialog} className="viewer" aria-label={words.media} onCancel={onClose} onKeyDown={onKeyDown}>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must reach what scrolls */}
       <div ref={strip} className="viewer-strip" tabIndex={0}>
         {pictures.map((picture) => (
@@ -46,7 +48,7 @@ export default function PictureViewer({ first, onClose, pictures }: PictureViewe
           <button type="button" className="button-icon viewer-next" aria-label={words.next} onClick={() => move(1)}><Icon name="arrowRight" /></button>
         </>
       )}
-      <button type="button" className="button-icon viewer-close" aria-label={words.close} onClick={() => dialog.current!.close()}><Icon name="x" /></button>
+      <button type="button" className="button-icon viewer-close" aria-label={words.close} onClick={onClose}><Icon name="x" /></button>
     </dialog>
   )
 }
