@@ -45,6 +45,7 @@ const signUp = async ({ page }: Visit, name: string): Promise<void> => {
   await page.getByLabel("Password").fill(password)
   await page.getByRole("checkbox").check()
   await button(page, "Create account").click()
+  await button(page, "Skip").click()
   await page.getByText("Your timeline is empty").waitFor()
 }
 

@@ -35,7 +35,12 @@ const nextOf = (request: Request): string => {
   return next.length <= nextMax && /^\/(?![/\\])[^\s\\]*$/.test(next) ? next : "/"
 }
 
-const enter = (next: string, headers: ReadonlyArray<string>): Answer.Answer => goTo(`${signedInPath}?${new URLSearchParams({ next }).toString()}`, headers)
+/** Opens the app for a browser that has just logged in. */
+export const enter = (next: string, headers: ReadonlyArray<string>): Answer.Answer => goTo(`${signedInPath}?${new URLSearchParams({ next }).toString()}`, headers)
+
+/** The app's page that leads a new member through the first steps, and then opens `next`. */
+export const firstSteps = (next: string): string =>
+  next === "/" ? "/welcome" : `/welcome?${new URLSearchParams({ next }).toString()}`
 
 const logInPages = (deps: Needs): ReadonlyArray<Route> => [
   route("GET", Pages.logInPath, open, (request) =>
@@ -90,7 +95,7 @@ const signUpPages = (deps: Needs): ReadonlyArray<Route> => {
         if (!BrowserSession.hasCsrfToken(browser, request)) return Pages.signUp(deps.settings, words, browser, { ...form, status: 403, problem: words.outdated })
         return yield* signUp(request, input).pipe(
           Effect.flatMap((account) => BrowserSession.logIn(deps, browser, account)),
-          Effect.map((headers) => enter(nextOf(request), headers)),
+          Effect.map((headers) => enter(firstSteps(nextOf(request)), headers)),
           Effect.catchTag("ApiError", (error) => Effect.succeed(again(error)))
         )
       })))

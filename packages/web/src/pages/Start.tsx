@@ -8,6 +8,7 @@ import { PageHeader } from "../parts/PageHeader.tsx"
 import { setTitle } from "../parts/title.ts"
 import { HomeTimeline } from "../timelines/HomeTimeline.tsx"
 import { Popular } from "../timelines/Popular.tsx"
+import { SuggestionsAboveHome } from "../welcome/FirstPeople.tsx"
 import { useWords } from "../words/words.ts"
 
 const Home = (): ReactNode => {
@@ -15,6 +16,7 @@ const Home = (): ReactNode => {
   return (
     <>
       <PageHeader title={words.home} />
+      <SuggestionsAboveHome />
       <HomeTimeline />
     </>
   )

@@ -17,10 +17,10 @@ const reasonOf = ({ count, followedBy, reason }: Suggestion, { relations }: Word
 }
 
 const listLength = 20
-const shortLength = 3
+export const shortLength = 3
 
 /** Returns the suggestions, and a function that removes one for good. */
-const useSuggestions = () => {
+export const useSuggestions = () => {
   const api = useApi()
   const queries = useQueryClient()
   const query = suggestionsQuery(api, listLength)
@@ -37,7 +37,7 @@ interface RowProps {
   readonly onDismiss: (id: string) => void
 }
 
-const Row = ({ onDismiss, suggestion }: RowProps): ReactNode => {
+export const SuggestionRow = ({ onDismiss, suggestion }: RowProps): ReactNode => {
   const words = useWords()
   const { account } = suggestion
   return (
@@ -56,7 +56,7 @@ export const Suggestions = (): ReactNode => {
   const { data, dismiss, isError, refetch } = useSuggestions()
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
   if (data.length === 0) return <Empty title={relations.noSuggestions}>{relations.suggestionsHint}</Empty>
-  return <section className="who-to-follow" aria-label={relations.suggestions}>{data.map((suggestion) => <Row key={suggestion.account.id} suggestion={suggestion} onDismiss={dismiss} />)}</section>
+  return <section className="who-to-follow" aria-label={relations.suggestions}>{data.map((suggestion) => <SuggestionRow key={suggestion.account.id} suggestion={suggestion} onDismiss={dismiss} />)}</section>
 }
 
 /** The first few, beside or above a timeline. */
@@ -67,7 +67,7 @@ export const WhoToFollow = (): ReactNode => {
   return (
     <section className="who-to-follow">
       <h2 className="section-title">{relations.suggestions}</h2>
-      {data.slice(0, shortLength).map((suggestion) => <Row key={suggestion.account.id} suggestion={suggestion} onDismiss={dismiss} />)}
+      {data.slice(0, shortLength).map((suggestion) => <SuggestionRow key={suggestion.account.id} suggestion={suggestion} onDismiss={dismiss} />)}
       <a className="section-more" href="/people">{relations.moreSuggestions}</a>
     </section>
   )

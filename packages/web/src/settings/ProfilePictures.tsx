@@ -11,7 +11,7 @@ import { type OwnAccount, useSaveOwn, useShowOwn } from "./useOwnAccount.ts"
 type Which = "avatar" | "header"
 
 /** The types that the server accepts. */
-const types = "image/jpeg,image/png,image/gif,image/webp,image/avif"
+export const pictureTypes = "image/jpeg,image/png,image/gif,image/webp,image/avif"
 
 const isSet = (address: string): boolean => !address.endsWith("/missing.svg")
 
@@ -40,7 +40,7 @@ const OnePicture = ({ own, which }: { readonly own: OwnAccount; readonly which: 
   return (
     <div className={`own-${which}`} aria-busy={preview !== undefined}>
       {(hasPicture || preview !== undefined || which === "avatar") && <img src={preview ?? own[which]} alt="" />}
-      <input ref={input} type="file" accept={types} hidden onChange={choose} aria-label={label} />
+      <input ref={input} type="file" accept={pictureTypes} hidden onChange={choose} aria-label={label} />
       <MenuButton
         className="button-icon button-icon-line"
         label={label}

@@ -1,2 +1,34 @@
 /** Texts about setting up a server, and a new member's first steps. */
-export const setup = {}
+import { isolated } from "../grammar.ts"
+
+export const setup = {
+  firstSteps: {
+    title: "أهلًا بك",
+    skip: "تخطٍّ",
+    step: (number: number, count: number) => `الخطوة ${number} من ${count}`,
+    next: "التالي",
+    done: "تم",
+    name: "بأي اسم يناديك الناس؟",
+    nameHint: (username: string) =>
+      `يظهر اسمك بجانب اسم المستخدم ${isolated(username)}. يمكنك تغييره في الإعدادات.`,
+    picture: "إضافة صورة",
+    pictureHint: "تساعد الصورة الناس على التعرّف عليك. أي صورة تفي بالغرض.",
+    people: "متابعة بعض الأشخاص",
+    peopleHint: "تظهر منشوراتهم في خطك الزمني.",
+    alone: "لا أحد غيرك هنا بعد",
+    aloneHint: "يمكنك إرسال عنوان هذا الخادم إلى أصدقائك وكتابة أول منشور."
+  },
+  server: {
+    title: "الخادم",
+    hint: "اسمه ووصفه وعنوان التواصل",
+    name: "اسم الخادم",
+    description: "الوصف",
+    descriptionHint: "جملة أو جملتان. يراهما الزوار والتطبيقات.",
+    contact: "عنوان التواصل",
+    contactHint: "يمكن للجميع رؤية عنوان البريد هذا.",
+    fixed: (variable: string) =>
+      `يحدّد متغير البيئة ${isolated(variable)} هذه القيمة. لتغييرها هنا، يلزم حذف المتغير وإعادة تشغيل الخادم.`,
+    ownerOnly: "لا يمكن تغيير إعدادات هذا الخادم إلا لمالكه"
+  },
+  roles: { owner: "المالك", admin: "الإدارة", moderator: "الإشراف" }
+}

@@ -1,2 +1,32 @@
 /** Texts about setting up a server, and a new member's first steps. */
-export const setup = {}
+export const setup = {
+  firstSteps: {
+    title: "Willkommen",
+    skip: "Überspringen",
+    step: (number: number, count: number) => `Schritt ${number} von ${count}`,
+    next: "Weiter",
+    done: "Fertig",
+    name: "Wie möchtest du genannt werden?",
+    nameHint: (username: string) =>
+      `Dein Name steht neben deinem Benutzernamen ${username}. Du kannst ihn in den Einstellungen ändern.`,
+    picture: "Füge ein Bild hinzu",
+    pictureHint: "So erkennen dich andere leichter. Es muss kein Foto von dir sein.",
+    people: "Folge ein paar Leuten",
+    peopleHint: "Ihre Beiträge erscheinen in deiner Timeline.",
+    alone: "Noch ist sonst niemand hier",
+    aloneHint: "Schick die Adresse dieses Servers an deine Freunde, und schreib den ersten Beitrag."
+  },
+  server: {
+    title: "Server",
+    hint: "Name, Beschreibung und Kontaktadresse",
+    name: "Name des Servers",
+    description: "Beschreibung",
+    descriptionHint: "Ein oder zwei Sätze. Besucher und Apps sehen sie.",
+    contact: "Kontaktadresse",
+    contactHint: "Alle können diese E-Mail-Adresse sehen.",
+    fixed: (variable: string) =>
+      `Die Umgebungsvariable ${variable} legt das fest. Um es hier zu ändern, entferne die Variable und starte den Server neu.`,
+    ownerOnly: "Nur wem dieser Server gehört, kann seine Einstellungen ändern"
+  },
+  roles: { owner: "Inhaber", admin: "Admin", moderator: "Moderation" }
+}

@@ -1,2 +1,32 @@
 /** Texts about setting up a server, and a new member's first steps. */
-export const setup = {}
+export const setup = {
+  firstSteps: {
+    title: "Welcome",
+    skip: "Skip",
+    step: (number: number, count: number) => `Step ${number} of ${count}`,
+    next: "Next",
+    done: "Done",
+    name: "What should people call you?",
+    nameHint: (username: string) =>
+      `Your name appears beside your username ${username}. You can change it in the settings.`,
+    picture: "Add a picture",
+    pictureHint: "It helps people to recognise you. Any picture will do.",
+    people: "Follow a few people",
+    peopleHint: "Their posts appear in your timeline.",
+    alone: "Nobody else is here yet",
+    aloneHint: "Send this server's address to your friends, and write the first post."
+  },
+  server: {
+    title: "Server",
+    hint: "Its name, description and contact address",
+    name: "Name of the server",
+    description: "Description",
+    descriptionHint: "One or two sentences. Visitors and apps see them.",
+    contact: "Contact address",
+    contactHint: "Everybody can see this e-mail address.",
+    fixed: (variable: string) =>
+      `The environment variable ${variable} sets this. To change it here, remove the variable and restart the server.`,
+    ownerOnly: "Only the owner of this server can change its settings"
+  },
+  roles: { owner: "Owner", admin: "Admin", moderator: "Moderator" }
+}

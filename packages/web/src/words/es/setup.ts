@@ -1,2 +1,32 @@
 /** Texts about setting up a server, and a new member's first steps. */
-export const setup = {}
+export const setup = {
+  firstSteps: {
+    title: "Te damos la bienvenida",
+    skip: "Omitir",
+    step: (number: number, count: number) => `Paso ${number} de ${count}`,
+    next: "Siguiente",
+    done: "Listo",
+    name: "¿Cómo quieres que te llamen?",
+    nameHint: (username: string) =>
+      `Tu nombre aparece junto a tu nombre de usuario ${username}. Puedes cambiarlo en los ajustes.`,
+    picture: "Añade una imagen",
+    pictureHint: "Así te reconocerán más fácilmente. Sirve cualquier imagen.",
+    people: "Sigue a algunas personas",
+    peopleHint: "Lo que publiquen aparecerá en tu cronología.",
+    alone: "Todavía no hay nadie más",
+    aloneHint: "Envía la dirección de este servidor a tus amistades y escribe la primera publicación."
+  },
+  server: {
+    title: "Servidor",
+    hint: "Su nombre, descripción y dirección de contacto",
+    name: "Nombre del servidor",
+    description: "Descripción",
+    descriptionHint: "Una o dos frases. Las ven los visitantes y las aplicaciones.",
+    contact: "Dirección de contacto",
+    contactHint: "Cualquiera puede ver esta dirección de correo.",
+    fixed: (variable: string) =>
+      `Lo fija la variable de entorno ${variable}. Para cambiarlo aquí, quita la variable y reinicia el servidor.`,
+    ownerOnly: "Solo la persona propietaria de este servidor puede cambiar sus ajustes"
+  },
+  roles: { owner: "Propietario", admin: "Administración", moderator: "Moderación" }
+}

@@ -1,2 +1,32 @@
 /** Texts about setting up a server, and a new member's first steps. */
-export const setup = {}
+export const setup = {
+  firstSteps: {
+    title: "ようこそ",
+    skip: "スキップ",
+    step: (number: number, count: number) => `ステップ ${number} / ${count}`,
+    next: "次へ",
+    done: "完了",
+    name: "なんとお呼びしましょうか？",
+    nameHint: (username: string) =>
+      `名前はユーザー名 ${username} の横に表示されます。設定でいつでも変更できます。`,
+    picture: "画像を追加しましょう",
+    pictureHint: "画像があると見つけてもらいやすくなります。どんな画像でもかまいません。",
+    people: "だれかをフォローしましょう",
+    peopleHint: "フォローした人の投稿がタイムラインに表示されます。",
+    alone: "まだほかの人はいません",
+    aloneHint: "このサーバーのアドレスを友だちに送って、最初の投稿をしてみましょう。"
+  },
+  server: {
+    title: "サーバー",
+    hint: "名前、説明、連絡先",
+    name: "サーバーの名前",
+    description: "説明",
+    descriptionHint: "1〜2文で書いてください。訪問者やアプリに表示されます。",
+    contact: "連絡先アドレス",
+    contactHint: "このメールアドレスはだれでも見られます。",
+    fixed: (variable: string) =>
+      `環境変数 ${variable} で設定されています。ここで変更するには、変数を削除してサーバーを再起動してください。`,
+    ownerOnly: "サーバーの設定を変更できるのはオーナーだけです"
+  },
+  roles: { owner: "オーナー", admin: "管理者", moderator: "モデレーター" }
+}

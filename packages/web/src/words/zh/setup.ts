@@ -1,2 +1,32 @@
 /** Texts about setting up a server, and a new member's first steps. */
-export const setup = {}
+export const setup = {
+  firstSteps: {
+    title: "欢迎",
+    skip: "跳过",
+    step: (number: number, count: number) => `第 ${number} 步，共 ${count} 步`,
+    next: "下一步",
+    done: "完成",
+    name: "大家该怎么称呼你？",
+    nameHint: (username: string) =>
+      `你的名字会显示在用户名 ${username} 旁边，之后可以在设置中修改。`,
+    picture: "添加头像",
+    pictureHint: "头像能让大家更容易认出你，任何图片都可以。",
+    people: "关注几个人",
+    peopleHint: "他们的帖子会出现在你的时间线上。",
+    alone: "这里还没有其他人",
+    aloneHint: "把这个服务器的地址发给朋友，并发布第一条帖子吧。"
+  },
+  server: {
+    title: "服务器",
+    hint: "名称、简介和联系地址",
+    name: "服务器名称",
+    description: "简介",
+    descriptionHint: "一两句话即可，访客和应用都能看到。",
+    contact: "联系地址",
+    contactHint: "所有人都能看到这个电子邮件地址。",
+    fixed: (variable: string) =>
+      `此项由环境变量 ${variable} 设定。如需在这里修改，请移除该变量并重启服务器。`,
+    ownerOnly: "只有服务器的所有者才能修改这些设置"
+  },
+  roles: { owner: "所有者", admin: "管理员", moderator: "版主" }
+}

@@ -1,0 +1,63 @@
+/** Whom a new member can follow. Suggestions come from follows, so a young server has few: its directory fills the list. */
+import { useQuery } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import { useMe } from "../account/accounts.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { accountQuery, home } from "../api/queries.ts"
+import { Empty, Failed, Loading } from "../parts/States.tsx"
+import { PersonRow } from "../people/PersonRow.tsx"
+import { shortLength, SuggestionRow, useSuggestions } from "../people/Suggestions.tsx"
+import { useTimeline } from "../timelines/Timeline.tsx"
+import { useWords } from "../words/words.ts"
+
+const longLength = 8
+
+/** Returns at most `count` rows. They are undefined until all are known, so that the list does not jump. */
+const useRows = (count: number) => {
+  const api = useApi()
+  const me = useMe()!
+  const { data: suggested, dismiss, isError, refetch } = useSuggestions()
+  const directory = useQuery({
+    queryKey: ["directory"],
+    queryFn: async () => await api.v1.directory.list({ order: "active", limit: 2 * longLength }),
+    enabled: suggested !== undefined && suggested.length < count
+  })
+  const shown = new Set([me.id, ...(suggested ?? []).map(({ account }) => account.id)])
+  const rows = suggested === undefined || directory.isLoading ? undefined : [
+    ...suggested.map((one) => <SuggestionRow key={one.account.id} suggestion={one} onDismiss={dismiss} />),
+    ...(directory.data ?? []).filter(({ id }) => !shown.has(id)).map((one) => <PersonRow key={one.id} account={one} />)
+  ].slice(0, count)
+  return { rows, isError: isError || directory.isError, retry: () => void (isError ? refetch() : directory.refetch()) }
+}
+
+/** The list of the page that welcomes a new member. */
+export const FirstPeople = (): ReactNode => {
+  const { relations, setup: { firstSteps } } = useWords()
+  const { isError, retry, rows } = useRows(longLength)
+  if (rows !== undefined && rows.length > 0) {
+    return <section className="who-to-follow" aria-label={relations.suggestions}>{rows}</section>
+  }
+  if (isError) return <Failed onRetry={retry} />
+  return rows === undefined ? <Loading /> : <Empty title={firstSteps.alone}><p>{firstSteps.aloneHint}</p></Empty>
+}
+
+/** The first few. An empty home timeline always shows them. */
+export const FewPeople = (): ReactNode => {
+  const { relations } = useWords()
+  const { rows = [] } = useRows(shortLength)
+  if (rows.length === 0) return null
+  return (
+    <section className="who-to-follow">
+      <h2 className="section-title">{relations.suggestions}</h2>
+      {rows}
+      {rows.length === shortLength && <a className="section-more" href="/people">{relations.moreSuggestions}</a>}
+    </section>
+  )
+}
+
+/** For a home timeline with posts, such as the reader's own. It stays until they follow somebody. */
+export const SuggestionsAboveHome = (): ReactNode => {
+  const { data: own } = useQuery(accountQuery(useApi(), useMe()!.acct))
+  const { posts } = useTimeline(home, false)
+  return posts.length > 0 && own?.followingCount === 0 && <FewPeople />
+}
