@@ -54,7 +54,7 @@ interface Field {
   readonly autocomplete: string
 }
 
-const field = ({ autocomplete, hint, label, name, type = "text", value = "" }: Field, problems: Problems): Markup => {
+export const field = ({ autocomplete, hint, label, name, type = "text", value = "" }: Field, problems: Problems): Markup => {
   const problem = problems[name]
   const about = [hint === undefined ? "" : `${name}-hint`, problem === undefined ? "" : `${name}-problem`].filter((id) => id !== "").join(" ")
   return html`<label for="${name}">${label}</label>

@@ -1,17 +1,45 @@
-/** Texts about conversations: posts that only the people in them can read. */
+/** Texts about messages: posts that only the people in a conversation can read. */
 import type { Words } from "../en.ts"
+import { isolated } from "../grammar.ts"
 
 export const conversations: Words["conversations"] = {
   title: "الرسائل",
   empty: "لا توجد رسائل بعد",
-  emptyHint: "المنشور الذي لا يقرؤه إلا المذكورون فيه يظهر هنا مع كل الردود.",
-  write: "كتابة رسالة",
+  emptyHint: "يمكنك مراسلة شخص واحد أو مجموعة صغيرة. لا تظهر الرسائل للعامة أبدًا.",
+  write: "رسالة جديدة",
+  writeTo: (name) => `مراسلة ${isolated(name)}`,
   unread: "غير مقروءة",
   withNobody: "أنت فقط",
   options: "خيارات",
   markRead: "وضع علامة مقروءة",
   markUnread: "وضع علامة غير مقروءة",
-  remove: "إزالة من هذه القائمة",
-  removed: "تمت الإزالة. ستعود مع الرسالة التالية.",
-  you: "أنت: "
+  remove: "إزالة المحادثة",
+  removeQuestion: "هل تريد إزالة هذه المحادثة من رسائلك؟ ستبقى عند الآخرين.",
+  removed: "تمت إزالة المحادثة",
+  you: "أنت: ",
+
+  // Choosing recipients
+  to: "إلى",
+  find: "البحث بالاسم أو اسم المستخدم",
+  takeOut: (name) => `إزالة ${isolated(name)}`,
+  full: (count) => `الحد الأقصى لعدد الأشخاص الآخرين في المحادثة هو ${count}.`,
+  nobody: "يجب اختيار من يتلقى هذه الرسالة.",
+
+  // A conversation
+  start: (names) => `هذه بداية محادثتك مع ${isolated(names)}.`,
+  notEncrypted: "الرسائل غير مشفّرة من طرف إلى طرف.",
+  earlier: "عرض الرسائل الأقدم",
+  placeholder: "كتابة رسالة",
+  send: "إرسال",
+  blocked: (name) => `لقد حظرت ${isolated(name)}. يلزم إلغاء الحظر لإرسال رسالة.`,
+  unreachable: (name) => `لا يمكنك إرسال رسائل إلى ${isolated(name)}.`,
+
+  // People whom the text mentions
+  confirm: (names) => `هل تريد إرسالها إلى ${isolated(names)} أيضًا؟`,
+  confirmOnly: (names) => `هل تريد إرسالها إلى ${isolated(names)}؟`,
+  confirmHint: "كل من تذكره يمكنه قراءة هذه الرسالة.",
+  leaveOutHint: "عند الاستبعاد يُرسَل الاسم من دون العلامة @.",
+  include: (names) => `إضافة ${isolated(names)} والإرسال`,
+  leaveOut: (names) => `الإرسال من دون ${isolated(names)}`,
+  keepWriting: "متابعة التحرير"
 }

@@ -1,15 +1,42 @@
-/** Texts about conversations: posts that only the people in them can read. */
+/** Texts about messages: posts that only the people in a conversation can read. */
 export const conversations = {
   title: "Nachrichten",
   empty: "Noch keine Nachrichten",
-  emptyHint: "Schreib einen Beitrag, den nur die erwähnten Personen lesen können. Er erscheint hier mit allen Antworten.",
-  write: "Nachricht schreiben",
+  emptyHint: "Schreib einer Person oder einer kleinen Gruppe. Nachrichten sind nie öffentlich.",
+  write: "Neue Nachricht",
+  writeTo: (name: string) => `Nachricht an ${name}`,
   unread: "Ungelesen",
   withNobody: "Nur du",
   options: "Optionen",
   markRead: "Als gelesen markieren",
   markUnread: "Als ungelesen markieren",
-  remove: "Aus dieser Liste entfernen",
-  removed: "Entfernt. Mit der nächsten Nachricht ist sie wieder da.",
-  you: "Du: "
+  remove: "Unterhaltung entfernen",
+  removeQuestion: "Diese Unterhaltung aus deinen Nachrichten entfernen? Die anderen behalten sie.",
+  removed: "Unterhaltung entfernt",
+  you: "Du: ",
+
+  // Choosing recipients
+  to: "An",
+  find: "Nach Name oder Benutzername suchen",
+  takeOut: (name: string) => `${name} entfernen`,
+  full: (count: number) => `Eine Unterhaltung kann bis zu ${count} weitere Personen haben.`,
+  nobody: "Wähle, wer diese Nachricht bekommt.",
+
+  // A conversation
+  start: (names: string) => `Hier beginnt deine Unterhaltung mit ${names}.`,
+  notEncrypted: "Nachrichten sind nicht Ende-zu-Ende-verschlüsselt.",
+  earlier: "Frühere Nachrichten zeigen",
+  placeholder: "Schreib eine Nachricht",
+  send: "Senden",
+  blocked: (name: string) => `Du hast ${name} blockiert. Heb die Blockierung auf, um zu schreiben.`,
+  unreachable: (name: string) => `Du kannst ${name} keine Nachrichten senden.`,
+
+  // People whom the text mentions
+  confirm: (names: string) => `Auch an ${names} senden?`,
+  confirmOnly: (names: string) => `An ${names} senden?`,
+  confirmHint: "Alle, die du erwähnst, können diese Nachricht lesen.",
+  leaveOutHint: "Wenn du sie weglässt, wird der Name ohne @ gesendet.",
+  include: (names: string) => `${names} hinzufügen und senden`,
+  leaveOut: (names: string) => `Ohne ${names} senden`,
+  keepWriting: "Weiter bearbeiten"
 }

@@ -1,15 +1,42 @@
-/** Texts about conversations: posts that only the people in them can read. */
+/** Texts about messages: posts that only the people in a conversation can read. */
 export const conversations = {
   title: "Messages",
   empty: "No messages yet",
-  emptyHint: "Write a post that only the people you mention can read. It appears here with all answers.",
-  write: "Write a message",
+  emptyHint: "Write to one person or a small group. Messages never appear in public.",
+  write: "New message",
+  writeTo: (name: string) => `Message ${name}`,
   unread: "Unread",
   withNobody: "Only you",
   options: "Options",
   markRead: "Mark as read",
   markUnread: "Mark as unread",
-  remove: "Remove from this list",
-  removed: "Removed. It comes back with the next message.",
-  you: "You: "
+  remove: "Remove conversation",
+  removeQuestion: "Remove this conversation from your messages? Everyone else in it keeps their copy.",
+  removed: "Conversation removed",
+  you: "You: ",
+
+  // Choosing recipients
+  to: "To",
+  find: "Search by name or username",
+  takeOut: (name: string) => `Remove ${name}`,
+  full: (count: number) => `A conversation can have up to ${count} other people.`,
+  nobody: "Choose who gets this message.",
+
+  // A conversation
+  start: (names: string) => `This is the start of your conversation with ${names}.`,
+  notEncrypted: "Messages are not end-to-end encrypted.",
+  earlier: "Show earlier messages",
+  placeholder: "Write a message",
+  send: "Send",
+  blocked: (name: string) => `You blocked ${name}. Unblock them to send a message.`,
+  unreachable: (name: string) => `You can’t send messages to ${name}.`,
+
+  // People whom the text mentions
+  confirm: (names: string) => `Send this to ${names} too?`,
+  confirmOnly: (names: string) => `Send this to ${names}?`,
+  confirmHint: "Everyone you mention can read this message.",
+  leaveOutHint: "If you leave them out, their name is sent without the @.",
+  include: (names: string) => `Add ${names} and send`,
+  leaveOut: (names: string) => `Send without ${names}`,
+  keepWriting: "Keep editing"
 }

@@ -10,9 +10,9 @@ const what: Readonly<Record<Kind, (who: string, count: number) => string>> = {
   favourite: (who) => `${who} liked your post`,
   reblog: (who) => `${who} reposted your post`,
   follow: (who) => `${who} followed you`,
-  follow_request: (who) => `${who} asks to follow you`,
+  follow_request: (who) => `${who} requested to follow you`,
   mention: (who) => `${who} mentioned you`,
-  update: (who) => `${who} edited a post that you reposted`,
+  update: (who) => `${who} edited a post you reposted`,
   status: (who) => `${who} posted`,
   poll: () => "A poll has ended"
 }
@@ -27,22 +27,22 @@ export const notified = {
   fresh: "New notifications",
   emptyTitle: "Nothing yet",
   empty: {
-    all: "When people answer, like or follow you, you see it here.",
-    mentions: "When people answer you or write your name in a post, you see it here.",
-    likes: "When people like your posts, you see it here.",
-    reposts: "When people repost your posts, you see it here.",
-    follows: "When people follow you, you see it here."
+    all: "Replies, likes and new followers will appear here.",
+    mentions: "When someone replies to you or mentions you, it will appear here.",
+    likes: "When someone likes your post, it will appear here.",
+    reposts: "When someone reposts your post, it will appear here.",
+    follows: "When someone follows you, it will appear here."
   },
   firstPost: "Write a post",
 
   // Requests
   requestsTitle: "Filtered notifications",
   requestsWaiting: (count: number) => `From ${people(count)} you may not know`,
-  requestsEmpty: "Nobody is waiting",
-  requestsEmptyHint: "Notifications from people you may not know wait here, if you want that.",
-  requestsSettings: "Choose what is filtered",
+  requestsEmpty: "No filtered notifications",
+  requestsEmptyHint: "You can have notifications from people you may not know held here.",
+  requestsSettings: "Choose what to filter",
   count: counted("en", { one: "# notification", other: "# notifications" }),
   accept: "Accept",
   dismiss: "Dismiss",
-  accepted: (name: string) => `You now get notifications from ${name}`
+  accepted: (name: string) => `You’ll now get notifications from ${name}`
 }

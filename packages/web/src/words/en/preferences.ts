@@ -2,96 +2,96 @@
 export const preferences = {
   profile: {
     title: "Profile",
-    hint: "Name, pictures, what you say about yourself",
+    hint: "Name, pictures, bio",
     name: "Name",
     note: "About you",
-    picture: "Picture",
-    header: "Large picture at the top",
+    picture: "Profile picture",
+    header: "Header picture",
     choosePicture: "Choose a picture",
     removePicture: "Remove picture",
     fields: "More about you",
-    fieldsHint: "For example your website, or how to address you.",
+    fieldsHint: "For example, your website or your pronouns.",
     fieldName: "Label",
     fieldValue: "Content",
     tags: "Featured hashtags",
-    tagsHint: "They appear on your profile, with your posts about them.",
+    tagsHint: "These appear on your profile and link to your posts.",
     addTag: "Add a hashtag",
     add: "Add",
     removeTag: (name: string) => `Remove #${name}`,
-    see: "See my profile"
+    see: "View my profile"
   },
   privacy: {
     title: "Privacy",
-    hint: "Who finds you, and who reads your posts",
+    hint: "Who can find you and read your posts",
     found: "Your account",
     locked: "Approve followers",
-    lockedHint: "People ask first. Only followers read posts that are for followers.",
+    lockedHint: "People need your approval to follow you and see your followers-only posts.",
     discoverable: "Suggest me to others",
-    discoverableHint: "You appear in lists of people whom others may like to follow.",
-    indexable: "Find my posts by search",
-    indexableHint: "Everybody on this server can search your public posts.",
-    hideFollows: "Hide whom I follow",
-    hideFollowsHint: "Others see neither your followers nor whom you follow.",
+    discoverableHint: "Your profile can appear in suggestions of who to follow.",
+    indexable: "Include my posts in search",
+    indexableHint: "Anyone on this server can search your public posts.",
+    hideFollows: "Hide my follows and followers",
+    hideFollowsHint: "Others can’t see who you follow or who follows you.",
     posting: "New posts",
-    visibility: "Who sees them, unless you choose otherwise?",
-    sensitive: "Cover my pictures",
-    sensitiveHint: "People see them after a tap."
+    visibility: "Default visibility",
+    sensitive: "Mark my pictures as sensitive",
+    sensitiveHint: "They stay hidden until someone taps them."
   },
   notifications: {
     title: "Notifications",
-    hint: "People whom you may not know can wait until you accept them, or be ignored.",
-    short: "Who may get your attention",
+    hint: "Notifications from people you may not know can be held for review or ignored.",
+    short: "Who can notify you",
     from: {
-      forNotFollowing: "People you do not follow",
-      forNotFollowers: "People who do not follow you",
-      forNewAccounts: "Accounts that are younger than a month",
-      forPrivateMentions: "Messages that you did not ask for"
+      forNotFollowing: "People you don’t follow",
+      forNotFollowers: "People who don’t follow you",
+      forNewAccounts: "Accounts less than a month old",
+      forPrivateMentions: "Unsolicited messages"
     },
-    actions: { accept: "Show", filter: "Let them wait", drop: "Ignore" }
+    actions: { accept: "Show", filter: "Hold for review", drop: "Ignore" }
   },
   appearance: {
     title: "Appearance",
-    hint: "Theme, language, size",
+    hint: "Theme, language, text size",
     theme: "Theme",
-    themes: { system: "Like the system", light: "Light", dark: "Dark" },
+    themes: { system: "System default", light: "Light", dark: "Dark" },
     size: "Text size",
-    sizes: { small: "Small", normal: "Normal", large: "Large", larger: "Very large" },
+    sizes: { small: "Small", normal: "Normal", large: "Large", larger: "Extra large" },
     language: "Language",
-    motion: "Less motion",
-    motionHint: "Moving pictures stand still until you open them."
+    motion: "Reduce motion",
+    motionHint: "Animated pictures only play when you open them."
   },
   mutes: {
     title: "Muted people",
-    hint: "You do not see their posts",
-    empty: "You have muted nobody",
-    emptyHint: "Mute people in the menu of their profile. They are not told."
+    hint: "You don’t see their posts",
+    empty: "You haven’t muted anyone",
+    emptyHint: "You can mute someone from the menu on their profile. They won’t be notified."
   },
   blocks: {
     title: "Blocked people",
-    hint: "You do not see each other",
-    empty: "You have blocked nobody",
-    emptyHint: "Block people in the menu of their profile."
+    hint: "You don’t see each other",
+    empty: "You haven’t blocked anyone",
+    emptyHint: "You can block someone from the menu on their profile."
   },
   filters: {
     title: "Filters",
-    hint: "Words that you do not want to see",
+    hint: "Words you don’t want to see",
     empty: "You have no filters yet",
-    emptyHint: "A filter hides posts with words that you choose.",
+    emptyHint: "A filter hides posts that contain words you choose.",
     create: "New filter",
     edit: "Edit filter",
     remove: "Delete filter",
     words: "Words or phrases",
-    wordsHint: "One in each line.",
-    wholeWords: "Only whole words",
+    wordsHint: "One per line.",
+    wholeWords: "Match whole words only",
     name: "Name",
-    nameHint: "It is shown in place of a hidden post. Without a name, the words are.",
-    where: "Where?",
+    nameHint: "Shown in place of a hidden post. If you leave it empty, the words are shown.",
+    where: "Where to filter",
     contexts: { home: "Home and lists", notifications: "Notifications", public: "Explore and hashtags", thread: "Threads", account: "Profiles" },
-    action: "What happens to the posts?",
-    actions: { warn: "They are covered, and open with a tap", hide: "They are gone", blur: "Only their pictures are covered" },
-    until: "For how long?",
+    action: "What to do with matching posts",
+    actions: { warn: "Hide behind a warning", hide: "Hide completely", blur: "Hide only their pictures" },
+    until: "Duration",
     durations: { 0: "Until I delete it", 3600: "1 hour", 86400: "1 day", 604800: "1 week", 2592000: "30 days" },
-    expired: "Ended",
-    ends: (when: string) => `Ends ${when}`
+    expired: "Expired",
+    ends: (when: string) => `Expires ${when}`
   }
 }

@@ -1,15 +1,42 @@
-/** Texts about conversations: posts that only the people in them can read. */
+/** Texts about messages: posts that only the people in a conversation can read. */
 export const conversations = {
   title: "Mensajes",
   empty: "Aún no hay mensajes",
-  emptyHint: "Escribe una publicación que solo puedan leer las personas que menciones. Aparecerá aquí con todas las respuestas.",
-  write: "Escribir un mensaje",
+  emptyHint: "Escribe a una persona o a un grupo pequeño. Los mensajes nunca son públicos.",
+  write: "Nuevo mensaje",
+  writeTo: (name: string) => `Enviar un mensaje a ${name}`,
   unread: "Sin leer",
   withNobody: "Solo tú",
   options: "Opciones",
   markRead: "Marcar como leído",
   markUnread: "Marcar como no leído",
-  remove: "Quitar de esta lista",
-  removed: "Quitado. Volverá con el próximo mensaje.",
-  you: "Tú: "
+  remove: "Quitar la conversación",
+  removeQuestion: "¿Quitar esta conversación de tus mensajes? Los demás la conservan.",
+  removed: "Conversación quitada",
+  you: "Tú: ",
+
+  // Choosing recipients
+  to: "Para",
+  find: "Buscar por nombre o nombre de usuario",
+  takeOut: (name: string) => `Quitar a ${name}`,
+  full: (count: number) => `Una conversación admite hasta ${count} personas más.`,
+  nobody: "Elige quién recibe este mensaje.",
+
+  // A conversation
+  start: (names: string) => `Aquí empieza tu conversación con ${names}.`,
+  notEncrypted: "Los mensajes no tienen cifrado de extremo a extremo.",
+  earlier: "Mostrar mensajes anteriores",
+  placeholder: "Escribe un mensaje",
+  send: "Enviar",
+  blocked: (name: string) => `Has bloqueado a ${name}. Quita el bloqueo para escribirle.`,
+  unreachable: (name: string) => `No puedes enviar mensajes a ${name}.`,
+
+  // People whom the text mentions
+  confirm: (names: string) => `¿Enviarlo también a ${names}?`,
+  confirmOnly: (names: string) => `¿Enviarlo a ${names}?`,
+  confirmHint: "Todas las personas que menciones podrán leer este mensaje.",
+  leaveOutHint: "Si no las incluyes, su nombre se envía sin la @.",
+  include: (names: string) => `Añadir a ${names} y enviar`,
+  leaveOut: (names: string) => `Enviar sin ${names}`,
+  keepWriting: "Seguir editando"
 }

@@ -1,17 +1,44 @@
-/** Texts about conversations: posts that only the people in them can read. */
+/** Texts about messages: posts that only the people in a conversation can read. */
 import type { Words } from "../en.ts"
 
 export const conversations: Words["conversations"] = {
   title: "メッセージ",
   empty: "メッセージはまだありません",
-  emptyHint: "メンションした人だけが読める投稿を書くと、返信と一緒にここに表示されます。",
-  write: "メッセージを書く",
+  emptyHint: "1人または少人数のグループに送れます。メッセージが公開されることはありません。",
+  write: "新しいメッセージ",
+  writeTo: (name) => `${name}さんにメッセージ`,
   unread: "未読",
   withNobody: "自分のみ",
   options: "オプション",
   markRead: "既読にする",
   markUnread: "未読にする",
-  remove: "一覧から外す",
-  removed: "一覧から外しました。次のメッセージが届くと再び表示されます。",
-  you: "自分: "
+  remove: "会話を削除",
+  removeQuestion: "この会話を自分のメッセージから削除しますか？相手の画面には残ります。",
+  removed: "会話を削除しました",
+  you: "自分: ",
+
+  // Choosing recipients
+  to: "宛先",
+  find: "名前またはユーザー名で検索",
+  takeOut: (name) => `${name}さんを外す`,
+  full: (count) => `会話に追加できるのは${count}人までです。`,
+  nobody: "メッセージの宛先を選んでください。",
+
+  // A conversation
+  start: (names) => `${names}さんとの会話はここから始まります。`,
+  notEncrypted: "メッセージはエンドツーエンドで暗号化されていません。",
+  earlier: "以前のメッセージを表示",
+  placeholder: "メッセージを入力",
+  send: "送信",
+  blocked: (name) => `${name}さんをブロックしています。送信するにはブロックを解除してください。`,
+  unreachable: (name) => `${name}さんにはメッセージを送れません。`,
+
+  // People whom the text mentions
+  confirm: (names) => `${names}さんにも送信しますか？`,
+  confirmOnly: (names) => `${names}さんに送信しますか？`,
+  confirmHint: "メンションした人は全員このメッセージを読めます。",
+  leaveOutHint: "宛先に含めない場合、名前は@なしで送信されます。",
+  include: (names) => `${names}さんを追加して送信`,
+  leaveOut: (names) => `${names}さんを含めずに送信`,
+  keepWriting: "編集を続ける"
 }
