@@ -86,7 +86,7 @@ describe("a link to a post", () => {
   it("says for a missing post that there is nothing, to people and to programs", async () => {
     const page = await get("/@marta/1")
     assert.strictEqual(page.status, 404)
-    assert.include(page.text, "There is nothing at this address")
+    assert.include(page.text, "This page doesn’t exist")
     const program = await get("/@marta/1", { accept: "application/json" })
     assert.deepStrictEqual([program.status, program.text], [404, "{\"error\":\"Not found\"}"])
     assert.strictEqual((await get("/api/v1/nothing", { accept: "*/*" })).text, "{\"error\":\"Not found\"}")

@@ -40,7 +40,7 @@ const heapOf = async (session: CDPSession): Promise<number> => {
 /** Scrolls to the end of the timeline. Returns how many different posts the page has rendered. */
 const scrollThrough = `(async () => {
   const seen = new Set()
-  while (document.querySelector(".list-end")?.textContent !== "That is everything" || scrollY + innerHeight < document.body.scrollHeight - 2) {
+  while (document.querySelector(".list-end")?.textContent !== "You’ve reached the end" || scrollY + innerHeight < document.body.scrollHeight - 2) {
     if (document.querySelector("[role=alert]")) throw new Error("a page did not load")
     scrollBy(0, innerHeight)
     await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))

@@ -3,7 +3,7 @@ import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { ownAccountQuery } from "../api/peopleQueries.ts"
-import { navigate } from "../navigation/history.ts"
+import { loadDocument, navigate } from "../navigation/history.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import Menu from "../parts/Menu.tsx"
 import type { MenuFrame, MenuItem } from "../parts/MenuButton.tsx"
@@ -50,7 +50,7 @@ export default function OwnMenu(frame: MenuFrame): ReactNode {
     ...pages(words, me),
     ...(isModerator(own) ? moderatorPages(words) : []),
     ...others.map((account, i) => ({ id: account.id, picture: account.avatar, label: words.relations.switchTo(nameOf(account)), startsGroup: i === 0, run: () => change(account.id) })),
-    { id: "add", icon: "plus", label: words.relations.addAccount, startsGroup: others.length === 0, run: () => location.assign(logInPath("/")) },
+    { id: "add", icon: "plus", label: words.relations.addAccount, startsGroup: others.length === 0, run: () => loadDocument(logInPath("/")) },
     { id: "out", icon: "signOut", label: words.relations.logOutOf(me.acct), run: leave }
   ]
   return <Menu {...frame} items={items}><p className="menu-title-line"><Avatar account={me} size={40} /><span><bdi className="name">{nameOf(me)}</bdi><span className="handle">@{me.acct}</span></span></p></Menu>

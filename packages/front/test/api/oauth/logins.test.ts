@@ -123,7 +123,7 @@ describe("log-ins", () => {
         assert.strictEqual((yield* known.logIn(right)).status, 303)
         assert.strictEqual((yield* phone("ann", right, "198.51.100.1")).status, 200)
         const stranger = yield* Effect.flatMap(pageOf(client, "198.51.100.99"), ({ logIn: enter }) => enter(right))
-        assert.deepStrictEqual([stranger.status, stranger.text.includes("on a device or network where you have logged in before")], [429, true])
+        assert.deepStrictEqual([stranger.status, stranger.text.includes("from a device or network you’ve logged in from before")], [429, true])
       }), behindProxy({ loginFailuresPerName: 5 })))
 
   it.live("succeed in a known browser while somebody guesses from the same network", () =>

@@ -1,6 +1,6 @@
 /** Texts of the page with live figures, for operators. */
 export const operations = {
-  title: "Server status",
+  title: "Live figures",
   hint: "Figures for the process that responded, updated every two seconds. Prometheus has the full metrics for every process.",
   since: (when: string) => `Running since ${when}`,
   away: (names: string) => `No response from ${names}`,
