@@ -58,6 +58,7 @@ const routes: ReadonlyArray<Route> = [
   personal("operations", "/operations", () => import("./pages/Operations.tsx")),
   personal("settings", "/settings", () => import("./pages/settings/Settings.tsx")),
   personal("settings-section", "/settings/:section", () => import("./pages/settings/Settings.tsx")),
+  personal("welcome", "/welcome", () => import("./pages/Welcome.tsx")),
   personal("drafts", "/drafts", () => import("./write/Drafts.tsx")),
   { ...personal("write", "/write", () => import("./write/Write.tsx")), isDialog: true }
 ]

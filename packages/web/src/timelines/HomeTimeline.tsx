@@ -9,7 +9,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { home } from "../api/queries.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { Empty } from "../parts/States.tsx"
-import { WhoToFollow } from "../people/Suggestions.tsx"
+import { FewPeople } from "../welcome/FirstPeople.tsx"
 import { useWords } from "../words/words.ts"
 import { AwayCard } from "./AwayCard.tsx"
 import { openingQuery } from "./opening.ts"
@@ -22,7 +22,7 @@ const FirstSteps = (): ReactNode => {
   return (
     <>
       <Empty title={words.homeEmpty}><p>{words.homeEmptyHint}</p></Empty>
-      <WhoToFollow />
+      <FewPeople />
       <Popular />
     </>
   )
