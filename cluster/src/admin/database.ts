@@ -9,6 +9,7 @@ import { join } from "node:path"
 import * as ClusterFile from "../local/ClusterFile.ts"
 import * as SingleProcessFile from "../local/SingleProcessFile.ts"
 import * as derive from "../programs/derive.ts"
+import { packaged } from "../programs/packaged.ts"
 import * as EmbeddedPostgres from "../servers/EmbeddedPostgres.ts"
 import { AdminError } from "./AdminError.ts"
 
@@ -76,7 +77,7 @@ const sleeping = [
 ] as const
 
 const sleepingMessage = (folder: string, start: string): string =>
-  `${folder} has the data of a local cluster that is not running: start it with "${start}" first, or choose another database with DATA_DIR or DATABASE_URL`
+  `${folder} has the data of a local cluster that is not running: start it with "${start}" first${packaged === undefined ? "" : " (in a checkout)"}, or choose another database with DATA_DIR or DATABASE_URL`
 
 const startEmbedded = (dataDir: string, mustExist: boolean): Effect.Effect<Database, AdminError, Scope.Scope> => {
   const folder = embeddedFolder(dataDir)

@@ -1,6 +1,7 @@
 /** The commands of `rookery`, in the order of its help. Each has its own modules, and loading all of them takes longer than most commands run. */
 
 const loaders = {
+  "start": async () => (await import("./programs.ts")).start,
   "accounts": async () => (await import("./accounts.ts")).command,
   "posts": async () => (await import("./moderation.ts")).posts,
   "reports": async () => (await import("./moderation.ts")).reports,

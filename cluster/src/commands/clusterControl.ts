@@ -13,7 +13,7 @@ const send = Effect.fnUntraced(function*(line: string) {
   const { dataDir } = yield* load
   const entry = yield* attempt(() => ClusterFile.read(dataDir))
   if (entry === undefined) {
-    return yield* new AdminError({ message: `no local cluster is running on ${dataDir}; start one with: npm run cluster` })
+    return yield* new AdminError({ message: `no local cluster is running on ${dataDir}; in a checkout of Rookery, start one with: npm run cluster` })
   }
   const answer = yield* attempt(() => ControlServer.send(entry.control, line))
   if (!answer.ok) return yield* new AdminError({ message: answer.text })

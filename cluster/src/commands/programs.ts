@@ -1,6 +1,11 @@
-/** `rookery runner`, `rookery front`, `rookery migrate`: the programs of a cluster. Each is loaded only when it runs. */
+/** `rookery start`, and the programs of a cluster: `runner`, `front`, `migrate`. Each is loaded only when it runs. */
 import { Effect } from "effect"
 import { Command } from "effect/cli"
+
+export const start = Command.make("start", {}, () =>
+  Effect.flatMap(Effect.promise(() => import("../programs/start.ts")), ({ program }) => program)).pipe(
+    Command.withDescription("Run everything in one process, until Ctrl-C (settings such as PORT and DATA_DIR; see \"config\")")
+  )
 
 export const runner = Command.make("runner", {}, () =>
   Effect.flatMap(Effect.promise(() => import("../programs/runner.ts")), ({ program }) => program)).pipe(

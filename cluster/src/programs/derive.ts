@@ -4,12 +4,12 @@ import { settings } from "@rookery/config/Settings"
 import * as Entities from "@rookery/entities/Settings"
 import { defaultLimits, type FrontSettings } from "@rookery/front/Settings"
 import type * as GraphJob from "@rookery/graph/jobs/GraphJob"
-import { readFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import type { RetryPolicy } from "../layers/awaitDependency.ts"
 import type { MediaPlace } from "../layers/MediaStorage.ts"
 import type { Knobs, Member } from "../layers/shardingKnobs.ts"
 import type * as Storage from "../layers/Storage.ts"
+import { version } from "./version.ts"
 
 /**
  * Actors close after this time without a message. Effect checks every 5 s at most.
@@ -20,7 +20,7 @@ const ENTITY_IDLE_MS = 3_000
 /** The configuration after `freePort.ts` has chosen the port for operators. */
 export type WithPorts = Configuration & { readonly opsPort: number }
 
-export const version: string = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8")).version
+export { version }
 
 export const knobs = (configuration: Configuration): Knobs => ({
   shardsPerGroup: configuration.shardsPerGroup,

@@ -1,6 +1,7 @@
 /** The error text that a failed program shows its operator. */
 import { reasonOf } from "@rookery/observe/reasonOf"
 import { Cause } from "effect"
+import { localize } from "./commandLine.ts"
 
 const tagOf = (error: Error): string => "_tag" in error && typeof error._tag === "string" ? error._tag : error.name
 
@@ -13,5 +14,5 @@ export const failureText = (cause: Cause.Cause<unknown>): string => {
   if (Cause.hasDies(cause) || !(error instanceof Error)) return Cause.pretty(cause)
   const message = error.message.trim() || tagOf(error)
   const reason = reasonOf(error)
-  return message.includes(reason) ? message : `${message}: ${reason}`
+  return localize(message.includes(reason) ? message : `${message}: ${reason}`)
 }

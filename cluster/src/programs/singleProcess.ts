@@ -5,6 +5,7 @@ import * as Logs from "@rookery/observe/Logs"
 import { refuseNewerSchema } from "@rookery/store/postgres/migrate"
 import { Effect, Layer, Stream } from "effect"
 import { join } from "node:path"
+import type { AdminError } from "../admin/AdminError.ts"
 import * as adminInvalidations from "../layers/adminInvalidations.ts"
 import * as SearchAndTrends from "../layers/SearchAndTrends.ts"
 import * as DatabaseLock from "../layers/DatabaseLock.ts"
@@ -54,8 +55,11 @@ const singleProcessDefaults = (configuration: Configuration): Configuration => (
   shutdownDelayMillis: 0
 })
 
+/** Runs when the server answers. `url` is the address for clients, `opsUrl` the one for operators. */
+export type OnReady = (addresses: { readonly url: string; readonly opsUrl: string }) => Effect.Effect<void, AdminError>
+
 /** Migrates the database and serves until the process is stopped. With `isEmbedded` it also publishes the database URL in the data folder. */
-export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boolean) =>
+export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boolean, onReady?: OnReady) =>
   Effect.gen(function*() {
     const configuration = yield* withPorts(given)
     yield* migrate.on(postgresUrl, derive.retryPolicy(configuration), configuration.shardsPerGroup, refuseNewerSchema)
@@ -86,7 +90,8 @@ export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boo
     yield* Layer.build(OpsServer.layer({ ...configuration, readiness: listening.readiness }))
     const url = derive.urlOf(configuration.host, listening.port)
     if (isEmbedded) yield* noteWhere(configuration.dataDir, { pid: process.pid, postgresUrl, url })
-    yield* Effect.sync(() => console.log(welcome(derive.version, { url, opsUrl: derive.opsUrl(configuration) }, configuration)))
+    const addresses = { url, opsUrl: derive.opsUrl(configuration) }
+    yield* onReady?.(addresses) ?? Effect.sync(() => console.log(welcome(derive.version, addresses, configuration)))
     yield* announceReady
     yield* Effect.never
   }).pipe(Effect.ensuring(Effect.logInfo(Logs.names.stopping)))

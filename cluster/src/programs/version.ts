@@ -1,7 +1,8 @@
-/** Says which code runs. It imports nothing of the project, so that `--version` is fast. */
+/** Says which code runs. It imports little, so that `--version` is fast. */
 import { spawnSync } from "node:child_process"
 import { readdirSync, readFileSync } from "node:fs"
 import { basename, join } from "node:path"
+import { packaged } from "./packaged.ts"
 
 const projectRoot = join(import.meta.dirname, "../../..")
 
@@ -20,8 +21,11 @@ const schemaOf = (root: string): string => {
   return basename(migrations.sort().at(-1)!, ".ts")
 }
 
+const versionOf = (root: string): string => JSON.parse(readFileSync(join(root, "cluster/package.json"), "utf8")).version
+
+/** Such as `0.1.0`. */
+export const version: string = packaged?.version ?? versionOf(projectRoot)
+
 /** Describes the code in `root`, such as `0.1.0 (build a3b622fc of 2026-12-25, schema 0050_own_accounts)`. */
-export const describeVersion = (root = projectRoot): string => {
-  const { version }: { version: string } = JSON.parse(readFileSync(join(root, "cluster/package.json"), "utf8"))
-  return `${version} (build ${buildOf(root)}, schema ${schemaOf(root)})`
-}
+export const describeVersion = (root = projectRoot): string =>
+  packaged?.description ?? `${versionOf(root)} (build ${buildOf(root)}, schema ${schemaOf(root)})`

@@ -5,6 +5,7 @@
 import { chmod, cp, lstat, mkdir, readFile, rename, rm, stat, symlink } from "node:fs/promises"
 import { createRequire } from "node:module"
 import { dirname, join, relative } from "node:path"
+import { packaged } from "../programs/packaged.ts"
 
 export interface PostgresBinaries {
   readonly initdb: string
@@ -20,7 +21,7 @@ const ROOT_CACHE = "/var/cache/rookery"
  */
 export const findPostgres = async (folder: string, uid: number | undefined): Promise<PostgresBinaries> => {
   const source = packageFolder()
-  if ((await isReachable(source, uid)) && (await makeLinks(source))) return binariesIn(source)
+  if ((await isReachable(source, uid)) && (await makeLinks(source, packaged === undefined))) return binariesIn(source)
   const version: string = JSON.parse(await readFile(join(source, "package.json"), "utf8")).version
   const base = (await isReachable(folder, uid)) ? folder : ROOT_CACHE
   return binariesIn(await copyTo(join(base, `postgres-${version}`), source))
@@ -52,13 +53,17 @@ const isReachable = async (path: string, uid: number | undefined): Promise<boole
   }
 }
 
-/** Makes the links between versions of the libraries. Returns false if the folder is not writable. */
-const makeLinks = async (folder: string): Promise<boolean> => {
+/**
+ * Makes the links between versions of the libraries. Returns false if some are missing and the folder is not writable. An installed package never
+ * writes to its dependencies, where the links are missing only if npm ran no install scripts.
+ */
+const makeLinks = async (folder: string, mayWrite: boolean): Promise<boolean> => {
   const list = await readFile(join(folder, "native", "pg-symlinks.json"), "utf8").catch(() => "[]")
   const links: Array<{ source: string; target: string }> = JSON.parse(list)
   for (const { source, target } of links) {
     const path = join(folder, target)
     if (await lstat(path).catch(() => undefined)) continue
+    if (!mayWrite) return false
     try {
       await symlink(relative(dirname(path), join(folder, source)), path)
     } catch (cause) {
@@ -77,7 +82,7 @@ const copyTo = async (target: string, source: string): Promise<string> => {
   await rm(draft, { recursive: true, force: true })
   await mkdir(dirname(target), { recursive: true, mode: 0o755 })
   await cp(source, draft, { recursive: true, verbatimSymlinks: true })
-  await makeLinks(draft)
+  await makeLinks(draft, true)
   await chmod(draft, 0o755)
   await rename(draft, target).catch(async (cause: unknown) => {
     await rm(draft, { recursive: true, force: true })

@@ -8,9 +8,8 @@ import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 import { brotliCompress, gzip } from "node:zlib"
 
-const root = fileURLToPath(new URL("..", import.meta.url))
+const root = join(import.meta.dirname, "..")
 const builds = join(root, "dist")
-const vite = join(fileURLToPath(new URL("../../bin/vite.js", import.meta.resolve("vite"))))
 
 /** Everything that a build depends on. */
 const sources = ["src", "public", "package.json", "vite.config.ts", "../../package-lock.json", "../domain/src"]
@@ -39,6 +38,7 @@ export class BuildError extends Error {
 
 const runVite = (args: ReadonlyArray<string>): Promise<void> =>
   new Promise((resolve, reject) => {
+    const vite = fileURLToPath(new URL("../../bin/vite.js", import.meta.resolve("vite")))
     const child = spawn(process.execPath, [vite, "build", "--bypass-lock", "--logLevel", "warn", ...args], { cwd: root, stdio: ["ignore", "pipe", "pipe"] })
     const output: Array<Buffer> = []
     child.stdout.on("data", (bytes: Buffer) => output.push(bytes))

@@ -21,7 +21,7 @@ export const PACKAGES: Readonly<Record<string, ReadonlyArray<string>>> = {
   testkit: [...ports, "fanout", "graph", "front", "entities"],
   config: ["domain"],
   cluster: [...ports, "fanout", "graph", "front", "entities", "datacenters", "web", "config"],
-  scripts: [...ports, "fanout", "graph", "front", "entities", "config", "cluster", "testkit"],
+  scripts: [...ports, "fanout", "graph", "front", "entities", "web", "config", "cluster", "testkit"],
   test: [...ports, "fanout", "graph", "front", "entities", "datacenters", "web", "config", "cluster", "testkit", "scripts"]
 }
 

@@ -1,0 +1,40 @@
+/** Starts the single process, with an embedded PostgreSQL in DATA_DIR or the server of DATABASE_URL. The rest of it loads while the database starts. */
+import { type Configuration, load } from "@rookery/config/Load"
+import { Deferred, Effect } from "effect"
+import { resolve } from "node:path"
+import { AdminError } from "../admin/AdminError.ts"
+import { embeddedFolder } from "../admin/database.ts"
+import * as dataFolder from "../local/dataFolder.ts"
+import * as EmbeddedPostgres from "../servers/EmbeddedPostgres.ts"
+import * as logs from "./logs.ts"
+import * as main from "./main.ts"
+import type { OnReady } from "./singleProcess.ts"
+
+/** Serves until it is interrupted. `onReady` replaces the start message. */
+export const run = Effect.fnUntraced(function*(configuration: Configuration, onReady?: OnReady) {
+  const parts = import("./singleProcess.ts")
+  // It is awaited below. If the database fails first, an error here must not end the process.
+  parts.catch(() => {})
+  const dataDir = resolve(configuration.dataDir)
+  const { databaseUrl } = configuration
+  const lost = yield* Deferred.make<never, AdminError>()
+  const postgresUrl = databaseUrl ?? (yield* startEmbedded({ ...configuration, dataDir }, lost))
+  const { serve } = yield* Effect.promise(() => parts)
+  yield* Effect.raceFirst(serve({ ...configuration, dataDir }, postgresUrl, databaseUrl === undefined, onReady), Deferred.await(lost))
+})
+
+/** `lost` fails when the database has ended and all restarts have failed. */
+const startEmbedded = (configuration: Configuration, lost: Deferred.Deferred<never, AdminError>) => {
+  const { connectAttemptsMax: attemptsMax, connectPauseMillis: pauseMillis, dataDir } = configuration
+  const onGivenUp = (error: Error) =>
+    Effect.andThen(main.exitWithError(error), Deferred.fail(lost, new AdminError({ message: error.message })))
+  return Effect.andThen(
+    dataFolder.lock(dataDir),
+    EmbeddedPostgres.start({ folder: embeddedFolder(dataDir) }, { attemptsMax, pauseMillis, onGivenUp }).pipe(
+      Effect.map(({ socketUrl }) => socketUrl),
+      Effect.mapError((error) => new AdminError({ message: error.message }))
+    )
+  )
+}
+
+export const program = Effect.scoped(Effect.flatMap(load, (configuration) => Effect.provide(run(configuration), logs.layer(configuration))))
