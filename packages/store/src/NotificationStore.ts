@@ -53,7 +53,10 @@ export class NotificationStore extends Context.Service<NotificationStore, {
     ReadonlyArray<NotificationRow>,
     StoreError
   >
-  /** Groups the notifications of a page, newest first. Kinds that are not in `grouped` stay single. */
+  /**
+   * Returns the groups whose newest notification is within the bounds, newest first. So no group is on two pages.
+   * Kinds that are not in `grouped` stay single.
+   */
   readonly groups: (
     account: AccountId,
     filter: NotificationFilter,

@@ -1,10 +1,11 @@
 import { assert, layer } from "@effect/vitest"
 import type { PostId } from "@rookery/domain/Ids"
-import { kinds, type NotificationKind } from "@rookery/domain/Notification"
+import { groupable, kinds, type NotificationKind } from "@rookery/domain/Notification"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { AccountRow } from "../src/AccountStore.ts"
+import type { CursorQuery } from "../src/FollowStore.ts"
 import { NotificationPolicyStore } from "../src/NotificationPolicyStore.ts"
 import { type NotificationFilter, NotificationStore } from "../src/NotificationStore.ts"
 import { OutboxStore } from "../src/OutboxStore.ts"
@@ -179,7 +180,7 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       assert.deepStrictEqual(rows[0]!.task, { _tag: "Notify", accountNo: ann!.no, shard: 1, ids })
     }))
 
-  it.effect("show likes and reposts of one post as a group, across pages", () =>
+  it.effect("show likes and reposts of one post as a group, on one page", () =>
     Effect.gen(function*() {
       const store = yield* NotificationStore
       const [ann, ...fans] = yield* people(13)
@@ -197,8 +198,8 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       ])
       const [first] = yield* store.groups(ann!.id, all, { ...newest, limit: 1 }, grouped)
       const rest = yield* store.groups(ann!.id, all, { ...newest, before: first!.pageMinId }, grouped)
-      assert.deepStrictEqual(rest.map((group) => group.groupKey), groups.map((group) => group.groupKey))
-      assert.isTrue(rest[0]!.pageMaxId < first!.pageMinId, "the rest of a group is on the next page")
+      assert.deepStrictEqual(rest.map((group) => group.groupKey), groups.slice(1).map((group) => group.groupKey))
+      assert.isEmpty(yield* store.groups(ann!.id, all, { ...newest, before: rest.at(-1)!.pageMinId }, grouped))
       const alone = yield* store.groups(ann!.id, all, newest, [])
       assert.strictEqual(alone.length, 15)
       const { count, groupKey, newestId, sample } = groups[2]!
@@ -211,6 +212,34 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       assert.strictEqual(yield* store.unread(ann!.id, all, 100), 1)
       assert.isTrue(yield* store.dismissGroup(ann!.id, groups[2]!.groupKey))
       assert.strictEqual((yield* list(ann!)).length, 3)
+    }))
+
+  it.effect(`are paged so that each group appears once, however groups interleave (seed ${seed})`, () =>
+    Effect.gen(function*() {
+      const random = Seeded.make(seed)
+      const store = yield* NotificationStore
+      const [ann, ...fans] = yield* people(7)
+      const posts = yield* Effect.forEach(fans, () => post(ann!))
+      const pairs = Seeded.shuffled(random, fans.flatMap((fan) => posts.map(({ id }) => ({ fan, id })))).slice(0, 24)
+      for (const { fan, id } of pairs) {
+        yield* like(fan, id)
+        if (random.chance(0.2)) yield* like(fan, id, false)
+        if (random.chance(0.2)) yield* follow(fan, ann!)
+      }
+      for (const filter of [all, { ...all, from: fans[0]!.id }]) {
+        const wanted = [...new Set((yield* store.page(ann!.id, filter, newest)).map(({ groupKey }) => groupKey))]
+        for (const [limit, upwards] of [1, 2, 5, 40].flatMap((size) => [[size, false], [size, true]] as const)) {
+          const pages: Array<ReadonlyArray<string>> = []
+          for (let query: CursorQuery = { ...newest, limit, upwards }; pages.length <= wanted.length;) {
+            const page = yield* store.groups(ann!.id, filter, query, groupable)
+            pages.push(page.map(({ groupKey }) => groupKey))
+            if (page.length === 0) break
+            query = upwards ? { ...query, after: page[0]!.pageMaxId } : { ...query, before: page.at(-1)!.pageMinId }
+          }
+          assert.deepStrictEqual((upwards ? pages.toReversed() : pages).flat(), wanted, `${limit} a page, up: ${upwards}`)
+          assert.lengthOf(pages, Math.ceil(wanted.length / limit) + 1, "only the last page is short")
+        }
+      }
     }))
 
   it.effect(`match the current state after random likes, follows, reposts and their undoing (seed ${seed})`, () =>

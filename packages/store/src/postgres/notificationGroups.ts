@@ -1,4 +1,7 @@
-/** Groups of notifications. The query jumps from group to group, so that even a group of a hundred thousand is a single step. */
+/**
+ * Groups of notifications. A group stands in the list once, at its newest notification. The query jumps from group to
+ * group, so that even a group of a hundred thousand is a single step.
+ */
 import type { AccountId } from "@rookery/domain/Ids"
 import * as Notification from "@rookery/domain/Notification"
 import type { NotificationKind } from "@rookery/domain/Notification"
@@ -36,17 +39,13 @@ const keyOf = (sql: SqlClient.SqlClient, grouped: ReadonlyArray<NotificationKind
 
 /**
  * Describes the group of each row in `reps (id, key, kind, object, from_account, created_at)`. The samples leave out people whom
- * the owner blocked or muted. The count includes them, since a lookup for each would cost too much.
+ * the owner blocked or muted. The count includes them, since a lookup for each would cost too much. The page begins
+ * at the id `from`.
  */
-const described = (
-  sql: SqlClient.SqlClient,
-  account: AccountId,
-  from: Statement.Fragment,
-  below: bigint
-): Statement.Fragment =>
+const described = (sql: SqlClient.SqlClient, account: AccountId, from: Statement.Fragment): Statement.Fragment =>
   sql`
     SELECT reps.key AS "groupKey", reps.kind, reps.object, whole."newestId", whole.count, newest.sample,
-      page."pageMinId", page."pageMaxId", page."pageNewestAt"
+      page."pageMinId", reps.id AS "pageMaxId", reps.created_at AS "pageNewestAt"
     FROM reps
     CROSS JOIN LATERAL (
       SELECT coalesce(max(n.id), reps.id) AS "newestId", greatest(count(*), 1) AS count FROM notifications n
@@ -60,13 +59,18 @@ const described = (
       ) s
     ) newest
     CROSS JOIN LATERAL (
-      SELECT coalesce(min(n.id), reps.id) AS "pageMinId", coalesce(max(n.id), reps.id) AS "pageMaxId",
-        coalesce(max(n.created_at), reps.created_at) AS "pageNewestAt"
-      FROM notifications n WHERE n.account = ${account} AND n.group_key = reps.key AND NOT n.dismissed
-        AND n.id >= ${from} AND n.id < ${below}::bigint
+      SELECT coalesce(min(n.id), reps.id) AS "pageMinId" FROM notifications n
+      WHERE n.account = ${account} AND n.group_key = reps.key AND NOT n.dismissed AND n.id >= ${from}
     ) page
     ORDER BY reps.id DESC`
 
+/** How many groups the walk remembers, to pass their other notifications without a lookup. */
+const rememberedMax = 200
+
+/**
+ * Reads the groups whose newest notification, their head, is within the bounds. The walk stops at the first
+ * notification of each group and at its head. Only heads count for the page.
+ */
 export const groups = (
   sql: SqlClient.SqlClient,
   account: AccountId,
@@ -74,25 +78,36 @@ export const groups = (
   { after: above = 0n, before: below = idMax, limit, upwards = false }: CursorQuery,
   grouped: ReadonlyArray<NotificationKind>
 ) => {
-  const order = sql.literal(upwards ? "ASC" : "DESC")
   const key = keyOf(sql, grouped)
-  const columns = sql`n.id, ${key} AS key, n.kind, n.object, n.from_account, n.created_at`
-  const next = sql.literal(upwards ? "n.id > walk.id" : "n.id < walk.id")
+  const matches = matchesFilter(sql, account, filter)
+  const step = (further: Statement.Fragment): Statement.Fragment =>
+    sql`
+      SELECT one.*, coalesce(newest.id, one.id) AS head FROM (
+        SELECT n.id, ${key} AS key, n.kind, n.object, n.from_account, n.created_at FROM notifications n
+        WHERE ${matches} AND n.id > ${above} AND n.id < ${below} AND ${further}
+        ORDER BY n.id ${sql.literal(upwards ? "ASC" : "DESC")} LIMIT 1
+      ) one LEFT JOIN LATERAL (
+        SELECT n.id FROM notifications n
+        WHERE ${matches} AND n.group_key = one.key AND n.id > one.id ORDER BY n.id DESC LIMIT 1
+      ) newest ON true`
+  const isNext = sql`
+    n.id ${sql.literal(upwards ? ">" : "<")} walk.id AND ((${key}) <> ALL(walk.seen) OR n.id = ANY(walk.heads))`
+  const remembered = sql.literal(`[1:${rememberedMax}]`)
+  // Clients continue below `page_min_id`, so a page must not reach below a group that it leaves out.
+  const bound = sql`${above < idMax ? above + 1n : idMax}::bigint`
+  const lowest = upwards ? bound : sql`(SELECT CASE WHEN count(*) < ${limit} THEN ${bound} ELSE min(id) END FROM reps)`
   return Effect.map(
     sql<GroupRow>`
       WITH RECURSIVE walk AS (
-        (SELECT ${columns}, ARRAY[${key}] AS seen FROM notifications n
-         WHERE ${matchesFilter(sql, account, filter)} AND n.id > ${above} AND n.id < ${below} ORDER BY n.id ${order} LIMIT 1)
+        SELECT step.*, ARRAY[step.key] AS seen, ARRAY[step.head] AS heads, (step.id = step.head)::int AS found
+        FROM (${step(sql`true`)}) step
         UNION ALL
-        SELECT step.*, walk.seen || step.key FROM walk CROSS JOIN LATERAL (
-          SELECT ${columns} FROM notifications n
-          WHERE ${matchesFilter(sql, account, filter)} AND n.id > ${above} AND n.id < ${below} AND ${next}
-            AND (${key}) <> ALL(walk.seen)
-          ORDER BY n.id ${order} LIMIT 1
-        ) step
-        WHERE cardinality(walk.seen) < ${limit}
-      ), reps AS MATERIALIZED (SELECT id, key, kind, object, from_account, created_at FROM walk)
-      ${described(sql, account, upwards ? sql`${above < idMax ? above + 1n : idMax}::bigint` : sql`(SELECT min(id) FROM reps)`, below)}`,
+        SELECT step.*, (step.key || walk.seen)${remembered}, (step.head || walk.heads)${remembered},
+          walk.found + (step.id = step.head)::int
+        FROM walk CROSS JOIN LATERAL (${step(isNext)}) step
+        WHERE walk.found < ${limit}
+      ), reps AS MATERIALIZED (SELECT id, key, kind, object, from_account, created_at FROM walk WHERE id = head)
+      ${described(sql, account, lowest)}`,
     (rows) => rows.map(groupOf)
   )
 }
@@ -112,7 +127,7 @@ export const group = (sql: SqlClient.SqlClient, account: AccountId, groupKey: st
         SELECT n.id, ${groupKey}::text AS key, n.kind, n.object, n.from_account, n.created_at FROM notifications n
         WHERE ${keyed(sql, account, groupKey)} AND ${sql.literal(visibleCondition)} ORDER BY n.id DESC LIMIT 1
       )
-      ${described(sql, account, sql`0`, idMax)}`,
+      ${described(sql, account, sql`0`)}`,
     ([row]) => row && groupOf(row)
   )
 

@@ -72,8 +72,7 @@ export const make = (client: Client) =>
       "GET /api/v1/notifications": monas("/api/v1/notifications"),
       "GET /api/v1/notifications/requests": heras("/api/v1/notifications/requests"),
       "GET /api/v1/scheduled_statuses": monas("/api/v1/scheduled_statuses"),
-      // A group may continue on the next page, so this list has none.
-      "GET /api/v2/notifications": { ...monas("/api/v2/notifications?grouped_types[]=none"), itemsOf: (body) => body["notification_groups"]! },
+      "GET /api/v2/notifications": { ...monas("/api/v2/notifications"), itemsOf: (body) => body["notification_groups"]! },
       "GET /api/v2/search": { ...monas("/api/v2/search?q=walk&type=statuses"), itemsOf: (body) => body["statuses"]! },
       "GET /api/v1/statuses/{id}/favourited_by": monas(`/api/v1/statuses/${post}/favourited_by`),
       "GET /api/v1/statuses/{id}/reblogged_by": monas(`/api/v1/statuses/${post}/reblogged_by`),
