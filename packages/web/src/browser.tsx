@@ -13,7 +13,9 @@ import { MastoHttpError } from "masto"
 import { type ReactNode, StrictMode, useEffect, useLayoutEffect, useMemo, useState } from "react"
 import { createRoot } from "react-dom/client"
 import { isSignedIn, remove, type SignedIn, useMe } from "./account/accounts.ts"
+import { useFreshProfiles } from "./account/useFreshProfiles.ts"
 import { ApiContext, makeApi, useApi } from "./api/ApiContext.ts"
+import { shareFreshCopies } from "./api/freshness.ts"
 import { useLive } from "./live/useLive.ts"
 import { useEntry } from "./navigation/history.ts"
 import { handleLinks } from "./navigation/links.ts"
@@ -60,6 +62,7 @@ const formMillis = 2_000
 
 const Live = ({ token }: { readonly token: string }): ReactNode => {
   useLive(token)
+  useFreshProfiles()
   const api = useApi()
   const queries = useQueryClient()
   useEffect(() => {
@@ -89,6 +92,7 @@ const Session = ({ me }: { readonly me: SignedIn | undefined }): ReactNode => {
     if (token === undefined) hydrate(made, fromServer())
     return made
   })
+  useEffect(() => shareFreshCopies(queries), [queries])
   return (
     <QueryClientProvider client={queries}>
       <ApiContext value={api}>

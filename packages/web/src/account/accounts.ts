@@ -66,8 +66,10 @@ export const add = (account: Account, token: string): void => {
 }
 
 /** Stores the new name and picture of an account. The answer may come after a switch or a log-out, so nothing else changes. */
-export const updateProfile = ({ acct, avatar, displayName, id }: Pick<Account, "acct" | "avatar" | "displayName" | "id">): void =>
-  write({ ...current(), accounts: current().accounts.map((one) => one.id === id ? { ...one, acct, displayName, avatar } : one) })
+export const updateProfile = ({ acct, avatar, displayName, id }: Pick<Account, "acct" | "avatar" | "displayName" | "id">): void => {
+  const accounts = current().accounts.map((one) => one.id === id ? { ...one, acct, displayName, avatar } : one)
+  if (JSON.stringify(accounts) !== JSON.stringify(current().accounts)) write({ ...current(), accounts })
+}
 
 /** Whether this browser still has that log-in. */
 export const isSignedIn = ({ token }: SignedIn): boolean => current().accounts.some((one) => one.token === token)

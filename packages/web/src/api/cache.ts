@@ -1,5 +1,5 @@
 /** Changes posts in all loaded timelines at once, so that a like shows everywhere. */
-import type { InfiniteData, QueryClient } from "@tanstack/react-query"
+import type { InfiniteData, QueryClient, QueryFilters } from "@tanstack/react-query"
 import type { Post, SearchResults, Thread } from "./Api.ts"
 import type { Page } from "./pages.ts"
 import type { TimelineName } from "./queries.ts"
@@ -37,15 +37,34 @@ const changedHolder = (holder: Holder, matches: Matches, change: Change): Holder
   return has([holder]) ? changed(holder, matches, change) : undefined
 }
 
+/**
+ * Changes posts in the loaded lists. An answer that is on its way would undo that, so the change is repeated when it
+ * arrives. A next page always needs this, since it comes with the earlier pages as they were. Other answers may or may
+ * not have the change, so they get it only if it `isIdempotent`.
+ */
+const changeAll = (queries: QueryClient, filters: QueryFilters, matches: Matches, change: Change, isIdempotent: boolean) => {
+  for (const { promise, queryKey, state } of queries.getQueryCache().findAll(filters)) {
+    const apply = (): void =>
+      void queries.setQueryData<Holder | null>(queryKey, (holder) => holder && changedHolder(holder, matches, change))
+    apply()
+    const isMissed = state.fetchStatus === "fetching" && (isIdempotent || state.fetchMeta?.fetchMore !== undefined)
+    // The query shows its own failure.
+    if (isMissed) promise?.then(apply, () => {})
+  }
+}
+
 /** Changes a post in every loaded list, also inside reposts. */
-export const changePost = (queries: QueryClient, id: string, change: Change): void =>
-  void queries.setQueriesData<Holder | null>({ queryKey: ["posts"] }, (holder) => holder && changedHolder(holder, (post) => post.id === id, change))
+export const changePost = (queries: QueryClient, id: string, change: Change, isIdempotent = false): void =>
+  changeAll(queries, { queryKey: ["posts"] }, (post) => post.id === id, change, isIdempotent)
 
 /** Removes a person's posts and reposts from one timeline, or from all lists. Their profile keeps them. */
 export const removeAuthor = (queries: QueryClient, author: string, name?: TimelineName): void =>
-  void queries.setQueriesData<Holder | null>(
+  changeAll(
+    queries,
     { queryKey: name === undefined ? ["posts"] : ["posts", name], predicate: ({ queryKey }) => (queryKey[1] as Partial<TimelineName>).kind !== "account" },
-    (holder) => holder && changedHolder(holder, ({ account }) => account.id === author, () => undefined)
+    ({ account }) => account.id === author,
+    () => undefined,
+    true
   )
 
 /** Ids of the posts that were deleted last. An answer that was already on its way must not bring them back. */
@@ -57,7 +76,7 @@ export const wasDeleted = (post: Pick<Post, "id" | "reblog">): boolean => delete
 /** Removes a deleted post from every loaded list. If its own page is open, that says so. */
 export const removePost = (queries: QueryClient, id: string): void => {
   if (deleted.add(id).size > deletedMax) deleted.delete(deleted.values().next().value!)
-  changePost(queries, id, () => undefined)
+  changePost(queries, id, () => undefined, true)
   void queries.resetQueries({ queryKey: ["posts", "one", id] })
 }
 

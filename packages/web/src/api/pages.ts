@@ -12,14 +12,36 @@ export interface Page<T> {
   readonly next: Cursor | undefined
 }
 
+/** A link repeats the filters of the request too. The caller knows those better: a cursor cannot hold lists. */
+const cursorNames: ReadonlySet<string> = new Set(["max_id", "min_id", "since_id", "offset"])
+
 /** Returns the cursor in a `Link` header. */
 export const nextOf = (link: string | null): Cursor | undefined => {
   const [, address] = /<([^<>]+)>; *rel="next"/.exec(link ?? "") ?? []
-  return address === undefined ? undefined : Object.fromEntries(new URL(address).searchParams)
+  if (address === undefined) return undefined
+  return Object.fromEntries([...new URL(address).searchParams].filter(([name]) => cursorNames.has(name)))
 }
 
 /** Reads one page. The first page has no cursor. */
 export const readPage = async <T>(list: ReadList<T>, cursor: Cursor | undefined, limit = 20): Promise<Page<T>> => {
   const { data, headers } = await list({ limit, ...cursor })
-  return { items: data, next: data.length === 0 ? undefined : nextOf(headers.get("link")) }
+  const next = nextOf(headers.get("link"))
+  // A page can be empty because the viewer may see nobody on it. The list goes on if its cursor does.
+  return { items: data, next: JSON.stringify(next) === JSON.stringify(cursor) ? undefined : next }
+}
+
+/** Hashtags may have only a name. */
+export type Identified = { readonly id: string } | { readonly name: string }
+
+/**
+ * Returns the items of all pages, each once, at its first place. Pages are read at different times, so an item that
+ * moves in between can be on two of them.
+ */
+export const itemsOf = <T extends Identified>({ pages }: { readonly pages: ReadonlyArray<Page<T>> }): Array<T> => {
+  const found = new Map<string, T>()
+  for (const item of pages.flatMap(({ items }) => items)) {
+    const key = "id" in item ? item.id : item.name
+    if (!found.has(key)) found.set(key, item)
+  }
+  return [...found.values()]
 }

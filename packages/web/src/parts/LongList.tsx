@@ -2,7 +2,7 @@
 import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query"
 import { type ReactElement, type ReactNode, type Ref, useCallback, useEffect, useRef } from "react"
 import { WindowVirtualizer, type WindowVirtualizerHandle } from "virtua"
-import type { Page } from "../api/pages.ts"
+import { type Identified, itemsOf, type Page } from "../api/pages.ts"
 import { useOnline } from "../offline/OfflineNote.tsx"
 import { isServer } from "../platform.ts"
 import { useWords } from "../words/words.ts"
@@ -63,9 +63,9 @@ interface PagedListProps<T> {
 }
 
 /** A list that loads page by page, with all its states. */
-export const PagedList = <T,>({ children, empty, query }: PagedListProps<T>): ReactNode => {
+export const PagedList = <T extends Identified>({ children, empty, query }: PagedListProps<T>): ReactNode => {
   const { data, hasNextPage, isError, refetch } = query
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
-  const items = data.pages.flatMap((page) => page.items)
+  const items = itemsOf(data)
   return items.length === 0 && !hasNextPage ? empty : <><LongList items={items}>{children}</LongList><ListEnd query={query} /></>
 }

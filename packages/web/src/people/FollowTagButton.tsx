@@ -4,6 +4,7 @@ import type { ReactNode } from "react"
 import { useMe } from "../account/accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { tagQuery } from "../api/listQueries.ts"
+import { saveQuery } from "../api/saving.ts"
 import { say } from "../parts/messages.tsx"
 import { logInPath } from "../posts/addresses.ts"
 import { catchUpWithFollow } from "../timelines/catchUp.ts"
@@ -18,16 +19,11 @@ const Known = ({ tag }: { readonly tag: string }): ReactNode => {
   if (data === undefined) return <span className="button placeholder" />
   const isOn = data.following === true
   const toggle = (): void => {
-    queries.setQueryData(query.queryKey, { ...data, following: !isOn })
     const target = api.v1.tags.$select(encodeURIComponent(tag))
-    const sent = isOn ? target.unfollow() : target.follow()
-    sent.then(() => {
+    saveQuery(queries, query.queryKey, { following: !isOn }, () => isOn ? target.unfollow() : target.follow()).then(() => {
       void queries.invalidateQueries({ queryKey: ["followed-tags"] })
       catchUpWithFollow(api, queries)
-    }, () => {
-      queries.setQueryData(query.queryKey, data)
-      say(words.notDone)
-    })
+    }, () => say(words.notDone))
   }
   return <button type="button" className={isOn ? "button" : "button button-main"} aria-pressed={isOn} onClick={toggle}>{isOn ? words.following : words.follow}</button>
 }

@@ -4,6 +4,7 @@ import type { ReactNode } from "react"
 import type { List } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { listsQuery, listsWithQuery } from "../api/listQueries.ts"
+import { saveInOrder } from "../api/saving.ts"
 import { say } from "../parts/messages.tsx"
 import { Failed, Loading } from "../parts/States.tsx"
 import { useWords } from "../words/words.ts"
@@ -22,16 +23,19 @@ export default function ListsDialog({ account, onClose }: PersonDialogProps): Re
   }
   const chosen = new Set(containing.data.map(({ id }) => id))
   const toggle = (list: List) => (): void => {
-    const before = containing.data
     const members = api.v1.lists.$select(list.id).accounts
     const ids = { accountIds: [account.id] }
-    const isIn = chosen.has(list.id)
-    queries.setQueryData(queryKey, isIn ? before.filter(({ id }) => id !== list.id) : [...before, list])
-    const sent = isIn ? members.remove(ids) : members.create(ids)
-    sent.then(() => queries.invalidateQueries({ queryKey: ["people", { kind: "members", id: list.id }] }), () => {
-      queries.setQueryData(queryKey, before)
-      say(words.notDone)
-    })
+    const before = chosen.has(list.id)
+    const show = (isIn: boolean): void => {
+      void queries.cancelQueries({ queryKey })
+      queries.setQueryData(queryKey, (now = []) => [...now.filter(({ id }) => id !== list.id), ...isIn ? [list] : []])
+    }
+    const send = (): Promise<boolean> => (before ? members.remove(ids) : members.create(ids)).then(() => !before)
+    show(!before)
+    saveInOrder(queries, { key: ["member", list.id, account.id], before, send, show }).then(
+      () => queries.invalidateQueries({ queryKey: ["people", { kind: "members", id: list.id }] }),
+      () => say(words.notDone)
+    )
   }
   return (
     <div className="dialog-body">

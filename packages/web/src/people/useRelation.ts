@@ -4,6 +4,7 @@ import type { Account, Api, Relationship } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { removeAuthor } from "../api/cache.ts"
 import { home, relationshipQuery } from "../api/queries.ts"
+import { saveQuery } from "../api/saving.ts"
 import { say } from "../parts/messages.tsx"
 import { catchUpWithFollow } from "../timelines/catchUp.ts"
 import { useWords } from "../words/words.ts"
@@ -19,19 +20,15 @@ export const useChangeRelation = (account: Pick<Account, "id">): ChangeRelation 
   const words = useWords()
   const { queryKey } = relationshipQuery(api, account.id)
   return (expected, send, onDone) => {
-    const before = queries.getQueryData(queryKey)
-    if (before !== undefined) queries.setQueryData(queryKey, { ...before, ...expected })
-    send(api.v1.accounts.$select(account.id)).then((now) => {
-      queries.setQueryData(queryKey, now)
+    saveQuery(queries, queryKey, expected, () => send(api.v1.accounts.$select(account.id))).then(() => {
       if (expected.blocking === true || expected.muting === true) removeAuthor(queries, account.id)
       else if (expected.following === false) removeAuthor(queries, account.id, home)
       else if (expected.following === true || expected.muting === false) catchUpWithFollow(api, queries)
       // The numbers of followers may have changed.
       void queries.invalidateQueries({ queryKey: ["account"] })
+      // Lists of people load again at their next visit. An open one keeps its rows, so that a slip can be undone.
+      void queries.invalidateQueries({ queryKey: ["people"], refetchType: "none" })
       onDone?.()
-    }, () => {
-      if (before !== undefined) queries.setQueryData(queryKey, before)
-      say(words.notDone)
-    })
+    }, () => say(words.notDone))
   }
 }

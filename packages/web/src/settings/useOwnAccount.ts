@@ -1,34 +1,52 @@
 /** The viewer's own account, and a way to change it. */
-import { type UseQueryResult, useQuery, useQueryClient } from "@tanstack/react-query"
+import { type QueryKey, type UseQueryResult, useQuery, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { updateProfile } from "../account/accounts.ts"
+import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { ownAccountQuery } from "../api/peopleQueries.ts"
 import { accountQuery } from "../api/queries.ts"
+import { saveInOrder } from "../api/saving.ts"
 
 export type OwnAccount = mastodon.v1.CredentialAccount
 
 /** masto's type lacks what newer servers accept. */
 export type OwnChange = mastodon.rest.v1.UpdateCredentialsParams & { readonly indexable?: boolean }
 
-export const useOwnAccount = (): UseQueryResult<OwnAccount> => useQuery(ownAccountQuery(useApi()))
+/** Forms read the account again when they open, since another client may have changed it. */
+export const useOwnAccount = (): UseQueryResult<OwnAccount> =>
+  useQuery({ ...ownAccountQuery(useApi()), refetchOnMount: "always" })
 
 /** Returns a function that shows the changed account everywhere. */
 export const useShowOwn = (): (account: OwnAccount) => void => {
   const api = useApi()
   const queries = useQueryClient()
   return (account) => {
-    queries.setQueryData(ownAccountQuery(api).queryKey, account)
-    queries.setQueryData(accountQuery(api, account.acct).queryKey, account)
+    for (const { queryKey } of [ownAccountQuery(api), accountQuery(api, account.acct)]) {
+      // A read that is under way may have the account from before the change.
+      void queries.cancelQueries({ queryKey })
+      queries.setQueryData<Account>(queryKey as QueryKey, account)
+    }
     updateProfile(account)
     // The next post must have the new visibility.
     void queries.resetQueries({ queryKey: ["preferences"] })
   }
 }
 
+/** Returns a function that sends a request which changes the account, after the earlier ones. */
+export const useChangeOwn = (): (send: () => Promise<OwnAccount>) => Promise<void> => {
+  const { queryKey } = ownAccountQuery(useApi())
+  const queries = useQueryClient()
+  const show = useShowOwn()
+  return async (send) => {
+    const before = queries.getQueryData(queryKey)
+    await saveInOrder(queries, { key: queryKey, before, send, show: (account) => account && show(account) })
+  }
+}
+
 /** Returns a function that saves a change. It rejects if the server refuses. */
 export const useSaveOwn = (): (change: OwnChange) => Promise<void> => {
   const api = useApi()
-  const show = useShowOwn()
-  return async (change) => show(await api.v1.accounts.updateCredentials(change))
+  const changeOwn = useChangeOwn()
+  return (change) => changeOwn(() => api.v1.accounts.updateCredentials(change))
 }

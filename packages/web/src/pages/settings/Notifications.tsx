@@ -5,6 +5,7 @@ import type { mastodon } from "masto"
 import type { ReactNode } from "react"
 import { useApi } from "../../api/ApiContext.ts"
 import { notificationPolicyQuery } from "../../api/notificationQueries.ts"
+import { saveQuery } from "../../api/saving.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/messages.tsx"
 import { useWords } from "../../words/words.ts"
@@ -18,11 +19,7 @@ const Choices = ({ policy }: { readonly policy: mastodon.v2.NotificationPolicy }
   const queries = useQueryClient()
   const { queryKey } = notificationPolicyQuery(api)
   const set = (change: Partial<mastodon.v2.NotificationPolicy>): void => {
-    queries.setQueryData(queryKey, { ...policy, ...change })
-    api.v2.notifications.policy.update(change).then((now) => queries.setQueryData(queryKey, now), () => {
-      queries.setQueryData(queryKey, policy)
-      say(words.notDone)
-    })
+    saveQuery(queries, queryKey, change, () => api.v2.notifications.policy.update(change)).catch(() => say(words.notDone))
   }
   return (
     <section className="setting">
