@@ -25,6 +25,8 @@ export interface Configuration extends Settings {
   readonly datacenters: ReadonlyArray<Topology.Datacenter>
   /** Undefined when there is only one datacenter. */
   readonly links: Links | undefined
+  /** The settings that the environment sets, even if to their default. */
+  readonly given: ReadonlySet<keyof Settings>
 }
 
 /** The own NATS server, and the credentials for the links to other datacenters. */
@@ -114,6 +116,11 @@ const readLinks = (
     return credentials === undefined ? undefined : { natsUrl, credentials }
   })
 
+const readGiven = Effect.map(
+  Effect.filter(entries, ([, { name }]) => Effect.map(Config.option(Config.String(name)), Option.isSome)),
+  (found) => new Set(found.map(([key]) => key))
+)
+
 const withTopology = (values: Settings) =>
   Effect.gen(function*() {
     const problems = crossProblems(values)
@@ -122,7 +129,7 @@ const withTopology = (values: Settings) =>
     const others = datacenters.filter((datacenter) => datacenter !== own).map(({ name }) => name)
     const links = yield* readLinks(values, own, others, problems)
     if (problems.length > 0) return yield* new ConfigurationError({ problems })
-    return { ...values, machines: own.machines, datacenters, links }
+    return { ...values, machines: own.machines, datacenters, links, given: yield* readGiven }
   })
 
 /** Reads the configuration from the `ConfigProvider`, which is the environment by default. */

@@ -1,4 +1,5 @@
 /** All settings of the programs. */
+import * as EmailAddress from "@rookery/domain/EmailAddress"
 import * as RequestLimits from "@rookery/domain/RequestLimits"
 import { reservedByDefault } from "@rookery/domain/Usernames"
 import { isIP } from "node:net"
@@ -90,21 +91,31 @@ const caching = {
   })
 }
 
+const instanceContactEmail: Setting<string> = {
+  name: "INSTANCE_CONTACT_EMAIL",
+  doc: "The public address of the people who run the server. If set, the owner cannot change it in the web app",
+  allowed: "an e-mail address",
+  fallback: "",
+  read: (value) => EmailAddress.isValid(value) ? value : undefined,
+  show: (value) => value === "" ? "postmaster@ and the host of PUBLIC_URL" : value
+}
+
 const product = {
   instanceTitle: text("INSTANCE_TITLE", {
     fallback: "Rookery",
     allowed: "1 to 100 characters in one line",
     pattern: /^\P{Cc}+$/u,
     lengthMax: 100,
-    doc: "The server's name in clients"
+    doc: "The server's name. If set, the owner cannot change it in the web app"
   }),
   instanceDescription: text("INSTANCE_DESCRIPTION", {
     fallback: "A calm place to read and write",
     allowed: "1 to 500 characters in one line",
     pattern: /^\P{Cc}+$/u,
     lengthMax: 500,
-    doc: "What the server is for, in one or two sentences. Visitors and clients see it"
+    doc: "What the server is for, in one or two sentences. If set, the owner cannot change it in the web app"
   }),
+  instanceContactEmail,
   postTextMax: integer("POST_TEXT_MAX", 1, 10_000, { fallback: 500, doc: "Most characters of a post" }),
   registrationsOpen: boolean("REGISTRATIONS_OPEN", { fallback: true, doc: "Whether anyone may sign up" }),
   webApp: boolean("WEB_APP", { fallback: true, doc: "Whether browsers get the web app. Otherwise they see a page that recommends a client" }),

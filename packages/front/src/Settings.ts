@@ -1,5 +1,6 @@
 /** Settings and limits of a front. */
 
+import type * as InstanceSettings from "@rookery/domain/InstanceSettings"
 import * as Limits from "@rookery/domain/Limits"
 import type { RequestLimits } from "@rookery/domain/RequestLimits"
 import type { MailSettings } from "./mail/Smtp.ts"
@@ -15,10 +16,13 @@ export interface FrontSettings extends Addresses {
   /** Prefix of tokens, codes and client ids, such as `2.`. It tells other datacenters where to check them. Empty by default. */
   readonly secretPrefix?: string
   readonly version: string
+  /** This and the next two are replaced by what the owner has saved. Read them for each request (instance/Instance.ts). */
   readonly title: string
   readonly description: string
   /** If empty, clients see the postmaster of this host. */
   readonly contactEmail: string
+  /** Those of the three that the owner cannot change, each with the environment variable that sets it. */
+  readonly fixedBy?: Readonly<Partial<Record<InstanceSettings.Name, string>>>
   readonly registrationsOpen: boolean
   /** Usernames that nobody may choose, in any form. The default list is in domain/Usernames.ts. */
   readonly reservedUsernames?: ReadonlyArray<string>
