@@ -4,6 +4,7 @@ import type { mastodon } from "masto"
 import { useEffect } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { addReply, changePost, removePost } from "../api/cache.ts"
+import { renewAfter } from "../api/freshness.ts"
 import { home } from "../api/queries.ts"
 import { breakMillis } from "../timelines/away.ts"
 import { catchUp } from "../timelines/catchUp.ts"
@@ -28,6 +29,7 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
     removePost(queries, event.payload)
   } else if (event.event === "notification") {
     const { payload } = event
+    renewAfter(queries, payload)
     if (payload.type === "mention") addReply(queries, payload.status)
     reloadNotifications(queries)
   } else if (event.event === "filters_changed") {
