@@ -15,11 +15,19 @@ export interface Conversation {
   readonly unread: boolean
 }
 
+export interface WithPeople {
+  /** Selects the conversations with exactly these other participants. Suspended and deleted accounts do not count. */
+  readonly people?: ReadonlyArray<AccountId>
+}
+
 export class ConversationStore extends Context.Service<ConversationStore, {
   /** Returns the latest first. Cursors are ids of the last post. */
   readonly list: (account: AccountId, query: CursorQuery) => Effect.Effect<ReadonlyArray<Conversation>, StoreError>
-  /** Returns direct posts of all conversations of an account, newest first. A short page is the end. */
-  readonly posts: (account: AccountId, query: PageQuery & WithShownTo) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
+  /** Returns direct posts of the conversations of an account, newest first. A short page is the end. */
+  readonly posts: (
+    account: AccountId,
+    query: PageQuery & WithShownTo & WithPeople
+  ) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
   /** Returns the current conversation of each given account that the direct post belongs to. */
   readonly ofPost: (post: PostId, accounts: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyArray<Conversation>, StoreError>
   /** Returns undefined if the account has no such conversation. */

@@ -3,7 +3,7 @@ import type { AccountId, PostId } from "@rookery/domain/Ids"
 import type { PageQuery } from "@rookery/domain/TimelinePage"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { Conversation, ConversationStore } from "../ConversationStore.ts"
+import type { Conversation, ConversationStore, WithPeople } from "../ConversationStore.ts"
 import type { WithShownTo } from "../ShownTo.ts"
 import { idMax, newestFirst, pageBy } from "./paging.ts"
 import { onlyVisible } from "./shownTo.ts"
@@ -13,8 +13,11 @@ const columns = `v.id, v.account, v.people, v.last_post AS "lastPost", v.unread`
 
 export const make = Effect.map(SqlClient.SqlClient, (sql): ConversationStore["Service"] => {
   const from = sql.literal(`SELECT ${columns} FROM conversations v`)
+  const hasOnly = (people: ReadonlyArray<AccountId>) =>
+    sql`AND v.people @> ${int8s(people)} AND NOT EXISTS (
+      SELECT FROM accounts k WHERE k.id = ANY(v.people) AND k.id <> ALL(${int8s(people)}) AND k.disabled_at IS NULL)`
   /** Reads the newest posts of each conversation first, and skips conversations without any above the lower bound. */
-  const posts = (account: AccountId, query: PageQuery & WithShownTo) => {
+  const posts = (account: AccountId, query: PageQuery & WithShownTo & WithPeople) => {
     const upwards = query.minId > 0n
     const above = query.minId > query.sinceId ? query.minId : query.sinceId
     const order = sql.literal(`ORDER BY post_id ${upwards ? "ASC" : "DESC"}`)
@@ -27,6 +30,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): ConversationStore["Se
             ${order} LIMIT ${query.limit}
           ) e
           WHERE v.account = ${account} AND v.last_post > ${above}
+            ${query.people === undefined ? sql.literal("") : hasOnly(query.people)}
         ) found ${order} LIMIT ${query.limit}`,
       (rows) => (upwards ? rows.toReversed() : rows).map((row) => row.id)
     )
