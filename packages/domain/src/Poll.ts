@@ -9,8 +9,11 @@ const question = {
   hideTotals: Schema.Boolean
 }
 
-/** A poll that a person wants to publish. `seconds` is how long it runs after the post appears or is edited. */
-export const PollDraft = Schema.Struct({ ...question, seconds: Schema.Int })
+/**
+ * A poll that a person wants to publish. `seconds` is how long it runs after the post appears or is edited. An edit that
+ * keeps the end also names it exactly, as `endsAt` in milliseconds since 1970.
+ */
+export const PollDraft = Schema.Struct({ ...question, seconds: Schema.Int, endsAt: Schema.optionalKey(Schema.Number) })
 export type PollDraft = typeof PollDraft.Type
 
 export const Poll = Schema.Struct({
@@ -25,8 +28,8 @@ export const Poll = Schema.Struct({
 export type Poll = typeof Poll.Type
 
 /** A new poll, without votes. `now` is in milliseconds since 1970. */
-export const ofDraft = ({ seconds, ...question }: PollDraft, now: number): Poll =>
-  ({ ...question, expiresAt: now + seconds * 1_000, votes: question.options.map(() => 0), voters: 0 })
+export const ofDraft = ({ endsAt, seconds, ...question }: PollDraft, now: number): Poll =>
+  ({ ...question, expiresAt: endsAt ?? now + seconds * 1_000, votes: question.options.map(() => 0), voters: 0 })
 
 /** If an edit moves the end by less than this, the client may have sent the same request twice. Milliseconds. */
 const repeatMillis = 10_000

@@ -6,7 +6,7 @@ import * as Media from "@rookery/domain/Media"
 import * as Poll from "@rookery/domain/Poll"
 import { parentsOf, type Post } from "@rookery/domain/Post"
 import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
-import { PostOwner } from "@rookery/protocol/PostOwner"
+import { editedMeanwhile, PostOwner } from "@rookery/protocol/PostOwner"
 import type { AuditInfo } from "@rookery/store/ModerationStore"
 import { type EditChange, PostStore } from "@rookery/store/PostStore"
 import { Effect, Semaphore } from "effect"
@@ -24,6 +24,7 @@ const asAnswer = (error: unknown): NotFound | Refused | Unavailable =>
 
 const gone = new NotFound({ what: "post" })
 
+const staleEdit = new Refused({ reason: editedMeanwhile })
 const tooManyEdits = new Refused({ reason: `Validation failed: A post can be edited ${Limits.editsMax} times at most` })
 
 /** The error texts of Mastodon. */
@@ -75,10 +76,11 @@ export const PostOwnerLive = (runner: Runner, interactions: InteractionBatches) 
         post.language === change.language && (change.media === undefined || Media.isUnchanged(post.media, change.media)) &&
         (change.poll === undefined || Poll.isSame(post.poll, change.poll, Date.now()))
 
-      const editOnce = (by: AccountId, change: EditChange) =>
+      const editOnce = (by: AccountId, change: EditChange, basedOn: number | undefined) =>
         Effect.gen(function*() {
           const post = yield* owned(by)
           if (isSame(post, change)) return post
+          if (basedOn !== undefined && basedOn !== post.version) return yield* Effect.fail(staleEdit)
           if (post.version > Limits.editsMax) return yield* Effect.fail(tooManyEdits)
           const written = yield* Effect.catchTag(posts.edit(id, post.version, change), "NoMedia", () =>
             Effect.fail(new Refused({ reason: Media.unusable })))
@@ -88,8 +90,8 @@ export const PostOwnerLive = (runner: Runner, interactions: InteractionBatches) 
           return written.post
         })
 
-      const edit = (by: AccountId, change: EditChange) =>
-        editOnce(by, change).pipe(
+      const edit = (by: AccountId, change: EditChange, basedOn: number | undefined) =>
+        editOnce(by, change, basedOn).pipe(
           Effect.repeat({ while: (post) => post === undefined, times: staleMax }),
           Effect.flatMap((post) =>
             post === undefined ? Effect.fail(new Unavailable({ reason: "another owner is writing" })) : Effect.succeed(post)
@@ -128,8 +130,8 @@ export const PostOwnerLive = (runner: Runner, interactions: InteractionBatches) 
         })
 
       return PostOwner.of({
-        Edit: ({ payload: { by, ...change } }) =>
-          Effect.mapError(turn.withPermits(1)(edit(by, change)), asAnswer),
+        Edit: ({ payload: { basedOn, by, ...change } }) =>
+          Effect.mapError(turn.withPermits(1)(edit(by, change, basedOn)), asAnswer),
         Delete: ({ payload }) => Effect.mapError(turn.withPermits(1)(remove(payload)), asAnswer),
         Moderate: ({ payload }) => Effect.mapError(turn.withPermits(1)(moderate(payload)), asAnswer),
         SetLike: ({ payload }) =>

@@ -103,6 +103,7 @@ export interface ActorCalls {
       readonly mentions: ReadonlyArray<string>
       readonly media?: ReadonlyArray<MediaEdit>
       readonly poll?: PollDraft | null
+      readonly basedOn?: number
     }
   ) => Effect.Effect<Post, ApiError>
   readonly remove: (post: PostId, by: AccountId) => Effect.Effect<Post, ApiError>

@@ -13,6 +13,9 @@ import { NotFound, Refused, Unavailable } from "./Errors.ts"
 
 const PostError = Schema.Union([Unavailable, NotFound, Refused])
 
+/** The reason of `Refused` for an edit that is based on an earlier version. */
+export const editedMeanwhile = "The post was edited meanwhile"
+
 /**
  * Replaces the post's text, content warning, sensitivity, language, pictures and poll. Fails with `NotFound` if `by` is not the author.
  * Repeating the same edit adds nothing to the history.
@@ -29,7 +32,9 @@ export const Edit = Rpc.make("Edit", {
     /** All pictures of the edited post, in order. If left out, the pictures do not change. */
     media: Schema.optionalKey(Schema.Array(MediaEdit)),
     /** Null removes the poll. If left out, it does not change. */
-    poll: Schema.optionalKey(Schema.NullOr(PollDraft))
+    poll: Schema.optionalKey(Schema.NullOr(PollDraft)),
+    /** The version from which the unchanged fields were copied. If the post has another one, the edit is refused. */
+    basedOn: Schema.optionalKey(Schema.Int)
   },
   success: Post,
   error: PostError

@@ -55,3 +55,26 @@ export const pollOf = (given: Given, hasMedia: boolean): Effect.Effect<PollDraft
     seconds
   })
 }
+
+/**
+ * Returns the poll of an edited status: undefined if it stays as it is, null if it is removed. A poll that is null or
+ * empty removes it, and so do pictures that take its place. `now` is in milliseconds since 1970.
+ */
+export const editOf = (
+  given: Given,
+  current: Poll | undefined,
+  hasMedia: boolean,
+  now: number
+): Effect.Effect<PollDraft | null | undefined, ApiError> => {
+  if (current === undefined) return Effect.map(pollOf(given, hasMedia), (poll) => poll ?? undefined)
+  if (!given) return Effect.succeed(given === undefined && !hasMedia ? undefined : null)
+  const seconds = given.expires_in === "" ? undefined : given.expires_in ?? undefined
+  const whole = {
+    options: given.options ?? current.options,
+    expires_in: seconds ?? Math.round((current.expiresAt - now) / 1_000),
+    multiple: given.multiple ?? current.multiple,
+    hide_totals: given.hide_totals ?? current.hideTotals
+  }
+  if (!hasMedia && isKept(whole, current)) return Effect.succeed(undefined)
+  return Effect.map(pollOf(whole, hasMedia), (poll) => poll && seconds === undefined ? { ...poll, endsAt: current.expiresAt } : poll)
+}

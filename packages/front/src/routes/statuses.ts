@@ -11,8 +11,9 @@ import * as Input from "../http/Input.ts"
 import { core, withRateClass, optional, personal, type Request, type Route, route } from "../http/Route.ts"
 import * as AllowedMentions from "./allowedMentions.ts"
 import * as MediaInput from "./mediaInput.ts"
-import { isKept, pollOf } from "./pollInput.ts"
+import { pollOf } from "./pollInput.ts"
 import * as ScheduledStatuses from "./scheduledStatuses.ts"
+import { editPost } from "./statusEdit.ts"
 import * as StatusInput from "./statusInput.ts"
 import { statusAnswer, viewerOf } from "./shared.ts"
 
@@ -114,22 +115,8 @@ const edit = (deps: Needs) => personal("PUT", "/api/v1/statuses/:id", "write:sta
   Effect.gen(function*() {
     const id = yield* Input.postId(request.params[0]!)
     const input = yield* StatusInput.decodeStatus(request.fields)
-    const current = (yield* deps.reader.one(me, id)).rendered.post
-    const currentMedia = current.media.map((one) => one.id)
-    const media = yield* MediaInput.editsOf(input, currentMedia)
-    const poll = isKept(input.poll, current.poll) ? undefined : yield* pollOf(input.poll, (media ?? currentMedia).length > 0)
-    const { language, sensitive, spoiler, text } = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, (media ?? currentMedia).length > 0)
-    const post = yield* deps.calls.edit(id, {
-      by: me.id,
-      text,
-      spoiler,
-      sensitive,
-      language,
-      mentions: PostParts.namesOf(text, new URL(deps.settings.publicUrl).host),
-      ...(media === undefined ? {} : { media }),
-      // An edit without the poll removes it, as in Mastodon.
-      ...(poll === undefined || (poll === null && current.poll === undefined) ? {} : { poll })
-    })
+    const post = yield* editPost(deps, me, id, input)
+    if ("status" in post) return post
     deps.hydration.dropPost(id)
     return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))
   }))

@@ -108,7 +108,7 @@ describe("a poll", () => {
         }
       })))
 
-  it.live("loses its votes if an edit changes the options, and is removed if an edit leaves it out; followers see edits live", () =>
+  it.live("loses its votes if an edit changes the options, and is removed if an edit sends null; followers see edits live", () =>
     withFront((client) =>
       Effect.scoped(Effect.gen(function*() {
         const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
