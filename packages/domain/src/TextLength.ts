@@ -8,11 +8,17 @@ export const charactersPerUrl = 23
 
 /**
  * Limits in bytes of HTML, derived from the limits in characters. One character can have any number of combining marks, and a URL can have any length.
- * A post has enough bytes for 500 of the longest emoji. Profiles get less, since each post in an answer repeats its author's profile.
+ * Profiles get less than posts, since each post in an answer repeats its author's profile. Emoji do not count here.
  */
 const bytesMaxOfPost = (charactersMax: number): number => 32 * charactersMax
 const bytesMaxWithLinks = (charactersMax: number): number => 16 * charactersMax
 const bytesMaxOfText = (charactersMax: number): number => 8 * charactersMax + 512
+
+/** The limit in bytes with emoji. The longest one, a kiss with two skin tones, has 35. */
+const bytesMaxWithEmoji = (charactersMax: number): number => 36 * charactersMax + 512
+
+/** The code points of emoji: pictures, skin tones, flags, joiners, selectors, keycaps and tags. */
+const emojiParts = /\p{Extended_Pictographic}|[\u{1F3FB}-\u{1F3FF}]|\p{RI}|\u200D|\uFE0F|\u20E3|[\u{E0020}-\u{E007F}]/gu
 
 /** Bytes of the longest escape in HTML or JSON, such as `&quot;`, and of the HTML around a link. */
 const [escapeBytes, linkBytes] = [6, 100]
@@ -30,16 +36,26 @@ const bytesOf = (text: string): number => {
   return bytes
 }
 
-const hasAtMost = (text: string, max: number): boolean => {
-  if (text.length <= max) return true
-  let characters = 0
-  for (const _ of segmenter.segment(text)) if (++characters > max) return false
-  return true
+const hasAtMost = (text: string, max: number): boolean => cut(text, max).length === text.length
+
+/** Whether `text` and `moreBytes` of markup fit into `bytesMax`. Emoji may exceed that, up to their own limit. */
+const isSmall = (text: string, max: number, bytesMax: number, moreBytes = 0): boolean => {
+  if (text.length > bytesMaxWithEmoji(max)) return false
+  const bytes = bytesOf(text) + moreBytes
+  if (bytes <= bytesMax) return true
+  return bytesOf(text) <= bytesMaxWithEmoji(max) && bytesOf(text.replaceAll(emojiParts, "")) + moreBytes <= bytesMax
 }
 
 /** Whether `text` has at most `max` characters as a person counts them, and no excessive size for that. */
-export const fits = (text: string, max: number): boolean =>
-  text.length <= bytesMaxOfText(max) && bytesOf(text) <= bytesMaxOfText(max) && hasAtMost(text, max)
+export const fits = (text: string, max: number): boolean => isSmall(text, max, bytesMaxOfText(max)) && hasAtMost(text, max)
+
+/** Returns the first `max` characters as a person counts them. Unlike `slice`, it cuts no emoji or accent in two. */
+export const cut = (text: string, max: number): string => {
+  if (text.length <= max) return text
+  let characters = 0
+  for (const { index } of segmenter.segment(text)) if (++characters > max) return text.slice(0, index)
+  return text
+}
 
 const countCharacters = (text: string): number => {
   let characters = 0
@@ -62,13 +78,11 @@ const countedPartsOf = (text: string, parts = PostParts.parse(text)): string => 
 }
 
 const fitsLinked = (text: string, warning: string, max: number, bytesMax: number): boolean => {
-  if (text.length + warning.length > bytesMax) return false
-  const plainBytes = bytesOf(text) + bytesOf(warning)
-  if (plainBytes > bytesMax) return false
+  if (!isSmall(warning + text, max, bytesMax)) return false
   const parts = PostParts.parse(text)
   // A link has its text twice: as the target, and to show it.
-  const bytes = parts.reduce((sum, { end, start }) => sum + linkBytes + bytesOf(text.slice(start, end)), plainBytes)
-  return bytes <= bytesMax && hasAtMost(warning + countedPartsOf(text, parts), max)
+  const markupBytes = parts.reduce((sum, { end, start }) => sum + linkBytes + bytesOf(text.slice(start, end)), 0)
+  return isSmall(warning + text, max, bytesMax, markupBytes) && hasAtMost(warning + countedPartsOf(text, parts), max)
 }
 
 /** Like `fits`, for a text of a profile whose links are shown as links. */

@@ -26,9 +26,10 @@ export interface Answer {
 /** Most posts in one request. */
 export const wantsMax = 200
 
-const textBytesMax = 64 * 1024
+/** Enough for the highest `POST_TEXT_MAX`, in the longest emoji. */
+const textBytesMax = 360 * 1024
 const mentionsMax = 1_000
-/** Most bytes of contents in one answer. */
+/** Most bytes of contents in one answer, unless it has only one. */
 const bytesMax = 300 * 1024
 
 export const encodeWants = (wants: ReadonlyArray<Want>): Uint8Array => {
@@ -87,10 +88,13 @@ export const encodeAnswer = ({ contents, later }: Answer): Uint8Array => {
   const notSent: Array<PostId> = [...later]
   let count = 0
   for (const content of contents) {
-    if (out.length < bytesMax) {
-      putContent(out, content)
-      count++
-    } else notSent.push(content.id)
+    const before = out.length
+    if (before < bytesMax) putContent(out, content)
+    if (before < bytesMax && (out.length <= bytesMax || count === 0)) count++
+    else {
+      out.length = before
+      notSent.push(content.id)
+    }
   }
   const head = Bytes.writer(64 + notSent.length * 8)
   Bytes.putNumber(head, notSent.length)

@@ -4,7 +4,8 @@ import type { PostId } from "@rookery/domain/Ids"
 import * as Bytes from "./ByteCodec.ts"
 import * as MediaCodec from "./MediaCodec.ts"
 
-const textBytesMax = 64 * 1024
+/** Enough for the highest `POST_TEXT_MAX`, in the longest emoji. */
+const textBytesMax = 360 * 1024
 const revisionsMax = 100_000
 /** Maximum options of a poll. Other datacenters may allow more than this one. */
 const optionsMax = 100

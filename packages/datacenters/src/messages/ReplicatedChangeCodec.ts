@@ -2,6 +2,7 @@
 import type { ReplicatedAccount, ReplicatedChange, ReplicatedPoll, Verdict } from "./ReplicatedChange.ts"
 import type { ProfileSettings } from "@rookery/store/AccountStore"
 import * as Media from "@rookery/domain/Media"
+import { fitted } from "./fittedProfile.ts"
 import * as Bytes from "./ByteCodec.ts"
 import { flagsOf, takeFlags } from "./FlagCodec.ts"
 import * as ReplicatedPostCodec from "./ReplicatedPostCodec.ts"
@@ -23,7 +24,7 @@ const kinds = {
 
 /** Most bytes of one text, and most fields of a profile. All are above the limits of the product. */
 const nameBytesMax = 200
-const textBytesMax = 8 * 1024
+const textBytesMax = 64 * 1024
 const fieldsMax = 16
 
 /** Maximum options of a poll. A vote is a 32-bit number with one bit for each option. */
@@ -140,7 +141,7 @@ export const put = (out: Bytes.ByteWriter, change: ReplicatedChange): void => {
   Bytes.putByte(out, change._tag === "Post" && ReplicatedPostCodec.hasParts(change) ? kinds.PostWithParts : kinds[change._tag])
   switch (change._tag) {
     case "Account":
-      return putReplicatedAccount(out, change)
+      return putReplicatedAccount(out, fitted(change))
     case "AccountCounts":
       Bytes.putId(out, change.id)
       return putNumbers(out, change.version, change.followers, change.following, change.statuses, change.lastStatusAt)

@@ -1,6 +1,7 @@
 /** Parses what clients send about filters, and applies it to a filter. */
 import * as Filters from "@rookery/domain/Filters"
 import type { Filter, FilterKeyword } from "@rookery/domain/Filters"
+import * as TextLength from "@rookery/domain/TextLength"
 import { Effect, Schema } from "effect"
 import { type ApiError, invalid, notFound } from "../http/Errors.ts"
 import * as Input from "../http/Input.ts"
@@ -102,7 +103,11 @@ export const withV1Input = (filter: Filter, keyword: FilterKeyword, input: V1Inp
     action,
     keywords: filter.keywords.map((one) => one.id === keyword.id ? changed : one)
   }
-  if (next.keywords.length === 1) return Effect.succeed({ ...next, title: changed.keyword.slice(0, Filters.titleMax).toWellFormed() })
+  if (next.keywords.length === 1) {
+    // Version 1 has no titles, so a new phrase becomes the title.
+    const title = changed.keyword === keyword.keyword ? filter.title : TextLength.cut(changed.keyword, Filters.titleMax)
+    return Effect.succeed({ ...next, title })
+  }
   return sameSettings(filter, next)
     ? Effect.succeed(next)
     : Effect.fail(invalid("These parameters cannot be changed from this application because they apply to more than one filter keyword. Use a more recent application."))
@@ -113,9 +118,9 @@ const refusal = (problem: string) => invalid(`Validation failed: ${problem}`)
 /** Fails with 422 if the filter is not complete. */
 export const checkFilter = ({ contexts, keywords, title }: Filter): Effect.Effect<void, ApiError> => {
   if (title.trim() === "") return Effect.fail(refusal("Title can't be blank"))
-  if (title.length > Filters.titleMax) return Effect.fail(refusal(`Title is too long (maximum is ${Filters.titleMax} characters)`))
+  if (!TextLength.fits(title, Filters.titleMax)) return Effect.fail(refusal(`Title is too long (maximum is ${Filters.titleMax} characters)`))
   if (contexts.length === 0) return Effect.fail(refusal("Context can't be blank"))
-  if (keywords.some(({ keyword }) => keyword.length > Filters.keywordMax)) {
+  if (keywords.some(({ keyword }) => !TextLength.fits(keyword, Filters.keywordMax))) {
     return Effect.fail(refusal(`Keyword is too long (maximum is ${Filters.keywordMax} characters)`))
   }
   return keywords.some(({ keyword }) => Filters.isBlank(keyword)) ? Effect.fail(refusal("Keyword can't be blank")) : Effect.void
