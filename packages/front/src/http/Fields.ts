@@ -54,3 +54,15 @@ const append = (fields: Fields, name: string, path: ReadonlyArray<string>, value
 }
 
 export const ofQuery = (query: string): Fields => query === "" ? empty : collect(new URLSearchParams(query))
+
+/** What JavaScript's `FormData` and `URLSearchParams` write for a missing value. masto.js sends these. */
+export const placeholders: ReadonlyArray<unknown> = ["undefined", "null"]
+
+/** Returns a copy without the fields that have one of `values`, at any depth. Lists keep their length. */
+export const without = (fields: Fields, values: ReadonlyArray<unknown>): Fields => {
+  const copyOf = (value: unknown): unknown =>
+    Array.isArray(value) ? value.map(copyOf) : isObject(value) ? without(value, values) : value
+  const kept: Fields = Object.create(null)
+  for (const [name, value] of Object.entries(fields)) if (!values.includes(value)) kept[name] = copyOf(value)
+  return kept
+}

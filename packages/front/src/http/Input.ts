@@ -5,7 +5,7 @@ import * as Snowflake from "@rookery/domain/Snowflake"
 import type { CursorQuery } from "@rookery/store/FollowStore"
 import { type Effect, Exit, Schema, SchemaIssue, SchemaTransformation } from "effect"
 import { type ApiError, invalid, notFound } from "./Errors.ts"
-import type { Fields } from "./Fields.ts"
+import { type Fields, placeholders, without } from "./Fields.ts"
 
 /** Text that Postgres can hold: without NUL, and with whole surrogate pairs. */
 export const Text = Schema.String.pipe(Schema.decodeTo(
@@ -18,6 +18,9 @@ export const Text = Schema.String.pipe(Schema.decodeTo(
 
 /** A text of at most `lengthMax` UTF-16 code units, for values that are compared, looked up or parsed. */
 export const shortText = (lengthMax: number) => Schema.String.check(Schema.isMaxLength(lengthMax)).pipe(Schema.decodeTo(Text))
+
+/** Marks a field that holds no free text although its schema allows any, such as a language. See {@link decoder}. */
+export const noPlaceholder = Schema.makeFilter<unknown>((value) => !placeholders.includes(value) || "expected a value")
 
 /** Clients in Python send `True`. */
 const truths = ["true", "True", "TRUE", "1", "on", "On", "ON", "yes", "Yes", "YES", "t", "T"]
@@ -154,11 +157,16 @@ const describe = (issue: SchemaIssue.Issue): ApiError => {
 /**
  * Makes a decoder for a request's fields. Call it once for each route, since it compiles the schema. The decoder fails with 422 and names
  * the invalid field.
+ *
+ * Some clients write the word `undefined` or `null` for a missing value. People may write these words too, so they count as
+ * missing only in a request that is invalid with them. There, they do so in every field: the client evidently sends them.
  */
 export const decoder = <S extends Schema.ConstraintDecoder<unknown>>(schema: S) => {
   const decode = Schema.decodeUnknownExit(schema)
   return (fields: Fields): Effect.Effect<S["Type"], ApiError> => {
-    const exit = decode(fields)
+    let exit = decode(fields)
+    if (Exit.isFailure(exit)) exit = decode(without(fields, ["undefined"]))
+    if (Exit.isFailure(exit)) exit = decode(without(fields, placeholders))
     if (Exit.isSuccess(exit)) return Exit.succeed(exit.value)
     const failure = Exit.findErrorOption(exit)
     return Exit.fail(failure._tag === "Some" ? describe(failure.value.issue) : invalid("Validation failed"))

@@ -15,8 +15,12 @@ const domainsSentMax = 64
 const FieldInput = Schema.Struct({ name: Schema.optionalKey(Input.Text), value: Schema.optionalKey(Input.Text) })
 
 /** A field that may be missing or null; its value then stays unchanged. */
-
 const Flag = Input.maybe(Input.Flag)
+
+const Name = Input.Text.check(Input.noPlaceholder)
+
+/** A picture arrives as a file. A text in its place is ignored, but may show that the client sends placeholders. */
+const NoFile = Schema.optionalKey(Schema.Unknown.check(Input.noPlaceholder))
 
 export const decode = Input.decoder(Schema.Struct({
   display_name: Input.maybe(Input.Text),
@@ -31,12 +35,15 @@ export const decode = Input.decoder(Schema.Struct({
   show_featured: Flag,
   avatar_description: Input.maybe(Input.Text),
   header_description: Input.maybe(Input.Text),
-  attribution_domains: Input.maybe(Input.listOf(Input.Text, domainsSentMax)),
+  avatar: NoFile,
+  header: NoFile,
+  // masto.js sends `attribution_domains[0]`.
+  attribution_domains: Input.maybe(Schema.Union([Name, Input.rowsOf(Input.Text, domainsSentMax)])),
   fields_attributes: Input.maybe(Input.rowsOf(FieldInput, fieldsSentMax)),
   source: Input.maybe(Schema.Struct({
     privacy: Input.maybe(Schema.Literals(["public", "unlisted", "private", "direct"])),
     sensitive: Flag,
-    language: Input.maybe(Input.Text)
+    language: Input.maybe(Name)
   }))
 }))
 
@@ -73,8 +80,9 @@ const domainOf = (text: string): string | undefined => {
   return labels.length > 1 && labels.every((one) => label.test(one)) ? name : undefined
 }
 
-const domainsOf = (given: string | ReadonlyArray<string>): Effect.Effect<ReadonlyArray<string>, ApiError> => {
-  const texts = Input.asList<string>(given).map((text) => text.trim()).filter((text) => text !== "")
+const domainsOf = (given: NonNullable<ProfileInput["attribution_domains"]>): Effect.Effect<ReadonlyArray<string>, ApiError> => {
+  const sent: ReadonlyArray<string> = typeof given === "string" ? [given] : Object.values(given)
+  const texts = sent.map((text) => text.trim()).filter((text) => text !== "")
   const domains = texts.flatMap((text) => domainOf(text) ?? [])
   if (domains.length < texts.length) return Effect.fail(invalid("Validation failed: Attribution domains must be names of websites, such as example.org"))
   const distinct = [...new Set(domains)]

@@ -18,12 +18,12 @@ export const decodeStatus = Input.decoder(Schema.Struct({
   sensitive: Input.maybe(Input.Flag),
   spoiler_text: Input.maybe(Input.Text),
   visibility: Input.maybe(Visibility),
-  language: Input.maybe(Input.Text),
+  language: Input.maybe(Input.Text.check(Input.noPlaceholder)),
   allowed_mentions: AllowedMentions,
   ...MediaInput.Attached,
   poll: PollInput,
   scheduled_at: Input.maybe(Schema.Union([Schema.Literal(""), Input.Instant])),
-  quoted_status_id: Input.maybe(Schema.Unknown)
+  quoted_status_id: Input.maybe(Schema.Unknown.check(Input.noPlaceholder))
 }))
 
 export type StatusInput = Effect.Success<ReturnType<typeof decodeStatus>>
