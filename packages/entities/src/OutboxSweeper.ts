@@ -23,7 +23,7 @@ const readerTasks: ReadonlySet<OutboxRow["task"]["_tag"]> = new Set(["Edge", "Re
 
 const dispatch = (runner: Runner, bus: Bus["Service"], row: OutboxRow) => {
   if (row.task._tag === "Notify") return NotificationDelivery.deliver(runner, [row])
-  if (row.task._tag === "Account") return invalidateAccount(runner, bus, row)
+  if (row.task._tag === "Account") return invalidateAccount(runner, bus, row, row.task)
   const resumed = readerTasks.has(row.task._tag)
     ? runner.actors.userTimeline(String(row.owner)).ResumeEdge({ outboxId: row.id })
     : runner.actors.author(String(row.owner)).Resume({ outboxId: row.id })
@@ -33,9 +33,12 @@ const dispatch = (runner: Runner, bus: Bus["Service"], row: OutboxRow) => {
   )
 }
 
-/** Tells the fronts again that an account changed. The process that suspended it may have died before it did so. */
-const invalidateAccount = (runner: Runner, bus: Bus["Service"], { id, owner }: OutboxRow) =>
-  Invalidations.accountsChanged(bus, [owner]).pipe(
+type AccountTask = Extract<OutboxRow["task"], { readonly _tag: "Account" }>
+
+/** Tells the fronts what changed with an account. The process that changed it may have died, or have no bus. */
+const invalidateAccount = (runner: Runner, bus: Bus["Service"], { id, owner }: OutboxRow, { accounts = [], posts }: AccountTask) =>
+  Invalidations.accountsChanged(bus, [owner, ...accounts]).pipe(
+    Effect.andThen(posts === undefined ? Effect.void : Invalidations.postsChanged(bus, posts)),
     Effect.andThen(runner.finishOutboxRow(id)),
     Effect.catch((error) => Effect.logDebug("an outbox row is left for another try", error))
   )

@@ -18,8 +18,11 @@ export type OutboxTask =
   | { readonly _tag: "Transition"; readonly epoch: number }
   /** A block, mute or follow between the owner and another person changed. Their windows must change too. */
   | { readonly _tag: "Relation"; readonly windows: ReadonlyArray<WindowChange> }
-  /** The owner was suspended or their suspension ended. The fronts must know. */
-  | { readonly _tag: "Account" }
+  /**
+   * The owner was suspended, their suspension ended, or they are being deleted. The fronts must know. A deletion names
+   * the `posts` and the other `accounts` whose counters it changed.
+   */
+  | { readonly _tag: "Account"; readonly posts?: ReadonlyArray<PostId>; readonly accounts?: ReadonlyArray<AccountId> }
   /** The owner's account is no longer locked. Waiting follow requests are accepted. */
   | { readonly _tag: "Unlocked" }
   /** The owner has new notifications for their open streams. */

@@ -1,12 +1,13 @@
 /** Deletes an account for good, in steps that stay far below the time limit of a transaction. */
 import type { AccountId, PostId } from "@rookery/domain/Ids"
 import { Effect } from "effect"
-import type { SqlClient, SqlError } from "effect/sql"
+import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { StoreError } from "../StoreError.ts"
+import { taskKinds } from "./outboxTask.ts"
 import { remove, removeReposts } from "./postChanges.ts"
 import { textLocations } from "./archive/reader.ts"
 import { unprunedMatch } from "./postRows.ts"
-import { operation } from "./statement.ts"
+import { int8s, operation } from "./statement.ts"
 
 const rowsPerStep = 500
 const stepsMax = 1_000_000
@@ -22,6 +23,13 @@ const drain = (name: string, step: Step): Effect.Effect<void, StoreError> =>
     return yield* new StoreError({ operation: name, cause: new Error(`not finished after ${stepsMax} steps`) })
   })
 
+/** Writes an outbox row that makes all fronts drop their copies of the posts or accounts that `changed` selects. */
+const announce = (sql: SqlClient.SqlClient, id: AccountId, what: "posts" | "accounts", changed: Statement.Fragment) =>
+  sql`
+    INSERT INTO outbox (owner, kind, payload, claimed_until)
+    SELECT ${id}, ${taskKinds.Account}, jsonb_build_object(${what}::text, jsonb_agg(c.id::text)), clock_timestamp()
+    FROM (${changed}) AS c (id) HAVING count(*) > 0`
+
 /**
  * Deletes the account's posts, and then the reposts of each: nobody can repost a deleted post. If this fails half-way, sweep.ts
  * removes the remaining reposts.
@@ -29,13 +37,17 @@ const drain = (name: string, step: Step): Effect.Effect<void, StoreError> =>
 const posts = (name: string, sql: SqlClient.SqlClient, id: AccountId) =>
   Effect.gen(function*() {
     for (let i = 0; i < stepsMax; i++) {
-      const rows = yield* operation(name, sql<{ id: PostId }>`
-        SELECT id FROM posts WHERE author = ${id} AND deleted_at IS NULL ORDER BY id DESC LIMIT ${rowsPerStep}`)
+      const rows = yield* operation(name, sql<{ id: PostId; parent: PostId | null }>`
+        SELECT id, coalesce(repost_of, reply_to) AS parent FROM posts
+        WHERE author = ${id} AND deleted_at IS NULL ORDER BY id DESC LIMIT ${rowsPerStep}`)
       if (rows.length === 0) return
       for (const row of rows) {
         yield* operation(name, remove(sql, row.id))
         yield* drain(name, removeReposts(sql, row.id, rowsPerStep))
       }
+      // Each deletion has its own outbox row, but the account may be gone before its actor gets to that.
+      const changed = rows.flatMap((row) => row.parent === null ? [row.id] : [row.id, row.parent])
+      yield* operation(name, announce(sql, id, "posts", sql`SELECT unnest(${int8s(changed)})`))
     }
   })
 
@@ -50,7 +62,7 @@ const following = (sql: SqlClient.SqlClient, id: AccountId) =>
       ), ended AS (
         DELETE FROM follows f USING locked WHERE f.follower = ${id} AND f.followee = locked.account AND f.active
         RETURNING f.followee
-      )
+      ), announced AS (${announce(sql, id, "accounts", sql`SELECT followee FROM ended`)})
       UPDATE authors SET followers = followers - 1, edge_sequence = edge_sequence + 1
       FROM ended WHERE account = ended.followee RETURNING account`,
     (rows) => rows.length
@@ -66,7 +78,7 @@ const followers = (sql: SqlClient.SqlClient, id: AccountId) =>
       ), ended AS (
         DELETE FROM follows f USING locked WHERE f.followee = ${id} AND f.follower = locked.account AND f.active
         RETURNING f.follower
-      )
+      ), announced AS (${announce(sql, id, "accounts", sql`SELECT follower FROM ended`)})
       UPDATE readers SET following = following - 1, follow_version = follow_version + 1
       FROM ended WHERE account = ended.follower RETURNING account`,
     (rows) => rows.length
@@ -84,7 +96,7 @@ const likesOrBookmarks = (sql: SqlClient.SqlClient, name: "likes" | "bookmarks",
         SELECT c.post_id FROM post_counts c JOIN gone ON gone.post_id = c.post_id ORDER BY c.post_id FOR UPDATE OF c
       ), counted AS (
         UPDATE post_counts c SET ${sql.literal(`${name} = ${name} - 1`)} FROM locked WHERE c.post_id = locked.post_id
-      )
+      ), announced AS (${announce(sql, id, "posts", sql`SELECT post_id FROM gone`)})
       SELECT 1 FROM gone`,
     (rows) => rows.length
   )
@@ -104,7 +116,7 @@ export const removeVotes = (sql: SqlClient.SqlClient, id: AccountId) =>
           SELECT u.total - ((gone.choices >> (u.place - 1)::int) & 1) FROM unnest(q.votes) WITH ORDINALITY AS u (total, place) ORDER BY u.place
         ) FROM gone JOIN locked ON locked.post_id = gone.post_id AND locked.ballot = gone.ballot
         WHERE q.post_id = gone.post_id AND NOT is_remote(q.post_id)
-      )
+      ), announced AS (${announce(sql, id, "posts", sql`SELECT post_id FROM gone`)})
       SELECT 1 FROM gone`,
     (rows) => rows.length
   )

@@ -93,6 +93,17 @@ const relationOf = (payload: RelationPayload): OutboxTask => ({
   }))
 })
 
+interface AccountPayload {
+  readonly posts?: ReadonlyArray<string>
+  readonly accounts?: ReadonlyArray<string>
+}
+
+const accountTaskOf = ({ accounts, posts }: AccountPayload): OutboxTask => ({
+  _tag: "Account",
+  ...(posts === undefined ? {} : { posts: posts.map((id) => BigInt(id) as PostId) }),
+  ...(accounts === undefined ? {} : { accounts: accounts.map((id) => BigInt(id) as AccountId) })
+})
+
 const taskOf = (row: StoredTask): OutboxTask => {
   switch (row.kind) {
     case taskKinds.Fanout: {
@@ -110,7 +121,7 @@ const taskOf = (row: StoredTask): OutboxTask => {
     case taskKinds.Relation:
       return relationOf(row.payload as RelationPayload)
     case taskKinds.Account:
-      return { _tag: "Account" }
+      return accountTaskOf(row.payload as AccountPayload)
     case taskKinds.Unlocked:
       return { _tag: "Unlocked" }
     case taskKinds.Notify:
