@@ -1,4 +1,5 @@
 /** Sends mails to a mail server over SMTP. */
+import * as EmailAddress from "@rookery/domain/EmailAddress"
 import { Effect, Schema } from "effect"
 import { createTransport } from "nodemailer"
 
@@ -30,6 +31,9 @@ const stepMillisMax = 15_000
 const isFinal = ({ code, responseCode }: { readonly code?: string; readonly responseCode?: number }): boolean =>
   code === "EENVELOPE" && responseCode !== undefined && responseCode >= 500
 
+/** Earlier versions stored addresses such as `x,victim@example.org`, which mail software reads as somebody else's. */
+const badAddress = new MailFailed({ reason: "the account's e-mail address does not name exactly one mailbox", isFinal: true })
+
 /** Returns a function that sends one mail. A password is only sent over TLS, unless the mail server runs on this machine. */
 export const make = ({ from, smtpUrl }: MailSettings) => {
   const { hostname, password, port, protocol, username } = new URL(smtpUrl)
@@ -46,9 +50,10 @@ export const make = ({ from, smtpUrl }: MailSettings) => {
     disableFileAccess: true,
     disableUrlAccess: true
   })
-  return (mail: Mail): Effect.Effect<void, MailFailed> =>
-    Effect.tryPromise({
-      try: () => transport.sendMail({ from, ...mail, headers: { "Auto-Submitted": "auto-generated" } }),
+  const headers = { "Auto-Submitted": "auto-generated" }
+  return ({ subject, text, to }: Mail): Effect.Effect<void, MailFailed> =>
+    !EmailAddress.isValid(to) ? Effect.fail(badAddress) : Effect.tryPromise({
+      try: () => transport.sendMail({ from, to: { name: "", address: to }, subject, text, headers }),
       catch: (error) => new MailFailed({ reason: String(error), isFinal: isFinal(error as object) })
     })
 }

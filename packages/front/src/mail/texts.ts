@@ -86,7 +86,83 @@ ${link}`
   })
 }
 
-const languages: Readonly<Record<string, Texts>> = { en: english, de: german, es: spanish }
+const arabic: Texts = {
+  recovery: ({ link, server, username }) => ({
+    subject: `اختر كلمة مرور جديدة لحسابك على ${server}`,
+    body: `مرحبًا ${username}،
+
+طلب أحدهم كلمة مرور جديدة لحسابك على ${server}. إن كنت صاحب الطلب، فافتح هذا الرابط:
+
+${link}
+
+يعمل الرابط مرة واحدة خلال الساعة القادمة. إن لم تكن صاحب الطلب، فلا داعي لفعل شيء: ستبقى كلمة مرورك كما هي.`
+  }),
+  "password-changed": ({ link, server, username }) => ({
+    subject: `تغيّرت كلمة مرورك على ${server}`,
+    body: `مرحبًا ${username}،
+
+أصبحت لحسابك على ${server} كلمة مرور جديدة. وسُجّل الخروج من التطبيقات والمتصفحات الأخرى.
+
+إن لم تكن أنت من غيّرها، فاختر كلمة مرور أخرى الآن:
+
+${link}`
+  })
+}
+
+const japanese: Texts = {
+  recovery: ({ link, server, username }) => ({
+    subject: `${server} のパスワードを再設定してください`,
+    body: `${username} さん
+
+${server} のアカウントで、パスワードの再設定がリクエストされました。お心当たりがある場合は、次のリンクを開いてください。
+
+${link}
+
+このリンクは1時間以内に1回だけ使えます。お心当たりがない場合は、何もする必要はありません。パスワードは変更されません。`
+  }),
+  "password-changed": ({ link, server, username }) => ({
+    subject: `${server} のパスワードが変更されました`,
+    body: `${username} さん
+
+${server} のアカウントのパスワードが変更されました。ほかのアプリとブラウザーからはログアウトしました。
+
+お心当たりがない場合は、今すぐパスワードを再設定してください。
+
+${link}`
+  })
+}
+
+const chinese: Texts = {
+  recovery: ({ link, server, username }) => ({
+    subject: `重设你在 ${server} 的密码`,
+    body: `${username}，你好：
+
+有人申请重设你在 ${server} 的账号密码。如果是你本人，请打开下面的链接：
+
+${link}
+
+该链接在一小时内有效，且只能使用一次。如果不是你本人，请忽略此邮件，你的密码不会改变。`
+  }),
+  "password-changed": ({ link, server, username }) => ({
+    subject: `你在 ${server} 的密码已更改`,
+    body: `${username}，你好：
+
+你在 ${server} 的账号密码已更改，其他应用和浏览器均已退出登录。
+
+如果不是你本人操作，请立即重设密码：
+
+${link}`
+  })
+}
+
+const languages: Readonly<Record<string, Texts>> = {
+  en: english,
+  de: german,
+  es: spanish,
+  ar: arabic,
+  ja: japanese,
+  zh: chinese
+}
 
 /** Returns the first language of an `Accept-Language` header that we can write. */
 export const languageOf = (header: string | undefined): string => preferredLanguage(header, languages)

@@ -1,4 +1,5 @@
 /** Sign-up: an app creates an account for a person and gets a token for it. */
+import * as EmailAddress from "@rookery/domain/EmailAddress"
 import { AccountId } from "@rookery/domain/Ids"
 import * as Usernames from "@rookery/domain/Usernames"
 import type { AccountRow, NewAccount, TakenField } from "@rookery/store/AccountStore"
@@ -19,7 +20,6 @@ import { giveToken } from "./oauth.ts"
 type Needs = Pick<Deps, "accounts" | "directory" | "ids" | "oauth" | "registry" | "settings" | "signUpHashes">
 
 export const usernameMax = 30
-const emailMax = 320
 
 const decodeSignUp = Input.decoder(Schema.Struct({
   username: Schema.optionalKey(Input.Text),
@@ -29,9 +29,6 @@ const decodeSignUp = Input.decoder(Schema.Struct({
 }))
 
 type Details = Record<string, Array<Detail>>
-
-/** Checks only the form of an e-mail address. Only a message to it could show whether it works. */
-const isEmail = (text: string): boolean => text.length <= emailMax && /^[^\s@]+@[^\s@][^\s@.]*\.[^\s@]+$/.test(text)
 
 type IsReserved = ReturnType<typeof Usernames.makeIsReserved>
 
@@ -48,7 +45,7 @@ const usernameProblem = (username: string, isReserved: IsReserved): Detail | und
 
 const emailProblem = (email: string): Detail | undefined => {
   if (email === "") return blank
-  return isEmail(email) ? undefined : { error: "ERR_INVALID", description: "is not a valid e-mail address" }
+  return EmailAddress.isPublic(email) ? undefined : { error: "ERR_INVALID", description: "is not a valid e-mail address" }
 }
 
 export interface SignUp {
