@@ -1,5 +1,8 @@
 /** The HTML document around a page from the server. */
+import { escape } from "./escape.ts"
 import type { Assets } from "./renderer.ts"
+
+export { escape }
 
 /** What chat programs, search engines and feed readers learn about a page. */
 export interface Head {
@@ -24,10 +27,6 @@ interface DocumentParts {
   /** JSON that the app starts with. */
   readonly state: string
 }
-
-const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;" }
-
-export const escape = (text: string): string => text.replaceAll(/[&<>"]/g, (character) => entities[character]!)
 
 const meta = (property: string, content: string | number | undefined): string =>
   content === undefined || content === "" ? "" : `<meta ${property.startsWith("og:") || property.startsWith("article:") ? "property" : "name"}="${property}" content="${escape(String(content))}">`

@@ -1,41 +1,46 @@
 /** RSS feeds of profiles and hashtags, at the page's address with `.rss`. */
 import { MastoHttpError } from "masto"
 import type { Api, Post } from "../api/Api.ts"
-import { nameOf, pathOfAccount } from "../posts/addresses.ts"
+import { pathOfAccount } from "../posts/addresses.ts"
+import { plainText } from "../posts/plainText.ts"
 import { findRoute } from "../routes.ts"
 import type { ServerFacts } from "./renderer.ts"
-import { escape } from "./document.ts"
-import { excerpt } from "../posts/plainText.ts"
+import { type Channel, rssOf } from "./rss.ts"
+import { shorten, titleOf } from "./summary.ts"
 
-interface Channel {
-  readonly title: string
-  readonly description: string
-  /** The page of the same posts. */
-  readonly link: string
-  readonly posts: ReadonlyArray<Post>
+/** So many of the largest posts fit into one read of the renderer. */
+const fewPosts = 4
+
+/** The renderer gets 503 for an answer that is too large. A few huge posts must not take the feed from everybody. */
+const newest = async (list: (page: { limit?: number }) => PromiseLike<ReadonlyArray<Post>>): Promise<ReadonlyArray<Post>> => {
+  try {
+    return await list({})
+  } catch (error) {
+    const isTooLarge = error instanceof MastoHttpError && error.statusCode === 503 && error.message.includes("too large")
+    if (!isTooLarge) throw error
+    return await list({ limit: fewPosts })
+  }
 }
-
-const item = ({ content, createdAt, mediaAttachments, spoilerText, tags, url }: Post): string => {
-  const pictures = mediaAttachments.map(({ description, url: file }) => `<p><img src="${escape(file ?? "")}" alt="${escape(description ?? "")}"></p>`).join("")
-  const body = spoilerText === "" ? content + pictures : `<p><strong>${escape(spoilerText)}</strong></p>${content}`
-  return `<item><title>${escape(spoilerText || excerpt(content, 80))}</title><guid isPermaLink="true">${escape(url ?? "")}</guid><link>${escape(url ?? "")}</link>` +
-    `<pubDate>${new Date(createdAt).toUTCString()}</pubDate><description>${escape(body)}</description>${tags.map(({ name }) => `<category>${escape(name)}</category>`).join("")}</item>`
-}
-
-const rss = ({ description, link, posts, title }: Channel, address: string): string =>
-  "<?xml version=\"1.0\" encoding=\"UTF-8\"?><rss version=\"2.0\" xmlns:atom=\"http://www.w3.org/2005/Atom\"><channel>" +
-  `<title>${escape(title)}</title><description>${escape(description)}</description><link>${escape(link)}</link>` +
-  `<atom:link rel="self" type="application/rss+xml" href="${escape(address)}"/>${posts.map(item).join("")}</channel></rss>`
 
 const ofAccount = async (acct: string, { publicUrl, title }: ServerFacts, api: Api): Promise<Channel> => {
   const account = await api.v1.accounts.lookup({ acct })
-  const posts = await api.v1.accounts.$select(account.id).statuses.list({ excludeReplies: true, excludeReblogs: true })
-  return { title: `${nameOf(account)} (@${account.acct})`, description: excerpt(account.note, 300) || `Posts on ${title}`, link: publicUrl + pathOfAccount(account), posts }
+  const { statuses } = api.v1.accounts.$select(account.id)
+  return {
+    title: titleOf(account),
+    description: shorten(plainText(account.note), 300) || `Posts on ${title}`,
+    link: publicUrl + pathOfAccount(account),
+    posts: await newest((page) => statuses.list({ ...page, excludeReplies: true, excludeReblogs: true }))
+  }
 }
 
 const ofTag = async (tag: string, { publicUrl, title }: ServerFacts, api: Api): Promise<Channel> => {
   const name = encodeURIComponent(tag)
-  return { title: `#${tag}`, description: `Posts about #${tag} on ${title}`, link: `${publicUrl}/tags/${name}`, posts: await api.v1.timelines.tag.$select(name).list() }
+  return {
+    title: `#${tag}`,
+    description: `Posts about #${tag} on ${title}`,
+    link: `${publicUrl}/tags/${name}`,
+    posts: await newest((page) => api.v1.timelines.tag.$select(name).list(page))
+  }
 }
 
 /** Returns the feed at a path such as `/@ada.rss` or `/tags/birds.rss`. Undefined for other paths. */
@@ -45,7 +50,7 @@ export const feedOf = async (path: string, server: ServerFacts, api: Api) => {
   const { name: acct, tag } = match.params
   try {
     const channel = acct === undefined ? await ofTag(tag!, server, api) : await ofAccount(acct, server, api)
-    return { status: 200, type: "application/rss+xml; charset=utf-8", body: rss(channel, server.publicUrl + path) }
+    return { status: 200, type: "application/rss+xml; charset=utf-8", body: rssOf(channel, server.publicUrl, path) }
   } catch (error) {
     if (!(error instanceof MastoHttpError)) throw error
     // After a 404, feed readers would drop the feed.

@@ -6,11 +6,12 @@ import { loadedPosts } from "../api/cache.ts"
 import { peopleQuery } from "../api/peopleQueries.ts"
 import { accountQuery, instanceQuery, pinnedQuery, postQuery, searchQuery, threadQuery, timelineQuery, trendingTagsQuery } from "../api/queries.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "../posts/addresses.ts"
+import { plainText } from "../posts/plainText.ts"
 import type { Match } from "../routes.ts"
 import { editsQuery } from "../write/queries.ts"
 import type { Head } from "./document.ts"
 import type { ServerFacts } from "./renderer.ts"
-import { excerpt } from "../posts/plainText.ts"
+import { descriptionOf, headlineOf, shorten, shownPictures, titleOf } from "./summary.ts"
 
 export interface Prepared {
   readonly status: number
@@ -30,7 +31,7 @@ interface Context {
 const found = (head: Head): Prepared => ({ status: 200, head })
 
 const pictureOf = (post: Post): NonNullable<Head["image"]> => {
-  const picture = post.sensitive ? undefined : post.mediaAttachments.find(({ type }) => type === "image")
+  const picture = shownPictures(post).find(({ type }) => type === "image")
   const url = picture?.previewUrl ?? picture?.url
   if (picture === undefined || !url) return { url: post.account.avatarStatic, alt: "" }
   const small = (picture.meta as { readonly small?: { readonly width: number; readonly height: number } } | null)?.small
@@ -44,11 +45,10 @@ const preparePost = async ({ api, params, queries, server }: Context): Promise<P
   // Each post has one address. Old or mistyped names lead to it.
   if (params["name"] !== shown.account.acct || post !== shown) return { status: 301, head: { title: "", description: "", canonical: "" }, location: path }
   await queries.prefetchQuery(threadQuery(api, shown.id))
-  const text = shown.spoilerText === "" ? excerpt(shown.content, 300) : shown.spoilerText
   return found({
     kind: "article",
-    title: `${nameOf(shown.account)} (@${shown.account.acct}): ${excerpt(shown.spoilerText || shown.content, 60)}`,
-    description: text === "" ? `A post by ${nameOf(shown.account)}` : text,
+    title: `${titleOf(shown.account)}: ${headlineOf(shown, 60)}`,
+    description: descriptionOf(shown, 300),
     canonical: server.publicUrl + path,
     publishedAt: shown.createdAt,
     isHidden: shown.account.noindex === true || shown.visibility !== "public",
@@ -63,8 +63,8 @@ const prepareEdits = async ({ api, params, queries, server }: Context): Promise<
 
 const describeAccount = (account: Account, server: ServerFacts): Head => ({
   kind: "profile",
-  title: `${nameOf(account)} (@${account.acct})`,
-  description: excerpt(account.note, 300) || `${nameOf(account)} on ${server.title}`,
+  title: titleOf(account),
+  description: shorten(plainText(account.note), 300) || `${nameOf(account)} on ${server.title}`,
   canonical: server.publicUrl + pathOfAccount(account),
   feed: `${pathOfAccount(account)}.rss`,
   isHidden: account.noindex === true,
