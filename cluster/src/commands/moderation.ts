@@ -1,5 +1,7 @@
 /** `rookery posts …` and `rookery reports …` */
 import { load } from "@rookery/config/Load"
+import * as TerminalText from "@rookery/domain/TerminalText"
+import * as TextLength from "@rookery/domain/TextLength"
 import type { Report } from "@rookery/store/ModerationStore"
 import { AccountStore } from "@rookery/store/AccountStore"
 import { Console, Effect } from "effect"
@@ -22,7 +24,7 @@ const remove = Command.make("delete", { id, reason }, ({ id, reason }) =>
       ? yield* moderation.deleteThroughActor(id, reason).pipe(adminLayer.asMember(configuration))
       : yield* moderation.deleteFromStore(id, reason)
     if (!hasRunner) yield* adminInvalidations.announce({ _tag: "PostChanged", postIds: [`${post.id}`] }, yield* database.findNats(configuration))
-    yield* Console.log(`deleted ${post.id}: ${JSON.stringify(post.text.slice(0, 80))}`)
+    yield* Console.log(`deleted ${post.id}: ${TerminalText.quoted(TextLength.cut(post.text, 80))}`)
   }).pipe(adminLayer.withStores)).pipe(Command.withDescription("Delete any post and its reposts for ever"))
 
 export const posts = Command.make("posts").pipe(
@@ -34,7 +36,7 @@ const describe = (names: ReadonlyMap<bigint, string>, report: Report): string =>
   const nameOf = (account: bigint | null) => account === null ? "a deleted account" : names.get(account) ?? String(account)
   const posts = report.posts.length === 0 ? "" : `, posts ${report.posts.join(" ")}`
   return `${report.id}  ${new Date(report.createdAt).toISOString()}  ${report.category}: ${nameOf(report.reporter)} reports ` +
-    `${nameOf(report.target)}${posts}${report.comment === "" ? "" : `\n    ${JSON.stringify(report.comment)}`}`
+    `${nameOf(report.target)}${posts}${report.comment === "" ? "" : `\n    ${TerminalText.quoted(report.comment)}`}`
 }
 
 const list = Command.make("list", {

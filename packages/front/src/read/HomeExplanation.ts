@@ -1,5 +1,6 @@
 /** Explains why a post is in a person's home timeline, or why it is not. */
 import * as Filters from "@rookery/domain/Filters"
+import * as TerminalText from "@rookery/domain/TerminalText"
 import type { HidingRule } from "@rookery/domain/VisibilityRules"
 import type { FollowStore } from "@rookery/store/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -95,7 +96,7 @@ export const sentenceOf = ({ author, filter, hashtag, reason }: Explanation, rea
     reply_to_stranger: `it is a reply to somebody whom ${reader} does not follow`,
     language: `${reader} follows ${by} only for posts in other languages`,
     reposts_off: `${reader} follows ${by} without their reposts`,
-    filtered: `the filter "${filter}" of ${reader} hides it`,
+    filtered: `the filter ${TerminalText.quoted(filter ?? "")} of ${reader} hides it`,
     repeated: "it reposts a post that is shortly below it in the timeline",
     not_delivered: "it belongs there, but has not arrived yet"
   }
