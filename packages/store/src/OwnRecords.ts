@@ -1,0 +1,25 @@
+/** What a person made that no route of the API lists. Only the download of their data reads it. */
+
+export type RecordKind =
+  | "notes"
+  | "votes"
+  | "reports"
+  | "follow_requests"
+  | "muted_conversations"
+  | "dismissed_suggestions"
+  | "notification_senders"
+  | "unposted_pictures"
+
+export interface OwnRecord {
+  /** The next page continues above this. */
+  readonly cursor: bigint
+  /** JSON values, named as in the download. `account` is a username, and `file` the key of a picture. */
+  readonly values: { readonly account?: string; readonly file?: string }
+}
+
+export interface RecordQuery {
+  readonly kind: RecordKind
+  /** 0 for the first page. */
+  readonly after: bigint
+  readonly limit: number
+}
