@@ -4,6 +4,7 @@ import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { List } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
+import { limitedTo } from "../limitedTo.ts"
 import { say } from "../parts/messages.tsx"
 import { useWords } from "../words/words.ts"
 
@@ -35,7 +36,7 @@ export default function ListForm({ list, onSaved }: ListFormProps): ReactNode {
     <form className="form" onSubmit={save}>
       <div className="field">
         <label htmlFor="list-title">{words.lists.name}</label>
-        <input id="list-title" className="input" name="title" required pattern=".*\S.*" maxLength={titleMax} defaultValue={list?.title} placeholder={words.lists.namePlaceholder} dir="auto" autoComplete="off" />
+        <input id="list-title" className="input" name="title" required pattern=".*\S.*" {...limitedTo(titleMax)} defaultValue={list?.title} placeholder={words.lists.namePlaceholder} dir="auto" autoComplete="off" />
       </div>
       <fieldset className="field">
         <legend>{words.lists.replies}</legend>

@@ -3,6 +3,7 @@ import { commentMax } from "@rookery/domain/Moderation"
 import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { useAdmin } from "../api/admin.ts"
+import { limitedTo } from "../limitedTo.ts"
 import { focusAtOnce } from "../parts/focus.ts"
 import { openDialog } from "../parts/dialogs.tsx"
 import { say } from "../parts/messages.tsx"
@@ -36,7 +37,7 @@ const ActionForm = ({ action, onClose }: { readonly action: Action; readonly onC
       {action.hint !== undefined && <p>{action.hint}</p>}
       <div className="field">
         <label htmlFor="reason">{words.moderation.reason}</label>
-        <textarea id="reason" className="input" name="reason" maxLength={commentMax} dir="auto" ref={focusAtOnce} />
+        <textarea id="reason" className="input" name="reason" {...limitedTo(commentMax)} dir="auto" ref={focusAtOnce} />
       </div>
       <p className="form-actions">
         <button className={action.isDangerous === true ? "button button-destroy" : "button button-main"}>{action.title}</button>

@@ -1,6 +1,7 @@
 /** A note about a person that only the viewer sees. */
 import { privateNoteMax } from "@rookery/domain/Limits"
 import type { ReactNode, SubmitEvent } from "react"
+import { limitedTo } from "../limitedTo.ts"
 import { focusAtOnce } from "../parts/focus.ts"
 import { useWords } from "../words/words.ts"
 import type { PersonDialogProps } from "./BlockDialog.tsx"
@@ -23,7 +24,7 @@ export default function NoteDialog({ account, note, onClose }: NoteDialogProps):
   return (
     <form className="dialog-body" onSubmit={save}>
       <div className="field">
-        <textarea className="input" name="note" defaultValue={note} maxLength={privateNoteMax} aria-label={words.relations.myNote} aria-describedby="note-hint" dir="auto" ref={focusAtOnce} />
+        <textarea className="input" name="note" defaultValue={note} {...limitedTo(privateNoteMax)} aria-label={words.relations.myNote} aria-describedby="note-hint" dir="auto" ref={focusAtOnce} />
         <p id="note-hint" className="field-hint">{words.relations.noteHint}</p>
       </div>
       <p className="form-actions">

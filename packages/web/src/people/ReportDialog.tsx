@@ -5,6 +5,7 @@ import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { recentPostsQuery } from "../api/peopleQueries.ts"
+import { limitedTo } from "../limitedTo.ts"
 import { say } from "../parts/messages.tsx"
 import { Time } from "../parts/Time.tsx"
 import { nameOf } from "../posts/addresses.ts"
@@ -108,7 +109,7 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
       {step === "comment" && (
         <div className="field">
           <label htmlFor="report-comment">{texts.reportComment}</label>
-          <textarea id="report-comment" className="input" name="comment" maxLength={commentMax} dir="auto" ref={focusAtOnce} />
+          <textarea id="report-comment" className="input" name="comment" {...limitedTo(commentMax)} dir="auto" ref={focusAtOnce} />
         </div>
       )}
       <p className="form-actions">

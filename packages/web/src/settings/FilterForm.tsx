@@ -1,9 +1,11 @@
 /** The words of a filter, where it applies, what it does, and for how long. */
 import { type FilterAction, filterActions, type FilterContext, filterContexts, titleMax } from "@rookery/domain/Filters"
+import * as TextLength from "@rookery/domain/TextLength"
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { Filter } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
+import { limitedTo } from "../limitedTo.ts"
 import { focusAtOnce } from "../parts/focus.ts"
 import { say } from "../parts/messages.tsx"
 import { reasonOf } from "../parts/reasonOf.ts"
@@ -26,7 +28,7 @@ const valuesOf = (form: FormData, before: Filter | undefined) => {
   const title = String(form.get("title")).trim()
   const duration = form.get("duration")
   return {
-    title: (title === "" ? lines.join(", ") : title).slice(0, titleMax),
+    title: TextLength.cut(title === "" ? lines.join(", ") : title, titleMax),
     context: form.getAll("context") as Array<FilterContext>,
     filterAction: form.get("action") as FilterAction,
     keywordsAttributes: changesOf(before?.keywords ?? [], lines, form.has("whole")),
@@ -83,7 +85,7 @@ export default function FilterForm({ filter, onClose }: FilterFormProps): ReactN
       </div>
       <div className="field">
         <label htmlFor="filter-title">{texts.name}</label>
-        <input id="filter-title" className="input" name="title" maxLength={titleMax} defaultValue={filter?.title} aria-describedby="filter-title-hint" dir="auto" autoComplete="off" />
+        <input id="filter-title" className="input" name="title" {...limitedTo(titleMax)} defaultValue={filter?.title} aria-describedby="filter-title-hint" dir="auto" autoComplete="off" />
         <p id="filter-title-hint" className="field-hint">{texts.nameHint}</p>
       </div>
       {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
