@@ -29,7 +29,7 @@ const Request = ({ request }: { readonly request: mastodon.v1.NotificationReques
       return queries.invalidateQueries({ queryKey: ["notifications"] })
     }, () => say(words.notDone))
   }
-  const text = lastStatus ? excerpt(lastStatus.content, excerptMax) : words.notified.count(notificationsCount)
+  const text = lastStatus ? lastStatus.spoilerText || excerpt(lastStatus.content, excerptMax) : words.notified.count(notificationsCount)
   return (
     <PersonRow account={account} reason={text}>
       <span className="form-actions">

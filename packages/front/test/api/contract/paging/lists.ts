@@ -43,6 +43,7 @@ export const make = (client: Client) =>
       for (const verb of ["mute", "block"]) yield* act(sam, `accounts/${friend.id}/${verb}`)
       yield* act(hera, "reports", { account_id: friend.id })
     }
+    for (let i = 0; i < 4; i++) yield* client.post(mona, `@ann at ${i}?`, { visibility: "direct" })
     for (let i = 0; i < 3; i++) {
       yield* mona.suspend(sam)
       yield* mona.unsuspend(sam)
@@ -82,6 +83,7 @@ export const make = (client: Client) =>
       "GET /api/v1/timelines/public": monas("/api/v1/timelines/public"),
       "GET /api/v1/timelines/tag/{hashtag}": monas("/api/v1/timelines/tag/walk"),
       "GET /api/x/admin/accounts": monas("/api/x/admin/accounts"),
+      "GET /api/x/conversations/statuses": monas(`/api/x/conversations/statuses?account_ids[]=${friends[0]!.id}`),
       "GET /api/x/admin/reports": monas("/api/x/admin/reports"),
       "GET /api/x/admin/log": monas("/api/x/admin/log")
     }
