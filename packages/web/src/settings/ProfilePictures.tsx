@@ -6,7 +6,7 @@ import { Menu, MenuButton } from "../parts/MenuButton.tsx"
 import { say } from "../parts/messages.tsx"
 import { reasonOf } from "../parts/reasonOf.ts"
 import { useWords } from "../words/words.ts"
-import { type OwnAccount, useSaveOwn, useShowOwn } from "./useOwnAccount.ts"
+import { type OwnAccount, useChangeOwn, useSaveOwn } from "./useOwnAccount.ts"
 
 type Which = "avatar" | "header"
 
@@ -20,7 +20,7 @@ const OnePicture = ({ own, which }: { readonly own: OwnAccount; readonly which: 
   const texts = words.preferences.profile
   const api = useApi()
   const save = useSaveOwn()
-  const show = useShowOwn()
+  const change = useChangeOwn()
   const input = useRef<HTMLInputElement>(null)
   const [preview, setPreview] = useState<string>()
   const choose = ({ target }: ChangeEvent<HTMLInputElement>): void => {
@@ -34,7 +34,7 @@ const OnePicture = ({ own, which }: { readonly own: OwnAccount; readonly which: 
       target.value = ""
     })
   }
-  const remove = (): void => void api.v1.profile[which].remove().then(show, () => say(words.notDone))
+  const remove = (): void => void change(() => api.v1.profile[which].remove()).catch(() => say(words.notDone))
   const label = which === "avatar" ? texts.picture : texts.header
   const hasPicture = isSet(own[which])
   return (
