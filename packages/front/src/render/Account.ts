@@ -3,6 +3,7 @@ import { stillKeyOf } from "@rookery/domain/Media"
 import * as Snowflake from "@rookery/domain/Snowflake"
 import type { AccountRow } from "@rookery/store/AccountStore"
 import type { Addresses } from "./Addresses.ts"
+import * as DefaultAvatar from "./DefaultAvatar.ts"
 import * as Directions from "./Directions.ts"
 import { urlOf } from "./Media.ts"
 import * as Text from "./Text.ts"
@@ -11,6 +12,7 @@ export const profileUrl = Text.profileUrl
 
 export const actorUri = (publicUrl: string, username: string): string => `${publicUrl}/users/${username}`
 
+/** Earlier versions gave everybody this avatar, and clients may have stored its address. */
 export const avatarPath = "/avatars/missing.svg"
 export const headerPath = "/headers/missing.svg"
 
@@ -86,8 +88,8 @@ export const whole = (row: AccountRow, addresses: Addresses) => {
     note: Text.toHtml(row.note, names),
     url: profileUrl(publicUrl, row.username),
     uri: actorUri(publicUrl, row.username),
-    avatar: pictures.avatar ?? publicUrl + avatarPath,
-    avatar_static: pictures.avatar_static ?? publicUrl + avatarPath,
+    avatar: pictures.avatar ?? publicUrl + DefaultAvatar.pathOf(row.id),
+    avatar_static: pictures.avatar_static ?? publicUrl + DefaultAvatar.pathOf(row.id),
     header: pictures.header ?? publicUrl + headerPath,
     header_static: pictures.header_static ?? publicUrl + headerPath,
     followers_count: row.followers,

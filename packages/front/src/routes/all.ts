@@ -30,6 +30,7 @@ import * as Notifications from "./notifications.ts"
 import * as OAuth from "./oauth.ts"
 import * as OpenApi from "./openApi.ts"
 import * as OwnAccount from "./ownAccount.ts"
+import * as PageFiles from "./pageFiles.ts"
 import * as Polls from "./polls.ts"
 import * as Posts from "./posts.ts"
 import * as Presence from "./presence.ts"
@@ -97,6 +98,7 @@ const api = (deps: Deps): ReadonlyArray<Route> =>
     AdminAccounts,
     AdminFigures,
     Instance,
+    PageFiles,
     WellKnown,
     Health,
     ServerStatus

@@ -13,7 +13,7 @@ type Which = "avatar" | "header"
 /** The types that the server accepts. */
 export const pictureTypes = "image/jpeg,image/png,image/gif,image/webp,image/avif"
 
-const isSet = (address: string): boolean => !address.endsWith("/missing.svg")
+const isSet = (address: string): boolean => !address.endsWith("/missing.svg") && !address.includes("/avatars/default/")
 
 const OnePicture = ({ own, which }: { readonly own: OwnAccount; readonly which: Which }): ReactNode => {
   const words = useWords()

@@ -12,7 +12,9 @@ const classes: Record<RouteClass, Array<string>> = {
   file: [
     "GET /archive/:key",
     "GET /assets/:name",
+    "GET /avatars/default/:name",
     "GET /avatars/missing.svg",
+    "GET /fonts/:name",
     "GET /headers/missing.svg",
     "GET /media/:folder/:name"
   ],
@@ -248,6 +250,7 @@ const classes: Record<RouteClass, Array<string>> = {
     "GET /api/x/admin/log",
     "GET /api/x/admin/reports",
     "GET /api/x/admin/reports/:id",
+    "GET /api/x/conversations/statuses",
     "GET /api/x/openapi.json",
     "GET /api/x/posts",
     "GET /api/x/posts/:id/views",
@@ -303,7 +306,9 @@ const priorities = {
     "GET /api/x/status",
     "GET /api/x/stream",
     "GET /assets/:name",
+    "GET /avatars/default/:name",
     "GET /avatars/missing.svg",
+    "GET /fonts/:name",
     "GET /headers/missing.svg",
     "GET /log-in",
     "GET /media/:folder/:name",
