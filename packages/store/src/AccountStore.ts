@@ -2,6 +2,7 @@
 import type { AccountId, LocalNo } from "@rookery/domain/Ids"
 import type { Visibility } from "@rookery/domain/Post"
 import { Context, type Effect } from "effect"
+import type { OwnRecord, RecordQuery } from "./OwnRecords.ts"
 import type { StoreError } from "./StoreError.ts"
 
 export interface ProfileField {
@@ -137,6 +138,8 @@ export class AccountStore extends Context.Service<AccountStore, {
    * false for unknown and remote accounts.
    */
   readonly remove: (id: AccountId) => Effect.Effect<boolean, StoreError>
+  /** Returns a page of what the person made, for the download of their data. */
+  readonly records: (id: AccountId, query: RecordQuery) => Effect.Effect<ReadonlyArray<OwnRecord>, StoreError>
   /** Notes that the account must be deleted. `nextRemoval` then returns it until `remove` is done. */
   readonly requestRemoval: (id: AccountId) => Effect.Effect<void, StoreError>
   /** Returns an account that must be deleted; another one each time, if there are several. */

@@ -4,6 +4,7 @@ import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import type { AccountRow, AccountStore, Credentials, NewAccount, TakenField } from "../AccountStore.ts"
 import { removeAccount } from "./accountRemoval.ts"
+import { ownRecords } from "./ownRecords.ts"
 import { taskKinds } from "./outboxTask.ts"
 import { activityOf } from "./activity.ts"
 import { directory } from "./directory.ts"
@@ -148,6 +149,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): AccountStore["Service
     credentials: (login) => operation("AccountStore.credentials", credentials(login)),
     update,
     remove: (id) => removeAccount(sql, id),
+    records: (id, query) => ownRecords(sql, id, query),
     requestRemoval: (id) =>
       operation("AccountStore.requestRemoval", Effect.asVoid(sql`
         INSERT INTO account_removals (account) SELECT id FROM accounts WHERE id = ${id} AND NOT remote ON CONFLICT DO NOTHING`)),
