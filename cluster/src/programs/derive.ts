@@ -125,6 +125,10 @@ const isAddress = (item: string): boolean => /[.:]/.test(item)
 /** The URL under which clients reach the server. */
 export const publicUrlOf = ({ host, port, publicUrl }: Pick<Configuration, "host" | "port" | "publicUrl">): string => withoutSlash(publicUrl ?? urlOf(host, port))
 
+/** The default grows with the length of posts: in a url-encoded form, the longest emoji takes 105 bytes. */
+const bodyLimit = ({ bodyBytesMax, postTextMax }: Configuration): number =>
+  bodyBytesMax === defaultLimits.bodyBytesMax ? Math.max(bodyBytesMax, 110 * postTextMax) : bodyBytesMax
+
 const mailOf = (configuration: Configuration): FrontSettings["mail"] => {
   const { instanceTitle, smtpFrom: from, smtpUrl } = configuration
   if (smtpUrl === undefined) return undefined
@@ -152,5 +156,5 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   exemptAccounts: configuration.rateLimitExempt.filter((item) => !isAddress(item)),
   rateLimits: configuration.rateLimits,
   postCharactersMax: configuration.postTextMax,
-  limits: { ...defaultLimits, ...cacheLimits(configuration), ...waitLimit(configuration), shutdownDelayMillis: configuration.shutdownDelayMillis, bodyBytesMax: configuration.bodyBytesMax, searchMillisMax: configuration.searchMillisMax, uploadBytesMax: configuration.mediaMaxBytes }
+  limits: { ...defaultLimits, ...cacheLimits(configuration), ...waitLimit(configuration), shutdownDelayMillis: configuration.shutdownDelayMillis, bodyBytesMax: bodyLimit(configuration), searchMillisMax: configuration.searchMillisMax, uploadBytesMax: configuration.mediaMaxBytes }
 })
