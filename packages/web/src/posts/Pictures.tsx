@@ -3,6 +3,7 @@ import { type CSSProperties, lazy, type ReactNode, useState } from "react"
 import type { Picture, Post } from "../api/Api.ts"
 import { wantsStillPictures } from "../appearance.ts"
 import { Late } from "../parts/Late.tsx"
+import { readableMin, shapeOf, sizeOf } from "../pictures/size.ts"
 import { isServer } from "../platform.ts"
 import { useWords } from "../words/words.ts"
 import { StillPicture } from "./StillPicture.tsx"
@@ -14,15 +15,19 @@ const ratioMax = 2.4
 /** The server stores everything that moves as WebP, and photographs as JPEG. */
 const movingEnding = ".webp"
 
-const sizeOf = ({ meta }: Picture): { readonly width: number; readonly height: number } => {
-  const original = (meta as { readonly original?: { readonly width?: number; readonly height?: number } } | null)?.original
-  return { width: original?.width ?? 16, height: original?.height ?? 9 }
+/** Earlier versions made previews of tall and wide pictures too small to fill a post. */
+const previewOf = (picture: Picture): string => {
+  const small = sizeOf(picture, "small")
+  const isBlurred = shapeOf(small) !== undefined && Math.min(small.width, small.height) < readableMin
+  return (isBlurred ? picture.url : picture.previewUrl) ?? picture.url ?? picture.previewUrl ?? ""
 }
 
 /** Keeps the author's focal point visible when the picture is cut. Pages from the server may have no style attributes. */
 const positionOf = ({ meta }: Picture): CSSProperties | undefined => {
   const focus = (meta as { readonly focus?: { readonly x: number; readonly y: number } } | null)?.focus
-  return isServer || !focus ? undefined : { objectPosition: `${(focus.x + 1) * 50}% ${(1 - focus.y) * 50}%` }
+  // Clients send the middle if the author has chosen nothing.
+  if (isServer || !focus || (focus.x === 0 && focus.y === 0)) return undefined
+  return { objectPosition: `${(focus.x + 1) * 50}% ${(1 - focus.y) * 50}%` }
 }
 
 const Viewer = lazy(() => import("./PictureViewer.tsx"))
@@ -37,16 +42,22 @@ interface PictureLinkProps {
 const PictureLink = ({ isAlone, onOpen, picture }: PictureLinkProps): ReactNode => {
   const words = useWords()
   const { height, width } = sizeOf(picture)
-  const address = picture.previewUrl ?? picture.url ?? ""
+  const shape = shapeOf({ height, width })
+  const address = previewOf(picture)
   const description = picture.description || words.picture
   const ratio = isAlone ? Math.min(ratioMax, Math.max(ratioMin, width / height)) : 1
   // SVG needs no style attribute, which the Content-Security-Policy would refuse in pages from the server.
   return (
-    <a className="picture" href={picture.url ?? picture.previewUrl ?? ""} onClick={(event) => (event.preventDefault(), onOpen())}>
+    <a
+      className={shape === "tall" ? "picture picture-tall" : "picture"}
+      href={picture.url ?? picture.previewUrl ?? ""}
+      onClick={(event) => (event.preventDefault(), onOpen())}
+    >
       <svg viewBox={`0 0 ${Math.round(ratio * 1_000)} 1000`} aria-hidden="true" />
       {wantsStillPictures() && address.endsWith(movingEnding)
         ? <StillPicture address={address} description={description} />
         : <img src={address} width={width} height={height} style={positionOf(picture)} alt={description} loading="lazy" decoding="async" />}
+      {shape !== undefined && <span className="picture-shape">{words.viewer[shape]}</span>}
     </a>
   )
 }

@@ -1,2 +1,8 @@
-/** Texts about the picture viewer and paged lists. */
-export const viewer = {}
+/** Texts about pictures and their viewer. */
+export const viewer = {
+  zoomIn: "Vergrößern",
+  zoomOut: "Verkleinern",
+  tall: "Langes Bild",
+  wide: "Breites Bild",
+  position: (at: number, count: number): string => `${at} von ${count}`
+}

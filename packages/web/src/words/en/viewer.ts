@@ -1,2 +1,8 @@
-/** Texts about the picture viewer and paged lists. */
-export const viewer = {}
+/** Texts about pictures and their viewer. */
+export const viewer = {
+  zoomIn: "Zoom in",
+  zoomOut: "Zoom out",
+  tall: "Long picture",
+  wide: "Wide picture",
+  position: (at: number, count: number): string => `${at} of ${count}`
+}

@@ -1,2 +1,8 @@
-/** Texts about the picture viewer and paged lists. */
-export const viewer = {}
+/** Texts about pictures and their viewer. */
+export const viewer = {
+  zoomIn: "Ampliar",
+  zoomOut: "Reducir",
+  tall: "Imagen larga",
+  wide: "Imagen ancha",
+  position: (at: number, count: number): string => `${at} de ${count}`
+}
