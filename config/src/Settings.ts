@@ -69,7 +69,7 @@ const serving = {
     fallback: 5_000,
     doc: "How long a front continues to serve after SIGTERM, in milliseconds. Meanwhile /ready answers 503, so load balancers stop using it"
   }),
-  bodyBytesMax: integer("BODY_BYTES_MAX", 1_024, 16_777_216, { fallback: 262_144, doc: "Most bytes of a request's body" }),
+  bodyBytesMax: integer("BODY_BYTES_MAX", 1_024, 16_777_216, { fallback: 262_144, doc: "Most bytes of a request's body. The default grows if POST_TEXT_MAX needs more" }),
   requestWaitMillisMax: integer("REQUEST_WAIT_MILLIS_MAX", 0, 10_000, {
     fallback: 20,
     doc: "How long requests may wait before a front starts them, in milliseconds. Above it, it first gives simpler answers, then refuses the least important requests; 0 never does"

@@ -46,7 +46,7 @@ const eventOf = ({ cause, date, fiber, logLevel, message }: Logger.Options<unkno
 export const json = (options: Logger.Options<unknown>): string => Formatter.formatJson(eventOf(options))
 
 /** Texts may come from clients. They must neither start a line nor control the terminal. */
-const printable = (text: string): string => text.replace(/[\p{Cc}\u2028\u2029]+/gu, " ")
+const printable = (text: string): string => text.replace(/[\p{Cc}\p{Bidi_Control}\u2028\u2029]+/gu, " ")
 
 const quoted = (text: string): string => /^[^\s"=]+$/.test(text) ? text : JSON.stringify(text)
 

@@ -5,6 +5,7 @@ import { Effect, Schema } from "effect"
 import type { Deps } from "../Deps.ts"
 import * as Answer from "../http/Answer.ts"
 import { invalid, notFound } from "../http/Errors.ts"
+import * as Fields from "../http/Fields.ts"
 import * as Input from "../http/Input.ts"
 import { withRateClass, personal, type Request, type Route, withFiles } from "../http/Route.ts"
 import type { Account } from "../oauth/Identity.ts"
@@ -23,7 +24,8 @@ const idOf = (request: Request) => {
 /** Both versions of this route answer when the picture is ready, within a second or two. */
 const add = (deps: Needs, path: string) => withFiles(["file"], personal("POST", path, "write:media", (request, me) =>
   Effect.gen(function*() {
-    const about = yield* aboutOf(yield* decodeAbout(request.fields))
+    // masto.js uploads a missing description as the word "undefined".
+    const about = yield* aboutOf(yield* decodeAbout(Fields.without(request.fields, Fields.placeholders)))
     const file = request.files.get("file")
     if (file === undefined || file.length === 0) return yield* Effect.fail(invalid("Validation failed: File can't be blank"))
     const media = yield* deps.mediaUpload.add(me.id, file, { description: null, focus: null, ...about })
