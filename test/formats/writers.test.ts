@@ -1,14 +1,14 @@
 /** Checks the writers of CSV, terminal lines and e-mail addresses with real parsers. */
-import { assert, describe, it } from "@effect/vitest"
+import { assert, describe, inject, it } from "@effect/vitest"
 import * as CsvWriter from "@rookery/domain/CsvWriter"
 import * as EmailAddress from "@rookery/domain/EmailAddress"
 import * as TerminalText from "@rookery/domain/TerminalText"
-import { awkwardText, seedOfRun } from "@rookery/testkit/AwkwardText"
+import { awkwardText } from "@rookery/testkit/AwkwardText"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { parse } from "csv-parse/sync"
 import { addressParser } from "postal-mime"
 
-const seed = seedOfRun()
+const seed = inject("oracleSeed")
 const again = `ROOKERY_SEED=${seed}`
 
 describe("the CSV writer", () => {

@@ -14,6 +14,3 @@ const pieces = [
 /** Returns a text of at most `piecesMax` pieces. It may be empty. */
 export const awkwardText = (random: Seeded, piecesMax = 8): string =>
   Array.from({ length: random.int(piecesMax + 1) }, () => random.pick(pieces)).join("")
-
-/** The seed of a property test: `ROOKERY_SEED`, or a new one for each run. Name it in every assertion. */
-export const seedOfRun = (): number => Number(process.env["ROOKERY_SEED"] ?? Math.floor(Math.random() * 2 ** 31))

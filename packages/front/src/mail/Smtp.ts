@@ -31,6 +31,15 @@ const stepMillisMax = 15_000
 const isFinal = ({ code, responseCode }: { readonly code?: string; readonly responseCode?: number }): boolean =>
   code === "EENVELOPE" && responseCode !== undefined && responseCode >= 500
 
+/** Splits `Name <address>`. As one text, a name such as `Birds, Inc.` would be read as a list of senders. */
+const senderOf = (from: MailSettings["from"]): MailSettings["from"] => {
+  if (typeof from !== "string" || !from.endsWith(">")) return from
+  const start = from.lastIndexOf("<")
+  const name = from.slice(0, start).trim()
+  const isQuoted = name.startsWith("\"") && name.endsWith("\"")
+  return isQuoted ? from : { name, address: from.slice(start + 1, -1) }
+}
+
 /** Earlier versions stored addresses such as `x,victim@example.org`, which mail software reads as somebody else's. */
 const badAddress = new MailFailed({ reason: "the account's e-mail address does not name exactly one mailbox", isFinal: true })
 
@@ -53,7 +62,7 @@ export const make = ({ from, smtpUrl }: MailSettings) => {
   const headers = { "Auto-Submitted": "auto-generated" }
   return ({ subject, text, to }: Mail): Effect.Effect<void, MailFailed> =>
     !EmailAddress.isValid(to) ? Effect.fail(badAddress) : Effect.tryPromise({
-      try: () => transport.sendMail({ from, to: { name: "", address: to }, subject, text, headers }),
+      try: () => transport.sendMail({ from: senderOf(from), to: { name: "", address: to }, subject, text, headers }),
       catch: (error) => new MailFailed({ reason: String(error), isFinal: isFinal(error as object) })
     })
 }

@@ -1,4 +1,5 @@
 /** Registers client apps. */
+import * as TextLength from "@rookery/domain/TextLength"
 import { Effect, Schema } from "effect"
 import type { OAuthApp } from "@rookery/store/OAuthStore"
 import type { Deps } from "../Deps.ts"
@@ -47,7 +48,7 @@ const checked = (input: Registration, publicUrl: string) => {
   const { name, redirects, website } = input
   const isRedirect = (uri: string): boolean => RedirectUri.targetOf(uri, publicUrl) !== undefined
   const scopes = Scopes.parse(input.scopes)
-  if (name === "" || name.length > nameMax) return Effect.fail(invalid(`Validation failed: Name must have 1 to ${nameMax} characters`))
+  if (name === "" || !TextLength.fits(name, nameMax)) return Effect.fail(invalid(`Validation failed: Name must have 1 to ${nameMax} characters`))
   if (redirects.length === 0 || redirects.length > redirectsMax || !redirects.every(isRedirect)) {
     return Effect.fail(invalid("Validation failed: Redirect URI must be an absolute URI with https, with http on this computer, or with a scheme of your app"))
   }

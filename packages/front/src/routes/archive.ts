@@ -14,7 +14,7 @@ import * as Scopes from "../oauth/Scopes.ts"
 import * as Secrets from "../oauth/Secrets.ts"
 import { activeAccount } from "./shared.ts"
 
-type Needs = Pick<Deps, "accounts" | "hydration" | "oauth" | "objects" | "posts" | "rateLimits" | "reader" | "settings">
+type Needs = Pick<Deps, "accounts" | "hydration" | "notificationPolicies" | "oauth" | "objects" | "posts" | "rateLimits" | "reader" | "settings">
 
 /** Links that a person can get in a day. */
 const linksPerDay = 5
@@ -25,6 +25,7 @@ const downloadsMax = 4
 /** Downloads of one account in a day. A link works more than once, since a download may break off. */
 export const downloadsPerDay = 10
 const postsPerPage = 100
+const recordsPerPage = 100
 
 export const downloadPath = "/archive/:key"
 
@@ -67,6 +68,8 @@ const sourcesOf = (deps: Needs, readAs: ReadAs, request: Request, row: AccountRo
           const items = yield* deps.reader.visible(me, ids, "named", null)
           return { json: (yield* deps.reader.present(me, items)).toString("utf8"), last: ids.at(-1)! }
         })),
+      records: (kind, after) => run(deps.accounts.records(id, { kind, after, limit: recordsPerPage })),
+      showsPresence: yield* deps.notificationPolicies.presenceShown(id),
       profilePictures: [row.avatar, row.header].filter((key) => key !== null),
       picture: (key) => run(Effect.map(deps.objects.get(key), (found) => found?.bytes))
     }

@@ -1,11 +1,11 @@
-import { assert, describe, it } from "@effect/vitest"
-import { awkwardText, seedOfRun } from "@rookery/testkit/AwkwardText"
+import { assert, describe, inject, it } from "@effect/vitest"
+import { awkwardText } from "@rookery/testkit/AwkwardText"
 import * as Seeded from "@rookery/testkit/Seeded"
+import type { Api, Post } from "@rookery/web/api/Api"
+import { feedOf } from "@rookery/web/server/feed"
+import { rssOf } from "@rookery/web/server/rss"
 import { MastoHttpError } from "masto"
-import { findAll, readHtml, readXml, textOf } from "../../../test/formats/parsers.ts"
-import type { Api, Post } from "../src/api/Api.ts"
-import { feedOf } from "../src/server/feed.ts"
-import { rssOf } from "../src/server/rss.ts"
+import { findAll, readHtml, readXml, textOf } from "./parsers.ts"
 
 const origin = "https://rookery.example"
 
@@ -36,7 +36,7 @@ const visible = (text: string) => text.replaceAll(/[\s\p{Cc}\uFFFE\uFFFF]/gu, ""
 
 describe("the RSS writer", () => {
   it("writes any posts as well-formed XML, with their texts as text and without what they hide", () => {
-    const seed = seedOfRun()
+    const seed = inject("oracleSeed")
     const again = `ROOKERY_SEED=${seed}`
     const random = Seeded.make(seed)
     for (let run = 0; run < 300; run++) {
