@@ -11,7 +11,7 @@ import type { Deps } from "../Deps.ts"
 import { forgotPath } from "../oauth/pages.ts"
 import type { DatacenterUnreachable } from "../oauth/Registry.ts"
 import * as ResetLink from "../oauth/ResetLink.ts"
-import * as Smtp from "./Smtp.ts"
+import type * as Smtp from "./Smtp.ts"
 import { textOf } from "./texts.ts"
 
 type Needs = Pick<Deps, "accounts" | "oauth" | "registry" | "settings"> & { readonly mails: MailStore["Service"] }
@@ -65,7 +65,8 @@ const process = (deps: Needs, send: Send, mail: DueMail): Effect.Effect<void> =>
 /** Sends mails until the scope closes. */
 export const start = (deps: Needs, settings: Smtp.MailSettings): Effect.Effect<MailSender, never, Scope.Scope> =>
   Effect.gen(function*() {
-    const send = Smtp.make(settings)
+    // Many servers send no mail, and the library takes a while to load.
+    const send = (yield* Effect.promise(() => import("./Smtp.ts"))).make(settings)
     const isDue = Latch.makeUnsafe(true)
     const round = Effect.gen(function*() {
       yield* isDue.close
