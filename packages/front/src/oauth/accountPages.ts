@@ -28,6 +28,7 @@ const linkTo = (path: string, next: string): string => next === "/" ? path : `${
 
 export const logIn = (server: Server, words: Words, browser: BrowserSession, options: FormPage & { readonly problem?: string; readonly name?: string }): Answer =>
   page({
+    server: server.title,
     language: words.language,
     title: `${words.logIn} · ${server.title}`,
     status: options.status ?? 200,
@@ -73,6 +74,7 @@ interface SignUpPage extends FormPage {
 
 export const signUp = (server: Server, words: Words, browser: BrowserSession, { email = "", headers = [], next, problem, problems = {}, status = 200, username = "" }: SignUpPage): Answer =>
   page({
+    server: server.title,
     language: words.language,
     title: `${words.signUp} · ${server.title}`,
     status,
@@ -87,11 +89,13 @@ ${field({ name: "password", label: words.password, hint: words.passwordHint(Pass
 <label class="check"><input name="agreement" type="checkbox" value="1" required> ${words.agreement}</label>
 ${problems["agreement"] === undefined ? html`` : html`<p class="error">${problems["agreement"]}</p>`}
 <button class="first">${words.create}</button></form>
-<p>${words.haveAccount} <a href="${linkTo(logInPath, next)}">${words.logIn}</a></p>`
+<p>${words.haveAccount} <a href="${linkTo(logInPath, next)}">${words.logIn}</a></p>
+<p><a href="/">${words.backTo(server.title)}</a></p>`
   })
 
 export const signUpClosed = (server: Server, words: Words): Answer =>
   page({
+    server: server.title,
     language: words.language,
     title: `${words.signUp} · ${server.title}`,
     status: 403,

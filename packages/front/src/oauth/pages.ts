@@ -1,6 +1,6 @@
 /** Pages on which a person decides whether a program may use their account. */
 import type { Answer } from "../http/Answer.ts"
-import { html, type Markup, page } from "../http/Html.ts"
+import { html, inSentence, type Markup, type Page, page } from "../http/Html.ts"
 import { type AuthorizeRequest, fieldsOf, type Return } from "./AuthorizeRequest.ts"
 import { type BrowserSession, csrfToken, csrfField } from "./BrowserSession.ts"
 import type * as RedirectUri from "./RedirectUri.ts"
@@ -23,13 +23,14 @@ const hiddenFieldsOf = (request: AuthorizeRequest, browser: BrowserSession): Rea
   [...fieldsOf(request), [csrfField, csrfToken(browser)] as const].map(([name, value]) => hidden(name, value))
 
 /** Returns the program's name without invisible characters, and without those that reorder text or cover other lines. */
-const nameOf = ({ app }: AuthorizeRequest): string =>
+const nameOf = ({ app }: AuthorizeRequest, words: Words): string =>
   app.name
     .replaceAll(/[\p{Cc}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/gu, "")
     .replaceAll(/(\p{M}{3})\p{M}+/gu, "$1")
-    .trim() || "An app without a name"
+    .trim() || words.consent.unnamed
 
-const programOf = (request: AuthorizeRequest): Markup => html`<bdi class="name">${nameOf(request)}</bdi>`
+const programOf = (request: AuthorizeRequest, words: Words): Markup =>
+  html`<bdi class="name">${nameOf(request, words)}</bdi>`
 
 const addressed = (text: string): Markup => html`<strong class="address">${text}</strong>`
 
@@ -42,22 +43,21 @@ const hostOf = (host: string): Markup => {
   return html`<span class="address">${before}</span>${addressed(labels.slice(-count).join("."))}`
 }
 
-const placeOf = (target: RedirectUri.Target): Markup => {
-  if (target.kind === "website") return html`the website ${hostOf(target.host)}`
-  if (target.kind === "app") return html`the app on this device that opens ${addressed(`${target.scheme}:`)} links`
-  return target.kind === "computer" ? html`a program on ${addressed("this computer")}` : html`${addressed("you")}, as a code to copy`
-}
-
-const cautions: Readonly<Record<RedirectUri.Target["kind"], string>> = {
-  website: "Apps choose their own names. Continue only if you know this address and trust it.",
-  app: "Apps choose their own names. Continue only if you have just started this in an app that you trust.",
-  computer: "Apps choose their own names. Continue only if you have just started this in a program that you trust.",
-  person: "Anybody who has the code can use your account. Continue only to type it into an app that you trust. Do not send it to anybody."
+const placeOf = (target: RedirectUri.Target, { consent: texts }: Words): Markup => {
+  if (target.kind === "website") return inSentence(texts.website, hostOf(target.host))
+  if (target.kind === "app") return inSentence(texts.app, addressed(`${target.scheme}:`))
+  return target.kind === "computer"
+    ? inSentence(texts.program, addressed(texts.thisComputer))
+    : inSentence(texts.person, addressed(texts.you))
 }
 
 /** Shows who will get access. A program cannot fake this, unlike its name and website. */
-const recipientOf = ({ target }: AuthorizeRequest): Markup =>
-  html`<div class="note"><p>Access goes to ${placeOf(target)}.</p><p class="small">${cautions[target.kind]}</p></div>`
+const recipientOf = ({ target }: AuthorizeRequest, words: Words): Markup =>
+  html`<div class="note"><p>${inSentence(words.consent.goesTo, placeOf(target, words))}</p>
+<p class="small">${words.consent.cautions[target.kind]}</p></div>`
+
+const pageOf = (server: Server, words: Words, { title, ...rest }: Page): Answer =>
+  page({ ...rest, server: server.title, language: words.language, title: `${title} · ${server.title}` })
 
 /** Shows why the last attempt failed. */
 export const problemLine = (problem: string | undefined): Markup =>
@@ -78,37 +78,29 @@ interface LoginPage {
   readonly headers?: ReadonlyArray<string>
 }
 
-export const login = (server: Server, request: AuthorizeRequest, browser: BrowserSession, options: LoginPage = {}): Answer =>
-  page({
-    title: `Log in · ${server.title}`,
+export const login = (
+  server: Server, request: AuthorizeRequest, browser: BrowserSession, options: LoginPage = {}, words = en
+): Answer =>
+  pageOf(server, words, {
+    title: words.logIn,
     status: options.status ?? 200,
     formAction: "'self'",
     headers: [...browser.headers, ...(options.headers ?? [])],
-    body: html`<h1>Log in to ${server.title}</h1>
-<p>${programOf(request)} asks to use your account.</p>
-${recipientOf(request)}
+    body: html`<h1>${words.logInTo(server.title)}</h1>
+<p>${inSentence(words.consent.asks, programOf(request, words))}</p>
+${recipientOf(request, words)}
 ${problemLine(options.problem)}
 <form method="post" action="${path}">${hiddenFieldsOf(request, browser)}
-${loginFields(en, options.name ?? "")}
-<button class="first" name="step" value="log_in">Log in</button></form>`
+${loginFields(words, options.name ?? "")}
+<button class="first" name="step" value="log_in">${words.logIn}</button></form>`
   })
 
-/** Descriptions of the broad scopes. The names of narrow scopes explain themselves. */
-const meanings: Readonly<Record<string, string>> = {
-  "profile": "See your name and picture",
-  "read": "See everything that you can see",
-  "write": "Write, change and delete in your name",
-  "follow": "Change whom you follow, block and mute",
-  "push": "Receive your notifications",
-  "admin:read": "See what moderators see",
-  "admin:write": "Do what moderators may do"
-}
-
-const meaningOf = (scope: string): string => {
-  const known = meanings[scope]
-  if (known !== undefined) return known
+/** Broad scopes have a description. The names of narrow scopes explain themselves. */
+const meaningOf = (scope: string, { consent: texts }: Words): string => {
+  const described: Readonly<Record<string, string>> = texts.scopes
   const about = scope.slice(scope.lastIndexOf(":") + 1).replaceAll("_", " ")
-  return `${scope.startsWith("admin:") ? "Moderation: " : ""}${scope.includes("write:") ? "Change" : "See"} your ${about}`
+  const narrow = scope.includes("write:") ? texts.change(about) : texts.see(about)
+  return described[scope] ?? (scope.startsWith("admin:") ? texts.moderation(narrow) : narrow)
 }
 
 /**
@@ -118,53 +110,58 @@ const meaningOf = (scope: string): string => {
 const formActionOf = ({ redirectUri, target }: AuthorizeRequest): string =>
   target.kind === "person" ? "'self'" : `'self' ${new URL(redirectUri).protocol}`
 
-export const consent = (server: Server, request: AuthorizeRequest, browser: BrowserSession, username: string): Answer =>
-  page({
-    title: `Authorize ${nameOf(request)} · ${server.title}`,
+export const consent = (
+  server: Server, request: AuthorizeRequest, browser: BrowserSession, username: string, words = en
+): Answer =>
+  pageOf(server, words, {
+    title: words.consent.question(nameOf(request, words)),
     formAction: formActionOf(request),
     headers: browser.headers,
-    body: html`<h1>Let ${programOf(request)} use your account?</h1>
+    body: html`<h1>${inSentence(words.consent.question, programOf(request, words))}</h1>
 <form method="post" action="${path}">${hiddenFieldsOf(request, browser)}
-<p>You are logged in as <strong>@${username}</strong>. <button class="plain" name="step" value="log_out">Use another account</button></p></form>
-${recipientOf(request)}
-<p>It will be able to:</p>
-<ul>${request.scopes.map((scope) => html`<li>${meaningOf(scope)} <code>${scope}</code></li>`)}</ul>
+<p>${inSentence(words.consent.loggedInAs, html`<bdi><strong>@${username}</strong></bdi>`)}
+<button class="plain" name="step" value="log_out">${words.consent.otherAccount}</button></p></form>
+${recipientOf(request, words)}
+<p>${words.consent.able}</p>
+<ul>${request.scopes.map((scope) => html`<li>${meaningOf(scope, words)} <code>${scope}</code></li>`)}</ul>
 <form method="post" action="${path}">${hiddenFieldsOf(request, browser)}
-<button class="first" name="step" value="allow">Authorize</button><button name="step" value="deny">Deny</button></form>`
+<button class="first" name="step" value="allow">${words.consent.allow}</button>
+<button name="step" value="deny">${words.consent.deny}</button></form>`
   })
 
-export const code = (server: Server, request: AuthorizeRequest, given: string): Answer =>
-  page({
-    title: `Authorization code · ${server.title}`,
-    body: html`<h1>Copy this code into ${programOf(request)}</h1>
+export const code = (server: Server, request: AuthorizeRequest, given: string, words = en): Answer =>
+  pageOf(server, words, {
+    title: words.consent.code,
+    body: html`<h1>${inSentence(words.consent.copyCode, programOf(request, words))}</h1>
 <code class="code" id="code">${given}</code>
-<p>It works once, and only for a few minutes. Do not give it to anybody else.</p>`
+<p>${words.consent.codeHint}</p>`
   })
 
-export const denied = (server: Server, request: AuthorizeRequest): Answer =>
-  page({
-    title: `Denied · ${server.title}`,
-    body: html`<h1>Denied</h1><p>${programOf(request)} was not given access to your account. You can close this page.</p>`
+export const denied = (server: Server, request: AuthorizeRequest, words = en): Answer =>
+  pageOf(server, words, {
+    title: words.consent.denied,
+    body: html`<h1>${words.consent.denied}</h1><p>${inSentence(words.consent.deniedHint, programOf(request, words))}</p>`
   })
 
 /** The page for a form that is too old, or that came from another site. */
-export const stale = (server: Server, request: AuthorizeRequest, headers: ReadonlyArray<string>): Answer =>
-  page({
-    title: `Try again · ${server.title}`,
+export const stale = (server: Server, request: AuthorizeRequest, headers: ReadonlyArray<string>, words = en): Answer =>
+  pageOf(server, words, {
+    title: words.consent.stale,
     status: 403,
     headers,
-    body: html`<h1>This page is out of date</h1>
-<p><a href="${addressOf(request)}">Start again</a>. If that leads back here, cookies may be switched off in this browser.</p>`
+    body: html`<h1>${words.consent.stale}</h1>
+<p><a href="${addressOf(request)}">${words.consent.startAgain}</a></p><p>${words.consent.staleHint}</p>`
   })
 
 /** The page for an invalid request. `back` is a link to the program that made it, if that has an address. */
-export const refused = (server: Server, description: string, back?: Return): Answer =>
-  page({
-    title: `Error · ${server.title}`,
+export const refused = (server: Server, description: string, back?: Return, words = en): Answer =>
+  pageOf(server, words, {
+    title: words.consent.refused,
     status: 400,
-    body: html`<h1>This request cannot be answered</h1><p class="error" role="alert">${description}</p>
-<p>The app that sent you here made a mistake; it may help to start again there.</p>
-${back && html`<p><a href="${back.location}">Go back</a> to ${placeOf(back.target)}.</p>`}`
+    body: html`<h1>${words.consent.refused}</h1><p class="error" role="alert">${description}</p>
+<p>${words.consent.refusedHint}</p>
+${back && html`<p><a href="${back.location}">${words.consent.goBack}</a> ${
+  inSentence(words.consent.goBackTo, placeOf(back.target, words))}</p>`}`
   })
 
 /** Returns the page's URL for the same request. */

@@ -16,7 +16,15 @@ interface Problem {
 }
 
 const titled = (settings: FrontSettings, words: Words, title: string, body: Markup, { headers = [], status = 200 }: Problem = {}): Answer =>
-  page({ language: words.language, title: `${title} · ${settings.title}`, status, formAction: "'self'", headers, body: html`<h1>${title}</h1>${body}` })
+  page({
+    server: settings.title,
+    language: words.language,
+    title: `${title} · ${settings.title}`,
+    status,
+    formAction: "'self'",
+    headers,
+    body: html`<h1>${title}</h1>${body}`
+  })
 
 /** Asks for a name. Without a mail server, it says who can help. */
 export const forgot = (settings: FrontSettings, words: Words, browser: BrowserSession, options: Problem = {}): Answer => {

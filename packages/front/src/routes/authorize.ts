@@ -12,7 +12,8 @@ import * as BrowserSession from "../oauth/BrowserSession.ts"
 import { logIn } from "../oauth/LogIn.ts"
 import * as Pages from "../oauth/pages.ts"
 import * as Secrets from "../oauth/Secrets.ts"
-import { en, type Words } from "../oauth/words/en.ts"
+import type { Words } from "../oauth/words/en.ts"
+import { wordsFor } from "../oauth/words/words.ts"
 import { activeAccount } from "./shared.ts"
 
 type Needs = Pick<Deps, "accounts" | "loginHashes" | "loginThrottle" | "oauth" | "registry" | "settings">
@@ -31,7 +32,7 @@ export const goTo = (location: string, headers: ReadonlyArray<string> = []): Ans
 /** Answers browsers with a page, and other clients with the JSON error of the contract. */
 const refuse = (deps: Needs, request: Request, { back, description, error }: AuthorizeRequest.Refusal): Answering =>
   wantsPage(request)
-    ? Effect.succeed(Pages.refused(deps.settings, description, back))
+    ? Effect.succeed(Pages.refused(deps.settings, description, back, wordsFor(request)))
     : Effect.fail(oauthError(error === "invalid_client" ? 401 : 400, error, description))
 
 /** Runs `step` for a valid authorization request and refuses any other. */
@@ -42,10 +43,11 @@ const withAuthRequest = (deps: Needs, request: Request, step: (authRequest: Auth
     return yield* step(outcome.request, yield* BrowserSession.read(deps, request))
   })
 
-const show = (deps: Needs, authRequest: AuthRequest, browser: BrowserSession.BrowserSession): Answering =>
+const show = (deps: Needs, words: Words, authRequest: AuthRequest, browser: BrowserSession.BrowserSession): Answering =>
   browser.account === undefined || authRequest.forceLogin
-    ? Effect.succeed(Pages.login(deps.settings, authRequest, browser))
-    : Effect.map(activeAccount(deps, browser.account), (row) => Pages.consent(deps.settings, authRequest, browser, row.username))
+    ? Effect.succeed(Pages.login(deps.settings, authRequest, browser, {}, words))
+    : Effect.map(activeAccount(deps, browser.account), (row) =>
+      Pages.consent(deps.settings, authRequest, browser, row.username, words))
 
 /** Returns a field of a form as text. */
 export const textOf = (value: unknown): string => typeof value === "string" ? value.replaceAll("\0", "") : ""
@@ -57,20 +59,21 @@ export const headersOf = ({ retryAfter }: ApiError): ReadonlyArray<string> =>
   retryAfter === undefined ? [] : ["retry-after", String(retryAfter)]
 
 const enter = (deps: Needs, request: Request, authRequest: AuthRequest, browser: BrowserSession.BrowserSession): Answering => {
+  const words = wordsFor(request)
   const name = textOf(request.fields["username"]).trim()
   const password = textOf(request.fields["password"])
   const again = (status: number, problem: string, headers: ReadonlyArray<string> = []) =>
-    Pages.login(deps.settings, authRequest, browser, { status, problem, name, headers })
+    Pages.login(deps.settings, authRequest, browser, { status, problem, name, headers }, words)
   return logIn(deps, { way: "page", address: request.address(), name, password, device: browser.device, isGone: request.isGone }).pipe(
     Effect.flatMap((account) =>
       account === undefined
-        ? Effect.succeed(again(422, "The username or the password is wrong."))
+        ? Effect.succeed(again(422, words.wrongPassword))
         : Effect.map(BrowserSession.logIn(deps, browser, account), (headers) => goTo(Pages.addressOf(authRequest), headers))),
-    Effect.catchTag("ApiError", (error) => Effect.succeed(again(error.status, problemOf(en, error), headersOf(error))))
+    Effect.catchTag("ApiError", (error) => Effect.succeed(again(error.status, problemOf(words, error), headersOf(error))))
   )
 }
 
-const allow = (deps: Needs, authRequest: AuthRequest, account: AccountId): Answering =>
+const allow = (deps: Needs, words: Words, authRequest: AuthRequest, account: AccountId): Answering =>
   Effect.gen(function*() {
     const { app, challenge, redirectUri, scopes, state } = authRequest
     const code = Secrets.mint(deps.settings.secretPrefix)
@@ -84,35 +87,37 @@ const allow = (deps: Needs, authRequest: AuthRequest, account: AccountId): Answe
       expiresAt: Date.now() + deps.settings.limits.codeMillis
     })
     return authRequest.target.kind === "person"
-      ? Pages.code(deps.settings, authRequest, code)
+      ? Pages.code(deps.settings, authRequest, code, words)
       : goTo(AuthorizeRequest.backTo(redirectUri, state, { code }))
   })
 
-const deny = (deps: Needs, authRequest: AuthRequest): Answer =>
+const deny = (deps: Needs, words: Words, authRequest: AuthRequest): Answer =>
   authRequest.target.kind === "person"
-    ? Pages.denied(deps.settings, authRequest)
+    ? Pages.denied(deps.settings, authRequest, words)
     : goTo(AuthorizeRequest.backTo(authRequest.redirectUri, authRequest.state, {
       error: "access_denied",
       error_description: "The resource owner or authorization server denied the request."
     }))
 
 const act = (deps: Needs, request: Request, authRequest: AuthRequest, browser: BrowserSession.BrowserSession): Answering => {
+  const words = wordsFor(request)
   if (!BrowserSession.hasCsrfToken(browser, request)) {
     return wantsPage(request)
-      ? Effect.succeed(Pages.stale(deps.settings, authRequest, browser.headers))
+      ? Effect.succeed(Pages.stale(deps.settings, authRequest, browser.headers, words))
       : Effect.fail(oauthError(403, "invalid_request", "Only the form of this page can send this request."))
   }
   const { step } = request.fields
   if (step === "log_in") return enter(deps, request, authRequest, browser)
   if (step === "log_out") return Effect.as(BrowserSession.logOut(deps, browser), goTo(Pages.addressOf(authRequest)))
-  if (step === "deny") return Effect.succeed(deny(deps, authRequest))
+  if (step === "deny") return Effect.succeed(deny(deps, words, authRequest))
   // The login may have expired while the page was open.
-  if (step !== "allow" || browser.account === undefined) return show(deps, authRequest, browser)
-  return allow(deps, authRequest, browser.account)
+  if (step !== "allow" || browser.account === undefined) return show(deps, words, authRequest, browser)
+  return allow(deps, words, authRequest, browser.account)
 }
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  core(route("GET", Pages.path, open, (request) => withAuthRequest(deps, request, (authRequest, browser) => show(deps, authRequest, browser)))),
+  core(route("GET", Pages.path, open, (request) =>
+    withAuthRequest(deps, request, (authRequest, browser) => show(deps, wordsFor(request), authRequest, browser)))),
   core(withRateClass("log-in", route("POST", Pages.path, open, (request) =>
     withAuthRequest(deps, request, (authRequest, browser) => act(deps, request, authRequest, browser)))))
 ]

@@ -53,5 +53,53 @@ export const de: Words = {
   expiredHint: "Jeder Link gilt einmal, und nur eine Stunde lang.",
   askAgain: "Neuen Link anfordern",
   saved: "Dein neues Passwort ist gespeichert",
-  savedHint: "Du kannst dich jetzt in deiner App damit anmelden."
+  savedHint: "Du kannst dich jetzt in deiner App damit anmelden.",
+
+  consent: {
+    asks: (app) => `${app} möchte dein Konto nutzen.`,
+    question: (app) => `Darf ${app} dein Konto nutzen?`,
+    unnamed: "Eine App ohne Namen",
+    loggedInAs: (account) => `Du bist als ${account} angemeldet.`,
+    otherAccount: "Anderes Konto verwenden",
+    goesTo: (place) => `Zugriff erhält: ${place}.`,
+    website: (host) => `die Website ${host}`,
+    app: (scheme) => `die App auf diesem Gerät, die Links mit ${scheme} öffnet`,
+    program: (computer) => `ein Programm auf ${computer}`,
+    thisComputer: "diesem Computer",
+    person: (you) => `${you}, als Code zum Kopieren`,
+    you: "du",
+    cautions: {
+      website: "Apps wählen ihren Namen selbst. Fahr nur fort, wenn du diese Adresse kennst und ihr vertraust.",
+      app: "Apps wählen ihren Namen selbst. Fahr nur fort, wenn du das gerade in einer App begonnen hast, der du vertraust.",
+      computer: "Apps wählen ihren Namen selbst. Fahr nur fort, wenn du das gerade in einem Programm begonnen hast, dem du vertraust.",
+      person: "Wer den Code hat, kann dein Konto nutzen. Gib ihn nur in eine App ein, der du vertraust, und schick ihn niemandem."
+    },
+    able: "Die App darf dann:",
+    scopes: {
+      "profile": "Deinen Namen und dein Bild sehen",
+      "read": "Alles sehen, was du sehen kannst",
+      "write": "In deinem Namen schreiben, ändern und löschen",
+      "follow": "Ändern, wem du folgst und wen du blockierst oder stummschaltest",
+      "push": "Deine Benachrichtigungen empfangen",
+      "admin:read": "Sehen, was die Moderation sieht",
+      "admin:write": "Moderieren"
+    },
+    see: (what) => `Lesen: ${what}`,
+    change: (what) => `Ändern: ${what}`,
+    moderation: (what) => `Moderation – ${what}`,
+    allow: "Erlauben",
+    deny: "Ablehnen",
+    code: "Autorisierungscode",
+    copyCode: (app) => `Kopiere diesen Code in ${app}`,
+    codeHint: "Er gilt einmal und nur wenige Minuten. Gib ihn niemandem weiter.",
+    denied: "Abgelehnt",
+    deniedHint: (app) => `${app} hat keinen Zugriff auf dein Konto erhalten. Du kannst diese Seite schließen.`,
+    stale: "Diese Seite ist abgelaufen",
+    startAgain: "Neu beginnen",
+    staleHint: "Wenn du wieder hier landest, sind in diesem Browser vielleicht Cookies ausgeschaltet.",
+    refused: "Diese Anfrage ist ungültig",
+    refusedHint: "Die App, die dich hierher geschickt hat, hat einen Fehler gemacht. Beginne dort noch einmal.",
+    goBack: "Zurück",
+    goBackTo: (place) => `(${place})`
+  }
 }

@@ -1,4 +1,4 @@
-/** Texts of the pages for log-in, sign-up and a forgotten password. */
+/** Texts of the pages for log-in, sign-up, consent and a forgotten password. */
 export const en = {
   language: { code: "en", direction: "ltr" },
 
@@ -53,7 +53,56 @@ export const en = {
   expiredHint: "Each link can be used once, within an hour.",
   askAgain: "Request a new link",
   saved: "Your password has been changed",
-  savedHint: "You can now use it to log in to your app."
+  savedHint: "You can now use it to log in to your app.",
+
+  /** The pages on which a person lets an app use their account. */
+  consent: {
+    asks: (app: string) => `${app} wants to use your account.`,
+    question: (app: string) => `Let ${app} use your account?`,
+    unnamed: "An app without a name",
+    loggedInAs: (account: string) => `You are logged in as ${account}.`,
+    otherAccount: "Use another account",
+    goesTo: (place: string) => `Access goes to ${place}.`,
+    website: (host: string) => `the website ${host}`,
+    app: (scheme: string) => `the app on this device that opens ${scheme} links`,
+    program: (computer: string) => `a program on ${computer}`,
+    thisComputer: "this computer",
+    person: (you: string) => `${you}, as a code to copy`,
+    you: "you",
+    cautions: {
+      website: "Apps choose their own names. Continue only if you know this address and trust it.",
+      app: "Apps choose their own names. Continue only if you have just started this in an app that you trust.",
+      computer: "Apps choose their own names. Continue only if you have just started this in a program that you trust.",
+      person: "Anybody who has the code can use your account. Continue only to type it into an app that you trust. Do not send it to anybody."
+    },
+    able: "It will be able to:",
+    scopes: {
+      "profile": "See your name and picture",
+      "read": "See everything that you can see",
+      "write": "Post, edit and delete on your behalf",
+      "follow": "Change who you follow, block and mute",
+      "push": "Receive your notifications",
+      "admin:read": "See what moderators see",
+      "admin:write": "Act as a moderator"
+    },
+    see: (what: string) => `See your ${what}`,
+    change: (what: string) => `Change your ${what}`,
+    moderation: (what: string) => `Moderation: ${what}`,
+    allow: "Authorize",
+    deny: "Deny",
+    code: "Authorization code",
+    copyCode: (app: string) => `Copy this code into ${app}`,
+    codeHint: "It works once and expires in a few minutes. Don’t share it with anyone.",
+    denied: "Denied",
+    deniedHint: (app: string) => `${app} was not given access to your account. You can close this page.`,
+    stale: "This page has expired",
+    startAgain: "Start again",
+    staleHint: "If you end up here again, cookies may be turned off in this browser.",
+    refused: "This request isn’t valid",
+    refusedHint: "The app that sent you here made a mistake. Try starting again from the app.",
+    goBack: "Go back",
+    goBackTo: (place: string) => `to ${place}.`
+  }
 }
 
 export type Words = typeof en

@@ -53,5 +53,53 @@ export const es: Words = {
   expiredHint: "Cada enlace funciona una vez, y solo durante una hora.",
   askAgain: "Pedir otro",
   saved: "Tu contraseña nueva está guardada",
-  savedHint: "Ya puedes iniciar sesión con ella en tu aplicación."
+  savedHint: "Ya puedes iniciar sesión con ella en tu aplicación.",
+
+  consent: {
+    asks: (app) => `${app} quiere usar tu cuenta.`,
+    question: (app) => `¿Permitir que ${app} use tu cuenta?`,
+    unnamed: "Una aplicación sin nombre",
+    loggedInAs: (account) => `Has iniciado sesión como ${account}.`,
+    otherAccount: "Usar otra cuenta",
+    goesTo: (place) => `Recibirá el acceso: ${place}.`,
+    website: (host) => `el sitio web ${host}`,
+    app: (scheme) => `la aplicación de este dispositivo que abre los enlaces ${scheme}`,
+    program: (computer) => `un programa de ${computer}`,
+    thisComputer: "este ordenador",
+    person: (you) => `${you}, como código para copiar`,
+    you: "tú",
+    cautions: {
+      website: "Las aplicaciones eligen su propio nombre. Continúa solo si conoces esta dirección y confías en ella.",
+      app: "Las aplicaciones eligen su propio nombre. Continúa solo si acabas de iniciar esto en una aplicación de confianza.",
+      computer: "Las aplicaciones eligen su propio nombre. Continúa solo si acabas de iniciar esto en un programa de confianza.",
+      person: "Quien tenga el código podrá usar tu cuenta. Escríbelo solo en una aplicación de confianza y no se lo envíes a nadie."
+    },
+    able: "Podrá:",
+    scopes: {
+      "profile": "Ver tu nombre y tu foto",
+      "read": "Ver todo lo que tú puedes ver",
+      "write": "Publicar, editar y eliminar en tu nombre",
+      "follow": "Cambiar a quién sigues, bloqueas y silencias",
+      "push": "Recibir tus notificaciones",
+      "admin:read": "Ver lo que ve la moderación",
+      "admin:write": "Actuar como moderador"
+    },
+    see: (what) => `Ver: ${what}`,
+    change: (what) => `Cambiar: ${what}`,
+    moderation: (what) => `Moderación – ${what}`,
+    allow: "Autorizar",
+    deny: "Denegar",
+    code: "Código de autorización",
+    copyCode: (app) => `Copia este código en ${app}`,
+    codeHint: "Sirve una sola vez y caduca en unos minutos. No lo compartas con nadie.",
+    denied: "Denegado",
+    deniedHint: (app) => `${app} no ha recibido acceso a tu cuenta. Puedes cerrar esta página.`,
+    stale: "Esta página ha caducado",
+    startAgain: "Empezar de nuevo",
+    staleHint: "Si vuelves a llegar aquí, puede que las cookies estén desactivadas en este navegador.",
+    refused: "Esta solicitud no es válida",
+    refusedHint: "La aplicación que te ha traído aquí ha cometido un error. Prueba a empezar de nuevo desde ella.",
+    goBack: "Volver",
+    goBackTo: (place) => `(${place})`
+  }
 }

@@ -53,5 +53,53 @@ export const ja: Words = {
   expiredHint: "リンクは1時間以内に1回だけ使えます。",
   askAgain: "新しいリンクを受け取る",
   saved: "新しいパスワードを保存しました",
-  savedHint: "新しいパスワードでアプリにログインできます。"
+  savedHint: "新しいパスワードでアプリにログインできます。",
+
+  consent: {
+    asks: (app) => `${app}があなたのアカウントの使用を求めています。`,
+    question: (app) => `${app}にアカウントの使用を許可しますか？`,
+    unnamed: "名前のないアプリ",
+    loggedInAs: (account) => `${account}としてログインしています。`,
+    otherAccount: "別のアカウントを使う",
+    goesTo: (place) => `アクセスを受け取るのは${place}です。`,
+    website: (host) => `ウェブサイト ${host}`,
+    app: (scheme) => `この端末で ${scheme} のリンクを開くアプリ`,
+    program: (computer) => `${computer}上のプログラム`,
+    thisComputer: "このコンピューター",
+    person: (you) => `${you}（コピー用のコードとして）`,
+    you: "あなた",
+    cautions: {
+      website: "アプリ名はアプリが自由に付けられます。このアドレスを信頼できる場合のみ続けてください。",
+      app: "アプリ名はアプリが自由に付けられます。信頼できるアプリで今この操作を始めた場合のみ続けてください。",
+      computer: "アプリ名はアプリが自由に付けられます。信頼できるプログラムで今この操作を始めた場合のみ続けてください。",
+      person: "コードを知っている人は誰でもあなたのアカウントを使えます。信頼できるアプリにのみ入力し、誰にも送らないでください。"
+    },
+    able: "アプリに許可される操作:",
+    scopes: {
+      "profile": "名前と画像を見る",
+      "read": "あなたが見られるものをすべて見る",
+      "write": "あなたとして投稿、編集、削除する",
+      "follow": "フォロー、ブロック、ミュートを変更する",
+      "push": "通知を受け取る",
+      "admin:read": "モデレーター向けの情報を見る",
+      "admin:write": "モデレーターとして操作する"
+    },
+    see: (what) => `閲覧: ${what}`,
+    change: (what) => `変更: ${what}`,
+    moderation: (what) => `モデレーション – ${what}`,
+    allow: "許可する",
+    deny: "拒否する",
+    code: "認可コード",
+    copyCode: (app) => `このコードを${app}にコピーしてください`,
+    codeHint: "1回だけ、数分間有効です。誰にも教えないでください。",
+    denied: "拒否しました",
+    deniedHint: (app) => `${app}にはアクセスを許可しませんでした。このページは閉じてかまいません。`,
+    stale: "このページは期限切れです",
+    startAgain: "最初からやり直す",
+    staleHint: "またこのページに戻る場合は、ブラウザーでCookieが無効になっている可能性があります。",
+    refused: "このリクエストは無効です",
+    refusedHint: "ここへ案内したアプリに問題があります。アプリからやり直してください。",
+    goBack: "戻る",
+    goBackTo: (place) => `（${place}）`
+  }
 }

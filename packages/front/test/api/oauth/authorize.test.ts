@@ -187,7 +187,7 @@ describe("the authorize page", () => {
         const code = yield* browser.press(yield* browser.visit(askOf(app, { redirect_uri: oob })), "allow")
         for (const page of [login, wrong, consent, code, yield* browser.visit("/oauth/authorize")]) {
           assert.notMatch(page.text, /<script|<img|<link|<iframe|javascript:|\son\w+=|src=/i)
-          assert.match(page.headers.get("content-security-policy")!, /^default-src 'none'; style-src 'sha256-[^']+'; form-action [^;]+; base-uri 'none'; frame-ancestors 'none'$/)
+          assert.match(page.headers.get("content-security-policy")!, /^default-src 'none'; style-src 'sha256-[^']+'; font-src 'self'; form-action [^;]+; base-uri 'none'; frame-ancestors 'none'$/)
           assert.deepInclude(Object.fromEntries(page.headers), {
             "x-frame-options": "DENY",
             "cache-control": "private, no-store",
