@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { withRegion } from "../src/words/grammar.ts"
 import { english, languages } from "../src/words/words.ts"
 
 type Text = string | ((...values: ReadonlyArray<unknown>) => string)
@@ -22,4 +23,13 @@ test.each(languages)("$name has a text for every number, and names whom English 
     return isEmpty || showsValue(path, text) !== showsValue(path, texts.get(path)!)
   })
   expect(wrong.map(([path]) => path)).toEqual([])
+})
+
+test.each([
+  ["zh", ["zh-CN", "zh"], "zh-CN"],
+  ["zh", ["zh-Hans"], "zh-Hans"],
+  ["zh", ["zh-TW", "zh-Hant-HK"], "zh"],
+  ["en", ["en-US@posix", "en-GB"], "en-GB"]
+])("%s in a browser that prefers %j has the formats of %s", (language, preferred, expected) => {
+  expect(withRegion(language, preferred)).toBe(expected)
 })

@@ -18,6 +18,7 @@ import hash from "@phosphor-icons/core/assets/regular/hash.svg?raw"
 import heart from "@phosphor-icons/core/assets/regular/heart.svg?raw"
 import heartFill from "@phosphor-icons/core/assets/fill/heart-fill.svg?raw"
 import house from "@phosphor-icons/core/assets/regular/house.svg?raw"
+import info from "@phosphor-icons/core/assets/regular/info.svg?raw"
 import link from "@phosphor-icons/core/assets/regular/link.svg?raw"
 import list from "@phosphor-icons/core/assets/regular/list-bullets.svg?raw"
 import lock from "@phosphor-icons/core/assets/regular/lock-simple.svg?raw"
@@ -25,7 +26,7 @@ import minus from "@phosphor-icons/core/assets/regular/minus-circle.svg?raw"
 import more from "@phosphor-icons/core/assets/regular/dots-three.svg?raw"
 import note from "@phosphor-icons/core/assets/regular/note-pencil.svg?raw"
 import pencil from "@phosphor-icons/core/assets/regular/pencil-simple.svg?raw"
-import picture from "@phosphor-icons/core/assets/regular/image.svg?raw"
+import picture from "@phosphor-icons/core/assets/regular/image-square.svg?raw"
 import pin from "@phosphor-icons/core/assets/regular/push-pin.svg?raw"
 import plus from "@phosphor-icons/core/assets/regular/plus.svg?raw"
 import prohibit from "@phosphor-icons/core/assets/regular/prohibit.svg?raw"
@@ -35,6 +36,7 @@ import repost from "@phosphor-icons/core/assets/regular/repeat.svg?raw"
 import repostFill from "@phosphor-icons/core/assets/bold/repeat-bold.svg?raw"
 import search from "@phosphor-icons/core/assets/regular/magnifying-glass.svg?raw"
 import shield from "@phosphor-icons/core/assets/regular/shield.svg?raw"
+import signIn from "@phosphor-icons/core/assets/regular/sign-in.svg?raw"
 import signOut from "@phosphor-icons/core/assets/regular/sign-out.svg?raw"
 import speakerSlash from "@phosphor-icons/core/assets/regular/speaker-slash.svg?raw"
 import star from "@phosphor-icons/core/assets/regular/star.svg?raw"
@@ -46,8 +48,8 @@ import type { ReactNode } from "react"
 
 const icons = {
   arrowLeft, arrowRight, bell, bellSlash, bookmark, bookmarkFill, caretRight, chart, chat, chats, check, compass, envelope, flag, gear, hash,
-  heart, heartFill, house, link, list, lock, minus, more, note, pencil, picture, pin, plus, prohibit, pulse, question, repost, repostFill,
-  search, shield, signOut, speakerSlash, star, trash, user, userPlus, x
+  heart, heartFill, house, info, link, list, lock, minus, more, note, pencil, picture, pin, plus, prohibit, pulse, question, repost, repostFill,
+  search, shield, signIn, signOut, speakerSlash, star, trash, user, userPlus, x
 }
 
 export type IconName = keyof typeof icons

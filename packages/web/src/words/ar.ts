@@ -138,6 +138,8 @@ export const ar: Words = {
   serverPosts: posts,
   serverPeople: people,
   useAnyApp: "يعمل هذا الخادم أيضًا مع أي تطبيق من تطبيقات Mastodon.",
+  compatible: (version) => `متوافق مع واجهة Mastodon ${version} البرمجية`,
+  translated: "الترجمة إلى العربية آلية.",
   rules: "القواعد",
   contact: "التواصل",
 

@@ -139,6 +139,8 @@ export const de: Words = {
   serverPosts: posts,
   serverPeople: people,
   useAnyApp: "Auch jede Mastodon-App funktioniert mit diesem Server.",
+  compatible: (version) => `Kompatibel mit der API von Mastodon ${version}`,
+  translated: "Die Übersetzung ins Deutsche ist maschinell erstellt.",
   rules: "Regeln",
   contact: "Kontakt",
 

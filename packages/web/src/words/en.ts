@@ -135,6 +135,8 @@ export const en = {
   serverPosts: posts,
   serverPeople: people,
   useAnyApp: "You can also use any Mastodon app with this server:",
+  compatible: (version: string) => `Compatible with the Mastodon ${version} API`,
+  translated: "Translations into languages other than English are machine-made.",
   rules: "Rules",
   contact: "Contact",
 

@@ -140,6 +140,8 @@ export const es: Words = {
   serverPosts: posts,
   serverPeople: people,
   useAnyApp: "Cualquier app de Mastodon también funciona con este servidor.",
+  compatible: (version) => `Compatible con la API de Mastodon ${version}`,
+  translated: "La traducción al español es automática.",
   rules: "Normas",
   contact: "Contacto",
 

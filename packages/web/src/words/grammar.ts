@@ -1,9 +1,21 @@
 /** Builds texts from numbers and names. */
 import { isServer } from "../platform.ts"
 
-/** Returns a language with the region of the browser, such as `en-GB`. Regions write numbers and dates differently. */
-export const withRegion = (language: string): string =>
-  (isServer ? undefined : navigator.languages.find((code) => code.startsWith(`${language}-`))) ?? language
+/** Undefined for a code that is no valid language tag, as some browsers on Linux report. */
+const scriptOf = (code: string): string | undefined => {
+  try {
+    return new Intl.Locale(code).maximize().script
+  } catch {
+    return undefined
+  }
+}
+
+/**
+ * Returns a language with the region of the browser, such as `en-GB`. Regions write numbers and dates differently. One with another script
+ * does not count: `zh-TW` would put traditional characters among simplified ones.
+ */
+export const withRegion = (language: string, preferred = isServer ? [] : navigator.languages): string =>
+  preferred.find((code) => code.startsWith(`${language}-`) && scriptOf(code) === scriptOf(language)) ?? language
 
 /** Forms of a text, by the plural categories of its language (Unicode CLDR). `#` stands for the number. */
 type Forms = { readonly other: string } & { readonly [Category in Intl.LDMLPluralRule]?: string }

@@ -136,6 +136,8 @@ export const ja: Words = {
   serverPosts: posts,
   serverPeople: people,
   useAnyApp: "Mastodon対応アプリからも利用できます。",
+  compatible: (version) => `Mastodon ${version} のAPIと互換`,
+  translated: "日本語訳は機械翻訳によるものです。",
   rules: "ルール",
   contact: "お問い合わせ",
 

@@ -17,7 +17,8 @@ export const languages: ReadonlyArray<Language> = [
   { code: "de", name: "Deutsch", direction: "ltr", load: () => import("./de.ts").then(({ de }) => de) },
   { code: "es", name: "Español", direction: "ltr", load: () => import("./es.ts").then(({ es }) => es) },
   { code: "ar", name: "العربية", direction: "rtl", load: () => import("./ar.ts").then(({ ar }) => ar) },
-  { code: "ja", name: "日本語", direction: "ltr", load: () => import("./ja.ts").then(({ ja }) => ja) }
+  { code: "ja", name: "日本語", direction: "ltr", load: () => import("./ja.ts").then(({ ja }) => ja) },
+  { code: "zh", name: "简体中文", direction: "ltr", load: () => import("./zh.ts").then(({ zh }) => zh) }
 ]
 
 /** Texts and formats of one language. */

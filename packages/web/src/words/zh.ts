@@ -1,0 +1,374 @@
+/** The texts of the app in Simplified Chinese. */
+import type { Words } from "./en.ts"
+import { counted } from "./grammar.ts"
+import { conversations } from "./zh/conversations.ts"
+import { lists } from "./zh/lists.ts"
+import { moderation } from "./zh/moderation.ts"
+import { notified } from "./zh/notified.ts"
+import { operations } from "./zh/operations.ts"
+import { preferences } from "./zh/preferences.ts"
+import { relations } from "./zh/relations.ts"
+import { setup } from "./zh/setup.ts"
+import { threads } from "./zh/threads.ts"
+import { transfer } from "./zh/transfer.ts"
+import { viewer } from "./zh/viewer.ts"
+
+const posts = counted("zh", { other: "# 条帖子" })
+const people = counted("zh", { other: "# 人" })
+
+export const zh: Words = {
+  // Navigation
+  home: "首页",
+  explore: "发现",
+  search: "搜索",
+  notifications: "通知",
+  bookmarks: "收藏",
+  favourites: "赞过",
+  profile: "个人主页",
+  settings: "设置",
+  about: "关于",
+  logIn: "登录",
+  signUp: "注册",
+  skipToContent: "跳到正文",
+  back: "返回",
+  mainMenu: "主菜单",
+  close: "关闭",
+  cancel: "取消",
+  save: "保存",
+  saved: "已保存",
+
+  // States
+  loading: "加载中",
+  notLoaded: "加载失败。",
+  tryAgain: "重试",
+  offline: "当前离线，显示的是已加载的内容。",
+  allCaughtUp: "新帖子都看完了",
+  readUntil: (when) => `上次看到 ${when}`,
+  whileAway: "你不在的时候",
+  awayPosts: (count, from) => `${people(from)}发布了 ${posts(count)}`,
+  manyPosts: (count) => `超过 ${posts(count)}`,
+  showNew: "查看新帖子",
+  friendsReplied: counted("zh", { other: "# 位你关注的人回复了" }),
+  newerPosts: "较新的帖子",
+  next: "继续",
+  previous: "上一个",
+  endOfList: "没有更多了",
+  newPosts: counted("zh", { other: "# 条新帖子" }),
+  notDone: "操作失败，请重试。",
+  pageMissing: "页面不存在",
+  pageMissingHint: "帖子可能已被删除，或链接不完整。",
+  toStart: "回到首页",
+
+  // Keyboard
+  keys: "键盘快捷键",
+  nextPost: "下一条帖子",
+  previousPost: "上一条帖子",
+  openPost: "打开帖子",
+
+  // Posts
+  reply: "回复",
+  repost: "转发",
+  undoRepost: "取消转发",
+  like: "赞",
+  unlike: "取消赞",
+  bookmark: "收藏",
+  removeBookmark: "取消收藏",
+  more: "更多",
+  reposted: (name) => `${name} 转发了`,
+  replyTo: (name) => `回复 ${name}`,
+  edited: "已编辑",
+  showMore: "展开",
+  showLess: "收起",
+  showAnyway: "显示",
+  hide: "隐藏",
+  sensitive: "敏感图片",
+  filteredBy: (title) => `已过滤：${title}`,
+  picture: "图片",
+  visibility: { public: "公开", unlisted: "公开，但不进入公共时间线", private: "仅粉丝", direct: "仅提及的人" },
+  replies: "回复",
+  likedBy: counted("zh", { other: "# 个赞" }),
+  repostedBy: counted("zh", { other: "# 次转发" }),
+  noReplies: "还没有回复",
+  earlierMissing: "之前的帖子已被删除，或对你不可见。",
+  replyCount: counted("zh", { other: "# 条回复" }),
+
+  // Polls
+  votes: counted("zh", { other: "# 票" }),
+  vote: "投票",
+  pollEnded: "最终结果",
+  pollEnds: (when) => `${when}结束`,
+
+  // Profiles
+  follow: "关注",
+  following: "已关注",
+  unfollow: "取消关注",
+  requested: "已申请",
+  followsYou: "关注了你",
+  followers: counted("zh", { other: "# 粉丝" }),
+  followingCount: counted("zh", { other: "# 关注" }),
+  joined: (date) => `${date}加入`,
+  posts: "帖子",
+  postsAndReplies: "帖子和回复",
+  media: "图片",
+  pinned: "置顶",
+  noPosts: (name) => `${name} 还没有发过帖子`,
+  lockedHint: "关注需要批准",
+
+  // Timelines
+  homeEmpty: "你的时间线还是空的",
+  homeEmptyHint: "关注一些人，就能在这里看到他们的帖子。",
+  findPeople: "找人",
+  tagEmpty: "还没有人用过这个话题",
+  publicEmpty: "还没有人发过帖子",
+  bookmarksEmpty: "还没有收藏",
+  bookmarksEmptyHint: "收藏帖子，方便以后查看。只有你能看到自己的收藏。",
+  favouritesEmpty: "还没有赞过帖子",
+  popular: "当前热门",
+  community: "圈内热门",
+  newest: "最新",
+  trending: "热门话题",
+  talking: (count) => `${people(count)}在讨论`,
+
+  // Start and about
+  welcome: (title) => `欢迎来到 ${title}`,
+  serverPosts: posts,
+  serverPeople: people,
+  useAnyApp: "你也可以用任何 Mastodon 应用连接本站：",
+  compatible: (version) => `兼容 Mastodon ${version} API`,
+  translated: "中文界面由机器翻译。",
+  rules: "规则",
+  contact: "联系方式",
+
+  // Search
+  searchFor: "搜索用户、帖子和话题",
+  logInToSearch: "登录后还可以搜索帖子",
+  searchThese: "在这些帖子中搜索",
+  nothingFound: (text) => `没有找到与“${text}”相关的结果`,
+  people: "用户",
+  hashtags: "话题",
+  searchTips: {
+    title: "搜索技巧",
+    phrase: "完整词句",
+    without: "排除某个词",
+    from: "来自某个人",
+    has: "带图片或链接",
+    reply: "仅回复",
+    language: "指定语言",
+    date: "指定日期"
+  },
+
+  write: {
+    open: "发帖",
+    title: "新帖子",
+    replyTitle: (name) => `回复 ${name}`,
+    editTitle: "编辑帖子",
+    close: "关闭",
+    closeHint: "草稿已保存",
+    placeholder: "有什么想分享的？",
+    replyPlaceholder: "写下你的回复",
+    text: "帖子内容",
+    post: "发布",
+    schedule: "定时发布",
+    save: "保存",
+    sending: "发送中",
+    left: counted("zh", { other: "还可输入 # 字" }),
+    tooLong: counted("zh", { other: "超出 # 字" }),
+    suggestions: counted("zh", { other: "# 条建议" }),
+    draftRestored: "已恢复草稿。",
+    discard: "重新写",
+    discarded: "草稿已删除",
+    undo: "撤销",
+    posted: "已发布",
+    taken: "已撤回，内容仍保留在这里。",
+    saved: "已保存",
+    scheduledFor: (when) => `将于 ${when} 发布`,
+    show: "查看",
+    logInFirst: "登录后发帖",
+
+    // What went wrong
+    notSent: "服务器没有响应。内容已保存，请重试。",
+    offline: "当前离线。内容已保存，联网后即可发送。",
+    tooMany: "你发得太频繁了。内容已保存，请过几分钟再试。",
+    loggedOut: "登录已过期。内容已保存，请重新登录后发送。",
+    refused: (reason) => `无法发送：${reason}`,
+    noRoom: "浏览器存储空间已满，无法保存草稿。请不要关闭此页面。",
+    targetGone: "原帖已不存在。你可以把这份草稿作为新帖子发布，请先确认可见范围。",
+    parentMissing: "你要回复的帖子已不存在。",
+
+    // Pictures
+    addPictures: "添加图片",
+    dropPictures: "把图片拖到这里",
+    describe: "添加描述",
+    described: "已描述",
+    pictureNumber: (number) => `（第 ${number} 张图片）`,
+    pictureSettings: (number) => `第 ${number} 张图片的描述`,
+    description: "图片里有什么？",
+    descriptionHint: "帮助看不到图片的人了解内容，也便于搜索。",
+    focus: "点按裁剪时需要保留的部分，也可以用方向键移动。",
+    done: "完成",
+    removePicture: (number) => `移除第 ${number} 张图片`,
+    moveEarlier: (number) => `前移第 ${number} 张图片`,
+    moveLater: (number) => `后移第 ${number} 张图片`,
+    sensitivePictures: "将图片标记为敏感内容",
+    uploading: (name) => `正在上传 ${name}`,
+    uploadFailed: (name) => `${name} 上传失败。`,
+    wrongType: (name) => `不支持 ${name} 的图片格式。`,
+    tooLarge: (name, limit) => `${name} 超过了 ${limit}。`,
+    picturesMax: (count) => `最多可添加 ${count} 张图片。`,
+    pictureGone: "草稿中的部分图片已过期，请重新添加。",
+
+    // Polls
+    addPoll: "发起投票",
+    removePoll: "移除投票",
+    option: (number) => `选项 ${number}`,
+    addOption: "添加选项",
+    removeOption: (number) => `移除选项 ${number}`,
+    runs: "持续时间",
+    severalChoices: "多选",
+    hiddenTotals: "结束前隐藏结果",
+    votesRestart: "修改投票会清空已有的票数。",
+
+    // Options
+    addWarning: "添加内容警告",
+    removeWarning: "移除内容警告",
+    warning: "内容警告",
+    visibility: "谁可以看",
+    language: "语言",
+    addTime: "稍后发布",
+    removeTime: "改为立即发布",
+    time: "时间",
+    tooSoon: "请选择至少 5 分钟之后的时间。",
+
+    // Drafts and scheduled posts
+    draftsTitle: "草稿和定时帖子",
+    drafts: "草稿",
+    draftsEmpty: "没有草稿",
+    draftsEmptyHint: "没写完的帖子会保存在此浏览器中。",
+    continue: "继续",
+    discardQuestion: "删除这份草稿？",
+    cancelQuestion: "删除这条定时帖子？它将不会发布。",
+    scheduled: "定时帖子",
+    scheduledEmpty: "没有定时帖子",
+    scheduledEmptyHint: "写帖子时点按时钟图标，即可选择发布时间。",
+    changeTime: "更改时间",
+    cancel: "取消",
+
+    // The menu of a post
+    edit: "编辑",
+    delete: "删除",
+    deleteQuestion: "删除这条帖子？所有人都将无法再看到它。",
+    rewrite: "删除并重新编辑",
+    rewriteQuestion: "删除这条帖子并重新编辑？它的赞、转发和回复都会丢失。",
+    keep: "保留",
+    deleted: "已删除",
+    pin: "置顶到个人主页",
+    unpin: "取消置顶",
+    pinned: "已置顶到你的个人主页",
+    unpinned: "已取消置顶",
+    mute: "关闭此对话的通知",
+    unmute: "开启此对话的通知",
+    muted: "你不会再收到此对话的通知",
+    unmuted: "你会重新收到此对话的通知",
+    copyLink: "复制链接",
+    copied: "链接已复制",
+    why: "为什么会看到这条？",
+
+    // Why a post is shown
+    whyOwn: "这是你发的。",
+    whyFollow: (name) => `你关注了 ${name}。`,
+    whyRepost: (name) => `你关注的 ${name} 转发了它。`,
+    whyOwnRepost: "你转发了它。",
+    whyTag: (tag) => `你关注了话题 #${tag}。`,
+    whyTagPage: (tag) => `它带有话题 #${tag}。`,
+    whyList: (name) => `${name} 在这个列表中。`,
+    whyPublic: "此页面显示所有人最新的公开帖子。",
+    whyPopular: "很多人正在讨论它。",
+    whyCommunity: "它在与你的关注圈相近的人中很受欢迎。",
+    whySearch: "它符合你的搜索。",
+    whyBookmark: "你收藏了它。",
+    whyLike: "你赞了它。",
+    whyProfile: (name) => `你正在查看 ${name} 的个人主页。`,
+    whyThread: "它属于你打开的对话。",
+    whyUnknown: "它在你打开的页面上。",
+
+    // Earlier versions
+    edits: "编辑记录",
+    editsHint: "新增的文字带下划线，删去的文字带删除线。",
+    empty: "没有文字"
+  },
+
+  // Account
+  signingIn: "正在登录",
+  notSignedIn: "你还没有登录",
+  notSignedInHint: "登录可能已过期。",
+  logInFirst: "登录后查看此页面",
+  loggedOut: (name) => `@${name} 已退出登录，请重新登录。`,
+  logOut: "退出登录",
+
+  account: {
+    title: "账号",
+    hint: "密码、登录设备、你的数据",
+    passwords: {
+      title: "密码",
+      mailTo: (email) => `如果忘记密码，我们可以向 ${email} 发送重置链接。`,
+      noMail: "请妥善保管密码。本站无法通过邮件发送重置链接。",
+      current: "当前密码",
+      next: "新密码",
+      nextHint: "至少 8 个字符。几个随机的单词既好记又难猜。",
+      change: "更改密码",
+      changed: "密码已更改。其他应用和浏览器已退出登录。",
+      wrong: "密码不正确。",
+      short: "密码太短，至少需要 8 个字符。",
+      long: "密码太长，最多 128 个字符。",
+      easy: "这个密码容易被猜到，请换一个。",
+      tooMany: "密码错误次数过多，请过几分钟再试。"
+    },
+    logins: {
+      title: "登录设备",
+      thisOne: "此浏览器",
+      since: (when) => `登录时间：${when}`,
+      lastUsed: (day) => `上次使用：${day}`,
+      showAll: (count) => `显示全部 ${count} 个`,
+      end: "退出登录",
+      endAll: "退出其他所有设备"
+    },
+    archive: {
+      title: "你的数据",
+      hint: "一个包含你的资料、帖子、图片和列表的文件，只有你能下载。",
+      download: "下载",
+      tooMany: "每天最多可下载五次，请明天再试。"
+    },
+    people: {
+      title: "导入用户",
+      hint: "选择从其他站点导出的关注、屏蔽或隐藏名单（CSV 文件）。在本站没有账号的人会被跳过。",
+      kinds: { follow: "要关注的人", block: "要屏蔽的人", mute: "要隐藏的人" },
+      choose: "选择文件",
+      running: (done, total) => `${done} / ${total}。请不要离开此页面。`,
+      ended: (done, unknown, isLimited) =>
+        `找到 ${people(done)}，${people(unknown)}不在本站。${isLimited ? "已达到今日上限，请明天用同一个文件继续。" : ""}`,
+      unreadable: "导入没有完成，请用同一个文件重试。"
+    },
+    removal: {
+      title: "注销账号",
+      open: "注销账号",
+      meaning: "你的个人主页会立即消失。帖子、图片、关注、赞和私信会在几分钟内永久删除。如需保留，请先下载你的数据。",
+      name: (name) => `此后包括你在内的任何人都不能再使用用户名 ${name}。`,
+      confirm: "永久删除",
+      cancel: "保留账号",
+      done: "你的账号已注销"
+    }
+  },
+
+  // Larger areas have their own files.
+  conversations,
+  lists,
+  moderation,
+  notified,
+  operations,
+  preferences,
+  relations,
+  setup,
+  threads,
+  transfer,
+  viewer
+}

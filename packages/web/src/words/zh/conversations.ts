@@ -1,0 +1,44 @@
+/** Texts about messages: posts that only the people in a conversation can read. */
+import type { Words } from "../en.ts"
+
+export const conversations: Words["conversations"] = {
+  title: "私信",
+  empty: "还没有私信",
+  emptyHint: "可以发给一个人，也可以发给几个人。私信不会公开。",
+  write: "写私信",
+  writeTo: (name) => `给 ${name} 发私信`,
+  unread: "未读",
+  withNobody: "仅自己",
+  options: "选项",
+  markRead: "标为已读",
+  markUnread: "标为未读",
+  remove: "移除对话",
+  removeQuestion: "要从你的私信中移除这个对话吗？其他人仍会保留。",
+  removed: "对话已移除",
+  you: "你：",
+
+  // Choosing recipients
+  to: "收件人",
+  find: "按昵称或用户名搜索",
+  takeOut: (name) => `移除 ${name}`,
+  full: (count) => `一个对话最多可添加 ${count} 人。`,
+  nobody: "请选择这条私信的收件人。",
+
+  // A conversation
+  start: (names) => `这是你与 ${names} 对话的开头。`,
+  notEncrypted: "私信未经端到端加密。",
+  earlier: "查看更早的私信",
+  placeholder: "输入私信",
+  send: "发送",
+  blocked: (name) => `你已屏蔽 ${name}。取消屏蔽后才能发私信。`,
+  unreachable: (name) => `你无法给 ${name} 发私信。`,
+
+  // People whom the text mentions
+  confirm: (names) => `也发给 ${names} 吗？`,
+  confirmOnly: (names) => `发给 ${names} 吗？`,
+  confirmHint: "你提及的每个人都能看到这条私信。",
+  leaveOutHint: "如果不发给对方，名字前的 @ 会被去掉。",
+  include: (names) => `添加 ${names} 并发送`,
+  leaveOut: (names) => `发送，但不发给 ${names}`,
+  keepWriting: "继续编辑"
+}

@@ -1,0 +1,42 @@
+/** Texts about notifications. */
+import type { Words } from "../en.ts"
+import { counted } from "../grammar.ts"
+
+const people = counted("zh", { other: "# 人" })
+
+export const notified: Words["notified"] = {
+  unread: counted("zh", { other: "# 条未读" }),
+  whoAndOthers: (name, count) => `${name} 和另外 ${people(count)}`,
+  what: {
+    favourite: (who) => `${who} 赞了你的帖子`,
+    reblog: (who) => `${who} 转发了你的帖子`,
+    follow: (who) => `${who} 关注了你`,
+    follow_request: (who) => `${who} 请求关注你`,
+    mention: (who) => `${who} 提到了你`,
+    update: (who) => `${who} 编辑了你转发过的帖子`,
+    status: (who) => `${who} 发布了新帖子`,
+    poll: () => "投票已结束"
+  },
+  show: { all: "全部", mentions: "提及", likes: "赞", reposts: "转发", follows: "关注" },
+  fresh: "新通知",
+  emptyTitle: "还没有通知",
+  empty: {
+    all: "回复、赞和新粉丝会显示在这里。",
+    mentions: "有人回复或提到你时，会显示在这里。",
+    likes: "有人赞了你的帖子时，会显示在这里。",
+    reposts: "有人转发你的帖子时，会显示在这里。",
+    follows: "有人关注你时，会显示在这里。"
+  },
+  firstPost: "发一条帖子",
+
+  // Requests
+  requestsTitle: "已过滤的通知",
+  requestsWaiting: (count) => `来自你可能不认识的 ${people(count)}`,
+  requestsEmpty: "没有被过滤的通知",
+  requestsEmptyHint: "你可以把可能不认识的人发来的通知先放在这里。",
+  requestsSettings: "选择要过滤的通知",
+  count: counted("zh", { other: "# 条通知" }),
+  accept: "接受",
+  dismiss: "忽略",
+  accepted: (name) => `你现在会收到来自 ${name} 的通知`
+}

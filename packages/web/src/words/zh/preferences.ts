@@ -1,0 +1,99 @@
+/** Texts of the settings. */
+import type { Words } from "../en.ts"
+
+export const preferences: Words["preferences"] = {
+  profile: {
+    title: "个人资料",
+    hint: "昵称、图片、简介",
+    name: "昵称",
+    note: "简介",
+    picture: "头像",
+    header: "封面图",
+    choosePicture: "选择图片",
+    removePicture: "移除图片",
+    fields: "更多信息",
+    fieldsHint: "例如你的网站，或希望别人怎么称呼你。",
+    fieldName: "名称",
+    fieldValue: "内容",
+    tags: "精选话题",
+    tagsHint: "它们会显示在你的个人主页上，并链接到你的相关帖子。",
+    addTag: "添加话题",
+    add: "添加",
+    removeTag: (name) => `移除 #${name}`,
+    see: "查看我的主页"
+  },
+  privacy: {
+    title: "隐私",
+    hint: "谁能找到你、看到你的帖子",
+    found: "你的账号",
+    locked: "关注需要批准",
+    lockedHint: "别人需要经你批准，才能关注你并看到仅粉丝可见的帖子。",
+    discoverable: "向别人推荐我",
+    discoverableHint: "你可能会出现在推荐关注中。",
+    indexable: "允许搜索我的帖子",
+    indexableHint: "本站的任何人都能搜索你的公开帖子。",
+    hideFollows: "隐藏我的关注和粉丝",
+    hideFollowsHint: "别人看不到你关注了谁，也看不到谁关注了你。",
+    posting: "新帖子",
+    visibility: "默认可见范围",
+    sensitive: "将我的图片标记为敏感内容",
+    sensitiveHint: "别人点按后才能看到。"
+  },
+  notifications: {
+    title: "通知",
+    hint: "你可能不认识的人发来的通知，可以先等你确认，也可以直接忽略。",
+    short: "谁能给你发通知",
+    from: {
+      forNotFollowing: "你没有关注的人",
+      forNotFollowers: "没有关注你的人",
+      forNewAccounts: "注册不满一个月的账号",
+      forPrivateMentions: "陌生人的私信"
+    },
+    actions: { accept: "显示", filter: "等我确认", drop: "忽略" }
+  },
+  appearance: {
+    title: "外观",
+    hint: "主题、语言、字号",
+    theme: "主题",
+    themes: { system: "跟随系统", light: "浅色", dark: "深色" },
+    size: "字号",
+    sizes: { small: "小", normal: "标准", large: "大", larger: "特大" },
+    language: "语言",
+    motion: "减少动态效果",
+    motionHint: "动图只在打开后播放。"
+  },
+  mutes: {
+    title: "已隐藏的用户",
+    hint: "你不会看到他们的帖子",
+    empty: "你没有隐藏任何人",
+    emptyHint: "可以在对方个人主页的菜单中隐藏此人，对方不会收到通知。"
+  },
+  blocks: {
+    title: "已屏蔽的用户",
+    hint: "你们互相看不到对方",
+    empty: "你没有屏蔽任何人",
+    emptyHint: "可以在对方个人主页的菜单中屏蔽此人。"
+  },
+  filters: {
+    title: "过滤规则",
+    hint: "你不想看到的词",
+    empty: "你还没有过滤规则",
+    emptyHint: "过滤规则会隐藏包含指定词语的帖子。",
+    create: "新建过滤规则",
+    edit: "编辑过滤规则",
+    remove: "删除过滤规则",
+    words: "词语或短语",
+    wordsHint: "每行一个。",
+    wholeWords: "仅匹配完整的词",
+    name: "名称",
+    nameHint: "显示在被隐藏的帖子处。留空则显示这些词语。",
+    where: "应用范围",
+    contexts: { home: "首页和列表", notifications: "通知", public: "发现和话题", thread: "对话", account: "个人主页" },
+    action: "如何处理匹配的帖子",
+    actions: { warn: "折叠，点按后显示", hide: "完全隐藏", blur: "只遮挡图片" },
+    until: "持续时间",
+    durations: { 0: "直到我删除", 3600: "1 小时", 86400: "1 天", 604800: "1 周", 2592000: "30 天" },
+    expired: "已过期",
+    ends: (when) => `到期时间：${when}`
+  }
+}

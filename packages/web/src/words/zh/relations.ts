@@ -1,0 +1,94 @@
+/** Texts about other people: follows, mutes, blocks, notes and reports. */
+import type { Words } from "../en.ts"
+import { counted } from "../grammar.ts"
+
+const others = counted("zh", { other: "另外 # 人" })
+
+export const relations: Words["relations"] = {
+  noFollowers: (name) => `还没有人关注 ${name}`,
+  noFollowing: (name) => `${name} 还没有关注任何人`,
+  hidden: (name) => `${name} 没有公开此名单`,
+  familiar: (names, count) => `${new Intl.ListFormat("zh").format(count === 0 ? names : [...names, others(count)])}也关注了此人`,
+
+  // Suggestions
+  suggestions: "推荐关注",
+  suggestionsHint: "根据你关注的人和话题推荐。",
+  noSuggestions: "暂时没有推荐",
+  moreSuggestions: "查看更多",
+  follows: "和你关注了相同的人",
+  sameTags: "常聊你关注的话题",
+  popular: "本站热门",
+  dismiss: (name) => `不再推荐 ${name}`,
+  connectedThrough: (names) => `你们通过 ${new Intl.ListFormat("zh").format(names)} 相连`,
+
+  // Follow requests
+  requests: "关注请求",
+  requestsCount: counted("zh", { other: "# 条关注请求" }),
+  noRequests: "没有关注请求",
+  noRequestsHint: "如果你开启了关注需要批准，请求会显示在这里。",
+  accept: "同意",
+  reject: "拒绝",
+  rejected: "已拒绝",
+
+  // Menu of a person
+  options: (name) => `对 ${name} 的更多操作`,
+  notify: "发新帖时通知我",
+  notNotify: "发新帖时不再通知我",
+  hideReposts: "隐藏转发",
+  showReposts: "显示转发",
+  feature: "在我的主页上推荐",
+  notFeature: "不再在我的主页上推荐",
+  addToList: "添加到列表",
+  note: "添加备注",
+  editNote: "编辑备注",
+  share: "复制链接",
+  copied: "链接已复制",
+  removeFollower: "移除粉丝",
+  mute: (name) => `隐藏 ${name}`,
+  unmute: (name) => `取消隐藏 ${name}`,
+  block: (name) => `屏蔽 ${name}`,
+  unblock: (name) => `取消屏蔽 ${name}`,
+  unmuteNow: "取消隐藏",
+  mutedUntil: (when) => `直到 ${when}`,
+  unblockNow: "取消屏蔽",
+  report: (name) => `举报 ${name}`,
+  undo: "撤销",
+  done: {
+    muted: (name) => `你不会再看到 ${name} 的帖子`,
+    unmuted: (name) => `你会重新看到 ${name} 的帖子`,
+    blocked: (name) => `已屏蔽 ${name}`,
+    unblocked: (name) => `已取消屏蔽 ${name}`,
+    removed: (name) => `${name} 不再是你的粉丝`,
+    notify: (name) => `${name} 发新帖时会通知你`
+  },
+
+  // The menu at one's own picture
+  you: (name) => `${name}：你的页面和账号`,
+  switchTo: (name) => `切换到 ${name}`,
+  addAccount: "添加账号",
+  logOutOf: (name) => `退出 @${name}`,
+
+  // Dialogs
+  muteHint: (name) => `你不会再看到 ${name} 的帖子，对方不会收到通知。`,
+  muteFor: "持续时间",
+  muteTimes: { 0: "直到我取消", 3600: "1 小时", 86400: "1 天", 604800: "1 周", 2592000: "30 天" },
+  muteNotifications: "同时隐藏通知",
+  muteNow: "隐藏",
+  blockHint: (name) => `${name} 将无法关注你、给你发私信，或在登录状态下查看你的帖子。你们将互相看不到对方。`,
+  blockNow: "屏蔽",
+  noteAbout: (name) => `对 ${name} 的备注`,
+  noteHint: "只有你能看到。",
+  myNote: "我的备注",
+  muted: "已隐藏",
+
+  reportWhy: "有什么问题？",
+  reportReasons: { spam: "垃圾信息", legal: "违法内容", other: "其他问题" },
+  reportReasonHints: { spam: "广告、虚假账号或重复回复", legal: "你认为它违反了法律", other: "辱骂、威胁，或其他需要管理员查看的内容" },
+  reportPosts: "哪些帖子有这个问题？",
+  reportPostsHint: "可以多选，也可以不选。",
+  reportComment: "还有什么需要告诉管理员？",
+  reportSend: "提交举报",
+  reportNext: "下一步",
+  reportSent: "谢谢，管理员会查看你的举报。",
+  reportAfter: (name) => `在此期间，你可以隐藏或屏蔽 ${name}。`
+}
