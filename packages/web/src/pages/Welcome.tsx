@@ -1,8 +1,8 @@
 /** Leads a new member through name, picture and whom to follow. Each step is saved by itself, and can be left out. */
-import { type ReactNode, useState } from "react"
+import type { ReactNode } from "react"
 import "../styles/forms.css"
 import "../styles/welcome.css"
-import { navigate } from "../navigation/history.ts"
+import { leave as goBack, navigate } from "../navigation/history.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import type { PageProps } from "../routes.ts"
@@ -20,7 +20,9 @@ const nextOf = (query: URLSearchParams): string => {
 
 export default function WelcomePage({ query }: PageProps): ReactNode {
   const texts = useWords().setup.firstSteps
-  const [index, setIndex] = useState(0)
+  // Each step has an address, so that Back and a reload work.
+  const index = Math.max(0, steps.findIndex((_, i) => query.get("step") === String(i + 1)))
+  const next = (): void => navigate(`/welcome?${new URLSearchParams({ step: String(index + 2), next: nextOf(query) })}`)
   const Step = steps[index]!
   const leave = (): void => navigate(nextOf(query), { replace: true })
   return (
@@ -36,8 +38,8 @@ export default function WelcomePage({ query }: PageProps): ReactNode {
         {(own) => (
           <Step
             own={own}
-            onNext={index + 1 < steps.length ? () => setIndex(index + 1) : leave}
-            onBack={() => setIndex(index - 1)}
+            onNext={index + 1 < steps.length ? next : leave}
+            onBack={goBack}
           />
         )}
       </Loaded>
