@@ -6,6 +6,7 @@ import { Effect } from "effect"
 import * as Forwarder from "./http/Forwarder.ts"
 import * as ForwardingLimits from "./http/ForwardingLimits.ts"
 import * as SecretOwner from "./http/SecretOwner.ts"
+import * as Instances from "./identity/Instances.ts"
 import * as Registry from "./identity/Registry.ts"
 import * as RemotePosts from "./posts/RemotePosts.ts"
 import * as RemoteProfiles from "./profiles/RemoteProfiles.ts"
@@ -21,6 +22,7 @@ export const remoteMediaUrl = (topology: Pick<Topology, "datacenters" | "media">
 export const connect = ({ limits, publicUrl, trustedProxies = [] }: FrontSettings, topology: Topology, more: Partial<ForwardingLimits.ForwardingLimits> = {}) =>
   Effect.gen(function*() {
     yield* Registry.serve(topology)
+    yield* Instances.serve(topology)
     const others: OtherDatacenters = {
       forwarder: yield* Forwarder.make(topology, {
         limits: { ...limits, ...ForwardingLimits.defaults, ...more },
@@ -29,6 +31,7 @@ export const connect = ({ limits, publicUrl, trustedProxies = [] }: FrontSetting
         addressesSeconds: limits.loginWindowSeconds
       }),
       registry: yield* Registry.make(topology),
+      instances: Instances.make(topology),
       remotePosts: yield* RemotePosts.make(topology),
       remoteProfiles: yield* RemoteProfiles.make(topology),
       settings: { secretPrefix: SecretOwner.prefixOf(topology.datacenters), remoteMediaUrl: remoteMediaUrl(topology, publicUrl), pictureUrls: topology.media.flatMap((url) => url ?? []) }

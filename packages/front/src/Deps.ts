@@ -33,6 +33,7 @@ import type { SnapshotStore } from "@rookery/store/SnapshotStore"
 import type { TimelineStore } from "@rookery/store/TimelineStore"
 import type { PublicTimelineStore } from "@rookery/store/PublicTimelineStore"
 import type { ActorCalls } from "./ActorCalls.ts"
+import type { Instance } from "./instance/Instance.ts"
 import type { MailSender } from "./mail/MailSender.ts"
 import type { MediaAccess } from "./media/MediaAccess.ts"
 import type { MediaUpload } from "./media/MediaUpload.ts"
@@ -60,6 +61,7 @@ import type { Effect } from "effect"
 
 export interface Deps {
   readonly settings: FrontSettings
+  readonly instance: Instance
   readonly overload: Overload
   readonly accounts: AccountStore["Service"]
   readonly oauth: OAuthStore["Service"]

@@ -13,6 +13,7 @@ import { FeaturedTagStore } from "@rookery/store/FeaturedTagStore"
 import { FollowStore } from "@rookery/store/FollowStore"
 import { GraphStore } from "@rookery/store/GraphStore"
 import { IdSource } from "@rookery/store/IdSource"
+import { InstanceStore } from "@rookery/store/InstanceStore"
 import { ListStore } from "@rookery/store/ListStore"
 import { SavedPostStore } from "@rookery/store/SavedPostStore"
 import { StreamEventStore } from "@rookery/store/StreamEventStore"
@@ -46,6 +47,9 @@ import * as Peers from "./http/Peers.ts"
 import * as PublicApi from "./http/PublicApi.ts"
 import * as Server from "./http/Server.ts"
 import * as Throttle from "./http/Throttle.ts"
+import * as Instance from "./instance/Instance.ts"
+import * as OtherInstances from "./instance/OtherInstances.ts"
+import * as SetupLink from "./instance/SetupLink.ts"
 import * as Invalidations from "./Invalidations.ts"
 import { isStream } from "./live/EventStreams.ts"
 import * as StreamingServer from "./live/StreamingServer.ts"
@@ -77,8 +81,11 @@ import type { FrontSettings } from "./Settings.ts"
 import type { WebApp } from "./WebApp.ts"
 
 /** Makes everything that the routes need. */
-const makeDeps = (settings: FrontSettings, { registry, remotePosts, remoteProfiles }: OtherDatacenters, overload: Overload.Overload, draining: { value: boolean }) =>
+const makeDeps = (configured: FrontSettings, others: OtherDatacenters, overload: Overload.Overload, draining: { value: boolean }) =>
   Effect.gen(function*() {
+    const { instances = OtherInstances.none, registry, remotePosts, remoteProfiles } = others
+    const instance = yield* Instance.start(configured, yield* InstanceStore, instances)
+    const { settings } = instance
     const { limits, publicUrl } = settings
     const accounts = yield* AccountStore
     const oauth = yield* OAuthStore
@@ -108,6 +115,7 @@ const makeDeps = (settings: FrontSettings, { registry, remotePosts, remoteProfil
     const hashes = { waitingMax: limits.hashesWaiting, waitingPerKey: limits.hashesWaitingPerNetwork }
     const deps: Deps = {
       settings,
+      instance,
       overload,
       accounts,
       oauth,
@@ -184,7 +192,8 @@ const makeRouter = (deps: Deps, web: WebApp | undefined) =>
  * Starts the HTTP server. Returns its address with the actual port, and the state that `/ready` shows. When the scope closes, `/ready`
  * answers 503 for `shutdownDelayMillis`. Then streams close with a code that tells clients to reconnect, active requests finish, and
  * connections close. `endedProcesses` emits when a process may have ended before it announced its changes. Without `web`, browsers only
- * see a page about clients. `levelsByHand` emits the levels of overload that an operator sets.
+ * see a page about clients. `levelsByHand` emits the levels of overload that an operator sets. Running `setupLink` makes a link
+ * with which the server gets its owner, if it has none.
  */
 export const serve = (
   settings: FrontSettings,
@@ -239,5 +248,5 @@ export const serve = (
     yield* live.attach(server)
     yield* Effect.addFinalizer(() =>
       Effect.andThen(Effect.sync(() => void (draining.value = true)), Effect.sleep(settings.limits.shutdownDelayMillis)))
-    return { ...listening, readiness: deps.readiness }
+    return { ...listening, readiness: deps.readiness, setupLink: SetupLink.make(deps.instance) }
   })

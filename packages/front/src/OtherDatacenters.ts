@@ -3,6 +3,7 @@ import { AccountStore } from "@rookery/store/AccountStore"
 import { OAuthStore } from "@rookery/store/OAuthStore"
 import { Effect } from "effect"
 import * as RequestForwarder from "./http/RequestForwarder.ts"
+import type { OtherInstances } from "./instance/OtherInstances.ts"
 import * as Registry from "./oauth/Registry.ts"
 import * as FeaturedProfiles from "./read/FeaturedProfiles.ts"
 import * as RemotePosts from "./read/RemotePosts.ts"
@@ -11,6 +12,8 @@ import type { FrontSettings } from "./Settings.ts"
 export interface OtherDatacenters {
   readonly forwarder: RequestForwarder.RequestForwarder
   readonly registry: Registry.Registry
+  /** Left out for a single datacenter. */
+  readonly instances?: OtherInstances
   readonly remotePosts: RemotePosts.RemotePosts
   readonly remoteProfiles: FeaturedProfiles.RemoteProfiles
   /** Settings that depend on the datacenter. */

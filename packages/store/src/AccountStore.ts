@@ -1,6 +1,7 @@
 /** Accounts as rows: profiles, counters and credentials. */
 import type { AccountId, LocalNo } from "@rookery/domain/Ids"
 import type { Visibility } from "@rookery/domain/Post"
+import type * as Roles from "@rookery/domain/Roles"
 import { Context, type Effect } from "effect"
 import type { OwnRecord, RecordQuery } from "./OwnRecords.ts"
 import type { StoreError } from "./StoreError.ts"
@@ -37,7 +38,7 @@ export const usualSettings: ProfileSettings = {
 }
 
 /** An account with its public counters. All times are milliseconds since 1970. */
-export interface AccountRow extends ProfileSettings {
+export interface AccountRow extends ProfileSettings, Roles.Stored {
   readonly id: AccountId
   readonly no: LocalNo
   readonly shard: number
@@ -60,7 +61,6 @@ export interface AccountRow extends ProfileSettings {
   /** Object keys of the pictures (domain/Media.ts). */
   readonly avatar: string | null
   readonly header: string | null
-  readonly admin: boolean
   /** Another datacenter owns the account. This row is a copy of what that datacenter last sent, and is read-only here. */
   readonly remote: boolean
   /** When the account was suspended (ModerationStore.ts); null if it is not. */

@@ -13,6 +13,7 @@ import { tokenOf } from "@rookery/front/http/Authorize"
 import { type ApiError, unavailable } from "@rookery/front/http/Errors"
 import * as Fields from "@rookery/front/http/Fields"
 import type { Route } from "@rookery/front/http/Route"
+import * as SetupLink from "@rookery/front/instance/SetupLink"
 import * as BrowserSession from "@rookery/front/oauth/BrowserSession"
 import { logInPath } from "@rookery/front/oauth/accountPages"
 import * as Pages from "@rookery/front/oauth/pages"
@@ -37,6 +38,9 @@ const ofPicture = (topology: Topology.Topology, url: string): Destination => {
   return key === undefined || !Media.isKey(key) ? undefined : onlyRemote(topology, Datacenters.ownerOf(topology.datacenters, Media.idOf(key)))
 }
 
+/** Pages that a link with a `key` opens. */
+const keyPaths = new Set([ResetLink.path, SetupLink.path])
+
 /** Returns the datacenter that made a link. */
 const ofKey = (topology: Topology.Topology, { key }: Fields.Fields): Destination => typeof key === "string" ? ofSecret(topology, key) : undefined
 
@@ -44,7 +48,7 @@ const ofKey = (topology: Topology.Topology, { key }: Fields.Fields): Destination
 export const ofRoute = (topology: Topology.Topology, route: Route, { headers, url }: IncomingMessage, rawQuery: string): Destination => {
   if (route.pattern === Pictures.path) return ofPicture(topology, url ?? "")
   if (route.access.kind !== "open") return ofHead(topology, headers, rawQuery)
-  if (route.pattern === ResetLink.path) return ofKey(topology, Fields.ofQuery(rawQuery))
+  if (keyPaths.has(route.pattern)) return ofKey(topology, Fields.ofQuery(rawQuery))
   if (route.pattern === downloadPath) return ofSecret(topology, (url ?? "").split(/[/?]/)[2])
   const isForBrowserLogin = (route.pattern === Pages.path && route.method === "GET") || route.pattern === tokenPath
   return isForBrowserLogin ? ofSecret(topology, BrowserSession.secretIn(headers)) : undefined
@@ -101,7 +105,7 @@ export const ofFields = (
   const { topology } = deps
   if (route.pattern === "/oauth/token") return ofTokenRequest(deps, fields)
   if (route.pattern === "/oauth/revoke") return Effect.succeed(ofSecret(topology, fields["token"]))
-  if (route.pattern === ResetLink.path) return Effect.succeed(ofKey(topology, fields))
+  if (keyPaths.has(route.pattern)) return Effect.succeed(ofKey(topology, fields))
   if (route.pattern === logInPath) return ofLogin(deps, fields["username"])
   if (route.pattern === Pages.path) {
     // The cookie may still belong to an account in another datacenter. Only the new name counts.

@@ -40,7 +40,7 @@ export const oauthApp = {
   answer: Schema.fromJsonString(Schema.NullOr(Schema.Struct({
     clientId: Text(200),
     secretHash: Text(64),
-    name: Text(200),
+    name: Text(3_000),
     website: Schema.NullOr(Text(2_000)),
     redirectUris: Schema.Array(Text(2_000)).check(Schema.isMaxLength(20)),
     scopes: Text(10_000)
@@ -59,6 +59,18 @@ export const accountMail = {
   name: "mail",
   request: Schema.fromJsonString(Schema.Struct({ kind: Schema.Literals(["recovery", "password-changed"]), login: Text(320), language: Text(20) })),
   answer: Schema.fromJsonString(Schema.Struct({ known: Schema.Boolean }))
+}
+
+const Saved = Schema.NullOr(Text(2_000))
+
+/** Asks whether a datacenter has an owner's account, and for the newest settings of the server that it knows. */
+export const instance = {
+  name: "instance",
+  request: Schema.fromJsonString(Schema.Struct({})),
+  answer: Schema.fromJsonString(Schema.Struct({
+    hasOwner: Schema.Boolean,
+    settings: Schema.NullOr(Schema.Struct({ title: Saved, description: Saved, contactEmail: Saved, changedAt: Schema.Int }))
+  }))
 }
 
 /** Maximum featured people in one answer. */

@@ -1,5 +1,6 @@
 /** Renders accounts as JSON entities of the client API. */
 import { stillKeyOf } from "@rookery/domain/Media"
+import * as Roles from "@rookery/domain/Roles"
 import * as Snowflake from "@rookery/domain/Snowflake"
 import type { AccountRow } from "@rookery/store/AccountStore"
 import type { Addresses } from "./Addresses.ts"
@@ -33,6 +34,8 @@ const blank = (row: AccountRow): AccountRow => ({
   note: "",
   locked: false,
   bot: false,
+  admin: false,
+  role: null,
   discoverable: false,
   fields: [],
   named: [],
@@ -52,6 +55,29 @@ const namesOf = ({ named }: AccountRow, publicUrl: string): Text.Names => ({
   host: new URL(publicUrl).host,
   people: new Map(named.map((username) => [username.toLowerCase(), username]))
 })
+
+/** Mastodon's permission bits. `administrator` includes all others. */
+const may = { administrator: 0x1, viewAuditLog: 0x4, manageReports: 0x10, manageUsers: 0x400 }
+
+const roles: Readonly<Record<Roles.Role, { readonly id: string; readonly name: string; readonly permissions: number }>> = {
+  none: { id: "-99", name: "", permissions: 0 },
+  moderator: { id: "1", name: "Moderator", permissions: may.viewAuditLog | may.manageReports | may.manageUsers },
+  admin: { id: "3", name: "Admin", permissions: may.administrator },
+  owner: { id: "4", name: "Owner", permissions: may.administrator }
+}
+
+/** The `Role` entity. */
+export const roleOf = (row: AccountRow) => {
+  const role = Roles.of(row)
+  const { id, name, permissions } = roles[role]
+  return { id, name, permissions: String(permissions), color: "", highlighted: role !== "none" }
+}
+
+/** The roles that everybody sees on a profile. */
+const badgesOf = (row: AccountRow) => {
+  const { color, highlighted, id, name } = roleOf(row)
+  return highlighted ? [{ id, name, color }] : []
+}
 
 /** Settings that have the same names when clients read and change them. */
 const settingsOf = (row: AccountRow) => ({
@@ -97,7 +123,7 @@ export const whole = (row: AccountRow, addresses: Addresses) => {
     statuses_count: row.statuses,
     last_status_at: row.lastStatusAt === null ? null : dayOf(row.lastStatusAt),
     moved: null,
-    roles: [],
+    roles: badgesOf(row),
     emojis: [],
     fields: row.fields.map(({ name, value }) => ({ name, value: Text.linkify(value, names), verified_at: null }))
   }
@@ -105,15 +131,6 @@ export const whole = (row: AccountRow, addresses: Addresses) => {
 
 /** Profile fields as the person wrote them, without HTML. */
 const rawFields = (row: AccountRow) => row.fields.map(({ name, value }) => ({ name, value, verified_at: null }))
-
-/** The role of an account. Ordinary people have no permission bits. */
-const roleOf = (row: AccountRow) => ({
-  id: row.admin ? "3" : "-99",
-  name: row.admin ? "Admin" : "",
-  permissions: row.admin ? "1" : "0",
-  color: "",
-  highlighted: row.admin
-})
 
 /** The `CredentialAccount` entity: a person's own account, with the number of follow requests. */
 export const credentials = (row: AccountRow, addresses: Addresses, followRequests: number) => ({

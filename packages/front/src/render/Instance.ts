@@ -117,8 +117,11 @@ export const activity = (weeks: ReadonlyArray<WeekActivity>) =>
     registrations: String(registrations)
   }))
 
-/** The extended description. It repeats the short one, and its date is the start of this process. */
-export const extendedDescription = (settings: FrontSettings) => ({ updated_at: startedAt, content: Text.toHtml(settings.description) })
+/** The extended description. It repeats the short one, and its date is that of the owner's last change, or else the start of this process. */
+export const extendedDescription = (settings: FrontSettings, changedAt?: number) => ({
+  updated_at: changedAt === undefined ? startedAt : new Date(changedAt).toISOString(),
+  content: Text.toHtml(settings.description)
+})
 
 export const nodeinfo = (settings: FrontSettings, totals: Totals) => ({
   version: "2.0",

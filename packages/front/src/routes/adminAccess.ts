@@ -1,23 +1,24 @@
 /** Helpers for admin routes: access checks, and the reason that an admin gives for an action. */
 import * as Moderation from "@rookery/domain/Moderation"
+import * as Roles from "@rookery/domain/Roles"
 import * as TextLength from "@rookery/domain/TextLength"
 import type { AuditInfo } from "@rookery/store/ModerationStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../Deps.ts"
 import { forbidden, invalid } from "../http/Errors.ts"
 import * as Input from "../http/Input.ts"
-import { core, documented, personal, type Request, type Route, type RouteDoc } from "../http/Route.ts"
+import { core, documented, type Handler, personal, type Request, type Route, type RouteDoc } from "../http/Route.ts"
 import type { Account } from "../oauth/Identity.ts"
 
-type Handle = Parameters<typeof personal>[3]
+type Handle = (request: Request, me: Account, role: Roles.Role) => ReturnType<Handler>
 
 export const notAllowed = forbidden("This action is not allowed")
 
 /**
- * A route for admins, which also needs a scope. Each call reads from the database whether the account is still an admin. It is `core`, since
- * admins are needed most while many people come.
+ * Makes routes for a role and those above it. They also need a scope. Each call reads the account's role from the database. They are `core`,
+ * since the staff is needed most while many people come.
  */
-export const administrative = (
+export const forRole = (needed: Roles.Role) => (
   deps: Pick<Deps, "accounts">,
   method: Route["method"],
   pattern: string,
@@ -27,9 +28,16 @@ export const administrative = (
 ): Route =>
   core(documented(
     personal(method, `/api/x/admin/${pattern}`, scope, (request, me) =>
-      Effect.flatMap(deps.accounts.byIds([me.id]), ([row]) => row?.admin === true ? handle(request, me) : Effect.fail(notAllowed))),
+      Effect.flatMap(deps.accounts.byIds([me.id]), ([row]) => {
+        const role = row === undefined ? "none" : Roles.of(row)
+        return Roles.isAtLeast(role, needed) ? handle(request, me, role) : Effect.fail(notAllowed)
+      })),
     doc
   ))
+
+export const administrative = forRole("admin")
+
+export const moderating = forRole("moderator")
 
 const decodeReason = Input.decoder(Schema.Struct({ reason: Schema.optionalKey(Schema.NullOr(Input.Text)) }))
 

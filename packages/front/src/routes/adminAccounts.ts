@@ -1,4 +1,5 @@
 /** Admin routes for accounts and posts. They are Rookery's own addition to the API. */
+import * as Roles from "@rookery/domain/Roles"
 import type { AccountRow } from "@rookery/store/AccountStore"
 import type { ModeratedAccount } from "@rookery/store/ModerationStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -9,7 +10,7 @@ import { type ApiError, notFound } from "../http/Errors.ts"
 import * as Input from "../http/Input.ts"
 import type { Route } from "../http/Route.ts"
 import * as Account from "../render/Account.ts"
-import { actOf, administrative, notAllowed, reasonField } from "./adminAccess.ts"
+import { actOf, moderating, notAllowed, reasonField } from "./adminAccess.ts"
 import { linkOf } from "./adminReports.ts"
 import { announceChange, anyAccount } from "./shared.ts"
 import { removed } from "./statuses.ts"
@@ -30,6 +31,7 @@ const entity = (deps: Needs, { email, openReports }: ModeratedAccount, row: Acco
     email,
     created_at: account.created_at,
     admin: row.admin,
+    role: Account.roleOf(row),
     suspended_at: row.disabledAt === null ? null : new Date(row.disabledAt).toISOString(),
     open_reports: openReports,
     account
@@ -55,10 +57,10 @@ const named = (deps: Needs, username: string): Effect.Effect<ReadonlyArray<Moder
   Effect.flatMap(deps.accounts.byUsername(username.replace(/^@/, "")), (row) =>
     row === undefined ? Effect.succeed([]) : Effect.map(deps.moderation.account(row.id), (one) => one === undefined ? [] : [one]))
 
-const answer = "`{id, username, email, created_at, admin, suspended_at, open_reports, account}`; `account` is complete, even if it is suspended"
+const answer = "`{id, username, email, created_at, admin, role, suspended_at, open_reports, account}`; `account` is complete, even if it is suspended"
 
 const list = (deps: Needs) =>
-  administrative(deps, "GET", "accounts", "admin:read:accounts", {
+  moderating(deps, "GET", "accounts", "admin:read:accounts", {
     summary: "Accounts, newest first",
     fields: {
       suspended: "`true` for suspended accounts only, `false` for the others only",
@@ -76,28 +78,27 @@ const list = (deps: Needs) =>
     }))
 
 const read = (deps: Needs) =>
-  administrative(deps, "GET", "accounts/:id", "admin:read:accounts", { summary: "One account", answer }, (request) =>
+  moderating(deps, "GET", "accounts/:id", "admin:read:accounts", { summary: "One account", answer }, (request) =>
     Effect.flatMap(Input.accountId(request.params[0]!), (id) => shown(deps, id)))
 
 const setSuspended = (deps: Needs, suspended: boolean) =>
-  administrative(deps, "POST", `accounts/:id/${suspended ? "suspend" : "unsuspend"}`, "admin:write:accounts", {
+  moderating(deps, "POST", `accounts/:id/${suspended ? "suspend" : "unsuspend"}`, "admin:write:accounts", {
     summary: suspended
-      ? "Suspend an account. It cannot log in, and its profile, its posts and their reposts are hidden. Admins can only be suspended from the terminal"
+      ? "Suspend an account. It cannot log in, and its profile, its posts and their reposts are hidden. Only admins suspend moderators, and only the terminal suspends admins and owners"
       : "End a suspension. Everything is visible again",
     fields: reasonField,
     answer
-  }, (request, me) =>
+  }, (request, me, role) =>
     Effect.gen(function*() {
       const row = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
-      // A thief with an admin's token must not be able to lock out the other admins.
-      if (suspended && row.admin) return yield* Effect.fail(notAllowed)
+      if (!Roles.maySetSuspended(role, Roles.of(row), suspended)) return yield* Effect.fail(notAllowed)
       yield* deps.moderation.setSuspended(row.id, suspended, yield* actOf(request, me))
       yield* announceChange(deps, row)
       return yield* shown(deps, row.id)
     }))
 
 const removePost = (deps: Needs) =>
-  administrative(deps, "DELETE", "posts/:id", "admin:write", {
+  moderating(deps, "DELETE", "posts/:id", "admin:write", {
     summary: "Delete anybody's post, with its reposts",
     fields: reasonField,
     answer: "The deleted `Status`, with its `text`"

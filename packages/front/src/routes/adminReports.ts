@@ -10,7 +10,7 @@ import * as Input from "../http/Input.ts"
 import * as LinkHeader from "../http/LinkHeader.ts"
 import type { Request, Route } from "../http/Route.ts"
 import * as Account from "../render/Account.ts"
-import { actOf, administrative, reasonField } from "./adminAccess.ts"
+import { actOf, moderating, reasonField } from "./adminAccess.ts"
 import { pathId as numberIn } from "./notifications.ts"
 import * as Reports from "./reports.ts"
 import { addressOf } from "./shared.ts"
@@ -56,7 +56,7 @@ const entities = (deps: Needs, reports: ReadonlyArray<Report>): Effect.Effect<Re
 const answer = "A `Report` with the `account` that made it (null if it was deleted), `target_account`, `statuses` (those that are not deleted) and `resolved_by`"
 
 const list = (deps: Needs) =>
-  administrative(deps, "GET", "reports", "admin:read:reports", {
+  moderating(deps, "GET", "reports", "admin:read:reports", {
     summary: "Reports, newest first",
     fields: {
       resolved: "`true` for resolved reports instead of open ones",
@@ -77,12 +77,12 @@ const shown = (deps: Needs, report: Report | undefined): Effect.Effect<Answer.An
   report === undefined ? Effect.fail(notFound()) : Effect.map(entities(deps, [report]), ([one]) => Answer.json(one))
 
 const read = (deps: Needs) =>
-  administrative(deps, "GET", "reports/:id", "admin:read:reports", { summary: "One report", answer }, (request) =>
+  moderating(deps, "GET", "reports/:id", "admin:read:reports", { summary: "One report", answer }, (request) =>
     Effect.flatMap(numberIn(request.params[0]!), (id) =>
       Effect.flatMap(deps.moderation.reportById(id), (report) => shown(deps, report))))
 
 const setResolved = (deps: Needs, verb: "resolve" | "reopen") =>
-  administrative(deps, "POST", `reports/:id/${verb}`, "admin:write:reports", {
+  moderating(deps, "POST", `reports/:id/${verb}`, "admin:write:reports", {
     summary: verb === "resolve" ? "Resolve a report" : "Reopen a report",
     fields: reasonField,
     answer
@@ -104,7 +104,7 @@ const logEntity = (entry: LogEntry) => ({
 })
 
 const log = (deps: Needs) =>
-  administrative(deps, "GET", "log", "admin:read", {
+  moderating(deps, "GET", "log", "admin:read", {
     summary: "The log of admin actions, newest first",
     fields: { account_id: "Only actions on this account", max_id: "Only entries below this id; `since_id`, `min_id` and `limit` work as everywhere" },
     answer: "A list of `{id, at, by, action, account_id, post_id, report_id, reason}`; `by` is null for an operator at the terminal"

@@ -6,6 +6,7 @@ import * as Unsupported from "./unsupported.ts"
 import * as AdminAccounts from "./adminAccounts.ts"
 import * as AdminFigures from "./adminFigures.ts"
 import * as AdminReports from "./adminReports.ts"
+import * as AdminSettings from "./adminSettings.ts"
 import * as Accounts from "./accounts.ts"
 import * as AccountStatuses from "./accountStatuses.ts"
 import * as Apps from "./apps.ts"
@@ -42,6 +43,7 @@ import * as Reports from "./reports.ts"
 import * as ScheduledStatuses from "./scheduledStatuses.ts"
 import * as Search from "./search.ts"
 import * as ServerStatus from "./serverStatus.ts"
+import * as Setup from "./setup.ts"
 import * as SignUp from "./signUp.ts"
 import * as StatusActions from "./statusActions.ts"
 import * as StatusDetails from "./statusDetails.ts"
@@ -97,6 +99,7 @@ const api = (deps: Deps): ReadonlyArray<Route> =>
     AdminReports,
     AdminAccounts,
     AdminFigures,
+    AdminSettings,
     Instance,
     PageFiles,
     WellKnown,
@@ -107,6 +110,7 @@ const api = (deps: Deps): ReadonlyArray<Route> =>
 /** `hasWebApp` says whether the web app has the page at the server's address. */
 export const routes = (deps: Deps, hasWebApp = false): ReadonlyArray<Route> => {
   const recovery = Recovery.routes(deps, hasWebApp ? logInPath : undefined)
-  const described = [...api(deps), ...recovery, ...(hasWebApp ? WebAccounts.routes(deps) : Welcome.routes(deps))]
+  const pages = hasWebApp ? WebAccounts.routes(deps) : Welcome.routes(deps)
+  const described = [...api(deps), ...recovery, ...Setup.routes(deps, hasWebApp), ...pages]
   return [...described, ...OpenApi.routes(deps.settings, described)]
 }

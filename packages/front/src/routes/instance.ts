@@ -7,7 +7,7 @@ import * as Account from "../render/Account.ts"
 import * as Instance from "../render/Instance.ts"
 import { languages } from "../render/Languages.ts"
 
-type Needs = Pick<Deps, "activity" | "settings" | "totals">
+type Needs = Pick<Deps, "activity" | "instance" | "settings" | "totals">
 
 const nodeinfoType = "application/json; profile=\"http://nodeinfo.diaspora.software/ns/schema/2.0#\"; charset=utf-8"
 
@@ -19,13 +19,13 @@ const avatar = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 120 120\
 const header = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 600 200\"><rect width=\"600\" height=\"200\" fill=\"#2b3a4a\"/></svg>"
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
-  const { activity, settings, totals } = deps
+  const { activity, instance, settings, totals } = deps
   const withTotals = (pattern: string, render: (totals: Instance.Totals) => unknown) =>
     route("GET", pattern, open, () => Effect.map(totals, (now) => Answer.json(render(now))))
   return [
     core(withTotals("/api/v1/instance", (now) => Instance.v1(settings, now))),
     route("GET", "/api/v1/instance/extended_description", open, () =>
-      Effect.succeed(Answer.json(Instance.extendedDescription(settings)))),
+      Effect.succeed(Answer.json(Instance.extendedDescription(settings, instance.changedAt())))),
     core(withTotals("/api/v2/instance", (now) => Instance.v2(settings, now))),
     route("GET", "/api/v1/instance/activity", open, () => Effect.map(activity, (weeks) => Answer.json(Instance.activity(weeks)))),
     route("GET", "/api/v1/instance/languages", open, () => Effect.succeed(Answer.json(languages))),

@@ -113,14 +113,19 @@ ${routes.map(section)}`
 /** Makes the routes of the description. `others` are all other routes of the front. */
 export const routes = (settings: FrontSettings, others: ReadonlyArray<Route>): ReadonlyArray<Route> => {
   const own: ReadonlyArray<Route> = [
-    documented(route("GET", prefix, open, () => Effect.sync(() => asPage)), { summary: "This description", answer: "A page for people" }),
-    documented(route("GET", `${prefix}/openapi.json`, open, () => Effect.sync(() => asJson)), {
+    documented(route("GET", prefix, open, () => Effect.sync(() => current().asPage)), { summary: "This description", answer: "A page for people" }),
+    documented(route("GET", `${prefix}/openapi.json`, open, () => Effect.sync(() => current().asJson)), {
       summary: "This description for programs",
       answer: "OpenAPI 3.1"
     })
   ]
   const described = [...own, ...others.filter(isOwn)].sort((a, b) => a.pattern < b.pattern ? -1 : 1)
-  const asJson = Answer.json(documentOf(settings, described))
-  const asPage = pageOf(settings, described)
+  const render = () => ({
+    title: settings.title,
+    asJson: Answer.json(documentOf(settings, described)),
+    asPage: pageOf(settings, described)
+  })
+  let rendered = render()
+  const current = () => rendered.title === settings.title ? rendered : (rendered = render())
   return own
 }

@@ -29,6 +29,14 @@ const fileAnswer = (file: WebFile, policy: ReadonlyArray<string>): Answer => ({
   headers: [...policy, "vary", "Accept-Encoding", ...(file.encoding === undefined ? [] : ["content-encoding", file.encoding])]
 })
 
+const manifestPath = "/manifest.webmanifest"
+
+/** Gives the installed app the server's name. */
+const manifestOf = (file: WebFile, { description, title }: FrontSettings): WebFile => {
+  const manifest = { ...JSON.parse(new TextDecoder().decode(file.body)), name: title, short_name: title, description }
+  return { ...file, body: new TextEncoder().encode(JSON.stringify(manifest)) }
+}
+
 const originOf = (url: string): string => new URL(url).origin
 
 /**
@@ -105,8 +113,10 @@ export const routes = ({ settings }: Needs, web: WebApp, reader: (request: Reque
     })
   const fileAt = (request: Request) =>
     Effect.suspend(() => {
-      const file = web.file(request.path, request.headers["accept-encoding"] ?? "")
-      return file === undefined ? Effect.fail(missing) : Effect.succeed(fileAnswer(file, policy))
+      const isManifest = request.path === manifestPath
+      const file = web.file(request.path, isManifest ? "" : request.headers["accept-encoding"] ?? "")
+      if (file === undefined) return Effect.fail(missing)
+      return Effect.succeed(fileAnswer(isManifest ? manifestOf(file, settings) : file, policy))
     })
   const pageRoute = (pattern: string) => route("GET", pattern, open, pageAt)
   const pages = [...corePaths.map(pageRoute).map(core), ...patterns.map(pageRoute)]

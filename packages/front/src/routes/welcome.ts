@@ -29,7 +29,8 @@ const pageOf = (settings: FrontSettings, totals: Instance.Totals | undefined): A
     title: settings.title,
     headers: vary,
     body: html`<h1>${settings.title}</h1>
-<p>${settings.description}. This server is for client apps; it shows no timelines in a browser.</p>
+<p dir="auto">${settings.description}</p>
+<p>This server is for client apps; it shows no timelines in a browser.</p>
 ${totalsText(totals)}
 <h2>With a client</h2>
 <p>Open any Mastodon client, for the phone, the web or the terminal, and enter the address of this server:</p>

@@ -26,7 +26,7 @@ const named = `CASE WHEN strpos(a.note, '@') = 0 AND strpos(a.fields::text, '@')
   ) END`
 
 const columns = `
-  a.id, a.no, a.shard, a.username, a.display_name AS "displayName", a.note, a.locked, a.bot, a.admin, a.remote,
+  a.id, a.no, a.shard, a.username, a.display_name AS "displayName", a.note, a.locked, a.bot, a.admin, a.role, a.remote,
   a.discoverable, a.fields, a.default_privacy AS "defaultPrivacy", a.default_sensitive AS "defaultSensitive",
   a.default_language AS "defaultLanguage", a.avatar, a.header, a.disabled_at AS "disabledAt",
   a.indexable, a.hide_collections AS "hideCollections", a.show_media AS "showMedia", a.show_media_replies AS "showMediaReplies",

@@ -11,6 +11,7 @@ import { FeaturedTagStore } from "../FeaturedTagStore.ts"
 import { FollowStore } from "../FollowStore.ts"
 import { GraphStore } from "../GraphStore.ts"
 import { GraphRunStore } from "../GraphRunStore.ts"
+import { InstanceStore } from "../InstanceStore.ts"
 import { LeaseStore } from "../LeaseStore.ts"
 import { ListStore } from "../ListStore.ts"
 import { MailStore } from "../MailStore.ts"
@@ -39,6 +40,7 @@ import * as FeaturedTags from "./FeaturedTagStorePostgres.ts"
 import * as Follows from "./FollowStorePostgres.ts"
 import * as Graph from "./GraphStorePostgres.ts"
 import * as GraphRuns from "./GraphRunStorePostgres.ts"
+import * as Instance from "./InstanceStorePostgres.ts"
 import * as Leases from "./LeaseStorePostgres.ts"
 import * as Lists from "./ListStorePostgres.ts"
 import * as Mails from "./MailStorePostgres.ts"
@@ -70,6 +72,7 @@ export const layer = Layer.mergeAll(
   Layer.effect(FollowStore, Follows.make),
   Layer.effect(GraphStore, Graph.make),
   Layer.effect(GraphRunStore, GraphRuns.make),
+  Layer.effect(InstanceStore, Instance.make),
   Layer.effect(LeaseStore, Leases.make),
   Layer.effect(ListStore, Lists.make),
   Layer.effect(MailStore, Mails.make),

@@ -30,7 +30,8 @@ const classes: Record<RouteClass, Array<string>> = {
     "POST /log-in/token",
     "POST /oauth/authorize",
     "POST /oauth/token",
-    "POST /reset-password"
+    "POST /reset-password",
+    "POST /setup"
   ],
   "new-app": [
     "POST /api/v1/apps"
@@ -84,6 +85,7 @@ const classes: Record<RouteClass, Array<string>> = {
     "DELETE /api/x/account/logins/:id",
     "DELETE /api/x/admin/posts/:id",
     "PATCH /api/v2/notifications/policy",
+    "PATCH /api/x/admin/settings",
     "POST /api/v1/accounts/:id/block",
     "POST /api/v1/accounts/:id/endorse",
     "POST /api/v1/accounts/:id/mute",
@@ -250,6 +252,7 @@ const classes: Record<RouteClass, Array<string>> = {
     "GET /api/x/admin/log",
     "GET /api/x/admin/reports",
     "GET /api/x/admin/reports/:id",
+    "GET /api/x/admin/settings",
     "GET /api/x/conversations/statuses",
     "GET /api/x/openapi.json",
     "GET /api/x/posts",
@@ -264,6 +267,7 @@ const classes: Record<RouteClass, Array<string>> = {
     "GET /oauth/authorize",
     "GET /oauth/userinfo",
     "GET /reset-password",
+    "GET /setup",
     "GET /sign-up",
     "GET /signed-in"
   ]
@@ -303,6 +307,7 @@ const priorities = {
     "GET /api/x/admin/log",
     "GET /api/x/admin/reports",
     "GET /api/x/admin/reports/:id",
+    "GET /api/x/admin/settings",
     "GET /api/x/status",
     "GET /api/x/stream",
     "GET /assets/:name",
@@ -315,6 +320,7 @@ const priorities = {
     "GET /oauth/authorize",
     "GET /oauth/userinfo",
     "GET /signed-in",
+    "PATCH /api/x/admin/settings",
     "POST /api/v1/apps",
     "POST /api/v1/statuses",
     "POST /api/x/admin/accounts/:id/suspend",

@@ -1,0 +1,23 @@
+/** Implements the port `OtherInstances` of fronts. */
+import type { OtherInstances } from "@rookery/front/instance/OtherInstances"
+import { InstanceStore } from "@rookery/store/InstanceStore"
+import { Effect } from "effect"
+import { answer, ask } from "../links/DatacenterCalls.ts"
+import * as IdentityRequests from "../messages/IdentityRequests.ts"
+import * as Topology from "../Topology.ts"
+
+/** A datacenter that is away, or runs an earlier version, is asked again later. The metrics of the links show such failures. */
+export const make = (topology: Topology.Linked): OtherInstances => ({
+  givesSetupLinks: topology.datacenters.own === 0,
+  ask: Effect.forEach(
+    Topology.others(topology),
+    (datacenter) => Effect.option(ask(topology, datacenter, IdentityRequests.instance, {})),
+    { concurrency: "unbounded" }
+  ).pipe(Effect.map((answers) => answers.flatMap((found) => found._tag === "Some" ? [found.value] : [])))
+})
+
+/** Answers other datacenters until the scope closes. */
+export const serve = (topology: Topology.Linked) =>
+  Effect.flatMap(InstanceStore, ({ hasOwner, settings }) =>
+    answer(topology, IdentityRequests.instance, () =>
+      Effect.all({ hasOwner, settings: Effect.map(settings, (saved) => saved ?? null) })))
