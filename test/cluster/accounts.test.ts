@@ -7,9 +7,10 @@ import * as program from "./program.ts"
 
 const setUp = Effect.gen(function*() {
   const env = { DATA_DIR: yield* program.folder }
-  const { url } = yield* startOne(env.DATA_DIR)
+  const { one, url } = yield* startOne(env.DATA_DIR)
   return {
     env,
+    one,
     url,
     signUp: (name: string, ...flags: ReadonlyArray<string>) => makeToken(env, name, ...flags),
     accounts: (...args: ReadonlyArray<string>) => program.run("rookery", ["accounts", ...args], env),
@@ -18,15 +19,30 @@ const setUp = Effect.gen(function*() {
 })
 
 describe("accounts", () => {
-  it.live("may administer the server if created with --admin", () =>
+  it.live("get their role from --admin or from an operator, who may choose a common password", () =>
     Effect.scoped(Effect.gen(function*() {
-      const { accounts, signUp, url } = yield* setUp
+      const { accounts, one, signUp, url } = yield* setUp
       const boss = yield* signUp("boss", "--admin")
       const ada = yield* signUp("ada")
       const administer = (token: string) => Effect.map(ask(`${url}/api/x/admin/accounts`, token), ({ status }) => status)
       assert.strictEqual(yield* administer(boss), 200)
       assert.strictEqual(yield* administer(ada), 403)
       assert.match((yield* accounts("list")).stdout, /^\d+ +boss +admin +0 /m)
+
+      assert.strictEqual((yield* accounts("role", "boss", "none")).stdout, "boss is now an ordinary member\n")
+      assert.strictEqual(yield* administer(boss), 403)
+      assert.strictEqual((yield* accounts("role", "@ada", "moderator")).stdout, "ada is now a moderator\n")
+      assert.strictEqual(yield* administer((yield* accounts("token", "ada")).stdout.trim()), 200)
+
+      const [link] = yield* one.says(/http:\S+\/setup\?key=\S+/)
+      const open = Effect.promise(async () => (await fetch(link)).status)
+      assert.strictEqual(yield* open, 200)
+      yield* accounts("role", "ada", "owner")
+      assert.strictEqual(yield* open, 410)
+
+      const weak = yield* accounts("create", "script", "--email", "script@localhost", "--password", "password")
+      assert.deepStrictEqual([weak.code, weak.stdout.includes("warning")], [0, false])
+      assert.include(weak.output, "warning: the password is easy to guess")
     })), 120_000)
 
   it.live("can be disabled and enabled, as well as suspended and unsuspended", () =>

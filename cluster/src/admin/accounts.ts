@@ -1,5 +1,7 @@
 /** Account commands for operators. */
+import * as EmailAddress from "@rookery/domain/EmailAddress"
 import { AccountId } from "@rookery/domain/Ids"
+import * as Roles from "@rookery/domain/Roles"
 import * as PasswordRules from "@rookery/front/oauth/PasswordRules"
 import * as Passwords from "@rookery/front/oauth/Passwords"
 import * as ResetLink from "@rookery/front/oauth/ResetLink"
@@ -9,6 +11,7 @@ import type { FrontSettings } from "@rookery/front/Settings"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { type AccountRow, AccountStore } from "@rookery/store/AccountStore"
 import { IdSource } from "@rookery/store/IdSource"
+import { InstanceStore } from "@rookery/store/InstanceStore"
 import { ModerationStore } from "@rookery/store/ModerationStore"
 import { OAuthStore } from "@rookery/store/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -23,14 +26,14 @@ export interface NewPerson {
 }
 
 const USERNAME = /^[A-Za-z0-9_]{1,30}$/
-/** Operators also use addresses without a domain, such as admin@localhost. */
-const EMAIL = /^[^\s@]+@[^\s@]+$/
+
+export const easyToGuess = "the password is easy to guess: it is a common one, or little more than a name"
 
 const passwordProblem = (password: string, words: ReadonlyArray<string>): string | undefined => {
   const problem = PasswordRules.problemOf(password, words)
   if (problem === undefined) return undefined
   return problem === "TooCommon"
-    ? "the password is easy to guess: it is a common one, or little more than a name"
+    ? easyToGuess
     : `the password has ${password.length} characters; ${PasswordRules.lengthMin} to ${PasswordRules.lengthMax} are allowed`
 }
 
@@ -38,12 +41,15 @@ const passwordProblem = (password: string, words: ReadonlyArray<string>): string
 export const usernameProblem = (username: string): string | undefined =>
   USERNAME.test(username) ? undefined : `"${username}" is not a valid name: 1 to 30 letters, digits and _ are allowed`
 
+export const hasCommonPassword = ({ email, password, username }: NewPerson): boolean =>
+  PasswordRules.problemOf(password, [username, ...email.split("@")]) === "TooCommon"
+
 const check = (person: NewPerson): string | undefined => {
-  if (!EMAIL.test(person.email)) return `"${person.email}" is not a valid e-mail address`
-  return passwordProblem(person.password, [person.username, ...person.email.split("@")])
+  if (!EmailAddress.isValid(person.email)) return `"${person.email}" is not a valid e-mail address`
+  return hasCommonPassword(person) ? undefined : passwordProblem(person.password, [])
 }
 
-/** Creates an account that can log in at once. */
+/** Creates an account that can log in at once. Unlike a sign-up, it accepts a common password: scripts of operators rely on that. */
 export const create = Effect.fnUntraced(function*(person: NewPerson, registry: Registry) {
   const problem = usernameProblem(person.username) ?? check(person)
   if (problem !== undefined) return yield* new AdminError({ message: problem })
@@ -91,7 +97,7 @@ export const token = Effect.fnUntraced(function*(username: string, prefix: strin
     tokenHash: Secrets.digest(secret),
     appId: app.id,
     account: account.id,
-    scopes: account.admin ? `${SCOPES} ${ADMIN_SCOPES}` : SCOPES,
+    scopes: Roles.of(account) === "none" ? SCOPES : `${SCOPES} ${ADMIN_SCOPES}`,
     createdAt: yield* Clock.currentTimeMillis
   })
   return secret
@@ -117,6 +123,15 @@ export const setPassword = Effect.fnUntraced(function*(username: string, passwor
   if (problem !== undefined) return yield* new AdminError({ message: problem })
   yield* (yield* OAuthStore).setPassword(account.id, yield* Passwords.hashPassword(password))
   return account
+})
+
+/** Changes a role. The result also has the role before, and whether this datacenter still has an owner. */
+export const setRole = Effect.fnUntraced(function*(username: string, role: Roles.Role) {
+  const account = yield* find(username)
+  if (account.remote) return yield* new AdminError({ message: `the account ${username} belongs to another datacenter: set the role there` })
+  const instance = yield* InstanceStore
+  yield* instance.setRole(account.id, role)
+  return { account, before: Roles.of(account), hasOwner: yield* instance.hasOwner }
 })
 
 const PAGE = 1000

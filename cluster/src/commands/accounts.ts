@@ -1,5 +1,6 @@
 /** `rookery accounts …` */
 import { load } from "@rookery/config/Load"
+import * as Roles from "@rookery/domain/Roles"
 import type { AccountRow } from "@rookery/store/AccountStore"
 import { Console, Effect, Option, Redacted, Stream } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
@@ -21,13 +22,36 @@ const create = Command.make("create", {
   email: Flag.String("email").pipe(Flag.withDescription("address of the person; can be used to log in")),
   password: newPassword,
   admin: Flag.Boolean("admin").pipe(Flag.withDefault(false), Flag.withDescription("may administer the server"))
-}, ({ admin, email, name, password }) =>
-  Effect.flatMap(otherDatacenters.registry, (registry) =>
-    accounts.create({ username: name, email, password: Redacted.value(password), admin }, registry)).pipe(
+}, ({ admin, email, name, password }) => {
+  const person = { username: name, email, password: Redacted.value(password), admin }
+  return Effect.flatMap(otherDatacenters.registry, (registry) => accounts.create(person, registry)).pipe(
     Effect.scoped,
+    Effect.tap(() => accounts.hasCommonPassword(person) ? Console.error(`warning: ${accounts.easyToGuess}`) : Effect.void),
     Effect.tap((account) => Console.log(`created ${account.username} (id ${account.id}), who can log in now`)),
     adminLayer.withIds
-  )).pipe(Command.withDescription("Create an account that can log in at once"))
+  )
+}).pipe(Command.withDescription("Create an account that can log in at once"))
+
+const roleNames: Readonly<Record<Roles.Role, string>> = {
+  owner: "an owner",
+  admin: "an admin",
+  moderator: "a moderator",
+  none: "an ordinary member"
+}
+
+const setRole = Effect.fnUntraced(function*(name: string, role: Roles.Role) {
+  const { account, before, hasOwner } = yield* accounts.setRole(name, role)
+  yield* notifyServers(account)
+  yield* Console.log(`${account.username} is ${before === role ? "already" : "now"} ${roleNames[role]}`)
+  if (before === "owner" && !hasOwner) yield* Console.error("warning: no owner is left; name one, or restart the server for a set-up link")
+})
+
+const role = Command.make("role", {
+  name,
+  role: Argument.Literals("role", Roles.all.toReversed()).pipe(Argument.withDescription("owner, admin, moderator or none"))
+}, (input) => adminLayer.withStores(setRole(input.name, input.role))).pipe(
+  Command.withDescription("Change a role. Moderators handle reports, admins also see the server's figures, owners also change its settings")
+)
 
 const token = Command.make("token", { name }, ({ name }) =>
   Effect.flatMap(load, (configuration) => accounts.token(name, secretPrefix(configuration))).pipe(Effect.tap((secret) => Console.log(secret)), adminLayer.withStores)).pipe(
@@ -105,17 +129,22 @@ const notifyServers = Effect.fnUntraced(function*(account: AccountRow) {
 const columns = (...[id, name, state, posts, followers, following]: ReadonlyArray<string>): string =>
   `${id!.padEnd(20)} ${name!.padEnd(30)} ${state!.padEnd(9)} ${posts!.padStart(8)} ${followers!.padStart(10)} ${following!.padStart(10)}`
 
+const stateOf = (account: AccountRow): string => {
+  if (account.disabledAt !== null) return "suspended"
+  return Roles.of(account) === "none" ? "" : Roles.of(account)
+}
+
 const describe = (account: AccountRow): string =>
   columns(
     `${account.id}`,
     account.username,
-    account.disabledAt !== null ? "suspended" : account.admin ? "admin" : "",
+    stateOf(account),
     `${account.statuses}`,
     `${account.followers}`,
     `${account.following}`
   )
 
 export const command = Command.make("accounts").pipe(
-  Command.withDescription("Create, list, suspend and delete accounts"),
-  Command.withSubcommands([create, password, token, list, suspend, unsuspend, remove, freeName])
+  Command.withDescription("Create, list, suspend and delete accounts, and change their roles"),
+  Command.withSubcommands([create, role, password, token, list, suspend, unsuspend, remove, freeName])
 )
