@@ -7,7 +7,7 @@ const FIRST_PORT = 12_000
 const LAST_PORT = 19_999
 const ATTEMPTS_MAX = 50
 
-const isFree = (port: number): Promise<boolean> =>
+export const isFree = (port: number): Promise<boolean> =>
   new Promise((resolve) => {
     const probe = createServer()
     probe.once("error", () => resolve(false))

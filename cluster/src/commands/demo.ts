@@ -1,0 +1,8 @@
+/** `rookery demo`. The program is loaded only when it runs. */
+import { Effect } from "effect"
+import { Command } from "effect/cli"
+
+export const command = Command.make("demo", {}, () =>
+  Effect.flatMap(Effect.promise(() => import("../demo/program.ts")), ({ program }) => program)).pipe(
+    Command.withDescription("Try Rookery on a separate server with sample data, until Ctrl-C (at PORT, or 8090); nothing is kept")
+  )

@@ -1,0 +1,32 @@
+/** Tests `rookery demo`. */
+import { assert, it } from "@effect/vitest"
+import { Effect } from "effect"
+import { readdirSync } from "node:fs"
+import { makeClient } from "../../packages/front/test/fixtures/frontFixture.ts"
+import * as program from "./program.ts"
+
+it.live("the demo prints a log-in to a living timeline, and touches nothing of a real server", () =>
+  Effect.scoped(Effect.gen(function*() {
+    const [dataDir, temporary] = [yield* program.folder, yield* program.folder]
+    const real = { DATA_DIR: dataDir, DATABASE_URL: "postgres://127.0.0.1:1/real", INSTANCE_TITLE: "Real" }
+    const demo = yield* program.start("rookery", ["demo"], { ...real, PORT: "0", TMPDIR: temporary })
+    const [, url, username, password] = yield* demo.says(/is running at (http:\S+)[^]*Username: (\S+)\s+Password: (\S+)\n/, 120_000)
+    const client = makeClient(url!)
+    const json = { ...(yield* client.register()), grant_type: "password", username, password }
+    const { access_token: token } = yield* client.ok("POST", "/oauth/token", { json })
+
+    const home = yield* client.ok("GET", "/api/v1/timelines/home?limit=40", { token })
+    assert.includeMembers(home.map(({ language }) => language), ["ar", "de", "en", "es", "ja"])
+    assert.isTrue(home.some(({ poll }) => poll?.votes_count > 0) && home.some(({ in_reply_to_id }) => in_reply_to_id !== null))
+    assert.isTrue(home.every(({ account }) => account.fields[0].name === "Sample data"))
+    const [picture] = home.flatMap(({ media_attachments }) => media_attachments)
+    assert.strictEqual((yield* client.call("GET", new URL(picture.url).pathname)).status, 200)
+    assert.include((yield* client.call("GET", "/")).text, "<title>Rookery demo</title>")
+    assert.strictEqual((yield* client.ok("GET", "/manifest.webmanifest")).name, "Rookery demo")
+
+    const ownFolders = () => readdirSync(temporary).filter((name) => name.startsWith("rookery-demo-"))
+    assert.lengthOf(ownFolders(), 1)
+    demo.kill("SIGINT")
+    assert.strictEqual((yield* demo.ended).code, 0)
+    assert.deepStrictEqual([readdirSync(dataDir), ownFolders()], [[], []])
+  })), 180_000)
