@@ -12,6 +12,7 @@ import chats from "@phosphor-icons/core/assets/regular/chats-circle.svg?raw"
 import check from "@phosphor-icons/core/assets/regular/check.svg?raw"
 import compass from "@phosphor-icons/core/assets/regular/compass.svg?raw"
 import envelope from "@phosphor-icons/core/assets/regular/envelope-simple.svg?raw"
+import feather from "@phosphor-icons/core/assets/regular/feather.svg?raw"
 import flag from "@phosphor-icons/core/assets/regular/flag.svg?raw"
 import gear from "@phosphor-icons/core/assets/regular/gear.svg?raw"
 import hash from "@phosphor-icons/core/assets/regular/hash.svg?raw"
@@ -32,6 +33,7 @@ import plus from "@phosphor-icons/core/assets/regular/plus.svg?raw"
 import prohibit from "@phosphor-icons/core/assets/regular/prohibit.svg?raw"
 import pulse from "@phosphor-icons/core/assets/regular/pulse.svg?raw"
 import question from "@phosphor-icons/core/assets/regular/question.svg?raw"
+import redraft from "@phosphor-icons/core/assets/regular/arrow-counter-clockwise.svg?raw"
 import repost from "@phosphor-icons/core/assets/regular/repeat.svg?raw"
 import repostFill from "@phosphor-icons/core/assets/bold/repeat-bold.svg?raw"
 import search from "@phosphor-icons/core/assets/regular/magnifying-glass.svg?raw"
@@ -47,8 +49,8 @@ import x from "@phosphor-icons/core/assets/regular/x.svg?raw"
 import type { ReactNode } from "react"
 
 const icons = {
-  arrowLeft, arrowRight, bell, bellSlash, bookmark, bookmarkFill, caretRight, chart, chat, chats, check, compass, envelope, flag, gear, hash,
-  heart, heartFill, house, info, link, list, lock, minus, more, note, pencil, picture, pin, plus, prohibit, pulse, question, repost, repostFill,
+  arrowLeft, arrowRight, bell, bellSlash, bookmark, bookmarkFill, caretRight, chart, chat, chats, check, compass, envelope, feather, flag, gear, hash,
+  heart, heartFill, house, info, link, list, lock, minus, more, note, pencil, picture, pin, plus, prohibit, pulse, question, redraft, repost, repostFill,
   search, shield, signIn, signOut, speakerSlash, star, trash, user, userPlus, x
 }
 

@@ -1,0 +1,16 @@
+/** `front` and `web` do not import each other, so the log-in pages repeat some of the app's look. The two must not drift apart. */
+import { logo, style } from "@rookery/front/http/pageStyle"
+import { readFile } from "node:fs/promises"
+import { expect, test } from "vitest"
+
+const ofApp = (path: string): Promise<string> => readFile(new URL(`../../packages/web/src/${path}`, import.meta.url), "utf8")
+
+test("the log-in pages have the app's colours, font and sizes", async () => {
+  const tokens = style.split("\n").filter((line) => line.startsWith("  --"))
+  expect(tokens.length).toBeGreaterThan(8)
+  expect((await ofApp("styles/tokens.css")).split("\n")).toEqual(expect.arrayContaining(tokens))
+})
+
+test("the log-in pages have the app's logo", async () => {
+  expect(await ofApp("shell/Shell.tsx")).toContain(/ d="[^"]+"/.exec(logo)![0])
+})
