@@ -5,17 +5,14 @@ import { delimiter, dirname, isAbsolute, join, relative, resolve } from "node:pa
 import { fileURLToPath } from "node:url"
 import { fail, launch } from "./launch.mjs"
 
-const dist = fileURLToPath(new URL("../dist", import.meta.url))
+const program = fileURLToPath(new URL("../dist/main.js", import.meta.url))
 
 function main() {
-  if (!existsSync(dist)) {
+  if (!existsSync(program)) {
     fail("the package is not built. From a git URL, install it without --ignore-scripts. In a checkout, use \"npm run rookery --\"", 1)
   }
-  const args = process.argv.slice(2)
   const defaults = { ROOKERY_COMMAND: commandOf(process.argv[1]), ...compileCache() }
-  // A plain start needs no parser of arguments, and is faster without it.
-  if (args.length === 1 && args[0] === "start") launch(join(dist, "start.js"), [], { defaults })
-  else launch(join(dist, "rookery.js"), args, { defaults })
+  launch(program, process.argv.slice(2), { defaults })
 }
 
 /** Returns what runs `file` again in another terminal, in the current folder. */

@@ -28,12 +28,13 @@ import { restart } from "./restart/restart.ts"
 import { runSurgeChild, surgeChild } from "./surge/generator.ts"
 import { surge } from "./surge/surge.ts"
 import { scale } from "./scale/scale.ts"
+import { start as startTime } from "./start/start.ts"
 import { stream } from "./stream/stream.ts"
 import { largeAuthor } from "./largeAuthor/largeAuthor.ts"
 import { watch } from "./watch/watch.ts"
 import { web } from "./web/web.ts"
 
-const benches: ReadonlyArray<Bench> = [fanout, largeAuthor, feed, memory, redis, lists, graphJobs, notify, stream, hotPost, gossip, archive, datacenterLatency, neighbours, relations, surge, failover, restart, scale, watch, web, compare]
+const benches: ReadonlyArray<Bench> = [fanout, largeAuthor, feed, memory, redis, lists, graphJobs, notify, stream, hotPost, gossip, archive, datacenterLatency, neighbours, relations, surge, failover, restart, startTime, scale, watch, web, compare]
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 

@@ -1,7 +1,6 @@
 /** Connects a process to everything outside it: Postgres, snapshots, the bus, media files, and the source of ids. */
 import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import { Bus } from "@rookery/bus/Bus"
-import * as BusNats from "@rookery/bus/nats/BusNats"
 import * as Outages from "@rookery/observe/Outages"
 import * as LeasedIds from "@rookery/store/LeasedIds"
 import * as RateLimitsMemory from "@rookery/store/memory/RateLimitsMemory"
@@ -9,9 +8,6 @@ import * as SharedResultsAlone from "@rookery/store/memory/SharedResultsAlone"
 import * as SnapshotStoreMemory from "@rookery/store/memory/SnapshotStoreMemory"
 import * as client from "@rookery/store/postgres/client"
 import * as postgres from "@rookery/store/postgres/layer"
-import * as RateLimitsRedis from "@rookery/store/redis/RateLimitsRedis"
-import * as SharedResultsRedis from "@rookery/store/redis/SharedResultsRedis"
-import * as SnapshotStoreRedis from "@rookery/store/redis/SnapshotStoreRedis"
 import { SnapshotStore } from "@rookery/store/SnapshotStore"
 import { checkShardCount, requireSchema } from "@rookery/store/postgres/migrate"
 import { Effect, Layer, Redacted } from "effect"
@@ -50,6 +46,9 @@ const SNAPSHOT_ENTRIES_MAX = 4_000_000
 /** If Redis takes longer than this, it is faster to ask Postgres. */
 const REDIS_SLOW_MS = 250
 
+/** The clients of Redis and NATS take a while to load, and a single process usually needs neither. */
+const lazily = <A, E, R>(load: () => Promise<Layer.Layer<A, E, R>>): Layer.Layer<A, E, R> => Layer.unwrap(Effect.promise(load))
+
 /** Connection pool. It is ready when Postgres answers and the database belongs to this cluster. */
 export const layerPostgres = (options: Options) => {
   const pool = client.layer({
@@ -79,7 +78,10 @@ const layerIds = (options: Options) =>
 const layerSnapshots = (options: Options) => {
   const { retryPolicy, redisUrl } = options
   if (redisUrl === undefined) return SnapshotStoreMemory.layer({ entriesMax: SNAPSHOT_ENTRIES_MAX, ttlSeconds: SNAPSHOT_TTL_S, file: options.snapshotFile })
-  const redis = SnapshotStoreRedis.layer({ url: Redacted.make(redisUrl), keyPrefix: PREFIX, ttlSeconds: SNAPSHOT_TTL_S })
+  const redis = lazily(async () => {
+    const { layer } = await import("@rookery/store/redis/SnapshotStoreRedis")
+    return layer({ url: Redacted.make(redisUrl), keyPrefix: PREFIX, ttlSeconds: SNAPSHOT_TTL_S })
+  })
   const check = Effect.flatMap(SnapshotStore, ({ ping }) =>
     awaitDependency({ name: "Redis", setting: "REDIS_URL", url: redisUrl, probe: ping, retryPolicy }))
   const watch = Layer.unwrap(Effect.map(SnapshotStore, ({ ping }) =>
@@ -96,20 +98,27 @@ const layerSnapshots = (options: Options) => {
 }
 
 const layerRateLimits = ({ redisUrl }: Options) =>
-  redisUrl === undefined ? RateLimitsMemory.layer : RateLimitsRedis.layer({ url: Redacted.make(redisUrl), keyPrefix: PREFIX })
+  redisUrl === undefined ? RateLimitsMemory.layer : lazily(async () => {
+    const { layer } = await import("@rookery/store/redis/RateLimitsRedis")
+    return layer({ url: Redacted.make(redisUrl), keyPrefix: PREFIX })
+  })
 
 /** Results belong to one database, and several may share a Redis. */
 const layerSharedResults = ({ redisUrl }: Options) =>
   redisUrl === undefined ? SharedResultsAlone.layer : Layer.unwrap(Effect.gen(function*() {
     const sql = yield* SqlClient.SqlClient
     const [database] = yield* sql<{ readonly name: string }>`SELECT current_database()::text AS name`
+    const SharedResultsRedis = yield* Effect.promise(() => import("@rookery/store/redis/SharedResultsRedis"))
     return SharedResultsRedis.layer({ url: Redacted.make(redisUrl), keyPrefix: `${PREFIX}:${database!.name}:` })
   }))
 
 const layerBus = (options: Options) => {
   const { natsUrl: url, retryPolicy } = options
   if (url === undefined) return BusMemory.layer
-  const nats = BusNats.layer({ url, name: options.processName, prefix: PREFIX })
+  const nats = lazily(async () => {
+    const { layer } = await import("@rookery/bus/nats/BusNats")
+    return layer({ url, name: options.processName, prefix: PREFIX })
+  })
   const probe = Effect.scoped(Layer.build(Layer.fresh(nats)))
   const watch = Layer.unwrap(Effect.map(Bus, ({ ping }) =>
     DependencyWatch.layer({ name: "NATS", part: "bus", url, probe: ping, meanwhile: "other members show changes after seconds, not at once" })))

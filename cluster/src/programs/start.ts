@@ -1,6 +1,7 @@
 /** Starts the single process, with an embedded PostgreSQL in DATA_DIR or the server of DATABASE_URL. The rest of it loads while the database starts. */
 import { type Configuration, load } from "@rookery/config/Load"
 import { Deferred, Effect } from "effect"
+import { existsSync } from "node:fs"
 import { resolve } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import { embeddedFolder } from "../admin/database.ts"
@@ -10,16 +11,18 @@ import * as logs from "./logs.ts"
 import * as main from "./main.ts"
 import type { OnReady } from "./singleProcess.ts"
 
+const loadServer = () => import("./singleProcess.ts")
+
+/** The server is loaded again when it is needed, and an error is reported then. */
+const preloadServer = (): void => void loadServer().catch(() => {})
+
 /** Serves until it is interrupted. `onReady` replaces the start message. */
 export const run = Effect.fnUntraced(function*(configuration: Configuration, onReady?: OnReady) {
-  const parts = import("./singleProcess.ts")
-  // It is awaited below. If the database fails first, an error here must not end the process.
-  parts.catch(() => {})
   const dataDir = resolve(configuration.dataDir)
   const { databaseUrl } = configuration
   const lost = yield* Deferred.make<never, AdminError>()
   const postgresUrl = databaseUrl ?? (yield* startEmbedded({ ...configuration, dataDir }, lost))
-  const { serve } = yield* Effect.promise(() => parts)
+  const { serve } = yield* Effect.promise(loadServer)
   yield* Effect.raceFirst(serve({ ...configuration, dataDir }, postgresUrl, databaseUrl === undefined, onReady), Deferred.await(lost))
 })
 
@@ -28,9 +31,12 @@ const startEmbedded = (configuration: Configuration, lost: Deferred.Deferred<nev
   const { connectAttemptsMax: attemptsMax, connectPauseMillis: pauseMillis, dataDir } = configuration
   const onGivenUp = (error: Error) =>
     Effect.andThen(main.exitWithError(error), Deferred.fail(lost, new AdminError({ message: error.message })))
+  const folder = embeddedFolder(dataDir)
+  // Loading blocks this thread, so PostgreSQL is spawned first. Only the creation of a database takes longer than loading.
+  if (!existsSync(folder)) preloadServer()
   return Effect.andThen(
     dataFolder.lock(dataDir),
-    EmbeddedPostgres.start({ folder: embeddedFolder(dataDir) }, { attemptsMax, pauseMillis, onGivenUp }).pipe(
+    EmbeddedPostgres.start({ folder, onSpawned: preloadServer }, { attemptsMax, pauseMillis, onGivenUp }).pipe(
       Effect.map(({ socketUrl }) => socketUrl),
       Effect.mapError((error) => new AdminError({ message: error.message }))
     )

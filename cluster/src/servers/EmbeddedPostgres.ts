@@ -22,6 +22,8 @@ export interface Options {
   readonly uid?: number | undefined
   /** Overrides the server settings below, such as `{ fsync: "off" }` for tests. */
   readonly settings?: Readonly<Record<string, string>>
+  /** Called when the server's process exists. It needs a moment until it is ready, which the caller can use. */
+  readonly onSpawned?: () => void
 }
 
 interface StartOptions extends Options {
@@ -86,6 +88,7 @@ interface Prepared {
   readonly uid: number | undefined
   readonly password: string
   readonly settings: Readonly<Record<string, string>>
+  readonly onSpawned: Options["onSpawned"]
 }
 
 const folderOf = async ({ folder }: Options): Promise<string> => {
@@ -100,7 +103,7 @@ const prepare = async (folder: string, options: StartOptions): Promise<Prepared>
   else await initialise(folder, binaries, uid)
   await recover(folder)
   const password = await readPassword(folder)
-  return { folder, binaries, uid, password, settings: { ...SETTINGS, ...options.settings } }
+  return { folder, binaries, uid, password, settings: { ...SETTINGS, ...options.settings }, onSpawned: options.onSpawned }
 }
 
 const startOn = (prepared: Prepared, port: number): Effect.Effect<EmbeddedPostgres, ServerError, Scope.Scope> => {
@@ -129,6 +132,7 @@ const launch = Effect.fnUntraced(function*(prepared: Prepared, port: number) {
     uid: prepared.uid,
     stop: [["SIGINT", 10_000], ["SIGQUIT", 5000]]
   })
+  prepared.onSpawned?.()
   yield* Effect.raceFirst(awaitReady(server, () => isReady(data, server), READY_LIMIT_MS), sayThatItIsSlow)
   return server
 })

@@ -11,8 +11,8 @@ import type { Plugin } from "rolldown"
 const LITERAL_URL = /new URL\("([^"]{1,200})", import\.meta\.url\)/g
 const LOCATION = /new URL\("([^"]{1,200}\.ts)", import\.meta\.url\)|import\.meta\.(url|dirname|filename)\b/g
 
-/** `shipped` has the files and folders of the package, relative to `root`. */
-export const sourceLocations = (root: string, shipped: ReadonlyArray<string>): Plugin => {
+/** `shipped` has the files and folders of the package, relative to `root`. `threads` receives the sources of the entries, by their names. */
+export const sourceLocations = (root: string, shipped: ReadonlyArray<string>, threads: Map<string, string>): Plugin => {
   const pathOf = (file: string): string => relative(root, file).split(sep).join("/")
   const isShipped = (path: string): boolean => shipped.some((one) => path === one || path.startsWith(`${one}/`))
   return {
@@ -29,7 +29,7 @@ export const sourceLocations = (root: string, shipped: ReadonlyArray<string>): P
             const file = join(dirname(id), program)
             // Two packages may give their threads the same name.
             const fileName = `${pathOf(file).replace(/\.ts$/, "").replaceAll("/", "-")}.js`
-            this.emitFile({ type: "chunk", id: file, fileName })
+            threads.set(fileName, file)
             return `new URL("./${fileName}", import.meta.url)`
           }
           if (property === "url") return `new URL("../${pathOf(id)}", import.meta.url).href`
