@@ -113,8 +113,11 @@ describe("ports and paths", () => {
     assert.match(read("systemd/rookery"), /CacheDirectory=(\w+) .*NODE_COMPILE_CACHE=\/var\/cache\/\1 /)
   })
 
-  it("units name files that exist", () => {
-    assert.deepStrictEqual(matches(allFiles, /\/opt\/rookery\/current\/(\S+)/g).filter((path) => !existsSync(join(folder, "../..", path))), [])
+  it("units and the image name files that the package has", () => {
+    const { files } = JSON.parse(read("../../package.json"))
+    const isShipped = (path) => existsSync(join(folder, "../..", path)) && files.some((one) => `${path}/`.startsWith(`${one}/`))
+    const named = matches(allFiles, /\/opt\/rookery\/(?:current|node_modules\/rookery)\/(\S+)/g)
+    assert.deepStrictEqual(named.filter((path) => !isShipped(path)), [])
   })
 })
 
