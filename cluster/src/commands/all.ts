@@ -2,6 +2,7 @@
 
 const loaders = {
   "start": async () => (await import("./programs.ts")).start,
+  "demo": async () => (await import("./demo.ts")).command,
   "accounts": async () => (await import("./accounts.ts")).command,
   "posts": async () => (await import("./moderation.ts")).posts,
   "reports": async () => (await import("./moderation.ts")).reports,

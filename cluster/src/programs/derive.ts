@@ -9,6 +9,7 @@ import type { RetryPolicy } from "../layers/awaitDependency.ts"
 import type { MediaPlace } from "../layers/MediaStorage.ts"
 import type { Knobs, Member } from "../layers/shardingKnobs.ts"
 import type * as Storage from "../layers/Storage.ts"
+import { instanceSettings } from "./instanceSettings.ts"
 import { version } from "./version.ts"
 
 /**
@@ -143,9 +144,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   ...(configuration.mediaBaseUrl === undefined ? {} : { mediaUrl: withoutSlash(configuration.mediaBaseUrl) }),
   frontId,
   version,
-  title: configuration.instanceTitle,
-  description: configuration.instanceDescription,
-  contactEmail: "",
+  ...instanceSettings(configuration),
   registrationsOpen: configuration.registrationsOpen,
   reservedUsernames: configuration.reservedUsernames,
   passwordGrant: configuration.passwordGrant ?? false,

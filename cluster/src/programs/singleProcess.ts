@@ -29,7 +29,7 @@ import { serveClients } from "./serveClients.ts"
 import { announceReady } from "./main.ts"
 import * as migrate from "./migrate.ts"
 import * as signals from "./signals.ts"
-import { welcome } from "./welcome.ts"
+import { type Addresses, welcome } from "./welcome.ts"
 
 const nameOf = (configuration: derive.WithPorts): string => processName.make("one", "alone", derive.opsUrl(configuration))
 
@@ -55,8 +55,8 @@ const singleProcessDefaults = (configuration: Configuration): Configuration => (
   shutdownDelayMillis: 0
 })
 
-/** Runs when the server answers. `url` is the address for clients, `opsUrl` the one for operators. */
-export type OnReady = (addresses: { readonly url: string; readonly opsUrl: string }) => Effect.Effect<void, AdminError>
+/** Runs when the server answers. */
+export type OnReady = (addresses: Addresses) => Effect.Effect<void, AdminError>
 
 /** Migrates the database and serves until the process is stopped. With `isEmbedded` it also publishes the database URL in the data folder. */
 export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boolean, onReady?: OnReady) =>
@@ -90,7 +90,7 @@ export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boo
     yield* Layer.build(OpsServer.layer({ ...configuration, readiness: listening.readiness }))
     const url = derive.urlOf(configuration.host, listening.port)
     if (isEmbedded) yield* noteWhere(configuration.dataDir, { pid: process.pid, postgresUrl, url })
-    const addresses = { url, opsUrl: derive.opsUrl(configuration) }
+    const addresses = { url, opsUrl: derive.opsUrl(configuration), setupLink: yield* listening.setupLink }
     yield* onReady?.(addresses) ?? Effect.sync(() => console.log(welcome(derive.version, addresses, configuration)))
     yield* announceReady
     yield* Effect.never
