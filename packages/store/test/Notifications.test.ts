@@ -236,7 +236,8 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
             if (page.length === 0) break
             query = upwards ? { ...query, after: page[0]!.pageMaxId } : { ...query, before: page.at(-1)!.pageMinId }
           }
-          assert.deepStrictEqual((upwards ? pages.toReversed() : pages).flat(), wanted, `${limit} a page, up: ${upwards}`)
+          const found = (upwards ? pages.toReversed() : pages).flat()
+          assert.deepStrictEqual(found, wanted, `${limit} a page, up: ${upwards}`)
           assert.lengthOf(pages, Math.ceil(wanted.length / limit) + 1, "only the last page is short")
         }
       }

@@ -128,7 +128,7 @@ test("closing a page twice goes back once, and never out of the app", async () =
 
 test("a page that a dialog links to takes the dialog's entry", async () => {
   const { tab } = await onSecondPage("emoji")
-  tab.stack.isDialogPage = true
+  tab.stack.dialogKey = tab.stack.key
   tab.stack.open("/drafts", false)
   await tab.rest()
   expect([tab.open, tab.trail()]).toEqual([[], ["/first", "/drafts"]])

@@ -1,4 +1,6 @@
-/** Tests that the app shows the same, whatever the order of answers, and that no copy of a post or an account stays old. */
+/**
+ * Tests that the app shows the same, whatever the order of answers, and that no copy of a post or an account stays old.
+ */
 import { InfiniteQueryObserver, QueryClient } from "@tanstack/react-query"
 import { expect, test, vi } from "vitest"
 import type { Post } from "../src/api/Api.ts"
@@ -33,8 +35,9 @@ test("changes reach the server one by one, and an early answer does not undo a l
   const queries = makeQueries()
   queries.setQueryData(["relation"], { following: false })
   const answers = [Promise.withResolvers<object>(), Promise.withResolvers<object>()]
-  const sends = answers.map(({ promise }) => vi.fn(() => promise))
-  const [first, second] = [true, false].map((following, i) => saveQuery(queries, ["relation"], { following }, sends[i]!))
+  const sends = answers.map(({ promise }) => vi.fn<() => Promise<object>>(() => promise))
+  const [first, second] = [true, false].map((following, i) =>
+    saveQuery(queries, ["relation"], { following }, sends[i]!))
   await vi.waitFor(() => expect(sends[0]).toHaveBeenCalled())
   expect(sends[1]).not.toHaveBeenCalled()
   answers[0]!.resolve({ following: true })

@@ -3,7 +3,7 @@ import { useQuery } from "@tanstack/react-query"
 import { useEffect, useEffectEvent } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { ownAccountQuery } from "../api/peopleQueries.ts"
-import { useEntry } from "../navigation/history.ts"
+import { onNavigation } from "../navigation/history.ts"
 import { updateProfile, useAccounts } from "./accounts.ts"
 
 /** Reads the own account at the start, when the person returns to the window, and with a new page if it is stale. */
@@ -23,6 +23,5 @@ export const useFreshProfiles = (): void => {
     if (navigator.onLine) for (const account of [own ?? [], others ?? []].flat()) updateProfile(account)
   }, [own, others])
   const renew = useEffectEvent(() => isStale && void refetch({ cancelRefetch: false }))
-  const { key } = useEntry()
-  useEffect(() => void renew(), [key])
+  useEffect(() => onNavigation(() => renew()), [])
 }

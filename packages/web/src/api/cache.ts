@@ -42,7 +42,13 @@ const changedHolder = (holder: Holder, matches: Matches, change: Change): Holder
  * arrives. A next page always needs this, since it comes with the earlier pages as they were. Other answers may or may
  * not have the change, so they get it only if it `isIdempotent`.
  */
-const changeAll = (queries: QueryClient, filters: QueryFilters, matches: Matches, change: Change, isIdempotent: boolean) => {
+const changeAll = (
+  queries: QueryClient,
+  filters: QueryFilters,
+  matches: Matches,
+  change: Change,
+  isIdempotent: boolean
+): void => {
   for (const { promise, queryKey, state } of queries.getQueryCache().findAll(filters)) {
     const apply = (): void =>
       void queries.setQueryData<Holder | null>(queryKey, (holder) => holder && changedHolder(holder, matches, change))

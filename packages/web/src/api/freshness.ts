@@ -2,7 +2,7 @@
  * Keeps the copies of an account or a post alike. Pages stay in memory, and Home for as long as the tab is open. So
  * what one page learns must reach the others.
  */
-import type { QueryClient } from "@tanstack/react-query"
+import { onlineManager, type QueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import type { Account, Post } from "./Api.ts"
 import { changePost } from "./cache.ts"
@@ -20,7 +20,8 @@ const withLooks = (value: unknown, looks: Looks): unknown => {
   }
   if (!isRecord(value)) return value
   if (value["id"] === looks.id && "avatar" in value) {
-    return value["displayName"] === looks.displayName && value["avatar"] === looks.avatar ? value : { ...value, ...looks }
+    const isSame = value["displayName"] === looks.displayName && value["avatar"] === looks.avatar
+    return isSame ? value : { ...value, ...looks }
   }
   let result = value
   for (const [name, field] of Object.entries(value)) {
@@ -48,7 +49,7 @@ const showPost = (queries: QueryClient, { filtered: _filtered, pinned: _pinned, 
 export const shareFreshCopies = (queries: QueryClient): () => void =>
   queries.getQueryCache().subscribe((event) => {
     // Without a network, the answers are the service worker's old copies.
-    if (event.type !== "updated" || event.action.type !== "success" || navigator.onLine === false) return
+    if (event.type !== "updated" || event.action.type !== "success" || !onlineManager.isOnline()) return
     const { query } = event
     const [kind, part] = query.queryKey as ReadonlyArray<unknown>
     const isAccount = kind === "account" || kind === "own-account"

@@ -1,8 +1,10 @@
 /**
- * Keeps the browser's history in step with the app: one entry for each page, and above the current page one for each open overlay.
- * So Back closes the topmost overlay. An overlay's entry goes when the overlay does, and never lies between two pages.
+ * Keeps the browser's history in step with the app: one entry for each page, and above the current page one for each
+ * open overlay. So Back closes the topmost overlay. An overlay's entry goes when the overlay does, and never lies
+ * between two pages.
  *
- * Browsers move through the history asynchronously. What the app asks for meanwhile waits until the browser has arrived.
+ * Browsers move through the history asynchronously. What the app asks for meanwhile waits until the browser has
+ * arrived.
  */
 import { randomKey } from "../randomKey.ts"
 
@@ -25,8 +27,8 @@ interface Overlay {
 const moveMillisMax = 3_000
 
 export class HistoryStack {
-  /** Whether the current page is a dialog. The next page then takes its entry, as it takes an overlay's. */
-  isDialogPage = false
+  /** The key of the last page that was a dialog. The next page takes its entry, as it takes an overlay's. */
+  dialogKey: string | undefined
   readonly #history: History
   readonly #onPage: () => void
   readonly #overlays: Array<Overlay> = []
@@ -69,7 +71,7 @@ export class HistoryStack {
 
   /** Opens a page. With `replace`, it takes the entry of the current page. */
   open(address: string, replace: boolean): void {
-    const replacesPage = replace || this.isDialogPage
+    const replacesPage = replace || this.dialogKey === this.#key
     // Taking the entry of the lowest overlay saves a move, so a link in a menu opens at once.
     this.#fromDepth(replacesPage ? 0 : 1, () => {
       const { depth = 0, isFirst = false } = this.#state()
@@ -115,13 +117,14 @@ export class HistoryStack {
   }
 
   #state(): State {
-    if (this.#history.state === null) this.#history.replaceState({ key: randomKey(), isFirst: true } satisfies State, "")
+    if (this.#history.state === null) {
+      this.#history.replaceState({ key: randomKey(), isFirst: true } satisfies State, "")
+    }
     return this.#history.state as State
   }
 
   #show(key: string): void {
     this.#key = key
-    this.isDialogPage = false
     this.#onPage()
   }
 
@@ -142,14 +145,19 @@ export class HistoryStack {
     this.#history.go(by)
   }
 
-  /** Adds or removes entries until each overlay has one. It runs late, so that a dialog takes over the entry of the menu that opened it. */
+  /**
+   * Adds or removes entries until each overlay has one. It runs late, so that a dialog takes over the entry of the menu
+   * that opened it.
+   */
   #settleSoon(): void {
     queueMicrotask(() => {
       if (this.#moving !== undefined) return
       const state = this.#state()
       const [depth, wanted] = [state.depth ?? 0, this.#overlays.length]
       if (depth > wanted) this.#move(wanted - depth)
-      for (let next = depth + 1; next <= wanted; next++) this.#history.pushState({ ...state, depth: next } satisfies State, "")
+      for (let next = depth + 1; next <= wanted; next++) {
+        this.#history.pushState({ ...state, depth: next } satisfies State, "")
+      }
     })
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The browser's history, for an app whose pages stay in memory. Each entry has a key, so that going back shows the same page again and not a
- * new one with the same address.
+ * The browser's history, for an app whose pages stay in memory. Each entry has a key, so that going back shows the same
+ * page again and not a new one with the same address.
  */
 import { useEffectEvent, useLayoutEffect, useSyncExternalStore } from "react"
 import { HistoryStack } from "./HistoryStack.ts"
@@ -37,12 +37,13 @@ const stack = (): HistoryStack => {
 
 const current = (): Entry => entry ??= read()
 
-const subscribe = (listener: () => void): () => void => {
+/** Calls `listener` with each change of page, until the returned function is called. */
+export const onNavigation = (listener: () => void): () => void => {
   listeners.add(listener)
   return () => void listeners.delete(listener)
 }
 
-export const useEntry = (): Entry => useSyncExternalStore(subscribe, current, current)
+export const useEntry = (): Entry => useSyncExternalStore(onNavigation, current, current)
 
 /** Opens a page of the app, and closes all overlays. With `replace`, going back skips the page before. */
 export const navigate = (address: string, { replace = false } = {}): void => stack().open(address, replace)
@@ -50,20 +51,25 @@ export const navigate = (address: string, { replace = false } = {}): void => sta
 /** Closes the current page: goes back, or to the start page if the app started here. */
 export const leave = (): void => stack().leave(startPage.path)
 
-/** Opens a page that is not part of the app, such as the log-in. In a menu or dialog, `location.assign` would be cancelled. */
+/**
+ * Opens a page that is not part of the app, such as the log-in. In a menu or dialog, `location.assign` would be
+ * cancelled.
+ */
 export const loadDocument = (address: string): void => stack().unload(() => location.assign(address))
 
 export const closeOverlays = (): void => stack().closeOverlays()
 
 /**
- * Makes a component an overlay while it is mounted and `isOpen`: Back closes it before anything below it, and so does leaving its page.
- * `Late` calls this, and with it every `MenuButton` and `openDialog`.
+ * Makes a component an overlay while it is mounted and `isOpen`: Back closes it before anything below it, and so does
+ * leaving its page. `Late` calls this, and with it every `MenuButton` and `openDialog`.
  */
 export const useOverlay = (onClose: () => void, isOpen = true): void => {
   const close = useEffectEvent(onClose)
   useLayoutEffect(() => isOpen ? stack().addOverlay(() => close()) : undefined, [isOpen])
 }
 
-/** Says whether the current page is a dialog. Back from a page that a dialog links to does not open the dialog again. */
+/**
+ * Says whether the current page is a dialog. Back from a page that a dialog links to does not open the dialog again.
+ */
 export const useDialogPage = ({ key }: Entry, isDialog: boolean): void =>
-  useLayoutEffect(() => void (stack().isDialogPage = isDialog), [key, isDialog])
+  useLayoutEffect(() => void (stack().dialogKey = isDialog ? key : undefined), [key, isDialog])

@@ -43,7 +43,7 @@ export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNo
 
 /** Counts the groups of the newest page that the list does not have yet, or that have grown. */
 export const freshCount = ({ pages }: GroupPages, newest: Page<Group>): number => {
-  // A group that lost its newest notification between two pages is on both. Its first appearance has the newest id.
+  // A group is on two pages if it lost its newest notification in between. The first has the newest id.
   const known = new Map(pages.toReversed().flatMap(({ items }) => items.map((group) => [group.id, group.newestId])))
   return newest.items.filter(({ id, newestId }) => isNewer(newestId, known.get(id) ?? "")).length
 }

@@ -18,7 +18,7 @@ interface PictureFrameProps {
   readonly picture: Picture
   /** Whether it is the picture on the screen. */
   readonly isShown: boolean
-  readonly ref: Ref<FrameControls> | undefined
+  readonly ref: Ref<FrameControls>
 }
 
 const doubleClickFactor = 2.5

@@ -110,7 +110,7 @@ export default function PictureViewer({ first, onClose, pictures }: PictureViewe
       </div>
       <div ref={strip} className="viewer-strip" onScroll={onScroll}>
         {pictures.map((picture, i) => (
-          <PictureFrame key={picture.id} ref={i === shown ? controls : undefined} picture={picture} isShown={i === shown} />
+          <PictureFrame key={picture.id} ref={i === shown ? controls : null} picture={picture} isShown={i === shown} />
         ))}
       </div>
       {pictures.length > 1 && (
@@ -118,7 +118,9 @@ export default function PictureViewer({ first, onClose, pictures }: PictureViewe
           <Control className="viewer-previous" label={words.previous} onClick={() => move(-1)}>
             <Icon name="arrowLeft" />
           </Control>
-          <Control className="viewer-next" label={words.next} onClick={() => move(1)}><Icon name="arrowRight" /></Control>
+          <Control className="viewer-next" label={words.next} onClick={() => move(1)}>
+            <Icon name="arrowRight" />
+          </Control>
         </>
       )}
     </dialog>

@@ -1,5 +1,5 @@
 /** The viewer's own account, and a way to change it. */
-import { type QueryKey, type UseQueryResult, useQuery, useQueryClient } from "@tanstack/react-query"
+import { type UseQueryResult, useQuery, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { updateProfile } from "../account/accounts.ts"
 import type { Account } from "../api/Api.ts"
@@ -25,7 +25,7 @@ export const useShowOwn = (): (account: OwnAccount) => void => {
     for (const { queryKey } of [ownAccountQuery(api), accountQuery(api, account.acct)]) {
       // A read that is under way may have the account from before the change.
       void queries.cancelQueries({ queryKey })
-      queries.setQueryData<Account>(queryKey as QueryKey, account)
+      queries.setQueryData<Account>(queryKey, account)
     }
     updateProfile(account)
     // The next post must have the new visibility.

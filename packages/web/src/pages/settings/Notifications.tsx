@@ -19,7 +19,8 @@ const Choices = ({ policy }: { readonly policy: mastodon.v2.NotificationPolicy }
   const queries = useQueryClient()
   const { queryKey } = notificationPolicyQuery(api)
   const set = (change: Partial<mastodon.v2.NotificationPolicy>): void => {
-    saveQuery(queries, queryKey, change, () => api.v2.notifications.policy.update(change)).catch(() => say(words.notDone))
+    saveQuery(queries, queryKey, change, () => api.v2.notifications.policy.update(change))
+      .catch(() => say(words.notDone))
   }
   return (
     <section className="setting">

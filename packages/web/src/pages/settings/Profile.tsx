@@ -22,7 +22,8 @@ interface FieldsProps {
 
 const Fields = ({ fields, onChange }: FieldsProps): ReactNode => {
   const texts = useWords().preferences.profile
-  const rows = Array.from({ length: profileFieldsMax }, (_, i) => ({ name: fields[i]?.name ?? "", value: fields[i]?.value ?? "" }))
+  const rows = Array.from({ length: profileFieldsMax }, (_, i) =>
+    ({ name: fields[i]?.name ?? "", value: fields[i]?.value ?? "" }))
   const input = (i: number, part: keyof Field, label: string): ReactNode => (
     <input
       className="input"
@@ -40,7 +41,10 @@ const Fields = ({ fields, onChange }: FieldsProps): ReactNode => {
       <legend>{texts.fields}</legend>
       <p className="field-hint">{texts.fieldsHint}</p>
       {rows.map((_, i) => (
-        <div key={i} className="profile-field">{input(i, "name", texts.fieldName)}{input(i, "value", texts.fieldValue)}</div>
+        <div key={i} className="profile-field">
+          {input(i, "name", texts.fieldName)}
+          {input(i, "value", texts.fieldValue)}
+        </div>
       ))}
     </fieldset>
   )
