@@ -1,5 +1,4 @@
 /** Starts the app in the browser. It replaces the page from the server with the same content, and takes over from there. */
-import "@fontsource-variable/atkinson-hyperlegible-next/wght.css"
 import "./styles/tokens.css"
 import "./styles/base.css"
 import "./styles/shell.css"

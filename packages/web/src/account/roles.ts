@@ -1,8 +1,17 @@
 /** What the role of an account allows. */
 import type { mastodon } from "masto"
 
-/** The bit of Mastodon's permissions that includes all others. */
-const administrator = 1
+type Own = mastodon.v1.CredentialAccount | undefined
 
-export const isModerator = (own: mastodon.v1.CredentialAccount | undefined): boolean =>
-  own !== undefined && (own.role.permissions & administrator) !== 0
+/** Bits of Mastodon's permissions. The first includes all others. */
+const administrator = 0x1
+const manageReports = 0x10
+
+const hasAny = (own: Own, bits: number): boolean => own !== undefined && (own.role.permissions & bits) !== 0
+
+export const isModerator = (own: Own): boolean => hasAny(own, administrator | manageReports)
+
+export const isAdmin = (own: Own): boolean => hasAny(own, administrator)
+
+/** No permission tells owners from admins. */
+export const isOwner = (own: Own): boolean => own?.role.name === "Owner"

@@ -33,7 +33,7 @@ const Request = ({ request }: { readonly request: mastodon.v1.NotificationReques
   return (
     <PersonRow account={account} reason={text}>
       <span className="form-actions">
-        <button type="button" className="button button-main" onClick={answer(true)}>{words.notified.accept}</button>
+        <button type="button" className="button button-accent" onClick={answer(true)}>{words.notified.accept}</button>
         <button type="button" className="button" onClick={answer(false)}>{words.notified.dismiss}</button>
       </span>
     </PersonRow>
