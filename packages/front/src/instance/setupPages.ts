@@ -31,6 +31,7 @@ export interface Refusal {
 
 const titled = (settings: FrontSettings, words: Words, title: string, body: Markup, refusal: Refusal = {}): Answer =>
   page({
+    server: settings.title,
     language: words.language,
     title: `${title} · ${settings.title}`,
     status: refusal.status ?? 200,
