@@ -48,18 +48,27 @@ export const start = (
   name: keyof typeof programs,
   args: ReadonlyArray<string>,
   env: Readonly<Record<string, string>>
-): Effect.Effect<Program, never, Scope.Scope> => launched(process.execPath, [programs[name], ...args], env)
+): Effect.Effect<Program, never, Scope.Scope> => startCommand(process.execPath, [programs[name], ...args], env)
 
 /** Starts a program through npm, as a person does. */
 export const startByNpm = (
   script: string,
   args: ReadonlyArray<string>,
   env: Readonly<Record<string, string>>
-): Effect.Effect<Program, never, Scope.Scope> => launched("npm", ["run", script, "--", ...args], env)
+): Effect.Effect<Program, never, Scope.Scope> => startCommand("npm", ["run", script, "--", ...args], env)
 
-const launched = (command: string, args: ReadonlyArray<string>, env: Readonly<Record<string, string>>) =>
+type Environment = Readonly<Record<string, string | undefined>>
+
+/** Where and as whom a command runs. By default in the checkout, as this user. */
+interface Place {
+  readonly cwd?: string
+  readonly uid?: number | undefined
+}
+
+/** Starts any command. It is killed when the scope ends. */
+export const startCommand = (command: string, args: ReadonlyArray<string>, env: Environment, place: Place = {}) =>
   Effect.acquireRelease(
-    Effect.sync(() => launch(command, args, env)),
+    Effect.sync(() => launch(command, args, env, place)),
     ({ ended, kill }) => Effect.andThen(Effect.sync(() => kill("SIGKILL")), ended)
   )
 
@@ -69,11 +78,12 @@ export const run = (name: keyof typeof programs, args: ReadonlyArray<string>, en
 
 /** Runs shell commands in the checkout, as a person types them. Stops at the first error. */
 export const shell = (commands: string): Effect.Effect<Ended> =>
-  Effect.scoped(Effect.flatMap(launched("/bin/sh", ["-e", "-c", commands], {}), ({ ended }) => ended))
+  Effect.scoped(Effect.flatMap(startCommand("/bin/sh", ["-e", "-c", commands], {}), ({ ended }) => ended))
 
-const launch = (command: string, args: ReadonlyArray<string>, env: Readonly<Record<string, string>>): Program => {
+const launch = (command: string, args: ReadonlyArray<string>, env: Environment, { cwd = fileOf(""), uid }: Place): Program => {
   const child = spawn(command, args, {
-    cwd: fileOf(""),
+    cwd,
+    ...(uid === undefined ? {} : { uid, gid: uid }),
     env: { ...process.env, ...unset, ...env },
     stdio: ["pipe", "pipe", "pipe"]
   })
