@@ -1,8 +1,10 @@
 /** Builds the app for browsers and, with `--ssr`, the renderer for the server. `src/build.ts` runs both. */
 import { defineConfig } from "vite"
+import { emojiPlugin } from "./src/emoji/emojiPlugin.ts"
 
 export default defineConfig(({ isSsrBuild = false }) => ({
   base: "/",
+  plugins: [emojiPlugin],
   // Every build is for production, also if NODE_ENV has another value, as in tests.
   define: { "process.env.NODE_ENV": "\"production\"" },
   oxc: { jsx: { runtime: "automatic", development: false } },

@@ -1,2 +1,48 @@
 /** Texts about replies, threads, emoji and who reacted to a post. */
-export const threads = {}
+import type { Words } from "../en.ts"
+import { counted, isolated } from "../grammar.ts"
+
+export const threads: Words["threads"] = {
+  add: "إضافة منشور آخر",
+  remove: (number: number) => `إزالة المنشور ${number}`,
+  text: (number: number) => `المنشور ${number} من السلسلة`,
+  placeholder: "تابع سلسلتك",
+  postAll: "نشر الكل",
+  continues: counted("ar", {
+    other: "ما نُشر من هذه السلسلة حتى الآن: #. سيُنشر الباقي بعده."
+  }),
+  postedEarlier:
+    "تبيّن أن نسختك السابقة قد نُشرت. تعديلاتك ما زالت هنا: انشرها أيضًا أو أزلها.",
+  postBy: (name: string) => `منشور ${isolated(name)}`,
+  noLikes: "لا إعجابات بعد",
+  noReposts: "لا إعادات نشر بعد",
+  hiddenPeople: "هؤلاء الأشخاص غير ظاهرين لك",
+  emoji: {
+    add: "إضافة رمز تعبيري",
+    title: "الرموز التعبيرية",
+    search: "ابحث بالإنجليزية",
+    nothing: "لم يُعثر على رمز تعبيري",
+    recent: "المستخدمة مؤخرًا",
+    groupsTitle: "الفئات",
+    tone: "لون البشرة",
+    tones: {
+      none: "افتراضي",
+      light: "فاتح",
+      mediumLight: "فاتح متوسط",
+      medium: "متوسط",
+      mediumDark: "داكن متوسط",
+      dark: "داكن"
+    },
+    groups: {
+      smileys: "الوجوه",
+      people: "الأشخاص",
+      nature: "الحيوانات والطبيعة",
+      food: "الطعام والشراب",
+      places: "السفر والأماكن",
+      activities: "الأنشطة",
+      objects: "الأشياء",
+      symbols: "الرموز",
+      flags: "الأعلام"
+    }
+  }
+}

@@ -1,2 +1,49 @@
 /** Texts about replies, threads, emoji and who reacted to a post. */
-export const threads = {}
+import type { Words } from "../en.ts"
+import { counted } from "../grammar.ts"
+
+export const threads: Words["threads"] = {
+  add: "Weiteren Beitrag hinzufügen",
+  remove: (number: number) => `Beitrag ${number} entfernen`,
+  text: (number: number) => `Beitrag ${number} des Threads`,
+  placeholder: "Setze deinen Thread fort",
+  postAll: "Alle posten",
+  continues: counted("de", {
+    one: "# Beitrag dieses Threads ist schon veröffentlicht. Der Rest schließt daran an.",
+    other: "# Beiträge dieses Threads sind schon veröffentlicht. Der Rest schließt daran an."
+  }),
+  postedEarlier:
+    "Deine frühere Fassung wurde doch veröffentlicht. Deine Änderungen sind noch hier: Poste sie zusätzlich oder entferne sie.",
+  postBy: (name: string) => `Beitrag von ${name}`,
+  noLikes: "Das gefällt noch niemandem",
+  noReposts: "Noch nicht geteilt",
+  hiddenPeople: "Diese Personen sind für dich nicht sichtbar",
+  emoji: {
+    add: "Emoji einfügen",
+    title: "Emoji",
+    search: "Emoji suchen",
+    nothing: "Kein Emoji gefunden",
+    recent: "Zuletzt verwendet",
+    groupsTitle: "Kategorien",
+    tone: "Hautfarbe",
+    tones: {
+      none: "Standard",
+      light: "Hell",
+      mediumLight: "Mittelhell",
+      medium: "Mittel",
+      mediumDark: "Mitteldunkel",
+      dark: "Dunkel"
+    },
+    groups: {
+      smileys: "Smileys",
+      people: "Menschen",
+      nature: "Tiere und Natur",
+      food: "Essen und Trinken",
+      places: "Reisen und Orte",
+      activities: "Aktivitäten",
+      objects: "Gegenstände",
+      symbols: "Symbole",
+      flags: "Flaggen"
+    }
+  }
+}

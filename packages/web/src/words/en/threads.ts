@@ -1,2 +1,48 @@
 /** Texts about replies, threads, emoji and who reacted to a post. */
-export const threads = {}
+import { counted } from "../grammar.ts"
+
+export const threads = {
+  add: "Add another post",
+  remove: (number: number) => `Remove post ${number}`,
+  text: (number: number) => `Post ${number} of the thread`,
+  placeholder: "Continue your thread",
+  postAll: "Post all",
+  continues: counted("en", {
+    one: "# post of this thread is already published. The rest will follow it.",
+    other: "# posts of this thread are already published. The rest will follow them."
+  }),
+  postedEarlier:
+    "Your earlier version was published after all. Your changes are still here: post them as well, or remove them.",
+  postBy: (name: string) => `Post by ${name}`,
+  noLikes: "No likes yet",
+  noReposts: "No reposts yet",
+  hiddenPeople: "These people aren’t visible to you",
+  emoji: {
+    add: "Add an emoji",
+    title: "Emoji",
+    search: "Search emoji",
+    nothing: "No emoji found",
+    recent: "Recently used",
+    groupsTitle: "Categories",
+    tone: "Skin tone",
+    tones: {
+      none: "Default",
+      light: "Light",
+      mediumLight: "Medium-light",
+      medium: "Medium",
+      mediumDark: "Medium-dark",
+      dark: "Dark"
+    },
+    groups: {
+      smileys: "Smileys",
+      people: "People",
+      nature: "Animals and nature",
+      food: "Food and drink",
+      places: "Travel and places",
+      activities: "Activities",
+      objects: "Objects",
+      symbols: "Symbols",
+      flags: "Flags"
+    }
+  }
+}

@@ -1,2 +1,49 @@
 /** Texts about replies, threads, emoji and who reacted to a post. */
-export const threads = {}
+import type { Words } from "../en.ts"
+import { counted } from "../grammar.ts"
+
+export const threads: Words["threads"] = {
+  add: "Añadir otra publicación",
+  remove: (number: number) => `Quitar la publicación ${number}`,
+  text: (number: number) => `Publicación ${number} del hilo`,
+  placeholder: "Continúa tu hilo",
+  postAll: "Publicar todo",
+  continues: counted("es", {
+    one: "Ya hay # publicación de este hilo. El resto irá a continuación.",
+    other: "Ya hay # publicaciones de este hilo. El resto irá a continuación."
+  }),
+  postedEarlier:
+    "Tu versión anterior sí se publicó. Tus cambios siguen aquí: publícalos también o quítalos.",
+  postBy: (name: string) => `Publicación de ${name}`,
+  noLikes: "Aún no le gusta a nadie",
+  noReposts: "Aún no se ha republicado",
+  hiddenPeople: "No puedes ver a estas personas",
+  emoji: {
+    add: "Añadir un emoji",
+    title: "Emojis",
+    search: "Buscar emojis",
+    nothing: "No se encontró ningún emoji",
+    recent: "Recientes",
+    groupsTitle: "Categorías",
+    tone: "Tono de piel",
+    tones: {
+      none: "Predeterminado",
+      light: "Claro",
+      mediumLight: "Claro medio",
+      medium: "Medio",
+      mediumDark: "Oscuro medio",
+      dark: "Oscuro"
+    },
+    groups: {
+      smileys: "Caras",
+      people: "Personas",
+      nature: "Animales y naturaleza",
+      food: "Comida y bebida",
+      places: "Viajes y lugares",
+      activities: "Actividades",
+      objects: "Objetos",
+      symbols: "Símbolos",
+      flags: "Banderas"
+    }
+  }
+}

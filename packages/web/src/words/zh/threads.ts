@@ -1,2 +1,48 @@
 /** Texts about replies, threads, emoji and who reacted to a post. */
-export const threads = {}
+import type { Words } from "../en.ts"
+import { counted } from "../grammar.ts"
+
+export const threads: Words["threads"] = {
+  add: "再添加一条",
+  remove: (number: number) => `移除第 ${number} 条`,
+  text: (number: number) => `串文的第 ${number} 条`,
+  placeholder: "接着写",
+  postAll: "全部发布",
+  continues: counted("zh", {
+    other: "这组串文已发布 # 条，其余的会接在后面。"
+  }),
+  postedEarlier:
+    "修改前的版本其实已经发布。修改后的内容还在这里，你可以再发布一条，或将其移除。",
+  postBy: (name: string) => `${name} 的帖子`,
+  noLikes: "还没有人点赞",
+  noReposts: "还没有人转发",
+  hiddenPeople: "这些用户对你不可见",
+  emoji: {
+    add: "添加表情",
+    title: "表情",
+    search: "搜索表情",
+    nothing: "没有找到表情",
+    recent: "最近使用",
+    groupsTitle: "分类",
+    tone: "肤色",
+    tones: {
+      none: "默认",
+      light: "较浅",
+      mediumLight: "中等偏浅",
+      medium: "中等",
+      mediumDark: "中等偏深",
+      dark: "较深"
+    },
+    groups: {
+      smileys: "笑脸",
+      people: "人物",
+      nature: "动物与自然",
+      food: "食物与饮料",
+      places: "旅行与地点",
+      activities: "活动",
+      objects: "物品",
+      symbols: "符号",
+      flags: "旗帜"
+    }
+  }
+}

@@ -1,0 +1,46 @@
+/** A button that adds an emoji to a text field, at the cursor. The picker loads when it is first opened. */
+import smiley from "@phosphor-icons/core/assets/regular/smiley.svg?raw"
+import { lazy, type ReactNode, type RefObject, useRef, useState } from "react"
+import { Drawing } from "../parts/Icon.tsx"
+import { Late } from "../parts/Late.tsx"
+import { useWords } from "../words/words.ts"
+
+const EmojiPicker = lazy(() => import("./EmojiPicker.tsx"))
+
+type Field = HTMLInputElement | HTMLTextAreaElement
+
+/** The field's `onChange` runs, as if somebody had typed the text. */
+const insert = (field: Field, text: string): void => {
+  const end = field.value.length
+  field.focus()
+  field.setRangeText(text, field.selectionStart ?? end, field.selectionEnd ?? end, "end")
+  field.dispatchEvent(new Event("input", { bubbles: true }))
+}
+
+export const EmojiButton = ({ field }: { readonly field: RefObject<Field | null> }): ReactNode => {
+  const words = useWords().threads.emoji
+  const trigger = useRef<HTMLButtonElement>(null)
+  const [isOpen, setOpen] = useState(false)
+  const close = (): void => setOpen(false)
+  const choose = (emoji: string): void => {
+    close()
+    if (field.current !== null) insert(field.current, emoji)
+  }
+  return (
+    <>
+      <button
+        ref={trigger}
+        type="button"
+        className="button-icon tool"
+        aria-label={words.add}
+        title={words.add}
+        aria-haspopup="dialog"
+        aria-expanded={isOpen}
+        onClick={() => setOpen(true)}
+      >
+        <Drawing svg={smiley} />
+      </button>
+      {isOpen && <Late onClose={close}><EmojiPicker trigger={trigger} onChoose={choose} onClose={close} /></Late>}
+    </>
+  )
+}

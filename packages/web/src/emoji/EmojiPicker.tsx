@@ -1,0 +1,168 @@
+/** Lets somebody choose an emoji: by searching, from a group, or from those that they used last. */
+import "../styles/emoji.css"
+import { useQuery } from "@tanstack/react-query"
+import { type KeyboardEvent, type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from "react"
+import { createPortal } from "react-dom"
+import { Icon } from "../parts/Icon.tsx"
+import { Failed } from "../parts/States.tsx"
+import { useLocale, useWords } from "../words/words.ts"
+import { type Emoji, type Group, groups, inTone, makeSearch, type Tone, tones } from "./emoji.ts"
+import { EmojiGrid } from "./EmojiGrid.tsx"
+import { emojiQuery } from "./emojiQuery.ts"
+import { loadHabits, saveHabits, withUsed } from "./habits.ts"
+
+type Section = Group | "recent"
+
+const signs: Readonly<Record<Section, string>> = {
+  recent: "🕘", smileys: "🙂", people: "👋", nature: "🐦", food: "🍎", places: "🚲", activities: "⚽", objects: "💡",
+  symbols: "🔣", flags: "🏁"
+}
+
+const hands = ["✋", "✋🏻", "✋🏼", "✋🏽", "✋🏾", "✋🏿"]
+
+/** One letter finds nearly all emoji, and drawing them would delay the next letter. */
+const resultsMax = 160
+
+const none: ReadonlyArray<Emoji> = []
+
+const ToneChoice = ({ onChange, tone }: { readonly tone: Tone; readonly onChange: (tone: Tone) => void }): ReactNode => {
+  const words = useWords().threads.emoji
+  return (
+    <select aria-label={words.tone} title={words.tone} value={tone} onChange={({ target }) => onChange(target.value as Tone)}>
+      {tones.map((one, i) => <option key={one} value={one} aria-label={words.tones[one]}>{hands[i]}</option>)}
+    </select>
+  )
+}
+
+interface ChoiceProps {
+  readonly onChoose: (emoji: string) => void
+  readonly onClose: () => void
+}
+
+const Choice = ({ onChoose, onClose }: ChoiceProps): ReactNode => {
+  const { code, words: { close, loading, threads: { emoji: words } } } = useLocale()
+  const { data: all = none, isError, isPending } = useQuery(emojiQuery(code))
+  const search = useMemo(() => makeSearch(all), [all])
+  const [habits, setHabits] = useState(() => loadHabits(localStorage))
+  const sections: ReadonlyArray<Section> = habits.recent.length > 0 ? ["recent", ...groups] : groups
+  const [section, setSection] = useState(sections[0]!)
+  const [typed, setTyped] = useState("")
+  const field = useRef<HTMLInputElement>(null)
+  const grid = useRef<HTMLDivElement>(null)
+
+  const isSearching = typed.trim() !== ""
+  const inSection = (): ReadonlyArray<Emoji> =>
+    section === "recent"
+      ? habits.recent.flatMap((text) => all.find((emoji) => emoji.text === text) ?? [])
+      : all.filter(({ group }) => group === section)
+  const shown = isSearching ? search(typed).slice(0, resultsMax) : inSection()
+  const nameOf = (one: Section): string => one === "recent" ? words.recent : words.groups[one]
+  const title = isSearching ? words.title : nameOf(section)
+
+  const choose = (emoji: Emoji): void => {
+    saveHabits(localStorage, withUsed(habits, emoji.text))
+    onChoose(inTone(emoji, habits.tone))
+  }
+  const chooseTone = (tone: Tone): void => {
+    setHabits({ ...habits, tone })
+    saveHabits(localStorage, { ...habits, tone })
+  }
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.nativeEvent.isComposing || (event.key !== "ArrowDown" && event.key !== "Enter")) return
+    event.preventDefault()
+    if (event.key === "ArrowDown") grid.current?.querySelector("button")?.focus()
+    else if (isSearching && shown[0] !== undefined) choose(shown[0])
+  }
+  return (
+    <div className="emoji-choice">
+      <div className="emoji-search">
+        <input
+          ref={field}
+          type="search"
+          className="input"
+          value={typed}
+          aria-label={words.search}
+          placeholder={words.search}
+          onChange={({ target }) => setTyped(target.value)}
+          onKeyDown={onKeyDown}
+        />
+        <ToneChoice tone={habits.tone} onChange={chooseTone} />
+        <button type="button" className="button-icon" aria-label={close} onClick={onClose}><Icon name="x" /></button>
+      </div>
+      <div className="emoji-groups" role="group" aria-label={words.groupsTitle}>
+        {sections.map((one) => (
+          <button
+            key={one}
+            type="button"
+            aria-label={nameOf(one)}
+            title={nameOf(one)}
+            aria-pressed={!isSearching && one === section}
+            onClick={() => (setTyped(""), setSection(one))}
+          >
+            {signs[one]}
+          </button>
+        ))}
+      </div>
+      {/* A browser does not load a script again that has failed. */}
+      {isError && <Failed onRetry={() => location.reload()} />}
+      <output className="quiet">{!isError && (isPending ? loading : shown.length === 0 ? words.nothing : title)}</output>
+      <EmojiGrid
+        key={`${section} ${typed}`}
+        ref={grid}
+        shown={shown}
+        tone={habits.tone}
+        label={title}
+        onChoose={choose}
+        onAbove={() => field.current!.focus()}
+      />
+    </div>
+  )
+}
+
+/** Distance from the button and from the edges of the window, in pixels. */
+const gap = 8
+
+/** Puts the picker below its button, or above it if there is no room. Phones ignore this place. */
+const place = (picker: HTMLElement, trigger: HTMLElement): void => {
+  const { bottom, left, top, width } = trigger.getBoundingClientRect()
+  const { offsetHeight, offsetWidth } = picker
+  const x = Math.min(left + (width - offsetWidth) / 2, innerWidth - offsetWidth - gap)
+  const y = bottom + offsetHeight + 2 * gap <= innerHeight ? bottom + gap : top - offsetHeight - gap
+  picker.style.setProperty("--x", `${Math.max(gap, x)}px`)
+  picker.style.setProperty("--y", `${Math.max(gap, y)}px`)
+}
+
+interface EmojiPickerProps extends ChoiceProps {
+  readonly trigger: RefObject<HTMLElement | null>
+}
+
+/** It is a modal `<dialog>`, since nothing else can be used above the dialog for writing. It stands outside of forms. */
+export default function EmojiPicker({ onChoose, onClose, trigger }: EmojiPickerProps): ReactNode {
+  const words = useWords().threads.emoji
+  const dialog = useRef<HTMLDialogElement>(null)
+  useLayoutEffect(() => {
+    const current = dialog.current!
+    current.showModal()
+    place(current, trigger.current!)
+    // A phone's keyboard would cover the emoji.
+    if (matchMedia("(pointer: coarse)").matches) current.querySelector<HTMLElement>("[aria-pressed]")!.focus()
+    return () => current.close()
+  }, [trigger])
+  const choose = (emoji: string): void => {
+    // Until it is closed, the text field cannot take the focus.
+    dialog.current!.close()
+    onChoose(emoji)
+  }
+  return createPortal(
+    <dialog
+      ref={dialog}
+      className="emoji-picker"
+      aria-label={words.title}
+      onCancel={onClose}
+      onPointerDown={(event) => event.target === dialog.current && onClose()}
+    >
+      <Choice onChoose={choose} onClose={onClose} />
+    </dialog>,
+    document.body
+  )
+}
