@@ -39,6 +39,8 @@ const routes: ReadonlyArray<Route> = [
   open("public", "/public", () => import("./pages/Public.tsx")),
   open("search", "/search", () => import("./pages/Search.tsx")),
   open("edits", "/@:name/:id/edits", () => import("./write/Edits.tsx")),
+  open("likes", "/@:name/:id/likes", () => import("./pages/Reactions.tsx").then(({ likes }) => likes)),
+  open("reposts", "/@:name/:id/reposts", () => import("./pages/Reactions.tsx").then(({ reposts }) => reposts)),
   open("signed-in", "/signed-in", () => import("./pages/SignedIn.tsx")),
   personal("bookmarks", "/bookmarks", () => import("./pages/Bookmarks.tsx")),
   personal("community", "/explore/community", () => import("./pages/Community.tsx")),

@@ -10,6 +10,7 @@ import { isServer } from "../platform.ts"
 import { useNow } from "../parts/Time.tsx"
 import * as Times from "../words/times.ts"
 import { useLocale } from "../words/words.ts"
+import { directionOf } from "./direction.ts"
 
 type Poll = NonNullable<Post["poll"]>
 
@@ -24,7 +25,7 @@ const Results = ({ poll }: { readonly poll: Poll }): ReactNode => {
         return (
           <li key={i} className="poll-option">
             <progress max={1} value={part} aria-hidden="true" />
-            <span dir="auto">{title}{poll.ownVotes?.includes(i) === true && " ✓"}</span>
+            <span dir={directionOf(title)}>{title}{poll.ownVotes?.includes(i) === true && " ✓"}</span>
             <span className="poll-share">{votesCount === null ? "" : share.format(part)}</span>
           </li>
         )
@@ -55,7 +56,7 @@ export const PollView = ({ post }: { readonly post: Post }): ReactNode => {
     if (choices.length === 0) return
     setSending(true)
     api.v1.polls.$select(poll.id).votes.create({ choices }).then(
-      (result) => changePost(queries, post.id, (current) => ({ ...current, poll: result })),
+      (result) => changePost(queries, post.id, (current) => ({ ...current, poll: result }), true),
       () => say(words.notDone)
     ).finally(() => setSending(false))
   }
@@ -65,7 +66,7 @@ export const PollView = ({ post }: { readonly post: Post }): ReactNode => {
         ? (
           <form className="poll" onSubmit={vote}>
             {poll.options.map(({ title }, i) => (
-              <label key={i} className="poll-choice"><input type={poll.multiple ? "checkbox" : "radio"} name="choice" value={i} /><span dir="auto">{title}</span></label>
+              <label key={i} className="poll-choice"><input type={poll.multiple ? "checkbox" : "radio"} name="choice" value={i} /><span dir={directionOf(title)}>{title}</span></label>
             ))}
             <button className="button" disabled={isSending}>{words.vote}</button>
           </form>

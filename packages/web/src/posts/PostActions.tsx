@@ -60,7 +60,7 @@ export const PostActions = ({ entry, post }: PostActionsProps): ReactNode => {
       <Action kind="reply" icon="chat" label={words.reply} count={repliesCount} href={`/write?reply=${post.id}`} />
       {mayRepost
         ? <Action kind="repost" icon={reblogged === true ? "repostFill" : "repost"} label={reblogged === true ? words.undoRepost : words.repost} count={reblogsCount} isOn={reblogged === true} onPress={() => toggle("reblogged")} />
-        : <span className="action"><Icon name="lock" /></span>}
+        : <span className="action">{visibility !== "direct" && <Icon name="lock" />}</span>}
       <Action kind="like" icon={favourited === true ? "heartFill" : "heart"} label={favourited === true ? words.unlike : words.like} count={favouritesCount} isOn={favourited === true} onPress={() => toggle("favourited")} />
       <Action kind="bookmark" icon={bookmarked === true ? "bookmarkFill" : "bookmark"} label={bookmarked === true ? words.removeBookmark : words.bookmark} isOn={bookmarked === true} onPress={() => toggle("bookmarked")} />
       <MenuButton className="action action-more" label={words.more} renderMenu={(frame) => <PostMenu {...frame} post={post} entry={entry} />}><Icon name="more" /></MenuButton>

@@ -3,6 +3,7 @@ import { type ReactNode, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { isServer } from "../platform.ts"
 import { useWords } from "../words/words.ts"
+import { directionOfHtml, withDirections } from "./direction.ts"
 
 const linesMax = 12
 const charactersPerLine = 60
@@ -20,7 +21,12 @@ export const PostText = ({ isWhole = false, post }: { readonly post: Post; reado
   if (post.content === "") return null
   return (
     <>
-      <div className={isLong ? "post-text folded" : "post-text"} lang={language} dir="auto" dangerouslySetInnerHTML={{ __html: post.content }} />
+      <div
+        className={isLong ? "post-text folded" : "post-text"}
+        lang={language}
+        dir={directionOfHtml(post.content)}
+        dangerouslySetInnerHTML={{ __html: withDirections(post.content) }}
+      />
       {isLong && <button type="button" className="button-quiet" onClick={() => setOpen(true)}>{words.showMore}</button>}
     </>
   )

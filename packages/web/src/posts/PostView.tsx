@@ -6,15 +6,19 @@ import { Icon } from "../parts/Icon.tsx"
 import { Time } from "../parts/Time.tsx"
 import { useWords } from "../words/words.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "./addresses.ts"
+import { directionOf } from "./direction.ts"
 import { Pictures } from "./Pictures.tsx"
 import { PollView } from "./PollView.tsx"
 import { PostActions } from "./PostActions.tsx"
 import { PostText } from "./PostText.tsx"
 
-const Content = ({ isMain, post }: { readonly post: Post; readonly isMain: boolean }): ReactNode => {
+export const Content = ({ isMain, post }: { readonly post: Post; readonly isMain: boolean }): ReactNode => {
   const words = useWords()
   const content = <><PostText post={post} isWhole={isMain} /><Pictures post={post} /><PollView post={post} /></>
-  const covered = post.spoilerText === "" ? content : <details className="post-warning"><summary dir="auto">{post.spoilerText}</summary>{content}</details>
+  const { spoilerText } = post
+  const covered = spoilerText === ""
+    ? content
+    : <details className="post-warning"><summary dir={directionOf(spoilerText)}>{spoilerText}</summary>{content}</details>
   const match = post.filtered?.find(({ filter }) => filter.filterAction === "warn")
   return match === undefined ? covered : <details className="post-warning"><summary dir="auto">{words.filteredBy(match.filter.title)}</summary>{covered}</details>
 }
@@ -23,6 +27,10 @@ interface PostViewProps {
   readonly post: Post
   /** Whether the page is about this post. It is then larger, with its exact time. */
   readonly isMain?: boolean
+  /** Whether the post that it answers stands above it. */
+  readonly isAnswer?: boolean
+  /** Whether a line leads to the reply below it. */
+  readonly isJoined?: boolean
 }
 
 const Byline = ({ post }: { readonly post: Post }): ReactNode => {
@@ -31,14 +39,18 @@ const Byline = ({ post }: { readonly post: Post }): ReactNode => {
   return (
     <header className="post-byline">
       <a className="post-author" href={pathOfAccount(account)}><bdi className="name">{nameOf(account)}</bdi> <span className="handle">@{account.acct}</span></a>
-      {(visibility === "private" || visibility === "direct") && <span title={words.visibility[visibility]}><Icon name="lock" /></span>}
+      {(visibility === "private" || visibility === "direct") && (
+        <span role="img" aria-label={words.visibility[visibility]} title={words.visibility[visibility]}>
+          <Icon name={visibility === "direct" ? "envelope" : "lock"} />
+        </span>
+      )}
       <a className="post-time" href={pathOfPost(post)}><Time at={post.createdAt} /></a>
       {editedAt && <a className="post-time" href={`${pathOfPost(post)}/edits`}>{words.edited}</a>}
     </header>
   )
 }
 
-/** Names whom a reply answers. Threads hide it, since the answered post stands above. */
+/** Names whom a reply answers. */
 const ReplyNote = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
   const { account, inReplyToAccountId, inReplyToId, mentions } = post
@@ -47,22 +59,40 @@ const ReplyNote = ({ post }: { readonly post: Post }): ReactNode => {
   return <p className="post-reason post-reply"><Icon name="chat" /><a href={pathOfPost({ account: parent, id: inReplyToId })}>{words.replyTo(`@${parent.acct}`)}</a></p>
 }
 
+/** Links to the people who liked the post, and to those who reposted it. */
+const ReactionLinks = ({ post }: { readonly post: Post }): ReactNode => {
+  const words = useWords()
+  const { favouritesCount, reblogsCount } = post
+  return favouritesCount + reblogsCount > 0 && (
+    <p className="post-reactions">
+      {favouritesCount > 0 && <a href={`${pathOfPost(post)}/likes`}>{words.likedBy(favouritesCount)}</a>}
+      {reblogsCount > 0 && <a href={`${pathOfPost(post)}/reposts`}>{words.repostedBy(reblogsCount)}</a>}
+    </p>
+  )
+}
+
 /** Shows a post. For a repost, it shows the original post and who reposted it. */
-export const PostView = memo(({ isMain = false, post: entry }: PostViewProps): ReactNode => {
+export const PostView = memo(({ isAnswer = false, isJoined = false, isMain = false, post: entry }: PostViewProps): ReactNode => {
   const words = useWords()
   const post = entry.reblog ?? entry
   const { account } = post
   return (
-    <article className={isMain ? "post post-main" : "post"} tabIndex={-1} data-href={isMain ? undefined : pathOfPost(post)} aria-label={`${nameOf(account)}, @${account.acct}`}>
+    <article
+      className={`post${isMain ? " post-main" : ""}${isJoined ? " post-joined" : ""}`}
+      tabIndex={-1}
+      data-href={isMain ? undefined : pathOfPost(post)}
+      aria-label={`${nameOf(account)}, @${account.acct}`}
+    >
       {entry.reblog && (
         <p className="post-reason"><Icon name="repost" /><a href={pathOfAccount(entry.account)}>{words.reposted(nameOf(entry.account))}</a></p>
       )}
-      <ReplyNote post={post} />
+      {!isAnswer && <ReplyNote post={post} />}
       <a className="post-avatar" href={pathOfAccount(account)} tabIndex={-1} aria-hidden="true"><Avatar account={account} /></a>
       <div className="post-body">
         <Byline post={post} />
         <Content post={post} isMain={isMain} />
         <PostActions post={post} entry={entry} />
+        {isMain && <ReactionLinks post={post} />}
       </div>
     </article>
   )

@@ -1,4 +1,5 @@
 /** Turns the HTML of posts into plain text. The server makes that HTML, so it has only paragraphs, line breaks, links and five entities. */
+import * as TextLength from "@rookery/domain/TextLength"
 
 const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: "\"", "#39": "'" }
 
@@ -8,8 +9,8 @@ export const plainText = (html: string): string =>
 /** Returns the beginning of a text in one line. It ends at a word, with "…", if the text is longer than `lengthMax`. */
 export const excerpt = (html: string, lengthMax: number): string => {
   const text = plainText(html).replaceAll(/\s+/g, " ").trim()
-  if (text.length <= lengthMax) return text
-  const cut = text.slice(0, lengthMax)
+  const cut = TextLength.cut(text, lengthMax)
+  if (cut === text) return text
   const end = cut.lastIndexOf(" ")
-  return `${cut.slice(0, end > lengthMax / 2 ? end : lengthMax)}…`
+  return `${end > cut.length / 2 ? cut.slice(0, end) : cut}…`
 }

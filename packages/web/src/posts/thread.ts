@@ -20,3 +20,30 @@ export const treeOf = (root: Post, descendants: ReadonlyArray<Post>): ReadonlyAr
       .map((post) => ({ post, replies: repliesTo(post.id) }))
   return repliesTo(root.id)
 }
+
+/** Posts that follow one another in one column, and the replies that branch off it. */
+export interface Column {
+  readonly posts: ReadonlyArray<Post>
+  readonly branches: ReadonlyArray<Column>
+}
+
+const byAuthorOf = (post: Post, replies: ReadonlyArray<Reply>): Reply | undefined =>
+  replies.find((reply) => reply.post.account.id === post.account.id)
+
+/** A column goes on with the author's own next post. If `mayTakeTurns`, it also goes on with an only reply. */
+const columnOf = (first: Reply, mayTakeTurns: boolean): Column => {
+  const posts: Array<Post> = []
+  const branches: Array<ReadonlyArray<Reply>> = []
+  for (let at: Reply | undefined = first; at !== undefined;) {
+    const { post, replies }: Reply = at
+    const next: Reply | undefined = byAuthorOf(post, replies) ?? (mayTakeTurns && replies.length === 1 ? replies[0] : undefined)
+    posts.push(post)
+    branches.push(replies.filter((reply) => reply !== next))
+    at = next
+  }
+  return { posts, branches: branches.flat().map((reply) => columnOf(reply, true)) }
+}
+
+/** Returns the column that begins with `root`: its author's thread. All other replies are branches. */
+export const columnsOf = (root: Post, descendants: ReadonlyArray<Post>): Column =>
+  columnOf({ post: root, replies: treeOf(root, descendants) }, false)

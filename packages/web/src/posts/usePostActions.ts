@@ -3,6 +3,7 @@ import { useQueryClient } from "@tanstack/react-query"
 import type { Api, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/cache.ts"
+import { saveInOrder } from "../api/saving.ts"
 import { say } from "../parts/messages.tsx"
 import { useWords } from "../words/words.ts"
 
@@ -31,11 +32,9 @@ export const useToggle = (post: Post): (mark: Mark) => void => {
   const words = useWords()
   return (mark) => {
     const wasSet = post[mark] === true
-    const set = (isSet: boolean) => changePost(queries, post.id, (current) => withMark(current, mark, isSet))
-    set(!wasSet)
-    send(api, post, mark).catch(() => {
-      set(wasSet)
-      say(words.notDone)
-    })
+    const show = (isSet: boolean) => changePost(queries, post.id, (current) => withMark(current, mark, isSet), true)
+    show(!wasSet)
+    const change = { key: [mark, post.id], before: wasSet, send: () => send(api, post, mark).then(() => !wasSet), show }
+    saveInOrder(queries, change).catch(() => say(words.notDone))
   }
 }

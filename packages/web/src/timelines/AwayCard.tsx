@@ -4,6 +4,7 @@ import type { ReactNode } from "react"
 import { home } from "../api/queries.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { nameOf, pathOfAccount, pathOfPost } from "../posts/addresses.ts"
+import { directionOfHtml } from "../posts/direction.ts"
 import { excerpt } from "../posts/plainText.ts"
 import { useWords } from "../words/words.ts"
 import { authorsOf, awayKey, type Missed, mostAnswered } from "./away.ts"
@@ -34,7 +35,12 @@ export const AwayCard = (): ReactNode => {
       </ul>
       {mostAnswered(items).slice(0, postsMax).map(({ friends, post }) => (
         <a key={post.id} className="away-post" href={pathOfPost(post)}>
-          <span><bdi className="name">{nameOf(post.account)}</bdi> <bdi>{excerpt(post.spoilerText || post.content, 90) || words.picture}</bdi></span>
+          <span>
+            <bdi className="name">{nameOf(post.account)}</bdi>{" "}
+            <bdi dir={directionOfHtml(post.spoilerText || post.content)}>
+              {post.spoilerText || excerpt(post.content, 90) || words.picture}
+            </bdi>
+          </span>
           <span className="quiet">{friends > 0 ? words.friendsReplied(friends) : words.replyCount(post.repliesCount)}</span>
         </a>
       ))}

@@ -7,6 +7,8 @@ import { isNewer } from "../api/ids.ts"
 import type { TimelineName } from "../api/queries.ts"
 import { useWords } from "../words/words.ts"
 import { catchUp } from "./catchUp.ts"
+import { useParentsOfWaiting } from "./parents.ts"
+import { isForHome } from "./rows.ts"
 import { showWaiting, useWaiting } from "./waiting.ts"
 
 /** Returns a function that shows the waiting posts, and goes to the top. */
@@ -47,7 +49,8 @@ export const NewPosts = ({ name, newestRead = "0" }: { readonly name: TimelineNa
   const show = useShowWaiting(name)
   const { hasGap, items } = useWaiting(name)
   usePolling(name)
-  const offered = items.filter(({ account, reblog }) => !reblog || account.id !== me?.id)
+  useParentsOfWaiting(name.kind === "home" ? items : undefined)
+  const offered = items.filter((post) => isForHome(post) && (!post.reblog || post.account.id !== me?.id))
   if (offered.length === 0) return null
   const count = offered.filter(({ account, id }) => account.id !== me?.id && isNewer(id, newestRead)).length
   const label = count === 0 ? words.newerPosts : hasGap ? words.showNew : words.newPosts(count)

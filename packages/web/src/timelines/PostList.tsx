@@ -7,10 +7,11 @@ import { LongList } from "../parts/LongList.tsx"
 import { PostView } from "../posts/PostView.tsx"
 import * as Times from "../words/times.ts"
 import { useLocale } from "../words/words.ts"
+import type { Row } from "./rows.ts"
 
 interface PostListProps {
-  readonly posts: ReadonlyArray<Post>
-  /** Called with the id of the topmost post on the screen, when scrolling rests or the list begins with another post. */
+  readonly rows: ReadonlyArray<Row>
+  /** Called with the place of the topmost post on the screen, when scrolling rests or the list begins with another post. */
   readonly onTopPost: ((id: string) => void) | undefined
   /** A line above this post says that the unread posts end here. */
   readonly newestRead: string | undefined
@@ -25,32 +26,37 @@ const CaughtUp = ({ post }: { readonly post: Post }): ReactNode => {
 }
 
 /** Whether the last change of the list was above the post with the index `top`. */
-const useChangedAbove = (posts: ReadonlyArray<Post>, top: number): boolean => {
-  const [last, setLast] = useState({ posts, isAbove: false })
-  if (last.posts !== posts) {
-    const index = posts.findIndex(({ id }) => id === last.posts[top]?.id)
-    setLast({ posts, isAbove: window.scrollY > 0 && index !== -1 && index !== top })
+const useChangedAbove = (rows: ReadonlyArray<Row>, top: number): boolean => {
+  const [last, setLast] = useState({ rows, isAbove: false })
+  if (last.rows !== rows) {
+    const index = rows.findIndex(({ post }) => post.id === last.rows[top]?.post.id)
+    setLast({ rows, isAbove: window.scrollY > 0 && index !== -1 && index !== top })
   }
   return last.isAbove
 }
 
-export const PostList = ({ newestRead, onTopPost, posts }: PostListProps): ReactNode => {
+export const PostList = ({ newestRead, onTopPost, rows }: PostListProps): ReactNode => {
   const list = useRef<WindowVirtualizerHandle>(null)
   const [top, setTop] = useState(0)
   const findTop = (): number => window.scrollY === 0 ? 0 : list.current?.findItemIndex(window.scrollY + coveredPixels) ?? 0
   const noteTop = (): void => {
-    const post = list.current && posts[findTop()]
-    if (post) onTopPost?.(post.id)
+    const row = list.current && rows[findTop()]
+    if (row) onTopPost?.(row.place)
   }
   const noteFirst = useEffectEvent((id: string) => {
     if (window.scrollY === 0) onTopPost?.(id)
   })
-  const first = posts[0]!.id
+  const first = rows[0]!.place
   useEffect(() => noteFirst(first), [first])
-  const firstRead = newestRead === undefined ? -1 : posts.findIndex(({ id }) => !isNewer(id, newestRead))
+  const firstRead = newestRead === undefined ? -1 : rows.findIndex(({ place }) => !isNewer(place, newestRead))
   return (
-    <LongList ref={list} items={posts} shift={useChangedAbove(posts, top)} onScroll={() => setTop(findTop())} onScrollEnd={noteTop}>
-      {(post, index) => <div key={post.id}>{index === firstRead && index > 0 && <CaughtUp post={post} />}<PostView post={post} /></div>}
+    <LongList ref={list} items={rows} shift={useChangedAbove(rows, top)} onScroll={() => setTop(findTop())} onScrollEnd={noteTop}>
+      {({ isAnswer, place, post }, index) => (
+        <div key={post.id}>
+          {index === firstRead && index > 0 && <CaughtUp post={rows.find((row) => row.post.id === place)!.post} />}
+          <PostView post={post} isAnswer={isAnswer} isJoined={rows[index + 1]?.isAnswer === true} />
+        </div>
+      )}
     </LongList>
   )
 }

@@ -3,24 +3,43 @@ import { useInfiniteQuery } from "@tanstack/react-query"
 import { type ReactNode, useContext, useMemo } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { timelineQuery, type TimelineName } from "../api/queries.ts"
+import { readTimeline, timelineQuery, type TimelineName } from "../api/queries.ts"
 import { VisitContext } from "../navigation/visit.ts"
 import { ListEnd } from "../parts/LongList.tsx"
 import { Failed, Loading } from "../parts/States.tsx"
 import { KindContext } from "./kind.ts"
 import { NewPosts } from "./NewPosts.tsx"
+import { loadParents, useParents } from "./parents.ts"
 import { PostList } from "./PostList.tsx"
+import { isForHome, rowsAsTheyAre, rowsOf } from "./rows.ts"
 
 /** Reads a timeline for this visit of the page. There is only one home timeline. */
 export const useTimeline = (wanted: TimelineName, enabled = true) => {
   const visit = useContext(VisitContext)
   const name = wanted.kind === "home" ? wanted : { ...wanted, visit }
-  const query = useInfiniteQuery({ ...timelineQuery(useApi(), name), enabled })
+  const api = useApi()
+  const query = useInfiniteQuery({
+    ...timelineQuery(api, name),
+    queryFn: async ({ client, pageParam }) => {
+      const page = await readTimeline(api, name, pageParam)
+      // Before the page shows, so that nothing moves.
+      if (name.kind === "home") await loadParents(api, client, page.items)
+      return page
+    },
+    enabled
+  })
   const { data } = query
+  const pages = useMemo(
+    () => data?.pages.map(({ items }) => name.kind === "home" ? items.filter(isForHome) : items) ?? [],
+    [data, name.kind]
+  )
   // Trends are paged by rank, so two pages can have the same post.
-  const posts = useMemo(() => [...new Map(data?.pages.flatMap(({ items }) => items).map((post) => [post.id, post])).values()], [data])
-  return { name, query, posts }
+  const posts = useMemo(() => [...new Map(pages.flat().map((post) => [post.id, post])).values()], [pages])
+  return { name, query, pages, posts }
 }
+
+/** Timelines that people read in the order of time. In the others, a post's position is its rank, or when it was saved. */
+const withConversations: ReadonlySet<TimelineName["kind"]> = new Set(["home", "list", "public", "tag", "account"])
 
 interface TimelineProps {
   readonly name: TimelineName
@@ -36,14 +55,19 @@ interface TimelineProps {
 }
 
 export const Timeline = ({ empty, filter, isSection = false, name: wanted, newestRead, onTopPost }: TimelineProps): ReactNode => {
-  const { name, posts, query } = useTimeline(wanted)
+  const { name, pages, posts, query } = useTimeline(wanted)
+  const parents = useParents()
+  const rows = useMemo(() => {
+    const passing = (some: ReadonlyArray<Post>): ReadonlyArray<Post> => filter === undefined ? some : some.filter(filter)
+    if (!withConversations.has(name.kind)) return rowsAsTheyAre(passing(posts))
+    return rowsOf(pages.map(passing), name.kind === "home" ? parents : [])
+  }, [filter, name.kind, pages, parents, posts])
   if (query.data === undefined) return query.isError ? <Failed onRetry={() => void query.refetch()} /> : <Loading />
-  const shown = filter === undefined ? posts : posts.filter(filter)
   return (
     <KindContext value={name.kind}>
       {!isSection && <NewPosts name={name} newestRead={newestRead} />}
-      {shown.length > 0 && <PostList posts={shown} onTopPost={onTopPost} newestRead={newestRead} />}
-      {shown.length > 0 || query.hasNextPage ? <ListEnd query={query} /> : empty}
+      {rows.length > 0 && <PostList rows={rows} onTopPost={onTopPost} newestRead={newestRead} />}
+      {rows.length > 0 || query.hasNextPage ? <ListEnd query={query} /> : empty}
     </KindContext>
   )
 }

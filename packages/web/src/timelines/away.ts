@@ -1,6 +1,7 @@
 /** Sums up what the reader missed during a break. It uses only the posts of the timeline. */
 import type { Account, Post } from "../api/Api.ts"
 import { home } from "../api/queries.ts"
+import { isForHome } from "./rows.ts"
 
 export interface Missed {
   readonly items: Array<Post>
@@ -19,7 +20,7 @@ export const awayKey = ["posts", home, "away"]
 /** Returns what others posted since the reader left. Null if that needs no summary. Times are milliseconds since 1970. */
 export const missedDuringBreak = (waiting: Missed, reader: string, leftAt: number, now: number): Missed | null => {
   const since = waiting.items.filter(({ createdAt }) => Date.parse(createdAt) > leftAt)
-  const items = since.filter(({ account }) => account.id !== reader)
+  const items = since.filter((post) => isForHome(post) && post.account.id !== reader)
   return now - leftAt < breakMillis || items.length < summaryMin ? null : { items, hasGap: waiting.hasGap && since.length === waiting.items.length }
 }
 

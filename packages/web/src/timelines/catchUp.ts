@@ -4,6 +4,7 @@ import type { Api, Post } from "../api/Api.ts"
 import { loadedPosts } from "../api/cache.ts"
 import { home, pageSizeOf, readTimeline, type TimelineName, timelineQuery } from "../api/queries.ts"
 import { openingKey } from "./opening.ts"
+import { isForHome } from "./rows.ts"
 import { addNewestPage, addWaiting, showWaiting } from "./waiting.ts"
 
 const whenOpened = (queries: QueryClient) => Promise.allSettled([queries.getQueryCache().find({ queryKey: openingKey })?.promise ?? Promise.resolve()])
@@ -24,17 +25,18 @@ export const catchUp = async (api: Api, queries: QueryClient, name: TimelineName
 /** Brings the posts of a new followee into home. A nearly empty home loads again, so that a new person also sees earlier posts. */
 export const catchUpWithFollow = (api: Api, queries: QueryClient): void => {
   const { queryKey } = timelineQuery(api, home)
-  const count = loadedPosts(queries, home)?.length ?? 0
+  const count = loadedPosts(queries, home)?.filter(isForHome).length ?? 0
   const isNearlyEmpty = count <= pageSizeOf(home) && queries.getQueryData(queryKey)?.pages.at(-1)?.next === undefined
   // An empty home suggests people. They must stay while the reader chooses.
   const isChoosing = count === 0 && location.pathname === "/"
   void (isNearlyEmpty && !isChoosing ? queries.resetQueries({ queryKey }) : catchUp(api, queries, home))
 }
 
-/** Brings the reader's new post into home. It waits like any other, unless they are at the top and have started a conversation. */
-export const addOwnPost = async (queries: QueryClient, post: Post): Promise<void> => {
+/** Brings the reader's new post into home. It waits like any other, unless they are at the top and it is no answer. */
+export const addOwnPost = async (queries: QueryClient, post: Post, isAnswer = Boolean(post.inReplyToId)): Promise<void> => {
+  if (!isForHome(post)) return
   const isAtTop = window.scrollY === 0 && queries.getQueryCache().find({ queryKey: openingKey })?.isActive() === true
   await whenOpened(queries)
   addWaiting(queries, home, [post])
-  if (isAtTop && !post.inReplyToId) showWaiting(queries, home)
+  if (isAtTop && !isAnswer) showWaiting(queries, home)
 }

@@ -6,7 +6,9 @@ import { isNewer } from "../api/ids.ts"
 import type { Page } from "../api/pages.ts"
 import { home, readTimeline } from "../api/queries.ts"
 import { awayKey, missedDuringBreak } from "./away.ts"
+import { forgetParents, loadParents } from "./parents.ts"
 import { loadPlace } from "./place.ts"
+import { isForHome } from "./rows.ts"
 import { addWaiting, clearWaiting } from "./waiting.ts"
 
 export const openingKey = ["opening"]
@@ -34,7 +36,9 @@ const open = async (api: Api, queries: QueryClient, account: string) => {
   clearWaiting(queries, home)
   const [place, newest] = await Promise.all([loadPlace(api, account), readTimeline(api, home, undefined)])
   const found = place && await readAround(api, newest, place.post).catch(unlessOffline)
-  const { above, below, hasGap } = found !== undefined && found.below.length > 0 ? found : { above: [], below: newest.items, hasGap: false }
+  const { above, below, hasGap } = found !== undefined && found.below.some(isForHome) ? found : { above: [], below: newest.items, hasGap: false }
+  forgetParents(queries)
+  await loadParents(api, queries, below)
   startWith(queries, home, below)
   addWaiting(queries, home, above, hasGap)
   queries.setQueryData(awayKey, missedDuringBreak({ items: above, hasGap }, account, place?.at ?? 0, Date.now()))

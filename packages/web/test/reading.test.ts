@@ -1,0 +1,78 @@
+/** Tests how conversations are arranged for reading, and in which direction texts run. */
+import { assert, describe, it } from "@effect/vitest"
+import type { Post } from "../src/api/Api.ts"
+import { directionOf, directionOfField, directionOfHtml, withDirections } from "../src/posts/direction.ts"
+import { type Column, columnsOf } from "../src/posts/thread.ts"
+import { missedDuringBreak } from "../src/timelines/away.ts"
+import { rowsOf } from "../src/timelines/rows.ts"
+
+/** `ada3>1` is Ada's post 3, which answers post 1. */
+const post = (name: string, more: object = {}): Post => {
+  const [, author, id, parent = null] = /^([a-z]+)(\d+)(?:>(\d+))?$/.exec(name)!
+  return { id, account: { id: author }, inReplyToId: parent, visibility: "public", ...more } as Post
+}
+const posts = (names: string) => names.split(" ").map((name) => post(name))
+
+describe("the direction of a text", () => {
+  it.each([
+    ["@ada مرحبا", "rtl"], ["@ada @bob@example.org، שלום", "rtl"], ["#birds https://example.org/a 12 👍 مرحبا", "rtl"],
+    ["@ada،مرحبا", "rtl"], ["#قهوة is coffee", "ltr"], ["@ada thanks عمر", "ltr"], ["@ada #قهوة", "rtl"], ["@ada", "ltr"],
+    ["\u200fRookery خادم", "rtl"], ["١٢ birds", "ltr"], ["@ada 𞤀𞤣𞤤𞤢𞤥", "rtl"], ["多谢@bob", "ltr"], ["", "ltr"]
+  ])("of %j is %s", (text, direction) => assert.strictEqual(directionOf(text), direction))
+
+  it("is found for each paragraph with words", () => {
+    const html = "<p><a href=\"/@ada\">@<span>ada</span></a> &quot;مرحبا</p><p>Hello</p><p><a>#<span>birds</span></a></p>"
+    assert.strictEqual(directionOfHtml(html), "rtl")
+    assert.deepStrictEqual([...withDirections(html).match(/<p[^>]*>/g)!], ["<p dir=\"rtl\">", "<p dir=\"ltr\">", "<p>"])
+  })
+
+  it("is left to the browser in a field, unless a name would mislead it", () => {
+    assert.deepStrictEqual(["", "Hello\nمرحبا", "@ada مرحبا", "@ada\nمرحبا"].map(directionOfField), ["auto", "auto", "rtl", "rtl"])
+  })
+})
+
+describe("the replies to an opened post", () => {
+  const outline = ({ branches, posts }: Column): string =>
+    posts.map(({ id }) => id).join("-") + branches.map((branch) => ` (${outline(branch)})`).join("")
+
+  it.each([
+    ["keep the author's thread in one column", "bob2>1 ada3>1 bob4>3 ada5>3 ada6>5", "1-3-5-6 (2) (4)"],
+    ["keep two people who take turns in one column", "bob2>1 ada3>2 bob4>3 ada5>4", "1 (2-3-4-5)"],
+    ["keep another person's thread in one column", "bob2>1 ada3>2 bob4>2 bob5>4", "1 (2-4-5 (3))"],
+    ["branch where several people answer", "bob2>1 cy3>2 di4>2", "1 (2 (3) (4))"],
+    ["include those whose parent is gone", "bob3>2", "1 (3)"]
+  ])("%s", (_, replies, expected) => assert.strictEqual(outline(columnsOf(post("ada1"), posts(replies))), expected))
+})
+
+describe("a timeline", () => {
+  const outline = (pages: ReadonlyArray<ReadonlyArray<Post>>, parents: ReadonlyArray<Post> = []) =>
+    rowsOf(pages, parents).map(({ isAnswer, post }) => `${isAnswer ? "-" : " "}${post.id}`).join("").trim()
+
+  it("has a conversation from top to bottom, at the place of its newest post", () => {
+    const page = posts("di6 ada5>1 cy4>3 bob3>1 di2 ada1")
+    assert.strictEqual(outline([page]), "6 1-5 3-4 2")
+    assert.deepStrictEqual(rowsOf([page], []).map(({ place }) => place), ["6", "5", "5", "5", "5", "2"])
+  })
+
+  it("has a reply under the repost of the post that it answers", () => {
+    assert.strictEqual(outline([[post("bob9>1"), post("cy8", { reblog: post("ada1") })]], posts("ada1")), "8-9")
+  })
+
+  it("shows older posts above their replies, and not again when their own page loads", () => {
+    const [first, second, parents] = [posts("bob9>3 di8"), posts("di4 ada3>2 ada2 di1"), posts("ada3>2 ada2")]
+    assert.strictEqual(outline([first], parents), "2-3-9 8")
+    assert.strictEqual(outline([first, second], parents), "2-3-9 8 4 1")
+  })
+
+  it("does not change its rows when a later page has a post that they answer", () => {
+    assert.strictEqual(outline([posts("bob9>3 di8"), posts("ada3")]), "9 8 3")
+  })
+
+  it("does not count messages among the posts of a break", () => {
+    const missed = (visibility: string) => {
+      const items = Array.from({ length: 12 }, (_, i) => post(`bob${i}`, { visibility, createdAt: "2026-01-01T00:00:00Z" }))
+      return missedDuringBreak({ items, hasGap: false }, "ada", 0, Date.parse("2026-01-02T00:00:00Z"))?.items.length
+    }
+    assert.deepStrictEqual([missed("private"), missed("direct")], [12, undefined])
+  })
+})
