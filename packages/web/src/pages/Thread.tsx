@@ -1,28 +1,50 @@
-/** One post with everything before it and all replies, as a tree. */
+/** One post with everything before it and all replies, the author's own thread first. */
 import { useQuery, useQueryClient } from "@tanstack/react-query"
-import { type ReactNode, useEffect, useRef } from "react"
+import { lazy, type ReactNode, Suspense, useEffect, useRef } from "react"
+import { useMe } from "../account/accounts.ts"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { findPost } from "../api/cache.ts"
 import { postQuery, threadQuery } from "../api/queries.ts"
+import { Guard } from "../parts/Late.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { nameOf } from "../posts/addresses.ts"
 import { PostView } from "../posts/PostView.tsx"
-import { type Reply, treeOf } from "../posts/thread.ts"
+import { type Column, columnsOf } from "../posts/thread.ts"
 import type { PageProps } from "../routes.ts"
 import { useWords } from "../words/words.ts"
 import { isMissing, Missing } from "./Missing.tsx"
 
-const Replies = ({ replies }: { readonly replies: ReadonlyArray<Reply> }): ReactNode =>
-  replies.length > 0 && (
-    <ol className="replies">
-      {replies.map(({ post, replies: further }) => <li key={post.id}><PostView post={post} /><Replies replies={further} /></li>)}
+const ReplyBox = lazy(() => import("../write/ReplyBox.tsx"))
+
+/** Posts that answer one another, joined by a line. `above` is the id of the post that the first stands under. */
+const Joined = ({ above, posts }: { readonly posts: ReadonlyArray<Post>; readonly above: string }): ReactNode =>
+  posts.map((post, i) => (
+    <PostView
+      key={post.id}
+      post={post}
+      isAnswer={post.inReplyToId === (posts[i - 1]?.id ?? above)}
+      isJoined={i < posts.length - 1}
+    />
+  ))
+
+/** The replies that branch off a column. Those to another post than `above` name the post that they answer. */
+const Branches = ({ above, column }: { readonly column: Column; readonly above: string }): ReactNode =>
+  column.branches.length > 0 && (
+    <ol className="branches">
+      {column.branches.map((branch) => (
+        <li key={branch.posts[0]!.id}>
+          <Joined posts={branch.posts} above={above} />
+          <Branches column={branch} above={branch.posts.at(-1)!.id} />
+        </li>
+      ))}
     </ol>
   )
 
 /** The post that the page is about. If earlier posts push it off the screen, the page opens at it. */
-const MainPost = ({ post }: { readonly post: Post }): ReactNode => {
+const MainPost = ({ isJoined, post }: { readonly post: Post; readonly isJoined: boolean }): ReactNode => {
+  const me = useMe()
   const frame = useRef<HTMLDivElement>(null)
   const hasOpened = useRef(false)
   useEffect(() => {
@@ -30,7 +52,18 @@ const MainPost = ({ post }: { readonly post: Post }): ReactNode => {
     if (!hasOpened.current && post.inReplyToId) frame.current!.firstElementChild!.scrollIntoView({ block: "nearest" })
     hasOpened.current = true
   }, [post.inReplyToId])
-  return <div ref={frame}><PostView post={post} isMain /></div>
+  return (
+    <div ref={frame}>
+      <PostView post={post} isMain isAnswer isJoined={isJoined} />
+      {me !== undefined && (
+        <div className="reply-box">
+          <Guard failed={<Failed onRetry={() => location.reload()} />}>
+            <Suspense><ReplyBox me={me} post={post} /></Suspense>
+          </Guard>
+        </div>
+      )}
+    </div>
+  )
 }
 
 const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
@@ -40,12 +73,16 @@ const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
   if (data === undefined && !isError && post.inReplyToId) return <Loading />
   const { ancestors = [], descendants = [] } = data ?? {}
   const lacksEarlier = data !== undefined && [...ancestors, post].some(({ inReplyToId }, i) => inReplyToId && inReplyToId !== ancestors[i - 1]?.id)
+  const column = columnsOf(post, descendants)
   return (
     <>
       {lacksEarlier && <p className="thread-gap">{words.earlierMissing}</p>}
-      <div className="ancestors">{ancestors.map((one) => <PostView key={one.id} post={one} />)}</div>
-      <MainPost post={post} />
-      <Replies replies={treeOf(post, descendants)} />
+      <div className="ancestors">{ancestors.map((one) => <PostView key={one.id} post={one} isAnswer isJoined />)}</div>
+      <MainPost post={post} isJoined={column.posts.length > 1} />
+      <div className="replies">
+        <Joined posts={column.posts.slice(1)} above={post.id} />
+        <Branches column={column} above={post.id} />
+      </div>
       {data === undefined && (isError ? <Failed onRetry={() => void refetch()} /> : <Loading />)}
       {data?.descendants.length === 0 && <Empty title={words.noReplies} />}
     </>

@@ -1,26 +1,27 @@
-/** The form for a post: text, pictures, poll and who can see it. */
+/** The form for a post or a thread: texts, pictures, polls and who can see them. */
 import { useQuery } from "@tanstack/react-query"
-import { type ReactNode, useRef } from "react"
+import { type ReactNode, useRef, useState } from "react"
 import type { SignedIn } from "../account/accounts.ts"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/queries.ts"
+import { ConfirmRecipients } from "../messages/ConfirmRecipients.tsx"
 import { leave } from "../navigation/history.ts"
-import { Avatar } from "../parts/Avatar.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { useNow } from "../parts/Time.tsx"
 import { nameOf } from "../posts/addresses.ts"
+import { randomKey } from "../randomKey.ts"
 import { useWords, type Words } from "../words/words.ts"
 import { LanguageChoice, VisibilityChoice } from "./Choices.tsx"
-import { type Draft, type Visibility, visibilityOfReply } from "./draft.ts"
+import { type Draft, type Part, type Visibility, visibilityOfReply } from "./draft.ts"
 import { isReady, limitsOf } from "./limits.ts"
 import { Parent } from "./Parent.tsx"
+import { PartFields } from "./PartFields.tsx"
+import { addPart, changePart, partsOf, removePart, withParts } from "./parts.ts"
 import { PictureList } from "./PictureList.tsx"
-import { PollFields } from "./PollFields.tsx"
 import { preferencesQuery } from "./queries.ts"
 import { isTooSoon, localTime } from "./schedule.ts"
 import type { Target } from "./send.ts"
-import { TextBox } from "./TextBox.tsx"
 import { Toolbar } from "./Toolbar.tsx"
 import { useDraft } from "./useDraft.ts"
 import { usePictures } from "./usePictures.ts"
@@ -37,10 +38,18 @@ interface ComposerProps {
   readonly address: string
   readonly draftKey: string
   readonly parent: Post | undefined
+  /** Makes it a form under `parent`, in place of a dialog. Called when the reply is sent. */
+  readonly onReplied?: () => void
+}
+
+interface Defaults {
+  readonly visibility: Visibility
+  readonly language: string
+  readonly isSensitive: boolean
 }
 
 /** Returns who sees the post, its language, and whether its pictures are sensitive, unless the author has chosen that. */
-const useDefaults = (parent: Post | undefined, isTargetGone: boolean): { readonly visibility: Visibility; readonly language: string; readonly isSensitive: boolean } => {
+const useDefaults = (parent: Post | undefined, isTargetGone: boolean): Defaults => {
   const { data: preferences } = useQuery(preferencesQuery(useApi()))
   // If the setting could not be loaded, a post must not become more public than the author wants.
   const preferred = preferences?.["posting:default:visibility"] ?? "private"
@@ -50,6 +59,18 @@ const useDefaults = (parent: Post | undefined, isTargetGone: boolean): { readonl
     language: preferences?.["posting:default:language"] ?? navigator.language.split("-")[0]!,
     isSensitive: preferences?.["posting:default:sensitive"] ?? true
   }
+}
+
+const withDefaults = (draft: Draft, { isSensitive, language, visibility }: Defaults): Draft => ({
+  ...withParts(draft, partsOf(draft).map((part) => ({ ...part, isSensitive: part.isSensitive ?? isSensitive }))),
+  visibility: draft.visibility ?? visibility,
+  language: draft.language ?? language
+})
+
+const labelOf = ({ conversations, threads, write }: Words, { more, scheduledAt, visibility }: Draft, { edit }: Target): string => {
+  if (edit !== undefined) return write.save
+  if (scheduledAt !== undefined) return write.schedule
+  return visibility === "direct" ? conversations.send : more === undefined ? write.post : threads.postAll
 }
 
 const titleOf = (words: Words["write"], { edit, scheduled }: Target, parent: Post | undefined): string =>
@@ -67,75 +88,130 @@ const TimeField = ({ onChange, value }: { readonly value: string; readonly onCha
   )
 }
 
-export const Composer = ({ address, draftKey, isTargetGone, me, parent, start, target }: ComposerProps): ReactNode => {
-  const words = useWords().write
-  const { data: instance } = useQuery(instanceQuery(useApi()))
-  const limits = limitsOf(instance)
+export const Composer = ({ address, draftKey, isTargetGone, me, onReplied, parent, start, target }: ComposerProps): ReactNode => {
+  const allWords = useWords()
+  const { threads, write: words } = allWords
+  const limits = limitsOf(useQuery(instanceQuery(useApi())).data)
   const now = useNow()
-  const defaults = useDefaults(parent, isTargetGone)
-  const { change, discard, draft, hasNoRoom, isRestored, update } = useDraft(draftKey, start)
+  const isInline = onReplied !== undefined
   const isPublished = target.edit !== undefined
-  const pictures = usePictures({ draft, update, token: me.token, limits, mayBeGone: isRestored && !isPublished })
-  const { isSending, problem, send } = useSend(target, draftKey, address)
-  const isUploading = pictures.uploads.length > 0
-  const mayPost = !isSending && !isUploading && JSON.stringify(draft) !== JSON.stringify(start) && isReady(draft, limits, now)
-  const isSensitive = draft.isSensitive ?? defaults.isSensitive
+  const { discard, draft, hasNoRoom, isRestored, update: updateDraft, wasAttempted } = useDraft(draftKey, start)
+  const { isSending, problem, question, send } = useSend(target, draftKey, address, onReplied)
+  const update = (change: (draft: Draft) => Draft): void => {
+    question?.onCancel()
+    updateDraft(change)
+  }
+  const change = (changes: Partial<Draft>): void => update((current) => ({ ...current, ...changes }))
+  // The pictures of a published post count as gone.
+  const pictures = usePictures({ draft, update, token: me.token, limits, mayBeGone: isRestored && !isPublished && !wasAttempted })
+  const whole = withDefaults(draft, useDefaults(parent, isTargetGone))
+  const parts = partsOf(whole)
+  const [currentId, setCurrent] = useState(parts.at(-1)!.id)
+  const current = parts.find(({ id }) => id === currentId) ?? parts[0]!
+  const field = useRef<HTMLTextAreaElement>(null)
+
+  const isWritten = JSON.stringify(draft) !== JSON.stringify(start)
+  const mayPost = !isSending && pictures.uploads.length === 0 && isWritten && isReady(draft, limits, now)
   const post = (): void => {
-    if (mayPost) send({ ...draft, isSensitive, visibility: draft.visibility ?? defaults.visibility, language: draft.language ?? defaults.language })
+    if (mayPost) send(whole)
+  }
+  const addFiles = (files: ReadonlyArray<File>): void => {
+    if (!isSending) pictures.add(files, current)
   }
   const form = useRef<HTMLFormElement>(null)
-  const isOver = useForm(form, { onSend: post, onFiles: pictures.add })
+  const isOver = useForm(form, { onSend: post, onFiles: addFiles })
   const startAgain = (): void => {
+    pictures.clear()
+    question?.onCancel()
     discard()
     form.current!.querySelector("textarea")!.focus()
   }
-  const label = isSending ? words.sending : isPublished ? words.save : draft.scheduledAt === undefined ? words.post : words.schedule
+  const changeOne = ({ id }: Part) => (changes: Partial<Part>): void => update((all) => changePart(all, id, () => changes))
+  const add = (): void => {
+    const id = randomKey()
+    update((all) => addPart(all, current.id, id))
+    setCurrent(id)
+  }
+  const remove = (part: Part, i: number): void => {
+    for (const upload of pictures.uploadsOf(part)) pictures.remove(upload)
+    update((all) => removePart(all, part.id))
+    setCurrent((parts[i - 1] ?? parts[1]!).id)
+  }
+
   const notice = problem ?? pictures.notice ?? (hasNoRoom ? words.noRoom : undefined)
+  const publishedCount = draft.published?.count ?? 0
+  const firstHint = parent === undefined ? words.placeholder : words.replyPlaceholder
+  const firstLabel = isInline ? words.replyPlaceholder : words.text
+  const button = (
+    <button className="button button-main" disabled={!mayPost} title="Ctrl+Enter">
+      {isSending ? words.sending : labelOf(allWords, whole, target)}
+    </button>
+  )
   return (
     <form
       ref={form}
-      className={isOver ? "composer dropping" : "composer"}
+      className={`composer${isInline ? " composer-inline" : ""}${isOver ? " dropping" : ""}`}
       onSubmit={(event) => {
         event.preventDefault()
         post()
       }}
     >
-      <header className="composer-header">
-        <button type="button" className="button-icon" aria-label={words.close} title={words.closeHint} onClick={leave}><Icon name="x" /></button>
-        <h1 dir="auto">{titleOf(words, target, parent)}</h1>
-        {parent === undefined && !isPublished && <a className="button-quiet" href="/drafts">{words.drafts}</a>}
-        <button className="button button-main" disabled={!mayPost} title="Ctrl+Enter">{label}</button>
-      </header>
+      {!isInline && (
+        <header className="composer-header">
+          <button type="button" className="button-icon" aria-label={words.close} title={words.closeHint} onClick={leave}><Icon name="x" /></button>
+          <h1 dir="auto">{titleOf(words, target, parent)}</h1>
+          {parent === undefined && !isPublished && <a className="button-quiet" href="/drafts">{words.drafts}</a>}
+          {button}
+        </header>
+      )}
+      {notice !== undefined && <p className="notice" role="alert">{notice}</p>}
       <div className="composer-body">
-        {notice !== undefined && <p className="notice" role="alert">{notice}</p>}
         {isTargetGone && <p className="notice" role="alert">{words.targetGone}</p>}
         {isRestored && <p className="restored quiet">{words.draftRestored} <button type="button" className="button-quiet" onClick={startAgain}>{words.discard}</button></p>}
-        {parent !== undefined && <Parent post={parent} />}
-        <div className="composer-fields">
-          <Avatar account={me} />
-          <div>
-            {draft.warning !== undefined && <input className="input" value={draft.warning} dir="auto" aria-label={words.warning} placeholder={words.warning} onChange={(event) => change({ warning: event.target.value })} />}
-            <TextBox value={draft.text} language={draft.language ?? defaults.language} placeholder={parent === undefined ? words.placeholder : words.replyPlaceholder} onChange={(text) => change({ text })} onFiles={pictures.add} />
-            <PictureList
-              pictures={draft.pictures}
-              uploads={pictures.uploads}
-              descriptionMax={limits.descriptionCharacters}
-              onChange={(next) => change({ pictures: next })}
-              onRetry={pictures.retry}
-              onRemoveUpload={pictures.remove}
-            />
-            {draft.pictures.length > 0 && <label className="check"><input type="checkbox" checked={isSensitive} onChange={(event) => change({ isSensitive: event.target.checked })} />{words.sensitivePictures}</label>}
-            {draft.poll !== undefined && <PollFields poll={draft.poll} limits={limits} isPublished={isPublished} onChange={(poll) => change({ poll })} />}
-            {draft.scheduledAt !== undefined && <TimeField value={draft.scheduledAt} onChange={(scheduledAt) => change({ scheduledAt })} />}
-          </div>
-        </div>
+        {parent !== undefined && !isInline && <Parent post={parent} />}
+        {publishedCount > 0 && <output className="restored quiet">{threads.continues(publishedCount)}</output>}
+        {parts.map((part, i) => (
+          <PartFields
+            key={part.id ?? ""}
+            me={me}
+            part={part}
+            number={publishedCount + i + 1}
+            label={publishedCount + i === 0 ? firstLabel : threads.text(publishedCount + i + 1)}
+            placeholder={publishedCount + i === 0 ? firstHint : threads.placeholder}
+            language={whole.language}
+            limits={limits}
+            isPublished={isPublished}
+            isCurrent={part === current}
+            currentField={field}
+            onFocus={() => setCurrent(part.id)}
+            onChange={changeOne(part)}
+            onFiles={addFiles}
+            onRemove={parts.length > 1 ? () => remove(part, i) : undefined}
+          >
+            <PictureList {...pictures.listOf(part)} />
+          </PartFields>
+        ))}
+        {draft.scheduledAt !== undefined && <TimeField value={draft.scheduledAt} onChange={(scheduledAt) => change({ scheduledAt })} />}
+        {question && <ConfirmRecipients {...question} onCancel={() => (question.onCancel(), field.current?.focus())} />}
       </div>
       <footer className="composer-footer">
         <div className="draft-choices">
-          <VisibilityChoice value={draft.visibility ?? defaults.visibility} isFixed={isPublished} onChange={(visibility) => change({ visibility })} />
-          <LanguageChoice value={draft.language ?? defaults.language} onChange={(language) => change({ language })} />
+          <VisibilityChoice value={whole.visibility!} isFixed={isPublished} onChange={(visibility) => change({ visibility })} />
+          <LanguageChoice value={whole.language!} onChange={(language) => change({ language })} />
+          {isInline && button}
         </div>
-        <Toolbar draft={draft} limits={limits} isPublished={isPublished} isUploading={isUploading} onChange={change} onFiles={pictures.add} />
+        <Toolbar
+          draft={draft}
+          part={current}
+          field={field}
+          limits={limits}
+          isPublished={isPublished}
+          isUploading={pictures.uploadsOf(current).length > 0}
+          onChange={changeOne(current)}
+          onSchedule={(scheduledAt) => change({ scheduledAt })}
+          onAddPart={isPublished || target.scheduled !== undefined ? undefined : add}
+          onFiles={addFiles}
+        />
       </footer>
     </form>
   )

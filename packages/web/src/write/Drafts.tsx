@@ -8,9 +8,11 @@ import { say } from "../parts/messages.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { Time, useNow } from "../parts/Time.tsx"
+import { directionOf } from "../posts/direction.ts"
 import * as Times from "../words/times.ts"
 import { useLocale, useWords } from "../words/words.ts"
 import { keyOf, list, remove } from "./drafts.ts"
+import { partsOf } from "./parts.ts"
 import { type ScheduledPost, scheduledQuery } from "./queries.ts"
 import { isTooSoon, localTime } from "./schedule.ts"
 
@@ -26,11 +28,17 @@ const Row = ({ children, pictures, text, title }: RowProps): ReactNode => {
   return (
     <li className="draft-row">
       <h3 className="quiet">{title}</h3>
-      <p className="post-text folded" dir="auto">{text.trim() === "" ? <span className="quiet">{words.empty}</span> : text}</p>
+      <p className="post-text folded" dir={directionOf(text)}>{text.trim() === "" ? <span className="quiet">{words.empty}</span> : text}</p>
       {pictures.length > 0 && <p className="draft-row-pictures">{pictures.map((url) => <img key={url} src={url} alt="" />)}</p>}
       <p className="draft-row-buttons">{children}</p>
     </li>
   )
+}
+
+/** Drafts of messages have the target `to=` with the names of their recipients. */
+const addressOf = (target: string): string => {
+  if (target.startsWith("to=")) return `/conversations/@${target.slice("to=".length)}`
+  return target === "" ? "/write" : `/write?${target}`
 }
 
 const SavedDrafts = ({ me }: { readonly me: SignedIn }): ReactNode => {
@@ -47,8 +55,13 @@ const SavedDrafts = ({ me }: { readonly me: SignedIn }): ReactNode => {
       {drafts.length === 0 && <Empty title={words.draftsEmpty}><p>{words.draftsEmptyHint}</p></Empty>}
       <ul>
         {drafts.map(({ at, draft, target }) => (
-          <Row key={target} title={<Time at={new Date(at).toISOString()} />} text={draft.text} pictures={draft.pictures.map(({ url }) => url)}>
-            <a className="button" href={target === "" ? "/write" : `/write?${target}`}>{words.continue}</a>
+          <Row
+            key={target}
+            title={<Time at={new Date(at).toISOString()} />}
+            text={partsOf(draft).map(({ text }) => text).join("\n\n")}
+            pictures={partsOf(draft).flatMap(({ pictures }) => pictures.map(({ url }) => url))}
+          >
+            <a className="button" href={addressOf(target)}>{words.continue}</a>
             <button type="button" className="button button-danger" onClick={() => discard(target)}>{words.delete}</button>
           </Row>
         ))}

@@ -8,6 +8,7 @@ import { isMissing, Missing } from "../pages/Missing.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Failed, Loading } from "../parts/States.tsx"
 import type { PageProps } from "../routes.ts"
+import { directionOf } from "../posts/direction.ts"
 import { plainText } from "../posts/plainText.ts"
 import * as Times from "../words/times.ts"
 import { useLocale } from "../words/words.ts"
@@ -49,7 +50,7 @@ export default function EditsPage({ params }: PageProps): ReactNode {
         {data?.map((edit, i) => (
           <li key={edit.createdAt}>
             <h2><time dateTime={edit.createdAt}>{Times.full(Date.parse(edit.createdAt), code)}</time></h2>
-            <p className="post-text" dir="auto">{i === 0 ? textOf(edit) : <Changes before={textOf(data[i - 1]!)} after={textOf(edit)} />}</p>
+            <p className="post-text" dir={directionOf(textOf(edit))}>{i === 0 ? textOf(edit) : <Changes before={textOf(data[i - 1]!)} after={textOf(edit)} />}</p>
             {edit.mediaAttachments.length > 0 && (
               <p className="draft-row-pictures">{edit.mediaAttachments.map(({ description, id, previewUrl }) => <img key={id} src={previewUrl ?? ""} alt={description ?? ""} title={description ?? ""} />)}</p>
             )}

@@ -3,6 +3,7 @@ import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { nameOf } from "../posts/addresses.ts"
+import { directionOf, directionOfHtml, withDirections } from "../posts/direction.ts"
 import { useWords } from "../words/words.ts"
 
 export const Parent = ({ post }: { readonly post: Post }): ReactNode => {
@@ -14,8 +15,16 @@ export const Parent = ({ post }: { readonly post: Post }): ReactNode => {
       <div>
         <p className="parent-byline"><bdi className="name">{nameOf(account)}</bdi> <span className="handle">@{account.acct}</span></p>
         {spoilerText === ""
-          ? <div className="parent-text" lang={language ?? undefined} dir="auto" inert dangerouslySetInnerHTML={{ __html: content }} />
-          : <p className="parent-text" dir="auto">{spoilerText}</p>}
+          ? (
+            <div
+              className="parent-text"
+              lang={language ?? undefined}
+              dir={directionOfHtml(content)}
+              inert
+              dangerouslySetInnerHTML={{ __html: withDirections(content) }}
+            />
+          )
+          : <p className="parent-text" dir={directionOf(spoilerText)}>{spoilerText}</p>}
         {content === "" && mediaAttachments.length > 0 && <p className="quiet">{mediaAttachments[0]!.description || words.picture}</p>}
       </div>
     </div>

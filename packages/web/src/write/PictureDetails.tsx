@@ -1,5 +1,7 @@
 /** The description and the focal point of one picture. */
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useEffect, useRef } from "react"
+import { limitedTo } from "../limitedTo.ts"
+import { directionOfField } from "../posts/direction.ts"
 import { useWords } from "../words/words.ts"
 import type { DraftPicture } from "./draft.ts"
 
@@ -50,10 +52,10 @@ export const PictureDetails = ({ descriptionMax, number, onChange, onClose, pict
         <textarea
           className="input"
           rows={3}
-          dir="auto"
+          dir={directionOfField(description)}
           ref={field}
           value={description}
-          maxLength={descriptionMax}
+          {...limitedTo(descriptionMax)}
           aria-describedby={`hint-${picture.id}`}
           onChange={(event) => onChange({ ...picture, description: event.target.value, isChanged: true })}
         />

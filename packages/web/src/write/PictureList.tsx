@@ -5,13 +5,15 @@ import { useWords } from "../words/words.ts"
 import type { DraftPicture } from "./draft.ts"
 import { WriteIcon } from "./icons.tsx"
 import { PictureDetails } from "./PictureDetails.tsx"
+import type { Slot } from "./pictureOrder.ts"
 import type { Upload } from "./useUploads.ts"
 
 interface PictureListProps {
-  readonly pictures: ReadonlyArray<DraftPicture>
-  readonly uploads: ReadonlyArray<Upload>
+  /** In the order of the post. */
+  readonly slots: ReadonlyArray<Slot<Upload>>
   readonly descriptionMax: number
-  readonly onChange: (pictures: ReadonlyArray<DraftPicture>) => void
+  /** Takes a function, since an upload may have ended after the list was drawn. */
+  readonly onChange: (change: (pictures: ReadonlyArray<DraftPicture>) => ReadonlyArray<DraftPicture>) => void
   readonly onRetry: (upload: Upload) => void
   readonly onRemoveUpload: (upload: Upload) => void
 }
@@ -45,9 +47,11 @@ const Tile = ({ isLast, number, onMove, onOpen, onRemove, picture }: TileProps):
 const UploadTile = ({ onRemove, onRetry, upload }: { readonly upload: Upload; readonly onRetry: () => void; readonly onRemove: () => void }): ReactNode => {
   const words = useWords()
   const { hasFailed, name, progress, url } = upload
+  // Most browsers cannot show HEIC.
+  const [hasPreview, setPreview] = useState(true)
   return (
     <li className={hasFailed ? "draft-picture draft-upload failed" : "draft-picture draft-upload"}>
-      <img src={url} alt="" />
+      {hasPreview ? <img src={url} alt="" onError={() => setPreview(false)} /> : <bdi className="upload-name">{name}</bdi>}
       <div className="tile-top">
         <button type="button" className="tile-button tile-remove" aria-label={`${words.write.cancel}: ${name}`} onClick={onRemove}><Icon name="x" /></button>
       </div>
@@ -58,16 +62,17 @@ const UploadTile = ({ onRemove, onRetry, upload }: { readonly upload: Upload; re
   )
 }
 
-const moved = <T,>(items: ReadonlyArray<T>, from: number, by: number): ReadonlyArray<T> => {
-  const rest = items.toSpliced(from, 1)
-  return rest.toSpliced(from + by, 0, items[from]!)
+const moved = (pictures: ReadonlyArray<DraftPicture>, id: string, by: number): ReadonlyArray<DraftPicture> => {
+  const from = pictures.findIndex((picture) => picture.id === id)
+  return from === -1 ? pictures : pictures.toSpliced(from, 1).toSpliced(from + by, 0, pictures[from]!)
 }
 
-export const PictureList = ({ descriptionMax, onChange, onRemoveUpload, onRetry, pictures, uploads }: PictureListProps): ReactNode => {
+export const PictureList = ({ descriptionMax, onChange, onRemoveUpload, onRetry, slots }: PictureListProps): ReactNode => {
   const [openId, setOpen] = useState<string>()
   const list = useRef<HTMLUListElement>(null)
+  const pictures = slots.flatMap(({ picture }) => picture ?? [])
   const open = pictures.findIndex(({ id }) => id === openId)
-  if (pictures.length + uploads.length === 0) return null
+  if (slots.length === 0) return null
   /** Keeps the focus near, since the pressed button may disappear. */
   const focusTile = (id: string | undefined): void => list.current?.querySelector<HTMLElement>(`[data-describes="${id}"]`)?.focus()
   const close = (): void => {
@@ -76,27 +81,32 @@ export const PictureList = ({ descriptionMax, onChange, onRemoveUpload, onRetry,
   }
   const remove = (i: number): void => {
     focusTile((pictures[i + 1] ?? pictures[i - 1])?.id)
-    onChange(pictures.toSpliced(i, 1))
+    onChange((current) => current.filter(({ id }) => id !== pictures[i]!.id))
   }
   const move = (i: number, by: number): void => {
     focusTile(pictures[i]!.id)
-    onChange(moved(pictures, i, by))
+    onChange((current) => moved(current, pictures[i]!.id, by))
   }
   return (
     <>
       <ul ref={list} className="draft-pictures">
-        {pictures.map((picture, i) => (
-          <Tile
-            key={picture.id}
-            picture={picture}
-            number={i + 1}
-            isLast={i === pictures.length - 1}
-            onOpen={() => setOpen(openId === picture.id ? undefined : picture.id)}
-            onMove={(by) => move(i, by)}
-            onRemove={() => remove(i)}
-          />
-        ))}
-        {uploads.map((upload) => <UploadTile key={upload.id} upload={upload} onRetry={() => onRetry(upload)} onRemove={() => onRemoveUpload(upload)} />)}
+        {slots.map(({ picture, upload }) => {
+          if (picture === undefined) {
+            return <UploadTile key={upload.id} upload={upload} onRetry={() => onRetry(upload)} onRemove={() => onRemoveUpload(upload)} />
+          }
+          const i = pictures.indexOf(picture)
+          return (
+            <Tile
+              key={picture.id}
+              picture={picture}
+              number={i + 1}
+              isLast={i === pictures.length - 1}
+              onOpen={() => setOpen(openId === picture.id ? undefined : picture.id)}
+              onMove={(by) => move(i, by)}
+              onRemove={() => remove(i)}
+            />
+          )
+        })}
       </ul>
       {open >= 0 && (
         <PictureDetails
@@ -104,7 +114,7 @@ export const PictureList = ({ descriptionMax, onChange, onRemoveUpload, onRetry,
           picture={pictures[open]!}
           number={open + 1}
           descriptionMax={descriptionMax}
-          onChange={(picture) => onChange(pictures.with(open, picture))}
+          onChange={(picture) => onChange((current) => current.map((one) => one.id === picture.id ? picture : one))}
           onClose={close}
         />
       )}

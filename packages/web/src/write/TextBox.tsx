@@ -1,7 +1,8 @@
 /** The field for the text of a post. It grows with the text, and completes names and hashtags. */
-import { type KeyboardEvent, type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from "react"
+import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useId, useImperativeHandle, useLayoutEffect, useRef, useState } from "react"
 import { Avatar } from "../parts/Avatar.tsx"
 import { nameOf } from "../posts/addresses.ts"
+import { directionOfField } from "../posts/direction.ts"
 import { useWords } from "../words/words.ts"
 import { complete, typedAt } from "./completion.ts"
 import { type Suggestion, useSuggestions } from "./useSuggestions.ts"
@@ -9,7 +10,12 @@ import { type Suggestion, useSuggestions } from "./useSuggestions.ts"
 interface TextBoxProps {
   readonly value: string
   readonly language: string | undefined
+  readonly label: string
   readonly placeholder: string
+  /** Whether its post is the one being written. It then takes the focus, unless something else of that post has it. */
+  readonly isCurrent: boolean
+  /** Gets the field while it is the current one. */
+  readonly currentField: RefObject<HTMLTextAreaElement | null>
   readonly onChange: (text: string) => void
   readonly onFiles: (files: ReadonlyArray<File>) => void
 }
@@ -69,7 +75,7 @@ const useCompletion = (value: string, onComplete: (text: string, cursor: number)
   return { suggestions, selected: Math.min(selected, suggestions.length - 1), choose, onKeyDown, setCursor }
 }
 
-export const TextBox = ({ language, onChange, onFiles, placeholder, value }: TextBoxProps): ReactNode => {
+export const TextBox = ({ currentField, isCurrent, label, language, onChange, onFiles, placeholder, value }: TextBoxProps): ReactNode => {
   const words = useWords().write
   const list = useId()
   const field = useRef<HTMLTextAreaElement>(null)
@@ -78,31 +84,34 @@ export const TextBox = ({ language, onChange, onFiles, placeholder, value }: Tex
     nextCursor.current = cursor
     onChange(text)
   })
+  useImperativeHandle(isCurrent ? currentField : undefined, () => field.current!, [])
   // After layout effects, since a dialog sets the focus in one.
   useEffect(() => {
-    const { current } = field
-    current!.focus()
-    current!.setSelectionRange(current!.value.length, current!.value.length)
-  }, [])
+    if (!isCurrent) return
+    const current = field.current!
+    if (current.closest(".draft-part")?.contains(document.activeElement) === true) return
+    current.focus()
+    current.setSelectionRange(current.value.length, current.value.length)
+  }, [isCurrent])
   useLayoutEffect(() => {
     if (nextCursor.current === undefined) return
     field.current!.setSelectionRange(nextCursor.current, nextCursor.current)
     setCursor(nextCursor.current)
     nextCursor.current = undefined
   })
-  const isOpen = suggestions.length > 0
+  const isOpen = isCurrent && suggestions.length > 0
   return (
     <div className="text-box">
       {/* The copy of the text gives the field its height. */}
-      <div className="text-box-size" data-text={`${value}\u200b`} dir="auto">
+      <div className="text-box-size" data-text={`${value}\u200b`}>
         <textarea
           ref={field}
           value={value}
           rows={1}
-          dir="auto"
+          dir={directionOfField(value)}
           lang={language}
           placeholder={placeholder}
-          aria-label={words.text}
+          aria-label={label}
           aria-autocomplete="list"
           aria-controls={isOpen ? list : undefined}
           aria-activedescendant={isOpen ? optionId(list, selected) : undefined}

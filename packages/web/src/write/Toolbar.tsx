@@ -1,18 +1,26 @@
 /** Adds things to a draft, and shows how many characters are left. */
-import { type ReactNode, useRef } from "react"
+import { type ReactNode, type RefObject, useRef } from "react"
+import { EmojiButton } from "../emoji/EmojiButton.tsx"
 import { useWords } from "../words/words.ts"
-import { type Draft, newPoll } from "./draft.ts"
+import { type Draft, newPoll, type Part } from "./draft.ts"
 import { WriteIcon } from "./icons.tsx"
-import { charactersLeft, type Limits } from "./limits.ts"
+import { acceptedFiles, charactersLeft, type Limits } from "./limits.ts"
+import { partsMax, partsOf } from "./parts.ts"
 import { firstChoice } from "./schedule.ts"
 
 interface ToolbarProps {
   readonly draft: Draft
+  /** The post of the draft that the tools change, and its text field. */
+  readonly part: Part
+  readonly field: RefObject<HTMLTextAreaElement | null>
   readonly limits: Limits
   readonly isUploading: boolean
   /** Whether the post is published already. It cannot appear later. */
   readonly isPublished: boolean
-  readonly onChange: (changes: Partial<Draft>) => void
+  readonly onChange: (changes: Partial<Part>) => void
+  readonly onSchedule: (time: string | undefined) => void
+  /** Adds a post to the thread. Undefined if the draft cannot be one. */
+  readonly onAddPart: (() => void) | undefined
   readonly onFiles: (files: ReadonlyArray<File>) => void
 }
 
@@ -31,7 +39,7 @@ const Tool = ({ icon, isDisabled = false, isOn, label, onPress }: ToolProps): Re
 /** From here on, the number is shown in a way that one notices. */
 const fewLeft = 20
 
-const Counter = ({ left }: { readonly left: number }): ReactNode => {
+export const Counter = ({ left }: { readonly left: number }): ReactNode => {
   const words = useWords().write
   const text = left < 0 ? words.tooLong(-left) : words.left(left)
   return (
@@ -42,10 +50,13 @@ const Counter = ({ left }: { readonly left: number }): ReactNode => {
   )
 }
 
-export const Toolbar = ({ draft, isPublished, isUploading, limits, onChange, onFiles }: ToolbarProps): ReactNode => {
-  const words = useWords().write
+export const Toolbar = (props: ToolbarProps): ReactNode => {
+  const { draft, field, isPublished, isUploading, limits, onAddPart, onChange, onFiles, onSchedule, part } = props
+  const { threads, write: words } = useWords()
   const files = useRef<HTMLInputElement>(null)
-  const { pictures, poll, scheduledAt, warning } = draft
+  const { pictures, poll, warning } = part
+  const isScheduled = draft.scheduledAt !== undefined
+  const parts = partsOf(draft).length
   const hasPictures = pictures.length > 0 || isUploading
   return (
     <div className="toolbar">
@@ -54,17 +65,28 @@ export const Toolbar = ({ draft, isPublished, isUploading, limits, onChange, onF
         type="file"
         hidden
         multiple
-        accept={limits.pictureTypes.join(",")}
+        accept={acceptedFiles(limits)}
         onChange={(event) => {
           onFiles([...event.target.files ?? []])
           event.target.value = ""
         }}
       />
       <Tool icon="picture" label={words.addPictures} isDisabled={poll !== undefined || pictures.length >= limits.pictures} onPress={() => files.current!.click()} />
+      <EmojiButton field={field} />
       <Tool icon="poll" label={poll === undefined ? words.addPoll : words.removePoll} isOn={poll !== undefined} isDisabled={hasPictures} onPress={() => onChange({ poll: poll === undefined ? newPoll : undefined })} />
       <Tool icon="warning" label={warning === undefined ? words.addWarning : words.removeWarning} isOn={warning !== undefined} onPress={() => onChange({ warning: warning === undefined ? "" : undefined })} />
-      {!isPublished && <Tool icon="clock" label={scheduledAt === undefined ? words.addTime : words.removeTime} isOn={scheduledAt !== undefined} onPress={() => onChange({ scheduledAt: scheduledAt === undefined ? firstChoice(Date.now()) : undefined })} />}
-      <Counter left={charactersLeft(draft, limits)} />
+      {/* A scheduled post has no id yet that the next one could answer. So threads cannot be scheduled. */}
+      {!isPublished && (
+        <Tool
+          icon="clock"
+          label={isScheduled ? words.removeTime : words.addTime}
+          isOn={isScheduled}
+          isDisabled={parts > 1}
+          onPress={() => onSchedule(isScheduled ? undefined : firstChoice(Date.now()))}
+        />
+      )}
+      {onAddPart && <Tool icon="thread" label={threads.add} isDisabled={isScheduled || parts >= partsMax} onPress={onAddPart} />}
+      <Counter left={charactersLeft(part, limits)} />
     </div>
   )
 }

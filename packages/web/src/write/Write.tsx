@@ -15,9 +15,9 @@ import { logInPath } from "../posts/addresses.ts"
 import type { PageProps } from "../routes.ts"
 import { useWords } from "../words/words.ts"
 import { Composer } from "./Composer.tsx"
-import { type Draft, empty, mentionsOf } from "./draft.ts"
+import { type Draft, empty, replyTo } from "./draft.ts"
 import { keyOf, load, save } from "./drafts.ts"
-import { editedQuery, parentQuery, preferencesQuery, rescheduledQuery } from "./queries.ts"
+import { editedQuery, parentQuery, rescheduledQuery, useHasSettings } from "./queries.ts"
 import { WriteDialog } from "./WriteDialog.tsx"
 
 /** Names of the query's fields that say what the draft is for. `again` tells drafts of deleted posts from new ones. */
@@ -58,7 +58,7 @@ const Start = ({ me, query }: StartProps): ReactNode => {
   const parent = useQuery({ ...parentOptions, enabled: reply !== undefined })
   const edited = useQuery({ ...editedQuery(api, edit ?? ""), enabled: edit !== undefined })
   const rescheduled = useQuery({ ...rescheduledQuery(api, scheduled ?? ""), enabled: scheduled !== undefined })
-  const preferences = useQuery(preferencesQuery(api))
+  const hasSettings = useHasSettings()
   const [start, setStart] = useState<Draft>()
   const wanted = [reply !== undefined && parent, edit !== undefined && edited, scheduled !== undefined && rescheduled].filter((one) => one !== false)
   const isTargetGone = wanted.some(({ error }) => isMissing(error))
@@ -71,10 +71,10 @@ const Start = ({ me, query }: StartProps): ReactNode => {
   }
   if (needed.some(({ data }) => data === undefined)) return <Loading />
   if (start === undefined) {
-    if (preferences.isLoading) return <Loading />
+    if (!hasSettings) return <Loading />
     // Later answers must not change the draft under the author's hands.
     const blank = query.get("visibility") === "direct" ? { ...empty, visibility: "direct" as const } : empty
-    setStart(edited.data ?? rescheduled.data ?? (parent.data === undefined ? blank : { ...empty, text: mentionsOf(parent.data, me.acct) }))
+    setStart(edited.data ?? rescheduled.data ?? (parent.data === undefined ? blank : replyTo(parent.data, me.acct)))
     return null
   }
   return (

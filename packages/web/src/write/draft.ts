@@ -23,13 +23,26 @@ export interface DraftPoll {
   readonly hidesTotals: boolean
 }
 
-export interface Draft {
+/** One post of a draft. */
+export interface Part {
+  /** Tells the posts of a thread apart. The post that a draft began with has none. */
+  readonly id?: string | undefined
   readonly text: string
   /** The content warning. Undefined without its field. */
   readonly warning?: string | undefined
   readonly pictures: ReadonlyArray<DraftPicture>
   readonly isSensitive?: boolean | undefined
   readonly poll?: DraftPoll | undefined
+}
+
+/** The first post that is not published yet, and what all posts of its thread share. */
+export interface Draft extends Part {
+  /** Further posts. Each answers the one before. */
+  readonly more?: ReadonlyArray<Part> | undefined
+  /** How many posts of the thread are published already, and the id of the last one. */
+  readonly published?: { readonly count: number; readonly last: string } | undefined
+  /** Ids of the people whom the author has confirmed. A direct post reaches nobody else. */
+  readonly recipients?: ReadonlyArray<string> | undefined
   /** Undefined until the author chooses one. The defaults apply until then. */
   readonly visibility?: Visibility | undefined
   readonly language?: string | undefined
@@ -41,7 +54,8 @@ export const empty: Draft = { text: "", pictures: [] }
 
 export const newPoll: DraftPoll = { options: ["", ""], seconds: 86_400, isMultiple: false, hidesTotals: false }
 
-const contentOf = ({ pictures, poll, text, warning }: Draft): string => JSON.stringify([text.trim(), warning ?? "", pictures, poll ?? null])
+const contentOf = ({ more = [], pictures, poll, text, warning }: Draft): string =>
+  JSON.stringify([text.trim(), warning ?? "", pictures, poll ?? null, more])
 
 /** Whether the author has written something that was not there at the start. */
 export const isChanged = (draft: Draft, start: Draft): boolean => contentOf(draft) !== contentOf(start)
@@ -59,6 +73,14 @@ export const mentionsOf = (parent: Post, me: string): string => {
   names.delete(me)
   return [...names].map((name) => `@${name} `).join("")
 }
+
+/** Who gets a direct reply without a question: the author of the post, and whoever has got it as a message. */
+const recipientsOfReply = ({ account, mentions, visibility }: Post): ReadonlyArray<string> =>
+  [account, ...(visibility === "direct" ? mentions : [])].map(({ id }) => id)
+
+/** What a reply starts with. `me` is the name of its author. */
+export const replyTo = (parent: Post, me: string): Draft =>
+  ({ ...empty, text: mentionsOf(parent, me), recipients: recipientsOfReply(parent) })
 
 export const pictureOf = ({ description, id, meta, previewUrl, url }: mastodon.v1.MediaAttachment): DraftPicture => {
   const focus = (meta as { readonly focus?: DraftPicture["focus"] } | null)?.focus
@@ -85,6 +107,7 @@ export const draftOf = (post: Post, text: string): Draft => ({
   pictures: post.mediaAttachments.map(pictureOf),
   isSensitive: post.mediaAttachments.length === 0 ? undefined : post.sensitive,
   visibility: post.visibility,
+  recipients: post.visibility === "direct" ? post.mentions.map(({ id }) => id) : undefined,
   language: post.language ?? undefined,
   poll: post.poll ? pollOf(post.poll) : undefined
 })
@@ -94,11 +117,12 @@ export const focusText = ({ x, y }: DraftPicture["focus"]): string => `${x.toFix
 export const writtenOptions = ({ options }: DraftPoll): ReadonlyArray<string> => options.map((option) => option.trim()).filter((option) => option !== "")
 
 /** Returns the fields that new and edited posts share. */
-export const fieldsOf = ({ isSensitive, language, pictures, poll, text, visibility, warning = "" }: Draft, now: number) => ({
+export const fieldsOf = ({ isSensitive, language, pictures, poll, recipients = [], text, visibility, warning = "" }: Draft, now: number) => ({
   status: text,
   spoilerText: warning,
   sensitive: warning !== "" || (pictures.length > 0 && isSensitive === true),
   ...(visibility === undefined ? {} : { visibility }),
+  ...(visibility === "direct" ? { allowedMentions: recipients } : {}),
   ...(language === undefined ? {} : { language }),
   ...(pictures.length === 0 ? {} : { mediaIds: pictures.map(({ id }) => id) }),
   ...(poll === undefined ? {} : { poll: { options: writtenOptions(poll), expiresIn: secondsOf(poll, now), multiple: poll.isMultiple, hideTotals: poll.hidesTotals } })

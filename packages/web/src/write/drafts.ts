@@ -10,7 +10,7 @@ export interface Attempt {
   readonly content: string
 }
 
-interface Saved {
+export interface Saved {
   readonly draft: Draft
   /** Milliseconds since 1970. */
   readonly at: number

@@ -5,10 +5,11 @@ import clock from "@phosphor-icons/core/assets/regular/clock.svg?raw"
 import picture from "@phosphor-icons/core/assets/regular/image-square.svg?raw"
 import plus from "@phosphor-icons/core/assets/regular/plus.svg?raw"
 import poll from "@phosphor-icons/core/assets/regular/chart-bar-horizontal.svg?raw"
+import thread from "@phosphor-icons/core/assets/regular/rows-plus-bottom.svg?raw"
 import warning from "@phosphor-icons/core/assets/regular/eye-slash.svg?raw"
 import type { ReactNode } from "react"
 import { Drawing } from "../parts/Icon.tsx"
 
-const icons = { arrowLeft, arrowRight, clock, picture, plus, poll, warning }
+const icons = { arrowLeft, arrowRight, clock, picture, plus, poll, thread, warning }
 
 export const WriteIcon = ({ name }: { readonly name: keyof typeof icons }): ReactNode => <Drawing svg={icons[name]} />

@@ -1,7 +1,8 @@
 /** What the server accepts, and whether a draft is ready to be posted. */
 import * as TextLength from "@rookery/domain/TextLength"
 import type { Instance } from "../api/Api.ts"
-import { type Draft, writtenOptions } from "./draft.ts"
+import { type Draft, type Part, writtenOptions } from "./draft.ts"
+import { isBlank, partsOf } from "./parts.ts"
 import { isTooSoon } from "./schedule.ts"
 
 export interface Limits {
@@ -41,15 +42,27 @@ export const limitsOf = (instance: Instance | undefined): Limits => {
 }
 
 /** Returns how many characters are left. Negative if there are too many. */
-export const charactersLeft = ({ text, warning }: Draft, { characters }: Limits): number => characters - TextLength.charactersOfPost(text, warning)
+export const charactersLeft = ({ text, warning }: Part, { characters }: Limits): number => characters - TextLength.charactersOfPost(text, warning)
 
-/** Whether the server would accept the draft. */
-export const isReady = (draft: Draft, limits: Limits, now: number): boolean => {
-  const { pictures, poll, scheduledAt, text, warning = "" } = draft
+const isPartReady = ({ pictures, poll, text, warning = "" }: Part, limits: Limits): boolean => {
   if (text.trim() === "" && warning.trim() === "" && pictures.length === 0) return false
   if (!TextLength.fitsInPost(text, limits.characters, warning)) return false
-  if (scheduledAt !== undefined && isTooSoon(scheduledAt, now)) return false
   if (poll === undefined) return true
   const options = writtenOptions(poll)
   return options.length >= 2 && new Set(options).size === options.length
 }
+
+/** Whether the server would accept the draft. Blank posts of a thread are left out. */
+export const isReady = (draft: Draft, limits: Limits, now: number): boolean => {
+  if (draft.scheduledAt !== undefined && isTooSoon(draft.scheduledAt, now)) return false
+  const written = partsOf(draft).filter((part) => !isBlank(part))
+  return written.length > 0 && written.every((part) => isPartReady(part, limits))
+}
+
+/** Many systems do not know HEIC, so their browsers give such files no type. The server then decides, by the content. */
+export const mayBePicture = (type: string, { pictureTypes }: Limits): boolean =>
+  type === "" || type === "application/octet-stream" || pictureTypes.length === 0 || pictureTypes.includes(type)
+
+/** What the dialog for choosing files offers. It needs the endings of HEIC files where it does not know their type. */
+export const acceptedFiles = ({ pictureTypes }: Limits): string =>
+  [...pictureTypes, ...(pictureTypes.includes("image/heic") ? [".heic", ".heif", ".hif"] : [])].join(",")

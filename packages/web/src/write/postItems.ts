@@ -59,7 +59,7 @@ const deleteItems = (context: Context): ReadonlyArray<MenuItem> => {
     ask({ text, yes, no: words.keep }, () => void act().catch(() => say(notDone)))
   return [
     {
-      id: "rewrite", icon: "note", label: words.rewrite, startsGroup: true, isDangerous: true,
+      id: "rewrite", icon: "redraft", label: words.rewrite, startsGroup: true, isDangerous: true,
       run: () => askAndRun(words.rewriteQuestion, words.rewrite, () => rewrite(context))
     },
     {
@@ -102,7 +102,7 @@ export const usePostItems = (post: Post, entry: Post): ReadonlyArray<MenuItem> =
   }
   const items: ReadonlyArray<MenuItem> = [
     { id: "copy", icon: "link", label: words.write.copyLink, run: copy },
-    { id: "why", icon: "question", label: words.write.why, run: explain }
+    ...(post.visibility === "direct" ? [] : [{ id: "why", icon: "question" as const, label: words.write.why, run: explain }])
   ]
   if (me === undefined) return items
   const context = { api, queries, words, me, post }

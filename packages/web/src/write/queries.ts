@@ -1,12 +1,21 @@
 /** What the pages for writing read from the API. */
-import { type QueryClient, queryOptions } from "@tanstack/react-query"
+import { type QueryClient, queryOptions, useQuery } from "@tanstack/react-query"
 import type { Api } from "../api/Api.ts"
+import { useApi } from "../api/ApiContext.ts"
 import { findPost } from "../api/cache.ts"
-import { postQuery } from "../api/queries.ts"
+import { instanceQuery, postQuery } from "../api/queries.ts"
 import { type Draft, draftOf, pictureOf, type Visibility } from "./draft.ts"
 import { localTime } from "./schedule.ts"
 
 export const preferencesQuery = (api: Api) => queryOptions({ queryKey: ["preferences"], queryFn: () => api.v1.preferences.fetch(), staleTime: 300_000 })
+
+/** Whether the author's defaults and the server's limits are loaded, or cannot be. A post must not depend on how fast they come. */
+export const useHasSettings = (): boolean => {
+  const api = useApi()
+  const preferences = useQuery(preferencesQuery(api))
+  const instance = useQuery(instanceQuery(api))
+  return [preferences, instance].every(({ data, isFetched }) => data !== undefined || isFetched)
+}
 
 export interface ScheduledPost {
   readonly id: string

@@ -25,16 +25,18 @@ export const attemptFor = (draft: Draft, before: Attempt | undefined): Attempt =
   return before?.content === content ? before : { key: randomKey(), content }
 }
 
-const isMissing = (error: unknown): boolean => error instanceof MastoHttpError && error.statusCode === 404
+export const isMissing = (error: unknown): boolean => error instanceof MastoHttpError && error.statusCode === 404
+
+export const unlessMissing = (error: unknown): undefined => {
+  if (!isMissing(error)) throw error
+}
 
 /** Sends descriptions and focal points of uploaded pictures. */
 const describe = async (api: Api, pictures: ReadonlyArray<DraftPicture>): Promise<void> => {
   const changed = pictures.filter(({ isChanged }) => isChanged === true)
+  // An earlier attempt may have published a missing picture already. Otherwise the server refuses the post and says why.
   await Promise.all(changed.map(({ description, focus, id }) =>
-    api.v1.media.$select(id).update({ description, focus: focusText(focus) }).catch((error: unknown) => {
-      // An earlier attempt may have published the post already. Otherwise the server refuses the post and says why.
-      if (!isMissing(error)) throw error
-    })
+    api.v1.media.$select(id).update({ description, focus: focusText(focus) }).catch(unlessMissing)
   ))
 }
 
@@ -48,14 +50,16 @@ export const create = async (api: Api, draft: Draft, { replyTo, scheduled }: Tar
   const sent = await api.v1.statuses.create({ ...parametersOf(draft), ...at, ...(replyTo === undefined ? {} : { inReplyToId: replyTo }) }, {
     requestInit: { headers: { "Idempotency-Key": key } }
   })
-  // Only now, so that there is always one of them.
-  if (scheduled !== undefined) await api.v1.scheduledStatuses.$select(scheduled).remove().catch(() => {})
+  // Only now, so that there is always one of them. If this fails, the next attempt gets the same new post, and removes the old one.
+  if (scheduled !== undefined) await api.v1.scheduledStatuses.$select(scheduled).remove().catch(unlessMissing)
   return sent
 }
 
 /** Saves a new version of a post. */
 export const edit = (api: Api, draft: Draft, id: string): Promise<Post> =>
   api.v1.statuses.$select(id).update({
+    // An edit keeps what it does not send.
+    ...(draft.poll === undefined ? { poll: null } : {}),
     ...parametersOf(draft),
     mediaIds: draft.pictures.map((picture) => picture.id),
     mediaAttributes: draft.pictures.map((picture) => ({ id: picture.id, description: picture.description, focus: focusText(picture.focus) }))
@@ -65,10 +69,10 @@ const countReply = (queries: QueryClient, { inReplyToId }: Post, difference: num
   if (inReplyToId) changePost(queries, inReplyToId, (parent) => ({ ...parent, repliesCount: Math.max(0, parent.repliesCount + difference) }))
 }
 
-/** Shows a new post everywhere at once. */
-export const showPublished = (queries: QueryClient, post: Post): void => {
-  void addOwnPost(queries, post)
-  addNewest(queries, { kind: "account", id: post.account.id, show: post.inReplyToId ? "replies" : "posts" }, post)
+/** Shows a new post everywhere at once. The later posts of a new thread are no answers. */
+export const showPublished = (queries: QueryClient, post: Post, isAnswer = Boolean(post.inReplyToId)): void => {
+  void addOwnPost(queries, post, isAnswer)
+  addNewest(queries, { kind: "account", id: post.account.id, show: isAnswer ? "replies" : "posts" }, post)
   addReply(queries, post)
   if (post.visibility === "direct") void queries.invalidateQueries({ queryKey: ["notifications", "conversations"] })
   countReply(queries, post, 1)

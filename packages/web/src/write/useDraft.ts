@@ -1,7 +1,8 @@
 /** Keeps a draft in the browser's storage while somebody writes it. */
-import { useRef, useState } from "react"
+import { useCallback, useEffect, useRef, useState } from "react"
 import { type Draft, isChanged } from "./draft.ts"
 import * as Drafts from "./drafts.ts"
+import { isSending, keep, watch } from "./openDrafts.ts"
 
 interface DraftState {
   readonly draft: Draft
@@ -10,6 +11,8 @@ interface DraftState {
   readonly update: (change: (draft: Draft) => Draft) => void
   /** Whether the draft is from an earlier time. */
   readonly isRestored: boolean
+  /** Whether somebody tried to send the restored draft. It may be published, although no answer came. */
+  readonly wasAttempted: boolean
   /** Whether the browser could not save the draft. */
   readonly hasNoRoom: boolean
   readonly discard: () => void
@@ -18,20 +21,29 @@ interface DraftState {
 /** `start` is what the draft begins with, such as the names of the people whom it answers. */
 export const useDraft = (key: string, start: Draft): DraftState => {
   const [saved] = useState(() => Drafts.load(localStorage, key))
+  const [blank] = useState(start)
   const [draft, setDraft] = useState(saved?.draft ?? start)
   const [isRestored, setRestored] = useState(saved !== undefined)
   const [hasNoRoom, setNoRoom] = useState(false)
   const latest = useRef(draft)
+  const show = useCallback((next: Drafts.Saved | undefined): void => {
+    latest.current = next?.draft ?? blank
+    setDraft(latest.current)
+    if (next === undefined) setRestored(false)
+  }, [blank])
+  useEffect(() => watch(key, show), [key, show])
   const update = (change: (draft: Draft) => Draft): void => {
+    // What somebody typed now would be neither sent nor kept.
+    if (isSending(key)) return
     latest.current = change(latest.current)
     setDraft(latest.current)
-    if (!isChanged(latest.current, start)) return Drafts.remove(localStorage, key)
     const attempt = Drafts.load(localStorage, key)?.attempt
-    setNoRoom(!Drafts.save(localStorage, key, { draft: latest.current, at: Date.now(), ...(attempt === undefined ? {} : { attempt }) }))
+    setNoRoom(!keep(key, isChanged(latest.current, start) ? { draft: latest.current, at: Date.now(), attempt } : undefined, show))
   }
   return {
     draft,
     isRestored,
+    wasAttempted: saved?.attempt !== undefined,
     hasNoRoom,
     update,
     change: (changes) => update((current) => ({ ...current, ...changes })),

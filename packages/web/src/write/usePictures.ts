@@ -1,11 +1,13 @@
 /** Adds pictures to a draft: checks the files, uploads them, and notices pictures that the server has deleted since. */
-import { MastoHttpError } from "masto"
 import { useEffect, useEffectEvent, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { useLocale } from "../words/words.ts"
-import type { Draft } from "./draft.ts"
-import type { Limits } from "./limits.ts"
-import { useUploads } from "./useUploads.ts"
+import type { Draft, DraftPicture, Part } from "./draft.ts"
+import { type Limits, mayBePicture } from "./limits.ts"
+import { changePart, partsOf } from "./parts.ts"
+import { slotsOf, withPicture } from "./pictureOrder.ts"
+import { isMissing } from "./send.ts"
+import { type Upload, useUploads } from "./useUploads.ts"
 
 interface Options {
   readonly draft: Draft
@@ -16,41 +18,71 @@ interface Options {
   readonly mayBeGone: boolean
 }
 
-const isGone = (error: unknown): boolean => error instanceof MastoHttpError && error.statusCode === 404
+type Change = (pictures: ReadonlyArray<DraftPicture>) => ReadonlyArray<DraftPicture>
 
 export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options) => {
   const api = useApi()
   const { code, words: { write: words } } = useLocale()
   const [notice, setNotice] = useState<string>()
-  const { add: upload, ...uploads } = useUploads(token, (picture) => update((current) => ({ ...current, pictures: [...current.pictures, picture] })))
+  const [turns] = useState(() => new Map<string, number>())
+  const changePictures = (id: Part["id"], change: Change): void =>
+    update((current) => changePart(current, id, ({ pictures }) => ({ pictures: change(pictures) })))
+  const { add: upload, remove, retry, uploads } = useUploads(token, (picture, { id, part }) => {
+    turns.set(picture.id, id)
+    changePictures(part, (pictures) => withPicture(pictures, picture, turns))
+  })
+  const uploadsOf = ({ id }: Part): ReadonlyArray<Upload> => uploads.filter(({ part }) => part === id)
 
   const findGone = useEffectEvent(() => {
     if (!mayBeGone) return
-    for (const { id } of draft.pictures) {
-      api.v1.media.$select(id).fetch().catch((error: unknown) => {
-        if (!isGone(error)) return
-        update((current) => ({ ...current, pictures: current.pictures.filter((picture) => picture.id !== id) }))
-        setNotice(words.pictureGone)
-      })
+    for (const part of partsOf(draft)) {
+      for (const { id } of part.pictures) {
+        api.v1.media.$select(id).fetch().catch((error: unknown) => {
+          if (!isMissing(error)) return
+          changePictures(part.id, (pictures) => pictures.filter((picture) => picture.id !== id))
+          setNotice(words.pictureGone)
+        })
+      }
     }
   })
   useEffect(() => findGone(), [])
 
   const refusalOf = (file: File): string | undefined => {
-    const { pictureBytes, pictureTypes } = limits
-    if (pictureTypes.length > 0 && !pictureTypes.includes(file.type)) return words.wrongType(file.name)
-    if (file.size <= pictureBytes) return undefined
-    const limit = new Intl.NumberFormat(code, { style: "unit", unit: "megabyte", maximumFractionDigits: 0 }).format(pictureBytes / 1_000_000)
-    return words.tooLarge(file.name, limit)
+    if (!mayBePicture(file.type, limits)) return words.wrongType(file.name)
+    if (file.size <= limits.pictureBytes) return undefined
+    const megabytes = new Intl.NumberFormat(code, { style: "unit", unit: "megabyte" })
+    // Rounded down, or a refused file could be smaller than the limit that it is told.
+    return words.tooLarge(file.name, megabytes.format(Math.floor(limits.pictureBytes / 100_000) / 10))
   }
 
-  const add = (files: ReadonlyArray<File>): void => {
+  const add = (files: ReadonlyArray<File>, part: Part = draft): void => {
     const refusals = files.map(refusalOf)
     const good = files.filter((_, i) => refusals[i] === undefined)
-    const room = limits.pictures - draft.pictures.length - uploads.uploads.length
+    const room = limits.pictures - part.pictures.length - uploadsOf(part).length
     setNotice(good.length > room ? words.picturesMax(limits.pictures) : refusals.find((refusal) => refusal !== undefined))
-    for (const file of good.slice(0, Math.max(0, room))) upload(file)
+    for (const file of good.slice(0, Math.max(0, room))) upload(file, part.id)
   }
 
-  return { ...uploads, add, notice }
+  const refused = uploads.find(({ refusal }) => refusal !== undefined)
+  return {
+    uploads,
+    uploadsOf,
+    add,
+    remove,
+    retry,
+    notice: refused === undefined ? notice : `${words.uploadFailed(refused.name)} ${refused.refusal}`,
+    /** Stops all uploads. */
+    clear: (): void => {
+      for (const one of uploads) remove(one)
+      setNotice(undefined)
+    },
+    /** Returns what `PictureList` needs for one post of the draft. */
+    listOf: (part: Part) => ({
+      slots: slotsOf(part.pictures, uploadsOf(part), turns),
+      descriptionMax: limits.descriptionCharacters,
+      onChange: (change: Change): void => changePictures(part.id, change),
+      onRetry: retry,
+      onRemoveUpload: remove
+    })
+  }
 }

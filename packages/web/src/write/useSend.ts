@@ -1,16 +1,22 @@
 /** Sends the draft when the author is done, and then closes the page. */
 import { type QueryClient, useQueryClient } from "@tanstack/react-query"
-import { useEffect, useRef, useState } from "react"
+import { useEffect, useRef, useState, useSyncExternalStore } from "react"
+import { useMe } from "../account/accounts.ts"
 import type { Api, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/cache.ts"
+import { instanceQuery } from "../api/queries.ts"
+import { unexpectedOf } from "../messages/recipients.ts"
 import { leave, navigate } from "../navigation/history.ts"
 import { say } from "../parts/messages.tsx"
 import * as Times from "../words/times.ts"
-import { type Locale, useLocale } from "../words/words.ts"
+import { type Locale, useLocale, type Words } from "../words/words.ts"
+import { checkRecipients, including, leavingOut, type Question } from "./directPosts.ts"
 import type { Draft } from "./draft.ts"
 import * as Drafts from "./drafts.ts"
-import { attemptFor, create, edit, problemOf, remove, showPublished, type Target } from "./send.ts"
+import { isSending, keep, setSending, watchSending } from "./openDrafts.ts"
+import { publishAll, PublishedEarlier, ThreadGone } from "./publish.ts"
+import { attemptFor, create, edit, problemOf, remove, showPublished, type Target, unlessMissing } from "./send.ts"
 
 interface Sending {
   readonly api: Api
@@ -22,68 +28,111 @@ interface Sending {
   readonly address: string
 }
 
-/** Tells the author that the post is public now, and lets them take it back. */
-const offerUndo = ({ address, api, key, locale, queries }: Sending, draft: Draft, post: Post): void => {
+/** Tells the author that the posts are public now, and lets them take them back. */
+const offerUndo = ({ address, api, key, locale, queries }: Sending, draft: Draft, posts: ReadonlyArray<Post>): void => {
   const { write: words } = locale.words
-  say(words.posted, {
-    label: words.undo,
-    run: () => {
-      remove(api, queries, post).then(() => {
-        Drafts.save(localStorage, key, { draft, at: Date.now() })
-        navigate(address)
-      }, () => say(locale.words.notDone))
-    }
-  })
+  const undo = async (): Promise<void> => {
+    // The draft comes first, so that the text is not lost if only some of the posts can be deleted.
+    keep(key, { draft, at: Date.now() })
+    for (const post of posts.toReversed()) await remove(api, queries, post).catch(unlessMissing)
+    navigate(address)
+  }
+  say(words.posted, { label: words.undo, run: () => void undo().catch(() => say(locale.words.notDone)) })
 }
 
 const publish = async (sending: Sending, draft: Draft): Promise<void> => {
-  const { api, key, locale, queries, target } = sending
+  const { api, key, queries, target } = sending
+  const posts: Array<Post> = []
+  await publishAll(api, { draft, attempt: Drafts.load(localStorage, key)?.attempt }, target, {
+    save: (left) => void keep(key, left && { ...left, at: Date.now() }),
+    onPost: (post) => {
+      posts.push(post)
+      showPublished(queries, post, target.replyTo !== undefined)
+    }
+  })
+  offerUndo(sending, draft, posts)
+}
+
+const schedule = async ({ api, key, locale, queries, target }: Sending, draft: Draft, at: string): Promise<void> => {
+  const { write: words } = locale.words
   const attempt = attemptFor(draft, Drafts.load(localStorage, key)?.attempt)
-  Drafts.save(localStorage, key, { draft, at: Date.now(), attempt })
-  const sent = await create(api, draft, target, attempt)
-  Drafts.remove(localStorage, key)
-  if ("scheduledAt" in sent) {
-    void queries.invalidateQueries({ queryKey: ["scheduled"] })
-    const { write: words } = locale.words
-    say(words.scheduledFor(Times.full(Date.parse(sent.scheduledAt), locale.code)), { label: words.show, run: () => navigate("/drafts") })
-    return
-  }
-  showPublished(queries, sent)
-  offerUndo(sending, draft, sent)
+  keep(key, { draft, at: Date.now(), attempt })
+  await create(api, draft, { ...target, replyTo: draft.published?.last ?? target.replyTo }, attempt)
+  keep(key, undefined)
+  void queries.invalidateQueries({ queryKey: ["scheduled"] })
+  say(words.scheduledFor(Times.full(Date.parse(at), locale.code)), { label: words.show, run: () => navigate("/drafts") })
 }
 
 const saveEdit = async ({ api, key, locale, queries }: Sending, draft: Draft, id: string): Promise<void> => {
   const post = await edit(api, draft, id)
-  Drafts.remove(localStorage, key)
-  changePost(queries, id, () => post)
+  keep(key, undefined)
+  changePost(queries, id, () => post, true)
   void queries.invalidateQueries({ queryKey: ["edits", id] })
   say(locale.words.write.saved)
 }
 
-/** Returns a function that sends a draft, and why the last attempt failed. The text stays until the server has accepted it. */
-export const useSend = (target: Target, key: string, address: string) => {
+const deliver = (sending: Sending, draft: Draft): Promise<void> => {
+  if (sending.target.edit !== undefined) return saveEdit(sending, draft, sending.target.edit)
+  return draft.scheduledAt === undefined ? publish(sending, draft) : schedule(sending, draft, draft.scheduledAt)
+}
+
+const explain = (error: unknown, words: Words): string => {
+  if (error instanceof PublishedEarlier) return words.threads.postedEarlier
+  return error instanceof ThreadGone ? words.write.targetGone : problemOf(error, words.write)
+}
+
+/**
+ * Returns a function that sends a draft, why the last attempt failed, and the question about recipients if one is open. The text stays until
+ * the server has accepted it.
+ */
+export const useSend = (target: Target, key: string, address: string, onSent: () => void = leave) => {
   const api = useApi()
   const queries = useQueryClient()
   const locale = useLocale()
-  const [isSending, setSending] = useState(false)
+  const me = useMe()!.id
   const [problem, setProblem] = useState<string>()
+  const [asked, setAsked] = useState<Question & { readonly draft: Draft }>()
+  // The author may close the page while it sends. Then another page is open, which must stay.
   const isOpen = useRef(false)
   useEffect(() => {
     isOpen.current = true
     return () => void (isOpen.current = false)
   }, [])
-  const send = (draft: Draft): void => {
-    const sending = { api, queries, locale, target, key, address }
-    setSending(true)
-    setProblem(undefined)
-    const done = target.edit === undefined ? publish(sending, draft) : saveEdit(sending, draft, target.edit)
-    // The author may have closed the page meanwhile. Then another page is open, which must stay.
-    done.then(() => isOpen.current && leave(), (error: unknown) => {
-      const text = problemOf(error, locale.words.write)
-      setSending(false)
-      setProblem(text)
-      if (!isOpen.current) say(text)
-    })
+  const host = (): string => queries.getQueryData(instanceQuery(api).queryKey)?.domain ?? location.host
+  const report = (text: string): void => void (isOpen.current ? setProblem(text) : say(text))
+  const ask = (question: Question, draft: Draft): void =>
+    isOpen.current ? setAsked({ ...question, draft }) : report(locale.words.notDone)
+
+  const checkAndDeliver = async (draft: Draft): Promise<void> => {
+    const obstacle = await checkRecipients(api, draft, me, host())
+    if (obstacle === "nobody") return report(locale.words.conversations.nobody)
+    if (obstacle !== undefined) return ask(obstacle, draft)
+    await deliver({ api, queries, locale, target, key, address }, draft)
+    if (isOpen.current) onSent()
   }
-  return { isSending, problem, send }
+  const send = (draft: Draft): void => {
+    if (isSending(key)) return
+    setSending(key, true)
+    setProblem(undefined)
+    setAsked(undefined)
+    checkAndDeliver(draft).catch((error: unknown) => {
+      // The server has the last word on whom a text mentions. Some posts of the thread may be published by now.
+      const accounts = unexpectedOf(error)
+      if (accounts === undefined) return report(explain(error, locale.words))
+      const left = target.edit === undefined ? Drafts.load(localStorage, key)?.draft : undefined
+      ask({ accounts, mayLeaveOut: false }, left ?? draft)
+    }).finally(() => setSending(key, false))
+  }
+  return {
+    isSending: useSyncExternalStore(watchSending, () => isSending(key)),
+    problem,
+    send,
+    /** What `ConfirmRecipients` needs. The answer sends the draft as it was, so a change must cancel the question. */
+    question: asked && {
+      accounts: asked.accounts,
+      onInclude: (): void => send(including(asked.draft, asked.accounts)),
+      onLeaveOut: asked.mayLeaveOut ? (): void => send(leavingOut(asked.draft, asked.accounts, host())) : undefined,
+      onCancel: (): void => setAsked(undefined)
+    }
+  }
 }

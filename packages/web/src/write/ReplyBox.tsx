@@ -1,0 +1,62 @@
+/** A line under an opened post. It becomes the form for a reply when somebody begins to write. */
+import { type ReactNode, useEffect, useState } from "react"
+import type { SignedIn } from "../account/accounts.ts"
+import type { Post } from "../api/Api.ts"
+import { useEntry } from "../navigation/history.ts"
+import { Avatar } from "../parts/Avatar.tsx"
+import { directionOf } from "../posts/direction.ts"
+import { useWords } from "../words/words.ts"
+import { Composer } from "./Composer.tsx"
+import { replyTo } from "./draft.ts"
+import { keyOf, load } from "./drafts.ts"
+import { useHasSettings } from "./queries.ts"
+
+interface ReplyBoxProps {
+  readonly me: SignedIn
+  readonly post: Post
+}
+
+const Box = ({ me, post }: ReplyBoxProps): ReactNode => {
+  const words = useWords().write
+  const hasSettings = useHasSettings()
+  const [isOpen, setOpen] = useState(false)
+  // A hidden page does not learn what happens to the draft meanwhile.
+  useEffect(() => () => setOpen(false), [])
+  const target = `reply=${post.id}`
+  const draftKey = keyOf(me.id, target)
+  if (!hasSettings) return null
+  if (isOpen) {
+    return (
+      <Composer
+        me={me}
+        start={replyTo(post, me.acct)}
+        target={{ replyTo: post.id }}
+        isTargetGone={false}
+        address={`/write?${target}`}
+        draftKey={draftKey}
+        parent={post}
+        onReplied={() => setOpen(false)}
+      />
+    )
+  }
+  const text = load(localStorage, draftKey)?.draft.text ?? ""
+  return (
+    <div className="reply-start">
+      <Avatar account={me} />
+      <input
+        className="input"
+        value={text}
+        dir={directionOf(text)}
+        aria-label={words.replyPlaceholder}
+        placeholder={words.replyPlaceholder}
+        onFocus={() => setOpen(true)}
+        onChange={() => setOpen(true)}
+      />
+    </div>
+  )
+}
+
+/** The form closes when the dialog for writing opens over it. */
+export default function ReplyBox(props: ReplyBoxProps): ReactNode {
+  return <Box key={useEntry().key} {...props} />
+}

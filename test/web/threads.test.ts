@@ -1,0 +1,140 @@
+/** Tests conversations in the web app: threads, replies, emoji, private posts, and the order of pictures. */
+import { assert, describe, it } from "@effect/vitest"
+import type { Page } from "playwright-core"
+import sharp from "sharp"
+import { seriousProblems } from "./accessibility.ts"
+import { callAs, postWith, soon, useSite, visitAs } from "./site.ts"
+
+const site = useSite()
+
+const write = async (name: string, status: string, more: object = {}): Promise<string> =>
+  (await callAs(site(), name, "POST", "statuses", { status, ...more }))["id"]!
+
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true })
+
+const textsOn = (page: Page) => page.locator("main .post:visible .post-text").allInnerTexts()
+
+/** Does something that sends a post, and returns the server's answer. */
+const sentBy = async (page: Page, act: () => Promise<void>) =>
+  await (await Promise.all([page.waitForResponse("**/api/v1/statuses"), act()]))[0].json()
+
+describe("a thread", () => {
+  it("survives a lost answer and a reload, and reads as one column, in Home too", async () => {
+    const { close, page } = await visitAs(site(), "sam", "/write", { serviceWorkers: "block" })
+    await page.getByLabel("Text of the post").fill("First stop")
+    for (const text of ["Second stop", "Last stop"]) {
+      await button(page, "Add another post").click()
+      await page.keyboard.type(text)
+    }
+    let requests = 0
+    await page.route("**/api/v1/statuses", (route) => ++requests === 2 ? route.fetch().then(() => route.abort()) : route.continue())
+    await button(page, "Post all").click()
+    await page.getByRole("alert").waitFor()
+    await page.reload()
+    await page.getByText("1 post of this thread is already published").waitFor()
+    assert.strictEqual(await page.getByLabel("Post 3 of the thread").inputValue(), "Last stop")
+    await button(page, "Post all").click()
+    await page.getByText("Posted", { exact: true }).waitFor()
+    const stops = ["First stop", "Second stop", "Last stop"]
+    await soon(async () => assert.deepStrictEqual((await textsOn(page)).filter((text) => text.endsWith("stop")), stops))
+
+    await postWith(page, "First stop").getByText("First stop").click()
+    await soon(async () => assert.deepStrictEqual(await textsOn(page), stops))
+    const lefts = await Promise.all(stops.map(async (text) => (await postWith(page, text).boundingBox())!.x))
+    assert.strictEqual(new Set(lefts).size, 1)
+    assert.strictEqual(await page.locator(".post-joined:visible").count(), 2)
+    await close()
+  })
+})
+
+describe("an opened post", () => {
+  it("takes a reply with an emoji, by keyboard and from right to left, and lists who reacted", async () => {
+    const { close, page, problems } = await visitAs(site(), "omar", `/@ada/${site().seeded.posts[1]}`)
+    const box = page.getByRole("textbox", { name: "Write your reply" })
+    await box.click()
+    await page.keyboard.type("شكرا ")
+    assert.strictEqual(await box.getAttribute("dir"), "rtl")
+
+    const picker = page.getByRole("dialog", { name: "Emoji" })
+    await button(page, "Add an emoji").press("Enter")
+    await picker.getByRole("button", { name: "grinning face", exact: true }).waitFor()
+    await page.keyboard.type("thumbs")
+    await picker.getByLabel("Skin tone").selectOption("medium")
+    assert.deepStrictEqual(await seriousProblems(page), [])
+    await picker.getByRole("searchbox").focus()
+    for (const key of ["ArrowDown", "ArrowRight", "ArrowLeft", "Enter"]) await page.keyboard.press(key)
+    await page.keyboard.type("!")
+    assert.strictEqual(await box.inputValue(), "@ada شكرا 👍🏽!")
+    await button(page, "Add an emoji").click()
+    await picker.getByRole("group", { name: "Recently used" }).getByText("👍🏽").waitFor()
+    await page.goBack()
+    await picker.waitFor({ state: "detached" })
+
+    await box.press("Control+Enter")
+    assert.strictEqual(await postWith(page, "شكرا").locator(".post-text").getAttribute("dir"), "rtl")
+    await soon(async () => assert.strictEqual(await box.inputValue(), ""))
+
+    const people = async () => (await page.locator("main .person:visible .handle").allInnerTexts()).sort()
+    await page.getByRole("link", { name: "3 likes" }).click()
+    await soon(async () => assert.deepStrictEqual(await people(), ["@kenji", "@lena", "@marta"]))
+    await page.getByRole("link", { name: "1 repost" }).click()
+    await soon(async () => assert.deepStrictEqual(await people(), ["@kenji"]))
+    assert.deepStrictEqual(problems, [])
+    await close()
+  })
+})
+
+describe("a private post", () => {
+  it("stays out of Home, goes to somebody, and only to those whom its author confirms", async () => {
+    const question = await write("ada", "Lunch at noon?")
+    for (let i = 0; i < 40; i++) await write("ada", `Rook ${i}`)
+    await write("marta", "Agreed.", { in_reply_to_id: question })
+    const secret = await write("ada", "@noor a secret", { visibility: "direct" })
+    await write("noor", "@ada my own secret", { visibility: "direct" })
+    const apiHome = async () => JSON.stringify(await callAs(site(), "noor", "GET", "timelines/home"))
+    await soon(async () => assert.match(await apiHome(), /my own secret.*Agreed/))
+    const { close, page } = await visitAs(site(), "noor", "/", { serviceWorkers: "block" })
+    await postWith(page, "Agreed.").waitFor()
+    assert.deepStrictEqual((await textsOn(page)).slice(0, 3), ["Lunch at noon?", "Agreed.", "Rook 39"])
+    await write("ada", "@noor another secret", { visibility: "direct" })
+    await write("noor", "@ada one more secret", { visibility: "direct" })
+    await write("ada", "For everybody")
+    await button(page, "1 new post").click()
+    await postWith(page, "For everybody").waitFor()
+    assert.strictEqual(await postWith(page, "secret").count(), 0)
+
+    await page.goto(`/write?reply=${secret}`)
+    const field = page.getByLabel("Text of the post")
+    await field.fill("@nobody_here hello")
+    await field.press("Control+Enter")
+    await page.getByRole("dialog").getByRole("alert").waitFor()
+    await field.fill("@ada Between us, @sam is annoying")
+    await field.press("Control+Enter")
+    const sent = await sentBy(page, () => page.locator(".confirm-recipients").getByRole("button", { name: /without/ }).click())
+    assert.deepStrictEqual([sent.visibility, sent.mentions.map(({ acct }: { acct: string }) => acct)], ["direct", ["ada"]])
+    await close()
+  })
+})
+
+describe("pictures", () => {
+  it("are posted in the order in which they were chosen, and a refusal says why", async () => {
+    const { close, page } = await visitAs(site(), "lena", "/write", { serviceWorkers: "block" })
+    const input = page.locator("input[type=file]")
+    await input.setInputFiles({ name: "notes.heic", mimeType: "application/octet-stream", buffer: Buffer.from("no picture") })
+    await page.getByRole("alert").getByText(/notes\.heic couldn’t be uploaded\. \w/).waitFor()
+    await button(page, "Cancel: notes.heic").click()
+
+    const widths = [100, 200, 300]
+    const { promise: othersAreDone, resolve } = Promise.withResolvers<void>()
+    await page.route("**/api/v2/media", (route) => othersAreDone.then(() => route.continue()), { times: 1 })
+    for (const width of widths) {
+      const buffer = await sharp({ create: { width, height: 100, channels: 3, background: "#47a" } }).png().toBuffer()
+      await Promise.all([page.waitForRequest("**/api/v2/media"), input.setInputFiles({ name: `${width}.png`, mimeType: "image/png", buffer })])
+    }
+    await button(page, "Describe (picture 2)").waitFor()
+    resolve()
+    const sent = await sentBy(page, () => button(page, "Post").click())
+    assert.deepStrictEqual(sent.media_attachments.map(({ meta }: { meta: { original: { width: number } } }) => meta.original.width), widths)
+    await close()
+  })
+})
