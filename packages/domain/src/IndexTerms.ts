@@ -13,6 +13,8 @@ export const link = ":link"
 export const media = ":media"
 export const reply = ":reply"
 export const sensitive = ":sensitive"
+/** Marks rows whose words follow the present rules. Others are indexed again (migration 0054). */
+export const current = "=2"
 
 /**
  * The three sizes of time terms: 4.4 minutes, 4.7 hours and 12.4 days. Each is 64 times the one before. They are shifts of an id,

@@ -2,6 +2,7 @@
  * Finds where a link in a text ends. Punctuation and brackets inside a link belong to it; those around it belong to the sentence. No rule
  * separates them in every case, so this is a guess. It takes linear time.
  */
+import * as Scripts from "./Scripts.ts"
 
 /** The host, and perhaps a port. No two parts can match the same characters, so a long text without a match takes linear time. */
 const host = /(?:\[[0-9a-f:.]+\]|[\p{L}\p{N}_](?:[\p{L}\p{M}\p{N}_.-]*[\p{L}\p{M}\p{N}])?)(?::[0-9]+)?/iuy
@@ -55,15 +56,43 @@ export interface ScannedLink {
   readonly isLink: boolean
 }
 
+/** An ASCII letter or digit, and then a script in which words follow without a space. */
+const changeOfScript = new RegExp(`[A-Za-z0-9][${Scripts.continuous}]`, "u")
+const changesScript = Scripts.testAt(changeOfScript.source)
+const asciiRest = /[!#-;=?-[\]-_a-~]*/y
+
+/** Returns a host without the words after it: `site.example很好`. No top-level domain mixes these scripts. */
+export const withoutAttachedWords = (name: string): string => {
+  const last = name.lastIndexOf(".") + 1
+  const change = name.slice(last).search(changeOfScript)
+  return change === -1 ? name : name.slice(0, last + change + 1)
+}
+
+/** A script without spaces, or its punctuation. */
+const followsUnspaced = Scripts.testAt(`(?<=[${Scripts.unspaced}\u3001-\u301f\uff01-\uff1f])`)
+
 /**
- * Scans the link with its host at `at`, after the scheme. An address with a username before an `@` is no link, since the username can look
- * like the host.
+ * Returns where a path ends whose writer put no space before the link, and so may have put none after it: `请看https://site.example/a1很好`.
+ * A path in which such a script begins a word, as in `/wiki/東京`, is left whole.
  */
-export const scan = (text: string, at: number): ScannedLink => {
+const endOfAttachedPath = (text: string, from: number): number => {
+  const end = matchAt(asciiRest, text, from)
+  return changesScript(text, end - 1) ? end : matchAt(rest, text, from)
+}
+
+/**
+ * Scans the link that begins at `start`, with its host at `at`. An address with a username before an `@` is no link, since the username can
+ * look like the host.
+ */
+export const scan = (text: string, at: number, start = 0): ScannedLink => {
   const hostEnd = matchAt(host, text, at)
+  const nameEnd = at + withoutAttachedWords(text.slice(at, hostEnd)).length
+  if (nameEnd < hostEnd) return { end: nameEnd, isLink: true }
   const next = text[hostEnd]
-  const to = next === "/" || next === "?" || next === "#" ? matchAt(rest, text, hostEnd) : hostEnd
-  if (to > hostEnd) return { end: withoutTrailing(text, hostEnd, firstUnpaired(text, hostEnd, to)), isLink: hostEnd > at }
+  if (next === "/" || next === "?" || next === "#") {
+    const most = followsUnspaced(text, start) ? endOfAttachedPath(text, hostEnd) : matchAt(rest, text, hostEnd)
+    return { end: withoutTrailing(text, hostEnd, firstUnpaired(text, hostEnd, most)), isLink: hostEnd > at }
+  }
   const named = matchAt(credentials, text, at)
   return named > at ? { end: named, isLink: false } : { end: hostEnd, isLink: hostEnd > at }
 }

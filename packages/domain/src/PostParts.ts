@@ -1,106 +1,123 @@
-/** Finds links, mentions and hashtags in a text, mostly as Mastodon does. A link never contains a mention or a hashtag. */
+/** Finds links, mentions and hashtags in a text, by the rules in docs/text.md. A link never contains a mention or a hashtag. */
+import * as HashtagScanner from "./HashtagScanner.ts"
 import { tagKey } from "./Letters.ts"
 import * as LinkScanner from "./LinkScanner.ts"
+import * as Scripts from "./Scripts.ts"
 
 export type Part =
   | { readonly kind: "link"; readonly start: number; readonly end: number }
   /** `domain` is lower-case. It is undefined for a name without one. */
   | { readonly kind: "mention"; readonly start: number; readonly end: number; readonly name: string; readonly domain: string | undefined }
-  /** `tag` is normalized and has no `#`. */
-  | { readonly kind: "tag"; readonly start: number; readonly end: number; readonly tag: string }
+  /** `tag` is normalized, and `written` is not. Neither has a `#`. */
+  | { readonly kind: "tag"; readonly start: number; readonly end: number; readonly tag: string; readonly written: string }
 
 /** Most mentions and most hashtags of one post. Further ones are plain text. */
 export const mentionsMax = 50
 export const tagsMax = 50
-/** In code units. Both the written and the normalized tag must fit. */
-const tagLengthMax = 100
-/** The same with the `#`, which clients may send. */
-export const nameOfTagMax = tagLengthMax + 1
+/** The longest name of a hashtag that clients may send, with its signs. */
+export const nameOfTagMax = HashtagScanner.lengthMax + 2
 /** The most bytes of a tag in UTF-8. */
-export const tagBytesMax = 3 * tagLengthMax
+export const tagBytesMax = 3 * HashtagScanner.lengthMax
 
-/** A mention or hashtag never follows one of these. `mayStartAt` has the rest of the rule. */
-const boundary = "(?<![=\\p{L}\\p{N}_&@#])"
+/** Finds the beginning of a link, a mention or a hashtag. */
+const beginning = /https?:\/\/|[@#\uff20\uff03]/gi
+
 /** Matches a username. Its parts never compete for the same characters: otherwise a long text without a match takes quadratic time. */
 const names = "[a-z0-9_](?:[a-z0-9_.-]*[a-z0-9_])?"
 const domains = "[\\p{L}\\p{N}](?:[\\p{L}\\p{N}.-]*[\\p{L}\\p{N}])?(?::[0-9]{1,5})?"
-const tags = "[\\p{L}\\p{N}_][\\p{L}\\p{M}\\p{N}_\\u00b7\\u30fb\\u200c]*"
+
+/** Matches after the `@`. Its groups are the name and the domain. They have numbers because named groups are slower. */
+const mention = new RegExp(`(${names})(?:@(${domains}))?(?![a-z0-9_@])`, "iuy")
+
+const mentionAt = (text: string, start: number): Part | undefined => {
+  mention.lastIndex = start + 1
+  const match = mention.exec(text)
+  if (match === null) return undefined
+  const name = match[1]!
+  const domain = match[2] === undefined ? undefined : LinkScanner.withoutAttachedWords(match[2])
+  const end = start + 1 + name.length + (domain === undefined ? 0 : 1 + domain.length)
+  return { kind: "mention", start, end, name, domain: domain?.toLowerCase() }
+}
+
+const tagAt = (text: string, start: number): Part | undefined => {
+  const found = HashtagScanner.scan(text, start)
+  return found === undefined ? undefined : { kind: "tag", start, end: found.end, tag: found.tag, written: found.written }
+}
+
+const isClosedTag = (text: string, part: Part | undefined): part is Part =>
+  part?.kind === "tag" && HashtagScanner.isSign(text[part.end - 1])
+
+/** Combining marks belong to the word before, except those of emoji. */
+const followsWord = Scripts.testAt("(?<=[\\p{L}\\p{N}\\p{M}_])(?<!\\ufe0e|\\ufe0f|\\u20e3)")
+const followsAttaching = Scripts.testAt(`(?<=[${Scripts.attaching}]\\p{M}{0,4})`)
+const followsScheme = Scripts.testAt("(?<=[A-Za-z]://)")
 
 /**
- * Finds the beginning of a link, a mention or a hashtag. Its groups are: 1 the scheme of the link, 2 the name and 3 the domain of a mention,
- * 4 the hashtag. They have numbers because named groups are slower.
+ * After a slash, a sign usually belongs to a path, such as `/@ann`. But people also write `#one/#two`, and on Weibo
+ * `//@ann:` begins a quoted comment.
  */
-const part = new RegExp(
-  `(https?://)|${boundary}(?:@(${names})(?:@(${domains}))?(?![a-z0-9_@])|[#\\uff03](${tags}))`,
-  "giu"
-)
-
-/** Characters that may stand between the words of a tag, but not at its end. */
-const joiners = "\u00b7\u30fb\u200c"
-
-const withoutJoinersAtEnd = (tag: string): string => {
-  let end = tag.length
-  while (end > 0 && joiners.includes(tag[end - 1]!)) end--
-  return tag.slice(0, end)
+const mayFollowSlash = (text: string, start: number, before: Part | undefined): boolean => {
+  const end = before?.kind === "link" ? undefined : before?.end
+  if (end === start - 1) return true
+  return text[start - 2] === "/" && !HashtagScanner.isSign(text[start]) && (end === start - 3 || !followsScheme(text, start))
 }
 
-const tagOf = (raw: string, start: number): Part | undefined => {
-  const written = withoutJoinersAtEnd(raw)
-  if (written.length > tagLengthMax || !/\p{L}/u.test(written)) return undefined
-  const tag = tagKey(written)
-  return tag.length > tagLengthMax ? undefined : { kind: "tag", start, end: start + 1 + written.length, tag }
-}
-
-/** Returns the link with the scheme in `match`, and where to continue. */
-const linkOf = (text: string, match: RegExpExecArray): { readonly found: Part | undefined; readonly next: number } => {
-  const start = match.index
-  const { end, isLink } = LinkScanner.scan(text, start + match[0].length)
-  return { found: isLink && URL.canParse(text.slice(start, end)) ? { kind: "link", start, end } : undefined, next: end }
-}
-
-const nameOrTagOf = (match: RegExpExecArray): Part | undefined => {
-  const start = match.index
-  const tag = match[4]
-  if (tag !== undefined) return tagOf(tag, start)
-  return { kind: "mention", start, end: start + match[0].length, name: match[2]!, domain: match[3]?.toLowerCase() }
-}
-
-const combiningMark = /\p{M}/u
-/** Combining marks of emoji. They end a word, but combining marks of letters belong to it. */
-const emojiMarks = "\ufe0e\ufe0f\u20e3"
-
-/**
- * Whether a mention or hashtag may start here, after the part `before`. After a slash it usually belongs to a path, such as `/@ann`. But
- * people also separate mentions or hashtags with a slash: `#one/#two`.
- */
+/** Whether a mention or hashtag may start here, after the part `before`. Inside a word it is an e-mail address or the like. */
 const mayStartAt = (text: string, start: number, before: Part | undefined): boolean => {
-  if (start === 0) return true
-  const previous = text[start - 1]!
-  if (previous === "/") return before !== undefined && before.kind !== "link" && before.end === start - 1
-  return previous < "\u0300" || !combiningMark.test(previous) || emojiMarks.includes(previous)
+  const previous = text[start - 1]
+  if (previous === undefined || previous === " ") return true
+  if (previous === "/") return mayFollowSlash(text, start, before)
+  if ("=&@#".includes(previous)) return isClosedTag(text, before) && before.end === start
+  return !followsWord(text, start) || followsAttaching(text, start)
+}
+
+/** Returns the mention or hashtag whose sign is at `start`. */
+const nameOrTagAt = (text: string, start: number, before: Part | undefined): Part | undefined => {
+  const isTag = HashtagScanner.isSign(text[start])
+  if (mayStartAt(text, start, before)) return isTag ? tagAt(text, start) : mentionAt(text, start)
+  // A closed hashtag is clear enough to follow any word: `2026#春晚#`.
+  const found = isTag && followsWord(text, start) && !HashtagScanner.isSharp(text, start) ? tagAt(text, start) : undefined
+  return isClosedTag(text, found) ? found : undefined
 }
 
 const none: ReadonlyArray<never> = []
 
 /** A cheap check that skips most texts: every link, mention and hashtag contains one of these. */
-const mayHaveParts = (text: string): boolean => text.includes("@") || text.includes("#") || text.includes("://") || text.includes("\uff03")
+const mayHaveParts = (text: string): boolean =>
+  text.includes("@") || text.includes("#") || text.includes("://") || text.includes("\uff03") || text.includes("\uff20")
 
 /** Returns all parts in the order of the text. They do not overlap. */
 export const parse = (text: string): ReadonlyArray<Part> => {
   if (!mayHaveParts(text)) return none
   const parts: Array<Part> = []
-  part.lastIndex = 0
-  for (let match = part.exec(text); match !== null; match = part.exec(text)) {
-    if (match[1] !== undefined) {
-      const { found, next } = linkOf(text, match)
-      part.lastIndex = next
-      if (found !== undefined) parts.push(found)
-    } else if (mayStartAt(text, match.index, parts[parts.length - 1])) {
-      const found = nameOrTagOf(match)
-      if (found !== undefined) parts.push(found)
+  beginning.lastIndex = 0
+  for (let match = beginning.exec(text); match !== null; match = beginning.exec(text)) {
+    const start = match.index
+    if (match[0].length > 1) {
+      const { end, isLink } = LinkScanner.scan(text, beginning.lastIndex, start)
+      if (isLink && URL.canParse(text.slice(start, end))) parts.push({ kind: "link", start, end })
+      beginning.lastIndex = end
+      continue
     }
+    const found = nameOrTagAt(text, start, parts[parts.length - 1])
+    if (found === undefined) continue
+    parts.push(found)
+    beginning.lastIndex = found.end
   }
   return parts
+}
+
+const withoutSigns = (name: string): string => name.replace(/^[#\uff03]/, "").replace(/[#\uff03]$/, "")
+
+/** Normalizes the name of a hashtag, with or without its signs. */
+export const tagKeyOf = (name: string): string => tagKey(withoutSigns(name))
+
+/** The same, but undefined if the name is not exactly one hashtag. */
+export const tagNamed = (name: string): string | undefined => {
+  if (name.length > nameOfTagMax) return undefined
+  const bare = withoutSigns(name)
+  const found = HashtagScanner.scan(`#${bare}#`, 0)
+  return found?.written === bare ? found.tag : undefined
 }
 
 /** Returns the normalized hashtags among the parts of a text, without duplicates. */
@@ -122,4 +139,26 @@ export const namesOf = (text: string, host: string): ReadonlyArray<string> => {
   const found = new Set<string>()
   for (const item of parse(text)) if (item.kind === "mention" && isLocal(item, host)) found.add(item.name.toLowerCase())
   return [...found].slice(0, mentionsMax)
+}
+
+/** What `namesAfterEdit` needs to know of the post before the edit. */
+export interface EditedPost {
+  readonly text: string
+  readonly visibility: string
+  readonly mentions: ReadonlyArray<{ readonly username: string }>
+}
+
+/**
+ * Like `namesOf`, for the new text of a post. Mentioned people may read a private post. So a name that was in its text without
+ * being a mention, as `多谢@bob` was in earlier versions, becomes one only if the author sets it apart: `多谢 @bob`.
+ */
+export const namesAfterEdit = (text: string, host: string, before: EditedPost): ReadonlyArray<string> => {
+  if (before.visibility === "public" || before.visibility === "unlisted") return namesOf(text, host)
+  const plain = new Set(parse(before.text).flatMap((item) => item.kind === "mention" ? [item.name.toLowerCase()] : []))
+  for (const { username } of before.mentions) plain.delete(username.toLowerCase())
+  for (const item of parse(text)) {
+    const isApart = text[item.start] === "@" && (text[item.start - 1] ?? "").trim() === ""
+    if (item.kind === "mention" && item.domain === undefined && isApart) plain.delete(item.name.toLowerCase())
+  }
+  return namesOf(text, host).filter((name) => !plain.has(name))
 }

@@ -2,17 +2,20 @@
  * Parses search queries with Mastodon's syntax: words, "exact phrases", -excluded, #tag, @name, and the operators `from:`, `has:`,
  * `is:`, `language:`, `before:`, `after:` and `during:`. Everything else counts as words.
  */
-import * as PostParts from "./PostParts.ts"
+import * as HashtagScanner from "./HashtagScanner.ts"
 import * as IndexTerms from "./IndexTerms.ts"
 import * as Letters from "./Letters.ts"
+import * as OutdatedText from "./OutdatedText.ts"
 import * as SearchText from "./SearchText.ts"
 import * as Snowflake from "./Snowflake.ts"
 
-/** A condition on a post. With `isNot`, the post must not meet it. */
+/** A condition on a post. With `isNot`, the post must not meet it. `outdated` is its form for rows without `IndexTerms.current`. */
 export type Condition =
-  | { readonly kind: "words"; readonly words: ReadonlyArray<SearchText.Word>; readonly isNot: boolean }
-  /** `earlier` is the form of the term in rows that were indexed by an earlier version, if it differs. */
-  | { readonly kind: "term"; readonly term: string; readonly earlier?: string; readonly isNot: boolean }
+  | { readonly kind: "words"; readonly words: Words; readonly outdated?: Words; readonly isNot: boolean }
+  /** `earlier` is the form of the term before migration 0042, if it differs. */
+  | { readonly kind: "term"; readonly term: string; readonly earlier?: string; readonly outdated?: string; readonly isNot: boolean }
+
+type Words = ReadonlyArray<SearchText.Word>
 
 /** `from` holds a username, which the caller looks up. Undefined means the searching person. */
 export type Term = Condition | { readonly kind: "from"; readonly name: string | undefined; readonly isNot: boolean }
@@ -66,7 +69,7 @@ const narrow = (bounds: Bounds, name: string, value: string): boolean => {
 }
 
 /** The username in `name`, `@name` or `@name@host`. */
-const nameOf = (text: string): string => text.replace(/^@/, "").split("@")[0]!.toLowerCase()
+const nameOf = (text: string): string => text.replace(/^[@\uff20]/, "").split("@")[0]!.toLowerCase()
 
 /** Parses the operators that are not about dates. Returns undefined if `name:value` is just words. */
 const operator = (name: string, value: string, isNot: boolean): Term | undefined => {
@@ -80,37 +83,51 @@ const operator = (name: string, value: string, isNot: boolean): Term | undefined
 /** The beginning of a URL, which people may leave out. */
 const scheme = /^(?:https?:\/\/(?:www\.)?|www\.)/i
 
-const wordsTerm = (text: string, isNot: boolean): Term | undefined => {
-  const words = SearchText.queryWordsOf(text.replace(scheme, "")).slice(0, wordsMax)
-  // "東京都" becomes the pairs 東京 and 京都, and the single 都. The pair before already contains the 都, so it is left out.
-  const needed = words.filter((one, i) => !one.isTail || i === 0 || words[i - 1]!.place !== one.place - 1 || !isPairBefore(words[i - 1]!, one))
-  return needed.length === 0 ? undefined : { kind: "words", words: needed, isNot }
+/** "東京都" becomes the pairs 東京 and 京都, and the single 都. The pair before already contains the 都, so it is left out. */
+const needed = (words: Words): Words =>
+  words.slice(0, wordsMax).filter((one, i) => {
+    const before = words[i - 1]
+    return !one.isTail || before === undefined || before.isTail || !before.word.endsWith(one.word)
+  })
+
+const wordsTerm = (written: string, isNot: boolean): Term | undefined => {
+  const text = written.replace(scheme, "")
+  const words = needed(SearchText.queryWordsOf(text))
+  if (words.length === 0) return undefined
+  // Outdated rows have no emoji, so none of them is known to match.
+  const outdated = Letters.isAscii(text) || SearchText.hasEmoji(text) ? [] : needed(OutdatedText.wordsOf(text))
+  return { kind: "words", words, ...(outdated.length === 0 ? {} : { outdated }), isNot }
 }
 
-/** Whether `before` is the pair that ends with the single character `one`. */
-const isPairBefore = (before: SearchText.Word, one: SearchText.Word): boolean =>
-  !before.isTail && [...before.word].length === 2 && before.word.endsWith(one.word)
-
-const tagTerm = (text: string, isNot: boolean): Term | undefined => {
-  const part = PostParts.parse(text).find(({ kind }) => kind === "tag")
-  if (part?.kind !== "tag") return undefined
-  const earlier = Letters.earlierTagKey(text.slice(part.start + 1, part.end))
-  return { kind: "term", term: IndexTerms.tag(part.tag), ...(earlier === part.tag ? {} : { earlier: IndexTerms.tag(earlier) }), isNot }
+const tagTerm = ({ tag, written }: HashtagScanner.ScannedTag, isNot: boolean): Term => {
+  const earlier = Letters.earlierTagKey(written)
+  const outdated = Letters.outdatedTagKey(tag)
+  return {
+    kind: "term",
+    term: IndexTerms.tag(tag),
+    ...(earlier === tag ? {} : { earlier: IndexTerms.tag(earlier) }),
+    ...(outdated === tag ? {} : { outdated: IndexTerms.tag(outdated) }),
+    isNot
+  }
 }
 
-const plain = (text: string, isNot: boolean): Term | undefined => {
-  const tag = /^[#\uff03]/u.test(text) ? tagTerm(text, isNot) : undefined
-  if (tag !== undefined) return tag
-  if (/^@[a-z0-9_]/i.test(text)) return { kind: "term", term: IndexTerms.mention(nameOf(text)), isNot }
-  return wordsTerm(text, isNot)
-}
+const plain = (text: string, isNot: boolean): Term | undefined =>
+  /^[@\uff20][a-z0-9_]/i.test(text) ? { kind: "term", term: IndexTerms.mention(nameOf(text)), isNot } : wordsTerm(text, isNot)
 
 export const parse = (text: string): SearchQuery => {
   const terms: Array<Term> = []
   const bounds: Bounds = { above: 0n, below: undefined }
-  for (const [whole, minus, quoted, name, quotedValue, bareValue, bare] of text.matchAll(piece)) {
-    if (terms.length >= termsMax) break
+  piece.lastIndex = 0
+  for (let match = piece.exec(text); match !== null && terms.length < termsMax; match = piece.exec(text)) {
+    const [whole, minus, quoted, name, quotedValue, bareValue, bare] = match
     const isNot = minus === "-"
+    const tag = HashtagScanner.isSign(bare?.[0]) ? HashtagScanner.scan(text, match.index + minus!.length) : undefined
+    if (tag !== undefined) {
+      terms.push(tagTerm(tag, isNot))
+      // A closed hashtag may contain spaces, and words may follow it without one.
+      if (HashtagScanner.isSign(text[tag.end - 1])) piece.lastIndex = tag.end
+      continue
+    }
     const value = quotedValue ?? bareValue ?? ""
     const key = name?.toLowerCase() ?? ""
     if (["before", "after", "during"].includes(key) && !isNot && narrow(bounds, key, value)) continue

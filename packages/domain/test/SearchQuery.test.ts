@@ -18,7 +18,7 @@ describe("words of a text", () => {
   it("have no upper case, accents or punctuation, and keep their order", () => {
     assert.deepStrictEqual(words("Crème brûlée, ÅNGSTRÖM! don't\u00a0ﬁx №5"), ["creme", "brulee", "angstrom", "don", "t", "fix", "no5"])
     assert.deepStrictEqual(words("Москва Ё हिन्दी"), ["москва", "е", "हिन्दी"])
-    assert.deepStrictEqual(words("!!! … 🎉"), [])
+    assert.deepStrictEqual(words("!!! … 🎉"), ["🎉"])
   })
 
   it("are pairs of characters in scripts without spaces, so that a search finds any part", () => {

@@ -36,6 +36,12 @@ export interface PostHits {
   readonly isWhole: boolean
 }
 
+/** A normalised tag, and how people wrote it: `cafe` and `Café`. */
+export interface SpelledTag {
+  readonly tag: string
+  readonly spelling: string
+}
+
 /** Result of one indexing run. */
 export interface IndexProgress {
   /** Posts that were indexed, for the first time or again. */
@@ -52,6 +58,8 @@ export class SearchStore extends Context.Service<SearchStore, {
    * changes the order a little. If more than about 10,000 match, considers only some of them.
    */
   readonly accounts: (words: ReadonlyArray<string>, limit: number) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
+  /** Returns accounts with exactly this display name, then those whose name differs only by accents. Each group is sorted by followers. */
+  readonly named: (name: string, limit: number) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
   /** Searches only the followees of `viewer`. */
   readonly followees: (
     viewer: AccountId,
@@ -60,8 +68,15 @@ export class SearchStore extends Context.Service<SearchStore, {
   ) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
   /** Returns normalised tags that start with `prefix`: the exact match first, then those with the most public posts. */
   readonly tags: (prefix: string, limit: number) => Effect.Effect<ReadonlyArray<string>, StoreError>
+  /** Like `tags`, among the public posts that were written or edited last, indexed or not. */
+  readonly recentTags: (prefix: string, limit: number) => Effect.Effect<ReadonlyArray<SpelledTag>, StoreError>
+  /** Returns how the first public post wrote each normalised tag. Leaves out tags that are not indexed yet. */
+  readonly spellings: (tags: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<SpelledTag>, StoreError>
   /** Whether a public post has the normalised tag. Unlike `tags`, this knows posts that are not indexed yet. */
   readonly hasTag: (tag: string) => Effect.Effect<boolean, StoreError>
-  /** Indexes posts that were published, edited or deleted since the last run. Returns undefined while another process does this. */
+  /**
+   * Indexes posts that were published, edited or deleted since the last run, and then some of those that an earlier version
+   * indexed. Returns undefined while another process does this.
+   */
   readonly index: Effect.Effect<IndexProgress | undefined, StoreError>
 }>()("rookery/store/SearchStore") {}

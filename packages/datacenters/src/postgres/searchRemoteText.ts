@@ -5,6 +5,7 @@
  */
 import type { PostContent } from "../posts/PostContent.ts"
 import type { PostId } from "@rookery/domain/Ids"
+import { visibilities } from "@rookery/domain/Post"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { PostHit } from "@rookery/store/SearchStore"
@@ -27,8 +28,8 @@ const filled = (row: Row, { language, media, mentions, spoiler, text }: PostCont
   language,
   mentions: mentions.map(({ id, username }) => ({ id: String(id), username: storable(username) })),
   media: media.map((one) => ({ ...one, id: String(one.id), description: storable(one.description ?? "") })),
-  // Tags are part of the announcement, so they are known. Null means that there are none.
-  announcedTags: row.announcedTags ?? [],
+  // The text decides, since an earlier version may have announced other tags. Direct posts announce none, and get none.
+  announcedTags: visibilities[row.visibility] === "direct" ? [] : null,
   wordsAt: null
 })
 

@@ -2,7 +2,7 @@
  * Names and keys of streams. The key of a stream is its name in the client API. Keys of hashtag streams also have the tag: `hashtag:#cats`. Those
  * of list streams have the list: `list:12`.
  */
-import * as Letters from "@rookery/domain/Letters"
+import * as PostParts from "@rookery/domain/PostParts"
 import * as PublicTimelines from "@rookery/domain/PublicTimelines"
 import * as Snowflake from "@rookery/domain/Snowflake"
 
@@ -44,7 +44,7 @@ export const isKnown = (name: string): boolean => personal.has(name) || shared.h
 /** Returns the key of a stream; undefined if the name is unknown, or its parameter is missing or invalid. */
 export const parse = (name: string, { list, tag }: Parameters): string | undefined => {
   if (name === "list") return list === undefined || Snowflake.parse(list) === undefined ? undefined : `${listPrefix}${BigInt(list)}`
-  if (tagged.has(name)) return tag === undefined || tag === "" || tag.length > tagMax ? undefined : `${name}:#${Letters.tagKey(tag.replace(/^#/, ""))}`
+  if (tagged.has(name)) return tag === undefined || tag === "" || tag.length > tagMax ? undefined : `${name}:#${PostParts.tagKeyOf(tag)}`
   return personal.has(name) || shared.has(name) ? name : undefined
 }
 

@@ -5,7 +5,7 @@
  */
 import { AccountId } from "@rookery/domain/Ids"
 import type { AccountStore, DirectoryOrder } from "@rookery/store/AccountStore"
-import type { SearchStore } from "@rookery/store/SearchStore"
+import type { SearchStore, SpelledTag } from "@rookery/store/SearchStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { TagUsageDay, PublicTimelineStore } from "@rookery/store/PublicTimelineStore"
 import type { TrendStore } from "@rookery/store/TrendStore"
@@ -22,10 +22,16 @@ export const foundMax = 500
 export interface SearchAndTrends {
   /** Accounts with names that begin with these words (`SearchText.namesOf`), ordered by followers and influence. */
   readonly accounts: (words: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
+  /** Accounts with this display name. */
+  readonly named: (name: string) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
   /** The accounts at the top of the directory. */
   readonly directory: (order: DirectoryOrder, isLocal: boolean) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
   /** Returns normalised tags with this prefix, the most used ones first. If the prefix itself is a tag, it comes before them, however new it is. */
   readonly tags: (prefix: string) => Effect.Effect<ReadonlyArray<string>, StoreError>
+  /** Tags with this prefix in the latest posts. Not cached, so that a new tag is found at once. A busy front returns none. */
+  readonly recentTags: (prefix: string) => Effect.Effect<ReadonlyArray<SpelledTag>, StoreError>
+  /** Returns how people wrote these normalised tags. A busy front returns none. */
+  readonly spellings: (tags: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<SpelledTag>, StoreError>
   /** `Tag` entities, in order. */
   readonly tagEntities: (names: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<Tag.Tag>, StoreError>
   /** Best first. */
@@ -37,6 +43,9 @@ export interface SearchAndTrends {
 
 /** Maximum number of accounts in the directory. */
 const directoryMax = 2_000
+
+/** Maximum number of new tags that one search finds: a full page. */
+const recentTagsMax = 40
 
 interface Stores {
   readonly accounts: AccountStore["Service"]
@@ -74,6 +83,7 @@ export const make = ({ accounts: accountStore, search, publicTimelines, trends }
     const shared = <V>(name: string, schema: Schema.Codec<V, unknown>, freshMillis: number, load: SharedCache.Options<V>["load"]) =>
       SharedCache.make(sharing, { name, schema, freshMillis, load })
     const accounts = yield* shared("accounts", AccountIds, limits.searchCacheMillis, (words) => search.accounts(words.split(" "), foundMax))
+    const named = yield* shared("named", AccountIds, limits.searchCacheMillis, (name) => search.named(name, foundMax))
     const directories = yield* shared("directory", AccountIds, limits.searchCacheMillis, (key) => {
       const [order, place] = key.split(" ") as [DirectoryOrder, string]
       return accountStore.directory(order, place === "local", directoryMax)
@@ -83,15 +93,19 @@ export const make = ({ accounts: accountStore, search, publicTimelines, trends }
     const tagTrends = yield* shared("trending-tags", Names, limits.trendsCacheMillis, () => Effect.map(trends.tags, (all) => all.map(({ tag }) => tag)))
     const postTrends = yield* shared("trending-posts", PostIds, limits.trendsCacheMillis, () =>
       Effect.map(trends.posts, (all): ReadonlyArray<bigint> => all.map(({ id }) => id)))
+    const isBusy = (): boolean => sharing.isSaving() || WithoutDatabase.isActive()
     return {
       accounts: (words) => words.length === 0 ? Effect.succeed([]) : accounts(words.join(" ")),
+      named,
       directory: (order, isLocal) => directories(`${order} ${isLocal ? "local" : "all"}`),
       tags: (prefix) =>
         prefix === "" ? Effect.succeed([]) : Effect.flatMap(tags(prefix), (found) =>
           found[0] === prefix ? Effect.succeed(found) : Effect.map(search.hasTag(prefix), (isNew) => isNew ? [prefix, ...found] : found)),
+      recentTags: (prefix) => isBusy() ? Effect.succeed([]) : search.recentTags(prefix, recentTagsMax),
+      spellings: (names) => isBusy() ? Effect.succeed([]) : search.spellings(names),
       tagEntities: (names) =>
         Effect.map(days.all(names), (all) => names.map((name, i) => Tag.entity(name, all[i] ?? [], publicUrl))),
-      communityPosts: (viewerNo) => sharing.isSaving() || WithoutDatabase.isActive() ? Effect.succeed([]) : trends.communityPosts(viewerNo),
+      communityPosts: (viewerNo) => isBusy() ? Effect.succeed([]) : trends.communityPosts(viewerNo),
       trendingTags: tagTrends("now"),
       trendingPosts: postTrends("now")
     }

@@ -1,4 +1,5 @@
 /** Converts plain text to the HTML that clients show. It escapes text, makes paragraphs, and links URLs, people and hashtags. */
+import * as HashtagScanner from "@rookery/domain/HashtagScanner"
 import * as PostParts from "@rookery/domain/PostParts"
 
 const entities: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;", "'": "&#39;" }
@@ -28,7 +29,9 @@ export const tagUrl = (publicUrl: string, tag: string): string => `${publicUrl}/
 const nameLink = (part: PostParts.Part, text: string, names: Names | undefined): string | undefined => {
   if (names === undefined || part.kind === "link") return undefined
   if (part.kind === "tag") {
-    return `<a href="${escape(tagUrl(names.publicUrl, part.tag))}" class="mention hashtag" rel="tag">#<span>${escape(text.slice(1))}</span></a>`
+    const closing = HashtagScanner.isSign(text.at(-1)) ? "#" : ""
+    return `<a href="${escape(tagUrl(names.publicUrl, part.tag))}" class="mention hashtag" rel="tag">` +
+      `#<span>${escape(text.slice(1, text.length - closing.length))}</span>${closing}</a>`
   }
   const username = PostParts.isLocal(part, names.host) ? names.people.get(part.name.toLowerCase()) : undefined
   if (username === undefined) return undefined
@@ -52,7 +55,7 @@ const linked = (text: string, names: Names | undefined, parts: ReadonlyArray<Pos
 /** Escapes one line, and links its URLs, people and hashtags. */
 export const linkify = (text: string, names: Names): string => linked(text, names, PostParts.parse(text), 0, text.length)
 
-/** Converts line breaks to HTML. Links contain no white space, so no line break is inside one. */
+/** Converts line breaks to HTML. No link, mention or hashtag contains one. */
 const inParagraphs = (html: string): string =>
   html.includes("\n") ? html.replaceAll("\r\n", "\n").replaceAll(/\n{2,}/g, "</p><p>").replaceAll("\n", "<br />") : html
 

@@ -1,6 +1,5 @@
 /** The posts of one account. */
 import type { AccountId } from "@rookery/domain/Ids"
-import * as Letters from "@rookery/domain/Letters"
 import * as PostParts from "@rookery/domain/PostParts"
 import * as FeaturedProfiles from "../read/FeaturedProfiles.ts"
 import type { PageQuery } from "@rookery/domain/TimelinePage"
@@ -40,7 +39,7 @@ const pinned = (deps: Needs, author: AccountId, viewer: Account | undefined, lim
 const pageOf = (deps: Needs, author: AccountId, viewer: Account | undefined, input: StatusesInput, filter: Filter) => {
   const bounds = Input.pageBounds(input)
   if (input.pinned === true) return input.max_id ? Effect.succeed(emptyPage) : pinned(deps, author, viewer, bounds.limit)
-  const tag = Letters.tagKey((input.tagged ?? "").replace(/^#/, ""))
+  const tag = PostParts.tagKeyOf(input.tagged ?? "")
   return deps.reader.page(viewer, bounds, (query) => {
     const full = { ...query, ...filter }
     return tag === "" ? deps.authorPages.page(author, full) : deps.publicTimelines.authorTagPage(author, tag, full)

@@ -12,6 +12,7 @@ import * as Input from "../http/Input.ts"
 import { optional, personal, type Request, type Route, route } from "../http/Route.ts"
 import type { Account } from "../oauth/Identity.ts"
 import { profileUrl } from "../render/Account.ts"
+import { spelledTagList } from "./searchTags.ts"
 import { activeAccount, anyAccount, tagList, tagNamed } from "./shared.ts"
 
 type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "featuredTags" | "relations" | "savedPosts" | "searchAndTrends" | "settings" | "remoteProfiles">
@@ -67,7 +68,7 @@ const remove = (deps: Needs) => personal("DELETE", "/api/v1/featured_tags/:id", 
 
 const suggestions = (deps: Needs) => personal("GET", "/api/v1/featured_tags/suggestions", "read:accounts", (_, me) =>
   Effect.flatMap(deps.featuredTags.suggestions(me.id, suggestionsMax), (tags) =>
-    Effect.map(tagList(deps, tags, me), (list) => Answer.json(list))))
+    Effect.map(spelledTagList(deps, tags, me), (list) => Answer.json(list))))
 
 const setFeatured = (deps: Needs, name: "feature" | "unfeature") =>
   personal("POST", `/api/v1/tags/:id/${name}`, "write:accounts", (request: Request, me) =>

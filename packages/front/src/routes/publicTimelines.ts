@@ -78,7 +78,7 @@ const publicTimeline = (deps: Needs) => route("GET", "/api/v1/timelines/public",
   }))
 
 const keysOf = (tags: string | ReadonlyArray<string> | undefined): ReadonlyArray<string> =>
-  Input.asList<string>(tags).map((tag) => Letters.tagKey(tag.replace(/^#/, ""))).filter((tag) => tag !== "")
+  Input.asList<string>(tags).map((tag) => PostParts.tagKeyOf(tag)).filter((tag) => tag !== "")
 
 const hashtagTimeline = (deps: Needs) => route("GET", "/api/v1/timelines/tag/:hashtag", optional("read:statuses"), (request) =>
   Effect.gen(function*() {
@@ -89,9 +89,9 @@ const hashtagTimeline = (deps: Needs) => route("GET", "/api/v1/timelines/tag/:ha
     const viewer = viewerOf(request)
     const bounds = Input.pageBounds(input)
     const page = isPlain
-      // The timeline in memory may contain a post that lost the hashtag in an edit.
+      // The timeline in memory may contain a post that lost the hashtag in an edit. One that is not reindexed yet has the outdated key.
       ? yield* deps.reader.page(viewer, bounds, idsOf(deps, PublicTimelines.ofTag(tag), input), "offered", (item) =>
-        item.rendered.tags.includes(tag))
+        item.rendered.tags.some((own) => own === tag || Letters.outdatedTagKey(own) === tag))
       : yield* deps.reader.page(viewer, bounds, filtered(deps, input, (filter) => (query) =>
         deps.publicTimelines.tagPage({ ...query, ...filter, any: [tag, ...any], all, none })))
     return yield* answer(deps, request, page)

@@ -1,5 +1,4 @@
 /** Searches people, hashtags and posts. If the text is a URL of this server, the result is what the URL shows. */
-import * as Letters from "@rookery/domain/Letters"
 import * as PostParts from "@rookery/domain/PostParts"
 import * as Snowflake from "@rookery/domain/Snowflake"
 import { Effect, Schema } from "effect"
@@ -15,7 +14,8 @@ import * as OffsetCursors from "../read/OffsetCursors.ts"
 import type { Tag } from "../render/Tag.ts"
 import * as SearchAccounts from "./searchAccounts.ts"
 import { statusesPage } from "./searchStatuses.ts"
-import { accountList, tagList, viewerOf } from "./shared.ts"
+import { spelledTagList, tagsPage } from "./searchTags.ts"
+import { accountList, viewerOf } from "./shared.ts"
 
 type Needs = Pick<Deps, "featuredTags" | "accounts" | "blocksAndMutes" | "postSearch" | "reader" | "search" | "searchAndTrends" | "searches" | "settings">
 
@@ -77,14 +77,11 @@ const atPath = (deps: Needs, viewer: Account | undefined, path: string) =>
     const { id, name, tag, user } = urlPatterns.map((pattern) => pattern.exec(path)?.groups).find((groups) => groups !== undefined) ?? {}
     const post = Snowflake.parse(id ?? "")
     if (post !== undefined) return { ...nothing, statuses: yield* statusNamed(deps, viewer, post, decoded(name ?? user ?? "")) }
-    if (tag !== undefined) return { ...nothing, hashtags: yield* tagList(deps, PostParts.tagsOf(`#${decoded(tag)}`).slice(0, 1), viewer) }
+    const key = tag === undefined ? undefined : PostParts.tagNamed(decoded(tag))
+    if (key !== undefined) return { ...nothing, hashtags: yield* spelledTagList(deps, [key], viewer) }
     const account = name === undefined ? undefined : yield* deps.accounts.byUsername(decoded(name))
     return account === undefined ? nothing : { ...nothing, accounts: yield* accountList(deps, [account.id], viewer, Rules.isFound) }
   })
-
-/** Reduces the search text to characters that a hashtag can contain. The result is used as a prefix. */
-const prefixOf = (text: string): string =>
-  text.includes("@") ? "" : Letters.tagKey(text).replaceAll(/[^\p{L}\p{M}\p{N}_\u00b7\u30fb\u200c]/gu, "").slice(0, 100)
 
 const makeFind = (deps: Needs, request: Request, input: SearchInput, text: string, offsetCursors: OffsetCursors.OffsetCursors) => {
   const viewer = viewerOf(request)
@@ -93,14 +90,14 @@ const makeFind = (deps: Needs, request: Request, input: SearchInput, text: strin
   // Without a type the result has three lists, so an offset would be ambiguous.
   const offset = input.type === undefined || input.type === "" ? 0 : Input.offsetBounds(input, limit, limit).offset
   return Effect.gen(function*() {
-    const accounts = wants("accounts") && !text.startsWith("#")
+    const accounts = wants("accounts") && !/^[#\uff03]/.test(text)
       ? yield* SearchAccounts.namesPage(deps, viewer, { text, following: input.following === true && viewer !== undefined, limit, offset })
       : []
-    const names = wants("hashtags") ? (yield* deps.searchAndTrends.tags(prefixOf(text))).slice(offset, offset + limit) : []
+    const hashtags = wants("hashtags") ? yield* tagsPage(deps, viewer, text, offset, limit) : []
     const posts = wants("statuses") && viewer !== undefined
       ? yield* statusesPage(deps, offsetCursors, request, viewer, { text, author: Input.idOf(input.account_id), ...bounds, limit, offset })
       : { items: [], link: undefined }
-    const found: Found = { accounts, hashtags: yield* tagList(deps, names, viewer), statuses: posts.items, link: posts.link }
+    const found: Found = { accounts, hashtags, statuses: posts.items, link: posts.link }
     return found
   })
 }

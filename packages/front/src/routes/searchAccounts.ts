@@ -1,4 +1,7 @@
-/** Searches people by name. An exact match comes first, then followed accounts, then all others. Each group is sorted by followers. */
+/**
+ * Searches people by name. The exact username comes first, then exact display names, then followed accounts, then all others. Each
+ * group is sorted by followers.
+ */
 import * as SearchText from "@rookery/domain/SearchText"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../Deps.ts"
@@ -27,13 +30,16 @@ export interface NamesQuestion {
 /** Returns matching ids in order, without duplicates. */
 const candidates = (deps: Needs, viewer: Account | undefined, { following, text }: NamesQuestion) =>
   Effect.gen(function*() {
-    const name = localName(text, new URL(deps.settings.publicUrl).host)
+    const name = localName(text.replace("\uff20", "@"), new URL(deps.settings.publicUrl).host)
     const words = SearchText.namesOf(name ?? text)
     const exactMatch = name === undefined ? undefined : yield* deps.accounts.byUsername(name)
     const followees = viewer === undefined ? [] : yield* deps.search.followees(viewer.id, words, foundMax)
     const all = following ? [] : yield* deps.searchAndTrends.accounts(words)
-    const first = exactMatch === undefined || (following && !followees.includes(exactMatch.id)) ? [] : [exactMatch.id]
-    return [...new Set([...first, ...followees, ...all])]
+    // After an `@`, people type a username.
+    const named = words.length === 0 || /^\s*[@\uff20]/.test(text) ? [] : yield* deps.searchAndTrends.named(text.trim().replaceAll(/\s+/g, " "))
+    const followed = new Set(followees)
+    const exact = [...(exactMatch === undefined ? [] : [exactMatch.id]), ...named.filter((id) => followed.has(id)), ...named]
+    return [...new Set([...exact.filter((id) => !following || followed.has(id)), ...followees, ...all])]
   })
 
 /** Returns the page after `offset`, counting only people that this viewer may find. */

@@ -1,6 +1,5 @@
 /** Steps that several routes share. */
 import type { AccountId } from "@rookery/domain/Ids"
-import * as Letters from "@rookery/domain/Letters"
 import * as PostParts from "@rookery/domain/PostParts"
 import type { AccountRow } from "@rookery/store/AccountStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -92,13 +91,7 @@ export const changedAnswer = (deps: Pick<Deps, "reader">, viewer: Account, befor
   Effect.flatMap(deps.reader.visible(viewer, [before.rendered.id], "named"), ([item = before]) => statusAnswer(deps, viewer, item))
 
 /** Parses a hashtag with or without `#`; 404 if it is invalid. */
-export const tagNamed = (name: string): Effect.Effect<string, ApiError> => {
-  if (name.length > PostParts.nameOfTagMax) return Effect.fail(notFound())
-  const [tag, ...more] = PostParts.tagsOf(`#${name.replace(/^#/, "")}`)
-  return tag === undefined || more.length > 0 || tag !== Letters.tagKey(name.replace(/^#/, ""))
-    ? Effect.fail(notFound())
-    : Effect.succeed(tag)
-}
+export const tagNamed = (name: string): Effect.Effect<string, ApiError> => found(PostParts.tagNamed(name))
 
 /** Returns `Tag` entities, which say whether the viewer follows and features the hashtag. */
 export const tagList = (

@@ -1,12 +1,14 @@
 /** Search in Postgres. The word index has no order, so the search goes through slices of time, the nearest first. */
 import type { AccountId, PostId } from "@rookery/domain/Ids"
 import * as IndexTerms from "@rookery/domain/IndexTerms"
+import * as SearchText from "@rookery/domain/SearchText"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import type { PostHit, PostHits, PostSearch, SearchStore } from "../SearchStore.ts"
 import { index } from "./searchIndex.ts"
-import { beginningsOf, queryOf } from "./searchWords.ts"
-import { operation } from "./statement.ts"
+import { recentTags, spellingsOf, tagsBeginning } from "./searchTags.ts"
+import { beginningsOf, queryOf, wholeWordsOf } from "./searchWords.ts"
+import { operation, storable } from "./statement.ts"
 
 /** Limits of one search for names: matches considered, and milliseconds. A search that exceeds them has too few letters. */
 const namesMax = 10_000
@@ -17,13 +19,6 @@ const namesMillisMax = 2_000
  * first if it has more than half as many followers.
  */
 const influenceWeight = 0.5
-
-/** Limits of one search for tags: most used tags considered, and tags with the prefix considered. */
-const topTagsMax = 2_000
-const prefixTagsMax = 2_000
-
-/** Sorts after every text that continues the prefix, in byte order. */
-const prefixEnd = "\u{10ffff}"
 
 interface Span {
   readonly oldest: bigint | null
@@ -106,23 +101,24 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SearchStore["Service"
       LEFT JOIN graph_scores s ON s.run = (SELECT id FROM graph_runs WHERE published_at IS NOT NULL) AND s.account_no = t.no
       ORDER BY ln(1 + t.followers) + ${influenceWeight}::float8 * ln(1 + coalesce(s.influence, 0)) DESC, t.id`
 
+  /** Folding is slow, so the length leaves out most other names first. Accents may double the length of a name. */
+  const named = (name: string, words: ReadonlyArray<string>, limit: number) =>
+    sql<IdRow>`
+      WITH named AS MATERIALIZED (
+        SELECT id, display_name FROM accounts WHERE name_words @@ ${wholeWordsOf(words)}::text::tsquery AND disabled_at IS NULL
+          AND length(display_name) <= 2 * length(${name}::text) LIMIT ${namesMax}
+      )
+      SELECT n.id FROM named n JOIN authors w ON w.account = n.id
+      WHERE btrim(CASE WHEN n.display_name ~ '[^ -~]' THEN search_form(n.display_name) ELSE lower(n.display_name COLLATE pg_c_utf8) END)
+        = search_form(${name}::text)
+      ORDER BY lower(n.display_name COLLATE pg_c_utf8) = lower(${name}::text COLLATE pg_c_utf8) DESC, w.followers DESC, n.id LIMIT ${limit}`
+
   const followees = (viewer: AccountId, words: ReadonlyArray<string>, limit: number) =>
     sql<IdRow>`
       SELECT a.id FROM follows f JOIN accounts a ON a.id = f.followee JOIN authors w ON w.account = a.id
       WHERE f.follower = ${viewer} AND f.active AND a.disabled_at IS NULL
         AND a.name_words @@ ${beginningsOf(words)}::text::tsquery
       ORDER BY w.followers DESC, a.id LIMIT ${limit}`
-
-  const tags = (prefix: string, limit: number) =>
-    sql<{ tag: string }>`
-      WITH top AS MATERIALIZED (
-        SELECT tag, posts FROM tags ORDER BY posts DESC LIMIT ${topTagsMax}
-      ), begun AS MATERIALIZED (
-        SELECT tag, posts FROM tags WHERE tag >= ${prefix} AND tag <= ${prefix + prefixEnd} ORDER BY tag LIMIT ${prefixTagsMax}
-      ), found AS (
-        SELECT * FROM top WHERE starts_with(tag, ${prefix}) UNION SELECT * FROM begun
-      )
-      SELECT tag FROM found WHERE posts > 0 ORDER BY tag = ${prefix} DESC, posts DESC, tag LIMIT ${limit}`
 
   const idsOf = (rows: ReadonlyArray<IdRow>) => rows.map((row) => row.id)
 
@@ -134,8 +130,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SearchStore["Service"
       words.length === 0
         ? Effect.succeed([])
         : operation("SearchStore.followees", Effect.map(bounded(followees(viewer, words, limit)), idsOf)),
-    tags: (prefix, limit) =>
-      operation("SearchStore.tags", Effect.map(tags(prefix, limit), (rows) => rows.map((row) => row.tag))),
+    named: (name, limit) => {
+      const words = SearchText.namesOf(name)
+      return words.length === 0
+        ? Effect.succeed([])
+        : operation("SearchStore.named", Effect.map(bounded(named(storable(name), words, limit)), idsOf))
+    },
+    tags: (prefix, limit) => operation("SearchStore.tags", tagsBeginning(sql, prefix, limit)),
+    recentTags: (prefix, limit) => operation("SearchStore.recentTags", recentTags(sql, prefix, limit)),
+    spellings: (tags) => tags.length === 0 ? Effect.succeed([]) : operation("SearchStore.spellings", spellingsOf(sql, tags)),
     hasTag: (tag) =>
       operation("SearchStore.hasTag", Effect.map(sql`SELECT FROM post_tags WHERE tag = ${tag} AND visibility = 0 LIMIT 1`, (rows) => rows.length > 0)),
     index: index(sql, (step) => operation("SearchStore.index", step))

@@ -223,9 +223,9 @@ describe("search of people and tags", () => {
         const named = yield* search(client, undefined, { q: "TÉAL", type: "hashtags" })
         assert.deepStrictEqual(named.hashtags.map((tag: { name: string }) => tag.name), ["teal", "tealeaf"], "a new tag is found before it is indexed")
         const { hashtags } = yield* search(client, undefined, { q: "#TEA" })
-        assert.deepStrictEqual(hashtags.map((tag: { name: string }) => tag.name), ["teapot", "tealeaf"])
+        assert.deepStrictEqual(hashtags.map((tag: { name: string }) => tag.name), ["Teapot", "tealeaf", "teal"])
         assert.deepStrictEqual([hashtags[0].history.length, hashtags[0].history[0].uses, hashtags[0].history[0].accounts], [7, "2", "2"])
-        assert.deepStrictEqual((yield* search(client, ann, { q: "tea", type: "hashtags", offset: "1" })).hashtags.map((tag: { name: string }) => tag.name), ["tealeaf"])
+        assert.deepStrictEqual((yield* search(client, ann, { q: "tea", type: "hashtags", offset: "1" })).hashtags.map((tag: { name: string }) => tag.name), ["tealeaf", "teal"])
         for (const more of ["offset=1&type=accounts", "resolve=true"]) {
           const refused = yield* client.call("GET", `/api/v2/search?q=ann&${more}`)
           assert.deepStrictEqual([refused.status, problems("Error", refused.body)], [401, []])

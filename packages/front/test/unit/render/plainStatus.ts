@@ -17,7 +17,8 @@ const anchorOf = (part: PostParts.Part, shown: string, post: Post, publicUrl: st
   }
   if (part.kind === "tag") {
     const url = `${publicUrl}/tags/${encodeURIComponent(part.tag)}`
-    return `<a href="${escaped(url)}" class="mention hashtag" rel="tag">#<span>${escaped(shown.slice(1))}</span></a>`
+    const closing = shown.length > part.written.length + 1 ? "#" : ""
+    return `<a href="${escaped(url)}" class="mention hashtag" rel="tag">#<span>${escaped(part.written)}</span>${closing}</a>`
   }
   const isHere = part.domain === undefined || part.domain === new URL(publicUrl).host
   const mention = post.mentions.findLast(({ username }) => username.toLowerCase() === part.name.toLowerCase())
