@@ -26,7 +26,7 @@ export const media = {
     example: "https://media.example.org",
     doc: "Start of the URLs of pictures. Set it if a CDN serves PUBLIC_URL/media or the bucket. Default: PUBLIC_URL/media"
   }),
-  mediaMaxBytes: integer("MEDIA_MAX_BYTES", 65_536, 67_108_864, { fallback: 16_777_216, doc: "Most bytes of an uploaded picture" }),
+  mediaMaxBytes: integer("MEDIA_MAX_BYTES", 65_536, 67_108_864, { fallback: 41_943_040, doc: "Most bytes of an uploaded picture" }),
   s3Endpoint: url("S3_ENDPOINT", ["http:", "https:"], {
     example: "https://s3.example.org",
     doc: "URL of the S3 service, without the bucket. Default: Amazon S3 in S3_REGION"

@@ -62,7 +62,7 @@ export interface FrontLimits {
   /** Requests of one connection that may wait for the previous one (HTTP pipelining). */
   readonly pipelinedMax: number
   readonly requestsPerAccountMax: number
-  /** Bytes of request bodies in memory: of one address, and in total. */
+  /** Bytes of request bodies in memory: of one address, which may send four large photos at once, and in total. */
   readonly bodiesPerAddressBytesMax: number
   readonly bodiesBytesMax: number
   /** Bytes of unread answers in total. Above it, the front closes the connections with the oldest ones. */
@@ -76,7 +76,7 @@ export interface FrontLimits {
   /** Maximum bytes of one uploaded file, and of all uploads in memory. */
   readonly uploadBytesMax: number
   readonly uploadsBufferedMax: number
-  /** Pictures that are encoded at the same time, and pictures that wait. Each takes a core and up to some 150 MB. */
+  /** Pictures that are encoded at the same time, and pictures that wait. Each takes a core, and memory (docs/pictures.md). */
   readonly picturesAtOnce: number
   readonly picturesWaiting: number
   /** Pictures of one account that may wait. */
@@ -162,18 +162,18 @@ export const defaultLimits: FrontLimits = {
   unreadPerAddressBytesMax: 8 * 1024 * 1024,
   pipelinedMax: 4,
   requestsPerAccountMax: 32,
-  bodiesPerAddressBytesMax: 48 * 1024 * 1024,
-  bodiesBytesMax: 192 * 1024 * 1024,
+  bodiesPerAddressBytesMax: 112 * 1024 * 1024,
+  bodiesBytesMax: 320 * 1024 * 1024,
   unreadBytesMax: 128 * 1024 * 1024,
   requestMillisMax: 15_000,
   requestMillisMaxInOutage: 4_000,
   uploadMillisMax: 120_000,
-  uploadBytesMax: 16 * 1024 * 1024,
-  uploadsBufferedMax: 128 * 1024 * 1024,
+  uploadBytesMax: 40 * 1024 * 1024,
+  uploadsBufferedMax: 256 * 1024 * 1024,
   picturesAtOnce: 2,
   picturesWaiting: 16,
   picturesWaitingPerAccount: 5,
-  picturePixelsMax: 7_680 * 4_320,
+  picturePixelsMax: 250_000_000,
   pictureStreamsMax: 512,
   keepAliveMillis: 65_000,
   shutdownDelayMillis: 0,

@@ -47,7 +47,9 @@ const perSenderMax = 6
 /** Seconds after which the client may try again. */
 const retryAfter = 5
 
-const tooLarge = new ApiError({ status: 413, error: "The file is too large", close: true })
+const megabytes = (bytes: number): string => `${Number((bytes / 1024 / 1024).toFixed(2))} MB`
+const exceeds = (what: string, bytesMax: number): ApiError =>
+  new ApiError({ status: 413, error: `${what} too large (maximum is ${megabytes(bytesMax)})`, close: true })
 const full = new ApiError({ status: 503, error: "Too many uploads at once, try again shortly", retryAfter, close: true })
 const malformed = badRequest("The multipart body is malformed")
 
@@ -78,6 +80,8 @@ const parserOf = (request: IncomingMessage, limits: UploadLimits): BusboyInstanc
 }
 
 export const make = (limits: UploadLimits): Uploads => {
+  const tooLarge = exceeds("The file is", limits.fileBytesMax)
+  const fieldsTooLarge = exceeds("The fields are", limits.fieldBytesMax)
   let buffered = 0
   const sending = new Map<bigint, number>()
   const bodyBytesMax = (names: FileNames) => names.length * limits.fileBytesMax + limits.fieldBytesMax
@@ -104,7 +108,7 @@ export const make = (limits: UploadLimits): Uploads => {
     let fieldCharacters = 0
     parser.on("field", (name, value, _, truncated) => {
       fieldCharacters += value.length
-      if (truncated || fieldCharacters > limits.fieldBytesMax) fail(tooLarge)
+      if (truncated || fieldCharacters > limits.fieldBytesMax) fail(fieldsTooLarge)
       else parts.entries.push([name, value])
     })
   }

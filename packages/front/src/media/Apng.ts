@@ -3,13 +3,8 @@
  * of each other. Source: the APNG part of "Portable Network Graphics Specification (Third Edition)", W3C.
  */
 import type { Size } from "@rookery/domain/Media"
-import { crc32 } from "node:zlib"
 import sharp from "sharp"
-
-interface Chunk {
-  readonly type: string
-  readonly data: Buffer
-}
+import { type Chunk, chunksOf, fileOf } from "./Png.ts"
 
 interface Frame extends Size {
   readonly left: number
@@ -31,7 +26,6 @@ export interface Animation extends Size {
   readonly colours: ReadonlyArray<Chunk>
 }
 
-const signature = Buffer.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a])
 const headerBytes = 13
 const controlBytes = 26
 
@@ -48,15 +42,6 @@ const delayMin = 10
 
 const broken = (): Error => new Error("the animation is damaged")
 
-const chunksOf = function*(file: Buffer): Generator<Chunk> {
-  for (let at = signature.length; at + 12 <= file.length;) {
-    const length = file.readUInt32BE(at)
-    if (at + 12 + length > file.length) return
-    yield { type: file.toString("latin1", at + 4, at + 8), data: file.subarray(at + 8, at + 8 + length) }
-    at += 12 + length
-  }
-}
-
 const frameOf = (control: Buffer, canvas: Size): Frame => {
   if (control.length !== controlBytes) throw broken()
   const [width, height, left, top] = [4, 8, 12, 16].map((at) => control.readUInt32BE(at)) as [number, number, number, number]
@@ -71,7 +56,6 @@ const frameOf = (control: Buffer, canvas: Size): Frame => {
  */
 export const parse = (file: Uint8Array): Animation | undefined => {
   const bytes = Buffer.from(file.buffer, file.byteOffset, file.byteLength)
-  if (!bytes.subarray(0, signature.length).equals(signature)) return undefined
   const frames: Array<Frame> = []
   const colours: Array<Chunk> = []
   let [header, loop]: [Buffer | undefined, number | undefined] = [undefined, undefined]
@@ -98,21 +82,13 @@ export const parse = (file: Uint8Array): Animation | undefined => {
   return header === undefined || loop === undefined || frames.length < 2 ? undefined : { ...canvas, frames, loop, header, colours }
 }
 
-const written = ({ data, type }: Chunk): ReadonlyArray<Buffer> => {
-  const [length, name, sum] = [Buffer.alloc(4), Buffer.from(type, "latin1"), Buffer.alloc(4)]
-  length.writeUInt32BE(data.length)
-  sum.writeUInt32BE(crc32(data, crc32(name)))
-  return [length, name, data, sum]
-}
-
 /** Makes a PNG of one frame. */
 const pngOf = ({ colours, header }: Animation, { data, height, width }: Frame): Buffer => {
   const own = Buffer.from(header)
   own.writeUInt32BE(width, 0)
   own.writeUInt32BE(height, 4)
   const pixels = data.map((part): Chunk => ({ type: "IDAT", data: part }))
-  const chunks = [{ type: "IHDR", data: own }, ...colours, ...pixels, { type: "IEND", data: Buffer.alloc(0) }]
-  return Buffer.concat([signature, ...chunks.flatMap(written)])
+  return fileOf([{ type: "IHDR", data: own }, ...colours, ...pixels, { type: "IEND", data: Buffer.alloc(0) }])
 }
 
 const channels = 4
@@ -137,23 +113,27 @@ const draw = async (canvas: Buffer, animation: Size, frame: Frame, pixels: Buffe
 }
 
 /**
- * Converts the animation to WebP without loss, which our decoder reads. All frames are in memory at once, with four bytes for each pixel, so
- * check their number first. Rejects if a frame is damaged.
+ * Converts the animation to WebP without loss, which our decoder reads. All frames are in memory at once, scaled to
+ * `size` and with four bytes for each pixel, so check their number first. Rejects if a frame is damaged.
  */
-export const toWebp = async (animation: Animation): Promise<Buffer> => {
+export const toWebp = async (animation: Animation, size: Size = animation): Promise<Buffer> => {
   const { frames, height, loop, width } = animation
   let canvas: Buffer = Buffer.alloc(width * height * channels)
-  const film = Buffer.alloc(canvas.length * frames.length)
+  const frameBytes = size.width * size.height * channels
+  const film = Buffer.alloc(frameBytes * frames.length)
   for (const [i, frame] of frames.entries()) {
     const pixels = await sharp(pngOf(animation, frame), { limitInputPixels: width * height, failOn: "error" })
-      .toColourspace("srgb").ensureAlpha().raw({ depth: "uchar" }).toBuffer()
+      .pipelineColourspace("srgb").toColourspace("srgb").ensureAlpha().raw({ depth: "uchar" }).toBuffer()
     if (pixels.length !== frame.width * frame.height * channels) throw broken()
     const before = frame.disposal === disposals.restore ? Buffer.from(canvas) : undefined
     canvas = await draw(canvas, animation, frame, pixels)
-    canvas.copy(film, i * canvas.length)
+    const scaled = await sharp(canvas, { raw: { width, height, channels } })
+      .resize(size.width, size.height, { fit: "fill" }).raw().toBuffer()
+    scaled.copy(film, i * frameBytes)
     if (before !== undefined) canvas = before
     else if (frame.disposal === disposals.clear) eachRow(animation, frame, (start, end) => void canvas.fill(0, start, end))
   }
-  return sharp(film, { raw: { width, height: height * frames.length, channels, pageHeight: height }, limitInputPixels: false })
+  const raw = { width: size.width, height: size.height * frames.length, channels, pageHeight: size.height } as const
+  return sharp(film, { raw, limitInputPixels: false })
     .webp({ lossless: true, effort: 0, loop, delay: frames.map(({ delay }) => delay) }).toBuffer()
 }

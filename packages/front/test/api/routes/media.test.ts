@@ -119,7 +119,7 @@ describe("an uploaded picture", () => {
           assert.match(body.error, /^Validation failed: File/, name)
         }
         const large = yield* upload(client, ann, Buffer.alloc(200_000, 1))
-        assert.deepStrictEqual([large.status, large.body], [413, { error: "The file is too large" }])
+        assert.deepStrictEqual([large.status, large.body], [413, { error: "The file is too large (maximum is 0.1 MB)" }])
         const none = yield* client.call("POST", "/api/v1/media", { token: ann.token, json: { file: "x" } })
         assert.strictEqual(none.status, 422)
         const [left] = yield* (yield* SqlClient.SqlClient)<{ n: bigint }>`SELECT count(*) AS n FROM media`

@@ -1,0 +1,78 @@
+/**
+ * Reads the header of HEIF, the container of HEIC and AVIF (ISO/IEC 23008-12). Neither decoder tells us in which colour
+ * space its pixels are.
+ */
+import { type CodePoints, profileOf } from "./ColourProfile.ts"
+
+export interface Heif {
+  /** True for HEIC, false for AVIF. */
+  readonly isHevc: boolean
+  /** The ICC profile of the main picture. Undefined for sRGB. */
+  readonly profile: Buffer | undefined
+}
+
+interface Box {
+  readonly type: string
+  readonly data: Buffer
+}
+
+/** A photo has a few properties, and a link to them for each of its tiles. */
+const boxesMax = 4_096
+
+const boxesOf = (bytes: Buffer | undefined): ReadonlyArray<Box> => {
+  const boxes: Array<Box> = []
+  if (bytes === undefined) return boxes
+  for (let at = 0; at + 8 <= bytes.length && boxes.length < boxesMax;) {
+    // Size 1 means that 64 bits follow, and 0 that the box takes the rest.
+    const stated = bytes.readUInt32BE(at)
+    const start = stated === 1 ? 16 : 8
+    const size = stated === 1 ? Number(bytes.readBigUInt64BE(at + 8)) : stated || bytes.length - at
+    if (size < start) break
+    boxes.push({ type: bytes.toString("latin1", at + 4, at + 8), data: bytes.subarray(at + start, at + size) })
+    at += size
+  }
+  return boxes
+}
+
+const find = (boxes: ReadonlyArray<Box>, type: string): Buffer | undefined =>
+  boxes.find((box) => box.type === type)?.data
+
+/** Returns the positions of an item's properties, counted from 1. `links` is the content of the box `ipma`. */
+const positionsOf = (item: number, links: Buffer): ReadonlyArray<number> => {
+  const [idBytes, linkBytes] = [links[0] === 0 ? 2 : 4, (links[3]! & 1) + 1]
+  for (let at = 8; at < links.length;) {
+    const [id, count, first] = [links.readUIntBE(at, idBytes), links.readUInt8(at + idBytes), at + idBytes + 1]
+    // The highest bit of a link only says whether a reader must understand the property.
+    const position = (i: number): number => links.readUIntBE(first + i * linkBytes, linkBytes) % 2 ** (8 * linkBytes - 1)
+    if (id === item) return Array.from({ length: count }, (_, i) => position(i))
+    at = first + count * linkBytes
+  }
+  return []
+}
+
+const codePointsOf = (colour: Buffer): CodePoints => ({
+  primaries: colour.readUInt16BE(4),
+  transfer: colour.readUInt16BE(6)
+})
+
+const profileIn = (colours: ReadonlyArray<Box>): Buffer | undefined => {
+  const ofKind = (...kinds: ReadonlyArray<string>): Buffer | undefined =>
+    colours.find(({ data }) => kinds.includes(data.toString("latin1", 0, 4)))?.data
+  const coded = ofKind("nclx")
+  return ofKind("prof", "rICC")?.subarray(4) ?? (coded && profileOf(codePointsOf(coded)))
+}
+
+const isColour = (box: Box | undefined): box is Box => box?.type === "colr"
+
+/** Returns undefined if the file is not HEIF, as with a video. Throws if the header is damaged. */
+export const parse = (file: Buffer): Heif | undefined => {
+  if (file.toString("latin1", 4, 8) !== "ftyp") return undefined
+  const meta = boxesOf(find(boxesOf(file), "meta")?.subarray(4))
+  const described = boxesOf(find(meta, "iprp"))
+  const [main, links, properties] = [find(meta, "pitm"), find(described, "ipma"), boxesOf(find(described, "ipco"))]
+  if (main === undefined || links === undefined) return undefined
+  const own = positionsOf(main.readUIntBE(4, main[0] === 0 ? 2 : 4), links).map((position) => properties[position - 1])
+  // Some cameras state the colours only for the tiles of the main picture, whose properties come first.
+  const colours = own.some(isColour) ? own.filter(isColour) : properties.filter(isColour).slice(0, 1)
+  return { isHevc: find(properties, "hvcC") !== undefined, profile: profileIn(colours) }
+}

@@ -1,0 +1,39 @@
+/** Reads and writes the chunks of PNG files. */
+import { crc32, deflateSync } from "node:zlib"
+
+export interface Chunk {
+  readonly type: string
+  readonly data: Buffer
+}
+
+const signature = Buffer.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a])
+
+/** Yields the complete chunks of a file, and none if it is not a PNG. */
+export const chunksOf = function*(file: Buffer): Generator<Chunk> {
+  if (!file.subarray(0, signature.length).equals(signature)) return
+  for (let at = signature.length; at + 12 <= file.length;) {
+    const length = file.readUInt32BE(at)
+    if (at + 12 + length > file.length) return
+    yield { type: file.toString("latin1", at + 4, at + 8), data: file.subarray(at + 8, at + 8 + length) }
+    at += 12 + length
+  }
+}
+
+const written = ({ data, type }: Chunk): ReadonlyArray<Buffer> => {
+  const [length, name, sum] = [Buffer.alloc(4), Buffer.from(type, "latin1"), Buffer.alloc(4)]
+  length.writeUInt32BE(data.length)
+  sum.writeUInt32BE(crc32(data, crc32(name)))
+  return [length, name, data, sum]
+}
+
+export const fileOf = (chunks: ReadonlyArray<Chunk>): Buffer => Buffer.concat([signature, ...chunks.flatMap(written)])
+
+/** Bytes of the signature and the first chunk, which is always `IHDR`. */
+const startBytes = 33
+
+/** Adds an ICC profile to a file that has none. */
+export const withProfile = (file: Buffer, profile: Buffer): Buffer => {
+  // The profile's name, its end, and the compression method.
+  const data = Buffer.concat([Buffer.from("icc\0\0", "latin1"), deflateSync(profile)])
+  return Buffer.concat([file.subarray(0, startBytes), ...written({ type: "iCCP", data }), file.subarray(startBytes)])
+}
