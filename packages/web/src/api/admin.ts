@@ -11,7 +11,7 @@ export interface ModeratedAccount {
   readonly username: string
   readonly email: string | null
   readonly createdAt: string
-  readonly admin: boolean
+  readonly role: mastodon.v1.Role
   readonly suspendedAt: string | null
   readonly openReports: number
   readonly account: Account
@@ -38,7 +38,7 @@ export interface LogEntry {
 const serializer = new SerializerNativeImpl()
 
 /** Calls a route below `/api/x/admin`. Throws masto's errors, like all other calls. */
-export type CallAdmin = (method: "DELETE" | "GET" | "POST", path: string, params?: object) => Promise<{ readonly data: unknown; readonly headers: Headers }>
+export type CallAdmin = (method: "DELETE" | "GET" | "PATCH" | "POST", path: string, params?: object) => Promise<{ readonly data: unknown; readonly headers: Headers }>
 
 const makeCall = (token: string): CallAdmin => async (method, path, params = {}) => {
   const isRead = method === "GET"
@@ -81,6 +81,16 @@ export const reportQuery = (call: CallAdmin, id: string) =>
 
 export const moderatedAccountQuery = (call: CallAdmin, id: string) =>
   queryOptions({ queryKey: ["admin", "account", id], queryFn: async () => (await call("GET", `accounts/${id}`)).data as ModeratedAccount })
+
+export type ServerSetting = "contactEmail" | "description" | "title"
+
+export interface ServerSettings extends Readonly<Record<ServerSetting, string>> {
+  /** The environment variable that sets a value, so that the owner cannot change it. */
+  readonly fixedBy: Readonly<Record<ServerSetting, string | null>>
+}
+
+export const serverSettingsQuery = (call: CallAdmin) =>
+  queryOptions({ queryKey: ["admin", "settings"], queryFn: async () => (await call("GET", "settings")).data as ServerSettings })
 
 /** An account by its id, to name it. */
 export const accountByIdQuery = (api: Api, id: string) =>

@@ -1,12 +1,26 @@
 /** Shows a page only to people whose role allows it. The server checks each request, too. */
 import type { ReactNode } from "react"
-import { isModerator } from "../account/roles.ts"
+import { isAdmin, isModerator } from "../account/roles.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { Empty } from "../parts/States.tsx"
-import { useOwnAccount } from "../settings/useOwnAccount.ts"
+import { type OwnAccount, useOwnAccount } from "../settings/useOwnAccount.ts"
 import { useWords } from "../words/words.ts"
 
-export const ForModerators = ({ children }: { readonly children: ReactNode }): ReactNode => {
-  const words = useWords()
-  return <Loaded query={useOwnAccount()}>{(own) => isModerator(own) ? children : <Empty title={words.moderation.notAllowed}><a className="button" href="/">{words.toStart}</a></Empty>}</Loaded>
+interface Props {
+  readonly children: ReactNode
 }
+
+const Only = ({ children, may, refusal }: Props & { readonly may: (own: OwnAccount) => boolean; readonly refusal: string }): ReactNode => {
+  const words = useWords()
+  return (
+    <Loaded query={useOwnAccount()}>
+      {(own) => may(own) ? children : <Empty title={refusal}><a className="button" href="/">{words.toStart}</a></Empty>}
+    </Loaded>
+  )
+}
+
+export const ForModerators = ({ children }: Props): ReactNode =>
+  <Only may={isModerator} refusal={useWords().moderation.notAllowed}>{children}</Only>
+
+export const ForAdmins = ({ children }: Props): ReactNode =>
+  <Only may={isAdmin} refusal={useWords().setup.adminsOnly}>{children}</Only>

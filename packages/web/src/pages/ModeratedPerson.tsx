@@ -8,6 +8,7 @@ import { SuspendButton } from "../moderation/actions.tsx"
 import { ForModerators } from "../moderation/ForModerators.tsx"
 import { LogRow } from "../moderation/LogRow.tsx"
 import { ReportRow } from "../moderation/ReportRow.tsx"
+import { roleLabel, useMaySuspend } from "../moderation/staff.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { PersonRow } from "../people/PersonRow.tsx"
@@ -36,7 +37,9 @@ const History = ({ id }: { readonly id: string }): ReactNode => {
 const Details = ({ found }: { readonly found: ModeratedAccount }): ReactNode => {
   const { code, words } = useLocale()
   const texts = words.moderation
-  const { account, admin, createdAt, email, id, suspendedAt } = found
+  const { account, createdAt, email, id, suspendedAt } = found
+  const role = roleLabel(found, words)
+  const maySuspend = useMaySuspend(found)
   const facts = [
     [texts.email, email],
     [texts.joined, Times.full(Date.parse(createdAt), code)],
@@ -44,7 +47,9 @@ const Details = ({ found }: { readonly found: ModeratedAccount }): ReactNode => 
   ] as const
   return (
     <>
-      <PersonRow account={account} {...(admin ? { reason: texts.admin } : {})}>{admin ? <span /> : <SuspendButton id={id} isSuspended={suspendedAt !== null} />}</PersonRow>
+      <PersonRow account={account} {...(role === undefined ? {} : { reason: role })}>
+        {maySuspend ? <SuspendButton id={id} isSuspended={suspendedAt !== null} /> : <span />}
+      </PersonRow>
       <section className="setting">
         <dl className="profile-fields facts">{facts.map(([name, value]) => value && <div key={name}><dt>{name}</dt><dd>{value}</dd></div>)}</dl>
       </section>

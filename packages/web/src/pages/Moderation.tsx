@@ -7,6 +7,7 @@ import { logQuery, type ModeratedAccount, moderatedAccountsQuery, reportsQuery, 
 import { ForModerators } from "../moderation/ForModerators.tsx"
 import { LogRow } from "../moderation/LogRow.tsx"
 import { ReportRow } from "../moderation/ReportRow.tsx"
+import { roleLabel } from "../moderation/staff.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
@@ -26,14 +27,16 @@ const Reports = ({ resolved }: { readonly resolved: boolean }): ReactNode => {
 }
 
 const Person = ({ found }: { readonly found: ModeratedAccount }): ReactNode => {
-  const { moderation: texts } = useWords()
+  const words = useWords()
+  const texts = words.moderation
+  const role = roleLabel(found, words)
   return (
     <a className="line-link" href={`/moderation/people/${found.id}`}>
       <Avatar account={found.account} />
       <span><bdi className="name">{nameOf(found.account)}</bdi><span className="handle">@{found.username}</span></span>
       {found.openReports > 0 && <span className="tag">{texts.openReports(found.openReports)}</span>}
       {found.suspendedAt !== null && <span className="tag">{texts.suspended}</span>}
-      {found.admin && <span className="tag">{texts.admin}</span>}
+      {role !== undefined && <span className="tag">{role}</span>}
     </a>
   )
 }

@@ -3,7 +3,7 @@ import "../styles/moderation.css"
 import { queryOptions, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { type CallAdmin, useAdmin } from "../api/admin.ts"
-import { ForModerators } from "../moderation/ForModerators.tsx"
+import { ForAdmins } from "../moderation/ForModerators.tsx"
 import { type Figures, figuresBetween, type Sample } from "../operations/figures.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
@@ -122,7 +122,7 @@ export default function OperationsPage(): ReactNode {
   return (
     <>
       <PageHeader title={words.operations.title} />
-      <ForModerators><Live /></ForModerators>
+      <ForAdmins><Live /></ForAdmins>
     </>
   )
 }

@@ -8,6 +8,7 @@ import type { Account } from "../api/Api.ts"
 import { ActionButton, SuspendButton } from "../moderation/actions.tsx"
 import { Ancestors } from "../moderation/Ancestors.tsx"
 import { ForModerators } from "../moderation/ForModerators.tsx"
+import { useMaySuspend } from "../moderation/staff.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Time } from "../parts/Time.tsx"
@@ -68,7 +69,8 @@ const Details = ({ report }: { readonly report: ModeratedReport }): ReactNode =>
 
 const Suspend = ({ id }: { readonly id: string }): ReactNode => {
   const { data } = useQuery(moderatedAccountQuery(useAdmin(), id))
-  return data === undefined || data.admin ? null : <SuspendButton id={id} isSuspended={data.suspendedAt !== null} />
+  const maySuspend = useMaySuspend(data)
+  return data !== undefined && maySuspend && <SuspendButton id={id} isSuspended={data.suspendedAt !== null} />
 }
 
 const Report = ({ id }: { readonly id: string }): ReactNode => <Loaded query={useQuery(reportQuery(useAdmin(), id))}>{(report) => <Details report={report} />}</Loaded>

@@ -6,12 +6,14 @@ import { type ComponentType, lazy, type ReactNode, Suspense } from "react"
 import "../../styles/forms.css"
 import "../../styles/settings.css"
 import { useMe } from "../../account/accounts.ts"
+import { isOwner } from "../../account/roles.ts"
 import { Icon } from "../../parts/Icon.tsx"
 import { PageHeader } from "../../parts/PageHeader.tsx"
 import { Empty, Loading } from "../../parts/States.tsx"
 import { isServer } from "../../platform.ts"
 import { logInPath } from "../../posts/addresses.ts"
 import type { PageProps } from "../../routes.ts"
+import { useOwnAccount } from "../../settings/useOwnAccount.ts"
 import { useWords, type Words } from "../../words/words.ts"
 import { Missing } from "../Missing.tsx"
 
@@ -22,6 +24,7 @@ interface Section {
   /** One line that says what is in it. */
   readonly hint: (words: Words) => string
   readonly Content: ComponentType
+  readonly isForOwners?: boolean
 }
 
 /** In the order of the list. Each section's code loads when it is first opened. */
@@ -33,16 +36,19 @@ const sections: ReadonlyArray<Section> = [
   { name: "mutes", title: (words) => words.preferences.mutes.title, hint: (words) => words.preferences.mutes.hint, Content: lazy(() => import("./Mutes.tsx")) },
   { name: "blocks", title: (words) => words.preferences.blocks.title, hint: (words) => words.preferences.blocks.hint, Content: lazy(() => import("./Blocks.tsx")) },
   { name: "appearance", title: (words) => words.preferences.appearance.title, hint: (words) => words.preferences.appearance.hint, Content: lazy(() => import("./Appearance.tsx")) },
-  { name: "account", title: (words) => words.account.title, hint: (words) => words.account.hint, Content: lazy(() => import("./Account.tsx")) }
+  { name: "account", title: (words) => words.account.title, hint: (words) => words.account.hint, Content: lazy(() => import("./Account.tsx")) },
+  { name: "server", title: (words) => words.setup.server.title, hint: (words) => words.setup.server.hint, Content: lazy(() => import("./Server.tsx")), isForOwners: true }
 ]
 
 const List = (): ReactNode => {
   const words = useWords()
+  const { data: own } = useOwnAccount()
+  const shown = sections.filter(({ isForOwners = false }) => !isForOwners || isOwner(own))
   return (
     <>
       <PageHeader title={words.settings} />
       <ul className="settings-list">
-        {sections.map(({ hint, name, title }) => (
+        {shown.map(({ hint, name, title }) => (
           <li key={name}><a href={`/settings/${name}`}><span><strong>{title(words)}</strong><span className="quiet">{hint(words)}</span></span><Icon name="caretRight" /></a></li>
         ))}
       </ul>

@@ -28,5 +28,6 @@ export const setup = {
       `Die Umgebungsvariable ${variable} legt das fest. Um es hier zu ändern, entferne die Variable und starte den Server neu.`,
     ownerOnly: "Nur wem dieser Server gehört, kann seine Einstellungen ändern"
   },
+  adminsOnly: "Nur Admins können diese Seite sehen",
   roles: { owner: "Inhaber", admin: "Admin", moderator: "Moderation" }
 }

@@ -28,5 +28,6 @@ export const setup = {
       `The environment variable ${variable} sets this. To change it here, remove the variable and restart the server.`,
     ownerOnly: "Only the owner of this server can change its settings"
   },
+  adminsOnly: "Only admins can see this page",
   roles: { owner: "Owner", admin: "Admin", moderator: "Moderator" }
 }

@@ -28,5 +28,6 @@ export const setup = {
       `Lo fija la variable de entorno ${variable}. Para cambiarlo aquí, quita la variable y reinicia el servidor.`,
     ownerOnly: "Solo la persona propietaria de este servidor puede cambiar sus ajustes"
   },
+  adminsOnly: "Solo la administración puede ver esta página",
   roles: { owner: "Propietario", admin: "Administración", moderator: "Moderación" }
 }

@@ -28,5 +28,6 @@ export const setup = {
       `環境変数 ${variable} で設定されています。ここで変更するには、変数を削除してサーバーを再起動してください。`,
     ownerOnly: "サーバーの設定を変更できるのはオーナーだけです"
   },
+  adminsOnly: "このページは管理者だけが見られます",
   roles: { owner: "オーナー", admin: "管理者", moderator: "モデレーター" }
 }

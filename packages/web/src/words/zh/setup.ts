@@ -28,5 +28,6 @@ export const setup = {
       `此项由环境变量 ${variable} 设定。如需在这里修改，请移除该变量并重启服务器。`,
     ownerOnly: "只有服务器的所有者才能修改这些设置"
   },
+  adminsOnly: "只有管理员才能查看此页面",
   roles: { owner: "所有者", admin: "管理员", moderator: "版主" }
 }
