@@ -15,6 +15,7 @@ import { Time } from "../parts/Time.tsx"
 import { PersonRow } from "../people/PersonRow.tsx"
 import { nameOf, pathOfAccount } from "../posts/addresses.ts"
 import { PostView } from "../posts/PostView.tsx"
+import { directionOf } from "../posts/direction.ts"
 import type { PageProps } from "../routes.ts"
 import { useWords } from "../words/words.ts"
 
@@ -55,7 +56,7 @@ const Details = ({ report }: { readonly report: ModeratedReport }): ReactNode =>
         <p className="quiet">
           {texts.categories[category]} · <Time at={createdAt} /> · {account ? <a href={pathOfAccount(account)}>{texts.reportedBy(nameOf(account))}</a> : texts.reportedBy(texts.deletedAccount)}
         </p>
-        {comment !== "" && <blockquote dir="auto">{comment}</blockquote>}
+        {comment !== "" && <blockquote dir={directionOf(comment)}>{comment}</blockquote>}
         <div className="form-actions">
           <ActionButton action={actionTaken ? { title: texts.reopen, path: `reports/${id}/reopen` } : { title: texts.resolve, path: `reports/${id}/resolve` }} />
           {targetAccount && <Suspend id={targetAccount.id} />}
