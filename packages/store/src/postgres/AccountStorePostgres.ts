@@ -19,9 +19,9 @@ interface Row extends Omit<AccountRow, "disabledAt" | "lastStatusAt"> {
 const namedMax = 50
 
 /** SQL for the usernames in a profile that belong to accounts. Most profiles have no `@`, and cost no query. */
-const named = `CASE WHEN strpos(a.note, '@') = 0 AND strpos(a.fields::text, '@') = 0 THEN '{}' ELSE ARRAY(
+const named = `CASE WHEN a.note !~ '[@\uff20]' AND a.fields::text !~ '[@\uff20]' THEN '{}' ELSE ARRAY(
     SELECT k.username FROM accounts k WHERE k.disabled_at IS NULL AND k.username_key = ANY(ARRAY(
-      SELECT lower(m[1]) FROM regexp_matches(a.note || ' ' || a.fields::text, '@([A-Za-z0-9_]+)', 'g') m LIMIT ${namedMax}
+      SELECT lower(m[1]) FROM regexp_matches(a.note || ' ' || a.fields::text, '[@\uff20]([A-Za-z0-9_]+)', 'g') m LIMIT ${namedMax}
     ))
   ) END`
 
