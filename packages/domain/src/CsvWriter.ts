@@ -4,18 +4,25 @@
 export type Cell = string | number | bigint | boolean
 
 /**
- * A text that a spreadsheet may run, also after trimming it. East Asian versions accept full-width signs too. Apostrophes before it
- * match as well: otherwise `=1` and `'=1` would be written alike, and a reader could not restore both.
+ * A text that a spreadsheet may run, also after trimming it. East Asian versions accept full-width signs too.
+ * Apostrophes before it match as well: otherwise `=1` and `'=1` would be written alike, and a reader could not restore
+ * both.
  */
 const formula = /^'*(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/
 
 /** Puts an apostrophe before a text that looks like a formula. */
 const escapeFormula = (text: string): string => formula.test(text) ? `'${text}` : text
 
-/** Restores the text of a cell that {@link lineOf} wrote and a CSV parser read. Other cells, such as `'tis`, stay as they are. */
-export const unescapeFormula = (cell: string): string => cell.startsWith("'") && formula.test(cell) ? cell.slice(1) : cell
+/**
+ * Restores the text of a cell that {@link lineOf} wrote and a CSV parser read. Other cells, such as `'tis`, stay as
+ * they are.
+ */
+export const unescapeFormula = (cell: string): string =>
+  cell.startsWith("'") && formula.test(cell) ? cell.slice(1) : cell
 
-/** Besides what RFC 4180 quotes: separators that readers guess, spaces that they trim, and signs that start a comment. */
+/**
+ * Besides what RFC 4180 quotes: separators that readers guess, spaces that they trim, and signs that start a comment.
+ */
 const needsQuotes = /[",;|\t\r\n]|^[\s#%]|\s$/
 
 const cellOf = (cell: Cell): string => {

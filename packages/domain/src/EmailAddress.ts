@@ -1,6 +1,7 @@
 /**
- * The rule for e-mail addresses. It accepts less than RFC 5322: mail software reads commas, quotes, brackets, colons and comments as
- * lists, names and groups, and would deliver `x,victim@example.org` to somebody else. Letters of all scripts are allowed (RFC 6531).
+ * The rule for e-mail addresses. It accepts less than RFC 5322: mail software reads commas, quotes, brackets, colons
+ * and comments as lists, names and groups, and would deliver `x,victim@example.org` to somebody else. Letters of all
+ * scripts are allowed (RFC 6531).
  */
 
 /** Limits of RFC 5321 and RFC 1035. */
@@ -10,13 +11,18 @@ const [addressMax, localPartMax, labelMax] = [254, 64, 63]
 const atom = /^[\p{L}\p{M}\p{N}#$&'*+/=?^_`{|}~-]+$/u
 const label = /^[\p{L}\p{M}\p{N}-]+$/u
 
-/** Invisible letters, full-width forms and the start of an encoded word (RFC 2047). With them, an address is not what it looks like. */
+/**
+ * Invisible letters, full-width forms and the start of an encoded word (RFC 2047). With them, an address is not what it
+ * looks like.
+ */
 const disguise = /[\p{Default_Ignorable_Code_Point}\uFF00-\uFFEF]|=\?/u
 
 const isLabel = (text: string): boolean =>
   text.length <= labelMax && label.test(text) && !text.startsWith("-") && !text.endsWith("-")
 
-/** Whether `text` names exactly one mailbox. The host may be a local one, as in `root@localhost`. Trim the text first. */
+/**
+ * Whether `text` names exactly one mailbox. The host may be a local one, as in `root@localhost`. Trim the text first.
+ */
 export const isValid = (text: string): boolean => {
   if (text.length > addressMax || disguise.test(text)) return false
   const [localPart = "", host, ...more] = text.split("@")

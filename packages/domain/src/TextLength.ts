@@ -47,7 +47,8 @@ const isSmall = (text: string, max: number, bytesMax: number, moreBytes = 0): bo
 }
 
 /** Whether `text` has at most `max` characters as a person counts them, and no excessive size for that. */
-export const fits = (text: string, max: number): boolean => isSmall(text, max, bytesMaxOfText(max)) && hasAtMost(text, max)
+export const fits = (text: string, max: number): boolean =>
+  isSmall(text, max, bytesMaxOfText(max)) && hasAtMost(text, max)
 
 /** Returns the first `max` characters as a person counts them. Unlike `slice`, it cuts no emoji or accent in two. */
 export const cut = (text: string, max: number): string => {

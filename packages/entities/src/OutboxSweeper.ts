@@ -36,7 +36,12 @@ const dispatch = (runner: Runner, bus: Bus["Service"], row: OutboxRow) => {
 type AccountTask = Extract<OutboxRow["task"], { readonly _tag: "Account" }>
 
 /** Tells the fronts what changed with an account. The process that changed it may have died, or have no bus. */
-const invalidateAccount = (runner: Runner, bus: Bus["Service"], { id, owner }: OutboxRow, { accounts = [], posts }: AccountTask) =>
+const invalidateAccount = (
+  runner: Runner,
+  bus: Bus["Service"],
+  { id, owner }: OutboxRow,
+  { accounts = [], posts }: AccountTask
+) =>
   Invalidations.accountsChanged(bus, [owner, ...accounts]).pipe(
     Effect.andThen(posts === undefined ? Effect.void : Invalidations.postsChanged(bus, posts)),
     Effect.andThen(runner.finishOutboxRow(id)),

@@ -1,4 +1,6 @@
-/** Random texts for the writers of formats: the characters that mean something in HTML, XML, CSV, mail or a terminal. */
+/**
+ * Random texts for the writers of formats: the characters that mean something in HTML, XML, CSV, mail or a terminal.
+ */
 import type { Seeded } from "./Seeded.ts"
 
 /** The emoji with the most code points and bytes. */

@@ -1,6 +1,6 @@
 /**
- * Makes a profile fit into one message between datacenters. Each of its texts fits, but several that consist of hundreds
- * of the longest emoji do not fit together. Other datacenters then show the longest ones shortened.
+ * Makes a profile fit into one message between datacenters. Each of its texts fits, but several that consist of
+ * hundreds of the longest emoji do not fit together. Other datacenters then show the longest ones shortened.
  */
 import type { ReplicatedAccount } from "./ReplicatedChange.ts"
 

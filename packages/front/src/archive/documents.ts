@@ -2,7 +2,10 @@
 import type { RecordKind } from "@rookery/store/OwnRecords"
 import { addressOf, pagesOf, type Person, relatedPages, type Sources, textPagesOf, valueOf } from "./sources.ts"
 
-/** Maximum number of pictures in one archive. The format has a list of all files at the end, which stays in memory until then. */
+/**
+ * Maximum number of pictures in one archive. The format has a list of all files at the end, which stays in memory until
+ * then.
+ */
 export const picturesMax = 20_000
 
 export type Pictures = Set<string>
@@ -17,7 +20,9 @@ const addKey = (pictures: Pictures, key: string): void => {
 
 /** The key is the end of a picture's address. */
 const addPictures = (pictures: Pictures, posts: ReadonlyArray<WithPictures>): void => {
-  for (const { url } of posts.flatMap((post) => post.media_attachments)) addKey(pictures, url.split("/").slice(-2).join("/"))
+  for (const { url } of posts.flatMap((post) => post.media_attachments)) {
+    addKey(pictures, url.split("/").slice(-2).join("/"))
+  }
 }
 
 /** Joins JSON texts into one array. Each has any number of items, separated by commas. */
@@ -68,8 +73,13 @@ export const scheduledPosts = listing(async function*({ read }: Sources, picture
   }
 })
 
+interface Hashtag {
+  readonly name: string
+  readonly url: string
+}
+
 export const followedHashtags = listing(async function*({ read }: Sources) {
-  for await (const page of pagesOf<{ readonly name: string; readonly url: string }>(read, "/api/v1/followed_tags?limit=100")) {
+  for await (const page of pagesOf<Hashtag>(read, "/api/v1/followed_tags?limit=100")) {
     yield itemsOf(page.map(({ name, url }) => ({ name, url })))
   }
 })
@@ -83,7 +93,8 @@ export const featuredAccounts = listing(async function*(sources: Sources) {
 /** Mastodon's table of mutes has no column for their end. */
 export const temporaryMutes = listing(async function*(sources: Sources) {
   for await (const page of relatedPages(sources, "/api/v1/mutes")) {
-    yield itemsOf(page.flatMap(([account, { muting_expires_at: end }]) => end === null ? [] : [{ account, expires_at: end }]))
+    const mutes = page.map(([account, { muting_expires_at }]) => ({ account, expires_at: muting_expires_at }))
+    yield itemsOf(mutes.filter((mute) => mute.expires_at !== null))
   }
 })
 
@@ -92,7 +103,8 @@ export const records = listing(async function*(sources: Sources, kind: RecordKin
     const page = await sources.records?.(kind, after) ?? []
     if (page.length === 0) return
     for (const { values } of page) if (values.file !== undefined) addKey(pictures, values.file)
-    yield itemsOf(page.map(({ values }) => ({ ...values, account: values.account && addressOf(sources, values.account) })))
+    yield itemsOf(page.map(({ values }) =>
+      ({ ...values, account: values.account && addressOf(sources, values.account) })))
     after = page.at(-1)!.cursor
   }
 })

@@ -91,7 +91,8 @@ export const relatedPages = async function*(
     if (page.length === 0) continue
     const query = page.map(({ id }) => `id[]=${id}`).join("&")
     const address = `/api/v1/accounts/relationships?with_suspended=true&${query}`
-    const byId = new Map((await valueOf<ReadonlyArray<Relationship>>(sources.read, address)).map((one) => [one.id, one]))
+    const found = await valueOf<ReadonlyArray<Relationship>>(sources.read, address)
+    const byId = new Map(found.map((one) => [one.id, one]))
     yield page.flatMap(({ acct, id }) => byId.has(id) ? [[addressOf(sources, acct), byId.get(id)!] as const] : [])
   }
 }

@@ -1,9 +1,15 @@
-/** The CSV files of the download. They have the formats of Mastodon's exports, so that other servers can import them. */
+/**
+ * The CSV files of the download. They have the formats of Mastodon's exports, so that other servers can import them.
+ */
 import { type Cell, lineOf } from "@rookery/domain/CsvWriter"
 import { addressOf, pagesOf, type Person, relatedPages, type Relationship, type Sources, valueOf } from "./sources.ts"
 
 /** A list of people, one a line, each after the cells of `before`. */
-export const people = async function*(sources: Sources, path: string, before: ReadonlyArray<Cell> = []): AsyncGenerator<string> {
+export const people = async function*(
+  sources: Sources,
+  path: string,
+  before: ReadonlyArray<Cell> = []
+): AsyncGenerator<string> {
   for await (const page of pagesOf<Person>(sources.read, `${path}?limit=80`)) {
     yield page.map(({ acct }) => lineOf([...before, addressOf(sources, acct)])).join("")
   }
@@ -21,8 +27,10 @@ const related = async function*(
   }
 }
 
+const followColumns = ["Show boosts", "Notify on new posts", "Languages"]
+
 export const following = (sources: Sources): AsyncGenerator<string> =>
-  related(sources, `/api/v1/accounts/${sources.id}/following`, ["Show boosts", "Notify on new posts", "Languages"], (one) =>
+  related(sources, `/api/v1/accounts/${sources.id}/following`, followColumns, (one) =>
     [one.showing_reblogs, one.notifying, (one.languages ?? []).join(", ")])
 
 export const muted = (sources: Sources): AsyncGenerator<string> =>
@@ -36,6 +44,6 @@ export const savedPosts = async function*({ read }: Sources, path: string): Asyn
 }
 
 export const listMembers = async function*(sources: Sources): AsyncGenerator<string> {
-  const lists = await valueOf<ReadonlyArray<{ readonly id: string; readonly title: string }>>(sources.read, "/api/v1/lists")
+  const lists = await valueOf<ReadonlyArray<Record<"id" | "title", string>>>(sources.read, "/api/v1/lists")
   for (const { id, title } of lists) yield* people(sources, `/api/v1/lists/${id}/accounts`, [title])
 }

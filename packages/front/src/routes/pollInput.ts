@@ -76,5 +76,6 @@ export const editOf = (
     hide_totals: given.hide_totals ?? current.hideTotals
   }
   if (!hasMedia && isKept(whole, current)) return Effect.succeed(undefined)
-  return Effect.map(pollOf(whole, hasMedia), (poll) => poll && seconds === undefined ? { ...poll, endsAt: current.expiresAt } : poll)
+  return Effect.map(pollOf(whole, hasMedia), (poll) =>
+    poll && seconds === undefined ? { ...poll, endsAt: current.expiresAt } : poll)
 }

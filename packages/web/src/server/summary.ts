@@ -21,7 +21,8 @@ export const shorten = (text: string, max: number): string => {
 
 const nameMax = 100
 
-export const titleOf = (account: Account): string => `${shorten(nameOf(account), nameMax) || account.acct} (@${account.acct})`
+export const titleOf = (account: Account): string =>
+  `${shorten(nameOf(account), nameMax) || account.acct} (@${account.acct})`
 
 export const hasWarning = ({ spoilerText }: Post): boolean => spoilerText !== ""
 
@@ -50,6 +51,6 @@ const optionMax = 50
 /** The headline, and the options of a poll. Votes are left out: previews are cached, and some polls hide them. */
 export const descriptionOf = (post: Post, max: number): string => {
   const options = hasWarning(post) ? [] : post.poll?.options ?? []
-  const poll = options.length === 0 ? "" : ` · Poll: ${options.map(({ title }) => shorten(title, optionMax)).join(" / ")}`
-  return headlineOf(post, max) + poll
+  const titles = options.map(({ title }) => shorten(title, optionMax))
+  return headlineOf(post, max) + (titles.length === 0 ? "" : ` · Poll: ${titles.join(" / ")}`)
 }
