@@ -11,6 +11,7 @@ import { Sentence } from "../parts/Sentence.tsx"
 import { Time } from "../parts/Time.tsx"
 import { RequestButtons } from "../people/RequestButtons.tsx"
 import { nameOf, pathOfAccount, pathOfPost } from "../posts/addresses.ts"
+import { directionOf } from "../posts/direction.ts"
 import { PostView } from "../posts/PostView.tsx"
 import { excerpt } from "../posts/plainText.ts"
 import { useWords } from "../words/words.ts"
@@ -45,7 +46,8 @@ const Who = ({ group }: { readonly group: Group }): ReactNode => {
 const Excerpt = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
   const text = post.spoilerText || excerpt(post.content, excerptMax) || words.picture
-  return <a className="notification-post" href={pathOfPost(post)} dir="auto" lang={post.language ?? undefined}>{text}</a>
+  const lang = post.language ?? undefined
+  return <a className="notification-post" href={pathOfPost(post)} dir={directionOf(text)} lang={lang}>{text}</a>
 }
 
 const usePost = (group: Group): Post | undefined =>

@@ -5,6 +5,7 @@ import type { Picture } from "../api/Api.ts"
 import { handleGestures, type Point } from "../pictures/gestures.ts"
 import { scalesOf, type Size, sizeOf } from "../pictures/size.ts"
 import { useWords } from "../words/words.ts"
+import { directionOf } from "./direction.ts"
 
 export interface FrameControls {
   /** The element that scrolls. */
@@ -30,6 +31,7 @@ export const PictureFrame = ({ isShown, picture, ref }: PictureFrameProps): Reac
   const [room, setRoom] = useState<Size>({ width: window.innerWidth, height: window.innerHeight })
   const [chosen, setChosen] = useState<number>()
   const [isLoaded, setLoaded] = useState(false)
+  const { description } = picture
   const size = sizeOf(picture)
   const { max, opening, whole } = scalesOf(size, room)
   const within = (wanted: number): number => Math.max(whole, Math.min(max, wanted))
@@ -79,13 +81,13 @@ export const PictureFrame = ({ isShown, picture, ref }: PictureFrameProps): Reac
         <img
           ref={image}
           src={picture.url ?? ""}
-          alt={picture.description || words.picture}
+          alt={description || words.picture}
           draggable={false}
           style={{ width, height, backgroundImage: preview }}
           onLoad={() => setLoaded(true)}
         />
       </div>
-      {picture.description && <figcaption dir="auto" tabIndex={tabIndex}>{picture.description}</figcaption>}
+      {description && <figcaption dir={directionOf(description)} tabIndex={tabIndex}>{description}</figcaption>}
     </figure>
   )
 }
