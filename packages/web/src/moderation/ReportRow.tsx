@@ -4,6 +4,7 @@ import type { ModeratedReport } from "../api/admin.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Time } from "../parts/Time.tsx"
 import { nameOf } from "../posts/addresses.ts"
+import { directionOf } from "../posts/direction.ts"
 import { useWords } from "../words/words.ts"
 
 export const ReportRow = ({ report }: { readonly report: ModeratedReport }): ReactNode => {
@@ -14,7 +15,7 @@ export const ReportRow = ({ report }: { readonly report: ModeratedReport }): Rea
       {targetAccount ? <Avatar account={targetAccount} /> : <span />}
       <span className="report-text">
         <span className="report-title"><bdi className="name">{targetAccount ? nameOf(targetAccount) : texts.deletedAccount}</bdi><span className="post-time"><Time at={createdAt} /></span></span>
-        {comment !== "" && <span className="report-comment" dir="auto">{comment}</span>}
+        {comment !== "" && <span className="report-comment" dir={directionOf(comment)}>{comment}</span>}
         <span className="quiet">{texts.categories[category]}{statuses.length > 0 && ` · ${texts.posts(statuses.length)}`} · {texts.reportedBy(account ? nameOf(account) : texts.deletedAccount)}</span>
       </span>
     </a>
