@@ -1,5 +1,5 @@
 /** Bookmarks or likes, with a search. The API cannot search them, so the browser reads page after page until the screen is full. */
-import { searchForm } from "@rookery/domain/Letters"
+import { makeMatcher } from "@rookery/domain/SearchText"
 import { type ReactNode, useDeferredValue, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { Empty } from "../parts/States.tsx"
@@ -17,11 +17,8 @@ export const SavedPosts = ({ empty, kind }: { readonly kind: "bookmarks" | "favo
   const words = useWords()
   const [typed, setTyped] = useState("")
   const text = useDeferredValue(typed.trim())
-  const wanted = searchForm(text).split(/\s+/)
-  const matches = (post: Post): boolean => {
-    const searched = searchForm(textOf(post))
-    return wanted.every((word) => searched.includes(word))
-  }
+  const contains = makeMatcher(text)
+  const matches = (post: Post): boolean => contains(textOf(post))
   return (
     <>
       <div className="search-form">

@@ -1,4 +1,6 @@
 /** Finds the name or hashtag that somebody is typing, and completes it. */
+import * as HashtagScanner from "@rookery/domain/HashtagScanner"
+import * as PostParts from "@rookery/domain/PostParts"
 
 export interface Typed {
   readonly kind: "mention" | "tag"
@@ -11,8 +13,8 @@ export interface Typed {
 /** Longer ones are not completed. */
 const lengthMax = 100
 
-/** Matches at the end of a text. The characters before are those of `PostParts.ts` in the domain, which reads the finished text. */
-const unfinished = /(?<![=\p{L}\p{N}_&@#/])(?:@(?<name>[a-z0-9_.-]+)|[#\uff03](?<tag>[\p{L}\p{M}\p{N}_]+))$/iu
+/** Matches at the end of a text. A hashtag may have apostrophes, as in Ukrainian. */
+const unfinished = new RegExp(`(?:[@\uff20](?<name>[a-z0-9_.-]+)|[#\uff03](?<tag>[${HashtagScanner.characters}'\u2019"]+))$`, "iu")
 
 /** Returns what the person types at the cursor. Undefined for anything else than a name or hashtag. */
 export const typedAt = (text: string, cursor: number): Typed | undefined => {
@@ -20,12 +22,21 @@ export const typedAt = (text: string, cursor: number): Typed | undefined => {
   const match = unfinished.exec(text.slice(from, cursor))
   if (match === null) return undefined
   const { name, tag } = match.groups!
-  return { kind: name === undefined ? "tag" : "mention", start: from + match.index, text: name ?? tag! }
+  const start = from + match.index
+  // The parser of posts decides whether the text would end with a name or hashtag after one more letter.
+  const last = PostParts.parse(`${text.slice(0, cursor)}a`).at(-1)
+  if (last?.start !== start || last.end <= cursor) return undefined
+  return { kind: name === undefined ? "tag" : "mention", start, text: name ?? tag! }
 }
 
-/** Puts `chosen` in the place of what was typed, with a space after it. Returns the text and the new place of the cursor. */
+/**
+ * Puts `chosen` in the place of what was typed, with a space after it. A hashtag gets a closing `#` if it had one or contains
+ * a space. Returns the text and the new place of the cursor.
+ */
 export const complete = (text: string, typed: Typed, chosen: string): { readonly text: string; readonly cursor: number } => {
-  const rest = text.slice(typed.start + 1 + typed.text.length)
-  const before = `${text.slice(0, typed.start + 1)}${chosen} `
+  const after = text.slice(typed.start + 1 + typed.text.length)
+  const wasClosed = typed.kind === "tag" && HashtagScanner.isSign(after[0])
+  const rest = wasClosed ? after.slice(1) : after
+  const before = `${text.slice(0, typed.start + 1)}${chosen}${wasClosed || /\s/.test(chosen) ? "#" : ""} `
   return { text: before + (rest.startsWith(" ") ? rest.slice(1) : rest), cursor: before.length }
 }

@@ -30,6 +30,8 @@ const suggestionsQuery = (api: Api, typed: Typed | undefined) =>
     queryKey: ["suggestions", typed?.kind, typed?.text],
     queryFn: () => find(api, typed!),
     enabled: typed !== undefined,
+    // A hashtag that was posted a moment ago must be offered.
+    staleTime: 0,
     placeholderData: keepPreviousData
   })
 
