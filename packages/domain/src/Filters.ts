@@ -1,11 +1,12 @@
 /**
  * Filters: words and single posts that a person does not want to see. Decides which filters match a post.
  *
- * Upper case, accents and different forms of a character do not matter, as in search (SearchText.ts). A keyword that must be a whole word
+ * Upper case, accents and different forms of a character do not matter, as in hashtags (Letters.ts). A keyword that must be a whole word
  * does not match if a letter or digit precedes or follows it. This does not apply to scripts without spaces, such as Chinese, Japanese and
  * Thai, nor to Korean, which adds endings to words.
  */
 import * as Letters from "./Letters.ts"
+import * as Scripts from "./Scripts.ts"
 import * as SearchText from "./SearchText.ts"
 import * as WordFinder from "./WordFinder.ts"
 
@@ -79,12 +80,9 @@ const kindOf = (character: string): keyof typeof kinds => {
 
 const learnKind = (unit: number): number => kindOfUnit[unit] = kinds[kindOf(String.fromCharCode(unit))]
 
-/**
- * Folds a text and marks the borders of its words. White space counts as one space. The text is composed again after folding. Otherwise a
- * Korean syllable would match the first part of another one, and Japanese `か` would match `が`.
- */
+/** Folds a text and marks the borders of its words. White space counts as one space. */
 const searchable = (text: string): string => {
-  const folded = Letters.searchForm(text).normalize("NFC").replaceAll(apostrophes, "'")
+  const folded = Letters.letterForm(text).replaceAll(apostrophes, "'")
   let marked = ""
   let previous: number = kinds.other
   for (let at = 0; at < folded.length; at++) {
@@ -103,7 +101,7 @@ const withoutOuterBorders = (marked: string): string =>
   marked.slice(marked.startsWith(border) ? 1 : 0, marked.endsWith(border) ? -1 : undefined)
 
 const patternOf = ({ keyword, wholeWord }: FilterKeyword): string => {
-  const marked = searchable(keyword)
+  const marked = Scripts.withLetterEnds(searchable(keyword))
   return wholeWord ? marked : withoutOuterBorders(marked)
 }
 
@@ -154,7 +152,7 @@ export const compile = (filters: ReadonlyArray<Filter>): FilterMatcher => {
 }
 
 /** The texts of a post as `matchesOf` needs them. One result serves any number of viewers. */
-export const textOf = (texts: ReadonlyArray<string>): string => searchable(texts.join(separator))
+export const textOf = (texts: ReadonlyArray<string>): string => Scripts.withLetterEnds(searchable(texts.join(separator)))
 
 /** A filter that matches a post, and why. */
 export interface FilterMatch {

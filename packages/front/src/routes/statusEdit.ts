@@ -45,7 +45,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const { language, sensitive, spoiler, text } = yield* StatusInput.contentOf(whole, postCharactersMax, hasMedia)
   // A name in the old text may belong to somebody by now, who must not become a recipient unasked.
   const mentions = typeof input.status === "string"
-    ? PostParts.namesOf(text, new URL(publicUrl).host)
+    ? PostParts.namesAfterEdit(text, new URL(publicUrl).host, current)
     : current.mentions.map(({ username }) => username.toLowerCase())
   const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
   if (refusal !== undefined) return refusal
