@@ -45,13 +45,21 @@ const recentMax = 4_096
 /** Maximum number of waiting messages. Further ones are dropped. */
 const waitingMax = 4_096
 
-/** Returns the clients that listen to one of the event's timelines, each with the keys of its matching streams. */
-const listeners = (deps: PublicTimelineDeps, { postId, topics }: PublicTimelineEvent): Map<Client.Client, Array<string>> => {
+/** Returns the clients of an account that listen to its conversations. */
+const directClients = (deps: PublicTimelineDeps, account: string): ReadonlyArray<Client.Client> => {
+  const person = deps.people.byId.get(BigInt(account))
+  if (person === undefined) return []
+  return People.clientsOf(person).filter((client) => client.wake === undefined && Subscriptions.listens(client, "direct"))
+}
+
+/** Returns the clients that listen to the event's timelines or conversation, each with the keys of its matching streams. */
+const listeners = (deps: PublicTimelineDeps, { people, postId, topics }: PublicTimelineEvent): Map<Client.Client, Array<string>> => {
   const found = new Map<Client.Client, Array<string>>()
   const isRemote = deps.isRemote(BigInt(postId))
   for (const key of topics.flatMap((timeline) => StreamNames.ofPublicTimeline(timeline, isRemote))) {
     for (const client of deps.subscriptions.get(key) ?? []) found.set(client, [...(found.get(client) ?? []), key])
   }
+  for (const client of people.flatMap((id) => directClients(deps, id))) found.set(client, ["direct"])
   return found
 }
 
@@ -81,10 +89,8 @@ const sendStatus = (deps: PublicTimelineDeps, found: Map<Client.Client, Array<st
 const sendConversations = (deps: PublicTimelineDeps, { people, postId }: PublicTimelineEvent): Effect.Effect<void, StoreError> => {
   const listening = new Map<bigint, ReadonlyArray<Client.Client>>()
   for (const id of people) {
-    const person = deps.people.byId.get(BigInt(id))
-    if (person === undefined) continue
-    const clients = People.clientsOf(person).filter((client) => client.wake === undefined && Subscriptions.listens(client, "direct"))
-    if (clients.length > 0) listening.set(person.account.id, clients)
+    const clients = directClients(deps, id)
+    if (clients.length > 0) listening.set(BigInt(id), clients)
   }
   if (listening.size === 0) return Effect.void
   const accounts = [...listening.values()].map((clients) => clients[0]!.account)

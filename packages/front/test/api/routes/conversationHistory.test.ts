@@ -3,6 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { type Client, type Someone, withFront } from "../../fixtures/frontFixture.ts"
 import * as Moderators from "../../fixtures/moderators.ts"
+import * as Streams from "../../fixtures/streams.ts"
 
 const path = "/api/x/conversations/statuses"
 
@@ -38,4 +39,23 @@ describe("the history with some people", () => {
         yield* (yield* Moderators.make(client)).suspend(cat)
         assert.deepStrictEqual(yield* historyOf(client, ann, bob), [otherThread, group, answer, first])
       })))
+})
+
+describe("the stream of conversations", () => {
+  it.live("has the edits and deletions of a direct post, for its people only", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const [ann, bob, eve] = [yield* client.signUp("ann"), yield* client.signUp("bob"), yield* client.signUp("eve")]
+        const open = ({ token }: Someone) => Streams.socket(client.base, "/api/v1/streaming?stream=direct", { token })
+        const [bobs, eves] = [yield* open(bob), yield* open(eve)]
+        const { id } = yield* client.post(ann, "@bob at five", { visibility: "direct" })
+        yield* client.ok("PUT", `/api/v1/statuses/${id}`, { token: ann.token, json: { status: "@bob at six" } })
+        const [edit] = yield* Streams.events(bobs, "status.update", 1)
+        assert.include(JSON.parse(edit!.payload).content, "at six")
+        yield* client.ok("DELETE", `/api/v1/statuses/${id}`, { token: ann.token })
+        assert.strictEqual((yield* Streams.events(bobs, "delete", 1))[0]!.payload, id)
+        yield* client.post(ann, "@eve hello", { visibility: "direct" })
+        yield* Streams.events(eves, "conversation", 1)
+        assert.lengthOf(eves.received, 1)
+      }).pipe(Effect.scoped)))
 })
