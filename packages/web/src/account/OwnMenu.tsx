@@ -12,22 +12,25 @@ import { logInPath, nameOf, pathOfAccount } from "../posts/addresses.ts"
 import { useWords, type Words } from "../words/words.ts"
 import { type SignedIn, switchTo, useAccounts, useMe } from "./accounts.ts"
 import { logOut } from "./logOut.ts"
-import { isModerator } from "./roles.ts"
+import { isAdmin, isModerator } from "./roles.ts"
 
 /** Phones have no room for these in the bar at the bottom. */
 const pages = (words: Words, me: SignedIn): ReadonlyArray<MenuItem> => [
   { id: "profile", icon: "user", label: words.profile, href: pathOfAccount(me) },
   { id: "explore", icon: "compass", label: words.explore, href: "/explore" },
-  { id: "conversations", icon: "envelope", label: words.conversations.title, href: "/conversations" },
   { id: "lists", icon: "list", label: words.lists.title, href: "/lists" },
   { id: "tags", icon: "hash", label: words.lists.tags, href: "/followed-tags" },
   { id: "bookmarks", icon: "bookmark", label: words.bookmarks, href: "/bookmarks" },
   { id: "favourites", icon: "heart", label: words.favourites, href: "/favourites" },
-  { id: "settings", icon: "gear", label: words.settings, href: "/settings" }
+  { id: "settings", icon: "gear", label: words.settings, href: "/settings" },
+  { id: "about", icon: "info", label: words.about, href: "/about" }
 ]
 
 const moderatorPages = (words: Words): ReadonlyArray<MenuItem> => [
-  { id: "moderation", icon: "shield", label: words.moderation.title, href: "/moderation", startsGroup: true },
+  { id: "moderation", icon: "shield", label: words.moderation.title, href: "/moderation", startsGroup: true }
+]
+
+const adminPages = (words: Words): ReadonlyArray<MenuItem> => [
   { id: "operations", icon: "pulse", label: words.operations.title, href: "/operations" }
 ]
 
@@ -49,6 +52,7 @@ export default function OwnMenu(frame: MenuFrame): ReactNode {
     ...(requests > 0 ? [{ id: "requests", icon: "userPlus" as const, label: words.relations.requestsCount(requests), href: "/follow-requests" }] : []),
     ...pages(words, me),
     ...(isModerator(own) ? moderatorPages(words) : []),
+    ...(isAdmin(own) ? adminPages(words) : []),
     ...others.map((account, i) => ({ id: account.id, picture: account.avatar, label: words.relations.switchTo(nameOf(account)), startsGroup: i === 0, run: () => change(account.id) })),
     { id: "add", icon: "plus", label: words.relations.addAccount, startsGroup: others.length === 0, run: () => loadDocument(logInPath("/")) },
     { id: "out", icon: "signOut", label: words.relations.logOutOf(me.acct), run: leave }

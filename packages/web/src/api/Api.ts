@@ -17,8 +17,12 @@ export interface Explanation {
   readonly hashtag: string | null
 }
 
+type ReadHistory = (params: { readonly accountIds: ReadonlyArray<string>; readonly limit: number }) =>
+  Promise<{ readonly headers: Headers; readonly data: Array<Post> }>
+
 /** Rookery's additions under `/api/x`. masto calls them like all others, but has no types for them. */
 interface Additions {
+  readonly conversations: { readonly statuses: { readonly list: { readonly $raw: ReadHistory } } }
   readonly timelines: { readonly home: { readonly explain: { readonly fetch: (params: { readonly statusId: string }) => Promise<Explanation> } } }
   readonly trends: { readonly community: mastodon.rest.Client["v1"]["trends"]["statuses"] }
   readonly suggestions: { readonly fetch: (params: { readonly limit: number }) => Promise<ReadonlyArray<Suggestion>> }

@@ -9,9 +9,13 @@ const waitMillisMax = 30_000
 const serializer = new SerializerNativeImpl()
 
 const eventOf = (text: string): mastodon.streaming.Event => {
-  const { event, payload } = JSON.parse(text) as { readonly event?: string; readonly payload?: string }
+  const { event, payload, stream = [] } = JSON.parse(text) as {
+    readonly event?: string
+    readonly payload?: string
+    readonly stream?: ReadonlyArray<string>
+  }
   // The id of a deleted post is too large for a number.
-  return { event, payload: event === "delete" || payload === undefined ? payload : serializer.deserialize("json", payload) } as mastodon.streaming.Event
+  return { event, stream, payload: event === "delete" || payload === undefined ? payload : serializer.deserialize("json", payload) } as mastodon.streaming.Event
 }
 
 /**
@@ -30,7 +34,11 @@ export const listen = (token: string, onOpen: () => Promise<boolean>, onEvent: (
       if (await onOpen()) wait = waitMillisMin
       else socket.close()
     }
-    socket.addEventListener("open", () => void begin(), { signal })
+    socket.addEventListener("open", () => {
+      // Messages also come without a notification: from muted conversations, and from the person's other devices.
+      socket.send(JSON.stringify({ type: "subscribe", stream: "direct" }))
+      void begin()
+    }, { signal })
     socket.addEventListener("message", ({ data }) => onEvent(eventOf(String(data))), { signal })
     socket.addEventListener("close", () => {
       timer = setTimeout(connect, wait * (1 + Math.random()))

@@ -1,11 +1,12 @@
-/** Receives new posts, edits, deletions and notifications while the page is visible. All of them use one connection. */
-import { type QueryClient, useQueryClient } from "@tanstack/react-query"
+/** Receives new posts, edits, deletions, messages and notifications while the page is visible. All of them use one connection. */
+import { type QueryClient, type QueryFilters, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { useEffect } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { addReply, changePost, removePost } from "../api/cache.ts"
 import { renewAfter } from "../api/freshness.ts"
 import { home } from "../api/queries.ts"
+import { reloadMessages } from "../messages/queries.ts"
 import { breakMillis } from "../timelines/away.ts"
 import { catchUp } from "../timelines/catchUp.ts"
 import { reopenHome } from "../timelines/opening.ts"
@@ -14,11 +15,12 @@ import { listen } from "./stream.ts"
 
 /** A first load that is under way would not start again, and may miss the notification. So it is cancelled first. */
 const reloadNotifications = (queries: QueryClient): void => {
-  const filter = { queryKey: ["notifications"] }
+  const filter: QueryFilters = { queryKey: ["notifications"], predicate: ({ queryKey }) => queryKey[1] !== "conversations" }
   void queries.cancelQueries(filter).then(() => queries.invalidateQueries(filter))
 }
 
 const receive = (queries: QueryClient, event: mastodon.streaming.Event): void => {
+  if (event.stream.includes("direct")) void reloadMessages(queries)
   if (event.event === "update") {
     addWaiting(queries, home, [event.payload])
     addReply(queries, event.payload)
@@ -31,6 +33,8 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
     const { payload } = event
     renewAfter(queries, payload)
     if (payload.type === "mention") addReply(queries, payload.status)
+    // The event for the conversation comes by another way, on which it can be lost.
+    if (payload.type === "mention" && payload.status.visibility === "direct") void reloadMessages(queries)
     reloadNotifications(queries)
   } else if (event.event === "filters_changed") {
     reopenHome(queries)
@@ -45,6 +49,7 @@ export const useLive = (token: string): void => {
     let hiddenAt = Infinity
     const loadMissed = (): Promise<boolean> => {
       reloadNotifications(queries)
+      void reloadMessages(queries)
       return catchUp(api, queries, home)
     }
     const update = (): void => {

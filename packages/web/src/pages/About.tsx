@@ -26,7 +26,7 @@ export default function AboutPage(): ReactNode {
             <h2 dir="auto">{title}</h2>
             {description.split(/\n+/).map((paragraph, i) => paragraph !== "" && <p key={i} dir="auto">{paragraph}</p>)}
             {contact.email !== "" && <p>{words.contact}: <a href={`mailto:${contact.email}`}>{contact.email}</a></p>}
-            <p>{words.useAnyApp} <code dir="ltr">{domain}</code></p>
+            <p>{words.useAnyApp} <strong dir="ltr">{domain}</strong></p>
             <Version reported={version} />
             {words !== english.words && <p className="quiet">{words.translated}</p>}
           </div>

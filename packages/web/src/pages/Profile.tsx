@@ -5,6 +5,7 @@ import { useMe } from "../account/accounts.ts"
 import type { Account, Relationship } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { accountQuery, pinnedQuery, relationshipQuery } from "../api/queries.ts"
+import { pathOfChat } from "../messages/chats.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { MenuButton } from "../parts/MenuButton.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
@@ -12,6 +13,7 @@ import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { Familiar } from "../people/Familiar.tsx"
 import { FollowButton } from "../people/FollowButton.tsx"
 import { nameOf, pathOfAccount } from "../posts/addresses.ts"
+import { directionOfHtml } from "../posts/direction.ts"
 import { PostView } from "../posts/PostView.tsx"
 import type { PageProps } from "../routes.ts"
 import { Timeline } from "../timelines/Timeline.tsx"
@@ -24,7 +26,7 @@ const AccountMenu = lazy(() => import("../people/AccountMenu.tsx"))
 const Fields = ({ account }: { readonly account: Account }): ReactNode =>
   account.fields.length > 0 && (
     <dl className="profile-fields">
-      {account.fields.map(({ name, value }) => <div key={name}><dt dir="auto">{name}</dt><dd dir="auto" dangerouslySetInnerHTML={{ __html: value }} /></div>)}
+      {account.fields.map(({ name, value }) => <div key={name}><dt dir="auto">{name}</dt><dd dir={directionOfHtml(value)} dangerouslySetInnerHTML={{ __html: value }} /></div>)}
     </dl>
   )
 
@@ -41,6 +43,14 @@ const ProfileMenu = ({ account }: { readonly account: Account }): ReactNode => {
 const useRelation = (account: Account): Relationship | undefined => {
   const me = useMe()
   return useQuery({ ...relationshipQuery(useApi(), account.id), enabled: me !== undefined && me.id !== account.id }).data
+}
+
+const MessageButton = ({ account }: { readonly account: Account }): ReactNode => {
+  const label = useWords().conversations.writeTo(nameOf(account))
+  const me = useMe()
+  const relation = useRelation(account)
+  if (me === undefined || me.id === account.id || relation?.blocking === true || relation?.blockedBy === true) return null
+  return <a className="button-icon button-icon-line" href={pathOfChat([account])} aria-label={label} title={label}><Icon name="envelope" /></a>
 }
 
 const Relation = ({ account }: { readonly account: Account }): ReactNode => {
@@ -66,11 +76,16 @@ const Card = ({ account }: { readonly account: Account }): ReactNode => {
       {hasHeader && <img className="profile-header" src={account.header} alt="" />}
       <div className="profile-top">
         <img className="avatar profile-avatar" src={account.avatar} width={88} height={88} alt="" />
-        <div className="profile-buttons"><ProfileMenu account={account} /><FollowButton account={account} />{me?.id === account.id && <a className="button" href="/settings/profile">{words.write.edit}</a>}</div>
+        <div className="profile-buttons">
+          <ProfileMenu account={account} />
+          <MessageButton account={account} />
+          <FollowButton account={account} isMain />
+          {me?.id === account.id && <a className="button" href="/settings/profile">{words.write.edit}</a>}
+        </div>
       </div>
       <h1 dir="auto"><bdi>{nameOf(account)}</bdi></h1>
       <p className="handle"><bdi>@{account.acct}</bdi>{account.locked && <span title={words.lockedHint}> <Icon name="lock" /></span>}<Relation account={account} /></p>
-      {account.note !== "" && <div className="post-text" dir="auto" dangerouslySetInnerHTML={{ __html: account.note }} />}
+      {account.note !== "" && <div className="post-text" dir={directionOfHtml(account.note)} dangerouslySetInnerHTML={{ __html: account.note }} />}
       <Fields account={account} />
       <p className="profile-counts">
         <a href={`${pathOfAccount(account)}/following`}>{words.followingCount(account.followingCount)}</a>

@@ -9,7 +9,13 @@ import { logInPath, pathOfAccount } from "../posts/addresses.ts"
 import { useWords } from "../words/words.ts"
 import { useChangeRelation } from "./useRelation.ts"
 
-const Known = ({ account }: { readonly account: Account }): ReactNode => {
+interface FollowButtonProps {
+  readonly account: Account
+  /** Whether following is the main action of the page. In a list of people, it is not. */
+  readonly isMain?: boolean
+}
+
+const Known = ({ account, isMain = false }: FollowButtonProps): ReactNode => {
   const words = useWords()
   const { data: relationship } = useQuery(relationshipQuery(useApi(), account.id))
   const change = useChangeRelation(account)
@@ -23,12 +29,12 @@ const Known = ({ account }: { readonly account: Account }): ReactNode => {
       ? change({ following: false, requested: false }, (target) => target.unfollow())
       : change({ following: !account.locked, requested: account.locked }, (target) => target.follow())
   const label = relationship.requested ? words.requested : relationship.following ? words.following : words.follow
-  return <button type="button" className={isOn ? "button" : "button button-main"} aria-pressed={isOn} onClick={toggle}>{label}</button>
+  return <button type="button" className={isOn ? "button" : isMain ? "button button-main" : "button button-accent"} aria-pressed={isOn} onClick={toggle}>{label}</button>
 }
 
-export const FollowButton = ({ account }: { readonly account: Account }): ReactNode => {
+export const FollowButton = ({ account, isMain = false }: FollowButtonProps): ReactNode => {
   const words = useWords()
   const me = useMe()
   if (me?.id === account.id) return null
-  return me === undefined ? <a className="button" href={logInPath(pathOfAccount(account))}>{words.follow}</a> : <Known account={account} />
+  return me === undefined ? <a className="button" href={logInPath(pathOfAccount(account))}>{words.follow}</a> : <Known account={account} isMain={isMain} />
 }

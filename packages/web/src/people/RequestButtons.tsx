@@ -23,7 +23,7 @@ export const RequestButtons = ({ account }: { readonly account: Account }): Reac
   }
   return (
     <span className="form-actions">
-      <button type="button" className="button button-main" onClick={answer((request) => request.authorize())}>{words.relations.accept}</button>
+      <button type="button" className="button button-accent" onClick={answer((request) => request.authorize())}>{words.relations.accept}</button>
       <button type="button" className="button" onClick={answer((request) => request.reject())}>{words.relations.reject}</button>
     </span>
   )

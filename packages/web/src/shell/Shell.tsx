@@ -6,6 +6,7 @@ import { useMe } from "../account/accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/queries.ts"
 import { Trends } from "../explore/Trends.tsx"
+import { useChats } from "../messages/queries.ts"
 import { navigate } from "../navigation/history.ts"
 import { useUnread } from "../notifications/useUnread.ts"
 import { Icon, type IconName } from "../parts/Icon.tsx"
@@ -14,6 +15,7 @@ import { WhoToFollow } from "../people/Suggestions.tsx"
 import { useLocale, useWords, type Words } from "../words/words.ts"
 
 const notificationsPath = "/notifications"
+const messagesPath = "/conversations"
 
 interface MenuItem {
   readonly icon: IconName
@@ -29,26 +31,33 @@ const visitorMenu = (words: Words): ReadonlyArray<MenuItem> => [
   item("house", words.home, "/", true),
   item("compass", words.explore, "/explore", true),
   item("search", words.search, "/search", true),
-  item("user", words.logIn, "/log-in", true)
+  item("info", words.about, "/about", true),
+  item("signIn", words.logIn, "/log-in", true)
 ]
 
 const memberMenu = (words: Words): ReadonlyArray<MenuItem> => [
   item("house", words.home, "/", true),
   item("search", words.search, "/search", true),
   item("bell", words.notifications, notificationsPath, true),
-  item("envelope", words.conversations.title, "/conversations"),
+  item("envelope", words.conversations.title, messagesPath, true),
   item("compass", words.explore, "/explore"),
   item("bookmark", words.bookmarks, "/bookmarks"),
   item("list", words.lists.title, "/lists"),
   item("gear", words.settings, "/settings")
 ]
 
-/** The number of unread notifications. */
-const UnreadBadge = (): ReactNode => {
+const Badge = ({ count }: { readonly count: number }): ReactNode => {
   const { code, words } = useLocale()
-  const count = useUnread()
   return count > 0 && <span className="badge" aria-label={words.notified.unread(count)}>{Times.compactNumber(count, code)}</span>
 }
+
+const UnreadNotifications = (): ReactNode => <Badge count={useUnread()} />
+
+const UnreadChats = (): ReactNode => <Badge count={useChats().filter(({ isUnread }) => isUnread).length} />
+
+/** A section also counts as current on the pages below it. */
+const currentOf = (path: string, target: string): "page" | "true" | undefined =>
+  path === target ? "page" : path.startsWith(`${target}/`) ? "true" : undefined
 
 const Menu = ({ path }: { readonly path: string }): ReactNode => {
   const words = useWords()
@@ -59,11 +68,13 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
     <nav className="menu" aria-label={words.mainMenu}>
       <a className="menu-title" href="/" aria-label={instance?.title ?? words.home}><Logo /><span>{instance?.title}</span></a>
       {items.map(({ icon, isMain, label, path: target }) => (
-        <a key={target} className={isMain ? "menu-item" : "menu-item menu-item-wide"} href={target} aria-current={path === target ? "page" : undefined}>
-          <Icon name={icon} /><span>{label}</span>{target === notificationsPath && <UnreadBadge />}
+        <a key={target} className={isMain ? "menu-item" : "menu-item menu-item-wide"} href={target} aria-current={currentOf(path, target)}>
+          <Icon name={icon} /><span>{label}</span>
+          {target === notificationsPath && <UnreadNotifications />}
+          {target === messagesPath && <UnreadChats />}
         </a>
       ))}
-      {me !== undefined && <a className="menu-write" href="/write"><Icon name="pencil" /><span>{words.write.open}</span></a>}
+      {me !== undefined && <a className="menu-write" href="/write"><Icon name="feather" /><span>{words.write.open}</span></a>}
       {me !== undefined && <AccountButton me={me} />}
     </nav>
   )
