@@ -27,6 +27,7 @@ export const hostileTexts: Readonly<Record<string, HostileText>> = {
   hashtags: repeated("#a "),
   "closed hashtags": repeated("\u6f22#"),
   "a closed hashtag with many words": repeated("\u6f22 ", "#", "a#"),
+  "closed hashtags with spaces": repeated("#\u6f22 \u6f22"),
   "hashtags with a sign far behind": repeated("a#a ", "", "a#"),
   "mentions without spaces": repeated("\u6f22@a@b"),
   "addresses without spaces": repeated("\u6f22https://a.b/c"),

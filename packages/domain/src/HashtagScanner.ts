@@ -1,6 +1,6 @@
 /**
  * Finds where a hashtag ends. An open one, `#cats`, ends with its word. A closed one, `#中秋#`, ends with a second sign, as on
- * Weibo, and may contain spaces. No scan passes the next sign, so a whole text takes linear time.
+ * Weibo, and may contain spaces. No scan goes far beyond the next sign, so a whole text takes linear time.
  */
 import { tagKey } from "./Letters.ts"
 import * as Scripts from "./Scripts.ts"
@@ -65,6 +65,12 @@ const withoutJoinersAtEnd = (text: string, from: number, to: number): string => 
   return text.slice(from, end)
 }
 
+/** Whether the signs from `at` on pair up among themselves, as in `#旅行 今晚#中秋#赏月`. One after a space begins something new. */
+const arePaired = (text: string, at: number): boolean => {
+  const ahead = text.slice(at, at + lengthMax).split(/\n|\s[#\uff03]/, 1)[0]!
+  return ahead.match(/[#\uff03]/g)!.length % 2 === 0
+}
+
 /**
  * Returns the place of the sign that closes the tag at `start`, whose first word ends at `first`. Only scripts without spaces
  * have this form. Otherwise `#one and#two` would be one tag.
@@ -79,24 +85,26 @@ const closingSign = (text: string, start: number, first: number): number | undef
     if (next === end + 1) return undefined
     end = next
   }
-  if (!isSign(text[end]) || !unspaced.test(text.slice(start, end)) || isSharp(text, end)) return undefined
+  if (!isSign(text[end]) || !unspaced.test(text.slice(start, end)) || isSharp(text, end) || arePaired(text, end)) return undefined
   // `#one 和#two` has two open tags.
   return startsLatinTag(text, end) && !isUnspaced ? undefined : end
 }
 
-const signs = /[#\uff03]/g
-
-/** A cheap check that spares most tags the search for their closing sign. */
-const mayBeClosed = (text: string, first: number): boolean => {
-  signs.lastIndex = first
-  return signs.test(text) && !isSpace(text[signs.lastIndex - 2])
-}
+/** The most common hashtag: an ASCII word, and then only ASCII up to the next sign. It is open, and needs none of the rules above. */
+const plainTag = /(\w+)(?:[ -"$-/:-@[-^`{-~\n][ -"$-~\n]*(?:#|$)|$)/y
 
 /** Scans the hashtag whose sign is at `start`. Undefined if there is none. */
 export const scan = (text: string, start: number): ScannedTag | undefined => {
+  if (isSpace(text[start + 1])) return undefined
+  plainTag.lastIndex = start + 1
+  const plain = plainTag.exec(text)?.[1]
+  if (plain !== undefined) {
+    const isTag = plain.length <= lengthMax && /[A-Za-z]/.test(plain)
+    return isTag ? { end: start + 1 + plain.length, tag: plain.toLowerCase(), written: plain } : undefined
+  }
   const first = endOfWord(text, start + 1)
   if (first === start + 1) return undefined
-  const closing = mayBeClosed(text, first) ? closingSign(text, start, first) : undefined
+  const closing = closingSign(text, start, first)
   const closed = closing === undefined ? undefined : scanned(withoutJoinersAtEnd(text, start + 1, closing), closing + 1)
   if (closed !== undefined) return closed
   const written = withoutJoinersAtEnd(text, start + 1, first)

@@ -2,6 +2,7 @@
  * Finds where a link in a text ends. Punctuation and brackets inside a link belong to it; those around it belong to the sentence. No rule
  * separates them in every case, so this is a guess. It takes linear time.
  */
+import { isAscii } from "./Letters.ts"
 import * as Scripts from "./Scripts.ts"
 
 /** The host, and perhaps a port. No two parts can match the same characters, so a long text without a match takes linear time. */
@@ -63,6 +64,7 @@ const asciiRest = /[!#-;=?-[\]-_a-~]*/y
 
 /** Returns a host without the words after it: `site.example很好`. No top-level domain mixes these scripts. */
 export const withoutAttachedWords = (name: string): string => {
+  if (isAscii(name)) return name
   const last = name.lastIndexOf(".") + 1
   const change = name.slice(last).search(changeOfScript)
   return change === -1 ? name : name.slice(0, last + change + 1)
@@ -90,7 +92,7 @@ export const scan = (text: string, at: number, start = 0): ScannedLink => {
   if (nameEnd < hostEnd) return { end: nameEnd, isLink: true }
   const next = text[hostEnd]
   if (next === "/" || next === "?" || next === "#") {
-    const most = followsUnspaced(text, start) ? endOfAttachedPath(text, hostEnd) : matchAt(rest, text, hostEnd)
+    const most = start > 0 && text.charCodeAt(start - 1) >= 0x80 && followsUnspaced(text, start) ? endOfAttachedPath(text, hostEnd) : matchAt(rest, text, hostEnd)
     return { end: withoutTrailing(text, hostEnd, firstUnpaired(text, hostEnd, most)), isLink: hostEnd > at }
   }
   const named = matchAt(credentials, text, at)

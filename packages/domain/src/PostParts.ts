@@ -68,7 +68,7 @@ const mayStartAt = (text: string, start: number, before: Part | undefined): bool
   if (previous === undefined || previous === " ") return true
   if (previous === "/") return mayFollowSlash(text, start, before)
   if ("=&@#".includes(previous)) return isClosedTag(text, before) && before.end === start
-  return !followsWord(text, start) || followsAttaching(text, start)
+  return previous < "\x80" ? !/\w/.test(previous) : !followsWord(text, start) || followsAttaching(text, start)
 }
 
 /** Returns the mention or hashtag whose sign is at `start`. */
@@ -76,15 +76,15 @@ const nameOrTagAt = (text: string, start: number, before: Part | undefined): Par
   const isTag = HashtagScanner.isSign(text[start])
   if (mayStartAt(text, start, before)) return isTag ? tagAt(text, start) : mentionAt(text, start)
   // A closed hashtag is clear enough to follow any word: `2026#春晚#`.
-  const found = isTag && followsWord(text, start) && !HashtagScanner.isSharp(text, start) ? tagAt(text, start) : undefined
-  return isClosedTag(text, found) ? found : undefined
+  const found = isTag ? tagAt(text, start) : undefined
+  return isClosedTag(text, found) && followsWord(text, start) && !HashtagScanner.isSharp(text, start) ? found : undefined
 }
 
 const none: ReadonlyArray<never> = []
 
 /** A cheap check that skips most texts: every link, mention and hashtag contains one of these. */
 const mayHaveParts = (text: string): boolean =>
-  text.includes("@") || text.includes("#") || text.includes("://") || text.includes("\uff03") || text.includes("\uff20")
+  text.includes("@") || text.includes("#") || text.includes("://") || /[\uff03\uff20]/.test(text)
 
 /** Returns all parts in the order of the text. They do not overlap. */
 export const parse = (text: string): ReadonlyArray<Part> => {

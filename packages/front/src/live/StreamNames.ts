@@ -38,6 +38,8 @@ export interface Parameters {
 
 const listPrefix = "list:"
 
+export const all: ReadonlyArray<string> = [...personal.keys(), ...shared.keys()]
+
 /** Whether a stream has this name. It may still need a parameter. */
 export const isKnown = (name: string): boolean => personal.has(name) || shared.has(name)
 
