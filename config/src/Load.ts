@@ -1,4 +1,5 @@
 /** Reads all settings when a program starts. Reports all wrong values together, so that operators can correct them at once. */
+import { oldNamesOf, warnOnce } from "@rookery/observe/OldNames"
 import { Config, Effect, Option, Schema } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import * as LinkCredentials from "./LinkCredentials.ts"
@@ -45,12 +46,27 @@ const problem = (name: string, value: string, allowed: string): Problem => ({
 
 const entries = Object.entries(settings) as ReadonlyArray<[keyof Settings, Setting<unknown>]>
 
+const variable = (name: string) => Effect.map(Config.option(Config.String(name)), Option.getOrUndefined)
+
+/** Finds a setting's text, and the variable that has it. Today's name wins over one of an earlier release. */
+const find = Effect.fnUntraced(function*({ name }: Setting<unknown>) {
+  const text = yield* variable(name)
+  let found = text === undefined ? undefined : { name, text }
+  for (const old of oldNamesOf("settings", name)) {
+    const oldText = yield* variable(old)
+    if (oldText === undefined) continue
+    warnOnce(old, found === undefined ? "" : ", which is set too and wins")
+    found ??= { name: old, text: oldText }
+  }
+  return found
+})
+
 /** Reads one setting. If its value is not allowed, adds a problem and returns undefined. */
 const readOne = (setting: Setting<unknown>, problems: Array<Problem>) =>
-  Effect.map(Config.option(Config.String(setting.name)), (given) => {
-    if (Option.isNone(given)) return setting.fallback
-    const value = setting.read(given.value.trim())
-    if (value === undefined) problems.push(problem(setting.name, setting.isSecret === true ? "…" : given.value, setting.allowed))
+  Effect.map(find(setting), (given) => {
+    if (given === undefined) return setting.fallback
+    const value = setting.read(given.text.trim())
+    if (value === undefined) problems.push(problem(given.name, setting.isSecret === true ? "…" : given.text, setting.allowed))
     return value
   })
 
@@ -117,7 +133,7 @@ const readLinks = (
   })
 
 const readGiven = Effect.map(
-  Effect.filter(entries, ([, { name }]) => Effect.map(Config.option(Config.String(name)), Option.isSome)),
+  Effect.filter(entries, ([, setting]) => Effect.map(find(setting), (given) => given !== undefined)),
   (found) => new Set(found.map(([key]) => key))
 )
 

@@ -91,7 +91,9 @@ const run = Command.make("run", {}, () => adminLayer.withStores(runAll)).pipe(
   Command.withDescription("Compress the months older than ARCHIVE_AFTER_DAYS now; the server may keep running, and an interrupted run can be started again")
 )
 
+export const subcommands = [statusCommand, run] as const
+
 export const command = Command.make("archive").pipe(
   Command.withDescription("Show and compress the archive of old posts"),
-  Command.withSubcommands([statusCommand, run])
+  Command.withSubcommands(subcommands)
 )

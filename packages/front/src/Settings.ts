@@ -32,6 +32,8 @@ export interface FrontSettings extends Addresses {
   readonly mail?: MailSettings | undefined
   /** Addresses and networks of trusted proxies, which report the client's address in `X-Forwarded-For`. None unless set. */
   readonly trustedProxies?: ReadonlyArray<string>
+  /** Whether programs on this machine may read `/metrics` on the port of clients. Only for a front without a proxy. */
+  readonly servesLocalMetrics?: boolean
   /** Which requests get a line in the log. `errors` have status 400 or higher. Default: `off`. */
   readonly accessLog?: "off" | "errors" | "all"
   /** Addresses and networks without limits. */
