@@ -1,17 +1,16 @@
 /** Corrects relations that earlier versions left behind: a follow ends the follow request, and a block ends the follows. */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { notificationKind } from "../notificationWrites.ts"
 import { ends } from "./gossip/changes.ts"
 
-/** Deletes follow requests that exist beside a follow, with their notifications. */
+/** Deletes follow requests that exist beside a follow, with their notifications (kind 3). */
 const requests = `
   WITH ended AS (
     DELETE FROM follow_requests q USING follows f
     WHERE f.follower = q.account AND f.followee = q.target AND f.active RETURNING q.account, q.target
   )
   DELETE FROM notifications n USING ended e
-  WHERE n.account = e.target AND n.from_account = e.account AND n.kind = ${notificationKind.followRequest} AND n.object = 0`
+  WHERE n.account = e.target AND n.from_account = e.account AND n.kind = 3 AND n.object = 0`
 
 /** Ends follows between datacenters if one person blocks the other. Finds none with a single datacenter. */
 const rejected = `SELECT gossip_answered(target, account, 3::smallint) FROM blocks WHERE is_remote(target) AND NOT is_remote(account)`

@@ -1,8 +1,7 @@
 /** Takes private and direct posts out of the counters that everybody can read. */
-import * as Limits from "@rookery/domain/Limits"
-import * as Snowflake from "@rookery/domain/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { lowestIdAt } from "./lowestIdAt.ts"
 import { lockWriters } from "./lockWriters.ts"
 
 /** `private`: only followers may see the repost. `private_reposts` is never shown; at 0, no query has to look for such a repost of the viewer. */
@@ -47,11 +46,14 @@ const triggers = [
 /** Progress of privateRecount.ts: it has checked posts up to `done_to`, and deletes the row at `end_id`. */
 const progress = "CREATE TABLE private_recount (done_to bigint NOT NULL, end_id bigint NOT NULL)"
 
+/** How far the clock of another process may be ahead. */
+const clockSkewMillis = 2_000
+
 export default Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   yield* lockWriters(sql)
   yield* Effect.forEach([...columns, uncount, ...triggers, progress], (text) => sql.unsafe(text), { discard: true })
   yield* sql`
     INSERT INTO private_recount (done_to, end_id)
-    SELECT 0, ${Snowflake.floorAt(Date.now() + Limits.clockSkewMillisMax)} WHERE EXISTS (SELECT FROM posts)`
+    SELECT 0, ${lowestIdAt(Date.now() + clockSkewMillis)} WHERE EXISTS (SELECT FROM posts)`
 })

@@ -1,7 +1,7 @@
 /** Settings of profiles, featured hashtags, names of deleted accounts, the app that wrote a post, and the activity of each week. */
-import * as Snowflake from "@rookery/domain/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { lowestIdAt } from "./lowestIdAt.ts"
 
 /** Lists are sorted and paged by `id`. */
 const featuredTags = `
@@ -83,5 +83,5 @@ export default Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   yield* Effect.forEach([featuredTags, ...retired, ...activity, ...settings], (text) => sql.unsafe(text), { discard: true })
   // Clients show twelve weeks.
-  yield* sql`INSERT INTO activity_progress (counted_to) VALUES (${Snowflake.floorAt(Date.now() - 13 * weekMillis)})`
+  yield* sql`INSERT INTO activity_progress (counted_to) VALUES (${lowestIdAt(Date.now() - 13 * weekMillis)})`
 })
