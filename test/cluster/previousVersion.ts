@@ -14,13 +14,15 @@ const root = fileURLToPath(new URL("../..", import.meta.url))
 const run = (file: string, ...args: ReadonlyArray<string>) => promisify(execFile)(file, args, { cwd: root })
 
 /** False without git, and in a shallow clone or an unpacked archive. */
-export const isInHistory = Effect.isSuccess(Effect.tryPromise(() => run("git", "cat-file", "-e", commit)))
+export const hasCommit = (wanted: string) => Effect.isSuccess(Effect.tryPromise(() => run("git", "cat-file", "-e", wanted)))
 
-/** Returns a folder with that version. It uses the libraries of this version, so nothing is downloaded. */
-export const checkout = Effect.tap(program.folder, (folder) =>
+export const isInHistory = hasCommit(commit)
+
+/** Returns a folder with the version of a commit. It uses the libraries of this version, so nothing is downloaded. */
+export const checkoutOf = (wanted: string) => Effect.tap(program.folder, (folder) =>
   Effect.promise(async () => {
     const archive = join(folder, "source.tar")
-    await run("git", "archive", "--output", archive, commit, "package.json", "cluster", "config", "packages")
+    await run("git", "archive", "--output", archive, wanted, "package.json", "cluster", "config", "packages")
     await run("tar", "-xf", archive, "-C", folder)
     await mkdir(join(folder, "node_modules"))
     for (const name of await readdir(join(root, "node_modules"))) {
@@ -29,3 +31,5 @@ export const checkout = Effect.tap(program.folder, (folder) =>
       await (name === "@rookery" ? cp(from, to, { recursive: true, verbatimSymlinks: true }) : symlink(from, to))
     }
   }))
+
+export const checkout = checkoutOf(commit)
