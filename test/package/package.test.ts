@@ -18,7 +18,7 @@ import { inject } from "vitest"
 import { ask } from "../cluster/one.ts"
 import { typeAt, upload } from "../cluster/pictures.ts"
 import * as program from "../cluster/program.ts"
-import { install, makeRepository, pack, plainPath } from "./install.ts"
+import { checkout, install, makeRepository, pack, plainPath } from "./install.ts"
 
 const NOBODY = 65_534
 const INSTALL_MS = 900_000
@@ -108,6 +108,10 @@ describe("the tarball", () => {
       const before = filesIn(folder)
       const { stop, url } = yield* serve(["start"], RUNNING)
       const token = yield* firstVisit(url)
+      const heic = new FormData()
+      heic.set("file", new Blob([readFileSync(join(checkout, "packages/front/test/fixtures/heif/tiles.heic"))]), "tiles.heic")
+      const headers = { authorization: `Bearer ${token}` }
+      assert.strictEqual((yield* Effect.promise(() => fetch(`${url}/api/v2/media`, { method: "POST", body: heic, headers }))).status, 200)
       assert.include(yield* run(["graph", "run"]), "last result:")
       yield* run(["backup", join(home, "first.backup")])
       assert.strictEqual((yield* stop).code, 0)
@@ -173,12 +177,14 @@ describe("a git URL", () => {
 
   beforeAll(async () => install(await makeRepository(join(top, "repository")), folder), INSTALL_MS)
 
-  it.live("gives a server that knows its commit and names its own command", () =>
+  it.live("gives a server that knows its commit, names its own command, and stops with npx", () =>
     Effect.scoped(Effect.gen(function*() {
       assert.match(yield* run(["--version"]), /\(build [0-9a-f]{7,} of /)
       const { stop, url } = yield* serve(["start"], RUNNING)
       yield* firstVisit(url)
+      // The output ends only when the server has ended too.
       const { output } = yield* stop
+      assert.include(output, "stopping")
       assert.include(output, "npx rookery ")
       assert.notInclude(output, "npm run")
     })), USE_MS)

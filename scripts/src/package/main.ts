@@ -15,6 +15,7 @@ declare const BUNDLE_DIGEST: string
 
 /** A server saves its cache after this time. By then it has started, and V8 has not yet dropped the functions that ran only once. */
 const SAVE_AFTER_MS = 10_000
+const PARENT_CHECK_MS = 100
 
 /** Each command has its own cache, since a small one loads faster. */
 const cacheFile = (): string | undefined => {
@@ -23,6 +24,23 @@ const cacheFile = (): string | undefined => {
   const command = process.argv.includes("--help") || process.argv.includes("-h") ? "--help" : process.argv[2] ?? "--help"
   return folder && disabled === undefined && /^[a-z-]{1,30}$/.test(command) ? join(folder, `command-${command}`) : undefined
 }
+
+/**
+ * npx runs a command through a shell. Some shells end on SIGTERM without passing it on, so a server would outlive the npx that was told to stop.
+ * It notices that by its new parent.
+ */
+const stopWithNpx = (): void => {
+  const { npm_lifecycle_event: event, npm_lifecycle_script: command } = process.env
+  if (event !== "npx" || !/^["']?rookery\b/.test(command ?? "")) return
+  const parent = process.ppid
+  const timer = setInterval(() => {
+    if (process.ppid === parent) return
+    clearInterval(timer)
+    process.kill(process.pid, "SIGTERM")
+  }, PARENT_CHECK_MS).unref()
+}
+
+stopWithNpx()
 
 const filename = join(import.meta.dirname, "rookery.cjs")
 const file = cacheFile()
