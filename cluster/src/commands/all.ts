@@ -17,6 +17,7 @@ const loaders = {
   "media": async () => (await import("./media.ts")).command,
   "counters": async () => (await import("./counters.ts")).command,
   "archive": async () => (await import("./archive.ts")).command,
+  "past": async () => (await import("./past.ts")).command,
   "shards": async () => (await import("./shards.ts")).command,
   "degrade": async () => (await import("./degrade.ts")).command,
   "datacenters": async () => (await import("./datacenters.ts")).command,

@@ -151,6 +151,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   mail: mailOf(configuration),
   accessLog: configuration.accessLog,
   trustedProxies: configuration.trustedProxies,
+  servesLocalMetrics: configuration.publicUrl === undefined && configuration.trustedProxies.length === 0,
   exemptAddresses: configuration.rateLimitExempt.filter(isAddress),
   exemptAccounts: configuration.rateLimitExempt.filter((item) => !isAddress(item)),
   rateLimits: configuration.rateLimits,
