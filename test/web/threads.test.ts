@@ -27,7 +27,10 @@ describe("a thread", () => {
       await page.keyboard.type(text)
     }
     let requests = 0
-    await page.route("**/api/v1/statuses", (route) => ++requests === 2 ? route.fetch().then(() => route.abort()) : route.continue())
+    await page.route(
+      "**/api/v1/statuses",
+      (route) => ++requests === 2 ? route.fetch().then(() => route.abort()) : route.continue()
+    )
     await button(page, "Post all").click()
     await page.getByRole("alert").waitFor()
     await page.reload()
@@ -110,8 +113,14 @@ describe("a private post", () => {
     await page.getByRole("dialog").getByRole("alert").waitFor()
     await field.fill("@ada Between us, @sam is annoying")
     await field.press("Control+Enter")
-    const sent = await sentBy(page, () => page.locator(".confirm-recipients").getByRole("button", { name: /without/ }).click())
-    assert.deepStrictEqual([sent.visibility, sent.mentions.map(({ acct }: { acct: string }) => acct)], ["direct", ["ada"]])
+    const sent = await sentBy(
+      page,
+      () => page.locator(".confirm-recipients").getByRole("button", { name: /without/ }).click()
+    )
+    assert.deepStrictEqual(
+      [sent.visibility, sent.mentions.map(({ acct }: { acct: string }) => acct)],
+      ["direct", ["ada"]]
+    )
     await close()
   })
 })
@@ -120,7 +129,9 @@ describe("pictures", () => {
   it("are posted in the order in which they were chosen, and a refusal says why", async () => {
     const { close, page } = await visitAs(site(), "lena", "/write", { serviceWorkers: "block" })
     const input = page.locator("input[type=file]")
-    await input.setInputFiles({ name: "notes.heic", mimeType: "application/octet-stream", buffer: Buffer.from("no picture") })
+    await input.setInputFiles(
+      { name: "notes.heic", mimeType: "application/octet-stream", buffer: Buffer.from("no picture") }
+    )
     await page.getByRole("alert").getByText(/notes\.heic couldn’t be uploaded\. \w/).waitFor()
     await button(page, "Cancel: notes.heic").click()
 
@@ -129,12 +140,16 @@ describe("pictures", () => {
     await page.route("**/api/v2/media", (route) => othersAreDone.then(() => route.continue()), { times: 1 })
     for (const width of widths) {
       const buffer = await sharp({ create: { width, height: 100, channels: 3, background: "#47a" } }).png().toBuffer()
-      await Promise.all([page.waitForRequest("**/api/v2/media"), input.setInputFiles({ name: `${width}.png`, mimeType: "image/png", buffer })])
+      const file = { name: `${width}.png`, mimeType: "image/png", buffer }
+      await Promise.all([page.waitForRequest("**/api/v2/media"), input.setInputFiles(file)])
     }
     await button(page, "Describe (picture 2)").waitFor()
     resolve()
     const sent = await sentBy(page, () => button(page, "Post").click())
-    assert.deepStrictEqual(sent.media_attachments.map(({ meta }: { meta: { original: { width: number } } }) => meta.original.width), widths)
+    assert.deepStrictEqual(
+      sent.media_attachments.map(({ meta }: { meta: { original: { width: number } } }) => meta.original.width),
+      widths
+    )
     await close()
   })
 })

@@ -9,7 +9,8 @@ const read = (language: string) => readEmoji(fileURLToPath(import.meta.resolve(`
 const english = await read("en")
 
 it.each([
-  ["en", "thumbs up", "👍"], ["en", ":red_heart:", "❤️"], ["en", "Fire", "🔥"], ["en", "+1", "👍"], ["en", "germany", "🇩🇪"],
+  ["en", "thumbs up", "👍"], ["en", ":red_heart:", "❤️"],
+  ["en", "Fire", "🔥"], ["en", "+1", "👍"], ["en", "germany", "🇩🇪"],
   ["de", "kase", "🧀"], ["de", "rocket", "🚀"], ["es", "cohete", "🚀"], ["ja", "ロケット", "🚀"], ["zh", "火箭", "🚀"]
 ])("in %s, %j finds %s first", async (language, typed, expected) => {
   const search = makeSearch(withWordsOf(await read(language), english))
@@ -21,7 +22,10 @@ it("has each emoji once, with five skin tones or none", () => {
   const find = (text: string) => english.find((emoji) => emoji.text === text)!
   assert.strictEqual(new Set(english.map(({ text }) => text)).size, english.length)
   assert.isEmpty(english.filter(({ skins }) => skins !== undefined && skins.length !== 5))
-  assert.deepStrictEqual([inTone(find("🤝"), "dark"), inTone(find("👍"), "none"), inTone(find("🔥"), "dark")], ["🤝🏿", "👍", "🔥"])
+  assert.deepStrictEqual(
+    [inTone(find("🤝"), "dark"), inTone(find("👍"), "none"), inTone(find("🔥"), "dark")],
+    ["🤝🏿", "👍", "🔥"]
+  )
 })
 
 it("remembers a limited number of emoji, the newest first, and survives a damaged storage", () => {

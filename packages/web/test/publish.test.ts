@@ -22,26 +22,41 @@ type Fault = "request lost" | "answer lost"
 const setUp = (draft: Draft, faults: Readonly<Record<number, Fault>>) => {
   const posts: Array<{ id: string; key: string; text: string; parent: string | undefined; isDeleted?: boolean }> = []
   let requests = 0
-  const create = async (fields: { status: string; inReplyToId?: string }, meta: { requestInit: { headers: Record<string, string> } }) => {
+  const create = async (
+    fields: { status: string; inReplyToId?: string },
+    meta: { requestInit: { headers: Record<string, string> } }
+  ) => {
     const fault = faults[requests++]
     if (fault === "request lost") throw new Error(fault)
     if (posts[Number(fields.inReplyToId)]?.isDeleted) throw missing()
     const key = meta.requestInit.headers["Idempotency-Key"]!
-    if (!posts.some((one) => one.key === key)) posts.push({ id: String(posts.length), key, text: fields.status, parent: fields.inReplyToId })
+    if (!posts.some((one) => one.key === key)) {
+      posts.push({ id: String(posts.length), key, text: fields.status, parent: fields.inReplyToId })
+    }
     if (fault === "answer lost") throw new Error(fault)
     return { id: posts.find((one) => one.key === key)!.id, spoilerText: "", mediaAttachments: [], visibility: "public" }
   }
-  const source = (id: string) => async () => posts[Number(id)]!.isDeleted ? Promise.reject(missing()) : posts[Number(id)]
-  const api = { v1: { statuses: { create, $select: (id: string) => ({ source: { fetch: source(id) } }) } } } as unknown as Api
+  const source = (id: string) => async () =>
+    posts[Number(id)]!.isDeleted ? Promise.reject(missing()) : posts[Number(id)]
+  const api = {
+    v1: { statuses: { create, $select: (id: string) => ({ source: { fetch: source(id) } }) } }
+  } as unknown as Api
   const author = {
     posts,
     saved: { draft } as Progress | undefined,
-    send: () => publishAll(api, author.saved!, {}, { save: (left) => author.saved = left && JSON.parse(JSON.stringify(left)), onPost: () => {} }),
+    send: () =>
+      publishAll(
+        api,
+        author.saved!,
+        {},
+        { save: (left) => author.saved = left && JSON.parse(JSON.stringify(left)), onPost: () => {} }
+      ),
     rewrite: (index: number, text: string) => {
       const { draft } = author.saved!
       author.saved = { ...author.saved, draft: changePart(draft, partsOf(draft)[index]!.id, () => ({ text })) }
     },
-    outline: () => posts.filter(({ isDeleted }) => !isDeleted).map(({ parent, text }) => `${text}<${parent ?? ""}`).join(" ")
+    outline: () =>
+      posts.filter(({ isDeleted }) => !isDeleted).map(({ parent, text }) => `${text}<${parent ?? ""}`).join(" ")
   }
   return author
 }
@@ -101,14 +116,18 @@ describe("a thread", () => {
     const ready = (draft: Draft) => isReady(draft, limitsOf(undefined), 0)
     assert.isTrue(isChanged(thread("", "b"), empty))
     assert.strictEqual(addPart({ ...empty, warning: "films" }, undefined, "p").more![0]!.warning, "films")
-    assert.deepStrictEqual([thread("a", ""), thread("", "b"), thread("", ""), thread("a", "x".repeat(501))].map(ready), [true, true, false, false])
+    assert.deepStrictEqual(
+      [thread("a", ""), thread("", "b"), thread("", ""), thread("a", "x".repeat(501))].map(ready),
+      [true, true, false, false]
+    )
   })
 })
 
 describe("a direct post", () => {
   const lookup = async ({ acct }: { acct: string }) => acct === "typo" ? Promise.reject(missing()) : { id: acct, acct }
   const api = { v1: { accounts: { lookup } } } as unknown as Api
-  const direct = (text: string, ...more: ReadonlyArray<string>): Draft => ({ ...thread(text, ...more), visibility: "direct", recipients: ["ada"] })
+  const direct = (text: string, ...more: ReadonlyArray<string>): Draft =>
+    ({ ...thread(text, ...more), visibility: "direct", recipients: ["ada"] })
   const check = (draft: Draft) => checkRecipients(api, draft, "me", "here.example")
   const carol = { id: "carol", acct: "carol" } as Account
 
@@ -135,7 +154,9 @@ describe("a direct post", () => {
 
 describe("pictures", () => {
   const ordersOf = (items: ReadonlyArray<number>): ReadonlyArray<ReadonlyArray<number>> =>
-    items.length === 0 ? [[]] : items.flatMap((item, i) => ordersOf(items.toSpliced(i, 1)).map((rest) => [item, ...rest]))
+    items.length === 0
+      ? [[]]
+      : items.flatMap((item, i) => ordersOf(items.toSpliced(i, 1)).map((rest) => [item, ...rest]))
 
   it("stay in the order in which they were chosen, during and after every order of uploads", () => {
     const turns = new Map([1, 2, 3, 4].map((turn) => [String(turn), turn]))
@@ -144,7 +165,11 @@ describe("pictures", () => {
       for (const [i, turn] of order.entries()) {
         pictures = withPicture(pictures, { id: String(turn) } as DraftPicture, turns)
         const slots = slotsOf(pictures, order.slice(i + 1).map((id) => ({ id })), turns)
-        assert.strictEqual(slots.map(({ picture, upload }) => (picture ?? upload).id).join(), "earlier,1,2,3,4", order.join())
+        assert.strictEqual(
+          slots.map(({ picture, upload }) => (picture ?? upload).id).join(),
+          "earlier,1,2,3,4",
+          order.join()
+        )
       }
     }
   })

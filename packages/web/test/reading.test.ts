@@ -16,7 +16,8 @@ const posts = (names: string) => names.split(" ").map((name) => post(name))
 describe("the direction of a text", () => {
   it.each([
     ["@ada مرحبا", "rtl"], ["@ada @bob@example.org، שלום", "rtl"], ["#birds https://example.org/a 12 👍 مرحبا", "rtl"],
-    ["@ada،مرحبا", "rtl"], ["#قهوة is coffee", "ltr"], ["@ada thanks عمر", "ltr"], ["@ada #قهوة", "rtl"], ["@ada", "ltr"],
+    ["@ada،مرحبا", "rtl"], ["#قهوة is coffee", "ltr"],
+    ["@ada thanks عمر", "ltr"], ["@ada #قهوة", "rtl"], ["@ada", "ltr"],
     ["\u200fRookery خادم", "rtl"], ["١٢ birds", "ltr"], ["@ada 𞤀𞤣𞤤𞤢𞤥", "rtl"], ["多谢@bob", "ltr"], ["", "ltr"]
   ])("of %j is %s", (text, direction) => assert.strictEqual(directionOf(text), direction))
 
@@ -27,7 +28,10 @@ describe("the direction of a text", () => {
   })
 
   it("is left to the browser in a field, unless a name would mislead it", () => {
-    assert.deepStrictEqual(["", "Hello\nمرحبا", "@ada مرحبا", "@ada\nمرحبا"].map(directionOfField), ["auto", "auto", "rtl", "rtl"])
+    assert.deepStrictEqual(
+      ["", "Hello\nمرحبا", "@ada مرحبا", "@ada\nمرحبا"].map(directionOfField),
+      ["auto", "auto", "rtl", "rtl"]
+    )
   })
 })
 
@@ -70,7 +74,10 @@ describe("a timeline", () => {
 
   it("does not count messages among the posts of a break", () => {
     const missed = (visibility: string) => {
-      const items = Array.from({ length: 12 }, (_, i) => post(`bob${i}`, { visibility, createdAt: "2026-01-01T00:00:00Z" }))
+      const items = Array.from(
+        { length: 12 },
+        (_, i) => post(`bob${i}`, { visibility, createdAt: "2026-01-01T00:00:00Z" })
+      )
       return missedDuringBreak({ items, hasGap: false }, "ada", 0, Date.parse("2026-01-02T00:00:00Z"))?.items.length
     }
     assert.deepStrictEqual([missed("private"), missed("direct")], [12, undefined])

@@ -25,10 +25,17 @@ const resultsMax = 160
 
 const none: ReadonlyArray<Emoji> = []
 
-const ToneChoice = ({ onChange, tone }: { readonly tone: Tone; readonly onChange: (tone: Tone) => void }): ReactNode => {
+const ToneChoice = (
+  { onChange, tone }: { readonly tone: Tone; readonly onChange: (tone: Tone) => void }
+): ReactNode => {
   const words = useWords().threads.emoji
   return (
-    <select aria-label={words.tone} title={words.tone} value={tone} onChange={({ target }) => onChange(target.value as Tone)}>
+    <select
+      aria-label={words.tone}
+      title={words.tone}
+      value={tone}
+      onChange={({ target }) => onChange(target.value as Tone)}
+    >
       {tones.map((one, i) => <option key={one} value={one} aria-label={words.tones[one]}>{hands[i]}</option>)}
     </select>
   )
@@ -105,7 +112,9 @@ const Choice = ({ onChoose, onClose }: ChoiceProps): ReactNode => {
       </div>
       {/* A browser does not load a script again that has failed. */}
       {isError && <Failed onRetry={() => location.reload()} />}
-      <output className="quiet">{!isError && (isPending ? loading : shown.length === 0 ? words.nothing : title)}</output>
+      <output className="quiet">
+        {!isError && (isPending ? loading : shown.length === 0 ? words.nothing : title)}
+      </output>
       <EmojiGrid
         key={`${section} ${typed}`}
         ref={grid}
@@ -124,9 +133,9 @@ const gap = 8
 
 /** Puts the picker below its button, or above it if there is no room. Phones ignore this place. */
 const place = (picker: HTMLElement, trigger: HTMLElement): void => {
-  const { bottom, left, top, width } = trigger.getBoundingClientRect()
+  const { bottom, left, right, top } = trigger.getBoundingClientRect()
   const { offsetHeight, offsetWidth } = picker
-  const x = Math.min(left + (width - offsetWidth) / 2, innerWidth - offsetWidth - gap)
+  const x = Math.min(left < innerWidth / 2 ? left : right - offsetWidth, innerWidth - offsetWidth - gap)
   const y = bottom + offsetHeight + 2 * gap <= innerHeight ? bottom + gap : top - offsetHeight - gap
   picker.style.setProperty("--x", `${Math.max(gap, x)}px`)
   picker.style.setProperty("--y", `${Math.max(gap, y)}px`)
@@ -136,7 +145,9 @@ interface EmojiPickerProps extends ChoiceProps {
   readonly trigger: RefObject<HTMLElement | null>
 }
 
-/** It is a modal `<dialog>`, since nothing else can be used above the dialog for writing. It stands outside of forms. */
+/**
+ * It is a modal `<dialog>`, since nothing else can be used above the dialog for writing. It stands outside of forms.
+ */
 export default function EmojiPicker({ onChoose, onClose, trigger }: EmojiPickerProps): ReactNode {
   const words = useWords().threads.emoji
   const dialog = useRef<HTMLDialogElement>(null)

@@ -38,8 +38,8 @@ export const withWordsOf = (all: ReadonlyArray<Emoji>, other: ReadonlyArray<Emoj
 const spaced = (text: string): string => ` ${searchForm(text).replaceAll(/[\s:_,]+/g, " ").trim()} `
 
 /**
- * Returns a function that finds the emoji with all typed words. Whole words come before beginnings, and names before other words. Matches
- * inside a word come last: German joins words, and Chinese has no spaces.
+ * Returns a function that finds the emoji with all typed words. Whole words come before beginnings, and names before
+ * other words. Matches inside a word come last: German joins words, and Chinese has no spaces.
  */
 export const makeSearch = (all: ReadonlyArray<Emoji>): (typed: string) => ReadonlyArray<Emoji> => {
   const entries = all.map((emoji) => {

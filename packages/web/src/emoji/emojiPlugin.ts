@@ -1,4 +1,6 @@
-/** Part of the build: an import of Emojibase's `data.json?emoji` gets only what the picker needs, a third of the file. */
+/**
+ * Part of the build: an import of Emojibase's `data.json?emoji` gets only what the picker needs, a third of the file.
+ */
 import { readFile } from "node:fs/promises"
 import type { Plugin } from "vite"
 import type { Emoji, Group } from "./emoji.ts"

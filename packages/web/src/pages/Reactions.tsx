@@ -18,7 +18,9 @@ const List = ({ kind, post }: { readonly post: Post; readonly kind: Reaction }):
   const words = useWords().threads
   const query = useInfiniteQuery(reactionsQuery(useApi(), post.id, kind))
   // The counters include people whom the reader has blocked or muted.
-  const [count, nobody] = kind === "likes" ? [post.favouritesCount, words.noLikes] : [post.reblogsCount, words.noReposts]
+  const [count, nobody] = kind === "likes"
+    ? [post.favouritesCount, words.noLikes]
+    : [post.reblogsCount, words.noReposts]
   return (
     <PagedList query={query} empty={<Empty title={count > 0 ? words.hiddenPeople : nobody} />}>
       {(person) => <PersonRow key={person.id} account={person} />}

@@ -66,7 +66,10 @@ export const PollView = ({ post }: { readonly post: Post }): ReactNode => {
         ? (
           <form className="poll" onSubmit={vote}>
             {poll.options.map(({ title }, i) => (
-              <label key={i} className="poll-choice"><input type={poll.multiple ? "checkbox" : "radio"} name="choice" value={i} /><span dir={directionOf(title)}>{title}</span></label>
+              <label key={i} className="poll-choice">
+                <input type={poll.multiple ? "checkbox" : "radio"} name="choice" value={i} />
+                <span dir={directionOf(title)}>{title}</span>
+              </label>
             ))}
             <button className="button" disabled={isSending}>{words.vote}</button>
           </form>

@@ -18,7 +18,11 @@ export const Content = ({ isMain, post }: { readonly post: Post; readonly isMain
   const { spoilerText } = post
   const covered = spoilerText === ""
     ? content
-    : <details className="post-warning"><summary dir={directionOf(spoilerText)}>{spoilerText}</summary>{content}</details>
+    : (
+      <details className="post-warning">
+        <summary dir={directionOf(spoilerText)}>{spoilerText}</summary>{content}
+      </details>
+    )
   const match = post.filtered?.find(({ filter }) => filter.filterAction === "warn")
   return match === undefined ? covered : <details className="post-warning"><summary dir="auto">{words.filteredBy(match.filter.title)}</summary>{covered}</details>
 }
@@ -72,7 +76,9 @@ const ReactionLinks = ({ post }: { readonly post: Post }): ReactNode => {
 }
 
 /** Shows a post. For a repost, it shows the original post and who reposted it. */
-export const PostView = memo(({ isAnswer = false, isJoined = false, isMain = false, post: entry }: PostViewProps): ReactNode => {
+export const PostView = memo((
+  { isAnswer = false, isJoined = false, isMain = false, post: entry }: PostViewProps
+): ReactNode => {
   const words = useWords()
   const post = entry.reblog ?? entry
   const { account } = post

@@ -1,6 +1,6 @@
 /**
- * Finds the direction of what people wrote. Browsers take it from the first letter, so with `dir="auto"` an Arabic reply that begins with
- * `@ada` would run from left to right.
+ * Finds the direction of what people wrote. Browsers take it from the first letter, so with `dir="auto"` an Arabic
+ * reply that begins with `@ada` would run from left to right.
  */
 import { plainText } from "./plainText.ts"
 

@@ -36,7 +36,8 @@ const columnOf = (first: Reply, mayTakeTurns: boolean): Column => {
   const branches: Array<ReadonlyArray<Reply>> = []
   for (let at: Reply | undefined = first; at !== undefined;) {
     const { post, replies }: Reply = at
-    const next: Reply | undefined = byAuthorOf(post, replies) ?? (mayTakeTurns && replies.length === 1 ? replies[0] : undefined)
+    const next: Reply | undefined =
+      byAuthorOf(post, replies) ?? (mayTakeTurns && replies.length === 1 ? replies[0] : undefined)
     posts.push(post)
     branches.push(replies.filter((reply) => reply !== next))
     at = next

@@ -11,7 +11,9 @@ import type { Row } from "./rows.ts"
 
 interface PostListProps {
   readonly rows: ReadonlyArray<Row>
-  /** Called with the place of the topmost post on the screen, when scrolling rests or the list begins with another post. */
+  /**
+   * Called with the place of the topmost post on the screen, when scrolling rests or the list begins with another post.
+   */
   readonly onTopPost: ((id: string) => void) | undefined
   /** A line above this post says that the unread posts end here. */
   readonly newestRead: string | undefined
@@ -50,7 +52,13 @@ export const PostList = ({ newestRead, onTopPost, rows }: PostListProps): ReactN
   useEffect(() => noteFirst(first), [first])
   const firstRead = newestRead === undefined ? -1 : rows.findIndex(({ place }) => !isNewer(place, newestRead))
   return (
-    <LongList ref={list} items={rows} shift={useChangedAbove(rows, top)} onScroll={() => setTop(findTop())} onScrollEnd={noteTop}>
+    <LongList
+      ref={list}
+      items={rows}
+      shift={useChangedAbove(rows, top)}
+      onScroll={() => setTop(findTop())}
+      onScrollEnd={noteTop}
+    >
       {({ isAnswer, place, post }, index) => (
         <div key={post.id}>
           {index === firstRead && index > 0 && <CaughtUp post={rows.find((row) => row.post.id === place)!.post} />}

@@ -38,7 +38,9 @@ export const useTimeline = (wanted: TimelineName, enabled = true) => {
   return { name, query, pages, posts }
 }
 
-/** Timelines that people read in the order of time. In the others, a post's position is its rank, or when it was saved. */
+/**
+ * Timelines that people read in the order of time. In the others, a post's position is its rank, or when it was saved.
+ */
 const withConversations: ReadonlySet<TimelineName["kind"]> = new Set(["home", "list", "public", "tag", "account"])
 
 interface TimelineProps {
@@ -58,7 +60,8 @@ export const Timeline = ({ empty, filter, isSection = false, name: wanted, newes
   const { name, pages, posts, query } = useTimeline(wanted)
   const parents = useParents()
   const rows = useMemo(() => {
-    const passing = (some: ReadonlyArray<Post>): ReadonlyArray<Post> => filter === undefined ? some : some.filter(filter)
+    const passing = (some: ReadonlyArray<Post>): ReadonlyArray<Post> =>
+      filter === undefined ? some : some.filter(filter)
     if (!withConversations.has(name.kind)) return rowsAsTheyAre(passing(posts))
     return rowsOf(pages.map(passing), name.kind === "home" ? parents : [])
   }, [filter, name.kind, pages, parents, posts])

@@ -33,7 +33,11 @@ export const catchUpWithFollow = (api: Api, queries: QueryClient): void => {
 }
 
 /** Brings the reader's new post into home. It waits like any other, unless they are at the top and it is no answer. */
-export const addOwnPost = async (queries: QueryClient, post: Post, isAnswer = Boolean(post.inReplyToId)): Promise<void> => {
+export const addOwnPost = async (
+  queries: QueryClient,
+  post: Post,
+  isAnswer = Boolean(post.inReplyToId)
+): Promise<void> => {
   if (!isForHome(post)) return
   const isAtTop = window.scrollY === 0 && queries.getQueryCache().find({ queryKey: openingKey })?.isActive() === true
   await whenOpened(queries)

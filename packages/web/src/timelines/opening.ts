@@ -36,7 +36,9 @@ const open = async (api: Api, queries: QueryClient, account: string) => {
   clearWaiting(queries, home)
   const [place, newest] = await Promise.all([loadPlace(api, account), readTimeline(api, home, undefined)])
   const found = place && await readAround(api, newest, place.post).catch(unlessOffline)
-  const { above, below, hasGap } = found !== undefined && found.below.some(isForHome) ? found : { above: [], below: newest.items, hasGap: false }
+  const { above, below, hasGap } = found !== undefined && found.below.some(isForHome)
+    ? found
+    : { above: [], below: newest.items, hasGap: false }
   forgetParents(queries)
   await loadParents(api, queries, below)
   startWith(queries, home, below)

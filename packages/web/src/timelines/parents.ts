@@ -41,7 +41,10 @@ export const loadParents = async (api: Api, queries: QueryClient, posts: Readonl
   if (found.length > 0) queries.setQueryData(parentsKey, [...loaded(), ...found].slice(-parentsMax))
 }
 
-/** Loads the parents of posts that wait above home, once for each, so that they are there when the reader shows the posts. */
+/**
+ * Loads the parents of posts that wait above home, once for each, so that they are there when the reader shows the
+ * posts.
+ */
 export const useParentsOfWaiting = (waiting: ReadonlyArray<Post> | undefined): void => {
   const api = useApi()
   const queries = useQueryClient()
@@ -49,7 +52,11 @@ export const useParentsOfWaiting = (waiting: ReadonlyArray<Post> | undefined): v
   useEffect(() => {
     if (waiting === undefined) return
     const there = new Set([...waiting, ...loadedPosts(queries, home) ?? []].map(({ id }) => id))
-    void loadParents(api, queries, waiting.filter(({ id, inReplyToId }) => !before.current.has(id) && !there.has(inReplyToId ?? "")))
+    void loadParents(
+      api,
+      queries,
+      waiting.filter(({ id, inReplyToId }) => !before.current.has(id) && !there.has(inReplyToId ?? ""))
+    )
     before.current = new Set(waiting.map(({ id }) => id))
   }, [api, queries, waiting])
 }

@@ -44,12 +44,13 @@ const rowsOfPage = (posts: ReadonlyArray<Post>): ReadonlyArray<Row> => {
     return [entry, ...(replies.get(entry) ?? []).toSorted((a, b) => isOwn(b) - isOwn(a)).flatMap(withReplies)]
   }
   return [...Map.groupBy(posts, rootOf)].flatMap(([root, [newest]]) =>
-    withReplies(root).map((post, i, all) => ({ post, place: newest!.id, isAnswer: i > 0 && parentOf(post) === all[i - 1] })))
+    withReplies(root).map((post, i, all) =>
+      ({ post, place: newest!.id, isAnswer: i > 0 && parentOf(post) === all[i - 1] })))
 }
 
 /**
- * Returns each post once. `parents` are answered posts from outside of the pages. Each page is ordered by itself, so a page that loads later
- * never changes the rows that somebody is reading.
+ * Returns each post once. `parents` are answered posts from outside of the pages. Each page is ordered by itself, so a
+ * page that loads later never changes the rows that somebody is reading.
  */
 export const rowsOf = (pages: ReadonlyArray<ReadonlyArray<Post>>, parents: ReadonlyArray<Post>): ReadonlyArray<Row> => {
   const byId = new Map(parents.map((post) => [post.id, post]))

@@ -1,8 +1,10 @@
 /** Who can see a post, in which language it is, and when it appears. */
 import type { ReactNode } from "react"
-import { useLocale } from "../words/words.ts"
+import { useNow } from "../parts/Time.tsx"
+import { useLocale, useWords } from "../words/words.ts"
 import type { Visibility } from "./draft.ts"
 import { languagesFor } from "./languages.ts"
+import { isTooSoon, localTime } from "./schedule.ts"
 
 const visibilities: ReadonlyArray<Visibility> = ["public", "unlisted", "private", "direct"]
 
@@ -33,6 +35,18 @@ export const LanguageChoice = ({ onChange, value }: { readonly value: string; re
       <select value={value} onChange={(event) => onChange(event.target.value)}>
         {languagesFor(code, [value, ...navigator.languages]).map((one) => <option key={one.code} value={one.code}>{one.name}</option>)}
       </select>
+    </label>
+  )
+}
+
+export const TimeField = ({ onChange, value }: { readonly value: string; readonly onChange: (time: string) => void }): ReactNode => {
+  const words = useWords().write
+  const now = useNow()
+  return (
+    <label className="field time-field">
+      <span>{words.addTime}</span>
+      <input type="datetime-local" className="input" required value={value} min={localTime(now)} onChange={(event) => onChange(event.target.value)} />
+      {isTooSoon(value, now) && <span className="problem">{words.tooSoon}</span>}
     </label>
   )
 }

@@ -12,15 +12,14 @@ import { useNow } from "../parts/Time.tsx"
 import { nameOf } from "../posts/addresses.ts"
 import { randomKey } from "../randomKey.ts"
 import { useWords, type Words } from "../words/words.ts"
-import { LanguageChoice, VisibilityChoice } from "./Choices.tsx"
-import { type Draft, type Part, type Visibility, visibilityOfReply } from "./draft.ts"
+import { LanguageChoice, TimeField, VisibilityChoice } from "./Choices.tsx"
+import { useDefaults, withDefaults } from "./defaults.ts"
+import type { Draft, Part } from "./draft.ts"
 import { isReady, limitsOf } from "./limits.ts"
 import { Parent } from "./Parent.tsx"
 import { PartFields } from "./PartFields.tsx"
-import { addPart, changePart, partsOf, removePart, withParts } from "./parts.ts"
+import { addPart, changePart, partsOf, removePart } from "./parts.ts"
 import { PictureList } from "./PictureList.tsx"
-import { preferencesQuery } from "./queries.ts"
-import { isTooSoon, localTime } from "./schedule.ts"
 import type { Target } from "./send.ts"
 import { Toolbar } from "./Toolbar.tsx"
 import { useDraft } from "./useDraft.ts"
@@ -42,32 +41,11 @@ interface ComposerProps {
   readonly onReplied?: () => void
 }
 
-interface Defaults {
-  readonly visibility: Visibility
-  readonly language: string
-  readonly isSensitive: boolean
-}
-
-/** Returns who sees the post, its language, and whether its pictures are sensitive, unless the author has chosen that. */
-const useDefaults = (parent: Post | undefined, isTargetGone: boolean): Defaults => {
-  const { data: preferences } = useQuery(preferencesQuery(useApi()))
-  // If the setting could not be loaded, a post must not become more public than the author wants.
-  const preferred = preferences?.["posting:default:visibility"] ?? "private"
-  return {
-    // A post that is gone may have been a direct message.
-    visibility: isTargetGone ? "direct" : parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
-    language: preferences?.["posting:default:language"] ?? navigator.language.split("-")[0]!,
-    isSensitive: preferences?.["posting:default:sensitive"] ?? true
-  }
-}
-
-const withDefaults = (draft: Draft, { isSensitive, language, visibility }: Defaults): Draft => ({
-  ...withParts(draft, partsOf(draft).map((part) => ({ ...part, isSensitive: part.isSensitive ?? isSensitive }))),
-  visibility: draft.visibility ?? visibility,
-  language: draft.language ?? language
-})
-
-const labelOf = ({ conversations, threads, write }: Words, { more, scheduledAt, visibility }: Draft, { edit }: Target): string => {
+const labelOf = (
+  { conversations, threads, write }: Words,
+  { more, scheduledAt, visibility }: Draft,
+  { edit }: Target
+): string => {
   if (edit !== undefined) return write.save
   if (scheduledAt !== undefined) return write.schedule
   return visibility === "direct" ? conversations.send : more === undefined ? write.post : threads.postAll
@@ -76,19 +54,9 @@ const labelOf = ({ conversations, threads, write }: Words, { more, scheduledAt, 
 const titleOf = (words: Words["write"], { edit, scheduled }: Target, parent: Post | undefined): string =>
   edit !== undefined || scheduled !== undefined ? words.editTitle : parent === undefined ? words.title : words.replyTitle(nameOf(parent.account))
 
-const TimeField = ({ onChange, value }: { readonly value: string; readonly onChange: (time: string) => void }): ReactNode => {
-  const words = useWords().write
-  const now = useNow()
-  return (
-    <label className="field time-field">
-      <span>{words.addTime}</span>
-      <input type="datetime-local" className="input" required value={value} min={localTime(now)} onChange={(event) => onChange(event.target.value)} />
-      {isTooSoon(value, now) && <span className="problem">{words.tooSoon}</span>}
-    </label>
-  )
-}
-
-export const Composer = ({ address, draftKey, isTargetGone, me, onReplied, parent, start, target }: ComposerProps): ReactNode => {
+export const Composer = (
+  { address, draftKey, isTargetGone, me, onReplied, parent, start, target }: ComposerProps
+): ReactNode => {
   const allWords = useWords()
   const { threads, write: words } = allWords
   const limits = limitsOf(useQuery(instanceQuery(useApi())).data)
@@ -103,7 +71,8 @@ export const Composer = ({ address, draftKey, isTargetGone, me, onReplied, paren
   }
   const change = (changes: Partial<Draft>): void => update((current) => ({ ...current, ...changes }))
   // The pictures of a published post count as gone.
-  const pictures = usePictures({ draft, update, token: me.token, limits, mayBeGone: isRestored && !isPublished && !wasAttempted })
+  const mayBeGone = isRestored && !isPublished && !wasAttempted
+  const pictures = usePictures({ draft, update, token: me.token, limits, mayBeGone })
   const whole = withDefaults(draft, useDefaults(parent, isTargetGone))
   const parts = partsOf(whole)
   const [currentId, setCurrent] = useState(parts.at(-1)!.id)
@@ -126,7 +95,8 @@ export const Composer = ({ address, draftKey, isTargetGone, me, onReplied, paren
     discard()
     form.current!.querySelector("textarea")!.focus()
   }
-  const changeOne = ({ id }: Part) => (changes: Partial<Part>): void => update((all) => changePart(all, id, () => changes))
+  const changeOne = ({ id }: Part) => (changes: Partial<Part>): void =>
+    update((all) => changePart(all, id, () => changes))
   const add = (): void => {
     const id = randomKey()
     update((all) => addPart(all, current.id, id))
@@ -158,7 +128,15 @@ export const Composer = ({ address, draftKey, isTargetGone, me, onReplied, paren
     >
       {!isInline && (
         <header className="composer-header">
-          <button type="button" className="button-icon" aria-label={words.close} title={words.closeHint} onClick={leave}><Icon name="x" /></button>
+          <button
+            type="button"
+            className="button-icon"
+            aria-label={words.close}
+            title={words.closeHint}
+            onClick={leave}
+          >
+            <Icon name="x" />
+          </button>
           <h1 dir="auto">{titleOf(words, target, parent)}</h1>
           {parent === undefined && !isPublished && <a className="button-quiet" href="/drafts">{words.drafts}</a>}
           {button}
@@ -191,12 +169,18 @@ export const Composer = ({ address, draftKey, isTargetGone, me, onReplied, paren
             <PictureList {...pictures.listOf(part)} />
           </PartFields>
         ))}
-        {draft.scheduledAt !== undefined && <TimeField value={draft.scheduledAt} onChange={(scheduledAt) => change({ scheduledAt })} />}
+        {draft.scheduledAt !== undefined && (
+          <TimeField value={draft.scheduledAt} onChange={(scheduledAt) => change({ scheduledAt })} />
+        )}
         {question && <ConfirmRecipients {...question} onCancel={() => (question.onCancel(), field.current?.focus())} />}
       </div>
       <footer className="composer-footer">
         <div className="draft-choices">
-          <VisibilityChoice value={whole.visibility!} isFixed={isPublished} onChange={(visibility) => change({ visibility })} />
+          <VisibilityChoice
+            value={whole.visibility!}
+            isFixed={isPublished}
+            onChange={(visibility) => change({ visibility })}
+          />
           <LanguageChoice value={whole.language!} onChange={(language) => change({ language })} />
           {isInline && button}
         </div>

@@ -28,7 +28,9 @@ const Row = ({ children, pictures, text, title }: RowProps): ReactNode => {
   return (
     <li className="draft-row">
       <h3 className="quiet">{title}</h3>
-      <p className="post-text folded" dir={directionOf(text)}>{text.trim() === "" ? <span className="quiet">{words.empty}</span> : text}</p>
+      <p className="post-text folded" dir={directionOf(text)}>
+        {text.trim() === "" ? <span className="quiet">{words.empty}</span> : text}
+      </p>
       {pictures.length > 0 && <p className="draft-row-pictures">{pictures.map((url) => <img key={url} src={url} alt="" />)}</p>}
       <p className="draft-row-buttons">{children}</p>
     </li>

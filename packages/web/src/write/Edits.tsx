@@ -50,7 +50,9 @@ export default function EditsPage({ params }: PageProps): ReactNode {
         {data?.map((edit, i) => (
           <li key={edit.createdAt}>
             <h2><time dateTime={edit.createdAt}>{Times.full(Date.parse(edit.createdAt), code)}</time></h2>
-            <p className="post-text" dir={directionOf(textOf(edit))}>{i === 0 ? textOf(edit) : <Changes before={textOf(data[i - 1]!)} after={textOf(edit)} />}</p>
+            <p className="post-text" dir={directionOf(textOf(edit))}>
+              {i === 0 ? textOf(edit) : <Changes before={textOf(data[i - 1]!)} after={textOf(edit)} />}
+            </p>
             {edit.mediaAttachments.length > 0 && (
               <p className="draft-row-pictures">{edit.mediaAttachments.map(({ description, id, previewUrl }) => <img key={id} src={previewUrl ?? ""} alt={description ?? ""} title={description ?? ""} />)}</p>
             )}

@@ -56,17 +56,32 @@ export const PartFields = (props: PartFieldsProps): ReactNode => {
         {children}
         {pictures.length > 0 && (
           <label className="check">
-            <input type="checkbox" checked={isSensitive} onChange={({ target }) => onChange({ isSensitive: target.checked })} />
+            <input
+              type="checkbox"
+              checked={isSensitive}
+              onChange={({ target }) => onChange({ isSensitive: target.checked })}
+            />
             {words.sensitivePictures}
           </label>
         )}
         {poll !== undefined && (
-          <PollFields poll={poll} limits={limits} isPublished={isPublished} onChange={(next) => onChange({ poll: next })} />
+          <PollFields
+            poll={poll}
+            limits={limits}
+            isPublished={isPublished}
+            onChange={(next) => onChange({ poll: next })}
+          />
         )}
       </div>
       {onRemove && (
         <span className="part-tools">
-          <button type="button" className="button-icon" aria-label={threads.remove(number)} title={threads.remove(number)} onClick={onRemove}>
+          <button
+            type="button"
+            className="button-icon"
+            aria-label={threads.remove(number)}
+            title={threads.remove(number)}
+            onClick={onRemove}
+          >
             <Icon name="x" />
           </button>
           {/* The toolbar counts only the current post. This says why the thread cannot be posted. */}

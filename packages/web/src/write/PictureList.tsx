@@ -51,7 +51,9 @@ const UploadTile = ({ onRemove, onRetry, upload }: { readonly upload: Upload; re
   const [hasPreview, setPreview] = useState(true)
   return (
     <li className={hasFailed ? "draft-picture draft-upload failed" : "draft-picture draft-upload"}>
-      {hasPreview ? <img src={url} alt="" onError={() => setPreview(false)} /> : <bdi className="upload-name">{name}</bdi>}
+      {hasPreview
+        ? <img src={url} alt="" onError={() => setPreview(false)} />
+        : <bdi className="upload-name">{name}</bdi>}
       <div className="tile-top">
         <button type="button" className="tile-button tile-remove" aria-label={`${words.write.cancel}: ${name}`} onClick={onRemove}><Icon name="x" /></button>
       </div>
@@ -67,7 +69,9 @@ const moved = (pictures: ReadonlyArray<DraftPicture>, id: string, by: number): R
   return from === -1 ? pictures : pictures.toSpliced(from, 1).toSpliced(from + by, 0, pictures[from]!)
 }
 
-export const PictureList = ({ descriptionMax, onChange, onRemoveUpload, onRetry, slots }: PictureListProps): ReactNode => {
+export const PictureList = (
+  { descriptionMax, onChange, onRemoveUpload, onRetry, slots }: PictureListProps
+): ReactNode => {
   const [openId, setOpen] = useState<string>()
   const list = useRef<HTMLUListElement>(null)
   const pictures = slots.flatMap(({ picture }) => picture ?? [])
@@ -92,7 +96,14 @@ export const PictureList = ({ descriptionMax, onChange, onRemoveUpload, onRetry,
       <ul ref={list} className="draft-pictures">
         {slots.map(({ picture, upload }) => {
           if (picture === undefined) {
-            return <UploadTile key={upload.id} upload={upload} onRetry={() => onRetry(upload)} onRemove={() => onRemoveUpload(upload)} />
+            return (
+              <UploadTile
+                key={upload.id}
+                upload={upload}
+                onRetry={() => onRetry(upload)}
+                onRemove={() => onRemoveUpload(upload)}
+              />
+            )
           }
           const i = pictures.indexOf(picture)
           return (

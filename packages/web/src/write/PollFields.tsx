@@ -31,7 +31,15 @@ export const PollFields = ({ isPublished, limits, onChange, poll }: PollFieldsPr
       <legend className="hidden">{words.addPoll}</legend>
       {options.map((option, i) => (
         <div key={i} className="draft-option">
-          <input className="input" value={option} dir={directionOfField(option)} {...limitedTo(limits.optionCharacters)} aria-label={words.option(i + 1)} placeholder={words.option(i + 1)} onChange={(event) => setOption(i, event.target.value)} />
+          <input
+            className="input"
+            value={option}
+            dir={directionOfField(option)}
+            {...limitedTo(limits.optionCharacters)}
+            aria-label={words.option(i + 1)}
+            placeholder={words.option(i + 1)}
+            onChange={(event) => setOption(i, event.target.value)}
+          />
           {options.length > 2 && <button type="button" className="button-icon" aria-label={words.removeOption(i + 1)} onClick={() => onChange({ ...poll, options: options.toSpliced(i, 1) })}><Icon name="x" /></button>}
         </div>
       ))}

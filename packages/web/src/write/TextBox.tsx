@@ -1,5 +1,8 @@
 /** The field for the text of a post. It grows with the text, and completes names and hashtags. */
-import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useId, useImperativeHandle, useLayoutEffect, useRef, useState } from "react"
+import {
+  type KeyboardEvent, type ReactNode, type RefObject, useEffect, useId, useImperativeHandle, useLayoutEffect, useRef,
+  useState
+} from "react"
 import { Avatar } from "../parts/Avatar.tsx"
 import { nameOf } from "../posts/addresses.ts"
 import { directionOfField } from "../posts/direction.ts"
@@ -75,7 +78,9 @@ const useCompletion = (value: string, onComplete: (text: string, cursor: number)
   return { suggestions, selected: Math.min(selected, suggestions.length - 1), choose, onKeyDown, setCursor }
 }
 
-export const TextBox = ({ currentField, isCurrent, label, language, onChange, onFiles, placeholder, value }: TextBoxProps): ReactNode => {
+export const TextBox = (
+  { currentField, isCurrent, label, language, onChange, onFiles, placeholder, value }: TextBoxProps
+): ReactNode => {
   const words = useWords().write
   const list = useId()
   const field = useRef<HTMLTextAreaElement>(null)

@@ -85,7 +85,9 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
           onPress={() => onSchedule(isScheduled ? undefined : firstChoice(Date.now()))}
         />
       )}
-      {onAddPart && <Tool icon="thread" label={threads.add} isDisabled={isScheduled || parts >= partsMax} onPress={onAddPart} />}
+      {onAddPart && (
+        <Tool icon="thread" label={threads.add} isDisabled={isScheduled || parts >= partsMax} onPress={onAddPart} />
+      )}
       <Counter left={charactersLeft(part, limits)} />
     </div>
   )

@@ -12,14 +12,21 @@ export interface Question {
 }
 
 /** Returns what stands in the way of sending, if anything. `me` is the id of the author, and `host` this server. */
-export const checkRecipients = async (api: Api, draft: Draft, me: string, host: string): Promise<Question | "nobody" | undefined> => {
+export const checkRecipients = async (
+  api: Api,
+  draft: Draft,
+  me: string,
+  host: string
+): Promise<Question | "nobody" | undefined> => {
   if (draft.visibility !== "direct") return undefined
   const written = partsOf(draft).filter((part) => !isBlank(part))
   const reached = await Promise.all(written.map(({ text }) => recipientsIn(api, text, me, host)))
   if (reached.some((people) => people.length === 0)) return "nobody"
   const isConfirmed = ({ id }: Account): boolean => draft.recipients?.includes(id) === true
   const accounts = [...new Map(reached.flat().filter((one) => !isConfirmed(one)).map((one) => [one.id, one])).values()]
-  return accounts.length === 0 ? undefined : { accounts, mayLeaveOut: reached.every((people) => people.some(isConfirmed)) }
+  return accounts.length === 0
+    ? undefined
+    : { accounts, mayLeaveOut: reached.every((people) => people.some(isConfirmed)) }
 }
 
 export const including = (draft: Draft, accounts: ReadonlyArray<Account>): Draft =>

@@ -117,7 +117,10 @@ export const focusText = ({ x, y }: DraftPicture["focus"]): string => `${x.toFix
 export const writtenOptions = ({ options }: DraftPoll): ReadonlyArray<string> => options.map((option) => option.trim()).filter((option) => option !== "")
 
 /** Returns the fields that new and edited posts share. */
-export const fieldsOf = ({ isSensitive, language, pictures, poll, recipients = [], text, visibility, warning = "" }: Draft, now: number) => ({
+export const fieldsOf = (
+  { isSensitive, language, pictures, poll, recipients = [], text, visibility, warning = "" }: Draft,
+  now: number
+) => ({
   status: text,
   spoilerText: warning,
   sensitive: warning !== "" || (pictures.length > 0 && isSensitive === true),

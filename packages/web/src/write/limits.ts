@@ -42,7 +42,8 @@ export const limitsOf = (instance: Instance | undefined): Limits => {
 }
 
 /** Returns how many characters are left. Negative if there are too many. */
-export const charactersLeft = ({ text, warning }: Part, { characters }: Limits): number => characters - TextLength.charactersOfPost(text, warning)
+export const charactersLeft = ({ text, warning }: Part, { characters }: Limits): number =>
+  characters - TextLength.charactersOfPost(text, warning)
 
 const isPartReady = ({ pictures, poll, text, warning = "" }: Part, limits: Limits): boolean => {
   if (text.trim() === "" && warning.trim() === "" && pictures.length === 0) return false
@@ -59,7 +60,9 @@ export const isReady = (draft: Draft, limits: Limits, now: number): boolean => {
   return written.length > 0 && written.every((part) => isPartReady(part, limits))
 }
 
-/** Many systems do not know HEIC, so their browsers give such files no type. The server then decides, by the content. */
+/**
+ * Many systems do not know HEIC, so their browsers give such files no type. The server then decides, by the content.
+ */
 export const mayBePicture = (type: string, { pictureTypes }: Limits): boolean =>
   type === "" || type === "application/octet-stream" || pictureTypes.length === 0 || pictureTypes.includes(type)
 

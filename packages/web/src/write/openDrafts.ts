@@ -1,6 +1,6 @@
 /**
- * Keeps all forms that show one draft in step: the reply box, the dialog over it, and those of other tabs. Sending goes on when its form is
- * closed. A form that opens meanwhile must not offer the posts again that are already on their way.
+ * Keeps all forms that show one draft in step: the reply box, the dialog over it, and those of other tabs. Sending goes
+ * on when its form is closed. A form that opens meanwhile must not offer the posts again that are already on their way.
  */
 import * as Drafts from "./drafts.ts"
 
@@ -8,7 +8,9 @@ type Listener = (saved: Drafts.Saved | undefined) => void
 
 const listeners = new Map<Listener, string>()
 
-/** Saves a draft, or removes it, and tells its forms, except `source`. Returns false if the browser has no room for it. */
+/**
+ * Saves a draft, or removes it, and tells its forms, except `source`. Returns false if the browser has no room for it.
+ */
 export const keep = (key: string, saved: Drafts.Saved | undefined, source?: Listener): boolean => {
   if (saved === undefined) Drafts.remove(localStorage, key)
   const hasRoom = saved === undefined || Drafts.save(localStorage, key, saved)

@@ -1,7 +1,10 @@
 /** Keeps pictures in the order in which they were chosen, whichever upload ends first. */
 import type { DraftPicture } from "./draft.ts"
 
-/** When each picture was chosen, by its id: the id of its upload. Pictures from an earlier visit have none, and come first. */
+/**
+ * When each picture was chosen, by its id: the id of its upload. Pictures from an earlier visit have none, and come
+ * first.
+ */
 export type Turns = ReadonlyMap<string, number>
 
 export type Slot<Upload> =
@@ -23,7 +26,8 @@ export const slotsOf = <Upload extends { readonly id: number }>(
   uploads: ReadonlyArray<Upload>,
   turns: Turns
 ): ReadonlyArray<Slot<Upload>> => {
-  const turnOf = ({ picture, upload }: Slot<Upload>): number => picture === undefined ? upload.id : turns.get(picture.id) ?? 0
+  const turnOf = ({ picture, upload }: Slot<Upload>): number =>
+    picture === undefined ? upload.id : turns.get(picture.id) ?? 0
   return uploads.reduce<ReadonlyArray<Slot<Upload>>>(
     (slots, upload) => inserted(slots, { upload }, turnOf),
     pictures.map((picture) => ({ picture }))

@@ -100,9 +100,10 @@ export const usePostItems = (post: Post, entry: Post): ReadonlyArray<MenuItem> =
   const explain = (): void => {
     findReason({ api, kind, entry, path: location.pathname, words: words.write }).then(say, () => say(words.notDone))
   }
+  const why: MenuItem = { id: "why", icon: "question", label: words.write.why, run: explain }
   const items: ReadonlyArray<MenuItem> = [
     { id: "copy", icon: "link", label: words.write.copyLink, run: copy },
-    ...(post.visibility === "direct" ? [] : [{ id: "why", icon: "question" as const, label: words.write.why, run: explain }])
+    ...(post.visibility === "direct" ? [] : [why])
   ]
   if (me === undefined) return items
   const context = { api, queries, words, me, post }

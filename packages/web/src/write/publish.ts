@@ -1,6 +1,6 @@
 /**
- * Publishes a draft post by post. After each step it saves what is left, so a failure or a closed tab loses no post. Each post has its key
- * until the server has answered, so another attempt doubles none.
+ * Publishes a draft post by post. After each step it saves what is left, so a failure or a closed tab loses no post.
+ * Each post has its key until the server has answered, so another attempt doubles none.
  */
 import type { Api, Post } from "../api/Api.ts"
 import { randomKey } from "../randomKey.ts"
@@ -22,7 +22,10 @@ interface Steps {
   readonly onPost: (post: Post) => void
 }
 
-/** An attempt without an answer has published a post, and the author has changed that post since. The changes are not published. */
+/**
+ * An attempt without an answer has published a post, and the author has changed that post since. The changes are not
+ * published.
+ */
 export class PublishedEarlier extends Error {}
 
 /** The published beginning of the thread is deleted. Another attempt starts a new one. */
@@ -43,8 +46,16 @@ const readBack = async (api: Api, post: Post): Promise<Draft | undefined> => {
 const after = (draft: Draft, post: Post): Draft =>
   ({ ...draft, published: { count: (draft.published?.count ?? 0) + 1, last: post.id } })
 
-/** Publishes the first post of the draft. The server answers a key that it knows with the post from then, whatever is sent now. */
-const publishFirst = async (api: Api, { attempt: before, draft }: Progress, target: Target, steps: Steps): Promise<Post> => {
+/**
+ * Publishes the first post of the draft. The server answers a key that it knows with the post from then, whatever is
+ * sent now.
+ */
+const publishFirst = async (
+  api: Api,
+  { attempt: before, draft }: Progress,
+  target: Target,
+  steps: Steps
+): Promise<Post> => {
   const first = { ...draft, more: undefined }
   const attempt = before ?? { key: randomKey(), content: JSON.stringify(first) }
   steps.save({ draft, attempt })

@@ -9,7 +9,10 @@ import { localTime } from "./schedule.ts"
 
 export const preferencesQuery = (api: Api) => queryOptions({ queryKey: ["preferences"], queryFn: () => api.v1.preferences.fetch(), staleTime: 300_000 })
 
-/** Whether the author's defaults and the server's limits are loaded, or cannot be. A post must not depend on how fast they come. */
+/**
+ * Whether the author's defaults and the server's limits are loaded, or cannot be. A post must not depend on how fast
+ * they come.
+ */
 export const useHasSettings = (): boolean => {
   const api = useApi()
   const preferences = useQuery(preferencesQuery(api))

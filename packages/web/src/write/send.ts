@@ -34,7 +34,8 @@ export const unlessMissing = (error: unknown): undefined => {
 /** Sends descriptions and focal points of uploaded pictures. */
 const describe = async (api: Api, pictures: ReadonlyArray<DraftPicture>): Promise<void> => {
   const changed = pictures.filter(({ isChanged }) => isChanged === true)
-  // An earlier attempt may have published a missing picture already. Otherwise the server refuses the post and says why.
+  // An earlier attempt may have published a missing picture already. Otherwise the server refuses the post and says
+  // why.
   await Promise.all(changed.map(({ description, focus, id }) =>
     api.v1.media.$select(id).update({ description, focus: focusText(focus) }).catch(unlessMissing)
   ))
@@ -50,7 +51,8 @@ export const create = async (api: Api, draft: Draft, { replyTo, scheduled }: Tar
   const sent = await api.v1.statuses.create({ ...parametersOf(draft), ...at, ...(replyTo === undefined ? {} : { inReplyToId: replyTo }) }, {
     requestInit: { headers: { "Idempotency-Key": key } }
   })
-  // Only now, so that there is always one of them. If this fails, the next attempt gets the same new post, and removes the old one.
+  // Only now, so that there is always one of them. If this fails, the next attempt gets the same new post, and removes
+  // the old one.
   if (scheduled !== undefined) await api.v1.scheduledStatuses.$select(scheduled).remove().catch(unlessMissing)
   return sent
 }

@@ -26,19 +26,22 @@ export const useDraft = (key: string, start: Draft): DraftState => {
   const [isRestored, setRestored] = useState(saved !== undefined)
   const [hasNoRoom, setNoRoom] = useState(false)
   const latest = useRef(draft)
+  const [wasSending] = useState(() => isSending(key))
   const show = useCallback((next: Drafts.Saved | undefined): void => {
+    // The form that has sent the draft is about to close, and shows the text until then.
+    if (next === undefined && isSending(key) && !wasSending) return
     latest.current = next?.draft ?? blank
     setDraft(latest.current)
     if (next === undefined) setRestored(false)
-  }, [blank])
+  }, [blank, key, wasSending])
   useEffect(() => watch(key, show), [key, show])
   const update = (change: (draft: Draft) => Draft): void => {
     // What somebody typed now would be neither sent nor kept.
     if (isSending(key)) return
     latest.current = change(latest.current)
     setDraft(latest.current)
-    const attempt = Drafts.load(localStorage, key)?.attempt
-    setNoRoom(!keep(key, isChanged(latest.current, start) ? { draft: latest.current, at: Date.now(), attempt } : undefined, show))
+    const next = { draft: latest.current, at: Date.now(), attempt: Drafts.load(localStorage, key)?.attempt }
+    setNoRoom(!keep(key, isChanged(next.draft, start) ? next : undefined, show))
   }
   return {
     draft,

@@ -60,7 +60,10 @@ const schedule = async ({ api, key, locale, queries, target }: Sending, draft: D
   await create(api, draft, { ...target, replyTo: draft.published?.last ?? target.replyTo }, attempt)
   keep(key, undefined)
   void queries.invalidateQueries({ queryKey: ["scheduled"] })
-  say(words.scheduledFor(Times.full(Date.parse(at), locale.code)), { label: words.show, run: () => navigate("/drafts") })
+  say(
+    words.scheduledFor(Times.full(Date.parse(at), locale.code)),
+    { label: words.show, run: () => navigate("/drafts") }
+  )
 }
 
 const saveEdit = async ({ api, key, locale, queries }: Sending, draft: Draft, id: string): Promise<void> => {
@@ -82,8 +85,8 @@ const explain = (error: unknown, words: Words): string => {
 }
 
 /**
- * Returns a function that sends a draft, why the last attempt failed, and the question about recipients if one is open. The text stays until
- * the server has accepted it.
+ * Returns a function that sends a draft, why the last attempt failed, and the question about recipients if one is open.
+ * The text stays until the server has accepted it.
  */
 export const useSend = (target: Target, key: string, address: string, onSent: () => void = leave) => {
   const api = useApi()
@@ -91,6 +94,7 @@ export const useSend = (target: Target, key: string, address: string, onSent: ()
   const locale = useLocale()
   const me = useMe()!.id
   const [problem, setProblem] = useState<string>()
+  const [isSent, setSent] = useState(false)
   const [asked, setAsked] = useState<Question & { readonly draft: Draft }>()
   // The author may close the page while it sends. Then another page is open, which must stay.
   const isOpen = useRef(false)
@@ -108,6 +112,7 @@ export const useSend = (target: Target, key: string, address: string, onSent: ()
     if (obstacle === "nobody") return report(locale.words.conversations.nobody)
     if (obstacle !== undefined) return ask(obstacle, draft)
     await deliver({ api, queries, locale, target, key, address }, draft)
+    setSent(true)
     if (isOpen.current) onSent()
   }
   const send = (draft: Draft): void => {
@@ -124,7 +129,7 @@ export const useSend = (target: Target, key: string, address: string, onSent: ()
     }).finally(() => setSending(key, false))
   }
   return {
-    isSending: useSyncExternalStore(watchSending, () => isSending(key)),
+    isSending: useSyncExternalStore(watchSending, () => isSending(key)) || isSent,
     problem,
     send,
     /** What `ConfirmRecipients` needs. The answer sends the draft as it was, so a change must cancel the question. */

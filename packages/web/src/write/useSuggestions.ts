@@ -46,7 +46,8 @@ const usePaused = <T>(value: T): T => {
 
 /** Returns those of earlier suggestions that also complete what is typed now. */
 export const stillFitting = (found: ReadonlyArray<Suggestion>, { kind, text }: Typed): ReadonlyArray<Suggestion> =>
-  found.filter(({ account, value }) => (account === undefined) === (kind === "tag") && value.toLowerCase().startsWith(text.toLowerCase()))
+  found.filter(({ account, value }) =>
+    (account === undefined) === (kind === "tag") && value.toLowerCase().startsWith(text.toLowerCase()))
 
 const none: ReadonlyArray<Suggestion> = []
 

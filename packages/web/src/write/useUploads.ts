@@ -29,7 +29,9 @@ const send = (file: File, token: string, onProgress: (progress: number) => void)
     request.addEventListener("load", () => {
       const reason = (request.response as { readonly error?: string } | null)?.error
       const isRefused = request.status === 413 || request.status === 422
-      if (isRefused && reason !== undefined) return reject(new Refused(reason.replace(/^Validation failed: (?:File: )?/, "")))
+      if (isRefused && reason !== undefined) {
+        return reject(new Refused(reason.replace(/^Validation failed: (?:File: )?/, "")))
+      }
       if (request.status !== 200) return fail()
       const { description, id, meta, preview_url: previewUrl, url } = request.response as Parameters<typeof pictureOf>[0] & { readonly preview_url: string }
       resolve(pictureOf({ description, id, meta, previewUrl, url } as Parameters<typeof pictureOf>[0]))
@@ -94,7 +96,15 @@ export const useUploads = (token: string, onDone: (picture: DraftPicture, upload
     uploads,
     remove,
     add: (file: File, part?: string): void => {
-      const upload = { id: ++count, part, file, name: file.name, url: URL.createObjectURL(file), progress: 0, hasFailed: false }
+      const upload = {
+        id: ++count,
+        part,
+        file,
+        name: file.name,
+        url: URL.createObjectURL(file),
+        progress: 0,
+        hasFailed: false
+      }
       setUploads((current) => [...current, upload])
       start(upload)
     },
