@@ -50,6 +50,9 @@ describe("the local cluster", () => {
       const entry = yield* readCluster(dataDir)
       assert.deepStrictEqual(entry.members.map(({ kind, number }) => `${kind} ${number}`).sort(), ["front 1", "runner 1", "runner 2"])
 
+      const [setupLink] = yield* cluster.says(/http:\S+\/setup\?key=[\w-]+/)
+      assert.strictEqual((yield* Effect.promise(() => fetch(setupLink))).status, 200)
+
       const created = yield* cli("accounts", "create", "eve", "--email", "eve@example.org", "--password", "correct-horse")
       assert.strictEqual(created.code, 0, created.output)
       const token = (yield* cli("accounts", "token", "eve")).stdout.trim()
