@@ -19,7 +19,7 @@ export const PACKAGES: Readonly<Record<string, ReadonlyArray<string>>> = {
   // It uses the public API like any client. From `domain` it takes the rules for texts.
   web: ["domain"],
   testkit: [...ports, "fanout", "graph", "front", "entities"],
-  config: ["domain"],
+  config: ["domain", "observe"],
   cluster: [...ports, "fanout", "graph", "front", "entities", "datacenters", "web", "config"],
   scripts: [...ports, "fanout", "graph", "front", "entities", "web", "config", "cluster", "testkit"],
   test: [...ports, "fanout", "graph", "front", "entities", "datacenters", "web", "config", "cluster", "testkit", "scripts"]
