@@ -1,9 +1,13 @@
-/** `front` and `web` do not import each other, so the log-in pages repeat some of the app's look. The two must not drift apart. */
+/**
+ * `front` and `web` do not import each other, so the log-in pages repeat some of the app's look. The two must not drift
+ * apart.
+ */
 import { logo, style } from "@rookery/front/http/pageStyle"
 import { readFile } from "node:fs/promises"
 import { expect, test } from "vitest"
 
-const ofApp = (path: string): Promise<string> => readFile(new URL(`../../packages/web/src/${path}`, import.meta.url), "utf8")
+const ofApp = (path: string): Promise<string> =>
+  readFile(new URL(`../../packages/web/src/${path}`, import.meta.url), "utf8")
 
 test("the log-in pages have the app's colours, font and sizes", async () => {
   const tokens = style.split("\n").filter((line) => line.startsWith("  --"))

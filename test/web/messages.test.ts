@@ -6,7 +6,9 @@ import { callAs, soon, useSite, visit, visitAs } from "./site.ts"
 
 const site = useSite()
 
-const phone = { viewport: { width: 390, height: 800 }, isMobile: true, hasTouch: true, serviceWorkers: "block" } as const
+const phone = {
+  viewport: { width: 390, height: 800 }, isMobile: true, hasTouch: true, serviceWorkers: "block"
+} as const
 
 const line = (page: Page) => page.getByRole("textbox", { name: "Write a message" })
 
@@ -46,7 +48,9 @@ describe("a message", () => {
     await shows(page, ["Between us, lena is annoying", "Be kind"])
 
     // Another app starts a new thread, and deletes it again.
-    const { id } = await callAs(site(), "ada", "POST", "statuses", { status: "@marta from elsewhere", visibility: "direct" })
+    const { id } = await callAs(site(), "ada", "POST", "statuses", {
+      status: "@marta from elsewhere", visibility: "direct"
+    })
     for (const one of [page, ada.page]) await shows(one, ["Between us, lena is annoying", "Be kind", "from elsewhere"])
     await callAs(site(), "ada", "DELETE", `statuses/${id}`)
     for (const one of [page, ada.page]) await shows(one, ["Between us, lena is annoying", "Be kind"])
@@ -83,7 +87,9 @@ describe("a message", () => {
 it("a visitor with a Chinese phone finds About, and a log-in page in the app's font", async () => {
   const { close, page, problems } = await visit(site(), "/", { ...phone, locale: "zh-CN" })
   const fonts = (): Promise<unknown> =>
-    page.evaluate("document.fonts.ready.then((all) => [...all].filter((one) => one.status === 'loaded').map((one) => one.family))")
+    page.evaluate(
+      "document.fonts.ready.then((all) => [...all].filter((one) => one.status === 'loaded').map((one) => one.family))"
+    )
   await page.getByRole("link", { name: "关于" }).click()
   await page.getByText(/^Rookery \d+\.\d+\.\d+$/).waitFor()
   await page.getByText("兼容 Mastodon 4.4 API").waitFor()

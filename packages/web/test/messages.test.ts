@@ -10,7 +10,10 @@ const named = (...names: ReadonlyArray<string>) => names.map((acct) => ({ acct }
 test.each([
   ["Between us, @carol is annoying", "Between us, carol is annoying"],
   ["@Carol and @CAROL@rookery.example, says @ada", "Carol and CAROL@rookery.example, says @ada"],
-  ["@caroline, @carol@other.example, https://a.example/@carol", "@caroline, @carol@other.example, https://a.example/@carol"],
+  [
+    "@caroline, @carol@other.example, https://a.example/@carol",
+    "@caroline, @carol@other.example, https://a.example/@carol"
+  ],
   ["👩🏽‍🚀 (@carol)\n@carol.", "👩🏽‍🚀 (carol)\ncarol."]
 ])("leaving Carol out of %j takes only her @ away", (text, expected) => {
   const rest = withoutMentions(text, named("Carol"), host)
@@ -19,7 +22,8 @@ test.each([
 })
 
 const mention = (name: string): string =>
-  `<span class="h-card" translate="no"><a href="https://${host}/@${name}" class="u-url mention">@<span>${name}</span></a></span>`
+  `<span class="h-card" translate="no">` +
+  `<a href="https://${host}/@${name}" class="u-url mention">@<span>${name}</span></a></span>`
 
 test.each([
   [`<p>${mention("ada")} ${mention("bob")} Hello</p>`, "<p>Hello</p>"],
@@ -40,7 +44,9 @@ test("threads with the same people are one chat, which is unread if one of them 
     conversation("2", true, "Ada", "bob"),
     conversation("1", false, "Ada", "bob")
   ])
-  expect(chats.map(({ conversations, isUnread, last, people }) => [pathOfChat(people), last.id, conversations.length, isUnread])).toEqual([
+  const rows = chats.map(({ conversations, isUnread, last, people }) =>
+    [pathOfChat(people), last.id, conversations.length, isUnread])
+  expect(rows).toEqual([
     ["/conversations/@ada,bob", "4", 3, true],
     ["/conversations/@ada", "3", 1, false]
   ])

@@ -51,7 +51,9 @@ const english = { code: "en", direction: "ltr" }
 
 /** Returns a whole page. Its headers forbid scripts, frames and foreign content, and hide its address from other sites. */
 export const page = (
-  { body, formAction = "'none'", headers = [], language = english, server = "", status = 200, title, wide = false }: Page
+  {
+    body, formAction = "'none'", headers = [], language = english, server = "", status = 200, title, wide = false
+  }: Page
 ): Answer => ({
   status,
   type: "text/html; charset=utf-8",

@@ -1,15 +1,17 @@
 /**
- * The look of the front's own pages. Font, colours, buttons, fields and logo are those of the web app, which the front cannot import
- * (`packages/web/src/styles/`). `test/web/look.test.ts` compares the two.
+ * The look of the front's own pages. Font, colours, buttons, fields and logo are those of the web app, which the front
+ * cannot import (`packages/web/src/styles/`). `test/web/look.test.ts` compares the two.
  */
 
 export const fontFolder = "/fonts"
 
 /** For each character, browsers try the last file first, and load the other one only if they need it. */
-export const fontFiles: ReadonlyArray<string> = ["figtree-latin-ext-wght-normal.woff2", "figtree-latin-wght-normal.woff2"]
+export const fontFiles: ReadonlyArray<string> =
+  ["figtree-latin-ext-wght-normal.woff2", "figtree-latin-wght-normal.woff2"]
 
 const fontFaceOf = (name: string): string =>
-  `@font-face { font-family: "Figtree Variable"; font-weight: 300 900; font-display: swap; src: url(${fontFolder}/${name});
+  `@font-face { font-family: "Figtree Variable"; font-weight: 300 900; font-display: swap;
+  src: url(${fontFolder}/${name});
   unicode-range: ${name.includes("-ext-") ? "U+100-2FF, U+1E00-1EFF" : "U+0-FF, U+2000-206F, U+20AC"}; }`
 
 /** A rook's head, looking to the right. */
@@ -36,18 +38,25 @@ export const style = `${fontFiles.map(fontFaceOf).join("\n")}
 html { font: 400 1rem/1.5 var(--font); background: var(--surface); color: var(--text); -webkit-text-size-adjust: 100%; }
 body { max-width: 28rem; margin: 0 auto; padding: clamp(24px, 8vh, 80px) 24px 48px; }
 body:has(main.wide) { max-width: 54rem; }
-header { display: flex; align-items: center; gap: 12px; margin-bottom: 32px; font-size: 1.125rem; font-weight: 700; overflow-wrap: anywhere; }
+header {
+  display: flex; align-items: center; gap: 12px; margin-bottom: 32px; font-size: 1.125rem; font-weight: 700;
+  overflow-wrap: anywhere;
+}
 .logo { width: 32px; height: 32px; flex: none; color: var(--accent); }
 h1 { font-size: 1.625rem; line-height: 1.2; margin: 0 0 16px; overflow-wrap: anywhere; }
 h2 { font-size: 1.0625rem; margin-top: 32px; }
 a { color: var(--accent); text-underline-offset: .15em; }
 label { display: block; margin-top: 20px; font-weight: 600; }
-label.check { display: flex; gap: 12px; align-items: center; min-height: var(--target); font-weight: 400; cursor: pointer; }
+label.check {
+  display: flex; gap: 12px; align-items: center; min-height: var(--target); font-weight: 400; cursor: pointer;
+}
 input, textarea, select, button { font: inherit; color: inherit; }
 input, textarea, select { width: 100%; min-height: var(--target); margin-top: 6px; padding: 8px 16px;
   background: var(--soft); border: 1px solid var(--line); border-radius: var(--radius); }
 textarea { display: block; resize: vertical; }
-input[type=checkbox], input[type=radio] { width: 20px; height: 20px; min-height: 0; margin: 0; flex: none; accent-color: var(--accent); }
+input[type=checkbox], input[type=radio] {
+  width: 20px; height: 20px; min-height: 0; margin: 0; flex: none; accent-color: var(--accent);
+}
 button { min-height: 40px; margin-block: 24px 8px; margin-inline: 0 12px; padding: 0 20px; cursor: pointer;
   background: var(--surface); border: 1px solid var(--line); border-radius: 20px; font-weight: 600; }
 button:hover { background: var(--soft); }
@@ -64,7 +73,9 @@ button.plain { background: none; border: 0; border-radius: 0; padding: 0; margin
 .note .small { font-size: .9375rem; margin-top: 6px; color: var(--quiet); }
 .address { direction: ltr; unicode-bidi: embed; font-family: ui-monospace, monospace; overflow-wrap: anywhere; }
 .error { color: var(--danger); margin: 6px 0 0; }
-.error[role=alert] { margin: 16px 0; padding: 10px 14px; border-radius: var(--radius); background: var(--soft); font-weight: 600; }
+.error[role=alert] {
+  margin: 16px 0; padding: 10px 14px; border-radius: var(--radius); background: var(--soft); font-weight: 600;
+}
 ul { padding-inline-start: 20px; }
 code { overflow-wrap: anywhere; font-size: .875em; color: var(--quiet); }
 .code { display: block; padding: 12px 16px; border-radius: var(--radius); background: var(--soft);

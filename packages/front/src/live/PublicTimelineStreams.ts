@@ -49,11 +49,17 @@ const waitingMax = 4_096
 const directClients = (deps: PublicTimelineDeps, account: string): ReadonlyArray<Client.Client> => {
   const person = deps.people.byId.get(BigInt(account))
   if (person === undefined) return []
-  return People.clientsOf(person).filter((client) => client.wake === undefined && Subscriptions.listens(client, "direct"))
+  return People.clientsOf(person)
+    .filter((client) => client.wake === undefined && Subscriptions.listens(client, "direct"))
 }
 
-/** Returns the clients that listen to the event's timelines or conversation, each with the keys of its matching streams. */
-const listeners = (deps: PublicTimelineDeps, { people, postId, topics }: PublicTimelineEvent): Map<Client.Client, Array<string>> => {
+/**
+ * Returns the clients that listen to the event's timelines or conversation, each with the keys of its matching streams.
+ */
+const listeners = (
+  deps: PublicTimelineDeps,
+  { people, postId, topics }: PublicTimelineEvent
+): Map<Client.Client, Array<string>> => {
   const found = new Map<Client.Client, Array<string>>()
   const isRemote = deps.isRemote(BigInt(postId))
   for (const key of topics.flatMap((timeline) => StreamNames.ofPublicTimeline(timeline, isRemote))) {

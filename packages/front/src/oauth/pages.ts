@@ -140,7 +140,8 @@ export const code = (server: Server, request: AuthorizeRequest, given: string, w
 export const denied = (server: Server, request: AuthorizeRequest, words = en): Answer =>
   pageOf(server, words, {
     title: words.consent.denied,
-    body: html`<h1>${words.consent.denied}</h1><p>${inSentence(words.consent.deniedHint, programOf(request, words))}</p>`
+    body: html`<h1>${words.consent.denied}</h1>
+<p>${inSentence(words.consent.deniedHint, programOf(request, words))}</p>`
   })
 
 /** The page for a form that is too old, or that came from another site. */

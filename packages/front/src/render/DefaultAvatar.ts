@@ -1,6 +1,6 @@
 /**
- * The avatar of somebody who has not chosen one: four quarter circles on a colour. It follows from the account's id, so it is the same in
- * every datacenter. It is a PNG, since native apps and link previews show no SVG.
+ * The avatar of somebody who has not chosen one: four quarter circles on a colour. It follows from the account's id, so
+ * it is the same in every datacenter. It is a PNG, since native apps and link previews show no SVG.
  */
 
 const hues = 16
@@ -12,7 +12,10 @@ export const designs = hues * shapes
 
 export const pathPattern = "/avatars/default/:name"
 
-/** Fibonacci hashing: the top 12 bits of the product depend on all bits of the id, so that neighbouring ids look unrelated. */
+/**
+ * Fibonacci hashing: the top 12 bits of the product depend on all bits of the id, so that neighbouring ids look
+ * unrelated.
+ */
 const designOf = (account: bigint): number => Number(BigInt.asUintN(64, account * 0x9e3779b97f4a7c15n) >> 52n)
 
 export const pathOf = (account: bigint): string => `/avatars/default/${designOf(account)}.png`

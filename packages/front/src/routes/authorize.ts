@@ -69,7 +69,8 @@ const enter = (deps: Needs, request: Request, authRequest: AuthRequest, browser:
       account === undefined
         ? Effect.succeed(again(422, words.wrongPassword))
         : Effect.map(BrowserSession.logIn(deps, browser, account), (headers) => goTo(Pages.addressOf(authRequest), headers))),
-    Effect.catchTag("ApiError", (error) => Effect.succeed(again(error.status, problemOf(words, error), headersOf(error))))
+    Effect.catchTag("ApiError", (error) =>
+      Effect.succeed(again(error.status, problemOf(words, error), headersOf(error))))
   )
 }
 

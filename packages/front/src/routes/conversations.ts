@@ -48,7 +48,8 @@ const remove = (deps: Needs) => personal("DELETE", "/api/v1/conversations/:id", 
 const directPosts = (deps: Needs, request: Request, me: Account, chosen: WithPeople) =>
   Effect.gen(function*() {
     const bounds = Input.pageBounds(yield* decodePage(request.fields))
-    const page = yield* deps.reader.page(me, bounds, (query) => deps.conversations.posts(me.id, { ...query, ...chosen }))
+    const page = yield* deps.reader.page(me, bounds, (query) =>
+      deps.conversations.posts(me.id, { ...query, ...chosen }))
     const bytes = yield* deps.reader.present(me, page.items)
     return Answer.bytes(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))
   })
@@ -59,7 +60,10 @@ const timeline = (deps: Needs) => personal("GET", "/api/v1/timelines/direct", "r
 
 const decodePeople = Input.decoder(Schema.Struct({ account_ids: Input.listOf(Input.Id, mentionsMax) }))
 
-/** A conversation is one thread, and the context of a post is cut after 100 ancestors. People expect all that they wrote to each other. */
+/**
+ * A conversation is one thread, and the context of a post is cut after 100 ancestors. People expect all that they wrote
+ * to each other.
+ */
 const history = (deps: Needs) => personal("GET", "/api/x/conversations/statuses", "read:statuses", (request, me) =>
   Effect.flatMap(decodePeople(request.fields), ({ account_ids: ids }) => {
     const people = Input.asList<bigint>(ids).filter((id) => id !== me.id).map((id) => AccountId.make(id))
@@ -75,7 +79,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(history(deps), {
     summary: "The direct posts between you and exactly these people, from all your conversations with them",
     fields: {
-      "account_ids[]": `The ids of the other people, at most ${mentionsMax}; your own id for posts that reached nobody else`,
+      "account_ids[]":
+        `The ids of the other people, at most ${mentionsMax}; your own id for posts that reached nobody else`,
       "max_id": "Returns older posts than this one. `min_id`, `since_id` and `limit` work as in timelines"
     },
     answer: "Statuses, newest first, with a `Link` header"

@@ -10,10 +10,14 @@ import * as DefaultAvatar from "../render/DefaultAvatar.ts"
 const cache = "public, max-age=604800"
 
 /**
- * Serves a fixed set of files, and makes each only once. `makerOf` returns undefined for other names, which bounds the memory: all avatars
- * together take about 16 MB.
+ * Serves a fixed set of files, and makes each only once. `makerOf` returns undefined for other names, which bounds the
+ * memory: all avatars together take about 16 MB.
  */
-const files = (pattern: string, type: string, makerOf: (name: string) => (() => Promise<Uint8Array>) | undefined): Route => {
+const files = (
+  pattern: string,
+  type: string,
+  makerOf: (name: string) => (() => Promise<Uint8Array>) | undefined
+): Route => {
   const made = new Map<string, Promise<Uint8Array>>()
   return core(withRateClass("file", route("GET", pattern, open, (request) => {
     const name = request.params[0]!

@@ -15,7 +15,8 @@ const eventOf = (text: string): mastodon.streaming.Event => {
     readonly stream?: ReadonlyArray<string>
   }
   // The id of a deleted post is too large for a number.
-  return { event, stream, payload: event === "delete" || payload === undefined ? payload : serializer.deserialize("json", payload) } as mastodon.streaming.Event
+  const content = event === "delete" || payload === undefined ? payload : serializer.deserialize("json", payload)
+  return { event, stream, payload: content } as mastodon.streaming.Event
 }
 
 /**

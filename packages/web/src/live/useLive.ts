@@ -1,4 +1,7 @@
-/** Receives new posts, edits, deletions, messages and notifications while the page is visible. All of them use one connection. */
+/**
+ * Receives new posts, edits, deletions, messages and notifications while the page is visible. All of them use one
+ * connection.
+ */
 import { type QueryClient, type QueryFilters, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { useEffect } from "react"
@@ -15,7 +18,10 @@ import { listen } from "./stream.ts"
 
 /** A first load that is under way would not start again, and may miss the notification. So it is cancelled first. */
 const reloadNotifications = (queries: QueryClient): void => {
-  const filter: QueryFilters = { queryKey: ["notifications"], predicate: ({ queryKey }) => queryKey[1] !== "conversations" }
+  const filter: QueryFilters = {
+    queryKey: ["notifications"],
+    predicate: ({ queryKey }) => queryKey[1] !== "conversations"
+  }
   void queries.cancelQueries(filter).then(() => queries.invalidateQueries(filter))
 }
 

@@ -56,11 +56,17 @@ export const Message = ({ before, isInGroup, isParentShown, post }: MessageProps
   return (
     <>
       {isAfterPause && <p className="chat-time"><time dateTime={createdAt}>{Times.full(time, code)}</time></p>}
-      <article className={`chat-message${isOwn ? " chat-own" : ""}${startsTurn ? " chat-turn" : ""}`} aria-label={nameOf(account)}>
+      <article
+        className={`chat-message${isOwn ? " chat-own" : ""}${startsTurn ? " chat-turn" : ""}`}
+        aria-label={nameOf(account)}
+      >
         {isInGroup && !isOwn && startsTurn && (
           <p className="chat-author"><Avatar account={account} size={20} /><bdi>{nameOf(account)}</bdi></p>
         )}
-        <div className={mediaAttachments.length > 0 || post.poll ? "bubble bubble-wide" : "bubble"} title={Times.full(time, code)}>
+        <div
+          className={mediaAttachments.length > 0 || post.poll ? "bubble bubble-wide" : "bubble"}
+          title={Times.full(time, code)}
+        >
           {inReplyToId && !isParentShown && <Quote id={inReplyToId} />}
           <Content post={{ ...post, content }} isMain />
           {editedAt && <a className="post-time" href={`${pathOfPost(post)}/edits`}>{words.edited}</a>}

@@ -32,12 +32,17 @@ interface MessageFormProps {
 
 const start: Draft = { ...empty, visibility: "direct" }
 
-/** On a touch screen, Enter is the only way to a new line, and a focused field would cover the chat with the keyboard. */
+/**
+ * On a touch screen, Enter is the only way to a new line, and a focused field would cover the chat with the keyboard.
+ */
 const hasKeyboard = (): boolean => matchMedia("(pointer: fine)").matches
 
-/** Enter also confirms a word in the input methods for Chinese and Japanese. Safari reports that only by the code 229. */
+/**
+ * Enter also confirms a word in the input methods for Chinese and Japanese. Safari reports that only by the code 229.
+ */
 const isSendKey = ({ ctrlKey, key, metaKey, nativeEvent, shiftKey }: KeyboardEvent): boolean =>
-  key === "Enter" && !shiftKey && !ctrlKey && !metaKey && !nativeEvent.isComposing && nativeEvent.keyCode !== 229 && hasKeyboard()
+  key === "Enter" && !shiftKey && !ctrlKey && !metaKey &&
+  !nativeEvent.isComposing && nativeEvent.keyCode !== 229 && hasKeyboard()
 
 /** What the writer has typed while the message was on its way stays. */
 const without = (draft: Draft, sent: Draft): Draft => ({
@@ -74,14 +79,17 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
   useEffect(() => {
     if (hasKeyboard()) field.current!.focus()
   }, [])
-  const notice = left < 0 ? words.write.tooLong(-left) : problem ?? pictures.notice ?? (hasNoRoom ? words.write.noRoom : undefined)
+  const notice = left < 0
+    ? words.write.tooLong(-left)
+    : problem ?? pictures.notice ?? (hasNoRoom ? words.write.noRoom : undefined)
   return (
     <form ref={form} className="message-form" onSubmit={(event) => (event.preventDefault(), submit())}>
       {unexpected !== undefined && (
         <ConfirmRecipients
           accounts={unexpected}
           onInclude={() => submit({ people: [...people, ...unexpected], replyTo: undefined })}
-          onLeaveOut={() => submit({ text: withoutMentions(draft.text, unexpected, instance?.domain ?? location.host) })}
+          onLeaveOut={() =>
+            submit({ text: withoutMentions(draft.text, unexpected, instance?.domain ?? location.host) })}
           onCancel={() => (dismiss(), field.current!.focus())}
         />
       )}
@@ -99,7 +107,12 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
             target.value = ""
           }}
         />
-        <button type="button" className="button-icon tool" aria-label={words.write.addPictures} onClick={() => files.current!.click()}>
+        <button
+          type="button"
+          className="button-icon tool"
+          aria-label={words.write.addPictures}
+          onClick={() => files.current!.click()}
+        >
           <Icon name="picture" />
         </button>
         <EmojiButton field={field} />

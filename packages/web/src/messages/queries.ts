@@ -39,6 +39,7 @@ export const useChats = (): ReadonlyArray<Chat> => {
 }
 
 export const markRead = async (api: Api, queries: QueryClient, { conversations }: Chat): Promise<void> => {
-  await Promise.all(conversations.filter(({ unread }) => unread).map(({ id }) => api.v1.conversations.$select(id).read()))
+  const open = conversations.filter(({ unread }) => unread)
+  await Promise.all(open.map(({ id }) => api.v1.conversations.$select(id).read()))
   await queries.invalidateQueries({ queryKey: conversationsQuery(api).queryKey })
 }

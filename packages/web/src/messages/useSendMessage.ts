@@ -23,7 +23,12 @@ export interface Outgoing {
 }
 
 const deliver = async (api: Api, draftKey: string, { draft, people, replyTo, text }: Outgoing): Promise<Post> => {
-  const message: Draft = { ...draft, text: addressed(people, text), visibility: "direct", recipients: people.map(({ id }) => id) }
+  const message: Draft = {
+    ...draft,
+    text: addressed(people, text),
+    visibility: "direct",
+    recipients: people.map(({ id }) => id)
+  }
   const attempt = attemptFor(message, Drafts.load(localStorage, draftKey)?.attempt)
   Drafts.save(localStorage, draftKey, { draft, at: Date.now(), attempt })
   const sent = await create(api, message, { replyTo }, attempt).catch((error: unknown) => {
@@ -50,7 +55,10 @@ export const useSendMessage = (draftKey: string, onSent: (outgoing: Outgoing) =>
     setState({ isSending: true })
     deliver(api, draftKey, outgoing).then((post) => {
       queries.setQueryData(historyQuery(api, outgoing.people).queryKey, (data) =>
-        data && { ...data, pages: data.pages.map((page, i) => i === 0 ? { ...page, items: [post, ...page.items] } : page) })
+        data && {
+          ...data,
+          pages: data.pages.map((page, i) => i === 0 ? { ...page, items: [post, ...page.items] } : page)
+        })
       void reloadMessages(queries)
       setState({})
       onSent(outgoing)

@@ -8,7 +8,7 @@ import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { itemsOf } from "../api/pages.ts"
 import { accountQuery, relationshipQuery } from "../api/queries.ts"
-import { keyOf } from "../messages/chats.ts"
+import { keyOf, titleOf } from "../messages/chats.ts"
 import { Message } from "../messages/Message.tsx"
 import { MessageForm } from "../messages/MessageForm.tsx"
 import { historyQuery, markRead, useChats } from "../messages/queries.ts"
@@ -19,7 +19,6 @@ import { PageHeader } from "../parts/PageHeader.tsx"
 import { Failed, Loading } from "../parts/States.tsx"
 import { nameOf, pathOfAccount } from "../posts/addresses.ts"
 import type { PageProps } from "../routes.ts"
-import { isolated } from "../words/grammar.ts"
 import { useLocale, useWords } from "../words/words.ts"
 import { isMissing, Missing } from "./Missing.tsx"
 
@@ -32,7 +31,8 @@ const useMarkRead = (people: People, isShown: boolean): void => {
   const queries = useQueryClient()
   const chat = useChats().find(({ key }) => key === keyOf(people))
   const unread = isShown && chat?.isUnread === true ? chat.last.id : undefined
-  const mark = useEffectEvent(() => void markRead(api, queries, chat!).catch(() => navigator.onLine && say(words.notDone)))
+  const mark = useEffectEvent(() =>
+    void markRead(api, queries, chat!).catch(() => navigator.onLine && say(words.notDone)))
   useEffect(() => {
     if (unread !== undefined) mark()
   }, [unread])
@@ -56,7 +56,10 @@ const Beginning = ({ names, others }: { readonly names: string; readonly others:
     <div className="chat-beginning">
       <p className="chat-people">
         {others.map((account) => (
-          <a key={account.id} href={pathOfAccount(account)}><Avatar account={account} size={56} /><bdi>@{account.acct}</bdi></a>
+          <a key={account.id} href={pathOfAccount(account)}>
+            <Avatar account={account} size={56} />
+            <bdi>@{account.acct}</bdi>
+          </a>
         ))}
       </p>
       <p>{others.length > 0 && <>{texts.start(names)}<br /></>}{texts.notEncrypted}</p>
@@ -65,7 +68,8 @@ const Beginning = ({ names, others }: { readonly names: string; readonly others:
 }
 
 const Chat = ({ people }: { readonly people: People }): ReactNode => {
-  const { code, words } = useLocale()
+  const locale = useLocale()
+  const { words } = locale
   const texts = words.conversations
   const me = useMe()!
   const others = people.filter(({ id }) => id !== me.id)
@@ -74,10 +78,15 @@ const Chat = ({ people }: { readonly people: People }): ReactNode => {
   const obstacle = useObstacle(others)
   const list = useRef<HTMLDivElement>(null)
   useMarkRead(people, query.isSuccess && !query.isFetching)
-  const names = others.length === 0 ? texts.withNobody : new Intl.ListFormat(code).format(others.map(nameOf).map(isolated))
+  const names = titleOf(others, locale)
   const ids = new Set(messages.map(({ id }) => id))
   const earlier = (
-    <button type="button" className="button" disabled={query.isFetchingNextPage} onClick={() => void query.fetchNextPage()}>
+    <button
+      type="button"
+      className="button"
+      disabled={query.isFetchingNextPage}
+      onClick={() => void query.fetchNextPage()}
+    >
       {query.isFetchNextPageError ? words.tryAgain : texts.earlier}
     </button>
   )
@@ -85,16 +94,26 @@ const Chat = ({ people }: { readonly people: People }): ReactNode => {
     <section className="chat">
       <PageHeader title={names} hasBack>
         {others.length === 1 && (
-          <a className="button-icon" href={pathOfAccount(others[0]!)} aria-label={words.profile}><Avatar account={others[0]!} size={32} /></a>
+          <a className="button-icon" href={pathOfAccount(others[0]!)} aria-label={words.profile}>
+            <Avatar account={others[0]!} size={32} />
+          </a>
         )}
       </PageHeader>
       <div ref={list} className="chat-list">
         <Loaded query={query}>
           {() => (
             <div role="log" aria-label={texts.title}>
-              {query.hasNextPage ? <p className="chat-beginning">{earlier}</p> : <Beginning names={names} others={others} />}
+              {query.hasNextPage
+                ? <p className="chat-beginning">{earlier}</p>
+                : <Beginning names={names} others={others} />}
               {messages.map((post, i) => (
-                <Message key={post.id} post={post} before={messages[i - 1]} isInGroup={others.length > 1} isParentShown={ids.has(post.inReplyToId ?? "")} />
+                <Message
+                  key={post.id}
+                  post={post}
+                  before={messages[i - 1]}
+                  isInGroup={others.length > 1}
+                  isParentShown={ids.has(post.inReplyToId ?? "")}
+                />
               ))}
             </div>
           )}
@@ -116,7 +135,9 @@ export default function ChatPage({ params }: PageProps): ReactNode {
   if (found.some(({ error }) => isMissing(error))) return <Missing />
   const accounts = found.flatMap(({ data }) => data ?? [])
   if (accounts.length < names.length) {
-    return found.some(({ isError }) => isError) ? <Failed onRetry={() => found.forEach(({ refetch }) => void refetch())} /> : <Loading />
+    return found.some(({ isError }) => isError)
+      ? <Failed onRetry={() => found.forEach(({ refetch }) => void refetch())} />
+      : <Loading />
   }
   return <Chat people={accounts.length === 1 ? accounts : accounts.filter(({ id }) => id !== me.id)} />
 }

@@ -6,7 +6,7 @@ import type { ReactNode } from "react"
 import { useMe } from "../account/accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { conversationsQuery } from "../api/listQueries.ts"
-import { type Chat, pathOfChat, withoutAddress } from "../messages/chats.ts"
+import { type Chat, pathOfChat, titleOf, withoutAddress } from "../messages/chats.ts"
 import { Faces } from "../messages/Faces.tsx"
 import { markRead, reloadMessages, useChats } from "../messages/queries.ts"
 import { ask } from "../parts/ask.tsx"
@@ -18,10 +18,8 @@ import { say } from "../parts/messages.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
 import { Time } from "../parts/Time.tsx"
-import { nameOf } from "../posts/addresses.ts"
 import { directionOf } from "../posts/direction.ts"
 import { excerpt } from "../posts/plainText.ts"
-import { isolated } from "../words/grammar.ts"
 import { useLocale, useWords } from "../words/words.ts"
 
 const excerptMax = 160
@@ -34,7 +32,8 @@ const useItems = (chat: Chat): ReadonlyArray<MenuItem> => {
   const targets = chat.conversations.map(({ id }) => api.v1.conversations.$select(id))
   const fail = (): void => void say(words.notDone)
   const toggle = (): void =>
-    void (chat.isUnread ? markRead(api, queries, chat) : targets[0]!.unread().then(() => reloadMessages(queries))).catch(fail)
+    void (chat.isUnread ? markRead(api, queries, chat) : targets[0]!.unread().then(() => reloadMessages(queries)))
+      .catch(fail)
   const remove = (): void =>
     void Promise.all(targets.map((target) => target.remove()))
       .then(() => say(texts.removed), fail)
@@ -49,13 +48,14 @@ const useItems = (chat: Chat): ReadonlyArray<MenuItem> => {
 }
 
 const Row = ({ chat }: { readonly chat: Chat }): ReactNode => {
-  const { code, words } = useLocale()
+  const locale = useLocale()
+  const { words } = locale
   const texts = words.conversations
   const me = useMe()!
   const items = useItems(chat)
   const { isUnread, last } = chat
   const others = chat.people.filter(({ id }) => id !== me.id)
-  const names = others.length === 0 ? texts.withNobody : new Intl.ListFormat(code).format(others.map(nameOf).map(isolated))
+  const names = titleOf(others, locale)
   const text = last.spoilerText || excerpt(withoutAddress(last.content), excerptMax) ||
     (last.mediaAttachments.length > 0 ? words.picture : excerpt(last.content, excerptMax))
   return (
@@ -72,7 +72,9 @@ const Row = ({ chat }: { readonly chat: Chat }): ReactNode => {
           <span dir={directionOf(text)}>{text}</span>
         </span>
       </a>
-      <MenuButton label={texts.options} renderMenu={(frame) => <Menu {...frame} items={items} />}><Icon name="more" /></MenuButton>
+      <MenuButton label={texts.options} renderMenu={(frame) => <Menu {...frame} items={items} />}>
+        <Icon name="more" />
+      </MenuButton>
     </article>
   )
 }
@@ -83,11 +85,18 @@ export default function ConversationsPage(): ReactNode {
   const chats = useChats()
   return (
     <>
-      <PageHeader title={texts.title}><a className="button button-main" href="/conversations/new">{texts.write}</a></PageHeader>
+      <PageHeader title={texts.title}>
+        <a className="button button-main" href="/conversations/new">{texts.write}</a>
+      </PageHeader>
       <Loaded query={query}>
         {() => chats.length === 0 && !query.hasNextPage
           ? <Empty title={texts.empty}><p>{texts.emptyHint}</p></Empty>
-          : <><LongList items={chats}>{(chat) => <Row key={chat.key} chat={chat} />}</LongList><ListEnd query={query} /></>}
+          : (
+            <>
+              <LongList items={chats}>{(chat) => <Row key={chat.key} chat={chat} />}</LongList>
+              <ListEnd query={query} />
+            </>
+          )}
       </Loaded>
     </>
   )

@@ -36,7 +36,10 @@ const Candidates = ({ chosen, onChoose, text }: CandidatesProps): ReactNode => {
   return offered.map((account) => (
     <button key={account.id} type="button" className="person candidate" onClick={() => onChoose(account)}>
       <Avatar account={account} />
-      <span className="person-name"><bdi className="name">{nameOf(account)}</bdi><span className="handle">@{account.acct}</span></span>
+      <span className="person-name">
+        <bdi className="name">{nameOf(account)}</bdi>
+        <span className="handle">@{account.acct}</span>
+      </span>
     </button>
   ))
 }
@@ -58,7 +61,9 @@ export default function NewMessagePage(): ReactNode {
   return (
     <>
       <PageHeader title={texts.write} hasBack>
-        <button type="button" className="button button-main" disabled={chosen.length === 0} onClick={open}>{words.next}</button>
+        <button type="button" className="button button-main" disabled={chosen.length === 0} onClick={open}>
+          {words.next}
+        </button>
       </PageHeader>
       <search className="recipients">
         <label htmlFor="recipient" className="name">{texts.to}</label>

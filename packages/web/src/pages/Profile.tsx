@@ -26,7 +26,12 @@ const AccountMenu = lazy(() => import("../people/AccountMenu.tsx"))
 const Fields = ({ account }: { readonly account: Account }): ReactNode =>
   account.fields.length > 0 && (
     <dl className="profile-fields">
-      {account.fields.map(({ name, value }) => <div key={name}><dt dir="auto">{name}</dt><dd dir={directionOfHtml(value)} dangerouslySetInnerHTML={{ __html: value }} /></div>)}
+      {account.fields.map(({ name, value }) => (
+        <div key={name}>
+          <dt dir="auto">{name}</dt>
+          <dd dir={directionOfHtml(value)} dangerouslySetInnerHTML={{ __html: value }} />
+        </div>
+      ))}
     </dl>
   )
 
@@ -49,8 +54,13 @@ const MessageButton = ({ account }: { readonly account: Account }): ReactNode =>
   const label = useWords().conversations.writeTo(nameOf(account))
   const me = useMe()
   const relation = useRelation(account)
-  if (me === undefined || me.id === account.id || relation?.blocking === true || relation?.blockedBy === true) return null
-  return <a className="button-icon button-icon-line" href={pathOfChat([account])} aria-label={label} title={label}><Icon name="envelope" /></a>
+  const isBlocked = relation?.blocking === true || relation?.blockedBy === true
+  if (me === undefined || me.id === account.id || isBlocked) return null
+  return (
+    <a className="button-icon button-icon-line" href={pathOfChat([account])} aria-label={label} title={label}>
+      <Icon name="envelope" />
+    </a>
+  )
 }
 
 const Relation = ({ account }: { readonly account: Account }): ReactNode => {
@@ -85,7 +95,9 @@ const Card = ({ account }: { readonly account: Account }): ReactNode => {
       </div>
       <h1 dir="auto"><bdi>{nameOf(account)}</bdi></h1>
       <p className="handle"><bdi>@{account.acct}</bdi>{account.locked && <span title={words.lockedHint}> <Icon name="lock" /></span>}<Relation account={account} /></p>
-      {account.note !== "" && <div className="post-text" dir={directionOfHtml(account.note)} dangerouslySetInnerHTML={{ __html: account.note }} />}
+      {account.note !== "" && (
+        <div className="post-text" dir={directionOfHtml(account.note)} dangerouslySetInnerHTML={{ __html: account.note }} />
+      )}
       <Fields account={account} />
       <p className="profile-counts">
         <a href={`${pathOfAccount(account)}/following`}>{words.followingCount(account.followingCount)}</a>

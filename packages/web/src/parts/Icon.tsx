@@ -49,9 +49,10 @@ import x from "@phosphor-icons/core/assets/regular/x.svg?raw"
 import type { ReactNode } from "react"
 
 const icons = {
-  arrowLeft, arrowRight, bell, bellSlash, bookmark, bookmarkFill, caretRight, chart, chat, chats, check, compass, envelope, feather, flag, gear, hash,
-  heart, heartFill, house, info, link, list, lock, minus, more, note, pencil, picture, pin, plus, prohibit, pulse, question, redraft, repost, repostFill,
-  search, shield, signIn, signOut, speakerSlash, star, trash, user, userPlus, x
+  arrowLeft, arrowRight, bell, bellSlash, bookmark, bookmarkFill, caretRight, chart, chat, chats, check, compass,
+  envelope, feather, flag, gear, hash, heart, heartFill, house, info, link, list, lock, minus, more, note, pencil,
+  picture, pin, plus, prohibit, pulse, question, redraft, repost, repostFill, search, shield, signIn, signOut,
+  speakerSlash, star, trash, user, userPlus, x
 }
 
 export type IconName = keyof typeof icons

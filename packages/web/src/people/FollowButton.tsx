@@ -29,12 +29,15 @@ const Known = ({ account, isMain = false }: FollowButtonProps): ReactNode => {
       ? change({ following: false, requested: false }, (target) => target.unfollow())
       : change({ following: !account.locked, requested: account.locked }, (target) => target.follow())
   const label = relationship.requested ? words.requested : relationship.following ? words.following : words.follow
-  return <button type="button" className={isOn ? "button" : isMain ? "button button-main" : "button button-accent"} aria-pressed={isOn} onClick={toggle}>{label}</button>
+  const look = isOn ? "button" : isMain ? "button button-main" : "button button-accent"
+  return <button type="button" className={look} aria-pressed={isOn} onClick={toggle}>{label}</button>
 }
 
 export const FollowButton = ({ account, isMain = false }: FollowButtonProps): ReactNode => {
   const words = useWords()
   const me = useMe()
   if (me?.id === account.id) return null
-  return me === undefined ? <a className="button" href={logInPath(pathOfAccount(account))}>{words.follow}</a> : <Known account={account} isMain={isMain} />
+  return me === undefined
+    ? <a className="button" href={logInPath(pathOfAccount(account))}>{words.follow}</a>
+    : <Known account={account} isMain={isMain} />
 }

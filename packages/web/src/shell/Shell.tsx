@@ -68,7 +68,12 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
     <nav className="menu" aria-label={words.mainMenu}>
       <a className="menu-title" href="/" aria-label={instance?.title ?? words.home}><Logo /><span>{instance?.title}</span></a>
       {items.map(({ icon, isMain, label, path: target }) => (
-        <a key={target} className={isMain ? "menu-item" : "menu-item menu-item-wide"} href={target} aria-current={currentOf(path, target)}>
+        <a
+          key={target}
+          className={isMain ? "menu-item" : "menu-item menu-item-wide"}
+          href={target}
+          aria-current={currentOf(path, target)}
+        >
           <Icon name={icon} /><span>{label}</span>
           {target === notificationsPath && <UnreadNotifications />}
           {target === messagesPath && <UnreadChats />}

@@ -11,8 +11,8 @@ const scriptOf = (code: string): string | undefined => {
 }
 
 /**
- * Returns a language with the region of the browser, such as `en-GB`. Regions write numbers and dates differently. One with another script
- * does not count: `zh-TW` would put traditional characters among simplified ones.
+ * Returns a language with the region of the browser, such as `en-GB`. Regions write numbers and dates differently. One
+ * with another script does not count: `zh-TW` would put traditional characters among simplified ones.
  */
 export const withRegion = (language: string, preferred = isServer ? [] : navigator.languages): string =>
   preferred.find((code) => code.startsWith(`${language}-`) && scriptOf(code) === scriptOf(language)) ?? language

@@ -8,7 +8,8 @@ import { type Client, withFront } from "../../fixtures/frontFixture.ts"
 const fetched = (client: Client, path: string, headers: Record<string, string> = {}) =>
   Effect.promise(async () => {
     const answer = await fetch(client.base + path, { headers })
-    return { status: answer.status, type: answer.headers.get("content-type"), bytes: Buffer.from(await answer.arrayBuffer()) }
+    const bytes = Buffer.from(await answer.arrayBuffer())
+    return { status: answer.status, type: answer.headers.get("content-type"), bytes }
   })
 
 describe("default avatars", () => {
@@ -47,10 +48,15 @@ describe("the front's own pages, without the web app", () => {
     withFront((client) =>
       Effect.gen(function*() {
         const redirect = "urn:ietf:wg:oauth:2.0:oob"
-        const app = yield* client.ok("POST", "/api/v1/apps", { json: { client_name: "<Bird>", redirect_uris: redirect } })
+        const app = yield* client.ok("POST", "/api/v1/apps", {
+          json: { client_name: "<Bird>", redirect_uris: redirect }
+        })
         const query = new URLSearchParams({ client_id: app.client_id, response_type: "code", redirect_uri: redirect })
         const pageIn = (language: string) =>
-          Effect.map(fetched(client, `/oauth/authorize?${query.toString()}`, { "accept-language": language }), ({ bytes }) => bytes.toString())
+          Effect.map(
+            fetched(client, `/oauth/authorize?${query.toString()}`, { "accept-language": language }),
+            ({ bytes }) => bytes.toString()
+          )
         for (const language of ["zh", "zh-CN,zh;q=0.9,en;q=0.8", "zh-Hans"]) {
           const page = yield* pageIn(language)
           assert.include(page, "<html lang=\"zh\"")
@@ -58,7 +64,9 @@ describe("the front's own pages, without the web app", () => {
         }
         const fonts = [...(yield* pageIn("en")).matchAll(/url\(([^)]+)\)/g)].map(([, path]) => path!)
         assert.lengthOf(fonts, 2)
-        for (const path of fonts) assert.strictEqual((yield* fetched(client, path)).bytes.toString("latin1", 0, 4), "wOF2")
+        for (const path of fonts) {
+          assert.strictEqual((yield* fetched(client, path)).bytes.toString("latin1", 0, 4), "wOF2")
+        }
         assert.strictEqual((yield* fetched(client, "/fonts/..%2Fpackage.json")).status, 404)
       })))
 })
