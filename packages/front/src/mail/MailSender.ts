@@ -37,7 +37,7 @@ const write = ({ oauth, settings }: Needs, send: Send, { kind, language }: DueMa
     if (email === null) return
     const link = kind === "recovery" ? yield* ResetLink.make(oauth, settings, id) : settings.publicUrl + forgotPath
     const { body, subject } = textOf(kind, language, { server: settings.title, username, link })
-    yield* send({ to: email, subject, text: `${body}\n` })
+    yield* send({ to: email, subject, text: `${body}\n`, server: settings.title })
   })
 
 /** Sends one mail. Names and addresses that nobody has get none. Another datacenter may have the account; then it sends the mail. */

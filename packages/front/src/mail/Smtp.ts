@@ -14,6 +14,8 @@ export interface Mail {
   readonly to: string
   readonly subject: string
   readonly text: string
+  /** The server's name now. It replaces that of the default sender, but not that of a sender that is set as a text. */
+  readonly server?: string
 }
 
 export class MailFailed extends Schema.TaggedError<MailFailed>()("MailFailed", {
@@ -60,9 +62,10 @@ export const make = ({ from, smtpUrl }: MailSettings) => {
     disableUrlAccess: true
   })
   const headers = { "Auto-Submitted": "auto-generated" }
-  return ({ subject, text, to }: Mail): Effect.Effect<void, MailFailed> =>
+  const named = (server?: string) => typeof from === "string" ? from : { ...from, name: server ?? from.name }
+  return ({ server, subject, text, to }: Mail): Effect.Effect<void, MailFailed> =>
     !EmailAddress.isValid(to) ? Effect.fail(badAddress) : Effect.tryPromise({
-      try: () => transport.sendMail({ from: senderOf(from), to: { name: "", address: to }, subject, text, headers }),
+      try: () => transport.sendMail({ from: senderOf(named(server)), to: { name: "", address: to }, subject, text, headers }),
       catch: (error) => new MailFailed({ reason: String(error), isFinal: isFinal(error as object) })
     })
 }

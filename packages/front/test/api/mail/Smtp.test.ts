@@ -13,13 +13,13 @@ describe("a mail", () => {
     Effect.scoped(Effect.gen(function*() {
       const { mails, url } = yield* smtpSink
       const from = { name: title, address: "no-reply@rookery.example" }
-      const send = Smtp.make({ smtpUrl: url, from })
+      const send = Smtp.make({ smtpUrl: url, from: { ...from, name: "The name at the start" } })
       const facts = { server: title, username: "ann", link: `https://rookery.example/reset-password?key=${"k".repeat(80)}` }
       const subjects = new Set<string>()
       for (const header of ["en", "de", "es", "ar-EG", "ja", "zh-CN,zh;q=0.9"]) {
         for (const kind of ["recovery", "password-changed"] as const) {
           const { body, subject } = textOf(kind, languageOf(header), facts)
-          yield* send({ to: "o'neil+x@example.org", subject, text: body })
+          yield* send({ to: "o'neil+x@example.org", subject, text: body, server: title })
           const { source, to } = yield* nextMail(mails)
           const mail = yield* Effect.promise(() => PostalMime.parse(Buffer.from(source, "latin1")))
           assert.deepStrictEqual([to, mail.to, mail.from], ["o'neil+x@example.org", [{ address: to, name: "" }], from])
