@@ -31,7 +31,7 @@ const requestOf = (random: Seeded.Seeded, target: Targets.Target, known: Draft.K
 }
 
 /** Only browsers use these, so they always answer with pages. */
-const pagesOnly = /^\/(?:forgot|reset)-password/
+const pagesOnly = /^\/(?:forgot-password|reset-password|setup)/
 
 /** Whether the answer is a page for a browser. */
 const isPage = ({ headers, path }: Sent, { type }: Got): boolean =>
