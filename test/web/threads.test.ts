@@ -1,5 +1,6 @@
 /** Tests conversations in the web app: threads, replies, emoji, private posts, and the order of pictures. */
 import { assert, describe, it } from "@effect/vitest"
+import { readFile } from "node:fs/promises"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
 import { seriousProblems } from "./accessibility.ts"
@@ -126,7 +127,7 @@ describe("a private post", () => {
 })
 
 describe("pictures", () => {
-  it("are posted in the order in which they were chosen, and a refusal says why", async () => {
+  it("are posted in the order in which they were chosen, HEIC too, and a refusal says why", async () => {
     const { close, page } = await visitAs(site(), "lena", "/write", { serviceWorkers: "block" })
     const input = page.locator("input[type=file]")
     await input.setInputFiles(
@@ -143,13 +144,14 @@ describe("pictures", () => {
       const file = { name: `${width}.png`, mimeType: "image/png", buffer }
       await Promise.all([page.waitForRequest("**/api/v2/media"), input.setInputFiles(file)])
     }
-    await button(page, "Describe (picture 2)").waitFor()
+    const photo = await readFile(new URL("../../packages/front/test/fixtures/heif/p3.heic", import.meta.url))
+    await input.setInputFiles({ name: "IMG_0001.HEIC", mimeType: "application/octet-stream", buffer: photo })
+    await button(page, "Describe (picture 3)").waitFor()
     resolve()
     const sent = await sentBy(page, () => button(page, "Post").click())
-    assert.deepStrictEqual(
-      sent.media_attachments.map(({ meta }: { meta: { original: { width: number } } }) => meta.original.width),
-      widths
-    )
+    const posted: ReadonlyArray<{ meta: { original: { width: number } } }> = sent.media_attachments
+    const { width: photoWidth } = await sharp(photo).metadata()
+    assert.deepStrictEqual(posted.map(({ meta }) => meta.original.width), [...widths, photoWidth])
     await close()
   })
 })
