@@ -1,0 +1,1802 @@
+-- The schema that the migrations make, for reading and searching. Do not edit it:
+-- "npm test -- test/releases/migrations -u" writes it again.
+-- It leaves out the monthly partitions of posts, the tables of Effect's cluster, and the triggers that gossip_enable adds.
+
+CREATE TABLE account_counts (
+  account bigint NOT NULL,
+  version bigint NOT NULL,
+  followers integer NOT NULL,
+  following integer NOT NULL,
+  statuses integer NOT NULL,
+  last_status_at bigint NOT NULL
+) WITH (fillfactor=80);
+ALTER TABLE account_counts ADD CONSTRAINT account_counts_pkey PRIMARY KEY (account);
+
+CREATE TABLE account_keys (
+  key_hash text NOT NULL,
+  account bigint NOT NULL,
+  purpose text NOT NULL,
+  expires_at timestamp with time zone NOT NULL
+);
+ALTER TABLE account_keys ADD CONSTRAINT account_keys_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE account_keys ADD CONSTRAINT account_keys_pkey PRIMARY KEY (key_hash);
+CREATE INDEX account_keys_account ON account_keys USING btree (account);
+CREATE INDEX account_keys_expiry ON account_keys USING btree (expires_at);
+
+CREATE TABLE account_moves (
+  former bigint NOT NULL,
+  successor bigint NOT NULL,
+  username text NOT NULL,
+  finished boolean DEFAULT false NOT NULL,
+  received bytea DEFAULT '\x'::bytea NOT NULL
+);
+ALTER TABLE account_moves ADD CONSTRAINT account_moves_pkey PRIMARY KEY (former);
+ALTER TABLE account_moves ADD CONSTRAINT account_moves_successor_key UNIQUE (successor);
+
+CREATE TABLE account_notes (
+  account bigint NOT NULL,
+  target bigint NOT NULL,
+  note text NOT NULL
+);
+ALTER TABLE account_notes ADD CONSTRAINT account_notes_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE account_notes ADD CONSTRAINT account_notes_pkey PRIMARY KEY (account, target);
+ALTER TABLE account_notes ADD CONSTRAINT account_notes_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
+CREATE INDEX account_notes_of_target ON account_notes USING btree (target);
+
+CREATE TABLE account_removals (
+  account bigint NOT NULL,
+  tried_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE account_removals ADD CONSTRAINT account_removals_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE account_removals ADD CONSTRAINT account_removals_pkey PRIMARY KEY (account);
+
+CREATE TABLE accounts (
+  id bigint NOT NULL,
+  no integer GENERATED ALWAYS AS IDENTITY NOT NULL,
+  shard smallint NOT NULL,
+  username text NOT NULL,
+  username_key text NOT NULL,
+  email text,
+  password_hash text,
+  display_name text DEFAULT ''::text NOT NULL,
+  note text DEFAULT ''::text NOT NULL,
+  locked boolean DEFAULT false NOT NULL,
+  bot boolean DEFAULT false NOT NULL,
+  admin boolean DEFAULT false NOT NULL,
+  disabled_at timestamp with time zone,
+  discoverable boolean DEFAULT true NOT NULL,
+  fields jsonb DEFAULT '[]'::jsonb NOT NULL,
+  default_privacy text DEFAULT 'public'::text NOT NULL,
+  default_sensitive boolean DEFAULT false NOT NULL,
+  default_language text,
+  avatar text,
+  header text,
+  name_words tsvector GENERATED ALWAYS AS (name_words(username, display_name)) STORED,
+  remote boolean DEFAULT false NOT NULL,
+  gone boolean DEFAULT false NOT NULL,
+  gossip_version bigint DEFAULT 1 NOT NULL,
+  indexable boolean DEFAULT true NOT NULL,
+  hide_collections boolean DEFAULT false NOT NULL,
+  show_media boolean DEFAULT true NOT NULL,
+  show_media_replies boolean DEFAULT true NOT NULL,
+  show_featured boolean DEFAULT true NOT NULL,
+  avatar_description text DEFAULT ''::text NOT NULL,
+  header_description text DEFAULT ''::text NOT NULL,
+  attribution_domains text[] DEFAULT '{}'::text[] NOT NULL,
+  role text
+);
+ALTER TABLE accounts ADD CONSTRAINT accounts_email_taken UNIQUE (email);
+ALTER TABLE accounts ADD CONSTRAINT accounts_no_key UNIQUE (no);
+ALTER TABLE accounts ADD CONSTRAINT accounts_pkey PRIMARY KEY (id);
+ALTER TABLE accounts ADD CONSTRAINT accounts_role_check CHECK ((role = ANY (ARRAY['moderator'::text, 'owner'::text])));
+ALTER TABLE accounts ADD CONSTRAINT accounts_username_taken UNIQUE (username_key);
+CREATE INDEX accounts_name_words ON accounts USING gin (name_words) WITH (fastupdate=off);
+CREATE INDEX accounts_not_indexable ON accounts USING btree (id) WHERE NOT indexable;
+CREATE INDEX accounts_owners ON accounts USING btree (id) WHERE role = 'owner'::text;
+CREATE INDEX accounts_suspended ON accounts USING btree (id DESC) WHERE disabled_at IS NOT NULL;
+CREATE INDEX accounts_unnamed ON accounts USING btree (id) WHERE remote AND NOT gone AND "left"(username_key, 1) = '#'::text;
+CREATE TRIGGER username_retired AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION username_retired();
+CREATE TRIGGER username_taken AFTER INSERT ON accounts FOR EACH ROW WHEN (NOT new.remote) EXECUTE FUNCTION username_taken();
+
+CREATE TABLE accounts_gone (
+  id bigint NOT NULL,
+  version bigint NOT NULL
+);
+ALTER TABLE accounts_gone ADD CONSTRAINT accounts_gone_pkey PRIMARY KEY (id);
+
+CREATE TABLE activity_progress (
+  counted_to bigint NOT NULL
+);
+
+CREATE TABLE activity_weeks (
+  week bigint NOT NULL,
+  posts bigint NOT NULL
+);
+ALTER TABLE activity_weeks ADD CONSTRAINT activity_weeks_pkey PRIMARY KEY (week);
+
+CREATE TABLE authors (
+  account bigint NOT NULL,
+  no integer NOT NULL,
+  version bigint DEFAULT 1 NOT NULL,
+  disabled boolean DEFAULT false NOT NULL,
+  mode smallint DEFAULT 0 NOT NULL,
+  heading smallint DEFAULT 0 NOT NULL,
+  override smallint DEFAULT 0 NOT NULL,
+  epoch integer DEFAULT 0 NOT NULL,
+  edge_sequence bigint DEFAULT 0 NOT NULL,
+  followers integer DEFAULT 0 NOT NULL,
+  statuses integer DEFAULT 0 NOT NULL,
+  last_status_at timestamp with time zone,
+  followers_elsewhere integer DEFAULT 0 NOT NULL,
+  following_elsewhere integer DEFAULT 0 NOT NULL
+) WITH (fillfactor=60);
+ALTER TABLE authors ADD CONSTRAINT authors_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE authors ADD CONSTRAINT authors_pkey PRIMARY KEY (account);
+CREATE INDEX authors_disabled ON authors USING btree (account) WHERE disabled;
+CREATE INDEX authors_unpushed ON authors USING btree (account) WHERE mode <> 0;
+
+CREATE TABLE blocks (
+  account bigint NOT NULL,
+  target bigint NOT NULL,
+  account_no integer NOT NULL,
+  target_no integer NOT NULL,
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE blocks ADD CONSTRAINT blocks_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE blocks ADD CONSTRAINT blocks_pkey PRIMARY KEY (account, target);
+ALTER TABLE blocks ADD CONSTRAINT blocks_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
+CREATE INDEX blocks_list ON blocks USING btree (account, id DESC) INCLUDE (target, target_no);
+CREATE INDEX blocks_of_target ON blocks USING btree (target, account) INCLUDE (account_no);
+
+CREATE TABLE bookmarks (
+  account bigint NOT NULL,
+  post_id bigint NOT NULL,
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL
+);
+ALTER TABLE bookmarks ADD CONSTRAINT bookmarks_pkey PRIMARY KEY (account, post_id);
+CREATE INDEX bookmarks_list ON bookmarks USING btree (account, id DESC) INCLUDE (post_id);
+
+CREATE TABLE cluster_settings (
+  name text NOT NULL,
+  value text NOT NULL
+);
+ALTER TABLE cluster_settings ADD CONSTRAINT cluster_settings_pkey PRIMARY KEY (name);
+
+CREATE TABLE community_trends (
+  run bigint NOT NULL,
+  community integer NOT NULL,
+  post_id bigint NOT NULL,
+  score double precision NOT NULL
+);
+ALTER TABLE community_trends ADD CONSTRAINT community_trends_pkey PRIMARY KEY (run, community, post_id);
+
+CREATE TABLE conversation_mutes (
+  account bigint NOT NULL,
+  thread bigint NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE conversation_mutes ADD CONSTRAINT conversation_mutes_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE conversation_mutes ADD CONSTRAINT conversation_mutes_pkey PRIMARY KEY (account, thread);
+
+CREATE TABLE conversation_posts (
+  conversation bigint NOT NULL,
+  post_id bigint NOT NULL
+);
+ALTER TABLE conversation_posts ADD CONSTRAINT conversation_posts_pkey PRIMARY KEY (conversation, post_id);
+CREATE INDEX conversation_posts_of_post ON conversation_posts USING btree (post_id);
+
+CREATE TABLE conversations (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  account bigint NOT NULL,
+  thread bigint NOT NULL,
+  people bigint[] NOT NULL,
+  last_post bigint,
+  unread boolean NOT NULL
+);
+ALTER TABLE conversations ADD CONSTRAINT conversations_account_thread_people_key UNIQUE (account, thread, people);
+ALTER TABLE conversations ADD CONSTRAINT conversations_pkey PRIMARY KEY (id);
+CREATE INDEX conversations_list ON conversations USING btree (account, last_post DESC) WHERE last_post IS NOT NULL;
+
+CREATE TABLE dismissed_suggestions (
+  account bigint NOT NULL,
+  target bigint NOT NULL,
+  target_no integer NOT NULL,
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL
+);
+ALTER TABLE dismissed_suggestions ADD CONSTRAINT dismissed_suggestions_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE dismissed_suggestions ADD CONSTRAINT dismissed_suggestions_pkey PRIMARY KEY (account, target);
+ALTER TABLE dismissed_suggestions ADD CONSTRAINT dismissed_suggestions_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
+CREATE INDEX dismissed_suggestions_of_target ON dismissed_suggestions USING btree (target);
+
+CREATE TABLE endorsements (
+  account bigint NOT NULL,
+  target bigint NOT NULL,
+  account_no integer NOT NULL,
+  target_no integer NOT NULL,
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE endorsements ADD CONSTRAINT endorsements_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE endorsements ADD CONSTRAINT endorsements_pkey PRIMARY KEY (account, target);
+ALTER TABLE endorsements ADD CONSTRAINT endorsements_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
+CREATE INDEX endorsements_list ON endorsements USING btree (account, id DESC);
+CREATE INDEX endorsements_of_target ON endorsements USING btree (target);
+
+CREATE TABLE featured_tags (
+  account bigint NOT NULL,
+  tag text NOT NULL,
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL
+);
+ALTER TABLE featured_tags ADD CONSTRAINT featured_tags_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE featured_tags ADD CONSTRAINT featured_tags_pkey PRIMARY KEY (account, tag);
+
+CREATE TABLE filters (
+  account bigint NOT NULL,
+  version integer NOT NULL,
+  list jsonb NOT NULL
+);
+ALTER TABLE filters ADD CONSTRAINT filters_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE filters ADD CONSTRAINT filters_pkey PRIMARY KEY (account);
+
+CREATE TABLE follow_requests (
+  account bigint NOT NULL,
+  target bigint NOT NULL,
+  account_no integer NOT NULL,
+  target_no integer NOT NULL,
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  reblogs boolean NOT NULL,
+  notify boolean NOT NULL,
+  languages text[]
+);
+ALTER TABLE follow_requests ADD CONSTRAINT follow_requests_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE follow_requests ADD CONSTRAINT follow_requests_pkey PRIMARY KEY (account, target);
+ALTER TABLE follow_requests ADD CONSTRAINT follow_requests_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
+CREATE INDEX follow_requests_list ON follow_requests USING btree (target, id DESC);
+
+CREATE TABLE followed_tags (
+  account bigint NOT NULL,
+  tag text NOT NULL,
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  is_outdated boolean DEFAULT false NOT NULL
+);
+ALTER TABLE followed_tags ADD CONSTRAINT followed_tags_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE followed_tags ADD CONSTRAINT followed_tags_pkey PRIMARY KEY (account, tag);
+CREATE INDEX followed_tags_outdated ON followed_tags USING btree (tag, id) WHERE is_outdated;
+
+CREATE TABLE follows (
+  follower bigint NOT NULL,
+  followee bigint NOT NULL,
+  follower_no integer NOT NULL,
+  followee_no integer NOT NULL,
+  follower_shard smallint NOT NULL,
+  active boolean NOT NULL,
+  version integer DEFAULT 1 NOT NULL,
+  id bigint GENERATED BY DEFAULT AS IDENTITY NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  reblogs boolean DEFAULT true NOT NULL,
+  notify boolean DEFAULT false NOT NULL,
+  languages text[]
+);
+ALTER TABLE follows ADD CONSTRAINT follows_pkey PRIMARY KEY (follower, followee);
+CREATE INDEX follows_ended_of_followee ON follows USING btree (followee) WHERE NOT active;
+CREATE INDEX follows_notifying ON follows USING btree (followee) INCLUDE (follower) WHERE active AND notify;
+CREATE INDEX follows_of_followee ON follows USING btree (followee, id DESC) INCLUDE (follower, follower_no, follower_shard) WHERE active;
+CREATE INDEX follows_of_follower ON follows USING btree (follower, id DESC) INCLUDE (followee, followee_no) WHERE active;
+CREATE INDEX follows_with_languages ON follows USING btree (follower) INCLUDE (followee_no, languages) WHERE active AND languages IS NOT NULL;
+CREATE INDEX follows_without_reblogs ON follows USING btree (follower) INCLUDE (followee_no) WHERE active AND NOT reblogs;
+
+CREATE TABLE gossip_batches (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  destination smallint NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE gossip_batches ADD CONSTRAINT gossip_batches_pkey PRIMARY KEY (id);
+
+CREATE TABLE gossip_datacenters (
+  number smallint NOT NULL,
+  name text NOT NULL,
+  own boolean NOT NULL,
+  homes smallint[] NOT NULL
+);
+ALTER TABLE gossip_datacenters ADD CONSTRAINT gossip_datacenters_name_key UNIQUE (name);
+ALTER TABLE gossip_datacenters ADD CONSTRAINT gossip_datacenters_pkey PRIMARY KEY (number);
+
+CREATE TABLE gossip_marks (
+  kind smallint NOT NULL,
+  key bigint NOT NULL
+);
+ALTER TABLE gossip_marks ADD CONSTRAINT gossip_marks_pkey PRIMARY KEY (kind, key);
+
+CREATE TABLE gossip_outbox (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  destination smallint NOT NULL,
+  kind smallint NOT NULL,
+  key bigint NOT NULL,
+  payload jsonb NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  batch bigint
+) WITH (autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=5000);
+ALTER TABLE gossip_outbox ADD CONSTRAINT gossip_outbox_pkey PRIMARY KEY (id);
+CREATE INDEX gossip_outbox_batch ON gossip_outbox USING btree (batch) WHERE batch IS NOT NULL;
+
+CREATE TABLE gossip_refused (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  origin text NOT NULL,
+  reason text NOT NULL,
+  data bytea NOT NULL,
+  at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE gossip_refused ADD CONSTRAINT gossip_refused_pkey PRIMARY KEY (id);
+
+CREATE TABLE graph_runs (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  started_at timestamp with time zone,
+  published_at timestamp with time zone,
+  attempts smallint DEFAULT 0 NOT NULL,
+  retry_at timestamp with time zone DEFAULT now() NOT NULL,
+  seen_at timestamp with time zone DEFAULT now() NOT NULL,
+  phase text DEFAULT 'reading'::text NOT NULL,
+  share real DEFAULT 0 NOT NULL,
+  problem text,
+  imported boolean DEFAULT false NOT NULL,
+  accounts integer DEFAULT 0 NOT NULL,
+  edges bigint DEFAULT 0 NOT NULL,
+  communities integer DEFAULT 0 NOT NULL,
+  modularity real DEFAULT 0 NOT NULL,
+  seconds real DEFAULT 0 NOT NULL,
+  memory_bytes bigint DEFAULT 0 NOT NULL
+);
+ALTER TABLE graph_runs ADD CONSTRAINT graph_runs_pkey PRIMARY KEY (id);
+CREATE UNIQUE INDEX graph_runs_open ON graph_runs USING btree ((true)) WHERE published_at IS NULL;
+CREATE UNIQUE INDEX graph_runs_published ON graph_runs USING btree ((true)) WHERE published_at IS NOT NULL;
+
+CREATE TABLE graph_scores (
+  run bigint NOT NULL,
+  account_no integer NOT NULL,
+  influence real NOT NULL,
+  community integer NOT NULL
+);
+ALTER TABLE graph_scores ADD CONSTRAINT graph_scores_pkey PRIMARY KEY (run, account_no);
+
+CREATE TABLE imports (
+  file_hash text NOT NULL,
+  next_line bigint NOT NULL,
+  finished boolean DEFAULT false NOT NULL,
+  updated_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE imports ADD CONSTRAINT imports_pkey PRIMARY KEY (file_hash);
+
+CREATE TABLE instance_settings (
+  single boolean DEFAULT true NOT NULL,
+  title text,
+  description text,
+  contact_email text,
+  changed_at timestamp(3) with time zone NOT NULL
+);
+ALTER TABLE instance_settings ADD CONSTRAINT instance_settings_pkey PRIMARY KEY (single);
+ALTER TABLE instance_settings ADD CONSTRAINT instance_settings_single_check CHECK (single);
+
+CREATE TABLE known_places (
+  account bigint NOT NULL,
+  place_hash text NOT NULL,
+  seen_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE known_places ADD CONSTRAINT known_places_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE known_places ADD CONSTRAINT known_places_pkey PRIMARY KEY (account, place_hash);
+CREATE INDEX known_places_time ON known_places USING btree (seen_at);
+
+CREATE TABLE late_posts (
+  until bigint NOT NULL,
+  lowest bigint NOT NULL
+);
+ALTER TABLE late_posts ADD CONSTRAINT late_posts_pkey PRIMARY KEY (until, lowest);
+
+CREATE TABLE likes (
+  account bigint NOT NULL,
+  post_id bigint NOT NULL,
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL
+);
+ALTER TABLE likes ADD CONSTRAINT likes_pkey PRIMARY KEY (account, post_id);
+CREATE INDEX likes_of_account ON likes USING btree (account, id DESC) INCLUDE (post_id);
+CREATE INDEX likes_of_post ON likes USING btree (post_id, id DESC) INCLUDE (account);
+
+CREATE TABLE list_members (
+  list bigint NOT NULL,
+  account bigint NOT NULL,
+  account_no integer NOT NULL,
+  owner bigint NOT NULL,
+  exclusive boolean NOT NULL,
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL
+);
+ALTER TABLE list_members ADD CONSTRAINT list_members_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE list_members ADD CONSTRAINT list_members_list_fkey FOREIGN KEY (list) REFERENCES lists(id) ON DELETE CASCADE;
+ALTER TABLE list_members ADD CONSTRAINT list_members_pkey PRIMARY KEY (list, account);
+CREATE INDEX list_members_exclusive ON list_members USING btree (owner, account) INCLUDE (account_no) WHERE exclusive;
+CREATE INDEX list_members_of_account ON list_members USING btree (account, owner);
+
+CREATE TABLE lists (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  owner bigint NOT NULL,
+  title text NOT NULL,
+  replies smallint NOT NULL,
+  exclusive boolean NOT NULL
+);
+ALTER TABLE lists ADD CONSTRAINT lists_owner_fkey FOREIGN KEY (owner) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE lists ADD CONSTRAINT lists_pkey PRIMARY KEY (id);
+CREATE INDEX lists_of_owner ON lists USING btree (owner, id);
+
+CREATE TABLE machine_leases (
+  machine smallint NOT NULL,
+  holder text,
+  expires_at bigint DEFAULT 0 NOT NULL,
+  high_water bigint DEFAULT 0 NOT NULL,
+  start_above bigint DEFAULT 0 NOT NULL
+);
+ALTER TABLE machine_leases ADD CONSTRAINT machine_leases_pkey PRIMARY KEY (machine);
+
+CREATE TABLE mails (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  kind text NOT NULL,
+  login text NOT NULL,
+  language text NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  attempt_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE mails ADD CONSTRAINT mails_pkey PRIMARY KEY (id);
+CREATE INDEX mails_due ON mails USING btree (attempt_at);
+
+CREATE TABLE markers (
+  account bigint NOT NULL,
+  timeline smallint NOT NULL,
+  last_read_id bigint NOT NULL,
+  version integer DEFAULT 1 NOT NULL,
+  updated_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE markers ADD CONSTRAINT markers_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE markers ADD CONSTRAINT markers_pkey PRIMARY KEY (account, timeline);
+
+CREATE TABLE media (
+  id bigint NOT NULL,
+  account bigint NOT NULL,
+  purpose smallint NOT NULL,
+  state smallint DEFAULT 0 NOT NULL,
+  objects text[] NOT NULL,
+  shown jsonb,
+  post_id bigint,
+  expires_at timestamp with time zone
+);
+ALTER TABLE media ADD CONSTRAINT media_pkey PRIMARY KEY (id);
+CREATE INDEX media_expiring ON media USING btree (expires_at) WHERE expires_at IS NOT NULL;
+CREATE INDEX media_of_account ON media USING btree (account, expires_at);
+CREATE INDEX media_of_post ON media USING btree (post_id) WHERE post_id IS NOT NULL;
+
+CREATE TABLE moderation_log (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  at timestamp with time zone DEFAULT now() NOT NULL,
+  actor bigint,
+  action text NOT NULL,
+  account bigint NOT NULL,
+  post_id bigint,
+  report bigint,
+  reason text NOT NULL
+);
+ALTER TABLE moderation_log ADD CONSTRAINT moderation_log_action_check CHECK ((action = ANY (ARRAY['suspend'::text, 'unsuspend'::text, 'delete_post'::text, 'resolve'::text, 'reopen'::text])));
+ALTER TABLE moderation_log ADD CONSTRAINT moderation_log_pkey PRIMARY KEY (id);
+CREATE INDEX moderation_log_of_account ON moderation_log USING btree (account, id DESC);
+
+CREATE TABLE mutes (
+  account bigint NOT NULL,
+  target bigint NOT NULL,
+  account_no integer NOT NULL,
+  target_no integer NOT NULL,
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  notifications boolean NOT NULL,
+  expires_at timestamp with time zone
+);
+ALTER TABLE mutes ADD CONSTRAINT mutes_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE mutes ADD CONSTRAINT mutes_pkey PRIMARY KEY (account, target);
+ALTER TABLE mutes ADD CONSTRAINT mutes_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
+CREATE INDEX mutes_expiring ON mutes USING btree (expires_at) WHERE expires_at IS NOT NULL;
+CREATE INDEX mutes_list ON mutes USING btree (account, id DESC);
+CREATE INDEX mutes_of_target ON mutes USING btree (target);
+
+CREATE TABLE notification_policies (
+  account bigint NOT NULL,
+  not_following smallint DEFAULT 0 NOT NULL,
+  not_followers smallint DEFAULT 0 NOT NULL,
+  new_accounts smallint DEFAULT 0 NOT NULL,
+  private_mentions smallint DEFAULT 0 NOT NULL,
+  limited_accounts smallint DEFAULT 0 NOT NULL
+);
+ALTER TABLE notification_policies ADD CONSTRAINT notification_policies_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE notification_policies ADD CONSTRAINT notification_policies_pkey PRIMARY KEY (account);
+
+CREATE TABLE notification_requests (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  account bigint NOT NULL,
+  from_account bigint NOT NULL,
+  accepted boolean DEFAULT false NOT NULL,
+  dismissed boolean DEFAULT false NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  updated_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE notification_requests ADD CONSTRAINT notification_requests_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE notification_requests ADD CONSTRAINT notification_requests_pkey PRIMARY KEY (account, from_account);
+CREATE UNIQUE INDEX notification_requests_id ON notification_requests USING btree (account, id);
+
+CREATE TABLE notifications (
+  id bigint GENERATED BY DEFAULT AS IDENTITY NOT NULL,
+  account bigint NOT NULL,
+  kind smallint NOT NULL,
+  object bigint DEFAULT 0 NOT NULL,
+  from_account bigint NOT NULL,
+  group_key text,
+  filtered boolean DEFAULT false NOT NULL,
+  dismissed boolean DEFAULT false NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  arrived xid8 DEFAULT pg_current_xact_id() NOT NULL,
+  withdrawn boolean DEFAULT false NOT NULL
+);
+ALTER TABLE notifications ADD CONSTRAINT notifications_once UNIQUE (account, kind, object, from_account);
+ALTER TABLE notifications ADD CONSTRAINT notifications_pkey PRIMARY KEY (account, id);
+CREATE INDEX notifications_age ON notifications USING btree (created_at);
+CREATE INDEX notifications_arrived ON notifications USING btree (account, arrived);
+CREATE INDEX notifications_filtered ON notifications USING btree (account, from_account) WHERE filtered;
+CREATE INDEX notifications_grouped ON notifications USING btree (account, group_key, id DESC) WHERE group_key IS NOT NULL;
+
+CREATE TABLE oauth_apps (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  client_id text NOT NULL,
+  secret_hash text NOT NULL,
+  name text NOT NULL,
+  website text,
+  redirect_uris text[] NOT NULL,
+  scopes text NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE oauth_apps ADD CONSTRAINT oauth_apps_client_id_key UNIQUE (client_id);
+ALTER TABLE oauth_apps ADD CONSTRAINT oauth_apps_pkey PRIMARY KEY (id);
+
+CREATE TABLE oauth_codes (
+  code_hash text NOT NULL,
+  app_id bigint NOT NULL,
+  account bigint NOT NULL,
+  redirect_uri text NOT NULL,
+  challenge text,
+  scopes text NOT NULL,
+  expires_at timestamp with time zone NOT NULL,
+  used_at timestamp with time zone
+);
+ALTER TABLE oauth_codes ADD CONSTRAINT oauth_codes_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE oauth_codes ADD CONSTRAINT oauth_codes_app_id_fkey FOREIGN KEY (app_id) REFERENCES oauth_apps(id) ON DELETE CASCADE;
+ALTER TABLE oauth_codes ADD CONSTRAINT oauth_codes_pkey PRIMARY KEY (code_hash);
+CREATE INDEX oauth_codes_account ON oauth_codes USING btree (account);
+CREATE INDEX oauth_codes_expiry ON oauth_codes USING btree (expires_at);
+
+CREATE TABLE oauth_logins (
+  login_hash text NOT NULL,
+  account bigint NOT NULL,
+  expires_at timestamp with time zone NOT NULL
+);
+ALTER TABLE oauth_logins ADD CONSTRAINT oauth_logins_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE oauth_logins ADD CONSTRAINT oauth_logins_pkey PRIMARY KEY (login_hash);
+CREATE INDEX oauth_logins_account ON oauth_logins USING btree (account);
+CREATE INDEX oauth_logins_expiry ON oauth_logins USING btree (expires_at);
+
+CREATE TABLE oauth_tokens (
+  token_hash text NOT NULL,
+  app_id bigint NOT NULL,
+  account bigint,
+  scopes text NOT NULL,
+  created_at timestamp with time zone NOT NULL,
+  revoked_at timestamp with time zone,
+  code_hash text,
+  device text,
+  used_at timestamp with time zone
+);
+ALTER TABLE oauth_tokens ADD CONSTRAINT oauth_tokens_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE oauth_tokens ADD CONSTRAINT oauth_tokens_app_id_fkey FOREIGN KEY (app_id) REFERENCES oauth_apps(id) ON DELETE CASCADE;
+ALTER TABLE oauth_tokens ADD CONSTRAINT oauth_tokens_pkey PRIMARY KEY (token_hash);
+CREATE INDEX oauth_tokens_account ON oauth_tokens USING btree (account) WHERE account IS NOT NULL;
+CREATE INDEX oauth_tokens_code ON oauth_tokens USING btree (code_hash) WHERE code_hash IS NOT NULL;
+CREATE INDEX oauth_tokens_created ON oauth_tokens USING brin (created_at);
+
+CREATE TABLE outbox (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  owner bigint NOT NULL,
+  kind smallint NOT NULL,
+  post_id bigint,
+  payload jsonb NOT NULL,
+  progress bytea DEFAULT '\x'::bytea NOT NULL,
+  attempts integer DEFAULT 0 NOT NULL,
+  claimed_until timestamp with time zone NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+) WITH (fillfactor=70, autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=5000);
+ALTER TABLE outbox ADD CONSTRAINT outbox_pkey PRIMARY KEY (id);
+CREATE INDEX outbox_notices ON outbox USING btree (id) WHERE kind = 5;
+
+CREATE TABLE past_changes (
+  id bigint NOT NULL
+);
+
+CREATE TABLE past_chunks (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  part integer NOT NULL,
+  first_id bigint NOT NULL,
+  posts integer NOT NULL,
+  codec smallint NOT NULL,
+  raw_bytes integer NOT NULL,
+  data bytea NOT NULL
+);
+ALTER TABLE past_chunks ADD CONSTRAINT past_chunks_pkey PRIMARY KEY (id);
+CREATE UNIQUE INDEX past_chunks_place ON past_chunks USING btree (part, first_id);
+
+CREATE TABLE past_loose (
+  id bigint NOT NULL
+);
+
+CREATE TABLE past_parts (
+  id integer GENERATED ALWAYS AS IDENTITY NOT NULL,
+  name text NOT NULL,
+  from_id bigint NOT NULL,
+  to_id bigint NOT NULL,
+  live boolean DEFAULT false NOT NULL,
+  copied_to bigint NOT NULL,
+  tidied_to bigint NOT NULL,
+  posts_total bigint NOT NULL,
+  posts bigint DEFAULT 0 NOT NULL,
+  packed bigint DEFAULT 0 NOT NULL,
+  bytes_before bigint DEFAULT 0 NOT NULL,
+  bytes_after bigint DEFAULT 0 NOT NULL,
+  started_at timestamp with time zone DEFAULT now() NOT NULL,
+  finished_at timestamp with time zone
+);
+ALTER TABLE past_parts ADD CONSTRAINT past_parts_name_key UNIQUE (name);
+ALTER TABLE past_parts ADD CONSTRAINT past_parts_pkey PRIMARY KEY (id);
+CREATE UNIQUE INDEX past_parts_filled ON past_parts USING btree ((true)) WHERE NOT live;
+CREATE UNIQUE INDEX past_parts_live ON past_parts USING btree (from_id) WHERE live;
+
+CREATE TABLE pins (
+  account bigint NOT NULL,
+  post_id bigint NOT NULL,
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL
+);
+ALTER TABLE pins ADD CONSTRAINT pins_pkey PRIMARY KEY (account, post_id);
+CREATE INDEX pins_list ON pins USING btree (account, id DESC) INCLUDE (post_id);
+
+CREATE TABLE poll_votes (
+  post_id bigint NOT NULL,
+  account bigint NOT NULL,
+  ballot integer NOT NULL,
+  choices integer NOT NULL
+);
+ALTER TABLE poll_votes ADD CONSTRAINT poll_votes_pkey PRIMARY KEY (post_id, account);
+CREATE INDEX poll_votes_of_account ON poll_votes USING btree (account);
+
+CREATE TABLE polls (
+  post_id bigint NOT NULL,
+  author bigint NOT NULL,
+  options text[] NOT NULL,
+  multiple boolean NOT NULL,
+  hide_totals boolean NOT NULL,
+  expires_at timestamp with time zone NOT NULL,
+  ballot integer DEFAULT 1 NOT NULL,
+  votes integer[] NOT NULL,
+  voters integer DEFAULT 0 NOT NULL,
+  version bigint DEFAULT 0 NOT NULL,
+  notified_to bigint DEFAULT 0
+) WITH (fillfactor=50);
+ALTER TABLE polls ADD CONSTRAINT polls_pkey PRIMARY KEY (post_id);
+CREATE INDEX polls_ending ON polls USING btree (expires_at) WHERE notified_to IS NOT NULL;
+CREATE TRIGGER gossip_poll_version BEFORE INSERT OR UPDATE ON polls FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION gossip_poll_version();
+CREATE TRIGGER gossip_polled AFTER INSERT OR UPDATE ON polls FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION gossip_polled();
+
+CREATE TABLE post_changes (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  post_id bigint NOT NULL,
+  author bigint NOT NULL,
+  kind smallint NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  arrived xid8 DEFAULT pg_current_xact_id() NOT NULL,
+  tags text[]
+);
+ALTER TABLE post_changes ADD CONSTRAINT post_changes_pkey PRIMARY KEY (id);
+CREATE INDEX post_changes_age ON post_changes USING btree (created_at);
+CREATE INDEX post_changes_arrived ON post_changes USING btree (arrived);
+
+CREATE TABLE post_counts (
+  post_id bigint NOT NULL,
+  likes integer DEFAULT 0 NOT NULL,
+  reposts integer DEFAULT 0 NOT NULL,
+  replies integer DEFAULT 0 NOT NULL,
+  bookmarks integer DEFAULT 0 NOT NULL,
+  pinned boolean DEFAULT false NOT NULL,
+  private_reposts integer DEFAULT 0 NOT NULL,
+  polled boolean DEFAULT false NOT NULL
+) WITH (fillfactor=70);
+ALTER TABLE post_counts ADD CONSTRAINT post_counts_pkey PRIMARY KEY (post_id);
+
+CREATE TABLE post_counts_elsewhere (
+  post_id bigint NOT NULL,
+  datacenter smallint NOT NULL,
+  version bigint NOT NULL,
+  likes integer NOT NULL,
+  reposts integer NOT NULL,
+  replies integer NOT NULL
+) WITH (fillfactor=80);
+ALTER TABLE post_counts_elsewhere ADD CONSTRAINT post_counts_elsewhere_pkey PRIMARY KEY (post_id, datacenter);
+
+CREATE TABLE post_edits (
+  post_id bigint NOT NULL,
+  version integer NOT NULL,
+  text text NOT NULL,
+  spoiler text NOT NULL,
+  sensitive boolean NOT NULL,
+  at timestamp with time zone NOT NULL,
+  media jsonb,
+  poll text[]
+);
+ALTER TABLE post_edits ADD CONSTRAINT post_edits_pkey PRIMARY KEY (post_id, version);
+
+CREATE TABLE post_mentions (
+  account bigint NOT NULL,
+  post_id bigint NOT NULL
+);
+ALTER TABLE post_mentions ADD CONSTRAINT post_mentions_pkey PRIMARY KEY (account, post_id);
+CREATE INDEX post_mentions_of_post ON post_mentions USING btree (post_id) INCLUDE (account);
+
+CREATE TABLE post_search (
+  post_id bigint NOT NULL,
+  author bigint NOT NULL,
+  visibility smallint NOT NULL,
+  version integer NOT NULL,
+  words tsvector NOT NULL,
+  words_at smallint
+);
+ALTER TABLE post_search ADD CONSTRAINT post_search_pkey PRIMARY KEY (post_id);
+CREATE INDEX post_search_wanted ON post_search USING btree (words_at, post_id DESC) WHERE words_at IS NOT NULL;
+CREATE INDEX post_search_words ON post_search USING gin (words);
+CREATE TRIGGER outdated_words_written AFTER INSERT ON post_search REFERENCING NEW TABLE AS new_rows FOR EACH STATEMENT EXECUTE FUNCTION outdated_words_written();
+CREATE TRIGGER post_words_written BEFORE INSERT ON post_search FOR EACH ROW WHEN (new.words::text ~ '[\u00df-\u024f\u0370-\u03ff\u0451\u0591-\u05c7\u0610-\u065f\u0670\u1e00-\u1fff]'::text) EXECUTE FUNCTION post_words_written();
+
+CREATE TABLE post_tags (
+  post_id bigint NOT NULL,
+  tag text NOT NULL,
+  author bigint NOT NULL,
+  visibility smallint NOT NULL
+);
+ALTER TABLE post_tags ADD CONSTRAINT post_tags_pkey PRIMARY KEY (post_id, tag);
+CREATE INDEX post_tags_of_author ON post_tags USING btree (author, tag, post_id DESC);
+CREATE INDEX post_tags_public ON post_tags USING btree (tag, post_id DESC) INCLUDE (author) WHERE visibility = 0;
+CREATE TRIGGER post_tag_written AFTER INSERT ON post_tags FOR EACH ROW WHEN (new.tag ~ '[\u00df-\u024f\u0370-\u03ff\u0451\u0591-\u05c7\u0610-\u065f\u0670\u1e00-\u1fff]'::text AND new.tag <> tag_key(new.tag)) EXECUTE FUNCTION post_tag_written();
+
+CREATE TABLE post_views (
+  post_id bigint NOT NULL,
+  views bigint NOT NULL
+) WITH (fillfactor=70);
+ALTER TABLE post_views ADD CONSTRAINT post_views_pkey PRIMARY KEY (post_id);
+
+CREATE TABLE posts (
+  id bigint NOT NULL,
+  author bigint NOT NULL,
+  author_no integer NOT NULL,
+  visibility smallint NOT NULL,
+  sensitive boolean DEFAULT false NOT NULL,
+  version integer DEFAULT 1 NOT NULL,
+  reply_to bigint,
+  reply_to_author bigint,
+  repost_of bigint,
+  edited_at timestamp with time zone,
+  deleted_at timestamp with time zone,
+  text text DEFAULT ''::text NOT NULL,
+  spoiler text DEFAULT ''::text NOT NULL,
+  language text,
+  mentions jsonb,
+  conversation bigint,
+  arrived xid8 DEFAULT pg_current_xact_id(),
+  media jsonb,
+  content smallint DEFAULT 0 NOT NULL,
+  app bigint
+) PARTITION BY RANGE (id);
+ALTER TABLE posts ADD CONSTRAINT posts_pkey PRIMARY KEY (id);
+CREATE INDEX posts_deleted ON posts USING btree (deleted_at) WHERE deleted_at IS NOT NULL;
+CREATE INDEX posts_direct ON posts USING btree (id) WHERE visibility = 3 AND deleted_at IS NULL;
+CREATE INDEX posts_gone_of_author ON posts USING btree (author, id) WHERE deleted_at IS NOT NULL;
+CREATE INDEX posts_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL;
+CREATE INDEX posts_open_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND visibility <= 1;
+CREATE INDEX posts_public ON posts USING btree (id DESC) WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author);
+CREATE INDEX posts_public_with_media ON posts USING btree (id DESC) WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author) AND media IS NOT NULL;
+CREATE INDEX posts_replies ON posts USING btree (reply_to, id) WHERE reply_to IS NOT NULL;
+CREATE INDEX posts_with_media_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND media IS NOT NULL;
+CREATE TRIGGER private_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (new.visibility >= 2 AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION uncount_private();
+CREATE TRIGGER private_mentioned AFTER INSERT ON posts FOR EACH ROW WHEN (new.visibility = 2 AND new.mentions IS NOT NULL) EXECUTE FUNCTION private_mentioned();
+CREATE TRIGGER private_mentioned_anew AFTER UPDATE OF mentions, deleted_at ON posts FOR EACH ROW WHEN (new.visibility = 2 AND (new.mentions IS NOT NULL OR old.mentions IS NOT NULL)) EXECUTE FUNCTION private_mentioned();
+CREATE TRIGGER private_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.visibility >= 2 AND new.deleted_at IS NULL AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION uncount_private();
+
+CREATE TABLE presence_hidden (
+  account bigint NOT NULL
+);
+ALTER TABLE presence_hidden ADD CONSTRAINT presence_hidden_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE presence_hidden ADD CONSTRAINT presence_hidden_pkey PRIMARY KEY (account);
+
+CREATE TABLE private_mentions (
+  account bigint NOT NULL,
+  author bigint NOT NULL,
+  post_id bigint NOT NULL
+);
+ALTER TABLE private_mentions ADD CONSTRAINT private_mentions_pkey PRIMARY KEY (account, author, post_id);
+
+CREATE TABLE private_recount (
+  done_to bigint NOT NULL,
+  end_id bigint NOT NULL
+);
+
+CREATE TABLE readers (
+  account bigint NOT NULL,
+  follow_version bigint DEFAULT 1 NOT NULL,
+  following integer DEFAULT 0 NOT NULL
+) WITH (fillfactor=60);
+ALTER TABLE readers ADD CONSTRAINT readers_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE readers ADD CONSTRAINT readers_pkey PRIMARY KEY (account);
+
+CREATE TABLE remote_blocks (
+  account bigint NOT NULL,
+  target bigint NOT NULL,
+  version bigint NOT NULL,
+  active boolean NOT NULL,
+  bucket integer GENERATED ALWAYS AS (((hashint8extended(account, target) & (65535)::bigint))::integer) STORED
+);
+ALTER TABLE remote_blocks ADD CONSTRAINT remote_blocks_pkey PRIMARY KEY (account, target);
+CREATE INDEX remote_blocks_bucket ON remote_blocks USING btree (bucket);
+
+CREATE TABLE remote_follows (
+  follower bigint NOT NULL,
+  followee bigint NOT NULL,
+  version bigint DEFAULT 0 NOT NULL,
+  active boolean DEFAULT false NOT NULL,
+  asked boolean DEFAULT false NOT NULL,
+  answer_version bigint DEFAULT 0 NOT NULL,
+  verdict smallint DEFAULT 0 NOT NULL,
+  bucket integer GENERATED ALWAYS AS (((hashint8extended(follower, followee) & (65535)::bigint))::integer) STORED
+);
+ALTER TABLE remote_follows ADD CONSTRAINT remote_follows_pkey PRIMARY KEY (follower, followee);
+CREATE INDEX remote_follows_bucket ON remote_follows USING btree (bucket);
+CREATE INDEX remote_follows_of_followee ON remote_follows USING btree (followee);
+
+CREATE TABLE remote_likes (
+  account bigint NOT NULL,
+  post_id bigint NOT NULL,
+  version bigint NOT NULL,
+  active boolean NOT NULL,
+  bucket integer GENERATED ALWAYS AS (((hashint8extended(account, post_id) & (65535)::bigint))::integer) STORED
+);
+ALTER TABLE remote_likes ADD CONSTRAINT remote_likes_pkey PRIMARY KEY (account, post_id);
+CREATE INDEX remote_likes_bucket ON remote_likes USING btree (bucket);
+
+CREATE TABLE reports (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  reporter bigint,
+  target bigint NOT NULL,
+  category smallint NOT NULL,
+  comment text NOT NULL,
+  posts bigint[] NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  resolved_at timestamp with time zone,
+  resolved_by bigint
+);
+ALTER TABLE reports ADD CONSTRAINT reports_pkey PRIMARY KEY (id);
+ALTER TABLE reports ADD CONSTRAINT reports_reporter_fkey FOREIGN KEY (reporter) REFERENCES accounts(id) ON DELETE SET NULL;
+ALTER TABLE reports ADD CONSTRAINT reports_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
+CREATE INDEX reports_of_reporter ON reports USING btree (reporter, id DESC);
+CREATE INDEX reports_of_target ON reports USING btree (target, id DESC);
+CREATE INDEX reports_open ON reports USING btree (id DESC) WHERE resolved_at IS NULL;
+CREATE INDEX reports_resolved ON reports USING btree (id DESC) WHERE resolved_at IS NOT NULL;
+
+CREATE TABLE reposts (
+  account bigint NOT NULL,
+  post_id bigint NOT NULL,
+  wrapper bigint NOT NULL,
+  private boolean DEFAULT false NOT NULL
+);
+ALTER TABLE reposts ADD CONSTRAINT reposts_pkey PRIMARY KEY (account, post_id);
+CREATE INDEX reposts_of_post ON reposts USING btree (post_id, wrapper DESC) INCLUDE (account);
+
+CREATE TABLE retired_usernames (
+  key text NOT NULL,
+  username text NOT NULL,
+  account bigint NOT NULL,
+  retired_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE retired_usernames ADD CONSTRAINT retired_usernames_pkey PRIMARY KEY (key);
+CREATE INDEX retired_usernames_of_account ON retired_usernames USING btree (account);
+
+CREATE TABLE rookery_migrations (
+  migration_id integer NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  name text NOT NULL
+);
+ALTER TABLE rookery_migrations ADD CONSTRAINT rookery_migrations_pkey PRIMARY KEY (migration_id);
+
+CREATE TABLE scheduled_posts (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  account bigint NOT NULL,
+  scheduled_at timestamp with time zone NOT NULL,
+  draft jsonb NOT NULL,
+  media bigint[] NOT NULL,
+  request_key text NOT NULL,
+  attempt_at timestamp with time zone,
+  begun boolean DEFAULT false NOT NULL
+);
+ALTER TABLE scheduled_posts ADD CONSTRAINT scheduled_posts_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE scheduled_posts ADD CONSTRAINT scheduled_posts_account_request_key_key UNIQUE (account, request_key);
+ALTER TABLE scheduled_posts ADD CONSTRAINT scheduled_posts_pkey PRIMARY KEY (id);
+CREATE INDEX scheduled_posts_due ON scheduled_posts USING btree (attempt_at) WHERE attempt_at IS NOT NULL;
+CREATE INDEX scheduled_posts_of_account ON scheduled_posts USING btree (account, id);
+CREATE INDEX scheduled_posts_refused ON scheduled_posts USING btree (scheduled_at) WHERE attempt_at IS NULL;
+
+CREATE TABLE search_letters (
+  done_to bigint NOT NULL
+);
+
+CREATE TABLE search_progress (
+  posts_to bigint NOT NULL,
+  changes_from xid8 NOT NULL
+);
+
+CREATE TABLE search_reindex (
+  subject text NOT NULL,
+  above bigint NOT NULL,
+  below bigint NOT NULL
+);
+ALTER TABLE search_reindex ADD CONSTRAINT search_reindex_pkey PRIMARY KEY (subject);
+
+CREATE TABLE setup_links (
+  key_hash text NOT NULL,
+  expires_at timestamp with time zone NOT NULL,
+  reserved_until timestamp with time zone
+);
+ALTER TABLE setup_links ADD CONSTRAINT setup_links_pkey PRIMARY KEY (key_hash);
+
+CREATE TABLE split_tags (
+  tag text NOT NULL,
+  former text NOT NULL,
+  done_to bigint DEFAULT 0
+);
+ALTER TABLE split_tags ADD CONSTRAINT split_tags_pkey PRIMARY KEY (tag);
+CREATE INDEX split_tags_of_former ON split_tags USING btree (former);
+CREATE INDEX split_tags_unfinished ON split_tags USING btree (tag) WHERE done_to IS NOT NULL;
+
+CREATE TABLE tags (
+  tag text COLLATE "C" NOT NULL,
+  posts bigint NOT NULL,
+  spelling text,
+  spelled_in bigint
+) WITH (fillfactor=80);
+ALTER TABLE tags ADD CONSTRAINT tags_pkey PRIMARY KEY (tag);
+CREATE INDEX tags_posts ON tags USING btree (posts DESC);
+CREATE TRIGGER tag_counted AFTER INSERT ON tags FOR EACH ROW WHEN (new.tag ~ '[\u00df-\u024f\u0370-\u03ff\u0451\u0591-\u05c7\u0610-\u065f\u0670\u1e00-\u1fff]'::text AND new.tag <> tag_key(new.tag)) EXECUTE FUNCTION tag_counted();
+
+CREATE TABLE trend_progress (
+  computed_at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE trending_posts (
+  post_id bigint NOT NULL,
+  author bigint NOT NULL,
+  score double precision NOT NULL
+);
+ALTER TABLE trending_posts ADD CONSTRAINT trending_posts_pkey PRIMARY KEY (post_id);
+
+CREATE TABLE trending_tags (
+  tag text NOT NULL,
+  score double precision NOT NULL,
+  accounts integer NOT NULL
+);
+ALTER TABLE trending_tags ADD CONSTRAINT trending_tags_pkey PRIMARY KEY (tag);
+
+CREATE TABLE username_attempts (
+  account bigint NOT NULL,
+  started_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE username_attempts ADD CONSTRAINT username_attempts_pkey PRIMARY KEY (account);
+CREATE INDEX username_attempts_age ON username_attempts USING btree (started_at);
+
+CREATE TABLE username_claims (
+  key text NOT NULL,
+  home smallint NOT NULL,
+  account bigint NOT NULL,
+  state smallint DEFAULT 0 NOT NULL,
+  expires_at timestamp with time zone NOT NULL
+);
+ALTER TABLE username_claims ADD CONSTRAINT username_claims_pkey PRIMARY KEY (key);
+
+CREATE TABLE write_keys (
+  account bigint NOT NULL,
+  key text NOT NULL,
+  post_id bigint NOT NULL
+);
+ALTER TABLE write_keys ADD CONSTRAINT write_keys_pkey PRIMARY KEY (account, key);
+CREATE INDEX write_keys_age ON write_keys USING btree (post_id);
+
+CREATE SEQUENCE gossip_versions AS bigint INCREMENT 1 MINVALUE 1 MAXVALUE 9223372036854775807;
+
+CREATE FUNCTION gossip_account(a accounts)
+ RETURNS jsonb
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT jsonb_build_object('id', (a).id::text, 'version', (a).gossip_version, 'username', (a).username,
+    'displayName', (a).display_name, 'note', (a).note, 'locked', (a).locked, 'bot', (a).bot, 'discoverable', (a).discoverable,
+    'fields', (a).fields, 'avatar', (a).avatar, 'header', (a).header, 'suspended', (a).disabled_at IS NOT NULL, 'gone', false)
+    || CASE WHEN (a).indexable AND NOT (a).hide_collections AND (a).show_media AND (a).show_media_replies AND (a).show_featured
+      AND (a).avatar_description = '' AND (a).header_description = '' THEN '{}' ELSE jsonb_build_object('settings', jsonb_build_object(
+      'indexable', (a).indexable, 'hideCollections', (a).hide_collections, 'showMedia', (a).show_media,
+      'showMediaReplies', (a).show_media_replies, 'showFeatured', (a).show_featured,
+      'avatarDescription', (a).avatar_description, 'headerDescription', (a).header_description)) END
+$function$;
+
+CREATE FUNCTION gossip_account_counts(r account_counts)
+ RETURNS jsonb
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT jsonb_build_object('id', (r).account::text, 'version', (r).version, 'followers', (r).followers,
+    'following', (r).following, 'statuses', (r).statuses, 'lastStatusAt', (r).last_status_at)
+$function$;
+
+CREATE FUNCTION gossip_answer(r remote_follows)
+ RETURNS jsonb
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT jsonb_build_object('follower', (r).follower::text, 'followee', (r).followee::text, 'version', (r).answer_version,
+    'verdict', (r).verdict)
+$function$;
+
+CREATE FUNCTION gossip_answered(f bigint, e bigint, said smallint)
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+  WITH changed AS (
+    UPDATE remote_follows r SET answer_version = r.version, verdict = said
+    WHERE follower = f AND followee = e AND active AND (answer_version, verdict) < (r.version, said) RETURNING r
+  )
+  SELECT gossip_put(home_of(f), 6::smallint, e, gossip_answer(r)) FROM changed
+$function$;
+
+CREATE FUNCTION gossip_asked()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF is_remote(NEW.target) AND NOT is_remote(NEW.account) THEN
+    PERFORM gossip_follow_changed(NEW.account, NEW.target, true, true);
+  END IF;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION gossip_author_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     INSERT INTO gossip_marks (kind, key) SELECT 1, n.account FROM new_rows n JOIN old_rows o ON o.account = n.account
+     WHERE NOT is_remote(n.account) AND (n.followers + n.followers_elsewhere, n.statuses) <>
+       (o.followers + o.followers_elsewhere, o.statuses) ORDER BY 2 ON CONFLICT DO NOTHING;
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION gossip_block(r remote_blocks)
+ RETURNS jsonb
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT jsonb_build_object('account', (r).account::text, 'target', (r).target::text, 'version', (r).version, 'active', (r).active)
+$function$;
+
+CREATE FUNCTION gossip_blocked()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  b blocks := CASE WHEN TG_OP = 'DELETE' THEN OLD ELSE NEW END;
+BEGIN
+  IF is_remote(b.account) OR NOT is_remote(b.target) THEN RETURN NULL; END IF;
+  IF TG_OP = 'INSERT' THEN
+    PERFORM gossip_answered(b.target, b.account, 3::smallint);
+    IF EXISTS (SELECT FROM remote_follows WHERE follower = b.account AND followee = b.target AND active) THEN
+      PERFORM gossip_follow_changed(b.account, b.target, false, false);
+    END IF;
+  END IF;
+  WITH changed AS (
+    INSERT INTO remote_blocks AS r (account, target, version, active)
+    VALUES (b.account, b.target, nextval('gossip_versions'), TG_OP = 'INSERT')
+    ON CONFLICT (account, target) DO UPDATE SET version = excluded.version, active = excluded.active RETURNING r
+  )
+  INSERT INTO gossip_outbox (destination, kind, key, payload)
+  SELECT home_of(b.target), 7, b.account, gossip_block(r) FROM changed WHERE home_of(b.target) IS NOT NULL;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION gossip_counts(r post_counts_elsewhere)
+ RETURNS jsonb
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT jsonb_build_object('post', (r).post_id::text, 'version', (r).version, 'likes', (r).likes, 'reposts', (r).reposts,
+    'replies', (r).replies)
+$function$;
+
+CREATE FUNCTION gossip_counts_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     INSERT INTO gossip_marks (kind, key) SELECT 0, n.post_id FROM new_rows n JOIN old_rows o ON o.post_id = n.post_id
+     WHERE (n.likes, n.reposts, n.replies) <> (o.likes, o.reposts, o.replies) ORDER BY 2 ON CONFLICT DO NOTHING;
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION gossip_counts_made()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     INSERT INTO gossip_marks (kind, key) SELECT 0, post_id FROM new_rows WHERE (likes, reposts, replies) <> (0, 0, 0)
+     ORDER BY post_id ON CONFLICT DO NOTHING;
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION gossip_decide(f bigint, e bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  said smallint;
+BEGIN
+  IF NOT EXISTS (SELECT FROM remote_follows WHERE follower = f AND followee = e AND active AND answer_version < version) THEN
+    RETURN;
+  END IF;
+  SELECT CASE
+    WHEN a.disabled_at IS NOT NULL OR EXISTS (SELECT FROM blocks WHERE account = e AND target = f) THEN 3
+    WHEN a.locked THEN 1 ELSE 2 END INTO said
+  FROM accounts a WHERE a.id = e;
+  PERFORM gossip_answered(f, e, coalesce(said, 3)::smallint);
+END $function$;
+
+CREATE FUNCTION gossip_destinations(visibility smallint, mentions jsonb)
+ RETURNS SETOF smallint
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT -1::smallint WHERE visibility < 3
+  UNION ALL
+  SELECT DISTINCT home_of((m->>'id')::bigint) FROM jsonb_array_elements(mentions) m
+  WHERE visibility = 3 AND is_remote((m->>'id')::bigint) AND home_of((m->>'id')::bigint) IS NOT NULL
+$function$;
+
+CREATE FUNCTION gossip_edge_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  before boolean := TG_OP <> 'INSERT' AND OLD.active;
+  after boolean := TG_OP <> 'DELETE' AND NEW.active;
+  f bigint := CASE WHEN TG_OP = 'DELETE' THEN OLD.follower ELSE NEW.follower END;
+  e bigint := CASE WHEN TG_OP = 'DELETE' THEN OLD.followee ELSE NEW.followee END;
+BEGIN
+  IF before = after OR is_remote(f) = is_remote(e) THEN RETURN NULL; END IF;
+  IF is_remote(e) THEN PERFORM gossip_follow_changed(f, e, after, false);
+  ELSE PERFORM gossip_answered(f, e, CASE WHEN after THEN 2 ELSE 3 END::smallint);
+  END IF;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION gossip_enable(names text[], me smallint, machines smallint[])
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  known gossip_datacenters;
+BEGIN
+  LOCK TABLE gossip_datacenters IN SHARE ROW EXCLUSIVE MODE;
+  IF cardinality(machines) <> 1024 THEN RAISE EXCEPTION 'there are 1024 machines, not %', cardinality(machines); END IF;
+  FOR known IN SELECT * FROM gossip_datacenters LOOP
+    IF known.name IS DISTINCT FROM names[known.number + 1] OR known.own <> (known.number = me) THEN
+      RAISE EXCEPTION 'this database knows datacenter % as %', known.number, known.name;
+    END IF;
+  END LOOP;
+  IF (SELECT count(*) FROM gossip_datacenters WHERE homes = machines) = cardinality(names) THEN RETURN; END IF;
+  INSERT INTO gossip_datacenters (number, name, own, homes)
+  SELECT i - 1, names[i], i - 1 = me, machines FROM generate_subscripts(names, 1) i
+  ON CONFLICT (number) DO UPDATE SET homes = excluded.homes;
+  EXECUTE format('CREATE OR REPLACE FUNCTION home_of(id bigint) RETURNS smallint LANGUAGE sql IMMUTABLE AS %L',
+    format('SELECT nullif((%L::smallint[])[((id >> 12) & 1023) + 1], -1)', machines));
+  EXECUTE format('CREATE OR REPLACE FUNCTION is_remote(id bigint) RETURNS boolean LANGUAGE sql IMMUTABLE AS %L',
+    format('SELECT (%L::boolean[])[((id >> 12) & 1023) + 1]', ARRAY(SELECT m <> me FROM unnest(machines) WITH ORDINALITY u (m, o) ORDER BY o)));
+  IF EXISTS (SELECT FROM pg_trigger WHERE tgname = 'gossip_posted') THEN RETURN; END IF;
+  EXECUTE 'CREATE TRIGGER gossip_posted AFTER INSERT ON posts REFERENCING NEW TABLE AS new_rows FOR EACH STATEMENT
+     WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_posted()';
+  EXECUTE 'CREATE TRIGGER gossip_post_changed AFTER UPDATE ON posts REFERENCING OLD TABLE AS old_rows NEW TABLE AS new_rows FOR EACH STATEMENT
+     WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_post_changed()';
+  EXECUTE 'CREATE TRIGGER gossip_edge_changed AFTER INSERT OR DELETE OR UPDATE OF active ON follows FOR EACH ROW WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_edge_changed()';
+  EXECUTE 'CREATE TRIGGER gossip_asked AFTER INSERT ON follow_requests FOR EACH ROW WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_asked()';
+  EXECUTE 'CREATE CONSTRAINT TRIGGER gossip_unasked AFTER DELETE ON follow_requests DEFERRABLE INITIALLY DEFERRED
+     FOR EACH ROW WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_unasked()';
+  EXECUTE 'CREATE TRIGGER gossip_blocked AFTER INSERT OR DELETE ON blocks FOR EACH ROW WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_blocked()';
+  EXECUTE 'CREATE TRIGGER gossip_liked AFTER INSERT ON likes REFERENCING NEW TABLE AS rows FOR EACH STATEMENT
+     WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_liked()';
+  EXECUTE 'CREATE TRIGGER gossip_unliked AFTER DELETE ON likes REFERENCING OLD TABLE AS rows FOR EACH STATEMENT
+     WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_liked()';
+  EXECUTE 'CREATE TRIGGER gossip_counts_made AFTER INSERT ON post_counts REFERENCING NEW TABLE AS new_rows FOR EACH STATEMENT
+     WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_counts_made()';
+  EXECUTE 'CREATE TRIGGER gossip_counts_changed AFTER UPDATE ON post_counts REFERENCING OLD TABLE AS old_rows NEW TABLE AS new_rows FOR EACH STATEMENT
+     WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_counts_changed()';
+  EXECUTE 'CREATE TRIGGER gossip_author_changed AFTER UPDATE ON authors REFERENCING OLD TABLE AS old_rows NEW TABLE AS new_rows FOR EACH STATEMENT
+     WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_author_changed()';
+  EXECUTE 'CREATE TRIGGER gossip_reader_changed AFTER UPDATE ON readers REFERENCING OLD TABLE AS old_rows NEW TABLE AS new_rows FOR EACH STATEMENT
+     WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_reader_changed()';
+  EXECUTE 'CREATE TRIGGER gossip_profile_version BEFORE INSERT OR UPDATE OF username, display_name, note, locked, bot, discoverable, fields, avatar, header, disabled_at ON accounts FOR EACH ROW WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_profile_version()';
+  EXECUTE 'CREATE TRIGGER gossip_profile AFTER INSERT OR UPDATE OF username, display_name, note, locked, bot, discoverable, fields, avatar, header, disabled_at ON accounts FOR EACH ROW WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_profile()';
+  EXECUTE 'CREATE TRIGGER gossip_profile_gone AFTER DELETE ON accounts FOR EACH ROW WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_profile_gone()';
+END $function$;
+
+CREATE FUNCTION gossip_far_edge(f bigint, e bigint, visible boolean)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO follows AS x (follower, followee, follower_no, followee_no, follower_shard, active)
+  SELECT f, e, a.no, b.no, 0, visible FROM accounts a, accounts b WHERE a.id = f AND b.id = e
+  ON CONFLICT (follower, followee) DO UPDATE SET active = visible, version = x.version + 1, id = excluded.id, created_at = now();
+  UPDATE authors SET followers_elsewhere = followers_elsewhere + CASE WHEN visible THEN 1 ELSE -1 END WHERE account = e;
+  INSERT INTO gossip_marks (kind, key) VALUES (1, e) ON CONFLICT DO NOTHING;
+END $function$;
+
+CREATE FUNCTION gossip_follow(r remote_follows)
+ RETURNS jsonb
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT jsonb_build_object('follower', (r).follower::text, 'followee', (r).followee::text, 'version', (r).version,
+    'active', (r).active, 'asked', (r).asked)
+$function$;
+
+CREATE FUNCTION gossip_follow_changed(f bigint, e bigint, wanted boolean, as_request boolean)
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+  WITH changed AS (
+    INSERT INTO remote_follows AS r (follower, followee, version, active, asked) VALUES (f, e, 1, wanted, as_request)
+    ON CONFLICT (follower, followee) DO UPDATE SET version = r.version + 1, active = excluded.active, asked = excluded.asked
+      WHERE r.active OR excluded.active
+    RETURNING r
+  )
+  SELECT gossip_put(home_of(e), 5::smallint, f, gossip_follow(r)) FROM changed
+$function$;
+
+CREATE FUNCTION gossip_gone(id bigint, version bigint)
+ RETURNS jsonb
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT jsonb_build_object('id', id::text, 'version', version, 'username', '', 'displayName', '', 'note', '',
+    'locked', false, 'bot', false, 'discoverable', false, 'fields', '[]'::jsonb, 'avatar', NULL, 'header', NULL, 'suspended', true, 'gone', true)
+$function$;
+
+CREATE FUNCTION gossip_like(r remote_likes)
+ RETURNS jsonb
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT jsonb_build_object('account', (r).account::text, 'post', (r).post_id::text, 'version', (r).version, 'active', (r).active)
+$function$;
+
+CREATE FUNCTION gossip_liked()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  WITH changed AS (
+    INSERT INTO remote_likes AS r (account, post_id, version, active)
+    SELECT account, post_id, nextval('gossip_versions'), TG_OP = 'INSERT' FROM rows
+    WHERE is_remote(post_id) AND NOT is_remote(account) ORDER BY account, post_id
+    ON CONFLICT (account, post_id) DO UPDATE SET version = excluded.version, active = excluded.active RETURNING r
+  )
+  INSERT INTO gossip_outbox (destination, kind, key, payload)
+  SELECT home_of((r).post_id), 8, (r).account, gossip_like(r) FROM changed WHERE home_of((r).post_id) IS NOT NULL;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION gossip_own_edge(f bigint, e bigint, visible boolean)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  step integer := CASE WHEN visible THEN 1 ELSE -1 END;
+  edge follows; set_version bigint; place bigint;
+BEGIN
+  INSERT INTO follows AS x (follower, followee, follower_no, followee_no, follower_shard, active, reblogs, notify, languages)
+  SELECT f, e, a.no, b.no, a.shard, visible, coalesce(q.reblogs, true), coalesce(q.notify, false), q.languages
+  FROM accounts a JOIN accounts b ON b.id = e LEFT JOIN follow_requests q ON q.account = f AND q.target = e WHERE a.id = f
+  ON CONFLICT (follower, followee) DO UPDATE SET active = visible, version = x.version + 1, id = excluded.id, created_at = now()
+  RETURNING x.* INTO edge;
+  UPDATE readers SET follow_version = follow_version + 1, following = following + step WHERE account = f
+  RETURNING follow_version INTO set_version;
+  UPDATE authors SET edge_sequence = edge_sequence + 1, followers = followers + step WHERE account = e
+  RETURNING edge_sequence INTO place;
+  INSERT INTO gossip_marks (kind, key) VALUES (2, f) ON CONFLICT DO NOTHING;
+  INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (f, 3, jsonb_build_object(
+    'follower', f::text, 'followerNo', edge.follower_no, 'followerShard', edge.follower_shard, 'followee', e::text,
+    'followeeNo', edge.followee_no, 'active', visible, 'version', edge.version, 'sequence', place,
+    'followVersion', set_version), clock_timestamp());
+  PERFORM gossip_tell_window(f, e, false);
+END $function$;
+
+CREATE FUNCTION gossip_poll(q polls)
+ RETURNS jsonb
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT jsonb_build_object('id', (q).post_id::text, 'author', (q).author::text, 'version', (q).version, 'options', (q).options,
+    'multiple', (q).multiple, 'hideTotals', (q).hide_totals, 'expiresAt', millis_of((q).expires_at), 'ballot', (q).ballot,
+    'votes', (q).votes, 'voters', (q).voters)
+$function$;
+
+CREATE FUNCTION gossip_poll_version()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF TG_OP = 'INSERT' OR (NEW.ballot, NEW.options, NEW.multiple, NEW.hide_totals, NEW.expires_at) IS DISTINCT FROM
+    (OLD.ballot, OLD.options, OLD.multiple, OLD.hide_totals, OLD.expires_at) THEN
+    NEW.version := nextval('gossip_versions');
+  END IF;
+  RETURN NEW;
+END $function$;
+
+CREATE FUNCTION gossip_polled()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF is_remote(NEW.post_id) OR NOT EXISTS (SELECT FROM gossip_datacenters WHERE NOT own) THEN RETURN NULL; END IF;
+  IF TG_OP = 'INSERT' OR NEW.version <> OLD.version THEN
+    INSERT INTO gossip_outbox (destination, kind, key, payload)
+    SELECT d, 11, NEW.post_id, gossip_poll(NEW) FROM posts p CROSS JOIN LATERAL gossip_destinations(p.visibility, p.mentions) d WHERE p.id = NEW.post_id;
+  ELSIF (NEW.votes, NEW.voters) <> (OLD.votes, OLD.voters) THEN
+    INSERT INTO gossip_marks (kind, key) VALUES (3, NEW.post_id) ON CONFLICT DO NOTHING;
+  END IF;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION gossip_post(id bigint, author bigint, version integer, visibility smallint, sensitive boolean, reply_to bigint, reply_to_author bigint, repost_of bigint, conversation bigint, edited_at timestamp with time zone, mentions jsonb, tags jsonb, pictures boolean)
+ RETURNS jsonb
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT jsonb_build_object('id', id::text, 'author', author::text, 'version', version, 'visibility', visibility,
+    'sensitive', sensitive, 'replyTo', reply_to::text, 'replyToAuthor', reply_to_author::text, 'repostOf', repost_of::text,
+    'conversation', conversation::text, 'editedAt', coalesce(millis_of(edited_at), 0),
+    'mentions', coalesce(jsonb_path_query_array(mentions, '$[*].id'), '[]'), 'tags', coalesce(tags, '[]'), 'pictures', pictures)
+$function$;
+
+CREATE FUNCTION gossip_post_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO gossip_outbox (destination, kind, key, payload)
+  SELECT d, 3, n.id, gossip_post(n.id, n.author, n.version, n.visibility, n.sensitive, n.reply_to, n.reply_to_author,
+    n.repost_of, n.conversation, n.edited_at, n.mentions, (SELECT jsonb_agg(t.tag ORDER BY t.tag) FROM post_tags t WHERE t.post_id = n.id AND t.visibility < 3), n.media IS NOT NULL)
+  FROM new_rows n JOIN old_rows o ON o.id = n.id
+  CROSS JOIN LATERAL (
+    SELECT gossip_destinations(n.visibility, n.mentions) UNION SELECT gossip_destinations(o.visibility, o.mentions)
+  ) x (d)
+  WHERE n.version <> o.version AND n.deleted_at IS NULL AND NOT is_remote(n.author)
+  UNION ALL
+  SELECT -1, 4, n.id, gossip_tombstone(n.id, n.author, n.deleted_at) FROM new_rows n JOIN old_rows o ON o.id = n.id
+  WHERE n.deleted_at IS NOT NULL AND o.deleted_at IS NULL AND NOT is_remote(n.author);
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION gossip_posted()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO gossip_outbox (destination, kind, key, payload)
+  SELECT d, 3, n.id, gossip_post(n.id, n.author, n.version, n.visibility, n.sensitive, n.reply_to, n.reply_to_author,
+    n.repost_of, n.conversation, n.edited_at, n.mentions, (SELECT jsonb_agg(t.tag ORDER BY t.tag) FROM post_tags t WHERE t.post_id = n.id AND t.visibility < 3), n.media IS NOT NULL)
+  FROM new_rows n CROSS JOIN LATERAL gossip_destinations(n.visibility, n.mentions) d
+  WHERE NOT is_remote(n.author) ORDER BY n.id;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION gossip_profile()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NOT NEW.remote THEN PERFORM gossip_put(-1::smallint, 1::smallint, NEW.id, gossip_account(NEW)); END IF;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION gossip_profile_gone()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  v bigint := nextval('gossip_versions');
+BEGIN
+  IF OLD.remote THEN RETURN NULL; END IF;
+  INSERT INTO accounts_gone (id, version) VALUES (OLD.id, v);
+  PERFORM gossip_put(-1::smallint, 1::smallint, OLD.id, gossip_gone(OLD.id, v));
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION gossip_profile_version()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NOT NEW.remote THEN NEW.gossip_version := nextval('gossip_versions'); END IF;
+  RETURN NEW;
+END $function$;
+
+CREATE FUNCTION gossip_put(destination smallint, kind smallint, key bigint, payload jsonb)
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+  INSERT INTO gossip_outbox (destination, kind, key, payload)
+  SELECT gossip_put.destination, gossip_put.kind, gossip_put.key, gossip_put.payload
+  WHERE gossip_put.destination IS NOT NULL
+$function$;
+
+CREATE FUNCTION gossip_reader_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     INSERT INTO gossip_marks (kind, key) SELECT 2, n.account FROM new_rows n JOIN old_rows o ON o.account = n.account
+     WHERE n.following <> o.following ORDER BY 2 ON CONFLICT DO NOTHING;
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION gossip_settle(f bigint, e bigint)
+ RETURNS integer
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  r remote_follows; v smallint; done integer := 0; visible boolean; pending boolean;
+  stood boolean := EXISTS (SELECT FROM follows WHERE follower = f AND followee = e AND active);
+  waited boolean := EXISTS (SELECT FROM follow_requests WHERE account = f AND target = e);
+  blocked boolean := EXISTS (SELECT FROM blocks WHERE (account = f AND target = e) OR (account = e AND target = f));
+BEGIN
+  IF is_remote(f) THEN PERFORM gossip_decide(f, e); END IF;
+  SELECT * INTO r FROM remote_follows WHERE follower = f AND followee = e;
+  IF NOT FOUND THEN RETURN 0; END IF;
+  v := gossip_verdict(r);
+  visible := r.active AND NOT blocked AND (v = 2 OR (v = 0 AND NOT r.asked AND NOT is_remote(f)));
+  pending := r.active AND NOT blocked AND NOT visible AND v < 3 AND (v = 1 OR r.asked);
+  IF visible <> stood THEN
+    IF is_remote(f) THEN PERFORM gossip_far_edge(f, e, visible); ELSE PERFORM gossip_own_edge(f, e, visible); END IF;
+    done := done + CASE WHEN visible THEN 1 ELSE 2 END;
+  END IF;
+  IF pending AND NOT waited THEN
+    INSERT INTO follow_requests (account, target, account_no, target_no, reblogs, notify, languages)
+    SELECT f, e, a.no, b.no, coalesce(x.reblogs, true), coalesce(x.notify, false), x.languages
+    FROM accounts a JOIN accounts b ON b.id = e LEFT JOIN follows x ON x.follower = f AND x.followee = e WHERE a.id = f;
+    done := done + 4;
+  ELSIF waited AND NOT pending THEN
+    DELETE FROM follow_requests WHERE account = f AND target = e;
+    done := done + 8;
+  END IF;
+  RETURN done;
+END $function$;
+
+CREATE FUNCTION gossip_settle_block(who bigint, whom bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  wanted boolean := (SELECT active FROM remote_blocks WHERE account = who AND target = whom);
+BEGIN
+  IF wanted THEN
+    INSERT INTO blocks (account, target, account_no, target_no)
+    SELECT who, whom, a.no, b.no FROM accounts a, accounts b WHERE a.id = who AND b.id = whom ON CONFLICT DO NOTHING;
+  ELSE DELETE FROM blocks WHERE account = who AND target = whom;
+  END IF;
+  IF NOT FOUND THEN RETURN false; END IF;
+  PERFORM gossip_tell_window(whom, who, true);
+  RETURN true;
+END $function$;
+
+CREATE FUNCTION gossip_tell_window(who bigint, whom bigint, raise_version boolean)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF is_remote(who) THEN RETURN; END IF;
+  IF raise_version THEN UPDATE readers SET follow_version = follow_version + 1 WHERE account = who; END IF;
+  INSERT INTO outbox (owner, kind, payload, claimed_until)
+  SELECT who, 6, jsonb_build_object('windows', jsonb_build_array(jsonb_build_object(
+    'reader', a.id::text, 'readerNo', a.no, 'readerShard', a.shard, 'followVersion', r.follow_version,
+    'other', o.id::text, 'otherNo', o.no,
+    'following', EXISTS (SELECT FROM follows f WHERE f.follower = a.id AND f.followee = o.id AND f.active),
+    'hidden', k.blocked OR m.account IS NOT NULL,
+    'hiddenMillis', CASE WHEN NOT k.blocked THEN extract(epoch FROM m.expires_at - clock_timestamp()) * 1000 END))),
+    clock_timestamp()
+  FROM accounts a JOIN readers r ON r.account = a.id JOIN accounts o ON o.id = whom
+  LEFT JOIN mutes m ON m.account = a.id AND m.target = o.id AND (m.expires_at IS NULL OR m.expires_at > now())
+  CROSS JOIN LATERAL (SELECT EXISTS (
+    SELECT FROM blocks b WHERE (b.account = a.id AND b.target = o.id) OR (b.account = o.id AND b.target = a.id)) AS blocked) k
+  WHERE a.id = who;
+END $function$;
+
+CREATE FUNCTION gossip_tombstone(id bigint, author bigint, deleted_at timestamp with time zone)
+ RETURNS jsonb
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT jsonb_build_object('id', id::text, 'author', author::text, 'deletedAt', millis_of(deleted_at))
+$function$;
+
+CREATE FUNCTION gossip_unasked()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF is_remote(OLD.target) = is_remote(OLD.account)
+    OR EXISTS (SELECT FROM follows WHERE follower = OLD.account AND followee = OLD.target AND active) THEN
+    RETURN NULL;
+  END IF;
+  IF is_remote(OLD.account) THEN PERFORM gossip_answered(OLD.account, OLD.target, 3::smallint);
+  ELSE PERFORM gossip_follow_changed(OLD.account, OLD.target, false, false);
+  END IF;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION gossip_verdict(r remote_follows)
+ RETURNS smallint
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+  SELECT CASE WHEN (r).answer_version = (r).version THEN (r).verdict ELSE 0 END::smallint
+$function$;
+
+CREATE FUNCTION hears(hearer bigint, other bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN hearer <> other AND NOT is_remote(hearer) AND EXISTS (SELECT FROM authors WHERE account = other AND NOT disabled)
+    AND NOT EXISTS (SELECT FROM blocks WHERE (account, target) IN ((hearer, other), (other, hearer)))
+    AND NOT EXISTS (SELECT FROM mutes m WHERE m.account = hearer AND m.target = other AND m.notifications
+      AND (m.expires_at IS NULL OR m.expires_at > now()));
+END $function$;
+
+CREATE FUNCTION home_of(id bigint)
+ RETURNS smallint
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$SELECT 0::smallint$function$;
+
+CREATE FUNCTION is_remote(id bigint)
+ RETURNS boolean
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$SELECT false$function$;
+
+CREATE FUNCTION millis_of(at timestamp with time zone)
+ RETURNS bigint
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+  SELECT floor(extract(epoch FROM at) * 1000)::bigint
+$function$;
+
+CREATE FUNCTION name_words(username text, display_name text)
+ RETURNS tsvector
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+  SELECT array_to_tsvector(array(
+    SELECT w FROM regexp_split_to_table(
+      regexp_replace(lower(normalize(username || ' ' || display_name, NFKD) COLLATE pg_c_utf8), '[\u0300-\u036f]', '', 'g') || ' ' || replace(translate(replace(replace(replace(replace(regexp_replace(regexp_replace(lower(normalize(display_name, NFKD) COLLATE pg_c_utf8), '[\u0300-\u036f]', '', 'g'), '[\u0591-\u05bd\u05bf\u05c1\u05c2\u05c4\u05c5\u05c7\u0610-\u061a\u0640\u064b-\u065f\u0670]', '', 'g'), 'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'), 'đðłħıŋŧς', 'ddlhintσ'), 'ø', 'o'), '[[:space:][:punct:]]+'
+    ) AS w WHERE w <> ''
+    UNION
+    SELECT CASE WHEN w ~ '^[a-z0-9]+$' THEN w ELSE '=' || w END
+    FROM (SELECT left(normalize(replace(translate(replace(replace(replace(replace(regexp_replace(regexp_replace(lower(normalize(regexp_replace(display_name, '[\u00ad\u0640\u2060\ufe00-\ufe0f\U000e0100-\U000e01ef]', '', 'g'), NFKD) COLLATE pg_c_utf8), '[\u0591-\u05bd\u05bf\u05c1\u05c2\u05c4\u05c5\u05c7\u0610-\u061a\u0640\u064b-\u065f\u0670]', '', 'g'), '(?<![\u0400-\u052f])[\u0300-\u036f]|\u0300|(?<![гк])\u0301|(?<=е)\u0308', '', 'g'), 'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'), 'đðłħıŋŧς', 'ddlhintσ'), 'ø', 'o'), NFC), 200) AS name WHERE display_name ~ '[^ -~]' OFFSET 0) n, LATERAL (
+      SELECT ''
+      UNION ALL
+      SELECT found[1] FROM regexp_matches(name, '[\U0001f1e6-\U0001f1ff]{2}|[\u00a9\u00ae\u2190-\u2bff\u3030\u303d\U0001f000-\U0001faff]', 'g') AS found
+      UNION ALL
+      SELECT part FROM regexp_split_to_table(name, '[[:space:][:punct:]\u200b-\u200f\u202a-\u202e\u2066-\u2069]|[\u00a9\u00ae\u2190-\u2bff\u3030\u303d\U0001f000-\U0001faff]') AS word, generate_series(1, length(word)) AS i,
+        LATERAL (VALUES (substr(word, i, 64)), (substring(substr(word, i) FROM '^[a-z0-9]+'))) AS p (part)
+      WHERE part IS NOT NULL AND (i = 1 OR substr(word, i - 1, 2) ~ '[\u0e00-\u0eff\u1000-\u109f\u1100-\u11ff\u1780-\u17ff\u3005-\u3007\u3040-\u30ff\u31f0-\u31ff\u3400-\u9fff\uac00-\ud7ff\uf900-\ufaff\U00020000-\U0003ffff]')
+    ) AS parts (w)
+  ))
+$function$;
+
+CREATE FUNCTION notice_verdict(hearer bigint, other bigint, what smallint, private boolean)
+ RETURNS smallint
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+DECLARE
+  policy notification_policies;
+  result smallint := 0;
+  followed boolean;
+BEGIN
+  IF what = 7 AND hearer = other THEN RETURN 0; END IF;
+  IF NOT hears(hearer, other) THEN RETURN 2; END IF;
+  IF what IN (5, 6, 7) THEN RETURN 0; END IF;
+  SELECT * INTO policy FROM notification_policies WHERE account = hearer;
+  IF NOT FOUND THEN RETURN 0; END IF;
+  IF EXISTS (SELECT FROM notification_requests WHERE account = hearer AND from_account = other AND accepted) THEN
+    RETURN 0;
+  END IF;
+  followed := EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = other AND active);
+  IF NOT followed THEN
+    result := policy.not_following;
+    IF private THEN result := greatest(result, policy.private_mentions); END IF;
+    IF policy.new_accounts > result AND to_timestamp(((other >> 22) + 1735689600000) / 1000.0) > now() - interval '30 days' THEN
+      result := policy.new_accounts;
+    END IF;
+  END IF;
+  IF policy.not_followers > result AND what <> 2 AND
+    NOT EXISTS (SELECT FROM follows WHERE follower = other AND followee = hearer AND active) THEN
+    result := policy.not_followers;
+  END IF;
+  RETURN result;
+END $function$;
+
+CREATE FUNCTION outdated_words_written()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     INSERT INTO search_reindex AS r SELECT 'posts', min(post_id) - 1, max(post_id) + 1 FROM new_rows
+     WHERE NOT words @@ '''=2'''::tsquery HAVING count(*) > 0
+     ON CONFLICT (subject) DO UPDATE SET above = least(r.above, excluded.above), below = greatest(r.below, excluded.below);
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION past_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     INSERT INTO past_changes VALUES (CASE WHEN TG_OP = 'DELETE' THEN OLD.id ELSE NEW.id END);
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION past_chunk_of(post bigint)
+ RETURNS bigint
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT id FROM past_chunks
+  WHERE part = (
+    SELECT CASE WHEN to_id > post THEN id END FROM past_parts WHERE live AND from_id <= post ORDER BY from_id DESC LIMIT 1
+  ) AND first_id <= post
+  ORDER BY first_id DESC LIMIT 1
+$function$;
+
+CREATE FUNCTION post_tag_written()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     INSERT INTO post_tags (post_id, tag, author, visibility) VALUES (NEW.post_id, tag_key(NEW.tag), NEW.author, NEW.visibility) ON CONFLICT DO NOTHING;
+     DELETE FROM post_tags WHERE post_id = NEW.post_id AND tag = NEW.tag;
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION post_words_written()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     NEW.words := search_words(NEW.words);
+     RETURN NEW;
+   END $function$;
+
+CREATE FUNCTION private_mentioned()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF TG_OP = 'UPDATE' THEN
+    DELETE FROM private_mentions d USING jsonb_array_elements(OLD.mentions) m
+    WHERE d.account = (m->>'id')::bigint AND d.author = OLD.author AND d.post_id = OLD.id;
+  END IF;
+  IF NEW.deleted_at IS NULL THEN
+    INSERT INTO private_mentions (account, author, post_id)
+    SELECT DISTINCT (m->>'id')::bigint, NEW.author, NEW.id FROM jsonb_array_elements(NEW.mentions) m ON CONFLICT DO NOTHING;
+  END IF;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION search_form(word text)
+ RETURNS text
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$ SELECT normalize(replace(translate(replace(replace(replace(replace(regexp_replace(regexp_replace(lower(normalize(regexp_replace(word, '[\u00ad\u0640\u2060\ufe00-\ufe0f\U000e0100-\U000e01ef]', '', 'g'), NFKD) COLLATE pg_c_utf8), '[\u0591-\u05bd\u05bf\u05c1\u05c2\u05c4\u05c5\u05c7\u0610-\u061a\u0640\u064b-\u065f\u0670]', '', 'g'), '(?<![\u0400-\u052f])[\u0300-\u036f]|\u0300|(?<![гк])\u0301|(?<=е)\u0308', '', 'g'), 'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'), 'đðłħıŋŧς', 'ddlhintσ'), 'ø', 'o'), NFC) $function$;
+
+CREATE FUNCTION search_words(words tsvector)
+ RETURNS tsvector
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+  SELECT CASE WHEN words @@ '''=2'''::tsquery THEN words ELSE (
+    SELECT coalesce(string_agg('''' || replace(replace(converted, '\', '\\'), '''', '''''') || ''''
+      || coalesce(':' || array_to_string(positions, ','), ''), ' '), '')::tsvector
+    FROM unnest(words), LATERAL (SELECT CASE left(lexeme, 1)
+      WHEN '#' THEN '#' || tag_key(substr(lexeme, 2)) WHEN ':' THEN lexeme ELSE replace(translate(replace(replace(replace(replace(regexp_replace(regexp_replace(lower(normalize(lexeme, NFKD) COLLATE pg_c_utf8), '[\u0300-\u036f]', '', 'g'), '[\u0591-\u05bd\u05bf\u05c1\u05c2\u05c4\u05c5\u05c7\u0610-\u061a\u0640\u064b-\u065f\u0670]', '', 'g'), 'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'), 'đðłħıŋŧς', 'ddlhintσ'), 'ø', 'o') END AS converted) c
+    WHERE converted <> ''
+  ) END
+$function$;
+
+CREATE FUNCTION tag_counted()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     INSERT INTO tags AS t (tag, posts) VALUES (tag_key(NEW.tag), NEW.posts) ON CONFLICT (tag) DO UPDATE SET posts = t.posts + excluded.posts;
+     DELETE FROM tags WHERE tag = NEW.tag;
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION tag_key(tag text)
+ RETURNS text
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$ SELECT normalize(regexp_replace(
+  translate(replace(replace(replace(replace(replace(replace(replace(replace(lower(normalize(tag, NFKD) COLLATE pg_c_utf8), 'ñ', 'ñ'), 'ä', 'ä'), 'å', 'å'), 'ö', 'ö'), 'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'), 'đðłħıŋŧς', 'ddlhintσ'), '([a-zñäåöøα-ωе])[\u0300-\u036f]+', '\1', 'g'), NFKC) $function$;
+
+CREATE FUNCTION uncount_private()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  change integer := CASE WHEN TG_OP = 'INSERT' THEN 1 ELSE -1 END;
+BEGIN
+  IF TG_OP = 'INSERT' AND NEW.repost_of IS NOT NULL THEN
+    UPDATE reposts SET private = true WHERE account = NEW.author AND post_id = NEW.repost_of AND wrapper = NEW.id;
+  END IF;
+  IF is_remote(NEW.id) THEN RETURN NULL; END IF;
+  UPDATE authors SET statuses = statuses - change WHERE account = NEW.author;
+  IF NEW.repost_of IS NOT NULL THEN
+    UPDATE post_counts SET reposts = reposts - change, private_reposts = private_reposts + change WHERE post_id = NEW.repost_of;
+  ELSIF NEW.reply_to IS NOT NULL THEN
+    UPDATE post_counts SET replies = replies - change WHERE post_id = NEW.reply_to;
+  END IF;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION username_retired()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     INSERT INTO retired_usernames (key, username, account) VALUES (OLD.username_key, OLD.username, OLD.id) ON CONFLICT DO NOTHING;
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION username_taken()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     IF EXISTS (SELECT FROM retired_usernames WHERE key = NEW.username_key) THEN
+       RAISE unique_violation USING CONSTRAINT = 'accounts_username_taken',
+         MESSAGE = format('%s was the name of a deleted account; "rookery accounts free-name" frees it', NEW.username);
+     END IF;
+     RETURN NULL;
+   END $function$;

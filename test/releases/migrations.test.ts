@@ -1,0 +1,60 @@
+/** Released migrations never change: restoring a backup runs them again, and must get the schema that the backup had. */
+import { assert, describe, expect, inject, it, vi } from "@effect/vitest"
+import { migrate } from "@rookery/store/postgres/migrate"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
+import { Effect } from "effect"
+import { SqlClient, Statement } from "effect/sql"
+import { createHash } from "node:crypto"
+import { readdirSync, readFileSync } from "node:fs"
+import { dirname, join } from "node:path"
+import { releases } from "./releases.ts"
+import { onDatabase, schemaFile, schemaText } from "./schemaText.ts"
+
+const folder = join(dirname(schemaFile), "migrations")
+const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".ts")).sort()
+
+const onEmptyDatabase = <A, E>(use: Effect.Effect<A, E, SqlClient.SqlClient>) =>
+  TestDatabase.make({ serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }).pipe(
+    Effect.flatMap((url) => onDatabase(url)(use)),
+    Effect.scoped,
+    Effect.runPromise
+  )
+
+/** Runs a migration, and returns a checksum of its statements and their parameters. Comments around them may change. */
+const checksumOf = Effect.fnUntraced(function*(name: string) {
+  const hash = createHash("sha256")
+  const record: Statement.Transformer = (statement) => {
+    hash.update(JSON.stringify(statement.compile(), (_, value) => typeof value === "bigint" ? `${value}n` : value))
+    return Effect.succeed(statement)
+  }
+  const { default: migration } = yield* Effect.promise(() => import(join(folder, `${name}.ts`)))
+  yield* Effect.provideService(migration as Effect.Effect<unknown>, Statement.CurrentTransformer, record)
+  return `${hash.digest("hex")}  ${name}`
+})
+
+describe("migrations", () => {
+  it("that are released run the SQL that they were released with", async ({ onTestFinished }) => {
+    // Two of them store the time.
+    const now = vi.spyOn(Date, "now").mockReturnValue(Date.UTC(2027, 0, 1))
+    onTestFinished(() => now.mockRestore())
+    const released = files.map((file) => file.slice(0, -3)).filter((name) => /^\d/.test(name) && name <= releases.at(-1)!.schema)
+    const found = await onEmptyDatabase(Effect.flatMap(SqlClient.SqlClient, (sql) =>
+      sql.withTransaction(Effect.forEach(released, checksumOf))))
+    const frozen = readFileSync(new URL("./migrations.sha256", import.meta.url), "utf8").trimEnd().split("\n")
+    expect(found, "write a new migration instead of changing a released one").toEqual(frozen)
+  })
+
+  it("import nothing that may change", () => {
+    const outside = files.flatMap((file) =>
+      [...readFileSync(join(folder, file), "utf8").matchAll(/(?:from|import) "([^"\n]+)"$/gm)]
+        .map(([, path]) => path!)
+        .filter((path) => !/^effect(?:\/sql)?$/.test(path))
+        .filter((path) => !path.startsWith(".") || !files.includes(join(dirname(file), path)))
+        .map((path) => `${file} imports ${path}`))
+    assert.deepStrictEqual(outside, [])
+  })
+
+  it("make the schema of schema.sql", async () => {
+    await expect(await onEmptyDatabase(Effect.andThen(migrate, schemaText))).toMatchFileSnapshot(schemaFile)
+  })
+})

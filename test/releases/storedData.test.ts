@@ -1,0 +1,73 @@
+/** Runs each released commit, fills it through its API, and opens its data folder and its backup with today's code. */
+import { assert, describe, expect, inject, it } from "@effect/vitest"
+import { findFreePort } from "@rookery/cluster/local/freePort"
+import * as SingleProcessFile from "@rookery/cluster/local/SingleProcessFile"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
+import { Effect } from "effect"
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
+import { ask, startOne } from "../cluster/one.ts"
+import { checkoutOf, hasCommit } from "../cluster/previousVersion.ts"
+import * as program from "../cluster/program.ts"
+import { fill, type Filled, read } from "./community.ts"
+import { type Release, releases } from "./releases.ts"
+import { onDatabase, schemaFile, schemaText } from "./schemaText.ts"
+
+/** Links in answers must be the same in all versions, so the servers have a public address. */
+const settingsFor = (port: number) =>
+  ({ PORT: String(port), OPS_PORT: "0", PUBLIC_URL: "https://rookery.example", WEB_APP: "false", RATE_LIMITS: "off" })
+
+const succeeds = (ended: program.Ended) => assert.strictEqual(ended.code, 0, ended.output)
+
+/** Returns what the release showed of its data. A release without a command for backups is backed up by today's. */
+const runRelease = Effect.fnUntraced(function*(release: Release, dataDir: string, backup: string) {
+  const checkout = yield* checkoutOf(release.commit)
+  const port = yield* findFreePort
+  const [url, env] = [`http://127.0.0.1:${port}`, { ...settingsFor(port), DATA_DIR: dataDir }]
+  const start = (file: string, ...args: ReadonlyArray<string>) =>
+    program.startCommand(process.execPath, [join(checkout, file), ...args], env)
+  const server = yield* start(release.start)
+  yield* server.says(/is running at/, 120_000)
+  const filled = yield* fill(url)
+  const shown = yield* read(url, filled)
+  succeeds(
+    yield* release.hasBackup
+      ? (yield* start("cluster/src/rookery.ts", "backup", backup)).ended
+      : program.run("rookery", ["backup", backup], { DATA_DIR: dataDir })
+  )
+  server.kill("SIGTERM")
+  succeeds(yield* server.ended)
+  return { filled, shown }
+}, Effect.scoped)
+
+const opensWhole = Effect.fnUntraced(function*(
+  settings: Readonly<Record<string, string>> & { readonly DATA_DIR: string },
+  { filled, shown }: { readonly filled: Filled; readonly shown: object }
+) {
+  const port = yield* findFreePort
+  const url = `http://127.0.0.1:${port}`
+  const { one } = yield* startOne(settings.DATA_DIR, { ...settingsFor(port), ...settings })
+  const embedded = yield* Effect.promise(() => SingleProcessFile.read(settings.DATA_DIR))
+  // Today's answers may have more fields.
+  expect(yield* read(url, filled)).toMatchObject(shown)
+  expect(yield* onDatabase(settings["DATABASE_URL"] ?? embedded!.postgresUrl)(schemaText)).toBe(readFileSync(schemaFile, "utf8"))
+  assert.strictEqual((yield* ask(`${url}/api/v1/statuses`, filled.ada.token, { status: "still here" })).status, 200)
+  one.kill("SIGTERM")
+  yield* one.ended
+}, Effect.scoped)
+
+describe.each(releases)("what $commit stored", (release) => {
+  it.live("opens whole, from its data folder and from a backup, with the schema of a new database", ({ skip }) =>
+    Effect.scoped(Effect.gen(function*() {
+      if (!(yield* hasCommit(release.commit))) skip(`git does not have ${release.commit}: run "git fetch --unshallow"`)
+      const [dataDir, other] = [yield* program.folder, yield* program.folder]
+      const backup = join(other, "backup")
+      const stored = yield* runRelease(release, dataDir, backup)
+      yield* opensWhole({ DATA_DIR: dataDir }, stored)
+
+      const empty = { serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }
+      const restored = { DATA_DIR: other, DATABASE_URL: yield* TestDatabase.make(empty) }
+      succeeds(yield* program.run("rookery", ["restore", backup], restored))
+      yield* opensWhole(restored, stored)
+    })), 300_000)
+})
