@@ -8,7 +8,7 @@ import { promisify } from "node:util"
 import * as program from "./program.ts"
 
 /** The oldest commit from which a running cluster can be upgraded. Move it forward with each release. */
-export const commit = "0efa15dfd936c7c7d450f0c030fbddc2c663587a"
+export const commit = "cfd37728ea5f35b5add5600acf1f40d1bc535964"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
 const run = (file: string, ...args: ReadonlyArray<string>) => promisify(execFile)(file, args, { cwd: root })
