@@ -133,7 +133,7 @@ describe("two people, one at a desk and one with a phone", () => {
     const { page } = ines
     await goTo(page, "Lists")
     await button(page, "New list").last().click()
-    await page.getByLabel("Name").fill("Birds")
+    await page.getByRole("dialog").getByLabel("Name").fill("Birds")
     await page.getByRole("dialog").getByRole("button", { name: "New list" }).click()
     await page.getByLabel("Search for people to add").fill("kenji")
     await button(page, "Add").click()
