@@ -91,15 +91,17 @@ export const parse = (text: string): ReadonlyArray<Part> => {
   if (!mayHaveParts(text)) return none
   const parts: Array<Part> = []
   beginning.lastIndex = 0
-  for (let match = beginning.exec(text); match !== null; match = beginning.exec(text)) {
-    const start = match.index
-    if (match[0].length > 1) {
-      const { end, isLink } = LinkScanner.scan(text, beginning.lastIndex, start)
+  // `test` is faster than `exec`, which makes an array for each match.
+  while (beginning.test(text)) {
+    const after = beginning.lastIndex
+    if (text[after - 1] === "/") {
+      const start = after - ("sS".includes(text[after - 4]!) ? "https://" : "http://").length
+      const { end, isLink } = LinkScanner.scan(text, after, start)
       if (isLink && URL.canParse(text.slice(start, end))) parts.push({ kind: "link", start, end })
       beginning.lastIndex = end
       continue
     }
-    const found = nameOrTagAt(text, start, parts[parts.length - 1])
+    const found = nameOrTagAt(text, after - 1, parts[parts.length - 1])
     if (found === undefined) continue
     parts.push(found)
     beginning.lastIndex = found.end

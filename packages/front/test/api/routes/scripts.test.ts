@@ -1,6 +1,7 @@
 /** Mentions, hashtags and search in many scripts, as clients use them. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import { readFileSync } from "node:fs"
 import { index, limits } from "../../fixtures/searchAndTrends.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/frontFixture.ts"
@@ -51,9 +52,25 @@ describe("texts in many scripts", () => {
         const featured = yield* client.ok("POST", "/api/v1/featured_tags", { token: ann.token, json: { name: "#北京 马拉松#" } })
         assert.deepStrictEqual([featured.name, featured.statuses_count], ["北京 马拉松", "1"])
         for (const q of ["北京", "#北京 马", post.tags[0].url]) assert.deepStrictEqual(names(yield* search(client, bob, "hashtags", q)), ["北京 马拉松"], q)
-        const { note } = yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: ann.token, json: { note: "我和@bob爱#跑步#" } })
+        const { note } = yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: ann.token, json: { note: "我和＠bob爱#跑步#" } })
         assert.match(note, /@<span>bob<.*#<span>跑步</)
       }), { limits }))
+
+  it.live("give an old message no new reader when it is edited", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
+        const { id } = yield* client.post(ann, "a secret", { visibility: "direct" })
+        const sql = yield* SqlClient.SqlClient
+        // An earlier version found no mention in this text.
+        yield* sql`UPDATE posts SET text = '别告诉@bob', version = version + 1 WHERE id = ${BigInt(id)}`
+        const readAfterEdit = (status: string) =>
+          Effect.andThen(
+            client.ok("PUT", `/api/v1/statuses/${id}`, { token: ann.token, json: { status } }),
+            Effect.map(client.call("GET", `/api/v1/statuses/${id}`, { token: bob.token }), (reply) => reply.status)
+          )
+        assert.deepStrictEqual([yield* readAfterEdit("千万别告诉@bob"), yield* readAfterEdit("告诉 @bob")], [404, 200])
+      })))
 
   it.live("find people by a part of their name, and the exact name first", () =>
     withFront((client) =>
