@@ -1,6 +1,6 @@
 /**
- * Finds where a hashtag ends. An open one, `#cats`, ends with its word. A closed one, `#中秋#`, ends with a second sign, as on
- * Weibo, and may contain spaces. No scan goes far beyond the next sign, so a whole text takes linear time.
+ * Finds where a hashtag ends. An open one, `#cats`, ends with its word. A closed one, `#中秋#`, ends with a second sign,
+ * as on Weibo, and may contain spaces. No scan goes far beyond the next sign, so a whole text takes linear time.
  */
 import { tagKey } from "./Letters.ts"
 import * as Scripts from "./Scripts.ts"
@@ -19,11 +19,15 @@ export interface ScannedTag {
 
 /**
  * Characters that may stand inside a word, but not at its end: middle dots, the zero-width non-joiner, Armenian
- * apostrophe and intonation marks, Hebrew maqaf and gershayim, Tibetan tshegs, the Mongolian vowel separator, and Japanese dashes.
+ * apostrophe and intonation marks, Hebrew maqaf and gershayim, Tibetan tshegs, the Mongolian vowel separator, and
+ * Japanese dashes.
  */
 const joiners = "\u00b7\u30fb\uff65\u200c\u055a\u055b\u055c\u055e\u05be\u05f4\u0f0b\u0f0c\u180e\u301c\uff5e\u30a0"
 
-/** All characters of a normalized tag but the space. Geresh, the ditto mark and the zero-width joiner may also end a word. */
+/**
+ * All characters of a normalized tag but the space. Geresh, the ditto mark and the zero-width joiner may also end a
+ * word.
+ */
 export const characters = `\\p{L}\\p{M}\\p{N}_\u05f3\u3003${joiners}\u200d`
 
 /** Quotation marks that stand for a sign inside a word: сім'я, צה"ל. */
@@ -65,32 +69,41 @@ const withoutJoinersAtEnd = (text: string, from: number, to: number): string => 
   return text.slice(from, end)
 }
 
-/** Whether the signs from `at` on pair up among themselves, as in `#旅行 今晚#中秋#赏月`. One after a space begins something new. */
+/**
+ * Whether the signs from `at` on pair up among themselves, as in `#旅行 今晚#中秋#赏月`. One after a space begins something
+ * new.
+ */
 const arePaired = (text: string, at: number): boolean => {
   const ahead = text.slice(at, at + lengthMax).split(/\n|\s[#\uff03]/, 1)[0]!
   return ahead.match(/[#\uff03]/g)!.length % 2 === 0
 }
 
 /**
- * Returns the place of the sign that closes the tag at `start`, whose first word ends at `first`. Only scripts without spaces
- * have this form. Otherwise `#one and#two` would be one tag.
+ * Returns the place of the sign that closes the tag at `start`, whose first word ends at `first`. Only scripts without
+ * spaces have this form. Otherwise `#one and#two` would be one tag.
  */
 const closingSign = (text: string, start: number, first: number): number | undefined => {
   const isUnspaced = unspaced.test(text.slice(start, first))
   // `今晚#NBA#开赛` has such a script around the tag.
-  if (isSign(text[first])) return isUnspaced || touchesUnspaced(text, start) || touchesUnspaced(text, first) ? first : undefined
+  if (isSign(text[first])) {
+    return isUnspaced || touchesUnspaced(text, start) || touchesUnspaced(text, first) ? first : undefined
+  }
   let end = first
   while (isSpace(text[end]) && end - start <= lengthMax) {
     const next = endOfWord(text, end + 1)
     if (next === end + 1) return undefined
     end = next
   }
-  if (!isSign(text[end]) || !unspaced.test(text.slice(start, end)) || isSharp(text, end) || arePaired(text, end)) return undefined
+  if (!isSign(text[end]) || !unspaced.test(text.slice(start, end))) return undefined
+  if (isSharp(text, end) || arePaired(text, end)) return undefined
   // `#one 和#two` has two open tags.
   return startsLatinTag(text, end) && !isUnspaced ? undefined : end
 }
 
-/** The most common hashtag: an ASCII word, and then only ASCII up to the next sign. It is open, and needs none of the rules above. */
+/**
+ * The most common hashtag: an ASCII word, and then only ASCII up to the next sign. It is open, and needs none of the
+ * rules above.
+ */
 const plainTag = /(\w+)(?:[ -"$-/:-@[-^`{-~\n][ -"$-~\n]*(?:#|$)|$)/y
 
 /** Scans the hashtag whose sign is at `start`. Undefined if there is none. */

@@ -1,6 +1,6 @@
 /**
- * Gives one form to spellings that people treat as the same, such as "Łódź" and "lodz". docs/text.md has the rules.
- * The database has them in the functions `search_form` and `tag_key` (migrations/0054_scripts.ts). A test compares them.
+ * Gives one form to spellings that people treat as the same, such as "Łódź" and "lodz". docs/text.md has the rules. The
+ * database has them in the functions `search_form` and `tag_key` (migrations/0054_scripts.ts). A test compares them.
  */
 
 /** Letters that Unicode does not split into a letter and an accent, and the letters that people type instead. */
@@ -15,7 +15,10 @@ const caseVariants = /[ßıς]/g
 const replace = (lowerCase: string, letters: RegExp): string =>
   lowerCase.replaceAll(letters, (letter) => replacements[letter]!)
 
-/** ñ, ä, å and ö. With ø, they are the "own letters": their writers do not leave the mark out, as that makes another word. */
+/**
+ * ñ, ä, å and ö. With ø, they are the "own letters": their writers do not leave the mark out, as that makes another
+ * word.
+ */
 const ownLetters = /n\u0303|a[\u0308\u030a]|o\u0308/g
 
 /** Composes own letters in a decomposed text, so that removing accents leaves them as they are. */
@@ -25,10 +28,15 @@ const keepOwnLetters = (text: string): string => text.replaceAll(ownLetters, (le
 const accents = /(?<![\u0400-\u052f])[\u0300-\u036f]|\u0300|(?<![гк])\u0301|(?<=е)\u0308/g
 
 /** The same, except on Latin letters. The dot comes from the lower case of İ. */
-const accentsExceptLatin =
-  /(?<![\u0300-\u036fa-z\u0400-\u052f])[\u0300-\u036f]+|(?<=[\u0400-\u052f])(?:\u0300|(?<![гк])\u0301)|(?<=е)\u0308|(?<=i)\u0307/g
+const accentsExceptLatin = new RegExp([
+  /(?<![\u0300-\u036fa-z\u0400-\u052f])[\u0300-\u036f]+/,
+  /(?<=[\u0400-\u052f])(?:\u0300|(?<![гк])\u0301)|(?<=е)\u0308/,
+  /(?<=i)\u0307/
+].map(({ source }) => source).join("|"), "g")
 
-/** Hebrew points, and Arabic vowel signs, hamzas and lengthening strokes. Marks of other scripts belong to their letter. */
+/**
+ * Hebrew points, and Arabic vowel signs, hamzas and lengthening strokes. Marks of other scripts belong to their letter.
+ */
 const points = /[\u0591-\u05bd\u05bf\u05c1\u05c2\u05c4\u05c5\u05c7\u0610-\u061a\u0640\u064b-\u065f\u0670]/g
 
 /** Soft hyphens, lengthening strokes, word joiners and variation selectors. They change only how a word looks. */
@@ -46,15 +54,18 @@ const ascii = /^[\0-\x7f]*$/
 export const isAscii = (text: string): boolean => ascii.test(text)
 
 /**
- * Makes a form without upper case and different forms of the same character. It is composed at the end. Otherwise a Korean
- * syllable would match the first part of another one, and か would match が.
+ * Makes a form without upper case and different forms of the same character. It is composed at the end. Otherwise a
+ * Korean syllable would match the first part of another one, and か would match が.
  */
 const form = (fold: (text: string) => string) => (text: string): string =>
   isAscii(text)
     ? text.toLowerCase()
     : fold(decomposed(text.replaceAll(ignorable, "")).replaceAll(points, "").toLowerCase()).normalize("NFC")
 
-/** Returns a text without any marks on Latin letters, as people type it who lack the keys: "Malmö, Łódź" is "malmo, lodz". */
+/**
+ * Returns a text without any marks on Latin letters, as people type it who lack the keys: "Malmö, Łódź" is "malmo,
+ * lodz".
+ */
 export const searchForm = form((text) => replace(text.replaceAll(accents, ""), replaced))
 
 /** Like `searchForm`, but keeps own letters: "malmö, lodz". */
@@ -67,13 +78,18 @@ export const markedForm = form((text) => replace(text.replaceAll(accentsExceptLa
 export const earlierSearchForm = (text: string): string => decomposed(text).replaceAll(/[\u0300-\u036f]/g, "").toLowerCase()
 export const earlierTagKey = (tag: string): string => tag.normalize("NFKC").toLowerCase().normalize("NFKC")
 
-/** The form of search between migrations 0042 and 0054. Rows of the search index keep it until they are indexed again. */
-export const outdatedSearchForm = (text: string): string => replace(earlierSearchForm(text).replaceAll(points, ""), replaced)
+/**
+ * The form of search between migrations 0042 and 0054. Rows of the search index keep it until they are indexed again.
+ */
+export const outdatedSearchForm = (text: string): string =>
+  replace(earlierSearchForm(text).replaceAll(points, ""), replaced)
 
 /** Accents of Latin and Greek letters, and the dots of the Russian ё. In other scripts, a letter with an accent is another letter, such as й. */
 const accentsOfTags = /([a-zñäåöøα-ωе])[\u0300-\u036f]+/g
 
-/** Signs inside words, and what keyboards offer instead: the Ukrainian apostrophe, geresh, gershayim and the wave dash. */
+/**
+ * Signs inside words, and what keyboards offer instead: the Ukrainian apostrophe, geresh, gershayim and the wave dash.
+ */
 const withProperSigns = (tag: string): string =>
   tag.replaceAll(/(?<=\p{Script=Cyrillic})['\u2019]/gu, "\u02bc")
     .replaceAll(/(?<=\p{Script=Hebrew})['\u2019]/gu, "\u05f3")

@@ -74,8 +74,8 @@ export const withoutAttachedWords = (name: string): string => {
 const followsUnspaced = Scripts.testAt(`(?<=[${Scripts.unspaced}\u3001-\u301f\uff01-\uff1f])`)
 
 /**
- * Returns where a path ends whose writer put no space before the link, and so may have put none after it: `请看https://site.example/a1很好`.
- * A path in which such a script begins a word, as in `/wiki/東京`, is left whole.
+ * Returns where a path ends whose writer put no space before the link, and so may have put none after it:
+ * `请看https://site.example/a1很好`. A path in which such a script begins a word, as in `/wiki/東京`, is left whole.
  */
 const endOfAttachedPath = (text: string, from: number): number => {
   const end = matchAt(asciiRest, text, from)
@@ -83,8 +83,8 @@ const endOfAttachedPath = (text: string, from: number): number => {
 }
 
 /**
- * Scans the link that begins at `start`, with its host at `at`. An address with a username before an `@` is no link, since the username can
- * look like the host.
+ * Scans the link that begins at `start`, with its host at `at`. An address with a username before an `@` is no link,
+ * since the username can look like the host.
  */
 export const scan = (text: string, at: number, start = 0): ScannedLink => {
   const hostEnd = matchAt(host, text, at)
@@ -92,7 +92,8 @@ export const scan = (text: string, at: number, start = 0): ScannedLink => {
   if (nameEnd < hostEnd) return { end: nameEnd, isLink: true }
   const next = text[hostEnd]
   if (next === "/" || next === "?" || next === "#") {
-    const most = start > 0 && text.charCodeAt(start - 1) >= 0x80 && followsUnspaced(text, start) ? endOfAttachedPath(text, hostEnd) : matchAt(rest, text, hostEnd)
+    const isAttached = start > 0 && text.charCodeAt(start - 1) >= 0x80 && followsUnspaced(text, start)
+    const most = isAttached ? endOfAttachedPath(text, hostEnd) : matchAt(rest, text, hostEnd)
     return { end: withoutTrailing(text, hostEnd, firstUnpaired(text, hostEnd, most)), isLink: hostEnd > at }
   }
   const named = matchAt(credentials, text, at)

@@ -1,6 +1,6 @@
 /**
- * Splits a query as versions before migration 0054 split posts. Rows of the search index keep that form until they are indexed
- * again. Those of old remote posts keep it for good.
+ * Splits a query as versions before migration 0054 split posts. Rows of the search index keep that form until they are
+ * indexed again. Those of old remote posts keep it for good.
  */
 import * as Letters from "./Letters.ts"
 import * as Scripts from "./Scripts.ts"

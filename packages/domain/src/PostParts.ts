@@ -1,4 +1,7 @@
-/** Finds links, mentions and hashtags in a text, by the rules in docs/text.md. A link never contains a mention or a hashtag. */
+/**
+ * Finds links, mentions and hashtags in a text, by the rules in docs/text.md. A link never contains a mention or a
+ * hashtag.
+ */
 import * as HashtagScanner from "./HashtagScanner.ts"
 import { tagKey } from "./Letters.ts"
 import * as LinkScanner from "./LinkScanner.ts"
@@ -8,8 +11,7 @@ export type Part =
   | { readonly kind: "link"; readonly start: number; readonly end: number }
   /** `domain` is lower-case. It is undefined for a name without one. */
   | { readonly kind: "mention"; readonly start: number; readonly end: number; readonly name: string; readonly domain: string | undefined }
-  /** `tag` is normalized, and `written` is not. Neither has a `#`. */
-  | { readonly kind: "tag"; readonly start: number; readonly end: number; readonly tag: string; readonly written: string }
+  | ({ readonly kind: "tag"; readonly start: number } & HashtagScanner.ScannedTag)
 
 /** Most mentions and most hashtags of one post. Further ones are plain text. */
 export const mentionsMax = 50
@@ -41,7 +43,7 @@ const mentionAt = (text: string, start: number): Part | undefined => {
 
 const tagAt = (text: string, start: number): Part | undefined => {
   const found = HashtagScanner.scan(text, start)
-  return found === undefined ? undefined : { kind: "tag", start, end: found.end, tag: found.tag, written: found.written }
+  return found && { kind: "tag", start, end: found.end, tag: found.tag, written: found.written }
 }
 
 const isClosedTag = (text: string, part: Part | undefined): part is Part =>
@@ -59,10 +61,14 @@ const followsScheme = Scripts.testAt("(?<=[A-Za-z]://)")
 const mayFollowSlash = (text: string, start: number, before: Part | undefined): boolean => {
   const end = before?.kind === "link" ? undefined : before?.end
   if (end === start - 1) return true
-  return text[start - 2] === "/" && !HashtagScanner.isSign(text[start]) && (end === start - 3 || !followsScheme(text, start))
+  if (text[start - 2] !== "/" || HashtagScanner.isSign(text[start])) return false
+  return end === start - 3 || !followsScheme(text, start)
 }
 
-/** Whether a mention or hashtag may start here, after the part `before`. Inside a word it is an e-mail address or the like. */
+/**
+ * Whether a mention or hashtag may start here, after the part `before`. Inside a word it is an e-mail address or the
+ * like.
+ */
 const mayStartAt = (text: string, start: number, before: Part | undefined): boolean => {
   const previous = text[start - 1]
   if (previous === undefined || previous === " ") return true
@@ -77,7 +83,8 @@ const nameOrTagAt = (text: string, start: number, before: Part | undefined): Par
   if (mayStartAt(text, start, before)) return isTag ? tagAt(text, start) : mentionAt(text, start)
   // A closed hashtag is clear enough to follow any word: `2026#春晚#`.
   const found = isTag ? tagAt(text, start) : undefined
-  return isClosedTag(text, found) && followsWord(text, start) && !HashtagScanner.isSharp(text, start) ? found : undefined
+  if (!isClosedTag(text, found)) return undefined
+  return followsWord(text, start) && !HashtagScanner.isSharp(text, start) ? found : undefined
 }
 
 const none: ReadonlyArray<never> = []
@@ -151,8 +158,9 @@ export interface EditedPost {
 }
 
 /**
- * Like `namesOf`, for the new text of a post. Mentioned people may read a private post. So a name that was in its text without
- * being a mention, as `多谢@bob` was in earlier versions, becomes one only if the author sets it apart: `多谢 @bob`.
+ * Like `namesOf`, for the new text of a post. Mentioned people may read a private post. So a name that was in its text
+ * without being a mention, as `多谢@bob` was in earlier versions, becomes one only if the author sets it apart: `多谢
+ * @bob`.
  */
 export const namesAfterEdit = (text: string, host: string, before: EditedPost): ReadonlyArray<string> => {
   if (before.visibility === "public" || before.visibility === "unlisted") return namesOf(text, host)

@@ -1,4 +1,6 @@
-/** Groups of writing systems that need their own rules. The strings are contents of character classes, for the flag `u`. */
+/**
+ * Groups of writing systems that need their own rules. The strings are contents of character classes, for the flag `u`.
+ */
 
 /** Scripts without spaces that write vowels and tones as marks on a letter. */
 export const stacking = "\\p{Script=Thai}\\p{Script=Lao}\\p{Script=Khmer}\\p{Script=Myanmar}"
@@ -23,5 +25,7 @@ export const testAt = (pattern: string): (text: string, at: number) => boolean =
 
 const stackedLetters = new RegExp(`[${stacking}]\\p{M}*`, "gu")
 
-/** Puts a control character after each letter of Thai and similar scripts, so that a text with ปู่ does not contain ปู. */
+/**
+ * Puts a control character after each letter of Thai and similar scripts, so that a text with ปู่ does not contain ปู.
+ */
 export const withLetterEnds = (text: string): string => text.replaceAll(stackedLetters, "$&\u0002")

@@ -9,11 +9,20 @@ import * as OutdatedText from "./OutdatedText.ts"
 import * as SearchText from "./SearchText.ts"
 import * as Snowflake from "./Snowflake.ts"
 
-/** A condition on a post. With `isNot`, the post must not meet it. `outdated` is its form for rows without `IndexTerms.current`. */
+/**
+ * A condition on a post. With `isNot`, the post must not meet it. `outdated` is its form for rows without
+ * `IndexTerms.current`.
+ */
 export type Condition =
   | { readonly kind: "words"; readonly words: Words; readonly outdated?: Words; readonly isNot: boolean }
-  /** `earlier` is the form of the term before migration 0042, if it differs. */
-  | { readonly kind: "term"; readonly term: string; readonly earlier?: string; readonly outdated?: string; readonly isNot: boolean }
+  | {
+    readonly kind: "term"
+    readonly term: string
+    /** The form of the term before migration 0042, if it differs. */
+    readonly earlier?: string
+    readonly outdated?: string
+    readonly isNot: boolean
+  }
 
 type Words = ReadonlyArray<SearchText.Word>
 
@@ -112,7 +121,9 @@ const tagTerm = ({ tag, written }: HashtagScanner.ScannedTag, isNot: boolean): T
 }
 
 const plain = (text: string, isNot: boolean): Term | undefined =>
-  /^[@\uff20][a-z0-9_]/i.test(text) ? { kind: "term", term: IndexTerms.mention(nameOf(text)), isNot } : wordsTerm(text, isNot)
+  /^[@\uff20][a-z0-9_]/i.test(text)
+    ? { kind: "term", term: IndexTerms.mention(nameOf(text)), isNot }
+    : wordsTerm(text, isNot)
 
 export const parse = (text: string): SearchQuery => {
   const terms: Array<Term> = []

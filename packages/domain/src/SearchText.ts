@@ -1,8 +1,8 @@
 /**
- * Splits texts into words for search. Posts and queries are split in the same way. A word is a run of letters and digits,
- * in the form of `Letters.searchForm`, or an emoji. There is no stemming, since posts come in many languages.
- * Korean and scripts without spaces are split into pairs of characters, as in Lucene's CJKBigramFilter. Dictionaries would be an
- * alternative, but they differ between versions of ICU.
+ * Splits texts into words for search. Posts and queries are split in the same way. A word is a run of letters and
+ * digits, in the form of `Letters.searchForm`, or an emoji. There is no stemming, since posts come in many languages.
+ * Korean and scripts without spaces are split into pairs of characters, as in Lucene's CJKBigramFilter. Dictionaries
+ * would be an alternative, but they differ between versions of ICU.
  */
 import * as Letters from "./Letters.ts"
 import * as Scripts from "./Scripts.ts"
@@ -12,11 +12,17 @@ export interface Word {
   readonly word: string
   /** The position in the text, from 1. Adjacent words differ by one. */
   readonly place: number
-  /** True for the last character of a run that is split into pairs. It is a word too, so that a search for it alone finds it. */
+  /**
+   * True for the last character of a run that is split into pairs. It is a word too, so that a search for it alone
+   * finds it.
+   */
   readonly isTail: boolean
   /** The word with the marks of its Latin letters, if it has any. */
   readonly marked?: string
-  /** In Thai and similar scripts: the first letter with its marks. It is searched as a whole, since ปู is no beginning of ปู่. */
+  /**
+   * In Thai and similar scripts: the first letter with its marks. It is searched as a whole, since ปู is no beginning
+   * of ปู่.
+   */
   readonly letter?: string
   /** In a query: the form of the word in rows that were indexed by an earlier version, if it differs. */
   readonly earlier?: string
@@ -26,11 +32,16 @@ export interface Word {
 const lengthMax = 64
 
 /** A flag, or pictures that joiners make one emoji. Tag characters name the flags of regions. */
-const emoji = "\\p{Regional_Indicator}{2}|\\p{Extended_Pictographic}(?:\u200d\\p{Extended_Pictographic}|[\\u{e0020}-\\u{e007f}])*"
+const emoji = "\\p{Regional_Indicator}{2}" +
+  "|\\p{Extended_Pictographic}(?:\u200d\\p{Extended_Pictographic}|[\\u{e0020}-\\u{e007f}])*"
 
-/** Finds words. Group 1 is text that is split into pairs, and group 2 an emoji. They have numbers because named groups are slower. */
+/**
+ * Finds words. Group 1 is text that is split into pairs, and group 2 an emoji. They have numbers because named groups
+ * are slower.
+ */
 const run = new RegExp(
-  `([${Scripts.continuous}][${Scripts.continuous}\\p{M}]*)|(${emoji})|(?:(?![${Scripts.continuous}])[\\p{L}\\p{N}\\p{M}])+`,
+  `([${Scripts.continuous}][${Scripts.continuous}\\p{M}]*)|(${emoji})` +
+    `|(?:(?![${Scripts.continuous}])[\\p{L}\\p{N}\\p{M}])+`,
   "gu"
 )
 
@@ -91,7 +102,9 @@ const nameWord = /[\p{L}\p{N}][\p{L}\p{N}\p{M}]*|\p{Regional_Indicator}{2}|\p{Ex
 export const namesOf = (text: string): ReadonlyArray<string> =>
   (Letters.searchForm(text).match(nameWord) ?? []).slice(0, 8).map((word) => word.slice(0, lengthMax))
 
-/** Makes a test for whether a text contains each word of a query, also as part of a word. For lists without an index. */
+/**
+ * Makes a test for whether a text contains each word of a query, also as part of a word. For lists without an index.
+ */
 export const makeMatcher = (query: string): (text: string) => boolean => {
   const folded = (text: string): string => Letters.letterForm(text).replaceAll(skipped, "")
   const wanted = Scripts.withLetterEnds(folded(query)).split(/\s+/)

@@ -58,7 +58,10 @@ export class SearchStore extends Context.Service<SearchStore, {
    * changes the order a little. If more than about 10,000 match, considers only some of them.
    */
   readonly accounts: (words: ReadonlyArray<string>, limit: number) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
-  /** Returns accounts with exactly this display name, then those whose name differs only by accents. Each group is sorted by followers. */
+  /**
+   * Returns accounts with exactly this display name, then those whose name differs only by accents. Each group is
+   * sorted by followers.
+   */
   readonly named: (name: string, limit: number) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
   /** Searches only the followees of `viewer`. */
   readonly followees: (
@@ -75,8 +78,8 @@ export class SearchStore extends Context.Service<SearchStore, {
   /** Whether a public post has the normalised tag. Unlike `tags`, this knows posts that are not indexed yet. */
   readonly hasTag: (tag: string) => Effect.Effect<boolean, StoreError>
   /**
-   * Indexes posts that were published, edited or deleted since the last run, and then some of those that an earlier version
-   * indexed. Returns undefined while another process does this.
+   * Indexes posts that were published, edited or deleted since the last run, and then some of those that an earlier
+   * version indexed. Returns undefined while another process does this.
    */
   readonly index: Effect.Effect<IndexProgress | undefined, StoreError>
 }>()("rookery/store/SearchStore") {}

@@ -46,7 +46,9 @@ export const isKnown = (name: string): boolean => personal.has(name) || shared.h
 /** Returns the key of a stream; undefined if the name is unknown, or its parameter is missing or invalid. */
 export const parse = (name: string, { list, tag }: Parameters): string | undefined => {
   if (name === "list") return list === undefined || Snowflake.parse(list) === undefined ? undefined : `${listPrefix}${BigInt(list)}`
-  if (tagged.has(name)) return tag === undefined || tag === "" || tag.length > tagMax ? undefined : `${name}:#${PostParts.tagKeyOf(tag)}`
+  if (tagged.has(name)) {
+    return tag === undefined || tag === "" || tag.length > tagMax ? undefined : `${name}:#${PostParts.tagKeyOf(tag)}`
+  }
   return personal.has(name) || shared.has(name) ? name : undefined
 }
 

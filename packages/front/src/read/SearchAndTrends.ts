@@ -28,7 +28,10 @@ export interface SearchAndTrends {
   readonly directory: (order: DirectoryOrder, isLocal: boolean) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
   /** Returns normalised tags with this prefix, the most used ones first. If the prefix itself is a tag, it comes before them, however new it is. */
   readonly tags: (prefix: string) => Effect.Effect<ReadonlyArray<string>, StoreError>
-  /** Tags with this prefix in the latest posts. Not cached, so that a new tag is found at once. A busy front returns none. */
+  /**
+   * Tags with this prefix in the latest posts. Not cached, so that a new tag is found at once. A busy front returns
+   * none.
+   */
   readonly recentTags: (prefix: string) => Effect.Effect<ReadonlyArray<SpelledTag>, StoreError>
   /** Returns how people wrote these normalised tags. A busy front returns none. */
   readonly spellings: (tags: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<SpelledTag>, StoreError>

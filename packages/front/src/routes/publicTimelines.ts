@@ -89,7 +89,8 @@ const hashtagTimeline = (deps: Needs) => route("GET", "/api/v1/timelines/tag/:ha
     const viewer = viewerOf(request)
     const bounds = Input.pageBounds(input)
     const page = isPlain
-      // The timeline in memory may contain a post that lost the hashtag in an edit. One that is not reindexed yet has the outdated key.
+      // The timeline in memory may contain a post that lost the hashtag in an edit.
+      // One that is not reindexed yet has the outdated key.
       ? yield* deps.reader.page(viewer, bounds, idsOf(deps, PublicTimelines.ofTag(tag), input), "offered", (item) =>
         item.rendered.tags.some((own) => own === tag || Letters.outdatedTagKey(own) === tag))
       : yield* deps.reader.page(viewer, bounds, filtered(deps, input, (filter) => (query) =>

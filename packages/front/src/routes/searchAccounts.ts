@@ -1,6 +1,6 @@
 /**
- * Searches people by name. The exact username comes first, then exact display names, then followed accounts, then all others. Each
- * group is sorted by followers.
+ * Searches people by name. The exact username comes first, then exact display names, then followed accounts, then all
+ * others. Each group is sorted by followers.
  */
 import * as SearchText from "@rookery/domain/SearchText"
 import { Effect, Schema } from "effect"
@@ -36,9 +36,12 @@ const candidates = (deps: Needs, viewer: Account | undefined, { following, text 
     const followees = viewer === undefined ? [] : yield* deps.search.followees(viewer.id, words, foundMax)
     const all = following ? [] : yield* deps.searchAndTrends.accounts(words)
     // After an `@`, people type a username.
-    const named = words.length === 0 || /^\s*[@\uff20]/.test(text) ? [] : yield* deps.searchAndTrends.named(text.trim().replaceAll(/\s+/g, " "))
+    const named = words.length === 0 || /^\s*[@\uff20]/.test(text)
+      ? []
+      : yield* deps.searchAndTrends.named(text.trim().replaceAll(/\s+/g, " "))
     const followed = new Set(followees)
-    const exact = [...(exactMatch === undefined ? [] : [exactMatch.id]), ...named.filter((id) => followed.has(id)), ...named]
+    const first = exactMatch === undefined ? [] : [exactMatch.id]
+    const exact = [...first, ...named.filter((id) => followed.has(id)), ...named]
     return [...new Set([...exact.filter((id) => !following || followed.has(id)), ...followees, ...all])]
   })
 

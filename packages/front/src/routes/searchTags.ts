@@ -1,4 +1,7 @@
-/** Searches hashtags by their beginning. Results have the spelling with which people wrote them, since clients offer them for completion. */
+/**
+ * Searches hashtags by their beginning. Results have the spelling with which people wrote them, since clients offer
+ * them for completion.
+ */
 import * as HashtagScanner from "@rookery/domain/HashtagScanner"
 import * as Letters from "@rookery/domain/Letters"
 import type { SpelledTag } from "@rookery/store/SearchStore"
@@ -11,15 +14,22 @@ type Needs = Pick<Deps, "blocksAndMutes" | "featuredTags" | "searchAndTrends">
 
 const otherCharacters = new RegExp(`[^${HashtagScanner.characters}]`, "gu")
 
-/** Reduces the search text to what a hashtag can begin with. Only a closed hashtag has spaces, so they give two prefixes. */
+/**
+ * Reduces the search text to what a hashtag can begin with. Only a closed hashtag has spaces, so they give two
+ * prefixes.
+ */
 const prefixesOf = (text: string): ReadonlyArray<string> => {
   if (/[@\uff20]/.test(text)) return []
-  const words = Letters.tagKey(text).split(/\s+/).map((word) => word.replaceAll(otherCharacters, "")).filter((word) => word !== "")
+  const words = Letters.tagKey(text).split(/\s+/)
+    .map((word) => word.replaceAll(otherCharacters, ""))
+    .filter((word) => word !== "")
   const prefixes = Letters.isAscii(text) ? [words.join("")] : [words.join(" "), words.join("")]
   return words.length === 0 ? [] : [...new Set(prefixes.map((prefix) => prefix.slice(0, HashtagScanner.lengthMax)))]
 }
 
-/** Like `tagList`, with the names as people wrote them. `recent` has the spellings of tags that may not be indexed yet. */
+/**
+ * Like `tagList`, with the names as people wrote them. `recent` has the spellings of tags that may not be indexed yet.
+ */
 export const spelledTagList = (
   deps: Needs,
   names: ReadonlyArray<string>,

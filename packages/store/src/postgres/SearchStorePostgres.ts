@@ -105,13 +105,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SearchStore["Service"
   const named = (name: string, words: ReadonlyArray<string>, limit: number) =>
     sql<IdRow>`
       WITH named AS MATERIALIZED (
-        SELECT id, display_name FROM accounts WHERE name_words @@ ${wholeWordsOf(words)}::text::tsquery AND disabled_at IS NULL
+        SELECT id, display_name FROM accounts
+        WHERE name_words @@ ${wholeWordsOf(words)}::text::tsquery AND disabled_at IS NULL
           AND length(display_name) <= 2 * length(${name}::text) LIMIT ${namesMax}
       )
       SELECT n.id FROM named n JOIN authors w ON w.account = n.id
-      WHERE btrim(CASE WHEN n.display_name ~ '[^ -~]' THEN search_form(n.display_name) ELSE lower(n.display_name COLLATE pg_c_utf8) END)
-        = search_form(${name}::text)
-      ORDER BY lower(n.display_name COLLATE pg_c_utf8) = lower(${name}::text COLLATE pg_c_utf8) DESC, w.followers DESC, n.id LIMIT ${limit}`
+      WHERE btrim(CASE WHEN n.display_name ~ '[^ -~]' THEN search_form(n.display_name)
+        ELSE lower(n.display_name COLLATE pg_c_utf8) END) = search_form(${name}::text)
+      ORDER BY lower(n.display_name COLLATE pg_c_utf8) = lower(${name}::text COLLATE pg_c_utf8) DESC,
+        w.followers DESC, n.id LIMIT ${limit}`
 
   const followees = (viewer: AccountId, words: ReadonlyArray<string>, limit: number) =>
     sql<IdRow>`
@@ -138,7 +140,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SearchStore["Service"
     },
     tags: (prefix, limit) => operation("SearchStore.tags", tagsBeginning(sql, prefix, limit)),
     recentTags: (prefix, limit) => operation("SearchStore.recentTags", recentTags(sql, prefix, limit)),
-    spellings: (tags) => tags.length === 0 ? Effect.succeed([]) : operation("SearchStore.spellings", spellingsOf(sql, tags)),
+    spellings: (tags) =>
+      tags.length === 0 ? Effect.succeed([]) : operation("SearchStore.spellings", spellingsOf(sql, tags)),
     hasTag: (tag) =>
       operation("SearchStore.hasTag", Effect.map(sql`SELECT FROM post_tags WHERE tag = ${tag} AND visibility = 0 LIMIT 1`, (rows) => rows.length > 0)),
     index: index(sql, (step) => operation("SearchStore.index", step))

@@ -115,8 +115,8 @@ const reindex = <E>(sql: SqlClient.SqlClient, run: Run<E>): Effect.Effect<boolea
   })
 
 /**
- * Repeats steps until nothing is left, and then continues reindexing. The caller's `run` executes each step. Returns undefined if
- * another process is indexing.
+ * Repeats steps until nothing is left, and then continues reindexing. The caller's `run` executes each step. Returns
+ * undefined if another process is indexing.
  */
 export const index = <E>(sql: SqlClient.SqlClient, run: Run<E>): Effect.Effect<IndexProgress | undefined, E> =>
   Effect.gen(function*() {

@@ -1,6 +1,6 @@
 /**
- * Indexes again what an earlier version indexed (migrations/0054_scripts.ts): names first, then posts from the newest to the oldest.
- * Each step commits together with its progress, so any runner can continue after a crash.
+ * Indexes again what an earlier version indexed (migrations/0054_scripts.ts): names first, then posts from the newest
+ * to the oldest. Each step commits together with its progress, so any runner can continue after a crash.
  */
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
@@ -23,9 +23,13 @@ interface Range {
 }
 
 /** Condition: `reindexStep` has work. */
-export const hasBacklog = "(EXISTS (SELECT FROM search_reindex) OR EXISTS (SELECT FROM split_tags WHERE done_to IS NOT NULL))"
+export const hasBacklog =
+  "(EXISTS (SELECT FROM search_reindex) OR EXISTS (SELECT FROM split_tags WHERE done_to IS NOT NULL))"
 
-/** Computes the stored column `name_words` again. This is not replicated, since other datacenters do the same. Returns the ids checked. */
+/**
+ * Computes the stored column `name_words` again. This is not replicated, since other datacenters do the same. Returns
+ * the ids checked.
+ */
 const reindexNames = (sql: SqlClient.SqlClient, { above, below }: Range) =>
   Effect.gen(function*() {
     yield* sql`SELECT set_config('rookery.quiet', 'on', true)`
@@ -33,12 +37,16 @@ const reindexNames = (sql: SqlClient.SqlClient, { above, below }: Range) =>
       WITH part AS MATERIALIZED (
         SELECT id FROM accounts WHERE id > ${above} AND id < ${below} ORDER BY id DESC LIMIT ${stepMax}
       ), changed AS (
-        UPDATE accounts SET display_name = display_name WHERE id = ANY(ARRAY(SELECT id FROM part)) AND display_name ~ '[^ -~]'
+        UPDATE accounts SET display_name = display_name
+        WHERE id = ANY(ARRAY(SELECT id FROM part)) AND display_name ~ '[^ -~]'
       )
       SELECT id FROM part ORDER BY id DESC`
   })
 
-/** A row whose text is not here keeps its words. The text of a recent remote post is fetched again. Returns the ids checked. */
+/**
+ * A row whose text is not here keeps its words. The text of a recent remote post is fetched again. Returns the ids
+ * checked.
+ */
 const reindexPosts = (sql: SqlClient.SqlClient, { above, below }: Range) =>
   Effect.gen(function*() {
     const part = yield* sql<{ id: bigint; isCurrent: boolean }>`
@@ -50,7 +58,8 @@ const reindexPosts = (sql: SqlClient.SqlClient, { above, below }: Range) =>
     if (wanted.length > 0) {
       yield* sql`
         UPDATE post_search s SET words_at = w.datacenter
-        FROM unnest(${int8s(wanted.map((row) => row.id))}, ${int2s(wanted.map((row) => row.wordsAt))}) AS w (id, datacenter)
+        FROM unnest(${int8s(wanted.map((row) => row.id))}, ${int2s(wanted.map((row) => row.wordsAt))})
+          AS w (id, datacenter)
         WHERE s.post_id = w.id AND s.words_at IS NULL`
     }
     return part

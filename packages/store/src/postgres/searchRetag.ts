@@ -1,6 +1,6 @@
 /**
- * Corrects the hashtags of posts that an earlier version parsed. If a hashtag is now two, such as `ano` and `año`, people who
- * follow or feature it keep the posts that they had.
+ * Corrects the hashtags of posts that an earlier version parsed. If a hashtag is now two, such as `ano` and `año`,
+ * people who follow or feature it keep the posts that they had.
  */
 import type { AccountId } from "@rookery/domain/Ids"
 import * as Letters from "@rookery/domain/Letters"
@@ -25,11 +25,15 @@ export interface ParsedPost {
 type PostTag = ParsedPost & { readonly tag: string }
 
 const columnsOf = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PostTag>) =>
-  sql`unnest(${int8s(rows.map((row) => row.id))}, ${texts(rows.map((row) => row.tag))}, ${int8s(rows.map((row) => row.author))},
-    ${int2s(rows.map((row) => row.visibility))}, ${texts(rows.map((row) => Letters.outdatedTagKey(row.tag)))})
+  sql`unnest(${int8s(rows.map((row) => row.id))}, ${texts(rows.map((row) => row.tag))},
+    ${int8s(rows.map((row) => row.author))}, ${int2s(rows.map((row) => row.visibility))},
+    ${texts(rows.map((row) => Letters.outdatedTagKey(row.tag)))})
     AS c (post_id, tag, author, visibility, former)`
 
-/** Maximum new hashtags for the followers of one former hashtag. Anybody can invent more spellings, and would fill their lists. */
+/**
+ * Maximum new hashtags for the followers of one former hashtag. Anybody can invent more spellings, and would fill their
+ * lists.
+ */
 const splitsMax = 4
 
 /** Notes hashtags for `followSplitTag`, if somebody followed their former name. */
@@ -37,7 +41,8 @@ const noteSplits = (sql: SqlClient.SqlClient, used: ReadonlyArray<PostTag>) =>
   sql`
     INSERT INTO split_tags (tag, former)
     SELECT tag, former FROM (
-      SELECT tag, former, row_number() OVER (PARTITION BY former ORDER BY count(*) DESC, tag) AS place FROM ${columnsOf(sql, used)}
+      SELECT tag, former, row_number() OVER (PARTITION BY former ORDER BY count(*) DESC, tag) AS place
+      FROM ${columnsOf(sql, used)}
       WHERE EXISTS (SELECT FROM followed_tags f WHERE f.tag = c.former AND f.is_outdated)
         AND NOT EXISTS (SELECT FROM split_tags s WHERE s.tag = c.tag)
       GROUP BY tag, former
@@ -52,8 +57,8 @@ const moveFeatured = (sql: SqlClient.SqlClient, moved: ReadonlyArray<PostTag>) =
       AND NOT EXISTS (SELECT FROM featured_tags o WHERE o.account = f.account AND o.tag = m.tag)`
 
 /**
- * Makes `post_tags` agree with the texts. For most posts this runs no statement. An edit or deletion may commit meanwhile: the
- * indexer then comes to that post again, and corrects it once more.
+ * Makes `post_tags` agree with the texts. For most posts this runs no statement. An edit or deletion may commit
+ * meanwhile: the indexer then comes to that post again, and corrects it once more.
  */
 export const retag = (sql: SqlClient.SqlClient, posts: ReadonlyArray<ParsedPost>): Sql<void> =>
   Effect.gen(function*() {
@@ -62,7 +67,9 @@ export const retag = (sql: SqlClient.SqlClient, posts: ReadonlyArray<ParsedPost>
     const lost = posts.flatMap((post) => missing(post, post.storedTags, post.tags))
     const gained = posts.flatMap((post) => missing(post, post.tags, post.storedTags))
     const split = posts.flatMap((post) =>
-      post.visibility === 0 ? post.tags.filter((tag) => Letters.outdatedTagKey(tag) !== tag).map((tag) => ({ ...post, tag })) : [])
+      post.visibility === 0
+        ? post.tags.filter((tag) => Letters.outdatedTagKey(tag) !== tag).map((tag) => ({ ...post, tag }))
+        : [])
     if (split.length > 0) yield* noteSplits(sql, split)
     if (lost.length > 0) {
       yield* sql`DELETE FROM post_tags t USING ${columnsOf(sql, lost)} WHERE t.post_id = c.post_id AND t.tag = c.tag`
@@ -78,7 +85,10 @@ export const retag = (sql: SqlClient.SqlClient, posts: ReadonlyArray<ParsedPost>
 /** Maximum followers in one step. */
 const followersMax = 200
 
-/** Gives a new hashtag to the next followers of its former one, unless they are at their limit. Returns false if none is waiting. */
+/**
+ * Gives a new hashtag to the next followers of its former one, unless they are at their limit. Returns false if none is
+ * waiting.
+ */
 export const followSplitTag = (sql: SqlClient.SqlClient): Sql<boolean> =>
   Effect.gen(function*() {
     const [split] = yield* sql<{ tag: string; former: string; doneTo: bigint }>`

@@ -1,4 +1,7 @@
-/** Reads posts for the search index, and writes their rows in `post_search`. The caller holds the lock on `search_progress`. */
+/**
+ * Reads posts for the search index, and writes their rows in `post_search`. The caller holds the lock on
+ * `search_progress`.
+ */
 import * as PostParts from "@rookery/domain/PostParts"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
@@ -58,7 +61,10 @@ export const rowsOf = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>): Ef
   return ids.length === 0 ? Effect.succeed([]) : Effect.flatMap(read(ids), (rows) => restoreTexts(sql, rows, read))
 }
 
-/** Mentions are the stored ones. They decide who may read the post, so a text that parses differently now must not add any. */
+/**
+ * Mentions are the stored ones. They decide who may read the post, so a text that parses differently now must not add
+ * any.
+ */
 const searched = (row: Row) => ({
   ...row,
   otherTexts: [...(row.pollOptions ?? []), ...(row.media ?? []).map(({ description }) => description ?? "")],

@@ -1,4 +1,6 @@
-/** The table `tags`, which counts the public posts of each hashtag and keeps its spelling, and the search for hashtags. */
+/**
+ * The table `tags`, which counts the public posts of each hashtag and keeps its spelling, and the search for hashtags.
+ */
 import * as PostParts from "@rookery/domain/PostParts"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
@@ -20,7 +22,8 @@ const prefixEnd = "\u{10ffff}"
 
 /** Returns how a text writes each of its hashtags, the first time. */
 const spellingsIn = (text: string): ReadonlyMap<string, string> =>
-  new Map(PostParts.parse(text).toReversed().flatMap((part) => part.kind === "tag" ? [[part.tag, part.written] as const] : []))
+  new Map(PostParts.parse(text).toReversed().flatMap((part) =>
+    part.kind === "tag" ? [[part.tag, part.written] as const] : []))
 
 /** A public post. Its text is empty if it is not in this datacenter. */
 export interface TaggedPost {
@@ -50,7 +53,9 @@ const usesOf = (posts: ReadonlyArray<TaggedPost>): ReadonlyMap<string, Use> => {
   return uses
 }
 
-/** The oldest post decides the spelling, also when it is edited. A hashtag whose posts were all deleted starts afresh. */
+/**
+ * The oldest post decides the spelling, also when it is edited. A hashtag whose posts were all deleted starts afresh.
+ */
 const isRespelled = "(t.posts = 0 OR t.spelled_in IS NULL OR excluded.spelled_in <= t.spelled_in)"
 
 /** Adds posts to `tags`. */
@@ -72,7 +77,8 @@ export const tagsBeginning = (sql: SqlClient.SqlClient, prefix: string, limit: n
       WITH top AS MATERIALIZED (
         SELECT tag, posts FROM tags ORDER BY posts DESC LIMIT ${topTagsMax}
       ), begun AS MATERIALIZED (
-        SELECT tag, posts FROM tags WHERE tag >= ${prefix} AND tag <= ${prefix + prefixEnd} ORDER BY tag LIMIT ${prefixTagsMax}
+        SELECT tag, posts FROM tags WHERE tag >= ${prefix} AND tag <= ${prefix + prefixEnd}
+        ORDER BY tag LIMIT ${prefixTagsMax}
       ), found AS (
         SELECT * FROM top WHERE starts_with(tag, ${prefix}) UNION SELECT * FROM begun
       )
@@ -80,7 +86,10 @@ export const tagsBeginning = (sql: SqlClient.SqlClient, prefix: string, limit: n
     (rows) => rows.map((row) => row.tag)
   )
 
-/** `posts_to` stays `Limits.overlapMillis` behind the clock, so this also covers results of `tagsBeginning` that fronts have cached. */
+/**
+ * `posts_to` stays `Limits.overlapMillis` behind the clock, so this also covers results of `tagsBeginning` that fronts
+ * have cached.
+ */
 export const recentTags = (sql: SqlClient.SqlClient, prefix: string, limit: number): Sql<ReadonlyArray<SpelledTag>> =>
   Effect.map(
     sql<{ tag: string; text: string | null }>`

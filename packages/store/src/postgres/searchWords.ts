@@ -73,7 +73,8 @@ export const vectorOf = (post: SearchedPost): string => {
 }
 
 /** Condition on a row of `post_search`: its words follow the present rules. */
-export const isCurrent = (sql: SqlClient.SqlClient): Statement.Fragment => sql`words @@ ${quoted(IndexTerms.current)}::text::tsquery`
+export const isCurrent = (sql: SqlClient.SqlClient): Statement.Fragment =>
+  sql`words @@ ${quoted(IndexTerms.current)}::text::tsquery`
 
 /** Matches a word or term, in its present or its earlier form. */
 const either = (present: string, earlier: string | undefined): string =>
@@ -93,7 +94,9 @@ const phrase = (words: ReadonlyArray<SearchText.Word>, form = (marked: string) =
 const markedLanguages = Alphabets.markedLanguages.map(IndexTerms.language)
 
 const matching = (one: Condition): string => {
-  if (one.kind === "term") return orUnless(either(one.term, one.earlier), one.outdated && quoted(one.outdated), [IndexTerms.current])
+  if (one.kind === "term") {
+    return orUnless(either(one.term, one.earlier), one.outdated && quoted(one.outdated), [IndexTerms.current])
+  }
   const present = orUnless(phrase(one.words), phrase(one.words, Letters.letterForm), markedLanguages)
   return orUnless(present, one.outdated && phrase(one.outdated), [IndexTerms.current])
 }
@@ -104,16 +107,22 @@ const condition = (one: Condition): string => `${one.isNot ? "!" : ""}(${matchin
 export const queryOf = (conditions: ReadonlyArray<Condition>, times: ReadonlyArray<string>): string =>
   [...conditions.map(condition), `(${times.map(quoted).join(" | ")})`].join(" & ")
 
-/** In `accounts.name_words`, it begins the words that are not ASCII, and alone marks a name that has such words (migration 0054). */
+/**
+ * In `accounts.name_words`, it begins the words that are not ASCII, and alone marks a name that has such words
+ * (migration 0054).
+ */
 const nameSign = "="
 
 const nameWord = (word: string, ending: string): string => {
   if (Letters.isAscii(word)) return quoted(word) + ending
-  return `(${orUnless(quoted(nameSign + word) + ending, quoted(Letters.outdatedSearchForm(word)) + ending, [nameSign])})`
+  const outdated = quoted(Letters.outdatedSearchForm(word)) + ending
+  return `(${orUnless(quoted(nameSign + word) + ending, outdated, [nameSign])})`
 }
 
 /** Each word must match the beginning of a word in a name. */
-export const beginningsOf = (words: ReadonlyArray<string>): string => words.map((word) => nameWord(word, ":*")).join(" & ")
+export const beginningsOf = (words: ReadonlyArray<string>): string =>
+  words.map((word) => nameWord(word, ":*")).join(" & ")
 
 /** Each word must be a word in a name. */
-export const wholeWordsOf = (words: ReadonlyArray<string>): string => words.map((word) => nameWord(word, "")).join(" & ")
+export const wholeWordsOf = (words: ReadonlyArray<string>): string =>
+  words.map((word) => nameWord(word, "")).join(" & ")

@@ -1,6 +1,6 @@
 /**
- * Search and hashtags in all scripts (docs/text.md). The functions have the rules of domain/Letters.ts. This migration rewrites no
- * rows: searchReindex.ts does that in the background.
+ * Search and hashtags in all scripts (docs/text.md). The functions have the rules of domain/Letters.ts. This migration
+ * rewrites no rows: searchReindex.ts does that in the background.
  */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -9,7 +9,10 @@ const points = "[\\u0591-\\u05bd\\u05bf\\u05c1\\u05c2\\u05c4\\u05c5\\u05c7\\u061
 const accents = "(?<![\\u0400-\\u052f])[\\u0300-\\u036f]|\\u0300|(?<![гк])\\u0301|(?<=е)\\u0308"
 const ignorable = "[\\u00ad\\u0640\\u2060\\ufe00-\\ufe0f\\U000e0100-\\U000e01ef]"
 
-/** SQL for the forms of a text. These contain no functions of ours: when a backup is restored, Postgres does not find them. */
+/**
+ * SQL for the forms of a text. These contain no functions of ours: when a backup is restored, Postgres does not find
+ * them.
+ */
 const without = (text: string, pattern: string): string => `regexp_replace(${text}, '${pattern}', '', 'g')`
 const replacing = (text: string, pairs: ReadonlyArray<readonly [string, string]>): string =>
   pairs.reduce((inner, [from, to]) => `replace(${inner}, '${from}', '${to}')`, text)
@@ -30,7 +33,8 @@ const tagKey = (text: string): string => `normalize(regexp_replace(
   ${plainLetters(replacing(decomposed(text), ownLetters))}, '([a-zñäåöøα-ωе])[\\u0300-\\u036f]+', '\\1', 'g'), NFKC)`
 
 const forms = [
-  `CREATE OR REPLACE FUNCTION search_form(word text) RETURNS text LANGUAGE sql IMMUTABLE AS $$ SELECT ${searchForm("word")} $$`,
+  `CREATE OR REPLACE FUNCTION search_form(word text) RETURNS text LANGUAGE sql IMMUTABLE
+   AS $$ SELECT ${searchForm("word")} $$`,
   `CREATE OR REPLACE FUNCTION tag_key(tag text) RETURNS text LANGUAGE sql IMMUTABLE AS $$ SELECT ${tagKey("tag")} $$`
 ]
 
@@ -43,22 +47,24 @@ CREATE OR REPLACE FUNCTION search_words(words tsvector) RETURNS tsvector LANGUAG
     SELECT coalesce(string_agg('''' || replace(replace(converted, '\\', '\\\\'), '''', '''''') || ''''
       || coalesce(':' || array_to_string(positions, ','), ''), ' '), '')::tsvector
     FROM unnest(words), LATERAL (SELECT CASE left(lexeme, 1)
-      WHEN '#' THEN '#' || tag_key(substr(lexeme, 2)) WHEN ':' THEN lexeme ELSE ${secondForm("lexeme")} END AS converted) c
+      WHEN '#' THEN '#' || tag_key(substr(lexeme, 2)) WHEN ':' THEN lexeme
+      ELSE ${secondForm("lexeme")} END AS converted) c
     WHERE converted <> ''
   ) END
 $$`
 
 /** Blocks of Thai, Lao, Myanmar, Khmer, Hangul, kana and Han. */
-const continuous = "[\\u0e00-\\u0eff\\u1000-\\u109f\\u1100-\\u11ff\\u1780-\\u17ff\\u3005-\\u3007\\u3040-\\u30ff\\u31f0-\\u31ff" +
-  "\\u3400-\\u9fff\\uac00-\\ud7ff\\uf900-\\ufaff\\U00020000-\\U0003ffff]"
+const continuous = "[\\u0e00-\\u0eff\\u1000-\\u109f\\u1100-\\u11ff\\u1780-\\u17ff\\u3005-\\u3007" +
+  "\\u3040-\\u30ff\\u31f0-\\u31ff\\u3400-\\u9fff\\uac00-\\ud7ff\\uf900-\\ufaff\\U00020000-\\U0003ffff]"
 const flag = "[\\U0001f1e6-\\U0001f1ff]{2}"
 const picture = "[\\u00a9\\u00ae\\u2190-\\u2bff\\u3030\\u303d\\U0001f000-\\U0001faff]"
 const separator = `[[:space:][:punct:]\\u200b-\\u200f\\u202a-\\u202e\\u2066-\\u2069]|${picture}`
 
 /**
- * The words of both names in their earlier forms, which ASCII searches and older processes use. A display name that is not ASCII
- * also gets the mark `=`, its emoji, and its words in the present form. In scripts without spaces, a word may begin at every
- * character, so 李小红 has 小红 and 红 too. Those that are not ASCII begin with `=`, which keeps them apart from the earlier forms.
+ * The words of both names in their earlier forms, which ASCII searches and older processes use. A display name that is
+ * not ASCII also gets the mark `=`, its emoji, and its words in the present form. In scripts without spaces, a word may
+ * begin at every character, so 李小红 has 小红 and 红 too. Those that are not ASCII begin with `=`, which keeps them apart
+ * from the earlier forms.
  */
 const nameWords = `
 CREATE OR REPLACE FUNCTION name_words(username text, display_name text) RETURNS tsvector LANGUAGE sql IMMUTABLE AS $$
@@ -81,8 +87,8 @@ CREATE OR REPLACE FUNCTION name_words(username text, display_name text) RETURNS 
 $$`
 
 /**
- * What searchReindex.ts has left to do: the `posts` or `accounts` with ids between `above` and `below`, both exclusive. A process
- * of an earlier version that indexes a post widens the range again.
+ * What searchReindex.ts has left to do: the `posts` or `accounts` with ids between `above` and `below`, both exclusive.
+ * A process of an earlier version that indexes a post widens the range again.
  */
 const progress = [
   "CREATE TABLE search_reindex (subject text PRIMARY KEY, above bigint NOT NULL, below bigint NOT NULL)",
@@ -92,7 +98,8 @@ const progress = [
    BEGIN
      INSERT INTO search_reindex AS r SELECT 'posts', min(post_id) - 1, max(post_id) + 1 FROM new_rows
      WHERE NOT ${isCurrent("words")} HAVING count(*) > 0
-     ON CONFLICT (subject) DO UPDATE SET above = least(r.above, excluded.above), below = greatest(r.below, excluded.below);
+     ON CONFLICT (subject)
+     DO UPDATE SET above = least(r.above, excluded.above), below = greatest(r.below, excluded.below);
      RETURN NULL;
    END $$`,
   `CREATE TRIGGER outdated_words_written AFTER INSERT ON post_search REFERENCING NEW TABLE AS new_rows
@@ -100,8 +107,8 @@ const progress = [
 ]
 
 /**
- * Hashtags such as `año` that were a part of another one, `former`. Those who followed it before this migration get them too.
- * `done_to` is the last id in `followed_tags` that has, and NULL at the end.
+ * Hashtags such as `año` that were a part of another one, `former`. Those who followed it before this migration get
+ * them too. `done_to` is the last id in `followed_tags` that has, and NULL at the end.
  */
 const splitTags = [
   "CREATE TABLE split_tags (tag text PRIMARY KEY, former text NOT NULL, done_to bigint DEFAULT 0)",
