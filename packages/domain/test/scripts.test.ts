@@ -11,14 +11,14 @@ const collected = JSON.parse(readFileSync(new URL("./cases/languages.json", impo
 
 const host = "rookery.example"
 type Cases = ReadonlyArray<readonly [string, ReadonlyArray<string>]>
-const check = (read: (text: string) => ReadonlyArray<string>, cases: Cases) =>
-  assert.deepStrictEqual(cases.map(([text]) => [text, read(text)]), cases as unknown)
+const assertEach = (read: (text: string) => ReadonlyArray<string>, cases: Cases) =>
+  assert.deepStrictEqual(cases.map(([text]) => [text, read(text)]), cases)
 
 describe("a mention", () => {
   const names = (text: string) => PostParts.namesOf(text, host)
 
   it("needs no space in scripts that have none, or that attach words", () =>
-    check(names, [
+    assertEach(names, [
       ...collected.mentions,
       ["你好@ada 再见", ["ada"]],
       ["@ada和@bob都来", ["ada", "bob"]],
@@ -34,7 +34,7 @@ describe("a mention", () => {
     ]))
 
   it("is not found in addresses", () =>
-    check(names, [
+    assertEach(names, [
       ["邮箱是ada@bob", []],
       ["josé@bob e\u0301@bob иван@bob", []],
       ["ftp://@bob", []],
@@ -52,7 +52,7 @@ describe("a mention", () => {
 
 describe("a hashtag", () => {
   it("may be closed by a second sign, in scripts without spaces", () =>
-    check(PostParts.tagsOf, [
+    assertEach(PostParts.tagsOf, [
       ...collected.hashtags,
       ["今天#北京马拉松#开跑了", ["北京马拉松"]],
       ["#北京 马拉松# 好", ["北京 马拉松"]],
@@ -73,7 +73,7 @@ describe("a hashtag", () => {
     ]))
 
   it("may follow a word of such a script without a space", () =>
-    check(PostParts.tagsOf, [["今日は#猫 です", ["猫"]], ["#맛집#서울", ["맛집", "서울"]], ["ไปเที่ยว#เชียงใหม่", ["เชียงใหม่"]], ["第#1", []]]))
+    assertEach(PostParts.tagsOf, [["今日は#猫 です", ["猫"]], ["#맛집#서울", ["맛집", "서울"]], ["ไปเที่ยว#เชียงใหม่", ["เชียงใหม่"]], ["第#1", []]]))
 
   it("keeps the marks and signs that words of its script contain, and is found by that name", () => {
     const words = [
@@ -83,7 +83,7 @@ describe("a hashtag", () => {
     for (const word of words) {
       assert.deepStrictEqual([PostParts.tagsOf(`(#${word}#)`), PostParts.tagNamed(word), PostParts.tagNamed(`#${word}#`)], [[word], word, word])
     }
-    check(PostParts.tagsOf, [
+    assertEach(PostParts.tagsOf, [
       ["#сім'я #сім’я", ["сімʼя"]], ["#צה\"ל", ["צה״ל"]], ["#すご～い～", ["すご〜い"]], ["#ada's '#мир'", ["ada", "мир"]], ["#a\u200d", ["a"]]
     ])
     for (const name of ["", "#", "two words", "a#b", "a,b", "2026"]) assert.isUndefined(PostParts.tagNamed(name), name)
@@ -92,7 +92,7 @@ describe("a hashtag", () => {
   it("differs from one with another letter", () => {
     const pairs = ["año ano", "sää saa", "får far", "schön schon", "dør dor", "май маи", "їх іх", "が か", "ปู ปู่", "कम काम"]
     for (const pair of pairs) assert.lengthOf(PostParts.tagsOf(`#${pair.replace(" ", " #")}`), 2, pair)
-    check(PostParts.tagsOf, [["#AÑO #an\u0303o #Compañía", ["año", "compañia"]]])
+    assertEach(PostParts.tagsOf, [["#AÑO #an\u0303o #Compañía", ["año", "compañia"]]])
     assert.strictEqual(Letters.outdatedTagKey("añoåäöøй"), "anoaaooй")
   })
 })
@@ -101,7 +101,7 @@ describe("a link", () => {
   const links = (text: string) => PostParts.parse(text).filter(({ kind }) => kind === "link").map(({ end, start }) => text.slice(start, end))
 
   it("ends before the words that follow it without a space", () =>
-    check(links, [
+    assertEach(links, [
       ["请看https://site.example很好", ["https://site.example"]],
       ["https://site.example에서", ["https://site.example"]],
       ["https://a.example和https://b.example", ["https://a.example", "https://b.example"]],
@@ -119,7 +119,7 @@ describe("search", () => {
   const words = (text: string) => SearchText.wordsOf(text).map(({ word }) => word)
 
   it("splits Korean into pairs, keeps marks with their letter, and takes each emoji as a word", () =>
-    check(words, [
+    assertEach(words, [
       ["부산에서", ["부산", "산에", "에서", "서"]],
       ["ｶﾞｽ", ["ガス", "ス"]],
       ["ปู่\u200bมา", ["ปู่ม", "มา", "า"]],
@@ -129,7 +129,7 @@ describe("search", () => {
     ]))
 
   it("takes a closed hashtag as one term", () =>
-    check((text) => SearchQuery.parse(text).terms.map((term) => term.kind === "term" ? term.term : term.kind), [
+    assertEach((text) => SearchQuery.parse(text).terms.map((term) => term.kind === "term" ? term.term : term.kind), [
       ["#北京 马拉松# ＠Bob", ["#北京 马拉松", "@bob"]],
       ["#中秋#赏月", ["#中秋", "words"]],
       ["#北京 马拉松", ["#北京", "words"]]

@@ -12,7 +12,7 @@ const ids = (list: ReadonlyArray<{ id: string }>) => list.map((item) => item.id)
 const names = (list: ReadonlyArray<{ name: string }>) => list.map((item) => item.name)
 
 const search = (client: Client, who: Someone, type: string, q: string) =>
-  Effect.map(client.ok("GET", `/api/v2/search?${new URLSearchParams({ q, type, limit: "40" })}`, { token: who.token }), (body) => body[type])
+  Effect.map(client.ok("GET", `/api/v2/search?${new URLSearchParams({ q, type, limit: "40" }).toString()}`, { token: who.token }), (body) => body[type])
 
 describe("texts in many scripts", () => {
   it.live("are found by their words, but not by words with other letters", () =>
