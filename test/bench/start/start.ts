@@ -25,7 +25,7 @@ interface Way {
 }
 
 const ROUNDS = 9
-const POLL_MS = 5
+const POLL_MS = 10
 const LIMIT_MS = 180_000
 /** Commands that only read. They run beside the server. */
 const READS = ["--version", "config", "status", "accounts list"]
