@@ -54,14 +54,10 @@ input, textarea, select, button { font: inherit; color: inherit; }
 input, textarea, select { width: 100%; min-height: var(--target); margin-top: 6px; padding: 8px 16px;
   background: var(--soft); border: 1px solid var(--line); border-radius: var(--radius); }
 textarea { display: block; resize: vertical; }
-<<<<<<< ours
 input[type=checkbox], input[type=radio] {
   width: 20px; height: 20px; min-height: 0; margin: 0; flex: none; accent-color: var(--accent);
 }
-=======
 input:disabled { background: none; border: 1px dashed var(--line); color: var(--quiet); cursor: not-allowed; }
-input[type=checkbox], input[type=radio] { width: 20px; height: 20px; min-height: 0; margin: 0; flex: none; accent-color: var(--accent); }
->>>>>>> theirs
 button { min-height: 40px; margin-block: 24px 8px; margin-inline: 0 12px; padding: 0 20px; cursor: pointer;
   background: var(--surface); border: 1px solid var(--line); border-radius: 20px; font-weight: 600; }
 button:hover { background: var(--soft); }
