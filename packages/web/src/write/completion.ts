@@ -13,8 +13,8 @@ export interface Typed {
 /** Longer ones are not completed. */
 const lengthMax = 100
 
-/** Matches at the end of a text. A hashtag may have apostrophes, as in Ukrainian. */
-const unfinished = new RegExp(`(?:[@\uff20](?<name>[a-z0-9_.-]+)|[#\uff03](?<tag>[${HashtagScanner.characters}'\u2019"]+))$`, "iu")
+/** Matches at the end of a text. It is generous, since the parser of posts decides afterwards. */
+const unfinished = /(?:[@\uff20](?<name>[a-z0-9_.-]+)|[#\uff03](?<tag>[^\s#\uff03@\uff20]+))$/iu
 
 /** Returns what the person types at the cursor. Undefined for anything else than a name or hashtag. */
 export const typedAt = (text: string, cursor: number): Typed | undefined => {
