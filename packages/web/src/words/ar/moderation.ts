@@ -25,7 +25,6 @@ export const moderation: Words["moderation"] = {
   unsuspend: "إنهاء التعليق",
   unsuspendHint: "سيظهر كل ما في الحساب من جديد.",
   suspended: "معلَّق",
-  admin: "الإشراف",
   deletePost: "حذف المنشور",
   deletePostHint: "سيُحذف المنشور وإعادات نشره. لا يمكن التراجع عن ذلك.",
   reason: "السبب، للسجل",

@@ -24,7 +24,6 @@ export const moderation = {
   unsuspend: "Sperre aufheben",
   unsuspendHint: "Alles von diesem Konto ist wieder sichtbar.",
   suspended: "Gesperrt",
-  admin: "Moderation",
   deletePost: "Beitrag löschen",
   deletePostHint: "Der Beitrag wird gelöscht, auch überall, wo er geteilt wurde. Das lässt sich nicht rückgängig machen.",
   reason: "Grund, für das Protokoll",

@@ -24,7 +24,6 @@ export const moderation = {
   unsuspend: "Unsuspend",
   unsuspendHint: "Their profile and posts will be visible again.",
   suspended: "Suspended",
-  admin: "Moderator",
   deletePost: "Delete post",
   deletePostHint: "The post and its reposts will be deleted. This can’t be undone.",
   reason: "Reason (saved in the log)",

@@ -24,7 +24,6 @@ export const moderation = {
   unsuspend: "Levantar la suspensión",
   unsuspendHint: "Todo el contenido de la cuenta volverá a verse.",
   suspended: "Suspendida",
-  admin: "Moderación",
   deletePost: "Eliminar publicación",
   deletePostHint: "Se eliminará la publicación, también donde se haya republicado. No se puede deshacer.",
   reason: "Motivo, para el registro",

@@ -25,7 +25,6 @@ export const moderation: Words["moderation"] = {
   unsuspend: "凍結を解除",
   unsuspendHint: "アカウントのすべての内容が再び表示されます。",
   suspended: "凍結中",
-  admin: "モデレーター",
   deletePost: "投稿を削除",
   deletePostHint: "投稿とそのリポストを削除します。元に戻せません。",
   reason: "理由（操作履歴に残ります）",

@@ -25,7 +25,6 @@ export const moderation: Words["moderation"] = {
   unsuspend: "解除封禁",
   unsuspendHint: "其资料和帖子将重新可见。",
   suspended: "已封禁",
-  admin: "管理员",
   deletePost: "删除帖子",
   deletePostHint: "这条帖子及其转发都会被删除，且无法恢复。",
   reason: "原因（记入日志）",
