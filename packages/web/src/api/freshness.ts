@@ -64,6 +64,15 @@ export const shareFreshCopies = (queries: QueryClient): () => void =>
     })
   })
 
+/** Makes a page read its post or person again, however young the copies are. They show until the answer is there. */
+export const renewSubject = (queries: QueryClient, { id, name }: Readonly<Record<string, string>>): void => {
+  if (name === undefined) return
+  const keys = id === undefined
+    ? [["account", name.toLowerCase()], ["relationship"], ["people"]]
+    : [["posts", "one", id], ["posts", "thread", id]]
+  for (const queryKey of keys) void queries.invalidateQueries({ queryKey, refetchType: "none" })
+}
+
 /** Renews what a notification makes stale: the counts of a post, or who follows the viewer. */
 export const renewAfter = (queries: QueryClient, { account, status, type }: mastodon.v1.Notification): void => {
   if (type === "follow" || type === "follow_request") {

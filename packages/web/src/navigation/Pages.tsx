@@ -3,8 +3,9 @@
  * immediate, and ends at the same line.
  */
 import { useQueryClient } from "@tanstack/react-query"
-import { Activity, createElement, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react"
+import { Activity, createElement, type ReactNode, useContext, useEffect, useLayoutEffect, useRef, useState } from "react"
 import { useMe } from "../account/accounts.ts"
+import { renewSubject } from "../api/freshness.ts"
 import type { TimelineName } from "../api/queries.ts"
 import { Guard } from "../parts/Late.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
@@ -36,12 +37,24 @@ const LogInFirst = (): ReactNode => {
   )
 }
 
+/** A link shows the newest state. Back shows the page as it was, and the first page has just been read. */
+const useFreshSubject = ({ params }: Match): void => {
+  const queries = useQueryClient()
+  const isDone = useRef(useContext(VisitContext) === undefined)
+  // Layout effects run before the page's queries decide whether to load.
+  useLayoutEffect(() => {
+    if (!isDone.current) renewSubject(queries, params)
+    isDone.current = true
+  }, [params, queries])
+}
+
 /** Loads the page's code if necessary, and shows it. */
 const LoadedPage = ({ match, search }: { readonly match: Match; readonly search: string }): ReactNode => {
   const [, update] = useState(0)
   const [hasFailed, setFailed] = useState(false)
   const page = pageOf(match.route)
   const me = useMe()
+  useFreshSubject(match)
   useEffect(() => {
     if (pageOf(match.route) !== undefined || hasFailed) return
     loadPage(match.route).then(() => update((count) => count + 1), () => setFailed(true))

@@ -17,14 +17,12 @@ export interface FrameControls {
 
 interface PictureFrameProps {
   readonly picture: Picture
-  /** Whether it is the picture on the screen. */
-  readonly isShown: boolean
   readonly ref: Ref<FrameControls>
 }
 
 const doubleClickFactor = 2.5
 
-export const PictureFrame = ({ isShown, picture, ref }: PictureFrameProps): ReactNode => {
+export const PictureFrame = ({ picture, ref }: PictureFrameProps): ReactNode => {
   const words = useWords()
   const frame = useRef<HTMLDivElement>(null)
   const image = useRef<HTMLImageElement>(null)
@@ -67,15 +65,14 @@ export const PictureFrame = ({ isShown, picture, ref }: PictureFrameProps): Reac
 
   const [width, height] = [Math.floor(size.width * scale), Math.floor(size.height * scale)]
   const preview = isLoaded || !picture.previewUrl ? undefined : `url(${JSON.stringify(picture.previewUrl)})`
-  // The keyboard must reach what scrolls.
-  const tabIndex = isShown ? 0 : -1
+  /* oxlint-disable jsx-a11y/no-noninteractive-tabindex -- the keyboard must reach what scrolls */
   return (
     <figure>
       <div
         ref={frame}
         className={scale > whole ? "viewer-frame viewer-frame-moves" : "viewer-frame"}
         dir="ltr"
-        tabIndex={tabIndex}
+        tabIndex={0}
         onDoubleClick={(event) => zoomTo(scale === opening ? scale * doubleClickFactor : undefined, event)}
       >
         <img
@@ -87,7 +84,7 @@ export const PictureFrame = ({ isShown, picture, ref }: PictureFrameProps): Reac
           onLoad={() => setLoaded(true)}
         />
       </div>
-      {description && <figcaption dir={directionOf(description)} tabIndex={tabIndex}>{description}</figcaption>}
+      {description && <figcaption dir={directionOf(description)} tabIndex={0}>{description}</figcaption>}
     </figure>
   )
 }

@@ -110,7 +110,7 @@ export default function PictureViewer({ first, onClose, pictures }: PictureViewe
       </div>
       <div ref={strip} className="viewer-strip" onScroll={onScroll}>
         {pictures.map((picture, i) => (
-          <PictureFrame key={picture.id} ref={i === shown ? controls : null} picture={picture} isShown={i === shown} />
+          <PictureFrame key={picture.id} ref={i === shown ? controls : null} picture={picture} />
         ))}
       </div>
       {pictures.length > 1 && (
