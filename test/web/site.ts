@@ -18,21 +18,23 @@ export interface Site {
 /** Settings for tests: no limits, since all people share one address, and trends at once. */
 const settings = { RATE_LIMITS: "off", TRENDS_MILLIS: "1000", TRENDS_ACCOUNTS_MIN: "2", INSTANCE_TITLE: "Testville" }
 
-const start = Effect.gen(function*() {
+const nobody: Seeded = { people: new Map(), posts: [] }
+
+const start = Effect.fnUntraced(function*(isEmpty: boolean) {
   const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
   const { url } = yield* startOne(yield* program.folder, { ...settings, DATABASE_URL: databaseUrl })
   const browser = yield* startBrowser
-  return { url, databaseUrl, browser, seeded: yield* Effect.promise(() => seed(url)) }
+  return { url, databaseUrl, browser, seeded: isEmpty ? nobody : yield* Effect.promise(() => seed(url)) }
 })
 
 const startMillisMax = 120_000
 
 /** Starts the server and the browser before the first test of the file, and stops them after the last. Call it outside of tests. */
-export const useSite = (): () => Site => {
+export const useSite = ({ isEmpty = false } = {}): () => Site => {
   const scope = Scope.makeUnsafe()
   let site: Site | undefined
   beforeAll(async () => {
-    site = await Effect.runPromise(Scope.provide(start, scope))
+    site = await Effect.runPromise(Scope.provide(start(isEmpty), scope))
   }, startMillisMax)
   afterAll(() => Effect.runPromise(Scope.close(scope, Exit.void)))
   return () => site!
