@@ -9,6 +9,7 @@ import { limitedTo } from "../limitedTo.ts"
 import { say } from "../parts/messages.tsx"
 import { Time } from "../parts/Time.tsx"
 import { nameOf } from "../posts/addresses.ts"
+import { directionOfHtml } from "../posts/direction.ts"
 import { excerpt } from "../posts/plainText.ts"
 import { focusAtOnce } from "../parts/focus.ts"
 import { useWords } from "../words/words.ts"
@@ -30,7 +31,7 @@ const PostChoice = ({ isChosen, onChange, post }: { readonly post: Post; readonl
   return (
     <label className="choice">
       <input type="checkbox" checked={isChosen} onChange={onChange} />
-      <span dir="auto">{post.spoilerText || excerpt(post.content, excerptMax) || words.picture}<span className="field-hint"><Time at={post.createdAt} /></span></span>
+      <span dir={directionOfHtml(post.spoilerText || post.content)}>{post.spoilerText || excerpt(post.content, excerptMax) || words.picture}<span className="field-hint"><Time at={post.createdAt} /></span></span>
     </label>
   )
 }

@@ -7,6 +7,7 @@ import { peopleQuery } from "../api/peopleQueries.ts"
 import { accountQuery, instanceQuery, pinnedQuery, postQuery, searchQuery, threadQuery, timelineQuery, trendingTagsQuery } from "../api/queries.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "../posts/addresses.ts"
 import { plainText } from "../posts/plainText.ts"
+import { type Reaction, reactionsQuery } from "../posts/reactions.ts"
 import type { Match } from "../routes.ts"
 import { editsQuery } from "../write/queries.ts"
 import type { Head } from "./document.ts"
@@ -58,6 +59,12 @@ const preparePost = async ({ api, params, queries, server }: Context): Promise<P
 
 const prepareEdits = async ({ api, params, queries, server }: Context): Promise<Prepared> => {
   await queries.fetchQuery(editsQuery(api, params["id"]!))
+  return found({ title: server.title, description: "", canonical: "", isHidden: true })
+}
+
+const prepareReactions = (kind: Reaction) => async ({ api, params, queries, server }: Context): Promise<Prepared> => {
+  const post = await queries.fetchQuery(postQuery(api, params["id"]!))
+  await queries.prefetchInfiniteQuery(reactionsQuery(api, (post.reblog ?? post).id, kind))
   return found({ title: server.title, description: "", canonical: "", isHidden: true })
 }
 
@@ -130,6 +137,8 @@ const pages: Readonly<Record<string, (context: Context) => Prepared | Promise<Pr
   explore: preparePopular("/explore", "Explore"),
   post: preparePost,
   edits: prepareEdits,
+  likes: prepareReactions("likes"),
+  reposts: prepareReactions("reposts"),
   profile: prepareProfile,
   followers: preparePeople("followers"),
   following: preparePeople("following"),
