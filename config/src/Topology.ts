@@ -6,8 +6,9 @@
 import { machineMax } from "@rookery/domain/Snowflake"
 import * as UsernameSlots from "@rookery/domain/UsernameSlots"
 import { Effect, Schema } from "effect"
-import { readFile } from "node:fs/promises"
-import { isAbsolute } from "node:path"
+import { isAbsolute, join } from "node:path"
+import { fileURLToPath } from "node:url"
+import * as JsonFile from "./JsonFile.ts"
 
 const Machine = Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: machineMax }))
 const Slot = Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: UsernameSlots.slotCount - 1 }))
@@ -79,20 +80,27 @@ const addressConflict = ({ datacenters }: Topology): string | undefined => {
 export const conflict = (topology: Topology): string | undefined =>
   machineConflict(topology) ?? slotConflict(topology) ?? addressConflict(topology)
 
+const format = {
+  setting: "TOPOLOGY",
+  schema: Topology,
+  keys: [...Object.keys(Topology.fields), ...Object.keys(Datacenter.fields), "first", "last", "url", "leafUrl"]
+}
+
 /** Reads and checks the text of a topology file. */
 export const parse = (text: string): Effect.Effect<Topology, TopologyError> =>
-  Schema.decodeEffect(Schema.fromJsonString(Topology))(text).pipe(
-    Effect.mapError((error) => new TopologyError({ reason: error.message })),
+  JsonFile.decode(format, text).pipe(
+    Effect.mapError((reason) => new TopologyError({ reason })),
     Effect.filterOrFail(
       (topology) => conflict(topology) === undefined,
       (topology) => new TopologyError({ reason: conflict(topology)! })
     )
   )
 
+const included = fileURLToPath(new URL("../datacenters", import.meta.url))
+
 /** Reads a topology from an absolute path, or from `config/datacenters/<name>.json`. */
 export const load = (nameOrPath: string): Effect.Effect<Topology, TopologyError> =>
-  Effect.tryPromise({
-    try: () =>
-      readFile(isAbsolute(nameOrPath) ? nameOrPath : new URL(`../datacenters/${nameOrPath}.json`, import.meta.url), "utf8"),
-    catch: () => new TopologyError({ reason: "there is no such file" })
-  }).pipe(Effect.flatMap(parse))
+  JsonFile.readText(isAbsolute(nameOrPath) ? nameOrPath : join(included, `${nameOrPath}.json`)).pipe(
+    Effect.mapError((reason) => new TopologyError({ reason })),
+    Effect.flatMap(parse)
+  )

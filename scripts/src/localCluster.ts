@@ -6,6 +6,7 @@
  */
 import "@rookery/cluster/programs/nodeVersion"
 import * as NodeServices from "@effect/platform-node/NodeServices"
+import * as Paths from "@rookery/config/Paths"
 import { clusterFolder } from "@rookery/cluster/admin/database"
 import type * as ClusterFile from "@rookery/cluster/local/ClusterFile"
 import type * as ControlServer from "@rookery/cluster/local/ControlServer"
@@ -54,7 +55,7 @@ const flags = {
 }
 
 const run = Effect.fnUntraced(function*(options: localDatacenters.Options) {
-  const folder = resolve(options.folder)
+  const folder = resolve(Paths.expand(options.folder))
   yield* dataFolder.lock(folder)
   yield* ensureServers(["redis-server", "nats-server"], say)
   const lost = yield* Deferred.make<never, ServerError>()

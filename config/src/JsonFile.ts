@@ -1,0 +1,90 @@
+/** Reads the JSON files of operators. Each problem names its line and its key, but no value: those may be secret. */
+import { unicodeText } from "@rookery/domain/tables/Encoding"
+import { Console, Effect, Schema, SchemaIssue } from "effect"
+import { readFile, stat } from "node:fs/promises"
+import { type Path, type Place, placesIn } from "./JsonText.ts"
+import * as Paths from "./Paths.ts"
+
+const BYTES_MAX = 2 ** 20
+
+/** Reads a small text file in UTF-8 or UTF-16. Fails with the reason. */
+export const readText = (path: string): Effect.Effect<string, string> =>
+  Effect.tryPromise({
+    try: async () => {
+      if ((await stat(path)).size > BYTES_MAX) throw new Error("it is larger than 1 MB")
+      const text = unicodeText(await readFile(path))
+      if (text === undefined) throw new Error("it is not valid Unicode; save it as UTF-8")
+      return text
+    },
+    catch: (cause) =>
+      cause instanceof Error && "code" in cause && cause.code === "ENOENT"
+        ? "there is no such file"
+        : Paths.failureOf(path, cause)
+  })
+
+const nameOf = (path: Path): string =>
+  path.map((step) => typeof step === "number" ? `[${step}]` : `.${String(step)}`).join("").replace(/^\./, "")
+
+/** For a missing key, this is the line of its object. */
+const lineOf = (places: ReadonlyArray<Place>, path: Path): number =>
+  places.findLast((place) => place.path.every((step, at) => step === path[at]))!.line
+
+const has = (value: unknown, [step, ...rest]: Path): boolean =>
+  step === undefined ||
+  (typeof value === "object" && value !== null && Object.hasOwn(value, step) && has(Reflect.get(value, step), rest))
+
+/**
+ * The word, and the word without each of its letters. Words that share one of these differ by a single slip of the
+ * finger.
+ */
+const nearForms = (word: string): Array<string> => {
+  const plain = word.toLowerCase().replaceAll(/[\s_-]/g, "").slice(0, 40)
+  return [plain, ...Array.from(plain, (_, at) => plain.slice(0, at) + plain.slice(at + 1))]
+}
+
+const similarKey = (key: string, keys: ReadonlyArray<string>): string | undefined =>
+  keys.includes(key) ? key : keys.find((known) => nearForms(known).some((form) => nearForms(key).includes(form)))
+
+/** Programs read their configuration more than once. */
+const warned = new Set<string>()
+
+export interface Format<A> {
+  /** The setting that names the file. */
+  readonly setting: string
+  readonly schema: Schema.Codec<A, unknown>
+  /** All keys of the schema, at any depth. */
+  readonly keys: ReadonlyArray<string>
+}
+
+/**
+ * A key that is misspelled or misplaced is an error. Any other unknown key gets a warning: it may be a note, or belong
+ * to a newer version that runs beside this one.
+ */
+const checkUnknown = (format: Format<unknown>, { line, path }: Place): Effect.Effect<void, string> => {
+  const key = String(path.at(-1))
+  const meant = similarKey(key, format.keys)
+  if (meant === key) return Effect.fail(`line ${line}: "${key}" does not belong here`)
+  if (meant !== undefined) return Effect.fail(`line ${line}: the key "${key}" is unknown; did you mean "${meant}"?`)
+  const warning = `rookery: ${format.setting}, line ${line}: the key ${nameOf(path)} is unknown and has no effect`
+  if (warned.has(warning)) return Effect.void
+  warned.add(warning)
+  return Console.warn(warning)
+}
+
+const issuesOf = SchemaIssue.makeFormatterStandardSchemaV1()
+
+/** Parses and checks a text. Fails with the reason. */
+export const decode = <A>(format: Format<A>, file: string): Effect.Effect<A, string> =>
+  Effect.gen(function*() {
+    const text = file.replace(/^\uFEFF/, "")
+    if (text.trim() === "") return yield* Effect.fail("the file is empty")
+    const places = yield* Effect.try({ try: () => placesIn(text), catch: (error) => (error as Error).message })
+    const value = yield* Effect.mapError(Schema.decodeUnknownEffect(format.schema)(JSON.parse(text)), ({ issue }) => {
+      const { message, path = [] } = issuesOf(issue).issues[0]!
+      const steps = path.map((step) => typeof step === "object" ? step.key : step)
+      return `line ${lineOf(places, steps)}: ${nameOf(steps) || "the whole file"}: ${message}`
+    })
+    const unknown = places.filter(({ path }) => !has(value, path) && has(value, path.slice(0, -1)))
+    yield* Effect.forEach(unknown, (place) => checkUnknown(format, place))
+    return value
+  })
