@@ -1,2 +1,76 @@
-/** Texts about importing and downloading one's data. */
-export const transfer = {}
+/** Texts about importing one's data. */
+import { counted } from "../grammar.ts"
+
+const number = counted("de", { other: "#" })
+
+export const transfer = {
+  title: "Importieren",
+  hint:
+    "Wähle eine Datei aus einem Export von Rookery oder Mastodon: gefolgte, blockierte oder stummgeschaltete Personen, Listen, Lesezeichen oder Likes. Auch Rookerys Dateien mit Hashtags, Notizen und Filtern gehen. Bevor sich etwas ändert, siehst du, was passieren wird.",
+  choose: "Datei auswählen",
+  contents: {
+    follows:
+      "Das ist eine Liste gefolgter Personen, mit den Einstellungen für geteilte Beiträge, Benachrichtigungen und Sprachen.",
+    mutes: "Das ist eine Liste stummgeschalteter Personen.",
+    followers: "Das ist eine Liste von Followern. Sie müssen dir selbst folgen, aber du kannst ihnen folgen.",
+    people: "Das ist eine Liste von Personen.",
+    lists: "Das sind Listen und ihre Mitglieder.",
+    posts: "Das ist eine Liste von Beiträgen.",
+    hashtags: "Das sind gefolgte Hashtags.",
+    notes: "Das sind private Notizen zu Personen. Vorhandene Notizen bleiben erhalten.",
+    filters: "Das sind Filter."
+  },
+  question: "Was möchtest du tun?",
+  actions: {
+    follow: counted("de", { one: "# Person folgen", other: "# Personen folgen" }),
+    block: counted("de", { one: "# Person blockieren", other: "# Personen blockieren" }),
+    mute: counted("de", { one: "# Person stummschalten", other: "# Personen stummschalten" }),
+    list: counted("de", { one: "# Person in Listen aufnehmen", other: "# Personen in Listen aufnehmen" }),
+    bookmark: counted("de", { other: "# Lesezeichen setzen" }),
+    like: counted("de", { one: "# Beitrag liken", other: "# Beiträge liken" }),
+    hashtag: counted("de", { one: "# Hashtag folgen", other: "# Hashtags folgen" }),
+    note: counted("de", { one: "# Notiz hinzufügen", other: "# Notizen hinzufügen" }),
+    filter: counted("de", { other: "# Filter hinzufügen" })
+  },
+  effects: {
+    block: "Nach dem Blockieren folgt ihr einander nicht mehr.",
+    like: "Wer die Beiträge geschrieben hat, wird über deine Likes benachrichtigt."
+  },
+  lists: "Listen",
+  encoding: "Wähle eine andere Kodierung, falls die Namen falsch aussehen",
+  andMore: counted("de", { other: "und # weitere" }),
+  elsewhere: counted("de", {
+    one: "# Eintrag gehört zu einem anderen Server und wird ausgelassen.",
+    other: "# Einträge gehören zu anderen Servern und werden ausgelassen."
+  }),
+  unread: counted("de", {
+    one: "# Zeile ist nicht lesbar und wird ausgelassen:",
+    other: "# Zeilen sind nicht lesbar und werden ausgelassen:"
+  }),
+  line: counted("de", { other: "Zeile #:" }),
+  running: "Der Import läuft. Lass diese Seite geöffnet.",
+  waiting: "Der Server verlangt eine Pause von bis zu fünf Minuten. Lass diese Seite geöffnet.",
+  stop: "Anhalten",
+  done: (done: number, total: number) => `${number(done)} von ${number(total)} importiert.`,
+  missing: counted("de", {
+    one: "# wurde auf diesem Server nicht gefunden.",
+    other: "# wurden auf diesem Server nicht gefunden."
+  }),
+  refused: counted("de", { one: "# wurde nicht angenommen.", other: "# wurden nicht angenommen." }),
+  unfinished: {
+    limited: "Das Limit für heute ist erreicht. Mach morgen mit derselben Datei weiter.",
+    stopped: "Angehalten. Wähle dieselbe Datei, um weiterzumachen.",
+    failed: "Der Import wurde unterbrochen. Wähle dieselbe Datei, um weiterzumachen."
+  },
+  openQuote: counted("de", {
+    other: "Ein Anführungszeichen in Zeile # wird nicht geschlossen. Korrigiere das und wähle die Datei noch einmal."
+  }),
+  unusable: {
+    spreadsheet: "Das ist ein ZIP-Archiv oder eine Arbeitsmappe. Entpacke die Datei oder speichere sie als CSV.",
+    notText: "Das ist keine lesbare Textdatei. Speichere sie als CSV (UTF-8).",
+    tooLarge: "Diese Datei ist größer als 10 MB. Teile sie in kleinere auf.",
+    json:
+      "Diese Datei ist beschädigt oder lässt sich nicht importieren. Von den JSON-Dateien gehen gefolgte Hashtags, Notizen und Filter.",
+    nothing: "Diese Datei enthält nichts, was sich auf diesem Server importieren lässt."
+  }
+}

@@ -1,2 +1,69 @@
-/** Texts about importing and downloading one's data. */
-export const transfer = {}
+/** Texts about importing one's data. */
+import { counted } from "../grammar.ts"
+
+const number = counted("en", { other: "#" })
+
+export const transfer = {
+  title: "Import",
+  hint:
+    "Choose a file from a download of Rookery or Mastodon: follows, blocks, mutes, lists, bookmarks or likes. Rookery’s files of followed hashtags, notes and filters work too. You’ll see what will happen before anything changes.",
+  choose: "Choose file",
+  contents: {
+    follows: "This is a list of follows, with their settings for reposts, notifications and languages.",
+    mutes: "This is a list of muted people.",
+    followers: "This is a list of followers. They have to follow you themselves, but you can follow them.",
+    people: "This is a list of people.",
+    lists: "These are lists and their members.",
+    posts: "This is a list of posts.",
+    hashtags: "These are followed hashtags.",
+    notes: "These are private notes about people. Notes you already have are kept.",
+    filters: "These are filters."
+  },
+  question: "What would you like to do?",
+  actions: {
+    follow: counted("en", { one: "Follow # person", other: "Follow # people" }),
+    block: counted("en", { one: "Block # person", other: "Block # people" }),
+    mute: counted("en", { one: "Mute # person", other: "Mute # people" }),
+    list: counted("en", { one: "Add # person to lists", other: "Add # people to lists" }),
+    bookmark: counted("en", { one: "Bookmark # post", other: "Bookmark # posts" }),
+    like: counted("en", { one: "Like # post", other: "Like # posts" }),
+    hashtag: counted("en", { one: "Follow # hashtag", other: "Follow # hashtags" }),
+    note: counted("en", { one: "Add # note", other: "Add # notes" }),
+    filter: counted("en", { one: "Add # filter", other: "Add # filters" })
+  },
+  effects: {
+    block: "Blocking also ends all follows between you and these people.",
+    like: "The authors will be notified of your likes."
+  },
+  lists: "Lists",
+  encoding: "If the names look wrong, choose another encoding",
+  andMore: counted("en", { other: "and # more" }),
+  elsewhere: counted("en", {
+    one: "# entry is on another server and will be skipped.",
+    other: "# entries are on other servers and will be skipped."
+  }),
+  unread: counted("en", {
+    one: "# line can’t be read and will be skipped:",
+    other: "# lines can’t be read and will be skipped:"
+  }),
+  line: counted("en", { other: "Line #:" }),
+  running: "Importing. Keep this page open.",
+  waiting: "Waiting for the server’s rate limit, which can take five minutes. Keep this page open.",
+  stop: "Stop",
+  done: (done: number, total: number) => `Imported ${number(done)} of ${number(total)}.`,
+  missing: counted("en", { one: "# wasn’t found on this server.", other: "# weren’t found on this server." }),
+  refused: counted("en", { one: "# wasn’t accepted.", other: "# weren’t accepted." }),
+  unfinished: {
+    limited: "You’ve reached today’s limit. Continue tomorrow with the same file.",
+    stopped: "Stopped. Choose the same file to continue.",
+    failed: "The import was interrupted. Choose the same file to continue."
+  },
+  openQuote: counted("en", { other: "A quotation mark in line # isn’t closed. Correct it and choose the file again." }),
+  unusable: {
+    spreadsheet: "This is a ZIP archive or a spreadsheet. Unpack it, or save it as CSV.",
+    notText: "This isn’t a text file that can be read. Save it as CSV (UTF-8).",
+    tooLarge: "This file is larger than 10 MB. Split it into smaller files.",
+    json: "This file is damaged or can’t be imported. Of the JSON files, followed hashtags, notes and filters can be.",
+    nothing: "This file has nothing to import on this server."
+  }
+}

@@ -1,2 +1,72 @@
-/** Texts about importing and downloading one's data. */
-export const transfer = {}
+/** Texts about importing one's data. */
+import { counted } from "../grammar.ts"
+
+const number = counted("es", { other: "#" })
+
+export const transfer = {
+  title: "Importar",
+  hint:
+    "Elige un archivo exportado de Rookery o Mastodon: seguidos, bloqueos, silenciados, listas, marcadores o me gusta. También sirven los archivos de Rookery con hashtags, notas y filtros. Verás qué va a pasar antes de que cambie nada.",
+  choose: "Elegir archivo",
+  contents: {
+    follows: "Es una lista de personas seguidas, con sus ajustes de republicaciones, notificaciones e idiomas.",
+    mutes: "Es una lista de personas silenciadas.",
+    followers: "Es una lista de seguidores. Tienen que seguirte por su cuenta, pero tú puedes seguirlos.",
+    people: "Es una lista de personas.",
+    lists: "Son listas y sus miembros.",
+    posts: "Es una lista de publicaciones.",
+    hashtags: "Son hashtags seguidos.",
+    notes: "Son notas privadas sobre personas. Las notas que ya tienes se conservan.",
+    filters: "Son filtros."
+  },
+  question: "¿Qué quieres hacer?",
+  actions: {
+    follow: counted("es", { one: "Seguir a # persona", other: "Seguir a # personas" }),
+    block: counted("es", { one: "Bloquear a # persona", other: "Bloquear a # personas" }),
+    mute: counted("es", { one: "Silenciar a # persona", other: "Silenciar a # personas" }),
+    list: counted("es", { one: "Añadir a # persona a listas", other: "Añadir a # personas a listas" }),
+    bookmark: counted("es", { one: "Añadir # marcador", other: "Añadir # marcadores" }),
+    like: counted("es", { one: "Dar me gusta a # publicación", other: "Dar me gusta a # publicaciones" }),
+    hashtag: counted("es", { one: "Seguir # hashtag", other: "Seguir # hashtags" }),
+    note: counted("es", { one: "Añadir # nota", other: "Añadir # notas" }),
+    filter: counted("es", { one: "Añadir # filtro", other: "Añadir # filtros" })
+  },
+  effects: {
+    block: "Al bloquear a estas personas, dejarás de seguirlas y dejarán de seguirte.",
+    like: "Los autores recibirán una notificación de tus me gusta."
+  },
+  lists: "Listas",
+  encoding: "Si los nombres se ven mal, elige otra codificación",
+  andMore: counted("es", { other: "y # más" }),
+  elsewhere: counted("es", {
+    one: "# entrada es de otro servidor y se omitirá.",
+    other: "# entradas son de otros servidores y se omitirán."
+  }),
+  unread: counted("es", {
+    one: "# línea no se puede leer y se omitirá:",
+    other: "# líneas no se pueden leer y se omitirán:"
+  }),
+  line: counted("es", { other: "Línea #:" }),
+  running: "Importando. Mantén abierta esta página.",
+  waiting: "El servidor pide una pausa de hasta cinco minutos. Mantén abierta esta página.",
+  stop: "Detener",
+  done: (done: number, total: number) => `Importados: ${number(done)} de ${number(total)}.`,
+  missing: counted("es", { one: "# no se encontró en este servidor.", other: "# no se encontraron en este servidor." }),
+  refused: counted("es", { one: "# no se aceptó.", other: "# no se aceptaron." }),
+  unfinished: {
+    limited: "Has alcanzado el límite de hoy. Continúa mañana con el mismo archivo.",
+    stopped: "Detenido. Elige el mismo archivo para continuar.",
+    failed: "La importación se interrumpió. Elige el mismo archivo para continuar."
+  },
+  openQuote: counted("es", {
+    other: "Hay unas comillas sin cerrar en la línea #. Corrígelo y vuelve a elegir el archivo."
+  }),
+  unusable: {
+    spreadsheet: "Es un archivo ZIP o una hoja de cálculo. Descomprímelo o guárdalo como CSV.",
+    notText: "No es un archivo de texto legible. Guárdalo como CSV (UTF-8).",
+    tooLarge: "Este archivo ocupa más de 10 MB. Divídelo en archivos más pequeños.",
+    json:
+      "Este archivo está dañado o no se puede importar. De los archivos JSON se admiten los hashtags seguidos, las notas y los filtros.",
+    nothing: "Este archivo no tiene nada que importar en este servidor."
+  }
+}

@@ -1,6 +1,11 @@
-/** Follows, blocks or mutes everybody in a CSV file that Mastodon or Rookery exported. */
-import { MastoHttpError } from "masto"
+/**
+ * Follows, blocks or mutes everybody in a CSV file. Kept for programs written against earlier releases; the app uses
+ * `transfer/`.
+ */
 import type { Api } from "../../../api/Api.ts"
+import { planOfTable } from "../../../transfer/planOfTable.ts"
+import { runImport } from "../../../transfer/runImport.ts"
+import { makeSteps } from "../../../transfer/steps.ts"
 
 export const listKinds = ["follow", "block", "mute"] as const
 export type ListKind = (typeof listKinds)[number]
@@ -15,43 +20,26 @@ export interface Progress {
   readonly isLimited: boolean
 }
 
-const namesMax = 20_000
-
-/** Returns the usernames in the first column. Addresses of other servers stay complete, such as `ada@example.org`. */
-export const namesIn = (csv: string, host: string): ReadonlyArray<string> => {
-  const cells = csv.split(/\r?\n/, namesMax).map((line) => line.split(",", 1)[0]!.replaceAll("\"", "").trim().replace(/^@/, ""))
-  const names = cells.filter((cell) => /^[^\s@]+(?:@[^\s@]+)?$/.test(cell))
-  return [...new Set(names.map((name) => name.endsWith(`@${host}`) ? name.slice(0, -host.length - 1) : name))]
-}
-
-const statusOf = (error: unknown): number | undefined => error instanceof MastoHttpError ? error.statusCode : undefined
-
-const apply = async (api: Api, kind: ListKind, acct: string): Promise<void> => {
-  const { id } = await api.v1.accounts.lookup({ acct })
-  const [relationship] = await api.v1.accounts.relationships.fetch({ id: [id] })
-  const isDone = { follow: relationship?.following === true || relationship?.requested === true, block: relationship?.blocking === true, mute: relationship?.muting === true }
-  // So people can continue with the same file on the next day.
-  if (!isDone[kind]) await api.v1.accounts.$select(id)[kind]()
-}
+/** Returns the usernames of the people on the server `host`. */
+export const namesIn = (csv: string, host: string): ReadonlyArray<string> =>
+  planOfTable(csv, "", [host]).entries.map(({ name }) => name)
 
 /** Works through the names one after the other. */
-export const importPeople = async (api: Api, kind: ListKind, names: ReadonlyArray<string>, report: (progress: Progress) => void): Promise<void> => {
-  let progress: Progress = { total: names.length, done: 0, unknown: 0, isEnd: false, isLimited: false }
-  const update = (change: Partial<Progress>): void => report(progress = { ...progress, ...change })
-  update({})
-  for (const name of names) {
-    try {
-      await apply(api, kind, name)
-      update({ done: progress.done + 1 })
-    } catch (error) {
-      const status = statusOf(error)
-      if (status === 429) return update({ isEnd: true, isLimited: true })
-      if (status === undefined || status >= 500) {
-        update({ isEnd: true })
-        throw error
-      }
-      update({ unknown: progress.unknown + 1 })
+export const importPeople = async (
+  api: Api,
+  kind: ListKind,
+  names: ReadonlyArray<string>,
+  report: (progress: Progress) => void
+): Promise<void> => {
+  const entries = names.map((name) => ({ name }))
+  const last = await runImport(
+    makeSteps(api)[kind],
+    entries,
+    new AbortController().signal,
+    ({ done, missing, refused, state, total }) => {
+      const isEnd = state !== "running" && state !== "waiting"
+      report({ total, done, unknown: missing.length + refused.length, isEnd, isLimited: state === "limited" })
     }
-  }
-  update({ isEnd: true })
+  )
+  if (last.state === "failed") throw new Error("the import could not be finished")
 }

@@ -1,0 +1,143 @@
+/** Imports a file in three steps: choose it, confirm what it will do, and watch the progress. */
+import { useQueryClient } from "@tanstack/react-query"
+import { type ReactNode, useEffect, useRef, useState } from "react"
+import { useApi } from "../api/ApiContext.ts"
+import { instanceQuery } from "../api/queries.ts"
+import "../styles/transfer.css"
+import { useLocale, useWords } from "../words/words.ts"
+import { type Action, type Plan, Unusable } from "./Plan.ts"
+import { labelsOf, Names, Preview } from "./Preview.tsx"
+import { type Progress, runImport } from "./runImport.ts"
+import { makeSteps } from "./steps.ts"
+
+type State =
+  | { readonly step: "choose"; readonly problem?: string }
+  | { readonly step: "confirm"; readonly file: File; readonly plan: Plan; readonly encoding: string | undefined }
+  | { readonly step: "run"; readonly plan: Plan; readonly progress: Progress }
+
+/** The first choice for a file that is not Unicode, by the language of the app. */
+const usualEncodings: Readonly<Record<string, string>> = { ar: "windows-1256", ja: "shift_jis", zh: "gb18030" }
+
+const isRunning = ({ state }: Progress): boolean => state === "running" || state === "waiting"
+
+const Report = ({ plan, progress }: { readonly plan: Plan; readonly progress: Progress }): ReactNode => {
+  const { transfer } = useWords()
+  const { done, missing, refused, state, total } = progress
+  if (isRunning(progress)) {
+    const handled = done + missing.length + refused.length
+    return (
+      <>
+        <progress value={handled} max={total} aria-label={transfer.title} />
+        <p>{state === "waiting" ? transfer.waiting : transfer.running}</p>
+      </>
+    )
+  }
+  return (
+    <>
+      <p>{transfer.done(done, total)}</p>
+      {(["missing", "refused"] as const).filter((kind) => progress[kind].length > 0).map((kind) => (
+        <div key={kind} className="field">
+          <p>{transfer[kind](progress[kind].length)}</p>
+          {plan.content !== "posts" && <Names names={labelsOf(plan, progress[kind])} />}
+        </div>
+      ))}
+      {(state === "limited" || state === "stopped" || state === "failed") && (
+        <p className="field-error">{transfer.unfinished[state]}</p>
+      )}
+    </>
+  )
+}
+
+export const Import = (): ReactNode => {
+  const { code, words: { notDone, transfer } } = useLocale()
+  const api = useApi()
+  const queries = useQueryClient()
+  const [state, setState] = useState<State>({ step: "choose" })
+  const input = useRef<HTMLInputElement>(null)
+  const running = useRef<AbortController>(null)
+  useEffect(() => () => running.current?.abort(), [])
+
+  const open = async (file: File, encoding: string): Promise<void> => {
+    try {
+      const [{ readFile }, { domain }] = await Promise.all([
+        import("./readFile.ts"),
+        queries.ensureQueryData(instanceQuery(api))
+      ])
+      const { isLegacy, plan } = await readFile(file, [location.host, domain], encoding)
+      setState({ step: "confirm", file, plan, encoding: isLegacy ? encoding : undefined })
+    } catch (error) {
+      if (!(error instanceof Unusable)) return setState({ step: "choose", problem: notDone })
+      setState({
+        step: "choose",
+        problem: error.reason === "quote" ? transfer.openQuote(error.line) : transfer.unusable[error.reason]
+      })
+    }
+  }
+
+  const start = async (plan: Plan, action: Action): Promise<void> => {
+    running.current = new AbortController()
+    input.current?.focus()
+    // A person may be in several lists, but is followed only once.
+    const entries = action === "list" || action === "filter"
+      ? plan.entries
+      : [...new Map(plan.entries.map((entry) => [entry.name, entry])).values()]
+    await runImport(
+      makeSteps(api)[action],
+      entries,
+      running.current.signal,
+      (progress) => setState({ step: "run", plan, progress })
+    )
+    // Nearly every page shows something that an import may have changed.
+    await queries.invalidateQueries()
+  }
+
+  const isBusy = state.step === "run" && isRunning(state.progress)
+  return (
+    <div className="form account-form import">
+      <p className="quiet">{transfer.hint}</p>
+      <div className="form-actions">
+        <label className="button" aria-disabled={isBusy}>
+          {transfer.choose}
+          <input
+            ref={input}
+            type="file"
+            className="hidden"
+            accept=".csv,.tsv,.txt,.json,text/csv,text/plain,application/json"
+            aria-disabled={isBusy}
+            onClick={(event) => isBusy && event.preventDefault()}
+            onChange={({ target }) => {
+              const file = target.files?.[0]
+              target.value = ""
+              if (file === undefined || isBusy) return
+              // The choice that was made for another file must not carry over.
+              setState({ step: "choose" })
+              void open(file, usualEncodings[code] ?? "windows-1252")
+            }}
+          />
+        </label>
+        {isBusy && (
+          <button type="button" className="button" onClick={() => running.current?.abort()}>{transfer.stop}</button>
+        )}
+      </div>
+      {state.step === "choose" && state.problem !== undefined && (
+        <p role="alert" className="field-error">{state.problem}</p>
+      )}
+      {state.step === "confirm" && (
+        <Preview
+          fileName={state.file.name}
+          plan={state.plan}
+          encoding={state.encoding}
+          onEncoding={(encoding) => void open(state.file, encoding)}
+          onStart={(action) => void start(state.plan, action)}
+          onCancel={() => {
+            setState({ step: "choose" })
+            input.current?.focus()
+          }}
+        />
+      )}
+      <div role="status" className="import-report">
+        {state.step === "run" && <Report plan={state.plan} progress={state.progress} />}
+      </div>
+    </div>
+  )
+}
