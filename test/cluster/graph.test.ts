@@ -102,7 +102,7 @@ describe("rookery graph", () => {
         const refusals = {
           "id,influence\n1,1\n": /must name the columns id, influence, community; missing: community/,
           "id,influence,community\n1,3,a\n2,-1,a\n3,1\n": /nothing was imported:\n {2}line 3: the influence "-1" is not .*\n {2}line 4: the community is missing/,
-          "id,influence,community\n1,3,a\n1,2,a\n": /an account comes twice/,
+          "id,influence,community\n1,3,a\n1,2,a\n": /an account comes twice in .*: 1, in lines 2 and 3/,
           "id,influence,community\n99999999,3,a\n": /no account of .* exists here/,
           "id,influence,community\n": /has no scores/
         }

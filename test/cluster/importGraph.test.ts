@@ -1,6 +1,7 @@
 /** Tests the graph import with real files, interruptions and broken files. */
 import { assert, describe, it } from "@effect/vitest"
 import { PgClient } from "@effect/sql-pg"
+import { exportGraph } from "@rookery/cluster/admin/exportGraph"
 import * as graphFile from "@rookery/cluster/admin/graphFile"
 import * as progressBar from "@rookery/cluster/admin/progressBar"
 import { migrate } from "@rookery/store/postgres/migrate"
@@ -166,14 +167,44 @@ describe("import-graph", () => {
 
   it.live("lists the first lines of a file with only broken lines, with or without the option to skip them", () =>
     Effect.scoped(Effect.gen(function*() {
-      const { counts, run } = yield* setUp("graph.csv", `follower,followee\n${"1,2\n".repeat(11)}`)
+      const { counts, run } = yield* setUp("graph.csv", `follower,followee\n${"1.23E+17,2\n".repeat(12)}`)
       for (const flags of [[], ["--skip-bad-lines"]]) {
         const { code, output } = yield* run(...flags)
         assert.strictEqual(code, 1)
-        assert.match(output, /graph\.csv has no line "follower followee", but 12 broken lines:\n  line 1: one word instead of two numbers: "follower,followee"\n  line 2: /)
-        assert.match(output, /  line 10: [^]*  and 2 more\n/)
+        assert.match(output, /graph\.csv has no line "follower followee", but 12 broken lines:\n  line 2: a spreadsheet has rounded an id/)
+        assert.match(output, /  line 11: [^]*  and 2 more\n/)
       }
       assert.strictEqual((yield* counts)["accounts"], 0)
+    })), 60_000)
+
+  it.live("changes nothing if a name belongs to a person, and takes other names with a prefix", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { counts, run, url } = yield* setUp("graph.csv", "\uFEFFFollowee;Follower\r\n1;2\r\n3;2\r\n")
+      const person = ["accounts", "create", "U3", "--email", "three@example.org", "--password", "correct-horse"]
+      assert.strictEqual((yield* program.run("rookery", person, { DATABASE_URL: url })).code, 0)
+      const refused = yield* run("--posts-per-account", "1", "--skip-bad-lines")
+      assert.strictEqual(refused.code, 1)
+      assert.match(refused.output, /U3: these accounts belong to people.*--prefix; nothing was imported/)
+      assert.include(yield* counts, { accounts: 1, edges: 0, posts: 0 })
+      const { code, output } = yield* run("--posts-per-account", "1", "--prefix", "fan")
+      assert.strictEqual(code, 0, output)
+      assert.deepStrictEqual(yield* perAccount(url), [{ each: 0, accounts: 1 }, { each: 1, accounts: 3 }])
+    })), 60_000)
+
+  it.live("imports the folder of an export into another server, with the same usernames and follows", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { run, url } = yield* setUp("graph.csv", "follower,followee\nAda,bob\ncyd,bob\nbob,ada\n")
+      assert.strictEqual((yield* run()).code, 0)
+      const [folder, other] = [yield* program.folder, yield* database]
+      yield* Effect.provide(exportGraph({ folder, format: "neo4j", gzip: true }), client(url))
+      const { code, output } = yield* program.run("rookery", ["import-graph", folder], { DATABASE_URL: other })
+      assert.strictEqual(code, 0, output)
+      const follows = yield* Effect.flatMap(PgClient.PgClient, (sql) =>
+        sql<{ follow: string }>`
+          SELECT a.username || '>' || b.username AS follow
+          FROM follows JOIN accounts a ON a.id = follower JOIN accounts b ON b.id = followee ORDER BY a.username_key`
+      ).pipe(Effect.provide(client(other)))
+      assert.deepStrictEqual(follows.map(({ follow }) => follow), ["Ada>bob", "bob>Ada", "cyd>bob"])
     })), 60_000)
 
   it.live("explains why a file cannot be read, or that it is empty", () =>

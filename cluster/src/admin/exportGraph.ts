@@ -1,9 +1,12 @@
 /** Writes accounts and follows as CSV for other programs. */
+import * as Paths from "@rookery/config/Paths"
+import { lineOf } from "@rookery/domain/CsvWriter"
+import { makeFolder } from "@rookery/store/folder/makeFolder"
 import { exportFollows } from "@rookery/store/postgres/followExport"
 import { Effect } from "effect"
 import { once } from "node:events"
 import { createWriteStream } from "node:fs"
-import { mkdir, rename, rm } from "node:fs/promises"
+import { rename, rm, stat } from "node:fs/promises"
 import { join } from "node:path"
 import type { Writable } from "node:stream"
 import { finished } from "node:stream/promises"
@@ -24,7 +27,7 @@ export interface Options {
 }
 
 const trying = <A>(what: string, run: () => Promise<A>): Effect.Effect<A, AdminError> =>
-  Effect.tryPromise({ try: run, catch: (cause) => new AdminError({ message: `cannot write ${what}: ${cause instanceof Error ? cause.message : String(cause)}` }) })
+  Effect.tryPromise({ try: run, catch: (cause) => new AdminError({ message: `cannot write ${what}: ${Paths.failureOf(what, cause)}` }) })
 
 /** Opens `path` with a temporary name. `finish` gives it its own name, so an interrupted export leaves no half file that looks whole. */
 const openFile = (path: string, gzip: boolean) =>
@@ -61,19 +64,30 @@ const openFile = (path: string, gzip: boolean) =>
     })
   )
 
+/** Finds out before either file is replaced that both can be. */
+const requireReplaceable = (path: string) =>
+  trying(path, async () => {
+    if ((await stat(path).catch(() => undefined))?.isDirectory() === true) throw new Error("it is a folder, not a file")
+  })
+
+/** Usernames are text, so they go through the writer. Follows are only digits, and stay as Postgres wrote them. */
+const accountLines = (lines: string): string =>
+  lines.replaceAll(/^(\d+),(.*)\n/gm, (_, id: string, username: string) => lineOf([id, username]))
+
 /** Returns the paths of both files. */
 export const exportGraph = ({ folder, format, gzip }: Options) =>
   Effect.scoped(Effect.gen(function*() {
-    yield* trying(folder, () => mkdir(folder, { recursive: true }))
+    yield* trying(folder, () => makeFolder(folder))
     const paths = { nodes: join(folder, `nodes.csv${gzip ? ".gz" : ""}`), edges: join(folder, `edges.csv${gzip ? ".gz" : ""}`) }
+    yield* Effect.forEach([paths.nodes, paths.edges], requireReplaceable)
     const nodes = yield* openFile(paths.nodes, gzip)
     const edges = yield* openFile(paths.edges, gzip)
-    yield* nodes.write(`${heads[format].nodes}\n`)
-    yield* edges.write(`${heads[format].edges}\n`)
+    yield* nodes.write(lineOf(heads[format].nodes.split(",")))
+    yield* edges.write(lineOf(heads[format].edges.split(",")))
     const accounts = progressBar.start("accounts", 1, 0)
     let follows: progressBar.Progress | undefined
     yield* exportFollows(
-      (lines, share) => Effect.tap(nodes.write(lines), () => Effect.sync(() => accounts.at(share))),
+      (lines, share) => Effect.tap(nodes.write(accountLines(lines)), () => Effect.sync(() => accounts.at(share))),
       (lines, share) => {
         if (follows === undefined) accounts.end()
         follows ??= progressBar.start("follows", 1, 0)

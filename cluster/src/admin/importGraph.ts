@@ -1,5 +1,6 @@
 /**
- * Imports a follow graph in bulk, without the actors: accounts named `u<number>`, their follows, and posts if wanted.
+ * Imports a follow graph in bulk, without the actors: accounts, their follows, and posts if wanted.
+ * It changes only accounts that an import has created.
  *
  * An interrupted import can be run again. Its progress is committed with every batch, so the next run continues there. Existing rows stay as they
  * are.
@@ -14,13 +15,15 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "./AdminError.ts"
 import * as authorMode from "./authorMode.ts"
-import * as graphFile from "./graphFile.ts"
+import * as brokenLines from "./brokenLines.ts"
+import * as graphSource from "./graphSource.ts"
 import * as importPeople from "./importPeople.ts"
 import { makeText } from "./importText.ts"
 import * as progressBar from "./progressBar.ts"
-import { attempt, take } from "./textFile.ts"
+import { attempt, forEachBatch } from "./tableFile.ts"
 
-export interface Options {
+export interface Options extends graphSource.Options {
+  /** A table of follows, or the folder of an export. */
   readonly file: string
   readonly postsPerAccount: number
   readonly postTextBytes: number
@@ -38,97 +41,89 @@ export interface Imported {
 
 /** Rows in one statement. The bulk functions accept no more. */
 const BATCH = 10_000
-/** All accounts are held in memory, about 100 bytes each. */
-const ACCOUNTS_MAX = 10_000_000
 
 interface Account {
   readonly id: AccountId
   readonly no: LocalNo
+  readonly username: string
 }
 
 interface Run {
   readonly sql: SqlClient.SqlClient
   readonly ids: IdSource["Service"]
-  readonly people: importPeople.People
   readonly options: Options
-  readonly survey: graphFile.Survey
-  /** By the number in the file. */
-  readonly accounts: Map<number, Account>
+  readonly source: graphSource.Source
+  /** By `graphSource.keyOf`. */
+  readonly accounts: ReadonlyMap<string, Account>
 }
 
-export const importGraph = Effect.fnUntraced(function*(options: Options, importAccounts: importPeople.ImportAccounts) {
-  const survey = yield* attempt(options.file, () => graphFile.survey(options.file))
-  yield* refuseBroken(survey, options)
-  const run: Run = {
-    sql: yield* SqlClient.SqlClient,
-    ids: yield* IdSource,
-    people: yield* importPeople.make(importAccounts),
-    options,
-    survey,
-    accounts: new Map()
-  }
+/** Reads the whole graph, and fails unless it can be imported. Needs no database. */
+export const check = Effect.fnUntraced(function*(
+  options: graphSource.Options & Pick<Options, "file" | "skipBadLines">
+) {
+  const source = yield* attempt(options.file, () => graphSource.read(options.file, options))
+  const { broken, edges, path, usernames } = source
+  if (broken === 0 ? usernames.size > 0 : edges > 0 && options.skipBadLines) return source
+  const lines = `${broken} broken ${broken === 1 ? "line" : "lines"}`
+  const head = edges > 0
+    ? `${path} has ${lines}; nothing was imported (--skip-bad-lines leaves them out):`
+    : `${path} has no line "follower followee"${broken > 0 ? `, but ${lines}:` : ""}`
+  return yield* new AdminError({ message: brokenLines.describe(head, source) })
+})
+
+/** Imports what {@link check} returned, or else checks the file first. */
+export const importGraph = Effect.fnUntraced(function*(
+  options: Options,
+  importAccounts: importPeople.ImportAccounts,
+  checked?: graphSource.Source
+) {
+  const source = checked ?? (yield* check(options))
+  yield* importPeople.requireUsable([...source.usernames.values()], "nothing was imported")
+  const accounts = yield* resolveAccounts(yield* importPeople.make(importAccounts), source)
+  const run: Run = { sql: yield* SqlClient.SqlClient, ids: yield* IdSource, options, source, accounts }
   const newEdges = yield* importEdges(run)
   yield* promoteCrowded(run)
   const posts = yield* importPosts(run)
-  const { accounts } = run
-  return { accounts: accounts.size, edges: survey.edges, newEdges, posts, skippedLines: survey.broken } satisfies Imported
+  return { accounts: accounts.size, edges: source.edges, newEdges, posts, skippedLines: source.broken } satisfies Imported
 })
 
-const refuseBroken = (survey: graphFile.Survey, options: Options): Effect.Effect<void, AdminError> => {
-  const { broken, edges, firstBroken } = survey
-  if (edges > 0 && (broken === 0 || options.skipBadLines)) return Effect.void
-  const shown = firstBroken.map(({ line, reason, text }) => `  line ${line}: ${reason}: ${JSON.stringify(text)}`)
-  const more = broken > firstBroken.length ? [`  and ${broken - firstBroken.length} more`] : []
-  return Effect.fail(new AdminError({ message: [headOf(survey, options.file), ...shown, ...more].join("\n") }))
-}
-
-const headOf = ({ broken, edges }: graphFile.Survey, file: string): string => {
-  const lines = `${broken} broken ${broken === 1 ? "line" : "lines"}`
-  if (edges > 0) return `${file} has ${lines}; nothing was imported (--skip-bad-lines leaves them out):`
-  return `${file} has no line "follower followee"${broken > 0 ? `, but ${lines}:` : ""}`
-}
-
-/** Reads the whole file, since posts need every account. Does not write edges again that an earlier run committed. */
-const importEdges = Effect.fnUntraced(function*(run: Run) {
-  const { options, sql, survey } = run
-  const known = yield* bulk.importProgress(survey.hash)
-  const firstNew = known?.nextLine ?? 1
-  const bar = progressBar.start("edges", survey.lines, 0)
-  const edges = graphFile.edges(options.file, options.postsPerAccount > 0 ? 1 : firstNew)
-  let changed = 0
-  while (true) {
-    const batch = yield* attempt(options.file, () => take(edges, BATCH))
-    if (batch.length === 0) break
-    yield* resolveAccounts(run, batch)
-    const nextLine = batch.at(-1)!.line + 1
-    const fresh = batch.filter(({ line }) => line >= firstNew).map((edge) => ({
-      follower: run.accounts.get(edge.follower)!.id,
-      followee: run.accounts.get(edge.followee)!.id
-    }))
-    if (fresh.length > 0) {
-      const write = Effect.tap(bulk.importEdges(fresh), () => bulk.saveImportProgress(survey.hash, { nextLine, finished: false }))
-      changed += yield* sql.withTransaction(write)
+/** Creates the missing accounts, and returns all. */
+const resolveAccounts = Effect.fnUntraced(function*(people: importPeople.People, { usernames }: graphSource.Source) {
+  const accounts = new Map<string, Account>()
+  const bar = progressBar.start("accounts", usernames.size, 0)
+  const entries = usernames.entries()
+  while (accounts.size < usernames.size) {
+    const part = Array.from({ length: Math.min(BATCH, usernames.size - accounts.size) }, () => entries.next().value!)
+    const found = yield* importPeople.resolve(people, part.map(([, username]) => username))
+    const byName = new Map(found.map((account) => [account.username.toLowerCase(), account]))
+    for (const [key, username] of part) {
+      const { id, no } = byName.get(username.toLowerCase())!
+      accounts.set(key, { id, no, username })
     }
-    bar.at(nextLine - 1)
+    bar.at(accounts.size)
   }
-  yield* bulk.saveImportProgress(survey.hash, { nextLine: survey.lines + 1, finished: true })
-  bar.at(survey.lines)
+  bar.end()
+  return accounts
+})
+
+/** Does not write edges again that an earlier run committed. */
+const importEdges = Effect.fnUntraced(function*({ accounts, source, sql }: Run) {
+  const { hash, lines } = source
+  const firstNew = (yield* bulk.importProgress(hash))?.nextLine ?? 1
+  const bar = progressBar.start("edges", lines, Math.min(lines, firstNew - 1))
+  const idOf = (account: string): AccountId => accounts.get(graphSource.keyOf(account))!.id
+  let changed = 0
+  yield* forEachBatch(source.path, source.follows(firstNew, BATCH), Effect.fnUntraced(function*(batch) {
+    const nextLine = batch.at(-1)!.line + 1
+    const edges = batch.map(({ followee, follower }) => ({ follower: idOf(follower), followee: idOf(followee) }))
+    const write = Effect.tap(bulk.importEdges(edges), () => bulk.saveImportProgress(hash, { nextLine, finished: false }))
+    changed += yield* sql.withTransaction(write)
+    bar.at(nextLine - 1)
+  }))
+  yield* bulk.saveImportProgress(hash, { nextLine: lines + 1, finished: true })
+  bar.at(lines)
   bar.end()
   return changed
-})
-
-/** Creates the missing accounts and collects the ids of all. */
-const resolveAccounts = Effect.fnUntraced(function*({ accounts, people }: Run, edges: ReadonlyArray<graphFile.Edge>) {
-  const numbers = [...new Set(edges.flatMap(({ followee, follower }) => [follower, followee]))].filter((n) => !accounts.has(n))
-  if (accounts.size + numbers.length > ACCOUNTS_MAX) {
-    return yield* new AdminError({ message: `more than ${ACCOUNTS_MAX} accounts in one file; import it in parts` })
-  }
-  for (let at = 0; at < numbers.length; at += BATCH) {
-    const part = numbers.slice(at, at + BATCH)
-    for (const { id, no, username } of yield* importPeople.resolve(people, part.map((number) => `u${number}`))) {
-      accounts.set(Number(username.slice(1)), { id, no })
-    }
-  }
 })
 
 /**
@@ -143,21 +138,22 @@ const promoteCrowded = Effect.fnUntraced(function*({ options: { threshold }, sql
 })
 
 const importPosts = Effect.fnUntraced(function*(run: Run) {
-  const { accounts, options, sql, survey } = run
+  const { accounts, options, source, sql } = run
   if (options.postsPerAccount === 0) return 0
-  // A resumed run must visit the accounts in the same order, and the database returns them in any order.
-  const everyone = [...accounts].sort(([one], [other]) => one - other)
+  // A resumed run must visit the accounts in the same order as an earlier release, which sorted them by their numbers.
+  const everyone = [...accounts].sort(([one], [other]) => one.length - other.length || (one < other ? -1 : 1))
   const total = everyone.length * options.postsPerAccount
-  const key = `${survey.hash} posts ${options.postsPerAccount} ${options.postTextBytes}`
+  const key = `${source.hash} posts ${options.postsPerAccount} ${options.postTextBytes}`
   const done = yield* bulk.importProgress(key)
   const bar = progressBar.start("posts", total, done?.nextLine ?? 0)
   for (let at = done?.nextLine ?? 0; at < total; at += BATCH) {
     const count = Math.min(BATCH, total - at)
     const ids = yield* run.ids.mintMany(count)
     const posts = ids.map((id, i) => {
-      const [number, { id: author, no: authorNo }] = everyone[(at + i) % everyone.length]!
+      const [name, { id: author, no: authorNo, username }] = everyone[(at + i) % everyone.length]!
+      const seed = Number.isSafeInteger(Number(name)) ? Number(name) : (at + i) % everyone.length
       const round = Math.floor((at + i) / everyone.length)
-      return { id: PostId.make(id), author, authorNo, text: makeText(number, round, options.postTextBytes) }
+      return { id: PostId.make(id), author, authorNo, text: makeText(seed, round, options.postTextBytes, username) }
     })
     const progress = { nextLine: at + count, finished: false }
     yield* sql.withTransaction(Effect.andThen(bulk.importPosts(posts), bulk.saveImportProgress(key, progress)))

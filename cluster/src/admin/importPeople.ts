@@ -31,8 +31,32 @@ export const some = (names: ReadonlyArray<string>): string =>
 
 export const STAYS = "everything imported so far is kept; run the same command again to continue"
 
-const ownedElsewhere = (names: ReadonlyArray<string>) =>
-  new AdminError({ message: `accounts of other datacenters are named ${some(names)}: import the graph there, or use other numbers; ${STAYS}` })
+const OTHER_NAMES = "give the imported accounts other names with --prefix"
+
+const obstacles = {
+  person: (names: string) =>
+    `${names}: these accounts belong to people or are locked, and an import never changes those; ${OTHER_NAMES}`,
+  remote: (names: string) =>
+    `accounts of other datacenters are named ${names}: import the graph there, or ${OTHER_NAMES}`,
+  deleted: (names: string) =>
+    `${names}: these are names of deleted accounts; free them ("rookery accounts free-name") or ${OTHER_NAMES}`
+}
+
+/** Usernames in one statement. */
+const BATCH = 10_000
+
+/** Fails if an import must not use some of these usernames. `outcome` ends the message. */
+export const requireUsable = Effect.fnUntraced(function*(usernames: ReadonlyArray<string>, outcome: string) {
+  const found: Array<bulk.UnusableName> = []
+  for (let at = 0; at < usernames.length; at += BATCH) {
+    found.push(...yield* bulk.unusableNames(usernames.slice(at, at + BATCH)))
+  }
+  if (found.length === 0) return
+  const problems = [...Map.groupBy(found, ({ reason }) => reason)].map(([reason, names]) =>
+    obstacles[reason](some(names.map(({ username }) => username)))
+  )
+  return yield* new AdminError({ message: `${problems.join("\n")}; ${outcome}` })
+})
 
 /** Creates accounts of a single datacenter. */
 export const importHere: ImportAccounts = (accounts) =>
@@ -41,9 +65,7 @@ export const importHere: ImportAccounts = (accounts) =>
     if (made.length === accounts.length) return made
     const named = new Set(made.map(({ username }) => username.toLowerCase()))
     const names = accounts.map(({ username }) => username).filter((username) => !named.has(username.toLowerCase()))
-    return yield* new AdminError({
-      message: `${some(names)}: these are names of deleted accounts; free them ("rookery accounts free-name") or use other numbers; ${STAYS}`
-    })
+    return yield* new AdminError({ message: `${obstacles.deleted(some(names))}; ${STAYS}` })
   })
 
 const mint = ({ directory, ids }: People, usernames: ReadonlyArray<string>) =>
@@ -58,9 +80,10 @@ const mint = ({ directory, ids }: People, usernames: ReadonlyArray<string>) =>
 export const resolve = (people: People, usernames: ReadonlyArray<string>) =>
   Effect.gen(function*() {
     const known = yield* bulk.accountsNamed(usernames)
-    const remoteNames = known.filter(({ remote }) => remote).map(({ username }) => username)
-    if (remoteNames.length > 0) return yield* ownedElsewhere(remoteNames)
     const standing = new Set(known.map(({ username }) => username.toLowerCase()))
-    const fresh = usernames.filter((username) => !standing.has(username))
-    return fresh.length === 0 ? known : [...known, ...yield* people.importAccounts(yield* mint(people, fresh))]
+    const fresh = usernames.filter((username) => !standing.has(username.toLowerCase()))
+    const made = fresh.length === 0 ? [] : yield* people.importAccounts(yield* mint(people, fresh))
+    // This comes last, since somebody may sign up with one of the names until the account exists.
+    yield* requireUsable(usernames, STAYS)
+    return [...known, ...made]
   })

@@ -7,6 +7,7 @@
  *     end             sha256  the hash of all lines before
  */
 import * as NodeStream from "@effect/platform-node/NodeStream"
+import * as Paths from "@rookery/config/Paths"
 import * as Media from "@rookery/domain/Media"
 import { reasonOf } from "@rookery/observe/reasonOf"
 import { Layout, type Rows } from "@rookery/store/postgres/backup/layout"
@@ -98,7 +99,10 @@ async function* entriesOf(lines: AsyncIterable<Buffer>): AsyncGenerator<Entry> {
 }
 
 async function* decompressed(path: string, onProgress: (share: number) => void): AsyncGenerator<Buffer> {
-  const { size } = await stat(path)
+  const found = await stat(path)
+  const { size } = found
+  // A restore reads the file twice.
+  if (found.isFIFO()) throw new AdminError({ message: `${path} cannot be read: it is a pipe; save its content as a file` })
   const file = createReadStream(path, { highWaterMark: CHUNK_BYTES })
   const plain = file.pipe(createZstdDecompress({ chunkSize: CHUNK_BYTES }))
   file.once("error", (error) => plain.destroy(error))
@@ -117,8 +121,10 @@ export const read = (path: string, onProgress: (share: number) => void): Stream.
   Stream.suspend(() =>
     Stream.fromAsyncIterable(entriesOf(linesOf(decompressed(path, onProgress))), (cause) => {
       if (cause instanceof AdminError) return cause
-      const problem = cause instanceof Error && "syscall" in cause ? "cannot be read" : "is damaged, or is not a backup of Rookery"
-      return new AdminError({ message: `${path} ${problem}: ${reasonOf(cause)}` })
+      const problem = cause instanceof Error && "syscall" in cause
+        ? `cannot be read: ${Paths.failureOf(path, cause)}`
+        : `is damaged, or is not a backup of Rookery: ${reasonOf(cause)}`
+      return new AdminError({ message: `${path} ${problem}` })
     }))
 
 /** Reads the whole file and compares its checksum. Returns its header. */

@@ -1,10 +1,12 @@
 /** Writes a backup of the database and the pictures, while servers use them. */
+import * as Paths from "@rookery/config/Paths"
 import * as Media from "@rookery/domain/Media"
 import { reasonOf } from "@rookery/observe/reasonOf"
 import { MediaStore } from "@rookery/store/MediaStore"
 import * as dump from "@rookery/store/postgres/backup/dump"
 import { Effect, Stream } from "effect"
 import { open, rename, rm, stat } from "node:fs/promises"
+import { sep } from "node:path"
 import { buffer } from "node:stream/consumers"
 import { AdminError } from "../admin/AdminError.ts"
 import type { OnStep } from "../admin/progressBar.ts"
@@ -61,9 +63,9 @@ const entriesOf = (source: dump.Dump, hasPictures: boolean, counts: Counts, onSt
  */
 export const backup = Effect.fnUntraced(function*(path: string, options: { readonly withPictures: boolean; readonly onStep: OnStep }) {
   const cannotWrite = (reason: string) => new AdminError({ message: `${path} cannot be written: ${reason}` })
-  const attempt = <A>(run: () => Promise<A>) => Effect.tryPromise({ try: run, catch: (cause) => cannotWrite(reasonOf(cause)) })
+  const attempt = <A>(run: () => Promise<A>) => Effect.tryPromise({ try: run, catch: (cause) => cannotWrite(Paths.failureOf(path, cause)) })
   const existing = yield* Effect.promise(() => stat(path).catch(() => undefined))
-  if (existing?.isFile() === false) return yield* cannotWrite("name a file, not a folder or a device")
+  if (existing?.isFile() === false || path.endsWith(sep)) return yield* cannotWrite("name a file, not a folder or a device")
 
   const draft = `${path}.${Date.now()}.part`
   const file = yield* Effect.acquireRelease(

@@ -3,15 +3,17 @@ import { load } from "@rookery/config/Load"
 import { markRestored, mustRejoin } from "@rookery/store/postgres/backup/restored"
 import { checkShardCount } from "@rookery/store/postgres/migrate"
 import { Console, Effect } from "effect"
-import { Argument, Command, Flag } from "effect/cli"
+import { Command, Flag } from "effect/cli"
+import { resolve } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import * as adminLayer from "../admin/adminLayer.ts"
 import { bytes, count } from "../admin/figures.ts"
 import { withSteps } from "../admin/progressBar.ts"
 import * as Backup from "../backup/backup.ts"
 import * as Restore from "../backup/restore.ts"
+import { pathArgument } from "./pathArgument.ts"
 
-const file = Argument.String("file").pipe(Argument.withDescription("the file of the backup"))
+const file = pathArgument("file", "the file of the backup")
 
 const toggle = (name: string, description: string) => Flag.Boolean(name).pipe(Flag.withDefault(false), Flag.withDescription(description))
 
@@ -26,7 +28,7 @@ export const backup = Command.make("backup", {
     adminLayer.withMedia,
     adminLayer.withAnySchema({ mustExist: true })
   )
-  yield* Console.log(`wrote and checked ${written.path}: ${count(written.rows)} rows, ${count(written.pictures)} files of pictures, ${bytes(written.bytes)}`)
+  yield* Console.log(`wrote and checked ${resolve(written.path)}: ${count(written.rows)} rows, ${count(written.pictures)} files of pictures, ${bytes(written.bytes)}`)
   if (written.deleted > 0) yield* Console.log(`it lacks ${count(written.deleted)} files of pictures that were deleted meanwhile`)
   if (written.missing === 0) return
   return yield* new AdminError({

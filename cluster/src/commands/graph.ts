@@ -1,13 +1,15 @@
 /** `rookery graph …`: influence and communities of all accounts, and the follow graph for other programs. */
 import { load } from "@rookery/config/Load"
 import { type GraphRunStatus, GraphRunStore, type OpenGraphRun, type PublishedGraphRun } from "@rookery/store/GraphRunStore"
-import { Console, Effect } from "effect"
-import { Argument, Command, Flag } from "effect/cli"
+import { Console, Effect, Option } from "effect"
+import { Command, Flag } from "effect/cli"
+import { resolve } from "node:path"
 import * as adminLayer from "../admin/adminLayer.ts"
 import * as exportGraph from "../admin/exportGraph.ts"
 import * as graphJob from "../admin/graphJob.ts"
 import { importScores } from "../admin/importScores.ts"
 import * as derive from "../programs/derive.ts"
+import { pathArgument } from "./pathArgument.ts"
 
 const count = (value: number): string => value.toLocaleString("en-US")
 const time = (date: Date): string => `${date.toISOString().slice(0, 16).replace("T", " ")} UTC`
@@ -53,7 +55,7 @@ const run = Command.make("run", {}, () =>
   )
 
 const exportFlags = {
-  folder: Argument.String("folder").pipe(Argument.withDescription("gets nodes.csv and edges.csv; files of an earlier export are replaced")),
+  folder: pathArgument("folder", "gets nodes.csv and edges.csv; files of an earlier export are replaced"),
   format: Flag.Literals("format", ["spark", "neo4j"]).pipe(
     Flag.withDefault("spark"),
     Flag.withDescription("names of the columns: for Spark's GraphFrames, or for neo4j-admin database import")
@@ -67,20 +69,22 @@ const usage = (format: exportGraph.Options["format"], { edges, nodes }: { readon
     : `GraphFrame(spark.read.csv("${nodes}", header=True), spark.read.csv("${edges}", header=True))`
 
 const exportCommand = Command.make("export", exportFlags, (options) =>
-  exportGraph.exportGraph(options).pipe(
+  exportGraph.exportGraph({ ...options, folder: resolve(options.folder) }).pipe(
     Effect.tap((paths) => Console.log(`read the files with:\n${usage(options.format, paths)}`)),
     adminLayer.withStores
   )).pipe(Command.withDescription("Write accounts and follows as CSV, to compute on them elsewhere. Suspended accounts are left out"))
 
 const scores = {
-  file: Argument.String("file").pipe(
-    Argument.withDescription("CSV, plain or gzipped, with the columns id, influence and community; ids as in \"graph export\"")
+  file: pathArgument("file", "a table, plain or gzipped, with the columns id, influence and community; ids as in \"graph export\""),
+  decimal: Flag.Literals("decimal", ["point", "comma"]).pipe(
+    Flag.optional,
+    Flag.withDescription("the decimal mark; needed only if all numbers are ambiguous, such as 1,250")
   )
 }
 
-const importCommand = Command.make("import-scores", scores, ({ file }) =>
+const importCommand = Command.make("import-scores", scores, ({ decimal, file }) =>
   adminLayer.withStores(Effect.gen(function*() {
-    const { accounts, communities, unknown } = yield* importScores(file)
+    const { accounts, communities, unknown } = yield* importScores(file, Option.getOrUndefined(decimal))
     const { graphRunAt } = yield* load
     yield* Console.log([
       `${count(accounts)} accounts in ${count(communities)} communities`,

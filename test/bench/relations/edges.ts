@@ -1,5 +1,5 @@
 /** Reads a follow graph from a file, and hides some of its follows, so that suggestions can be tested with them. */
-import * as GraphFile from "@rookery/cluster/admin/graphFile"
+import * as graphSource from "@rookery/cluster/admin/graphSource"
 import type { FollowGraph } from "@rookery/testkit/GraphGenerator"
 import type { Seeded } from "@rookery/testkit/Seeded"
 
@@ -19,19 +19,21 @@ const pack = (lists: ReadonlyArray<ReadonlyArray<number>>): FollowGraph => {
 
 /** Reads lines `follower followee`, and numbers the accounts from 0. A share of the follows is hidden. */
 export const read = async (file: string, share: number, random: Seeded): Promise<Hidden> => {
-  const numbers = new Map<number, number>()
+  const numbers = new Map<string, number>()
   const lists: Array<Array<number>> = []
   const hidden = new Map<number, Set<number>>()
-  const numberOf = (name: number): number => {
+  const numberOf = (name: string): number => {
     const known = numbers.get(name)
     if (known !== undefined) return known
     numbers.set(name, lists.length)
     return lists.push([]) - 1
   }
-  for await (const { followee, follower } of GraphFile.edges(file, 1)) {
-    const [from, to] = [numberOf(follower), numberOf(followee)]
-    if (random.chance(share)) hidden.set(from, (hidden.get(from) ?? new Set()).add(to))
-    else lists[from]!.push(to)
+  for await (const batch of (await graphSource.read(file)).follows(1, 10_000)) {
+    for (const { followee, follower } of batch) {
+      const [from, to] = [numberOf(graphSource.keyOf(follower)), numberOf(graphSource.keyOf(followee))]
+      if (random.chance(share)) hidden.set(from, (hidden.get(from) ?? new Set()).add(to))
+      else lists[from]!.push(to)
+    }
   }
   return { graph: pack(lists), hidden }
 }

@@ -52,6 +52,28 @@ export const accountsNamed = (usernames: ReadonlyArray<string>): Import<Readonly
     operation("import.accounts", sql<ImportedAccount>`
       SELECT id, no, username, remote FROM accounts WHERE username_key = ANY(${texts(usernames.map(usernameKey))})`))
 
+export interface UnusableName {
+  readonly username: string
+  readonly reason: "person" | "remote" | "deleted"
+}
+
+/**
+ * Returns those of the usernames that an import must leave alone. Only imports create accounts without an e-mail
+ * address and a password. If one gets either, becomes a moderator or is locked, somebody has taken it over.
+ * At most 10,000.
+ */
+export const unusableNames = (usernames: ReadonlyArray<string>): Import<ReadonlyArray<UnusableName>> => {
+  const keys = texts(usernames.map(usernameKey))
+  return Effect.flatMap(SqlClient.SqlClient, (sql) =>
+    operation("import.accounts", sql<UnusableName>`
+      SELECT username, CASE WHEN remote THEN 'remote' ELSE 'person' END AS reason FROM accounts
+      WHERE username_key = ANY(${keys})
+        AND (remote OR email IS NOT NULL OR password_hash IS NOT NULL OR admin OR locked)
+      UNION ALL
+      SELECT key, 'deleted' FROM retired_usernames WHERE key = ANY(${keys})
+      ORDER BY username`))
+}
+
 const insertAccounts = (accounts: ReadonlyArray<ImportAccount>, begun: boolean): Import<ReadonlyArray<ImportedAccount>> => {
   const ids = int8s(accounts.map((account) => account.id))
   const usernames = accounts.map(({ username }) => storable(username))
