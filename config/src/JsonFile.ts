@@ -48,6 +48,14 @@ const similarKey = (key: string, keys: ReadonlyArray<string>): string | undefine
 /** Programs read their configuration more than once. */
 const warned = new Set<string>()
 
+/** Prints a warning to stderr, unless this process has printed it before. */
+export const warnOnce = (warning: string): Effect.Effect<void> =>
+  Effect.suspend(() => {
+    if (warned.has(warning)) return Effect.void
+    warned.add(warning)
+    return Console.warn(`rookery: ${warning}`)
+  })
+
 export interface Format<A> {
   /** The setting that names the file. */
   readonly setting: string
@@ -65,10 +73,7 @@ const checkUnknown = (format: Format<unknown>, { line, path }: Place): Effect.Ef
   const meant = similarKey(key, format.keys)
   if (meant === key) return Effect.fail(`line ${line}: "${key}" does not belong here`)
   if (meant !== undefined) return Effect.fail(`line ${line}: the key "${key}" is unknown; did you mean "${meant}"?`)
-  const warning = `rookery: ${format.setting}, line ${line}: the key ${nameOf(path)} is unknown and has no effect`
-  if (warned.has(warning)) return Effect.void
-  warned.add(warning)
-  return Console.warn(warning)
+  return warnOnce(`${format.setting}, line ${line}: the key ${nameOf(path)} is unknown and has no effect`)
 }
 
 const issuesOf = SchemaIssue.makeFormatterStandardSchemaV1()

@@ -2,6 +2,7 @@
 import { Effect, Schema } from "effect"
 import { createPrivateKey, X509Certificate } from "node:crypto"
 import { readFile } from "node:fs/promises"
+import { warnOnce } from "./JsonFile.ts"
 import * as Paths from "./Paths.ts"
 
 /** Paths of PEM files. */
@@ -48,3 +49,10 @@ export const check = (given: TlsFiles): Effect.Effect<TlsFiles, string> =>
     }
     return certificate.checkPrivateKey(key) ? files : yield* Effect.fail("tls.key is not the key of tls.cert")
   })
+
+/** Hosts of Postgres hand out URLs that name certificate files. Our driver ignores those without a word. */
+export const warnOfIgnored = (databaseUrl: string | undefined): Effect.Effect<void> => {
+  const given = ["sslrootcert", "sslcert", "sslkey"].filter((name) => URL.parse(databaseUrl ?? "")?.searchParams.has(name))
+  if (given.length === 0) return Effect.void
+  return warnOnce(`DATABASE_URL: no file is read for ${given.join(", ")}; name your own CA in NODE_EXTRA_CA_CERTS`)
+}

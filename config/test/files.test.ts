@@ -10,6 +10,7 @@ import { afterAll, afterEach, describe, expect, it, vi } from "vitest"
 import { JsonError, placesIn } from "../src/JsonText.ts"
 import * as LinkCredentials from "../src/LinkCredentials.ts"
 import * as Paths from "../src/Paths.ts"
+import * as TlsFiles from "../src/TlsFiles.ts"
 import * as Topology from "../src/Topology.ts"
 
 const folder = mkdtempSync(join(tmpdir(), "rookery-config-"))
@@ -123,6 +124,16 @@ describe("a file of credentials", () => {
     expect(await reasonFor(withTls({ cert, key }))).toBe("tls.key is not the key of tls.cert")
     expect(await reasonFor(withTls({ cert }))).toMatch(/needs both/)
     expect(await reasonFor(withTls({ certs: cert }))).toMatch(/did you mean "cert"/)
+  })
+})
+
+describe("the URL of the database", () => {
+  it("gets a warning if it names a certificate", () => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
+    for (const url of [undefined, "postgres://db/a?sslmode=require", "postgres://db/a?sslrootcert=ca.pem"]) {
+      Effect.runSync(TlsFiles.warnOfIgnored(url))
+    }
+    expect(warn.mock.calls).toEqual([[expect.stringContaining("no file is read for sslrootcert")]])
   })
 })
 

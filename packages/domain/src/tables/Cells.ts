@@ -2,13 +2,11 @@
 
 export type DecimalMark = "point" | "comma"
 
-const numberPattern = (mark: string, group: string): RegExp => {
-  // Groups of two digits are for India: 12,34,567.
-  const grouped = `[1-9]\\d{0,2}([${group} '’])(?:\\d{2,3}\\1)*\\d{3}`
-  return new RegExp(`^[+-]?(?:(?:${grouped}|\\d+)(?:[${mark}]\\d*)?|[${mark}]\\d+)(?:e[+-]?\\d+)?$`, "i")
+/** Groups of two digits are for India: 12,34,567. */
+const numberPatterns = {
+  point: /^[+-]?(?:(?:[1-9]\d{0,2}([, '’])(?:\d{2,3}\1)*\d{3}|\d+)(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i,
+  comma: /^[+-]?(?:(?:[1-9]\d{0,2}([. '’])(?:\d{2,3}\1)*\d{3}|\d+)(?:,\d*)?|,\d+)(?:e[+-]?\d+)?$/i
 }
-
-const numberPatterns = { point: numberPattern(".", ","), comma: numberPattern(",", ".") }
 const NUMBER_LENGTH_MAX = 400
 
 /**

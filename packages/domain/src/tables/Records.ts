@@ -18,16 +18,14 @@ export interface Row {
   readonly isComment: boolean
 }
 
+const problems = { quote: "a quote (\") opens here and is not closed properly", length: "the line is too long" }
+
 /** Text that cannot be split into rows from `line` on. */
 export class TableError extends Error {
   readonly line: number
   readonly problem: "quote" | "length"
   constructor(line: number, problem: "quote" | "length") {
-    super(
-      `line ${line}: ${
-        problem === "quote" ? "a quote (\") opens here and is not closed properly" : "the line is too long"
-      }`
-    )
+    super(`line ${line}: ${problems[problem]}`)
     this.line = line
     this.problem = problem
   }
