@@ -18,8 +18,6 @@ const posts = counted("ar", { zero: "لا منشورات", one: "منشور وا
 const people = counted("ar", { zero: "لا أحد", one: "شخص واحد", two: "شخصان", few: "# أشخاص", many: "# شخصًا", other: "# شخص" })
 const fromPeople = counted("ar", { one: "من شخص واحد", two: "من شخصين", few: "من # أشخاص", many: "من # شخصًا", other: "من # شخص" })
 
-const found = counted("ar", { zero: "لم يُعثر على أحد", one: "عُثر على شخص واحد", two: "عُثر على شخصين", few: "عُثر على # أشخاص", many: "عُثر على # شخصًا", other: "عُثر على # شخص" })
-
 export const ar: Words = {
   // Navigation
   home: "الرئيسية",
@@ -341,16 +339,6 @@ export const ar: Words = {
       hint: "ملف واحد يضم ملفك الشخصي ومنشوراتك وصورك وقوائمك. لا يمكن لأحد غيرك تنزيله.",
       download: "تنزيل",
       tooMany: "يمكن التنزيل خمس مرات في اليوم. يُرجى إعادة المحاولة غدًا."
-    },
-    people: {
-      title: "إحضار معارفك معك",
-      hint: "تتيح الخوادم الأخرى تصدير قوائم المتابعة والحظر والكتم. يمكنك اختيار ملف CSV منها هنا. يُستثنى من ليس على هذا الخادم.",
-      kinds: { follow: "أشخاص للمتابعة", block: "أشخاص للحظر", mute: "أشخاص للكتم" },
-      choose: "اختيار ملف",
-      running: (done, total) => `${number(done)} من ${number(total)}. يُرجى البقاء في هذه الصفحة.`,
-      ended: (done, unknown, isLimited) =>
-        `${found(done)}. غير موجودين هنا: ${number(unknown)}.${isLimited ? " هذا كل شيء لليوم. يمكنك الإكمال غدًا بالملف نفسه." : ""}`,
-      unreadable: "تعذّر الإكمال. يُرجى إعادة المحاولة بالملف نفسه."
     },
     removal: {
       title: "حذف الحساب",

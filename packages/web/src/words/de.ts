@@ -19,8 +19,6 @@ import { counted } from "./grammar.ts"
 const posts = counted("de", { one: "# Beitrag", other: "# Beiträge" })
 const people = counted("de", { one: "# Person", other: "# Personen" })
 
-const found = counted("de", { one: "# Person gefunden", other: "# Personen gefunden" })
-
 export const de: Words = {
   // Navigation
   home: "Startseite",
@@ -342,16 +340,6 @@ export const de: Words = {
       hint: "Eine Datei mit deinem Profil, deinen Beiträgen, Bildern und Listen. Nur du kannst sie herunterladen.",
       download: "Herunterladen",
       tooMany: "Das geht fünfmal am Tag. Versuch es morgen noch einmal."
-    },
-    people: {
-      title: "Bring deine Leute mit",
-      hint: "Bei anderen Servern kannst du exportieren, wem du folgst und wen du blockierst oder stummschaltest. Wähle so eine CSV-Datei. Wer nicht hier ist, wird ausgelassen.",
-      kinds: { follow: "Personen zum Folgen", block: "Personen zum Blockieren", mute: "Personen zum Stummschalten" },
-      choose: "Datei auswählen",
-      running: (done: number, total: number) => `${done} von ${total}. Bleib auf dieser Seite.`,
-      ended: (done: number, unknown: number, isLimited: boolean) =>
-        `${found(done)}, ${unknown} nicht hier.${isLimited ? " Das ist alles für heute. Mach morgen mit derselben Datei weiter." : ""}`,
-      unreadable: "Das ging nicht bis zum Ende. Versuch es noch einmal mit derselben Datei."
     },
     removal: {
       title: "Konto löschen",

@@ -15,8 +15,6 @@ import { counted, type WordsOf } from "./grammar.ts"
 const posts = counted("en", { one: "# post", other: "# posts" })
 const people = counted("en", { one: "# person", other: "# people" })
 
-const found = counted("en", { one: "# person found", other: "# people found" })
-
 export const en = {
   // Navigation
   home: "Home",
@@ -338,16 +336,6 @@ export const en = {
       hint: "One file with your profile, posts, pictures and lists. Only you can download it.",
       download: "Download",
       tooMany: "You can do this five times a day. Try again tomorrow."
-    },
-    people: {
-      title: "Import people",
-      hint: "Choose a CSV file of the people you follow, block or mute, as exported by another server. Anyone without an account here is skipped.",
-      kinds: { follow: "People to follow", block: "People to block", mute: "People to mute" },
-      choose: "Choose file",
-      running: (done: number, total: number) => `${done} of ${total}. Stay on this page.`,
-      ended: (done: number, unknown: number, isLimited: boolean) =>
-        `${found(done)}, ${unknown} not here.${isLimited ? " You’ve reached today’s limit. Continue tomorrow with the same file." : ""}`,
-      unreadable: "The import didn’t finish. Try again with the same file."
     },
     removal: {
       title: "Delete account",

@@ -20,8 +20,6 @@ import { counted } from "./grammar.ts"
 const posts = counted("es", { one: "# publicación", many: "# de publicaciones", other: "# publicaciones" })
 const people = counted("es", { one: "# persona", many: "# de personas", other: "# personas" })
 
-const found = counted("es", { one: "Se encontró a # persona", other: "Se encontró a # personas" })
-
 export const es: Words = {
   // Navigation
   home: "Inicio",
@@ -343,16 +341,6 @@ export const es: Words = {
       hint: "Un archivo con tu perfil, publicaciones, imágenes y listas. Solo tú puedes descargarlo.",
       download: "Descargar",
       tooMany: "Puedes hacerlo cinco veces al día. Inténtalo de nuevo mañana."
-    },
-    people: {
-      title: "Trae a tu gente",
-      hint: "Otros servidores te dejan exportar a quién sigues, bloqueas y silencias. Elige uno de esos archivos CSV. Se omite a quien no esté aquí.",
-      kinds: { follow: "Personas para seguir", block: "Personas para bloquear", mute: "Personas para silenciar" },
-      choose: "Elegir archivo",
-      running: (done: number, total: number) => `${done} de ${total}. No salgas de esta página.`,
-      ended: (done: number, unknown: number, isLimited: boolean) =>
-        `${found(done)}; ${unknown} no están aquí.${isLimited ? " Eso es todo por hoy. Continúa mañana con el mismo archivo." : ""}`,
-      unreadable: "No se pudo terminar. Inténtalo de nuevo con el mismo archivo."
     },
     removal: {
       title: "Eliminar cuenta",

@@ -16,8 +16,6 @@ import { viewer } from "./ja/viewer.ts"
 const posts = counted("ja", { other: "#件の投稿" })
 const people = counted("ja", { other: "#人" })
 
-const found = counted("ja", { other: "#人が見つかりました" })
-
 export const ja: Words = {
   // Navigation
   home: "ホーム",
@@ -339,16 +337,6 @@ export const ja: Words = {
       hint: "プロフィール、投稿、画像、リストを1つのファイルにまとめます。ダウンロードできるのはあなただけです。",
       download: "ダウンロード",
       tooMany: "ダウンロードは1日5回までです。明日もう一度お試しください。"
-    },
-    people: {
-      title: "ほかのサーバーから引き継ぐ",
-      hint: "ほかのサーバーでは、フォロー、ブロック、ミュートの一覧を書き出せます。そのCSVファイルを選んでください。このサーバーにいない人は省かれます。",
-      kinds: { follow: "フォローする人", block: "ブロックする人", mute: "ミュートする人" },
-      choose: "ファイルを選ぶ",
-      running: (done, total) => `${total}人中${done}人が完了。このページを開いたままにしてください。`,
-      ended: (done, unknown, isLimited) =>
-        `${found(done)}。${people(unknown)}はこのサーバーにいません。${isLimited ? "今日はここまでです。明日、同じファイルで続けてください。" : ""}`,
-      unreadable: "最後まで処理できませんでした。同じファイルでもう一度お試しください。"
     },
     removal: {
       title: "アカウントを削除",

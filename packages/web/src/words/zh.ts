@@ -338,16 +338,6 @@ export const zh: Words = {
       download: "下载",
       tooMany: "每天最多可下载五次，请明天再试。"
     },
-    people: {
-      title: "导入用户",
-      hint: "选择从其他站点导出的关注、屏蔽或隐藏名单（CSV 文件）。在本站没有账号的人会被跳过。",
-      kinds: { follow: "要关注的人", block: "要屏蔽的人", mute: "要隐藏的人" },
-      choose: "选择文件",
-      running: (done, total) => `${done} / ${total}。请不要离开此页面。`,
-      ended: (done, unknown, isLimited) =>
-        `找到 ${people(done)}，${people(unknown)}不在本站。${isLimited ? "已达到今日上限，请明天用同一个文件继续。" : ""}`,
-      unreadable: "导入没有完成，请用同一个文件重试。"
-    },
     removal: {
       title: "注销账号",
       open: "注销账号",
