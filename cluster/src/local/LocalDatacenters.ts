@@ -20,6 +20,8 @@ export interface Options extends Pick<LocalCluster.Options, "folder" | "postgres
   readonly random?: (() => number) | undefined
   /** Settings for the members of one datacenter. They override `env`. */
   readonly envOf?: ((datacenter: string) => Readonly<Record<string, string>>) | undefined
+  /** A folder with another version of Rookery, for the members of one datacenter. Default: this version. */
+  readonly checkoutOf?: ((datacenter: string) => string | undefined) | undefined
   /** Receives every output line of every member. */
   readonly onLine?: ((datacenter: string, member: string, line: string) => void) | undefined
 }
@@ -60,6 +62,7 @@ export const make = Effect.fnUntraced(function*(options: Options) {
   for (const name of names) {
     shared.all.set(name, yield* Datacenter.make(shared, name, {
       folder: join(folder, name),
+      checkout: options.checkoutOf?.(name),
       postgresSettings: options.postgresSettings,
       supervision: options.supervision,
       env: { ...options.env, ...envOf?.(name) },

@@ -1,8 +1,8 @@
 /** Drops cached data when the bus says that it changed. Drops all cached data if messages may have been lost. */
 import type { Bus } from "@rookery/bus/Bus"
-import { Invalidation, invalidationSubject } from "@rookery/protocol/BusMessages"
+import { decodeInvalidation, type Invalidation, invalidationSubject } from "@rookery/protocol/BusMessages"
 import * as Logs from "@rookery/observe/Logs"
-import { Effect, Schedule, Schema, type Scope, Stream } from "effect"
+import { Effect, Schedule, type Scope, Stream } from "effect"
 import type { Tokens } from "./oauth/Tokens.ts"
 import type { AuthorPages } from "./read/AuthorPages.ts"
 import type { Hydration } from "./read/Hydration.ts"
@@ -29,8 +29,6 @@ export interface InvalidationTargets {
   readonly listFeeds: ListFeeds
   readonly listStreams: ListStreams
 }
-
-const decode = Schema.decodeUnknownEffect(Schema.fromJsonString(Invalidation))
 
 const text = new TextDecoder()
 
@@ -82,8 +80,8 @@ const apply = (to: InvalidationTargets, message: Invalidation): void => {
 }
 
 const receive = (to: InvalidationTargets, data: Uint8Array) =>
-  Effect.matchEffect(decode(text.decode(data)), {
-    onSuccess: (message) => Effect.sync(() => apply(to, message)),
+  Effect.matchEffect(decodeInvalidation(text.decode(data)), {
+    onSuccess: (message) => message === undefined ? Effect.void : Effect.sync(() => apply(to, message)),
     onFailure: (error) => Effect.logWarning(Logs.names.busMessageBroken, error)
   })
 

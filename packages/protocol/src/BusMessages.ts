@@ -1,6 +1,7 @@
 /** Messages between processes over the bus. Some may get lost. Then a process uses stale data until it checks its cache again. */
-import { Schema } from "effect"
+import { Effect, Option, Schema } from "effect"
 import { kinds } from "./EventBatch.ts"
+import * as Tolerant from "./Tolerant.ts"
 
 /**
  * Posts were edited or deleted, or their counters changed. Cached renderings of them are stale. If `event` is set, it happened to the first
@@ -10,6 +11,8 @@ export const PostChanged = Schema.Struct({
   _tag: Schema.tag("PostChanged"),
   postIds: Schema.Array(Schema.String),
   event: Schema.optionalKey(Schema.Struct({ kind: Schema.Literals(["edit", "delete"]), accountId: Schema.String }))
+    // An event of an unknown kind is left out. The posts are stale all the same.
+    .pipe(Schema.catchDecoding(() => Effect.succeedNone))
 })
 
 /**
@@ -53,6 +56,15 @@ export const TokenRevoked = Schema.Struct({ _tag: Schema.tag("TokenRevoked"), to
 export const Invalidation = Schema.Union([PostChanged, AuthorsPosted, Imported, AccountChanged, RelationChanged, FiltersChanged, TokenRevoked])
 export type Invalidation = typeof Invalidation.Type
 
+const invalidationTags: ReadonlySet<string> = new Set(Invalidation.members.map(({ fields }) => fields._tag.schema.literal))
+const decodeKnown = Schema.decodeUnknownEffect(Schema.fromJsonString(Invalidation))
+const decodeTag = Schema.decodeUnknownOption(Schema.fromJsonString(Schema.Struct({ _tag: Schema.String })))
+
+/** Decodes JSON. Undefined for a kind of a later version, which is about something that this one does not cache. */
+export const decodeInvalidation = (json: string): Effect.Effect<Invalidation | undefined, Schema.SchemaError> =>
+  Effect.catch(decodeKnown(json), (error) =>
+    Option.exists(decodeTag(json), ({ _tag }) => !invalidationTags.has(_tag)) ? Effect.undefined : Effect.fail(error))
+
 /**
  * A post was published, edited or deleted, and open streams must show it. `topics` names the public and hashtag timelines that
  * contain it (domain/PublicTimelines.ts). For a direct post, `people` has the account ids of its author and its recipients.
@@ -76,14 +88,16 @@ export const publicTimelineSubject = "topics"
 /** Subject of cache invalidations within one datacenter, under the bus's prefix. */
 export const invalidationSubject = "invalidate"
 
+const SentEvent = Schema.Tuple([Schema.Literals(Object.values(kinds)), Schema.BigIntFromString, Schema.Int])
+
 /** How far the streams of a person had come when their front stopped. Times are in milliseconds since 1970. */
 const ClosedStream = Schema.Struct({
   /** The person's local number. */
   person: Schema.Int,
   /** The person has all events from before this time. */
   since: Schema.Int,
-  /** Later events that they have: kind, id, and when it was sent. */
-  sent: Schema.Array(Schema.Tuple([Schema.Literals(Object.values(kinds)), Schema.BigIntFromString, Schema.Int]))
+  /** Later events that they have: kind, id, and when it was sent. Those of unknown kinds are left out. */
+  sent: Tolerant.knownItems(SentEvent)
 })
 export type ClosedStream = typeof ClosedStream.Type
 

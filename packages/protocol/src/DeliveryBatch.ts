@@ -1,6 +1,7 @@
 /**
  * A message from fan-out to one timeline shard, with records for many posts. A record is
- * `kind | lo | hi | author | epoch | count | count × reader`, all 32-bit words.
+ * `kind | lo | hi | author | epoch | count | count × reader`, all 32-bit words. Records of higher kinds are skipped. A
+ * later version adds fields to a record by letting such a record follow it, with `count` words of its own.
  */
 import * as WordCodec from "./WordCodec.ts"
 
@@ -33,6 +34,7 @@ export interface RecordView extends RecordHeader {
 }
 
 const headerWords = 6
+const lastKind = Math.max(...Object.values(kinds))
 
 /** Most bytes of one message. This is far below the transport's limit. */
 export const batchBytesMax = 512 * 1024
@@ -66,7 +68,7 @@ type Mutable<A> = { -readonly [K in keyof A]: A[K] }
 /** Returns the end of the record at `at`. Throws `RangeError` if the record is broken. */
 const endOf = (words: Uint32Array, at: number): number => {
   const end = at + headerWords + (words[at + 5] ?? Number.POSITIVE_INFINITY)
-  if (words[at]! < 1 || words[at]! > 4 || end > words.length) throw new RangeError("broken delivery batch")
+  if (words[at] === 0 || end > words.length) throw new RangeError("broken delivery batch")
   return end
 }
 
@@ -96,7 +98,7 @@ const lookAhead = (view: Mutable<RecordView>, at: number, { end, readersMax, vis
   let readers = 0
   while (at < view.words.length && readers < readersMax) {
     moveTo(view, at, endOf(view.words, at))
-    visit(view)
+    if (view.kind <= lastKind) visit(view)
     readers += view.to - view.from
     at = view.to
   }
@@ -104,7 +106,7 @@ const lookAhead = (view: Mutable<RecordView>, at: number, { end, readersMax, vis
   return at
 }
 
-/** Calls `visit` for each record. Throws `RangeError` if a record is broken, before it visits that record. */
+/** Calls `visit` for each known record. Throws `RangeError` if a record is broken, before it visits that record. */
 export const decode = (batch: Uint8Array, visit: (record: RecordView) => void, ahead?: Lookahead): void => {
   const words = WordCodec.words(batch)
   const view: Mutable<RecordView> = { kind: kinds.push, lo: 0, hi: 0, authorNo: 0, epoch: 0, words, from: 0, to: 0 }
@@ -113,7 +115,7 @@ export const decode = (batch: Uint8Array, visit: (record: RecordView) => void, a
     const groupEnd = ahead === undefined ? words.length : lookAhead(view, at, ahead)
     while (at < groupEnd) {
       moveTo(view, at, endOf(words, at))
-      visit(view)
+      if (view.kind <= lastKind) visit(view)
       at = view.to
     }
   }

@@ -1,6 +1,7 @@
 /**
  * A message with live events for one front. An event is `kind | lo | hi | author | count | count × person`, all 32-bit words.
- * It contains only the post's id; the front loads and renders the post.
+ * It contains only the post's id; the front loads and renders the post. Events of higher kinds are skipped. A later
+ * version adds fields to an event by letting such an event follow it, with `count` words of its own.
  */
 import * as WordCodec from "./WordCodec.ts"
 
@@ -10,6 +11,8 @@ import * as WordCodec from "./WordCodec.ts"
  */
 export const kinds = { update: 1, delete: 2, edit: 3, notification: 4 } as const
 export type EventKind = (typeof kinds)[keyof typeof kinds]
+
+const lastKind = Math.max(...Object.values(kinds))
 
 export interface LiveEvent {
   readonly kind: EventKind
@@ -39,13 +42,15 @@ export const decode = (bytes: Uint8Array): Array<LiveEvent> => {
   while (at < words.length) {
     const count = words[at + 4]!
     const end = at + 5 + count
-    if (!(end <= words.length) || words[at]! < kinds.update || words[at]! > kinds.notification) throw new RangeError("broken event batch")
-    events.push({
-      kind: words[at]! as EventKind,
-      postId: WordCodec.idAt(words, at + 1),
-      authorNo: words[at + 3]!,
-      people: Array.from(words.subarray(at + 5, end))
-    })
+    if (!(end <= words.length) || words[at] === 0) throw new RangeError("broken event batch")
+    if (words[at]! <= lastKind) {
+      events.push({
+        kind: words[at]! as EventKind,
+        postId: WordCodec.idAt(words, at + 1),
+        authorNo: words[at + 3]!,
+        people: Array.from(words.subarray(at + 5, end))
+      })
+    }
     at = end
   }
   return events

@@ -2,6 +2,9 @@
  * A message with many reads of home timelines, and its answer. A request has ten 32-bit words: reader number, reader id,
  * `maxId`, `sinceId`, `minId` (each `lo`, `hi`; 0 means none) and the limit. An answer is `status | count |
  * count × (lo, hi, author)`, newest entry first. Answers are in the order of the requests.
+ *
+ * A later version adds fields to requests in another key of the actor's message, as `ReadMemory.shards` does. It adds
+ * fields to an answer in a record after it, which has the same form and a status from `firstExtension` on.
  */
 import type { PageQuery } from "@rookery/domain/TimelinePage"
 import * as WordCodec from "./WordCodec.ts"
@@ -27,6 +30,8 @@ export interface PageAnswer {
 export const requestsMax = 256
 
 const requestWords = 10
+const firstExtension = 256
+const lastStatus = Math.max(...Object.values(statuses))
 
 export const encodeRequests = (requests: ReadonlyArray<PageRequest>): Uint8Array => {
   const out = WordCodec.writer(requests.length * requestWords)
@@ -74,6 +79,13 @@ export const encodeAnswers = (answers: ReadonlyArray<PageAnswer>): Uint8Array =>
   return WordCodec.bytes(out)
 }
 
+const entriesIn = (words: Uint32Array, from: number, to: number): PageAnswer["entries"] => {
+  const entries: Array<{ id: bigint; authorNo: number }> = []
+  for (let i = from; i < to; i += 3) entries.push({ id: WordCodec.idAt(words, i), authorNo: words[i + 2]! })
+  return entries
+}
+
+/** Skips extensions. An unknown status counts as `unavailable`, so that only this read is repeated. */
 export const decodeAnswers = (bytes: Uint8Array): Array<PageAnswer> => {
   const words = WordCodec.words(bytes)
   const answers: Array<PageAnswer> = []
@@ -81,10 +93,10 @@ export const decodeAnswers = (bytes: Uint8Array): Array<PageAnswer> => {
   while (at < words.length) {
     const count = words[at + 1]!
     const end = at + 2 + count * 3
-    if (!(end <= words.length) || words[at]! > statuses.notInMemory) throw new RangeError("broken page answers")
-    const entries: Array<{ id: bigint; authorNo: number }> = []
-    for (let i = at + 2; i < end; i += 3) entries.push({ id: WordCodec.idAt(words, i), authorNo: words[i + 2]! })
-    answers.push({ status: words[at]! as PageStatus, entries })
+    if (!(end <= words.length)) throw new RangeError("broken page answers")
+    const status = words[at]!
+    if (status <= lastStatus) answers.push({ status: status as PageStatus, entries: entriesIn(words, at + 2, end) })
+    else if (status < firstExtension) answers.push({ status: statuses.unavailable, entries: [] })
     at = end
   }
   return answers

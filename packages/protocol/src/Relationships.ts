@@ -9,6 +9,7 @@ import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"
 import { Unavailable } from "./Errors.ts"
+import * as Tolerant from "./Tolerant.ts"
 
 const viewer = { viewer: LocalNo, hidden: Schema.Uint8Array }
 
@@ -36,7 +37,7 @@ export const Path = Rpc.make("Path", { payload: { ...viewer, from: LocalNo, to: 
 const Suggestion = Schema.Struct({
   no: LocalNo,
   /** Why: friends follow this person, similar people do, they write about followed hashtags, or many people follow them. */
-  reason: Schema.Literals(["friends", "similar", "tags", "popular"]),
+  reason: Tolerant.literals(["friends", "similar", "tags", "popular"], "popular"),
   /** The viewer's followees who follow this person. */
   followedBy: People
 })

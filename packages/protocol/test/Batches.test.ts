@@ -134,16 +134,10 @@ describe("Batches", () => {
     })
   }
 
-  it("refuse unknown kinds and statuses", () => {
-    for (const kind of [0, 5]) {
-      const [delivery, event, answer] = [0, 3, 1].map((at) => Uint32Array.from(new Uint32Array(decoders[at]![2].slice().buffer)))
-      delivery![0] = kind
-      event![0] = kind === 4 ? 5 : kind
-      answer![0] = kind + 5
-      assert.throws(() => decodeDeliveries(new Uint8Array(delivery!.buffer)), RangeError)
-      assert.throws(() => EventBatch.decode(new Uint8Array(event!.buffer)), RangeError)
-      assert.throws(() => PageBatch.decodeAnswers(new Uint8Array(answer!.buffer)), RangeError)
-    }
+  it("refuse the kind 0, which no version uses", () => {
+    const zeros = (words: number) => new Uint8Array(4 * words)
+    assert.throws(() => decodeDeliveries(zeros(6)), RangeError)
+    assert.throws(() => EventBatch.decode(zeros(5)), RangeError)
   })
 
   it.prop("decode any bytes to a batch, or throw a RangeError", { words: Schema.Array(Word) }, ({ words }) => {

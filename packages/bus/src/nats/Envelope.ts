@@ -25,12 +25,15 @@ export const encode = (envelope: Envelope): Uint8Array => {
   return bytes
 }
 
-/** Returns undefined if the bytes are no envelope of this version. `data` is a copy. */
+/**
+ * Returns undefined if the bytes are no envelope of this version. `data` is a copy. An unknown kind counts as a
+ * heartbeat: its data is skipped, and its number leaves no gap.
+ */
 export const decode = (bytes: Uint8Array): Envelope | undefined => {
-  if (bytes.length < headerBytes || bytes[0] !== version || bytes[1]! > 1) return undefined
+  if (bytes.length < headerBytes || bytes[0] !== version) return undefined
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   return {
-    kind: bytes[1] === 1 ? "heartbeat" : "message",
+    kind: bytes[1] === 0 ? "message" : "heartbeat",
     sender: view.getBigUint64(2, true),
     number: Number(view.getBigUint64(10, true)),
     data: bytes.slice(headerBytes)

@@ -1,6 +1,7 @@
 /**
  * Applies the changes that another datacenter sends. Waiting messages go into one transaction and are acknowledged after it. A message that
- * cannot be decoded is saved for inspection and skipped.
+ * cannot be decoded is saved for inspection and skipped. Changes of unknown kinds do not hold up the others in their
+ * message. Their owner keeps them, and repair fetches them after the upgrade.
  */
 import type { IncomingMessage } from "../links/Links.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
@@ -35,21 +36,27 @@ export interface ApplierDeps {
   readonly askPosts: (origin: number, ids: ReadonlyArray<PostId>) => void
 }
 
-/** Saves the message before refusing it. A crash between the two saves it twice. */
-const refuse = (context: GossipContext, origin: number, { data, refuse }: IncomingMessage, reason: string) =>
-  Effect.gen(function*() {
+/** Counts and saves a message that is not applied in full, so that the operator learns of it. */
+const report = (context: GossipContext, origin: number, { data }: IncomingMessage, reason: string) =>
+  Effect.suspend(() => {
     Metrics.gossipRefused.at(nameOf(context, origin), reason.split(":")[0]!).value++
-    yield* context.gossip.saveRefused(nameOf(context, origin), reason, data)
-    yield* refuse(reason)
+    return context.gossip.saveRefused(nameOf(context, origin), reason, data)
   })
+
+/** Saves the message before refusing it. A crash between the two saves it twice. */
+const refuse = (context: GossipContext, origin: number, arrival: IncomingMessage, reason: string) =>
+  Effect.andThen(report(context, origin, arrival, reason), () => arrival.refuse(reason))
 
 const read = (context: GossipContext, origin: number, arrivals: ReadonlyArray<IncomingMessage>): Effect.Effect<ReadonlyArray<Message>, unknown> =>
   Effect.gen(function*() {
     const messages: Array<Message> = []
     for (const arrival of arrivals) {
       const decoded = GossipMessage.decode(context.datacenters, origin, arrival.data)
-      if (decoded._tag === "Changes") messages.push({ arrival, changes: decoded.changes })
-      else yield* refuse(context, origin, arrival, decoded.reason)
+      if (decoded._tag === "Refused") yield* refuse(context, origin, arrival, decoded.reason)
+      else {
+        if (decoded.unknown !== undefined) yield* report(context, origin, arrival, "unknown")
+        messages.push({ arrival, changes: decoded.changes })
+      }
     }
     return messages
   })

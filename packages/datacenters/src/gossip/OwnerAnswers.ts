@@ -2,7 +2,7 @@
 import type { AccountId, PostId } from "@rookery/domain/Ids"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
-import { gossipKinds, type GossipRange } from "./GossipStore.ts"
+import { type GossipDigest, gossipKinds, type GossipRange } from "./GossipStore.ts"
 import { Effect, Semaphore } from "effect"
 import { nameOf } from "../Topology.ts"
 import type { GossipContext } from "./GossipContext.ts"
@@ -17,6 +17,16 @@ export const ownRange = ({ datacenters: { own } }: GossipContext, asker: number,
   deletedAfter
 })
 
+/** A later version may compare more kinds of records. This one has none of them. */
+const isKnown = ({ kind }: ReplicationRequests.Range): boolean => kind < gossipKinds.length
+const emptyDigest: GossipDigest = { count: 0, hash: 0n, isWhole: true }
+
+/** Returns the first records of a requested range. */
+export const changesIn = (context: GossipContext, asker: number, range: ReplicationRequests.Range, rangeOf = ownRange) =>
+  isKnown(range)
+    ? context.gossip.changes(rangeOf(context, asker, range), ReplicationRequests.changesMax)
+    : Effect.succeed([])
+
 /** Digests that one request computes in parallel. Each may scan a table. */
 const digestsAtOnce = 2
 
@@ -27,7 +37,10 @@ const recordAnswersAtOnce = 4
 export const digests = (context: GossipContext, asker: number, data: Uint8Array, rangeOf = ownRange) =>
   Effect.gen(function*() {
     const { ranges } = yield* JsonMessage.decode(ReplicationRequests.DigestRequest, data)
-    const digest = (range: ReplicationRequests.Range) => context.gossip.digest(rangeOf(context, asker, range), ReplicationRequests.digestRowsMax)
+    const digest = (range: ReplicationRequests.Range) =>
+      isKnown(range)
+        ? context.gossip.digest(rangeOf(context, asker, range), ReplicationRequests.digestRowsMax)
+        : Effect.succeed(emptyDigest)
     const found = yield* Effect.forEach(ranges, digest, { concurrency: digestsAtOnce })
     return JsonMessage.encode(ReplicationRequests.DigestAnswer, { digests: found.map(({ count, hash, isWhole }) => ({ count, hash: String(hash), isWhole })) })
   })
@@ -36,7 +49,7 @@ const changes = (context: GossipContext, asker: number, data: Uint8Array) =>
   Effect.gen(function*() {
     const question = yield* JsonMessage.decode(ReplicationRequests.ChangesRequest, data)
     const found = question._tag === "Range"
-      ? yield* context.gossip.changes(ownRange(context, asker, question.range), ReplicationRequests.changesMax)
+      ? yield* changesIn(context, asker, question.range)
       : question._tag === "Posts"
       ? yield* context.gossip.postsOf(question.ids.map((id) => BigInt(id) as PostId), asker)
       : yield* context.gossip.accountsOf(question.ids.map((id) => BigInt(id) as AccountId))

@@ -3,6 +3,7 @@
  * programs and e-mail addresses.
  */
 import * as IdentityRequests from "../messages/IdentityRequests.ts"
+import { shortened } from "../messages/shortened.ts"
 import type { AccountStore } from "@rookery/store/AccountStore"
 import type { OAuthApp, OAuthStore } from "@rookery/store/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -14,6 +15,9 @@ import { ofSecret } from "../http/SecretOwner.ts"
 import type * as Topology from "../Topology.ts"
 
 type OAuth = OAuthStore["Service"]
+
+/** In code units. With a longer name, `cfd37728` refuses the answer, and nobody there could log in with the program. */
+const nameLengthMax = 200
 
 /** Loads a program from the datacenter that registered it. Undefined if it does not exist there. */
 const fetch = (oauth: OAuth, topology: Topology.Linked, owner: number, clientId: string): Effect.Effect<OAuthApp | undefined, DatacenterUnreachable | StoreError> =>
@@ -38,7 +42,7 @@ export const serve = ({ accounts, oauth }: { readonly accounts: AccountStore["Se
       Effect.map(oauth.appByClientId(clientId), (app) => {
         if (app === undefined) return null
         const { id: _, ...shared } = app
-        return shared
+        return { ...shared, name: shortened(app.name, nameLengthMax, (text) => text.length) }
       })),
     answer(topology, IdentityRequests.emailAddress, ({ email }) =>
       Effect.map(accounts.credentials(email), (found) => ({ known: found !== undefined })))

@@ -52,13 +52,15 @@ export const putFloat = (out: ByteWriter, value: number): void => {
 const encoder = new TextEncoder()
 const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true })
 
-export const putText = (out: ByteWriter, text: string): void => {
-  const encoded = encoder.encode(text)
-  putNumber(out, encoded.length)
-  reserve(out, encoded.length)
-  out.bytes.set(encoded, out.length)
-  out.length += encoded.length
+/** Writes bytes after their length, so that a reader can skip them. */
+export const putBlock = (out: ByteWriter, block: Uint8Array): void => {
+  putNumber(out, block.length)
+  reserve(out, block.length)
+  out.bytes.set(block, out.length)
+  out.length += block.length
 }
+
+export const putText = (out: ByteWriter, text: string): void => putBlock(out, encoder.encode(text))
 
 /** Returns a copy of the bytes written so far. */
 export const bytesOf = (out: ByteWriter): Uint8Array => out.bytes.slice(0, out.length)
@@ -129,12 +131,18 @@ export const takeFloat = (from: ByteReader): number => {
   return value
 }
 
+/** Reads what `putBlock` wrote. The result shares memory with the message. */
+export const takeBlock = (from: ByteReader): Uint8Array => {
+  const length = takeNumber(from)
+  if (from.at + length > from.bytes.length) throw new RangeError("the message ends too early")
+  from.at += length
+  return from.bytes.subarray(from.at - length, from.at)
+}
+
 /** Reads a text of at most `bytesMax` bytes of UTF-8. */
 export const takeText = (from: ByteReader, bytesMax: number): string => {
-  const length = takeNumber(from)
-  if (length > bytesMax || from.at + length > from.bytes.length) throw new RangeError("a text is too long")
-  const encoded = from.bytes.subarray(from.at, from.at + length)
-  from.at += length
+  const encoded = takeBlock(from)
+  if (encoded.length > bytesMax) throw new RangeError("a text is too long")
   try {
     return decoder.decode(encoded)
   } catch {

@@ -4,9 +4,8 @@ import * as Bytes from "./ByteCodec.ts"
 export const flagsOf = (...bits: ReadonlyArray<boolean>): number =>
   bits.reduce((flags, bit, i) => bit ? flags | (1 << i) : flags, 0)
 
-/** Reads `count` flags. Throws `RangeError` if further bits are set, since a newer sender may mean something by them. */
+/** Reads `count` flags. Further bits are ignored, so a new flag must not announce bytes inside its item. */
 export const takeFlags = (from: Bytes.ByteReader, count: number): ReadonlyArray<boolean> => {
   const flags = Bytes.takeByte(from)
-  if (flags >= 1 << count) throw new RangeError("unknown flags")
   return Array.from({ length: count }, (_, i) => (flags & (1 << i)) !== 0)
 }

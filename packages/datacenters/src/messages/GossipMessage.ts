@@ -1,6 +1,7 @@
 /**
  * A gossip message, with which a datacenter sends replicated changes to others: `version | origin | count | changes`.
  * A change takes some tens of bytes. If one change is invalid, the whole message is refused, since its sender may have a fault.
+ * Changes of unknown kinds are skipped and counted. Whatever follows the last change is ignored (Extensions.ts).
  */
 import type { Datacenters } from "../Datacenters.ts"
 import { type ReplicatedChange, ownershipViolation } from "./ReplicatedChange.ts"
@@ -25,8 +26,9 @@ const nameBytesMax = 100
  */
 export type Refusal = "version" | "malformed" | "datacenter" | "foreign"
 
+/** `unknown` is the number of changes that only a later version can read. It is left out if there are none. */
 export type Decoded =
-  | { readonly _tag: "Changes"; readonly changes: ReadonlyArray<ReplicatedChange> }
+  | { readonly _tag: "Changes"; readonly changes: ReadonlyArray<ReplicatedChange>; readonly unknown?: number }
   | { readonly _tag: "Refused"; readonly reason: Refusal }
 
 const headerOf = (origin: string, count: number): Bytes.ByteWriter => {
@@ -63,22 +65,23 @@ export const pack = (origin: string, changes: ReadonlyArray<ReplicatedChange>): 
   return messages
 }
 
-const takeAll = (from: Bytes.ByteReader): Array<ReplicatedChange> => {
-  const count = Bytes.takeNumber(from)
-  if (count > changesMax) throw new RangeError("too many changes")
-  const changes = Array.from({ length: count }, () => ReplicatedChangeCodec.take(from))
-  if (!Bytes.isAtEnd(from)) throw new RangeError("the message goes on after its end")
-  return changes
-}
+export const accepted = (changes: ReadonlyArray<ReplicatedChange>, unknown: number): Decoded =>
+  unknown === 0 ? { _tag: "Changes", changes } : { _tag: "Changes", changes, unknown }
 
 const refused = (reason: Refusal): Decoded => ({ _tag: "Refused", reason })
 
-const checkOwnership = (datacenters: Datacenters, origin: number, changes: ReadonlyArray<ReplicatedChange>): Decoded => {
-  for (const change of changes) {
+const takeAll = (datacenters: Datacenters, origin: number, from: Bytes.ByteReader): Decoded => {
+  const count = Bytes.takeNumber(from)
+  if (count > changesMax) throw new RangeError("too many changes")
+  const changes: Array<ReplicatedChange> = []
+  for (let i = 0; i < count; i++) {
+    if (ReplicatedChangeCodec.skipUnknown(from)) continue
+    const change = ReplicatedChangeCodec.take(from)
     const found = ownershipViolation(datacenters, origin, change)
     if (found !== undefined) return refused(found === "stray" ? "datacenter" : "foreign")
+    changes.push(change)
   }
-  return { _tag: "Changes", changes }
+  return accepted(changes, count - changes.length)
 }
 
 /** Decodes and checks a message that came over the link to `origin`. */
@@ -89,7 +92,7 @@ export const decode = (datacenters: Datacenters, origin: number, bytes: Uint8Arr
     if (Bytes.takeByte(from) !== version) return refused("version")
     const name = Bytes.takeText(from, nameBytesMax)
     if (name !== datacenters.names[origin] || origin === datacenters.own) return refused("datacenter")
-    return checkOwnership(datacenters, origin, takeAll(from))
+    return takeAll(datacenters, origin, from)
   } catch (error) {
     if (error instanceof RangeError) return refused("malformed")
     throw error

@@ -1,12 +1,17 @@
-/** Encodes requests for the content of remote posts, and the owner's answers. An answer also has the replicated changes that we lack. */
+/**
+ * Encodes requests for the content of remote posts, and the owner's answers. An answer also has the replicated changes
+ * that we lack. Both may end with extensions (Extensions.ts); their items are the wants and the contents.
+ */
 import type { PostContent } from "../posts/PostContent.ts"
 import type { Datacenters } from "../Datacenters.ts"
 import type { ReplicatedChange } from "./ReplicatedChange.ts"
 import type { AccountId, PostId } from "@rookery/domain/Ids"
 import * as ReplicationRequests from "./ReplicationRequests.ts"
 import * as Bytes from "./ByteCodec.ts"
+import * as Extensions from "./Extensions.ts"
 import type * as GossipMessage from "./GossipMessage.ts"
 import * as MediaCodec from "./MediaCodec.ts"
+import { shortened } from "./shortened.ts"
 
 /** A requested post, and the version that the requesting datacenter has, or 0 if it does not know the post. */
 export interface Want {
@@ -28,9 +33,19 @@ export const wantsMax = 200
 
 /** Enough for the highest `POST_TEXT_MAX`, in the longest emoji. */
 const textBytesMax = 360 * 1024
+/** What every version reads. `cfd37728` refuses the whole answer if one text is longer. */
+const shortTextBytesMax = 64 * 1024
 const mentionsMax = 1_000
 /** Most bytes of contents in one answer, unless it has only one. */
 const bytesMax = 300 * 1024
+
+/** Extensions of a request. `longTexts` has no value: the asker reads texts of up to `textBytesMax`. */
+const requestFields = { longTexts: 1 } as const
+
+export interface Request {
+  readonly wants: ReadonlyArray<Want>
+  readonly readsLongTexts: boolean
+}
 
 export const encodeWants = (wants: ReadonlyArray<Want>): Uint8Array => {
   const out = Bytes.writer(16 + wants.length * 12)
@@ -39,6 +54,7 @@ export const encodeWants = (wants: ReadonlyArray<Want>): Uint8Array => {
     Bytes.putId(out, id)
     Bytes.putNumber(out, version)
   }
+  Extensions.put(out, { field: requestFields.longTexts, item: Extensions.wholeMessage, value: new Uint8Array() })
   return Bytes.bytesOf(out)
 }
 
@@ -48,12 +64,14 @@ const takeMany = <A>(from: Bytes.ByteReader, max: number, take: () => A): Array<
   return Array.from({ length: count }, take)
 }
 
-
 /** Throws `RangeError` if the bytes are not a valid request. */
-export const decodeWants = (bytes: Uint8Array): ReadonlyArray<Want> => {
+export const decodeRequest = (bytes: Uint8Array): Request => {
   const from = Bytes.reader(bytes)
-  return takeMany(from, wantsMax, () => ({ id: Bytes.takePost(from), version: Bytes.takeCount(from) }))
+  const wants = takeMany(from, wantsMax, () => ({ id: Bytes.takePost(from), version: Bytes.takeCount(from) }))
+  return { wants, readsLongTexts: Extensions.take(from, requestFields.longTexts).has(Extensions.wholeMessage) }
 }
+
+export const decodeWants = (bytes: Uint8Array): ReadonlyArray<Want> => decodeRequest(bytes).wants
 
 export const putContent = (out: Bytes.ByteWriter, { id, language, media, mentions, spoiler, text, version }: PostContent): void => {
   Bytes.putId(out, id)
@@ -82,14 +100,20 @@ export const takeContent = (from: Bytes.ByteReader): PostContent => {
   return { id, version, text, spoiler, language: language === "" ? null : language, mentions, media: MediaCodec.takeAll(from) }
 }
 
-/** Encodes an answer. If a content does not fit, only its id is sent, in `later`. */
-export const encodeAnswer = ({ contents, later }: Answer): Uint8Array => {
+const withShortTexts = (content: PostContent): PostContent => ({
+  ...content,
+  text: shortened(content.text, shortTextBytesMax),
+  spoiler: shortened(content.spoiler, shortTextBytesMax)
+})
+
+/** Encodes an answer. If a content does not fit, only its id is sent, in `later`. `readsLongTexts` is from the request. */
+export const encodeAnswer = ({ contents, later }: Answer, readsLongTexts = false): Uint8Array => {
   const out = Bytes.writer(8 * 1024)
   const notSent: Array<PostId> = [...later]
   let count = 0
   for (const content of contents) {
     const before = out.length
-    if (before < bytesMax) putContent(out, content)
+    if (before < bytesMax) putContent(out, readsLongTexts ? content : withShortTexts(content))
     if (before < bytesMax && (out.length <= bytesMax || count === 0)) count++
     else {
       out.length = before
@@ -108,16 +132,19 @@ export const decodeAnswer = (bytes: Uint8Array): Answer => {
   const from = Bytes.reader(bytes)
   const later = takeMany(from, wantsMax, () => Bytes.takePost(from))
   const contents = takeMany(from, wantsMax, () => takeContent(from))
-  if (!Bytes.isAtEnd(from)) throw new RangeError("the answer goes on after its end")
   return { contents, later }
 }
 
 /** Encodes an owner's answer: the replicated changes that the requesting datacenter lacks, and the contents. */
-export const encodeOwnerAnswer = (origin: string, changes: ReadonlyArray<ReplicatedChange>, answer: Answer): Uint8Array => {
-  const encodedChanges = ReplicationRequests.encodeChanges(origin, changes)
+export const encodeOwnerAnswer = (
+  origin: string,
+  changes: ReadonlyArray<ReplicatedChange>,
+  answer: Answer,
+  readsLongTexts = false
+): Uint8Array => {
   const head = Bytes.writer(8)
-  Bytes.putNumber(head, encodedChanges.length)
-  return Buffer.concat([Bytes.bytesOf(head), encodedChanges, encodeAnswer(answer)])
+  Bytes.putBlock(head, ReplicationRequests.encodeChanges(origin, changes))
+  return Buffer.concat([Bytes.bytesOf(head), encodeAnswer(answer, readsLongTexts)])
 }
 
 /** Throws `RangeError` if the bytes are not a valid answer. */
@@ -127,8 +154,6 @@ export const decodeOwnerAnswer = (
   bytes: Uint8Array
 ): { readonly changes: GossipMessage.Decoded; readonly answer: Answer } => {
   const from = Bytes.reader(bytes)
-  const length = Bytes.takeNumber(from)
-  if (from.at + length > bytes.length) throw new RangeError("the answer ends too early")
-  const changes = ReplicationRequests.decodeChanges(datacenters, origin, bytes.subarray(from.at, from.at + length))
-  return { changes, answer: decodeAnswer(bytes.subarray(from.at + length)) }
+  const changes = ReplicationRequests.decodeChanges(datacenters, origin, Bytes.takeBlock(from))
+  return { changes, answer: decodeAnswer(bytes.subarray(from.at)) }
 }

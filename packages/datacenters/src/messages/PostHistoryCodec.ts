@@ -1,11 +1,17 @@
-/** Encodes requests for the edit history of a remote post, and the owner's answers. Each view fetches the history anew; there is no cache. */
+/**
+ * Encodes requests for the edit history of a remote post, and the owner's answers. Each view fetches the history anew;
+ * there is no cache. Both may end with extensions (Extensions.ts); the items of an answer are the versions.
+ */
 import type { PostEdit } from "@rookery/store/PostStore"
 import type { PostId } from "@rookery/domain/Ids"
 import * as Bytes from "./ByteCodec.ts"
 import * as MediaCodec from "./MediaCodec.ts"
+import { shortened } from "./shortened.ts"
 
 /** Enough for the highest `POST_TEXT_MAX`, in the longest emoji. */
 const textBytesMax = 360 * 1024
+/** Longer texts are sent shortened: `cfd37728` would refuse the answer, and also a request that asks for them. */
+const sentTextBytesMax = 64 * 1024
 const revisionsMax = 100_000
 /** Maximum options of a poll. Other datacenters may allow more than this one. */
 const optionsMax = 100
@@ -19,20 +25,17 @@ export const encodeRequest = (id: PostId): Uint8Array => {
 }
 
 /** Throws `RangeError` if the bytes are not a valid request. */
-export const decodeRequest = (bytes: Uint8Array): PostId => {
-  if (bytes.length !== 8) throw new RangeError("a request must be the id of a post")
-  return Bytes.takeId(Bytes.reader(bytes)) as PostId
-}
+export const decodeRequest = (bytes: Uint8Array): PostId => Bytes.takePost(Bytes.reader(bytes))
 
-/** Values of the flags of a version, which are added up. */
+/** Values of the flags of a version, which are added up. Unknown ones are ignored. */
 const flags = { sensitive: 1, poll: 2 } as const
 
 const encodeRevision = ({ at, media, poll, sensitive, spoiler, text }: PostEdit): Uint8Array => {
   const out = Bytes.writer(1024)
   Bytes.putNumber(out, at)
   Bytes.putByte(out, (sensitive ? flags.sensitive : 0) + (poll === null ? 0 : flags.poll))
-  Bytes.putText(out, text)
-  Bytes.putText(out, spoiler)
+  Bytes.putText(out, shortened(text, sentTextBytesMax))
+  Bytes.putText(out, shortened(spoiler, sentTextBytesMax))
   MediaCodec.putAll(out, media)
   if (poll !== null) {
     Bytes.putNumber(out, poll.length)
@@ -68,7 +71,6 @@ const takeOptions = (from: Bytes.ByteReader): ReadonlyArray<string> => {
 const takeRevision = (from: Bytes.ByteReader): PostEdit => {
   const at = Bytes.takeNumber(from)
   const sum = Bytes.takeByte(from)
-  if (sum > flags.sensitive + flags.poll) throw new RangeError("unknown flags")
   return {
     at,
     sensitive: (sum & flags.sensitive) !== 0,
@@ -84,7 +86,5 @@ export const decodeAnswer = (bytes: Uint8Array): ReadonlyArray<PostEdit> => {
   const from = Bytes.reader(bytes)
   const count = Bytes.takeNumber(from)
   if (count > revisionsMax) throw new RangeError("too many versions")
-  const revisions = Array.from({ length: count }, () => takeRevision(from))
-  if (!Bytes.isAtEnd(from)) throw new RangeError("the answer goes on after its end")
-  return revisions
+  return Array.from({ length: count }, () => takeRevision(from))
 }

@@ -1,5 +1,5 @@
 /** Encodes replicated changes: a byte for the kind, then the fields. A flag says whether an optional field follows. */
-import type { ReplicatedAccount, ReplicatedChange, ReplicatedPoll, Verdict } from "./ReplicatedChange.ts"
+import { type ReplicatedAccount, type ReplicatedChange, type ReplicatedPoll, type Verdict, verdicts } from "./ReplicatedChange.ts"
 import type { ProfileSettings } from "@rookery/store/AccountStore"
 import * as Media from "@rookery/domain/Media"
 import { fitted } from "./fittedProfile.ts"
@@ -21,6 +21,9 @@ const kinds = {
   PostWithParts: 10,
   Poll: 11
 } as const
+
+/** Every kind from this number on must be written as `kind | length | fields`, so that earlier versions can skip it. */
+const firstKindWithLength = 12
 
 /** Most bytes of one text, and most fields of a profile. All are above the limits of the product. */
 const nameBytesMax = 200
@@ -122,10 +125,11 @@ const takePoll = (from: Bytes.ByteReader): ReplicatedPoll => {
   return { _tag: "Poll", ...ids, ...numbers, multiple, hideTotals, options: options.map(([option]) => option), votes: options.map(([, votes]) => votes) }
 }
 
+/** A verdict of a later version outranks all of ours. It counts as `removed`, which lets the follower see nothing. */
 const takeVerdict = (from: Bytes.ByteReader): Verdict => {
   const verdict = Bytes.takeByte(from)
-  if (verdict < 1 || verdict > 3) throw new RangeError(`${verdict} is not a verdict`)
-  return verdict as Verdict
+  if (verdict < verdicts.pending) throw new RangeError(`${verdict} is not a verdict`)
+  return Math.min(verdict, verdicts.removed) as Verdict
 }
 
 const putIds = (out: Bytes.ByteWriter, one: bigint, other: bigint): void => {
@@ -238,6 +242,15 @@ const takers: Readonly<Record<number, (from: Bytes.ByteReader) => ReplicatedChan
     replies: Bytes.takeCount(from)
   }),
   [kinds.Poll]: takePoll
+}
+
+/** Skips the next change if only a later version knows its kind. Throws `RangeError` if it is cut off. */
+export const skipUnknown = (from: Bytes.ByteReader): boolean => {
+  const kind = from.bytes[from.at] ?? 0
+  if (kind < firstKindWithLength || kind in takers) return false
+  from.at++
+  Bytes.takeBlock(from)
+  return true
 }
 
 /** Reads one change. Throws `RangeError` if it is invalid. */

@@ -4,10 +4,13 @@
  */
 import type { AccountId } from "@rookery/domain/Ids"
 import type { ReplicatedPost } from "./ReplicatedChange.ts"
+import { visibilityNumber } from "@rookery/domain/Post"
 import { mentionsMax, tagBytesMax, tagsMax } from "@rookery/domain/PostParts"
 import * as Bytes from "./ByteCodec.ts"
 import { flagsOf, takeFlags } from "./FlagCodec.ts"
 
+/** Stands for any visibility that a later version has stored. A higher number would overflow its two bits into `public`. */
+const narrowest = visibilityNumber("direct")
 
 /** Whether the post needs the second part (`putParts`). */
 export const hasParts = ({ pictures, tags }: ReplicatedPost): boolean => pictures || tags.length > 0
@@ -20,7 +23,7 @@ export const put = (out: Bytes.ByteWriter, post: ReplicatedPost): void => {
   Bytes.putNumber(out, post.version)
   Bytes.putByte(
     out,
-    post.visibility << 6 |
+    Math.min(post.visibility, narrowest) << 6 |
       flagsOf(replyTo !== null, repostOf !== null, conversation !== null, editedAt > 0, mentions.length > 0, post.sensitive)
   )
   if (replyTo !== null) {

@@ -21,10 +21,10 @@ export const digestRowsMax = 100_000
 
 /**
  * A range of the owner's records that the requesting datacenter should have. `kind` is an index into `gossipKinds` (gossip/GossipStore.ts).
- * `to` is exclusive.
+ * A later version may ask for a kind that is unknown here; its range is empty. `to` is exclusive.
  */
 export const Range = Schema.Struct({
-  kind: Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 9 })),
+  kind: Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 255 })),
   from: Id,
   to: Id,
   /** Leaves out tombstones before this time, in milliseconds since 1970. */
@@ -73,13 +73,15 @@ export const encodeChanges = (origin: string, changes: ReadonlyArray<ReplicatedC
 export const decodeChanges = (datacenters: Datacenters, origin: number, bytes: Uint8Array): GossipMessage.Decoded => {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const changes: Array<ReplicatedChange> = []
+  let unknown = 0
   for (let at = 0; at < bytes.length;) {
     const length = at + 4 <= bytes.length ? view.getUint32(at) : Infinity
     if (at + 4 + length > bytes.length) return { _tag: "Refused", reason: "malformed" }
     const decoded = GossipMessage.decode(datacenters, origin, bytes.subarray(at + 4, at + 4 + length))
     if (decoded._tag === "Refused") return decoded
     for (const change of decoded.changes) changes.push(change)
+    unknown += decoded.unknown ?? 0
     at += 4 + length
   }
-  return { _tag: "Changes", changes }
+  return GossipMessage.accepted(changes, unknown)
 }

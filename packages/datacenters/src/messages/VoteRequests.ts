@@ -1,4 +1,5 @@
 /** Messages about votes in polls of another datacenter, which counts them. */
+import * as Tolerant from "@rookery/protocol/Tolerant"
 import { Schema } from "effect"
 import { Id, type RequestKind } from "./JsonMessage.ts"
 
@@ -9,7 +10,7 @@ const Vote = Schema.Struct({ post: Id, account: Id, choices: Schema.Int })
 
 /** The result of each vote, and what its account has chosen in this poll now: 0 for nothing. */
 const Answered = Schema.Struct({
-  result: Schema.Literals(["Counted", "Voted", "Expired", "NoChoice", "Own", "NotFound"]),
+  result: Tolerant.literals(["Counted", "Voted", "Expired", "NoChoice", "Own", "NotFound"], "NotFound"),
   ballot: Schema.Int,
   choices: Schema.Int
 })

@@ -1,30 +1,22 @@
 /**
- * Makes a profile fit into one message between datacenters. Each of its texts fits, but several that consist of
- * hundreds of the longest emoji do not fit together. Other datacenters then show the longest ones shortened.
+ * Makes a profile fit into one message between datacenters. Only texts with hundreds of the longest emoji do
+ * not fit. Other datacenters show them shortened.
  */
 import type { ReplicatedAccount } from "./ReplicatedChange.ts"
+import { shortened } from "./shortened.ts"
 
 /** Bytes of all texts together. The rest of a message's 64 kB is for names, keys and numbers. */
 const bytesMax = 62 * 1024
 
-const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" })
-const ellipsis = "…"
+/** Bytes of one text. Version `cfd37728` refuses a message with a longer one, and can then repair no profile near it. */
+const textBytesMax = 8 * 1024
 
-const shortened = (text: string, max: number): string => {
-  if (Buffer.byteLength(text) <= max) return text
-  let bytes = Buffer.byteLength(ellipsis)
-  for (const { index, segment } of segmenter.segment(text)) {
-    if ((bytes += Buffer.byteLength(segment)) > max) return text.slice(0, index) + ellipsis
-  }
-  return text
-}
-
-/** Returns the largest size to which the texts must be limited, so that they fit together. Undefined if they do. */
+/** Returns the largest size to which the texts must be limited, so that they fit. Undefined if they do. */
 const limitOf = (texts: ReadonlyArray<string>): number | undefined => {
   const sizes = texts.map((text) => Buffer.byteLength(text)).toSorted((a, b) => a - b)
   let left = bytesMax
   for (const [i, size] of sizes.entries()) {
-    const share = Math.floor(left / (sizes.length - i))
+    const share = Math.min(textBytesMax, Math.floor(left / (sizes.length - i)))
     if (size > share) return share
     left -= size
   }

@@ -5,7 +5,7 @@ import type { SqlClient, SqlError } from "effect/sql"
 import { batchChangesMax, type GossipBatch } from "../gossip/GossipStore.ts"
 import { int8s } from "@rookery/store/postgres/statement"
 import { renewPolls } from "./applyPolls.ts"
-import { changeOf, type Settings, type StoredChange } from "./settings.ts"
+import { changeOf, lastKind, type Settings, type StoredChange } from "./settings.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -16,7 +16,8 @@ type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 const fill = (sql: SqlClient.SqlClient, limit: number) =>
   sql`
     WITH free AS MATERIALIZED (
-      SELECT id, destination FROM gossip_outbox WHERE batch IS NULL ORDER BY id LIMIT ${limit} FOR UPDATE SKIP LOCKED
+      SELECT id, destination FROM gossip_outbox WHERE batch IS NULL AND kind <= ${lastKind}::int
+      ORDER BY id LIMIT ${limit} FOR UPDATE SKIP LOCKED
     ), placed AS MATERIALIZED (
       SELECT id, destination, (row_number() OVER (PARTITION BY destination ORDER BY id) - 1) / ${batchChangesMax}::int AS part FROM free
     ), made AS MATERIALIZED (
@@ -33,10 +34,14 @@ interface Row extends StoredChange {
   readonly destination: number
 }
 
+/** Leaves out batches that a later version has filled with kinds of its own. */
 const unshipped = (sql: SqlClient.SqlClient, batchesMax: number): Sql<ReadonlyArray<GossipBatch>> =>
   Effect.map(
     sql<Row>`
-      WITH waiting AS MATERIALIZED (SELECT id, destination FROM gossip_batches ORDER BY id LIMIT ${batchesMax})
+      WITH waiting AS MATERIALIZED (
+        SELECT id, destination FROM gossip_batches b
+        WHERE (SELECT max(kind) FROM gossip_outbox WHERE batch = b.id) <= ${lastKind}::int ORDER BY id LIMIT ${batchesMax}
+      )
       SELECT w.id AS batch, w.destination, o.kind, o.payload FROM waiting w JOIN gossip_outbox o ON o.batch = w.id
       ORDER BY o.batch, o.id`,
     (rows) =>

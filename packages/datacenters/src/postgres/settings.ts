@@ -16,6 +16,9 @@ export const ageMarginMillis = 3_600_000
 /** Kinds in the order of their numbers in `gossip_outbox` and on the wire, from 1. */
 const tags = ["Account", "AccountCounts", "Post", "Tombstone", "Follow", "Answer", "Block", "Like", "Counts", "Post", "Poll"] as const
 
+/** Rows of higher kinds come from a later version, and wait for a runner that has it. */
+export const lastKind = tags.length
+
 export const pollKind = tags.indexOf("Poll") + 1
 
 const idNames = new Set(["id", "author", "replyTo", "replyToAuthor", "repostOf", "conversation", "follower", "followee", "account", "target", "post"])

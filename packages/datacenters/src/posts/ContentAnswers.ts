@@ -19,7 +19,7 @@ import * as OwnerAnswers from "../gossip/OwnerAnswers.ts"
  */
 const contents = (context: GossipContext, posts: PostStore["Service"], asker: number, data: Uint8Array) =>
   Effect.gen(function*() {
-    const wants = yield* Effect.try({ try: () => PostContentCodec.decodeWants(data), catch: String })
+    const { readsLongTexts, wants } = yield* Effect.try({ try: () => PostContentCodec.decodeRequest(data), catch: String })
     const changes = yield* context.gossip.postsOf(wants.map(({ id }) => id), asker)
     const live = changes.flatMap((change) => change._tag === "Post" ? [change.id] : [])
     const found = yield* posts.byIds(live.map((id) => PostId.make(id)))
@@ -28,7 +28,7 @@ const contents = (context: GossipContext, posts: PostStore["Service"], asker: nu
     return PostContentCodec.encodeOwnerAnswer(nameOf(context, context.datacenters.own), newer, {
       contents: found.map(PostContent.ofPost),
       later: []
-    })
+    }, readsLongTexts)
   })
 
 /** Returns the edit history of a post. It is empty for posts that count as missing. */

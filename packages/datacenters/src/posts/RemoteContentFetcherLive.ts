@@ -4,13 +4,13 @@ import * as PostContentCodec from "../messages/PostContentCodec.ts"
 import { Unavailable } from "@rookery/protocol/Errors"
 import { Effect } from "effect"
 import { Entity } from "effect/cluster"
-import type { Fetcher } from "./RemoteContents.ts"
+import type { Fetched, Fetcher } from "./RemoteContents.ts"
 
-const answerOf = (wants: ReadonlyArray<PostContentCodec.Want>, fetched: Effect.Success<ReturnType<Fetcher["fetch"]>>): Uint8Array =>
+const answerOf = ({ readsLongTexts, wants }: PostContentCodec.Request, fetched: ReadonlyArray<Fetched>): Uint8Array =>
   PostContentCodec.encodeAnswer({
     contents: fetched.filter((one) => typeof one === "object"),
     later: wants.flatMap(({ id }, i) => fetched[i] === "later" ? [id] : [])
-  })
+  }, readsLongTexts)
 
 export const RemoteContentFetcherLive = (fetcher: Fetcher) =>
   RemoteContentFetcher.toLayer(
@@ -21,8 +21,8 @@ export const RemoteContentFetcherLive = (fetcher: Fetcher) =>
       return RemoteContentFetcher.of({
         Fetch: ({ payload }) =>
           Effect.gen(function*() {
-            const wants = yield* Effect.try({ try: () => PostContentCodec.decodeWants(payload.wants), catch: unreadable })
-            return answerOf(wants, yield* fetcher.fetch(origin, wants))
+            const request = yield* Effect.try({ try: () => PostContentCodec.decodeRequest(payload.wants), catch: unreadable })
+            return answerOf(request, yield* fetcher.fetch(origin, request.wants))
           })
       })
     }),

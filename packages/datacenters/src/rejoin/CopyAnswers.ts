@@ -19,18 +19,19 @@ const copiedRange: typeof OwnerAnswers.ownRange = (context, owner, range) =>
   ({ ...OwnerAnswers.ownRange(context, owner, range), origin: owner, asker: context.datacenters.own, withAllDirect: true })
 
 const changes = Effect.fnUntraced(function*(context: GossipContext, owner: number, data: Uint8Array) {
-  const range = copiedRange(context, owner, yield* JsonMessage.decode(RejoinRequests.ChangesRequest, data))
-  return ReplicationRequests.encodeChanges(nameOf(context, owner), yield* context.gossip.changes(range, ReplicationRequests.changesMax))
+  const range = yield* JsonMessage.decode(RejoinRequests.ChangesRequest, data)
+  const found = yield* OwnerAnswers.changesIn(context, owner, range, copiedRange)
+  return ReplicationRequests.encodeChanges(nameOf(context, owner), found)
 })
 
 const contents = Effect.fnUntraced(function*({ copies, datacenters }: GossipContext, owner: number, data: Uint8Array) {
-  const wants = yield* Effect.try({ try: () => PostContentCodec.decodeWants(data), catch: String })
+  const { readsLongTexts, wants } = yield* Effect.try({ try: () => PostContentCodec.decodeRequest(data), catch: String })
   const cached = yield* copies.get(wants.map(({ id }) => id).filter((id) => Datacenters.ownerOf(datacenters, id) === owner))
   const found = wants.flatMap(({ id, version }) => {
     const copy = cached.get(id)
     return typeof copy === "object" && copy.version === version ? [copy] : []
   })
-  return PostContentCodec.encodeAnswer({ contents: found, later: [] })
+  return PostContentCodec.encodeAnswer({ contents: found, later: [] }, readsLongTexts)
 })
 
 /** If the asker's stream has survived, it may have changes that the backup lacks. They must be among the copies. */

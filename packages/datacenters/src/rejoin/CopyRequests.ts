@@ -36,8 +36,10 @@ const copiesOfRange = Effect.fnUntraced(function*(context: GossipContext, range:
   const answer = yield* context.links.ask(name, RejoinRequests.names.changes, request, askMillis)
   // Accept only what this datacenter could have sent to the other one.
   const decoded = ReplicationRequests.decodeChanges({ ...context.datacenters, own: range.asker }, range.origin, answer)
-  if (decoded._tag === "Changes") return decoded.changes
-  return yield* new Refused({ message: `${name} sent records that cannot be used (${decoded.reason}): check that versions and topologies are the same` })
+  // Nobody would send a skipped record again, since this datacenter is its owner.
+  if (decoded._tag === "Changes" && decoded.unknown === undefined) return decoded.changes
+  const reason = decoded._tag === "Refused" ? decoded.reason : "unknown"
+  return yield* new Refused({ message: `${name} sent records that cannot be used (${reason}): check that versions and topologies are the same` })
 })
 
 /** Compares this datacenter's records with the copies in `other`. Calls `onPage` with the copies of each range that differs. */

@@ -125,7 +125,6 @@ describe("GossipMessage", () => {
     const isMalformed = (message: Uint8Array) =>
       assert.deepStrictEqual(GossipMessage.decode(south, 0, message), { _tag: "Refused", reason: "malformed" })
     for (let length = 0; length < bytes.length; length++) isMalformed(bytes.subarray(0, length))
-    isMalformed(Uint8Array.from([...bytes, 0]))
     isMalformed(GossipMessage.encode("north", Array.from({ length: GossipMessage.changesMax + 1 }, () => plain)))
     isMalformed(new Uint8Array(GossipMessage.bytesMax + 1).fill(1))
   })

@@ -20,8 +20,8 @@ const profile: ReplicatedAccount = {
   version: 1,
   username: "ann",
   displayName: emoji(30),
-  note: emoji(500),
-  fields: [{ name: emoji(255), value: emoji(255) }],
+  note: emoji(230),
+  fields: [{ name: emoji(230), value: emoji(230) }],
   locked: false,
   bot: false,
   discoverable: false,
@@ -38,22 +38,22 @@ const received = (change: ReplicatedAccount) => {
 }
 
 describe("texts of the longest emoji", () => {
-  it("reach other datacenters in a profile, shortened only if they do not fit together", () => {
+  it("reach other datacenters in a profile, shortened only if they do not fit", () => {
     assert.deepStrictEqual(received(profile), profile)
     const settings = { ...usualSettings, avatarDescription: emoji(1_500), headerDescription: emoji(1_500) }
-    const { displayName, note } = received({ ...profile, fields: Array.from({ length: 4 }, () => profile.fields[0]!), settings })
+    const { displayName, note } = received({ ...profile, note: emoji(500), fields: Array.from({ length: 4 }, () => profile.fields[0]!), settings })
     assert.strictEqual(displayName, profile.displayName)
     assert.strictEqual(note.replaceAll(longestEmoji, ""), "…")
   })
 
-  it("reach them in posts and their history, at the highest limit", () => {
+  it("reach them in posts at the highest limit, and in their history up to 64 kB", () => {
     const content = (id: bigint, count: number) => ({ id: id as PostId, version: 1, text: emoji(count), spoiler: "", language: null, mentions: [], media: [] })
     for (const first of [content(5n, 8_000), content(5n, 10_000)]) {
-      const bytes = PostContentCodec.encodeAnswer({ contents: [first, content(6n, 10_000)], later: [] })
+      const bytes = PostContentCodec.encodeAnswer({ contents: [first, content(6n, 10_000)], later: [] }, true)
       assert.isBelow(bytes.length, answerBytesMax)
       assert.deepStrictEqual(PostContentCodec.decodeAnswer(bytes), { contents: [first], later: [6n as PostId] })
     }
-    const edits = [{ at: 1, sensitive: false, text: emoji(10_000), spoiler: "", media: [], poll: null }]
+    const edits = [{ at: 1, sensitive: false, text: emoji(1_800), spoiler: "", media: [], poll: null }]
     assert.deepStrictEqual(PostHistoryCodec.decodeAnswer(PostHistoryCodec.encodeAnswer(edits)), edits)
   })
 })

@@ -3,10 +3,12 @@ import type { PostId } from "@rookery/domain/Ids"
 import { Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import type { OutboxStore, Progress, RetryWait } from "../OutboxStore.ts"
-import { outboxRowOf, type StoredTask, taskKinds } from "./outboxTask.ts"
+import { lastTaskKind, outboxRowOf, type StoredTask, taskKinds } from "./outboxTask.ts"
 import { byteas, int2s, int8s, operation } from "./statement.ts"
 
 const columns = `o.id, o.owner, o.kind, o.post_id AS "postId", o.payload, o.progress, o.attempts, o.created_at AS "createdAt"`
+
+const isKnown = `kind <= ${lastTaskKind}`
 
 /** Limits the exponent, so that the power of 2 does not overflow. `maxMillis` is reached long before. */
 const doublingsMax = 30
@@ -20,7 +22,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): OutboxStore["Service"
     sql`SELECT id FROM outbox WHERE claimed_until <= clock_timestamp() AND ${sql.literal(only)}
       ORDER BY id ${sql.literal(order)} LIMIT ${limit}::int FOR UPDATE SKIP LOCKED`
 
-  const claim = (limit: number, claimMillis: number, only = "true") =>
+  const claim = (limit: number, claimMillis: number, only = isKnown) =>
     Effect.map(
       sql<StoredTask>`
         WITH oldest AS MATERIALIZED (${free(Math.ceil(limit / 2), only, "ASC")}),
@@ -38,7 +40,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): OutboxStore["Service"
   const claimByIds = (ids: ReadonlyArray<bigint>, claimMillis: number) =>
     Effect.map(
       sql<StoredTask>`
-        WITH locked AS MATERIALIZED (SELECT id FROM outbox WHERE id = ANY(${int8s(ids)}) ORDER BY id FOR UPDATE)
+        WITH locked AS MATERIALIZED (
+          SELECT id FROM outbox WHERE id = ANY(${int8s(ids)}) AND ${sql.literal(isKnown)} ORDER BY id FOR UPDATE
+        )
         UPDATE outbox o SET claimed_until = ${until(claimMillis)} FROM locked WHERE o.id = locked.id RETURNING ${returning}`,
       (rows) => {
         const found = new Map(rows.map((row) => [row.id, outboxRowOf(row)]))

@@ -6,6 +6,9 @@ import type { WindowChange } from "../RelationStore.ts"
 /** Numbers of the tasks in the database. Never reuse one. */
 export const taskKinds = { Fanout: 0, Removed: 1, Edited: 2, Edge: 3, Transition: 4, Notify: 5, Relation: 6, Account: 7, Unlocked: 8 } as const
 
+/** Rows of higher kinds come from a later version. They are not claimed here, and wait for a runner that has it. */
+export const lastTaskKind = Math.max(...Object.values(taskKinds))
+
 /** Milliseconds during which the process that wrote an outbox row also handles it. After that, a sweeper may claim the row. */
 export const followUpClaimMillis = 5_000
 

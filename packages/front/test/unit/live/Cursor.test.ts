@@ -13,7 +13,7 @@ describe("the cursor of a stream", () => {
 
   it("is refused if it is malformed or has too many pending events", () => {
     const text = Cursor.encode({ position, pending: [] })
-    for (const wrong of ["", "1-2-3", `${text}.`, `${text}.1`, `${text}.9-1`, `${text}.1-x`, `${text} `, text + ".1-1".repeat(Cursor.pendingMax + 1)]) {
+    for (const wrong of ["", "1-2-3", `${text}.`, `${text}.1`, `${text}~ `, `${text}.1-x`, `${text} `, text + ".1-1".repeat(Cursor.pendingMax + 1)]) {
       assert.isUndefined(Cursor.decode(wrong), wrong)
     }
     assert.lengthOf(Cursor.decode(text + ".1-1".repeat(Cursor.pendingMax))!.pending, Cursor.pendingMax)

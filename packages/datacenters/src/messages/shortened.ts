@@ -1,0 +1,14 @@
+/** Shortens texts that are too long for a receiver, which would refuse the whole message with everything else in it. */
+
+const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" })
+const ellipsis = "…"
+
+/** Cuts between two characters, and marks the cut. `max` is in bytes of UTF-8, unless `sizeOf` measures otherwise. */
+export const shortened = (text: string, max: number, sizeOf: (text: string) => number = Buffer.byteLength): string => {
+  if (sizeOf(text) <= max) return text
+  let size = sizeOf(ellipsis)
+  for (const { index, segment } of segmenter.segment(text)) {
+    if ((size += sizeOf(segment)) > max) return text.slice(0, index) + ellipsis
+  }
+  return text
+}

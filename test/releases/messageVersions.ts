@@ -1,0 +1,25 @@
+/** Loads the modules of a released commit into the test's process, beside the current ones. */
+import { Effect, Exit, Scope } from "effect"
+import { createRequire } from "node:module"
+import { join } from "node:path"
+import { afterAll, beforeAll, beforeEach } from "vitest"
+import { checkoutOf, hasCommit } from "../cluster/previousVersion.ts"
+
+/** Returns a module by its path under `packages`. The type is that of its current form. */
+export type Load = <Module>(path: string) => Module
+
+const require = createRequire(import.meta.url)
+
+export const current: Load = (path) => require(join(import.meta.dirname, "../../packages", path))
+
+/** Call it in a suite. Its tests are skipped if git does not have the commit. */
+export const released = (commit: string): Load => {
+  const scope = Scope.makeUnsafe()
+  let folder: string | undefined
+  beforeAll(async () => {
+    if (await Effect.runPromise(hasCommit(commit))) folder = await Effect.runPromise(Scope.provide(checkoutOf(commit), scope))
+  })
+  beforeEach(({ skip }) => skip(folder === undefined, `NOT tested: git does not have commit ${commit}. Use a full clone`))
+  afterAll(() => Effect.runPromise(Scope.close(scope, Exit.void)))
+  return (path) => require(join(folder!, "packages", path))
+}

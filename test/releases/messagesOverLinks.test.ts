@@ -1,0 +1,72 @@
+/** Runs a datacenter of the last release beside one of the current code, as during an upgrade. */
+import { assert, it } from "@effect/vitest"
+import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
+import { longestEmoji } from "@rookery/testkit/AwkwardText"
+import { Effect } from "effect"
+import * as previousVersion from "../cluster/previousVersion.ts"
+import * as program from "../cluster/program.ts"
+import { at, call, type Person, signUp, soon, type Status, until } from "../datacenters/people.ts"
+
+const env = { RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false", POST_TEXT_MAX: "2000" }
+
+const seesAtHome = (reader: Person, id: string) =>
+  until(`${reader.name} sees the post`, at(reader).home, (posts) => posts.some((post) => post.id === id))
+
+/** Uses each kind of change and request once. */
+const follows = Effect.fnUntraced(function*(reader: Person, author: Person) {
+  yield* soon("the author is known", at(reader).follow(author.id))
+  const draft = { poll: { options: ["yes", "no"], expires_in: 600 } }
+  const { id, poll } = yield* at(author).api<Status & { poll: { id: string } }>("/statuses", { body: { status: "Tea? #茶", ...draft } })
+  yield* seesAtHome(reader, id)
+  yield* soon("the vote counts", at(reader).api(`/polls/${poll.id}/votes`, { body: { choices: [0] } }))
+  yield* at(reader).like(id)
+  yield* until("the like arrives", at(author).notifications, (all) => all.some(({ type }) => type === "favourite"))
+  yield* at(author).edit(id, "Coffee?")
+  yield* until("the edit arrives", at(reader).api<ReadonlyArray<Status>>(`/statuses/${id}/history`), ({ length }) => length === 2)
+  const forwarded = yield* call(`${reader.frontsUrl}/api/v1/accounts/verify_credentials`, { token: author.token })
+  assert.include(forwarded.json, { id: author.id })
+  yield* at(author).remove(id)
+  yield* until("the deletion arrives", at(reader).status(id), ({ status }) => status === 404)
+})
+
+/** Texts that the release would refuse. */
+const readsLongTexts = Effect.fnUntraced(function*(reader: Person, author: Person) {
+  yield* at(author).api("/accounts/update_credentials", { method: "PATCH", body: { note: longestEmoji.repeat(500) } })
+  yield* until("the profile arrives", at(reader).api<{ note: string }>(`/accounts/${author.id}`), ({ note }) => note.includes("…"))
+  yield* seesAtHome(reader, (yield* at(author).post(longestEmoji.repeat(2_000))).id)
+
+  const app = { client_name: longestEmoji.repeat(30), redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: "read" }
+  const { client_id } = (yield* call(`${author.frontsUrl}/api/v1/apps`, { body: app })).json as { client_id: string }
+  const query = new URLSearchParams({ client_id, redirect_uri: app.redirect_uris, response_type: "code" })
+  const page = yield* Effect.promise(async () => (await fetch(`${reader.frontsUrl}/oauth/authorize?${query}`)).text())
+  assert.match(page, /class="name">[^<]+…</)
+})
+
+it.live("a datacenter of the last release and a current one work together", ({ skip }) =>
+  Effect.gen(function*() {
+    skip(!(yield* previousVersion.isInHistory), `NOT tested: git does not have commit ${previousVersion.commit}. Use a full clone`)
+    const checkout = yield* previousVersion.checkout
+    const lines: Array<string> = []
+    yield* Effect.addFinalizer((exit) => Effect.sync(() => exit._tag === "Failure" && console.log(lines.join("\n"))))
+    const { datacenter, datacenters } = yield* LocalDatacenters.make({
+      folder: yield* program.folder,
+      datacenters: ["current", "released"],
+      checkoutOf: (name) => name === "released" ? checkout : undefined,
+      postgresSettings: UNSAFE_BUT_FAST,
+      env,
+      onLine: (name, member, line) => lines.push(`${name} ${member}: ${line}`)
+    })
+    yield* Effect.forEach(datacenters, ({ start }) => start(), { concurrency: 2 })
+    const ann = yield* soon("ann signs up", signUp(datacenter("current").frontsUrl, "ann"))
+    const bob = yield* soon("bob signs up", signUp(datacenter("released").frontsUrl, "bob"))
+
+    yield* Effect.all([follows(ann, bob), follows(bob, ann)], { concurrency: 2 })
+    yield* readsLongTexts(bob, ann)
+
+    for (const { opsUrl } of datacenters.flatMap(({ cluster }) => cluster()!.members())) {
+      const metrics = yield* Effect.promise(async () => (await fetch(`${opsUrl}/metrics`)).text())
+      assert.include(metrics, "rookery_link_up")
+      assert.notMatch(metrics, /^rookery_gossip_refused_total\S* [1-9]/m)
+    }
+  }), 240_000)
