@@ -23,6 +23,16 @@ describe("the check of regular expressions", () => {
     assert.lengthOf(await problemsOf(code, names, "RegExp(names)"), 0)
   })
 
+  it("follows constants into other modules", async () => {
+    const using = (from: string) => `import * as Parts from "${from}"\nnew RegExp(\`^(\${Parts.word})+$\`)`
+    const { problems } = await checkRegexes([
+      { path: "packages/domain/src/Parts.ts", text: "const letter = \"a\"\nexport const word = `${letter}+`" },
+      { path: code, text: using("./Parts.ts") },
+      { path: "packages/front/src/Other.ts", text: using("@rookery/domain/Parts") }
+    ])
+    assert.deepStrictEqual(problems.map((problem) => problem.includes("exponential")), [true, true])
+  })
+
   it("refuses patterns in code that are built at run time", async () => {
     const [problem = ""] = await problemsOf(code, "export const find = (name: string) => new RegExp(`^${name}$`)")
     assert.include(problem, "built at run time")

@@ -31,10 +31,10 @@ const joiners = "\u00b7\u30fb\uff65\u200c\u055a\u055b\u055c\u055e\u05be\u05f4\u0
 export const characters = `\\p{L}\\p{M}\\p{N}_\u05f3\u3003${joiners}\u200d`
 
 /** Quotation marks that stand for a sign inside a word: сім'я, צה"ל. */
-const quotes = "(?<=\\p{Script=Cyrillic})['\u2019](?=\\p{Script=Cyrillic})" +
-  "|(?<=\\p{Script=Hebrew})['\u2019\"\u201d](?=\\p{Script=Hebrew})"
+const cyrillicQuote = "(?<=\\p{Script=Cyrillic})['\u2019](?=\\p{Script=Cyrillic})"
+const hebrewQuote = "(?<=\\p{Script=Hebrew})['\u2019\"\u201d](?=\\p{Script=Hebrew})"
 
-const word = new RegExp(`[\\p{L}\\p{N}_](?:[${characters}]|${quotes})*`, "uy")
+const word = new RegExp(`[\\p{L}\\p{N}_](?:[${characters}]|${cyrillicQuote}|${hebrewQuote})*`, "uy")
 
 /** Returns `at` if no word starts there. */
 const endOfWord = (text: string, at: number): number => {
@@ -46,11 +46,11 @@ export const isSign = (character: string | undefined): boolean => character === 
 const isSpace = (character: string | undefined): boolean => character === " " || character === "\u3000"
 
 const unspaced = new RegExp(`[${Scripts.unspaced}]`, "u")
-const touchesUnspaced = Scripts.testAt(`(?<=[${Scripts.unspaced}])|.[${Scripts.unspaced}]`)
-const startsLatinTag = Scripts.testAt(".[A-Za-z]")
+const touchesUnspaced = Scripts.testAt(new RegExp(`(?<=[${Scripts.unspaced}])|.[${Scripts.unspaced}]`, "uy"))
+const startsLatinTag = Scripts.testAt(/.[A-Za-z]/uy)
 
 /** Whether the sign at `at` is a sharp, as in C# and F#. */
-export const isSharp = Scripts.testAt("(?<=(?<![A-Za-z])[A-Ga-g])")
+export const isSharp = Scripts.testAt(/(?<=(?<![A-Za-z])[A-Ga-g])/uy)
 
 const scanned = (written: string, end: number): ScannedTag | undefined => {
   if (written.length > lengthMax || !/\p{L}/u.test(written)) return undefined
@@ -59,7 +59,7 @@ const scanned = (written: string, end: number): ScannedTag | undefined => {
 }
 
 /** A zero-width joiner after a mark gives the last letter its shape, as in Malayalam. */
-const followsMark = Scripts.testAt("(?<=\\p{M})")
+const followsMark = Scripts.testAt(/(?<=\p{M})/uy)
 const isJoinerAt = (text: string, at: number): boolean =>
   joiners.includes(text[at]!) || (text[at] === "\u200d" && !followsMark(text, at))
 

@@ -27,12 +27,11 @@ const keepOwnLetters = (text: string): string => text.replaceAll(ownLetters, (le
 /** Accents. On a Cyrillic letter only stress marks and the dots of ё count: й, ї, ў, ѓ and ќ are letters. */
 const accents = /(?<![\u0400-\u052f])[\u0300-\u036f]|\u0300|(?<![гк])\u0301|(?<=е)\u0308/g
 
-/** The same, except on Latin letters. The dot comes from the lower case of İ. */
-const accentsExceptLatin = new RegExp([
-  /(?<![\u0300-\u036fa-z\u0400-\u052f])[\u0300-\u036f]+/,
-  /(?<=[\u0400-\u052f])(?:\u0300|(?<![гк])\u0301)|(?<=е)\u0308/,
-  /(?<=i)\u0307/
-].map(({ source }) => source).join("|"), "g")
+const onOtherLetters = /(?<![\u0300-\u036fa-z\u0400-\u052f])[\u0300-\u036f]+/
+const onCyrillic = /(?<=[\u0400-\u052f])(?:\u0300|(?<![гк])\u0301)|(?<=е)\u0308/
+
+/** Accents, except on Latin letters. The dot comes from the lower case of İ. */
+const accentsExceptLatin = new RegExp(`${onOtherLetters.source}|${onCyrillic.source}|(?<=i)\u0307`, "g")
 
 /**
  * Hebrew points, and Arabic vowel signs, hamzas and lengthening strokes. Marks of other scripts belong to their letter.

@@ -58,20 +58,21 @@ export interface ScannedLink {
 }
 
 /** An ASCII letter or digit, and then a script in which words follow without a space. */
-const changeOfScript = new RegExp(`[A-Za-z0-9][${Scripts.continuous}]`, "u")
-const changesScript = Scripts.testAt(changeOfScript.source)
+const change = `[A-Za-z0-9][${Scripts.continuous}]`
+const changeOfScript = new RegExp(change, "u")
+const changesScript = Scripts.testAt(new RegExp(change, "uy"))
 const asciiRest = /[!#-;=?-[\]-_a-~]*/y
 
 /** Returns a host without the words after it: `site.example很好`. No top-level domain mixes these scripts. */
 export const withoutAttachedWords = (name: string): string => {
   if (isAscii(name)) return name
   const last = name.lastIndexOf(".") + 1
-  const change = name.slice(last).search(changeOfScript)
-  return change === -1 ? name : name.slice(0, last + change + 1)
+  const at = name.slice(last).search(changeOfScript)
+  return at === -1 ? name : name.slice(0, last + at + 1)
 }
 
 /** A script without spaces, or its punctuation. */
-const followsUnspaced = Scripts.testAt(`(?<=[${Scripts.unspaced}\u3001-\u301f\uff01-\uff1f])`)
+const followsUnspaced = Scripts.testAt(new RegExp(`(?<=[${Scripts.unspaced}\u3001-\u301f\uff01-\uff1f])`, "uy"))
 
 /**
  * Returns where a path ends whose writer put no space before the link, and so may have put none after it:

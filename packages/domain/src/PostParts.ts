@@ -50,9 +50,9 @@ const isClosedTag = (text: string, part: Part | undefined): part is Part =>
   part?.kind === "tag" && HashtagScanner.isSign(text[part.end - 1])
 
 /** Combining marks belong to the word before, except those of emoji. */
-const followsWord = Scripts.testAt("(?<=[\\p{L}\\p{N}\\p{M}_])(?<!\\ufe0e|\\ufe0f|\\u20e3)")
-const followsAttaching = Scripts.testAt(`(?<=[${Scripts.attaching}]\\p{M}{0,4})`)
-const followsScheme = Scripts.testAt("(?<=[A-Za-z]://)")
+const followsWord = Scripts.testAt(/(?<=[\p{L}\p{N}\p{M}_])(?<!\ufe0e|\ufe0f|\u20e3)/uy)
+const followsAttaching = Scripts.testAt(new RegExp(`(?<=[${Scripts.attaching}]\\p{M}{0,4})`, "uy"))
+const followsScheme = Scripts.testAt(/(?<=[A-Za-z]:\/\/)/uy)
 
 /**
  * After a slash, a sign usually belongs to a path, such as `/@ann`. But people also write `#one/#two`, and on Weibo

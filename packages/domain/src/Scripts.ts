@@ -14,13 +14,10 @@ export const continuous = `${unspaced}\\p{Script=Hangul}`
 /** Scripts that people write directly before a mention or hashtag. Arabic and Hebrew attach "and", "to" and "in". */
 export const attaching = `${continuous}\\p{Script=Arabic}\\p{Script=Hebrew}`
 
-/** Returns a test for the place `at` in a text. The pattern may look behind. */
-export const testAt = (pattern: string): (text: string, at: number) => boolean => {
-  const sticky = new RegExp(pattern, "uy")
-  return (text, at) => {
-    sticky.lastIndex = at
-    return sticky.test(text)
-  }
+/** Returns a test for the place `at` in a text. The pattern needs the flag `y`, and may look behind. */
+export const testAt = (sticky: RegExp) => (text: string, at: number): boolean => {
+  sticky.lastIndex = at
+  return sticky.test(text)
 }
 
 const stackedLetters = new RegExp(`[${stacking}]\\p{M}*`, "gu")

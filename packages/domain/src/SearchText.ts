@@ -32,18 +32,17 @@ export interface Word {
 const lengthMax = 64
 
 /** A flag, or pictures that joiners make one emoji. Tag characters name the flags of regions. */
-const emoji = "\\p{Regional_Indicator}{2}" +
-  "|\\p{Extended_Pictographic}(?:\u200d\\p{Extended_Pictographic}|[\\u{e0020}-\\u{e007f}])*"
+const picture = "\\p{Extended_Pictographic}"
+const emoji = `\\p{Regional_Indicator}{2}|${picture}(?:\u200d${picture}|[\\u{e0020}-\\u{e007f}])*`
+
+const pairedRun = `[${Scripts.continuous}][${Scripts.continuous}\\p{M}]*`
+const spacedRun = `(?:(?![${Scripts.continuous}])[\\p{L}\\p{N}\\p{M}])+`
 
 /**
  * Finds words. Group 1 is text that is split into pairs, and group 2 an emoji. They have numbers because named groups
  * are slower.
  */
-const run = new RegExp(
-  `([${Scripts.continuous}][${Scripts.continuous}\\p{M}]*)|(${emoji})` +
-    `|(?:(?![${Scripts.continuous}])[\\p{L}\\p{N}\\p{M}])+`,
-  "gu"
-)
+const run = new RegExp(`(${pairedRun})|(${emoji})|${spacedRun}`, "gu")
 
 /** Skin tones, joiners inside words, and the invisible spaces that Thai and Khmer texts have for line breaks. */
 const skipped = new RegExp(`\\p{Emoji_Modifier}|(?<=[\\p{L}\\p{M}])\u200d|(?<=[${Scripts.stacking}])\u200b`, "gu")
@@ -84,10 +83,10 @@ export const wordsOf = (text: string, start = 1): ReadonlyArray<Word> => {
   }
   const words: Array<Word> = []
   let place = start
-  for (const [found, paired, picture] of Letters.markedForm(text).replaceAll(skipped, "").matchAll(run)) {
+  for (const [found, paired, symbol] of Letters.markedForm(text).replaceAll(skipped, "").matchAll(run)) {
     if (paired !== undefined) place = addPairs(words, paired, place)
-    else if (picture === undefined) place = addWord(words, found, place)
-    else words.push({ word: picture.slice(0, lengthMax), place: place++, isTail: false })
+    else if (symbol === undefined) place = addWord(words, found, place)
+    else words.push({ word: symbol.slice(0, lengthMax), place: place++, isTail: false })
   }
   return words
 }

@@ -19,10 +19,11 @@ interface SourceText {
 export const checkRegexes = async (files: ReadonlyArray<SourceText>): Promise<{ readonly patterns: number; readonly problems: ReadonlyArray<string> }> => {
   const problems: Array<string> = []
   const patterns = new Map<string, { readonly source: string; readonly flags: string; readonly kind: Kind; readonly places: Array<Place> }>()
+  const texts = new Map(files.map(({ path, text }) => [path, text]))
   for (const { path, text } of files) {
     if (path.endsWith(".json")) continue
     const kind = isTest(path) ? "test" : "code"
-    for (const { flags, line, source } of findRegexes(path, text, kind === "test")) {
+    for (const { flags, line, source } of findRegexes(path, text, kind === "test", (other) => texts.get(other))) {
       if (source === undefined) {
         problems.push(`${path}:${line}: cannot check a pattern that is built at run time: build it from constants in the same file`)
         continue
