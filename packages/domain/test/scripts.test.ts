@@ -1,6 +1,7 @@
 /** Mentions, hashtags, links and words in the scripts of the world. */
 import { assert, describe, it } from "@effect/vitest"
 import { readFileSync } from "node:fs"
+import { isDeepStrictEqual } from "node:util"
 import * as Letters from "../src/Letters.ts"
 import * as PostParts from "../src/PostParts.ts"
 import * as SearchQuery from "../src/SearchQuery.ts"
@@ -11,14 +12,15 @@ const collected = JSON.parse(readFileSync(new URL("./cases/languages.json", impo
 
 const host = "rookery.example"
 type Cases = ReadonlyArray<readonly [string, ReadonlyArray<string>]>
-const assertEach = (read: (text: string) => ReadonlyArray<string>, cases: Cases) =>
-  assert.deepStrictEqual(cases.map(([text]) => [text, read(text)]), cases)
+/** Returns the texts with another result than expected, and that result. */
+const wrong = (read: (text: string) => ReadonlyArray<string>, cases: Cases) =>
+  cases.flatMap(([text, expected]) => isDeepStrictEqual(read(text), expected) ? [] : [[text, read(text)]])
 
 describe("a mention", () => {
   const names = (text: string) => PostParts.namesOf(text, host)
 
   it("needs no space in scripts that have none, or that attach words", () =>
-    assertEach(names, [
+    assert.deepStrictEqual(wrong(names, [
       ...collected.mentions,
       ["你好@ada 再见", ["ada"]],
       ["@ada和@bob都来", ["ada", "bob"]],
@@ -31,15 +33,15 @@ describe("a mention", () => {
       ["ok//@ada://@bob:好", ["ada", "bob"]],
       ["#中秋#@bob", ["bob"]],
       ["多谢@bob@rookery.example再见", ["bob"]]
-    ]))
+    ]), []))
 
   it("is not found in addresses", () =>
-    assertEach(names, [
+    assert.deepStrictEqual(wrong(names, [
       ["邮箱是ada@bob", []],
       ["josé@bob e\u0301@bob иван@bob", []],
       ["ftp://@bob", []],
       ["多谢@bob@other.example再见", []]
-    ]))
+    ]), []))
 
   it("that was plain text in a private post stays so in an edit, until the author sets it apart", () => {
     const before = { text: "@ada 别告诉@bob @eve@rookery.example好", visibility: "direct", mentions: [{ username: "Ada" }] }
@@ -52,7 +54,7 @@ describe("a mention", () => {
 
 describe("a hashtag", () => {
   it("may be closed by a second sign, in scripts without spaces", () =>
-    assertEach(PostParts.tagsOf, [
+    assert.deepStrictEqual(wrong(PostParts.tagsOf, [
       ...collected.hashtags,
       ["今天#北京马拉松#开跑了", ["北京马拉松"]],
       ["#北京 马拉松# 好", ["北京 马拉松"]],
@@ -70,10 +72,10 @@ describe("a hashtag", () => {
       ["#one and#two", ["one"]],
       ["C#和F#都好", []],
       ["#编程 我用C#", ["编程"]]
-    ]))
+    ]), []))
 
   it("may follow a word of such a script without a space", () =>
-    assertEach(PostParts.tagsOf, [["今日は#猫 です", ["猫"]], ["#맛집#서울", ["맛집", "서울"]], ["ไปเที่ยว#เชียงใหม่", ["เชียงใหม่"]], ["第#1", []]]))
+    assert.deepStrictEqual(wrong(PostParts.tagsOf, [["今日は#猫 です", ["猫"]], ["#맛집#서울", ["맛집", "서울"]], ["ไปเที่ยว#เชียงใหม่", ["เชียงใหม่"]], ["第#1", []]]), []))
 
   it("keeps the marks and signs that words of its script contain, and is found by that name", () => {
     const words = [
@@ -83,16 +85,16 @@ describe("a hashtag", () => {
     for (const word of words) {
       assert.deepStrictEqual([PostParts.tagsOf(`(#${word}#)`), PostParts.tagNamed(word), PostParts.tagNamed(`#${word}#`)], [[word], word, word])
     }
-    assertEach(PostParts.tagsOf, [
+    assert.deepStrictEqual(wrong(PostParts.tagsOf, [
       ["#сім'я #сім’я", ["сімʼя"]], ["#צה\"ל", ["צה״ל"]], ["#すご～い～", ["すご〜い"]], ["#ada's '#мир'", ["ada", "мир"]], ["#a\u200d", ["a"]]
-    ])
+    ]), [])
     for (const name of ["", "#", "two words", "a#b", "a,b", "2026"]) assert.isUndefined(PostParts.tagNamed(name), name)
   })
 
   it("differs from one with another letter", () => {
     const pairs = ["año ano", "sää saa", "får far", "schön schon", "dør dor", "май маи", "їх іх", "が か", "ปู ปู่", "कम काम"]
     for (const pair of pairs) assert.lengthOf(PostParts.tagsOf(`#${pair.replace(" ", " #")}`), 2, pair)
-    assertEach(PostParts.tagsOf, [["#AÑO #an\u0303o #Compañía", ["año", "compañia"]]])
+    assert.deepStrictEqual(wrong(PostParts.tagsOf, [["#AÑO #an\u0303o #Compañía", ["año", "compañia"]]]), [])
     assert.strictEqual(Letters.outdatedTagKey("añoåäöøй"), "anoaaooй")
   })
 })
@@ -101,7 +103,7 @@ describe("a link", () => {
   const links = (text: string) => PostParts.parse(text).filter(({ kind }) => kind === "link").map(({ end, start }) => text.slice(start, end))
 
   it("ends before the words that follow it without a space", () =>
-    assertEach(links, [
+    assert.deepStrictEqual(wrong(links, [
       ["请看https://site.example很好", ["https://site.example"]],
       ["https://site.example에서", ["https://site.example"]],
       ["https://a.example和https://b.example", ["https://a.example", "https://b.example"]],
@@ -109,7 +111,7 @@ describe("a link", () => {
       ["詳細はhttps://site.example/wiki/東京", ["https://site.example/wiki/東京"]],
       ["see https://site.example/wiki/JR東日本", ["https://site.example/wiki/JR東日本"]],
       ["https://例え.jp/ https://例子.中国", ["https://例え.jp/", "https://例子.中国"]]
-    ]))
+    ]), []))
 
   it("counts as 23 characters, and the words after it count too", () =>
     assert.strictEqual(TextLength.charactersOfPost("请看https://site.example很好"), 27))
@@ -119,21 +121,21 @@ describe("search", () => {
   const words = (text: string) => SearchText.wordsOf(text).map(({ word }) => word)
 
   it("splits Korean into pairs, keeps marks with their letter, and takes each emoji as a word", () =>
-    assertEach(words, [
+    assert.deepStrictEqual(wrong(words, [
       ["부산에서", ["부산", "산에", "에서", "서"]],
       ["ｶﾞｽ", ["ガス", "ス"]],
       ["ปู่\u200bมา", ["ปู่ม", "มา", "า"]],
       ["Мой ёж, її за\u0301мок, ѓ", ["мой", "еж", "її", "замок", "ѓ"]],
       ["Ελλάδας İzmir Sil\u00adbe", ["ελλαδασ", "izmir", "silbe"]],
       ["yum🍜🍜 👍🏽 ❤️ 🇩🇪🇫🇷 👩🏽‍🚀", ["yum", "🍜", "🍜", "👍", "❤", "🇩🇪", "🇫🇷", "👩‍🚀"]]
-    ]))
+    ]), []))
 
   it("takes a closed hashtag as one term", () =>
-    assertEach((text) => SearchQuery.parse(text).terms.map((term) => term.kind === "term" ? term.term : term.kind), [
+    assert.deepStrictEqual(wrong((text) => SearchQuery.parse(text).terms.map((term) => term.kind === "term" ? term.term : term.kind), [
       ["#北京 马拉松# ＠Bob", ["#北京 马拉松", "@bob"]],
       ["#中秋#赏月", ["#中秋", "words"]],
       ["#北京 马拉松", ["#北京", "words"]]
-    ]))
+    ]), []))
 
   it("of a list without an index has the same letters", () => {
     const cases = [
