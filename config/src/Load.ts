@@ -5,6 +5,7 @@ import { isDeepStrictEqual } from "node:util"
 import * as LinkCredentials from "./LinkCredentials.ts"
 import { type Setting, withoutPassword } from "./Setting.ts"
 import { type Settings, settings } from "./Settings.ts"
+import * as TlsFiles from "./TlsFiles.ts"
 import * as Topology from "./Topology.ts"
 
 /** A value that is not allowed. `value` contains no password. */
@@ -139,6 +140,7 @@ const readGiven = Effect.map(
 
 const withTopology = (values: Settings) =>
   Effect.gen(function*() {
+    yield* TlsFiles.warnOfIgnored(values.databaseUrl)
     const problems = crossProblems(values)
     const { datacenters, own } = yield* readTopology(values, problems)
     if (own === undefined) return yield* new ConfigurationError({ problems })

@@ -1,5 +1,5 @@
 /** Settings for pictures: where they are stored, and how large they may be. */
-import { boolean, integer, oneOf, secret, text, url } from "./Setting.ts"
+import { boolean, integer, oneOf, path, secret, text, url } from "./Setting.ts"
 
 const word = (name: string, doc: string, fallback = "") =>
   text(name, {
@@ -15,7 +15,7 @@ export const media = {
     fallback: "folder",
     doc: "Where pictures are stored: in a folder, which all members of a cluster must share, or in an S3 bucket"
   }),
-  mediaFolder: text("MEDIA_FOLDER", {
+  mediaFolder: path("MEDIA_FOLDER", {
     fallback: "",
     doc: "The folder for pictures. Default: `media` in DATA_DIR",
     allowed: "a path of at most 4096 characters",

@@ -1,5 +1,6 @@
 /** Types of settings. Each setting has a name, a purpose, allowed values, and a parser. */
 import { Redacted } from "effect"
+import * as Paths from "./Paths.ts"
 
 export interface Setting<A> {
   /** The name of the environment variable. */
@@ -99,6 +100,12 @@ export const text = (
   read: (value) => value.length <= about.lengthMax && about.pattern.test(value) ? value : undefined,
   show: showAny
 })
+
+/** A text that names a file or folder. `~` is the home folder, also where no shell has expanded it. */
+export const path: typeof text = (name, about) => {
+  const setting = text(name, about)
+  return { ...setting, read: (value) => setting.read(Paths.expand(value)) }
+}
 
 /** A password or key. Optional. */
 export const secret = (name: string, doc: string): Setting<Redacted.Redacted | undefined> => ({

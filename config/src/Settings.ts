@@ -5,7 +5,7 @@ import { reservedByDefault } from "@rookery/domain/Usernames"
 import { isIP } from "node:net"
 import { logs } from "./LogSettings.ts"
 import { media } from "./MediaSettings.ts"
-import { boolean, integer, list, optional, origin, prime, type Setting, fraction, text, url } from "./Setting.ts"
+import { boolean, fraction, integer, list, optional, origin, path, prime, type Setting, text, url } from "./Setting.ts"
 
 const hostPattern = /^[A-Za-z0-9.:_-]+$/
 const aHost = { allowed: "a host name or an address to listen on", pattern: hostPattern, lengthMax: 255 }
@@ -154,7 +154,7 @@ const mail = {
 }
 
 const dependencies = {
-  dataDir: text("DATA_DIR", {
+  dataDir: path("DATA_DIR", {
     fallback: ".data",
     allowed: "a path of at most 4096 characters",
     pattern: /^[^\0]+$/,
@@ -208,7 +208,7 @@ const fanout = {
 }
 
 const cluster = {
-  topology: text("TOPOLOGY", {
+  topology: path("TOPOLOGY", {
     fallback: "single",
     allowed: "the name of a file in config/datacenters, without .json, or the absolute path of a .json file",
     pattern: /^([\w-]+|([A-Za-z]:)?[\\/].+\.json)$/,
@@ -222,7 +222,7 @@ const cluster = {
     lengthMax: 100,
     doc: "The datacenter that this process runs in"
   }),
-  linkCredentials: text("LINK_CREDENTIALS", {
+  linkCredentials: path("LINK_CREDENTIALS", {
     fallback: "",
     allowed: "the absolute path of a .json file, for a topology of several datacenters",
     pattern: /^([A-Za-z]:)?[\\/].+\.json$/,
