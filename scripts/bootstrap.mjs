@@ -1,6 +1,7 @@
 /**
  * The entry point of every npm script. It runs on any Node from version 20.
- * It installs the dependencies if they are missing or older than the lock file. Then it starts the program with the Node that comes with them.
+ * It installs the dependencies if they are missing or older than the lock file. Then it starts the program with the
+ * Node that comes with them.
  *
  *   node scripts/bootstrap.mjs start|build|prepare|test|cluster|rookery|bench|soak|dashboards|screenshots [arguments …]
  */
@@ -30,8 +31,8 @@ const modules = join(root, "node_modules")
 /** Contains the digest of the lock file that the dependencies were installed from. */
 const stamp = join(modules, ".rookery-installed")
 /**
- * No dependency needs its install script: Rookery makes Postgres's links itself. The last two options undo what `npm install --global` and
- * `npm pack --dry-run` hand down to their scripts.
+ * No dependency needs its install script: Rookery makes Postgres's links itself. The last two options undo what
+ * `npm install --global` and `npm pack --dry-run` hand down to their scripts.
  */
 const INSTALL = ["ci", "--ignore-scripts", "--global=false", "--dry-run=false"]
 
@@ -42,19 +43,21 @@ function main() {
   if (name === "prepare" && isInstallingCheckout()) return
   installIfNeeded()
   launch(join(root, program), args, {
-    // Node keeps compiled modules here, which halves the time of a start. If it cannot write there, it works without them.
+    // Node keeps compiled modules here, which halves the time of a start. If it cannot write there, it works without
+    // them.
     defaults: { NODE_COMPILE_CACHE: join(modules, ".cache", "rookery-compiled") },
     overrides: { PATH: join(modules, ".bin") + delimiter + (process.env.PATH ?? "") }
   })
 }
 
 /**
- * npm runs "prepare" before it packs, and for a git URL that is the only script it runs. It also runs it after installing the checkout's own
- * dependencies, when nobody needs a package.
+ * npm runs "prepare" before it packs, and for a git URL that is the only script it runs. It also runs it after
+ * installing the checkout's own dependencies, when nobody needs a package.
  */
 function isInstallingCheckout() {
   const { npm_command: command, npm_config_local_prefix: project } = process.env
-  return !["pack", "publish", "run", "run-script", undefined].includes(command) && project !== undefined && realpathSync(project) === root
+  return !["pack", "publish", "run", "run-script", undefined].includes(command) && project !== undefined &&
+    realpathSync(project) === root
 }
 
 function installIfNeeded() {
@@ -64,13 +67,20 @@ function installIfNeeded() {
   // Use the npm that started this script, since a machine may have several.
   const npm = process.env.npm_execpath
   const [file, ...args] = npm !== undefined && /\.c?js$/.test(npm) ? [process.execPath, npm] : ["npm"]
-  const result = spawnSync(file, [...args, ...INSTALL], { cwd: root, stdio: ["ignore", 2, 2], shell: file === "npm" && isWindows() })
+  const result = spawnSync(file, [...args, ...INSTALL], {
+    cwd: root,
+    stdio: ["ignore", 2, 2],
+    shell: file === "npm" && isWindows()
+  })
   if (result.error) fail(`npm could not be run: ${result.error.message}`, 1)
   if (result.status !== 0) fail("the dependencies could not be installed: see npm's message above", 1)
   writeFileSync(stamp, digest)
 }
 
-/** True if the dependencies match the lock file. If somebody ran npm by hand, npm's own record is newer than the lock file. */
+/**
+ * True if the dependencies match the lock file. If somebody ran npm by hand, npm's own record is newer than the lock
+ * file.
+ */
 function isInstalled(digest) {
   if (existsSync(stamp) && readFileSync(stamp, "utf8") === digest) return true
   const record = join(modules, ".package-lock.json")

@@ -9,7 +9,11 @@ const program = fileURLToPath(new URL("../dist/main.js", import.meta.url))
 
 function main() {
   if (!existsSync(program)) {
-    fail("the package is not built. From a git URL, install it without --ignore-scripts. In a checkout, use \"npm run rookery --\"", 1)
+    fail(
+      "the package is not built. From a git URL, install it with its scripts allowed. " +
+        "In a checkout, use \"npm run rookery --\"",
+      1
+    )
   }
   const defaults = { ROOKERY_COMMAND: commandOf(process.argv[1]), ...compileCache() }
   launch(program, process.argv.slice(2), { defaults })
@@ -22,7 +26,9 @@ function commandOf(file) {
     // Outside the project, npx would look for a package of this name in the registry.
     const isInProject = !relative(resolve(folder, "../.."), process.cwd()).startsWith("..")
     if (isInProject) return "npx rookery"
-  } else if (!file.endsWith(".mjs") && (process.env.PATH ?? "").split(delimiter).some((one) => resolve(one) === folder)) {
+  } else if (
+    !file.endsWith(".mjs") && (process.env.PATH ?? "").split(delimiter).some((one) => resolve(one) === folder)
+  ) {
     return "rookery"
   }
   return /^[\w./:@%+,\\-]+$/.test(file) ? file : `'${file.replaceAll("'", String.raw`'\''`)}'`

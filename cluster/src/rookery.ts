@@ -9,14 +9,18 @@ import * as commands from "./commands/all.ts"
 import * as main from "./programs/main.ts"
 import { describeVersion } from "./programs/version.ts"
 
-const description = "Runs and administers Rookery. Commands use the database of DATABASE_URL. Without it, they use the database of the " +
+const description =
+  "Runs and administers Rookery. Commands use the database of DATABASE_URL. Without it, they use the database of the " +
   "cluster or server that runs on DATA_DIR, or else the embedded database there."
 
-const program = Effect.flatMap(Effect.promise(() => commands.loadFor(process.argv[2])), (subcommands) =>
-  Command.make("rookery").pipe(
-    Command.withDescription(description),
-    Command.withSubcommands(subcommands),
-    Command.run({ version: describeVersion() })
-  ))
+const program = Effect.flatMap(
+  Effect.promise(() => commands.loadFor(process.argv[2])),
+  (subcommands) =>
+    Command.make("rookery").pipe(
+      Command.withDescription(description),
+      Command.withSubcommands(subcommands),
+      Command.run({ version: describeVersion() })
+    )
+)
 
 main.run(Effect.provide(program, NodeServices.layer))

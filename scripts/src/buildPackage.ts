@@ -1,4 +1,7 @@
-/** `npm pack`, and an installation from a git URL: builds `dist/`, which has the programs, the web app and the notices of their libraries. */
+/**
+ * `npm pack`, and an installation from a git URL: builds `dist/`, which has the programs, the web app and the notices
+ * of their libraries.
+ */
 import { describeVersion, version } from "@rookery/cluster/programs/version"
 import { ensureBuilt } from "@rookery/web/build"
 import { cp, rm, writeFile } from "node:fs/promises"

@@ -8,7 +8,8 @@ import { promisify } from "node:util"
 export const checkout = fileURLToPath(new URL("../..", import.meta.url))
 
 /** The PATH of a terminal. npm scripts put the checkout's Node 24 before the machine's own. */
-export const plainPath = (process.env["PATH"] ?? "").split(delimiter).filter((one) => !one.includes("node_modules")).join(delimiter)
+export const plainPath = (process.env["PATH"] ?? "").split(delimiter).filter((one) => !one.includes("node_modules"))
+  .join(delimiter)
 
 const INSTALL_LIMIT_MS = 600_000
 
@@ -24,7 +25,8 @@ export const pack = async (folder: string): Promise<string> =>
 /** Commits this checkout's files, as they are now, to a new repository in `folder`. Returns its URL. */
 export const makeRepository = async (folder: string): Promise<string> => {
   await mkdir(folder)
-  const git = (cwd: string, ...args: ReadonlyArray<string>) => run(cwd, "git", `--git-dir=${join(folder, ".git")}`, ...args)
+  const git = (cwd: string, ...args: ReadonlyArray<string>) =>
+    run(cwd, "git", `--git-dir=${join(folder, ".git")}`, ...args)
   await run(folder, "git", "init", "--quiet")
   await git(checkout, "--work-tree=.", "add", "--all")
   const author = ["-c", "user.name=test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false"]
@@ -35,5 +37,16 @@ export const makeRepository = async (folder: string): Promise<string> => {
 /** Installs a tarball or a git URL into the new folder `folder`. */
 export const install = async (source: string, folder: string, ...options: ReadonlyArray<string>): Promise<void> => {
   await mkdir(folder)
-  await run(folder, "npm", "install", "--prefix", folder, "--prefer-offline", "--no-audit", "--no-fund", ...options, source)
+  await run(
+    folder,
+    "npm",
+    "install",
+    "--prefix",
+    folder,
+    "--prefer-offline",
+    "--no-audit",
+    "--no-fund",
+    ...options,
+    source
+  )
 }

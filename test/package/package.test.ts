@@ -1,6 +1,7 @@
 /**
- * Installs the npm package into empty folders and uses it. Installing is most of the cost, so there are only two installations, which differ in
- * everything: a tarball without install scripts, run by an unprivileged user, and a git URL, built from a clean clone and run with npx.
+ * Installs the npm package into empty folders and uses it. Installing is most of the cost, so there are only two
+ * installations, which differ in everything: a tarball without install scripts, run by an unprivileged user, and a git
+ * URL, built from a clean clone and run with npx.
  */
 import { afterAll, assert, beforeAll, describe, it } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/local/freePort"
@@ -10,7 +11,17 @@ import * as RedisServer from "@rookery/cluster/servers/RedisServer"
 import { fontFiles, fontFolder } from "@rookery/front/http/pageStyle"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Schedule } from "effect"
-import { chmodSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
+import {
+  chmodSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync
+} from "node:fs"
 import { tmpdir } from "node:os"
 import { delimiter, join } from "node:path"
 import { publint } from "publint"
@@ -35,8 +46,16 @@ const installation = (folder, [command, ...first], uid) => {
   chmodSync(home, 0o777)
   // An unprivileged user may be unable to reach the machine's Node.
   const PATH = [plainPath, join(folder, "node_modules/.bin")].join(delimiter)
-  const own = { PATH, HOME: home, XDG_CACHE_HOME: undefined, NODE_COMPILE_CACHE: undefined, DATA_DIR: join(home, "data"), PORT: "0" }
-  const start = (args, env = {}) => program.startCommand(command, [...first, ...args], { ...own, ...env }, { cwd: folder, uid })
+  const own = {
+    PATH,
+    HOME: home,
+    XDG_CACHE_HOME: undefined,
+    NODE_COMPILE_CACHE: undefined,
+    DATA_DIR: join(home, "data"),
+    PORT: "0"
+  }
+  const start = (args, env = {}) =>
+    program.startCommand(command, [...first, ...args], { ...own, ...env }, { cwd: folder, uid })
   const run = (args, env = {}, code = 0) =>
     Effect.scoped(Effect.gen(function*() {
       const ended = yield* (yield* start(args, env)).ended
@@ -54,24 +73,46 @@ const installation = (folder, [command, ...first], uid) => {
 }
 
 const filesIn = (folder) =>
-  readdirSync(folder, { recursive: true, encoding: "utf8" }).sort().map((path) => `${path} ${lstatSync(join(folder, path)).mtimeMs}`)
+  readdirSync(folder, { recursive: true, encoding: "utf8" }).sort().map((path) =>
+    `${path} ${lstatSync(join(folder, path)).mtimeMs}`
+  )
 
 const textAt = (url) => Effect.promise(async () => (await fetch(url, { headers: { accept: "text/html" } })).text())
 
 /** Signs up, posts with a picture, reads home, and opens the post's page. Returns the token. */
 const firstVisit = Effect.fnUntraced(function*(url) {
-  const app = (yield* ask(`${url}/api/v1/apps`, "", { client_name: "test", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: "read write" })).body
-  const grant = { grant_type: "client_credentials", client_id: app.client_id, client_secret: app.client_secret, scope: "read write" }
+  const app =
+    (yield* ask(`${url}/api/v1/apps`, "", {
+      client_name: "test",
+      redirect_uris: "urn:ietf:wg:oauth:2.0:oob",
+      scopes: "read write"
+    })).body
+  const grant = {
+    grant_type: "client_credentials",
+    client_id: app.client_id,
+    client_secret: app.client_secret,
+    scope: "read write"
+  }
   const appToken = (yield* ask(`${url}/oauth/token`, "", grant)).body.access_token
-  const person = { username: "ada", email: "ada@example.org", password: "correct-horse", agreement: "true", locale: "en" }
+  const person = {
+    username: "ada",
+    email: "ada@example.org",
+    password: "correct-horse",
+    agreement: "true",
+    locale: "en"
+  }
   const signedUp = yield* ask(`${url}/api/v1/accounts`, appToken, person)
   assert.strictEqual(signedUp.status, 200, JSON.stringify(signedUp.body))
   const token = signedUp.body.access_token
 
   const picture = yield* upload(url, token)
-  const post = (yield* ask(`${url}/api/v1/statuses`, token, { status: "Hello from a package", "media_ids[]": picture.id })).body
+  const post =
+    (yield* ask(`${url}/api/v1/statuses`, token, { status: "Hello from a package", "media_ids[]": picture.id })).body
   const home = (yield* ask(`${url}/api/v1/timelines/home`, token)).body
-  assert.deepStrictEqual(home.map(({ id, media_attachments }) => [id, media_attachments[0].id]), [[post.id, picture.id]])
+  assert.deepStrictEqual(home.map(({ id, media_attachments }) => [id, media_attachments[0].id]), [[
+    post.id,
+    picture.id
+  ]])
   assert.match(yield* typeAt(url + new URL(picture.url).pathname), /^200 image\//)
 
   const page = yield* textAt(`${url}/@ada/${post.id}`)
@@ -82,7 +123,9 @@ const firstVisit = Effect.fnUntraced(function*(url) {
   return token
 })
 
-const emptyDatabase = Effect.suspend(() => TestDatabase.make({ serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }))
+const emptyDatabase = Effect.suspend(() =>
+  TestDatabase.make({ serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void })
+)
 
 const RUNNING = /is running at (http:\S+)/
 
@@ -96,35 +139,51 @@ describe("the tarball", () => {
 
   it("has built code and notices, and no sources, tests or development tools", async () => {
     assert.deepStrictEqual(filesIn(own).filter((file) => /\.tsx? |(^|\/)test\/|\.env /.test(file)), [])
-    assert.deepStrictEqual(readdirSync(join(folder, "node_modules")).filter((name) => /vite|rolldown|typescript|lint/.test(name)), [])
+    assert.deepStrictEqual(
+      readdirSync(join(folder, "node_modules")).filter((name) => /vite|rolldown|typescript|lint/.test(name)),
+      []
+    )
     const notices = readFileSync(join(own, "dist/THIRD-PARTY-NOTICES.txt"), "utf8")
-    for (const name of ["effect", "ioredis", "react-dom", "@phosphor-icons/core", "emojibase-data"]) assert.include(notices, `=\n${name} `)
+    for (const name of ["effect", "ioredis", "react-dom", "@phosphor-icons/core", "emojibase-data"]) {
+      assert.include(notices, `=\n${name} `)
+    }
     assert.include(notices, "SIL OPEN FONT LICENSE")
     assert.deepStrictEqual((await publint({ pkgDir: own, pack: false, level: "error" })).messages, [])
   })
 
-  it.live("serves in one process, runs the commands of operators, and writes nothing into its folder", () =>
-    Effect.scoped(Effect.gen(function*() {
-      const before = filesIn(folder)
-      const { stop, url } = yield* serve(["start"], RUNNING)
-      const token = yield* firstVisit(url)
-      const heic = new FormData()
-      heic.set("file", new Blob([readFileSync(join(checkout, "packages/front/test/fixtures/heif/tiles.heic"))]), "tiles.heic")
-      const headers = { authorization: `Bearer ${token}` }
-      assert.strictEqual((yield* Effect.promise(() => fetch(`${url}/api/v2/media`, { method: "POST", body: heic, headers }))).status, 200)
-      assert.include(yield* run(["graph", "run"]), "last result:")
-      yield* run(["backup", join(home, "first.backup")])
-      assert.strictEqual((yield* stop).code, 0)
+  it.live(
+    "serves in one process, runs the commands of operators, and writes nothing into its folder",
+    () =>
+      Effect.scoped(Effect.gen(function*() {
+        const before = filesIn(folder)
+        const { stop, url } = yield* serve(["start"], RUNNING)
+        const token = yield* firstVisit(url)
+        const heic = new FormData()
+        heic.set(
+          "file",
+          new Blob([readFileSync(join(checkout, "packages/front/test/fixtures/heif/tiles.heic"))]),
+          "tiles.heic"
+        )
+        const headers = { authorization: `Bearer ${token}` }
+        assert.strictEqual(
+          (yield* Effect.promise(() => fetch(`${url}/api/v2/media`, { method: "POST", body: heic, headers }))).status,
+          200
+        )
+        assert.include(yield* run(["graph", "run"]), "last result:")
+        yield* run(["backup", join(home, "first.backup")])
+        assert.strictEqual((yield* stop).code, 0)
 
-      // This start uses the compiled code of the first one.
-      assert.include(readdirSync(join(home, ".cache/rookery")), "command-start")
-      const DATA_DIR = join(home, "restored")
-      yield* run(["restore", join(home, "first.backup")], { DATA_DIR })
-      const again = yield* serve(["start"], RUNNING, { DATA_DIR })
-      assert.lengthOf((yield* ask(`${again.url}/api/v1/timelines/home`, token)).body, 1)
-      yield* again.stop
-      assert.deepStrictEqual(filesIn(folder), before)
-    })), USE_MS)
+        // This start uses the compiled code of the first one.
+        assert.include(readdirSync(join(home, ".cache/rookery")), "command-start")
+        const DATA_DIR = join(home, "restored")
+        yield* run(["restore", join(home, "first.backup")], { DATA_DIR })
+        const again = yield* serve(["start"], RUNNING, { DATA_DIR })
+        assert.lengthOf((yield* ask(`${again.url}/api/v1/timelines/home`, token)).body, 1)
+        yield* again.stop
+        assert.deepStrictEqual(filesIn(folder), before)
+      })),
+    USE_MS
+  )
 
   it.live("runs a cluster, and names its own command in errors", () =>
     Effect.scoped(Effect.gen(function*() {
@@ -132,11 +191,18 @@ describe("the tarball", () => {
       // Clusters of other tests use the same names for their keys and subjects.
       const redis = yield* RedisServer.start({ folder: join(top, "redis") })
       const nats = yield* NatsServer.start({ folder: join(top, "nats") })
-      const env = { DATABASE_URL, REDIS_URL: redis.url, NATS_URL: nats.url, RATE_LIMITS: "off", SHUTDOWN_DELAY_MILLIS: "0" }
+      const env = {
+        DATABASE_URL,
+        REDIS_URL: redis.url,
+        NATS_URL: nats.url,
+        RATE_LIMITS: "off",
+        SHUTDOWN_DELAY_MILLIS: "0"
+      }
       assert.include(yield* run(["status"], env, 1), "run \"npx rookery migrate\" first")
       yield* run(["migrate"], env)
       const PORT = `${yield* findFreePort}`
-      const member = (kind, more) => Effect.flatMap(findFreePort, (port) => serve([kind], /"ready"/, { ...env, ...more, RUNNER_PORT: `${port}` }))
+      const member = (kind, more) =>
+        Effect.flatMap(findFreePort, (port) => serve([kind], /"ready"/, { ...env, ...more, RUNNER_PORT: `${port}` }))
       yield* member("runner", {})
       yield* member("front", { PORT })
       const url = `http://127.0.0.1:${PORT}`
@@ -151,15 +217,20 @@ describe("the tarball", () => {
       assert.isNotEmpty((yield* ask(`${url}/api/v1/timelines/public`, "")).body)
     })), USE_MS)
 
-  it.live("runs through the script of the systemd units and the image, on a machine without Node", () =>
-    Effect.scoped(Effect.gen(function*() {
-      const tools = join(home, "tools")
-      mkdirSync(tools)
-      symlinkSync(findBinary("readlink"), join(tools, "readlink"))
-      const env = { PATH: tools, DATABASE_URL: yield* emptyDatabase }
-      const { output } = yield* (yield* program.startCommand(join(own, "cluster/deploy/rookery"), ["status"], env)).ended
-      assert.include(output, "run \"rookery migrate\" first")
-    })), USE_MS)
+  it.live(
+    "runs through the script of the systemd units and the image, on a machine without Node",
+    () =>
+      Effect.scoped(Effect.gen(function*() {
+        const tools = join(home, "tools")
+        mkdirSync(tools)
+        symlinkSync(findBinary("readlink"), join(tools, "readlink"))
+        const env = { PATH: tools, DATABASE_URL: yield* emptyDatabase }
+        const { output } = yield* (yield* program.startCommand(join(own, "cluster/deploy/rookery"), ["status"], env))
+          .ended
+        assert.include(output, "run \"rookery migrate\" first")
+      })),
+    USE_MS
+  )
 
   it.live("loads every command, also with a damaged cache", () =>
     Effect.gen(function*() {
@@ -177,15 +248,19 @@ describe("a git URL", () => {
 
   beforeAll(async () => install(await makeRepository(join(top, "repository")), folder), INSTALL_MS)
 
-  it.live("gives a server that knows its commit, names its own command, and stops with npx", () =>
-    Effect.scoped(Effect.gen(function*() {
-      assert.match(yield* run(["--version"]), /\(build [0-9a-f]{7,} of /)
-      const { stop, url } = yield* serve(["start"], RUNNING)
-      yield* firstVisit(url)
-      // The output ends only when the server has ended too.
-      const { output } = yield* stop
-      assert.include(output, "stopping")
-      assert.include(output, "npx rookery ")
-      assert.notInclude(output, "npm run")
-    })), USE_MS)
+  it.live(
+    "gives a server that knows its commit, names its own command, and stops with npx",
+    () =>
+      Effect.scoped(Effect.gen(function*() {
+        assert.match(yield* run(["--version"]), /\(build [0-9a-f]{7,} of /)
+        const { stop, url } = yield* serve(["start"], RUNNING)
+        yield* firstVisit(url)
+        // The output ends only when the server has ended too.
+        const { output } = yield* stop
+        assert.include(output, "stopping")
+        assert.include(output, "npx rookery ")
+        assert.notInclude(output, "npm run")
+      })),
+    USE_MS
+  )
 })

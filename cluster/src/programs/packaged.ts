@@ -1,4 +1,6 @@
-/** What the npm package knows from its build, and a checkout finds out from its files. The bundler replaces this module. */
+/**
+ * What the npm package knows from its build, and a checkout finds out from its files. The bundler replaces this module.
+ */
 
 export interface Packaged {
   /** Such as `0.1.0`. */

@@ -1,4 +1,7 @@
-/** Starts the single process, with an embedded PostgreSQL in DATA_DIR or the server of DATABASE_URL. The rest of it loads while the database starts. */
+/**
+ * Starts the single process, with an embedded PostgreSQL in DATA_DIR or the server of DATABASE_URL. The rest of it
+ * loads while the database starts.
+ */
 import { type Configuration, load } from "@rookery/config/Load"
 import { Deferred, Effect } from "effect"
 import { existsSync } from "node:fs"
@@ -23,7 +26,10 @@ export const run = Effect.fnUntraced(function*(configuration: Configuration, onR
   const lost = yield* Deferred.make<never, AdminError>()
   const postgresUrl = databaseUrl ?? (yield* startEmbedded({ ...configuration, dataDir }, lost))
   const { serve } = yield* Effect.promise(loadServer)
-  yield* Effect.raceFirst(serve({ ...configuration, dataDir }, postgresUrl, databaseUrl === undefined, onReady), Deferred.await(lost))
+  yield* Effect.raceFirst(
+    serve({ ...configuration, dataDir }, postgresUrl, databaseUrl === undefined, onReady),
+    Deferred.await(lost)
+  )
 })
 
 /** `lost` fails when the database has ended and all restarts have failed. */
@@ -32,7 +38,8 @@ const startEmbedded = (configuration: Configuration, lost: Deferred.Deferred<nev
   const onGivenUp = (error: Error) =>
     Effect.andThen(main.exitWithError(error), Deferred.fail(lost, new AdminError({ message: error.message })))
   const folder = embeddedFolder(dataDir)
-  // Loading blocks this thread, so PostgreSQL is spawned first. Only the creation of a database takes longer than loading.
+  // Loading blocks this thread, so PostgreSQL is spawned first. Only the creation of a database takes longer than
+  // loading.
   if (!existsSync(folder)) preloadServer()
   return Effect.andThen(
     dataFolder.lock(dataDir),
@@ -43,4 +50,6 @@ const startEmbedded = (configuration: Configuration, lost: Deferred.Deferred<nev
   )
 }
 
-export const program = Effect.scoped(Effect.flatMap(load, (configuration) => Effect.provide(run(configuration), logs.layer(configuration))))
+export const program = Effect.scoped(
+  Effect.flatMap(load, (configuration) => Effect.provide(run(configuration), logs.layer(configuration)))
+)

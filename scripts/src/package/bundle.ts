@@ -17,7 +17,10 @@ type Facts = Omit<Packaged, "webApp">
 
 interface Manifest {
   readonly files: ReadonlyArray<string>
-  /** What stays outside the bundle: native code, files that are read at run time, and code whose licence lets people replace it. */
+  /**
+   * What stays outside the bundle: native code, files that are read at run time, and code whose licence lets people
+   * replace it.
+   */
   readonly dependencies: Readonly<Record<string, string>>
 }
 
@@ -32,7 +35,10 @@ const packagedModule = (root: string, facts: Facts): Plugin => ({
       : undefined
 })
 
-/** Loads each module from outside when its importer runs. The bundler would load all of them at the top, for every command. */
+/**
+ * Loads each module from outside when its importer runs. The bundler would load all of them at the top, for every
+ * command.
+ */
 const lateExternals = (isOutside: (id: string) => boolean): Plugin => {
   const prefix = "\0outside:"
   return {
@@ -41,7 +47,8 @@ const lateExternals = (isOutside: (id: string) => boolean): Plugin => {
       if (!isOutside(id) && !isBuiltin(id)) return undefined
       return importer?.startsWith(prefix) === true ? { id, external: true } : prefix + id
     },
-    load: (id) => id.startsWith(prefix) ? `module.exports = require(${JSON.stringify(id.slice(prefix.length))})` : undefined
+    load: (id) =>
+      id.startsWith(prefix) ? `module.exports = require(${JSON.stringify(id.slice(prefix.length))})` : undefined
   }
 }
 
@@ -90,6 +97,8 @@ export const bundle = async (root: string, facts: Facts): Promise<ReadonlyArray<
   })
   const define = { BUNDLE_DIGEST: JSON.stringify(hash("sha256", commands.code)) }
   const chunks = [commands, await bundleOne(root, "scripts/src/package/main.ts", "main.js", { transform: { define } })]
-  for (const [name, source] of threads) chunks.push(await bundleOne(root, source, name, { plugins, external: isOutside }))
+  for (const [name, source] of threads) {
+    chunks.push(await bundleOne(root, source, name, { plugins, external: isOutside }))
+  }
   return chunks.flatMap(({ modules }) => Object.keys(modules).filter((id) => modules[id]!.renderedLength > 0))
 }

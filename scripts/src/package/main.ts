@@ -1,7 +1,9 @@
 /**
- * The program that the `rookery` command starts, as `dist/main.js`. It runs the bundle with the code that V8 compiled in an earlier run.
+ * The program that the `rookery` command starts, as `dist/main.js`. It runs the bundle with the code that V8 compiled
+ * in an earlier run.
  *
- * Node's own compile cache is made before a module runs, so it lacks all functions that V8 compiles at their first call. This one is made afterwards.
+ * Node's own compile cache is made before a module runs, so it lacks all functions that V8 compiles at their first
+ * call. This one is made afterwards.
  */
 import "@rookery/cluster/programs/threads"
 import { readFileSync } from "node:fs"
@@ -10,10 +12,15 @@ import { join } from "node:path"
 import { Script } from "node:vm"
 import * as CodeCache from "./CodeCache.ts"
 
-/** The bundler writes the digest of the bundle here. V8 itself would accept the cache of any source of the same length. */
+/**
+ * The bundler writes the digest of the bundle here. V8 itself would accept the cache of any source of the same length.
+ */
 declare const BUNDLE_DIGEST: string
 
-/** A server saves its cache after this time. By then it has started, and V8 has not yet dropped the functions that ran only once. */
+/**
+ * A server saves its cache after this time. By then it has started, and V8 has not yet dropped the functions that ran
+ * only once.
+ */
 const SAVE_AFTER_MS = 10_000
 const PARENT_CHECK_MS = 100
 
@@ -21,13 +28,17 @@ const PARENT_CHECK_MS = 100
 const cacheFile = (): string | undefined => {
   const { NODE_COMPILE_CACHE: folder, NODE_DISABLE_COMPILE_CACHE: disabled } = process.env
   // The help of a command runs little of its code, and would leave a poor cache for it.
-  const command = process.argv.includes("--help") || process.argv.includes("-h") ? "--help" : process.argv[2] ?? "--help"
-  return folder && disabled === undefined && /^[a-z-]{1,30}$/.test(command) ? join(folder, `command-${command}`) : undefined
+  const command = process.argv.includes("--help") || process.argv.includes("-h")
+    ? "--help"
+    : process.argv[2] ?? "--help"
+  return folder && disabled === undefined && /^[a-z-]{1,30}$/.test(command)
+    ? join(folder, `command-${command}`)
+    : undefined
 }
 
 /**
- * npx runs a command through a shell. Some shells end on SIGTERM without passing it on, so a server would outlive the npx that was told to stop.
- * It notices that by its new parent.
+ * npx runs a command through a shell. Some shells end on SIGTERM without passing it on, so a server would outlive the
+ * npx that was told to stop. It notices that by its new parent.
  */
 const stopWithNpx = (): void => {
   const { npm_lifecycle_event: event, npm_lifecycle_script: command } = process.env

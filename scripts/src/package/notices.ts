@@ -11,8 +11,9 @@ interface Manifest {
   readonly dependencies?: Readonly<Record<string, string>>
 }
 
-const HEAD = `Rookery's programs and its web app contain code, fonts, icons and data of the libraries below. Each keeps its own licence.
-Dependencies that npm installs beside Rookery bring their licences with them.`
+const HEAD =
+  `Rookery's programs and its web app contain code, fonts, icons and data of the libraries below.
+Each keeps its own licence. Dependencies that npm installs beside Rookery bring their licences with them.`
 
 const LICENCE_FILE = /^(?:licen[cs]e|copying|notice|unlicense|ofl)/i
 
@@ -43,15 +44,18 @@ const noticeOf = (folder: string): string => {
   const texts = readdirSync(folder, { withFileTypes: true })
     .filter((entry) => entry.isFile() && LICENCE_FILE.test(entry.name))
     .map((entry) => readFileSync(join(folder, entry.name), "utf8").trim())
-  if (texts.length === 0 && license === undefined) throw new Error(`${name} names no licence, so it cannot be passed on`)
+  if (texts.length === 0 && license === undefined) {
+    throw new Error(`${name} names no licence, so it cannot be passed on`)
+  }
   const by = author === undefined ? "" : ` Its author is ${typeof author === "string" ? author : author.name}.`
   const body = texts.length > 0 ? texts.join("\n\n") : `The library comes without the text of its licence.${by}`
   return `${name} ${version}${license === undefined ? "" : ` (${license})`}\n\n${body}`
 }
 
 /**
- * Returns the text of the notices for the bundled `modules` and for the web app in the folder `web`. For the app it takes all dependencies, since
- * fonts and icons reach it through style sheets and as assets, which no list of modules shows.
+ * Returns the text of the notices for the bundled `modules` and for the web app in the folder `web`. For the app it
+ * takes all dependencies, since fonts and icons reach it through style sheets and as assets, which no list of modules
+ * shows.
  */
 export const noticesOf = (modules: ReadonlyArray<string>, web: string): string => {
   const libraries = new Set<string>()

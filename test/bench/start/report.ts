@@ -14,9 +14,12 @@ export const startReport = (samples: ReadonlyArray<Sample>): Report => {
   const ways = [...new Set(samples.map(({ way }) => way))]
   const [home, ...reads] = [...new Set(samples.map(({ what }) => what))] as [string, ...Array<string>]
   const sorted = (way: string, what: string): Array<number> =>
-    samples.filter((one) => one.way === way && one.what === what).map(({ millis }) => Math.round(millis)).sort((a, b) => a - b)
+    samples.filter((one) => one.way === way && one.what === what).map(({ millis }) => Math.round(millis)).sort((a, b) =>
+      a - b
+    )
   const median = (way: string, what: string): number => sorted(way, what).at(sorted(way, what).length / 2)!
-  const cell = (way: string, what: string): string => `${median(way, what)} (${sorted(way, what)[0]}–${sorted(way, what).at(-1)})`
+  const cell = (way: string, what: string): string =>
+    `${median(way, what)} (${sorted(way, what)[0]}–${sorted(way, what).at(-1)})`
 
   const halved = (way: string, baseline: string): Goal => {
     const share = median(way, home) / median(baseline, home)
@@ -24,7 +27,12 @@ export const startReport = (samples: ReadonlyArray<Sample>): Report => {
   }
   const fastReads = (way: string): Goal => {
     const slowest = Math.max(...reads.map((what) => median(way, what)))
-    return { what: `slowest command that reads: ${way}`, goal: `under ${READ_GOAL_MS} ms`, measured: `${slowest} ms`, isMet: slowest < READ_GOAL_MS }
+    return {
+      what: `slowest command that reads: ${way}`,
+      goal: `under ${READ_GOAL_MS} ms`,
+      measured: `${slowest} ms`,
+      isMet: slowest < READ_GOAL_MS
+    }
   }
   return {
     tables: [{

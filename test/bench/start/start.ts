@@ -39,8 +39,16 @@ const timed = async (action: () => Promise<unknown>): Promise<number> => {
   return performance.now() - started
 }
 
-/** Starts a server, asks for home until it answers, runs `meanwhile`, and stops the server. Returns the milliseconds until the answer. */
-const serve = async (way: Way, token: string, signal: AbortSignal, meanwhile: (url: string) => Promise<void>): Promise<number> => {
+/**
+ * Starts a server, asks for home until it answers, runs `meanwhile`, and stops the server. Returns the milliseconds
+ * until the answer.
+ */
+const serve = async (
+  way: Way,
+  token: string,
+  signal: AbortSignal,
+  meanwhile: (url: string) => Promise<void>
+): Promise<number> => {
   const url = `http://127.0.0.1:${way.options.env["PORT"]}`
   const [file, ...args] = way.start
   const started = performance.now()
@@ -48,9 +56,12 @@ const serve = async (way: Way, token: string, signal: AbortSignal, meanwhile: (u
   child.stdout.resume()
   const closed = once(child, "close")
   try {
-    const home = () => fetch(`${url}/api/v1/timelines/home`, { headers: { authorization: `Bearer ${token}` } }).catch(() => undefined)
+    const home = () =>
+      fetch(`${url}/api/v1/timelines/home`, { headers: { authorization: `Bearer ${token}` } }).catch(() => undefined)
     for (let answer = await home(); answer?.status !== 200; answer = await home()) {
-      if (child.exitCode !== null || performance.now() - started > LIMIT_MS) throw new Error(`${way.name} did not serve a home timeline`)
+      if (child.exitCode !== null || performance.now() - started > LIMIT_MS) {
+        throw new Error(`${way.name} did not serve a home timeline`)
+      }
       await delay(POLL_MS, undefined, { signal })
     }
     const millis = performance.now() - started
@@ -67,7 +78,11 @@ const prepare = async (way: Way, signal: AbortSignal): Promise<string> => {
   await run(way, "accounts create ada --email ada@example.org --password correct-horse")
   const token = (await run(way, "accounts token ada")).trim()
   await serve(way, token, signal, async (url) => {
-    const post = { method: "POST", headers: { authorization: `Bearer ${token}` }, body: new URLSearchParams({ status: "Hello" }) }
+    const post = {
+      method: "POST",
+      headers: { authorization: `Bearer ${token}` },
+      body: new URLSearchParams({ status: "Hello" })
+    }
     if (!(await fetch(`${url}/api/v1/statuses`, post)).ok) throw new Error(`${way.name} refused a post`)
     for (const read of READS) await run(way, read)
   })
@@ -86,14 +101,35 @@ const waysOf = (checkout: string, installed: string, folder: string, port: numbe
   const bin = join(installed, "node_modules/.bin/rookery")
   const bootstrap = ["node", "scripts/bootstrap.mjs"] as const
   const ways = [
-    { name: "checkout, npm", cwd: checkout, start: ["npm", "start"], rookery: ["npm", "run", "--silent", "rookery", "--"] },
-    { name: "package, npx", cwd: installed, start: ["npx", "--no", "--", "rookery", "start"], rookery: ["npx", "--no", "--", "rookery"] },
+    {
+      name: "checkout, npm",
+      cwd: checkout,
+      start: ["npm", "start"],
+      rookery: ["npm", "run", "--silent", "rookery", "--"]
+    },
+    {
+      name: "package, npx",
+      cwd: installed,
+      start: ["npx", "--no", "--", "rookery", "start"],
+      rookery: ["npx", "--no", "--", "rookery"]
+    },
     { name: "checkout, directly", cwd: checkout, start: [...bootstrap, "start"], rookery: [...bootstrap, "rookery"] },
     { name: "package, directly", cwd: installed, start: [bin, "start"], rookery: [bin] }
   ] as const
   return ways.map(({ cwd, ...way }, at) => {
-    const own = { PATH: plainPath, PORT: `${port}`, DATA_DIR: join(folder, `data-${at}`), NODE_COMPILE_CACHE: join(folder, `cache-${at}`) }
-    return { ...way, options: { cwd, env: { ...process.env, DATABASE_URL: undefined, REDIS_URL: undefined, NATS_URL: undefined, ...own } } }
+    const own = {
+      PATH: plainPath,
+      PORT: `${port}`,
+      DATA_DIR: join(folder, `data-${at}`),
+      NODE_COMPILE_CACHE: join(folder, `cache-${at}`)
+    }
+    return {
+      ...way,
+      options: {
+        cwd,
+        env: { ...process.env, DATABASE_URL: undefined, REDIS_URL: undefined, NATS_URL: undefined, ...own }
+      }
+    }
   })
 }
 
@@ -103,14 +139,21 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   yield* Effect.promise(() => chmod(folder, 0o755))
   const given = options.more.get("installed")
   const installed = resolve(given ?? join(folder, "installed"))
-  if (given === undefined) yield* Effect.andThen(say("packing and installing"), Effect.promise(async () => install(await pack(folder), installed)))
+  if (given === undefined) {
+    yield* Effect.andThen(
+      say("packing and installing"),
+      Effect.promise(async () => install(await pack(folder), installed))
+    )
+  }
   const ways = waysOf(otherCheckout(options) ?? ownCheckout, installed, folder, yield* findFreePort)
   yield* say("preparing")
   const tokens = yield* Effect.forEach(ways, (way) => Effect.promise((signal) => prepare(way, signal)))
   const samples: Array<Sample> = []
   for (let done = 0; done < Math.max(1, whole(options, "rounds", ROUNDS)); done++) {
     yield* say(`round ${done + 1}`)
-    for (const [at, way] of ways.entries()) samples.push(...yield* Effect.promise((signal) => round(way, tokens[at]!, signal)))
+    for (const [at, way] of ways.entries()) {
+      samples.push(...yield* Effect.promise((signal) => round(way, tokens[at]!, signal)))
+    }
   }
   return startReport(samples)
 })
