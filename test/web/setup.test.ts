@@ -3,8 +3,7 @@ import { assert, inject, it } from "@effect/vitest"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import type { Browser } from "playwright-core"
-import { makeClient } from "../../packages/front/test/fixtures/frontFixture.ts"
-import { startOne } from "../cluster/one.ts"
+import { makeToken, startOne } from "../cluster/one.ts"
 import * as program from "../cluster/program.ts"
 import { seriousProblems } from "./accessibility.ts"
 import { startBrowser } from "./browser.ts"
@@ -52,7 +51,7 @@ it.live("the printed link makes an owner, who renames the server in the web app"
     const env = { DATABASE_URL: yield* TestCluster.database(inject("postgresUrl")), INSTANCE_DESCRIPTION: "Fixed" }
     const { one, url } = yield* startOne(yield* program.folder, env)
     const [link] = yield* one.says(/http:\S+\/setup\?key=\S+/)
-    yield* makeClient(url).signUp("ann")
+    yield* makeToken(env, "ann")
     const browser = yield* startBrowser
     yield* Effect.promise(() => setUp(browser, url, link))
 

@@ -4,5 +4,5 @@ import { Command } from "effect/cli"
 
 export const command = Command.make("demo", {}, () =>
   Effect.flatMap(Effect.promise(() => import("../demo/program.ts")), ({ program }) => program)).pipe(
-    Command.withDescription("Try Rookery on a separate server with sample data, until Ctrl-C (at PORT, or 8090); nothing is kept")
+    Command.withDescription("Run a separate server with sample data until Ctrl-C (PORT, or 8090); nothing is kept")
   )

@@ -37,7 +37,10 @@ const choosePort = Effect.gen(function*() {
 const loadFrom = (env: Record<string, string>) =>
   Effect.provideService(load, ConfigProvider.ConfigProvider, ConfigProvider.fromEnv({ env }))
 
-/** No other setting of the environment applies: it may name the database, the bucket or the mail server of a real server. */
+/**
+ * No other setting of the environment applies: it may name the database, the bucket or the mail server of a real
+ * server.
+ */
 const configure = (dataDir: string, port: number) =>
   loadFrom({
     DATA_DIR: dataDir,
@@ -63,7 +66,7 @@ Ctrl-C stops the demo and deletes its data. To run your own server: ${commandLin
 `
 
 const failed = (cause: unknown): AdminError =>
-  new AdminError({ message: `the sample data could not be created: ${cause instanceof Error ? cause.message : String(cause)}` })
+  new AdminError({ message: `the sample data could not be created: ${String(cause)}` })
 
 export const program = Effect.scoped(Effect.gen(function*() {
   const port = yield* choosePort
@@ -73,7 +76,8 @@ export const program = Effect.scoped(Effect.gen(function*() {
   const configuration = yield* configure(yield* temporaryFolder, port)
   const scope = yield* Effect.scope
   const fill: OnReady = Effect.fnUntraced(function*({ setupLink, url }) {
-    const { password, publish } = yield* Effect.tryPromise({ try: () => seed(url, setupLink!, pictures), catch: failed })
+    const seeding = () => seed(url, setupLink!, pictures)
+    const { password, publish } = yield* Effect.tryPromise({ try: seeding, catch: failed })
     yield* Console.log(message(url, password))
     // A post fails if the visitor has deleted what it answers, or suspended its author.
     const later = Effect.forEach(laterPosts, (post) =>

@@ -36,7 +36,8 @@ export const drawAll = async (): Promise<Pictures> => {
     const drawn = await portrait(name)
     if (drawn !== undefined) portraits.set(name, blobOf(drawn))
   }
-  return { portraits, scenes: await Promise.all(Object.values(scenes).map(async (scene) => blobOf(await landscape(scene)))) }
+  const landscapes = await Promise.all(Object.values(scenes).map(landscape))
+  return { portraits, scenes: landscapes.map(blobOf) }
 }
 
 const formOf = (fields: Readonly<Record<string, string | Blob | undefined>>): FormData => {
@@ -47,10 +48,11 @@ const formOf = (fields: Readonly<Record<string, string | Blob | undefined>>): Fo
 
 /** Throws if the server refuses. Follows no redirect. */
 const send = async (method: string, address: string, init: RequestInit): Promise<string> => {
-  const answer = await fetch(address, { ...init, method, redirect: "manual", signal: AbortSignal.timeout(requestMillisMax) })
+  const signal = AbortSignal.timeout(requestMillisMax)
+  const answer = await fetch(address, { ...init, method, redirect: "manual", signal })
   const text = await answer.text()
-  if (answer.status >= 400) throw new Error(`${method} ${new URL(address).pathname}: ${answer.status} ${text.slice(0, 200)}`)
-  return text
+  if (answer.status < 400) return text
+  throw new Error(`${method} ${new URL(address).pathname}: ${answer.status} ${text.slice(0, 200)}`)
 }
 
 const makeCall = (url: string): Call => async (method, path, token, body = {}) => {
@@ -71,12 +73,14 @@ const signUpAll = async (call: Call, setupLink: string, password: string): Promi
   await send("POST", setupLink, { body: new URLSearchParams({ ...server, ...accountOf(visitor, password) }) })
   const registration = { client_name: "Sample data", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: scope }
   const app = await call("POST", "/api/v1/apps", undefined, registration)
-  const grant = async (fields: object) => (await call("POST", "/oauth/token", undefined, { ...app, scope, ...fields })).access_token
+  const grant = async (fields: object) =>
+    (await call("POST", "/oauth/token", undefined, { ...app, scope, ...fields })).access_token
   const appToken = await grant({ grant_type: "client_credentials" })
-  const tokenOf = async (name: string): Promise<string> =>
-    name === visitor
-      ? await grant({ grant_type: "password", username: name, password })
-      : (await call("POST", "/api/v1/accounts", appToken, { ...accountOf(name, newPassword()), agreement: true })).access_token
+  const tokenOf = async (name: string): Promise<string> => {
+    if (name === visitor) return await grant({ grant_type: "password", username: name, password })
+    const account = { ...accountOf(name, newPassword()), agreement: true }
+    return (await call("POST", "/api/v1/accounts", appToken, account)).access_token
+  }
   return Object.fromEntries(await Promise.all(Object.keys(people).map(async (name) => [name, await tokenOf(name)])))
 }
 

@@ -1,6 +1,9 @@
 /** The roles of accounts. Each may do everything that the roles below it may. */
 
-/** Lowest first. Moderators handle reports and accounts, admins also see the server's figures, and owners also change its settings. */
+/**
+ * Lowest first. Moderators handle reports and accounts, admins also see the server's figures, and owners also change
+ * its settings.
+ */
 export const all = ["none", "moderator", "admin", "owner"] as const
 
 export type Role = (typeof all)[number]
@@ -21,8 +24,8 @@ export const toStored = (role: Role): Required<Stored> => ({
 })
 
 /**
- * Whether a member of the staff may suspend an account, or end its suspension. Only operators suspend admins and owners: a thief with an
- * admin's token must not be able to lock out the others.
+ * Whether a member of the staff may suspend an account, or end its suspension. Only operators suspend admins and
+ * owners: a thief with an admin's token must not be able to lock out the others.
  */
 export const maySetSuspended = (actor: Role, target: Role, suspended: boolean): boolean =>
   target === "none" || (isAtLeast(actor, "admin") && (target === "moderator" || !suspended))

@@ -22,7 +22,9 @@ export class InstanceStore extends Context.Service<InstanceStore, {
   readonly adoptSettings: (settings: SavedSettings) => Effect.Effect<void, StoreError>
   /** Whether an account of this datacenter is an owner. */
   readonly hasOwner: Effect.Effect<boolean, StoreError>
-  /** Changes nothing for unknown accounts and those of other datacenters. A new owner ends all set-up links for good. */
+  /**
+   * Changes nothing for unknown accounts and those of other datacenters. A new owner ends all set-up links for good.
+   */
   readonly setRole: (account: AccountId, role: Role) => Effect.Effect<void, StoreError>
   /** Returns false and adds nothing if there is an owner. Earlier links stay valid, since each front prints its own. */
   readonly addSetupLink: (keyHash: string, validMillis: number) => Effect.Effect<boolean, StoreError>
@@ -30,7 +32,10 @@ export class InstanceStore extends Context.Service<InstanceStore, {
   /** Keeps other set-ups out for a while, so that only the one that succeeds creates an account. */
   readonly reserveSetup: (keyHash: string, millis: number) => Effect.Effect<Reservation, StoreError>
   readonly releaseSetup: (keyHash: string) => Effect.Effect<void, StoreError>
-  /** Makes the account the owner and saves the settings, in one transaction. Returns false and changes nothing if the link is invalid. */
+  /**
+   * Makes the account the owner and saves the settings, in one transaction. Returns false and changes nothing if the
+   * link is invalid.
+   */
   readonly completeSetup: (
     keyHash: string,
     owner: AccountId,

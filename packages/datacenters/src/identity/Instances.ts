@@ -6,7 +6,10 @@ import { answer, ask } from "../links/DatacenterCalls.ts"
 import * as IdentityRequests from "../messages/IdentityRequests.ts"
 import * as Topology from "../Topology.ts"
 
-/** A datacenter that is away, or runs an earlier version, is asked again later. The metrics of the links show such failures. */
+/**
+ * A datacenter that is away, or runs an earlier version, is asked again later. The metrics of the links show such
+ * failures.
+ */
 export const make = (topology: Topology.Linked): OtherInstances => ({
   givesSetupLinks: topology.datacenters.own === 0,
   ask: Effect.forEach(

@@ -1,6 +1,7 @@
 /**
- * The server's name, description and contact address, as they are now. An environment variable that is set wins, then what the owner has
- * saved, then the default. Each front reads the saved values regularly, so a change needs no restart and no message that could get lost.
+ * The server's name, description and contact address, as they are now. An environment variable that is set wins, then
+ * what the owner has saved, then the default. Each front reads the saved values regularly, so a change needs no restart
+ * and no message that could get lost.
  */
 import type * as InstanceSettings from "@rookery/domain/InstanceSettings"
 import type { InstanceStore, SavedSettings } from "@rookery/store/InstanceStore"
@@ -14,7 +15,10 @@ const reloadInterval = "2 seconds"
 const exchangeInterval = "5 seconds"
 
 export interface Instance {
-  /** The front's settings. `title`, `description` and `contactEmail` are getters: a copy of the object would not follow changes. */
+  /**
+   * The front's settings. `title`, `description` and `contactEmail` are getters: a copy of the object would not follow
+   * changes.
+   */
   readonly settings: FrontSettings
   /** When the owner last saved the settings, in milliseconds since 1970. */
   readonly changedAt: () => number | undefined

@@ -1,4 +1,6 @@
-/** Links with which a server without an owner gets one. Only their hashes are stored, so each start prints a new one. */
+/**
+ * Links with which a server without an owner gets one. Only their hashes are stored, so each start prints a new one.
+ */
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Secrets from "../oauth/Secrets.ts"
@@ -6,7 +8,9 @@ import type { Instance } from "./Instance.ts"
 
 export const path = "/setup"
 
-/** Links end up in logs, which more people read than may own the server. The start message and the page name this time. */
+/**
+ * Links end up in logs, which more people read than may own the server. The start message and the page name this time.
+ */
 const validMillis = 24 * 3_600_000
 
 const isOwnedElsewhere = ({ others }: Instance): Effect.Effect<boolean> =>

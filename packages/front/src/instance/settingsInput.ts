@@ -7,7 +7,10 @@ export const fieldNames = { title: "title", description: "description", contactE
 
 const detailOf = (name: InstanceSettings.Name, problem: InstanceSettings.Problem): Detail => ({
   Blank: blank,
-  TooLong: { error: "ERR_TOO_LONG", description: `is too long (maximum is ${InstanceSettings.lengthMax[name]} characters)` },
+  TooLong: {
+    error: "ERR_TOO_LONG",
+    description: `is too long (maximum is ${InstanceSettings.lengthMax[name]} characters)`
+  },
   Invalid: { error: "ERR_INVALID", description: "is not a valid e-mail address" }
 })[problem]
 

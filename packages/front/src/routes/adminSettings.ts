@@ -19,8 +19,8 @@ const decode = Input.decoder(Schema.Struct({
   contact_email: Schema.optionalKey(Input.Text)
 }))
 
-const answer = "`{title, description, contact_email, fixed_by}`. `fixed_by` has the same three fields: the name of the " +
-  "environment variable that sets the value, or null"
+const answer = "`{title, description, contact_email, fixed_by}`. `fixed_by` has the same three fields: " +
+  "the name of the environment variable that sets the value, or null"
 
 /** Reads the database first: another front may have saved a change a moment ago. */
 const shown = ({ instance, settings }: Needs) =>
@@ -29,10 +29,13 @@ const shown = ({ instance, settings }: Needs) =>
       title: settings.title,
       description: settings.description,
       contact_email: contactOf(settings),
-      fixed_by: Object.fromEntries(InstanceSettings.names.map((name) => [fieldNames[name], settings.fixedBy?.[name] ?? null]))
+      fixed_by: Object.fromEntries(
+        InstanceSettings.names.map((name) => [fieldNames[name], settings.fixedBy?.[name] ?? null])
+      )
     }))
 
-const fixed = (variable: string): Detail => ({ error: "ERR_FIXED", description: `is set by the environment variable ${variable}` })
+const fixed = (variable: string): Detail =>
+  ({ error: "ERR_FIXED", description: `is set by the environment variable ${variable}` })
 
 const update = (deps: Needs) =>
   forRole("owner")(deps, "PATCH", "settings", "admin:write", {
@@ -61,7 +64,9 @@ const update = (deps: Needs) =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  forRole("owner")(deps, "GET", "settings", "admin:read", { summary: "The server's settings, for its owner", answer }, () =>
-    shown(deps)),
+  forRole("owner")(deps, "GET", "settings", "admin:read", {
+    summary: "The server's settings, for its owner",
+    answer
+  }, () => shown(deps)),
   update(deps)
 ]

@@ -1,6 +1,6 @@
 /**
- * The page of a set-up link. It gives the server its owner, name, description and contact address. The link's key is the only proof that
- * the form needs: other sites do not know it.
+ * The page of a set-up link. It gives the server its owner, name, description and contact address. The link's key is
+ * the only proof that the form needs: other sites do not know it.
  */
 import type { AccountId } from "@rookery/domain/Ids"
 import * as InstanceSettings from "@rookery/domain/InstanceSettings"
@@ -27,8 +27,8 @@ import { enter, firstSteps } from "./webAccounts.ts"
 
 type Needs = Pick<
   Deps,
-  | "accounts" | "bus" | "directory" | "hydration" | "ids" | "instance" | "loginHashes" | "loginThrottle" | "oauth" | "registry"
-  | "settings" | "signUpHashes" | "tokens"
+  | "accounts" | "bus" | "directory" | "hydration" | "ids" | "instance" | "loginHashes" | "loginThrottle" | "oauth"
+  | "registry" | "settings" | "signUpHashes" | "tokens"
 >
 
 /** Longer than a request may take. If its front dies, the link works again after this time. */
@@ -86,7 +86,8 @@ const claim = (
     const keyHash = Secrets.digest(key)
     const reservation = yield* store.reserveSetup(keyHash, reservationMillis)
     if (reservation !== "Reserved") return reservation
-    const release = Effect.catch(store.releaseSetup(keyHash), (error) => Effect.logWarning("the set-up link stays reserved", error))
+    const release = Effect.catch(store.releaseSetup(keyHash), (error) =>
+      Effect.logWarning("the set-up link stays reserved", error))
     const owner = yield* Effect.onError(getOwner, () => release)
     return (yield* store.completeSetup(keyHash, owner, change)) ? owner : "Invalid"
   })

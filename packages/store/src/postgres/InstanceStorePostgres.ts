@@ -11,7 +11,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Servic
   const isFound = (rows: ReadonlyArray<unknown>): boolean => rows.length > 0
   const fromNow = (millis: number) => sql`clock_timestamp() + ${millis}::int * interval '1 millisecond'`
 
-  /** Runs the steps of all set-ups and changes of roles one after the other. Each sees what the one before has committed. */
+  /**
+   * Runs the steps of all set-ups and changes of roles one after the other. Each sees what the one before has
+   * committed.
+   */
   const inTurn = <A>(name: string, step: Effect.Effect<A, SqlError.SqlError>) =>
     operation(name, sql.withTransaction(Effect.andThen(sql`LOCK TABLE setup_links IN EXCLUSIVE MODE`, step)))
 
@@ -68,7 +71,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Servic
     return "Reserved"
   })
 
-  const completeSetup = Effect.fnUntraced(function*(keyHash: string, owner: AccountId, change: Partial<InstanceSettings>) {
+  const completeSetup = Effect.fnUntraced(function*(
+    keyHash: string,
+    owner: AccountId,
+    change: Partial<InstanceSettings>
+  ) {
     if (!(yield* isSetupLink(keyHash)) || !(yield* setRole(owner, "owner"))) return false
     yield* saveSettings(change)
     return true
@@ -88,6 +95,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Servic
         "InstanceStore.releaseSetup",
         Effect.asVoid(sql`UPDATE setup_links SET reserved_until = NULL WHERE key_hash = ${keyHash}`)
       ),
-    completeSetup: (keyHash, owner, change) => inTurn("InstanceStore.completeSetup", completeSetup(keyHash, owner, change))
+    completeSetup: (keyHash, owner, change) =>
+      inTurn("InstanceStore.completeSetup", completeSetup(keyHash, owner, change))
   }
 })

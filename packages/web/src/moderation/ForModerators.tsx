@@ -10,7 +10,12 @@ interface Props {
   readonly children: ReactNode
 }
 
-const Only = ({ children, may, refusal }: Props & { readonly may: (own: OwnAccount) => boolean; readonly refusal: string }): ReactNode => {
+interface OnlyProps extends Props {
+  readonly may: (own: OwnAccount) => boolean
+  readonly refusal: string
+}
+
+const Only = ({ children, may, refusal }: OnlyProps): ReactNode => {
   const words = useWords()
   return (
     <Loaded query={useOwnAccount()}>

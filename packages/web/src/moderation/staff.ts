@@ -5,7 +5,8 @@ import type { ModeratedAccount } from "../api/admin.ts"
 import { useOwnAccount } from "../settings/useOwnAccount.ts"
 import type { Words } from "../words/words.ts"
 
-const roleOf = ({ role }: ModeratedAccount): Roles.Role => Roles.all.find((one) => one === role.name.toLowerCase()) ?? "none"
+const roleOf = ({ role }: ModeratedAccount): Roles.Role =>
+  Roles.all.find((one) => one === role.name.toLowerCase()) ?? "none"
 
 /** Undefined for ordinary members. */
 export const roleLabel = (account: ModeratedAccount, words: Words): string | undefined => {

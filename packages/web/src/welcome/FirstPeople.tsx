@@ -1,4 +1,6 @@
-/** Whom a new member can follow. Suggestions come from follows, so a young server has few: its directory fills the list. */
+/**
+ * Whom a new member can follow. Suggestions come from follows, so a young server has few: its directory fills the list.
+ */
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useMe } from "../account/accounts.ts"

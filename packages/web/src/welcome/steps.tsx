@@ -51,7 +51,9 @@ export const NameStep = ({ onNext, own }: StepProps): ReactNode => {
       <Heading title={texts.name} hint={texts.nameHint(`@${own.acct}`)} />
       <div className="field">
         <label htmlFor="first-name">{words.preferences.profile.name}</label>
-        <input id="first-name" className="input" name="name" defaultValue={own.displayName} dir="auto" autoComplete="name" />
+        <input
+          id="first-name" className="input" name="name" defaultValue={own.displayName} dir="auto" autoComplete="name"
+        />
       </div>
       {problem}
       <p className="form-actions"><button className="button button-main" disabled={isSaving}>{texts.next}</button></p>

@@ -148,7 +148,7 @@ describe("roles", () => {
           ["Owner", "1", ["Owner"], [200, 200, 200, 200]]
         ])
 
-        const targets = [people[0]!, yield* withRole(client, "other", "moderator"), people[2]!, people[3]!]
+        const targets = [people[0], yield* withRole(client, "other", "moderator"), people[2]!, people[3]!]
         const tryAll = ({ token }: { token: string }, verb: string) =>
           Effect.forEach(targets, ({ id }) => Effect.map(client.call("POST", `/api/x/admin/accounts/${id}/${verb}`, { token }), ({ status }) => status))
         assert.deepStrictEqual(yield* tryAll(people[1]!, "suspend"), [200, 403, 403, 403])

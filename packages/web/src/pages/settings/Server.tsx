@@ -40,7 +40,9 @@ const Field = ({ hint, label, name, settings }: FieldProps): ReactNode => {
   return (
     <div className="field">
       <label htmlFor={id}>{label}</label>
-      {name === "description" ? <textarea {...shared} /> : <input {...shared} type={name === "title" ? "text" : "email"} />}
+      {name === "description"
+        ? <textarea {...shared} />
+        : <input {...shared} type={name === "title" ? "text" : "email"} />}
       {note !== undefined && <p className="field-hint" id={`${id}-hint`}>{note}</p>}
     </div>
   )
@@ -59,7 +61,8 @@ const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactN
     const { contactEmail: email, description, title } = saved
     queries.setQueryData(serverSettingsQuery(call).queryKey, saved)
     // Another front could still answer with the old values.
-    queries.setQueryData(instanceQuery(api).queryKey, (old) => old && { ...old, title, description, contact: { ...old.contact, email } })
+    queries.setQueryData(instanceQuery(api).queryKey, (old) =>
+      old && { ...old, title, description, contact: { ...old.contact, email } })
     say(words.saved)
   }
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
