@@ -10,6 +10,7 @@ import { afterAll, afterEach, describe, expect, it, vi } from "vitest"
 import { JsonError, placesIn } from "../src/JsonText.ts"
 import * as LinkCredentials from "../src/LinkCredentials.ts"
 import * as Paths from "../src/Paths.ts"
+import { settings } from "../src/Settings.ts"
 import * as TlsFiles from "../src/TlsFiles.ts"
 import * as Topology from "../src/Topology.ts"
 
@@ -141,6 +142,12 @@ describe("a path", () => {
   it("is read as a shell would read ~ and quotes", () => {
     expect(["~", "~/data", "\"~/my data\"", "'/srv/a'", "a~/b", "~a"].map(Paths.expand))
       .toEqual([homedir(), join(homedir(), "data"), join(homedir(), "my data"), "/srv/a", "a~/b", "~a"])
+  })
+
+  it("is expanded in every setting that has one", () => {
+    const { dataDir, linkCredentials, mediaFolder, topology } = settings
+    expect([dataDir, linkCredentials, mediaFolder, topology].map(({ read }) => read("~/a.json")))
+      .toEqual(Array(4).fill(join(homedir(), "a.json")))
   })
 
   it("stays as it is if an earlier release has stored data under that name", () => {

@@ -50,6 +50,7 @@ const readme = ({ title }: Sources, entries: ReadonlyArray<Entry>): string => {
     entries.map(([name, about]) => line(name, about)).join("") +
     line("pictures/", `your pictures (the newest ${limit} at most); each "url" or "file" ends with one's name`) +
     "\nMastodon and Rookery can import the lists of people you follow, block and mute.\n" +
+    "Rookery also imports the other CSV files, followed_hashtags.json, notes.json and filters.json.\n" +
     "In CSV files, a text that a spreadsheet would run as a formula starts with an extra apostrophe.\n"
 }
 
