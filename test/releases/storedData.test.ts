@@ -40,34 +40,37 @@ const runRelease = Effect.fnUntraced(function*(release: Release, dataDir: string
   return { filled, shown }
 }, Effect.scoped)
 
-const opensWhole = Effect.fnUntraced(function*(
+/** Starts today's server, and returns what it shows of the data, its schema, and the status of a new post. */
+const open = Effect.fnUntraced(function*(
   settings: Readonly<Record<string, string>> & { readonly DATA_DIR: string },
-  { filled, shown }: { readonly filled: Filled; readonly shown: object }
+  filled: Filled
 ) {
   const port = yield* findFreePort
   const url = `http://127.0.0.1:${port}`
   const { one } = yield* startOne(settings.DATA_DIR, { ...settingsFor(port), ...settings })
   const embedded = yield* Effect.promise(() => SingleProcessFile.read(settings.DATA_DIR))
-  // Today's answers may have more fields.
-  expect(yield* read(url, filled)).toMatchObject(shown)
-  expect(yield* onDatabase(settings["DATABASE_URL"] ?? embedded!.postgresUrl)(schemaText)).toBe(readFileSync(schemaFile, "utf8"))
-  assert.strictEqual((yield* ask(`${url}/api/v1/statuses`, filled.ada.token, { status: "still here" })).status, 200)
+  const shown = yield* read(url, filled)
+  const schema = yield* onDatabase(settings["DATABASE_URL"] ?? embedded!.postgresUrl)(schemaText)
+  const { status } = yield* ask(`${url}/api/v1/statuses`, filled.ada.token, { status: "still here" })
   one.kill("SIGTERM")
   yield* one.ended
+  return { shown, schema, status }
 }, Effect.scoped)
 
 describe.each(releases)("what $commit stored", (release) => {
-  it.live("opens whole, from its data folder and from a backup, with the schema of a new database", ({ skip }) =>
-    Effect.scoped(Effect.gen(function*() {
+  it("opens whole, from its data folder and from a backup, with the schema of a new database", ({ skip }) =>
+    Effect.runPromise(Effect.scoped(Effect.gen(function*() {
       if (!(yield* hasCommit(release.commit))) skip(`git does not have ${release.commit}: run "git fetch --unshallow"`)
       const [dataDir, other] = [yield* program.folder, yield* program.folder]
       const backup = join(other, "backup")
-      const stored = yield* runRelease(release, dataDir, backup)
-      yield* opensWhole({ DATA_DIR: dataDir }, stored)
+      const { filled, shown } = yield* runRelease(release, dataDir, backup)
+      // Today's answers may have more fields.
+      const whole = { shown, schema: readFileSync(schemaFile, "utf8"), status: 200 }
+      expect(yield* open({ DATA_DIR: dataDir }, filled)).toMatchObject(whole)
 
       const empty = { serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }
       const restored = { DATA_DIR: other, DATABASE_URL: yield* TestDatabase.make(empty) }
       succeeds(yield* program.run("rookery", ["restore", backup], restored))
-      yield* opensWhole(restored, stored)
-    })), 300_000)
+      expect(yield* open(restored, filled)).toMatchObject(whole)
+    }))), 300_000)
 })

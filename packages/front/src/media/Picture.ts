@@ -3,6 +3,7 @@ import { Effect } from "effect"
 import type * as Encoding from "./Encoding.ts"
 import { NotAPicture } from "./PictureLimits.ts"
 
+/** @public */
 export type { Cropped, Encoded, Prepared } from "./Encoding.ts"
 export { NotAPicture }
 

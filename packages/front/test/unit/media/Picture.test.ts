@@ -19,9 +19,10 @@ const red = [200, 60, 40]
 const plain = (width: number, height: number) =>
   sharp({ create: { width, height, channels: 3, background: `rgb(${red.join(",")})` } })
 
-const hasColour = async (bytes: Uint8Array, top: number, expected: ReadonlyArray<number>, delta = 4) => {
+/** The largest difference of a channel from the expected colour, near the left edge. Encoding alone causes up to 4. */
+const errorAt = async (bytes: Uint8Array, top: number, expected: ReadonlyArray<number>) => {
   const pixel = await sharp(bytes).extract({ left: 20, top, width: 1, height: 1 }).raw().toBuffer()
-  expected.forEach((value, i) => assert.closeTo(pixel[i]!, value, delta, `pixel ${pixel.join(",")}`))
+  return Math.max(...expected.map((value, i) => Math.abs(pixel[i]! - value)))
 }
 
 const gif = (width: number, height: number, frames: number) => {
@@ -36,7 +37,7 @@ describe("colours", () => {
     ["a JPEG in Display P3", () => plain(64, 64).withIccProfile("p3").jpeg({ quality: 100 })],
     ["a WebP in Display P3", () => plain(64, 64).withIccProfile("p3").webp({ lossless: true })]
   ])("stay in %s", async (_, picture) => {
-    await hasColour((await prepare(await picture().toBuffer())).original.bytes, 20, red)
+    assert.isAtMost(await errorAt((await prepare(await picture().toBuffer())).original.bytes, 20, red), 4)
   })
 
   it.each(["srgb", "p3"])("stay in a PNG of 16 bits with the profile %s, also in an avatar", async (profile) => {
@@ -45,7 +46,7 @@ describe("colours", () => {
     assert.deepInclude(await sharp(file).metadata(), { depth: "ushort", hasProfile: true })
     const { original, small } = await prepare(file)
     const { still } = await Effect.runPromise(Picture.crop(file, picturePixelsMax, "avatar"))
-    for (const bytes of [original.bytes, small.bytes, still]) await hasColour(bytes, 20, red)
+    for (const bytes of [original.bytes, small.bytes, still]) assert.isAtMost(await errorAt(bytes, 20, red), 4)
   })
 
   it.each([
@@ -53,14 +54,14 @@ describe("colours", () => {
     ["hlg.heic", [100, 100, 100]],
     ["pq.avif", [124, 124, 124]]
   ])("are converted from the code points of %s", async (name, expected) => {
-    await hasColour((await prepare(heif(name))).original.bytes, 20, expected)
+    assert.isAtMost(await errorAt((await prepare(heif(name))).original.bytes, 20, expected), 4)
   })
 
   it.each(["tiles.heic", "tiles.avif"])("stay in %s, which is put together and turned upright", async (name) => {
     const { extension, original } = await prepare(heif(name))
     assert.deepStrictEqual([extension, original.size], ["jpg", { width: 384, height: 512 }])
-    await hasColour(original.bytes, 20, [0, 0, 0])
-    await hasColour(original.bytes, 490, red)
+    assert.isAtMost(await errorAt(original.bytes, 20, [0, 0, 0]), 4)
+    assert.isAtMost(await errorAt(original.bytes, 490, red), 4)
   })
 })
 
@@ -90,7 +91,7 @@ describe("sizes", () => {
     const file = await plain(69, 17_000).ensureAlpha(0).png().toBuffer()
     const { extension, original } = await prepare(file)
     assert.deepStrictEqual([extension, original.size], ["jpg", { width: 69, height: 17_000 }])
-    await hasColour(original.bytes, 16_990, [255, 255, 255])
+    assert.isAtMost(await errorAt(original.bytes, 16_990, [255, 255, 255]), 4)
   })
 
   it.each([[1, 60_000], [60_000, 1]])("of a header are reached from a line of %i×%i", async (width, height) => {
@@ -135,7 +136,7 @@ describe("a refusal", () => {
 
   it("is not given to a JPEG with a video after it, as in a motion photo", async () => {
     const file = Buffer.concat([await plain(64, 64).jpeg({ quality: 100 }).toBuffer(), Buffer.from("\0\0\0\x18ftypmp42")])
-    await hasColour((await prepare(file)).original.bytes, 20, red)
+    assert.isAtMost(await errorAt((await prepare(file)).original.bytes, 20, red), 4)
   })
 
   it("is not given to a JPEG with a gain map, as in an HDR photo", async () => {
