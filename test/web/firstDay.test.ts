@@ -89,10 +89,15 @@ describe("the first day of three people", () => {
     return page
   }
 
-  it("they sign up", async () => {
+  it("Ada signs up", async () => {
     ada = await signUp("ada", "Ada")
     await button(ada, "Done").click()
-    ;[bo, cleo] = await Promise.all([signUp("bo", "Bo", phone), signUp("cleo", "Cleo")])
+    await isAt(ada, "/")
+    assert.lengthOf(await button(ada, "Ada: your pages and accounts").all(), 1)
+  })
+
+  it("Bo and Cleo sign up", async () => {
+    [bo, cleo] = await Promise.all([signUp("bo", "Bo", phone), signUp("cleo", "Cleo")])
     for (const page of [bo, cleo]) await button(page, "Done").click()
     for (const page of [ada, bo, cleo]) await page.getByText("Your timeline is empty").waitFor()
     assert.lengthOf(await button(bo, "Bo: your pages and accounts").all(), 1)
