@@ -6,6 +6,7 @@ import { afterAll, beforeAll, beforeEach } from "vitest"
 import { checkoutOf, hasCommit } from "../cluster/previousVersion.ts"
 
 /** Returns a module by its path under `packages`. The type is that of its current form. */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the path is known only at run time
 export type Load = <Module>(path: string) => Module
 
 const require = createRequire(import.meta.url)

@@ -39,8 +39,8 @@ const received = (load: Load, messages: ReadonlyArray<Uint8Array>) => {
   })
 }
 
-/** Formats that both releases have in the same files. */
-const checkBatches = (from: Load, to: Load) => {
+/** Formats that both releases have in the same files. Yields what was read, and what was sent. */
+function* batches(from: Load, to: Load): Generator<readonly [unknown, unknown]> {
   const { count, many, north, random } = makeValues()
   const both = <Module>(path: string) => [from<Module>(path), to<Module>(path)] as const
   const deliveries = both<typeof DeliveryBatch>("protocol/src/DeliveryBatch.ts")
@@ -57,23 +57,23 @@ const checkBatches = (from: Load, to: Load) => {
     const read: typeof records = []
     deliveries[1].decode(WordCodec.bytes(out), ({ from: first, to: end, words, ...header }) =>
       read.push({ ...header, readers: words.slice(first, end) }))
-    assert.deepStrictEqual(read, records)
+    yield [read, records]
 
     const live = many(5, () =>
       ({ kind: random.pick(Object.values(events[0].kinds)), postId: north(), authorNo: count(), people: many(5, count) }))
-    assert.deepStrictEqual(events[1].decode(events[0].encode(live)), live)
+    yield [events[1].decode(events[0].encode(live)), live]
 
     const requests = many(5, () =>
       ({ readerNo: count(), reader: north(), maxId: north(), sinceId: north(), minId: 0n, limit: count() }))
-    assert.deepStrictEqual(pages[1].decodeRequests(pages[0].encodeRequests(requests)), requests)
+    yield [pages[1].decodeRequests(pages[0].encodeRequests(requests)), requests]
     const answers = many(5, () => ({
       status: random.pick(Object.values(pages[0].statuses)),
       entries: many(5, () => ({ id: north(), authorNo: count() }))
     }))
-    assert.deepStrictEqual(pages[1].decodeAnswers(pages[0].encodeAnswers(answers)), answers)
+    yield [pages[1].decodeAnswers(pages[0].encodeAnswers(answers)), answers]
 
     const envelope = { kind: "message", sender: north(), number: count(), data: Uint8Array.from(many(9, count)) } as const
-    assert.deepStrictEqual(envelopes[1].decode(envelopes[0].encode(envelope)), envelope)
+    yield [envelopes[1].decode(envelopes[0].encode(envelope)), envelope]
   }
 }
 
@@ -132,7 +132,9 @@ describe(`cfd37728 and the current code (seed ${seed})`, () => {
       }
     })
 
-    it("word batches and envelopes", () => checkBatches(from, to))
+    it("word batches and envelopes", () => {
+      for (const [read, sent] of batches(from, to)) assert.deepStrictEqual(read, sent)
+    })
 
     it("cursors of streams", () => {
       const { count, many, north, random } = makeValues()
@@ -203,8 +205,7 @@ describe(`b7adc1e4 and the current code (seed ${seed})`, () => {
   const old = released("b7adc1e4")
 
   it("word batches and envelopes", () => {
-    checkBatches(old, current)
-    checkBatches(current, old)
+    for (const [read, sent] of [...batches(old, current), ...batches(current, old)]) assert.deepStrictEqual(read, sent)
   })
 
   it("gossip, contents and histories, without polls and settings of profiles", () => {

@@ -39,7 +39,7 @@ const readsLongTexts = Effect.fnUntraced(function*(reader: Person, author: Perso
   const app = { client_name: longestEmoji.repeat(30), redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: "read" }
   const { client_id } = (yield* call(`${author.frontsUrl}/api/v1/apps`, { body: app })).json as { client_id: string }
   const query = new URLSearchParams({ client_id, redirect_uri: app.redirect_uris, response_type: "code" })
-  const page = yield* Effect.promise(async () => (await fetch(`${reader.frontsUrl}/oauth/authorize?${query}`)).text())
+  const page = yield* Effect.promise(async () => (await fetch(`${reader.frontsUrl}/oauth/authorize?${query.toString()}`)).text())
   assert.match(page, /class="name">[^<]+…</)
 })
 
