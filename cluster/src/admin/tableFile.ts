@@ -6,8 +6,9 @@ import * as Table from "@rookery/domain/tables/Table"
 import { Effect, Stream } from "effect"
 import { createHash } from "node:crypto"
 import { createReadStream, type Stats } from "node:fs"
-import { open as openHandle, stat } from "node:fs/promises"
+import { stat } from "node:fs/promises"
 import { pipeline } from "node:stream"
+import { buffer } from "node:stream/consumers"
 import { createGunzip } from "node:zlib"
 import { AdminError } from "./AdminError.ts"
 
@@ -32,11 +33,10 @@ export const cannotRead = (path: string, cause: unknown): AdminError => {
 
 /** Yields the unpacked content. */
 export async function* chunksOf(path: string): AsyncGenerator<Buffer> {
-  const handle = await openHandle(path)
-  const { buffer } = await handle.read(Buffer.alloc(2), 0, 2, 0).finally(() => handle.close())
+  const start = await buffer(createReadStream(path, { end: 1 }))
   const stream = createReadStream(path)
   // `pipeline` passes errors from either end to the reader of the unpacked stream.
-  yield* buffer[0] === 0x1f && buffer[1] === 0x8b ? pipeline(stream, createGunzip(), () => {}) : stream
+  yield* start[0] === 0x1f && start[1] === 0x8b ? pipeline(stream, createGunzip(), () => {}) : stream
 }
 
 const versionOf = ({ ino, mtimeMs, size }: Stats): string => `${ino} ${mtimeMs} ${size}`
