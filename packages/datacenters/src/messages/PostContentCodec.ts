@@ -71,6 +71,7 @@ export const decodeRequest = (bytes: Uint8Array): Request => {
   return { wants, readsLongTexts: Extensions.take(from, requestFields.longTexts).has(Extensions.wholeMessage) }
 }
 
+/** @public */
 export const decodeWants = (bytes: Uint8Array): ReadonlyArray<Want> => decodeRequest(bytes).wants
 
 export const putContent = (out: Bytes.ByteWriter, { id, language, media, mentions, spoiler, text, version }: PostContent): void => {
