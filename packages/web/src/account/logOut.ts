@@ -1,4 +1,5 @@
 /** Ends a log-in on the server, and forgets it in this browser. */
+import { stopMarkers } from "../timelines/place.ts"
 import * as Drafts from "../write/drafts.ts"
 import { remove, type SignedIn } from "./accounts.ts"
 
@@ -12,6 +13,7 @@ export const removeWithDrafts = (id: string): void => {
 
 /** Returns whether it worked. If the server cannot be reached the account stays, since its token would still be valid. */
 export const logOut = async ({ id, token }: SignedIn): Promise<boolean> => {
+  await stopMarkers(id)
   const answer = await fetch("/log-out", { method: "POST", headers: { authorization: `Bearer ${token}` } }).catch(() => undefined)
   if (answer === undefined || (!answer.ok && answer.status !== unauthorized)) return false
   removeWithDrafts(id)

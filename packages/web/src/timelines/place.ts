@@ -31,6 +31,9 @@ export const loadPlace = async (api: Api, account: string): Promise<Place | unde
 /** Markers are sent at least this far apart, in milliseconds. */
 const saveMillis = 3_000
 
+/** The marker that was sent last. It never rejects. */
+let sending: Promise<unknown> = Promise.resolve()
+
 /** Returns a function that notes which post is at the top of the screen. It sends the marker soon, or when the reader leaves the tab. */
 export const makeNote = (api: Api, account: string) => {
   let latest = ""
@@ -40,8 +43,9 @@ export const makeNote = (api: Api, account: string) => {
     timer = undefined
     document.removeEventListener("visibilitychange", save)
     const isLoggedOut = localPlace(account).post === undefined
+    if (isLoggedOut) return
     // If this fails, the next scroll sends a marker again.
-    if (!isLoggedOut) api.v1.markers.create({ home: { lastReadId: latest } }, { requestInit: { keepalive: true } }).catch(() => {})
+    sending = api.v1.markers.create({ home: { lastReadId: latest } }, { requestInit: { keepalive: true } }).catch(() => {})
   }
   return (post: string): void => {
     const place: Place = { post, newestRead: newerOf(post, localPlace(account).newestRead), at: Date.now() }
@@ -55,3 +59,12 @@ export const makeNote = (api: Api, account: string) => {
 
 /** Removes the place from this browser. */
 export const forgetPlace = (account: string): void => localStorage.removeItem(keyOf(account))
+
+/** The longest wait for a marker that is on its way, in milliseconds. */
+const sendingMillisMax = 2_000
+
+/** Forgets the place, so that no more markers are sent, and waits for the last one. Call it before the token ends. */
+export const stopMarkers = (account: string): Promise<unknown> => {
+  forgetPlace(account)
+  return Promise.race([sending, new Promise((resolve) => setTimeout(resolve, sendingMillisMax))])
+}
