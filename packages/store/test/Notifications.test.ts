@@ -156,6 +156,11 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       const [second, first] = yield* policies.requests(ann!.id, newest)
       assert.deepInclude(first, { from: bob!.id, notifications: 1, lastPost: hers.id })
       assert.strictEqual(yield* policies.acceptRequests(ann!.id, [first!.id]), 1)
+      const store = yield* NotificationStore
+      const samples = (includeFiltered: boolean) =>
+        Effect.map(store.groups(ann!.id, { ...all, includeFiltered }, newest, groupable), (groups) => groups.map(({ sample }) => sample))
+      assert.deepStrictEqual(yield* samples(false), [[bob!.id]], "a group does not name a sender who is still filtered")
+      assert.deepStrictEqual(yield* samples(true), [[cid!.id, bob!.id]])
       assert.strictEqual(yield* policies.dismissRequests(ann!.id, [second!.id]), 1)
       assert.deepStrictEqual(yield* summaries(ann!), [`favourite ${bob!.id} ${hers.id}`])
       yield* attempt(bob!, { repostOf: hers.id })

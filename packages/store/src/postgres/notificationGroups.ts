@@ -39,10 +39,15 @@ const keyOf = (sql: SqlClient.SqlClient, grouped: ReadonlyArray<NotificationKind
 
 /**
  * Describes the group of each row in `reps (id, key, kind, object, from_account, created_at)`. The samples leave out people whom
- * the owner blocked or muted. The count includes them, since a lookup for each would cost too much. The page begins
- * at the id `from`.
+ * the owner blocked or muted, and those whom their policy filtered, unless `includeFiltered`. The count includes them,
+ * since a lookup for each would cost too much. The page begins at the id `from`.
  */
-const described = (sql: SqlClient.SqlClient, account: AccountId, from: Statement.Fragment): Statement.Fragment =>
+const described = (
+  sql: SqlClient.SqlClient,
+  account: AccountId,
+  from: Statement.Fragment,
+  includeFiltered: boolean
+): Statement.Fragment =>
   sql`
     SELECT reps.key AS "groupKey", reps.kind, reps.object, whole."newestId", whole.count, newest.sample,
       page."pageMinId", reps.id AS "pageMaxId", reps.created_at AS "pageNewestAt"
@@ -55,6 +60,7 @@ const described = (sql: SqlClient.SqlClient, account: AccountId, from: Statement
       SELECT coalesce(array_agg(s.from_account ORDER BY s.id DESC), ARRAY[reps.from_account]) AS sample FROM (
         SELECT n.id, n.from_account FROM notifications n
         WHERE n.account = ${account} AND n.group_key = reps.key AND ${sql.literal(visibleCondition)}
+          AND (${includeFiltered} OR NOT n.filtered)
         ORDER BY n.id DESC LIMIT ${samplesMax}
       ) s
     ) newest
@@ -107,7 +113,7 @@ export const groups = (
         FROM walk CROSS JOIN LATERAL (${step(isNext)}) step
         WHERE walk.found < ${limit}
       ), reps AS MATERIALIZED (SELECT id, key, kind, object, from_account, created_at FROM walk WHERE id = head)
-      ${described(sql, account, lowest)}`,
+      ${described(sql, account, lowest, filter.includeFiltered)}`,
     (rows) => rows.map(groupOf)
   )
 }
@@ -127,7 +133,7 @@ export const group = (sql: SqlClient.SqlClient, account: AccountId, groupKey: st
         SELECT n.id, ${groupKey}::text AS key, n.kind, n.object, n.from_account, n.created_at FROM notifications n
         WHERE ${keyed(sql, account, groupKey)} AND ${sql.literal(visibleCondition)} ORDER BY n.id DESC LIMIT 1
       )
-      ${described(sql, account, sql`0`)}`,
+      ${described(sql, account, sql`0`, true)}`,
     ([row]) => row && groupOf(row)
   )
 
