@@ -68,7 +68,7 @@ export const unusableNames = (usernames: ReadonlyArray<string>): Import<Readonly
     operation("import.accounts", sql<UnusableName>`
       SELECT username, CASE WHEN remote THEN 'remote' ELSE 'person' END AS reason FROM accounts
       WHERE username_key = ANY(${keys})
-        AND (remote OR email IS NOT NULL OR password_hash IS NOT NULL OR admin OR locked)
+        AND (remote OR email IS NOT NULL OR password_hash IS NOT NULL OR admin OR role IS NOT NULL OR locked)
       UNION ALL
       SELECT key, 'deleted' FROM retired_usernames WHERE key = ANY(${keys})
       ORDER BY username`))
