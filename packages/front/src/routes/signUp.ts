@@ -63,7 +63,7 @@ const problems = ({ agreement, email, password, username }: SignUp, isReserved: 
   }
   add("username", usernameProblem(username, isReserved))
   add("email", emailProblem(email))
-  add("password", passwordProblem(password, [...words, username, ...email.split("@")]))
+  add("password", passwordProblem(password, [...words, username, ...email.split("@", 2)]))
   add("agreement", agreement ? undefined : { error: "ERR_ACCEPTED", description: "must be accepted" })
   return details
 }
