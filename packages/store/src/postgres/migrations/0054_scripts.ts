@@ -64,11 +64,16 @@ const separator = `[[:space:][:punct:]\\u200b-\\u200f\\u202a-\\u202e\\u2066-\\u2
  * The words of both names in their earlier forms, which ASCII searches and older processes use. A display name that is
  * not ASCII also gets the mark `=`, its emoji, and its words in the present form. In scripts without spaces, a word may
  * begin at every character, so 李小红 has 小红 and 红 too. Those that are not ASCII begin with `=`, which keeps them apart
- * from the earlier forms.
+ * from the earlier forms. ASCII names take a short way to the same result, since imports create millions of them.
  */
 const nameWords = `
-CREATE OR REPLACE FUNCTION name_words(username text, display_name text) RETURNS tsvector LANGUAGE sql IMMUTABLE AS $$
-  SELECT array_to_tsvector(array(
+CREATE OR REPLACE FUNCTION name_words(username text, display_name text) RETURNS tsvector LANGUAGE plpgsql IMMUTABLE AS $$
+BEGIN
+  IF username || display_name !~ '[^ -~]' THEN
+    RETURN array_to_tsvector(array_remove(
+      regexp_split_to_array(lower((username || ' ' || display_name) COLLATE pg_c_utf8), '[[:space:][:punct:]]+'), ''));
+  END IF;
+  RETURN array_to_tsvector(array(
     SELECT w FROM regexp_split_to_table(
       ${firstForm("username || ' ' || display_name")} || ' ' || ${secondForm("display_name")}, '[[:space:][:punct:]]+'
     ) AS w WHERE w <> ''
@@ -77,14 +82,14 @@ CREATE OR REPLACE FUNCTION name_words(username text, display_name text) RETURNS 
     FROM (SELECT left(${searchForm("display_name")}, 200) AS name WHERE display_name ~ '[^ -~]' OFFSET 0) n, LATERAL (
       SELECT ''
       UNION ALL
-      SELECT found[1] FROM regexp_matches(name, '${flag}|${picture}', 'g') AS found
+      SELECT emoji[1] FROM regexp_matches(name, '${flag}|${picture}', 'g') AS emoji
       UNION ALL
       SELECT part FROM regexp_split_to_table(name, '${separator}') AS word, generate_series(1, length(word)) AS i,
         LATERAL (VALUES (substr(word, i, 64)), (substring(substr(word, i) FROM '^[a-z0-9]+'))) AS p (part)
       WHERE part IS NOT NULL AND (i = 1 OR substr(word, i - 1, 2) ~ '${continuous}')
     ) AS parts (w)
-  ))
-$$`
+  ));
+END $$`
 
 /**
  * What searchReindex.ts has left to do: the `posts` or `accounts` with ids between `above` and `below`, both exclusive.
