@@ -25,8 +25,8 @@ const names: ReadonlyArray<Row> = [
   [404, /./, "GET", `/api/v1/tags/${"a".repeat(101)}`],
   [404, /./, "GET", `/api/v1/accounts/${"9".repeat(15_000)}`],
   [404, /./, "GET", `/api/v1/accounts/lookup?acct=${"@".repeat(15_000)}`],
-  [422, /^Validation failed: any.*at most 101/, "GET", `/api/v1/timelines/tag/a?any=${"a".repeat(102)}`],
-  [422, /^Validation failed: tagged.*at most 101/, "GET", `/api/v1/accounts/1/statuses?tagged=${"a".repeat(102)}`]
+  [422, /^Validation failed: any.*at most 102/, "GET", `/api/v1/timelines/tag/a?any=${"a".repeat(103)}`],
+  [422, /^Validation failed: tagged.*at most 102/, "GET", `/api/v1/accounts/1/statuses?tagged=${"a".repeat(103)}`]
 ]
 
 const bodies: ReadonlyArray<Row> = [
