@@ -45,7 +45,8 @@ export const startReport = (samples: ReadonlyArray<Sample>): Report => {
       halved("package, npx", "checkout, npm"),
       halved("package, directly", "checkout, directly"),
       fastReads("package, npx"),
-      fastReads("package, directly")
+      fastReads("package, directly"),
+      fastReads("package, script")
     ],
     data: samples
   }

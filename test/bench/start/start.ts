@@ -99,6 +99,8 @@ const round = async (way: Way, token: string, signal: AbortSignal): Promise<Arra
 
 const waysOf = (checkout: string, installed: string, folder: string, port: number): ReadonlyArray<Way> => {
   const bin = join(installed, "node_modules/.bin/rookery")
+  // The image and the systemd units use this script, which needs no Node of the machine.
+  const script = join(installed, "node_modules/rookery/cluster/deploy/rookery")
   const bootstrap = ["node", "scripts/bootstrap.mjs"] as const
   const ways = [
     {
@@ -114,12 +116,15 @@ const waysOf = (checkout: string, installed: string, folder: string, port: numbe
       rookery: ["npx", "--no", "--", "rookery"]
     },
     { name: "checkout, directly", cwd: checkout, start: [...bootstrap, "start"], rookery: [...bootstrap, "rookery"] },
-    { name: "package, directly", cwd: installed, start: [bin, "start"], rookery: [bin] }
+    { name: "package, directly", cwd: installed, start: [bin, "start"], rookery: [bin] },
+    { name: "package, script", cwd: installed, start: [script, "start"], rookery: [script] }
   ] as const
   return ways.map(({ cwd, ...way }, at) => {
     const own = {
       PATH: plainPath,
       PORT: `${port}`,
+      // Node 20 reads these certificates at every start, which takes longer than the start itself. Few machines set it.
+      NODE_EXTRA_CA_CERTS: undefined,
       DATA_DIR: join(folder, `data-${at}`),
       NODE_COMPILE_CACHE: join(folder, `cache-${at}`)
     }
