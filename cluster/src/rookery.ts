@@ -1,13 +1,13 @@
 /** `rookery …`, in a checkout `npm run rookery -- …`: commands for operators, and the programs of a cluster. */
-import "./programs/nodeVersion.ts"
-import "./programs/threads.ts"
+import "./programs/NodeVersion.ts"
+import "./programs/Threads.ts"
 import "effect/schema/SchemaJITCompiler/enable"
 import * as NodeServices from "@effect/platform-node/NodeServices"
 import { Effect } from "effect"
 import { Command } from "effect/cli"
-import * as commands from "./commands/all.ts"
-import * as main from "./programs/main.ts"
-import { describeVersion } from "./programs/version.ts"
+import * as commands from "./commands/All.ts"
+import * as main from "./programs/Main.ts"
+import { describeVersion } from "./programs/Version.ts"
 
 const description =
   "Runs and administers Rookery. Commands use the database of DATABASE_URL. Without it, they use the database of the " +

@@ -1,10 +1,10 @@
 /** `npm start` and `rookery start`: runs Rookery as a single process. */
-import "./programs/nodeVersion.ts"
-import "./programs/threads.ts"
+import "./programs/NodeVersion.ts"
+import "./programs/Threads.ts"
 import "effect/schema/SchemaJITCompiler/enable"
-import * as main from "./programs/main.ts"
-import { refuseArguments } from "./programs/noArguments.ts"
-import { program } from "./programs/start.ts"
+import * as main from "./programs/Main.ts"
+import { refuseArguments } from "./programs/NoArguments.ts"
+import { program } from "./programs/Start.ts"
 
 const usage = `npm start
 

@@ -2,7 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { ScaledObject } from "@kubernetes-models/keda/keda.sh/v1alpha1/ScaledObject"
 import { PodMonitor } from "@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1/PodMonitor"
-import { STOP_LIMIT_MS } from "@rookery/cluster/programs/main"
+import { STOP_LIMIT_MS } from "@rookery/cluster/programs/Main"
 import { load } from "@rookery/config/Load"
 import { settings } from "@rookery/config/Settings"
 import { defaultLimits } from "@rookery/front/Settings"

@@ -1,7 +1,7 @@
 /** All settings of the programs. */
-import * as EmailAddress from "@rookery/domain/EmailAddress"
-import * as RequestLimits from "@rookery/domain/RequestLimits"
-import { reservedByDefault } from "@rookery/domain/Usernames"
+import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
+import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
+import { reservedByDefault } from "@rookery/domain/accounts/Usernames"
 import { isIP } from "node:net"
 import { logs } from "./LogSettings.ts"
 import { media } from "./MediaSettings.ts"

@@ -3,8 +3,8 @@
  * Ids contain a machine id, so they show which datacenter owns a record.
  * All datacenters use the same file; only the addresses may differ. Secrets are in another file (`LinkCredentials.ts`).
  */
-import { machineMax } from "@rookery/domain/Snowflake"
-import * as UsernameSlots from "@rookery/domain/UsernameSlots"
+import { machineMax } from "@rookery/domain/ids/Snowflake"
+import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
 import { Effect, Schema } from "effect"
 import { isAbsolute, join } from "node:path"
 import { fileURLToPath } from "node:url"

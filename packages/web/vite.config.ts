@@ -1,6 +1,6 @@
-/** Builds the app for browsers and, with `--ssr`, the renderer for the server. `src/build.ts` runs both. */
+/** Builds the app for browsers and, with `--ssr`, the renderer for the server. `src/Build.ts` runs both. */
 import { defineConfig } from "vite"
-import { emojiPlugin } from "./src/emoji/emojiPlugin.ts"
+import { emojiPlugin } from "./src/emoji/EmojiPlugin.ts"
 
 export default defineConfig(({ isSsrBuild = false }) => ({
   base: "/",

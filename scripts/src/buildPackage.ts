@@ -2,13 +2,13 @@
  * `npm pack`, and an installation from a git URL: builds `dist/`, which has the programs, the web app and the notices
  * of their libraries.
  */
-import { describeVersion, version } from "@rookery/cluster/programs/version"
-import { ensureBuilt } from "@rookery/web/build"
+import { describeVersion, version } from "@rookery/cluster/programs/Version"
+import { ensureBuilt } from "@rookery/web/Build"
 import { cp, rm, writeFile } from "node:fs/promises"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { bundle } from "./package/bundle.ts"
-import { noticesOf } from "./package/notices.ts"
+import { bundle } from "./package/Bundle.ts"
+import { noticesOf } from "./package/Notices.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
 const dist = join(root, "dist")

@@ -1,6 +1,6 @@
-/** `node scripts/src/checkImports.ts`: finds imports that break the rules in `imports/rules.ts`. */
+/** `node scripts/src/checkImports.ts`: finds imports that break the rules in `imports/Rules.ts`. */
 import { fileURLToPath } from "node:url"
-import { checkProject } from "./imports/check.ts"
+import { checkProject } from "./imports/Check.ts"
 
 const { files, problems } = await checkProject(fileURLToPath(new URL("../..", import.meta.url)))
 for (const problem of problems) console.error(problem)

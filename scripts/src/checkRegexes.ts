@@ -1,7 +1,7 @@
 /** `node scripts/src/checkRegexes.ts`: finds regular expressions that are very slow for some texts (ReDoS). */
 import { fileURLToPath } from "node:url"
-import { readProject } from "./imports/check.ts"
-import { checkRegexes } from "./regexes/check.ts"
+import { readProject } from "./imports/Check.ts"
+import { checkRegexes } from "./regexes/Check.ts"
 
 const { patterns, problems } = await checkRegexes(await readProject(fileURLToPath(new URL("../..", import.meta.url))))
 for (const problem of problems) console.error(problem)

@@ -1,10 +1,10 @@
 /** `npm run cluster -- --datacenters 3`: runs several complete datacenters on this machine, optionally with a slow or lossy network between them. */
-import { datacentersFolder } from "@rookery/cluster/admin/database"
+import { datacentersFolder } from "@rookery/cluster/admin/Database"
 import type * as ClusterFile from "@rookery/cluster/local/ClusterFile"
 import type * as ControlServer from "@rookery/cluster/local/ControlServer"
 import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
-import * as datacentersOperator from "@rookery/cluster/local/datacentersOperator"
-import type { Supervision } from "@rookery/cluster/servers/supervise"
+import * as datacentersOperator from "@rookery/cluster/local/DatacentersOperator"
+import type { Supervision } from "@rookery/cluster/servers/Supervise"
 import { Effect } from "effect"
 import { join } from "node:path"
 import { memberEntry, say, startConsole } from "./operatorConsole.ts"

@@ -2,7 +2,7 @@
 import * as ClusterFile from "@rookery/cluster/local/ClusterFile"
 import * as ControlServer from "@rookery/cluster/local/ControlServer"
 import type * as LocalCluster from "@rookery/cluster/local/LocalCluster"
-import type * as operator from "@rookery/cluster/local/operator"
+import type * as operator from "@rookery/cluster/local/Operator"
 import { Deferred, Effect, Schedule, Semaphore } from "effect"
 import { createInterface } from "node:readline"
 

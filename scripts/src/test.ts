@@ -4,16 +4,16 @@
  * With arguments (a path, `-t name`) it runs only the matching tests, and no checks.
  */
 import * as NodeRuntime from "@effect/platform-node/NodeRuntime"
-import * as Debian from "@rookery/cluster/servers/debian"
+import * as Debian from "@rookery/cluster/servers/Debian"
 import * as LocalServers from "@rookery/cluster/servers/LocalServers"
 import { Effect } from "effect"
 import { chmod, mkdir, mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { report, runChecks, type StepResult } from "./testing/checks.ts"
-import { killLeftovers, RUN_VARIABLE } from "./testing/leftovers.ts"
-import { runVitest, type TestCount } from "./testing/vitestRun.ts"
+import { report, runChecks, type StepResult } from "./testing/Checks.ts"
+import { killLeftovers, RUN_VARIABLE } from "./testing/Leftovers.ts"
+import { runVitest, type TestCount } from "./testing/VitestRun.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
 const args = process.argv.slice(2)

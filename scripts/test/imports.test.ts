@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { existsSync } from "node:fs"
-import { checkManifest, checkSource } from "../src/imports/check.ts"
-import { PACKAGES } from "../src/imports/rules.ts"
+import { checkManifest, checkSource } from "../src/imports/Check.ts"
+import { PACKAGES } from "../src/imports/Rules.ts"
 
 const isRefused = (path: string, text: string) => checkSource(path, text).length > 0
 
@@ -25,17 +25,17 @@ describe("the import rules", () => {
 
   it("accepts imports that the rules allow", () => {
     assert.isFalse(isRefused("packages/entities/src/AuthorLive.ts", `import * as F from "@rookery/fanout/Batcher"`))
-    assert.isFalse(isRefused("packages/front/src/Api.ts", `import * as S from "@rookery/store/PostStore"`))
-    assert.isFalse(isRefused("cluster/src/singleProcess.ts", `import * as P from "@rookery/store/postgres/Posts"`))
+    assert.isFalse(isRefused("packages/front/src/Api.ts", `import * as S from "@rookery/store/posts/PostStore"`))
+    assert.isFalse(isRefused("cluster/src/singleProcess.ts", `import * as P from "@rookery/store/posts/PostStorePostgres"`))
     assert.isFalse(isRefused("packages/front/test/Api.test.ts", `import * as T from "@rookery/testkit/TestDatabase"`))
   })
 
   it("refuses implementations where only ports are allowed", () => {
-    const text = `import * as P from "@rookery/store/postgres/Posts"`
+    const text = `import * as P from "@rookery/store/posts/PostStorePostgres"`
     assert.isTrue(isRefused("packages/entities/src/AuthorLive.ts", text))
     assert.isTrue(isRefused("packages/front/src/Api.ts", `export * from "@rookery/bus/nats/Bus"`))
-    assert.isTrue(isRefused("packages/front/src/Api.ts", `import * as S from "@rookery/store/s3/MediaStoreS3"`))
-    assert.isTrue(isRefused("packages/entities/src/AuthorLive.ts", `import * as F from "@rookery/store/folder/MediaStoreFolder"`))
+    assert.isTrue(isRefused("packages/front/src/Api.ts", `import * as S from "@rookery/store/media/MediaStoreS3"`))
+    assert.isTrue(isRefused("packages/entities/src/AuthorLive.ts", `import * as F from "@rookery/store/media/MediaStoreFolder"`))
     assert.isFalse(isRefused("packages/testkit/src/TestCluster.ts", text))
   })
 
@@ -56,7 +56,7 @@ describe("the import rules", () => {
       assert.isTrue(isRefused(path, branch), path)
       assert.isTrue(isRefused(path, imported), path)
     }
-    for (const path of ["packages/datacenters/src/forFronts.ts", "cluster/src/layers/OtherDatacenters.ts", "packages/front/test/x.test.ts"]) {
+    for (const path of ["packages/datacenters/src/forFronts.ts", "cluster/src/dependencies/OtherDatacenters.ts", "packages/front/test/x.test.ts"]) {
       for (const text of [branch, call, imported]) assert.isFalse(isRefused(path, text), path)
     }
     assert.isFalse(isRefused("cluster/src/rookery.ts", `import * as datacenters from "./commands/datacenters.ts"\nexport const x = [datacenters.command]`))

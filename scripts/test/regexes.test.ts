@@ -1,6 +1,6 @@
 /** Tests that the check finds slow patterns everywhere in the source code, and accepts good ones. */
 import { assert, describe, it } from "@effect/vitest"
-import { checkRegexes } from "../src/regexes/check.ts"
+import { checkRegexes } from "../src/regexes/Check.ts"
 
 const problemsOf = async (path: string, ...lines: ReadonlyArray<string>) => (await checkRegexes([{ path, text: lines.join("\n") }])).problems
 

@@ -1,15 +1,15 @@
 /** Tests published client libraries with a cluster of two fronts and two runners. */
 import { describe, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/local/freePort"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
 import { Effect, References } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import * as Fixture from "../faults/fixture.ts"
+import * as Fixture from "../faults/Fixture.ts"
 import type { Driver, Server } from "./Driver.ts"
-import { journey } from "./journey.ts"
-import * as Masto from "./masto.ts"
-import * as Megalodon from "./megalodon.ts"
+import { journey } from "./Journey.ts"
+import * as Masto from "./Masto.ts"
+import * as Megalodon from "./Megalodon.ts"
 
 const pictures = Effect.acquireRelease(
   Effect.promise(() => mkdtemp(join(tmpdir(), "rookery-clients-"))),

@@ -1,9 +1,9 @@
 /** Tests `rookery accounts …` while a server is running. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
-import { soon } from "./actors.ts"
-import { ask, makeToken, startOne } from "./one.ts"
-import * as program from "./program.ts"
+import { soon } from "./Actors.ts"
+import { ask, makeToken, startOne } from "./One.ts"
+import * as program from "./Program.ts"
 
 const setUp = Effect.gen(function*() {
   const env = { DATA_DIR: yield* program.folder }

@@ -3,9 +3,9 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { ask, commandOn, homeAt, makeToken, startOne } from "./one.ts"
-import { typeAt, upload } from "./pictures.ts"
-import * as program from "./program.ts"
+import { ask, commandOn, homeAt, makeToken, startOne } from "./One.ts"
+import { typeAt, upload } from "./Pictures.ts"
+import * as program from "./Program.ts"
 
 describe("a backup of the running server", () => {
   it.live("brings back posts, pictures and tokens; a restore that is refused or fails changes nothing", () =>

@@ -1,9 +1,9 @@
 /** Tests how home timelines get into memory: the newest entries first, the others when somebody reads them. */
 import { assert, describe, it } from "@effect/vitest"
 import { pagesFromDatabase, windowExtensions, windowsOfAwayPeople } from "@rookery/observe/Metrics"
-import type { TimelineStore } from "@rookery/store/TimelineStore"
+import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Fiber, Latch } from "effect"
-import { soon, withActors } from "./actors.ts"
+import { soon, withActors } from "./Actors.ts"
 
 const settings = { firstLoadEntries: 3, windowEntriesMax: 20 }
 

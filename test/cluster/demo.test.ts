@@ -2,8 +2,8 @@
 import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { readdirSync } from "node:fs"
-import { makeCall } from "../web/seed.ts"
-import * as program from "./program.ts"
+import { makeCall } from "../web/Seed.ts"
+import * as program from "./Program.ts"
 
 it.live("the demo prints a log-in to a living timeline, and touches nothing of a real server", () =>
   Effect.scoped(Effect.gen(function*() {

@@ -1,7 +1,7 @@
 /** Tests what people see of posts and follows, with the actors of one runner on a real database. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
-import { withActors } from "./actors.ts"
+import { withActors } from "./Actors.ts"
 
 describe("the actors of one runner", () => {
   it.live("show a post in its author's timeline at once, and in every follower's soon after", () =>

@@ -1,8 +1,8 @@
 /** Tests that fronts are members without shards. Nothing is sent to them, and their requests are not confused. */
 import { assert, describe, it } from "@effect/vitest"
 import { PgClient } from "@effect/sql-pg"
-import * as ClusterSockets from "@rookery/cluster/layers/ClusterSockets"
-import { defaultKnobs } from "@rookery/cluster/layers/shardingKnobs"
+import * as ClusterSockets from "@rookery/cluster/sharding/ClusterSockets"
+import { defaultKnobs } from "@rookery/cluster/sharding/ShardingSettings"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Context, Effect, Latch, Layer, Redacted, Schema } from "effect"
 import { Entity, Sharding, Snowflake } from "effect/cluster"

@@ -1,9 +1,9 @@
 /** Tests `rookery graph` with real processes: a killed run, and the way of the follow graph to other programs and back. */
 import { assert, describe, it } from "@effect/vitest"
 import { PgClient } from "@effect/sql-pg"
-import { exportGraph } from "@rookery/cluster/admin/exportGraph"
-import { importScores } from "@rookery/cluster/admin/importScores"
-import * as Stores from "@rookery/store/postgres/layer"
+import { exportGraph } from "@rookery/cluster/admin/graph/ExportGraph"
+import { importScores } from "@rookery/cluster/admin/graph/ImportScores"
+import * as Stores from "@rookery/store/db/AllStores"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Layer, Redacted, Schedule } from "effect"
 import { Reactivity } from "effect/reactivity"
@@ -11,7 +11,7 @@ import { readFile, writeFile } from "node:fs/promises"
 import { join } from "node:path"
 import { gunzipSync } from "node:zlib"
 import { inject } from "vitest"
-import * as program from "./program.ts"
+import * as program from "./Program.ts"
 
 const client = (url: string) =>
   PgClient.layerFrom(PgClient.make({ url: Redacted.make(url), maxConnections: 1 })).pipe(Layer.provide(Reactivity.layer))

@@ -1,10 +1,10 @@
 /** Tests the graph import with real files, interruptions and broken files. */
 import { assert, describe, it } from "@effect/vitest"
 import { PgClient } from "@effect/sql-pg"
-import { exportGraph } from "@rookery/cluster/admin/exportGraph"
-import * as graphFile from "@rookery/cluster/admin/graphFile"
-import * as progressBar from "@rookery/cluster/admin/progressBar"
-import { migrate } from "@rookery/store/postgres/migrate"
+import { exportGraph } from "@rookery/cluster/admin/graph/ExportGraph"
+import * as graphFile from "@rookery/cluster/admin/graph/GraphFile"
+import * as progressBar from "@rookery/cluster/admin/ProgressBar"
+import { migrate } from "@rookery/store/db/Migrate"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Layer, Redacted, Schedule } from "effect"
 import { Reactivity } from "effect/reactivity"
@@ -12,7 +12,7 @@ import { writeFile } from "node:fs/promises"
 import { join } from "node:path"
 import { gzipSync } from "node:zlib"
 import { inject } from "vitest"
-import * as program from "./program.ts"
+import * as program from "./Program.ts"
 
 const client = (url: string) =>
   PgClient.layerFrom(PgClient.make({ url: Redacted.make(url), maxConnections: 1 })).pipe(Layer.provide(Reactivity.layer))

@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect, Schedule } from "effect"
 import { readFile } from "node:fs/promises"
 import { join } from "node:path"
-import * as program from "./program.ts"
+import * as program from "./Program.ts"
 
 interface ClusterFile {
   readonly members: ReadonlyArray<{ readonly kind: string; readonly number: number; readonly pid: number; readonly url: string }>

@@ -4,8 +4,8 @@ import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import { join } from "node:path"
-import { typeAt, upload } from "./pictures.ts"
-import * as program from "./program.ts"
+import { typeAt, upload } from "./Pictures.ts"
+import * as program from "./Program.ts"
 
 const makeToken = Effect.fnUntraced(function*(dataDir: string) {
   const env = { DATA_DIR: dataDir }

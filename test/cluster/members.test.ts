@@ -2,12 +2,12 @@
 import { assert, describe, it } from "@effect/vitest"
 import { PgClient } from "@effect/sql-pg"
 import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
-import { migrate } from "@rookery/store/postgres/migrate"
+import { migrate } from "@rookery/store/db/Migrate"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Layer, Redacted } from "effect"
 import { Reactivity } from "effect/reactivity"
 import { inject } from "vitest"
-import * as program from "./program.ts"
+import * as program from "./Program.ts"
 
 const client = (url: string) =>
   PgClient.layerFrom(PgClient.make({ url: Redacted.make(url), maxConnections: 1 })).pipe(Layer.provide(Reactivity.layer))

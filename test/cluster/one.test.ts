@@ -4,8 +4,8 @@ import { Effect, Schedule } from "effect"
 import { mkdir, readdir } from "node:fs/promises"
 import { createServer } from "node:net"
 import { join } from "node:path"
-import { ask, makeToken, startOne } from "./one.ts"
-import * as program from "./program.ts"
+import { ask, makeToken, startOne } from "./One.ts"
+import * as program from "./Program.ts"
 
 const textsOf = (answer: { readonly body: unknown }): Array<string> =>
   (answer.body as Array<{ content: string }>).map(({ content }) => content.replaceAll(/<[^>]*>/g, ""))

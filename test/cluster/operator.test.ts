@@ -1,13 +1,13 @@
 /** Tests commands that use an actor if there is a runner, and otherwise write to the database. */
 import { assert, describe, it } from "@effect/vitest"
-import { AccountStore } from "@rookery/store/AccountStore"
-import { AuthorStore } from "@rookery/store/AuthorStore"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
-import { soon } from "./actors.ts"
-import { ask, makeToken } from "./one.ts"
-import { startOperated } from "./operatedCluster.ts"
-import * as program from "./program.ts"
+import { soon } from "./Actors.ts"
+import { ask, makeToken } from "./One.ts"
+import { startOperated } from "./OperatedCluster.ts"
+import * as program from "./Program.ts"
 
 /** Returns an author's fan-out mode as stored in the database. */
 const modeOf = (databaseUrl: string, name: string) =>

@@ -1,7 +1,7 @@
 /** Tests how blocks, mutes and follow requests change windows and live feeds, with the actors of one runner on a real database. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
-import { soon, withActors } from "./actors.ts"
+import { soon, withActors } from "./Actors.ts"
 
 describe("relations", () => {
   it.live("a block removes both people from each other's windows at once, and prevents follows until it ends", () =>

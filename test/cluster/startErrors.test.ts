@@ -5,7 +5,7 @@ import { Effect } from "effect"
 import { writeFile } from "node:fs/promises"
 import { createServer } from "node:net"
 import { join } from "node:path"
-import * as program from "./program.ts"
+import * as program from "./Program.ts"
 
 /** A port that is in use. */
 const takenPort = Effect.acquireRelease(

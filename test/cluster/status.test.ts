@@ -2,10 +2,10 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Logs from "@rookery/observe/Logs"
 import { Effect } from "effect"
-import { soon } from "./actors.ts"
-import { ask, makeToken, startOne } from "./one.ts"
-import { startOperated } from "./operatedCluster.ts"
-import * as program from "./program.ts"
+import { soon } from "./Actors.ts"
+import { ask, makeToken, startOne } from "./One.ts"
+import { startOperated } from "./OperatedCluster.ts"
+import * as program from "./Program.ts"
 
 /** Adds up the numbers before `word` in all lines that start with `start`. */
 const sumOf = (text: string, start: string, word: string): number =>

@@ -1,16 +1,16 @@
 /** Upgrades a running cluster from an older commit, as docs/operations.md describes it, while people use it. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/local/freePort"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
 import * as NatsServer from "@rookery/cluster/servers/NatsServer"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect } from "effect"
 import { join } from "node:path"
-import { tokenOf } from "../bench/load/tokens.ts"
-import * as Balancer from "../faults/balancer.ts"
-import * as Traffic from "../faults/traffic.ts"
-import * as previousVersion from "./previousVersion.ts"
-import * as program from "./program.ts"
+import { tokenOf } from "../bench/load/Tokens.ts"
+import * as Balancer from "../faults/Balancer.ts"
+import * as Traffic from "../faults/Traffic.ts"
+import * as previousVersion from "./PreviousVersion.ts"
+import * as program from "./Program.ts"
 
 const plan: Traffic.Plan = { people: 80, streams: 12, rate: 20, seed: 1 }
 const env = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false" }

@@ -5,9 +5,9 @@ import * as SingleProcessFile from "@rookery/cluster/local/SingleProcessFile"
 import { Effect, Redacted, Schedule } from "effect"
 import { existsSync } from "node:fs"
 import { join } from "node:path"
-import { ask, commandOn, homeAt, makeToken, startOne } from "./one.ts"
-import { upload } from "./pictures.ts"
-import * as program from "./program.ts"
+import { ask, commandOn, homeAt, makeToken, startOne } from "./One.ts"
+import { upload } from "./Pictures.ts"
+import * as program from "./Program.ts"
 
 describe("an operator", () => {
   it.live("rebuilds timelines, repairs counters and deletes orphaned pictures while the server runs", () =>

@@ -1,10 +1,10 @@
 /** A short test of two complete datacenters. Users see what happens in the other one, also after a cut link and a lost stream. */
 import { assert, layer } from "@effect/vitest"
 import { Context, Deferred, Effect, Layer } from "effect"
-import * as EventStream from "./eventStream.ts"
-import { moveToWest, recoverEast } from "./lossAndMove.ts"
-import * as People from "./people.ts"
-import { cut, heal, metric, runnerOf, twoDatacenters } from "./twoDatacenters.ts"
+import * as EventStream from "./EventStream.ts"
+import { moveToWest, recoverEast } from "./LossAndMove.ts"
+import * as People from "./People.ts"
+import { cut, heal, metric, runnerOf, twoDatacenters } from "./TwoDatacenters.ts"
 
 const { at, soon, until } = People
 

@@ -4,10 +4,10 @@ import * as Replay from "@rookery/testkit/Replay"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, References } from "effect"
 import { inject } from "vitest"
-import * as Faults from "./inProcess/faults.ts"
-import { drive } from "./inProcess/drive.ts"
-import * as Deployment from "./inProcess/deployment.ts"
-import * as Scenario from "./inProcess/scenario.ts"
+import * as Faults from "./inProcess/Faults.ts"
+import { drive } from "./inProcess/Drive.ts"
+import * as Deployment from "./inProcess/Deployment.ts"
+import * as Scenario from "./inProcess/Scenario.ts"
 
 const firstSeed = inject("oracleSeed")
 const millis = inject("oracleSeconds") * 1_000

@@ -1,10 +1,10 @@
 /** Tests `npm run cluster -- --datacenters 2` without npm: complete, linked datacenters whose links an operator can cut. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect, Schedule } from "effect"
 import { readFile } from "node:fs/promises"
 import { join } from "node:path"
-import * as program from "../cluster/program.ts"
+import * as program from "../cluster/Program.ts"
 
 interface ClusterFile {
   readonly datacenters: ReadonlyArray<{ readonly name: string; readonly frontsUrl: string; readonly envFile: string; readonly servers?: object }>

@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Replay from "@rookery/testkit/Replay"
 import { Effect, References } from "effect"
 import { inject } from "vitest"
-import * as OverNats from "./inProcess/overNats.ts"
+import * as OverNats from "./inProcess/OverNats.ts"
 
 const seed = inject("oracleSeed")
 const millis = inject("oracleSeconds") * 500

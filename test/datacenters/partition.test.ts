@@ -1,16 +1,16 @@
 /** Tests datacenters while the links between them are cut, and after the links are restored. */
 import { assert, describe, it } from "@effect/vitest"
-import type { PostId } from "@rookery/domain/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Settings } from "@rookery/entities/Settings"
-import { AccountStore } from "@rookery/store/AccountStore"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
-import { PostStore } from "@rookery/store/PostStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, References } from "effect"
 import { inject } from "vitest"
-import { follow, homeOf, healLink, cutLink, publish, waitForPost, remove, until } from "./inProcess/actions.ts"
-import * as Deployment from "./inProcess/deployment.ts"
-import * as Scenario from "./inProcess/scenario.ts"
-import { agreement } from "./inProcess/verify.ts"
+import { follow, homeOf, healLink, cutLink, publish, waitForPost, remove, until } from "./inProcess/Actions.ts"
+import * as Deployment from "./inProcess/Deployment.ts"
+import * as Scenario from "./inProcess/Scenario.ts"
+import { agreement } from "./inProcess/Verify.ts"
 
 const limitMillis = 180_000
 const agreeMillis = 60_000

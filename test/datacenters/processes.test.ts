@@ -4,11 +4,11 @@ import * as Replay from "@rookery/testkit/Replay"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, References } from "effect"
 import { inject } from "vitest"
-import * as program from "../cluster/program.ts"
-import * as Faults from "./processes/faults.ts"
-import * as Fixture from "./processes/fixture.ts"
-import * as Round from "./processes/round.ts"
-import * as Scenario from "./processes/scenario.ts"
+import * as program from "../cluster/Program.ts"
+import * as Faults from "./processes/Faults.ts"
+import * as Fixture from "./processes/Fixture.ts"
+import * as Round from "./processes/Round.ts"
+import * as Scenario from "./processes/Scenario.ts"
 
 const seed = inject("oracleSeed")
 const limitMillis = 400_000

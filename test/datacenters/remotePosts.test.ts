@@ -2,8 +2,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { WebSocket } from "ws"
-import * as People from "./people.ts"
-import { cut, heal, metric, runnerOf, twoDatacenters } from "./twoDatacenters.ts"
+import * as People from "./People.ts"
+import { cut, heal, metric, runnerOf, twoDatacenters } from "./TwoDatacenters.ts"
 
 const { at, soon, until } = People
 

@@ -1,13 +1,13 @@
 /** Tests a crash of the embedded Postgres: the program restarts it, or ends and says why. */
 import { assert, describe, it } from "@effect/vitest"
-import { startTime } from "@rookery/cluster/servers/processIdentity"
+import { startTime } from "@rookery/cluster/servers/ProcessIdentity"
 import * as Logs from "@rookery/observe/Logs"
 import { Effect, Fiber, Schedule } from "effect"
 import { readFile, rename, rm, writeFile } from "node:fs/promises"
 import { join } from "node:path"
 import { setTimeout as delay } from "node:timers/promises"
-import { ask, makeToken, startOne } from "../cluster/one.ts"
-import * as program from "../cluster/program.ts"
+import { ask, makeToken, startOne } from "../cluster/One.ts"
+import * as program from "../cluster/Program.ts"
 
 const databaseFolder = (dataDir: string): string => join(dataDir, "postgres", "data")
 

@@ -2,10 +2,10 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { Member } from "@rookery/cluster/local/LocalCluster"
 import { Effect } from "effect"
-import * as Fixture from "./fixture.ts"
-import * as Site from "./site.ts"
-import * as RequestLoops from "./requestLoops.ts"
-import * as Visitors from "./visitors.ts"
+import * as Fixture from "./Fixture.ts"
+import * as Site from "./Site.ts"
+import * as RequestLoops from "./RequestLoops.ts"
+import * as Visitors from "./Visitors.ts"
 
 type Step = Effect.Effect<unknown, unknown>
 type Answers = ReadonlyArray<RequestLoops.Answer<Site.Kind>>

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
-import * as Fixture from "./fixture.ts"
-import { prepare, killDuringFanout, warm } from "./killDuringFanout.ts"
+import * as Fixture from "./Fixture.ts"
+import { prepare, killDuringFanout, warm } from "./KillDuringFanout.ts"
 
 const followers = 10_000
 /** Limit from the kill until all readers get answers. It is much longer than usual. The test and `npm run soak` print the measured time. */

@@ -6,10 +6,10 @@ import { draft } from "@rookery/testkit/Drafts"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Fiber, Schedule } from "effect"
 import { inject } from "vitest"
-import * as Scenario from "../oracle/scenario.ts"
-import { env, faults } from "./faults.ts"
-import * as Fixture from "./fixture.ts"
-import * as Visitors from "./visitors.ts"
+import * as Scenario from "../oracle/Scenario.ts"
+import { env, faults } from "./Faults.ts"
+import * as Fixture from "./Fixture.ts"
+import * as Visitors from "./Visitors.ts"
 
 const people = 6
 const seed = inject("oracleSeed")

@@ -3,8 +3,8 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Replay from "@rookery/testkit/Replay"
 import { Effect } from "effect"
 import { inject } from "vitest"
-import { env, faults, runnersOf, underFault } from "./faults.ts"
-import * as Fixture from "./fixture.ts"
+import { env, faults, runnersOf, underFault } from "./Faults.ts"
+import * as Fixture from "./Fixture.ts"
 
 const firstSeed = inject("oracleSeed")
 const millis = 6_000

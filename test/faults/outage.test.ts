@@ -5,8 +5,8 @@ import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import * as Logs from "@rookery/observe/Logs"
 import { Effect, Fiber } from "effect"
 import { join } from "node:path"
-import * as program from "../cluster/program.ts"
-import * as Fixture from "./fixture.ts"
+import * as program from "../cluster/Program.ts"
+import * as Fixture from "./Fixture.ts"
 
 const awayMillis = 10_000
 /** Usually about 3 s. It must be shorter than the outage, to show that writes do not wait for the end of it. */

@@ -3,10 +3,10 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Client from "@rookery/testkit/Client"
 import { draft } from "@rookery/testkit/Drafts"
 import { Effect, Fiber, Schedule } from "effect"
-import { newest } from "../oracle/perform.ts"
-import * as Scenario from "../oracle/scenario.ts"
-import * as StaleClient from "./staleClient.ts"
-import * as Fixture from "./fixture.ts"
+import { newest } from "../oracle/Perform.ts"
+import * as Scenario from "../oracle/Scenario.ts"
+import * as StaleClient from "./StaleClient.ts"
+import * as Fixture from "./Fixture.ts"
 
 /** Enough people that both runners own some. */
 const people = 16

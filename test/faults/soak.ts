@@ -14,18 +14,18 @@
  * Ends with exit code 1 at the first violated promise. It prints a command that repeats the round, and the output of the members.
  */
 import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
-import { ensureServers } from "@rookery/cluster/servers/debian"
+import { ensureServers } from "@rookery/cluster/servers/Debian"
 import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import * as Replay from "@rookery/testkit/Replay"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Cause, Effect, References } from "effect"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
-import * as Processes from "../datacenters/processes/soak.ts"
-import * as OverNats from "../datacenters/inProcess/overNats.ts"
-import { env, faults, underFault } from "./faults.ts"
-import * as Fixture from "./fixture.ts"
-import { prepare, type Stage, killDuringFanout, warm } from "./killDuringFanout.ts"
+import * as Processes from "../datacenters/processes/Soak.ts"
+import * as OverNats from "../datacenters/inProcess/OverNats.ts"
+import { env, faults, underFault } from "./Faults.ts"
+import * as Fixture from "./Fixture.ts"
+import { prepare, type Stage, killDuringFanout, warm } from "./KillDuringFanout.ts"
 
 const minutesDefault = 10
 const crowdSize = 10_000

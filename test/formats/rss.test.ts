@@ -2,10 +2,10 @@ import { assert, describe, inject, it } from "@effect/vitest"
 import { awkwardText } from "@rookery/testkit/AwkwardText"
 import * as Seeded from "@rookery/testkit/Seeded"
 import type { Api, Post } from "@rookery/web/api/Api"
-import { feedOf } from "@rookery/web/server/feed"
-import { rssOf } from "@rookery/web/server/rss"
+import { feedOf } from "@rookery/web/server/Feed"
+import { rssOf } from "@rookery/web/server/Rss"
 import { MastoHttpError } from "masto"
-import { findAll, readHtml, readXml, textOf } from "./parsers.ts"
+import { findAll, readHtml, readXml, textOf } from "./Parsers.ts"
 
 const origin = "https://rookery.example"
 

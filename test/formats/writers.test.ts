@@ -1,8 +1,8 @@
 /** Checks the writers of CSV, terminal lines and e-mail addresses with real parsers. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as CsvWriter from "@rookery/domain/CsvWriter"
-import * as EmailAddress from "@rookery/domain/EmailAddress"
-import * as TerminalText from "@rookery/domain/TerminalText"
+import * as CsvWriter from "@rookery/domain/tables/CsvWriter"
+import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
+import * as TerminalText from "@rookery/domain/text/TerminalText"
 import { awkwardText } from "@rookery/testkit/AwkwardText"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { parse } from "csv-parse/sync"

@@ -1,13 +1,13 @@
 /** Tests what operators see of a real cluster: traces, logs, and the metrics of its processes. */
 import { assert, describe, it } from "@effect/vitest"
-import * as scrape from "@rookery/cluster/admin/scrape"
+import * as scrape from "@rookery/cluster/admin/Scrape"
 import * as Logs from "@rookery/observe/Logs"
 import { Effect } from "effect"
 import { randomBytes } from "node:crypto"
-import { soon } from "../cluster/actors.ts"
-import { ask, makeToken } from "../cluster/one.ts"
-import { startOperated } from "../cluster/operatedCluster.ts"
-import { startCollector } from "./collector.ts"
+import { soon } from "../cluster/Actors.ts"
+import { ask, makeToken } from "../cluster/One.ts"
+import { startOperated } from "../cluster/OperatedCluster.ts"
+import { startCollector } from "./Collector.ts"
 
 const secretText = "for my eyes only"
 

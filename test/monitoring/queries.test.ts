@@ -1,17 +1,17 @@
 /** Checks alerts and dashboards against the metrics that the code registers, and with Prometheus' own `promtool`. */
 import { assert, describe, it } from "@effect/vitest"
-import { requireServer } from "@rookery/cluster/servers/debian"
+import { requireServer } from "@rookery/cluster/servers/Debian"
 import * as Counters from "@rookery/observe/Counters"
 import * as Metrics from "@rookery/observe/Metrics"
-import { fileOf, jsonOf } from "@rookery/scripts/dashboards/build"
-import { dashboards } from "@rookery/scripts/dashboards/panels"
+import { fileOf, jsonOf } from "@rookery/scripts/dashboards/Build"
+import { dashboards } from "@rookery/scripts/dashboards/Panels"
 import { Effect } from "effect"
 import { spawnSync } from "node:child_process"
 import { readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { parse } from "yaml"
-import * as program from "../cluster/program.ts"
-import { incidents } from "./incidents.ts"
+import * as program from "../cluster/Program.ts"
+import { incidents } from "./Incidents.ts"
 
 interface Rule {
   readonly alert: string

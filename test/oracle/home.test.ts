@@ -6,10 +6,10 @@ import * as Seeded from "@rookery/testkit/Seeded"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, References } from "effect"
 import { inject } from "vitest"
-import { drive, type Report } from "./drive.ts"
-import * as Fleet from "./fleet.ts"
-import * as RandomSettings from "./randomSettings.ts"
-import * as Scenario from "./scenario.ts"
+import { drive, type Report } from "./Drive.ts"
+import * as Fleet from "./Fleet.ts"
+import * as RandomSettings from "./RandomSettings.ts"
+import * as Scenario from "./Scenario.ts"
 
 const millis = inject("oracleSeconds") * 1_000
 const firstSeed = inject("oracleSeed")

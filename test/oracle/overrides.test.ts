@@ -1,11 +1,11 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as SnapshotStoreMemory from "@rookery/store/memory/SnapshotStoreMemory"
+import * as SnapshotStoreMemory from "@rookery/store/timelines/SnapshotStoreMemory"
 import * as Client from "@rookery/testkit/Client"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { inject } from "vitest"
-import { quiesce, verifyModes } from "./verify.ts"
-import * as Scenario from "./scenario.ts"
+import { quiesce, verifyModes } from "./Verify.ts"
+import * as Scenario from "./Scenario.ts"
 
 const readers = 8
 

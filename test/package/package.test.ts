@@ -4,11 +4,11 @@
  * URL, built from a clean clone and run with npx.
  */
 import { afterAll, assert, beforeAll, describe, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/local/freePort"
-import { findBinary } from "@rookery/cluster/servers/binaries"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import { findBinary } from "@rookery/cluster/servers/Binaries"
 import * as NatsServer from "@rookery/cluster/servers/NatsServer"
 import * as RedisServer from "@rookery/cluster/servers/RedisServer"
-import { fontFiles, fontFolder } from "@rookery/front/http/pageStyle"
+import { fontFiles, fontFolder } from "@rookery/front/features/pages/PageStyle"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Schedule } from "effect"
 import {
@@ -26,10 +26,10 @@ import { tmpdir } from "node:os"
 import { delimiter, join } from "node:path"
 import { publint } from "publint"
 import { inject } from "vitest"
-import { ask } from "../cluster/one.ts"
-import { typeAt, upload } from "../cluster/pictures.ts"
-import * as program from "../cluster/program.ts"
-import { checkout, install, makeRepository, pack, plainPath } from "./install.ts"
+import { ask } from "../cluster/One.ts"
+import { typeAt, upload } from "../cluster/Pictures.ts"
+import * as program from "../cluster/Program.ts"
+import { checkout, install, makeRepository, pack, plainPath } from "./Install.ts"
 
 const NOBODY = 65_534
 const INSTALL_MS = 900_000

@@ -3,10 +3,10 @@
  * take twenty times as long. With quadratic time it would take 64 times as long.
  */
 import { assert, describe, it } from "@effect/vitest"
-import { growthOf } from "./growth.ts"
-import { hostileTexts } from "./hostileTexts.ts"
-import { type Parser, parsers } from "./parsers.ts"
-import { routeParsers } from "./routes.ts"
+import { growthOf } from "./Growth.ts"
+import { hostileTexts } from "./HostileTexts.ts"
+import { type Parser, parsers } from "./Parsers.ts"
+import { routeParsers } from "./Routes.ts"
 
 const lengthRatio = 8
 const timeRatioMax = 20

@@ -6,29 +6,29 @@ import type * as Gossip from "@rookery/datacenters/messages/GossipMessage"
 import type * as Contents from "@rookery/datacenters/messages/PostContentCodec"
 import type * as Histories from "@rookery/datacenters/messages/PostHistoryCodec"
 import type { ReplicatedChange } from "@rookery/datacenters/messages/ReplicatedChange"
-import { entryBytes } from "@rookery/domain/EntryBytes"
-import type * as Cursor from "@rookery/front/live/Cursor"
+import { entryBytes } from "@rookery/domain/timelines/EntryBytes"
+import type * as Cursor from "@rookery/front/features/streaming/Cursor"
 import type * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
 import type * as EventBatch from "@rookery/protocol/EventBatch"
 import type * as PageBatch from "@rookery/protocol/PageBatch"
 import * as WordCodec from "@rookery/protocol/WordCodec"
-import { usualSettings } from "@rookery/store/AccountStore"
-import type * as SnapshotStoreRedis from "@rookery/store/redis/SnapshotStoreRedis"
-import { SnapshotStore } from "@rookery/store/SnapshotStore"
+import { usualSettings } from "@rookery/store/accounts/AccountStore"
+import type * as SnapshotStoreRedis from "@rookery/store/timelines/SnapshotStoreRedis"
+import { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
 import { longestEmoji } from "@rookery/testkit/AwkwardText"
 import { Arbitrary, Effect, Redacted, Result, Schema } from "effect"
 import type { Entity } from "effect/cluster"
 import { type Rpc, RpcSchema } from "effect/rpc"
-import { blocks, makeValues, seed } from "./messageValues.ts"
-import { current, type Load, released } from "./messageVersions.ts"
+import { blocks, makeValues, seed } from "./MessageValues.ts"
+import { current, type Load, released } from "./MessageVersions.ts"
 
 const rounds = 50
 
 const codecsOf = (load: Load) => ({
-  south: load<typeof Datacenters>("datacenters/src/Datacenters.ts").make(blocks, "south"),
-  gossip: load<typeof Gossip>("datacenters/src/messages/GossipMessage.ts"),
-  contents: load<typeof Contents>("datacenters/src/messages/PostContentCodec.ts"),
-  histories: load<typeof Histories>("datacenters/src/messages/PostHistoryCodec.ts")
+  south: load<typeof Datacenters>("@rookery/datacenters/Datacenters").make(blocks, "south"),
+  gossip: load<typeof Gossip>("@rookery/datacenters/messages/GossipMessage"),
+  contents: load<typeof Contents>("@rookery/datacenters/messages/PostContentCodec"),
+  histories: load<typeof Histories>("@rookery/datacenters/messages/PostHistoryCodec")
 })
 
 const received = (load: Load, messages: ReadonlyArray<Uint8Array>) => {
@@ -42,11 +42,11 @@ const received = (load: Load, messages: ReadonlyArray<Uint8Array>) => {
 /** Formats that both releases have in the same files. Yields what was read, and what was sent. */
 function* batches(from: Load, to: Load): Generator<readonly [unknown, unknown]> {
   const { count, many, north, random } = makeValues()
-  const both = <Module>(path: string) => [from<Module>(path), to<Module>(path)] as const
-  const deliveries = both<typeof DeliveryBatch>("protocol/src/DeliveryBatch.ts")
-  const events = both<typeof EventBatch>("protocol/src/EventBatch.ts")
-  const pages = both<typeof PageBatch>("protocol/src/PageBatch.ts")
-  const envelopes = both<typeof Envelope>("bus/src/nats/Envelope.ts")
+  const both = <Module>(name: string) => [from<Module>(name), to<Module>(name)] as const
+  const deliveries = both<typeof DeliveryBatch>("@rookery/protocol/DeliveryBatch")
+  const events = both<typeof EventBatch>("@rookery/protocol/EventBatch")
+  const pages = both<typeof PageBatch>("@rookery/protocol/PageBatch")
+  const envelopes = both<typeof Envelope>("@rookery/bus/nats/Envelope")
   for (let round = 0; round < rounds; round++) {
     const records = many(5, () => ({
       kind: random.pick(Object.values(deliveries[0].kinds)),
@@ -78,9 +78,9 @@ function* batches(from: Load, to: Load): Generator<readonly [unknown, unknown]> 
 }
 
 const jsonFiles = [
-  ...["Follow", "Identity", "Move", "Rejoin", "Replication", "Vote"].map((name) => `datacenters/src/messages/${name}Requests.ts`),
-  ...["Author", "BusMessages", "PostOwner", "Relationships", "Session", "TimelineShard", "UserTimeline"].map((name) => `protocol/src/${name}.ts`),
-  "datacenters/src/posts/RemoteContentFetcher.ts"
+  ...["Follow", "Identity", "Move", "Rejoin", "Replication", "Vote"].map((name) => `@rookery/datacenters/messages/${name}Requests`),
+  ...["Author", "BusMessages", "PostOwner", "Relationships", "Session", "TimelineShard", "UserTimeline"].map((name) => `@rookery/protocol/${name}`),
+  "@rookery/datacenters/posts/RemoteContentFetcher"
 ]
 
 const schemasIn = (value: unknown): Record<string, unknown> => {
@@ -138,7 +138,7 @@ describe(`cfd37728 and the current code (seed ${seed})`, () => {
 
     it("cursors of streams", () => {
       const { count, many, north, random } = makeValues()
-      const [sender, receiver] = [from, to].map((load) => load<typeof Cursor>("front/src/live/Cursor.ts"))
+      const [sender, receiver] = [from, to].map((load) => load<typeof Cursor>("@rookery/front/live/Cursor"))
       const event = () => ({ kind: random.pick([1, 2, 3, 4] as const), id: north() })
       for (let round = 0; round < rounds; round++) {
         const cursor = { position: { ...event(), transaction: BigInt(count()), millis: count() }, pending: many(5, event) }
@@ -150,7 +150,7 @@ describe(`cfd37728 and the current code (seed ${seed})`, () => {
       Effect.gen(function*() {
         const { count, north } = makeValues()
         const settings = { url: Redacted.make(inject("redisUrl")), keyPrefix: `messages-${crypto.randomUUID()}:`, ttlSeconds: 60 }
-        const storeOf = (load: Load) => load<typeof SnapshotStoreRedis>("store/src/redis/SnapshotStoreRedis.ts").layer(settings)
+        const storeOf = (load: Load) => load<typeof SnapshotStoreRedis>("@rookery/store/redis/SnapshotStoreRedis").layer(settings)
         const entries = Buffer.from(Array.from({ length: 3 * entryBytes }, count))
         const [reader, snapshot] = [north(), { followVersion: count(), floor: north(), completeBelow: north(), entries }]
         yield* Effect.provide(SnapshotStore.use((store) => store.saveWindows([{ reader, snapshot }])), storeOf(from))
@@ -211,11 +211,11 @@ describe(`b7adc1e4 and the current code (seed ${seed})`, () => {
   it("gossip, contents and histories, without polls and settings of profiles", () => {
     const { content, count, firstChanges, many, north, revision } = makeValues()
     const now = codecsOf(current)
-    const south = old<typeof Datacenters>("domain/src/Datacenters.ts").make(blocks, "south")
+    const south = old<typeof Datacenters>("@rookery/domain/Datacenters").make(blocks, "south")
     type Facts = { readonly facts: ReadonlyArray<ReplicatedChange> }
-    const gossip = old<typeof Gossip>("protocol/src/Gossip.ts")
-    const contents = old<typeof Contents>("protocol/src/Contents.ts")
-    const histories = old<typeof Histories>("protocol/src/Histories.ts")
+    const gossip = old<typeof Gossip>("@rookery/protocol/Gossip")
+    const contents = old<typeof Contents>("@rookery/protocol/Contents")
+    const histories = old<typeof Histories>("@rookery/protocol/Histories")
     for (let round = 0; round < rounds; round++) {
       const sent = firstChanges()
       assert.deepStrictEqual(received(current, gossip.pack("north", sent)), sent)

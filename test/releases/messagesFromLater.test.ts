@@ -12,7 +12,7 @@ import type { ReplicatedChange } from "@rookery/datacenters/messages/ReplicatedC
 import * as ChangeCodec from "@rookery/datacenters/messages/ReplicatedChangeCodec"
 import * as ReplicationRequests from "@rookery/datacenters/messages/ReplicationRequests"
 import * as VoteRequests from "@rookery/datacenters/messages/VoteRequests"
-import * as Cursor from "@rookery/front/live/Cursor"
+import * as Cursor from "@rookery/front/features/streaming/Cursor"
 import * as BusMessages from "@rookery/protocol/BusMessages"
 import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
 import * as EventBatch from "@rookery/protocol/EventBatch"
@@ -21,8 +21,8 @@ import * as Relationships from "@rookery/protocol/Relationships"
 import { Effect, Schema } from "effect"
 import { writeFile } from "node:fs/promises"
 import { join } from "node:path"
-import * as program from "../cluster/program.ts"
-import { blocks, makeValues, seed } from "./messageValues.ts"
+import * as program from "../cluster/Program.ts"
+import { blocks, makeValues, seed } from "./MessageValues.ts"
 
 const south = Datacenters.make(blocks, "south")
 

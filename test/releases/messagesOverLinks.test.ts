@@ -4,9 +4,9 @@ import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
 import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import { longestEmoji } from "@rookery/testkit/AwkwardText"
 import { Effect } from "effect"
-import * as previousVersion from "../cluster/previousVersion.ts"
-import * as program from "../cluster/program.ts"
-import { at, call, type Person, signUp, soon, type Status, until } from "../datacenters/people.ts"
+import * as previousVersion from "../cluster/PreviousVersion.ts"
+import * as program from "../cluster/Program.ts"
+import { at, call, type Person, signUp, soon, type Status, until } from "../datacenters/People.ts"
 
 const env = { RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false", POST_TEXT_MAX: "2000" }
 

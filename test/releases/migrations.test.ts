@@ -1,14 +1,14 @@
 /** Released migrations never change: restoring a backup runs them again, and must get the schema that the backup had. */
 import { assert, describe, expect, inject, it, vi } from "@effect/vitest"
-import { migrate } from "@rookery/store/postgres/migrate"
+import { migrate } from "@rookery/store/db/Migrate"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect } from "effect"
 import { SqlClient, Statement } from "effect/sql"
 import { createHash } from "node:crypto"
 import { readdirSync, readFileSync } from "node:fs"
 import { dirname, join } from "node:path"
-import { releases } from "./releases.ts"
-import { onDatabase, schemaFile, schemaText } from "./schemaText.ts"
+import { releases } from "./Releases.ts"
+import { onDatabase, schemaFile, schemaText } from "./SchemaText.ts"
 
 const folder = join(dirname(schemaFile), "migrations")
 const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".ts")).sort()

@@ -1,13 +1,13 @@
 /** Names of the first release still work, each with one warning. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as derive from "@rookery/cluster/programs/derive"
+import * as derive from "@rookery/cluster/programs/Derive"
 import { load } from "@rookery/config/Load"
 import { oldNames } from "@rookery/observe/OldNames"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { ConfigProvider, Effect } from "effect"
 import { readFileSync } from "node:fs"
-import { startOne } from "../cluster/one.ts"
-import * as program from "../cluster/program.ts"
+import { startOne } from "../cluster/One.ts"
+import * as program from "../cluster/Program.ts"
 
 const loadFrom = (env: Record<string, string>) =>
   Effect.provideService(load, ConfigProvider.ConfigProvider, ConfigProvider.fromEnv({ env }))

@@ -1,17 +1,17 @@
 /** Runs each released commit, fills it through its API, and opens its data folder and its backup with today's code. */
 import { assert, describe, expect, inject, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/local/freePort"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as SingleProcessFile from "@rookery/cluster/local/SingleProcessFile"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect } from "effect"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import { ask, startOne } from "../cluster/one.ts"
-import { checkoutOf, hasCommit } from "../cluster/previousVersion.ts"
-import * as program from "../cluster/program.ts"
-import { fill, type Filled, read } from "./community.ts"
-import { type Release, releases } from "./releases.ts"
-import { onDatabase, schemaFile, schemaText } from "./schemaText.ts"
+import { ask, startOne } from "../cluster/One.ts"
+import { checkoutOf, hasCommit } from "../cluster/PreviousVersion.ts"
+import * as program from "../cluster/Program.ts"
+import { fill, type Filled, read } from "./Community.ts"
+import { type Release, releases } from "./Releases.ts"
+import { onDatabase, schemaFile, schemaText } from "./SchemaText.ts"
 
 /** Links in answers must be the same in all versions, so the servers have a public address. */
 const settingsFor = (port: number) =>

@@ -1,12 +1,12 @@
 /** Provides servers for the tests. `npm test` has already started them. If vitest runs directly, this starts them. */
 import { start, UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
-import { ensureServers } from "@rookery/cluster/servers/debian"
+import { ensureServers } from "@rookery/cluster/servers/Debian"
 import { Effect, Exit, Scope } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import type { TestProject } from "vitest/node"
-import { SERVERS_VARIABLE, type TestServers } from "./provided.ts"
+import { SERVERS_VARIABLE, type TestServers } from "./Provided.ts"
 
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   provideRandomRun(project)

@@ -1,8 +1,8 @@
 /** Tests the web app in a real browser, as people use it. No page may log an error or lose a request. */
 import { assert, describe, it } from "@effect/vitest"
 import type { Locator, WebSocketRoute } from "playwright-core"
-import { seriousProblems } from "./accessibility.ts"
-import { callAs, postWith, soon, until, useSite, visit, visitAs } from "./site.ts"
+import { seriousProblems } from "./Accessibility.ts"
+import { callAs, postWith, soon, until, useSite, visit, visitAs } from "./Site.ts"
 
 const site = useSite()
 

@@ -5,10 +5,10 @@
 import { afterEach, assert, describe, it } from "@effect/vitest"
 import type { BrowserContextOptions, Locator, Page } from "playwright-core"
 import sharp from "sharp"
-import { seriousProblems } from "./accessibility.ts"
-import { portrait } from "./pictures.ts"
-import { makeCall, password } from "./seed.ts"
-import { hasTitle, postWith, soon, until, useSite, visit, type Visit } from "./site.ts"
+import { seriousProblems } from "./Accessibility.ts"
+import { portrait } from "./Pictures.ts"
+import { makeCall, password } from "./Seed.ts"
+import { hasTitle, postWith, soon, until, useSite, visit, type Visit } from "./Site.ts"
 
 const site = useSite({ isEmpty: true })
 

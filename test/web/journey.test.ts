@@ -2,10 +2,10 @@
 import { afterEach, assert, describe, it } from "@effect/vitest"
 import { readFile } from "node:fs/promises"
 import type { Page } from "playwright-core"
-import { logIn } from "./browser.ts"
-import { landscape } from "./pictures.ts"
-import { password } from "./seed.ts"
-import { hasTitle, postWith, until, useSite, visit, type Visit, visitAs } from "./site.ts"
+import { logIn } from "./Browser.ts"
+import { landscape } from "./Pictures.ts"
+import { password } from "./Seed.ts"
+import { hasTitle, postWith, until, useSite, visit, type Visit, visitAs } from "./Site.ts"
 
 const site = useSite()
 

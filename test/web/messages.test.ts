@@ -1,8 +1,8 @@
 /** Messages in a real browser: who gets them, and how they arrive. Also a visit in Chinese on a phone. */
 import { assert, describe, it } from "@effect/vitest"
 import type { Page } from "playwright-core"
-import { seriousProblems } from "./accessibility.ts"
-import { callAs, soon, useSite, visit, visitAs } from "./site.ts"
+import { seriousProblems } from "./Accessibility.ts"
+import { callAs, soon, useSite, visit, visitAs } from "./Site.ts"
 
 const site = useSite()
 

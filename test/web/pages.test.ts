@@ -1,8 +1,8 @@
 /** Tests the pages that everybody may see, without scripts: as browsers, search engines and chat programs read them. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
-import * as program from "../cluster/program.ts"
-import { postWith, soon, until, useSite, visit, visitAs } from "./site.ts"
+import * as program from "../cluster/Program.ts"
+import { postWith, soon, until, useSite, visit, visitAs } from "./Site.ts"
 
 const site = useSite()
 

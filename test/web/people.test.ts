@@ -3,10 +3,10 @@ import { assert, beforeAll, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import type { Page, Request } from "playwright-core"
-import * as program from "../cluster/program.ts"
-import { seriousProblems } from "./accessibility.ts"
-import { password } from "./seed.ts"
-import { callAs, hasTitle, postWith, soon, useSite, visit, type Visit, visitAs } from "./site.ts"
+import * as program from "../cluster/Program.ts"
+import { seriousProblems } from "./Accessibility.ts"
+import { password } from "./Seed.ts"
+import { callAs, hasTitle, postWith, soon, useSite, visit, type Visit, visitAs } from "./Site.ts"
 
 const site = useSite()
 
@@ -133,8 +133,8 @@ const allPaths = async (): Promise<ReadonlyArray<string>> => {
   const examples = {
     ":name/:id": `ada/${posts[1]}`, ":name": "lena", ":tag": "birds", "lists/:id": `lists/${list["id"]}`, "reports/:id": `reports/${report["id"]}`, "people/:id": `people/${kenji}`
   }
-  const sections = await namesIn("pages/settings/Settings.tsx", /\{ name: "(\w+)"/g)
-  const paths = (await namesIn("routes.ts", /"(\/[^"]*)", \(\) => import/g))
+  const sections = await namesIn("settings/SettingsPage.tsx", /\{ name: "(\w+)"/g)
+  const paths = (await namesIn("Routes.ts", /"(\/[^"]*)", \(\) => import/g))
     .flatMap((pattern) => pattern.endsWith(":section") ? sections.map((name) => `/settings/${name}`) : [pattern])
     .map((pattern) => Object.entries(examples).reduce((path, [part, example]) => path.replace(part, example), pattern))
   assert.deepStrictEqual(paths.filter((path) => path.includes(":")), [], "these routes need an example")

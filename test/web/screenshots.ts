@@ -1,5 +1,5 @@
 /**
- * `npm run screenshots [-- FOLDER]`: takes pictures of the main pages with the people of `people.ts`. By default it makes those of the
+ * `npm run screenshots [-- FOLDER]`: takes pictures of the main pages with the people of `People.ts`. By default it makes those of the
  * documentation, in `docs/web/`. With a folder, it takes every page at three widths, in both themes, to judge a change.
  *
  * For all scripts, install fonts first: `apt-get install fonts-noto-core fonts-noto-cjk fonts-noto-color-emoji`.
@@ -11,10 +11,10 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
-import * as program from "../cluster/program.ts"
-import { logIn, startBrowser } from "./browser.ts"
-import { landscape } from "./pictures.ts"
-import { makeCall, seed, type Seeded } from "./seed.ts"
+import * as program from "../cluster/Program.ts"
+import { logIn, startBrowser } from "./Browser.ts"
+import { landscape } from "./Pictures.ts"
+import { makeCall, seed, type Seeded } from "./Seed.ts"
 
 const docs = fileURLToPath(new URL("../../docs/web", import.meta.url))
 

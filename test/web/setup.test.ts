@@ -3,11 +3,11 @@ import { assert, inject, it } from "@effect/vitest"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import type { Browser } from "playwright-core"
-import { makeToken, startOne } from "../cluster/one.ts"
-import * as program from "../cluster/program.ts"
-import { seriousProblems } from "./accessibility.ts"
-import { startBrowser } from "./browser.ts"
-import { password } from "./seed.ts"
+import { makeToken, startOne } from "../cluster/One.ts"
+import * as program from "../cluster/Program.ts"
+import { seriousProblems } from "./Accessibility.ts"
+import { startBrowser } from "./Browser.ts"
+import { password } from "./Seed.ts"
 
 const setUp = async (browser: Browser, url: string, link: string): Promise<void> => {
   const page = await browser.newPage({ baseURL: url, locale: "en-GB", reducedMotion: "reduce", serviceWorkers: "block" })

@@ -3,8 +3,8 @@ import { assert, describe, it } from "@effect/vitest"
 import { readFile } from "node:fs/promises"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
-import { seriousProblems } from "./accessibility.ts"
-import { callAs, postWith, soon, useSite, visitAs } from "./site.ts"
+import { seriousProblems } from "./Accessibility.ts"
+import { callAs, postWith, soon, useSite, visitAs } from "./Site.ts"
 
 const site = useSite()
 

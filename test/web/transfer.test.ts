@@ -2,9 +2,9 @@
 import { assert, describe, it } from "@effect/vitest"
 import { readFile } from "node:fs/promises"
 import { inflateRawSync } from "node:zlib"
-import { seriousProblems } from "./accessibility.ts"
-import { makeCall, password } from "./seed.ts"
-import { callAs, useSite, visitAs } from "./site.ts"
+import { seriousProblems } from "./Accessibility.ts"
+import { makeCall, password } from "./Seed.ts"
+import { callAs, useSite, visitAs } from "./Site.ts"
 
 const site = useSite()
 

@@ -2,8 +2,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
-import { seriousProblems } from "./accessibility.ts"
-import { callAs, postWith, until, useSite, visit, visitAs } from "./site.ts"
+import { seriousProblems } from "./Accessibility.ts"
+import { callAs, postWith, until, useSite, visit, visitAs } from "./Site.ts"
 
 const site = useSite()
 

@@ -8,9 +8,9 @@
  */
 import * as NodeStream from "@effect/platform-node/NodeStream"
 import * as Paths from "@rookery/config/Paths"
-import * as Media from "@rookery/domain/Media"
-import { reasonOf } from "@rookery/observe/reasonOf"
-import { Layout, type Rows } from "@rookery/store/postgres/backup/layout"
+import * as Media from "@rookery/domain/media/Media"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import { Layout, type Rows } from "@rookery/store/backup/Layout"
 import { Effect, Schema, Stream } from "effect"
 import { createHash } from "node:crypto"
 import { createReadStream } from "node:fs"

@@ -1,7 +1,7 @@
 /** `cluster.json` describes a running local cluster for the CLI, for scripts and for people. */
 import { Schema } from "effect"
 import { join } from "node:path"
-import * as stateFile from "./stateFile.ts"
+import * as stateFile from "./StateFile.ts"
 
 const MemberEntry = Schema.Struct({
   /** Only with several datacenters. */

@@ -3,7 +3,7 @@ import { Effect, type Scope } from "effect"
 import { randomBytes, timingSafeEqual } from "node:crypto"
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http"
 import type { AddressInfo } from "node:net"
-import type { Answer } from "./operator.ts"
+import type { Answer } from "./Operator.ts"
 
 export interface Control {
   readonly url: string

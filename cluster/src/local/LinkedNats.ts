@@ -1,15 +1,15 @@
 /** Runs the NATS servers of several datacenters on this machine. They are linked through proxies, and each has its own users and passwords. */
 import type { LinkCredentials } from "@rookery/config/LinkCredentials"
-import * as linkNames from "@rookery/datacenters/nats/linkNames"
-import * as serverConfiguration from "@rookery/datacenters/nats/serverConfiguration"
+import * as linkNames from "@rookery/datacenters/nats/LinkNames"
+import * as serverConfiguration from "@rookery/datacenters/nats/ServerConfiguration"
 import { Effect, type Scope } from "effect"
 import { randomBytes } from "node:crypto"
 import { rm } from "node:fs/promises"
 import { join } from "node:path"
 import * as NatsServer from "../servers/NatsServer.ts"
 import type { ServerError } from "../servers/ServerProcess.ts"
-import type { Supervision } from "../servers/supervise.ts"
-import { findFreePort } from "./freePort.ts"
+import type { Supervision } from "../servers/Supervise.ts"
+import { findFreePort } from "./FreePort.ts"
 import type { LinkNetwork } from "./LinkNetwork.ts"
 
 export interface LinkedNats {

@@ -5,11 +5,11 @@
  */
 import { Effect, Exit, Scope } from "effect"
 import type { ServerError } from "../servers/ServerProcess.ts"
-import { supervise, type Supervision } from "../servers/supervise.ts"
+import { supervise, type Supervision } from "../servers/Supervise.ts"
 import { resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import * as LocalServers from "../servers/LocalServers.ts"
-import { findFreePort } from "./freePort.ts"
+import { findFreePort } from "./FreePort.ts"
 import * as MemberProcess from "./MemberProcess.ts"
 
 export interface Options {

@@ -8,11 +8,11 @@ import * as Flow from "../servers/LinkFlow.ts"
 import * as LinkProxy from "../servers/LinkProxy.ts"
 import * as RedisServer from "../servers/RedisServer.ts"
 import type { ServerError } from "../servers/ServerProcess.ts"
-import { findFreePort } from "./freePort.ts"
+import { findFreePort } from "./FreePort.ts"
 import type { LinkedNats } from "./LinkedNats.ts"
 import type { LinkNetwork } from "./LinkNetwork.ts"
 import * as LocalCluster from "./LocalCluster.ts"
-import * as stateFile from "./stateFile.ts"
+import * as stateFile from "./StateFile.ts"
 
 export interface Members {
   readonly runners: number

@@ -1,7 +1,7 @@
 /** Runs a runner or a front as a child process, and makes sure that it never outlives this process. */
 import { Effect, type Scope } from "effect"
 import { type ChildProcess, spawn } from "node:child_process"
-import { findBinary } from "../servers/binaries.ts"
+import { findBinary } from "../servers/Binaries.ts"
 import { ServerError } from "../servers/ServerProcess.ts"
 
 export interface Command {

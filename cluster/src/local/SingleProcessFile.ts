@@ -1,7 +1,7 @@
 /** `one.json` says where the single process runs, so that the CLI can share its embedded database. */
 import { Schema } from "effect"
 import { join } from "node:path"
-import * as stateFile from "./stateFile.ts"
+import * as stateFile from "./StateFile.ts"
 
 const SingleProcessEntry = Schema.Struct({
   pid: Schema.Int,

@@ -3,15 +3,15 @@
  * So a laptop, the tests and a datacenter all use the same database engine.
  */
 import * as Logs from "@rookery/observe/Logs"
-import { makeFolder } from "@rookery/store/folder/makeFolder"
+import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Effect, Schedule, type Scope } from "effect"
 import { readFile, realpath } from "node:fs/promises"
 import { join } from "node:path"
-import { findPostgres, type PostgresBinaries } from "./postgresBinaries.ts"
-import { lockFolder, folderSeenFrom, initialise, readPassword, recover, requireData, serverUid, USER } from "./postgresFolder.ts"
-import { awaitReady, onPort } from "./readiness.ts"
+import { findPostgres, type PostgresBinaries } from "./PostgresBinaries.ts"
+import { lockFolder, folderSeenFrom, initialise, readPassword, recover, requireData, serverUid, USER } from "./PostgresFolder.ts"
+import { awaitReady, onPort } from "./Readiness.ts"
 import { ServerError, type ServerProcess, spawn } from "./ServerProcess.ts"
-import { supervise, type Supervision } from "./supervise.ts"
+import { supervise, type Supervision } from "./Supervise.ts"
 
 export interface Options {
   /** Folder for the data and the password. It is created if it is missing. Only one Rookery can use it at a time. */

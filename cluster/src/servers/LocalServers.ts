@@ -5,7 +5,7 @@ import * as EmbeddedPostgres from "./EmbeddedPostgres.ts"
 import * as NatsServer from "./NatsServer.ts"
 import * as RedisServer from "./RedisServer.ts"
 import type { ServerError } from "./ServerProcess.ts"
-import type { Supervision } from "./supervise.ts"
+import type { Supervision } from "./Supervise.ts"
 
 export interface LocalServers {
   readonly postgres: EmbeddedPostgres.EmbeddedPostgres

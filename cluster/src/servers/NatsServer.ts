@@ -1,12 +1,12 @@
 /** A private NATS server on loopback. JetStream stores its data in a folder. */
-import { makeFolder } from "@rookery/store/folder/makeFolder"
+import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Effect, type Scope } from "effect"
 import { writeFile } from "node:fs/promises"
 import { join } from "node:path"
-import { type Program, requireServer } from "./debian.ts"
-import { answers, awaitReady, onPort } from "./readiness.ts"
+import { type Program, requireServer } from "./Debian.ts"
+import { answers, awaitReady, onPort } from "./Readiness.ts"
 import { ServerError, type ServerProcess, spawn } from "./ServerProcess.ts"
-import { supervise, type Supervision } from "./supervise.ts"
+import { supervise, type Supervision } from "./Supervise.ts"
 
 export interface Options {
   /** Folder of JetStream's data. It is created if it is missing. */

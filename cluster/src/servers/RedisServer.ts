@@ -1,10 +1,10 @@
 /** A private Redis server on loopback. Rookery can rebuild everything in it, so it writes nothing to disk. */
-import { makeFolder } from "@rookery/store/folder/makeFolder"
+import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Effect, type Scope } from "effect"
-import { type Program, requireServer } from "./debian.ts"
-import { answers, awaitReady, onPort } from "./readiness.ts"
+import { type Program, requireServer } from "./Debian.ts"
+import { answers, awaitReady, onPort } from "./Readiness.ts"
 import { ServerError, type ServerProcess, spawn } from "./ServerProcess.ts"
-import { supervise, type Supervision } from "./supervise.ts"
+import { supervise, type Supervision } from "./Supervise.ts"
 
 export interface Options {
   /** Working folder of the server. It is created if it is missing. */

@@ -6,7 +6,7 @@
  */
 import { Data, Effect, type Scope } from "effect"
 import { type ChildProcess, spawn as spawnChild } from "node:child_process"
-import { findBinary } from "./binaries.ts"
+import { findBinary } from "./Binaries.ts"
 
 /** A server could not be started. `output` is the end of its output. */
 export class ServerError extends Data.TaggedError("ServerError")<{

@@ -7,7 +7,7 @@ import { join } from "node:path"
 import { zstdCompressSync, zstdDecompressSync } from "node:zlib"
 import { afterAll } from "vitest"
 import * as BackupFile from "../../src/backup/BackupFile.ts"
-import * as Restore from "../../src/backup/restore.ts"
+import * as Restore from "../../src/backup/Restore.ts"
 
 const folder = mkdtempSync(join(tmpdir(), "rookery-backup-"))
 afterAll(() => rmSync(folder, { recursive: true }))

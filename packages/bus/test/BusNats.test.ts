@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Bus, type Delivery } from "@rookery/bus/Bus"
 import * as BusNats from "@rookery/bus/nats/BusNats"
-import * as EndedSockets from "../src/nats/endedSockets.ts"
+import * as EndedSockets from "../src/nats/EndedSockets.ts"
 import * as Envelope from "@rookery/bus/nats/Envelope"
 import * as SequenceNumbers from "@rookery/bus/nats/SequenceNumbers"
 import * as NatsServer from "@rookery/cluster/servers/NatsServer"

@@ -2,8 +2,8 @@
  * Tells which datacenter owns an id, and which one decides who gets a username. The machine number in the id gives the first,
  * the slot that the name hashes to gives the second.
  */
-import * as Snowflake from "@rookery/domain/Snowflake"
-import * as UsernameSlots from "@rookery/domain/UsernameSlots"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
 
 /** Datacenters are numbered by their position in the topology. Positions never change: new datacenters are added at the end. */
 export interface Datacenters {

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Datacenters from "../src/Datacenters.ts"
-import * as Snowflake from "@rookery/domain/Snowflake"
-import * as UsernameSlots from "@rookery/domain/UsernameSlots"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
 
 const blocks = [
   { name: "east", machines: { first: 0, last: 299 } },

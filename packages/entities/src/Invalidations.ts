@@ -1,8 +1,8 @@
 /** Sends cache invalidations to the fronts. A failed send is only logged, since cached copies expire by themselves. */
 import type { Bus } from "@rookery/bus/Bus"
-import type { AccountId, PostId } from "@rookery/domain/Ids"
-import type { Post } from "@rookery/domain/Post"
-import * as PublicTimelines from "@rookery/domain/PublicTimelines"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
 import * as BusMessages from "@rookery/protocol/BusMessages"
 import { Effect, Schema } from "effect"
 

@@ -1,10 +1,10 @@
 /** Port: replication. Sends the changes of this datacenter to the others, and applies theirs. */
-import type { PostId } from "@rookery/domain/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import type { FolloweesElsewhere } from "@rookery/graph/RemoteFollowees"
-import type { Vote, VoteResult } from "@rookery/store/PollStore"
+import type { Vote, VoteResult } from "@rookery/store/polls/PollStore"
 import { Effect, Layer, type Scope } from "effect"
 import type { Sharding } from "effect/cluster"
-import type { PublicTimelineDelivery } from "./PublicTimelineDelivery.ts"
+import type { PublicTimelineDelivery } from "./timelines/PublicTimelineDelivery.ts"
 
 /** What replication uses of the runner. */
 export interface ReplicationRunner {

@@ -1,5 +1,5 @@
 /** Settings of the actors. Times are in milliseconds. */
-import * as FanoutMode from "@rookery/domain/FanoutMode"
+import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
 import * as Limits from "@rookery/domain/Limits"
 
 export interface Settings {

@@ -2,8 +2,8 @@
  * Delivers one post to every timeline shard that has followers of its author, and records which shards have it.
  * If a run fails, its outbox row stays, and another run continues later. Delivering a post twice does no harm.
  */
-import type { Mode } from "@rookery/domain/FanoutMode"
-import * as Snowflake from "@rookery/domain/Snowflake"
+import type { Mode } from "@rookery/domain/timelines/FanoutMode"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { kinds, type Kind, type RecordHeader } from "@rookery/protocol/DeliveryBatch"
 import { Deferred, Effect } from "effect"
 import type { DeliveryQueues, Parts } from "./DeliveryQueues.ts"

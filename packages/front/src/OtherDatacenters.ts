@@ -1,11 +1,11 @@
 /** The ports through which a front uses other datacenters. The package `datacenters` implements them. */
-import { AccountStore } from "@rookery/store/AccountStore"
-import { OAuthStore } from "@rookery/store/OAuthStore"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Effect } from "effect"
 import * as RequestForwarder from "./http/RequestForwarder.ts"
-import type { OtherInstances } from "./instance/OtherInstances.ts"
-import * as Registry from "./oauth/Registry.ts"
-import * as FeaturedProfiles from "./read/FeaturedProfiles.ts"
+import type { OtherInstances } from "./features/instance/OtherInstances.ts"
+import * as Registry from "./features/auth/Registry.ts"
+import * as FeaturedProfiles from "./features/accounts/FeaturedProfiles.ts"
 import * as RemotePosts from "./read/RemotePosts.ts"
 import type { FrontSettings } from "./Settings.ts"
 

@@ -1,11 +1,11 @@
 /** Settings and limits of a front. */
 
-import type * as InstanceSettings from "@rookery/domain/InstanceSettings"
+import type * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
 import * as Limits from "@rookery/domain/Limits"
-import type { RequestLimits } from "@rookery/domain/RequestLimits"
-import type { MailSettings } from "./mail/Smtp.ts"
-import type { Addresses } from "./render/Addresses.ts"
-import type { Bounds } from "./FairQueue.ts"
+import type { RequestLimits } from "@rookery/domain/admission/RequestLimits"
+import type { MailSettings } from "./features/mail/Smtp.ts"
+import type { Addresses } from "./http/Addresses.ts"
+import type { Bounds } from "./admission/FairQueue.ts"
 
 export interface FrontSettings extends Addresses {
   /** Address to listen on; port 0 takes a free one. */
@@ -16,7 +16,7 @@ export interface FrontSettings extends Addresses {
   /** Prefix of tokens, codes and client ids, such as `2.`. It tells other datacenters where to check them. Empty by default. */
   readonly secretPrefix?: string
   readonly version: string
-  /** This and the next two are replaced by what the owner has saved. Read them for each request (instance/Instance.ts). */
+  /** This and the next two are replaced by what the owner has saved. Read them for each request (features/instance/Instance.ts). */
   readonly title: string
   readonly description: string
   /** If empty, clients see the postmaster of this host. */
@@ -24,7 +24,7 @@ export interface FrontSettings extends Addresses {
   /** Those of the three that the owner cannot change, each with the environment variable that sets it. */
   readonly fixedBy?: Readonly<Partial<Record<InstanceSettings.Name, string>>>
   readonly registrationsOpen: boolean
-  /** Usernames that nobody may choose, in any form. The default list is in domain/Usernames.ts. */
+  /** Usernames that nobody may choose, in any form. The default list is in domain/accounts/Usernames.ts. */
   readonly reservedUsernames?: ReadonlyArray<string>
   /** Whether apps may log people in with `grant_type=password`. */
   readonly passwordGrant: boolean

@@ -1,6 +1,6 @@
 /** Whom two people both follow, and which people that somebody follows also follow another account. */
-import { facts, isFollowVisible } from "@rookery/domain/FollowVisibility"
-import { graphListMax } from "@rookery/store/GraphStore"
+import { facts, isFollowVisible } from "@rookery/domain/graph/FollowVisibility"
+import { graphListMax } from "@rookery/store/graph/GraphStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { FollowLists } from "./FollowLists.ts"

@@ -1,6 +1,6 @@
 /** Answers questions about the follow graph from a runner's memory. */
-import type { AccountId } from "@rookery/domain/Ids"
-import { GraphStore } from "@rookery/store/GraphStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { GraphStore } from "@rookery/store/graph/GraphStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Exit } from "effect"
 import * as ActorLists from "./ActorLists.ts"

@@ -4,10 +4,10 @@
  *
  * A changed list is dropped, and loaded again by its next reader. Changes by this runner's people call `drop` at once. All others come over the bus.
  */
-import type { AccountId } from "@rookery/domain/Ids"
-import { facts } from "@rookery/domain/FollowVisibility"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { facts } from "@rookery/domain/graph/FollowVisibility"
 import { graphLists, graphListsLoaded, graphMemory } from "@rookery/observe/Metrics"
-import { type GraphList, type GraphListKind, GraphStore } from "@rookery/store/GraphStore"
+import { type GraphList, type GraphListKind, GraphStore } from "@rookery/store/graph/GraphStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Deferred, Effect, FiberSet, Semaphore } from "effect"
 import * as ActorLists from "./ActorLists.ts"
@@ -19,7 +19,7 @@ import { union } from "./SortedNumbers.ts"
 export interface FollowLists {
   /** Returns a list for each account, which callers must not change. Followers may be in any order. Unknown accounts have empty lists. */
   readonly read: (kind: GraphListKind, nos: ArrayLike<number>) => Effect.Effect<ReadonlyArray<Uint32Array>, StoreError>
-  /** Returns the facts of these accounts (domain/FollowVisibility.ts), in their order. */
+  /** Returns the facts of these accounts (domain/graph/FollowVisibility.ts), in their order. */
   readonly facts: (nos: ArrayLike<number>) => Effect.Effect<ReadonlyArray<number>, StoreError>
   /** Forgets everything about these accounts. Loads that are under way are not kept either. */
   readonly drop: (nos: ReadonlyArray<number>) => void

@@ -3,7 +3,7 @@
  * get the same messages. If messages may have been lost, all lists are dropped. While the bus is away, this happens again and again.
  */
 import { Bus } from "@rookery/bus/Bus"
-import { AccountId } from "@rookery/domain/Ids"
+import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Logs from "@rookery/observe/Logs"
 import { Invalidation, invalidationSubject } from "@rookery/protocol/BusMessages"
 import { Effect, Schedule, Schema, Stream } from "effect"

@@ -1,5 +1,5 @@
 /** Implements the `Relationships` actor. It only passes questions on to the runner's graph, and shortens the answers. */
-import { LocalNo } from "@rookery/domain/Ids"
+import { LocalNo } from "@rookery/domain/ids/Ids"
 import { Unavailable } from "@rookery/protocol/Errors"
 import { type People, Relationships } from "@rookery/protocol/Relationships"
 import * as WordCodec from "@rookery/protocol/WordCodec"

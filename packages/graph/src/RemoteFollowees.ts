@@ -2,8 +2,8 @@
  * Whom accounts of other datacenters follow. This datacenter stores only follows in which one of its own accounts takes part. For the rest, it asks
  * the owners, who send the latest follows.
  */
-import type { AccountId } from "@rookery/domain/Ids"
-import type { GraphStore, LatestFollowees } from "@rookery/store/GraphStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { GraphStore, LatestFollowees } from "@rookery/store/graph/GraphStore"
 import { Effect } from "effect"
 
 /** Port: returns the latest followees of remote accounts. Leaves out accounts that hide them, and those whose owner does not answer. */

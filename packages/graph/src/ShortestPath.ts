@@ -1,5 +1,5 @@
 /** Finds the shortest chain of follows between two people, searched from both ends. */
-import { isFollowVisible } from "@rookery/domain/FollowVisibility"
+import { isFollowVisible } from "@rookery/domain/graph/FollowVisibility"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { followersAmong } from "./CommonFollows.ts"

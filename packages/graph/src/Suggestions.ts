@@ -7,8 +7,8 @@
  *
  * Only follows that the viewer may learn about count. docs/benchmarks.md has the measured quality.
  */
-import { facts, isFollowVisible } from "@rookery/domain/FollowVisibility"
-import type { PopularAccount } from "@rookery/store/GraphStore"
+import { facts, isFollowVisible } from "@rookery/domain/graph/FollowVisibility"
+import type { PopularAccount } from "@rookery/store/graph/GraphStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { familiarFollowers } from "./CommonFollows.ts"

@@ -1,5 +1,5 @@
 /** What the person who asks may learn. */
-import { facts, isFollowVisible } from "@rookery/domain/FollowVisibility"
+import { facts, isFollowVisible } from "@rookery/domain/graph/FollowVisibility"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { FollowLists } from "./FollowLists.ts"

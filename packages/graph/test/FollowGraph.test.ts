@@ -1,11 +1,11 @@
 /** Compares the answers of the graph with a model that tries everything. */
 import { assert, describe, it } from "@effect/vitest"
-import { facts } from "@rookery/domain/FollowVisibility"
+import { facts } from "@rookery/domain/graph/FollowVisibility"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import * as FollowGraph from "../src/FollowGraph.ts"
 import { bounds } from "../src/Suggestions.ts"
-import * as Model from "./model.ts"
+import * as Model from "./Model.ts"
 
 const bytesMax = 4 * 1024 * 1024
 

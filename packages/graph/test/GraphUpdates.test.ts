@@ -3,11 +3,11 @@ import { assert, it } from "@effect/vitest"
 import { Bus } from "@rookery/bus/Bus"
 import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import { invalidationSubject } from "@rookery/protocol/BusMessages"
-import { GraphStore } from "@rookery/store/GraphStore"
+import { GraphStore } from "@rookery/store/graph/GraphStore"
 import { Effect, Schedule } from "effect"
 import * as FollowGraph from "../src/FollowGraph.ts"
 import * as GraphUpdates from "../src/GraphUpdates.ts"
-import * as Model from "./model.ts"
+import * as Model from "./Model.ts"
 
 const model = (): Model.Model => ({ follows: [[], [2], [3], [], []].map((list) => new Set(list)), facts: [0, 8, 8, 8, 8] })
 

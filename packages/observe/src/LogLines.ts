@@ -2,7 +2,7 @@
 import { Array as Arr, Cause, Formatter, type Logger, References } from "effect"
 import { styleText } from "node:util"
 import * as Outages from "./Outages.ts"
-import { reasonOf } from "./reasonOf.ts"
+import { reasonOf } from "./ReasonOf.ts"
 import * as Tracing from "./Tracing.ts"
 
 /** Adds the innermost reason, unless the error's own message has it. */

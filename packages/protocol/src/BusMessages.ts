@@ -67,7 +67,7 @@ export const decodeInvalidation = (json: string): Effect.Effect<Invalidation | u
 
 /**
  * A post was published, edited or deleted, and open streams must show it. `topics` names the public and hashtag timelines that
- * contain it (domain/PublicTimelines.ts). For a direct post, `people` has the account ids of its author and its recipients.
+ * contain it (domain/timelines/PublicTimelines.ts). For a direct post, `people` has the account ids of its author and its recipients.
  */
 export const PublicTimelineEvent = Schema.Struct({
   kind: Schema.Literals(["update", "edit", "delete"]),

@@ -2,10 +2,10 @@
  * Messages of the PostOwner actor. It is the only writer of one post: it edits and deletes the post, and counts its likes
  * and votes. A like and the new count are committed in one transaction. Its entity id is the post's id in decimal.
  */
-import { AccountId } from "@rookery/domain/Ids"
-import { MediaEdit } from "@rookery/domain/Media"
-import { PollDraft } from "@rookery/domain/Poll"
-import { Post } from "@rookery/domain/Post"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import { MediaEdit } from "@rookery/domain/media/Media"
+import { PollDraft } from "@rookery/domain/polls/Poll"
+import { Post } from "@rookery/domain/posts/Post"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

@@ -4,7 +4,7 @@
  * The connections are in a table in the runner's memory, one for each shard. Events do not go through this actor: each front has one
  * stream to each shard (`TimelineShard.Events`). So a connected person costs only a table row, and no actor in memory.
  */
-import { LocalNo } from "@rookery/domain/Ids"
+import { LocalNo } from "@rookery/domain/ids/Ids"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

@@ -4,7 +4,7 @@
  *
  * The account's home timeline is in the `TimelineShard` actor of the same shard, which also serves its pages.
  */
-import { AccountId } from "@rookery/domain/Ids"
+import { AccountId } from "@rookery/domain/ids/Ids"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { Effect, Layer } from "effect"
 import { MessageStorage, RunnerHealth, Runners, RunnerStorage, Sharding, ShardingConfig } from "effect/cluster"

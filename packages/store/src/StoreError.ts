@@ -1,4 +1,4 @@
-import { reasonOf } from "@rookery/observe/reasonOf"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Schema } from "effect"
 
 /** The store did not answer in time, or failed. The write may have happened; only a repeat with the same request key can tell. */

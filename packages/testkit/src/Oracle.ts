@@ -3,10 +3,10 @@
  * filters all posts for each timeline, and counts the sets for each counter. It is slow but obviously right.
  * Tests compare the real system with it.
  */
-import type { RepliesPolicy } from "@rookery/domain/Lists"
-import { isVisibleToAnyone, reachesFollowers, type Visibility } from "@rookery/domain/Post"
-import * as PostParts from "@rookery/domain/PostParts"
-import type { PageQuery } from "@rookery/domain/TimelinePage"
+import type { RepliesPolicy } from "@rookery/domain/lists/Lists"
+import { isVisibleToAnyone, reachesFollowers, type Visibility } from "@rookery/domain/posts/Post"
+import * as PostParts from "@rookery/domain/text/TextTokens"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 
 export interface OraclePost {
   readonly id: bigint

@@ -37,7 +37,7 @@ export const make = <E>(options: Options<E>): Effect.Effect<string, E | SqlError
 /** Copies a database that has no connections, and returns the URL of the copy. */
 export const copy = (serverUrl: string, url: string) => fromTemplate(serverUrl, () => Effect.succeed(new URL(url).pathname.slice(1)))
 
-const migrations = fileURLToPath(new URL("../../store/src/postgres/migrations", import.meta.url))
+const migrations = fileURLToPath(new URL("../../store/src/db/migrations", import.meta.url))
 
 const hashOfMigrations = (): string => {
   const hash = createHash("sha256")

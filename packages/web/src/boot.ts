@@ -1,5 +1,5 @@
-/** Runs before the first paint: applies what `appearance.ts` has stored, and hides the page for visitors if somebody is logged in. */
-import { accountsKey, motionKey, textSizeKey, themeKey } from "./storageKeys.ts"
+/** Runs before the first paint: applies what `Appearance.ts` has stored, and hides the page for visitors if somebody is logged in. */
+import { accountsKey, motionKey, textSizeKey, themeKey } from "./StorageKeys.ts"
 
 const page = document.documentElement
 for (const [name, key] of [["theme", themeKey], ["size", textSizeKey], ["motion", motionKey]] as const) {

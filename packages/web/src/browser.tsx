@@ -12,24 +12,24 @@ import { type DehydratedState, hydrate, onlineManager, QueryCache, QueryClient, 
 import { MastoHttpError } from "masto"
 import { type ReactNode, StrictMode, useEffect, useLayoutEffect, useMemo, useState } from "react"
 import { createRoot } from "react-dom/client"
-import { isSignedIn, remove, type SignedIn, useMe } from "./account/accounts.ts"
-import { useFreshProfiles } from "./account/useFreshProfiles.ts"
+import { isSignedIn, remove, type SignedIn, useMe } from "./auth/Accounts.ts"
+import { useFreshProfiles } from "./auth/useFreshProfiles.ts"
 import { ApiContext, makeApi, useApi } from "./api/ApiContext.ts"
-import { shareFreshCopies } from "./api/freshness.ts"
-import { useLive } from "./live/useLive.ts"
-import { useEntry } from "./navigation/history.ts"
-import { handleLinks } from "./navigation/links.ts"
+import { shareFreshCopies } from "./api/Freshness.ts"
+import { useLive } from "./streaming/useLive.ts"
+import { useEntry } from "./navigation/History.ts"
+import { handleLinks } from "./navigation/Links.ts"
 import { Pages } from "./navigation/Pages.tsx"
-import { keepCopies } from "./offline/copies.ts"
-import { Missing } from "./pages/Missing.tsx"
-import { handleKeys } from "./navigation/keys.ts"
+import { keepCopies } from "./offline/Copies.ts"
+import { Missing } from "./navigation/MissingPage.tsx"
+import { handleKeys } from "./navigation/Keys.ts"
 import { OfflineNote } from "./offline/OfflineNote.tsx"
-import { Dialogs } from "./parts/dialogs.tsx"
-import { Messages, say } from "./parts/messages.tsx"
-import { findRoute, loadPage } from "./routes.ts"
+import { Dialogs } from "./parts/Dialogs.tsx"
+import { Messages, say } from "./parts/Messages.tsx"
+import { findRoute, loadPage } from "./Routes.ts"
 import { Shell } from "./shell/Shell.tsx"
 import { loadLocale, LocaleProvider } from "./words/Locale.tsx"
-import { type Locale, useWords } from "./words/words.ts"
+import { type Locale, useWords } from "./words/Words.ts"
 
 /** Pages in memory keep their lists for as long. */
 const unusedMillis = 3_600_000
@@ -69,8 +69,8 @@ const Live = ({ token }: { readonly token: string }): ReactNode => {
     const load = () =>
       Promise.allSettled([
         ...["/write", "/@name/1", "/search"].map((path) => loadPage(findRoute(path)!.route)),
-        import("./write/PostMenu.tsx"),
-        import("./write/queries.ts").then(({ preferencesQuery }) => queries.prefetchQuery(preferencesQuery(api)))
+        import("./posts/PostMenu.tsx"),
+        import("./write/Queries.ts").then(({ preferencesQuery }) => queries.prefetchQuery(preferencesQuery(api)))
       ])
     const timer = setTimeout(() => void load(), formMillis)
     return () => clearTimeout(timer)

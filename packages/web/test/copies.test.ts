@@ -4,10 +4,10 @@
 import { InfiniteQueryObserver, QueryClient } from "@tanstack/react-query"
 import { expect, test, vi } from "vitest"
 import type { Post } from "../src/api/Api.ts"
-import { changePost, removePost } from "../src/api/cache.ts"
-import { renewAfter, shareFreshCopies } from "../src/api/freshness.ts"
-import { itemsOf, nextOf, readPage } from "../src/api/pages.ts"
-import { saveQuery } from "../src/api/saving.ts"
+import { changePost, removePost } from "../src/api/Cache.ts"
+import { renewAfter, shareFreshCopies } from "../src/api/Freshness.ts"
+import { itemsOf, nextOf, readPage } from "../src/api/Pages.ts"
+import { saveQuery } from "../src/api/Saving.ts"
 
 const makeQueries = () => new QueryClient({ defaultOptions: { queries: { gcTime: Infinity } } })
 const ada = { id: "7", displayName: "Ada", avatar: "old.png", avatarStatic: "old.png" }

@@ -1,8 +1,8 @@
-import * as PostParts from "@rookery/domain/PostParts"
+import * as PostParts from "@rookery/domain/text/TextTokens"
 import { expect, test } from "vitest"
 import type { Conversation } from "../src/api/Api.ts"
-import { addressed, chatsOf, pathOfChat, withoutAddress } from "../src/messages/chats.ts"
-import { withoutMentions } from "../src/messages/recipients.ts"
+import { addressed, chatsOf, pathOfChat, withoutAddress } from "../src/conversations/Chats.ts"
+import { withoutMentions } from "../src/conversations/Recipients.ts"
 
 const host = "rookery.example"
 const named = (...names: ReadonlyArray<string>) => names.map((acct) => ({ acct }))

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { scalesOf } from "../src/pictures/size.ts"
+import { scalesOf } from "../src/media/Size.ts"
 
 const frames = { phone: { width: 390, height: 790 }, desk: { width: 1_280, height: 850 } }
 

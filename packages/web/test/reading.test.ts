@@ -1,10 +1,10 @@
 /** Tests how conversations are arranged for reading, and in which direction texts run. */
 import { assert, describe, it } from "@effect/vitest"
 import type { Post } from "../src/api/Api.ts"
-import { directionOf, directionOfField, directionOfHtml, withDirections } from "../src/posts/direction.ts"
-import { type Column, columnsOf } from "../src/posts/thread.ts"
-import { missedDuringBreak } from "../src/timelines/away.ts"
-import { rowsOf } from "../src/timelines/rows.ts"
+import { directionOf, directionOfField, directionOfHtml, withDirections } from "../src/posts/Direction.ts"
+import { type Column, columnsOf } from "../src/posts/Thread.ts"
+import { missedDuringBreak } from "../src/timelines/Away.ts"
+import { rowsOf } from "../src/timelines/Rows.ts"
 
 /** `ada3>1` is Ada's post 3, which answers post 1. */
 const post = (name: string, more: object = {}): Post => {

@@ -1,10 +1,10 @@
-import { lineOf } from "@rookery/domain/CsvWriter"
+import { lineOf } from "@rookery/domain/tables/CsvWriter"
 import { MastoHttpError } from "masto"
 import { afterEach, describe, expect, it, vi } from "vitest"
 import type { Api } from "../src/api/Api.ts"
-import { importPeople, namesIn } from "../src/pages/settings/account/importPeople.ts"
-import { readFile } from "../src/transfer/readFile.ts"
-import { runImport } from "../src/transfer/runImport.ts"
+import { importPeople, namesIn } from "../src/settings/account/ImportPeople.ts"
+import { readFile } from "../src/transfer/ReadFile.ts"
+import { runImport } from "../src/transfer/RunImport.ts"
 
 const read = (name: string, content: string | Buffer<ArrayBuffer>, encoding = "windows-1252") =>
   readFile(new File([content], name), ["here.example"], encoding)

@@ -1,11 +1,11 @@
 /** Tests what the composer decides without a server: lengths, drafts, names to complete, and what it sends. */
 import { assert, describe, it } from "@effect/vitest"
-import * as TextLength from "@rookery/domain/TextLength"
-import { complete, typedAt } from "../src/write/completion.ts"
-import { type Draft, empty, fieldsOf, isChanged, newPoll, visibilityOfReply } from "../src/write/draft.ts"
-import * as Drafts from "../src/write/drafts.ts"
-import { charactersLeft, isReady, limitsOf } from "../src/write/limits.ts"
-import { attemptFor } from "../src/write/send.ts"
+import * as TextLength from "@rookery/domain/text/TextLength"
+import { complete, typedAt } from "../src/write/Completion.ts"
+import { type Draft, empty, fieldsOf, isChanged, newPoll, visibilityOfReply } from "../src/write/drafts/Draft.ts"
+import * as Drafts from "../src/write/drafts/StoredDrafts.ts"
+import { charactersLeft, isReady, limitsOf } from "../src/write/Limits.ts"
+import { attemptFor } from "../src/write/Send.ts"
 
 const limits = limitsOf(undefined)
 const now = Date.parse("2026-12-18T12:00:00Z")

@@ -5,9 +5,9 @@ import { appendFileSync } from "node:fs"
 import { mkdir } from "node:fs/promises"
 import { join } from "node:path"
 import type { BenchOptions } from "../harness/Bench.ts"
-import type { Watched } from "../harness/processCpu.ts"
-import { temporaryFolder } from "../harness/temporaryFolder.ts"
-import * as Probing from "../memory/probing.ts"
+import type { Watched } from "../harness/ProcessCpu.ts"
+import { temporaryFolder } from "../harness/TemporaryFolder.ts"
+import * as Probing from "../memory/Probing.ts"
 
 export interface BenchCluster extends LocalCluster.LocalCluster {
   /** Folder through which the probes answer. */

@@ -7,7 +7,7 @@ import * as Seeded from "@rookery/testkit/Seeded"
 import * as Histogram from "../harness/Histogram.ts"
 import * as Http from "./HttpConnection.ts"
 import { type Kind, type KindResult, kinds, type LoadPlan, type LoadResult } from "./Plan.ts"
-import { faultOf, makeRequests } from "./requests.ts"
+import { faultOf, makeRequests } from "./Requests.ts"
 
 interface Due {
   readonly kind: Kind

@@ -11,7 +11,7 @@ import { randomBytes } from "node:crypto"
 import { Bus, BusError } from "../Bus.ts"
 import * as Inbox from "../Inbox.ts"
 import * as Subject from "../Subject.ts"
-import * as Connection from "./connection.ts"
+import * as Connection from "./Connection.ts"
 import * as Envelope from "./Envelope.ts"
 import * as SequenceNumbers from "./SequenceNumbers.ts"
 

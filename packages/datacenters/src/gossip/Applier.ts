@@ -5,8 +5,8 @@
  */
 import type { IncomingMessage } from "../links/Links.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
-import type { PostId } from "@rookery/domain/Ids"
-import * as Snowflake from "@rookery/domain/Snowflake"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Metrics from "@rookery/observe/Metrics"
 import * as GossipMessage from "../messages/GossipMessage.ts"
 import { Effect, Queue, Semaphore, Stream } from "effect"

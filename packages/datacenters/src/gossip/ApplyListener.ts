@@ -1,8 +1,8 @@
 /** Reacts to applied changes: wakes the outbox, invalidates the fronts' caches, and asks for accounts that are only known by id. */
 import type { Bus } from "@rookery/bus/Bus"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
-import type { AccountId, PostId } from "@rookery/domain/Ids"
-import * as Snowflake from "@rookery/domain/Snowflake"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { AppliedChanges, RemotePostEvent } from "./GossipStore.ts"
 import { Effect } from "effect"
 import * as Invalidations from "@rookery/entities/Invalidations"

@@ -2,9 +2,9 @@
  * Replication between datacenters. Transactions write their changes (messages/ReplicatedChange.ts) into outgoing rows. Changes from
  * other datacenters can be applied in any order and any number of times, with the same result.
  */
-import type { AccountId, PostId } from "@rookery/domain/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
-import type { PostHit } from "@rookery/store/SearchStore"
+import type { PostHit } from "@rookery/store/search/SearchStore"
 import { Context, type Effect } from "effect"
 import type { PostContent } from "../posts/PostContent.ts"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -20,7 +20,7 @@ export interface GossipBatch {
 
 export const batchChangesMax = 500
 
-/** A change of a remote post that open streams of public timelines (domain/PublicTimelines.ts) or conversations must show. */
+/** A change of a remote post that open streams of public timelines (domain/timelines/PublicTimelines.ts) or conversations must show. */
 export interface RemotePostEvent {
   readonly id: PostId
   /** The author's local number. Only for posts with hashtags, whose followers need it. */
@@ -97,7 +97,7 @@ export interface RefusedMessage {
 
 export const refusedBytesMax = 64 * 1024
 
-/** A vote that the owner of the post has counted. `choices` is a sum as in domain/Poll.ts. */
+/** A vote that the owner of the post has counted. `choices` is a sum as in domain/polls/Poll.ts. */
 export interface CountedVote {
   readonly postId: PostId
   readonly account: AccountId

@@ -1,5 +1,5 @@
 /** Answers requests from other datacenters for records that this datacenter owns. Every runner answers. The size of each answer is limited. */
-import type { AccountId, PostId } from "@rookery/domain/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
 import { type GossipDigest, gossipKinds, type GossipRange } from "./GossipStore.ts"

@@ -1,5 +1,5 @@
 /** Requests records from the datacenter that owns them, and applies them in the same way as changes that arrive by themselves. */
-import type { AccountId, PostId } from "@rookery/domain/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Datacenters from "../Datacenters.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import * as JsonMessage from "../messages/JsonMessage.ts"

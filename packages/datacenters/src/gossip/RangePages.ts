@@ -1,6 +1,6 @@
 /** Reads the records of a range page by page. Each answer is limited. The next request starts after the last record of the previous page. */
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
-import type { PostId } from "@rookery/domain/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
 import type { GossipRange, GossipStore } from "./GossipStore.ts"
 import { Effect } from "effect"

@@ -6,11 +6,11 @@
  * timeline shows what a stream missed.
  */
 import type { Bus } from "@rookery/bus/Bus"
-import * as Snowflake from "@rookery/domain/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { RemotePostEvent } from "./GossipStore.ts"
 import { Effect, Queue } from "effect"
 import * as Invalidations from "@rookery/entities/Invalidations"
-import type { PublicTimelineDelivery } from "@rookery/entities/PublicTimelineDelivery"
+import type { PublicTimelineDelivery } from "@rookery/entities/timelines/PublicTimelineDelivery"
 
 /** Maximum waiting batches. Later ones are dropped. */
 const waitingMax = 64

@@ -6,7 +6,7 @@
  * over, since the progress of the last one is not stored.
  */
 import { LinkDown } from "../links/Links.ts"
-import * as Snowflake from "@rookery/domain/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { buckets, type GossipKind, type GossipRange } from "./GossipStore.ts"
 import { Effect, Semaphore } from "effect"
 import type { ApplyListener } from "./ApplyListener.ts"

@@ -1,5 +1,5 @@
 /** Finds the datacenter that stores a secret. Tokens, codes, client ids and log-ins of browsers begin with its number. */
-import * as Secrets from "@rookery/front/oauth/Secrets"
+import * as Secrets from "@rookery/front/features/auth/Secrets"
 import type { Datacenters } from "../Datacenters.ts"
 import type { Topology } from "../Topology.ts"
 

@@ -1,9 +1,9 @@
 /** Gives mails to the datacenter that has their account. Only that one knows the e-mail address. */
-import type { AccountStore } from "@rookery/store/AccountStore"
-import type { MailStore, NewMail } from "@rookery/store/MailStore"
+import type { AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { MailStore, NewMail } from "@rookery/store/mail/MailStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Result } from "effect"
-import type { DatacenterUnreachable } from "@rookery/front/oauth/Registry"
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import * as IdentityRequests from "../messages/IdentityRequests.ts"
 import * as Topology from "../Topology.ts"

@@ -1,6 +1,6 @@
 /** Implements the port `OtherInstances` of fronts. */
-import type { OtherInstances } from "@rookery/front/instance/OtherInstances"
-import { InstanceStore } from "@rookery/store/InstanceStore"
+import type { OtherInstances } from "@rookery/front/features/instance/OtherInstances"
+import { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { Effect } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import * as IdentityRequests from "../messages/IdentityRequests.ts"

@@ -3,13 +3,13 @@
  * programs and e-mail addresses.
  */
 import * as IdentityRequests from "../messages/IdentityRequests.ts"
-import { shortened } from "../messages/shortened.ts"
-import type { AccountStore } from "@rookery/store/AccountStore"
-import type { OAuthApp, OAuthStore } from "@rookery/store/OAuthStore"
+import { shortened } from "../messages/Shortened.ts"
+import type { AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import * as Secrets from "@rookery/front/oauth/Secrets"
-import type { DatacenterUnreachable } from "@rookery/front/oauth/Registry"
+import * as Secrets from "@rookery/front/features/auth/Secrets"
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import { ofSecret } from "../http/SecretOwner.ts"
 import type * as Topology from "../Topology.ts"

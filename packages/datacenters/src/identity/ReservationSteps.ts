@@ -1,11 +1,11 @@
 /** The steps of username reservations. Each runs in the datacenter that decides about the names. One message has many names. */
 import * as Datacenters from "../Datacenters.ts"
-import type { AccountId } from "@rookery/domain/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as IdentityRequests from "../messages/IdentityRequests.ts"
 import type { UsernameReservation, UsernameReservationStore } from "./UsernameReservationStore.ts"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import { DatacenterUnreachable } from "@rookery/front/oauth/Registry"
+import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import { ask } from "../links/DatacenterCalls.ts"
 import * as Topology from "../Topology.ts"
 

@@ -4,9 +4,9 @@
  * Clocks never decide who gets a name. If a reservation has expired, ask the datacenter of that account. It either has the account
  * or abandons it for good.
  */
-import type { AccountId } from "@rookery/domain/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { Effect } from "effect"
-import type { AccountRow, NewAccount, TakenField } from "@rookery/store/AccountStore"
+import type { AccountRow, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
 import type { StoreError } from "@rookery/store/StoreError"
 
 /** `key` is the name in the form used for comparison. `datacenter` is the number of the datacenter that owns the account. */

@@ -6,13 +6,13 @@
  * deleted account, the answer is yes until an operator frees its name.
  */
 import * as Datacenters from "../Datacenters.ts"
-import { AccountId } from "@rookery/domain/Ids"
+import { AccountId } from "@rookery/domain/ids/Ids"
 import * as IdentityRequests from "../messages/IdentityRequests.ts"
-import type { AccountRow, NewAccount, TakenField } from "@rookery/store/AccountStore"
+import type { AccountRow, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
 import type { UsernameReservation } from "./UsernameReservationStore.ts"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import { DatacenterUnreachable } from "@rookery/front/oauth/Registry"
+import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import { answer } from "../links/DatacenterCalls.ts"
 import { type Deps, type Step, runStep, runStepHere } from "./ReservationSteps.ts"
 import * as Topology from "../Topology.ts"

@@ -1,7 +1,7 @@
 /** Turns the outcome of a request handler into an answer. It limits the size of answers and the number of parallel requests. */
 import { Cause, Effect, Option, Semaphore } from "effect"
 import type { AskHandler } from "./Links.ts"
-import { answerBytesMax, answersUnderWayMax } from "./linkBounds.ts"
+import { answerBytesMax, answersUnderWayMax } from "./LinkBounds.ts"
 
 export type Answer = { readonly _tag: "Ok"; readonly data: Uint8Array } | { readonly _tag: "Refused"; readonly reason: string }
 

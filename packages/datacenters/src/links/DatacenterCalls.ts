@@ -1,6 +1,6 @@
 /** Typed questions to other datacenters, and their answers. */
 import * as JsonMessage from "../messages/JsonMessage.ts"
-import { DatacenterUnreachable } from "@rookery/front/oauth/Registry"
+import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import { Effect, type Scope } from "effect"
 import type { LinkError } from "./Links.ts"
 import * as Topology from "../Topology.ts"

@@ -5,7 +5,7 @@
 import { Clock, Effect, Layer, type Scope, Stream } from "effect"
 import * as Answering from "../links/Answering.ts"
 import { type AskError, type AskHandler, AskRefused, type IncomingMessage, LinkDown, type LinkError, Links, type OutgoingMessage } from "../links/Links.ts"
-import { ackMillisDefault, checkKind, checkMessages, checkQuestion, noSuchOrigin } from "../links/linkBounds.ts"
+import { ackMillisDefault, checkKind, checkMessages, checkQuestion, noSuchOrigin } from "../links/LinkBounds.ts"
 import * as Mailbox from "./Mailbox.ts"
 
 export interface Network {

@@ -1,6 +1,6 @@
 /** Messages from one datacenter to another that are not acknowledged yet. A message can be taken again if it is not acknowledged in time. */
 import { Effect, Latch } from "effect"
-import { inFlightMax } from "../links/linkBounds.ts"
+import { inFlightMax } from "../links/LinkBounds.ts"
 
 export interface Item {
   readonly data: Uint8Array

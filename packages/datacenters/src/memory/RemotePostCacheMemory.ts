@@ -1,6 +1,6 @@
 /** Remote post cache in this process. It behaves like the one in Redis. Times come from Effect's clock. */
 import type { PostContent } from "../posts/PostContent.ts"
-import type { PostId } from "@rookery/domain/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Clock, Effect, Layer } from "effect"
 import { type CachedContent, type RemotePostCacheSettings, RemotePostCache } from "../posts/RemotePostCache.ts"
 

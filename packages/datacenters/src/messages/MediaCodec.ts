@@ -1,6 +1,6 @@
 /** Encodes the pictures of posts. Contains the keys of their files but no URLs: each datacenter makes the URLs from the keys. */
-import type { MediaId } from "@rookery/domain/Ids"
-import * as Media from "@rookery/domain/Media"
+import type { MediaId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
 import * as Bytes from "./ByteCodec.ts"
 import { flagsOf, takeFlags } from "./FlagCodec.ts"
 

@@ -19,10 +19,10 @@ export const create = kind("move-create", { ...move, username: Username, email: 
 /** Goes to the datacenter that decides about the name. */
 export const username = kind("move-username", { ...move, username: Username }, {})
 
-/** Sends a part of a page of the person's own data (moves/ownData.ts). The whole page is JSON. */
+/** Sends a part of a page of the person's own data (moves/OwnData.ts). The whole page is JSON. */
 export const data = kind("move-data", { ...move, table: Schema.String, offset: Schema.Int, bytes: Schema.Uint8ArrayFromBase64, isLast: Schema.Boolean }, {})
 
-/** Applies what other people have set for the former account to the successor (moves/references.ts). `next` is null at the end. */
+/** Applies what other people have set for the former account to the successor (moves/References.ts). `next` is null at the end. */
 export const references = kind("move-references", { ...move, table: Schema.String, after: Schema.NullOr(Account) }, { next: Schema.NullOr(Account) })
 
 export const open = kind("move-open", move, {})

@@ -5,13 +5,13 @@
 import type { PostContent } from "../posts/PostContent.ts"
 import type { Datacenters } from "../Datacenters.ts"
 import type { ReplicatedChange } from "./ReplicatedChange.ts"
-import type { AccountId, PostId } from "@rookery/domain/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as ReplicationRequests from "./ReplicationRequests.ts"
 import * as Bytes from "./ByteCodec.ts"
 import * as Extensions from "./Extensions.ts"
 import type * as GossipMessage from "./GossipMessage.ts"
 import * as MediaCodec from "./MediaCodec.ts"
-import { shortened } from "./shortened.ts"
+import { shortened } from "./Shortened.ts"
 
 /** A requested post, and the version that the requesting datacenter has, or 0 if it does not know the post. */
 export interface Want {

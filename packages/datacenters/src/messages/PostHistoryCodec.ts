@@ -2,11 +2,11 @@
  * Encodes requests for the edit history of a remote post, and the owner's answers. Each view fetches the history anew;
  * there is no cache. Both may end with extensions (Extensions.ts); the items of an answer are the versions.
  */
-import type { PostEdit } from "@rookery/store/PostStore"
-import type { PostId } from "@rookery/domain/Ids"
+import type { PostEdit } from "@rookery/store/posts/PostStore"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Bytes from "./ByteCodec.ts"
 import * as MediaCodec from "./MediaCodec.ts"
-import { shortened } from "./shortened.ts"
+import { shortened } from "./Shortened.ts"
 
 /** Enough for the highest `POST_TEXT_MAX`, in the longest emoji. */
 const textBytesMax = 360 * 1024

@@ -3,8 +3,8 @@
  * A change holds the whole record, and the newest version wins. So changes may arrive in any order, and more than once.
  */
 import * as Datacenters from "../Datacenters.ts"
-import type { AccountId, PostId } from "@rookery/domain/Ids"
-import type { ProfileSettings } from "@rookery/store/AccountStore"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { ProfileSettings } from "@rookery/store/accounts/AccountStore"
 
 /** A profile. If `gone` is set, the account was deleted for ever, and only the id is left. */
 export interface ReplicatedAccount {

@@ -1,8 +1,8 @@
 /** Encodes replicated changes: a byte for the kind, then the fields. A flag says whether an optional field follows. */
 import { type ReplicatedAccount, type ReplicatedChange, type ReplicatedPoll, type Verdict, verdicts } from "./ReplicatedChange.ts"
-import type { ProfileSettings } from "@rookery/store/AccountStore"
-import * as Media from "@rookery/domain/Media"
-import { fitted } from "./fittedProfile.ts"
+import type { ProfileSettings } from "@rookery/store/accounts/AccountStore"
+import * as Media from "@rookery/domain/media/Media"
+import { fitted } from "./FittedProfile.ts"
 import * as Bytes from "./ByteCodec.ts"
 import { flagsOf, takeFlags } from "./FlagCodec.ts"
 import * as ReplicatedPostCodec from "./ReplicatedPostCodec.ts"

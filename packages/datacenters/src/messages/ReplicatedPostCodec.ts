@@ -2,10 +2,10 @@
  * Encodes replicated posts, which have no content: ids, and a byte of flags that says which optional fields follow. Posts with tags
  * or pictures have a second part with these.
  */
-import type { AccountId } from "@rookery/domain/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { ReplicatedPost } from "./ReplicatedChange.ts"
-import { visibilityNumber } from "@rookery/domain/Post"
-import { mentionsMax, tagBytesMax, tagsMax } from "@rookery/domain/PostParts"
+import { visibilityNumber } from "@rookery/domain/posts/Post"
+import { mentionsMax, tagBytesMax, tagsMax } from "@rookery/domain/text/TextTokens"
 import * as Bytes from "./ByteCodec.ts"
 import { flagsOf, takeFlags } from "./FlagCodec.ts"
 

@@ -1,12 +1,12 @@
 /** A step of a move. It runs in one transaction, in the datacenter that has the rows. */
-import type { AccountId } from "@rookery/domain/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { Invalidation } from "@rookery/protocol/BusMessages"
 import { Effect } from "effect"
 import { type SqlClient, SqlError } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import type { RequestKind } from "../messages/JsonMessage.ts"
-import * as RemoteAccounts from "../postgres/applyAccounts.ts"
+import * as RemoteAccounts from "../postgres/ApplyAccounts.ts"
 import type { Linked } from "../Topology.ts"
 
 /** The account that stays behind, and the one that takes its name in the new datacenter. */

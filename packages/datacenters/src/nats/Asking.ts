@@ -8,8 +8,8 @@ import { linkRequests } from "@rookery/observe/Metrics"
 import { Effect, Option, type Scope, Semaphore } from "effect"
 import * as Answering from "../links/Answering.ts"
 import { type AskError, type AskHandler, AskRefused, LinkDown, LinkError, type LinkState } from "../links/Links.ts"
-import { asksUnderWayMax, checkKind } from "../links/linkBounds.ts"
-import * as linkNames from "./linkNames.ts"
+import { asksUnderWayMax, checkKind } from "../links/LinkBounds.ts"
+import * as linkNames from "./LinkNames.ts"
 
 /** The first byte of an answer. After a refusal, the rest is its reason in UTF-8. */
 const okByte = 0

@@ -4,7 +4,7 @@ import * as Logs from "@rookery/observe/Logs"
 import { linkPending, linkUp } from "@rookery/observe/Metrics"
 import { Effect, Schedule, type Scope } from "effect"
 import type { LinkState } from "../links/Links.ts"
-import * as linkNames from "./linkNames.ts"
+import * as linkNames from "./LinkNames.ts"
 
 /** Milliseconds. The timeout allows for a round trip between continents with a lost packet. */
 const checkMillis = 1_000

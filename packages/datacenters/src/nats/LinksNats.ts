@@ -4,10 +4,10 @@
  */
 import { Effect, Layer, Queue, type Scope, Stream } from "effect"
 import { type IncomingMessage, LinkError, Links } from "../links/Links.ts"
-import { ackMillisDefault, checkMessages, checkQuestion, noSuchOrigin } from "../links/linkBounds.ts"
+import { ackMillisDefault, checkMessages, checkQuestion, noSuchOrigin } from "../links/LinkBounds.ts"
 import * as Asking from "./Asking.ts"
-import * as Connection from "@rookery/bus/nats/connection"
-import * as linkNames from "./linkNames.ts"
+import * as Connection from "@rookery/bus/nats/Connection"
+import * as linkNames from "./LinkNames.ts"
 import * as LinkProbe from "./LinkProbe.ts"
 import * as OwnStream from "./OwnStream.ts"
 import * as Puller from "./Puller.ts"

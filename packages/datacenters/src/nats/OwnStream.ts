@@ -18,8 +18,8 @@ import * as Logs from "@rookery/observe/Logs"
 import { linkMessages } from "@rookery/observe/Metrics"
 import { Effect, Schedule, type Scope } from "effect"
 import { LinkError, type OutgoingMessage } from "../links/Links.ts"
-import { inFlightMax } from "../links/linkBounds.ts"
-import * as linkNames from "./linkNames.ts"
+import { inFlightMax } from "../links/LinkBounds.ts"
+import * as linkNames from "./LinkNames.ts"
 
 export interface StreamOptions {
   readonly ackMillis: number

@@ -4,7 +4,7 @@
  *
  * Messages are small in quiet times and large after outages, so the window follows their size. Times are milliseconds of a monotonic clock.
  */
-import { inFlightMax } from "../links/linkBounds.ts"
+import { inFlightMax } from "../links/LinkBounds.ts"
 
 /** How long the server keeps a request open. */
 export const holdMillis = 3_000

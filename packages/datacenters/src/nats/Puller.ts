@@ -9,7 +9,7 @@ import * as Logs from "@rookery/observe/Logs"
 import { linkMessages, linkRefused } from "@rookery/observe/Metrics"
 import { Effect, Queue, Schedule, type Scope } from "effect"
 import type { IncomingMessage } from "../links/Links.ts"
-import * as linkNames from "./linkNames.ts"
+import * as linkNames from "./LinkNames.ts"
 import * as PullWindow from "./PullWindow.ts"
 
 const tickMillis = 250

@@ -1,12 +1,12 @@
 /** Username reservations in Postgres. */
-import type { AccountId } from "@rookery/domain/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Data, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import type { AccountRow, NewAccount, TakenField } from "@rookery/store/AccountStore"
+import type { AccountRow, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
 import type { UsernameReservation, UsernameReservationStore, ReservationResult } from "../identity/UsernameReservationStore.ts"
 import { StoreError } from "@rookery/store/StoreError"
-import * as Accounts from "@rookery/store/postgres/AccountStorePostgres"
-import { int2s, int8s, operation, texts } from "@rookery/store/postgres/statement"
+import * as Accounts from "@rookery/store/accounts/AccountStorePostgres"
+import { int2s, int8s, operation, texts } from "@rookery/store/db/Statement"
 
 /** Rolls back the transaction, so that the row of the attempt stays. */
 class NotMade extends Data.TaggedError("NotMade")<{ readonly taken: TakenField }> {}

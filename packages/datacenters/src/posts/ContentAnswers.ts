@@ -3,11 +3,11 @@
  * have the announcement of the post.
  */
 import * as PostContent from "./PostContent.ts"
-import { PostId } from "@rookery/domain/Ids"
+import { PostId } from "@rookery/domain/ids/Ids"
 import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
 import * as PostContentCodec from "../messages/PostContentCodec.ts"
 import * as PostHistoryCodec from "../messages/PostHistoryCodec.ts"
-import type { PostStore } from "@rookery/store/PostStore"
+import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import { nameOf } from "../Topology.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"

@@ -2,12 +2,12 @@
  * Keeps cached contents of remote posts up to date. It drops copies of changed posts. It also fetches new posts of authors with many
  * readers here, before anybody asks. Each datacenter knows its own readers, so the owner keeps no lists.
  */
-import type { AccountId } from "@rookery/domain/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { ReplicatedPost } from "../messages/ReplicatedChange.ts"
 import * as Datacenters from "../Datacenters.ts"
 import * as Metrics from "@rookery/observe/Metrics"
 import type { Want } from "../messages/PostContentCodec.ts"
-import type { AuthorStore } from "@rookery/store/AuthorStore"
+import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { type Cause, Effect, Queue } from "effect"
 import type { PostUpdate } from "../gossip/ApplyListener.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"

@@ -1,9 +1,9 @@
 /** Earlier versions of remote posts. The owner is asked when somebody opens the history. */
 import { names } from "../messages/ReplicationRequests.ts"
 import * as PostHistoryCodec from "../messages/PostHistoryCodec.ts"
-import type { Post } from "@rookery/domain/Post"
-import * as Snowflake from "@rookery/domain/Snowflake"
-import type { PostEdit } from "@rookery/store/PostStore"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { PostEdit } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import { type ApiError, notFound, unavailable } from "@rookery/front/http/Errors"
 import * as Topology from "../Topology.ts"

@@ -1,7 +1,7 @@
 /** The content of a post, which other datacenters fetch from its owner. */
-import type { AccountId, PostId } from "@rookery/domain/Ids"
-import type { Media } from "@rookery/domain/Media"
-import type { Post } from "@rookery/domain/Post"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { Media } from "@rookery/domain/media/Media"
+import type { Post } from "@rookery/domain/posts/Post"
 
 /** What a replicated post (ReplicatedChange.ts) leaves out. The version is the post's. */
 export interface PostContent {

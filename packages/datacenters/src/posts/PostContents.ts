@@ -3,14 +3,14 @@
  * for all readers. Contents that do not arrive in time stay absent and are requested again soon.
  */
 import type { PostContent } from "./PostContent.ts"
-import type { PostId } from "@rookery/domain/Ids"
-import type { Post } from "@rookery/domain/Post"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
 import * as Metrics from "@rookery/observe/Metrics"
 import { RemoteContentFetcher, fetcherIdOf } from "./RemoteContentFetcher.ts"
 import * as PostContentCodec from "../messages/PostContentCodec.ts"
 import type { CachedContent } from "./RemotePostCache.ts"
 import type { PostSource } from "@rookery/front/read/RemotePosts"
-import { PostStore } from "@rookery/store/PostStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import { remoteOwnerOf, type Topology } from "../Topology.ts"
 

@@ -3,7 +3,7 @@
  * If many processes need a post at the same time, its owner gets only one request.
  * Its entity id is the number of the owning datacenter, `-`, and a part number. Each part handles some of the posts.
  */
-import type { PostId } from "@rookery/domain/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

@@ -4,8 +4,8 @@
  * If the owner cannot answer now, the result is `later`. If it is known to be unreachable, that comes at once.
  */
 import type { PostContent } from "./PostContent.ts"
-import type { PostId } from "@rookery/domain/Ids"
-import * as Snowflake from "@rookery/domain/Snowflake"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Metrics from "@rookery/observe/Metrics"
 import * as Batcher from "@rookery/protocol/Batcher"
 import * as PostContentCodec from "../messages/PostContentCodec.ts"

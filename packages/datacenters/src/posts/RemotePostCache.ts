@@ -3,7 +3,7 @@
  * copy forward. The copy with the earliest time stamp is evicted first, so rarely read copies go early.
  */
 import type { PostContent } from "./PostContent.ts"
-import type { PostId } from "@rookery/domain/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Context, type Effect } from "effect"
 import type { StoreError } from "@rookery/store/StoreError"
 

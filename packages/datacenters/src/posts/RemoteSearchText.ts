@@ -2,7 +2,7 @@
  * Fetches the text of remote posts for the search index of this datacenter. One loop for each owner requests the newest missing texts, one
  * request at a time. The texts go only into the index. The post cache is for posts that people read.
  */
-import * as Snowflake from "@rookery/domain/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Metrics from "@rookery/observe/Metrics"
 import { wantsMax } from "../messages/PostContentCodec.ts"
 import { Effect } from "effect"

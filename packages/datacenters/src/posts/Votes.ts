@@ -4,9 +4,9 @@
  */
 import * as Datacenters from "../Datacenters.ts"
 import type { Bus } from "@rookery/bus/Bus"
-import type { AccountId, PostId } from "@rookery/domain/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Invalidations from "@rookery/entities/Invalidations"
-import type { PollStore, VoteResult, Vote } from "@rookery/store/PollStore"
+import type { PollStore, VoteResult, Vote } from "@rookery/store/polls/PollStore"
 import { Effect } from "effect"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as ReplicationRequests from "../messages/ReplicationRequests.ts"

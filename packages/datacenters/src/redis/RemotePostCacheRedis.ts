@@ -3,12 +3,12 @@
  * If Redis evicts a copy by itself, the cache treats it as missing. Its entry in the set is removed when its turn comes.
  */
 import type { PostContent } from "../posts/PostContent.ts"
-import type { AccountId, MediaId, PostId } from "@rookery/domain/Ids"
-import type { Media } from "@rookery/domain/Media"
+import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
+import type { Media } from "@rookery/domain/media/Media"
 import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
 import { type CachedContent, type RemotePostCacheSettings, RemotePostCache } from "../posts/RemotePostCache.ts"
-import { acquire, attempt, attemptAlways, type Connection, settled } from "@rookery/store/redis/connection"
+import { acquire, attempt, attemptAlways, type Connection, settled } from "@rookery/store/redis/Connection"
 
 export interface Settings extends Connection, RemotePostCacheSettings {
   /** Prefix of every key; each cluster has its own. */

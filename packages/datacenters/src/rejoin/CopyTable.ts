@@ -1,12 +1,12 @@
 /** Collects the copies of all other datacenters in a table, and keeps the newest of each record. They may not fit into memory. */
-import { byteas, int8s, texts } from "@rookery/store/postgres/statement"
+import { byteas, int8s, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Bytes from "../messages/ByteCodec.ts"
 import { wantsMax } from "../messages/PostContentCodec.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import * as Codec from "../messages/ReplicatedChangeCodec.ts"
-import * as ChangeSet from "../postgres/changeSet.ts"
+import * as ChangeSet from "../postgres/ChangeSet.ts"
 
 /** A tombstone is the last version of a post. */
 export type Kind = Exclude<ReplicatedChange["_tag"], "Tombstone">

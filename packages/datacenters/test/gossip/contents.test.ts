@@ -1,16 +1,16 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import type { ReplicatedPost } from "../../src/messages/ReplicatedChange.ts"
-import type { LocalNo, MediaId, PostId } from "@rookery/domain/Ids"
-import { type Media, stemOf } from "@rookery/domain/Media"
-import type { Post } from "@rookery/domain/Post"
+import type { LocalNo, MediaId, PostId } from "@rookery/domain/ids/Ids"
+import { type Media, stemOf } from "@rookery/domain/media/Media"
+import type { Post } from "@rookery/domain/posts/Post"
 import * as PostContentCodec from "../../src/messages/PostContentCodec.ts"
 import * as PostHistoryCodec from "../../src/messages/PostHistoryCodec.ts"
-import type { PostStore } from "@rookery/store/PostStore"
+import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Deferred, Effect, Fiber, Schedule } from "effect"
 import * as ContentAnswers from "../../src/posts/ContentAnswers.ts"
 import * as RemoteContents from "../../src/posts/RemoteContents.ts"
-import * as Fixture from "./gossipFixture.ts"
+import * as Fixture from "./GossipFixture.ts"
 
 const picture: Media = {
   id: 7n as MediaId,

@@ -6,7 +6,7 @@ import { Sharding } from "effect/cluster"
 import { TestClock } from "effect/testing"
 import * as OwnerAnswers from "../../src/gossip/OwnerAnswers.ts"
 import * as RepairLoop from "../../src/gossip/RepairLoop.ts"
-import * as Fixture from "./gossipFixture.ts"
+import * as Fixture from "./GossipFixture.ts"
 
 /** Records singletons, so that a test can start them as a runner does that gets their shard. */
 const registry = () => {

@@ -1,6 +1,6 @@
 /** What the loops and the outboxes do with kinds that only a later version knows. */
 import { assert, describe, it } from "@effect/vitest"
-import { OutboxStore } from "@rookery/store/OutboxStore"
+import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Applier from "../../src/gossip/Applier.ts"
@@ -9,8 +9,8 @@ import * as OwnerAnswers from "../../src/gossip/OwnerAnswers.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as GossipMessage from "../../src/messages/GossipMessage.ts"
 import type { ReplicatedChange } from "../../src/messages/ReplicatedChange.ts"
-import * as Databases from "../postgres/gossipFixture.ts"
-import * as Loops from "./gossipFixture.ts"
+import * as Databases from "../postgres/GossipFixture.ts"
+import * as Loops from "./GossipFixture.ts"
 
 /** A message of the east that ends with a change of kind 200, which has two bytes. */
 const withNewKind = (known: ReadonlyArray<ReplicatedChange>) => {

@@ -9,7 +9,7 @@ import * as OwnerAnswers from "../../src/gossip/OwnerAnswers.ts"
 import * as Applier from "../../src/gossip/Applier.ts"
 import * as Repair from "../../src/gossip/Repair.ts"
 import * as Shipper from "../../src/gossip/Shipper.ts"
-import * as Fixture from "./gossipFixture.ts"
+import * as Fixture from "./GossipFixture.ts"
 
 const deps: Applier.ApplierDeps = { listener: Fixture.noListener, askPosts: () => {} }
 const broken = new StoreError({ operation: "test", cause: "broken" })

@@ -1,11 +1,11 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
-import type { PostId } from "@rookery/domain/Ids"
-import type { AuthorStore } from "@rookery/store/AuthorStore"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Effect, Schedule } from "effect"
 import { TestClock } from "effect/testing"
 import * as ContentPrefetch from "../../src/posts/ContentPrefetch.ts"
-import * as Fixture from "./gossipFixture.ts"
+import * as Fixture from "./GossipFixture.ts"
 
 describe("changes of remote posts", () => {
   it.live("prefetch the contents of authors with many local readers, and drop outdated copies", () =>

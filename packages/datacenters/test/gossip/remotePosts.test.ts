@@ -5,7 +5,7 @@ import { PublicTimelineEvent, publicTimelineSubject } from "@rookery/protocol/Bu
 import type { RemotePostEvent } from "../../src/gossip/GossipStore.ts"
 import { Effect, Queue, Schema, Stream } from "effect"
 import * as RemotePostDelivery from "../../src/gossip/RemotePostDelivery.ts"
-import * as Fixture from "./gossipFixture.ts"
+import * as Fixture from "./GossipFixture.ts"
 
 const decode = Schema.decodeSync(Schema.fromJsonString(PublicTimelineEvent))
 const utf8 = new TextDecoder()

@@ -1,11 +1,11 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import type { PostContent } from "../../src/posts/PostContent.ts"
-import * as Snowflake from "@rookery/domain/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as PostContentCodec from "../../src/messages/PostContentCodec.ts"
 import { Effect } from "effect"
 import * as RemoteSearchText from "../../src/posts/RemoteSearchText.ts"
-import * as Fixture from "./gossipFixture.ts"
+import * as Fixture from "./GossipFixture.ts"
 
 describe("texts of remote posts", () => {
   it.live("are requested from the owner for search, together with tombstones, and never while the link is down", () =>

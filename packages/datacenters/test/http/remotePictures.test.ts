@@ -1,9 +1,9 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Datacenters from "../../src/Datacenters.ts"
-import * as Media from "@rookery/domain/Media"
-import * as Snowflake from "@rookery/domain/Snowflake"
-import { urlOf } from "@rookery/front/render/Media"
-import { remoteMediaUrl } from "../../src/forFronts.ts"
+import * as Media from "@rookery/domain/media/Media"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { urlOf } from "@rookery/front/features/media/MediaJson"
+import { remoteMediaUrl } from "../../src/ForFronts.ts"
 
 const names = ["east", "west", "south"]
 const blocks = names.map((name, i) => ({ name, machines: { first: 10 * i, last: 10 * i + 9 } }))

@@ -1,9 +1,9 @@
 import { assert } from "@effect/vitest"
 import { toOne } from "../../src/links/Links.ts"
-import { inFlightMax } from "../../src/links/linkBounds.ts"
+import { inFlightMax } from "../../src/links/LinkBounds.ts"
 import { Effect, Exit, Scope } from "effect"
-import { until } from "./linksSetup.ts"
-import { bytes, connected, has, describeWithEach, outgoing, reading, textOf } from "./linksSuite.ts"
+import { until } from "./LinksSetup.ts"
+import { bytes, connected, has, describeWithEach, outgoing, reading, textOf } from "./LinksSuite.ts"
 
 describeWithEach("Links", (test) => {
   test("deliver messages to all other datacenters or to one", (setup) =>

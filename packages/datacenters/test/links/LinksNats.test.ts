@@ -1,13 +1,13 @@
 import { assert, describe, it } from "@effect/vitest"
 import { toAll, toOne } from "../../src/links/Links.ts"
-import * as linkNames from "../../src/nats/linkNames.ts"
+import * as linkNames from "../../src/nats/LinkNames.ts"
 import * as LinksNats from "../../src/nats/LinksNats.ts"
 import { connect, type NatsConnection } from "@nats-io/transport-node"
 import { jetstreamManager } from "@nats-io/jetstream"
 import { Effect, Layer, Schedule } from "effect"
 import { connect as connectSocket } from "node:net"
-import { type Name, names, overNats, until } from "./linksSetup.ts"
-import { bytes, connected, describeWith, reading } from "./linksSuite.ts"
+import { type Name, names, overNats, until } from "./LinksSetup.ts"
+import { bytes, connected, describeWith, reading } from "./LinksSuite.ts"
 
 const consumersOfEast = ["west", "south"].flatMap(linkNames.consumers).length
 

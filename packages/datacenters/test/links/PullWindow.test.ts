@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { inFlightMax } from "../../src/links/linkBounds.ts"
+import { inFlightMax } from "../../src/links/LinkBounds.ts"
 import * as PullWindow from "../../src/nats/PullWindow.ts"
 
 const held = (window: PullWindow.PullWindow, now: number): number =>

@@ -1,7 +1,7 @@
 import { assert } from "@effect/vitest"
 import { Effect } from "effect"
-import { until } from "./linksSetup.ts"
-import { bytes, connected, describeWithEach, textOf } from "./linksSuite.ts"
+import { until } from "./LinksSetup.ts"
+import { bytes, connected, describeWithEach, textOf } from "./LinksSuite.ts"
 
 describeWithEach("Requests over links", (test) => {
   test("reach one process that answers this kind, with the name of the asking datacenter", (setup) =>

@@ -1,9 +1,9 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Datacenters from "../../src/Datacenters.ts"
 import type { ReplicatedChange } from "../../src/messages/ReplicatedChange.ts"
-import type { AccountId, PostId } from "@rookery/domain/Ids"
-import * as Media from "@rookery/domain/Media"
-import * as Snowflake from "@rookery/domain/Snowflake"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as GossipMessage from "../../src/messages/GossipMessage.ts"
 import { Schema } from "effect"
 

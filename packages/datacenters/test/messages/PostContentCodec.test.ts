@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { PostContent } from "../../src/posts/PostContent.ts"
-import type { AccountId, MediaId, PostId } from "@rookery/domain/Ids"
-import * as Media from "@rookery/domain/Media"
+import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
 import * as PostContentCodec from "../../src/messages/PostContentCodec.ts"
 
 const picture = (id: bigint, more: Partial<Media.Media> = {}): Media.Media => ({

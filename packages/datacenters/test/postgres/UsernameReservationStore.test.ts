@@ -1,11 +1,11 @@
 /** Each name belongs to only one account, even after crashes between the steps. Clocks never decide who gets it. */
 import { assert, layer } from "@effect/vitest"
-import type { AccountId } from "@rookery/domain/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
-import { AccountStore, type NewAccount } from "@rookery/store/AccountStore"
+import { AccountStore, type NewAccount } from "@rookery/store/accounts/AccountStore"
 import type { UsernameReservation } from "../../src/identity/UsernameReservationStore.ts"
 import * as UsernameReservationStorePostgres from "../../src/postgres/UsernameReservationStorePostgres.ts"
-import * as Database from "./database.ts"
+import * as Database from "./Database.ts"
 
 const minute = 60_000
 

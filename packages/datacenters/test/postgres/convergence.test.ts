@@ -4,9 +4,9 @@ import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
-import { AccountStore, type AccountRow } from "@rookery/store/AccountStore"
-import type { RelationChange } from "@rookery/store/RelationStore"
-import * as GossipFixture from "./gossipFixture.ts"
+import { AccountStore, type AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { RelationChange } from "@rookery/store/relations/RelationStore"
+import * as GossipFixture from "./GossipFixture.ts"
 
 const changes: ReadonlyArray<RelationChange> = [
   { _tag: "Block", blocked: true },

@@ -1,9 +1,9 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { ReplicatedBlock, ReplicatedPost, ReplicatedTombstone } from "../../src/messages/ReplicatedChange.ts"
-import type { AccountId, PostId } from "@rookery/domain/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
-import { ConversationStore } from "@rookery/store/ConversationStore"
-import * as GossipFixture from "./gossipFixture.ts"
+import { ConversationStore } from "@rookery/store/conversations/ConversationStore"
+import * as GossipFixture from "./GossipFixture.ts"
 
 const { account, apply, replicateAll, makeDatacenters } = GossipFixture
 

@@ -1,9 +1,9 @@
 /** A datacenter has lost its database, and starts on an empty one before the restore. */
 import { assert, describe, it } from "@effect/vitest"
-import type { PostId } from "@rookery/domain/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"
-import * as Fixture from "./gossipFixture.ts"
+import * as Fixture from "./GossipFixture.ts"
 
 describe("a datacenter with a new database", () => {
   it.live("does not tell others that its earlier posts are deleted", () =>

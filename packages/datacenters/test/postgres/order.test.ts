@@ -1,14 +1,14 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { ReplicatedChange, Verdict } from "../../src/messages/ReplicatedChange.ts"
-import type { AccountId, PostId } from "@rookery/domain/Ids"
-import * as Snowflake from "@rookery/domain/Snowflake"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { inject } from "vitest"
 import { SqlClient } from "effect/sql"
-import { AccountStore } from "@rookery/store/AccountStore"
-import { PostStore } from "@rookery/store/PostStore"
-import * as GossipFixture from "./gossipFixture.ts"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import * as GossipFixture from "./GossipFixture.ts"
 
 const start = Date.now() - 3_120_000
 const northId = (n: number) => Snowflake.make(start + n, 11, 0)

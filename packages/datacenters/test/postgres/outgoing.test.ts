@@ -2,8 +2,8 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { gossipKinds, type GossipKind, type GossipRange, GossipStore } from "../../src/gossip/GossipStore.ts"
-import { PostStore } from "@rookery/store/PostStore"
-import * as GossipFixture from "./gossipFixture.ts"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import * as GossipFixture from "./GossipFixture.ts"
 
 const { account, apply, replicateAll, follow, post, changeRelation, accountAt, takeOutgoing, makeDatacenters } = GossipFixture
 

@@ -1,15 +1,15 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as PostContent from "../../src/posts/PostContent.ts"
-import type { PostId } from "@rookery/domain/Ids"
-import * as SearchQuery from "@rookery/domain/SearchQuery"
-import * as Snowflake from "@rookery/domain/Snowflake"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as SearchQuery from "@rookery/domain/search/SearchQuery"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { isDeepStrictEqual } from "node:util"
-import type { AccountRow } from "@rookery/store/AccountStore"
-import { PostStore } from "@rookery/store/PostStore"
-import { SearchStore } from "@rookery/store/SearchStore"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import { SearchStore } from "@rookery/store/search/SearchStore"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"
-import * as GossipFixture from "./gossipFixture.ts"
+import * as GossipFixture from "./GossipFixture.ts"
 
 const { account, replicateAll, follow, post, makeDatacenters } = GossipFixture
 

@@ -1,15 +1,15 @@
 import { assert, describe, it } from "@effect/vitest"
-import type { AccountId, MediaId, PostId } from "@rookery/domain/Ids"
-import * as Media from "@rookery/domain/Media"
+import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
 import type { ReplicatedChange } from "../../src/messages/ReplicatedChange.ts"
 import { Effect } from "effect"
-import { AttachmentStore } from "@rookery/store/AttachmentStore"
+import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"
-import { ModerationStore } from "@rookery/store/ModerationStore"
-import { PostStore } from "@rookery/store/PostStore"
-import { PublicTimelineStore } from "@rookery/store/PublicTimelineStore"
-import { TrendStore } from "@rookery/store/TrendStore"
-import * as GossipFixture from "./gossipFixture.ts"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
+import { TrendStore } from "@rookery/store/trends/TrendStore"
+import * as GossipFixture from "./GossipFixture.ts"
 
 const { account, apply, replicateAll, post, takeOutgoing, makeDatacenters } = GossipFixture
 

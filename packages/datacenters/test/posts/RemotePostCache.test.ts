@@ -1,6 +1,6 @@
 import type { PostContent } from "../../src/posts/PostContent.ts"
 import { assert, describe, it } from "@effect/vitest"
-import type { AccountId, MediaId, PostId } from "@rookery/domain/Ids"
+import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
 import { Effect, type Layer, Redacted, Schedule } from "effect"
 import { randomBytes } from "node:crypto"
 import { inject } from "vitest"

@@ -1,7 +1,7 @@
 /** Turns lines of text into rows of cells, once the separator is known. */
 // The build for browsers brings its own Buffer, so it runs everywhere.
 import { CsvError, parse } from "csv-parse/browser/esm/sync"
-import { unescapeFormula } from "../CsvWriter.ts"
+import { unescapeFormula } from "./CsvWriter.ts"
 
 /**
  * A space stands for any run of spaces and tabs. No-break spaces separate nothing: they group the digits of numbers.

@@ -1,6 +1,6 @@
 import * as Seeded from "@rookery/testkit/Seeded"
 import { describe, expect, it } from "vitest"
-import { lineOf } from "../../src/CsvWriter.ts"
+import { lineOf } from "../../src/tables/CsvWriter.ts"
 import { booleanIn, decimalMarkOf, idIn, isRoundedId, numberIn } from "../../src/tables/Cells.ts"
 import { NotText, unicodeText } from "../../src/tables/Encoding.ts"
 import { type Row, ROW_LENGTH_MAX, TableError } from "../../src/tables/Records.ts"

@@ -2,11 +2,11 @@
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders } from "node:http"
-import type { Identity } from "../oauth/Identity.ts"
-import * as Scopes from "../oauth/Scopes.ts"
-import type { Tokens } from "../oauth/Tokens.ts"
+import type { Identity } from "../features/auth/Identity.ts"
+import * as Scopes from "../features/auth/Scopes.ts"
+import type { Tokens } from "../features/auth/Tokens.ts"
 import { type ApiError, forbidden, invalid, unauthorized } from "./Errors.ts"
-import type { Fields } from "./Fields.ts"
+import type { Fields } from "./input/Fields.ts"
 import type { Access } from "./Route.ts"
 
 const tokenLengthMax = 256

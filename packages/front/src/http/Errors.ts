@@ -1,7 +1,7 @@
 /** Errors of requests, in the contract's format: a status and `{"error": …}`. */
 import * as Outages from "@rookery/observe/Outages"
 import { Schema } from "effect"
-import { rateLimitHeaders } from "./RateLimitHeaders.ts"
+import { rateLimitHeaders } from "../admission/RateLimitHeaders.ts"
 
 export class ApiError extends Schema.TaggedError<ApiError>()("ApiError", {
   status: Schema.Int,
@@ -30,7 +30,7 @@ export const notFound = (error = "Record not found") => new ApiError({ status: 4
 export const invalid = (error: string, details?: unknown) =>
   new ApiError(details === undefined ? { status: 422, error } : { status: 422, error, details })
 
-/** Returns a 422 for a text that has few enough characters, but too many bytes (domain/TextLength.ts). */
+/** Returns a 422 for a text that has few enough characters, but too many bytes (domain/text/TextLength.ts). */
 export const textTooLarge = (field: string) => invalid(`Validation failed: ${field} is too large: use fewer hashtags, shorter links or fewer combining marks`)
 
 /** Returns an OAuth error, which has a code and a description. */

@@ -4,7 +4,7 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { type Cause, Effect, Exit } from "effect"
 import type { IncomingMessage } from "node:http"
 import { ApiError, timedOut, unavailable } from "./Errors.ts"
-import * as RequestLog from "./RequestLog.ts"
+import * as RequestLog from "./telemetry/RequestLog.ts"
 
 /** Minimum time between two log lines, in milliseconds. While a store is down, every request fails in the same way. */
 const logMillis = 1_000

@@ -1,12 +1,12 @@
 /** Answers requests for the API inside this process, as if a client had sent them. */
 import type { StoreError } from "@rookery/store/StoreError"
 import { type Context, Effect, Exit } from "effect"
-import type { Identity } from "../oauth/Identity.ts"
-import type { PublicAnswer, ReadPublic } from "../WebApp.ts"
+import type { Identity } from "../features/auth/Identity.ts"
+import type { PublicAnswer, ReadPublic } from "../features/pages/WebApp.ts"
 import type { Answer } from "./Answer.ts"
 import { type ApiError, bodyOf, notFound, overloaded } from "./Errors.ts"
 import * as Failures from "./Failures.ts"
-import * as Fields from "./Fields.ts"
+import * as Fields from "./input/Fields.ts"
 import type { Request, Route } from "./Route.ts"
 import type { Router } from "./Router.ts"
 

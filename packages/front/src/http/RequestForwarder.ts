@@ -5,7 +5,7 @@ import type { IncomingMessage, ServerResponse } from "node:http"
 import type { Duplex } from "node:stream"
 import type { Answer } from "./Answer.ts"
 import type { ApiError } from "./Errors.ts"
-import type { Fields } from "./Fields.ts"
+import type { Fields } from "./input/Fields.ts"
 import type { Route } from "./Route.ts"
 
 export interface RequestForwarder {

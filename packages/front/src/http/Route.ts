@@ -1,14 +1,14 @@
 /** A route of the API, and the request that its handler gets. */
-import type { RouteClass } from "@rookery/domain/RequestLimits"
+import type { RouteClass } from "@rookery/domain/admission/RequestLimits"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { Effect } from "effect"
 import type { IncomingHttpHeaders } from "node:http"
-import type { Account, Identity } from "../oauth/Identity.ts"
-import type { Priority } from "../overload/Admission.ts"
+import type { Account, Identity } from "../features/auth/Identity.ts"
+import type { Priority } from "../admission/Admission.ts"
 import type { Answer } from "./Answer.ts"
 import type { ApiError } from "./Errors.ts"
-import type { Fields } from "./Fields.ts"
-import type { FileNames } from "./Upload.ts"
+import type { Fields } from "./input/Fields.ts"
+import type { FileNames } from "./input/Upload.ts"
 
 export interface Request {
   readonly method: string

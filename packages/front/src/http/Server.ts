@@ -4,11 +4,11 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo, Server as Listener, Socket } from "node:net"
 import type { FrontLimits } from "../Settings.ts"
 import * as Listeners from "./Listeners.ts"
-import * as RequestId from "./RequestId.ts"
-import type * as RequestLog from "./RequestLog.ts"
+import * as RequestId from "./telemetry/RequestId.ts"
+import type * as RequestLog from "./telemetry/RequestLog.ts"
 import * as SecurityHeaders from "./SecurityHeaders.ts"
 import type { RequestHandler } from "./RequestHandler.ts"
-import type { Peers } from "./Peers.ts"
+import type { Peers } from "../admission/Peers.ts"
 import * as Writer from "./Writer.ts"
 
 /** The server cannot listen on this address. */

@@ -2,7 +2,7 @@
 import type { ServerResponse } from "node:http"
 import { pipeline, type Readable } from "node:stream"
 import type { Answer } from "./Answer.ts"
-import * as RequestId from "./RequestId.ts"
+import * as RequestId from "./telemetry/RequestId.ts"
 import * as SecurityHeaders from "./SecurityHeaders.ts"
 import * as Cors from "./Cors.ts"
 import { type ApiError, bodyOf } from "./Errors.ts"

@@ -2,12 +2,12 @@
  * Caches whom viewers follow. Home timelines need it to choose replies. They are loaded only for pages that have a reply to somebody else, so
  * most pages need no query.
  */
-import type { AccountId } from "@rookery/domain/Ids"
-import * as SlotAllocator from "@rookery/domain/SlotAllocator"
-import type { FollowStore } from "@rookery/store/FollowStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
+import type { FollowStore } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import * as LoadingCache from "./LoadingCache.ts"
+import * as LoadingCache from "../cache/LoadingCache.ts"
 
 export interface Followees {
   /** Returns a function that says whether the viewer follows an account. */

@@ -2,10 +2,10 @@
  * Packs posts into bytes, which the garbage collector does not search. A post of 140 characters takes some 200 bytes. Posts with pictures
  * or polls are not packed.
  */
-import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/Ids"
-import { type Post, visibilities, type Visibility, visibilityNumber } from "@rookery/domain/Post"
-import * as Snowflake from "@rookery/domain/Snowflake"
-import * as Status from "../render/Status.ts"
+import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import { type Post, visibilities, type Visibility, visibilityNumber } from "@rookery/domain/posts/Post"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Status from "../features/posts/StatusJson.ts"
 
 /**
  * The layout is `flags | mentions | authorNo | version | likes | reposts | replies | bookmarks | author | replyTo? | replyToAuthor? |

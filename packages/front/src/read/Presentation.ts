@@ -1,8 +1,8 @@
 /** Step four of a read: copies renderings, accounts and viewer states once, into the bytes of the answer. */
 import * as BufferPool from "../http/BufferPool.ts"
-import * as Status from "../render/Status.ts"
+import * as Status from "../features/posts/StatusJson.ts"
 import type { Hydrated } from "./Hydration.ts"
-import { hasPoll } from "./PollVotes.ts"
+import { hasPoll } from "../features/polls/PollVotes.ts"
 import type { ViewerState, ViewerStateByPost } from "./ViewerState.ts"
 
 const open = 0x5b

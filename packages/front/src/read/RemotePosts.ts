@@ -1,13 +1,13 @@
 /** Port: posts that another datacenter owns. Their text stays with the owner, and is fetched when somebody reads them. */
-import type { PostId } from "@rookery/domain/Ids"
-import type { Post } from "@rookery/domain/Post"
-import type { PostEdit } from "@rookery/store/PostStore"
-import type { PublicTimelinePageQuery } from "@rookery/store/PublicTimelineStore"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import type { PostEdit } from "@rookery/store/posts/PostStore"
+import type { PublicTimelinePageQuery } from "@rookery/store/timelines/PublicTimelineStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { ApiError } from "../http/Errors.ts"
-import type { RenderedPost } from "../render/Status.ts"
-import type { LoadingCache } from "./LoadingCache.ts"
+import type { RenderedPost } from "../features/posts/StatusJson.ts"
+import type { LoadingCache } from "../cache/LoadingCache.ts"
 import type { UnavailablePosts } from "./UnavailablePosts.ts"
 
 /** Rendered posts in memory. */

@@ -1,15 +1,15 @@
 /** Accounts as JSON that is the same for every viewer. They are cached separately from posts. */
-import * as IdIndex from "@rookery/domain/IdIndex"
-import { LocalNo } from "@rookery/domain/Ids"
-import { isVisibleToAnyone, type Post } from "@rookery/domain/Post"
-import * as Snowflake from "@rookery/domain/Snowflake"
-import type { AccountRow, AccountStore } from "@rookery/store/AccountStore"
+import * as IdIndex from "@rookery/domain/structures/IdIndex"
+import { LocalNo } from "@rookery/domain/ids/Ids"
+import { isVisibleToAnyone, type Post } from "@rookery/domain/posts/Post"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
 import { Effect } from "effect"
-import * as Account from "../render/Account.ts"
-import type { Addresses } from "../render/Addresses.ts"
-import * as Json from "../render/JsonBytes.ts"
+import * as Account from "../features/accounts/AccountJson.ts"
+import type { Addresses } from "../http/Addresses.ts"
+import * as Json from "./JsonBytes.ts"
 import type { FrontSettings } from "../Settings.ts"
-import * as LoadingCache from "./LoadingCache.ts"
+import * as LoadingCache from "../cache/LoadingCache.ts"
 
 export interface RenderedAccount {
   readonly row: AccountRow

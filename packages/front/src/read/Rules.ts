@@ -1,18 +1,18 @@
 /**
- * Step three of a read: removes posts that the viewer may not see, or does not want here. The decisions are in domain/VisibilityRules.ts,
- * domain/TimelineRules.ts and PostFilters.ts. It runs after all caches, for each viewer.
+ * Step three of a read: removes posts that the viewer may not see, or does not want here. The decisions are in domain/posts/VisibilityRules.ts,
+ * domain/timelines/TimelineRules.ts and PostFilters.ts. It runs after all caches, for each viewer.
  */
-import type { FilterContext } from "@rookery/domain/Filters"
-import type { AccountId } from "@rookery/domain/Ids"
-import * as TimelineRules from "@rookery/domain/TimelineRules"
-import * as VisibilityRules from "@rookery/domain/VisibilityRules"
-import type { FollowStore } from "@rookery/store/FollowStore"
+import type { FilterContext } from "@rookery/domain/filters/Filters"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as TimelineRules from "@rookery/domain/timelines/TimelineRules"
+import * as VisibilityRules from "@rookery/domain/posts/VisibilityRules"
+import type { FollowStore } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import type { Account } from "../oauth/Identity.ts"
+import type { Account } from "../features/auth/Identity.ts"
 import type { Hydrated } from "./Hydration.ts"
-import * as BlocksAndMutes from "./BlocksAndMutes.ts"
-import * as PostFilters from "./PostFilters.ts"
+import * as BlocksAndMutes from "./ViewerContext.ts"
+import * as PostFilters from "../features/filters/PostFilters.ts"
 import * as WithoutDatabase from "./WithoutDatabase.ts"
 
 /** The sources of relations between people. */

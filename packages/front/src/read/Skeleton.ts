@@ -3,14 +3,14 @@
  * for the same runner. First pages that are not in memory share a second message, which loads their windows.
  * All others go to their own shard, where they can wait.
  */
-import type { Entry, PageQuery } from "@rookery/domain/TimelinePage"
+import type { Entry, PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as Metrics from "@rookery/observe/Metrics"
 import * as Batcher from "@rookery/protocol/Batcher"
 import * as PageBatch from "@rookery/protocol/PageBatch"
 import { Effect, type Scope } from "effect"
 import type { ActorCalls } from "../ActorCalls.ts"
 import { type ApiError, notFound, unavailable } from "../http/Errors.ts"
-import type { Account } from "../oauth/Identity.ts"
+import type { Account } from "../features/auth/Identity.ts"
 import * as RunnerRoutes from "./RunnerRoutes.ts"
 
 /** Maximum concurrent messages to one runner. One is enough, because these reads never wait there; later reads share the next message. */

@@ -3,12 +3,12 @@
  * starts again from the beginning.
  */
 import * as Logs from "@rookery/observe/Logs"
-import { reasonOf } from "@rookery/observe/reasonOf"
-import { type GraphPhase, GraphRunStore, type GraphScores } from "@rookery/store/GraphRunStore"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import { type GraphPhase, GraphRunStore, type GraphScores } from "@rookery/store/graph/GraphRunStore"
 import { Clock, Data, Deferred, Effect, Schedule } from "effect"
 import { Sharding } from "effect/cluster"
 import * as GraphThread from "./GraphThread.ts"
-import { latestStart, minuteOf } from "./schedule.ts"
+import { latestStart, minuteOf } from "./Schedule.ts"
 
 export interface Settings {
   /** Daily start in UTC, such as `03:00`, or `off`. */

@@ -1,8 +1,8 @@
-/** Runs `compute.ts` in a thread, so that the server stays responsive. */
-import type { GraphPhase } from "@rookery/store/GraphRunStore"
+/** Runs `Compute.ts` in a thread, so that the server stays responsive. */
+import type { GraphPhase } from "@rookery/store/graph/GraphRunStore"
 import { Data, Effect, type Scope } from "effect"
 import { Worker } from "node:worker_threads"
-import type { Computed, Report } from "./compute.ts"
+import type { Computed, Report } from "./Compute.ts"
 
 /** Follows may come in any number of messages. The last message starts the computation. */
 export type ToThread = { readonly edges: Int32Array } | { readonly suspended: ReadonlyArray<number> }

@@ -1,7 +1,7 @@
 /** The code of the thread that `GraphThread.ts` starts. It collects follows, then computes once. */
 import { getPriority, setPriority } from "node:os"
 import { parentPort } from "node:worker_threads"
-import { compute } from "./compute.ts"
+import { compute } from "./Compute.ts"
 import type { FromThread, ToThread } from "./GraphThread.ts"
 
 /** Threads with this priority get a third of the CPU time of normal ones. With much less, the job would not end on a busy machine. */

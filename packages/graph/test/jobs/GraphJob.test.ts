@@ -1,14 +1,14 @@
 /** Tests runs of the whole-graph job against a real database. */
 import { assert, describe, it, layer } from "@effect/vitest"
-import { GraphRunStore } from "@rookery/store/GraphRunStore"
-import * as Client from "@rookery/store/postgres/client"
-import * as Stores from "@rookery/store/postgres/layer"
+import { GraphRunStore } from "@rookery/store/graph/GraphRunStore"
+import * as Client from "@rookery/store/db/Client"
+import * as Stores from "@rookery/store/db/AllStores"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
 import * as GraphJob from "../../src/jobs/GraphJob.ts"
-import { latestStart, minuteOf } from "../../src/jobs/schedule.ts"
+import { latestStart, minuteOf } from "../../src/jobs/Schedule.ts"
 
 const stores = Layer.unwrap(Effect.map(TestCluster.database(inject("postgresUrl")), (url) =>
   Layer.provideMerge(Stores.layer, Client.layer({ url: Redacted.make(url), maxConnections: 4, applicationName: "graph tests" }))))

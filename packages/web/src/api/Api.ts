@@ -1,4 +1,4 @@
-/** The client API. Browsers call it over HTTP, the renderer on the server inside its process (`server/publicApi.ts`). */
+/** The client API. Browsers call it over HTTP, the renderer on the server inside its process (`server/PublicApi.ts`). */
 import type { mastodon } from "masto"
 
 /** A person to follow, and why. */

@@ -3,7 +3,7 @@ import smiley from "@phosphor-icons/core/assets/regular/smiley.svg?raw"
 import { lazy, type ReactNode, type RefObject, useRef, useState } from "react"
 import { Drawing } from "../parts/Icon.tsx"
 import { Late } from "../parts/Late.tsx"
-import { useWords } from "../words/words.ts"
+import { useWords } from "../words/Words.ts"
 
 const EmojiPicker = lazy(() => import("./EmojiPicker.tsx"))
 

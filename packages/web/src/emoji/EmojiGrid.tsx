@@ -1,7 +1,7 @@
 /** Emoji in rows. Tab stops here once, and arrow keys move within. */
 import { type KeyboardEvent, type ReactNode, type Ref, useState } from "react"
-import { useLocale } from "../words/words.ts"
-import { type Emoji, inTone, type Tone } from "./emoji.ts"
+import { useLocale } from "../words/Words.ts"
+import { type Emoji, inTone, type Tone } from "./Emoji.ts"
 
 interface EmojiGridProps {
   readonly shown: ReadonlyArray<Emoji>

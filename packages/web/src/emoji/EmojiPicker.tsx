@@ -5,11 +5,11 @@ import { type KeyboardEvent, type ReactNode, type RefObject, useLayoutEffect, us
 import { createPortal } from "react-dom"
 import { Icon } from "../parts/Icon.tsx"
 import { Failed } from "../parts/States.tsx"
-import { useLocale, useWords } from "../words/words.ts"
-import { type Emoji, type Group, groups, inTone, makeSearch, type Tone, tones } from "./emoji.ts"
+import { useLocale, useWords } from "../words/Words.ts"
+import { type Emoji, type Group, groups, inTone, makeSearch, type Tone, tones } from "./Emoji.ts"
 import { EmojiGrid } from "./EmojiGrid.tsx"
-import { emojiQuery } from "./emojiQuery.ts"
-import { loadHabits, saveHabits, withUsed } from "./habits.ts"
+import { emojiQuery } from "./EmojiQuery.ts"
+import { loadHabits, saveHabits, withUsed } from "./Habits.ts"
 
 type Section = Group | "recent"
 

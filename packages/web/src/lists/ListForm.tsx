@@ -1,12 +1,12 @@
 /** The settings of a list, for a new one and to change one. */
-import { type RepliesPolicy, repliesPolicies, titleMax } from "@rookery/domain/Lists"
+import { type RepliesPolicy, repliesPolicies, titleMax } from "@rookery/domain/lists/Lists"
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { List } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { limitedTo } from "../limitedTo.ts"
-import { say } from "../parts/messages.tsx"
-import { useWords } from "../words/words.ts"
+import { limitedTo } from "../LimitedTo.ts"
+import { say } from "../parts/Messages.tsx"
+import { useWords } from "../words/Words.ts"
 
 interface ListFormProps {
   /** Undefined for a new list. */

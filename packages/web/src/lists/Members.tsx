@@ -3,12 +3,12 @@ import { useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-quer
 import { type ReactNode, useDeferredValue, useState } from "react"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { findPeopleQuery, peopleQuery } from "../api/peopleQueries.ts"
+import { findPeopleQuery, peopleQuery } from "../api/PeopleQueries.ts"
 import { PagedList } from "../parts/LongList.tsx"
-import { say } from "../parts/messages.tsx"
+import { say } from "../parts/Messages.tsx"
 import { Empty } from "../parts/States.tsx"
-import { PersonRow } from "../people/PersonRow.tsx"
-import { useWords } from "../words/words.ts"
+import { PersonRow } from "../accounts/PersonRow.tsx"
+import { useWords } from "../words/Words.ts"
 
 /** Returns a function that adds somebody to the list, or removes them. */
 const useSetMember = (list: string) => {

@@ -3,11 +3,11 @@ import { useQuery } from "@tanstack/react-query"
 import { Fragment, type ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { postQuery, threadQuery } from "../api/queries.ts"
-import { isMissing } from "../pages/Missing.tsx"
+import { postQuery, threadQuery } from "../api/Queries.ts"
+import { isMissing } from "../navigation/MissingPage.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PostView } from "../posts/PostView.tsx"
-import { useWords } from "../words/words.ts"
+import { useWords } from "../words/Words.ts"
 
 const Gap = (): ReactNode => <p className="thread-gap">{useWords().earlierMissing}</p>
 

@@ -1,10 +1,10 @@
 /** Shows a page only to people whose role allows it. The server checks each request, too. */
 import type { ReactNode } from "react"
-import { isAdmin, isModerator } from "../account/roles.ts"
+import { isAdmin, isModerator } from "../auth/Roles.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { Empty } from "../parts/States.tsx"
 import { type OwnAccount, useOwnAccount } from "../settings/useOwnAccount.ts"
-import { useWords } from "../words/words.ts"
+import { useWords } from "../words/Words.ts"
 
 interface Props {
   readonly children: ReactNode

@@ -1,10 +1,10 @@
 /** An entry of the log: who did what, to whom, and why. */
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import { accountByIdQuery, type LogEntry } from "../api/admin.ts"
+import { accountByIdQuery, type LogEntry } from "../api/Admin.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { Time } from "../parts/Time.tsx"
-import { useWords } from "../words/words.ts"
+import { useWords } from "../words/Words.ts"
 
 const useName = (id: string | null): string | undefined => {
   const { data } = useQuery({ ...accountByIdQuery(useApi(), id ?? ""), enabled: id !== null })

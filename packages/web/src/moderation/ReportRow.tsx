@@ -1,11 +1,11 @@
 /** A report in a list. */
 import type { ReactNode } from "react"
-import type { ModeratedReport } from "../api/admin.ts"
+import type { ModeratedReport } from "../api/Admin.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Time } from "../parts/Time.tsx"
-import { nameOf } from "../posts/addresses.ts"
-import { directionOf } from "../posts/direction.ts"
-import { useWords } from "../words/words.ts"
+import { nameOf } from "../posts/Addresses.ts"
+import { directionOf } from "../posts/Direction.ts"
+import { useWords } from "../words/Words.ts"
 
 export const ReportRow = ({ report }: { readonly report: ModeratedReport }): ReactNode => {
   const { moderation: texts } = useWords()

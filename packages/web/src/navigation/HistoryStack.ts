@@ -6,7 +6,7 @@
  * Browsers move through the history asynchronously. What the app asks for meanwhile waits until the browser has
  * arrived.
  */
-import { randomKey } from "../randomKey.ts"
+import { randomKey } from "../RandomKey.ts"
 
 interface State {
   /** Identifies the visit of a page. The entries of its overlays have the same key. */

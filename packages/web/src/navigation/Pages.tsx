@@ -4,18 +4,18 @@
  */
 import { useQueryClient } from "@tanstack/react-query"
 import { Activity, createElement, type ReactNode, useContext, useEffect, useLayoutEffect, useRef, useState } from "react"
-import { useMe } from "../account/accounts.ts"
-import { renewSubject } from "../api/freshness.ts"
-import type { TimelineName } from "../api/queries.ts"
+import { useMe } from "../auth/Accounts.ts"
+import { renewSubject } from "../api/Freshness.ts"
+import type { TimelineName } from "../api/Queries.ts"
 import { Guard } from "../parts/Late.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
-import { logInPath } from "../posts/addresses.ts"
-import { findRoute, loadPage, type Match, pageOf } from "../routes.ts"
-import { useWords } from "../words/words.ts"
-import { type Entry, startPage, useDialogPage, useEntry } from "./history.ts"
-import { overlays } from "./keys.ts"
-import { VisitContext } from "./visit.ts"
+import { logInPath } from "../posts/Addresses.ts"
+import { findRoute, loadPage, type Match, pageOf } from "../Routes.ts"
+import { useWords } from "../words/Words.ts"
+import { type Entry, startPage, useDialogPage, useEntry } from "./History.ts"
+import { overlays } from "./Keys.ts"
+import { VisitContext } from "./Visit.ts"
 
 /** Maximum number of pages in memory, besides the start page. */
 const pagesMax = 8

@@ -2,8 +2,8 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { useCallback, useEffect, useRef } from "react"
 import { useApi } from "../api/ApiContext.ts"
-import { newestNotificationsQuery, notificationsQuery, type Show } from "../api/notificationQueries.ts"
-import { freshCount, type GroupPages, withNewest } from "./groups.ts"
+import { newestNotificationsQuery, notificationsQuery, type Show } from "../api/NotificationQueries.ts"
+import { freshCount, type GroupPages, withNewest } from "./Groups.ts"
 
 /** What arrives this soon after the page was opened belongs to it: nobody has begun to read. */
 const openingMillis = 1_500

@@ -2,8 +2,8 @@
 import { useQuery } from "@tanstack/react-query"
 import { useEffect } from "react"
 import { useApi } from "../api/ApiContext.ts"
-import { unreadQuery } from "../api/notificationQueries.ts"
-import { setUnread } from "../parts/title.ts"
+import { unreadQuery } from "../api/NotificationQueries.ts"
+import { setUnread } from "../parts/Title.ts"
 
 export const useUnread = (): number => {
   const { data: count = 0 } = useQuery({ ...unreadQuery(useApi()), refetchOnWindowFocus: true })

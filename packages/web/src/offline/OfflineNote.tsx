@@ -1,6 +1,6 @@
 /** One line that says that there is no network. */
 import { type ReactNode, useSyncExternalStore } from "react"
-import { useWords } from "../words/words.ts"
+import { useWords } from "../words/Words.ts"
 
 const subscribe = (listener: () => void): () => void => {
   window.addEventListener("online", listener)

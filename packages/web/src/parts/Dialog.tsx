@@ -1,11 +1,11 @@
-/** A dialog above the page. It loads late, see `dialogs.tsx`. */
-import "./reactAria.ts"
+/** A dialog above the page. It loads late, see `Dialogs.tsx`. */
+import "./ReactAria.ts"
 import "../styles/forms.css"
 import "../styles/overlays.css"
 import type { ReactNode } from "react"
 import { Dialog as AriaDialog, Heading } from "react-aria-components/Dialog"
 import { Modal, ModalOverlay } from "react-aria-components/Modal"
-import { useWords } from "../words/words.ts"
+import { useWords } from "../words/Words.ts"
 import { Icon } from "./Icon.tsx"
 
 interface DialogProps {

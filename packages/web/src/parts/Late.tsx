@@ -1,8 +1,8 @@
 /** Keeps the app alive if a part of it fails, for example because its code cannot be loaded. */
 import { Component, type ReactNode, Suspense, useEffect } from "react"
-import { useOverlay } from "../navigation/history.ts"
-import { useWords } from "../words/words.ts"
-import { say } from "./messages.tsx"
+import { useOverlay } from "../navigation/History.ts"
+import { useWords } from "../words/Words.ts"
+import { say } from "./Messages.tsx"
 
 interface GuardProps {
   readonly children: ReactNode

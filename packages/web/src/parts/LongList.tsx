@@ -2,10 +2,10 @@
 import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query"
 import { type ReactElement, type ReactNode, type Ref, useCallback, useEffect, useRef } from "react"
 import { WindowVirtualizer, type WindowVirtualizerHandle } from "virtua"
-import { type Identified, itemsOf, type Page } from "../api/pages.ts"
+import { type Identified, itemsOf, type Page } from "../api/Pages.ts"
 import { useOnline } from "../offline/OfflineNote.tsx"
-import { isServer } from "../platform.ts"
-import { useWords } from "../words/words.ts"
+import { isServer } from "../Platform.ts"
+import { useWords } from "../words/Words.ts"
 import { Failed, Loading } from "./States.tsx"
 
 interface LongListProps<T> {

@@ -1,10 +1,10 @@
 /** A menu that is open. It loads late, see `MenuButton.tsx`. */
-import "./reactAria.ts"
+import "./ReactAria.ts"
 import "../styles/overlays.css"
 import type { ReactNode } from "react"
 import { Menu as AriaMenu, MenuItem as AriaMenuItem } from "react-aria-components/Menu"
 import { Popover } from "react-aria-components/Popover"
-import { navigate } from "../navigation/history.ts"
+import { navigate } from "../navigation/History.ts"
 import { Avatar } from "./Avatar.tsx"
 import { Icon } from "./Icon.tsx"
 import type { MenuFrame, MenuItem } from "./MenuButton.tsx"

@@ -1,9 +1,9 @@
 /** The title of a page, at the top of the main column. It also sets the title of the browser's tab. */
 import { type ReactNode, useEffect } from "react"
-import { leave } from "../navigation/history.ts"
+import { leave } from "../navigation/History.ts"
 import { Icon } from "./Icon.tsx"
-import { useWords } from "../words/words.ts"
-import { setTitle } from "./title.ts"
+import { useWords } from "../words/Words.ts"
+import { setTitle } from "./Title.ts"
 
 interface PageHeaderProps {
   readonly title: string

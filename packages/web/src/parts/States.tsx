@@ -1,6 +1,6 @@
 /** What a page shows while it has nothing else: loading, empty, or failed. */
 import { type ReactNode, useEffect, useState } from "react"
-import { useWords } from "../words/words.ts"
+import { useWords } from "../words/Words.ts"
 
 /** Nothing appears for fast answers, since a flash distracts more than a short wait. */
 const quietMillis = 200

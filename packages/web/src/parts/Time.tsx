@@ -1,8 +1,8 @@
 /** A time that stays correct while the page is open. */
 import { type ReactNode, useSyncExternalStore } from "react"
-import { isServer } from "../platform.ts"
-import * as Times from "../words/times.ts"
-import { useLocale } from "../words/words.ts"
+import { isServer } from "../Platform.ts"
+import * as Times from "../words/Times.ts"
+import { useLocale } from "../words/Words.ts"
 
 const tickMillis = 30_000
 

@@ -1,15 +1,15 @@
 /** The row of buttons below a post. Visitors get links to the log-in page instead. */
 import { lazy, type ReactNode } from "react"
-import { useMe } from "../account/accounts.ts"
+import { useMe } from "../auth/Accounts.ts"
 import type { Post } from "../api/Api.ts"
 import { Icon, type IconName } from "../parts/Icon.tsx"
 import { MenuButton } from "../parts/MenuButton.tsx"
-import { compactNumber } from "../words/times.ts"
-import { useLocale } from "../words/words.ts"
-import { logInPath, pathOfPost } from "./addresses.ts"
+import { compactNumber } from "../words/Times.ts"
+import { useLocale } from "../words/Words.ts"
+import { logInPath, pathOfPost } from "./Addresses.ts"
 import { useToggle } from "./usePostActions.ts"
 
-const PostMenu = lazy(() => import("../write/PostMenu.tsx"))
+const PostMenu = lazy(() => import("./PostMenu.tsx"))
 
 interface ActionProps {
   readonly icon: IconName

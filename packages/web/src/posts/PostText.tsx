@@ -1,9 +1,9 @@
 /** The text of a post. Long texts in lists are folded. */
 import { type ReactNode, useState } from "react"
 import type { Post } from "../api/Api.ts"
-import { isServer } from "../platform.ts"
-import { useWords } from "../words/words.ts"
-import { directionOfHtml, withDirections } from "./direction.ts"
+import { isServer } from "../Platform.ts"
+import { useWords } from "../words/Words.ts"
+import { directionOfHtml, withDirections } from "./Direction.ts"
 
 const linesMax = 12
 const charactersPerLine = 60

@@ -2,10 +2,10 @@
 import { useQueryClient } from "@tanstack/react-query"
 import type { Api, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { changePost } from "../api/cache.ts"
-import { saveInOrder } from "../api/saving.ts"
-import { say } from "../parts/messages.tsx"
-import { useWords } from "../words/words.ts"
+import { changePost } from "../api/Cache.ts"
+import { saveInOrder } from "../api/Saving.ts"
+import { say } from "../parts/Messages.tsx"
+import { useWords } from "../words/Words.ts"
 
 type Mark = "favourited" | "reblogged" | "bookmarked"
 

@@ -1,7 +1,7 @@
 /** Renders pages in another thread. React is slow with many posts, and the front would answer nobody meanwhile. */
 import { setFlagsFromString } from "node:v8"
 import { MessageChannel, type MessagePort, Worker } from "node:worker_threads"
-import type { Assets, ReadPublic, RenderPage, ServerFacts, WebPage } from "./renderer.ts"
+import type { Assets, ReadPublic, RenderPage, ServerFacts, WebPage } from "./Renderer.ts"
 
 /** `renderer` is the URL of the built `server.tsx`. */
 export interface ThreadData {

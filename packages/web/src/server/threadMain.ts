@@ -1,7 +1,7 @@
 /** The program of the thread that `RenderThread.ts` starts. */
 import { getPriority, setPriority } from "node:os"
 import { parentPort, workerData } from "node:worker_threads"
-import type { Assets, ReadPublic, RenderPage } from "./renderer.ts"
+import type { Assets, ReadPublic, RenderPage } from "./Renderer.ts"
 import type { FromThread, PageRequest, ReadResult, ThreadData } from "./RenderThread.ts"
 
 /** On a busy machine, pages get a third of the CPU time that the API gets. */

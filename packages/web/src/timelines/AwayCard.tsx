@@ -1,13 +1,13 @@
 /** "While you were away": who posted how much during a break, and which posts got replies. */
 import { skipToken, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import { home } from "../api/queries.ts"
+import { home } from "../api/Queries.ts"
 import { Avatar } from "../parts/Avatar.tsx"
-import { nameOf, pathOfAccount, pathOfPost } from "../posts/addresses.ts"
-import { directionOfHtml } from "../posts/direction.ts"
-import { excerpt } from "../posts/plainText.ts"
-import { useWords } from "../words/words.ts"
-import { authorsOf, awayKey, type Missed, mostAnswered } from "./away.ts"
+import { nameOf, pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
+import { directionOfHtml } from "../posts/Direction.ts"
+import { excerpt } from "../posts/PlainText.ts"
+import { useWords } from "../words/Words.ts"
+import { authorsOf, awayKey, type Missed, mostAnswered } from "./Away.ts"
 import { useShowWaiting } from "./NewPosts.tsx"
 
 const authorsMax = 4

@@ -1,15 +1,15 @@
 /** Offers the posts that wait above a timeline. The button lies over the page's title, so it moves and covers no post. */
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useEffectEvent } from "react"
-import { useMe } from "../account/accounts.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { isNewer } from "../api/ids.ts"
-import type { TimelineName } from "../api/queries.ts"
-import { useWords } from "../words/words.ts"
-import { catchUp } from "./catchUp.ts"
-import { useParentsOfWaiting } from "./parents.ts"
-import { isForHome } from "./rows.ts"
-import { showWaiting, useWaiting } from "./waiting.ts"
+import { isNewer } from "../api/Ids.ts"
+import type { TimelineName } from "../api/Queries.ts"
+import { useWords } from "../words/Words.ts"
+import { catchUp } from "./CatchUp.ts"
+import { useParentsOfWaiting } from "./Parents.ts"
+import { isForHome } from "./Rows.ts"
+import { showWaiting, useWaiting } from "./Waiting.ts"
 
 /** Returns a function that shows the waiting posts, and goes to the top. */
 export const useShowWaiting = (name: TimelineName): () => void => {

@@ -1,10 +1,10 @@
 /** What people talk about: in the reader's community, and on the whole server. A quiet server shows its newest posts instead. */
 import type { ReactNode } from "react"
-import { useMe } from "../account/accounts.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { Empty, Loading } from "../parts/States.tsx"
 import { PostView } from "../posts/PostView.tsx"
-import { useWords } from "../words/words.ts"
-import { KindContext } from "./kind.ts"
+import { useWords } from "../words/Words.ts"
+import { KindContext } from "./Kind.ts"
 import { Timeline, useTimeline } from "./Timeline.tsx"
 
 /** Posts of the community that stand above the others. The rest have their own page. */

@@ -2,12 +2,12 @@
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from "react"
 import type { WindowVirtualizerHandle } from "virtua"
 import type { Post } from "../api/Api.ts"
-import { isNewer } from "../api/ids.ts"
+import { isNewer } from "../api/Ids.ts"
 import { LongList } from "../parts/LongList.tsx"
 import { PostView } from "../posts/PostView.tsx"
-import * as Times from "../words/times.ts"
-import { useLocale } from "../words/words.ts"
-import type { Row } from "./rows.ts"
+import * as Times from "../words/Times.ts"
+import { useLocale } from "../words/Words.ts"
+import type { Row } from "./Rows.ts"
 
 interface PostListProps {
   readonly rows: ReadonlyArray<Row>

@@ -1,10 +1,10 @@
 /** Bookmarks or likes, with a search. The API cannot search them, so the browser reads page after page until the screen is full. */
-import { makeMatcher } from "@rookery/domain/SearchText"
+import { makeMatcher } from "@rookery/domain/search/SearchText"
 import { type ReactNode, useDeferredValue, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { Empty } from "../parts/States.tsx"
-import { plainText } from "../posts/plainText.ts"
-import { useWords } from "../words/words.ts"
+import { plainText } from "../posts/PlainText.ts"
+import { useWords } from "../words/Words.ts"
 import { Timeline } from "./Timeline.tsx"
 
 const textOf = ({ account, content, mediaAttachments, poll, spoilerText }: Post): string =>

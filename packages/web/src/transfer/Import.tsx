@@ -2,13 +2,13 @@
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useRef, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
-import { instanceQuery } from "../api/queries.ts"
+import { instanceQuery } from "../api/Queries.ts"
 import "../styles/transfer.css"
-import { useLocale, useWords } from "../words/words.ts"
+import { useLocale, useWords } from "../words/Words.ts"
 import { type Action, type Plan, Unusable } from "./Plan.ts"
 import { labelsOf, Names, Preview } from "./Preview.tsx"
-import { type Progress, runImport } from "./runImport.ts"
-import { makeSteps } from "./steps.ts"
+import { type Progress, runImport } from "./RunImport.ts"
+import { makeSteps } from "./Steps.ts"
 
 type State =
   | { readonly step: "choose"; readonly problem?: string }
@@ -60,7 +60,7 @@ export const Import = (): ReactNode => {
   const open = async (file: File, encoding: string): Promise<void> => {
     try {
       const [{ readFile }, { domain }] = await Promise.all([
-        import("./readFile.ts"),
+        import("./ReadFile.ts"),
         queries.ensureQueryData(instanceQuery(api))
       ])
       const { isLegacy, plan } = await readFile(file, [location.host, domain], encoding)

@@ -1,6 +1,6 @@
 /** Says what a file contains and what its import will do, and asks before it starts. */
 import { type ReactNode, useEffect, useId, useRef, useState } from "react"
-import { useWords } from "../words/words.ts"
+import { useWords } from "../words/Words.ts"
 import type { Action, Plan } from "./Plan.ts"
 
 const namesShown = 8

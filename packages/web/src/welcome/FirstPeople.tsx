@@ -3,14 +3,14 @@
  */
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import { useMe } from "../account/accounts.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { accountQuery, home } from "../api/queries.ts"
+import { accountQuery, home } from "../api/Queries.ts"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
-import { PersonRow } from "../people/PersonRow.tsx"
-import { shortLength, SuggestionRow, useSuggestions } from "../people/Suggestions.tsx"
+import { PersonRow } from "../accounts/PersonRow.tsx"
+import { shortLength, SuggestionRow, useSuggestions } from "../graph/Suggestions.tsx"
 import { useTimeline } from "../timelines/Timeline.tsx"
-import { useWords } from "../words/words.ts"
+import { useWords } from "../words/Words.ts"
 
 const longLength = 8
 

@@ -1,8 +1,8 @@
 /** Shows the app in the reader's language: the chosen one, or else the first of the browser's that the app has. */
 import { type ReactNode, useEffect } from "react"
-import { languageKey } from "../storageKeys.ts"
-import { withRegion } from "./grammar.ts"
-import { languages, type Language, type Locale, LocaleContext } from "./words.ts"
+import { languageKey } from "../StorageKeys.ts"
+import { withRegion } from "./Grammar.ts"
+import { languages, type Language, type Locale, LocaleContext } from "./Words.ts"
 
 const findLanguage = (code: string): Language | undefined => languages.find((language) => language.code === code.split("-")[0])
 

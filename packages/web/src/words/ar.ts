@@ -11,7 +11,7 @@ import { threads } from "./ar/threads.ts"
 import { transfer } from "./ar/transfer.ts"
 import { viewer } from "./ar/viewer.ts"
 import type { Words } from "./en.ts"
-import { counted, isolated } from "./grammar.ts"
+import { counted, isolated } from "./Grammar.ts"
 
 const number = counted("ar", { other: "#" })
 const posts = counted("ar", { zero: "لا منشورات", one: "منشور واحد", two: "منشوران", few: "# منشورات", many: "# منشورًا", other: "# منشور" })

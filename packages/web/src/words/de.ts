@@ -14,7 +14,7 @@ import { threads } from "./de/threads.ts"
 import { transfer } from "./de/transfer.ts"
 import { viewer } from "./de/viewer.ts"
 import type { Words } from "./en.ts"
-import { counted } from "./grammar.ts"
+import { counted } from "./Grammar.ts"
 
 const posts = counted("de", { one: "# Beitrag", other: "# Beiträge" })
 const people = counted("de", { one: "# Person", other: "# Personen" })

@@ -10,7 +10,7 @@ import { setup } from "./en/setup.ts"
 import { threads } from "./en/threads.ts"
 import { transfer } from "./en/transfer.ts"
 import { viewer } from "./en/viewer.ts"
-import { counted, type WordsOf } from "./grammar.ts"
+import { counted, type WordsOf } from "./Grammar.ts"
 
 const posts = counted("en", { one: "# post", other: "# posts" })
 const people = counted("en", { one: "# person", other: "# people" })

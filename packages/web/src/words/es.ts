@@ -15,7 +15,7 @@ import { setup } from "./es/setup.ts"
 import { threads } from "./es/threads.ts"
 import { transfer } from "./es/transfer.ts"
 import { viewer } from "./es/viewer.ts"
-import { counted } from "./grammar.ts"
+import { counted } from "./Grammar.ts"
 
 const posts = counted("es", { one: "# publicación", many: "# de publicaciones", other: "# publicaciones" })
 const people = counted("es", { one: "# persona", many: "# de personas", other: "# personas" })

@@ -1,6 +1,6 @@
 /** The texts of the app in Japanese. Names stand without `さん`, since a name can also be a group of people. */
 import type { Words } from "./en.ts"
-import { counted } from "./grammar.ts"
+import { counted } from "./Grammar.ts"
 import { conversations } from "./ja/conversations.ts"
 import { lists } from "./ja/lists.ts"
 import { moderation } from "./ja/moderation.ts"

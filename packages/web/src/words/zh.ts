@@ -1,6 +1,6 @@
 /** The texts of the app in Simplified Chinese. */
 import type { Words } from "./en.ts"
-import { counted } from "./grammar.ts"
+import { counted } from "./Grammar.ts"
 import { conversations } from "./zh/conversations.ts"
 import { lists } from "./zh/lists.ts"
 import { moderation } from "./zh/moderation.ts"

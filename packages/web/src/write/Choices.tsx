@@ -1,10 +1,10 @@
 /** Who can see a post, in which language it is, and when it appears. */
 import type { ReactNode } from "react"
 import { useNow } from "../parts/Time.tsx"
-import { useLocale, useWords } from "../words/words.ts"
-import type { Visibility } from "./draft.ts"
-import { languagesFor } from "./languages.ts"
-import { isTooSoon, localTime } from "./schedule.ts"
+import { useLocale, useWords } from "../words/Words.ts"
+import type { Visibility } from "./drafts/Draft.ts"
+import { languagesFor } from "./Languages.ts"
+import { isTooSoon, localTime } from "./drafts/Schedule.ts"
 
 const visibilities: ReadonlyArray<Visibility> = ["public", "unlisted", "private", "direct"]
 

@@ -2,9 +2,9 @@
 import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { Avatar } from "../parts/Avatar.tsx"
-import { nameOf } from "../posts/addresses.ts"
-import { directionOf, directionOfHtml, withDirections } from "../posts/direction.ts"
-import { useWords } from "../words/words.ts"
+import { nameOf } from "../posts/Addresses.ts"
+import { directionOf, directionOfHtml, withDirections } from "../posts/Direction.ts"
+import { useWords } from "../words/Words.ts"
 
 export const Parent = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()

@@ -1,15 +1,15 @@
 /** A line under an opened post. It becomes the form for a reply when somebody begins to write. */
 import { type ReactNode, useEffect, useState } from "react"
-import type { SignedIn } from "../account/accounts.ts"
+import type { SignedIn } from "../auth/Accounts.ts"
 import type { Post } from "../api/Api.ts"
-import { useEntry } from "../navigation/history.ts"
+import { useEntry } from "../navigation/History.ts"
 import { Avatar } from "../parts/Avatar.tsx"
-import { directionOf } from "../posts/direction.ts"
-import { useWords } from "../words/words.ts"
+import { directionOf } from "../posts/Direction.ts"
+import { useWords } from "../words/Words.ts"
 import { Composer } from "./Composer.tsx"
-import { replyTo } from "./draft.ts"
-import { keyOf, load } from "./drafts.ts"
-import { useHasSettings } from "./queries.ts"
+import { replyTo } from "./drafts/Draft.ts"
+import { keyOf, load } from "./drafts/StoredDrafts.ts"
+import { useHasSettings } from "./Queries.ts"
 
 interface ReplyBoxProps {
   readonly me: SignedIn

@@ -4,10 +4,10 @@ import {
   useState
 } from "react"
 import { Avatar } from "../parts/Avatar.tsx"
-import { nameOf } from "../posts/addresses.ts"
-import { directionOfField } from "../posts/direction.ts"
-import { useWords } from "../words/words.ts"
-import { complete, typedAt } from "./completion.ts"
+import { nameOf } from "../posts/Addresses.ts"
+import { directionOfField } from "../posts/Direction.ts"
+import { useWords } from "../words/Words.ts"
+import { complete, typedAt } from "./Completion.ts"
 import { type Suggestion, useSuggestions } from "./useSuggestions.ts"
 
 interface TextBoxProps {

@@ -1,12 +1,12 @@
 /** Adds things to a draft, and shows how many characters are left. */
 import { type ReactNode, type RefObject, useRef } from "react"
 import { EmojiButton } from "../emoji/EmojiButton.tsx"
-import { useWords } from "../words/words.ts"
-import { type Draft, newPoll, type Part } from "./draft.ts"
-import { WriteIcon } from "./icons.tsx"
-import { acceptedFiles, charactersLeft, type Limits } from "./limits.ts"
-import { partsMax, partsOf } from "./parts.ts"
-import { firstChoice } from "./schedule.ts"
+import { useWords } from "../words/Words.ts"
+import { type Draft, newPoll, type Part } from "./drafts/Draft.ts"
+import { WriteIcon } from "./Icons.tsx"
+import { acceptedFiles, charactersLeft, type Limits } from "./Limits.ts"
+import { partsMax, partsOf } from "./drafts/ThreadParts.ts"
+import { firstChoice } from "./drafts/Schedule.ts"
 
 interface ToolbarProps {
   readonly draft: Draft

@@ -3,7 +3,7 @@ import { keepPreviousData, queryOptions, useQuery } from "@tanstack/react-query"
 import { useEffect, useState } from "react"
 import type { Account, Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import type { Typed } from "./completion.ts"
+import type { Typed } from "./Completion.ts"
 
 export interface Suggestion {
   /** What the text gets, without `@` or `#`. */

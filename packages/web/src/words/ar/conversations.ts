@@ -1,6 +1,6 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
 import type { Words } from "../en.ts"
-import { isolated } from "../grammar.ts"
+import { isolated } from "../Grammar.ts"
 
 export const conversations: Words["conversations"] = {
   title: "الرسائل",

@@ -1,6 +1,6 @@
 /** Texts about lists and followed hashtags. */
 import type { Words } from "../en.ts"
-import { counted, isolated } from "../grammar.ts"
+import { counted, isolated } from "../Grammar.ts"
 
 export const lists: Words["lists"] = {
   title: "القوائم",

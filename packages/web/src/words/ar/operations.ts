@@ -1,6 +1,6 @@
 /** Texts of the page with live figures, for operators. */
 import type { Words } from "../en.ts"
-import { isolated, withRegion } from "../grammar.ts"
+import { isolated, withRegion } from "../Grammar.ts"
 
 const most = new Intl.NumberFormat(withRegion("ar"), { style: "percent" }).format(0.99)
 

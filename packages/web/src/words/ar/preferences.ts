@@ -1,6 +1,6 @@
 /** Texts of the settings. */
 import type { Words } from "../en.ts"
-import { counted, isolated } from "../grammar.ts"
+import { counted, isolated } from "../Grammar.ts"
 
 const days = counted("ar", { many: "# يومًا", other: "# يوم" })
 

@@ -1,6 +1,6 @@
 /** Texts about other people: follows, mutes, blocks, notes and reports. */
 import type { Words } from "../en.ts"
-import { counted, isolated } from "../grammar.ts"
+import { counted, isolated } from "../Grammar.ts"
 
 const others = counted("ar", { one: "شخص آخر", two: "شخصين آخرين", few: "# أشخاص آخرين", many: "# شخصًا آخر", other: "# شخص آخر" })
 const days = counted("ar", { many: "# يومًا", other: "# يوم" })

@@ -1,5 +1,5 @@
 /** Texts about setting up a server, and a new member's first steps. */
-import { isolated } from "../grammar.ts"
+import { isolated } from "../Grammar.ts"
 
 export const setup = {
   firstSteps: {

@@ -1,5 +1,5 @@
 /** Texts about importing one's data. */
-import { counted } from "../grammar.ts"
+import { counted } from "../Grammar.ts"
 
 const number = counted("ar", { other: "#" })
 

@@ -1,5 +1,5 @@
 /** Texts about lists and followed hashtags. */
-import { counted } from "../grammar.ts"
+import { counted } from "../Grammar.ts"
 
 export const lists = {
   title: "Listen",

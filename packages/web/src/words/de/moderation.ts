@@ -1,5 +1,5 @@
 /** Texts for moderators. */
-import { counted } from "../grammar.ts"
+import { counted } from "../Grammar.ts"
 
 export const moderation = {
   title: "Moderation",

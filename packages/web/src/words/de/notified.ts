@@ -1,5 +1,5 @@
 /** Texts about notifications. */
-import { counted } from "../grammar.ts"
+import { counted } from "../Grammar.ts"
 
 const others = counted("de", { one: "1 weitere Person", other: "# weitere" })
 const people = counted("de", { one: "1 Person", other: "# Personen" })

@@ -1,6 +1,6 @@
 /** Texts about notifications. */
-import type { Kind } from "../../notifications/groups.ts"
-import { counted } from "../grammar.ts"
+import type { Kind } from "../../notifications/Groups.ts"
+import { counted } from "../Grammar.ts"
 
 const others = counted("en", { one: "1 other", other: "# others" })
 const people = counted("en", { one: "1 person", other: "# people" })

@@ -1,5 +1,5 @@
 /** Texts about replies, threads, emoji and who reacted to a post. */
-import { counted } from "../grammar.ts"
+import { counted } from "../Grammar.ts"
 
 export const threads = {
   add: "Add another post",

@@ -1,5 +1,5 @@
 /** Texts about notifications. */
-import { counted } from "../grammar.ts"
+import { counted } from "../Grammar.ts"
 
 const others = counted("es", { one: "1 persona más", other: "# más" })
 const people = counted("es", { one: "1 persona", other: "# personas" })

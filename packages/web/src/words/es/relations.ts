@@ -1,5 +1,5 @@
 /** Texts about other people: follows, mutes, blocks, notes and reports. */
-import { counted } from "../grammar.ts"
+import { counted } from "../Grammar.ts"
 
 const others = counted("es", { one: "1 persona más", other: "# más" })
 

@@ -1,6 +1,6 @@
 /** Texts about replies, threads, emoji and who reacted to a post. */
 import type { Words } from "../en.ts"
-import { counted } from "../grammar.ts"
+import { counted } from "../Grammar.ts"
 
 export const threads: Words["threads"] = {
   add: "Añadir otra publicación",

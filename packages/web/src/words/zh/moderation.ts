@@ -1,6 +1,6 @@
 /** Texts for moderators. */
 import type { Words } from "../en.ts"
-import { counted } from "../grammar.ts"
+import { counted } from "../Grammar.ts"
 
 export const moderation: Words["moderation"] = {
   title: "管理",

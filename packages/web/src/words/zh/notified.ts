@@ -1,6 +1,6 @@
 /** Texts about notifications. */
 import type { Words } from "../en.ts"
-import { counted } from "../grammar.ts"
+import { counted } from "../Grammar.ts"
 
 const people = counted("zh", { other: "# 人" })
 

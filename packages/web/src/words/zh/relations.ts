@@ -1,6 +1,6 @@
 /** Texts about other people: follows, mutes, blocks, notes and reports. */
 import type { Words } from "../en.ts"
-import { counted } from "../grammar.ts"
+import { counted } from "../Grammar.ts"
 
 const others = counted("zh", { other: "另外 # 人" })
 

@@ -1,0 +1,169 @@
+/** Account commands for operators. */
+import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import * as PasswordRules from "@rookery/front/features/auth/passwords/PasswordRules"
+import * as Passwords from "@rookery/front/features/auth/passwords/Passwords"
+import * as ResetLink from "@rookery/front/features/auth/passwords/ResetLink"
+import type { Registry } from "@rookery/front/features/auth/Registry"
+import * as Secrets from "@rookery/front/features/auth/Secrets"
+import type { FrontSettings } from "@rookery/front/Settings"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { type AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import { InstanceStore } from "@rookery/store/instance/InstanceStore"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Clock, Effect, Option, Stream } from "effect"
+import { AdminError } from "./AdminError.ts"
+
+export interface NewPerson {
+  readonly username: string
+  readonly email: string
+  readonly password: string
+  readonly admin: boolean
+}
+
+const USERNAME = /^[A-Za-z0-9_]{1,30}$/
+
+export const easyToGuess = "the password is easy to guess: it is a common one, or little more than a name"
+
+const passwordProblem = (password: string, words: ReadonlyArray<string>): string | undefined => {
+  const problem = PasswordRules.problemOf(password, words)
+  if (problem === undefined) return undefined
+  return problem === "TooCommon"
+    ? easyToGuess
+    : `the password has ${password.length} characters; ${PasswordRules.lengthMin} to ${PasswordRules.lengthMax} are allowed`
+}
+
+/** Returns why no account can have this name; undefined if one can. */
+export const usernameProblem = (username: string): string | undefined =>
+  USERNAME.test(username) ? undefined : `"${username}" is not a valid name: 1 to 30 letters, digits and _ are allowed`
+
+export const hasCommonPassword = ({ email, password, username }: NewPerson): boolean =>
+  PasswordRules.problemOf(password, [username, ...email.split("@")]) === "TooCommon"
+
+const check = (person: NewPerson): string | undefined => {
+  if (!EmailAddress.isValid(person.email)) return `"${person.email}" is not a valid e-mail address`
+  return hasCommonPassword(person) ? undefined : passwordProblem(person.password, [])
+}
+
+/** Creates an account that can log in at once. Unlike a sign-up, it accepts a common password: scripts of operators rely on that. */
+export const create = Effect.fnUntraced(function*(person: NewPerson, registry: Registry) {
+  const problem = usernameProblem(person.username) ?? check(person)
+  if (problem !== undefined) return yield* new AdminError({ message: problem })
+  const directory = yield* ShardDirectory.make
+  const passwordHash = yield* Passwords.hashPassword(person.password)
+  const id = AccountId.make(yield* (yield* IdSource).mint)
+  const { admin, email, username } = person
+  const made = yield* Effect.catchTag(
+    registry.createAccount({ id, shard: directory.shardOf(`${id}`), username, email, passwordHash, admin }),
+    "DatacenterUnreachable",
+    ({ datacenter }) => new AdminError({ message: `the datacenter ${datacenter}, which decides about this name, cannot be reached` })
+  )
+  if (typeof made === "string") {
+    return yield* new AdminError({ message: `the ${made === "email" ? "e-mail address" : "name"} is taken` })
+  }
+  return made
+})
+
+export const find = Effect.fnUntraced(function*(username: string) {
+  const account = yield* (yield* AccountStore).byUsername(username.replace(/^@/, ""))
+  return account ?? (yield* new AdminError({ message: `there is no account ${username}` }))
+})
+
+const APP = "rookery-cli"
+const SCOPES = "read write follow push profile"
+const ADMIN_SCOPES = "admin:read admin:write"
+
+/** Creates another access token for the account. Its earlier tokens stay valid. `prefix` is the setting `secretPrefix` of fronts. */
+export const token = Effect.fnUntraced(function*(username: string, prefix: string) {
+  const account = yield* find(username)
+  if (account.remote) return yield* new AdminError({ message: `the account ${username} belongs to another datacenter: ask for the token there` })
+  if (account.disabledAt !== null) return yield* new AdminError({ message: `${username} is suspended` })
+  const oauth = yield* OAuthStore
+  const app = (yield* oauth.appByClientId(APP)) ?? (yield* oauth.createApp({
+    clientId: APP,
+    // Nobody needs the secret: this app never logs in.
+    secretHash: Secrets.digest(Secrets.mint()),
+    name: "Rookery CLI",
+    website: null,
+    redirectUris: [],
+    scopes: SCOPES
+  }))
+  const secret = Secrets.mint(prefix)
+  yield* oauth.createToken({
+    tokenHash: Secrets.digest(secret),
+    appId: app.id,
+    account: account.id,
+    scopes: Roles.of(account) === "none" ? SCOPES : `${SCOPES} ${ADMIN_SCOPES}`,
+    createdAt: yield* Clock.currentTimeMillis
+  })
+  return secret
+})
+
+const ownAccount = Effect.fnUntraced(function*(username: string) {
+  const account = yield* find(username)
+  if (account.remote) return yield* new AdminError({ message: `the account ${username} belongs to another datacenter: set the password there` })
+  return account
+})
+
+/** Returns a link with which the person can choose a new password. It works once. */
+export const resetLink = Effect.fnUntraced(function*(username: string, settings: Pick<FrontSettings, "publicUrl" | "secretPrefix">) {
+  const account = yield* ownAccount(username)
+  if (account.disabledAt !== null) return yield* new AdminError({ message: `${username} is suspended` })
+  return yield* ResetLink.make(yield* OAuthStore, settings, account.id)
+})
+
+/** Sets a new password and ends all logins, tokens and codes of the account. */
+export const setPassword = Effect.fnUntraced(function*(username: string, password: string) {
+  const account = yield* ownAccount(username)
+  const problem = passwordProblem(password, [account.username])
+  if (problem !== undefined) return yield* new AdminError({ message: problem })
+  yield* (yield* OAuthStore).setPassword(account.id, yield* Passwords.hashPassword(password))
+  return account
+})
+
+/** Changes a role. The result also has the role before, and whether this datacenter still has an owner. */
+export const setRole = Effect.fnUntraced(function*(username: string, role: Roles.Role) {
+  const account = yield* find(username)
+  if (account.remote) return yield* new AdminError({ message: `the account ${username} belongs to another datacenter: set the role there` })
+  const instance = yield* InstanceStore
+  yield* instance.setRole(account.id, role)
+  return { account, before: Roles.of(account), hasOwner: yield* instance.hasOwner }
+})
+
+const PAGE = 1000
+
+/** Streams all accounts in the order of their ids, page by page. */
+export const list: Stream.Stream<AccountRow, StoreError, AccountStore> = Stream.unwrap(
+  Effect.map(AccountStore, (accounts) =>
+    Stream.paginate(undefined as AccountId | undefined, (after) =>
+      Effect.map(accounts.list(after, PAGE), (rows) =>
+        [rows, rows.length === PAGE ? Option.some(rows.at(-1)!.id) : Option.none()] as const)))
+)
+
+/** Suspends or reinstates an account. The result also says whether that changed anything. */
+export const setSuspended = Effect.fnUntraced(function*(username: string, suspended: boolean, reason: string) {
+  const account = yield* find(username)
+  const result = yield* (yield* ModerationStore).setSuspended(account.id, suspended, { by: null, reason })
+  return { account, changed: result === "Changed" }
+})
+
+/** Frees the name of a deleted account, so that somebody else can choose it. */
+export const freeName = Effect.fnUntraced(function*(username: string) {
+  const accounts = yield* AccountStore
+  if (yield* accounts.freeUsername(username)) return
+  const account = yield* accounts.byUsername(username)
+  return yield* new AdminError({
+    message: account === undefined ? `no deleted account had the name ${username} here` : `the account ${account.username} still exists`
+  })
+})
+
+export const remove = Effect.fnUntraced(function*(username: string) {
+  const account = yield* find(username)
+  if (account.remote) return yield* new AdminError({ message: `the account ${username} belongs to another datacenter: delete it there` })
+  yield* (yield* AccountStore).remove(account.id)
+  return account
+})

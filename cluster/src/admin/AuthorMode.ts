@@ -1,0 +1,48 @@
+/** Sets by hand how an author's posts reach their followers. */
+import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
+import { Author } from "@rookery/protocol/Author"
+import { type AuthorRow, AuthorStore } from "@rookery/store/author/AuthorStore"
+import { Effect, Schedule } from "effect"
+import { Sharding } from "effect/cluster"
+import * as accounts from "./Accounts.ts"
+import { AdminError } from "./AdminError.ts"
+
+const ATTEMPTS_MAX = 5
+const CALL_LIMIT = "15 seconds"
+
+/** Changes the mode through the author's actor. Needs a runner. */
+export const throughActor = Effect.fnUntraced(function*(username: string, override: FanoutMode.Override) {
+  const account = yield* accounts.find(username)
+  const client = yield* (yield* Sharding.Sharding).makeClient(Author)
+  return yield* client(`${account.id}`).SetOverride({ override }).pipe(
+    Effect.retry({ times: ATTEMPTS_MAX, schedule: Schedule.spaced("500 millis") }),
+    Effect.timeout(CALL_LIMIT),
+    Effect.mapError((cause) => new AdminError({ message: `the cluster refused the change: ${cause.message || cause._tag}` }))
+  )
+})
+
+/**
+ * Writes the mode to the database, for when no actor can be reached. A running server finds the change in its outbox. A server that starts later
+ * reads the row.
+ */
+export const throughStore = Effect.fnUntraced(function*(
+  username: string,
+  override: FanoutMode.Override,
+  threshold: FanoutMode.Threshold
+) {
+  const account = yield* accounts.find(username)
+  const authors = yield* AuthorStore
+  const attempt = Effect.gen(function*() {
+    const row = yield* authors.load(account.id)
+    return row && (yield* authors.setMode(account.id, row.version, changeOf(row, override, threshold)))
+  })
+  const written = yield* attempt.pipe(Effect.repeat({ until: (result) => result !== undefined, times: ATTEMPTS_MAX }))
+  if (written === undefined) return yield* new AdminError({ message: `${username} is being written to; try again` })
+  return written.row
+})
+
+/** A change between push and pull goes through `both`. */
+const changeOf = (row: AuthorRow, override: FanoutMode.Override, threshold: FanoutMode.Threshold) => {
+  const heading = FanoutMode.target(row.mode, row.heading, override, row.followers, threshold)
+  return { mode: row.mode === heading ? row.mode : "both" as const, heading, override }
+}

@@ -1,0 +1,92 @@
+/**
+ * Finds the database for an operator's command. `DATABASE_URL` comes first. Without it, this looks for a local cluster that runs on the data
+ * folder, and then for a single process. If neither runs, it starts the embedded database until the scope closes.
+ */
+import type { Configuration } from "@rookery/config/Load"
+import { Effect, type Scope } from "effect"
+import { existsSync } from "node:fs"
+import { join } from "node:path"
+import * as ClusterFile from "../local/ClusterFile.ts"
+import * as SingleProcessFile from "../local/SingleProcessFile.ts"
+import * as derive from "../programs/Derive.ts"
+import { packaged } from "../programs/Packaged.ts"
+import * as EmbeddedPostgres from "../servers/EmbeddedPostgres.ts"
+import { AdminError } from "./AdminError.ts"
+
+export interface Database {
+  readonly url: string
+  /** Description for messages. */
+  readonly what: string
+  /** True if nobody else writes to it until the command ends. */
+  readonly isOurs: boolean
+}
+
+/** Folder of the single process's embedded Postgres. */
+export const embeddedFolder = (dataDir: string): string => join(dataDir, "postgres")
+
+/** Folder of a local cluster with one datacenter. */
+export const clusterFolder = (dataDir: string): string => join(dataDir, "cluster")
+export const datacentersFolder = (dataDir: string): string => join(dataDir, "datacenters")
+
+/** With `mustExist`, it fails instead of creating an embedded database. */
+export const find = Effect.fnUntraced(function*(configuration: Configuration, mustExist: boolean = false) {
+  const { dataDir, databaseUrl } = configuration
+  if (databaseUrl !== undefined) return { url: databaseUrl, what: "the database of DATABASE_URL", isOurs: false }
+  const cluster = yield* stateOf(() => ClusterFile.read(dataDir))
+  if (cluster?.datacenters !== undefined) return yield* new AdminError({ message: severalMessage(cluster.datacenters) })
+  if (cluster?.postgresUrl !== undefined) {
+    return { url: cluster.postgresUrl, what: "the local cluster's database", isOurs: false }
+  }
+  const one = yield* stateOf(() => SingleProcessFile.read(dataDir))
+  if (one !== undefined) return { url: one.postgresUrl, what: "the running server's database", isOurs: false }
+  return yield* startEmbedded(dataDir, mustExist)
+})
+
+const severalMessage = (datacenters: ReadonlyArray<{ readonly name: string; readonly envFile: string }>): string =>
+  ["several datacenters run here; choose one:", ...datacenters.map(({ envFile, name }) =>
+    `  ${name}: env $(cat ${envFile}) npm run rookery -- …`)].join("\n")
+
+/** URL of the NATS server of the cluster that uses this database. Undefined for a single process. */
+export const findNats = Effect.fnUntraced(function*({ dataDir, databaseUrl, natsUrl }: Configuration) {
+  if (natsUrl !== undefined || databaseUrl !== undefined) return natsUrl
+  return (yield* stateOf(() => ClusterFile.read(dataDir)))?.natsUrl
+})
+
+/** Address under which people reach the server, without a slash at the end. Without `PUBLIC_URL`, it is that of the server that runs on the data folder. */
+export const findPublicUrl = Effect.fnUntraced(function*(configuration: Configuration) {
+  const { dataDir, databaseUrl, publicUrl } = configuration
+  if (publicUrl !== undefined || databaseUrl !== undefined) return derive.publicUrlOf(configuration)
+  const front = (yield* stateOf(() => ClusterFile.read(dataDir)))?.members.find(({ kind }) => kind === "front")
+  return (front ?? (yield* stateOf(() => SingleProcessFile.read(dataDir))))?.url ?? derive.publicUrlOf(configuration)
+})
+
+/** Where the pictures of this database are. A local cluster has its own folder for them. */
+export const findMedia = Effect.fnUntraced(function*(configuration: Configuration) {
+  const { dataDir, databaseUrl } = configuration
+  const isCluster = databaseUrl === undefined && (yield* stateOf(() => ClusterFile.read(dataDir))) !== undefined
+  return derive.mediaPlace(isCluster ? { ...configuration, dataDir: clusterFolder(dataDir), mediaFolder: "" } : configuration)
+})
+
+const stateOf = <A>(read: () => Promise<A>): Effect.Effect<A, AdminError> =>
+  Effect.tryPromise({ try: read, catch: (cause) => new AdminError({ message: `cannot find out what runs here: ${cause instanceof Error ? cause.message : String(cause)}` }) })
+
+/** Data folders of clusters that are not running. A new database beside them would be mistaken for theirs. */
+const sleeping = [
+  { folder: clusterFolder, start: "npm run cluster" },
+  { folder: datacentersFolder, start: "npm run cluster -- --datacenters N" }
+] as const
+
+const sleepingMessage = (folder: string, start: string): string =>
+  `${folder} has the data of a local cluster that is not running: start it with "${start}" first${packaged === undefined ? "" : " (in a checkout)"}, or choose another database with DATA_DIR or DATABASE_URL`
+
+const startEmbedded = (dataDir: string, mustExist: boolean): Effect.Effect<Database, AdminError, Scope.Scope> => {
+  const folder = embeddedFolder(dataDir)
+  const isNew = !existsSync(folder)
+  const asleep = sleeping.find((one) => isNew && existsSync(one.folder(dataDir)))
+  if (asleep !== undefined) return Effect.fail(new AdminError({ message: sleepingMessage(asleep.folder(dataDir), asleep.start) }))
+  if (isNew && mustExist) return Effect.fail(new AdminError({ message: `${dataDir} has no database: set DATA_DIR or DATABASE_URL as for the server` }))
+  return EmbeddedPostgres.start({ folder }).pipe(
+    Effect.mapError((error) => new AdminError({ message: error.message })),
+    Effect.map(({ url }) => ({ url, what: isNew ? `a new database in ${folder}` : `the database in ${folder}`, isOurs: true }))
+  )
+}

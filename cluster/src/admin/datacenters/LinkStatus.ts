@@ -1,0 +1,75 @@
+/** Reads the state of the links to other datacenters: what waits on each side, and what went wrong. */
+import * as database from "@rookery/datacenters/postgres/Status"
+import { Effect } from "effect"
+import * as scrape from "../Scrape.ts"
+import * as status from "../Status.ts"
+
+export interface LinkStatus {
+  readonly name: string
+  /** Members of this datacenter that see the other one, out of the `members` that answered. */
+  readonly connected: number
+  readonly members: number
+  /** Messages from the other datacenter that we have not read yet. */
+  readonly pending: number
+  readonly applied: number
+  /** Seconds from the creation of a post until its announcement is applied here, as bucket bounds. Undefined without samples. */
+  readonly delay: { readonly p50: number; readonly p99: number } | undefined
+  /** Ranges that differed since the members started. */
+  readonly differed: number
+  readonly repaired: number
+  /** Messages that were refused and stored for inspection, and the latest reason. */
+  readonly refused: number
+  readonly lastReason: string | undefined
+}
+
+export interface DatacentersStatus {
+  readonly own: string
+  readonly links: ReadonlyArray<LinkStatus>
+  /** Changes that are not sent yet. */
+  readonly backlog: { readonly rows: number; readonly oldestSeconds: number }
+  /** Share of requested remote posts that were in the cache, 0…1. Undefined if none was requested. */
+  readonly cacheHitRate: number | undefined
+}
+
+const delayOf = (samples: ReadonlyArray<scrape.Sample>, datacenter: string): LinkStatus["delay"] => {
+  const at = (share: number) => scrape.quantileOf(samples, "rookery_gossip_delay_seconds", { datacenter }, share)
+  const [p50, p99] = [at(0.5), at(0.99)]
+  return p50 === undefined || p99 === undefined ? undefined : { p50, p99 }
+}
+
+const linkOf = (samples: ReadonlyArray<scrape.Sample>, refused: ReadonlyArray<database.Refusals>, name: string): LinkStatus => {
+  const labels = { datacenter: name }
+  const up = scrape.valuesOf(samples, "rookery_link_up", labels)
+  const refusals = refused.find((row) => row.origin === name)
+  return {
+    name,
+    connected: up.filter((value) => value === 1).length,
+    members: up.length,
+    pending: Math.max(0, ...scrape.valuesOf(samples, "rookery_link_pending", labels)),
+    applied: scrape.sumOf(samples, "rookery_gossip_applied_total", labels),
+    delay: delayOf(samples, name),
+    differed: scrape.sumOf(samples, "rookery_gossip_compared_total", { ...labels, result: "different" }),
+    repaired: scrape.sumOf(samples, "rookery_gossip_repaired_total", labels),
+    refused: Number(refusals?.count ?? 0n),
+    lastReason: refusals?.reason
+  }
+}
+
+/** Undefined if there are no others. */
+export const read = Effect.gen(function*() {
+  const { others, own, refusals, waiting } = yield* database.read
+  if (others.length === 0) return undefined
+  const members = yield* status.members
+  const samples = (yield* Effect.forEach(members, ({ opsUrl }) => opsUrl === undefined ? Effect.succeed([]) : scrape.member(opsUrl), {
+    concurrency: 8
+  })).flat()
+  const hits = scrape.sumOf(samples, "rookery_remote_content_cache_hits_total")
+  const requests = hits + scrape.sumOf(samples, "rookery_remote_content_cache_misses_total")
+  const found: DatacentersStatus = {
+    own,
+    links: others.map((name) => linkOf(samples, refusals, name)),
+    backlog: waiting,
+    cacheHitRate: requests === 0 ? undefined : hits / requests
+  }
+  return found
+})

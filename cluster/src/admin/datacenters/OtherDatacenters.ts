@@ -1,0 +1,49 @@
+/** How commands reach other datacenters, for example to reserve the usernames of new accounts. */
+import { load } from "@rookery/config/Load"
+import * as Registry from "@rookery/datacenters/identity/Registry"
+import { AskRefused, LinkDown } from "@rookery/datacenters/links/Links"
+import { Refused } from "@rookery/datacenters/Refused"
+import type { Linked } from "@rookery/datacenters/Topology"
+import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import * as FrontPorts from "@rookery/front/OtherDatacenters"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import { AdminError } from "../AdminError.ts"
+import { importHere } from "../graph/ImportPeople.ts"
+import { Effect } from "effect"
+import * as OtherDatacenters from "../../dependencies/OtherDatacenters.ts"
+import * as derive from "../../programs/Derive.ts"
+import * as importReserved from "../graph/ImportReserved.ts"
+
+const link = Effect.flatMap(load, (configuration) =>
+  OtherDatacenters.link(configuration, "rookery cli", derive.retryPolicy(configuration)))
+
+/** For single accounts. The links stay open until the scope closes. */
+export const registry = Effect.gen(function*() {
+  const linked = yield* link
+  return linked === undefined ? (yield* FrontPorts.none).registry : yield* Registry.make(linked)
+})
+
+/** For many accounts. The links stay open until the scope closes. */
+export const importAccounts = Effect.gen(function*() {
+  const linked = yield* link
+  return linked === undefined ? importHere : yield* importReserved.make(linked)
+})
+
+/** For commands that need other datacenters. The links stay open until the scope closes. */
+export const requireLinks = Effect.gen(function*() {
+  return (yield* link) ?? (yield* new AdminError({ message: "there is only one datacenter: set TOPOLOGY, DATACENTER and LINK_CREDENTIALS as for its servers" }))
+})
+
+/** Returns the number of another datacenter. */
+export const numberOf = ({ datacenters, links }: Linked, name: string): Effect.Effect<number, AdminError> =>
+  links.datacenters.includes(name)
+    ? Effect.succeed(datacenters.names.indexOf(name))
+    : Effect.fail(new AdminError({ message: `"${name}" is not one of the other datacenters: ${links.datacenters.join(", ")}` }))
+
+/** Describes the failure of a command that is safe to repeat. */
+export const explainFailure = (error: unknown): AdminError => {
+  if (error instanceof Refused) return new AdminError({ message: error.message })
+  const isRemote = error instanceof LinkDown || error instanceof AskRefused || error instanceof DatacenterUnreachable
+  const problem = isRemote ? `a request to ${error.datacenter} failed (${error.reason})` : reasonOf(error)
+  return new AdminError({ message: `${problem}. Run the same command again; that is safe` })
+}

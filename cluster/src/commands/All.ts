@@ -1,0 +1,37 @@
+/** The commands of `rookery`, in the order of its help. Each has its own modules, and loading all of them takes longer than most commands run. */
+
+const loaders = {
+  "start": async () => (await import("./Programs.ts")).start,
+  "demo": async () => (await import("./Demo.ts")).command,
+  "accounts": async () => (await import("./Accounts.ts")).command,
+  "posts": async () => (await import("./Moderation.ts")).posts,
+  "reports": async () => (await import("./Moderation.ts")).reports,
+  "author": async () => (await import("./Author.ts")).command,
+  "timeline": async () => (await import("./Timeline.ts")).command,
+  "import-graph": async () => (await import("./ImportGraph.ts")).command,
+  "graph": async () => (await import("./Graph.ts")).command,
+  "status": async () => (await import("./Status.ts")).command,
+  "backup": async () => (await import("./Backup.ts")).backup,
+  "restore": async () => (await import("./Backup.ts")).restore,
+  "recovered": async () => (await import("./Backup.ts")).recovered,
+  "media": async () => (await import("./Media.ts")).command,
+  "counters": async () => (await import("./Counters.ts")).command,
+  "archive": async () => (await import("./Archive.ts")).command,
+  "past": async () => (await import("./Past.ts")).command,
+  "shards": async () => (await import("./Shards.ts")).command,
+  "degrade": async () => (await import("./Degrade.ts")).command,
+  "datacenters": async () => (await import("./Datacenters.ts")).command,
+  "config": async () => (await import("./Config.ts")).command,
+  "cluster": async () => (await import("./ClusterControl.ts")).command,
+  "runner": async () => (await import("./Programs.ts")).runner,
+  "front": async () => (await import("./Programs.ts")).front,
+  "migrate": async () => (await import("./Programs.ts")).migrate
+}
+
+/** Loads the command that the first argument names. If it names none, loads all: help, completions and suggestions list them. */
+export const loadFor = (firstArgument: string | undefined) => {
+  const all = Object.entries(loaders)
+  const named = all.filter(([name]) => name === firstArgument)
+  const needed = named.length > 0 || firstArgument === "--version" ? named : all
+  return Promise.all(needed.map(([, load]) => load()))
+}

@@ -1,0 +1,32 @@
+/** `rookery author NAME --fanout push|pull|auto` */
+import { overrides } from "@rookery/domain/timelines/FanoutMode"
+import { load } from "@rookery/config/Load"
+import { Console, Effect } from "effect"
+import { Argument, Command, Flag } from "effect/cli"
+import * as adminLayer from "../admin/AdminLayer.ts"
+import * as authorMode from "../admin/AuthorMode.ts"
+import * as status from "../admin/Status.ts"
+import * as derive from "../programs/Derive.ts"
+
+const flags = {
+  name: Argument.String("name").pipe(Argument.withDescription("the author's name, without @")),
+  fanout: Flag.Literals("fanout", overrides).pipe(
+    Flag.withDescription("push: write to every follower's timeline; pull: merge when a follower reads; auto: decide by the number of followers")
+  )
+}
+
+/** During a change of mode, posts use both ways, so that no reader misses one. */
+const modeText = { push: "push", pull: "pull", both: "both push and pull, until the change is done" } as const
+
+export const command = Command.make("author", flags, ({ fanout, name }) =>
+  Effect.gen(function*() {
+    const configuration = yield* load
+    const members = yield* status.members
+    const hasRunner = members.some((member) => member.kind === "runner" && member.healthy)
+    const { mode } = hasRunner
+      ? yield* authorMode.throughActor(name, fanout).pipe(adminLayer.asMember(configuration))
+      : yield* authorMode.throughStore(name, fanout, derive.entities(configuration).threshold)
+    yield* Console.log(`${name} is set to ${fanout}; now: ${modeText[mode]}`)
+  }).pipe(adminLayer.withStores)).pipe(
+    Command.withDescription("Set how an author's posts reach their followers")
+  )

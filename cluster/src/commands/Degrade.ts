@@ -1,0 +1,25 @@
+/** `rookery degrade LEVEL|auto` */
+import { levels, meanings } from "@rookery/front/admission/Levels"
+import { Console, Effect } from "effect"
+import { Argument, Command } from "effect/cli"
+import * as adminLayer from "../admin/AdminLayer.ts"
+import * as OverloadLevel from "../jobs/OverloadLevel.ts"
+
+const [normal, ...degraded] = levels
+const auto = "auto"
+
+const flags = {
+  level: Argument.Literals("level", [...degraded, auto]).pipe(Argument.withDescription(
+    [...degraded.map((level) => `${level}: ${meanings[level]}`), `${auto}: each front decides by its load`].join(". ")
+  ))
+}
+
+export const command = Command.make("degrade", flags, ({ level }) =>
+  adminLayer.withStores(Effect.gen(function*() {
+    yield* OverloadLevel.write(level === auto ? normal : level)
+    yield* Console.log(level === auto
+      ? "within two seconds, each front decides again by its load"
+      : `within two seconds, all fronts save work. ${meanings[level]}.\nA front with too much load does more by itself. \`rookery degrade auto\` ends this`)
+  }))).pipe(
+  Command.withDescription("Make all fronts save work, before or while too many people come")
+)

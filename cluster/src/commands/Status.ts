@@ -1,0 +1,62 @@
+/** `rookery status` */
+import { load } from "@rookery/config/Load"
+import { Console, Effect } from "effect"
+import { Command } from "effect/cli"
+import * as adminLayer from "../admin/AdminLayer.ts"
+import * as status from "../admin/Status.ts"
+
+const number = (value: number | undefined): string => value === undefined ? "?" : value.toLocaleString("en-US")
+
+const residentsOf = (opsUrl: string | undefined) =>
+  opsUrl === undefined ? Effect.undefined : status.metric(opsUrl, "rookery_resident_timelines")
+
+const holds = (shards: number, residents: number | undefined): string =>
+  `${number(shards).padStart(4)} shards  ${number(residents)} resident timelines`
+
+/** The heartbeat also shows a silent member whose `OPS_PORT` cannot be reached from here. */
+const healthOf = Effect.fnUntraced(function*({ healthy, heartbeatSeconds, opsUrl }: status.MemberStatus) {
+  if (!healthy) return "gone"
+  const isLate = heartbeatSeconds * 1000 > 2 * (yield* load).shardLockRefreshMillis
+  return isLate || (opsUrl !== undefined && (yield* status.hangs(opsUrl))) ? "silent" : "healthy"
+})
+
+const describe = (member: status.MemberStatus, health: string, residents: number | undefined): string =>
+  [
+    member.kind.padEnd(7),
+    member.address.padEnd(22),
+    health.padEnd(8),
+    `heartbeat ${member.heartbeatSeconds.toFixed(1)} s ago`.padEnd(22),
+    member.kind === "runner" ? holds(member.shards, residents) : "",
+    member.opsUrl ?? ""
+  ].join(" ")
+
+const describeSingleProcess = Effect.fnUntraced(function*({ opsUrl }: { readonly opsUrl: string | undefined }) {
+  const residents = yield* residentsOf(opsUrl)
+  // A single process owns every shard but holds no shard locks to count.
+  const held = holds((yield* load).shardsPerGroup, residents).trimStart()
+  const unread = opsUrl === undefined ? "the address of its metrics is unknown" : `${opsUrl}/metrics does not answer`
+  return `a single process serves this database: ${held} ${residents === undefined ? `(${unread})` : opsUrl}`
+})
+
+const show = Effect.gen(function*() {
+  const singleProcess = yield* status.singleProcess
+  const members = yield* status.members
+  const lines = [
+    ...(singleProcess === undefined ? [] : [yield* describeSingleProcess(singleProcess)]),
+    ...(yield* Effect.forEach(members, (member) =>
+      Effect.all([healthOf(member), residentsOf(member.opsUrl)], { concurrency: 2 }).pipe(
+        Effect.map(([health, residents]) => describe(member, health, residents))
+      ), { concurrency: 8 }))
+  ]
+  const backlog = yield* status.backlog
+  const totals = yield* status.totals
+  yield* Console.log([
+    ...(lines.length === 0 ? ["nothing serves this database"] : lines),
+    `fan-out backlog: ${number(backlog.rows)} rows, the oldest ${(backlog.oldestMillis / 1000).toFixed(1)} s old`,
+    `${number(totals.accounts)} accounts, ${number(totals.posts)} posts`
+  ].join("\n"))
+})
+
+export const command = Command.make("status", {}, () => adminLayer.withDatabase(show)).pipe(
+  Command.withDescription("Show runners and fronts, their shards and timelines, and the fan-out backlog")
+)

@@ -1,0 +1,70 @@
+/** Waits for a server that may still be starting. It logs each attempt and gives up after the last. */
+import * as Logs from "@rookery/observe/Logs"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import { Data, Effect, Schedule } from "effect"
+
+/** A server did not answer in time, or answered with an error. The reason says which. */
+export class DependencyError extends Data.TaggedError("DependencyError")<{
+  readonly name: string
+  readonly setting: string
+  readonly address: string
+  readonly attempts: number
+  readonly reason: string
+}> {
+  override get message(): string {
+    const { address, attempts, name, reason, setting } = this
+    return `${name} at ${address} could not be used in ${attempts} attempts: ${reason}; ${whatToDo(reason, name, setting)}`
+  }
+}
+
+/** Advice for an operator, chosen by the error text of the server or its client library. */
+const whatToDo = (reason: string, name: string, setting: string): string => {
+  if (/database "[^"]*" does not exist/i.test(reason)) return `create the database, or name another in ${setting}`
+  if (/password|authenti|authoriz|noauth|noperm|wrongpass|role "|sasl|pg_hba/i.test(reason)) return `correct the user or the password in ${setting}`
+  if (/ENOTFOUND|EAI_AGAIN/.test(reason)) return `correct the host in ${setting}`
+  if (/certificate|ssl|tls/i.test(reason)) return `check that the server and ${setting} agree on TLS, and that this machine trusts the certificate`
+  return `start ${name}, or correct ${setting}`
+}
+
+export interface Dependency<R> {
+  /** "Postgres" */
+  readonly name: string
+  /** Name of the setting with its address. */
+  readonly setting: string
+  /** May contain a password, so only host and port are ever shown. */
+  readonly url: string
+  /** Fails while the server does not answer. `awaitDependency` limits the time of each attempt. */
+  readonly probe: Effect.Effect<unknown, unknown, R>
+  readonly retryPolicy: RetryPolicy
+}
+
+export interface RetryPolicy {
+  readonly attemptsMax: number
+  readonly pauseMillis: number
+}
+
+const ATTEMPT_LIMIT_MS = 3000
+
+/** Succeeds with the first answer. Fails with `DependencyError` after the last attempt. */
+export const awaitDependency = <R>(dependency: Dependency<R>): Effect.Effect<void, DependencyError, R> => {
+  const { name, retryPolicy, setting } = dependency
+  const address = addressOf(dependency.url)
+  let attempt = 0
+  const say = (cause: unknown) =>
+    Effect.logWarning(Logs.names.dependencyRetry).pipe(Effect.annotateLogs({
+      dependency: name,
+      address,
+      attempt: `${++attempt} of ${retryPolicy.attemptsMax}`,
+      reason: reasonOf(cause)
+    }))
+  return dependency.probe.pipe(
+    Effect.timeout(ATTEMPT_LIMIT_MS),
+    Effect.tapError(say),
+    Effect.retry({ times: retryPolicy.attemptsMax - 1, schedule: Schedule.spaced(retryPolicy.pauseMillis) }),
+    Effect.mapError((cause) => new DependencyError({ name, setting, address, attempts: retryPolicy.attemptsMax, reason: reasonOf(cause) })),
+    Effect.asVoid
+  )
+}
+
+/** Host and port of a server's URL. */
+export const addressOf = (url: string): string => URL.canParse(url) ? new URL(url).host : "an invalid URL"

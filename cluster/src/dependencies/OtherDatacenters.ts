@@ -1,0 +1,119 @@
+/**
+ * Connects a program to the other datacenters, if the topology has any. Runners and fronts only see the ports, with or without them.
+ * The large parts load when they are needed, so that commands and single datacenters start faster.
+ */
+import type { Configuration } from "@rookery/config/Load"
+import * as Datacenters from "@rookery/datacenters/Datacenters"
+import * as GossipContext from "@rookery/datacenters/gossip/GossipContext"
+import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
+import * as SecretOwner from "@rookery/datacenters/http/SecretOwner"
+import { Links } from "@rookery/datacenters/links/Links"
+import * as RemotePostCacheMemory from "@rookery/datacenters/memory/RemotePostCacheMemory"
+import * as GossipStorePostgres from "@rookery/datacenters/postgres/GossipStorePostgres"
+import * as Copies from "@rookery/datacenters/posts/RemotePostCache"
+import * as Restored from "@rookery/datacenters/rejoin/Restored"
+import type { Linked } from "@rookery/datacenters/Topology"
+import * as Replication from "@rookery/entities/Replication"
+import * as FrontPorts from "@rookery/front/OtherDatacenters"
+import type { FrontSettings } from "@rookery/front/Settings"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { Context, Effect, Layer, Redacted, Scope } from "effect"
+import { awaitDependency, type RetryPolicy } from "./AwaitDependency.ts"
+import { PREFIX } from "./Prefix.ts"
+
+const dayMillis = 86_400_000
+
+const datacentersOf = ({ datacenter, datacenters }: Configuration): Datacenters.Datacenters => Datacenters.make(datacenters, datacenter)
+
+/**
+ * Opens the links to the other datacenters. They close with the scope. Returns undefined if there are no others. Waits for this datacenter's NATS
+ * server, but never for another datacenter. The metrics `rookery_link_up` and `rookery_link_pending` show the state of the links.
+ */
+export const link = (configuration: Configuration, processName: string, retryPolicy: RetryPolicy) =>
+  Effect.gen(function*() {
+    const { links } = configuration
+    if (links === undefined) return undefined
+    const datacenters = datacentersOf(configuration)
+    const { names, own } = datacenters
+    const LinksNats = yield* Effect.promise(() => import("@rookery/datacenters/nats/LinksNats"))
+    const layer = LinksNats.layer({
+      url: links.natsUrl,
+      name: processName,
+      own: names[own]!,
+      others: names.filter((_, i) => i !== own),
+      users: links.credentials,
+      tls: links.credentials.tls
+    })
+    const probe = Effect.scoped(Layer.build(Layer.fresh(layer)))
+    yield* awaitDependency({ name: "NATS (links)", setting: "LINK_CREDENTIALS and nats.url of TOPOLOGY", url: links.natsUrl, probe, retryPolicy })
+    const linked: Linked = { datacenters, links: Context.get(yield* Layer.build(layer), Links) }
+    return linked
+  })
+
+/** Cache for the contents of remote posts. It is in memory if there is no Redis. */
+export const remotePostCache = ({ redisUrl, remoteContentCacheMax }: Configuration) => {
+  const settings = { ...Copies.defaults, copiesMax: remoteContentCacheMax }
+  const layer = redisUrl === undefined
+    ? RemotePostCacheMemory.layer(settings)
+    : Layer.unwrap(Effect.promise(async () =>
+      (await import("@rookery/datacenters/redis/RemotePostCacheRedis")).layer({ ...settings, url: Redacted.make(redisUrl), keyPrefix: PREFIX })))
+  return Effect.map(Layer.build(layer), (context) => Context.get(context, Copies.RemotePostCache))
+}
+
+const gossipSettings = (configuration: Configuration): GossipContext.GossipSettings => ({
+  ...GossipContext.defaults,
+  repairMillis: configuration.repairIntervalMillis,
+  copyAgeMillis: configuration.remoteContentCacheDays * dayMillis,
+  prefetchFollowers: configuration.remotePrefetchFollowers,
+  searchAgeMillis: configuration.remoteSearchDays * dayMillis,
+  tombstoneMillis: configuration.tombstoneDays * dayMillis
+})
+
+/** Makes the parts that replication needs. */
+export const gossipContext = Effect.fnUntraced(function*(configuration: Configuration, linked: Linked, copies: Copies.RemotePostCache["Service"]) {
+  const settings = gossipSettings(configuration)
+  const { shardOf } = yield* ShardDirectory.make
+  const stores = yield* Layer.build(GossipStorePostgres.layer({ datacenters: linked.datacenters, shardOf, tombstoneMillis: settings.tombstoneMillis }))
+  return { ...linked, gossip: Context.get(stores, GossipStore), copies, settings }
+})
+
+const connected = (configuration: Configuration, linked: Linked) =>
+  Effect.gen(function*() {
+    const Gossip = yield* Effect.promise(() => import("@rookery/datacenters/gossip/Gossip"))
+    const forFronts = yield* Effect.promise(() => import("@rookery/datacenters/ForFronts"))
+    // A single process is runner and front, which then share the cache.
+    const copies = yield* Effect.cached(Scope.provide(remotePostCache(configuration), yield* Effect.scope))
+    return {
+      replication: Effect.gen(function*() {
+        yield* Restored.requireRejoined
+        return yield* Gossip.make(yield* gossipContext(configuration, linked, yield* copies))
+      }),
+      connectFront: (settings: FrontSettings) =>
+        Effect.flatMap(Effect.andThen(Restored.requireRejoined, copies), (cache) =>
+          forFronts.connect(settings, {
+            ...linked,
+            copies: cache,
+            fronts: configuration.datacenters.map(({ fronts }) => fronts ?? []),
+            media: configuration.datacenters.map(({ media }) => media?.replace(/\/$/, ""))
+          }))
+    }
+  })
+
+const alone = { replication: Effect.succeed(Replication.none), connectFront: () => FrontPorts.none }
+
+/** Returns the ports of a program. They stay connected until the scope closes. */
+export const make = (configuration: Configuration, processName: string, retryPolicy: RetryPolicy) =>
+  Effect.gen(function*() {
+    const linked = yield* link(configuration, processName, retryPolicy)
+    return linked === undefined ? alone : yield* connected(configuration, linked)
+  })
+
+export type OtherDatacenters = Effect.Success<ReturnType<typeof make>>
+
+/** Tells the database about the other datacenters, if there are any. From then on, the database records changes for them. */
+export const enableReplication = (configuration: Configuration) =>
+  configuration.links === undefined ? Effect.void : GossipStorePostgres.enable(datacentersOf(configuration))
+
+/** The setting `secretPrefix` of fronts. */
+export const secretPrefix = (configuration: Configuration): string =>
+  configuration.links === undefined ? "" : SecretOwner.prefixOf(datacentersOf(configuration))

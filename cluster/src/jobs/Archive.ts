@@ -1,0 +1,64 @@
+/**
+ * Compresses old posts in small steps with pauses between them.
+ * Every runner tries, but only one works at a time. If it dies, the next one continues.
+ */
+import type { Configuration } from "@rookery/config/Load"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Metrics from "@rookery/observe/Metrics"
+import { step } from "@rookery/store/archive/Archive"
+import { status } from "@rookery/store/archive/Status"
+import { Clock, Effect, Layer, Schedule } from "effect"
+
+const DAY_MS = 86_400_000
+
+/** Time between checks for another month to compress, or for deleted text to remove from the archive. */
+const INTERVAL = "2 minutes"
+
+/** Pause between steps. A step takes a fraction of a second, and archiving must never keep a server busy. */
+const PAUSE = "200 millis"
+
+/** Longer pause if writers held their locks on a month for too long. */
+const HELD_UP_PAUSE = "10 seconds"
+
+/** Steps in one run. The next run continues. */
+const STEPS_MAX = 100_000
+
+/** Posts with smaller ids are old enough to archive. Negative if archiving is off. */
+export const archiveCutoff = (archiveAfterDays: number): Effect.Effect<bigint> =>
+  Effect.map(Clock.currentTimeMillis, (now) => archiveAfterDays === 0 ? -1n : Snowflake.floorAt(now - archiveAfterDays * DAY_MS))
+
+const sum = <A>(items: ReadonlyArray<A>, of: (item: A) => number): number => items.reduce((total, item) => total + of(item), 0)
+
+const measure = (archiveAfterDays: number) =>
+  Effect.gen(function*() {
+    const { parts, waiting } = yield* status(yield* archiveCutoff(archiveAfterDays))
+    const live = parts.filter((part) => part.live)
+    Metrics.archiveBytesBefore.value = sum(live, (part) => part.bytesBefore)
+    Metrics.archiveBytesAfter.value = sum(live, (part) => part.bytesAfter)
+    Metrics.archivedPosts.value = sum(live, (part) => part.posts)
+    Metrics.archiveMonthsWaiting.value = waiting.length + parts.length - live.length
+  })
+
+const run = (archiveAfterDays: number) =>
+  Effect.gen(function*() {
+    for (let i = 0; i < STEPS_MAX; i++) {
+      const { did } = yield* step(yield* archiveCutoff(archiveAfterDays))
+      if (did === "idle" || did === "busy") return
+      Metrics.archiveSteps.at(did).value++
+      yield* Effect.sleep(did === "held up" ? HELD_UP_PAUSE : PAUSE)
+    }
+  })
+
+/** With `archiveAfterDays` 0 it compresses nothing new, but still maintains the existing archive. */
+export const layer = ({ archiveAfterDays }: Configuration) =>
+  Layer.effectDiscard(
+    Effect.andThen(run(archiveAfterDays), measure(archiveAfterDays)).pipe(
+      Effect.catchCause((cause) => {
+        Metrics.archiveFailures.value++
+        return Effect.logWarning("Archiving old posts failed; trying again later", cause)
+      }),
+      // Jitter, so that runners that start together take turns.
+      Effect.repeat(Schedule.jittered(Schedule.spaced(INTERVAL))),
+      Effect.forkScoped
+    )
+  )

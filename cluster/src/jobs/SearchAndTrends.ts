@@ -1,0 +1,53 @@
+/**
+ * Keeps the search index and the trends up to date.
+ * Every runner tries, but only one does the work. The others return at once. If that runner dies, the next one that tries replaces it.
+ */
+import * as Metrics from "@rookery/observe/Metrics"
+import { SearchStore } from "@rookery/store/search/SearchStore"
+import { TrendStore } from "@rookery/store/trends/TrendStore"
+import { Clock, Effect, Layer, Schedule } from "effect"
+
+/** Times in milliseconds. */
+export interface Options {
+  /** Interval between updates of the search index. */
+  readonly searchIndexMillis: number
+  /** Interval between computations of trends, for the whole cluster. */
+  readonly trendsMillis: number
+  readonly trendsHalfLifeMillis: number
+  readonly trendsAccountsMin: number
+}
+
+/** Consecutive runs while there are more posts to index. */
+const RUNS_MAX = 100
+
+const every = <E, R>(millis: number, what: string, effect: Effect.Effect<void, E, R>) =>
+  effect.pipe(
+    Effect.catchCause((cause) => Effect.logWarning(`${what} failed; trying again later`, cause)),
+    Effect.repeat(Schedule.spaced(millis)),
+    Effect.forkScoped
+  )
+
+const catchUp = Effect.gen(function*() {
+  const { index } = yield* SearchStore
+  for (let i = 0; i < RUNS_MAX; i++) {
+    const done = yield* index
+    Metrics.searchIndexed.value += done?.posts ?? 0
+    if (done?.more !== true) return
+  }
+})
+
+const compute = (options: Options) =>
+  Effect.gen(function*() {
+    const { refresh } = yield* TrendStore
+    yield* refresh(yield* Clock.currentTimeMillis, {
+      halfLifeMillis: options.trendsHalfLifeMillis,
+      accountsMin: options.trendsAccountsMin,
+      everyMillis: options.trendsMillis
+    })
+  })
+
+export const layer = (options: Options): Layer.Layer<never, never, SearchStore | TrendStore> =>
+  Layer.effectDiscard(Effect.gen(function*() {
+    yield* every(options.searchIndexMillis, "Indexing posts for search", catchUp)
+    yield* every(options.trendsMillis, "Computing trends", compute(options))
+  }))

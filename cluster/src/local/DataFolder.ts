@@ -1,0 +1,23 @@
+/**
+ * Makes sure that only one program uses DATA_DIR at a time. The CLI finds the database through this folder, and two programs would give two answers.
+ */
+import { makeFolder } from "@rookery/store/media/MakeFolder"
+import { Effect, type Scope } from "effect"
+import { AdminError } from "../admin/AdminError.ts"
+import { lockFolder } from "../servers/PostgresFolder.ts"
+
+const adviceOn = (cause: unknown): string => {
+  const code = cause instanceof Error && "code" in cause ? cause.code : undefined
+  if (code === "ENOSPC") return ": free some space, or name a folder on another disk"
+  return code === undefined ? "" : ": name a folder that this user may write to"
+}
+
+/** Locks the folder until the scope ends, and creates it if it is missing. Fails while another running program holds it. */
+export const lock = (folder: string): Effect.Effect<void, AdminError, Scope.Scope> =>
+  Effect.asVoid(Effect.acquireRelease(
+    Effect.tryPromise({
+      try: () => makeFolder(folder).then(() => lockFolder(folder)),
+      catch: (cause) => new AdminError({ message: `DATA_DIR: ${cause instanceof Error ? cause.message : String(cause)}${adviceOn(cause)}` })
+    }),
+    (release) => Effect.promise(release)
+  ))

@@ -1,0 +1,160 @@
+/** Derives the settings of each part of a program from the configuration. */
+import type { Configuration } from "@rookery/config/Load"
+import { settings } from "@rookery/config/Settings"
+import * as Entities from "@rookery/entities/Settings"
+import { defaultLimits, type FrontSettings } from "@rookery/front/Settings"
+import type * as GraphJob from "@rookery/graph/jobs/GraphJob"
+import { join, resolve } from "node:path"
+import type { RetryPolicy } from "../dependencies/AwaitDependency.ts"
+import type { MediaPlace } from "../dependencies/MediaStorage.ts"
+import type { Knobs, Member } from "../sharding/ShardingSettings.ts"
+import type * as Storage from "../dependencies/Storage.ts"
+import { instanceSettings } from "./InstanceSettings.ts"
+import { version } from "./Version.ts"
+
+/**
+ * Actors close after this time without a message. Effect checks every 5 s at most.
+ * Each actor holds 12 to 19 kB in many small objects, which the garbage collector must visit. Data worth keeping is cached outside of them.
+ */
+const ENTITY_IDLE_MS = 3_000
+
+/** The configuration after `FreePort.ts` has chosen the port for operators. */
+export type WithPorts = Configuration & { readonly opsPort: number }
+
+export { version }
+
+export const knobs = (configuration: Configuration): Knobs => ({
+  shardsPerGroup: configuration.shardsPerGroup,
+  residentEntitiesMax: configuration.residentEntitiesMax,
+  entityIdleMillis: ENTITY_IDLE_MS,
+  lockExpirationMillis: configuration.shardLockExpirationMillis,
+  lockRefreshMillis: configuration.shardLockRefreshMillis,
+  assignmentsMillis: configuration.assignmentsRefreshMillis,
+  healthCheckMillis: configuration.runnerHealthCheckMillis,
+  pollMillis: configuration.entityPollMillis
+})
+
+export const member = (configuration: Configuration, holdsShards: boolean): Member => ({
+  host: configuration.runnerHost,
+  listenHost: configuration.runnerListenHost,
+  port: configuration.runnerPort,
+  holdsShards,
+  handoverMillis: holdsShards ? configuration.handoverMillis : undefined
+})
+
+export const retryPolicy = (configuration: Configuration): RetryPolicy => ({
+  attemptsMax: configuration.connectAttemptsMax,
+  pauseMillis: configuration.connectPauseMillis
+})
+
+const withoutSlash = (address: string): string => address.replace(/\/$/, "")
+
+export const mediaPlace = (configuration: Configuration): MediaPlace => {
+  const { dataDir, mediaFolder, mediaStore, s3Endpoint, s3Region, s3SecretAccessKey } = configuration
+  if (mediaStore === "folder") return { kind: "folder", folder: resolve(mediaFolder === "" ? join(dataDir, "media") : mediaFolder) }
+  return {
+    kind: "s3",
+    settings: {
+      endpoint: withoutSlash(s3Endpoint ?? `https://s3.${s3Region}.amazonaws.com`),
+      bucket: configuration.s3Bucket,
+      region: s3Region,
+      accessKeyId: configuration.s3AccessKeyId,
+      // The settings were validated: the secret key exists if the bucket does.
+      secretAccessKey: s3SecretAccessKey!,
+      pathStyle: configuration.s3PathStyle
+    }
+  }
+}
+
+/** Settings that must be equal in all members of a cluster, by name. They decide when a member counts as gone. */
+export const clusterWideSettings = (configuration: Configuration): Readonly<Record<string, number>> => ({
+  [settings.shardLockRefreshMillis.name]: configuration.shardLockRefreshMillis,
+  [settings.shardLockExpirationMillis.name]: configuration.shardLockExpirationMillis
+})
+
+/** Storage options from the configuration. The program chooses which servers it uses. */
+export const storage = (
+  configuration: Configuration,
+  processName: string
+): Omit<Storage.Options, "postgresUrl" | "redisUrl" | "natsUrl"> => ({
+  processName,
+  connectionsMax: configuration.databasePoolMax,
+  machineBlock: configuration.machines,
+  shardsPerGroup: configuration.shardsPerGroup,
+  retryPolicy: retryPolicy(configuration),
+  media: mediaPlace(configuration)
+})
+
+/**
+ * Longest pause of this process after which it still trusts its shard locks.
+ * The last renewal may be one refresh interval older than the pause, and locks expire after `shardLockExpirationMillis`. So the pause must be well
+ * below the difference.
+ */
+const pauseMax = (configuration: Configuration): number =>
+  Math.min(
+    Entities.defaults.pauseMaxMillis,
+    0.6 * (configuration.shardLockExpirationMillis - configuration.shardLockRefreshMillis)
+  )
+
+export const entities = (configuration: Configuration): Entities.Settings => ({
+  ...Entities.defaults,
+  threshold: { promoteAt: configuration.fanoutPushThreshold, demoteShare: configuration.fanoutDemoteShare },
+  residentTimelinesMax: configuration.residentTimelinesMax,
+  graphBytesMax: configuration.graphMegabytesMax * 1_048_576,
+  pauseMaxMillis: pauseMax(configuration),
+  confirmMillis: 2 * configuration.shardLockRefreshMillis
+})
+
+export const graphJob = ({ graphFollowsMax, graphRunAt }: Configuration): GraphJob.Settings => ({ runAt: graphRunAt, followsMax: graphFollowsMax })
+
+export const urlOf = (host: string, port: number): string => `http://${host.includes(":") ? `[${host}]` : host}:${port}`
+
+const anyAddress = new Set(["0.0.0.0", "::"])
+
+/** The address at which other processes, such as `rookery status`, read the metrics. */
+export const opsUrl = ({ opsHost, opsPort, runnerHost }: WithPorts): string =>
+  urlOf(anyAddress.has(opsHost) ? runnerHost : opsHost, opsPort)
+
+const cacheLimits = ({ edgeCacheSeconds, edgeCacheStaleSeconds, homeCheckMillis, viewCountFlushMillis }: Configuration) =>
+  ({ edgeCacheSeconds, edgeCacheStaleSeconds, homeCheckMillis, viewCountFlushMillis })
+
+const waitLimit = ({ requestWaitMillisMax }: Configuration) => ({ requestWaitMillisMax: requestWaitMillisMax === 0 ? Infinity : requestWaitMillisMax })
+
+/** True if an item is an IP address or network. Usernames and account ids contain no dots or colons. */
+const isAddress = (item: string): boolean => /[.:]/.test(item)
+
+/** The URL under which clients reach the server. */
+export const publicUrlOf = ({ host, port, publicUrl }: Pick<Configuration, "host" | "port" | "publicUrl">): string => withoutSlash(publicUrl ?? urlOf(host, port))
+
+/** The default grows with the length of posts: in a url-encoded form, the longest emoji takes 105 bytes. */
+const bodyLimit = ({ bodyBytesMax, postTextMax }: Configuration): number =>
+  bodyBytesMax === defaultLimits.bodyBytesMax ? Math.max(bodyBytesMax, 110 * postTextMax) : bodyBytesMax
+
+const mailOf = (configuration: Configuration): FrontSettings["mail"] => {
+  const { instanceTitle, smtpFrom: from, smtpUrl } = configuration
+  if (smtpUrl === undefined) return undefined
+  const host = new URL(publicUrlOf(configuration)).hostname
+  return { smtpUrl, from: from === "" ? { name: instanceTitle, address: `no-reply@${host}` } : from }
+}
+
+export const front = (configuration: Configuration, frontId: string): FrontSettings => ({
+  host: configuration.host,
+  port: configuration.port,
+  publicUrl: publicUrlOf(configuration),
+  ...(configuration.mediaBaseUrl === undefined ? {} : { mediaUrl: withoutSlash(configuration.mediaBaseUrl) }),
+  frontId,
+  version,
+  ...instanceSettings(configuration),
+  registrationsOpen: configuration.registrationsOpen,
+  reservedUsernames: configuration.reservedUsernames,
+  passwordGrant: configuration.passwordGrant ?? false,
+  mail: mailOf(configuration),
+  accessLog: configuration.accessLog,
+  trustedProxies: configuration.trustedProxies,
+  servesLocalMetrics: configuration.publicUrl === undefined && configuration.trustedProxies.length === 0,
+  exemptAddresses: configuration.rateLimitExempt.filter(isAddress),
+  exemptAccounts: configuration.rateLimitExempt.filter((item) => !isAddress(item)),
+  rateLimits: configuration.rateLimits,
+  postCharactersMax: configuration.postTextMax,
+  limits: { ...defaultLimits, ...cacheLimits(configuration), ...waitLimit(configuration), shutdownDelayMillis: configuration.shutdownDelayMillis, bodyBytesMax: bodyLimit(configuration), searchMillisMax: configuration.searchMillisMax, uploadBytesMax: configuration.mediaMaxBytes }
+})

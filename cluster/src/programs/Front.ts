@@ -1,0 +1,36 @@
+/** A front: serves clients. It holds no shards and no data that must not be lost. */
+import { load } from "@rookery/config/Load"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect, Stream } from "effect"
+import { SqlClient } from "effect/sql"
+import { withPorts } from "../local/FreePort.ts"
+import * as MemberExits from "../sharding/MemberExits.ts"
+import * as WebApp from "../dependencies/WebApp.ts"
+import type { OtherDatacenters } from "../dependencies/OtherDatacenters.ts"
+import * as derive from "./Derive.ts"
+import { serveClients } from "./ServeClients.ts"
+import * as logs from "../telemetry/Logs.ts"
+import * as member from "./Member.ts"
+
+const logSetupLink = (setupLink: Effect.Effect<string | undefined, StoreError>): Effect.Effect<void> =>
+  Effect.matchEffect(setupLink, {
+    onSuccess: (link) =>
+      link === undefined
+        ? Effect.void
+        : Effect.annotateLogs(Effect.logInfo("this server has no owner; the link sets it up, once and within 24 hours"), { link }),
+    onFailure: (error) => Effect.logWarning("no set-up link could be made", error)
+  })
+
+export const program = Effect.gen(function*() {
+  const configuration = yield* Effect.flatMap(load, withPorts)
+  const settings = derive.front(configuration, member.addressOf(configuration))
+  const web = yield* Effect.provide(WebApp.load(configuration), logs.layer(configuration))
+  const serve = Effect.fnUntraced(function*(others: OtherDatacenters) {
+    const ended = Stream.provideService(MemberExits.stream, SqlClient.SqlClient, yield* SqlClient.SqlClient)
+    const { readiness, setupLink } = yield* serveClients(settings, yield* others.connectFront(settings), ended, web)
+    // Other datacenters are asked whether they have an owner, and a start never waits for them.
+    yield* Effect.forkScoped(logSetupLink(setupLink))
+    return readiness
+  })
+  yield* member.run(configuration, "front", serve)
+})

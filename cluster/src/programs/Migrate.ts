@@ -1,0 +1,45 @@
+/** Updates a database to the schema of this version. */
+import { load } from "@rookery/config/Load"
+import * as client from "@rookery/store/db/Client"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import { checkShardCount, migrate, replaceSharedSettings, requireSchema } from "@rookery/store/db/Migrate"
+import { Console, Effect, Redacted } from "effect"
+import type { SqlClient } from "effect/sql"
+import { AdminError } from "../admin/AdminError.ts"
+import * as database from "../admin/Database.ts"
+import { awaitPostgres } from "../dependencies/AwaitPostgres.ts"
+import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
+import { enableReplication } from "../dependencies/OtherDatacenters.ts"
+import * as derive from "./Derive.ts"
+
+export const program = Effect.scoped(Effect.gen(function*() {
+  const configuration = yield* load
+  const found = yield* database.find(configuration)
+  yield* on(found.url, derive.retryPolicy(configuration), configuration.shardsPerGroup, Effect.andThen(
+    replaceSharedSettings(derive.clusterWideSettings(configuration), DatabaseLock.LOCK),
+    enableReplication(configuration)
+  ))
+  yield* Console.log(`${found.what} is up to date`)
+}))
+
+const cannotMigrate = (error: Error) => {
+  const reason = reasonOf(error)
+  const todo = /permission denied|must be owner/.test(reason) ? ": the user of DATABASE_URL must own the database" : ""
+  return Effect.fail(new AdminError({ message: `the migration of the database failed: ${error.message}: ${reason}${todo}` }))
+}
+
+/** Waits for the server, migrates, and checks that the database has the same shard count. Then runs `more`. */
+export const on = <E = never>(
+  url: string,
+  retryPolicy: ReturnType<typeof derive.retryPolicy>,
+  shardsPerGroup: number,
+  more: Effect.Effect<void, E, SqlClient.SqlClient> = Effect.void
+) =>
+  Effect.gen(function*() {
+    yield* awaitPostgres(url, retryPolicy, "rookery migrate")
+    yield* Effect.catchTag(migrate, "MigrationError", cannotMigrate)
+    // Warns if the schema is newer.
+    yield* requireSchema
+    yield* checkShardCount(shardsPerGroup)
+    yield* more
+  }).pipe(Effect.provide(client.operatorLayer({ url: Redacted.make(url), applicationName: "rookery migrate" })))

@@ -1,0 +1,17 @@
+/** Starts the front's HTTP server. If it cannot listen, the error names the settings to change. */
+import * as Front from "@rookery/front/Front"
+import { Effect, Stream } from "effect"
+import { SqlClient } from "effect/sql"
+import { CannotListen } from "./ListenError.ts"
+import * as OverloadLevel from "../jobs/OverloadLevel.ts"
+
+const settings = { host: "HOST", port: "PORT" }
+
+/** Takes the arguments of `Front.serve`, except the level of overload, which it reads from Postgres. */
+export const serveClients = (...[own, others, endedProcesses, web]: Parameters<typeof Front.serve>) =>
+  Effect.gen(function*() {
+    const levels = Stream.provideService(OverloadLevel.stream, SqlClient.SqlClient, yield* SqlClient.SqlClient)
+    return yield* Front.serve(own, others, endedProcesses, web, levels)
+  }).pipe(
+    Effect.catchTag("ListenError", ({ cause, host, port }) => Effect.fail(new CannotListen({ host, port, settings, error: cause })))
+  )

@@ -1,0 +1,31 @@
+/** Says which code runs. It imports little, so that `--version` is fast. */
+import { spawnSync } from "node:child_process"
+import { readdirSync, readFileSync } from "node:fs"
+import { basename, join } from "node:path"
+import { packaged } from "./Packaged.ts"
+
+const projectRoot = join(import.meta.dirname, "../../..")
+
+/** Returns the commit and its date. `git archive` writes them into `cluster/BUILD`. In a checkout, that file still has the format for git. */
+const buildOf = (root: string): string => {
+  const stamp = readFileSync(join(root, "cluster/BUILD"), "utf8").trim()
+  if (!stamp.startsWith("$Format:")) return stamp
+  const format = stamp.slice("$Format:".length, -1)
+  // Without --git-dir, a copy inside another repository would show a commit of that one.
+  const git = spawnSync("git", [`--git-dir=${join(root, ".git")}`, "log", "-1", `--format=${format}`], { encoding: "utf8", timeout: 5_000 })
+  return git.status === 0 ? git.stdout.trim() : "unknown"
+}
+
+const schemaOf = (root: string): string => {
+  const migrations = readdirSync(join(root, "packages/store/src/db/migrations")).filter((file) => /^\d{4}_/.test(file))
+  return basename(migrations.sort().at(-1)!, ".ts")
+}
+
+const versionOf = (root: string): string => JSON.parse(readFileSync(join(root, "cluster/package.json"), "utf8")).version
+
+/** Such as `0.1.0`. */
+export const version: string = packaged?.version ?? versionOf(projectRoot)
+
+/** Describes the code in `root`, such as `0.1.0 (build a3b622fc of 2026-12-25, schema 0050_own_accounts)`. */
+export const describeVersion = (root = projectRoot): string =>
+  packaged?.description ?? `${versionOf(root)} (build ${buildOf(root)}, schema ${schemaOf(root)})`

@@ -1,0 +1,123 @@
+/**
+ * Finds the binaries of Redis, NATS, HAProxy, Chromium and Prometheus on this machine, or else downloads Debian's packages and unpacks them into a cache folder.
+ *
+ * Apt uses its own lists and archives in that folder, and `dpkg -x` unpacks them. This needs no root, changes nothing in the system, and starts no
+ * services.
+ */
+import { Effect } from "effect"
+import { execFile } from "node:child_process"
+import { mkdir, readdir, rename, rm } from "node:fs/promises"
+import { join } from "node:path"
+import { fileURLToPath } from "node:url"
+import { promisify } from "node:util"
+import { findBinary } from "./Binaries.ts"
+import { ServerError } from "./ServerProcess.ts"
+
+/** Tests use HAProxy as the load balancer in front of fronts, Chromium for the web app, and Prometheus for the `promtool` beside it. */
+export type ServerName = "redis-server" | "nats-server" | "haproxy" | "chromium" | "prometheus"
+
+/** A binary and the environment variables that it needs. */
+export interface Program {
+  readonly file: string
+  readonly env: Readonly<Record<string, string>>
+}
+
+const run = promisify(execFile)
+const DOWNLOAD_LIMIT_MS = 300_000
+/** In `node_modules/.cache`, so that it is deleted with the dependencies. */
+const CACHE = fileURLToPath(new URL("../../../node_modules/.cache/rookery/debian", import.meta.url))
+/** Chromium's file in `usr/bin` is a script that works only where the package is installed. */
+const BINARY_FOLDERS = ["usr/lib/chromium", "usr/bin", "usr/sbin"].map((folder) => join(CACHE, folder))
+
+/** Finds a server's binary without installing anything. */
+const locateServer = async (name: ServerName): Promise<Program | undefined> => {
+  const file = findBinary(name, BINARY_FOLDERS)
+  if (file === undefined) return undefined
+  return file.startsWith(CACHE) ? { file, env: { LD_LIBRARY_PATH: (await libraryFolders()).join(":") } } : { file, env: {} }
+}
+
+/** Packages put some libraries into folders of their own, such as `x86_64-linux-gnu/pulseaudio`. Installed programs know these by absolute paths. */
+const libraryFolders = async (): Promise<ReadonlyArray<string>> => {
+  const files = await Promise.all(["usr/lib", "lib"].map((base) =>
+    readdir(join(CACHE, base), { recursive: true, withFileTypes: true }).catch(() => [])))
+  const folders = new Set(files.flat().filter(({ name }) => /^lib.*\.so(\.|$)/.test(name)).map(({ parentPath }) => parentPath))
+  // The common folders come first.
+  return [...folders].sort((one, other) => one.length - other.length)
+}
+
+/** Returns a server's binary. If it is missing, the error says what to install. */
+export const requireServer = (name: ServerName): Effect.Effect<Program, ServerError> =>
+  Effect.promise(() => locateServer(name)).pipe(
+    Effect.flatMap((program) => program === undefined ? Effect.fail(missing([name], "not on this machine")) : Effect.succeed(program))
+  )
+
+/** Makes sure that all the named servers are available, and downloads the missing ones from Debian. `say` receives progress messages. */
+export const ensureServers = Effect.fnUntraced(function*(
+  names: ReadonlyArray<ServerName>,
+  say: (line: string) => void
+) {
+  const found = yield* Effect.promise(() => Promise.all(names.map(locateServer)))
+  const absent = names.filter((_, index) => found[index] === undefined)
+  if (absent.length === 0) return
+  if (findBinary("apt-get") === undefined || findBinary("dpkg") === undefined) {
+    return yield* Effect.fail(missing(absent, "not on this machine, and there is no apt to download them"))
+  }
+  say(`Fetching ${absent.join(" and ")} from Debian (nothing is installed on the system)`)
+  yield* Effect.tryPromise({
+    // The cache folder is replaced, so it must contain everything that the system lacks.
+    try: () => fetchPackages(names.filter((name) => findBinary(name) === undefined)),
+    catch: (cause) => missing(absent, `not on this machine, and Debian's packages could not be fetched: ${describe(cause)}`)
+  })
+  yield* Effect.forEach(absent, requireServer, { discard: true })
+})
+
+const missing = (names: ReadonlyArray<ServerName>, reason: string): ServerError =>
+  new ServerError({
+    server: names.join(", "),
+    reason: `${reason}. Install with: sudo apt-get install ${names.join(" ")}` +
+      " (on other systems: put these programs into PATH), then run this again"
+  })
+
+const fetchPackages = async (names: ReadonlyArray<ServerName>): Promise<void> => {
+  const work = `${CACHE}.new-${process.pid}`
+  try {
+    const archives = join(work, "cache", "archives")
+    await Promise.all([join(work, "lists", "partial"), join(archives, "partial")].map((folder) => mkdir(folder, { recursive: true })))
+    const apt = (...args: Array<string>) => run("apt-get", [...aptOptions(work), ...args], aptEnvironment())
+    await apt("update")
+    await apt("install", "--download-only", "--yes", "--no-install-recommends", ...names)
+    await unpack(archives, join(work, "root"))
+    await rm(CACHE, { recursive: true, force: true })
+    await rename(join(work, "root"), CACHE)
+  } finally {
+    await rm(work, { recursive: true, force: true })
+  }
+}
+
+const aptOptions = (work: string): Array<string> => [
+  `Dir::State::lists=${join(work, "lists")}`,
+  `Dir::Cache=${join(work, "cache")}`,
+  "Debug::NoLocking=1",
+  "Acquire::Retries=2",
+  // Apt's own download user may not be able to enter this checkout.
+  ...(process.getuid?.() === 0 ? ["APT::Sandbox::User=root"] : [])
+].flatMap((option) => ["-o", option])
+
+const aptEnvironment = () => ({
+  timeout: DOWNLOAD_LIMIT_MS,
+  maxBuffer: 16 << 20,
+  env: { ...process.env, DEBIAN_FRONTEND: "noninteractive", LC_ALL: "C" }
+})
+
+const unpack = async (archives: string, target: string): Promise<void> => {
+  await mkdir(target, { recursive: true })
+  for (const name of await readdir(archives)) {
+    if (name.endsWith(".deb")) await run("dpkg", ["-x", join(archives, name), target])
+  }
+}
+
+/** Returns the last lines of a failed command's output, or its message. */
+const describe = (cause: unknown): string => {
+  const said = cause instanceof Error && "stderr" in cause ? String(cause.stderr).trim() : ""
+  return said === "" ? String(cause) : said.split("\n").slice(-3).join("; ")
+}

@@ -1,0 +1,47 @@
+/**
+ * Lets a runner keep its shards while Postgres is away, so that it can still answer reads from memory (decision 155).
+ *
+ * Effect's cluster drops all shards as soon as it cannot refresh their locks. This layer reports that failure only when Postgres is back.
+ */
+import * as ClusterHealth from "@rookery/observe/ClusterHealth"
+import { Effect, Layer, Schedule } from "effect"
+import { ClusterError, RunnerStorage } from "effect/cluster"
+import type { Knobs } from "./ShardingSettings.ts"
+
+type Refresh = RunnerStorage.RunnerStorage["Service"]["refresh"]
+
+/** Share of the cluster's own time limit for a refresh that we use. We must answer before it ends. */
+const timeShare = 0.95
+const retries = Schedule.spaced("100 millis")
+
+const locksLost = new ClusterError.PersistenceError({ cause: new Error("the shard locks were lost while Postgres was away") })
+
+/** Wraps the refresh of locks. `millisMax` is the cluster's time limit for it. */
+export const keepInOutage = (refresh: Refresh, millisMax: number): Refresh => (address, shardIds) =>
+  Effect.suspend(() => {
+    const { state } = ClusterHealth
+    const shards = [...shardIds]
+    // Without shards, a refresh is only a heartbeat.
+    const probe = refresh(address, [])
+    if (shards.length === 0) {
+      state.locksLostAt = undefined
+      return probe
+    }
+    const keep = Effect.sync(() => {
+      state.locksLostAt ??= performance.now()
+      return shards
+    })
+    const attempt = state.locksLostAt === undefined
+      // A short restart of Postgres costs no shards: this runner's heartbeat is valid for longer than these retries take.
+      ? Effect.retry(refresh(address, shards), retries)
+      // Another runner may have had the shards meanwhile, so they must start anew.
+      : Effect.andThen(Effect.retry(probe, retries), Effect.fail(locksLost))
+    return Effect.timeoutOrElse(attempt, { duration: millisMax * timeShare, orElse: () => keep })
+  })
+
+export const layer = (knobs: Knobs): Layer.Layer<RunnerStorage.RunnerStorage, never, RunnerStorage.RunnerStorage> =>
+  Layer.effect(RunnerStorage.RunnerStorage, Effect.map(RunnerStorage.RunnerStorage, (storage) => ({
+    ...storage,
+    // The cluster computes its limit in the same way, but does not export it.
+    refresh: keepInOutage(storage.refresh, Math.min(knobs.lockRefreshMillis, knobs.lockExpirationMillis / 3))
+  })))

@@ -1,0 +1,45 @@
+/**
+ * Makes a profile fit into one message between datacenters. Only texts with hundreds of the longest emoji do
+ * not fit. Other datacenters show them shortened.
+ */
+import type { ReplicatedAccount } from "./ReplicatedChange.ts"
+import { shortened } from "./Shortened.ts"
+
+/** Bytes of all texts together. The rest of a message's 64 kB is for names, keys and numbers. */
+const bytesMax = 62 * 1024
+
+/** Bytes of one text. Version `cfd37728` refuses a message with a longer one, and can then repair no profile near it. */
+const textBytesMax = 8 * 1024
+
+/** Returns the largest size to which the texts must be limited, so that they fit. Undefined if they do. */
+const limitOf = (texts: ReadonlyArray<string>): number | undefined => {
+  const sizes = texts.map((text) => Buffer.byteLength(text)).toSorted((a, b) => a - b)
+  let left = bytesMax
+  for (const [i, size] of sizes.entries()) {
+    const share = Math.min(textBytesMax, Math.floor(left / (sizes.length - i)))
+    if (size > share) return share
+    left -= size
+  }
+  return undefined
+}
+
+export const fitted = (account: ReplicatedAccount): ReplicatedAccount => {
+  const { displayName, fields, note, settings } = account
+  const descriptions = settings === undefined ? [] : [settings.avatarDescription, settings.headerDescription]
+  const max = limitOf([displayName, note, ...fields.flatMap(({ name, value }) => [name, value]), ...descriptions])
+  if (max === undefined) return account
+  const cut = (text: string): string => shortened(text, max)
+  return {
+    ...account,
+    displayName: cut(displayName),
+    note: cut(note),
+    fields: fields.map((field) => ({ ...field, name: cut(field.name), value: cut(field.value) })),
+    ...(settings === undefined ? {} : {
+      settings: {
+        ...settings,
+        avatarDescription: cut(settings.avatarDescription),
+        headerDescription: cut(settings.headerDescription)
+      }
+    })
+  }
+}

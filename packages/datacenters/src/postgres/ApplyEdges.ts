@@ -1,0 +1,152 @@
+/**
+ * Applies follows, follow answers, blocks and likes from other datacenters. Stores the newest record of each kind, and derives the
+ * relation of each pair from them.
+ */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { ReplicatedFollowAnswer, ReplicatedBlock, ReplicatedFollow, ReplicatedLike } from "../messages/ReplicatedChange.ts"
+import { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import { notificationKind, withdrawNotifications } from "@rookery/store/notifications/NotificationWrites"
+import { bools, int2s, int8s } from "@rookery/store/db/Statement"
+import type { ChangeSet } from "./ChangeSet.ts"
+
+type Sql<A> = Effect.Effect<A, SqlError.SqlError>
+
+type Pair = readonly [one: bigint, other: bigint]
+
+const pairColumns = (pairs: ReadonlyArray<Pair>) => [int8s(pairs.map(([one]) => one)), int8s(pairs.map(([, other]) => other))] as const
+
+const versionsOf = (changes: ReadonlyArray<{ readonly version: number }>) => int8s(changes.map((change) => BigInt(change.version)))
+
+const activeOf = (changes: ReadonlyArray<{ readonly active: boolean }>) => bools(changes.map((change) => change.active))
+
+const follows = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedFollow>) => {
+  const [followers, followees] = pairColumns(changes.map((change) => [change.follower, change.followee]))
+  return sql`
+    INSERT INTO remote_follows AS r (follower, followee, version, active, asked)
+    SELECT * FROM unnest(${followers}, ${followees}, ${versionsOf(changes)}, ${activeOf(changes)},
+      ${bools(changes.map((change) => change.asked))}) ORDER BY 1, 2
+    ON CONFLICT (follower, followee) DO UPDATE SET version = excluded.version, active = excluded.active, asked = excluded.asked
+    WHERE r.version < excluded.version`
+}
+
+const answers = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedFollowAnswer>) => {
+  const [followers, followees] = pairColumns(changes.map((change) => [change.follower, change.followee]))
+  return sql`
+    INSERT INTO remote_follows AS r (follower, followee, answer_version, verdict)
+    SELECT * FROM unnest(${followers}, ${followees}, ${versionsOf(changes)}, ${int2s(changes.map((change) => change.verdict))}) ORDER BY 1, 2
+    ON CONFLICT (follower, followee) DO UPDATE SET answer_version = excluded.answer_version, verdict = excluded.verdict
+    WHERE (r.answer_version, r.verdict) < (excluded.answer_version, excluded.verdict)`
+}
+
+/** Stores remote blocks. Returns those that started or ended here. */
+const blocks = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedBlock>): Sql<ReadonlyArray<ReplicatedBlock>> =>
+  Effect.gen(function*() {
+    const [accounts, targets] = pairColumns(changes.map((change) => [change.account, change.target]))
+    yield* sql`
+      INSERT INTO remote_blocks AS r (account, target, version, active)
+      SELECT * FROM unnest(${accounts}, ${targets}, ${versionsOf(changes)}, ${activeOf(changes)}) ORDER BY 1, 2
+      ON CONFLICT (account, target) DO UPDATE SET version = excluded.version, active = excluded.active
+      WHERE r.version < excluded.version`
+    const changed = yield* sql<{ account: bigint; target: bigint }>`
+      SELECT * FROM (
+        SELECT i.account, i.target, gossip_settle_block(i.account, i.target) AS changed
+        FROM unnest(${accounts}, ${targets}) AS i (account, target)
+      ) settled WHERE changed`
+    const keys = new Set(changed.map((row) => `${row.account} ${row.target}`))
+    return changes.filter((change) => keys.has(`${change.account} ${change.target}`))
+  })
+
+/** Returns likes that are new. Withdraws the notifications of likes that ended. */
+const likes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedLike>): Sql<ReadonlyArray<Pair>> => {
+  const [accounts, posts] = pairColumns(changes.map((change) => [change.account, change.post]))
+  return Effect.map(
+    sql<{ account: bigint; post: bigint }>`
+      WITH changed AS (
+        INSERT INTO remote_likes AS r (account, post_id, version, active)
+        SELECT * FROM unnest(${accounts}, ${posts}, ${versionsOf(changes)}, ${activeOf(changes)}) ORDER BY 1, 2
+        ON CONFLICT (account, post_id) DO UPDATE SET version = excluded.version, active = excluded.active
+        WHERE r.version < excluded.version RETURNING r.account, r.post_id, r.active
+      ), ${withdrawNotifications(sql, sql`SELECT p.author, ${notificationKind.favourite}::int, c.account, c.post_id FROM changed c
+        JOIN posts p ON p.id = c.post_id WHERE NOT c.active`)}
+      SELECT account, post_id AS post FROM changed WHERE active`,
+    (rows) => rows.map((row) => [row.account, row.post] as const)
+  )
+}
+
+const bits = { began: 1, ended: 2, asked: 4, unasked: 8 } as const
+
+export interface AppliedRelations {
+  /** Pairs of a remote follower and an own account that must be notified. */
+  readonly followed: ReadonlyArray<Pair>
+  readonly requested: ReadonlyArray<Pair>
+  readonly liked: ReadonlyArray<Pair>
+  /** Remote accounts that ended a block. Notifications that the block suppressed can be created now. */
+  readonly unblocking: ReadonlyArray<AccountId>
+  readonly related: ReadonlyArray<AccountId>
+}
+
+const withdraw = (sql: SqlClient.SqlClient, pairs: ReadonlyArray<Pair>, what: number) => {
+  const [followers, followees] = pairColumns(pairs)
+  return pairs.length === 0 ? Effect.void : sql`
+    WITH ${withdrawNotifications(sql, sql`SELECT i.followee, ${what}::int, i.follower, 0::bigint
+      FROM unnest(${followers}, ${followees}) AS i (follower, followee)`)} SELECT`
+}
+
+/** Updates the relation of each pair from its records, one after the other. */
+const applyPairs = (sql: SqlClient.SqlClient, pairs: ReadonlyArray<Pair>) =>
+  Effect.gen(function*() {
+    const [followers, followees] = pairColumns(pairs)
+    const rows = yield* sql<{ follower: bigint; followee: bigint; done: number }>`
+      SELECT i.follower, i.followee, gossip_settle(i.follower, i.followee) AS done
+      FROM unnest(${followers}, ${followees}) AS i (follower, followee)`
+    const having = (bit: number) =>
+      rows.filter((row) => (row.done & bit) !== 0).map((row): Pair => [row.follower, row.followee])
+    yield* withdraw(sql, having(bits.ended), notificationKind.follow)
+    yield* withdraw(sql, having(bits.unasked), notificationKind.followRequest)
+    const changed = rows.filter((row) => row.done !== 0)
+    return { followed: having(bits.began), requested: having(bits.asked), changed }
+  })
+
+/** Locks rows in the same order as all changes of relations: readers, then authors, each by id. */
+export const lock = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
+  Effect.andThen(
+    sql`SELECT account FROM readers WHERE account = ANY(${int8s(ids)}) ORDER BY account FOR UPDATE`,
+    sql`SELECT account FROM authors WHERE account = ANY(${int8s(ids)}) ORDER BY account FOR UPDATE`
+  )
+
+/** Returns each affected pair once. A block affects both directions. */
+const pairsOf = (set: ChangeSet): ReadonlyArray<Pair> => {
+  const pairs = new Map<string, Pair>()
+  const add = (one: bigint, other: bigint) => pairs.set(`${one} ${other}`, [one, other])
+  for (const change of [...set.Follow, ...set.Answer]) add(change.follower, change.followee)
+  for (const change of set.Block) {
+    add(change.account, change.target)
+    add(change.target, change.account)
+  }
+  return [...pairs.values()]
+}
+
+export const edges = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<AppliedRelations> =>
+  Effect.gen(function*() {
+    const pairs = pairsOf(set)
+    let settled: { followed: ReadonlyArray<Pair>; requested: ReadonlyArray<Pair>; changed: ReadonlyArray<{ follower: bigint; followee: bigint }> } =
+      { followed: [], requested: [], changed: [] }
+    let changedBlocks: ReadonlyArray<ReplicatedBlock> = []
+    if (pairs.length > 0) {
+      yield* lock(sql, [...new Set(pairs.flat())])
+      if (set.Follow.length > 0) yield* follows(sql, set.Follow)
+      if (set.Answer.length > 0) yield* answers(sql, set.Answer)
+      if (set.Block.length > 0) changedBlocks = yield* blocks(sql, set.Block)
+      settled = yield* applyPairs(sql, pairs)
+    }
+    const liked = set.Like.length > 0 ? yield* likes(sql, set.Like) : []
+    const touched = [...settled.changed.flatMap((row) => [row.follower, row.followee]), ...changedBlocks.flatMap((change) => [change.account, change.target])]
+    return {
+      followed: settled.followed,
+      requested: settled.requested,
+      liked,
+      unblocking: changedBlocks.filter((change) => !change.active).map((change) => change.account),
+      related: [...new Set(touched)] as Array<AccountId>
+    }
+  })

@@ -1,0 +1,230 @@
+/** Applies posts from other datacenters. New posts become rows without text, edits raise the version, and tombstones delete for good. */
+import * as Datacenters from "../Datacenters.ts"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
+import * as Limits from "@rookery/domain/Limits"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import { notificationKind, withdrawNotifications } from "@rookery/store/notifications/NotificationWrites"
+import { taskKinds } from "@rookery/store/outbox/OutboxTask"
+import { deleteReferences, deleteFromConversations } from "@rookery/store/posts/PostReferences"
+import type { RemotePostEvent } from "../gossip/GossipStore.ts"
+import * as Tags from "./ApplyTags.ts"
+import { changeKinds, tagsOfChanged } from "@rookery/store/posts/PostChanges"
+import { unprunedMatch } from "@rookery/store/posts/PostRows"
+import { bools, int2s, int4s, int8s, texts } from "@rookery/store/db/Statement"
+import type { ChangeSet } from "./ChangeSet.ts"
+import { ageMarginMillis, type Settings } from "./Settings.ts"
+
+type Sql<A> = Effect.Effect<A, SqlError.SqlError>
+
+/** The changes, grouped by what must happen to the existing rows. */
+interface Sorted {
+  readonly fresh: ReadonlyArray<ReplicatedPost>
+  readonly edited: ReadonlyArray<ReplicatedPost>
+  readonly ended: ReadonlyArray<ReplicatedTombstone>
+  /** Tombstones of posts that never arrived. */
+  readonly early: ReadonlyArray<ReplicatedTombstone>
+  readonly unknownOld: ReadonlyArray<PostId>
+}
+
+export interface AppliedPosts {
+  readonly unknownOldPosts: ReadonlyArray<PostId>
+  readonly changedPosts: ReadonlyArray<PostId>
+  readonly liveEvents: ReadonlyArray<RemotePostEvent>
+  /** Posts that may cause notifications here. */
+  readonly notifiable: ReadonlyArray<PostId>
+  readonly hasOutboxRows: boolean
+}
+
+const classify = (set: ChangeSet, standing: ReadonlyMap<PostId, number>, oldBelow: bigint): Sorted => {
+  const unknownPosts = set.Post.filter((change) => !standing.has(change.id))
+  const isLive = ({ id }: ReplicatedTombstone) => (standing.get(id) ?? 0) > 0
+  return {
+    fresh: unknownPosts.filter((change) => change.id >= oldBelow),
+    unknownOld: unknownPosts.filter((change) => change.id < oldBelow).map((change) => change.id),
+    edited: set.Post.filter((change) => (standing.get(change.id) ?? 0) > 0 && change.version > standing.get(change.id)!),
+    ended: set.Tombstone.filter(isLive),
+    early: set.Tombstone.filter((change) => !standing.has(change.id))
+  }
+}
+
+/** Returns the version of each existing post, or 0 for a tombstone. No other transaction writes posts of this origin at the same time. */
+export const standingOf = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<ReadonlyMap<PostId, number>> => {
+  const ids = [...set.Post, ...set.Tombstone].map((change) => change.id)
+  return Effect.map(
+    sql<{ id: PostId; version: number }>`
+      SELECT id, CASE WHEN deleted_at IS NULL THEN version ELSE 0 END AS version FROM posts WHERE id = ANY(${int8s(ids)})`,
+    (rows) => new Map(rows.map((row) => [row.id, row.version]))
+  )
+}
+
+/** A CTE `input` with the changes as columns. The usernames of mentioned people arrive later with the text. */
+const inputOf = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => {
+  const mentions = changes.map(({ mentions }) =>
+    mentions.length === 0 ? null : JSON.stringify(mentions.map((id) => ({ id: String(id), username: "" }))))
+  return sql`input AS MATERIALIZED (
+    SELECT * FROM unnest(${int8s(changes.map((change) => change.id))}, ${int8s(changes.map((change) => change.author))},
+      ${int4s(changes.map((change) => change.version))}, ${int2s(changes.map((change) => change.visibility))},
+      ${bools(changes.map((change) => change.sensitive))}, ${int8s(changes.map((change) => change.replyTo))},
+      ${int8s(changes.map((change) => change.replyToAuthor))}, ${int8s(changes.map((change) => change.repostOf))},
+      ${int8s(changes.map((change) => change.conversation))}, ${int8s(changes.map((change) => BigInt(change.editedAt)))}, ${texts(mentions)},
+      ${bools(changes.map((change) => change.pictures))})
+    AS i (id, author, version, visibility, sensitive, reply_to, reply_to_author, repost_of, conversation, edited_at, mentions, pictures)
+  )`
+}
+
+/** Posts with pictures get an empty list, for the partial indexes. The pictures themselves arrive later with the text. */
+const media = "CASE WHEN i.pictures THEN '[]'::jsonb END"
+
+const editedAt = "CASE WHEN i.edited_at > 0 THEN timestamptz 'epoch' + i.edited_at * interval '1 millisecond' END"
+
+/**
+ * Posts with ids below this one arrive late, and get a row in `post_changes`. Streams and the search index look for new posts only
+ * `overlapMillis` back, so they might miss them.
+ * Younger posts are committed in time: the overlap exceeds `clockSkewMillisMax` by more than a transaction can take.
+ */
+const lateBelow = (): bigint => Snowflake.floorAt(Date.now() - Limits.clockSkewMillisMax)
+
+const hourMillis = 3_600_000
+const endOfHour = (): bigint => Snowflake.floorAt(Math.ceil(Date.now() / hourMillis) * hourMillis)
+
+/** Inserts posts. Only authors with followers here need a fan-out. Returns the posts that have one. */
+const insert = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>): Sql<ReadonlyArray<PostId>> =>
+  Effect.map(
+    sql<{ id: PostId }>`
+      WITH ${inputOf(sql, changes)}, posted AS (
+        INSERT INTO posts (id, author, author_no, visibility, sensitive, version, reply_to, reply_to_author, repost_of,
+          conversation, edited_at, mentions, media, content)
+        SELECT i.id, i.author, a.no, i.visibility, i.sensitive, i.version, i.reply_to, i.reply_to_author, i.repost_of,
+          i.conversation, ${sql.literal(editedAt)}, i.mentions::jsonb,
+          ${sql.literal(media)}, 1
+        FROM input i JOIN authors a ON a.account = i.author ORDER BY i.id
+      ), wrapping AS (
+        INSERT INTO reposts AS r (account, post_id, wrapper)
+        SELECT author, repost_of, max(id) FROM input WHERE repost_of IS NOT NULL GROUP BY 1, 2 ORDER BY 1, 2
+        ON CONFLICT (account, post_id) DO UPDATE SET wrapper = greatest(r.wrapper, excluded.wrapper)
+      ), late AS (
+        INSERT INTO post_changes (post_id, author, kind)
+        SELECT id, author, ${changeKinds.late} FROM input WHERE id < ${lateBelow()} RETURNING post_id
+      ), for_snapshots AS (
+        INSERT INTO late_posts (until, lowest)
+        SELECT * FROM (SELECT ${endOfHour()}::bigint AS until, min(post_id) AS lowest FROM late) n
+        WHERE lowest IS NOT NULL AND NOT EXISTS (SELECT FROM late_posts l WHERE l.until = n.until AND l.lowest <= n.lowest)
+      )
+      INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
+      SELECT i.author, ${taskKinds.Fanout}, i.id,
+        jsonb_build_object('replyTo', i.reply_to::text, 'repostOf', i.repost_of::text, 'visibility', i.visibility), clock_timestamp()
+      FROM input i JOIN authors a ON a.account = i.author WHERE a.followers > 0 AND i.visibility < 3 ORDER BY i.id
+      RETURNING post_id AS id`,
+    (rows) => rows.map((row) => row.id)
+  )
+
+/** Removes direct posts from their conversations if the mentioned people changed. Creating the notifications adds them to the right ones. */
+const leaveConversations = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => {
+  const direct = changes.filter((change) => change.visibility === 3)
+  const idsIn = (column: string) => sql.literal(`jsonb_path_query_array(${column}, '$[*].id')`)
+  return direct.length === 0 ? Effect.void : sql`
+    WITH ${inputOf(sql, direct)}, changed AS MATERIALIZED (
+      SELECT p.id FROM input i JOIN posts p ON p.id = i.id
+      WHERE ${idsIn("p.mentions")} IS DISTINCT FROM ${idsIn("i.mentions::jsonb")}
+    ), ${deleteFromConversations(sql)} SELECT`
+}
+
+const update = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) =>
+  sql`
+    WITH ${inputOf(sql, changes)}, changed AS (
+      UPDATE posts p SET version = i.version, sensitive = i.sensitive, edited_at = ${sql.literal(editedAt)}, mentions = i.mentions::jsonb,
+        media = ${sql.literal(media)}
+      FROM input i WHERE ${sql.literal(unprunedMatch("p.id", "i.id"))} RETURNING p.id, p.author
+    ), logged AS (
+      INSERT INTO post_changes (post_id, author, kind) SELECT id, author, ${changeKinds.edit} FROM changed
+    )
+    INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
+    SELECT author, ${taskKinds.Edited}, id, '{}', clock_timestamp() FROM changed`
+
+/** Stores mentions of this datacenter's people. If an edit removes a mention, withdraws its notification too. */
+const updateMentions = (sql: SqlClient.SqlClient, { datacenters }: Settings, changes: ReadonlyArray<ReplicatedPost>, edited: ReadonlyArray<ReplicatedPost>) =>
+  Effect.gen(function*() {
+    const pairs = changes.flatMap(({ id, mentions }) =>
+      mentions.filter((account) => Datacenters.isOwn(datacenters, account)).map((account) => ({ id, account })))
+    if (edited.length > 0) {
+      yield* sql`
+        WITH gone AS (
+          DELETE FROM post_mentions m USING unnest(${int8s(edited.map((change) => change.id))}, ${int8s(edited.map((change) => change.author))})
+            AS i (id, author)
+          WHERE m.post_id = i.id AND NOT EXISTS (
+            SELECT FROM unnest(${int8s(pairs.map((pair) => pair.account))}, ${int8s(pairs.map((pair) => pair.id))}) AS s (account, id)
+            WHERE s.id = m.post_id AND s.account = m.account)
+          RETURNING m.account, m.post_id, i.author
+        ), ${withdrawNotifications(sql, sql`SELECT account, ${notificationKind.mention}::int, author, post_id FROM gone`)} SELECT`
+    }
+    if (pairs.length > 0) {
+      yield* sql`
+        INSERT INTO post_mentions (account, post_id)
+        SELECT * FROM unnest(${int8s(pairs.map((pair) => pair.account))}, ${int8s(pairs.map((pair) => pair.id))}) ORDER BY 1, 2
+        ON CONFLICT DO NOTHING`
+    }
+    return new Set(pairs.map((pair) => pair.id))
+  })
+
+const columnsOf = (changes: ReadonlyArray<ReplicatedTombstone>) =>
+  [int8s(changes.map((change) => change.id)), int8s(changes.map((change) => change.author)), int8s(changes.map((change) => BigInt(change.deletedAt)))] as const
+
+/** Inserts tombstones even for unknown posts, so that an announcement that arrives later has no effect. */
+export const insertTombstones = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedTombstone>) => {
+  const [ids, authors, times] = columnsOf(changes)
+  return sql`
+    INSERT INTO posts (id, author, author_no, visibility, version, content, deleted_at)
+    SELECT i.id, i.author, coalesce(a.no, 0), 3, 0, 1, timestamptz 'epoch' + i.at * interval '1 millisecond'
+    FROM unnest(${ids}, ${authors}, ${times}) AS i (id, author, at) LEFT JOIN authors a ON a.account = i.author ORDER BY i.id`
+}
+
+/** Marks existing posts as deleted. The datacenter that owns the posts reports the changed counters. */
+const markDeleted = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedTombstone>) => {
+  const [ids, , times] = columnsOf(changes)
+  return sql`
+    WITH changed AS (
+      UPDATE posts p SET deleted_at = timestamptz 'epoch' + i.at * interval '1 millisecond'
+      FROM unnest(${ids}, ${times}) AS i (id, at)
+      WHERE ${sql.literal(unprunedMatch("p.id", "i.id"))} AND p.deleted_at IS NULL RETURNING p.id, p.author, p.repost_of
+    ), unwrapped AS (
+      DELETE FROM reposts r USING changed
+      WHERE r.account = changed.author AND r.post_id = changed.repost_of AND r.wrapper = changed.id
+    ), unmentioned AS (
+      DELETE FROM notifications n USING changed JOIN post_mentions m ON m.post_id = changed.id
+      WHERE n.account = m.account AND n.kind = ${notificationKind.mention} AND n.object = changed.id AND n.from_account = changed.author
+    ), ${deleteReferences(sql)}, logged AS (
+      INSERT INTO post_changes (post_id, author, kind, tags)
+      SELECT id, author, ${changeKinds.delete}, ${sql.literal(tagsOfChanged)} FROM changed
+    )
+    INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
+    SELECT author, ${taskKinds.Removed}, id, '{}', clock_timestamp() FROM changed`
+}
+
+/** Below this id, an unknown post may have had a tombstone that was deleted since. */
+const oldBelowOf = (settings: Settings, confirmed: boolean): bigint =>
+  confirmed ? 0n : Snowflake.floorAt(Date.now() - settings.tombstoneMillis + ageMarginMillis)
+
+export const posts = (sql: SqlClient.SqlClient, settings: Settings, set: ChangeSet, confirmed: boolean): Sql<AppliedPosts> =>
+  Effect.gen(function*() {
+    if (set.Post.length + set.Tombstone.length === 0) return { unknownOldPosts: [], changedPosts: [], liveEvents: [], notifiable: [], hasOutboxRows: false }
+    const sorted = classify(set, yield* standingOf(sql, set), oldBelowOf(settings, confirmed))
+    const { early, edited, ended, fresh, unknownOld } = sorted
+    if (early.length > 0) yield* insertTombstones(sql, early)
+    const goneFrom = yield* Tags.deletionEventsOf(sql, ended)
+    if (ended.length > 0) yield* markDeleted(sql, ended)
+    const fanned = fresh.length > 0 ? yield* insert(sql, fresh) : []
+    yield* leaveConversations(sql, edited)
+    if (edited.length > 0) yield* update(sql, edited)
+    yield* Tags.updateTags(sql, fresh, edited)
+    const mentioning = yield* updateMentions(sql, settings, [...fresh, ...edited], edited)
+    const isOwn = (id: bigint | null): boolean => id !== null && Datacenters.isOwn(settings.datacenters, id)
+    const reposting = fresh.filter((change) => isOwn(change.repostOf)).map((change) => change.id)
+    const changed = [...edited, ...ended].map((change) => change.id)
+    const notifiable = [...new Set([...fanned, ...mentioning, ...reposting])]
+    const authors = yield* Tags.taggedAuthors(sql, [...fresh, ...edited])
+    const liveEvents = [...fresh.flatMap(Tags.eventsOf("update", isOwn, authors)), ...edited.flatMap(Tags.eventsOf("edit", isOwn, authors)), ...goneFrom]
+    return { unknownOldPosts: unknownOld, changedPosts: changed, liveEvents, notifiable, hasOutboxRows: changed.length + fanned.length > 0 }
+  })

@@ -1,0 +1,79 @@
+/** Hashtags of remote posts, and the events for streams of public and hashtag timelines. */
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
+import { tagKey } from "@rookery/domain/text/Letters"
+import { visibilities } from "@rookery/domain/posts/Post"
+import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import type { RemotePostEvent } from "../gossip/GossipStore.ts"
+import { int2s, int8s, storable, texts } from "@rookery/store/db/Statement"
+
+type Sql<A> = Effect.Effect<A, SqlError.SqlError>
+
+/** Deletes hashtags that an edit removed, and inserts new ones. Runs no statement if there is nothing to do. */
+export const updateTags = (sql: SqlClient.SqlClient, fresh: ReadonlyArray<ReplicatedPost>, edited: ReadonlyArray<ReplicatedPost>): Sql<void> =>
+  Effect.gen(function*() {
+    const pairs = [...fresh, ...edited].flatMap(({ author, id, tags, visibility }) =>
+      tags.map((name) => ({ id, author, visibility, name: storable(name) })))
+    const [ids, names] = [int8s(pairs.map((pair) => pair.id)), texts(pairs.map((pair) => pair.name))]
+    if (edited.length > 0) {
+      yield* sql`
+        DELETE FROM post_tags t WHERE t.post_id = ANY(${int8s(edited.map((change) => change.id))})
+          AND NOT EXISTS (SELECT FROM unnest(${ids}, ${names}) AS s (id, tag) WHERE s.id = t.post_id AND s.tag = t.tag)`
+    }
+    if (pairs.length === 0) return
+    yield* sql`
+      INSERT INTO post_tags (post_id, tag, author, visibility)
+      SELECT id, tag, author, visibility FROM unnest(${ids}, ${names}, ${int8s(pairs.map((pair) => pair.author))},
+        ${int2s(pairs.map((pair) => pair.visibility))}) AS i (id, tag, author, visibility)
+      ORDER BY id, tag ON CONFLICT DO NOTHING`
+  })
+
+/** Returns the local numbers of the authors of posts with hashtags. Runs no statement if there are none. */
+export const taggedAuthors = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>): Sql<ReadonlyMap<AccountId, number>> => {
+  const authors = new Set(changes.filter(({ tags }) => tags.length > 0).map(({ author }) => author))
+  return authors.size === 0 ? Effect.succeed(new Map()) : Effect.map(
+    sql<{ account: AccountId; no: number }>`SELECT account, no FROM authors WHERE account = ANY(${int8s([...authors])})`,
+    (rows) => new Map(rows.map((row) => [row.account, row.no]))
+  )
+}
+
+/** Returns the event for open streams. Empty if the post is in no public timeline and mentions nobody here directly. */
+export const eventsOf = (
+  kind: RemotePostEvent["kind"],
+  isOwn: (id: bigint) => boolean,
+  authors: ReadonlyMap<AccountId, number>
+) => (change: ReplicatedPost): ReadonlyArray<RemotePostEvent> => {
+  const visibility = visibilities[change.visibility]!
+  // A datacenter with an earlier version may normalize hashtags in another way. For the table, a trigger does this.
+  const timelines = PublicTimelines.forPostWithTags({ ...change, visibility }, change.tags.map(tagKey))
+  const recipients = visibility === "direct" ? change.mentions.filter(isOwn) : []
+  const authorNo = change.tags.length === 0 ? undefined : authors.get(change.author)
+  return timelines.length + recipients.length === 0 ? [] : [{ id: change.id, kind, timelines, recipients, ...(authorNo === undefined ? {} : { authorNo }) }]
+}
+
+interface Standing {
+  readonly id: PostId
+  readonly author: AccountId
+  readonly authorNo: number
+  readonly visibility: number
+  readonly replyTo: PostId | null
+  readonly replyToAuthor: AccountId | null
+  readonly repostOf: PostId | null
+  readonly tags: ReadonlyArray<string> | null
+}
+
+/** Returns the events for posts that are about to be deleted. */
+export const deletionEventsOf = (sql: SqlClient.SqlClient, ended: ReadonlyArray<ReplicatedTombstone>): Sql<ReadonlyArray<RemotePostEvent>> =>
+  ended.length === 0 ? Effect.succeed([]) : Effect.map(
+    sql<Standing>`
+      SELECT id, author, author_no AS "authorNo", visibility, reply_to AS "replyTo", reply_to_author AS "replyToAuthor", repost_of AS "repostOf",
+        (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) AS tags
+      FROM posts p WHERE id = ANY(${int8s(ended.map((change) => change.id))}) AND visibility = 0`,
+    (rows) =>
+      rows.flatMap((row) => {
+        const timelines = PublicTimelines.forPostWithTags({ ...row, visibility: visibilities[row.visibility]! }, row.tags ?? [])
+        return timelines.length === 0 ? [] : [{ id: row.id, kind: "delete" as const, timelines, recipients: [], ...(row.tags === null ? {} : { authorNo: row.authorNo }) }]
+      })
+  )

@@ -1,0 +1,86 @@
+/** Two datacenters for tests of the gossip loops. Links and copies are in memory, and each test defines what the stores return. */
+import { type IncomingMessage, Links } from "../../src/links/Links.ts"
+import type * as LinksMemory from "../../src/memory/LinksMemory.ts"
+import * as Datacenters from "../../src/Datacenters.ts"
+import type { ReplicatedChange, ReplicatedPost } from "../../src/messages/ReplicatedChange.ts"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Copies from "../../src/posts/RemotePostCache.ts"
+import type { GossipStore } from "../../src/gossip/GossipStore.ts"
+import * as RemotePostCacheMemory from "../../src/memory/RemotePostCacheMemory.ts"
+import { Context, Effect, Layer } from "effect"
+import type { ApplyListener } from "../../src/gossip/ApplyListener.ts"
+import { defaults, type GossipContext } from "../../src/gossip/GossipContext.ts"
+
+export const names = ["east", "west"] as const
+
+export const topology = (own: number): Datacenters.Datacenters =>
+  Datacenters.make(names.map((name, i) => ({ name, machines: { first: i * 10, last: i * 10 + 9 } })), names[own]!)
+
+let sequence = 0
+/** Returns an id owned by the east (0) or the west (1). */
+export const idOf = (owner: number, millis = Date.now()): bigint => Snowflake.make(millis, owner * 10, sequence++ % 4096)
+
+export const post = (owner: number, more: Partial<ReplicatedPost> = {}): ReplicatedPost => ({
+  _tag: "Post",
+  id: idOf(owner) as PostId,
+  author: idOf(owner) as AccountId,
+  version: 1,
+  visibility: 0,
+  sensitive: false,
+  replyTo: null,
+  replyToAuthor: null,
+  repostOf: null,
+  conversation: null,
+  editedAt: 0,
+  mentions: [],
+  tags: [],
+  pictures: false,
+  ...more
+})
+
+export const nothingApplied = { unknownOldPosts: [], unknownAccounts: [], changedPosts: [], liveEvents: [], relationsChanged: [], hasOutboxRows: false }
+
+/** A store with the methods that a test passes. All others fail. */
+export const store = (methods: Partial<GossipStore["Service"]>): GossipStore["Service"] => {
+  const applied: GossipStore["Service"]["apply"] = () => Effect.succeed(nothingApplied)
+  return new Proxy({ apply: applied, ...methods } as GossipStore["Service"], {
+    get: (target, name) => Reflect.get(target, name) ?? (() => Effect.die(new Error(`${String(name)} was called unexpectedly`)))
+  })
+}
+
+export const noListener: ApplyListener = { onApplied: () => Effect.void }
+
+export const make = (links: LinksMemory.Network, own: number, gossip: Partial<GossipStore["Service"]> = {}) =>
+  Effect.gen(function*() {
+    const context: GossipContext = {
+      datacenters: topology(own),
+      links: Context.get(yield* Layer.build(Layer.fresh(links.layer(names[own]!))), Links),
+      gossip: store(gossip),
+      copies: Context.get(yield* Layer.build(Layer.fresh(RemotePostCacheMemory.layer(Copies.defaults))), Copies.RemotePostCache),
+      settings: defaults
+    }
+    return context
+  })
+
+/** A received message, and a record of how it was acknowledged. */
+export const arrival = (data: Uint8Array, deliveries = 1) => {
+  const fate = { acked: 0, refused: [] as Array<string> }
+  const message: IncomingMessage = {
+    data,
+    deliveries,
+    ack: Effect.sync(() => void fate.acked++),
+    refuse: (reason) => Effect.sync(() => void fate.refused.push(reason))
+  }
+  return { fate, message }
+}
+
+/** Records the changes that a store applies, one list for each call. */
+export const applied = () => {
+  const calls: Array<ReadonlyArray<ReplicatedChange>> = []
+  const apply: GossipStore["Service"]["apply"] = (_, changes) => Effect.sync(() => {
+    calls.push(changes)
+    return nothingApplied
+  })
+  return { apply, calls }
+}

@@ -1,0 +1,29 @@
+import { assert, it } from "@effect/vitest"
+import * as RateWindows from "../../src/structures/RateWindows.ts"
+
+it("keeps a key's window until it ends", () => {
+  let now = 0
+  const windows = RateWindows.make(1_000, 10, () => now)
+  windows.at("ada").used = 5
+  now = 999
+  assert.deepInclude(windows.at("ada"), { used: 5, resetAt: 1_000 })
+  now = 1_000
+  assert.deepInclude(windows.at("ada"), { used: 0, resetAt: 2_000 })
+  assert.isUndefined(windows.peek("bob"))
+  assert.strictEqual(windows.peek("ada"), windows.at("ada"))
+  windows.at("ada").used = 1
+  windows.forget("ada")
+  assert.strictEqual(windows.at("ada").used, 0)
+})
+
+it("holds at most `keysMax` keys, and first forgets the one whose window ends first", () => {
+  let now = 0
+  const windows = RateWindows.make(1_000, 3, () => now)
+  for (const key of ["a", "b", "c", "d"]) {
+    now++
+    windows.at(key).used = 1
+  }
+  assert.strictEqual(windows.size(), 3)
+  assert.strictEqual(windows.at("d").used, 1)
+  assert.strictEqual(windows.at("a").used, 0)
+})

@@ -1,0 +1,115 @@
+/** State of one Author actor: its row and its followers. Both are loaded again from the database when they may be stale. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as FollowerSet from "@rookery/fanout/FollowerSet"
+import type { Edge, ModeRow } from "@rookery/protocol/Author"
+import { NotFound } from "@rookery/protocol/Errors"
+import type { AuthorRow } from "@rookery/store/author/AuthorStore"
+import { Effect, Semaphore } from "effect"
+import type { CachedFollowers, FollowerCache } from "./FollowerCache.ts"
+
+export interface AuthorState {
+  readonly account: AccountId
+  /** The last known row. `undefined` before the first load, and when the row may be stale. */
+  row: AuthorRow | undefined
+  cachedFollowers: CachedFollowers | undefined
+  /** The generation of `source` when the row and the followers were read. */
+  generation: number
+  readonly source: FollowerCache
+  /** Allows one load of row or followers at a time. */
+  readonly loading: Semaphore.Semaphore
+  /** Allows one transition at a time. */
+  readonly transition: Semaphore.Semaphore
+  /** Number of this author's fan-outs that this runner drives now. */
+  backlog: number
+}
+
+export const make = (account: AccountId, source: FollowerCache): AuthorState => ({
+  account,
+  row: undefined,
+  cachedFollowers: undefined,
+  generation: source.generation(),
+  source,
+  loading: Semaphore.makeUnsafe(1),
+  transition: Semaphore.makeUnsafe(1),
+  backlog: 0
+})
+
+const forgetOutdated = (state: AuthorState): void => {
+  const generation = state.source.generation()
+  if (state.generation === generation) return
+  state.generation = generation
+  state.row = undefined
+  state.cachedFollowers = undefined
+}
+
+const newer = (known: AuthorRow | undefined, other: AuthorRow): AuthorRow =>
+  known === undefined || known.version < other.version ? other : known
+
+/** The row version that the next commit expects. Undefined while the row is not known. */
+export const versionOf = (state: AuthorState): number | undefined => {
+  forgetOutdated(state)
+  return state.row?.version
+}
+
+/**
+ * Records the row that a commit returned. If a row is known already, only its version changes, since edges keep its other fields current.
+ *
+ * Read `generation` before the commit. If it has changed since, the row may be stale and is ignored.
+ */
+export const learn = (state: AuthorState, row: AuthorRow, generation: number): void => {
+  forgetOutdated(state)
+  if (state.generation !== generation) return
+  state.row = state.row === undefined ? row : { ...state.row, version: Math.max(state.row.version, row.version) }
+}
+
+/** Reads the row. The caller must hold `loading`. The row may be cleared at any time. */
+const readRow = (state: AuthorState): Effect.Effect<AuthorRow, unknown> =>
+  Effect.gen(function*() {
+    if (state.row !== undefined) return state.row
+    const loaded = yield* state.source.row(state.account)
+    if (loaded === undefined) return yield* Effect.fail(new NotFound({ what: "account" }))
+    // A commit may have returned a newer row during the load.
+    return state.row = newer(state.row, loaded)
+  })
+
+const readFollowers = (state: AuthorState): Effect.Effect<FollowerSet.FollowerSet, unknown> =>
+  Effect.gen(function*() {
+    state.cachedFollowers ??= yield* state.source.followers(state.account, (yield* readRow(state)).edgeSequence)
+    return state.cachedFollowers.followers
+  })
+
+/** Returns the row, and loads it if needed. */
+export const row = (state: AuthorState): Effect.Effect<AuthorRow, unknown> =>
+  Effect.suspend(() => {
+    forgetOutdated(state)
+    return state.row !== undefined ? Effect.succeed(state.row) : state.loading.withPermits(1)(readRow(state))
+  })
+
+/** Returns the followers, and loads them if needed. */
+export const followers = (state: AuthorState): Effect.Effect<FollowerSet.FollowerSet, unknown> =>
+  Effect.suspend(() => {
+    forgetOutdated(state)
+    return state.cachedFollowers !== undefined ? Effect.succeed(state.cachedFollowers.followers) : state.loading.withPermits(1)(readFollowers(state))
+  })
+
+/** Applies an edge if it is the next in sequence. After a gap, the next use loads the whole set again. */
+export const applyEdge = (state: AuthorState, edge: Edge): void => {
+  const { cachedFollowers } = state
+  if (cachedFollowers === undefined || edge.sequence <= cachedFollowers.edgeSequence) return
+  if (edge.sequence > cachedFollowers.edgeSequence + 1) {
+    state.cachedFollowers = undefined
+    state.row = undefined
+    return
+  }
+  cachedFollowers.edgeSequence = edge.sequence
+  if (edge.active) FollowerSet.add(cachedFollowers.followers, edge.followerShard, edge.followerNo)
+  else FollowerSet.remove(cachedFollowers.followers, edge.followerShard, edge.followerNo)
+  state.source.put(state.account, cachedFollowers)
+}
+
+export const modeRow = (row: AuthorRow): ModeRow => ({
+  author: row.author,
+  authorNo: row.authorNo,
+  mode: row.mode,
+  epoch: row.epoch
+})

@@ -1,0 +1,209 @@
+/** Processes the outbox rows of an author: fan-out of posts, edits and deletions, and fan-out mode changes. */
+import type { PostId } from "@rookery/domain/ids/Ids"
+import { parentsOf, type Post, reachesFollowers, visibilities } from "@rookery/domain/posts/Post"
+import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Fanout from "@rookery/fanout/Fanout"
+import * as FollowerSet from "@rookery/fanout/FollowerSet"
+import * as ShardBitmap from "@rookery/fanout/ShardBitmap"
+import { fanoutSeconds } from "@rookery/observe/Metrics"
+import { type Kind, kinds, type RecordHeader } from "@rookery/protocol/DeliveryBatch"
+import type { AuthorStore } from "@rookery/store/author/AuthorStore"
+import type { OutboxRow } from "@rookery/store/outbox/OutboxStore"
+import { Deferred, Effect } from "effect"
+import * as AuthorState from "./AuthorState.ts"
+import type { Runner } from "../Runner.ts"
+import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
+import * as Transitions from "./ModeTransitions.ts"
+
+/** `progress` is updated while the row is processed. */
+type Task = Pick<OutboxRow, "id" | "task" | "progress"> & {
+  /** Only for a post that this runner has just committed. */
+  readonly post?: Post
+  /** The result of {@link startOwnDelivery}, if the caller has started it. */
+  readonly inOwnWindow?: Effect.Effect<boolean>
+}
+
+const allFollowers = (followers: FollowerSet.FollowerSet): Fanout.Recipients => (visit) =>
+  FollowerSet.forEachShard(followers, visit)
+
+/** Visits the shards that have followers, without listing the followers. This is enough for changes of a pulled author's posts. */
+const shardsWithoutReaders = (followers: FollowerSet.FollowerSet): Fanout.Recipients => (visit) =>
+  FollowerSet.forEachShard(followers, (shard, numbers, from) => visit(shard, numbers, from, from))
+
+/** Delivers a post, or a change of one, to the followers. A change goes to the same followers as a new post of the author would. */
+const deliverToFollowers = (
+  runner: Runner,
+  state: AuthorState.AuthorState,
+  row: Task,
+  postId: bigint,
+  change?: "remove" | "edit"
+) =>
+  Effect.gen(function*() {
+    const author = yield* AuthorState.row(state)
+    const followers = yield* AuthorState.followers(state)
+    const { mode } = state.row ?? author
+    yield* Fanout.run(runner.deliveryQueues, {
+      postId,
+      authorNo: author.authorNo,
+      epoch: author.epoch,
+      how: change ?? mode,
+      recipients: change !== undefined && mode === "pull" ? shardsWithoutReaders(followers) : allFollowers(followers),
+      progress: row.progress
+    })
+  })
+
+/**
+ * Adds a post to its public and hashtag timelines. Does nothing if the post was deleted meanwhile. Replication does
+ * this for remote posts.
+ */
+const toPublicTimelines = (runner: Runner, row: Task, postId: PostId) =>
+  Effect.gen(function*() {
+    const post = row.post ?? (yield* runner.readPost(postId))
+    if (post === undefined || post.absent === true) return
+    yield* runner.publicTimelines.toCaches(post.id, PublicTimelines.forPost(post))
+    if (row.task._tag === "Fanout") yield* runner.publicTimelines.toStreams(post)
+  })
+
+/** Tells the fronts that the counters of the replied or reposted post changed. Only the front that took the new post knows it already. */
+const invalidateParents = (runner: Runner, task: Extract<Task["task"], { readonly _tag: "Fanout" }>) => {
+  const parents = parentsOf(task)
+  return parents.length === 0 ? Effect.void : runner.postsChanged(parents)
+}
+
+/** Tells the fronts about the new post, if the row comes from the outbox. The runner that committed it may have died before it did so. */
+const invalidateAuthor = (runner: Runner, { account: author }: AuthorState.AuthorState, row: Task, id: PostId) =>
+  row.post === undefined ? runner.authorsPosted([{ id, author }]) : Effect.void
+
+/**
+ * Starts to deliver a post, or a change of one, to the author's own home timeline. This timeline gets all their posts, also direct posts and
+ * posts of pulled authors. The returned effect only waits for the result: false if the author's shard did not accept the delivery.
+ *
+ * The shard is usually on this runner and needs no message. If it is not (it is moving, or its lock is uncertain), a delivery queue finds it.
+ */
+export const startOwnDelivery = (runner: Runner, kind: Kind, author: bigint, authorNo: number, postId: bigint): Effect.Effect<boolean> => {
+  const header: RecordHeader = { kind, lo: Snowflake.low(postId), hi: Snowflake.high(postId), authorNo, epoch: 0 }
+  const self = Uint32Array.of(authorNo)
+  const shardNo = runner.directory.shardOf(String(author))
+  const shard = runner.shards.get(shardNo)
+  if (shard !== undefined && runner.guard.trusted()) {
+    ShardWindows.deliverOne(shard, { ...header, words: self, from: 0, to: 1 })
+    return Effect.succeed(true)
+  }
+  const delivered = Deferred.makeUnsafe<boolean>()
+  runner.deliveryQueues.offer(shardNo, header, self, 0, 1, (_, accepted) => {
+    Deferred.doneUnsafe(delivered, Effect.succeed(accepted))
+  })
+  return Deferred.await(delivered)
+}
+
+/** Delivers a post, or a change of one, to the author's own home timeline. Fails if their shard does not accept it. */
+const toOwnWindow = (runner: Runner, state: AuthorState.AuthorState, kind: Kind, postId: PostId) =>
+  Effect.gen(function*() {
+    const author = yield* AuthorState.row(state)
+    const delivered = yield* startOwnDelivery(runner, kind, state.account, author.authorNo, postId)
+    if (!delivered) return yield* Effect.fail(new Fanout.FanoutIncomplete())
+  })
+
+/**
+ * Makes sure that a new post is in its author's own window. Writes there only if the first delivery failed, or if the row comes from the
+ * outbox: the runner that committed the post may have died before it wrote there.
+ */
+const ensureInOwnWindow = (runner: Runner, state: AuthorState.AuthorState, row: Task, postId: PostId) =>
+  Effect.flatMap(row.inOwnWindow ?? Effect.succeed(false), (isThere) =>
+    isThere ? Effect.void : toOwnWindow(runner, state, kinds.push, postId))
+
+/** Runs all effects at the same time and waits for all of them. Fails if one has failed. */
+const runAll = (effects: ReadonlyArray<Effect.Effect<unknown, unknown>>) =>
+  Effect.all(effects.map(Effect.exit), { concurrency: "unbounded" }).pipe(
+    Effect.flatMap((exits) => Effect.all(exits, { discard: true }))
+  )
+
+/** Delivers a new post to everybody who gets it. */
+const deliverPost = (
+  runner: Runner,
+  state: AuthorState.AuthorState,
+  row: Task,
+  task: Extract<Task["task"], { readonly _tag: "Fanout" }>
+) => {
+  const others = [ensureInOwnWindow(runner, state, row, task.postId), toPublicTimelines(runner, row, task.postId)]
+  return runAll(reachesFollowers(visibilities[task.visibility]!) ? [deliverToFollowers(runner, state, row, task.postId), ...others] : others)
+}
+
+/** Delivers an edit or a deletion to the windows that got the post. */
+const deliverChange = (
+  runner: Runner,
+  state: AuthorState.AuthorState,
+  row: Task,
+  change: "remove" | "edit",
+  { postId, visibility }: Extract<Task["task"], { readonly _tag: "Removed" | "Edited" }>
+) => {
+  const own = toOwnWindow(runner, state, kinds[change], postId)
+  // Rows for posts of other datacenters have no visibility.
+  const isForFollowers = visibility === null || reachesFollowers(visibilities[visibility]!)
+  return isForFollowers ? runAll([own, deliverToFollowers(runner, state, row, postId, change)]) : own
+}
+
+const perform = (
+  runner: Runner,
+  state: AuthorState.AuthorState,
+  authors: AuthorStore["Service"],
+  row: Task
+) => {
+  // Edits and deletions invalidate the fronts' caches again. The runner that committed may have died before it did so, and a cached copy
+  // must not outlive its post.
+  const author = state.account
+  switch (row.task._tag) {
+    case "Fanout":
+      return invalidateAuthor(runner, state, row, row.task.postId).pipe(
+        Effect.andThen(invalidateParents(runner, row.task)),
+        Effect.andThen(deliverPost(runner, state, row, row.task))
+      )
+    case "Removed":
+      return Effect.andThen(runner.postEvent("delete", { id: row.task.postId, author }, parentsOf(row.task)), deliverChange(runner, state, row, "remove", row.task))
+    case "Transition":
+      return Transitions.resume(runner, state, authors)
+    case "Edited":
+      return Effect.andThen(
+        Effect.andThen(runner.postEvent("edit", { id: row.task.postId, author }), toPublicTimelines(runner, row, row.task.postId)),
+        deliverChange(runner, state, row, "edit", row.task)
+      )
+    case "Edge":
+    case "Relation":
+    case "Unlocked":
+    case "Account":
+    case "Notify":
+      return Effect.void
+  }
+}
+
+/** Processes one outbox row, and deletes it at the end. After a failure it releases the row with its progress, for the next runner that claims it. */
+export const drive = (
+  runner: Runner,
+  state: AuthorState.AuthorState,
+  authors: AuthorStore["Service"],
+  row: Task
+): Effect.Effect<void, unknown> =>
+  Effect.suspend(() => {
+    if (runner.driving.size >= runner.settings.fanoutsMax) {
+      const full = Effect.fail(new Error("too many fan-outs on this runner"))
+      return Effect.andThen(Effect.ignore(runner.releaseOutboxRow(row.id, row.progress)), full)
+    }
+    state.backlog++
+    const startedAt = runner.now()
+    const progress = ShardBitmap.make(runner.directory.shardCount, row.progress)
+    runner.driving.set(row.id, progress)
+    return perform(runner, state, authors, { ...row, progress }).pipe(
+      Effect.tap(() =>
+        Effect.sync(() => {
+          if (row.task._tag === "Fanout") fanoutSeconds.observe((runner.now() - startedAt) / 1_000)
+        })
+      ),
+      Effect.andThen(runner.finishOutboxRow(row.id)),
+      Effect.tapError(() => Effect.ignore(runner.releaseOutboxRow(row.id, progress))),
+      Effect.ensuring(Effect.sync(() => {
+        runner.driving.delete(row.id)
+        state.backlog--
+      }))
+    )
+  })

@@ -1,0 +1,98 @@
+/**
+ * Loads rows and follower sets for Author actors, many in one query. It keeps the follower sets of recent authors in memory.
+ *
+ * An Author actor stops some seconds after its last message. Its follower set takes only a few bytes for each follower, while loading it
+ * again costs more than the post. A cached set is used only if its sequence equals that of the author's row.
+ */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as ClockCache from "@rookery/domain/structures/ClockCache"
+import * as FollowerSet from "@rookery/fanout/FollowerSet"
+import { followerCacheHits, followerCacheLoads } from "@rookery/observe/Metrics"
+import * as Batcher from "@rookery/protocol/Batcher"
+import { NotFound } from "@rookery/protocol/Errors"
+import { type AuthorRow, AuthorStore } from "@rookery/store/author/AuthorStore"
+import { Effect } from "effect"
+
+/** Shared by the actor and this cache, and changed in place. */
+export interface CachedFollowers {
+  readonly followers: FollowerSet.FollowerSet
+  /** Sequence of the newest edge in `followers`. */
+  edgeSequence: number
+}
+
+export interface FollowerCache {
+  readonly row: (author: AccountId) => Effect.Effect<AuthorRow | undefined, unknown>
+  /** Returns the followers as of `edgeSequence` or later. `edgeSequence` must just have been read from the database. */
+  readonly followers: (author: AccountId, edgeSequence: number) => Effect.Effect<CachedFollowers, unknown>
+  /** Returns the set in memory, which may be stale. Loads nothing. */
+  readonly peek: (author: AccountId) => CachedFollowers | undefined
+  /** Stores a follower set again after a change, with its new size. */
+  readonly put: (author: AccountId, cached: CachedFollowers) => void
+  /** Rises when a bulk import changes rows without the actors. Actors must reload what they read under an older generation. */
+  readonly generation: () => number
+  readonly raiseGeneration: () => void
+}
+
+const rowsMax = 256
+/** Follower sets in one query, and parallel queries. With two queries, a large set does not delay all others. */
+const setsMax = 16
+const queriesMax = 2
+/** How long the first request of a query waits for others, in milliseconds. Nobody notices, since the post is acknowledged by then. */
+const waitMillis = 4
+
+/** Memory for the objects around a set, in bytes. */
+const objectBytes = 600
+
+export const make = (bytesMax: number) =>
+  Effect.gen(function*() {
+    const authors = yield* AuthorStore
+    const cache = ClockCache.make<AccountId, CachedFollowers>(bytesMax)
+
+    const rows = yield* Batcher.make({
+      batchMax: rowsMax,
+      send: (accounts: ReadonlyArray<AccountId>) =>
+        Effect.map(authors.loadMany(accounts), (found) => {
+          const byAuthor = new Map(found.map((row) => [row.author, row]))
+          return accounts.map((account) => byAuthor.get(account))
+        })
+    })
+    const loadSets = (accounts: ReadonlyArray<AccountId>) =>
+      Effect.map(authors.followersOf(accounts), (found) => {
+        followerCacheLoads.value += accounts.length
+        const byAuthor = new Map(found.map((set) => [set.author, set]))
+        return accounts.map((account) => byAuthor.get(account))
+      })
+    const sets = yield* Batcher.make({ batchMax: setsMax, inFlightMax: queriesMax, waitMillis, send: loadSets })
+    let generation = 0
+
+    const put = (author: AccountId, cached: CachedFollowers): void =>
+      cache.set(author, cached, objectBytes + FollowerSet.byteLength(cached.followers), Number.POSITIVE_INFINITY)
+
+    const load = (author: AccountId) =>
+      Effect.flatMap(sets.request(author), (set) => {
+        if (set === undefined) return Effect.fail(new NotFound({ what: "account" }))
+        const cached = { followers: FollowerSet.from(set.numbers, set.shards), edgeSequence: set.edgeSequence }
+        put(author, cached)
+        return Effect.succeed(cached)
+      })
+
+    const peek = (author: AccountId): CachedFollowers | undefined => {
+      const slot = cache.find(author, 0)
+      return slot === -1 ? undefined : cache.valueAt(slot)
+    }
+
+    return {
+      row: rows.request,
+      peek,
+      followers: (author, edgeSequence) =>
+        Effect.suspend(() => {
+          const known = peek(author)
+          if (known?.edgeSequence !== edgeSequence) return load(author)
+          followerCacheHits.value++
+          return Effect.succeed(known)
+        }),
+      put,
+      generation: () => generation,
+      raiseGeneration: () => void generation++
+    } satisfies FollowerCache
+  })

@@ -1,0 +1,115 @@
+/**
+ * Moves an author between push and pull. First it writes mode `both`. When every shard with followers has acknowledged that, it writes the
+ * target mode. All steps can be repeated safely, so another runner can continue after a crash.
+ */
+import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
+import { fanoutModeChanges } from "@rookery/observe/Metrics"
+import * as FollowerSet from "@rookery/fanout/FollowerSet"
+import type { AuthorStore } from "@rookery/store/author/AuthorStore";
+import { type AuthorRow } from "@rookery/store/author/AuthorStore"
+import { Effect, Schedule } from "effect"
+import * as AuthorState from "./AuthorState.ts"
+import type { Runner } from "../Runner.ts"
+
+const staleMax = 5
+/** Shards that get the mode in parallel. */
+const shardsAtOnce = 16
+/** How often a message to a shard is retried, for example while the shard moves. After that, the outbox repeats the transition. */
+const sendTries = 6
+
+type Change = Parameters<AuthorStore["Service"]["setMode"]>[2]
+
+/**
+ * Writes the mode if the row version is current. After a stale write, `change` is called again with the reloaded row. It returns undefined
+ * if there is nothing to do.
+ */
+const write = (
+  state: AuthorState.AuthorState,
+  authors: AuthorStore["Service"],
+  change: (row: AuthorRow) => Change | undefined
+) => {
+  const attempt = Effect.gen(function*() {
+    const row = yield* AuthorState.row(state)
+    const wanted = change(row)
+    if (wanted === undefined) return { row, outboxId: undefined }
+    const written = yield* authors.setMode(state.account, row.version, wanted)
+    state.row = written?.row
+    return written
+  })
+  return attempt.pipe(
+    Effect.repeat({ while: (written) => written === undefined, times: staleMax }),
+    Effect.flatMap((written) =>
+      written === undefined ? Effect.fail(new Error("another owner is writing")) : Effect.succeed(written)
+    )
+  )
+}
+
+/** Sends the mode to every shard with followers. Ends when all have acknowledged it. */
+const sendMode = (runner: Runner, state: AuthorState.AuthorState, row: AuthorRow) =>
+  Effect.gen(function*() {
+    const followers = yield* AuthorState.followers(state)
+    const modes = [AuthorState.modeRow(row)]
+    const sendToShard = (shard: number) =>
+      runner.actors.timelineShard(runner.directory.timelineShardId(shard)).ApplyModes({ modes }).pipe(
+        Effect.timeout(runner.settings.messageTimeoutMillis),
+        Effect.retry({ times: sendTries, schedule: Schedule.exponential("50 millis") })
+      )
+    yield* Effect.forEach(FollowerSet.shardsOf(followers), sendToShard, { concurrency: shardsAtOnce, discard: true })
+  })
+
+const goalOf = (runner: Runner, row: AuthorRow): "push" | "pull" =>
+  FanoutMode.target(row.mode, row.heading, row.override, row.followers, runner.settings.threshold)
+
+/** Completes a transition that is in mode `both`. */
+const finish = (runner: Runner, state: AuthorState.AuthorState, authors: AuthorStore["Service"]) =>
+  Effect.gen(function*() {
+    const both = yield* AuthorState.row(state)
+    if (both.mode === "both") {
+      yield* sendMode(runner, state, both)
+      yield* write(state, authors, (row) =>
+        row.mode === "both" ? { mode: row.heading, heading: row.heading, override: row.override } : undefined)
+    }
+    const settled = yield* AuthorState.row(state)
+    yield* sendMode(runner, state, settled)
+    fanoutModeChanges.at(settled.mode).value++
+  })
+
+const move = (runner: Runner, state: AuthorState.AuthorState, authors: AuthorStore["Service"]) =>
+  Effect.gen(function*() {
+    const row = yield* AuthorState.row(state)
+    if (row.mode === goalOf(runner, row)) return
+    const started = yield* write(state, authors, (current) =>
+      current.mode === "both" || current.mode === goalOf(runner, current)
+        ? undefined
+        : { mode: "both", heading: goalOf(runner, current), override: current.override })
+    yield* finish(runner, state, authors)
+    if (started.outboxId !== undefined) yield* runner.finishOutboxRow(started.outboxId)
+  })
+
+/** Moves the author to the mode that follower count and override require. Ends when the move is complete. */
+export const reconsider = (
+  runner: Runner,
+  state: AuthorState.AuthorState,
+  authors: AuthorStore["Service"]
+): Effect.Effect<void, unknown> => state.transition.withPermits(1)(move(runner, state, authors))
+
+/** Continues a transition from its outbox row. */
+export const resume = (
+  runner: Runner,
+  state: AuthorState.AuthorState,
+  authors: AuthorStore["Service"]
+): Effect.Effect<void, unknown> => {
+  const whole = Effect.gen(function*() {
+    state.row = undefined // An operator may have changed the row.
+    yield* finish(runner, state, authors)
+    yield* move(runner, state, authors)
+  })
+  return state.transition.withPermits(1)(whole)
+}
+
+/** Writes the override. Call `reconsider` afterwards to start the transition. */
+export const setOverride = (
+  state: AuthorState.AuthorState,
+  authors: AuthorStore["Service"],
+  override: FanoutMode.Override
+) => write(state, authors, (row) => ({ mode: row.mode, heading: row.heading, override }))

@@ -1,0 +1,69 @@
+/** Keeps this runner's table of pulled authors in line with the authors' fan-out modes. */
+import type { ModeRow } from "@rookery/store/author/AuthorStore"
+import { AuthorStore } from "@rookery/store/author/AuthorStore"
+import { Effect, Schedule } from "effect"
+import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+import type { Runner } from "../Runner.ts"
+import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
+
+/** If the database no longer lists an author as pulled, and no message says so, pulling stops after this time. Milliseconds. */
+const absentMax = 60_000
+
+/**
+ * Stops pulling an author. It refreshes the author's feed cache, copies it into the windows of all followers, and removes the author from
+ * the table in the same step. Newer posts are already pushed, since the author was in mode `both` before.
+ */
+const stopPulling = (runner: Runner, authorNo: number, epoch: number): Effect.Effect<void, unknown> =>
+  Effect.gen(function*() {
+    const pulled = runner.pulled.byNo.get(authorNo)
+    if (pulled === undefined) return PulledAuthors.leave(runner.pulled, authorNo, epoch)
+    yield* PulledAuthors.refresh(runner.pulled, pulled)
+    if ((runner.pulled.epochs.get(authorNo) ?? 0) > epoch || pulled.feedCache === undefined) return
+    for (const shard of runner.shards.values()) ShardWindows.absorbFeedCache(shard, authorNo, pulled.feedCache)
+    PulledAuthors.leave(runner.pulled, authorNo, epoch)
+  })
+
+/** Applies fan-out modes to this runner. Rows with an older epoch than the known one are ignored. */
+export const apply = (runner: Runner, rows: ReadonlyArray<ModeRow>): Effect.Effect<void, unknown> =>
+  Effect.forEach(
+    rows,
+    (row) => {
+      if (row.epoch < (runner.pulled.epochs.get(row.authorNo) ?? 0)) return Effect.void
+      if (row.mode === "push") return stopPulling(runner, row.authorNo, row.epoch)
+      return Effect.sync(() => PulledAuthors.enter(runner.pulled, row))
+    },
+    { discard: true }
+  )
+
+const stopPullingUnlisted = (runner: Runner, listed: ReadonlySet<number>): Effect.Effect<void, unknown> => {
+  const now = runner.now()
+  const expired: Array<PulledAuthors.PulledAuthor> = []
+  for (const pulled of runner.pulled.byNo.values()) {
+    if (listed.has(pulled.authorNo)) continue
+    if (pulled.absentSince === 0) pulled.absentSince = now
+    else if (now - pulled.absentSince > absentMax) expired.push(pulled)
+  }
+  return Effect.forEach(
+    expired,
+    (pulled) => stopPulling(runner, pulled.authorNo, runner.pulled.epochs.get(pulled.authorNo) ?? 0),
+    { discard: true }
+  )
+}
+
+const readAgain = (runner: Runner) =>
+  Effect.gen(function*() {
+    const rows = yield* (yield* AuthorStore).notInPushMode
+    yield* apply(runner, rows)
+    yield* stopPullingUnlisted(runner, new Set(rows.map((row) => row.authorNo)))
+  })
+
+/** Reads the modes before the runner serves anything, and again every `modesIntervalMillis`. */
+export const keepFresh = (runner: Runner) =>
+  Effect.gen(function*() {
+    yield* readAgain(runner)
+    yield* readAgain(runner).pipe(
+      Effect.catchCause((cause) => Effect.logWarning("the authors' modes could not be read", cause)),
+      Effect.repeat(Schedule.spaced(runner.settings.modesIntervalMillis)),
+      Effect.forkScoped
+    )
+  })

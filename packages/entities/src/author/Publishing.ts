@@ -1,0 +1,127 @@
+/**
+ * Commits posts. Posts of the runner's authors that arrive together are one transaction. Post ids are created when it starts, so that an id
+ * is never much older than its commit.
+ */
+import { PostId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
+import type { Post, PostDraft } from "@rookery/domain/posts/Post"
+import { published, publishGroupSize } from "@rookery/observe/Metrics"
+import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
+import * as Batcher from "@rookery/protocol/Batcher"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import { type PublishResult, PostStore } from "@rookery/store/posts/PostStore"
+import { Effect } from "effect"
+import * as AuthorState from "./AuthorState.ts"
+
+/** Maximum posts in one transaction. */
+const groupMax = 256
+
+/** How long the first post of a group waits for others, in milliseconds. */
+const waitMillis = 4
+
+/** How often a commit is retried with a reloaded row, after another owner has written. */
+const staleMax = 5
+
+export type Committed = Extract<PublishResult, { readonly _tag: "Published" | "Repeated" }>
+
+/** A post that waits for its transaction. */
+interface Submission {
+  readonly state: AuthorState.AuthorState
+  /** The generation of the author's row before the commit. */
+  readonly generation: number
+  readonly requestKey: string
+  readonly draft: PostDraft
+}
+
+export interface Publishing {
+  /**
+   * Commits the draft once for its request key, and only if the expected row version is current.
+   *
+   * An actor that has just started knows no version. Then the commit reads the row itself. This saves a query for nearly every post, since
+   * most people post rarely.
+   */
+  readonly commit: (
+    state: AuthorState.AuthorState,
+    requestKey: string,
+    draft: PostDraft
+  ) => Effect.Effect<Committed, Unavailable | NotFound | Refused>
+}
+
+/** Callbacks after each write. They must not fail. */
+export interface PublishHooks {
+  readonly onCommit: () => void
+  /** Called if there may be new notifications. Most posts cause none, and looking for them costs a query. */
+  readonly onNotified: () => void
+  /** Called with new posts, but not with those of repeated requests. */
+  readonly onPosted: (posts: ReadonlyArray<Post>) => Effect.Effect<void>
+}
+
+const judge = (result: PublishResult): Effect.Effect<Committed, Unavailable | NotFound | Refused> => {
+  switch (result._tag) {
+    case "Published":
+    case "Repeated":
+      return Effect.succeed(result)
+    case "Stale":
+      return Effect.fail(new Unavailable({ reason: "another owner is writing" }))
+    case "NotFound":
+      return Effect.fail(new NotFound({ what: "the post replied to or reposted" }))
+    case "Unknown":
+      return Effect.fail(new Refused({ reason: "the account is not there or is disabled" }))
+    case "NoMedia":
+      return Effect.fail(new Refused({ reason: Media.unusable }))
+  }
+}
+
+/** Updates the authors' rows and the metrics after a write. */
+const learnResults = (submissions: ReadonlyArray<Submission>, results: ReadonlyArray<PublishResult>): void => {
+  submissions.forEach(({ generation, state }, i) => {
+    const result = results[i]!
+    if (result._tag !== "Published") return
+    published.value++
+    AuthorState.learn(state, result.author, generation)
+  })
+  publishGroupSize.observe(submissions.length)
+}
+
+export const make = (claimMillis: number, hooks: PublishHooks) =>
+  Effect.gen(function*() {
+    const ids = yield* IdSource
+    const posts = yield* PostStore
+
+    const write = (submissions: ReadonlyArray<Submission>): Effect.Effect<ReadonlyArray<PublishResult>, unknown> =>
+      Effect.gen(function*() {
+        const minted = yield* ids.mintMany(submissions.length)
+        const results = yield* posts.publish(submissions.map(({ draft, requestKey, state }, i) => ({
+          id: PostId.make(minted[i]!),
+          author: state.account,
+          version: AuthorState.versionOf(state),
+          requestKey,
+          draft,
+          claimMillis
+        })))
+        hooks.onCommit()
+        if (results.some((result) => result._tag === "Repeated" || (result._tag === "Published" && result.mayHaveNotified))) hooks.onNotified()
+        const published = results.flatMap((result) => result._tag === "Published" ? [result.post] : [])
+        if (published.length > 0) yield* hooks.onPosted(published)
+        learnResults(submissions, results)
+        return results
+      })
+
+    const group = yield* Batcher.make({ batchMax: groupMax, waitMillis, send: write })
+
+    const commit: Publishing["commit"] = (state, requestKey, draft) => {
+      const attempt = Effect.suspend(() => group.request({ state, generation: state.source.generation(), requestKey, draft }))
+      const reload = Effect.sync(() => {
+        state.row = undefined
+      })
+      return attempt.pipe(
+        // After an error, nobody knows whether the commit happened. So the version is unknown too.
+        Effect.tapError(() => reload),
+        Effect.tap((result) => (result._tag === "Stale" ? reload : Effect.void)),
+        Effect.repeat({ while: (result) => result._tag === "Stale", times: staleMax }),
+        Effect.mapError((error) => (error instanceof NotFound ? error : new Unavailable({ reason: String(error) }))),
+        Effect.flatMap(judge)
+      )
+    }
+    return { commit } satisfies Publishing
+  })

@@ -1,0 +1,52 @@
+/**
+ * Notices bulk imports, which write to the database without the actors. When the import version rises, the runner drops its caches and
+ * reloads them on demand, and tells the fronts.
+ */
+import { AuthorStore } from "@rookery/store/author/AuthorStore"
+import * as Logs from "@rookery/observe/Logs"
+import { Effect, Schedule } from "effect"
+import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+import * as Residency from "../timelines/memory/Residency.ts"
+import type { Runner } from "../Runner.ts"
+import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
+
+/** The import version rises with every batch. During a long import, caches are dropped this often, in milliseconds. */
+const ongoingMillis = 10_000
+
+/** Drops all caches. Windows of online readers are loaded again at once, others when they are read. */
+const forgetAll = (runner: Runner): void => {
+  runner.followerCache.raiseGeneration()
+  runner.graph.lists.clear()
+  PulledAuthors.dropFeedCaches(runner.pulled)
+  PublicTimelineCache.clear(runner.followedTags.cache)
+  for (const shard of runner.shards.values()) {
+    PublicTimelineCache.clear(shard.publicTimelines)
+    for (const resident of [...shard.byNo.values()]) Residency.reload(runner, shard, resident)
+  }
+}
+
+/** Reads the import version before the runner serves anything, so that all later reads are at least as new. */
+export const watch = (runner: Runner) =>
+  Effect.gen(function*() {
+    const { importVersion } = yield* AuthorStore
+    let handled = yield* importVersion
+    let latest = handled
+    let handledAt = runner.now()
+
+    const check = Effect.gen(function*() {
+      const version = yield* importVersion
+      const isSettled = version === latest
+      latest = version
+      if (version === handled || !(isSettled || runner.now() - handledAt >= ongoingMillis)) return
+      handled = version
+      handledAt = runner.now()
+      forgetAll(runner)
+      yield* runner.imported
+      yield* Effect.logInfo(Logs.names.importSeen)
+    })
+    yield* check.pipe(
+      Effect.catchCause((cause) => Effect.logWarning("could not check for bulk imports", cause)),
+      Effect.repeat(Schedule.spaced(runner.settings.importsIntervalMillis)),
+      Effect.forkScoped
+    )
+  })

@@ -1,0 +1,20 @@
+/** Shares the followees of home timelines and the follower sets of authors with the follow graph. */
+import * as FollowerSet from "@rookery/fanout/FollowerSet"
+import type { ActorLists } from "@rookery/graph/ActorLists"
+import { graphListMax } from "@rookery/store/graph/GraphStore"
+import type { FollowerCache } from "../author/FollowerCache.ts"
+import type { ShardWindows } from "../timelines/memory/ShardWindows.ts"
+
+/** Leave out `followerCache` if its sets are incomplete. They lack followers in other datacenters. */
+export const make = (shards: ReadonlyMap<number, ShardWindows>, followerCache?: FollowerCache): ActorLists => ({
+  followees: (shard, reader) => {
+    const resident = shards.get(shard)?.byNo.get(reader)
+    return resident?.followees && { version: resident.followVersion, numbers: resident.followees }
+  },
+  followers: (author) => {
+    const cached = followerCache?.peek(author)
+    // The graph bounds its work by the length of its lists.
+    if (cached === undefined || cached.followers.count > graphListMax) return undefined
+    return { version: cached.edgeSequence, numbers: FollowerSet.numbersOf(cached.followers) }
+  }
+})

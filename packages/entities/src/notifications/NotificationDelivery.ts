@@ -1,0 +1,95 @@
+/**
+ * Delivers notifications from their outbox rows to the session tables of shards. One round claims all rows that are due, sends one message
+ * to each shard, and deletes the rows.
+ *
+ * Code that commits something with notifications calls `wake`. The outbox sweeper delivers what is missed or fails.
+ */
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import { notificationsDelivered } from "@rookery/observe/Metrics"
+import { type OutboxRow, OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import { Effect } from "effect"
+import type { Runner } from "../Runner.ts"
+import * as SessionTable from "../streaming/SessionTable.ts"
+
+/** Rows in one claim, and shards that get messages in parallel. */
+const rowsMax = 512
+const shardsAtOnce = 32
+
+/** Claims that are delivered in parallel. */
+const deliveriesMax = 8
+
+/** Pause after a failed claim, in milliseconds. */
+const failedPauseMillis = 500
+
+/** Starts a delivery round. Call it after a commit that may have created notifications. */
+export const wake = (runner: Runner): void => {
+  runner.notificationsDue.openUnsafe()
+}
+
+interface ForShard {
+  readonly events: Array<EventBatch.LiveEvent>
+  readonly rows: Array<bigint>
+}
+
+const byShard = (rows: ReadonlyArray<OutboxRow>): Map<number, ForShard> => {
+  const shards = new Map<number, ForShard>()
+  for (const { id, task } of rows) {
+    if (task._tag !== "Notify") continue
+    const shard = shards.get(task.shard) ?? { events: [], rows: [] }
+    shards.set(task.shard, shard)
+    shard.rows.push(id)
+    for (const notification of task.ids) {
+      shard.events.push({ kind: EventBatch.kinds.notification, postId: notification, authorNo: 0, people: [task.accountNo] })
+    }
+  }
+  return shards
+}
+
+/** Sends notifications to one shard: directly if the shard is on this runner, otherwise as a message. */
+const sendToShard = (runner: Runner, shard: number, events: ReadonlyArray<EventBatch.LiveEvent>): Effect.Effect<void, unknown> =>
+  Effect.suspend((): Effect.Effect<void, unknown> => {
+    const own = runner.shards.get(shard)
+    if (own !== undefined && runner.guard.trusted()) return Effect.try(() => SessionTable.notify(own.sessions, events))
+    return runner.actors.timelineShard(runner.directory.timelineShardId(shard)).Notify({ events: EventBatch.encode(events) }).pipe(
+      Effect.timeout(runner.settings.messageTimeoutMillis)
+    )
+  })
+
+/** Delivers the notifications of these rows, and deletes the rows. If a shard does not accept them, their rows stay in the outbox. */
+export const deliver = (runner: Runner, rows: ReadonlyArray<OutboxRow>): Effect.Effect<void> => {
+  const deliverToShard = ([shard, { events, rows: ids }]: readonly [number, ForShard]) =>
+    sendToShard(runner, shard, events).pipe(
+      Effect.tap(() => Effect.sync(() => void (notificationsDelivered.value += events.length))),
+      Effect.andThen(Effect.forEach(ids, runner.finishOutboxRow, { concurrency: "unbounded", discard: true })),
+      Effect.catch((error) => Effect.logDebug("notifications could not be delivered; the outbox will retry them", error))
+    )
+  return Effect.forEach(byShard(rows), deliverToShard, { concurrency: shardsAtOnce, discard: true })
+}
+
+export const start = (runner: Runner) =>
+  Effect.gen(function*() {
+    const outbox = yield* OutboxStore
+    let delivering = 0
+    const deliverCounted = (rows: ReadonlyArray<OutboxRow>) => {
+      delivering++
+      return Effect.ensuring(deliver(runner, rows), Effect.sync(() => void delivering--))
+    }
+    const claimOnce = Effect.gen(function*() {
+      const rows = yield* outbox.claimNotifications(rowsMax, runner.settings.claimMillis)
+      // Deliveries run in parallel with the next claim, so that one slow shard does not delay the others.
+      if (rows.length > 0 && delivering < deliveriesMax) runner.runFork(deliverCounted(rows))
+      else yield* deliverCounted(rows)
+      return rows.length === rowsMax
+    })
+    const round = Effect.gen(function*() {
+      yield* runner.notificationsDue.await
+      yield* runner.notificationsDue.close
+      yield* Effect.repeat(claimOnce, { while: (mayBeMore) => mayBeMore })
+    })
+    yield* round.pipe(
+      Effect.catchCause((cause) =>
+        Effect.andThen(Effect.logWarning("notifications could not be claimed", cause), Effect.sleep(failedPauseMillis))),
+      Effect.forever,
+      Effect.forkScoped
+    )
+  })

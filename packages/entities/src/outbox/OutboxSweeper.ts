@@ -1,0 +1,146 @@
+/**
+ * Finds outbox rows that no runner processes, and sends each to the actor that should. It also renews the claims of long fan-outs, with
+ * their progress.
+ *
+ * Rows are processed on the runner that holds their owner's shard. When a runner gains a shard, it releases the claims of the previous
+ * runner. Other claims expire.
+ */
+import { Bus } from "@rookery/bus/Bus"
+import { outboxOldestSeconds, outboxRows, outboxSwept } from "@rookery/observe/Metrics"
+import { type OutboxRow, OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { Effect, Schedule } from "effect"
+import { ShardId, Sharding } from "effect/cluster"
+import * as Invalidations from "../Invalidations.ts"
+import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
+import type { Runner } from "../Runner.ts"
+
+/** Maximum rows that one runner has sent to actors and that are not finished. */
+const dispatchedMax = 512
+
+/** Tasks for the UserTimeline actor. The Author actor gets the others. */
+const readerTasks: ReadonlySet<OutboxRow["task"]["_tag"]> = new Set(["Edge", "Relation", "Unlocked"])
+
+const dispatch = (runner: Runner, bus: Bus["Service"], row: OutboxRow) => {
+  if (row.task._tag === "Notify") return NotificationDelivery.deliver(runner, [row])
+  if (row.task._tag === "Account") return invalidateAccount(runner, bus, row, row.task)
+  const resumed = readerTasks.has(row.task._tag)
+    ? runner.actors.userTimeline(String(row.owner)).ResumeEdge({ outboxId: row.id })
+    : runner.actors.author(String(row.owner)).Resume({ outboxId: row.id })
+  return resumed.pipe(
+    Effect.timeout(runner.settings.claimMillis),
+    Effect.catch((error) => Effect.logDebug("an outbox row is left for another try", error))
+  )
+}
+
+type AccountTask = Extract<OutboxRow["task"], { readonly _tag: "Account" }>
+
+/** Tells the fronts what changed with an account. The process that changed it may have died, or have no bus. */
+const invalidateAccount = (
+  runner: Runner,
+  bus: Bus["Service"],
+  { id, owner }: OutboxRow,
+  { accounts = [], posts }: AccountTask
+) =>
+  Invalidations.accountsChanged(bus, [owner, ...accounts]).pipe(
+    Effect.andThen(posts === undefined ? Effect.void : Invalidations.postsChanged(bus, posts)),
+    Effect.andThen(runner.finishOutboxRow(id)),
+    Effect.catch((error) => Effect.logDebug("an outbox row is left for another try", error))
+  )
+
+/** Claims rows and sends them to actors in parallel, so that a stuck row does not delay others. It claims only as many rows as it may send. */
+const makeSweep = (runner: Runner, bus: Bus["Service"]) => {
+  let dispatched = 0
+  let isFull = false
+  const dispatchLater = (row: OutboxRow) => {
+    dispatched++
+    const release = Effect.sync(() => {
+      dispatched--
+      // More rows are waiting in the outbox. Claim them now, not at the next sweep.
+      if (isFull && dispatched <= dispatchedMax / 2) {
+        isFull = false
+        wake(runner)
+      }
+    })
+    runner.runFork(Effect.ensuring(dispatch(runner, bus, row), release))
+  }
+  const claimOnce = Effect.gen(function*() {
+    const free = dispatchedMax - dispatched
+    if (free === 0) return false
+    const rows = yield* (yield* OutboxStore).claim(free, runner.settings.claimMillis)
+    outboxSwept.value += rows.length
+    for (const row of rows) dispatchLater(row)
+    isFull = rows.length === free
+    return isFull
+  })
+  return Effect.asVoid(Effect.repeat(claimOnce, { while: (mayBeMore) => mayBeMore }))
+}
+
+/** Returns the shards that this runner gained since the last call. */
+const makeGained = ({ directory: { shardCount } }: Runner, sharding: Sharding.Sharding["Service"]) => {
+  let previous = new Set<number>()
+  return (): ReadonlyArray<number> => {
+    const current = new Set<number>()
+    for (let shard = 1; shard <= shardCount; shard++) {
+      if (sharding.hasShardId(ShardId.make(ShardDirectory.group, shard))) current.add(shard)
+    }
+    const gained = [...current].filter((shard) => !previous.has(shard))
+    previous = current
+    return gained
+  }
+}
+
+/** Releases the claims on rows of gained shards. If this runner already processes such a row, the next claim notices it and does nothing. */
+const makeTakeover = (runner: Runner, sharding: Sharding.Sharding["Service"]) => {
+  const gained = makeGained(runner, sharding)
+  let pending: ReadonlyArray<number> = []
+  return Effect.gen(function*() {
+    pending = [...pending, ...gained()]
+    if (pending.length === 0) return
+    yield* (yield* OutboxStore).releaseClaims(pending)
+    pending = []
+  })
+}
+
+/** Maximum claims that the store renews in one write. */
+const renewedMax = 512
+
+const keepClaims = (runner: Runner) =>
+  Effect.gen(function*() {
+    const outbox = yield* OutboxStore
+    const rows = Array.from(runner.driving, ([id, progress]) => ({ id, progress }))
+    for (let at = 0; at < rows.length; at += renewedMax) {
+      yield* outbox.saveProgress(rows.slice(at, at + renewedMax), runner.settings.claimMillis)
+    }
+  })
+
+const measure = Effect.gen(function*() {
+  const backlog = yield* (yield* OutboxStore).backlog
+  outboxRows.value = backlog.rows
+  outboxOldestSeconds.value = backlog.oldestMillis / 1_000
+})
+
+const every = <E, R>(millis: number, what: string, effect: Effect.Effect<void, E, R>) =>
+  effect.pipe(
+    Effect.catchCause((cause) => Effect.logWarning(`${what} failed; retrying`, cause)),
+    Effect.repeat(Schedule.spaced(millis)),
+    Effect.forkScoped
+  )
+
+/** Starts a sweep now. Call it after writing outbox rows that no runner processes yet. */
+export const wake = (runner: Runner): void => {
+  runner.outboxDue.openUnsafe()
+}
+
+/** Waits until `wake` is called, or until it is time for the next sweep. */
+const awaitDue = ({ outboxDue, settings }: Runner) =>
+  outboxDue.await.pipe(Effect.timeoutOption(settings.sweepMillis), Effect.andThen(outboxDue.close))
+
+export const start = (runner: Runner) =>
+  Effect.gen(function*() {
+    const sweep = makeSweep(runner, yield* Bus)
+    const takeOver = makeTakeover(runner, yield* Sharding.Sharding)
+    yield* every(0, "the outbox sweep", awaitDue(runner).pipe(Effect.andThen(takeOver), Effect.andThen(sweep)))
+    yield* every(Math.floor(runner.settings.claimMillis / 3), "renewing outbox claims", keepClaims(runner))
+    yield* every(5_000, "measuring the outbox", measure)
+  })

@@ -1,0 +1,69 @@
+/**
+ * Commits likes and votes in batches. A batch is one transaction with the likes of all posts, or the votes in all polls, that arrive together.
+ * A batch for each post would be cheap for one popular post, but expensive for thousands of others.
+ */
+import { Bus } from "@rookery/bus/Bus"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as Batcher from "@rookery/protocol/Batcher"
+import { PollStore, type Vote, type VoteResult } from "@rookery/store/polls/PollStore"
+import { type LikeChange, PostStore } from "@rookery/store/posts/PostStore"
+import { Effect } from "effect"
+import * as Invalidations from "../Invalidations.ts"
+import type { Replication } from "../Replication.ts"
+
+/** Maximum changes in one transaction. */
+const batchMax = 512
+
+/** How long the first change of a batch waits for others, in milliseconds. */
+const waitMillis = 2
+
+export interface Committed<R> {
+  readonly result: R
+  /** The post with its new counts. Undefined if it does not exist any more. */
+  readonly post: Post | undefined
+}
+
+/** Number of the datacenter that commits a batch; undefined for this one. */
+type Committer = number | undefined
+
+/** `write` commits the changes, and returns one result for each, in order. Each datacenter has its own batches. */
+const makeBatches = <A extends { readonly postId: PostId }, R>(write: (committer: Committer, changes: ReadonlyArray<A>) => Effect.Effect<ReadonlyArray<R>, unknown>) =>
+  Effect.gen(function*() {
+    const posts = yield* PostStore
+    const bus = yield* Bus
+    const send = (committer: Committer, changes: ReadonlyArray<A>): Effect.Effect<ReadonlyArray<Committed<R>>, unknown> =>
+      Effect.gen(function*() {
+        const results = yield* write(committer, changes)
+        const ids = [...new Set(changes.map(({ postId }) => postId))]
+        const byId = new Map((yield* posts.byIds(ids)).map((post) => [post.id, post]))
+        yield* Invalidations.postsChanged(bus, ids)
+        return changes.map(({ postId }, i) => ({ result: results[i]!, post: byId.get(postId) }))
+      })
+    return yield* Batcher.makeKeyed({ batchMax, waitMillis, send })
+  })
+
+export interface InteractionBatches {
+  readonly setLike: (change: LikeChange) => Effect.Effect<Committed<void>, unknown>
+  readonly vote: (vote: Vote) => Effect.Effect<Committed<VoteResult>, unknown>
+}
+
+/**
+ * This datacenter commits likes, and sends them to the others later. The owner of a poll counts the votes. `onLikes` runs after every commit
+ * of likes.
+ */
+export const make = (replication: Pick<Replication, "ownerOf" | "vote">, onLikes: () => void) =>
+  Effect.gen(function*() {
+    const posts = yield* PostStore
+    const polls = yield* PollStore
+    const likes = yield* makeBatches((_, changes: ReadonlyArray<LikeChange>) =>
+      Effect.map(posts.setLikes(changes), () => {
+        onLikes()
+        return changes.map(() => undefined)
+      }))
+    const votes = yield* makeBatches((owner, all: ReadonlyArray<Vote>) => owner === undefined ? polls.vote(all) : replication.vote(owner, all))
+    return {
+      setLike: (change) => likes.request(undefined, change),
+      vote: (vote) => votes.request(replication.ownerOf(vote.postId), vote)
+    } satisfies InteractionBatches
+  })

@@ -1,0 +1,143 @@
+/** Implements the `PostOwner` actor, the only writer of its post. Likes and votes that arrive together are one transaction. */
+import { Bus } from "@rookery/bus/Bus"
+import { type AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import * as Media from "@rookery/domain/media/Media"
+import * as Poll from "@rookery/domain/polls/Poll"
+import { parentsOf, type Post } from "@rookery/domain/posts/Post"
+import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
+import { editedMeanwhile, PostOwner } from "@rookery/protocol/PostOwner"
+import type { AuditInfo } from "@rookery/store/moderation/ModerationStore"
+import { type EditChange, PostStore } from "@rookery/store/posts/PostStore"
+import { Effect, Semaphore } from "effect"
+import { Entity } from "effect/cluster"
+import * as Invalidations from "../Invalidations.ts"
+import type { InteractionBatches } from "./InteractionBatches.ts"
+import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
+import * as OutboxSweeper from "../outbox/OutboxSweeper.ts"
+import type { Runner } from "../Runner.ts"
+
+const staleMax = 5
+
+const asAnswer = (error: unknown): NotFound | Refused | Unavailable =>
+  error instanceof NotFound || error instanceof Refused || error instanceof Unavailable ? error : new Unavailable({ reason: String(error) })
+
+const gone = new NotFound({ what: "post" })
+
+const staleEdit = new Refused({ reason: editedMeanwhile })
+const tooManyEdits = new Refused({ reason: `Validation failed: A post can be edited ${Limits.editsMax} times at most` })
+
+/** The error texts of Mastodon. */
+const voteRefusals = {
+  Voted: "Validation failed: You have already voted on this poll",
+  Expired: "Validation failed: The poll has already ended",
+  NoChoice: "Validation failed: The chosen vote option does not exist",
+  Own: "Validation failed: You cannot vote in your own polls"
+}
+
+export const PostOwnerLive = (runner: Runner, interactions: InteractionBatches) =>
+  PostOwner.toLayer(
+    Effect.gen(function*() {
+      const { entityId } = yield* Entity.CurrentAddress
+      const id = PostId.make(BigInt(entityId))
+      const posts = yield* PostStore
+      const bus = yield* Bus
+      const turn = Semaphore.makeUnsafe(1)
+
+      const load = Effect.flatMap(posts.byIds([id]), ([post]) =>
+        post === undefined ? Effect.fail(gone) : Effect.succeed(post))
+
+      const owned = (by: AccountId) =>
+        Effect.flatMap(load, (post) => (post.author === by ? Effect.succeed(post) : Effect.fail(gone)))
+
+      // The author's actor processes the outbox row now. If that fails, the sweeper finds the row later.
+      const driveLater = (author: AccountId, outboxId: bigint) =>
+        Effect.sync(() =>
+          runner.runFork(
+            runner.actors.author(String(author)).Resume({ outboxId }).pipe(
+              Effect.timeout(runner.settings.claimMillis),
+              Effect.catch((error) => Effect.logDebug("the change of a post could not be delivered; the outbox will retry it", error))
+            )
+          )
+        )
+
+      /** Returns the posts that a change affects. A deletion also lowers the counters of the replied or reposted post. */
+      const changedBy = (kind: "edit" | "delete", post: Post): ReadonlyArray<PostId> =>
+        kind === "edit" ? [id] : [id, ...parentsOf(post)]
+
+      const afterWrite = (kind: "edit" | "delete", written: { readonly post: Post; readonly outboxId: bigint }) =>
+        Invalidations.postsChanged(bus, changedBy(kind, written.post)).pipe(
+          Effect.andThen(Invalidations.sendPostEvent(bus, kind, written.post)),
+          Effect.andThen(driveLater(written.post.author, written.outboxId))
+        )
+
+      const isSame = (post: Post, change: EditChange): boolean =>
+        post.text === change.text && post.spoiler === change.spoiler && post.sensitive === change.sensitive &&
+        post.language === change.language && (change.media === undefined || Media.isUnchanged(post.media, change.media)) &&
+        (change.poll === undefined || Poll.isSame(post.poll, change.poll, Date.now()))
+
+      const editOnce = (by: AccountId, change: EditChange, basedOn: number | undefined) =>
+        Effect.gen(function*() {
+          const post = yield* owned(by)
+          if (isSame(post, change)) return post
+          if (basedOn !== undefined && basedOn !== post.version) return yield* Effect.fail(staleEdit)
+          if (post.version > Limits.editsMax) return yield* Effect.fail(tooManyEdits)
+          const written = yield* Effect.catchTag(posts.edit(id, post.version, change), "NoMedia", () =>
+            Effect.fail(new Refused({ reason: Media.unusable })))
+          if (written === undefined) return undefined
+          NotificationDelivery.wake(runner)
+          yield* afterWrite("edit", written)
+          return written.post
+        })
+
+      const edit = (by: AccountId, change: EditChange, basedOn: number | undefined) =>
+        editOnce(by, change, basedOn).pipe(
+          Effect.repeat({ while: (post) => post === undefined, times: staleMax }),
+          Effect.flatMap((post) =>
+            post === undefined ? Effect.fail(new Unavailable({ reason: "another owner is writing" })) : Effect.succeed(post)
+          )
+        )
+
+      const removeNow = (act?: AuditInfo) =>
+        Effect.gen(function*() {
+          const written = yield* posts.remove(id, act)
+          if (written === undefined) return yield* Effect.fail(gone)
+          yield* afterWrite("delete", written)
+          // Its reposts are deleted too, and each has a row in the outbox.
+          if (written.post.reposts + written.post.bookmarks > 0) OutboxSweeper.wake(runner)
+          return written.post
+        })
+
+      /** Answers a repeated deletion like the first one: with the deleted post as it was. `author` limits this to posts of that author. */
+      const orAsBefore = (again = false, author?: AccountId) =>
+        Effect.catchIf((error: unknown) => again && error === gone, () =>
+          Effect.flatMap(posts.deleted(id), (post) =>
+            post === undefined || (author !== undefined && post.author !== author) ? Effect.fail(gone) : Effect.succeed(post)))
+
+      const remove = ({ again, by }: { readonly by: AccountId; readonly again?: boolean }) =>
+        Effect.andThen(owned(by), removeNow()).pipe(orAsBefore(again, by))
+
+      const moderate = ({ again, ...act }: AuditInfo & { readonly again?: boolean }) => removeNow(act).pipe(orAsBefore(again))
+
+      const setLike = (account: AccountId, liked: boolean) =>
+        Effect.flatMap(interactions.setLike({ postId: id, account, liked }), ({ post }) =>
+          post === undefined ? Effect.fail(gone) : Effect.succeed(post))
+
+      const vote = ({ again = false, by, choices }: { readonly by: AccountId; readonly choices: number; readonly again?: boolean }) =>
+        Effect.flatMap(interactions.vote({ postId: id, account: by, choices }), ({ post, result }): Effect.Effect<Post, NotFound | Refused> => {
+          if (post === undefined || result === "NotFound") return Effect.fail(gone)
+          return result === "Counted" || (again && result === "Voted") ? Effect.succeed(post) : Effect.fail(new Refused({ reason: voteRefusals[result] }))
+        })
+
+      return PostOwner.of({
+        Edit: ({ payload: { basedOn, by, ...change } }) =>
+          Effect.mapError(turn.withPermits(1)(edit(by, change, basedOn)), asAnswer),
+        Delete: ({ payload }) => Effect.mapError(turn.withPermits(1)(remove(payload)), asAnswer),
+        Moderate: ({ payload }) => Effect.mapError(turn.withPermits(1)(moderate(payload)), asAnswer),
+        SetLike: ({ payload }) =>
+          Effect.mapError(setLike(payload.by, payload.liked), asAnswer),
+        Vote: ({ payload }) => Effect.mapError(vote(payload), asAnswer)
+      })
+    }),
+    { concurrency: "unbounded", disableFatalDefects: true }
+  )

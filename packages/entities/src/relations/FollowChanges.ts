@@ -1,0 +1,165 @@
+/** Applies follows, unfollows, blocks and mutes to the reader's window in memory. */
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import type { ModeRow } from "@rookery/store/author/AuthorStore"
+import type { EdgeRow } from "@rookery/store/relations/FollowStore"
+import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
+import { Effect } from "effect"
+import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+import * as Residency from "../timelines/memory/Residency.ts"
+import * as Resident from "../timelines/memory/ResidentWindow.ts"
+import type { Runner } from "../Runner.ts"
+import * as SessionTable from "../streaming/SessionTable.ts"
+import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
+import * as PendingLiveEvents from "../streaming/PendingLiveEvents.ts"
+
+export interface FollowChange {
+  readonly readerNo: number
+  readonly followVersion: number
+  readonly followeeNo: number
+  readonly followee: bigint
+  readonly following: boolean
+}
+
+type NewestOf = TimelineStore["Service"]["newestOf"]
+
+/** Adds a followee's posts to a window. If the list was cut off at `limit`, the window's floor rises to the oldest post in it. */
+const fill = (
+  runner: Runner,
+  shard: ShardWindows.ShardWindows,
+  resident: Resident.ResidentWindow,
+  authorNo: number,
+  ids: ReadonlyArray<bigint>,
+  limit: number
+): void => {
+  if (resident.followees === undefined || !Resident.accepts(resident, authorNo)) return
+  const taken = ids.filter((id) => Resident.deliver(resident, Snowflake.high(id), Snowflake.low(id), authorNo))
+  if (SessionTable.isOnline(shard.sessions, resident.readerNo)) PendingLiveEvents.add(shard.pendingEvents, resident.readerNo, taken, runner.now())
+  const oldest = ids.at(-1)
+  if (ids.length === limit && oldest !== undefined) {
+    Window.raiseFloor(resident.window, Snowflake.high(oldest), Snowflake.low(oldest))
+  }
+}
+
+/** Reads the followee's newest posts into the reader's window, if it is resident. */
+export const backfill = (
+  runner: Runner,
+  shard: ShardWindows.ShardWindows,
+  newestOf: NewestOf,
+  readerNo: number,
+  followee: { readonly no: number; readonly id: bigint },
+  mode: ModeRow | undefined
+): Effect.Effect<void, unknown> =>
+  Effect.gen(function*() {
+    const pulled = enterMode(runner, mode)
+    const resident = shard.byNo.get(readerNo)
+    if (resident === undefined) return
+    yield* Residency.ready(resident)
+    // The feed cache may have been read before the Author knew of a follower on this runner. Then it may have missed new posts.
+    if (pulled?.feedCache !== undefined) yield* PulledAuthors.refresh(runner.pulled, pulled)
+    const author = AccountId.make(followee.id)
+    const limit = runner.settings.windowEntriesMax
+    const newest = yield* newestOf([{ author, since: Resident.floorOf(resident.window) }], limit)
+    fill(runner, shard, resident, followee.no, newest.get(author) ?? [], limit)
+  })
+
+const enterMode = (runner: Runner, mode: ModeRow | undefined): PulledAuthors.PulledAuthor | undefined => {
+  if (mode === undefined || mode.mode === "push") return undefined
+  PulledAuthors.enter(runner.pulled, mode)
+  return runner.pulled.byNo.get(mode.authorNo)
+}
+
+/** Returns the window if this change is the next one for it. After a gap, the window is dropped and loads again with the whole follow set. */
+const inOrder = (
+  runner: Runner,
+  shard: ShardWindows.ShardWindows,
+  change: { readonly readerNo: number; readonly followVersion: number }
+): Resident.ResidentWindow | undefined => {
+  const resident = shard.byNo.get(change.readerNo)
+  if (resident === undefined) return undefined
+  if (resident.followees === undefined) {
+    resident.followVersionMin = Math.max(resident.followVersionMin, change.followVersion)
+    return undefined
+  }
+  if (change.followVersion <= resident.followVersion) return undefined
+  if (change.followVersion !== resident.followVersion + 1) {
+    Residency.reload(runner, shard, resident)
+    return undefined
+  }
+  resident.followVersion = change.followVersion
+  return resident
+}
+
+/** Loads the reader's window again if it lacks a committed change. That happens when Postgres commits, but its answer is lost. */
+export const reloadIfBehind = (runner: Runner, { followerNo, followerShard, followVersion }: EdgeRow): void => {
+  const shard = runner.shards.get(followerShard)
+  const resident = shard?.byNo.get(followerNo)
+  if (shard === undefined || resident === undefined) return
+  if (resident.followees === undefined) resident.followVersionMin = Math.max(resident.followVersionMin, followVersion)
+  else if (resident.followVersion < followVersion) Residency.reload(runner, shard, resident)
+}
+
+export interface RelationChange {
+  readonly readerNo: number
+  readonly followVersion: number
+  readonly otherNo: number
+  readonly other: bigint
+  readonly following: boolean
+  readonly hidden: boolean
+  readonly hiddenMillis: number | null
+}
+
+/** Applies the reader's current relation to another account: whether they follow it, and whether its posts are hidden. */
+export const applyRelation = (
+  runner: Runner,
+  shard: ShardWindows.ShardWindows,
+  newestOf: NewestOf,
+  change: RelationChange
+): Effect.Effect<void, unknown> =>
+  Effect.suspend(() => {
+    const resident = inOrder(runner, shard, change)
+    if (resident === undefined) return Effect.void
+    const { otherNo } = change
+    const accepted = Resident.accepts(resident, otherNo)
+    if (change.following) Resident.follow(resident, otherNo)
+    else Resident.unfollow(resident, otherNo)
+    if (change.hidden) {
+      Resident.hide(resident, otherNo)
+      Residency.hideUntil(runner, resident, change.hiddenMillis)
+      return Effect.void
+    }
+    Resident.unhide(resident, otherNo)
+    if (accepted || !Resident.accepts(resident, otherNo)) return Effect.void
+    return backfill(runner, shard, newestOf, change.readerNo, { no: otherNo, id: change.other }, undefined)
+  })
+
+/** Applies a follow or an unfollow, in order of version. */
+export const apply = (
+  runner: Runner,
+  shard: ShardWindows.ShardWindows,
+  newestOf: NewestOf,
+  change: FollowChange
+): Effect.Effect<void, unknown> =>
+  Effect.suspend(() => {
+    const resident = inOrder(runner, shard, change)
+    if (resident === undefined) return Effect.void
+    if (!change.following) {
+      Resident.unfollow(resident, change.followeeNo)
+      return Effect.void
+    }
+    Resident.follow(resident, change.followeeNo)
+    resident.filling++
+    const followee = { no: change.followeeNo, id: change.followee }
+    return backfill(runner, shard, newestOf, change.readerNo, followee, undefined).pipe(
+      Effect.onExit((exit) =>
+        Effect.sync(() => {
+          resident.filling--
+          // The window has the follow but not the posts. Drop it, since a repeat of the change would be ignored.
+          if (exit._tag === "Failure" && shard.byNo.get(change.readerNo) === resident) {
+            ShardWindows.forget(shard, change.readerNo)
+          }
+        })
+      )
+    )
+  })

@@ -1,0 +1,119 @@
+/**
+ * Commits blocks, mutes, removals of followers and answers to follow requests of one account. Then it updates both accounts' windows and
+ * invalidates the fronts' caches.
+ */
+import type { Bus } from "@rookery/bus/Bus"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
+import type { EdgeRow } from "@rookery/store/relations/FollowStore"
+import type { RelationChange, RelationResult, RelationStore, WindowChange } from "@rookery/store/relations/RelationStore"
+import { Effect } from "effect"
+import * as Invalidations from "../Invalidations.ts"
+import type { Runner } from "../Runner.ts"
+
+/** How often a change is retried with a reloaded version, after another owner has written. */
+const staleMax = 5
+
+export interface RelationWriter {
+  /**
+   * Ends when this account's window shows the change. The other account's window follows at once, or later from the outbox. Returns this
+   * account's new follow version, if the change touched its window.
+   */
+  readonly change: (other: AccountId, change: RelationChange) => Effect.Effect<number | undefined, unknown>
+}
+
+export interface RelationWriterDeps {
+  readonly relations: RelationStore["Service"]
+  readonly bus: Bus["Service"]
+  readonly reader: AccountId
+  /** The follow version that a commit expects. It is read again after a stale write. */
+  readonly loadReader: Effect.Effect<{ readonly followVersion: number }, unknown>
+  readonly forgetReader: () => void
+  readonly deliverEdgeLater: (edge: EdgeRow, outboxId: bigint) => Effect.Effect<void>
+}
+
+const updateWindow = (runner: Runner, { readerShard, ...change }: WindowChange) =>
+  runner.actors.timelineShard(runner.directory.timelineShardId(readerShard)).ChangeRelation({
+    readerNo: change.readerNo,
+    followVersion: change.followVersion,
+    otherNo: change.otherNo,
+    other: change.other,
+    following: change.following,
+    hidden: change.hidden,
+    hiddenMillis: change.hiddenMillis
+  }).pipe(Effect.timeout(runner.settings.messageTimeoutMillis))
+
+/** Updates the windows and deletes the outbox row. Repeats are harmless, since a window applies each version once. */
+export const deliver = (
+  runner: Runner,
+  windows: ReadonlyArray<WindowChange>,
+  outboxId: bigint
+): Effect.Effect<void, unknown> =>
+  Effect.andThen(
+    Effect.forEach(windows, (window) => updateWindow(runner, window), { concurrency: "unbounded", discard: true }),
+    runner.finishOutboxRow(outboxId)
+  )
+
+export const make = (runner: Runner, deps: RelationWriterDeps): RelationWriter => {
+  const { reader, relations } = deps
+
+  const commitOnce = (other: AccountId, change: RelationChange) =>
+    Effect.gen(function*() {
+      const { followVersion } = yield* deps.loadReader
+      return yield* relations.change({
+        account: reader,
+        other,
+        change,
+        followVersion,
+        claimMillis: runner.settings.claimMillis
+      })
+    })
+
+  const commit = (other: AccountId, change: RelationChange) =>
+    commitOnce(other, change).pipe(
+      Effect.tap((result) => Effect.sync(() => result._tag === "Stale" ? deps.forgetReader() : undefined)),
+      Effect.repeat({ while: (result: RelationResult) => result._tag === "Stale", times: staleMax })
+    )
+
+  // The caller waits only for their own window. If the other account's window cannot be updated now, the outbox does it later.
+  const updateWindows = (windows: ReadonlyArray<WindowChange>, outboxId: bigint | undefined) => {
+    const own = windows.filter((window) => window.reader === reader)
+    const others = windows.filter((window) => window.reader !== reader)
+    const toOthers = Effect.andThen(
+      Effect.forEach(others, (window) => updateWindow(runner, window), { discard: true }),
+      outboxId === undefined ? Effect.void : runner.finishOutboxRow(outboxId)
+    )
+    return Effect.andThen(
+      Effect.forEach(own, (window) => updateWindow(runner, window), { discard: true }),
+      Effect.catch(toOthers, (error) => Effect.logDebug("a window could not be updated; the outbox will retry it", error))
+    )
+  }
+
+  const finish = (result: RelationResult, other: AccountId): Effect.Effect<number | undefined, unknown> => {
+    switch (result._tag) {
+      case "Changed":
+      case "Same":
+        return Effect.gen(function*() {
+          const changed = result._tag === "Changed" ? result : undefined
+          for (const { edge, outboxId } of changed?.edges ?? []) yield* deps.deliverEdgeLater(edge, outboxId)
+          // Invalidate the fronts first. They hide the posts even if a window does not answer.
+          yield* Invalidations.relationsChanged(deps.bus, [reader, other])
+          yield* updateWindows(result.windows, changed?.outboxId)
+          return result.windows.find((window) => window.reader === reader)?.followVersion
+        })
+      case "NotFound":
+        return Effect.fail(new NotFound({ what: "account or request" }))
+      case "Full":
+        return Effect.fail(new Refused({ reason: "the list is full" }))
+      case "Stale":
+        return Effect.fail(new Unavailable({ reason: "another owner is writing" }))
+    }
+  }
+
+  return {
+    change: (other, change) =>
+      other === reader
+        ? Effect.fail(new Refused({ reason: "this cannot be done to oneself" }))
+        : Effect.flatMap(commit(other, change), (result) => finish(result, other))
+  }
+}

@@ -1,0 +1,204 @@
+/**
+ * Implements the `UserTimeline` actor. It writes the follows, blocks and mutes of one account, one change at a time. Then it updates the
+ * followee's Author actor and the windows.
+ */
+import { Bus } from "@rookery/bus/Bus"
+import { AccountId, type LocalNo } from "@rookery/domain/ids/Ids"
+import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
+import { type FollowFlags, UserTimeline } from "@rookery/protocol/UserTimeline"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { type EdgeRow, type FollowResult, FollowStore } from "@rookery/store/relations/FollowStore"
+import { type RelationChange, RelationStore } from "@rookery/store/relations/RelationStore"
+import { Effect, Latch, Semaphore } from "effect"
+import { Entity } from "effect/cluster"
+import * as FollowChanges from "./FollowChanges.ts"
+import * as Invalidations from "../Invalidations.ts"
+import * as RelationWriter from "./RelationWriter.ts"
+import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
+import type { Runner } from "../Runner.ts"
+import * as PendingFollowRequests from "./PendingFollowRequests.ts"
+import { orUnavailable } from "../Unavailability.ts"
+
+const staleMax = 5
+
+/**
+ * How long an answer waits until the followee's Author knows the new follower, in milliseconds. From then on, the followee's posts are sent
+ * as live events. If the Author takes longer, the backfill adds the next post without a live event.
+ */
+const applyMillisMax = 250
+
+/** Updates the followee's Author, adds the followee's posts to the follower's window, and deletes the outbox row. Repeats are harmless. */
+const deliverEdge = (runner: Runner, edge: EdgeRow, outboxId: bigint, onApplied = () => {}): Effect.Effect<void, unknown> =>
+  Effect.gen(function*() {
+    const mode = yield* runner.actors.author(String(edge.followee)).ApplyEdge({
+      edge: {
+        follower: edge.follower,
+        followerNo: edge.followerNo,
+        followerShard: edge.followerShard,
+        sequence: edge.sequence,
+        active: edge.active
+      }
+    })
+    onApplied()
+    if (edge.active) {
+      yield* runner.actors.timelineShard(runner.directory.timelineShardId(edge.followerShard)).Backfill({
+        readerNo: edge.followerNo,
+        followeeNo: edge.followeeNo,
+        followee: edge.followee,
+        mode
+      })
+    }
+    yield* runner.finishOutboxRow(outboxId)
+  }).pipe(Effect.timeout(runner.settings.claimMillis))
+
+export const UserTimelineLive = (runner: Runner) =>
+  UserTimeline.toLayer(
+    Effect.gen(function*() {
+      const { entityId } = yield* Entity.CurrentAddress
+      const reader = AccountId.make(BigInt(entityId))
+      const shard = runner.actors.timelineShard(runner.directory.timelineShardId(runner.directory.shardOf(entityId)))
+      const follows = yield* FollowStore
+      const accounts = yield* AccountStore
+      const relations = yield* RelationStore
+      const bus = yield* Bus
+      const turn = Semaphore.makeUnsafe(1)
+      let known: { readonly followVersion: number; readonly no: LocalNo } | undefined
+
+      const loadReader = Effect.gen(function*() {
+        known ??= yield* follows.reader(reader)
+        if (known === undefined) return yield* Effect.fail(new NotFound({ what: "account" }))
+        return known
+      })
+
+      const commit = (followee: AccountId, following: boolean, flags: FollowFlags | undefined) =>
+        Effect.gen(function*() {
+          const { followVersion } = yield* loadReader
+          const claimMillis = runner.settings.claimMillis
+          const change = { follower: reader, followee, following, followVersion, claimMillis }
+          return yield* follows.set(flags === undefined ? change : { ...change, flags })
+        }).pipe(
+          // After an error, nobody knows whether the write happened. So the version is unknown too.
+          Effect.onError(() => Effect.sync(() => (known = undefined))),
+          Effect.tap((result) => Effect.sync(() => (known = result._tag === "Stale" ? undefined : known))),
+          Effect.repeat({ while: (result: FollowResult) => result._tag === "Stale", times: staleMax })
+        )
+
+      const updateOwnWindow = (followVersion: number, followee: AccountId, followeeNo: LocalNo, following: boolean) =>
+        Effect.gen(function*() {
+          const { no } = yield* loadReader
+          known = { no, followVersion }
+          yield* shard.ChangeFollow({ readerNo: no, followVersion, followeeNo, followee, following }).pipe(
+            Effect.timeout(runner.settings.messageTimeoutMillis)
+          )
+        })
+
+      /** Starts the delivery of an edge. Returns an effect that waits until the Author knows it. */
+      const deliverEdgeLater = (edge: EdgeRow, outboxId: bigint) =>
+        Effect.sync(() => {
+          runner.graph.lists.drop([edge.followerNo, edge.followeeNo])
+          const applied = Latch.makeUnsafe()
+          runner.runFork(
+            Effect.catch(deliverEdge(runner, edge, outboxId, () => applied.openUnsafe()), (error) =>
+              Effect.logDebug("a follow could not be delivered; the outbox will retry it", error))
+          )
+          return Effect.asVoid(Effect.timeoutOption(applied.await, applyMillisMax))
+        })
+
+      // A repeated request updates the window too, since the first one may have failed before it did.
+      const finishUnchanged = (followVersion: number, followee: AccountId, following: boolean) =>
+        Effect.gen(function*() {
+          const [account] = yield* accounts.byIds([followee])
+          if (account !== undefined) yield* updateOwnWindow(followVersion, followee, account.no, following)
+        })
+
+      const finish = (result: FollowResult, followee: AccountId, following: boolean): Effect.Effect<void, unknown> => {
+        switch (result._tag) {
+          case "Changed":
+            NotificationDelivery.wake(runner)
+            return Effect.flatMap(deliverEdgeLater(result.edge, result.outboxId), (applied) =>
+              Effect.andThen(updateOwnWindow(result.edge.followVersion, followee, result.edge.followeeNo, following), applied))
+          case "Same":
+            return finishUnchanged(result.followVersion, followee, following)
+          case "NotFound":
+            return Effect.fail(new NotFound({ what: "account" }))
+          case "Requested":
+            NotificationDelivery.wake(runner)
+            return Effect.void
+          case "Blocked":
+            return Effect.fail(new Refused({ reason: "one of the two blocks the other" }))
+          case "Full":
+            return Effect.fail(new Refused({ reason: "this account follows the maximum number of accounts" }))
+          case "Stale":
+            return Effect.fail(new Unavailable({ reason: "another owner is writing" }))
+        }
+      }
+
+      const setFollow = (followee: AccountId, following: boolean, flags: FollowFlags | undefined) =>
+        followee === reader
+          ? Effect.fail(new Refused({ reason: "accounts cannot follow themselves" }))
+          : commit(followee, following, flags).pipe(
+            Effect.flatMap((result) => finish(result, followee, following)),
+            // Fronts cache whom the reader follows, and whose reposts they have turned off. Runners cache the follows of both.
+            Effect.andThen(Invalidations.relationsChanged(bus, [reader, followee]))
+          )
+
+      const relationWriter = RelationWriter.make(runner, {
+        relations,
+        bus,
+        reader,
+        loadReader,
+        forgetReader: () => {
+          known = undefined
+        },
+        deliverEdgeLater: (edge, outboxId) => Effect.asVoid(deliverEdgeLater(edge, outboxId))
+      })
+
+      /** The change may have raised this account's own follow version. */
+      const changeRelation = (other: AccountId, change: RelationChange) =>
+        relationWriter.change(other, change).pipe(
+          Effect.onError(() => Effect.sync(() => (known = undefined))),
+          Effect.tap((followVersion) =>
+            Effect.sync(() => {
+              if (known !== undefined && followVersion !== undefined) known = { ...known, followVersion }
+            })
+          )
+        )
+
+      const inTurn = <A>(change: Effect.Effect<A, unknown>) =>
+        Effect.mapError(Effect.asVoid(turn.withPermits(1)(change)), asAnswer)
+
+      const resumeEdge = (outboxId: bigint) =>
+        Effect.gen(function*() {
+          const row = yield* runner.claimOutboxRow(outboxId)
+          if (row?.task._tag === "Edge") {
+            const { follower, followee } = row.task.edge
+            FollowChanges.reloadIfBehind(runner, row.task.edge)
+            // The process that wrote the edge may have ended before it announced this.
+            yield* Invalidations.relationsChanged(bus, [follower, followee])
+            yield* deliverEdge(runner, row.task.edge, row.id)
+          }
+          if (row?.task._tag === "Relation") yield* RelationWriter.deliver(runner, row.task.windows, row.id)
+          if (row?.task._tag === "Unlocked") {
+            const accept = (follower: AccountId) => inTurn(changeRelation(follower, { _tag: "Answer", accepted: true }))
+            yield* Effect.andThen(PendingFollowRequests.acceptAll(reader, { accounts, relations, accept }), runner.finishOutboxRow(row.id))
+          }
+        })
+
+      const asAnswer = (error: unknown): Unavailable | NotFound | Refused =>
+        error instanceof NotFound || error instanceof Refused || error instanceof Unavailable
+          ? error
+          : new Unavailable({ reason: String(error) })
+
+      return UserTimeline.of({
+        SetFollow: ({ payload }) => inTurn(setFollow(payload.followee, payload.following, payload.flags)),
+        SetBlock: ({ payload }) => inTurn(changeRelation(payload.other, { _tag: "Block", blocked: payload.blocked })),
+        SetMute: ({ payload: { millis, muted, notifications, other } }) =>
+          inTurn(changeRelation(other, muted ? { _tag: "Mute", notifications, millis } : { _tag: "Unmute" })),
+        AnswerFollow: ({ payload }) =>
+          inTurn(changeRelation(payload.follower, { _tag: "Answer", accepted: payload.accepted })),
+        RemoveFollower: ({ payload }) => inTurn(changeRelation(payload.follower, { _tag: "RemoveFollower" })),
+        ResumeEdge: ({ payload }) => orUnavailable(resumeEdge(payload.outboxId))
+      })
+    }),
+    { concurrency: "unbounded", disableFatalDefects: true }
+  )

@@ -1,0 +1,129 @@
+/**
+ * Lists the connected people of one shard, and the fronts that they are connected to. Each front has one bounded event feed. Owned by the
+ * shard's TimelineShard actor.
+ */
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import { Unavailable } from "@rookery/protocol/Errors"
+import { liveEvents, sessions } from "@rookery/observe/Metrics"
+import { Cause, Effect, Queue } from "effect"
+
+/** Maximum chunks that wait in one feed. If a front falls further behind, its feed ends and it must subscribe again. */
+export const feedChunksMax = 1_024
+
+interface Feed {
+  readonly queue: Queue.Queue<Uint8Array, Unavailable>
+  pending: Array<EventBatch.LiveEvent>
+}
+
+/** Number of sent notifications that are remembered, so that a repeated outbox row sends nothing twice. */
+const deliveredMax = 4_096
+
+export interface SessionTable {
+  /** The fronts of each connected person. Most people have one, stored without an array. */
+  readonly frontsOf: Map<number, string | Array<string>>
+  readonly feeds: Map<string, Feed>
+  /** The ids of the last notifications that were sent, oldest first. */
+  readonly delivered: Set<bigint>
+}
+
+export const make = (): SessionTable => ({ frontsOf: new Map(), feeds: new Map(), delivered: new Set() })
+
+const frontsAt = (table: SessionTable, person: number): ReadonlyArray<string> => {
+  const fronts = table.frontsOf.get(person)
+  return fronts === undefined ? [] : typeof fronts === "string" ? [fronts] : fronts
+}
+
+/** Connects a person through a front. Returns false if the front has no open feed, since the person would get no events. */
+export const connect = (table: SessionTable, person: number, front: string): boolean => {
+  if (!table.feeds.has(front)) return false
+  const fronts = frontsAt(table, person)
+  if (fronts.includes(front)) return true
+  table.frontsOf.set(person, fronts.length === 0 ? front : [...fronts, front])
+  sessions.value++
+  return true
+}
+
+export const disconnect = (table: SessionTable, person: number, front: string): void => {
+  const fronts = frontsAt(table, person)
+  if (!fronts.includes(front)) return
+  sessions.value--
+  const rest = fronts.filter((other) => other !== front)
+  if (rest.length === 0) table.frontsOf.delete(person)
+  else table.frontsOf.set(person, rest.length === 1 ? rest[0]! : rest)
+}
+
+export const frontCount = (table: SessionTable, person: number): number => frontsAt(table, person).length
+
+export const isOnline = (table: SessionTable, person: number): boolean => table.frontsOf.has(person)
+
+/** Queues a live event for one person. `flush` sends it. */
+export const enqueue = (
+  table: SessionTable,
+  person: number,
+  kind: EventBatch.EventKind,
+  postId: bigint,
+  authorNo: number
+): void => {
+  for (const front of frontsAt(table, person)) {
+    const feed = table.feeds.get(front)
+    if (feed === undefined) continue
+    const last = feed.pending.at(-1)
+    if (last !== undefined && last.postId === postId && last.kind === kind) {
+      ;(last.people as Array<number>).push(person)
+    } else feed.pending.push({ kind, postId, authorNo, people: [person] })
+    liveEvents.value++
+  }
+}
+
+/** Sends each notification once, to those of its people who are connected. Ids are never reused. */
+export const notify = (table: SessionTable, events: ReadonlyArray<EventBatch.LiveEvent>): void => {
+  for (const event of events) {
+    if (RecentKeys.isRepeat(table.delivered, event.postId, deliveredMax)) continue
+    for (const person of event.people) enqueue(table, person, event.kind, event.postId, event.authorNo)
+  }
+  flush(table)
+}
+
+const dropFront = (table: SessionTable, front: string): void => {
+  table.feeds.delete(front)
+  for (const person of [...table.frontsOf.keys()]) disconnect(table, person, front)
+}
+
+/** Sends all queued events. A full feed ends, since its front is too slow. The front reads the missed posts when it subscribes again. */
+export const flush = (table: SessionTable): void => {
+  for (const [front, feed] of table.feeds) {
+    if (feed.pending.length === 0) continue
+    const chunk = EventBatch.encode(feed.pending)
+    feed.pending = []
+    if (Queue.offerUnsafe(feed.queue, chunk)) continue
+    Queue.failCauseUnsafe(feed.queue, Cause.fail(new Unavailable({ reason: "the event feed fell behind" })))
+    dropFront(table, front)
+  }
+}
+
+/** Opens the feed of a front. An older feed of the same front ends. */
+export const open = (table: SessionTable, front: string): Effect.Effect<Queue.Dequeue<Uint8Array, Unavailable>> =>
+  Effect.gen(function*() {
+    const older = table.feeds.get(front)
+    if (older !== undefined) {
+      Queue.failCauseUnsafe(older.queue, Cause.fail(new Unavailable({ reason: "another feed of this front was opened" })))
+      dropFront(table, front)
+    }
+    const queue = yield* Queue.dropping<Uint8Array, Unavailable>(feedChunksMax)
+    table.feeds.set(front, { queue, pending: [] })
+    return queue
+  })
+
+/** Closes the feed, unless the front has opened a newer one. */
+export const close = (table: SessionTable, front: string, queue: Queue.Dequeue<Uint8Array, Unavailable>): void => {
+  if (table.feeds.get(front)?.queue === queue) dropFront(table, front)
+}
+
+/** Ends all feeds, because the shard moves to another runner or may have moved. */
+export const closeAll = (table: SessionTable): void => {
+  for (const [front, feed] of [...table.feeds]) {
+    Queue.failCauseUnsafe(feed.queue, Cause.fail(new Unavailable({ reason: "the shard has moved" })))
+    dropFront(table, front)
+  }
+}

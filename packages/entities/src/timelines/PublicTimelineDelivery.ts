@@ -1,0 +1,64 @@
+/** Delivers posts to public and hashtag timelines: to their caches on the shards, and to open streams on the fronts. */
+import type { Bus } from "@rookery/bus/Bus"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import * as Batcher from "@rookery/protocol/Batcher"
+import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
+import { Effect, type Scope } from "effect"
+import * as Invalidations from "../Invalidations.ts"
+import type { Actors } from "../Runner.ts"
+import * as PublicTimelineCache from "./PublicTimelineCache.ts"
+
+/** One post for one shard. */
+interface Delivery {
+  readonly postId: bigint
+  readonly topics: ReadonlyArray<string>
+}
+
+const batchMax = 256
+const waitingMax = 65_536
+
+export interface PublicTimelineDelivery {
+  /** Adds a post to the cached timelines. Ends when every shard has it. Repeats are harmless. */
+  readonly toCaches: (postId: bigint, timelines: ReadonlyArray<string>) => Effect.Effect<void, unknown>
+  /** Sends the live event for a new post. Best effort. */
+  readonly toStreams: (post: Post) => Effect.Effect<void>
+}
+
+/** `localCache` returns the cache of a shard on this runner. Such a cache gets posts without a message. */
+export const make = (
+  actors: Pick<Actors, "timelineShard">,
+  directory: ShardDirectory,
+  bus: Bus["Service"],
+  timeoutMillis: number,
+  localCache: (shard: number) => PublicTimelineCache.PublicTimelineCache | undefined
+): Effect.Effect<PublicTimelineDelivery, never, Scope.Scope> =>
+  Effect.map(
+    Batcher.makeKeyed<number, Delivery, void, unknown>({
+      batchMax,
+      limit: { waitingMax, full: () => new Error("too many posts wait for the shard of a public timeline") },
+      send: (shard, posts) =>
+        actors.timelineShard(directory.timelineShardId(shard)).PublicTimelinePosts({ posts }).pipe(
+          Effect.timeout(timeoutMillis),
+          Effect.as(posts.map(() => undefined))
+        )
+    }),
+    (shards) => ({
+      toCaches: (postId, timelines) =>
+        Effect.suspend(() => {
+          const byShard = new Map<number, Array<string>>()
+          for (const timeline of timelines) {
+            const shard = PublicTimelines.shardOf(timeline, directory.shardCount)
+            byShard.set(shard, [...(byShard.get(shard) ?? []), timeline])
+          }
+          const send = ([shard, own]: readonly [number, ReadonlyArray<string>]): Effect.Effect<void, unknown> => {
+            const cache = localCache(shard)
+            return cache === undefined
+              ? shards.request(shard, { postId, topics: own })
+              : Effect.sync(() => PublicTimelineCache.publish(cache, own, postId))
+          }
+          return Effect.forEach(byShard, send, { concurrency: "unbounded", discard: true })
+        }),
+      toStreams: (post) => Invalidations.sendPostEvent(bus, "update", post)
+    })
+  )

@@ -1,0 +1,129 @@
+/** Implements the `TimelineShard` actor, which gives other processes access to the windows of one shard. */
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import * as PageBatch from "@rookery/protocol/PageBatch"
+import { Unavailable } from "@rookery/protocol/Errors"
+import { TimelineShard, type PublicTimelineQuery } from "@rookery/protocol/TimelineShard"
+import * as WordCodec from "@rookery/protocol/WordCodec"
+import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
+import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
+import { Effect, Stream } from "effect"
+import { Entity } from "effect/cluster"
+import * as FollowChanges from "../relations/FollowChanges.ts"
+import * as Modes from "../author/Modes.ts"
+import type { Runner } from "../Runner.ts"
+import * as SessionTable from "../streaming/SessionTable.ts"
+import * as ShardWindows from "./memory/ShardWindows.ts"
+import * as TimelineReads from "./TimelineReads.ts"
+import * as PublicTimelineCache from "./PublicTimelineCache.ts"
+import { orUnavailable } from "../Unavailability.ts"
+
+/** Creates the windows of this shard. The runner holds them while the actor lives. */
+const acquire = (runner: Runner, shardNo: number) =>
+  Effect.acquireRelease(
+    Effect.sync(() => {
+      const shard = ShardWindows.make(shardNo, runner.pulled, runner.slab)
+      runner.shards.set(shardNo, shard)
+      return shard
+    }),
+    (shard) =>
+      Effect.sync(() => {
+        SessionTable.closeAll(shard.sessions)
+        ShardWindows.clear(shard)
+        if (runner.shards.get(shardNo) === shard) runner.shards.delete(shardNo)
+      })
+  )
+
+/** The first chunk of every feed is empty. It tells the front to connect its people again. */
+const feedOpened = new Uint8Array(0)
+
+/** Maximum pages of public and hashtag timelines that one message reads in parallel. */
+const publicTimelinePagesMax = 16
+
+const untrusted = new Unavailable({ reason: "this runner's shard locks are uncertain" })
+
+const onlyIf = (isAllowed: () => boolean) => <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E | Unavailable, R> =>
+  Effect.suspend((): Effect.Effect<A, E | Unavailable, R> => isAllowed() ? effect : Effect.fail(untrusted))
+
+export const TimelineShardLive = (runner: Runner) =>
+  TimelineShard.toLayer(
+    Effect.gen(function*() {
+      const { entityId } = yield* Entity.CurrentAddress
+      const { homePage, newestOf } = yield* TimelineStore
+      const publicTimelineStore = yield* PublicTimelineStore
+      const shard = yield* acquire(runner, runner.directory.shardOf(entityId))
+
+      const whenTrusted = onlyIf(runner.guard.trusted)
+      const whenReadable = onlyIf(runner.guard.mayRead)
+
+      const options: PublicTimelineCache.CacheOptions = {
+        page: publicTimelineStore.page,
+        maxAgeMillis: runner.settings.feedCacheMaxAgeMillis,
+        now: runner.now,
+        runFork: runner.runFork
+      }
+      const publicTimelinePage = ({ maxId, topic, ...query }: PublicTimelineQuery) =>
+        PublicTimelineCache.read(shard.publicTimelines, options, topic, { ...query, maxId: maxId ?? undefined }).pipe(
+          Effect.catch((error) => Effect.as(Effect.logDebug("a public timeline could not be read", error), null))
+        )
+
+      const events = (front: string) =>
+        Effect.map(
+          Effect.acquireRelease(
+            SessionTable.open(shard.sessions, front),
+            (queue) => Effect.sync(() => SessionTable.close(shard.sessions, front, queue))
+          ),
+          // When the shard moves, the cluster opens the feed again by itself. The empty chunk tells the front.
+          (queue) => Stream.concat(Stream.make(feedOpened), Stream.fromQueue(queue))
+        )
+
+      return TimelineShard.of({
+        Deliver: ({ payload }) =>
+          whenTrusted(
+            Effect.try({
+              try: () => ShardWindows.deliverBatch(shard, payload.batch),
+              catch: (cause) => new Unavailable({ reason: String(cause) })
+            })
+          ),
+        Read: ({ payload }) =>
+          whenReadable(
+            Effect.suspend(() =>
+              TimelineReads.readBatch(runner, shard, homePage, PageBatch.decodeRequests(payload.requests))
+            ).pipe(Effect.map(PageBatch.encodeAnswers))
+          ),
+        ReadMemory: ({ payload: { load = false, ...payload } }) =>
+          whenReadable(Effect.suspend(() => {
+            const [shards, requests] = [WordCodec.words(payload.shards), PageBatch.decodeRequests(payload.requests)]
+            const read = Effect.sync(() => ({ runner: runner.token, answers: PageBatch.encodeAnswers(TimelineReads.readMemory(runner, shards, requests, load)) }))
+            return load ? Effect.andThen(TimelineReads.loadWindows(runner, shards, requests), whenReadable(read)) : read
+          })),
+        ApplyModes: ({ payload }) => orUnavailable(Modes.apply(runner, payload.modes)),
+        ChangeFollow: ({ payload }) => orUnavailable(FollowChanges.apply(runner, shard, newestOf, payload)),
+        ChangeRelation: ({ payload }) => orUnavailable(FollowChanges.applyRelation(runner, shard, newestOf, payload)),
+        Backfill: ({ payload }) =>
+          orUnavailable(
+            FollowChanges.backfill(
+              runner,
+              shard,
+              newestOf,
+              payload.readerNo,
+              { no: payload.followeeNo, id: payload.followee },
+              payload.mode
+            )
+          ),
+        Notify: ({ payload }) =>
+          whenTrusted(Effect.sync(() => SessionTable.notify(shard.sessions, EventBatch.decode(payload.events)))),
+        Online: ({ payload }) =>
+          whenTrusted(Effect.sync(() => {
+            const online = WordCodec.words(payload.people).filter((no) => SessionTable.isOnline(shard.sessions, no))
+            return new Uint8Array(online.buffer)
+          })),
+        PublicTimelinePosts: ({ payload }) =>
+          whenTrusted(Effect.sync(() => {
+            for (const { postId, topics: timelines } of payload.posts) PublicTimelineCache.publish(shard.publicTimelines, timelines, postId)
+          })),
+        PublicTimelinePages: ({ payload }) => whenReadable(Effect.forEach(payload.queries, publicTimelinePage, { concurrency: publicTimelinePagesMax })),
+        Events: ({ payload }) => Stream.unwrap(whenTrusted(events(payload.front)))
+      })
+    }),
+    { concurrency: "unbounded", maxIdleTime: "Infinity", disableFatalDefects: true }
+  )

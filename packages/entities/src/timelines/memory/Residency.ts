@@ -1,0 +1,218 @@
+/**
+ * Loads and evicts windows. A window is registered first and loaded afterwards. So posts that arrive during the load are merged, and none
+ * is lost.
+ */
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import { residentTimelines, windowEvictions, windowExtensions, windowsOfAwayPeople } from "@rookery/observe/Metrics"
+import { NotFound } from "@rookery/protocol/Errors"
+import { Cause, Deferred, Effect, Option, Schedule } from "effect"
+import * as PulledAuthors from "../PulledAuthors.ts"
+import * as Resident from "./ResidentWindow.ts"
+import type { Runner } from "../../Runner.ts"
+import * as SessionTable from "../../streaming/SessionTable.ts"
+import * as ShardWindows from "./ShardWindows.ts"
+import * as PendingLiveEvents from "../../streaming/PendingLiveEvents.ts"
+
+/** How often a load runs again because the follow set changed meanwhile. */
+const loadsMax = 5
+
+/** The window was dropped during its load, by a pause, an eviction or a move of the shard. The caller should retry. */
+export class LoadAbandoned {
+  readonly _tag = "LoadAbandoned"
+}
+
+/** Shortest time until a window is loaded again because a mute ends. Milliseconds. */
+const hiddenMillisMin = 250
+
+/** Records when a mute ends. An earlier end stays. */
+export const hideUntil = (runner: Runner, resident: Resident.ResidentWindow, millis: number | null): void => {
+  if (millis === null) return
+  resident.hiddenUntil = Math.min(resident.hiddenUntil, runner.now() + Math.max(millis, hiddenMillisMin))
+}
+
+/** Whether a mute has ended since the load. Then the window lacks posts of the account that was muted. */
+export const isOutdated = (runner: Runner, resident: Resident.ResidentWindow): boolean =>
+  resident.hiddenUntil <= runner.now()
+
+/** Remembers loaded posts whose fan-out has not arrived, so that online readers still get the live event. */
+const addPendingEvents = (
+  runner: Runner,
+  shard: ShardWindows.ShardWindows,
+  resident: Resident.ResidentWindow,
+  parts: ReadonlyArray<Uint8Array>
+): void => {
+  const { readerNo, alreadySent, window } = resident
+  resident.alreadySent = undefined
+  if (!SessionTable.isOnline(shard.sessions, readerNo)) return
+  for (const part of parts) {
+    PendingLiveEvents.add(shard.pendingEvents, readerNo, PendingLiveEvents.missingIn(window, part).filter((id) => alreadySent?.has(id) !== true), runner.now())
+  }
+}
+
+const loadOnce = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow) =>
+  Effect.gen(function*() {
+    const loaded = yield* runner.loader.load(AccountId.make(resident.reader), SessionTable.isOnline(shard.sessions, resident.readerNo))
+    if (shard.byNo.get(resident.readerNo) !== resident) return yield* Effect.fail(new LoadAbandoned())
+    if (loaded === undefined) return yield* Effect.fail(new NotFound({ what: "account" }))
+    if (loaded.followVersion < resident.followVersionMin) return false
+    for (const row of loaded.modes) PulledAuthors.enter(runner.pulled, row)
+    resident.followVersion = loaded.followVersion
+    addPendingEvents(runner, shard, resident, loaded.entries)
+    Resident.mergeLoaded(resident, loaded)
+    ShardWindows.addTagReader(shard, resident)
+    if (resident.tags.length > 0) runner.followedTags.isNeeded.openUnsafe()
+    hideUntil(runner, resident, loaded.hiddenMillis)
+    return true
+  })
+
+const load = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow) =>
+  loadOnce(runner, shard, resident).pipe(
+    Effect.repeat({ until: (isLoaded) => isLoaded, times: loadsMax }),
+    Effect.flatMap((isLoaded) => (isLoaded ? Effect.void : Effect.fail(new LoadAbandoned())))
+  )
+
+/** If the window of an online reader cannot be loaded, the load is retried after this time. Milliseconds. */
+const retryMillis = 250
+
+const startLoad = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow, pauseMillis = 0): void => {
+  const loading = Deferred.makeUnsafe<void, unknown>()
+  resident.loading = loading
+  const loaded = load(runner, shard, resident)
+  const loadAndReport = (pauseMillis === 0 ? loaded : Effect.delay(loaded, pauseMillis)).pipe(
+    Effect.onExit((exit) =>
+      Effect.sync(() => {
+        resident.loading = undefined
+        if (exit._tag === "Failure" && shard.byNo.get(resident.readerNo) === resident) failed(runner, shard, resident, exit.cause)
+        Deferred.doneUnsafe(loading, exit)
+      })
+    ),
+    Effect.ignore // Callers get the error from `loading`.
+  )
+  runner.runFork(loadAndReport)
+}
+
+/** Drops a window that could not be loaded. For an online reader it tries again, since they get no live events without a window. */
+const failed = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow, cause: Cause.Cause<unknown>): void => {
+  const isEnd = Cause.hasInterrupts(cause) || Option.exists(Cause.findErrorOption(cause), (error) => error instanceof NotFound)
+  if (isEnd) ShardWindows.forget(shard, resident.readerNo)
+  else reload(runner, shard, resident, retryMillis)
+}
+
+const isHeld = (shard: ShardWindows.ShardWindows, { loading, readerNo }: Resident.ResidentWindow): boolean =>
+  loading !== undefined || SessionTable.isOnline(shard.sessions, readerNo)
+
+/** Evicts the least recently read windows, down to 90 % of the limit. Windows of online readers stay. */
+const evict = (runner: Runner): void => {
+  const candidates: Array<[shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow]> = []
+  for (const shard of runner.shards.values()) {
+    for (const resident of shard.byNo.values()) {
+      if (!isHeld(shard, resident)) candidates.push([shard, resident])
+    }
+  }
+  candidates.sort((a, b) => a[1].lastReadAt - b[1].lastReadAt)
+  const surplus = residentTimelines.value - Math.floor(runner.settings.residentTimelinesMax * 0.9)
+  for (const [shard, resident] of candidates.slice(0, Math.max(0, surplus))) {
+    ShardWindows.forget(shard, resident.readerNo)
+    windowEvictions.value++
+  }
+}
+
+const register = (
+  runner: Runner,
+  shard: ShardWindows.ShardWindows,
+  { reader, readerNo }: Pick<Resident.ResidentWindow, "reader" | "readerNo">,
+  pauseMillis?: number
+): Resident.ResidentWindow => {
+  const resident = Resident.make(readerNo, reader, runner.settings.windowEntriesMax, runner.now(), shard.slab)
+  shard.byNo.set(readerNo, resident)
+  residentTimelines.value++
+  startLoad(runner, shard, resident, pauseMillis)
+  // Evict only after the load has started, which protects this window. Otherwise, if all others are protected, it would be evicted again
+  // and again.
+  if (residentTimelines.value > runner.settings.residentTimelinesMax) evict(runner)
+  return resident
+}
+
+/** Returns the reader's window, and registers it if needed. It is loaded unless `loading` is set. */
+export const touch = (
+  runner: Runner,
+  shard: ShardWindows.ShardWindows,
+  readerNo: number,
+  reader: bigint
+): Resident.ResidentWindow => {
+  const present = shard.byNo.get(readerNo)
+  if (present !== undefined && isOutdated(runner, present)) ShardWindows.forget(shard, readerNo)
+  else if (present !== undefined) {
+    present.lastReadAt = runner.now()
+    return present
+  }
+  return register(runner, shard, { reader, readerNo })
+}
+
+/**
+ * Loads the older entries of a partial window, which keeps serving meanwhile. If its follows or its floor change during the load, the window
+ * stays as it is, and a later read tries again.
+ */
+export const extend = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow): Effect.Effect<void, unknown> =>
+  Effect.suspend(() => {
+    if (!resident.isPartial || resident.latePosts !== undefined) return Effect.void
+    const { followVersion, window } = resident
+    const floor = Resident.floorOf(window)
+    const latePosts = resident.latePosts = Window.make(window.capacityMax)
+    return runner.loader.loadWhole(AccountId.make(resident.reader)).pipe(
+      Effect.map((rows) => {
+        // A window that was dropped has another floor too.
+        if (rows?.followVersion !== followVersion || resident.followVersion !== followVersion || Resident.floorOf(window) !== floor) return
+        addPendingEvents(runner, shard, resident, [rows.entries])
+        Resident.extend(resident, rows.entries, rows.floor, latePosts)
+        windowExtensions.value++
+      }),
+      Effect.ensuring(Effect.sync(() => void (resident.latePosts = undefined)))
+    )
+  })
+
+/** Drops a window that has missed a change. For an online reader it is loaded again at once, since they get no live events without a window. */
+export const reload = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow, pauseMillis?: number): void => {
+  const alreadySent = new Set([...resident.alreadySent ?? [], ...PendingLiveEvents.newestOf(resident.window)])
+  ShardWindows.forget(shard, resident.readerNo)
+  if (!SessionTable.isOnline(shard.sessions, resident.readerNo)) return
+  register(runner, shard, resident, pauseMillis).alreadySent = alreadySent
+}
+
+/** How often windows of online readers are checked for mutes that ended. Milliseconds. Other windows are checked when they are read. */
+const currentMillis = 1_000
+
+/** Loads the window of an online reader again when one of their mutes has ended, so that they get live events of that account. */
+export const keepCurrent = (runner: Runner) =>
+  Effect.sync(() => {
+    for (const shard of runner.shards.values()) {
+      PendingLiveEvents.prune(shard.pendingEvents, (readerNo) => SessionTable.isOnline(shard.sessions, readerNo), runner.now())
+      for (const person of shard.sessions.frontsOf.keys()) {
+        const resident = shard.byNo.get(person)
+        if (resident !== undefined && isOutdated(runner, resident)) reload(runner, shard, resident)
+      }
+    }
+  }).pipe(Effect.repeat(Schedule.spaced(currentMillis)), Effect.forkScoped)
+
+/**
+ * Stops the fan-out to people who are away, while `mustSave` is true. It drops their windows, so they get no deliveries and no snapshots. Their
+ * next read loads the window with everything that they missed (decision 151).
+ */
+export const dropAwayPeople = <R>(runner: Runner, mustSave: Effect.Effect<boolean, never, R>) => {
+  const dropIn = (shard: ShardWindows.ShardWindows): void => {
+    const awaySince = runner.now() - runner.settings.awayMillis
+    for (const resident of shard.byNo.values()) {
+      if (resident.lastReadAt > awaySince || isHeld(shard, resident)) continue
+      ShardWindows.forget(shard, resident.readerNo)
+      windowsOfAwayPeople.value++
+    }
+  }
+  // Other work runs between two shards.
+  const drop = Effect.suspend(() => Effect.forEach([...runner.shards.values()], (shard) => Effect.delay(Effect.sync(() => dropIn(shard)), 1), { discard: true }))
+  return Effect.when(drop, mustSave).pipe(Effect.schedule(Schedule.spaced(runner.settings.awayCheckMillis)), Effect.forkScoped)
+}
+
+/** Waits until the window is loaded. */
+export const ready = (resident: Resident.ResidentWindow): Effect.Effect<void, unknown> =>
+  resident.loading === undefined ? Effect.void : Deferred.await(resident.loading)

@@ -1,0 +1,246 @@
+/** The windows of one shard, and how deliveries change them. Plain code over maps and typed arrays. */
+import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import { deliveries, residentTimelines } from "@rookery/observe/Metrics"
+import type { Slab } from "@rookery/domain/structures/WindowSlab"
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
+import * as Prefetch from "./Prefetch.ts"
+import * as PulledAuthors from "../PulledAuthors.ts"
+import * as Resident from "./ResidentWindow.ts"
+import * as SessionTable from "../../streaming/SessionTable.ts"
+import * as PublicTimelineCache from "../PublicTimelineCache.ts"
+import * as PendingLiveEvents from "../../streaming/PendingLiveEvents.ts"
+
+export interface ShardWindows {
+  readonly shard: number
+  readonly byNo: Map<number, Resident.ResidentWindow>
+  readonly sessions: SessionTable.SessionTable
+  readonly publicTimelines: PublicTimelineCache.PublicTimelineCache
+  /** The readers who follow each hashtag, by local number. Only those with a loaded window. */
+  readonly tagReaders: Map<string, Set<number>>
+  readonly pulled: PulledAuthors.PulledAuthors
+  /** The newest posts of pulled authors that were sent as live events. Fan-out may repeat, but the event must not. */
+  readonly announced: Window.TimelineWindow
+  /** Posts that windows contained before their fan-out arrived. */
+  readonly pendingEvents: PendingLiveEvents.PendingLiveEvents
+  /** Memory for the windows. */
+  readonly slab: Slab | undefined
+}
+
+const announcedMax = 256
+
+export const make = (shard: number, pulled: PulledAuthors.PulledAuthors, slab?: Slab): ShardWindows => ({
+  shard,
+  byNo: new Map(),
+  sessions: SessionTable.make(),
+  publicTimelines: PublicTimelineCache.make(),
+  tagReaders: new Map(),
+  pulled,
+  announced: Window.make(announcedMax),
+  pendingEvents: PendingLiveEvents.make(),
+  slab
+})
+
+/** Drops a window. Code that still holds it finds it empty. */
+export const forget = (shard: ShardWindows, readerNo: number): void => {
+  const resident = shard.byNo.get(readerNo)
+  if (resident === undefined) return
+  shard.byNo.delete(readerNo)
+  for (const tag of resident.tags) {
+    const readers = shard.tagReaders.get(tag)
+    if (readers?.delete(readerNo) === true && readers.size === 0) shard.tagReaders.delete(tag)
+  }
+  Window.release(resident.window)
+  residentTimelines.value--
+}
+
+/** Records which hashtags the reader of a loaded window follows. */
+export const addTagReader = (shard: ShardWindows, { readerNo, tags }: Resident.ResidentWindow): void => {
+  for (const tag of tags) {
+    const readers = shard.tagReaders.get(tag)
+    if (readers === undefined) shard.tagReaders.set(tag, new Set([readerNo]))
+    else readers.add(readerNo)
+  }
+}
+
+export const clear = (shard: ShardWindows): void => {
+  for (const readerNo of shard.byNo.keys()) forget(shard, readerNo)
+  shard.pendingEvents.clear()
+  PublicTimelineCache.clear(shard.publicTimelines)
+}
+
+const idOf = (record: DeliveryBatch.RecordView): bigint => (BigInt(record.hi) << 32n) | BigInt(record.lo)
+
+/** Whether the post is in the timeline already, but its reader has not got the live event yet. */
+const isEventPending = (shard: ShardWindows, resident: Resident.ResidentWindow, record: DeliveryBatch.RecordView): boolean => {
+  const { readerNo, window } = resident
+  if (Resident.isInUnloadedPart(resident, record.hi, record.lo, record.authorNo)) return true
+  return shard.pendingEvents.has(readerNo) && Window.has(window, record.hi, record.lo) && PendingLiveEvents.take(shard.pendingEvents, readerNo, idOf(record))
+}
+
+/**
+ * Adds a post to the windows of the readers `words[from…to)`, and queues live events for those who are online. Returns true if there are
+ * events to flush.
+ */
+const pushTo = (shard: ShardWindows, record: DeliveryBatch.RecordView, from: number, to: number): boolean => {
+  const { authorNo, hi, lo, words } = record
+  const anyoneOnline = shard.sessions.frontsOf.size > 0
+  let delivered = 0
+  let hasEvents = false
+  for (let i = from; i < to; i++) {
+    const readerNo = words[i]!
+    const resident = shard.byNo.get(readerNo)
+    if (resident === undefined) continue
+    const isNew = Resident.deliver(resident, hi, lo, authorNo)
+    if (isNew) delivered++
+    if (anyoneOnline && (isNew || isEventPending(shard, resident, record)) && SessionTable.isOnline(shard.sessions, readerNo)) {
+      SessionTable.enqueue(shard.sessions, readerNo, EventBatch.kinds.update, idOf(record), authorNo)
+      hasEvents = true
+    }
+  }
+  deliveries.value += delivered
+  return hasEvents
+}
+
+/** Adds a post to the windows of all readers of a record. Returns true if there are live events to flush. */
+export const push = (shard: ShardWindows, record: DeliveryBatch.RecordView): boolean => {
+  const { from, to } = record
+  if (to - from <= Prefetch.smallRecordMax) return pushTo(shard, record, from, to)
+  let hasEvents = false
+  for (let i = from; i < to; i += Prefetch.groupMax) {
+    const end = Math.min(to, i + Prefetch.groupMax)
+    Prefetch.add(shard.byNo, record.authorNo, record.words, i, end)
+    Prefetch.run()
+    hasEvents = pushTo(shard, record, i, end) || hasEvents
+  }
+  return hasEvents
+}
+
+/** Prefetches the readers of small records, so that many records share one group. Large records are prefetched by `push`. */
+const lookAhead = (shard: ShardWindows, { authorNo, from, kind, to, words }: DeliveryBatch.RecordView): void => {
+  if (kind === DeliveryBatch.kinds.push && to - from <= Prefetch.smallRecordMax) Prefetch.add(shard.byNo, authorNo, words, from, to)
+}
+
+/** Queues one live event for each online follower of a pulled author. Their windows do not change. */
+const announce = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
+  const { authorNo, hi, lo } = record
+  if (shard.sessions.frontsOf.size === 0 || !Window.insert(shard.announced, hi, lo, authorNo)) return
+  for (const person of shard.sessions.frontsOf.keys()) {
+    const resident = shard.byNo.get(person)
+    if (resident?.followees === undefined || !Resident.accepts(resident, authorNo)) continue
+    // The post was pushed, and the live event was sent then.
+    if (Window.has(resident.window, hi, lo) && !isEventPending(shard, resident, record)) continue
+    SessionTable.enqueue(shard.sessions, person, EventBatch.kinds.update, idOf(record), authorNo)
+  }
+}
+
+/** Adds a post to all followers' windows, for an author whom this runner no longer pulls. */
+const pushToFollowers = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
+  for (const resident of shard.byNo.values()) {
+    Resident.deliver(resident, record.hi, record.lo, record.authorNo)
+  }
+}
+
+const refresh = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
+  announce(shard, record)
+  const pulled = shard.pulled.byNo.get(record.authorNo)
+  if (pulled === undefined) pushToFollowers(shard, record)
+  else PulledAuthors.publish(pulled, record.hi, record.lo)
+}
+
+/** Whether the reader follows the author. True while the window is loading, since the reader may follow them. */
+const followsAuthor = ({ followees }: Resident.ResidentWindow, authorNo: number): boolean =>
+  followees === undefined || Resident.follows(followees, authorNo)
+
+/** Removes a deleted post from one window, and records the live event for a reader who is online. */
+const removeFrom = (shard: ShardWindows, resident: Resident.ResidentWindow, record: DeliveryBatch.RecordView): void => {
+  const { authorNo, hi, lo } = record
+  if (Window.remove(resident.window, hi, lo)) resident.dirty = true
+  if (!SessionTable.isOnline(shard.sessions, resident.readerNo) || !followsAuthor(resident, authorNo)) return
+  SessionTable.enqueue(shard.sessions, resident.readerNo, EventBatch.kinds.delete, idOf(record), authorNo)
+}
+
+/**
+ * Removes a deleted post from the windows of the record's readers, and from the author's feed cache.
+ *
+ * A record without readers comes from a pulled author. It visits only people who are online, like a refresh. Other windows may keep the
+ * id, if the post was pushed earlier. This is safe, since hydration leaves out deleted posts.
+ */
+const remove = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
+  const { authorNo, from, hi, lo, to, words } = record
+  const pulled = shard.pulled.byNo.get(authorNo)
+  if (pulled !== undefined) PulledAuthors.removePost(pulled, hi, lo)
+  for (const readerNo of from === to ? shard.sessions.frontsOf.keys() : words.subarray(from, to)) {
+    const resident = shard.byNo.get(readerNo)
+    if (resident !== undefined) removeFrom(shard, resident, record)
+  }
+}
+
+/** Records a live event about the edit for online readers of the post. It chooses readers as {@link remove} does. */
+const edit = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
+  const { authorNo, from, hi, lo, to, words } = record
+  if (shard.sessions.frontsOf.size === 0) return
+  const isPulled = shard.pulled.byNo.has(authorNo)
+  for (const readerNo of from === to ? shard.sessions.frontsOf.keys() : words.subarray(from, to)) {
+    if (!SessionTable.isOnline(shard.sessions, readerNo)) continue
+    const resident = shard.byNo.get(readerNo)
+    if (resident?.followees === undefined || !followsAuthor(resident, authorNo)) continue
+    if (!isPulled && !Window.has(resident.window, hi, lo) && !Resident.isInUnloadedPart(resident, hi, lo, authorNo)) continue
+    SessionTable.enqueue(shard.sessions, readerNo, EventBatch.kinds.edit, idOf(record), authorNo)
+  }
+}
+
+/** Sends a live event to online readers who follow one of the hashtags. Leaves out those who get it from fan-out. */
+export const announceToTagReaders = (
+  shard: ShardWindows,
+  tags: ReadonlyArray<string>,
+  { authorNo, id, kind }: { readonly kind: EventBatch.EventKind; readonly id: bigint; readonly authorNo: number }
+): void => {
+  const readers = new Set(tags.flatMap((tag) => [...shard.tagReaders.get(tag) ?? []]))
+  for (const readerNo of readers) {
+    const resident = shard.byNo.get(readerNo)
+    if (resident === undefined || !SessionTable.isOnline(shard.sessions, readerNo)) continue
+    if (kind === EventBatch.kinds.delete ? followsAuthor(resident, authorNo) : Resident.accepts(resident, authorNo)) continue
+    SessionTable.enqueue(shard.sessions, readerNo, kind, id, authorNo)
+  }
+  if (readers.size > 0) SessionTable.flush(shard.sessions)
+}
+
+const take = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
+  if (record.kind === DeliveryBatch.kinds.push) push(shard, record)
+  else if (record.kind === DeliveryBatch.kinds.refresh) refresh(shard, record)
+  else if (record.kind === DeliveryBatch.kinds.remove) remove(shard, record)
+  else edit(shard, record)
+}
+
+/** Applies one message of fan-out. Repeats and reordering are harmless. Throws `RangeError` on invalid bytes. */
+export const deliverBatch = (shard: ShardWindows, batch: Uint8Array): void => {
+  const look: DeliveryBatch.Lookahead = {
+    readersMax: Prefetch.groupMax - Prefetch.smallRecordMax,
+    visit: (record) => lookAhead(shard, record),
+    end: Prefetch.run
+  }
+  DeliveryBatch.decode(batch, (record) => take(shard, record), look)
+  SessionTable.flush(shard.sessions)
+}
+
+/** Applies one record from this process. */
+export const deliverOne = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
+  take(shard, record)
+  SessionTable.flush(shard.sessions)
+}
+
+/**
+ * Copies the posts of an author's feed cache into every follower's window, and raises the windows' floors to that of the feed cache. After
+ * this, the windows contain the author's posts without the feed cache.
+ */
+export const absorbFeedCache = (shard: ShardWindows, authorNo: number, feedCache: Window.TimelineWindow): void => {
+  for (const resident of shard.byNo.values()) {
+    if (!Resident.accepts(resident, authorNo)) continue
+    for (let rank = 0; rank < feedCache.length; rank++) {
+      Resident.deliver(resident, Window.hiAt(feedCache, rank), Window.loAt(feedCache, rank), authorNo)
+    }
+    Window.raiseFloor(resident.window, feedCache.floorHi, Window.floorLo(feedCache))
+    resident.dirty = true
+  }
+}

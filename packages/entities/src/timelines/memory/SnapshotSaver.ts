@@ -1,0 +1,98 @@
+/**
+ * Writes changed windows to the snapshot store, so that an evicted window can be loaded again with one small query. A snapshot is complete
+ * only below the id up to which all fan-outs had finished before the copy.
+ */
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
+import * as Limits from "@rookery/domain/Limits"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { snapshotFailures } from "@rookery/observe/Metrics"
+import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import { SnapshotStore, type WindowSnapshot } from "@rookery/store/timelines/SnapshotStore"
+import { Effect, Schedule } from "effect"
+import { floorOf, pulledOf, type ResidentWindow } from "./ResidentWindow.ts"
+import type { Runner } from "../../Runner.ts"
+import type { ShardWindows } from "./ShardWindows.ts"
+
+/** Windows in one write. The runner does nothing else while it copies them, so readers notice large batches. */
+const batchMax = 8
+/** After a write, the saver pauses for this many times its duration, since snapshots are the least urgent work of a runner. */
+const restFactor = 9
+
+/** Returns the id below which all fan-outs are finished, and no open transaction can add posts. Read it BEFORE copying windows. */
+const completeBelow = (now: number) =>
+  Effect.gen(function*() {
+    const { lowestFanout } = yield* (yield* OutboxStore).backlog
+    const settled = Snowflake.floorAt(now - Limits.overlapMillis)
+    return lowestFanout !== undefined && lowestFanout < settled ? lowestFanout : settled
+  })
+
+const snapshotOf = (resident: ResidentWindow, below: bigint): WindowSnapshot => ({
+  followVersion: resident.followVersion,
+  floor: floorOf(resident.window),
+  completeBelow: below,
+  entries: EntryBytes.pack(resident.window)
+})
+
+/**
+ * Whether a snapshot of the window would be complete. It is not if the reader follows pulled authors, if a backfill is running, or if a
+ * mute will end by itself. The end of a mute adds posts without a new follow version.
+ */
+const isWhole = (runner: Runner, resident: ResidentWindow): boolean =>
+  resident.followees !== undefined && resident.filling === 0 && resident.hiddenUntil === Number.POSITIVE_INFINITY &&
+  pulledOf(resident, runner.pulled).length === 0
+
+interface DirtyWindow {
+  readonly shard: ShardWindows
+  readonly resident: ResidentWindow
+}
+
+const dirtyWindows = (runner: Runner): Array<DirtyWindow> => {
+  const dirty: Array<DirtyWindow> = []
+  for (const shard of runner.shards.values()) {
+    for (const resident of shard.byNo.values()) {
+      if (resident.dirty && isWhole(runner, resident)) dirty.push({ shard, resident })
+    }
+  }
+  return dirty
+}
+
+/** Whether the window is still in memory. A dropped window gets no more deliveries, so its copy may be incomplete. */
+const isResident = (runner: Runner, { resident, shard }: DirtyWindow): boolean =>
+  runner.shards.get(shard.shard) === shard && shard.byNo.get(resident.readerNo) === resident
+
+const saveBatch = (runner: Runner, batch: ReadonlyArray<DirtyWindow>) =>
+  Effect.gen(function*() {
+    const snapshots = yield* SnapshotStore
+    const below = yield* completeBelow(runner.now())
+    // Without its locks, this runner may have missed deliveries.
+    if (!runner.guard.trusted()) return
+    const copies = batch
+      .filter((window) => window.resident.dirty && isResident(runner, window) && isWhole(runner, window.resident))
+      .map(({ resident }) => {
+        resident.dirty = false
+        return { reader: AccountId.make(resident.reader), snapshot: snapshotOf(resident, below) }
+      })
+    if (copies.length > 0) yield* snapshots.saveWindows(copies)
+  })
+
+/** Saves all windows that have changed. Pauses between writes keep the load on the runner small. */
+export const save = (runner: Runner) =>
+  Effect.gen(function*() {
+    const dirty = dirtyWindows(runner)
+    for (let at = 0; at < dirty.length; at += batchMax) {
+      const startedAt = runner.now()
+      yield* saveBatch(runner, dirty.slice(at, at + batchMax))
+      yield* Effect.sleep(restFactor * (runner.now() - startedAt))
+    }
+  })
+
+export const start = (runner: Runner) =>
+  save(runner).pipe(
+    Effect.catch((error) => {
+      snapshotFailures.value++
+      return Effect.logWarning("window snapshots could not be saved", error)
+    }),
+    Effect.schedule(Schedule.spaced(runner.settings.snapshotMillis)),
+    Effect.forkScoped
+  )

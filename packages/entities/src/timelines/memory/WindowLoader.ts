@@ -1,0 +1,96 @@
+/**
+ * Loads windows from a snapshot and newer posts in the database. One query serves many readers. A snapshot with another follow version is
+ * ignored.
+ */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { windowLoads } from "@rookery/observe/Metrics"
+import * as Batcher from "@rookery/protocol/Batcher"
+import type { ModeRow } from "@rookery/store/author/AuthorStore"
+import { SnapshotStore, type WindowSnapshot } from "@rookery/store/timelines/SnapshotStore"
+import { type WindowRows, TimelineStore } from "@rookery/store/timelines/TimelineStore"
+import { Effect, type Scope } from "effect"
+import type * as Resident from "./ResidentWindow.ts"
+import type { Settings } from "../../Settings.ts"
+
+/** Maximum readers in one query, for first loads and for whole windows, and number of parallel queries. */
+const readersMax = 256
+const wholeReadersMax = 64
+const queriesMax = 2
+
+export interface Loaded extends Resident.Loaded {
+  readonly followVersion: number
+  /** As in `WindowRows`. */
+  readonly hiddenMillis: number | null
+  readonly modes: ReadonlyArray<ModeRow>
+}
+
+export interface WindowLoader {
+  /**
+   * Loads the snapshot and the newest entries, enough for a first page. People who are online have their own queue, since they get no live
+   * events until then. Undefined if the account does not exist.
+   */
+  readonly load: (reader: AccountId, isOnline: boolean) => Effect.Effect<Loaded | undefined, unknown>
+  /** Loads as many entries as a window can hold. */
+  readonly loadWhole: (reader: AccountId) => Effect.Effect<WindowRows | undefined, unknown>
+}
+
+interface Wanted {
+  readonly reader: AccountId
+  readonly snapshot: WindowSnapshot | undefined
+}
+
+/** Joins the rows with the older snapshot. If the rows were cut off, there may be a gap below them. */
+const joined = (rows: WindowRows, snapshot: WindowSnapshot | undefined): Loaded => {
+  if (snapshot === undefined) return { ...rows, entries: [rows.entries] }
+  return {
+    ...rows,
+    entries: [snapshot.entries, rows.entries],
+    floor: rows.floor > 0n ? rows.floor : snapshot.floor
+  }
+}
+
+export const make = (
+  settings: Settings
+): Effect.Effect<WindowLoader, never, Scope.Scope | SnapshotStore | TimelineStore> =>
+  Effect.gen(function*() {
+    const snapshots = yield* SnapshotStore
+    const timelines = yield* TimelineStore
+
+    const query = (entriesMax: number, wanted: ReadonlyArray<Wanted>) =>
+      timelines.loadWindows(
+        wanted.map(({ reader, snapshot }) => ({ reader, since: snapshot?.completeBelow ?? 0n })),
+        entriesMax,
+        settings.loadPostsPerAuthorMax
+      )
+
+    const readWindows = (entriesMax: number) => (wanted: ReadonlyArray<Wanted>) =>
+      Effect.map(query(entriesMax, wanted), (rows) => {
+        const byReader = new Map(rows.map((row) => [row.reader, row]))
+        return wanted.map(({ reader }) => byReader.get(reader))
+      })
+
+    const readNewest = readWindows(Math.min(settings.firstLoadEntries, settings.windowEntriesMax))
+    const online = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readNewest })
+    const others = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readNewest })
+    const wholeWindows = yield* Batcher.make({ batchMax: wholeReadersMax, send: readWindows(settings.windowEntriesMax) })
+
+    // If the snapshot store is unavailable, the load reads everything from the database.
+    const snapshotOf = (reader: AccountId) =>
+      Effect.catch(snapshots.loadWindow(reader), (error) =>
+        Effect.as(Effect.logDebug("no window snapshot", error), undefined))
+
+    const load: WindowLoader["load"] = (reader, isOnline) =>
+      Effect.gen(function*() {
+        const windows = isOnline ? online : others
+        const snapshot = yield* snapshotOf(reader)
+        const rows = yield* windows.request({ reader, snapshot })
+        windowLoads.value++
+        if (rows === undefined) return undefined
+        if (snapshot === undefined) return joined(rows, undefined)
+        if (snapshot.followVersion === rows.followVersion) return joined(rows, snapshot)
+        const fresh = yield* windows.request({ reader, snapshot: undefined })
+        return fresh === undefined ? undefined : joined(fresh, undefined)
+      })
+
+    return { load, loadWhole: (reader) => wholeWindows.request({ reader, snapshot: undefined }) }
+  })

@@ -1,0 +1,175 @@
+import { assert, describe, it } from "@effect/vitest"
+import { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { Mode } from "@rookery/domain/timelines/FanoutMode"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as FollowerSet from "@rookery/fanout/FollowerSet"
+import type { DeliveryQueues } from "@rookery/fanout/DeliveryQueues"
+import * as ShardBitmap from "@rookery/fanout/ShardBitmap"
+import { kinds } from "@rookery/protocol/DeliveryBatch"
+import type { AuthorStore } from "@rookery/store/author/AuthorStore"
+import type { OutboxRow } from "@rookery/store/outbox/OutboxStore"
+import { Effect } from "effect"
+import type { FollowerCache } from "../../src/author/FollowerCache.ts"
+import * as AuthorState from "../../src/author/AuthorState.ts"
+import * as FanoutDriver from "../../src/author/FanoutDriver.ts"
+import type { NewPost } from "../../src/Invalidations.ts"
+import type { Runner } from "../../src/Runner.ts"
+
+const ann = AccountId.make(1n)
+const shardCount = 8
+const ownShard = 8
+
+type Reached = readonly [kind: number, shard: number, readers: ReadonlyArray<number>]
+
+/** A runner that loses all messages to one shard, and records what happens to outbox rows. */
+const makeRunner = (lost: () => number) => {
+  const released: Array<{ readonly id: bigint; readonly progress: Uint8Array }> = []
+  const finished: Array<bigint> = []
+  const offered: Array<number> = []
+  const reached: Array<Reached> = []
+  const invalidated: Array<bigint> = []
+  const posted: Array<NewPost> = []
+  const offer: DeliveryQueues["offer"] = (shard, header, numbers, from, to, onResult) => {
+    offered.push(shard)
+    reached.push([header.kind, shard, [...numbers.subarray(from, to)]])
+    onResult(shard, shard !== lost())
+  }
+  const runner = {
+    settings: { fanoutsMax: 10 },
+    directory: { shardCount, shardOf: () => ownShard },
+    driving: new Map(),
+    shards: new Map(),
+    deliveryQueues: { offer, prefetch: () => {} },
+    now: () => 0,
+    readPost: () => Effect.succeed(undefined),
+    postsChanged: (ids: ReadonlyArray<bigint>) => Effect.sync(() => void invalidated.push(...ids)),
+    postEvent: (_: string, post: NewPost, parents: ReadonlyArray<bigint> = []) => Effect.sync(() => void invalidated.push(post.id, ...parents)),
+    authorsPosted: (posts: ReadonlyArray<NewPost>) => Effect.sync(() => void posted.push(...posts)),
+    finishOutboxRow: (id: bigint) => Effect.sync(() => void finished.push(id)),
+    releaseOutboxRow: (id: bigint, progress: Uint8Array) => Effect.sync(() => void released.push({ id, progress }))
+  } as unknown as Runner
+  return { runner, released, finished, offered, reached, invalidated, posted }
+}
+
+/** Three shards have followers, the author's own shard has none. */
+const followers = { numbers: Uint32Array.of(20, 21, 30, 40), shards: Uint16Array.of(2, 2, 3, 4) }
+
+const sourceOf = (mode: Mode) => ({
+  row: () => Effect.succeed({ author: ann, authorNo: 7, epoch: 1, mode }),
+  followers: () => Effect.sync(() => ({ followers: FollowerSet.from(followers.numbers, followers.shards), edgeSequence: 0 })),
+  generation: () => 0
+} as unknown as FollowerCache)
+const source = sourceOf("push")
+
+const removal = { _tag: "Removed", postId: PostId.make(9n), replyTo: null, repostOf: PostId.make(8n), visibility: 0 } as const
+
+const drive = (runner: Runner, progress: Uint8Array, task: OutboxRow["task"] = removal, from = source) =>
+  FanoutDriver.drive(runner, AuthorState.make(ann, from), {} as AuthorStore["Service"], { id: 5n, task, progress })
+
+describe("a fan-out that cannot reach a shard", () => {
+  it.effect("is released with its progress, and continues from there", () =>
+    Effect.gen(function*() {
+      let lost = 3
+      const { finished, released, offered, runner, invalidated } = makeRunner(() => lost)
+      yield* Effect.exit(drive(runner, new Uint8Array(0)))
+      assert.deepStrictEqual([released.map(({ id }) => id), finished, runner.driving.size], [[5n], [], 0])
+      const { progress } = released[0]!
+      const reached = Array.from({ length: shardCount }, (_, n) => n + 1).filter((shard) => ShardBitmap.has(progress, shard))
+      assert.deepStrictEqual(reached, [2, 4])
+      lost = 0
+      offered.length = 0
+      yield* drive(runner, progress)
+      assert.deepStrictEqual([offered, finished, released.length], [[ownShard, 3], [5n], 1])
+      assert.deepStrictEqual(invalidated, [9n, 8n, 9n, 8n], "each attempt invalidates the post and its parents, since the runner that committed may have died")
+    }))
+})
+
+describe("an edit or a deletion", () => {
+  const changes = [["remove", removal], ["edit", { _tag: "Edited", postId: removal.postId, visibility: 0 }]] as const
+
+  for (const [change, task] of changes) {
+    const kind = kinds[change]
+    const own: Reached = [kind, ownShard, [7]]
+    const reachedBy = (visibility: number | null, mode: Mode) =>
+      Effect.gen(function*() {
+        const { reached, runner } = makeRunner(() => 0)
+        yield* drive(runner, new Uint8Array(0), { ...task, visibility }, sourceOf(mode))
+        return reached
+      })
+
+    it.effect(`(${change}) goes to the shards of the followers and the author, and to no others`, () =>
+      Effect.gen(function*() {
+        const all: ReadonlyArray<Reached> = [own, [kind, 2, [20, 21]], [kind, 3, [30]], [kind, 4, [40]]]
+        for (const mode of ["push", "both"] as const) assert.deepStrictEqual(yield* reachedBy(0, mode), all)
+        assert.deepStrictEqual(yield* reachedBy(null, "push"), all, "without a visibility, the post may be for followers")
+      }))
+
+    it.effect(`(${change}) of a pulled author lists no followers`, () =>
+      Effect.gen(function*() {
+        const shards: ReadonlyArray<Reached> = [own, [kind, 2, []], [kind, 3, []], [kind, 4, []]]
+        assert.deepStrictEqual(yield* reachedBy(0, "pull"), shards)
+      }))
+
+    it.effect(`(${change}) of a direct post goes only to the author`, () =>
+      Effect.gen(function*() {
+        assert.deepStrictEqual(yield* reachedBy(3, "push"), [own])
+      }))
+  }
+})
+
+describe("a fan-out beyond the limit of a runner", () => {
+  it.effect("is released unchanged", () =>
+    Effect.gen(function*() {
+      const { finished, released, offered, runner } = makeRunner(() => 0)
+      for (let id = 100n; id < 110n; id++) runner.driving.set(id, new Uint8Array(0))
+      const exit = yield* Effect.exit(drive(runner, Uint8Array.of(5)))
+      assert.strictEqual(exit._tag, "Failure")
+      assert.deepStrictEqual([released, finished, offered], [[{ id: 5n, progress: Uint8Array.of(5) }], [], []])
+    }))
+})
+
+describe("a post whose row comes from the outbox", () => {
+  it.effect("is announced to the fronts again, but a post that was just committed is not", () =>
+    Effect.gen(function*() {
+      const { posted, runner } = makeRunner(() => 0)
+      const task = { _tag: "Fanout", postId: PostId.make(9n), replyTo: null, repostOf: null, visibility: 0 } as const
+      const row = { id: 5n, task, progress: new Uint8Array(0) }
+      const drive = (post?: Post) =>
+        Effect.exit(FanoutDriver.drive(runner, AuthorState.make(ann, source), {} as AuthorStore["Service"], post === undefined ? row : { ...row, post }))
+      yield* drive({ id: task.postId } as Post)
+      assert.deepStrictEqual(posted, [])
+      yield* drive()
+      assert.deepStrictEqual(posted, [{ id: task.postId, author: ann }])
+    }))
+})
+
+describe("a new post", () => {
+  const task = { _tag: "Fanout", postId: PostId.make(9n), replyTo: null, repostOf: null, visibility: 3 } as const
+
+  const driveWith = (inOwnWindow: boolean | undefined, lost = 0) =>
+    Effect.gen(function*() {
+      const { finished, reached, released, runner } = makeRunner(() => lost)
+      const row = { id: 5n, task, progress: new Uint8Array(0) }
+      const first = inOwnWindow === undefined ? {} : { inOwnWindow: Effect.succeed(inOwnWindow) }
+      yield* Effect.exit(FanoutDriver.drive(runner, AuthorState.make(ann, source), {} as AuthorStore["Service"], { ...row, ...first }))
+      return { reached, finished, released: released.map(({ id }) => id) }
+    })
+  const ownDelivery: Reached = [kinds.push, ownShard, [7]]
+
+  it.effect("that is in its author's own window is not written there again", () =>
+    Effect.gen(function*() {
+      assert.deepStrictEqual(yield* driveWith(true), { reached: [], finished: [5n], released: [] })
+    }))
+
+  it.effect("is written there if the first delivery failed, or if its row comes from the outbox", () =>
+    Effect.gen(function*() {
+      for (const first of [false, undefined]) {
+        assert.deepStrictEqual(yield* driveWith(first), { reached: [ownDelivery], finished: [5n], released: [] })
+      }
+    }))
+
+  it.effect("stays in the outbox until it is there", () =>
+    Effect.gen(function*() {
+      assert.deepStrictEqual(yield* driveWith(false, ownShard), { reached: [ownDelivery], finished: [], released: [5n] })
+    }))
+})

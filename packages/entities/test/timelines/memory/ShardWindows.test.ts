@@ -1,0 +1,272 @@
+import { assert, describe, it } from "@effect/vitest"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
+import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as WindowSlab from "@rookery/domain/structures/WindowSlab"
+import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import * as WordCodec from "@rookery/protocol/WordCodec"
+import { Effect, Queue } from "effect"
+import * as PulledAuthors from "../../../src/timelines/PulledAuthors.ts"
+import * as Resident from "../../../src/timelines/memory/ResidentWindow.ts"
+import * as SessionTable from "../../../src/streaming/SessionTable.ts"
+import * as ShardWindows from "../../../src/timelines/memory/ShardWindows.ts"
+
+const author = 5
+const makeShard = (slab?: WindowSlab.Slab) =>
+  ShardWindows.make(
+    1,
+    PulledAuthors.make({ feedCacheEntriesMax: 8, readFeedCache: () => Effect.die("unused"), now: () => 0, runFork: () => {} }),
+    slab
+  )
+
+const addReader = (shard: ShardWindows.ShardWindows, no: number, followees: ReadonlyArray<number> = [author], floor = 0n) => {
+  const resident = Resident.make(no, BigInt(no), 8, 0, shard.slab)
+  Resident.mergeLoaded(resident, { followees: Uint32Array.from([no, ...followees]).sort(), hidden: new Uint32Array(0), entries: [], floor, tags: [] })
+  shard.byNo.set(no, resident)
+  return resident
+}
+
+const deliver = (
+  shard: ShardWindows.ShardWindows,
+  kind: keyof typeof DeliveryBatch.kinds,
+  post: number,
+  readers: ReadonlyArray<number> = []
+) => {
+  const out = WordCodec.writer()
+  const header = { kind: DeliveryBatch.kinds[kind], lo: post, hi: 0, authorNo: author, epoch: 1 }
+  DeliveryBatch.append(out, header, Uint32Array.from(readers), 0, readers.length)
+  ShardWindows.deliverBatch(shard, WordCodec.bytes(out))
+}
+
+const ids = (resident: Resident.ResidentWindow): Array<number> =>
+  Array.from({ length: resident.window.length }, (_, rank) => Window.loAt(resident.window, rank))
+
+const pull = (shard: ShardWindows.ShardWindows, feedCache?: Window.TimelineWindow) => {
+  PulledAuthors.enter(shard.pulled, { author: 5n as never, authorNo: author as never, epoch: 1 })
+  const pulled = shard.pulled.byNo.get(author)!
+  pulled.feedCache = feedCache
+  return pulled
+}
+
+/** Counts how many windows are read. */
+class CountedWindows extends Map<number, Resident.ResidentWindow> {
+  looks = 0
+  override get(no: number): Resident.ResidentWindow | undefined {
+    this.looks++
+    return super.get(no)
+  }
+  override values(): MapIterator<Resident.ResidentWindow> {
+    this.looks += this.size
+    return super.values()
+  }
+}
+
+/** Returns the events that the front has received, as `[kind, post, people]`. */
+const received = (queue: Queue.Dequeue<Uint8Array, unknown>) =>
+  Effect.map(Queue.clear(queue), (chunks) =>
+    chunks.flatMap(EventBatch.decode).map(({ kind, people, postId }) => [kind, Number(postId), people]))
+
+describe("ShardWindows", () => {
+  it.effect("sends live events for posts below a partial window, and keeps those that arrive while it is extended", () =>
+    Effect.gen(function*() {
+      const shard = makeShard()
+      const feed = yield* SessionTable.open(shard.sessions, "f1")
+      const reader = addReader(shard, 10, [author], 50n)
+      SessionTable.connect(shard.sessions, 10, "f1")
+      reader.latePosts = Window.make(8)
+      for (const [kind, post] of [["push", 60], ["push", 30], ["edit", 40]] as const) deliver(shard, kind, post, [10])
+      assert.deepStrictEqual((yield* received(feed)).map(([, post]) => post), [60, 30, 40])
+      // The window no longer has 55, so it was deleted during the load.
+      Resident.extend(reader, EntryBytes.of([55n, 40n, 20n].map((id) => ({ id, authorNo: author }))), 20n, reader.latePosts)
+      assert.deepStrictEqual([ids(reader), Resident.floorOf(reader.window)], [[20, 30, 40, 60], 20n])
+    }))
+
+  it.effect("sends one live event for a post that was loaded before its fan-out, if the window still has it", () =>
+    Effect.gen(function*() {
+      const shard = makeShard()
+      const feed = yield* SessionTable.open(shard.sessions, "f1")
+      const [reader, leaver] = [addReader(shard, 10), addReader(shard, 11)]
+      for (const no of [10, 11]) SessionTable.connect(shard.sessions, no, "f1")
+      const [hi, lo] = [1_000_000, 7]
+      const id = (BigInt(hi) << 32n) | BigInt(lo)
+      for (const resident of [reader, leaver]) {
+        Window.insert(resident.window, hi, lo, author)
+        shard.pendingEvents.set(resident.readerNo, { ids: new Set([id]), until: Number.POSITIVE_INFINITY })
+      }
+      Resident.unfollow(leaver, author)
+      const record = { kind: DeliveryBatch.kinds.push, hi, lo, authorNo: author, epoch: 1, words: Uint32Array.of(10, 11), from: 0, to: 2 }
+      ShardWindows.deliverOne(shard, record)
+      ShardWindows.deliverOne(shard, record)
+      assert.deepStrictEqual(yield* received(feed), [[EventBatch.kinds.update, Number(id), [10]]])
+    }))
+
+  it("reuses the memory of a dropped window, and empties the old one", () => {
+    const slab = WindowSlab.make()
+    const shard = makeShard(slab)
+    for (let no = 10; no < 500; no++) {
+      const reader = addReader(shard, no)
+      for (let post = 1; post <= 12; post++) deliver(shard, "push", no * 100 + post, [no])
+      assert.strictEqual(ids(reader).length, 8)
+      ShardWindows.forget(shard, no)
+      assert.deepStrictEqual(ids(reader), [])
+      assert.isFalse(Resident.deliver(reader, 0, no * 100 + 13, author), "a stale reference cannot write into another window")
+    }
+    assert.strictEqual(shard.byNo.size, 0)
+    const { bytes } = slab
+    addReader(shard, 10)
+    addReader(shard, 11)
+    deliver(shard, "push", 100, [10, 11])
+    assert.strictEqual(slab.bytes, bytes)
+    ShardWindows.clear(shard)
+    assert.strictEqual(shard.byNo.size, 0)
+  })
+
+  it("writes a push to windows in memory, and skips other readers", () => {
+    const shard = makeShard()
+    const reader = addReader(shard, 10)
+    deliver(shard, "push", 100, [10, 11, 12])
+    deliver(shard, "push", 100, [10])
+    assert.deepStrictEqual(ids(reader), [100])
+    assert.strictEqual(shard.byNo.size, 1)
+  })
+
+  it("gives the same result for a batch as for single posts, also with loading and missing windows", () => {
+    const readers = Array.from({ length: 1_300 }, (_, no) => no + 10)
+    const [together, apart] = [makeShard(), makeShard()]
+    for (const shard of [together, apart]) {
+      for (const no of readers) if (no % 7 !== 0) addReader(shard, no, no % 5 === 0 ? [] : [author])
+      shard.byNo.get(11)!.followees = undefined
+    }
+    const parts = [readers, readers.slice(0, 3), ...Array.from({ length: 400 }, (_, i) => readers.slice(i, i + 2)), readers.slice(0, 600)]
+    const out = WordCodec.writer()
+    parts.forEach((part, i) => {
+      DeliveryBatch.append(out, { kind: DeliveryBatch.kinds.push, lo: i, hi: 0, authorNo: author, epoch: 1 }, Uint32Array.from(part), 0, part.length)
+      for (const no of part) deliver(apart, "push", i, [no])
+    })
+    ShardWindows.deliverBatch(together, WordCodec.bytes(out))
+    const all = (shard: ShardWindows.ShardWindows) => [...shard.byNo].map(([no, resident]) => [no, ids(resident)])
+    assert.deepStrictEqual(all(together), all(apart))
+    assert.deepStrictEqual(ids(together.byNo.get(12)!), parts.flatMap((part, i) => part.includes(12) ? [i] : []))
+  })
+
+  it("adds a refresh to the feed cache of a pulled author, loaded or still loading", () => {
+    const shard = makeShard()
+    const reader = addReader(shard, 10)
+    const pulled = pull(shard, Window.make(8))
+    pulled.arriving = Window.make(8)
+    deliver(shard, "refresh", 100)
+    assert.isTrue(Window.has(pulled.feedCache!, 0, 100) && Window.has(pulled.arriving, 0, 100))
+    assert.deepStrictEqual(ids(reader), [])
+  })
+
+  it("adds a refresh to all followers' windows if the author is not pulled here", () => {
+    const shard = makeShard()
+    const [follower, stranger] = [addReader(shard, 10), addReader(shard, 11, [])]
+    deliver(shard, "refresh", 100)
+    assert.deepStrictEqual([ids(follower), ids(stranger)], [[100], []])
+  })
+
+  it("removes a deleted post from windows and the feed cache", () => {
+    const shard = makeShard()
+    const reader = addReader(shard, 10)
+    const feedCache = Window.make(8)
+    Window.insert(feedCache, 0, 100, author)
+    pull(shard, feedCache)
+    deliver(shard, "push", 100, [10])
+    deliver(shard, "remove", 100, [10])
+    assert.deepStrictEqual(ids(reader), [])
+    assert.strictEqual(feedCache.length, 0)
+  })
+
+  it("reads only the windows of a deleted or edited post's readers", () => {
+    const byNo = new CountedWindows()
+    const shard: ShardWindows.ShardWindows = { ...makeShard(), byNo }
+    for (let no = 10; no < 5_010; no++) addReader(shard, no)
+    const readers = [10, 11, 12]
+    deliver(shard, "push", 100, readers)
+    shard.sessions.frontsOf.set(11, "front")
+    const [push, edit, remove] = (["push", "edit", "remove"] as const).map((kind) => {
+      byNo.looks = 0
+      deliver(shard, kind, 100, readers)
+      return byNo.looks
+    })
+    assert.isAtMost(Math.max(edit!, remove!), push!, "a change reads no more windows than the post did")
+    assert.deepStrictEqual(readers.map((no) => ids(byNo.get(no)!)), [[], [], []])
+  })
+
+  it("copies a feed cache into the followers' windows, and raises their floors to its floor", () => {
+    const shard = makeShard()
+    const [follower, stranger] = [addReader(shard, 10), addReader(shard, 11, [])]
+    deliver(shard, "push", 3, [10])
+    const feedCache = Window.make(2)
+    for (const id of [5, 6, 7]) Window.insert(feedCache, 0, id, author)
+    ShardWindows.absorbFeedCache(shard, author, feedCache)
+    assert.deepStrictEqual([ids(follower), ids(stranger)], [[6, 7], []])
+    assert.strictEqual(Window.floorLo(follower.window), 6)
+  })
+
+  it("rejects invalid bytes", () => {
+    assert.throws(() => ShardWindows.deliverBatch(makeShard(), new Uint8Array([1, 2, 3])), RangeError)
+  })
+
+  it.effect("sends each online reader one live event for a post, pushed or pulled or both, and one for its deletion", () =>
+    Effect.gen(function*() {
+      const shard = makeShard()
+      addReader(shard, 10)
+      addReader(shard, 11, [])
+      const queue = yield* SessionTable.open(shard.sessions, "front")
+      for (const no of [10, 11]) assert.isTrue(SessionTable.connect(shard.sessions, no, "front"))
+      deliver(shard, "push", 100, [10, 11])
+      deliver(shard, "refresh", 100)
+      pull(shard, Window.make(8))
+      deliver(shard, "refresh", 101)
+      deliver(shard, "refresh", 101)
+      deliver(shard, "remove", 101)
+      const { delete: deletion, update } = EventBatch.kinds
+      assert.deepStrictEqual(yield* received(queue), [[update, 100, [10]], [update, 101, [10]], [deletion, 101, [10]]])
+    }))
+
+  it.effect("sends a live event for an edit to online readers who have the post", () =>
+    Effect.gen(function*() {
+      const shard = makeShard()
+      for (const no of [10, 11, 12]) addReader(shard, no)
+      const queue = yield* SessionTable.open(shard.sessions, "front")
+      for (const no of [10, 11]) SessionTable.connect(shard.sessions, no, "front")
+      deliver(shard, "push", 100, [10, 12])
+      deliver(shard, "edit", 100)
+      const { edit, update } = EventBatch.kinds
+      assert.deepStrictEqual(yield* received(queue), [[update, 100, [10]], [edit, 100, [10]]])
+    }))
+})
+
+describe("SessionTable", () => {
+  it.effect("lists a person as online while one of their fronts has a feed", () =>
+    Effect.gen(function*() {
+      const table = SessionTable.make()
+      assert.isFalse(SessionTable.connect(table, 1, "a"), "a front without a feed would get no events")
+      const a = yield* SessionTable.open(table, "a")
+      yield* SessionTable.open(table, "b")
+      for (const front of ["a", "b", "a"]) SessionTable.connect(table, 1, front)
+      assert.strictEqual(SessionTable.frontCount(table, 1), 2)
+      SessionTable.close(table, "a", a)
+      assert.strictEqual(SessionTable.frontCount(table, 1), 1)
+      SessionTable.disconnect(table, 1, "b")
+      assert.isFalse(SessionTable.isOnline(table, 1))
+    }))
+
+  it.effect("disconnects a front that does not read, and lets it connect again", () =>
+    Effect.gen(function*() {
+      const table = SessionTable.make()
+      const queue = yield* SessionTable.open(table, "slow")
+      SessionTable.connect(table, 1, "slow")
+      for (let post = 0; post <= SessionTable.feedChunksMax; post++) {
+        SessionTable.enqueue(table, 1, EventBatch.kinds.update, BigInt(post), author)
+        SessionTable.flush(table)
+      }
+      assert.isFalse(SessionTable.isOnline(table, 1))
+      const drained = yield* Effect.exit(Effect.forever(Queue.take(queue)))
+      assert.strictEqual(drained._tag, "Failure")
+      yield* SessionTable.open(table, "slow")
+      assert.isTrue(SessionTable.connect(table, 1, "slow"))
+    }))
+})

@@ -1,0 +1,152 @@
+/**
+ * Measures how long requests wait before they start, and protects the front when that takes too long: first by simpler answers, then by
+ * refusing the least important requests. An operator can set a level too.
+ */
+import * as ClusterHealth from "@rookery/observe/ClusterHealth"
+import * as Logs from "@rookery/observe/Logs"
+import * as Metrics from "@rookery/observe/Metrics"
+import { Effect, type Scope, Stream } from "effect"
+import * as Admission from "./Admission.ts"
+import * as Levels from "./Levels.ts"
+import { personNumber } from "./PersonNumber.ts"
+
+/** The level that an operator has set, and each change of it. `normal` leaves the decision to the front. */
+export type LevelsByHand = Stream.Stream<Levels.Level>
+
+export interface Overload {
+  /** The level now: by hand or by load, whichever is higher. */
+  readonly level: () => Levels.Level
+  /** Whether routes must save work, with an older or a simpler answer. */
+  readonly isSaving: () => boolean
+  /**
+   * Notes that a request came while `underWay` others run. Returns whether `admits` must decide about it. On a quiet front that is all a request
+   * pays for.
+   */
+  readonly mustDecide: (underWay: number) => boolean
+  /** Returns whether a request is admitted. `sender` identifies the person: their token, or their address without one. */
+  readonly admits: (priority: Admission.Priority, sender: string) => boolean
+}
+
+/**
+ * Time between two measurements in milliseconds. A timer that is late was delayed by the same work as the requests that arrived meanwhile.
+ * Requests that wait for their batch (RequestBatcher.ts) do not delay it.
+ */
+const measureMillis = 20
+/** How long a level lasts after the load has fallen, in milliseconds, so that it does not change all the time. */
+const holdMillis = 3_000
+/** A front is also overloaded after this many long waits without a rest. Even in a surge, short waits come between them. */
+const longWaitsMax = 4
+
+/** Makes the decisions without timers. `observe` gets the same numbers as `Admission.observe`, and the time in milliseconds. */
+export const makeState = (waitMillisMax: number, onChange: (level: Levels.Level) => void = () => {}) => {
+  const admission = Admission.make(waitMillisMax)
+  let byHand: Levels.Level = "normal"
+  let byLoad: Levels.Level = "normal"
+  /** When `byLoad` may fall. */
+  let heldUntil = 0
+  let byRunners: Levels.Level = "normal"
+  let runnersHeldUntil = 0
+  let level: Levels.Level = "normal"
+  /** Requests since the last short wait. */
+  let requests = 0
+  /** Long waits since the process last rested. Without any, requests pile up because of another server, and refusals would not help. */
+  let longWaits = 0
+  let underWay = 0
+  /** Requests that were under way while the front rested, before it became overloaded. They wait for other servers, so they are no backlog. */
+  let waitingElsewhere = 0
+  /** The lowest limit that the backlog has caused since the last measurement. */
+  let lowestLimit = Levels.limitOf.normal
+
+  const update = (): void => {
+    const next = Levels.higher(Levels.higher(byHand, byLoad), byRunners)
+    if (next === level) return
+    level = next
+    onChange(next)
+  }
+  return {
+    level: () => level,
+    isSaving: () => level !== "normal",
+    mustDecide: (running: number) => {
+      requests++
+      underWay = running
+      waitingElsewhere = Math.min(waitingElsewhere, running)
+      return level !== "normal"
+    },
+    admits: (priority: Admission.Priority, sender: string): boolean => {
+      const limit = Admission.limitAtBacklog(longWaits > 0 ? underWay - waitingElsewhere : 0)
+      lowestLimit = Math.min(lowestLimit, limit)
+      return admission.admits(priority, personNumber(sender, Date.now()), Math.min(Levels.limitOf[byHand], limit))
+    },
+    isByHand: () => byHand !== "normal",
+    setByHand: (to: Levels.Level): void => {
+      byHand = to
+      update()
+    },
+    /** Saving also relieves runners: they compute suggestions and know who is online. */
+    observeRunners: (isAnyOverloaded: boolean, now: number): void => {
+      if (isAnyOverloaded) runnersHeldUntil = now + holdMillis
+      byRunners = now < runnersHeldUntil ? "saving" : "normal"
+      update()
+    },
+    observe: (waitMillis: number, busyShare: number, now: number): void => {
+      // First save work. Refuse requests if that does not help.
+      const isGettingWorse = admission.observe(waitMillis, busyShare, level !== "normal")
+      const isLong = waitMillis > waitMillisMax
+      if (isLong) longWaits++
+      else requests = 0
+      if (busyShare < Admission.busyMin) longWaits = 0
+      if (busyShare < Admission.busyMin && byLoad === "normal") waitingElsewhere = underWay
+      const limit = Math.min(admission.limit(), lowestLimit)
+      lowestLimit = Levels.limitOf.normal
+      const isOverloaded = isGettingWorse || (isLong && longWaits >= longWaitsMax)
+      // With fewer requests, something else keeps the process busy, such as its start.
+      if (level === "normal" && (!isOverloaded || requests < Admission.requestsMin)) return
+      const needed = Levels.higher(Levels.ofLimit(limit), isOverloaded ? "saving" : "normal")
+      if (needed !== "normal" && needed === Levels.higher(needed, byLoad)) heldUntil = now + holdMillis
+      if (now <= heldUntil) byLoad = Levels.higher(needed, byLoad)
+      else byLoad = needed
+      update()
+    }
+  }
+}
+
+/** How long a front must save work before the log says so, in milliseconds. Short peaks are not worth a line. */
+const savingLogMillis = 10_000
+
+/** Returns a function that gets the level after each measurement, and returns the line to log, if any. */
+export const makeLog = () => {
+  let logged: Levels.Level = "normal"
+  let lastNormalAt: number | undefined
+  return (level: Levels.Level, isByHand: boolean, now: number): Effect.Effect<void> | undefined => {
+    if (level === "normal" || lastNormalAt === undefined) lastNormalAt = now
+    const isShortPeak = level === "saving" && logged === "normal" && !isByHand && now - lastNormalAt < savingLogMillis
+    if (level === logged || isShortPeak) return undefined
+    const hasRisen = Levels.rankOf(level) > Levels.rankOf(logged)
+    logged = level
+    const line = hasRisen ? Effect.logWarning(level === "saving" ? Logs.names.savingWork : Logs.names.overloaded) : Effect.logInfo(Logs.names.overloadFalls)
+    return Effect.annotateLogs(line, { level, means: Levels.meanings[level], byHand: isByHand })
+  }
+}
+
+/** Measures until the scope closes. `waitMillisMax` is the longest acceptable wait of a request before it starts; `Infinity` never refuses any. */
+export const make = (waitMillisMax: number, levelsByHand: LevelsByHand): Effect.Effect<Overload, never, Scope.Scope> =>
+  Effect.gen(function*() {
+    const run = Effect.runForkWith(yield* Effect.context<never>())
+    const state = makeState(waitMillisMax, (level) => void (Metrics.overloadLevel.value = Levels.rankOf(level)))
+    const lineFor = makeLog()
+    let last = performance.now()
+    let lastUse = performance.eventLoopUtilization()
+    const timer = setInterval(() => {
+      const now = performance.now()
+      const use = performance.eventLoopUtilization()
+      state.observe(now - last - measureMillis, performance.eventLoopUtilization(use, lastUse).utilization, now)
+      if (Number.isFinite(waitMillisMax)) state.observeRunners(ClusterHealth.state.overloadedRunners > 0, now)
+      const line = lineFor(state.level(), state.isByHand(), now)
+      if (line !== undefined) run(line)
+      last = now
+      lastUse = use
+    }, measureMillis)
+    yield* Effect.addFinalizer(() => Effect.sync(() => clearInterval(timer)))
+    yield* Effect.forkScoped(Stream.runForEach(levelsByHand, (level) => Effect.sync(() => state.setByHand(level))))
+    return state
+  })

@@ -1,0 +1,197 @@
+/**
+ * Rate limits: first for each address, then for each token and account. A client over a limit is refused before its body is read and
+ * before any query.
+ */
+import { accountClasses, addressClasses, type Allowance, type LimitName, type RequestLimits, type RouteClass } from "@rookery/domain/admission/RequestLimits"
+import * as Metrics from "@rookery/observe/Metrics"
+import type { Limiter, RateLimits, Usage } from "@rookery/store/admission/RateLimits"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
+import type { AuthorizeStream } from "../features/streaming/StreamRequest.ts"
+import type { Identity } from "../features/auth/Identity.ts"
+import type { Tokens } from "../features/auth/Tokens.ts"
+import { authorize, tokenOf } from "../http/Authorize.ts"
+import { type Client, mayBeUntrustedProxy } from "../http/ClientAddress.ts"
+import { type ApiError, tooMany } from "../http/Errors.ts"
+import { empty, type Fields } from "../http/input/Fields.ts"
+import { rateLimitHeaders } from "./RateLimitHeaders.ts"
+import type { Access } from "../http/Route.ts"
+
+/** A request and what the limits know about it. */
+export interface CountedRequest {
+  readonly client: Client
+  readonly rateClass: RouteClass
+  /** Whether it was counted as a request without a person's token. */
+  isAnonymous: boolean
+  /** State of the limit with the fewest requests left, among all that count this request. */
+  usage: Usage | undefined
+}
+
+export interface Throttle {
+  /** Returns an error if this process already knows that the sender is over a limit. Counts nothing. */
+  readonly refusalOf: (client: Client, rateClass: RouteClass, request: IncomingMessage) => ApiError | undefined
+  /** Counts a request for its address as soon as it is called, before the body is parsed. `hasToken`: in the headers or the query. Fails with 429. */
+  readonly enter: (counted: CountedRequest, hasToken: boolean) => Effect.Effect<void, ApiError>
+  /** Finds out who calls, with `authorize`, and counts the request for that account. Fails as `authorize` does, and with 429. */
+  readonly identify: (
+    counted: CountedRequest,
+    access: Access,
+    headers: IncomingHttpHeaders,
+    fields: Fields
+  ) => Effect.Effect<Identity | undefined, ApiError | StoreError>
+}
+
+interface Rule {
+  readonly name: LimitName
+  readonly limiter: Limiter
+  /** Milliseconds since 1970. After this time no key is over the limit, so there is no need to check. */
+  refusesUntil: number
+}
+
+/** Limits for the requests of one class, besides `address` and `app`, which apply to all. */
+interface ClassRules {
+  readonly byAddress: Rule | undefined
+  readonly anonymous: Rule | undefined
+  readonly byAccount: Rule | undefined
+}
+
+type Rules = Readonly<Record<LimitName, Rule | undefined>>
+
+export const makeCounted = (client: Client, rateClass: RouteClass): CountedRequest => ({ client, rateClass, isAnonymous: false, usage: undefined })
+
+/** Removes our rate limit headers from an answer that another datacenter gave: it has its own. */
+export const forgetUsage = (counted: CountedRequest): void => {
+  counted.usage = undefined
+}
+
+/** Returns the rate limit headers for an answer; undefined if no limit counted the request. */
+export const headersOf = ({ usage }: CountedRequest): ReadonlyArray<string> | undefined =>
+  usage === undefined ? undefined : rateLimitHeaders(usage.limit, usage.remaining, usage.resetAt)
+
+const rulesOf = (limits: RequestLimits, rateLimits: RateLimits["Service"]): Rules => {
+  const rules: Partial<Record<LimitName, Rule>> = {}
+  for (const [name, allowance] of Object.entries(limits) as ReadonlyArray<[LimitName, Allowance | undefined]>) {
+    if (allowance === undefined) continue
+    rules[name] = { name, limiter: rateLimits.limiter({ name, ...allowance }), refusesUntil: 0 }
+  }
+  return rules as Rules
+}
+
+const classRulesOf = (rules: Rules): Readonly<Record<RouteClass, ClassRules>> => {
+  const none: ClassRules = { byAddress: undefined, anonymous: undefined, byAccount: undefined }
+  const classes: Partial<Record<RouteClass, ClassRules>> = { file: none, probe: none }
+  for (const name of addressClasses) classes[name] = { ...none, byAddress: rules[name] }
+  for (const name of accountClasses) classes[name] = { ...none, anonymous: rules.anonymous, byAccount: rules[name] }
+  return classes as Record<RouteClass, ClassRules>
+}
+
+const refuse = (rateClass: RouteClass, rule: Rule, { limit, resetAt }: Usage): ApiError => {
+  Metrics.rateLimited.at(rateClass, rule.name).value++
+  rule.refusesUntil = Math.max(rule.refusesUntil, resetAt)
+  return tooMany(limit, resetAt)
+}
+
+/** Runs `next` after `first`, without Effect's overhead if `first` is already done. It runs several times for each request. */
+const andThen = <E, E2>(first: Effect.Effect<void, E>, next: () => Effect.Effect<void, E2>): Effect.Effect<void, E | E2> =>
+  first === Effect.void ? next() : Effect.flatMap(first, next)
+
+/** Counts one request as soon as it is called. Fails if the key is over the limit. */
+const count = (counted: CountedRequest, rule: Rule | undefined, key: string): Effect.Effect<void, ApiError> => {
+  if (rule === undefined) return Effect.void
+  const applyUsage = (usage: Usage): Effect.Effect<void, ApiError> => {
+    if (!usage.isAllowed) return Effect.fail(refuse(counted.rateClass, rule, usage))
+    if (counted.usage === undefined || usage.remaining < counted.usage.remaining) counted.usage = usage
+    return Effect.void
+  }
+  const usage = rule.limiter.takeLocally(key)
+  return usage === undefined ? Effect.flatMap(rule.limiter.take(key), applyUsage) : applyUsage(usage)
+}
+
+const refusalAt = (rateClass: RouteClass, rule: Rule | undefined, key: string, now: number): ApiError | undefined => {
+  if (rule === undefined || rule.refusesUntil <= now) return undefined
+  const usage = rule.limiter.exceeded(key)
+  return usage === undefined ? undefined : refuse(rateClass, rule, usage)
+}
+
+/** `onUntrustedProxy` runs once, when an address over a limit may be a proxy that is missing in `TRUSTED_PROXIES`. */
+export const make = (
+  limits: RequestLimits,
+  rateLimits: RateLimits["Service"],
+  tokens: Tokens,
+  onUntrustedProxy: (address: string) => void = () => {}
+): Throttle => {
+  const rules = rulesOf(limits, rateLimits)
+  const classes = classRulesOf(rules)
+  let wasReported = false
+
+  const refusalOfAddress = (client: Client, rateClass: RouteClass, request: IncomingMessage, now: number): ApiError | undefined => {
+    const { anonymous, byAddress } = classes[rateClass]
+    const { address } = client
+    const hasToken = request.headers.authorization !== undefined || request.url?.includes("access_token") === true
+    const refusal = refusalAt(rateClass, rules.address, address, now) ?? refusalAt(rateClass, byAddress, address, now) ??
+      (hasToken ? undefined : refusalAt(rateClass, anonymous, address, now))
+    if (refusal !== undefined && !wasReported && mayBeUntrustedProxy(request, client)) {
+      wasReported = true
+      onUntrustedProxy(address)
+    }
+    return refusal
+  }
+
+  const refusalOfPerson = (rateClass: RouteClass, headers: IncomingHttpHeaders, now: number): ApiError | undefined => {
+    const { byAccount } = classes[rateClass]
+    const isAnyRefused = Math.max(rules.app?.refusesUntil ?? 0, byAccount?.refusesUntil ?? 0) > now
+    const token = isAnyRefused ? tokenOf(headers, empty) : undefined
+    const identity = token === undefined ? undefined : tokens.peek(token)
+    if (identity?.account === undefined || !identity.isLimited) return undefined
+    return refusalAt(rateClass, rules.app, identity.tokenHash, now) ?? refusalAt(rateClass, byAccount, String(identity.account.no), now)
+  }
+
+  const countAnonymous = (counted: CountedRequest): Effect.Effect<void, ApiError> => {
+    if (counted.isAnonymous || !counted.client.isLimited) return Effect.void
+    counted.isAnonymous = true
+    return count(counted, classes[counted.rateClass].anonymous, counted.client.address)
+  }
+  const countCaller = (counted: CountedRequest, identity: Identity | undefined): Effect.Effect<void, ApiError> => {
+    const account = identity?.account
+    if (account === undefined) return countAnonymous(counted)
+    if (!counted.client.isLimited || !identity!.isLimited) return Effect.void
+    return andThen(count(counted, rules.app, identity!.tokenHash), () => count(counted, classes[counted.rateClass].byAccount, String(account.no)))
+  }
+
+  /** Loads a token that this front does not know from Postgres. Limits how many invalid tokens one address may send. */
+  const resolve = (counted: CountedRequest) => (token: string): Effect.Effect<Identity | undefined, ApiError | StoreError> => {
+    const { address, isLimited } = counted.client
+    if (!isLimited) return tokens.resolve(token)
+    const refusal = tokens.wasGood(token) ? undefined : refusalAt(counted.rateClass, rules["wrong-token"], address, Date.now())
+    if (refusal !== undefined) return Effect.fail(refusal)
+    return Effect.tap(tokens.resolve(token), (identity) => identity === undefined ? count(counted, rules["wrong-token"], address) : Effect.void)
+  }
+
+  return {
+    refusalOf: (client, rateClass, request) => {
+      if (!client.isLimited || rateClass === "probe") return undefined
+      const now = Date.now()
+      return refusalOfAddress(client, rateClass, request, now) ?? refusalOfPerson(rateClass, request.headers, now)
+    },
+    enter: (counted, hasToken) => {
+      const { client: { address, isLimited }, rateClass } = counted
+      if (!isLimited || rateClass === "probe") return Effect.void
+      const { byAddress } = classes[rateClass]
+      const all = count(counted, rules.address, address)
+      if (byAddress !== undefined) return andThen(all, () => count(counted, byAddress, address))
+      return hasToken ? all : andThen(all, () => countAnonymous(counted))
+    },
+    identify: (counted, access, headers, fields) =>
+      Effect.flatMap(authorize(tokens.peek, resolve(counted), access, headers, fields), (identity) => {
+        const counting = countCaller(counted, identity)
+        return counting === Effect.void ? Effect.succeed(identity) : Effect.as(counting, identity)
+      })
+  }
+}
+
+/** Returns the function that authorizes and counts a stream when it opens. */
+export const forStreams = (throttle: Throttle, clientOf: (request: IncomingMessage) => Client): AuthorizeStream => (request, access, headers) => {
+  const counted = makeCounted(clientOf(request), "stream")
+  return Effect.flatMap(throttle.enter(counted, true), () => throttle.identify(counted, access, headers, empty))
+}

@@ -1,0 +1,201 @@
+/**
+ * A cache that loads each missing key once, however many readers wait for it. One query loads all keys that one turn of the event loop
+ * needs. Keys that arrive while all queries are busy share the next one. Its size is limited in bytes (domain/structures/ClockCache.ts). Absent keys
+ * are remembered too. If a key is invalidated during its load, the waiting readers get the value, but it is not cached.
+ */
+import * as ClockCache from "@rookery/domain/structures/ClockCache"
+import type * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
+import * as Tracing from "@rookery/observe/Tracing"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect, Exit } from "effect"
+import * as RefreshAhead from "./RefreshAhead.ts"
+import * as Revalidation from "./Revalidation.ts"
+import * as WithoutDatabase from "../read/WithoutDatabase.ts"
+
+export interface Options<K, V> {
+  readonly bytesMax: number
+  /** Converts a value to the form that is cached. Default: unchanged. */
+  readonly compact?: (value: V) => V
+  /** Size in bytes of a value in either form. The cached form counts. */
+  readonly sizeOf: (value: V) => number
+  /** Lifetime of a value, in milliseconds. */
+  readonly millis: number
+  /** Whether values in use are reloaded before they expire (RefreshAhead.ts). Useful if many keys are read several times in each lifetime. */
+  readonly refreshesAhead?: boolean
+  /** How long to remember that a key is absent, in milliseconds. 0 means not at all. */
+  readonly missingMillis: (key: K) => number
+  /** Makes the index of keys. Default: a `Map`. */
+  readonly slots?: () => SlotAllocator.SlotAllocator<K>
+  /** Maximum number of keys in one query, and of concurrent queries. */
+  readonly batchMax: number
+  readonly loadsMax: number
+  readonly load: (keys: ReadonlyArray<K>) => Effect.Effect<ReadonlyMap<K, V>, StoreError>
+  readonly onHit?: (count: number) => void
+  readonly onMiss?: (count: number) => void
+}
+
+export interface LoadingCache<K, V> {
+  /** Returns values in the order of `keys`; undefined for absent keys. */
+  readonly all: (keys: ReadonlyArray<K>) => Effect.Effect<ReadonlyArray<V | undefined>, StoreError>
+  readonly invalidate: (key: K) => void
+  /** Replaces a cached value without changing when it expires; undefined drops it. Results of loads under way are not cached. */
+  readonly change: (key: K, to: (value: V) => V | undefined) => void
+  /** Calls `visit` for every cached value. */
+  readonly forEach: (visit: (value: V) => void) => void
+  readonly clear: () => void
+  /** Reloads cached values little by little (Revalidation.ts), because they may be out of date. */
+  readonly revalidate: () => void
+  readonly bytes: () => number
+  readonly size: () => number
+}
+
+/** A load under way. */
+interface PendingLoad<K, V> {
+  readonly key: K
+  /** Emptied when the load ends. An old table of `pendingLoads` may keep this object in memory, and must not keep the readers too. */
+  readonly listeners: Array<(exit: Exit.Exit<V | undefined, StoreError>) => void>
+  stale: boolean
+  /** The first sampled request that waits for it. */
+  trace: Tracing.Parent | undefined
+}
+
+/** Size of an entry without its value. */
+const entryBytes = 120
+
+export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K, V>> =>
+  Effect.map(Effect.context<never>(), (services) => {
+    const run = Effect.runCallbackWith(services)
+    const entries = ClockCache.make<K, V | undefined>(options.bytesMax, options.slots?.())
+    const pendingLoads = new Map<K, PendingLoad<K, V>>()
+    const revalidation = Revalidation.make(options.millis)
+    let queue: Array<PendingLoad<K, V>> = []
+    let loads = 0
+    /** Whether loads will start at the end of this turn of the event loop. */
+    let isScheduled = false
+
+    const sizeOf = (value: V | undefined): number => entryBytes + (value === undefined ? 0 : options.sizeOf(value))
+    const { compact = (value: V) => value } = options
+    const put = (key: K, value: V | undefined, until: number): void => {
+      const form = value === undefined ? undefined : compact(value)
+      entries.set(key, form, sizeOf(form), until)
+    }
+    const storeLoaded = (key: K, value: V | undefined): void => {
+      const millis = value === undefined ? options.missingMillis(key) : options.millis
+      if (millis <= 0) entries.delete(key)
+      else put(key, value, performance.now() + millis)
+    }
+    /** Returns the slot of an entry that is neither expired nor stale, else -1. Entries of absent keys expire too soon to become stale. */
+    const find = (key: K, now: number): number => {
+      const slot = entries.find(key, now)
+      return slot !== -1 && entries.valueAt(slot) !== undefined && revalidation.isStale(entries.untilAt(slot), now) ? -1 : slot
+    }
+    const finishLoads = (batch: ReadonlyArray<PendingLoad<K, V>>, exit: Exit.Exit<ReadonlyMap<K, V>, StoreError>): void => {
+      for (const load of batch) {
+        if (pendingLoads.get(load.key) === load) pendingLoads.delete(load.key)
+        const value = Exit.isSuccess(exit) ? exit.value.get(load.key) : undefined
+        if (Exit.isSuccess(exit) && !load.stale) storeLoaded(load.key, value)
+        const outcome = Exit.isSuccess(exit) ? Exit.succeed(value) : Exit.failCause(exit.cause)
+        for (const listener of load.listeners.splice(0)) listener(outcome)
+      }
+    }
+    const startLoads = (): void => {
+      while (loads < options.loadsMax && queue.length > 0) {
+        const batch = queue.slice(0, options.batchMax)
+        queue = queue.slice(batch.length)
+        loads++
+        run(Tracing.batch("cache miss", batch, options.load(batch.map((load) => load.key))), {
+          onExit: (exit) => {
+            loads--
+            finishLoads(batch, exit)
+            startLoads()
+          }
+        })
+      }
+    }
+    const scheduleLoads = (): void => {
+      if (isScheduled || loads >= options.loadsMax) return
+      isScheduled = true
+      setImmediate(() => {
+        isScheduled = false
+        startLoads()
+      })
+    }
+    const pendingLoadOf = (key: K): PendingLoad<K, V> => {
+      const known = pendingLoads.get(key)
+      if (known !== undefined) return known
+      const load: PendingLoad<K, V> = { key, listeners: [], stale: false, trace: undefined }
+      pendingLoads.set(key, load)
+      queue.push(load)
+      return load
+    }
+    const loadAll = (values: Array<V | undefined>, keys: ReadonlyArray<K>, missing: ReadonlyArray<number>) =>
+      Effect.callback<ReadonlyArray<V | undefined>, StoreError>((resume) => {
+        let waiting = missing.length
+        for (const at of missing) {
+          const load = pendingLoadOf(keys[at]!)
+          load.trace ??= Tracing.current()
+          load.listeners.push((exit) => {
+            if (Exit.isSuccess(exit)) values[at] = exit.value
+            else resume(Effect.failCause(exit.cause))
+            if (--waiting === 0) resume(Effect.succeed(values))
+          })
+        }
+        scheduleLoads()
+      })
+    /** Loads all keys as if they were missing. Readers get the cached values meanwhile. */
+    const reload = (keys: ReadonlyArray<K>) => Effect.runForkWith(services)(loadAll([], keys, keys.map((_, i) => i)))
+    const refreshAhead = options.refreshesAhead === true ? RefreshAhead.make({ millis: options.millis, batchMax: options.batchMax, reload }) : undefined
+
+    const forgetLoads = (): void => {
+      for (const load of pendingLoads.values()) load.stale = true
+      pendingLoads.clear()
+    }
+
+    const invalidate = (key: K): void => {
+      entries.delete(key)
+      const load = pendingLoads.get(key)
+      if (load === undefined) return
+      load.stale = true
+      pendingLoads.delete(key)
+    }
+
+    return {
+      all: (keys) =>
+        Effect.suspend(() => {
+          // While Postgres is away, expired entries are better than none. They look fresh then, so nothing reloads them ahead.
+          const now = performance.now() - WithoutDatabase.graceMillis()
+          const values: Array<V | undefined> = new Array(keys.length)
+          let missing: Array<number> | undefined
+          for (let i = 0; i < keys.length; i++) {
+            const slot = find(keys[i]!, now)
+            if (slot === -1) (missing ??= []).push(i)
+            else values[i] = entries.valueAt(slot)
+            if (values[i] !== undefined) refreshAhead?.(keys[i]!, entries.untilAt(slot), now)
+          }
+          options.onHit?.(keys.length - (missing?.length ?? 0))
+          if (missing === undefined) return Effect.succeed(values)
+          options.onMiss?.(missing.length)
+          return loadAll(values, keys, missing)
+        }),
+      invalidate,
+      change: (key, to) => {
+        const slot = entries.find(key, performance.now())
+        const known = slot === -1 ? undefined : entries.valueAt(slot)
+        const until = slot === -1 ? 0 : entries.untilAt(slot)
+        const value = known === undefined ? undefined : to(known)
+        invalidate(key)
+        if (value !== undefined) put(key, value, until)
+      },
+      forEach: (visit) =>
+        entries.forEach((value) => {
+          if (value !== undefined) visit(value)
+        }),
+      clear: () => {
+        entries.clear()
+        forgetLoads()
+      },
+      revalidate: () => revalidation.start(performance.now()),
+      bytes: entries.bytes,
+      size: entries.size
+    }
+  })

@@ -1,0 +1,24 @@
+/** The directory: accounts that want to be found. */
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import * as Input from "../../http/input/Input.ts"
+import { extra, optional, type Route, route } from "../../http/Route.ts"
+import { accountPage, viewerOf } from "../RouteSteps.ts"
+
+type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "searchAndTrends" | "settings">
+
+const decode = Input.decoder(Schema.Struct({
+  ...Input.Offsets,
+  order: Schema.optionalKey(Schema.Literals(["active", "new", ""])),
+  local: Schema.optionalKey(Input.Flag)
+}))
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  extra(route("GET", "/api/v1/directory", optional("read:accounts"), (request) =>
+    Effect.gen(function*() {
+      const input = yield* decode(request.fields)
+      const ids = yield* deps.searchAndTrends.directory(input.order || "active", input.local === true)
+      return Answer.json(yield* accountPage(deps, ids, viewerOf(request), Input.offsetBounds(input, 40, 80)))
+    })))
+]

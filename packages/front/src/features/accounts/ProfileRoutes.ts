@@ -1,0 +1,68 @@
+/** Reads and changes the caller's own account and preferences. */
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { ProfilePicture } from "@rookery/store/media/AttachmentStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { unauthorized } from "../../http/Errors.ts"
+import { core, withRateClass, personal, type Request, type Route, withFiles } from "../../http/Route.ts"
+import * as Invalidations from "../../cache/Invalidations.ts"
+import type { Account as Person } from "../auth/Identity.ts"
+import * as Account from "./AccountJson.ts"
+import * as ProfileInput from "./ProfileInput.ts"
+import { activeAccount } from "../RouteSteps.ts"
+
+type Needs = Pick<Deps, "accounts" | "attachments" | "bus" | "hydration" | "mediaUpload" | "relations" | "settings">
+
+type Render = (row: AccountRow) => Effect.Effect<unknown, StoreError>
+
+const read = (deps: Needs, path: string, scope: string, render: Render) =>
+  personal("GET", path, scope, (_, me) => Effect.map(Effect.flatMap(activeAccount(deps, me.id), render), (answer) => Answer.json(answer)))
+
+const pictures: ReadonlyArray<ProfilePicture> = ["avatar", "header"]
+
+/** Returns the uploaded files. Forms send an empty file if none was chosen, so empty files are ignored. */
+const uploadsOf = (request: Request) =>
+  pictures.flatMap((which) => {
+    const file = request.files.get(which)
+    return file === undefined || file.length === 0 ? [] : [{ which, file }]
+  })
+
+/** Announces that the account changed, and answers with it as its owner sees it. */
+const changed = (deps: Needs, me: Person, row: AccountRow, render: Render) =>
+  Effect.gen(function*() {
+    deps.hydration.dropAccountNo(me.no)
+    yield* Invalidations.announce(deps, { _tag: "AccountChanged", accountIds: [String(me.id)] })
+    return Answer.json(yield* render(row))
+  })
+
+const update = (deps: Needs, path: string, render: Render) =>
+  withRateClass("upload", withFiles(pictures, personal("PATCH", path, "write:accounts", (request, me) =>
+    Effect.gen(function*() {
+      const change = yield* ProfileInput.changeOf(yield* ProfileInput.decode(request.fields))
+      for (const { file, which } of uploadsOf(request)) yield* deps.mediaUpload.setPicture(me.id, which, file)
+      const row = yield* deps.accounts.update(me.id, change)
+      return row === undefined ? yield* Effect.fail(unauthorized()) : yield* changed(deps, me, row, render)
+    }))))
+
+const removePicture = (deps: Needs, which: ProfilePicture, render: Render) =>
+  personal("DELETE", `/api/v1/profile/${which}`, "write:accounts", (_, me) =>
+    Effect.gen(function*() {
+      yield* deps.attachments.setProfilePicture(me.id, which, null)
+      return yield* changed(deps, me, yield* activeAccount(deps, me.id), render)
+    }))
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => {
+  const credentials: Render = (row) =>
+    Effect.map(deps.relations.requestCount(row.id), (requests) => Account.credentials(row, deps.settings, requests))
+  const profile: Render = (row) => Effect.succeed(Account.profile(row, deps.settings))
+  return [
+    core(read(deps, "/api/v1/accounts/verify_credentials", "profile", credentials)),
+    update(deps, "/api/v1/accounts/update_credentials", credentials),
+    read(deps, "/api/v1/profile", "profile", profile),
+    update(deps, "/api/v1/profile", profile),
+    ...pictures.map((which) => removePicture(deps, which, credentials)),
+    read(deps, "/api/v1/preferences", "read:accounts", (row) => Effect.succeed(Account.preferences(row)))
+  ]
+}

@@ -1,0 +1,124 @@
+/** The OAuth page where a person logs in and then allows or denies an app. It works without scripts. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Answer } from "../../http/Answer.ts"
+import { type ApiError, oauthError } from "../../http/Errors.ts"
+import { wantsPage } from "../pages/Html.ts"
+import { core, withRateClass, open, type Request, type Route, route } from "../../http/Route.ts"
+import * as AuthorizeRequest from "./AuthorizeRequest.ts"
+import * as BrowserSession from "./BrowserSession.ts"
+import { logIn } from "./passwords/LogIn.ts"
+import * as Pages from "./AuthorizePages.ts"
+import * as Secrets from "./Secrets.ts"
+import type { Words } from "./words/en.ts"
+import { wordsFor } from "./words/Words.ts"
+import { activeAccount } from "../RouteSteps.ts"
+
+type Needs = Pick<Deps, "accounts" | "loginHashes" | "loginThrottle" | "oauth" | "registry" | "settings">
+
+type AuthRequest = AuthorizeRequest.AuthorizeRequest
+type Answering = Effect.Effect<Answer, ApiError | StoreError>
+
+/** Redirects with status 303, so that the browser uses GET next. */
+export const goTo = (location: string, headers: ReadonlyArray<string> = []): Answer => ({
+  status: 303,
+  body: "",
+  type: "text/plain; charset=utf-8",
+  headers: ["location", location, ...headers]
+})
+
+/** Answers browsers with a page, and other clients with the JSON error of the contract. */
+const refuse = (deps: Needs, request: Request, { back, description, error }: AuthorizeRequest.Refusal): Answering =>
+  wantsPage(request)
+    ? Effect.succeed(Pages.refused(deps.settings, description, back, wordsFor(request)))
+    : Effect.fail(oauthError(error === "invalid_client" ? 401 : 400, error, description))
+
+/** Runs `step` for a valid authorization request and refuses any other. */
+const withAuthRequest = (deps: Needs, request: Request, step: (authRequest: AuthRequest, browser: BrowserSession.BrowserSession) => Answering): Answering =>
+  Effect.gen(function*() {
+    const outcome = yield* AuthorizeRequest.read(deps, request.fields)
+    if (outcome._tag === "Refused") return yield* refuse(deps, request, outcome)
+    return yield* step(outcome.request, yield* BrowserSession.read(deps, request))
+  })
+
+const show = (deps: Needs, words: Words, authRequest: AuthRequest, browser: BrowserSession.BrowserSession): Answering =>
+  browser.account === undefined || authRequest.forceLogin
+    ? Effect.succeed(Pages.login(deps.settings, authRequest, browser, {}, words))
+    : Effect.map(activeAccount(deps, browser.account), (row) =>
+      Pages.consent(deps.settings, authRequest, browser, row.username, words))
+
+/** Returns a field of a form as text. */
+export const textOf = (value: unknown): string => typeof value === "string" ? value.replaceAll("\0", "") : ""
+
+/** Explains a failed log-in to people. */
+export const problemOf = (words: Words, { error, status }: ApiError): string => status === 429 ? words.tooManyGuesses : words.failed(error)
+
+export const headersOf = ({ retryAfter }: ApiError): ReadonlyArray<string> =>
+  retryAfter === undefined ? [] : ["retry-after", String(retryAfter)]
+
+const enter = (deps: Needs, request: Request, authRequest: AuthRequest, browser: BrowserSession.BrowserSession): Answering => {
+  const words = wordsFor(request)
+  const name = textOf(request.fields["username"]).trim()
+  const password = textOf(request.fields["password"])
+  const again = (status: number, problem: string, headers: ReadonlyArray<string> = []) =>
+    Pages.login(deps.settings, authRequest, browser, { status, problem, name, headers }, words)
+  return logIn(deps, { way: "page", address: request.address(), name, password, device: browser.device, isGone: request.isGone }).pipe(
+    Effect.flatMap((account) =>
+      account === undefined
+        ? Effect.succeed(again(422, words.wrongPassword))
+        : Effect.map(BrowserSession.logIn(deps, browser, account), (headers) => goTo(Pages.addressOf(authRequest), headers))),
+    Effect.catchTag("ApiError", (error) =>
+      Effect.succeed(again(error.status, problemOf(words, error), headersOf(error))))
+  )
+}
+
+const allow = (deps: Needs, words: Words, authRequest: AuthRequest, account: AccountId): Answering =>
+  Effect.gen(function*() {
+    const { app, challenge, redirectUri, scopes, state } = authRequest
+    const code = Secrets.mint(deps.settings.secretPrefix)
+    yield* deps.oauth.createCode({
+      codeHash: Secrets.digest(code),
+      appId: app.id,
+      account,
+      redirectUri,
+      challenge,
+      scopes: scopes.join(" "),
+      expiresAt: Date.now() + deps.settings.limits.codeMillis
+    })
+    return authRequest.target.kind === "person"
+      ? Pages.code(deps.settings, authRequest, code, words)
+      : goTo(AuthorizeRequest.backTo(redirectUri, state, { code }))
+  })
+
+const deny = (deps: Needs, words: Words, authRequest: AuthRequest): Answer =>
+  authRequest.target.kind === "person"
+    ? Pages.denied(deps.settings, authRequest, words)
+    : goTo(AuthorizeRequest.backTo(authRequest.redirectUri, authRequest.state, {
+      error: "access_denied",
+      error_description: "The resource owner or authorization server denied the request."
+    }))
+
+const act = (deps: Needs, request: Request, authRequest: AuthRequest, browser: BrowserSession.BrowserSession): Answering => {
+  const words = wordsFor(request)
+  if (!BrowserSession.hasCsrfToken(browser, request)) {
+    return wantsPage(request)
+      ? Effect.succeed(Pages.stale(deps.settings, authRequest, browser.headers, words))
+      : Effect.fail(oauthError(403, "invalid_request", "Only the form of this page can send this request."))
+  }
+  const { step } = request.fields
+  if (step === "log_in") return enter(deps, request, authRequest, browser)
+  if (step === "log_out") return Effect.as(BrowserSession.logOut(deps, browser), goTo(Pages.addressOf(authRequest)))
+  if (step === "deny") return Effect.succeed(deny(deps, words, authRequest))
+  // The login may have expired while the page was open.
+  if (step !== "allow" || browser.account === undefined) return show(deps, words, authRequest, browser)
+  return allow(deps, words, authRequest, browser.account)
+}
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  core(route("GET", Pages.path, open, (request) =>
+    withAuthRequest(deps, request, (authRequest, browser) => show(deps, wordsFor(request), authRequest, browser)))),
+  core(withRateClass("log-in", route("POST", Pages.path, open, (request) =>
+    withAuthRequest(deps, request, (authRequest, browser) => act(deps, request, authRequest, browser)))))
+]

@@ -1,0 +1,21 @@
+/** The caller of a request, as the token proves it. */
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+
+/** The account of a token's owner. */
+export interface Account {
+  readonly id: AccountId
+  readonly no: LocalNo
+  readonly shard: number
+}
+
+export interface Identity {
+  readonly tokenHash: string
+  readonly appId: bigint
+  readonly scopes: ReadonlySet<string>
+  /** Undefined if the token belongs to a program. */
+  readonly account: Account | undefined
+  /** Whether the person is suspended. The token then allows nothing. */
+  readonly suspended: boolean
+  /** False for accounts that the settings exempt from rate limits. */
+  readonly isLimited: boolean
+}

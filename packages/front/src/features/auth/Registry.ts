@@ -1,0 +1,28 @@
+/** Port: reserves usernames and finds apps across datacenters. */
+import type { AccountRow, AccountStore, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
+import type { NewMail } from "@rookery/store/mail/MailStore"
+import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect, Schema } from "effect"
+
+/** Another datacenter did not answer. It may still have done what it was asked to do. */
+export class DatacenterUnreachable extends Schema.TaggedError<DatacenterUnreachable>()("DatacenterUnreachable", {
+  datacenter: Schema.String,
+  reason: Schema.String
+}) {}
+
+export interface Registry {
+  /** Creates an account, or returns which of its fields is taken. The datacenter that decides about the username must reserve it first. */
+  readonly createAccount: (account: NewAccount) => Effect.Effect<AccountRow | TakenField, DatacenterUnreachable | StoreError>
+  /** Finds an app by its client id, even if it was registered in another datacenter. */
+  readonly app: (clientId: string) => Effect.Effect<OAuthApp | undefined, DatacenterUnreachable | StoreError>
+  /** Gives a mail to the datacenter that has an account with its `login`, if there is one. It does not look in this datacenter. */
+  readonly passMail: (mail: NewMail) => Effect.Effect<void, DatacenterUnreachable | StoreError>
+}
+
+/** For a single datacenter, whose database has all names and apps. */
+export const local = (accounts: AccountStore["Service"], oauth: OAuthStore["Service"]): Registry => ({
+  createAccount: accounts.create,
+  app: oauth.appByClientId,
+  passMail: () => Effect.void
+})

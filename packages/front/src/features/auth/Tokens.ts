@@ -1,0 +1,192 @@
+/**
+ * Finds the owner of a token, and caches it for a short time. The bus reports revocations and suspensions at once. If a report is lost,
+ * they take effect when the entry expires.
+ */
+import type { OAuthStore, TokenInUse } from "@rookery/store/auth/OAuthStore"
+import * as Batcher from "@rookery/protocol/Batcher"
+import { StoreError } from "@rookery/store/StoreError"
+import { Effect, FiberSet, type Scope } from "effect"
+import * as RefreshAhead from "../../cache/RefreshAhead.ts"
+import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
+import type { Identity } from "./Identity.ts"
+import * as Secrets from "./Secrets.ts"
+
+interface Cached {
+  readonly identity: Identity
+  /** Start of the query that loaded it, by `performance.now()`. */
+  readonly readAt: number
+  /** When the entry expires, by `performance.now()`. */
+  readonly until: number
+}
+
+export interface Tokens {
+  /** Returns the identity if it is cached. */
+  readonly peek: (token: string) => Identity | undefined
+  /** Whether the token was valid when it was last loaded, however long ago. */
+  readonly wasGood: (token: string) => boolean
+  readonly resolve: (token: string) => Effect.Effect<Identity | undefined, StoreError>
+  /** Like `resolve`, for callers that store only the hash. */
+  readonly resolveHash: (tokenHash: string) => Effect.Effect<Identity | undefined, StoreError>
+  readonly dropToken: (tokenHash: string) => void
+  readonly dropAccount: (account: bigint) => void
+  readonly clear: () => void
+}
+
+type Store = Pick<OAuthStore["Service"], "markUsed" | "tokens">
+
+/** Tokens in one query, and tokens that may wait. Many people who are not in the cache may connect at the same time. */
+const tokensAtOnce = 256
+const waitingMax = 16_384
+
+/** How often the last use of a token is recorded, in milliseconds. People see only the day. */
+const usedMillis = 86_400_000
+
+/** Records the use of tokens that have not been used for a day. A failure does not matter. */
+const markUsed = (oauth: Store, tokens: ReadonlyArray<TokenInUse>): Effect.Effect<void> => {
+  const before = Date.now() - usedMillis
+  const hashes = tokens.flatMap(({ account, tokenHash, usedAt }) => account !== null && (usedAt ?? 0) < before ? [tokenHash] : [])
+  return hashes.length === 0 ? Effect.void : Effect.ignore(oauth.markUsed(hashes))
+}
+
+/** Whether rate limits apply to an account. The settings can exempt accounts by lower-case username or by id. */
+type IsLimited = (id: bigint, username: string) => boolean
+
+export const isLimitedUnless = (exempt: ReadonlyArray<string>): IsLimited => {
+  const names = new Set(exempt.map((name) => name.toLowerCase()))
+  // Ignore usernames that are numbers. Otherwise somebody could register the id of an exempt account as their name.
+  return (id, username) => !names.has(String(id)) && (/^[0-9]+$/.test(username) || !names.has(username.toLowerCase()))
+}
+
+/** Loads tokens with their accounts, in the order of the hashes. */
+const identities = (oauth: Store, isLimited: IsLimited) => (hashes: ReadonlyArray<string>) =>
+  Effect.gen(function*() {
+    const tokens = yield* oauth.tokens(hashes)
+    yield* markUsed(oauth, tokens)
+    const byHash = new Map(tokens.map((token) => [token.tokenHash, token]))
+    return hashes.map((hash) => {
+      const token = byHash.get(hash)
+      return token && identityOf(token, isLimited)
+    })
+  })
+
+/** Makes the cache of tokens. It holds `entriesMax` of them for `millis` each. */
+export const make = (
+  oauth: Store,
+  entriesMax: number,
+  millis: number,
+  isLimited: IsLimited = () => true
+): Effect.Effect<Tokens, never, Scope.Scope> =>
+  Effect.gen(function*() {
+    const cache = makeCache(entriesMax, millis)
+    const load = cache.filledBy(identities(oauth, isLimited))
+    const loads = yield* Batcher.make<string, Identity | undefined, StoreError>({
+      inFlightMax: 2,
+      batchMax: tokensAtOnce,
+      limit: { waitingMax, full: () => new StoreError({ operation: "tokens", cause: new Error("too many tokens wait") }) },
+      send: load
+    })
+    const fork = yield* FiberSet.makeRuntime()
+    const refreshAhead = RefreshAhead.make<string>({ millis, batchMax: tokensAtOnce, reload: (hashes) => fork(load(hashes)) })
+
+    const known = (tokenHash: string): Identity | undefined => {
+      const entry = cache.get(tokenHash)
+      if (entry === undefined) return undefined
+      const now = performance.now()
+      if (entry.until + cache.graceMillisOf(entry) <= now) return undefined
+      refreshAhead(tokenHash, entry.until, now)
+      return entry.identity
+    }
+    const resolveHash = (tokenHash: string) =>
+      Effect.suspend(() => {
+        const identity = known(tokenHash)
+        return identity === undefined ? loads.request(tokenHash) : Effect.succeed(identity)
+      })
+
+    return {
+      peek: (token) => known(Secrets.digest(token)),
+      wasGood: (token) => cache.get(Secrets.digest(token)) !== undefined,
+      resolve: (token) => resolveHash(Secrets.digest(token)),
+      resolveHash,
+      dropToken: cache.dropToken,
+      dropAccount: cache.dropAccount,
+      clear: cache.clear
+    }
+  })
+
+/** Maximum number of changed accounts to remember. With more, the whole cache is cleared. */
+const changesMax = 10_000
+
+const makeCache = (entriesMax: number, millis: number) => {
+  const cached = new Map<string, Cached>()
+  /** Number of times that tokens were dropped. Results of a query that started before the last drop are not cached. */
+  let drops = 0
+  /**
+   * Times of changes by account, the latest last. They stay as long as an older cache entry may be valid. A change does not search all
+   * tokens, since any client can change its account at any time.
+   */
+  const changes = new Map<bigint, number>()
+  /** Time of the latest change that was removed from `changes`. Older entries may be outdated. */
+  let forgottenAt = Number.NEGATIVE_INFINITY
+
+  const clear = (): void => {
+    drops++
+    cached.clear()
+    changes.clear()
+  }
+  const noteChange = (account: bigint): void => {
+    const now = performance.now()
+    for (const [other, at] of changes) {
+      // Expired entries may still be used while Postgres is away. Remember their changes until the map is full.
+      if (at > now - millis - (changes.size < changesMax ? WithoutDatabase.graceMillisMax : 0)) break
+      forgottenAt = at
+      changes.delete(other)
+    }
+    if (changes.size >= changesMax) clear()
+    changes.delete(account)
+    changes.set(account, now)
+  }
+  const isOutdated = ({ identity: { account }, readAt }: Cached): boolean =>
+    changes.size > 0 && account !== undefined && (changes.get(account.id) ?? 0) >= readAt
+
+  const remember = (identity: Identity, readAt: number): void => {
+    cached.delete(identity.tokenHash)
+    if (cached.size >= entriesMax) cached.delete(cached.keys().next().value!)
+    cached.set(identity.tokenHash, { identity, readAt, until: readAt + millis })
+  }
+
+  return {
+    /** Returns an entry, even an expired one, unless its account has changed since. */
+    get: (tokenHash: string): Cached | undefined => {
+      const entry = cached.get(tokenHash)
+      return entry === undefined || isOutdated(entry) ? undefined : entry
+    },
+    /** How long the entry may be used after it has expired, in milliseconds. */
+    graceMillisOf: ({ readAt }: Cached): number => readAt > forgottenAt ? WithoutDatabase.graceMillis() : 0,
+    /** Wraps a query: caches the tokens that it finds, and removes those that it does not find. */
+    filledBy: (query: ReturnType<typeof identities>) => (hashes: ReadonlyArray<string>) =>
+      Effect.suspend(() => {
+        const before = drops
+        const readAt = performance.now()
+        return Effect.map(query(hashes), (found) => {
+          found.forEach((identity, i) => {
+            if (identity === undefined) cached.delete(hashes[i]!)
+            else if (before === drops) remember(identity, readAt)
+          })
+          return found
+        })
+      }),
+    dropToken: (tokenHash: string): void => {
+      drops++
+      cached.delete(tokenHash)
+    },
+    dropAccount: noteChange,
+    clear
+  }
+}
+
+const identityOf = ({ account: id, appId, owner, scopes, tokenHash }: TokenInUse, isLimited: IsLimited): Identity | undefined => {
+  const ofApp: Identity = { tokenHash, appId, scopes: new Set(scopes.split(" ")), account: undefined, suspended: false, isLimited: true }
+  if (id === null) return ofApp
+  if (owner === null) return undefined
+  return { ...ofApp, account: { id, no: owner.no, shard: owner.shard }, suspended: owner.isSuspended, isLimited: isLimited(id, owner.username) }
+}

@@ -1,0 +1,88 @@
+/** Checks a name and a password. Names that do not exist get the same answer after the same time. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Logs from "@rookery/observe/Logs"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Deps } from "../../../Deps.ts"
+import { networkOf } from "../../../http/ClientAddress.ts"
+import type { ApiError } from "../../../http/Errors.ts"
+import * as Passwords from "./Passwords.ts"
+import * as Secrets from "../Secrets.ts"
+
+type Needs = Pick<Deps, "accounts" | "loginHashes" | "loginThrottle" | "oauth">
+
+const loginMax = 320
+const passwordMax = 1_024
+
+export interface Login {
+  /** For the log: our log-in page, an app that asked for the password itself, or a person who confirms a change of their account. */
+  readonly way: "page" | "password grant" | "confirmation"
+  /** Where the request came from. */
+  readonly address: string
+  /** A username or an e-mail address. */
+  readonly name: string
+  readonly password: string
+  /** Identifies the device: a secret of the browser, or the app after it has proved its identity. */
+  readonly device: string
+  /** Whether the client has disconnected. */
+  readonly isGone: () => boolean
+}
+
+/** Stands for an account that does not exist. No account has this id. */
+const nobody = 0n as AccountId
+
+/** Hash of a network or device. It includes the account, so the table does not show which accounts share one. */
+const placeOf = (account: AccountId, place: string): string => Secrets.digest(`${account} ${place}`)
+
+const networkPlaceOf = (account: AccountId, address: string): string => placeOf(account, `network ${networkOf(address)}`)
+
+const placesOf = (account: AccountId, { address, device }: Pick<Login, "address" | "device">) => ({
+  device: placeOf(account, `device ${device}`),
+  network: networkPlaceOf(account, address)
+})
+
+/** Remembers the network of a sign-up, so that guesses from other networks cannot lock the person out there. */
+export const rememberNetwork = ({ oauth }: Pick<Deps, "oauth">, account: AccountId, address: string): Effect.Effect<void, StoreError> =>
+  oauth.rememberPlaces(account, [networkPlaceOf(account, address)])
+
+/** Logs an attempt. Unknown names are left out, since they may be passwords that were typed into the wrong field. */
+const record = ({ address, way }: Login, account: AccountId | undefined, reason?: string): Effect.Effect<void> =>
+  Effect.annotateLogs(Effect.logInfo(reason === undefined ? Logs.names.loggedIn : Logs.names.logInFailed), {
+    way,
+    address,
+    ...(account === undefined ? {} : { account: String(account) }),
+    ...(reason === undefined ? {} : { reason })
+  })
+
+/** Returns the account. Undefined if the name or password is wrong, or the account is suspended. Logs attempts with a name and a password. */
+export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | undefined, ApiError | StoreError> =>
+  Effect.gen(function*() {
+    const { accounts, loginThrottle, loginHashes, oauth } = deps
+    const { name, password } = login
+    if (name === "" || name.length > loginMax || password.length > passwordMax) return undefined
+    const found = yield* accounts.credentials(name)
+    const places = placesOf(found?.id ?? nobody, login)
+    const known = yield* oauth.knownPlaces(found?.id ?? nobody, Object.values(places))
+    const network = networkOf(login.address)
+    const device = known.has(places.device) ? places.device : undefined
+    const refuse = (reason: string) => Effect.as(record(login, found?.id, reason), undefined)
+    const counted = yield* Effect.tapError(
+      loginThrottle.take({
+        name: Secrets.digest(name.trim().normalize("NFKC").toLowerCase()),
+        network,
+        device,
+        isNetworkKnown: known.has(places.network)
+      }),
+      () => refuse("too many wrong passwords")
+    )
+    const hash = found?.passwordHash ?? undefined
+    const check = hash === undefined ? Passwords.pretendVerify(password) : Passwords.verifyPassword(password, hash)
+    const isRight = yield* Effect.onError(loginHashes(device ?? network, check, login.isGone), () => counted.giveBack)
+    if (found === undefined) return yield* refuse("no such account")
+    if (!isRight) return yield* refuse("wrong password")
+    if (found.disabledAt !== null) return yield* refuse("suspended")
+    yield* counted.succeed
+    yield* oauth.rememberPlaces(found.id, Object.values(places))
+    yield* record(login, found.id)
+    return found.id
+  })

@@ -1,0 +1,89 @@
+/** Hashtags that people feature on their profiles. */
+import { Effect, Schema } from "effect"
+import * as Limits from "@rookery/domain/Limits"
+import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
+import type { FeaturedTag } from "@rookery/store/hashtags/FeaturedTagStore"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { invalid, notFound } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import { optional, personal, type Request, type Route, route } from "../../http/Route.ts"
+import type { Account } from "../auth/Identity.ts"
+import { profileUrl } from "../accounts/AccountJson.ts"
+import { spelledTagList } from "../search/SearchTags.ts"
+import { activeAccount, anyAccount, tagList, tagNamed } from "../RouteSteps.ts"
+
+type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "featuredTags" | "relations" | "savedPosts" | "searchAndTrends" | "settings" | "remoteProfiles">
+
+const suggestionsMax = 10
+
+const decodeName = Input.decoder(Schema.Struct({ name: Schema.optionalKey(Input.shortText(PostParts.nameOfTagMax)) }))
+
+/** Makes the `FeaturedTag` entities of an account. */
+const entities = ({ settings }: Needs, username: string, tags: ReadonlyArray<FeaturedTag>) =>
+  tags.map(({ id, lastPostAt, posts, tag }) => ({
+    id: String(id),
+    name: tag,
+    url: `${profileUrl(settings.publicUrl, username)}/tagged/${encodeURIComponent(tag)}`,
+    statuses_count: String(posts),
+    last_status_at: lastPostAt === null ? null : new Date(lastPostAt).toISOString().slice(0, 10)
+  }))
+
+const own = (deps: Needs) => personal("GET", "/api/v1/featured_tags", "read:accounts", (_, me) =>
+  Effect.gen(function*() {
+    const { username } = yield* activeAccount(deps, me.id)
+    return Answer.json(entities(deps, username, yield* deps.featuredTags.list(me.id)))
+  }))
+
+const ofAccount = (deps: Needs) => route("GET", "/api/v1/accounts/:id/featured_tags", optional("read:accounts"), (request) =>
+  Effect.gen(function*() {
+    const owner = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
+    const tags = owner.disabledAt === null ? yield* FeaturedProfiles.tagsOf(deps, owner.id) : []
+    return Answer.json(entities(deps, owner.username, tags))
+  }))
+
+const feature = (deps: Needs, me: Account, tag: string) =>
+  Effect.flatMap(deps.featuredTags.feature(me.id, tag), (featured) =>
+    featured === "Full"
+      ? Effect.fail(invalid(`Validation failed: You have already featured the maximum number of hashtags (${Limits.featuredTagsMax})`))
+      : Effect.succeed(featured))
+
+const add = (deps: Needs) => personal("POST", "/api/v1/featured_tags", "write:accounts", (request, me) =>
+  Effect.gen(function*() {
+    const { name = "" } = yield* decodeName(request.fields)
+    const tag = yield* Effect.mapError(tagNamed(name.trim()), () => invalid("Validation failed: Name is not a hashtag"))
+    const featured = yield* feature(deps, me, tag)
+    const { username } = yield* activeAccount(deps, me.id)
+    return Answer.json(entities(deps, username, [featured])[0])
+  }))
+
+const remove = (deps: Needs) => personal("DELETE", "/api/v1/featured_tags/:id", "write:accounts", (request, me) =>
+  Effect.gen(function*() {
+    const id = Snowflake.parse(request.params[0]!)
+    const isGone = id !== undefined && (yield* deps.featuredTags.unfeature(me.id, { id }))
+    return isGone ? Answer.json({}) : yield* Effect.fail(notFound())
+  }))
+
+const suggestions = (deps: Needs) => personal("GET", "/api/v1/featured_tags/suggestions", "read:accounts", (_, me) =>
+  Effect.flatMap(deps.featuredTags.suggestions(me.id, suggestionsMax), (tags) =>
+    Effect.map(spelledTagList(deps, tags, me), (list) => Answer.json(list))))
+
+const setFeatured = (deps: Needs, name: "feature" | "unfeature") =>
+  personal("POST", `/api/v1/tags/:id/${name}`, "write:accounts", (request: Request, me) =>
+    Effect.gen(function*() {
+      const tag = yield* tagNamed(request.params[0]!)
+      yield* name === "feature" ? feature(deps, me, tag) : deps.featuredTags.unfeature(me.id, { tag })
+      return Answer.json((yield* tagList(deps, [tag], me))[0])
+    }))
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  own(deps),
+  ofAccount(deps),
+  add(deps),
+  remove(deps),
+  suggestions(deps),
+  setFeatured(deps, "feature"),
+  setFeatured(deps, "unfeature")
+]

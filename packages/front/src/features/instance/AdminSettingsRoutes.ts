@@ -1,0 +1,72 @@
+/** Lets the owner read and change the server's name, description and contact address. */
+import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { invalid } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import type { Route } from "../../http/Route.ts"
+import { fieldNames, read } from "./SettingsInput.ts"
+import type { Detail } from "../auth/passwords/NewPassword.ts"
+import { contactOf } from "./InstanceJson.ts"
+import { forRole } from "../moderation/AdminAccess.ts"
+
+type Needs = Pick<Deps, "accounts" | "instance" | "settings">
+
+const decode = Input.decoder(Schema.Struct({
+  title: Schema.optionalKey(Input.Text),
+  description: Schema.optionalKey(Input.Text),
+  contact_email: Schema.optionalKey(Input.Text)
+}))
+
+const answer = "`{title, description, contact_email, fixed_by}`. `fixed_by` has the same three fields: " +
+  "the name of the environment variable that sets the value, or null"
+
+/** Reads the database first: another front may have saved a change a moment ago. */
+const shown = ({ instance, settings }: Needs) =>
+  Effect.map(instance.reload, () =>
+    Answer.json({
+      title: settings.title,
+      description: settings.description,
+      contact_email: contactOf(settings),
+      fixed_by: Object.fromEntries(
+        InstanceSettings.names.map((name) => [fieldNames[name], settings.fixedBy?.[name] ?? null])
+      )
+    }))
+
+const fixed = (variable: string): Detail =>
+  ({ error: "ERR_FIXED", description: `is set by the environment variable ${variable}` })
+
+const update = (deps: Needs) =>
+  forRole("owner")(deps, "PATCH", "settings", "admin:write", {
+    summary: "Change the server's settings, as its owner. Fields that are left out stay as they are",
+    fields: {
+      title: `The server's name, at most ${InstanceSettings.lengthMax.title} characters`,
+      description: `What it is for, at most ${InstanceSettings.lengthMax.description} characters`,
+      contact_email: "A public e-mail address of the people who run it"
+    },
+    answer: `${answer}. Status 422 names what is wrong in \`details\`, also a value that the environment sets`
+  }, (request) =>
+    Effect.gen(function*() {
+      const input = yield* decode(request.fields)
+      const { change, problems } = read((name) => input[fieldNames[name]])
+      const overridden = InstanceSettings.names.flatMap((name) => {
+        const variable = deps.settings.fixedBy?.[name]
+        return variable === undefined || change[name] === undefined ? [] : [{ name, detail: fixed(variable) }]
+      })
+      const refused = [...problems, ...overridden].map(({ detail, name }) => [fieldNames[name], [detail]] as const)
+      if (refused.length > 0) {
+        const sentences = refused.map(([field, [{ description }]]) => `${field} ${description}`)
+        return yield* Effect.fail(invalid(`Validation failed: ${sentences.join(", ")}`, Object.fromEntries(refused)))
+      }
+      yield* deps.instance.store.saveSettings(change)
+      return yield* shown(deps)
+    }))
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  forRole("owner")(deps, "GET", "settings", "admin:read", {
+    summary: "The server's settings, for its owner",
+    answer
+  }, () => shown(deps)),
+  update(deps)
+]

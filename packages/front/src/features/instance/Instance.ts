@@ -1,0 +1,68 @@
+/**
+ * The server's name, description and contact address, as they are now. An environment variable that is set wins, then
+ * what the owner has saved, then the default. Each front reads the saved values regularly, so a change needs no restart
+ * and no message that could get lost.
+ */
+import type * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
+import type { InstanceStore, SavedSettings } from "@rookery/store/instance/InstanceStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect, Schedule, type Scope } from "effect"
+import type { FrontSettings } from "../../Settings.ts"
+import type { OtherInstances } from "./OtherInstances.ts"
+
+/** How soon a change reaches other fronts, and other datacenters. */
+const reloadInterval = "2 seconds"
+const exchangeInterval = "5 seconds"
+
+export interface Instance {
+  /**
+   * The front's settings. `title`, `description` and `contactEmail` are getters: a copy of the object would not follow
+   * changes.
+   */
+  readonly settings: FrontSettings
+  /** When the owner last saved the settings, in milliseconds since 1970. */
+  readonly changedAt: () => number | undefined
+  /** Reads the saved values now. */
+  readonly reload: Effect.Effect<void, StoreError>
+  readonly store: InstanceStore["Service"]
+  readonly others: OtherInstances
+}
+
+/** The last values stay in use while Postgres is away. */
+const orWarn = (step: Effect.Effect<void, StoreError>): Effect.Effect<void> =>
+  Effect.catch(step, (error) => Effect.logWarning("the server's settings could not be reloaded", error))
+
+/** Follows changes until the scope closes. */
+export const start = (
+  configured: FrontSettings,
+  store: InstanceStore["Service"],
+  others: OtherInstances
+): Effect.Effect<Instance, never, Scope.Scope> =>
+  Effect.gen(function*() {
+    let saved: SavedSettings | undefined
+    const current = (name: InstanceSettings.Name): string =>
+      configured.fixedBy?.[name] === undefined ? saved?.[name] ?? configured[name] : configured[name]
+    const settings: FrontSettings = {
+      ...configured,
+      get title() {
+        return current("title")
+      },
+      get description() {
+        return current("description")
+      },
+      get contactEmail() {
+        return current("contactEmail")
+      }
+    }
+    const reload = Effect.map(store.settings, (found) => {
+      // A slow read must not undo a faster, later one.
+      if (found !== undefined && found.changedAt >= (saved?.changedAt ?? 0)) saved = found
+    })
+    const exchange = Effect.flatMap(others.ask, (states) =>
+      Effect.forEach(states.flatMap((state) => state.settings ?? []), store.adoptSettings, { discard: true }))
+
+    yield* orWarn(reload)
+    yield* Effect.forkScoped(Effect.schedule(orWarn(reload), Schedule.spaced(reloadInterval)))
+    yield* Effect.forkScoped(Effect.repeat(orWarn(exchange), Schedule.spaced(exchangeInterval)))
+    return { settings, changedAt: () => saved?.changedAt, reload, store, others }
+  })

@@ -1,0 +1,137 @@
+/** Renders the server's description of itself. */
+import type { FrontSettings } from "../../Settings.ts"
+import * as Limits from "@rookery/domain/Limits"
+import * as TextLength from "@rookery/domain/text/TextLength"
+import type { WeekActivity } from "@rookery/store/accounts/AccountStore"
+import { mimeTypes } from "../media/pictures/Picture.ts"
+import { headerPath } from "../accounts/AccountJson.ts"
+import * as Text from "../posts/TextHtml.ts"
+
+export interface Totals {
+  readonly accounts: number
+  readonly posts: number
+  readonly activeMonth: number
+}
+
+const startedAt = new Date().toISOString()
+
+/** The version string. Clients detect features by its first number. */
+const versionOf = (settings: FrontSettings): string => `4.4.0 (compatible; Rookery ${settings.version})`
+
+/** The contact address. Every host has a postmaster, so that is the default. */
+export const contactOf = (settings: FrontSettings): string =>
+  settings.contactEmail === "" ? `postmaster@${new URL(settings.publicUrl).hostname}` : settings.contactEmail
+
+const streamingUrl = (settings: FrontSettings): string => settings.publicUrl.replace(/^http/, "ws")
+
+/** The limits that clients read. Limits of 0 tell them not to offer video. */
+const configuration = (settings: FrontSettings) => ({
+  accounts: {
+    max_featured_tags: Limits.featuredTagsMax,
+    max_pinned_statuses: Limits.pinsMax,
+    max_profile_fields: Limits.profileFieldsMax,
+    profile_field_name_limit: Limits.profileFieldCharactersMax,
+    profile_field_value_limit: Limits.profileFieldCharactersMax,
+    max_avatar_description_length: Limits.mediaDescriptionMax,
+    max_header_description_length: Limits.mediaDescriptionMax,
+    max_display_name_length: Limits.displayNameMax,
+    max_note_length: Limits.noteMax
+  },
+  statuses: {
+    max_characters: settings.postCharactersMax,
+    max_media_attachments: Limits.mediaPerPostMax,
+    characters_reserved_per_url: TextLength.charactersPerUrl
+  },
+  media_attachments: {
+    supported_mime_types: mimeTypes,
+    image_size_limit: settings.limits.uploadBytesMax,
+    image_matrix_limit: settings.limits.picturePixelsMax,
+    video_size_limit: 0,
+    video_frame_rate_limit: 0,
+    video_matrix_limit: 0,
+    description_limit: Limits.mediaDescriptionMax
+  },
+  polls: {
+    max_options: Limits.pollOptionsMax,
+    max_characters_per_option: Limits.pollOptionCharactersMax,
+    min_expiration: Limits.pollSecondsMin,
+    max_expiration: Limits.pollSecondsMax
+  }
+})
+
+export const v1 = (settings: FrontSettings, totals: Totals) => ({
+  uri: new URL(settings.publicUrl).host,
+  title: settings.title,
+  short_description: settings.description,
+  description: settings.description,
+  email: contactOf(settings),
+  version: versionOf(settings),
+  urls: { streaming_api: streamingUrl(settings) },
+  stats: { user_count: totals.accounts, status_count: totals.posts, domain_count: 0 },
+  thumbnail: settings.publicUrl + headerPath,
+  languages: ["en"],
+  registrations: settings.registrationsOpen,
+  approval_required: false,
+  invites_enabled: false,
+  configuration: configuration(settings),
+  contact_account: null,
+  rules: []
+})
+
+export const v2 = (settings: FrontSettings, totals: Totals) => ({
+  domain: new URL(settings.publicUrl).host,
+  title: settings.title,
+  version: versionOf(settings),
+  source_url: settings.publicUrl,
+  description: settings.description,
+  usage: { users: { active_month: totals.activeMonth } },
+  thumbnail: { url: settings.publicUrl + headerPath, blurhash: null, versions: null, description: null },
+  icon: [],
+  languages: ["en"],
+  configuration: {
+    ...configuration(settings),
+    urls: { streaming: streamingUrl(settings), status: null, about: null, privacy_policy: null, terms_of_service: null },
+    vapid: { public_key: "" },
+    translation: { enabled: false },
+    limited_federation: true
+  },
+  registrations: {
+    enabled: settings.registrationsOpen,
+    approval_required: false,
+    reason_required: false,
+    message: null,
+    min_age: null,
+    url: null
+  },
+  api_versions: { mastodon: 1 },
+  contact: { email: contactOf(settings), account: null },
+  rules: []
+})
+
+/** The activity of each week. All values are texts, as in Mastodon; times are in seconds since 1970. */
+export const activity = (weeks: ReadonlyArray<WeekActivity>) =>
+  weeks.map(({ logins, posts, registrations, week }) => ({
+    week: String(week / 1_000),
+    statuses: String(posts),
+    logins: String(logins),
+    registrations: String(registrations)
+  }))
+
+/** The extended description. It repeats the short one, and its date is that of the owner's last change, or else the start of this process. */
+export const extendedDescription = (settings: FrontSettings, changedAt?: number) => ({
+  updated_at: changedAt === undefined ? startedAt : new Date(changedAt).toISOString(),
+  content: Text.toHtml(settings.description)
+})
+
+export const nodeinfo = (settings: FrontSettings, totals: Totals) => ({
+  version: "2.0",
+  software: { name: "rookery", version: settings.version },
+  protocols: [],
+  services: { outbound: [], inbound: [] },
+  usage: {
+    users: { total: totals.accounts, activeMonth: totals.activeMonth },
+    localPosts: totals.posts
+  },
+  openRegistrations: settings.registrationsOpen,
+  metadata: { nodeName: settings.title, upstream: { name: "mastodon" } }
+})

@@ -1,0 +1,33 @@
+/** Reads and checks the server's settings, from the set-up page and from the API. */
+import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
+import { blank, type Detail } from "../auth/passwords/NewPassword.ts"
+
+/** The names in forms and in the API. */
+export const fieldNames = { title: "title", description: "description", contactEmail: "contact_email" } as const
+
+const detailOf = (name: InstanceSettings.Name, problem: InstanceSettings.Problem): Detail => ({
+  Blank: blank,
+  TooLong: {
+    error: "ERR_TOO_LONG",
+    description: `is too long (maximum is ${InstanceSettings.lengthMax[name]} characters)`
+  },
+  Invalid: { error: "ERR_INVALID", description: "is not a valid e-mail address" }
+})[problem]
+
+export interface SettingsInput {
+  readonly change: Partial<InstanceSettings.InstanceSettings>
+  readonly problems: ReadonlyArray<{ readonly name: InstanceSettings.Name; readonly detail: Detail }>
+}
+
+/** `typedFor` returns undefined for a setting that stays as it is. */
+export const read = (typedFor: (name: InstanceSettings.Name) => string | undefined): SettingsInput => {
+  const values = InstanceSettings.names.flatMap((name) => {
+    const typed = typedFor(name)
+    return typed === undefined ? [] : [[name, InstanceSettings.normalize(typed)] as const]
+  })
+  const problems = values.flatMap(([name, value]) => {
+    const problem = InstanceSettings.problemOf(name, value)
+    return problem === undefined ? [] : [{ name, detail: detailOf(name, problem) }]
+  })
+  return { change: Object.fromEntries(values), problems }
+}

@@ -1,0 +1,102 @@
+/** The pages of a set-up link. They work without scripts. */
+import { type InstanceSettings, lengthMax, type Name } from "@rookery/domain/instance/InstanceSettings"
+import type { Answer } from "../../http/Answer.ts"
+import { html, type Markup, page } from "../pages/Html.ts"
+import { field, type Problems } from "../auth/AccountPages.ts"
+import * as Pages from "../auth/AuthorizePages.ts"
+import * as PasswordRules from "../auth/passwords/PasswordRules.ts"
+import type { Words } from "../auth/words/en.ts"
+import type { FrontSettings } from "../../Settings.ts"
+import { fieldNames } from "./SettingsInput.ts"
+import { path } from "./SetupLink.ts"
+import { setupWordsFor } from "./SetupWords.ts"
+
+export interface Form {
+  /** The secret of the link. */
+  readonly key: string
+  /** Whether an existing account becomes the owner. */
+  readonly hasAccount: boolean
+  readonly username: string
+  readonly email: string
+}
+
+/** Why the form is shown again. */
+export interface Refusal {
+  readonly status?: number
+  readonly headers?: ReadonlyArray<string>
+  /** A problem that belongs to no field. */
+  readonly problem?: string
+  readonly problems?: Problems
+}
+
+const titled = (settings: FrontSettings, words: Words, title: string, body: Markup, refusal: Refusal = {}): Answer =>
+  page({
+    server: settings.title,
+    language: words.language,
+    title: `${title} · ${settings.title}`,
+    status: refusal.status ?? 200,
+    formAction: "'self'",
+    headers: refusal.headers ?? [],
+    body: html`<h1>${title}</h1>${body}`
+  })
+
+const settingField = (settings: FrontSettings, words: Words, name: Name, value: string, problems: Problems): Markup => {
+  const texts = setupWordsFor(words)
+  const id = fieldNames[name]
+  const variable = settings.fixedBy?.[name]
+  const problem = problems[id]
+  const kind = name === "contactEmail" ? html`type="email" dir="ltr"` : html`dir="auto"`
+  return html`<label for="${id}">${texts.labels[name]}</label>
+<input id="${id}" name="${id}" ${kind} value="${value}" maxlength="${lengthMax[name]}" autocomplete="off"
+  ${variable === undefined ? "required" : "disabled"} aria-describedby="${id}-hint${problem && ` ${id}-problem`}">
+<p class="hint" id="${id}-hint">${variable === undefined ? texts.hints[name] : texts.fixed(variable)}</p>
+${problem && html`<p class="error" id="${id}-problem">${problem}</p>`}`
+}
+
+const accountFields = (words: Words, { email, hasAccount, key, username }: Form, problems: Problems): Markup => {
+  const texts = setupWordsFor(words)
+  const address = `${path}?${new URLSearchParams({ key }).toString()}`
+  if (hasAccount) {
+    return html`<p><a href="${address}">${texts.createAccount}</a></p>
+${Pages.hidden("account", "existing")}${Pages.loginFields(words, username)}`
+  }
+  const passwordHint = words.passwordHint(PasswordRules.lengthMin)
+  const fields = [
+    { name: "username", label: words.username, hint: words.usernameHint, value: username, autocomplete: "username" },
+    { name: "email", label: words.email, value: email, type: "email", autocomplete: "email" },
+    { name: "password", label: words.password, hint: passwordHint, type: "password", autocomplete: "new-password" }
+  ]
+  return html`<p><a href="${address}&amp;account=existing">${texts.useAccount}</a></p>
+${fields.map((one) => field(one, problems))}`
+}
+
+/** `typed` has the settings of the last attempt. */
+export const form = (
+  settings: FrontSettings,
+  words: Words,
+  values: Form,
+  typed: Partial<InstanceSettings> = {},
+  refusal: Refusal = {}
+): Answer => {
+  const texts = setupWordsFor(words)
+  const { problems = {} } = refusal
+  const setting = (name: Name) => settingField(settings, words, name, typed[name] ?? settings[name], problems)
+  return titled(settings, words, texts.title, html`<p>${texts.intro}</p>
+${Pages.problemLine(refusal.problem)}
+<form method="post" action="${path}">${Pages.hidden("key", values.key)}
+<h2>${texts.account}</h2>
+${accountFields(words, values, problems)}
+<h2>${texts.server}</h2>
+${setting("title")}${setting("description")}${setting("contactEmail")}
+<button class="first">${texts.finish}</button></form>`, refusal)
+}
+
+/** The same page for every wrong key, so that it does not tell whether the server has an owner. */
+export const expired = (settings: FrontSettings, words: Words): Answer =>
+  titled(settings, words, words.expired, html`<p>${setupWordsFor(words).expiredHint}</p>
+<p><a href="/">${words.backTo(settings.title)}</a></p>`, { status: 410 })
+
+/** For a server without the web app. */
+export const done = (settings: FrontSettings, words: Words): Answer =>
+  titled(settings, words, setupWordsFor(words).done, html`<p>${setupWordsFor(words).doneHint}</p>
+<code class="code">${settings.publicUrl}</code>`)

@@ -1,0 +1,129 @@
+/**
+ * The page of a set-up link. It gives the server its owner, name, description and contact address. The link's key is
+ * the only proof that the form needs: other sites do not know it.
+ */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Answer } from "../../http/Answer.ts"
+import { type ApiError, invalid } from "../../http/Errors.ts"
+import { open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as SettingsInput from "./SettingsInput.ts"
+import * as SetupLink from "./SetupLink.ts"
+import * as Pages from "./SetupPages.ts"
+import { setupWordsFor } from "./SetupWords.ts"
+import * as BrowserSession from "../auth/BrowserSession.ts"
+import { logIn } from "../auth/passwords/LogIn.ts"
+import * as Secrets from "../auth/Secrets.ts"
+import type { Words } from "../auth/words/en.ts"
+import { wordsFor } from "../auth/words/Words.ts"
+import { headersOf, problemOf, textOf } from "../auth/AuthorizeRoutes.ts"
+import { problemsOf } from "../auth/FieldProblems.ts"
+import { announceChange, anyAccount } from "../RouteSteps.ts"
+import { makeSignUp } from "../auth/SignUpRoutes.ts"
+import { enter, firstSteps } from "../auth/WebLogInRoutes.ts"
+
+type Needs = Pick<
+  Deps,
+  | "accounts" | "bus" | "directory" | "hydration" | "ids" | "instance" | "loginHashes" | "loginThrottle" | "oauth"
+  | "registry" | "settings" | "signUpHashes" | "tokens"
+>
+
+/** Longer than a request may take. If its front dies, the link works again after this time. */
+const reservationMillis = 30_000
+
+const formOf = ({ fields }: Request): Pages.Form => ({
+  key: textOf(fields["key"]),
+  hasAccount: fields["account"] === "existing",
+  username: textOf(fields["username"]).trim(),
+  email: textOf(fields["email"]).trim()
+})
+
+/** Whoever has the link runs the server, so neither closed sign-ups nor reserved names apply. */
+const createOwner = (deps: Needs, request: Request, { email, username }: Pages.Form) =>
+  makeSignUp({ ...deps, settings: { ...deps.settings, registrationsOpen: true, reservedUsernames: [] } })(request, {
+    username,
+    email,
+    password: textOf(request.fields["password"]),
+    agreement: true
+  })
+
+/** Fails with 422 and a sentence for the page. */
+const findOwner = (deps: Needs, request: Request, words: Words, name: string, device: string) =>
+  Effect.gen(function*() {
+    if ((yield* deps.accounts.byUsername(name))?.remote === true) {
+      return yield* Effect.fail(invalid(setupWordsFor(words).elsewhere))
+    }
+    const password = textOf(request.fields["password"])
+    const attempt = { way: "page", address: request.address(), name, password, device, isGone: request.isGone } as const
+    return (yield* logIn(deps, attempt)) ?? (yield* Effect.fail(invalid(words.wrongPassword)))
+  })
+
+/** Says what is wrong with the account: beside its fields, or above the form. */
+const refusalOf = (words: Words, error: ApiError): Pages.Refusal => {
+  const problems = problemsOf(words, error)
+  const refusal = { status: error.status, headers: headersOf(error), problems }
+  if (Object.keys(problems).length > 0) return refusal
+  return { ...refusal, problem: error.status === 422 ? error.error : problemOf(words, error) }
+}
+
+const settingsProblems = (words: Words, { problems }: SettingsInput.SettingsInput) =>
+  Object.fromEntries(problems.map(({ detail: { error }, name }) => [
+    SettingsInput.fieldNames[name],
+    { ERR_BLANK: words.blank, ERR_TOO_LONG: words.tooLong(InstanceSettings.lengthMax[name]) }[error] ?? words.badEmail
+  ]))
+
+/** Runs `getOwner` and completes the set-up, unless another one is under way or has been faster. */
+const claim = (
+  { instance: { store } }: Needs,
+  key: string,
+  change: Partial<InstanceSettings.InstanceSettings>,
+  getOwner: Effect.Effect<AccountId, ApiError | StoreError>
+): Effect.Effect<AccountId | "Busy" | "Invalid", ApiError | StoreError> =>
+  Effect.gen(function*() {
+    const keyHash = Secrets.digest(key)
+    const reservation = yield* store.reserveSetup(keyHash, reservationMillis)
+    if (reservation !== "Reserved") return reservation
+    const release = Effect.catch(store.releaseSetup(keyHash), (error) =>
+      Effect.logWarning("the set-up link stays reserved", error))
+    const owner = yield* Effect.onError(getOwner, () => release)
+    return (yield* store.completeSetup(keyHash, owner, change)) ? owner : "Invalid"
+  })
+
+const submit = (deps: Needs, hasWebApp: boolean) => (request: Request): Effect.Effect<Answer, ApiError | StoreError> =>
+  Effect.gen(function*() {
+    const { instance, settings } = deps
+    const words = wordsFor(request)
+    const form = formOf(request)
+    if (!(yield* SetupLink.isValid(instance, form.key))) return Pages.expired(settings, words)
+    const input = SettingsInput.read((name) =>
+      settings.fixedBy?.[name] === undefined ? textOf(request.fields[SettingsInput.fieldNames[name]]) : undefined)
+    const again = (refusal: Pages.Refusal) => Pages.form(settings, words, form, input.change, refusal)
+    if (input.problems.length > 0) return again({ status: 422, problems: settingsProblems(words, input) })
+
+    const browser = yield* BrowserSession.read(deps, request)
+    const getOwner = form.hasAccount
+      ? findOwner(deps, request, words, form.username, browser.device)
+      : createOwner(deps, request, form)
+    const owner = yield* Effect.catchTag(claim(deps, form.key, input.change, getOwner), "ApiError", Effect.succeed)
+    if (owner === "Invalid") return Pages.expired(settings, words)
+    if (owner === "Busy") return again({ status: 409, problem: setupWordsFor(words).busy })
+    if (typeof owner === "object") return again(refusalOf(words, owner))
+
+    yield* instance.reload
+    yield* announceChange(deps, yield* anyAccount(deps, owner))
+    if (!hasWebApp) return Pages.done(settings, words)
+    return enter(form.hasAccount ? "/" : firstSteps("/"), yield* BrowserSession.logIn(deps, browser, owner))
+  })
+
+export const routes = (deps: Needs, hasWebApp: boolean): ReadonlyArray<Route> => [
+  // Terminals and chat programs open links for a preview, so only the form uses up the key.
+  route("GET", SetupLink.path, open, (request) =>
+    Effect.map(SetupLink.isValid(deps.instance, formOf(request).key), (isValid) =>
+      isValid
+        ? Pages.form(deps.settings, wordsFor(request), formOf(request))
+        : Pages.expired(deps.settings, wordsFor(request)))),
+  withRateClass("log-in", route("POST", SetupLink.path, open, submit(deps, hasWebApp)))
+]

@@ -1,0 +1,34 @@
+/**
+ * Empty answers for features that clients expect and Rookery does not have, so that clients keep working. A route belongs here only if
+ * Rookery stores no such data; then the empty answer is true.
+ */
+import { Effect } from "effect"
+import * as Answer from "../../http/Answer.ts"
+import { type Access, core, open, optional, person, type Route, route } from "../../http/Route.ts"
+
+const lists: ReadonlyArray<readonly [pattern: string, access: Access]> = [
+  ["/api/v1/custom_emojis", open],
+  ["/api/v1/announcements", optional()],
+  ["/api/v1/accounts/:id/identity_proofs", optional()],
+  ["/api/v1/domain_blocks", person("read:blocks")],
+  ["/api/v1/trends/links", open],
+  // Articles have no timelines, because links have no previews.
+  ["/api/v1/timelines/link", optional("read:statuses")],
+  ["/api/v1/instance/rules", open],
+  ["/api/v1/instance/peers", open],
+  ["/api/v1/instance/domain_blocks", open]
+]
+
+const fixed: ReadonlyArray<readonly [pattern: string, access: Access, value: unknown]> = [
+  // There are no annual reports.
+  ["/api/v1/annual_reports", person("read:accounts"), { annual_reports: [], accounts: [], statuses: [] }],
+  ["/api/v1/annual_reports/:year/state", person("read:accounts"), { state: "ineligible" }],
+  // There are no translations.
+  ["/api/v1/instance/translation_languages", open, {}]
+]
+
+/** The lists are `core`. Apps ask for them when they start, and a refusal would cost as much as the answer. */
+export const routes: ReadonlyArray<Route> = [
+  ...lists.map(([pattern, access]) => core(route("GET", pattern, access, () => Effect.succeed(Answer.json([]))))),
+  ...fixed.map(([pattern, access, value]) => route("GET", pattern, access, () => Effect.succeed(Answer.json(value))))
+]

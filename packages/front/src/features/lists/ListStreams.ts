@@ -1,0 +1,143 @@
+/**
+ * Streams of list timelines. Every front gets the announcements of new, edited and deleted posts (Invalidations.ts). It sends posts that belong in
+ * a list to the streams of the list's owner. If an announcement is lost, clients see the post when they next read the timeline.
+ */
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import * as Logs from "@rookery/observe/Logs"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import { type ApiError, notFound } from "../../http/Errors.ts"
+import type { Account } from "../auth/Identity.ts"
+import * as ListTimeline from "./ListTimeline.ts"
+import type { ViewerStates } from "../../read/ViewerStates.ts"
+import * as Client from "../streaming/Client.ts"
+import * as Frames from "../streaming/Frames.ts"
+import * as HomeEvents from "../timelines/HomeEvents.ts"
+import * as StreamNames from "../streaming/StreamNames.ts"
+import * as Subscriptions from "../streaming/Subscriptions.ts"
+
+export interface ListStreams {
+  /** Fails with 404 for the stream of a list that the person does not have. */
+  readonly check: (person: Account, stream: string) => Effect.Effect<void, ApiError | StoreError>
+  /** For the stream of a list, sends the list's posts to the client from now on. Ends the stream if the person has no such list. */
+  readonly start: (client: Client.Client, stream: string) => void
+  readonly posted: (author: bigint, post: bigint) => void
+  readonly changed: (kind: "edit" | "delete", author: bigint, post: bigint) => void
+  /** Loads the members of a list again, or of all lists if there is no id. */
+  readonly reload: (list?: bigint) => void
+}
+
+interface ListStreamDeps extends Pick<Deps, "hydration" | "listFeeds" | "reader"> {
+  readonly subscriptions: Subscriptions.Subscriptions
+  readonly viewerStates: ViewerStates
+  readonly bufferMax: number
+  readonly run: (effect: Effect.Effect<void>) => void
+}
+
+/** A list that has streams at this front. */
+interface WatchedList {
+  readonly id: bigint
+  readonly owner: Account["id"]
+  readonly stream: string
+  /** Undefined while they are loaded. Then every post may belong in the list. */
+  members: ReadonlySet<bigint> | undefined
+  /** Number of loads so far. Only the last one counts, since an older one may end later. */
+  loads: number
+}
+
+/** Older posts are not new: they come from an outage, or an edit announced them again. Milliseconds. */
+const liveMillis = 60_000
+
+/** Number of sent posts that are remembered, since a post may be announced twice. */
+const recentMax = 4_096
+
+/** Maximum lists to which one post is sent at the same time. */
+const listsAtOnce = 16
+
+export const make = (deps: ListStreamDeps): ListStreams => {
+  /** By owner and list. The owner is part of the key, since a client may ask for the list of another person. */
+  const watched = new Map<string, WatchedList>()
+  const recent = new Set<bigint>()
+  const isRepostedAgain = HomeEvents.makeRepostedAgain()
+  const keyOf = ({ id, owner }: Pick<WatchedList, "id" | "owner">): string => `${owner} ${id}`
+
+  const clientsOf = ({ owner, stream }: WatchedList): ReadonlyArray<Client.Client> =>
+    [...deps.subscriptions.get(stream) ?? []].filter(({ account }) => account.id === owner)
+
+  const send = (list: WatchedList, frame: Frames.Frame): void => {
+    for (const client of clientsOf(list)) Client.send(client, frame, list.stream, deps.bufferMax)
+  }
+
+  /** Ends the streams of a list that does not exist. */
+  const refuse = (list: WatchedList): void => {
+    watched.delete(keyOf(list))
+    for (const client of clientsOf(list)) {
+      Subscriptions.remove(deps.subscriptions, client, list.stream)
+      Client.answer(client, Frames.error(notFound().error), deps.bufferMax)
+    }
+  }
+
+  /** If the database does not answer, the members stay unknown until the next change or lost message. Then each post is looked up. */
+  const load = (list: WatchedList): void => {
+    const load = ++list.loads
+    list.members = undefined
+    deps.run(Effect.ignore(Effect.map(deps.listFeeds.of(list.owner, list.id), (feed) => {
+      if (load !== list.loads) return
+      if (feed === undefined) refuse(list)
+      else list.members = feed.members
+    })))
+  }
+
+  /** Sends the post if the timeline of the list has it now. */
+  const sendStatus = (event: "update" | "status.update", post: bigint) => (list: WatchedList): Effect.Effect<void, StoreError> =>
+    Effect.gen(function*() {
+      const feed = yield* deps.listFeeds.of(list.owner, list.id)
+      const [client] = clientsOf(list)
+      if (feed === undefined || client === undefined) return
+      const item = yield* ListTimeline.find(deps, client.account, feed, post)
+      if (item === undefined || isRepostedAgain(item)) return
+      send(list, Frames.status(event, item, yield* deps.viewerStates.of(client.account, [item])))
+    })
+
+  /** Runs `use` for each list that may contain the author. Forgets lists without streams. */
+  const forLists = (author: bigint, use: (list: WatchedList) => Effect.Effect<void, StoreError>): void => {
+    if (watched.size === 0) return
+    const found: Array<WatchedList> = []
+    for (const [key, list] of watched) {
+      if (!deps.subscriptions.has(list.stream)) watched.delete(key)
+      else if (list.members?.has(author) !== false) found.push(list)
+    }
+    if (found.length === 0) return
+    deps.run(Effect.forEach(found, use, { concurrency: listsAtOnce, discard: true }).pipe(
+      Effect.catchCause((cause) => Effect.logWarning(Logs.names.streamDropped, cause))
+    ))
+  }
+
+  return {
+    check: (person, stream) => {
+      const list = StreamNames.listOf(stream)
+      if (list === undefined) return Effect.void
+      return Effect.flatMap(deps.listFeeds.of(person.id, list), (feed) => feed === undefined ? Effect.fail(notFound()) : Effect.void)
+    },
+    start: ({ account: { id: owner } }, stream) => {
+      const id = StreamNames.listOf(stream)
+      if (id === undefined || watched.has(keyOf({ id, owner }))) return
+      const list: WatchedList = { id, owner, stream, members: undefined, loads: 0 }
+      watched.set(keyOf(list), list)
+      load(list)
+    },
+    posted: (author, post) => {
+      if (watched.size === 0 || Snowflake.millisOf(post) < Date.now() - liveMillis || RecentKeys.isRepeat(recent, post, recentMax)) return
+      forLists(author, sendStatus("update", post))
+    },
+    changed: (kind, author, post) =>
+      forLists(author, kind === "edit"
+        ? sendStatus("status.update", post)
+        : (list) => Effect.sync(() => send(list, Frames.deleted(post)))),
+    reload: (only) => {
+      for (const list of watched.values()) if (only === undefined || list.id === only) load(list)
+    }
+  }
+}

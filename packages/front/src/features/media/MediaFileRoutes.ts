@@ -1,0 +1,77 @@
+/**
+ * Serves picture files to browsers and to a CDN in front of this server. URLs cannot be guessed, so anybody who knows one may load the
+ * picture. Pictures of suspended accounts and deleted posts are not served.
+ */
+import * as Media from "@rookery/domain/media/Media"
+import type { ByteRange, MediaObject } from "@rookery/store/media/MediaStore"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Answer } from "../../http/Answer.ts"
+import { notFound, unavailable } from "../../http/Errors.ts"
+import { path } from "./MediaJson.ts"
+import { core, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+
+type Needs = Pick<Deps, "mediaAccess" | "objects" | "settings">
+
+/** Parses a range with a start. For other ranges the answer is the whole file, as HTTP allows. */
+const rangeOf = (request: Request): ByteRange | undefined => {
+  const [, start, end] = /^bytes=(\d{1,12})-(\d{0,12})$/.exec(request.headers.range ?? "") ?? []
+  if (start === undefined || (end !== "" && Number(end) < Number(start))) return undefined
+  return { start: Number(start), ...(end === "" ? {} : { end: Number(end) }) }
+}
+
+/** The `ETag`. The name is enough, because an object never changes. */
+const tagOf = (name: string): string => `"${name}"`
+
+const isUnchanged = (request: Request, tag: string): boolean =>
+  (request.headers["if-none-match"] ?? "").split(",").some((one) => one.trim().replace(/^W\//, "") === tag)
+
+const headersOf = (name: string): ReadonlyArray<string> => [
+  "etag",
+  tagOf(name),
+  "accept-ranges",
+  "bytes",
+  "content-disposition",
+  `inline; filename="${name}"`,
+  "cross-origin-resource-policy",
+  "cross-origin"
+]
+
+const answerOf = (name: string, { bytes, end, start, total }: MediaObject): Answer => {
+  const size = end - start + 1
+  const isWhole = size === total
+  const range = isWhole ? [] : ["content-range", `bytes ${start}-${end}/${total}`]
+  return {
+    status: isWhole ? 200 : 206,
+    body: "",
+    stream: { size, bytes },
+    type: Media.typeOf(name),
+    cache: Media.cacheControl,
+    headers: [...headersOf(name), ...range]
+  }
+}
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => {
+  const streamsMax = deps.settings.limits.pictureStreamsMax
+  let streams = 0
+  const count = (found: MediaObject): void => {
+    streams++
+    found.bytes.once("close", () => void streams--)
+  }
+  return [
+    // Pictures are a part of the home timeline.
+    core(withRateClass("file", route("GET", path, open, (request) =>
+      Effect.gen(function*() {
+        const [folder, name] = request.params
+        const key = `${folder}/${name}`
+        if (!Media.isKey(key)) return yield* Effect.fail(notFound())
+        if (!(yield* deps.mediaAccess.isAllowed(Media.idOf(key)))) return yield* Effect.fail(notFound())
+        if (isUnchanged(request, tagOf(name!))) return { status: 304, body: "", cache: Media.cacheControl, headers: headersOf(name!) }
+        if (streams >= streamsMax) return yield* Effect.fail(unavailable())
+        const found = yield* deps.objects.get(key, rangeOf(request))
+        if (found === undefined) return yield* Effect.fail(notFound())
+        count(found)
+        return answerOf(name!, found)
+      }))))
+  ]
+}

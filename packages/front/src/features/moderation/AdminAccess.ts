@@ -1,0 +1,52 @@
+/** Helpers for admin routes: access checks, and the reason that an admin gives for an action. */
+import * as Moderation from "@rookery/domain/moderation/Moderation"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import * as TextLength from "@rookery/domain/text/TextLength"
+import type { AuditInfo } from "@rookery/store/moderation/ModerationStore"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import { forbidden, invalid } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import { core, documented, type Handler, personal, type Request, type Route, type RouteDoc } from "../../http/Route.ts"
+import type { Account } from "../auth/Identity.ts"
+
+type Handle = (request: Request, me: Account, role: Roles.Role) => ReturnType<Handler>
+
+export const notAllowed = forbidden("This action is not allowed")
+
+/**
+ * Makes routes for a role and those above it. They also need a scope. Each call reads the account's role from the database. They are `core`,
+ * since the staff is needed most while many people come.
+ */
+export const forRole = (needed: Roles.Role) => (
+  deps: Pick<Deps, "accounts">,
+  method: Route["method"],
+  pattern: string,
+  scope: string,
+  doc: RouteDoc,
+  handle: Handle
+): Route =>
+  core(documented(
+    personal(method, `/api/x/admin/${pattern}`, scope, (request, me) =>
+      Effect.flatMap(deps.accounts.byIds([me.id]), ([row]) => {
+        const role = row === undefined ? "none" : Roles.of(row)
+        return Roles.isAtLeast(role, needed) ? handle(request, me, role) : Effect.fail(notAllowed)
+      })),
+    doc
+  ))
+
+export const administrative = forRole("admin")
+
+export const moderating = forRole("moderator")
+
+const decodeReason = Input.decoder(Schema.Struct({ reason: Schema.optionalKey(Schema.NullOr(Input.Text)) }))
+
+/** Describes the `reason` field in the API documentation. */
+export const reasonField = { reason: `The reason for the log, at most ${Moderation.commentMax} characters` }
+
+/** Returns who acts and for which reason. */
+export const actOf = (request: Request, me: Account) =>
+  Effect.flatMap(decodeReason(request.fields), ({ reason }) =>
+    TextLength.fits(reason ?? "", Moderation.commentMax)
+      ? Effect.succeed<AuditInfo>({ by: me.id, reason: reason ?? "" })
+      : Effect.fail(invalid(`Validation failed: Reason is too long (maximum is ${Moderation.commentMax} characters)`)))

@@ -1,0 +1,120 @@
+/** Admin routes for accounts and posts. They are Rookery's own addition to the API. */
+import * as Roles from "@rookery/domain/accounts/Roles"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { ModeratedAccount } from "@rookery/store/moderation/ModerationStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { type ApiError, notFound } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import type { Route } from "../../http/Route.ts"
+import * as Account from "../accounts/AccountJson.ts"
+import { actOf, moderating, notAllowed, reasonField } from "./AdminAccess.ts"
+import { linkOf } from "./AdminReportRoutes.ts"
+import { announceChange, anyAccount } from "../RouteSteps.ts"
+import { removed } from "../posts/StatusRoutes.ts"
+
+type Needs = Pick<Deps, "accounts" | "bus" | "calls" | "hydration" | "moderation" | "reader" | "settings" | "tokens">
+
+const decodeFilter = Input.decoder(Schema.Struct({
+  suspended: Schema.optionalKey(Input.Flag),
+  username: Schema.optionalKey(Input.Text),
+  ...Input.Paging
+}))
+
+const entity = (deps: Needs, { email, openReports }: ModeratedAccount, row: AccountRow) => {
+  const account = Account.whole(row, deps.settings)
+  return {
+    id: account.id,
+    username: account.username,
+    email,
+    created_at: account.created_at,
+    admin: row.admin,
+    role: Account.roleOf(row),
+    suspended_at: row.disabledAt === null ? null : new Date(row.disabledAt).toISOString(),
+    open_reports: openReports,
+    account
+  }
+}
+
+const entities = (deps: Needs, found: ReadonlyArray<ModeratedAccount>) =>
+  found.length === 0 ? Effect.succeed([]) : Effect.map(deps.accounts.byIds(found.map(({ id }) => id)), (rows) => {
+    const byId = new Map(rows.map((row) => [row.id, row]))
+    return found.flatMap((one) => {
+      const row = byId.get(one.id)
+      return row === undefined ? [] : [entity(deps, one, row)]
+    })
+  })
+
+/** Answers with the current state of the account. */
+const shown = (deps: Needs, id: ModeratedAccount["id"]): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
+  Effect.flatMap(deps.moderation.account(id), (found) =>
+    Effect.flatMap(entities(deps, found === undefined ? [] : [found]), ([one]) =>
+      one === undefined ? Effect.fail(notFound()) : Effect.succeed(Answer.json(one))))
+
+const named = (deps: Needs, username: string): Effect.Effect<ReadonlyArray<ModeratedAccount>, StoreError> =>
+  Effect.flatMap(deps.accounts.byUsername(username.replace(/^@/, "")), (row) =>
+    row === undefined ? Effect.succeed([]) : Effect.map(deps.moderation.account(row.id), (one) => one === undefined ? [] : [one]))
+
+const answer = "`{id, username, email, created_at, admin, role, suspended_at, open_reports, account}`; `account` is complete, even if it is suspended"
+
+const list = (deps: Needs) =>
+  moderating(deps, "GET", "accounts", "admin:read:accounts", {
+    summary: "Accounts, newest first",
+    fields: {
+      suspended: "`true` for suspended accounts only, `false` for the others only",
+      username: "Only the account with this username",
+      max_id: "Only accounts below this id; `since_id`, `min_id` and `limit` work as everywhere"
+    },
+    answer: `A list. Each: ${answer}`
+  }, (request) =>
+    Effect.gen(function*() {
+      const { suspended, username, ...paging } = yield* decodeFilter(request.fields)
+      const found = username === undefined
+        ? yield* deps.moderation.accounts(suspended, Input.cursorQuery(paging))
+        : yield* named(deps, username)
+      return { ...Answer.json(yield* entities(deps, found)), link: linkOf(deps, request, found) }
+    }))
+
+const read = (deps: Needs) =>
+  moderating(deps, "GET", "accounts/:id", "admin:read:accounts", { summary: "One account", answer }, (request) =>
+    Effect.flatMap(Input.accountId(request.params[0]!), (id) => shown(deps, id)))
+
+const setSuspended = (deps: Needs, suspended: boolean) =>
+  moderating(deps, "POST", `accounts/:id/${suspended ? "suspend" : "unsuspend"}`, "admin:write:accounts", {
+    summary: suspended
+      ? "Suspend an account. It cannot log in, and its profile, its posts and their reposts are hidden. Only admins suspend moderators, and only the terminal suspends admins and owners"
+      : "End a suspension. Everything is visible again",
+    fields: reasonField,
+    answer
+  }, (request, me, role) =>
+    Effect.gen(function*() {
+      const row = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
+      if (!Roles.maySetSuspended(role, Roles.of(row), suspended)) return yield* Effect.fail(notAllowed)
+      yield* deps.moderation.setSuspended(row.id, suspended, yield* actOf(request, me))
+      yield* announceChange(deps, row)
+      return yield* shown(deps, row.id)
+    }))
+
+const removePost = (deps: Needs) =>
+  moderating(deps, "DELETE", "posts/:id", "admin:write", {
+    summary: "Delete anybody's post, with its reposts",
+    fields: reasonField,
+    answer: "The deleted `Status`, with its `text`"
+  }, (request, me) =>
+    Effect.gen(function*() {
+      const { by, reason } = yield* actOf(request, me)
+      const post = yield* deps.calls.moderate(yield* Input.postId(request.params[0]!), by!, reason)
+      removed(deps, post)
+      const bytes = yield* deps.reader.presentOne(undefined, yield* deps.hydration.fromPost(post))
+      return Answer.json({ ...JSON.parse(bytes.toString("utf8")), text: post.text })
+    }))
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  list(deps),
+  read(deps),
+  setSuspended(deps, true),
+  setSuspended(deps, false),
+  removePost(deps)
+]

@@ -1,0 +1,156 @@
+/** Grouped notifications, as newer clients show them. */
+import type { FilterContext } from "@rookery/domain/filters/Filters"
+import { groupable, type NotificationKind } from "@rookery/domain/notifications/Notification"
+import type { CursorQuery } from "@rookery/store/relations/FollowStore"
+import type { NotificationGroup } from "@rookery/store/notifications/NotificationStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { notFound } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import * as LinkHeader from "../../http/LinkHeader.ts"
+import { personal, type Route } from "../../http/Route.ts"
+import type { Account } from "../auth/Identity.ts"
+import * as Notifications from "./Notifications.ts"
+import type * as AccountRendering from "../accounts/AccountJson.ts"
+import { countLimit, FilterFields, filterOf, kindsOf, pageOf } from "./NotificationRoutes.ts"
+import { accountList, addressOf } from "../RouteSteps.ts"
+
+type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "hydration" | "notifications" | "reader" | "settings">
+
+const accountsMax = 80
+
+const decodePage = Input.decoder(Schema.Struct({
+  ...FilterFields,
+  ...Input.Paging,
+  grouped_types: FilterFields.types,
+  expand_accounts: Schema.optionalKey(Schema.NullOr(Schema.Literals(["full", "partial_avatars", ""])))
+}))
+
+const groupedOf = (types: string | ReadonlyArray<string> | null | undefined): ReadonlyArray<NotificationKind> =>
+  types === undefined || types === null ? groupable : kindsOf(types).filter((kind) => groupable.includes(kind))
+
+const entity = (group: NotificationGroup, withPage: boolean) => ({
+  group_key: group.groupKey,
+  notifications_count: group.count,
+  type: group.kind,
+  most_recent_notification_id: Number(group.newestId),
+  ...(withPage
+    ? {
+      page_min_id: String(group.pageMinId),
+      page_max_id: String(group.pageMaxId),
+      latest_page_notification_at: new Date(group.pageNewestAt).toISOString()
+    }
+    : {}),
+  sample_account_ids: group.sample.map(String),
+  status_id: group.object === null ? null : String(group.object)
+})
+
+const partial = ({ acct, avatar, avatar_static, bot, id, locked, url }: ReturnType<typeof AccountRendering.entity>) =>
+  ({ acct, avatar, avatar_static, bot, id, locked, url })
+
+/** Groups that the viewer may see, with the JSON of their posts. */
+interface VisibleGroups {
+  readonly groups: ReadonlyArray<NotificationGroup>
+  readonly statuses: ReadonlyMap<bigint, Buffer>
+}
+
+const visible = (deps: Needs, me: Account, groups: ReadonlyArray<NotificationGroup>, filterContext?: FilterContext | null): Effect.Effect<VisibleGroups, StoreError> =>
+  Effect.map(Notifications.statuses(deps, me, groups.flatMap((group) => group.object ?? []), filterContext), (statuses) => ({
+    groups: groups.filter((group) => group.object === null || statuses.has(group.object)),
+    statuses
+  }))
+
+/** Maximum number of extra reads to fill one page. */
+const refillsMax = 16
+
+interface GroupPage extends VisibleGroups {
+  readonly cursors: { readonly first: bigint; readonly last: bigint } | undefined
+}
+
+/**
+ * Reads a page of groups. If some cannot be shown, it reads more. Each group appears only once on the page.
+ */
+const readPage = (deps: Needs, me: Account, query: CursorQuery, read: (query: CursorQuery) => Effect.Effect<ReadonlyArray<NotificationGroup>, StoreError>): Effect.Effect<GroupPage, StoreError> =>
+  Effect.gen(function*() {
+    const upwards = query.upwards === true
+    const seen = new Set<string>()
+    let [bounds, page]: [CursorQuery, GroupPage] = [query, { groups: [], statuses: new Map(), cursors: undefined }]
+    for (let round = 0; round <= refillsMax; round++) {
+      const found = yield* read(bounds)
+      const [newest, oldest] = [found[0], found[found.length - 1]]
+      if (newest === undefined || oldest === undefined) break
+      const { groups, statuses } = yield* visible(deps, me, found.filter(({ groupKey }) => !seen.has(groupKey)))
+      for (const { groupKey } of found) seen.add(groupKey)
+      page = {
+        groups: upwards ? [...groups, ...page.groups] : [...page.groups, ...groups],
+        statuses: new Map([...page.statuses, ...statuses]),
+        cursors: {
+          first: upwards ? newest.pageMaxId : page.cursors?.first ?? newest.pageMaxId,
+          last: upwards ? page.cursors?.last ?? oldest.pageMinId : oldest.pageMinId
+        }
+      }
+      if (found.length < bounds.limit || page.groups.length >= query.limit) break
+      const limit = query.limit - page.groups.length
+      bounds = upwards ? { ...query, limit, after: newest.pageMaxId } : { ...query, limit, before: oldest.pageMinId }
+    }
+    return page
+  })
+
+/** Renders groups, and lists each of their accounts and posts once. */
+const results = (
+  deps: Needs,
+  { groups: shown, statuses }: VisibleGroups,
+  options: { readonly withPage: boolean; readonly partial: boolean }
+): Effect.Effect<string, StoreError> =>
+  Effect.gen(function*() {
+    const full = new Set(shown.flatMap((group) => options.partial ? group.sample.slice(0, 1) : group.sample))
+    const rest = new Set(shown.flatMap((group) => group.sample).filter((id) => !full.has(id)))
+    const fullList = yield* accountList(deps, [...full])
+    const restList = yield* accountList(deps, [...rest])
+    const body = {
+      accounts: fullList,
+      ...(options.partial ? { partial_accounts: restList.map(partial) } : {}),
+      notification_groups: shown.map((group) => entity(group, options.withPage))
+    }
+    const texts = [...statuses.values()].map((status) => status.toString("utf8"))
+    return `${JSON.stringify(body).slice(0, -1)},"statuses":[${texts.join(",")}]}`
+  })
+
+const list = (deps: Needs) => personal("GET", "/api/v2/notifications", "read:notifications", (request, me) =>
+  Effect.gen(function*() {
+    const input = yield* decodePage(request.fields)
+    const page = yield* readPage(deps, me, pageOf(input), (query) =>
+      deps.notifications.groups(me.id, filterOf(input), query, groupedOf(input.grouped_types)))
+    const body = yield* results(deps, page, { withPage: true, partial: input.expand_accounts === "partial_avatars" })
+    return { status: 200, body, link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors) }
+  }))
+
+const read = (deps: Needs) => personal("GET", "/api/v2/notifications/:key", "read:notifications", (request, me) =>
+  Effect.gen(function*() {
+    const group = yield* deps.notifications.group(me.id, request.params[0]!)
+    const found = yield* visible(deps, me, group === undefined ? [] : [group], null)
+    if (found.groups.length === 0) return yield* Effect.fail(notFound())
+    return { status: 200, body: yield* results(deps, found, { withPage: false, partial: false }) }
+  }))
+
+/** The contract requires a write scope here. This server accepts a read scope too. */
+const accounts = (deps: Needs) => personal("GET", "/api/v2/notifications/:key/accounts", "read:notifications", (request, me) =>
+  Effect.gen(function*() {
+    const ids = yield* deps.notifications.groupAccounts(me.id, request.params[0]!, accountsMax)
+    return ids.length === 0 ? yield* Effect.fail(notFound()) : Answer.json(yield* accountList(deps, ids))
+  }))
+
+const dismiss = (deps: Needs) => personal("POST", "/api/v2/notifications/:key/dismiss", "write:notifications", (request, me) =>
+  Effect.as(deps.notifications.dismissGroup(me.id, request.params[0]!), Answer.json({})))
+
+const unread = (deps: Needs) => personal("GET", "/api/v2/notifications/unread_count", "read:notifications", (request, me) =>
+  Effect.gen(function*() {
+    const input = yield* decodePage(request.fields)
+    const limit = countLimit(input)
+    const count = yield* deps.notifications.unreadGroups(me.id, filterOf(input), groupedOf(input.grouped_types), limit)
+    return Answer.json({ count })
+  }))
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [list(deps), unread(deps), read(deps), accounts(deps), dismiss(deps)]

@@ -1,0 +1,100 @@
+/** Single notifications, without groups. */
+import { type NotificationKind, kinds as allKinds } from "@rookery/domain/notifications/Notification"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import type { NotificationFilter } from "@rookery/store/notifications/NotificationStore"
+import { Effect, Exit, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { type ApiError, notFound } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import * as LinkHeader from "../../http/LinkHeader.ts"
+import { personal, type Route } from "../../http/Route.ts"
+import * as Notifications from "./Notifications.ts"
+import { addressOf } from "../RouteSteps.ts"
+
+type Needs = Pick<Deps, "hydration" | "notifications" | "reader" | "settings">
+
+const pageDefault = 40
+const pageMost = 80
+const countDefault = 100
+const countMost = 1_000
+const typesMax = 64
+
+const Types = Schema.optionalKey(Schema.NullOr(Input.listOf(Input.Text, typesMax)))
+
+/** Parameters that filter notifications. Unknown types match nothing. */
+export const FilterFields = {
+  types: Types,
+  exclude_types: Types,
+  account_id: Input.MaybeId,
+  include_filtered: Schema.optionalKey(Input.Flag)
+}
+
+type FilterInput = Schema.Struct.Type<typeof FilterFields>
+
+const listed = (value: string | ReadonlyArray<string> | null | undefined): ReadonlyArray<string> =>
+  Input.asList<string>(value ?? undefined)
+
+/** Returns the supported kinds among the named types. */
+export const kindsOf = (value: string | ReadonlyArray<string> | null | undefined): ReadonlyArray<NotificationKind> =>
+  allKinds.filter((kind) => listed(value).includes(kind))
+
+export const filterOf = (input: FilterInput): NotificationFilter => {
+  const excluded = listed(input.exclude_types)
+  const wanted = listed(input.types).length === 0 ? allKinds : kindsOf(input.types)
+  const from = Input.idOf(input.account_id)
+  return {
+    kinds: wanted.filter((kind) => !excluded.includes(kind)),
+    from: from === undefined ? undefined : AccountId.make(from),
+    includeFiltered: input.include_filtered ?? false
+  }
+}
+
+const decodePage = Input.decoder(Schema.Struct({ ...FilterFields, ...Input.Paging }))
+export const pageOf = (input: Parameters<typeof Input.cursorQuery>[0]) => Input.cursorQuery(input, pageDefault, pageMost)
+export const countLimit = (input: Parameters<typeof Input.pageBounds>[0]) =>
+  Input.pageBounds(input, countDefault, countMost).limit
+
+/** Parses an id in a path; 404 if it is invalid. */
+export const pathId = (text: string): Exit.Exit<bigint, ApiError> => {
+  const id = Snowflake.parse(text)
+  return id === undefined ? Exit.fail(notFound()) : Exit.succeed(id)
+}
+
+const list = (deps: Needs) => personal("GET", "/api/v1/notifications", "read:notifications", (request, me) =>
+  Effect.gen(function*() {
+    const input = yield* decodePage(request.fields)
+    const notifications = yield* Notifications.page(deps, me, filterOf(input), pageOf(input))
+    const [first, last] = [notifications[0]?.row.id, notifications[notifications.length - 1]?.row.id]
+    const cursors = first === undefined || last === undefined ? undefined : { first, last }
+    return {
+      status: 200,
+      body: `[${notifications.map(Notifications.json).join(",")}]`,
+      link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
+    }
+  }))
+
+const read = (deps: Needs) => personal("GET", "/api/v1/notifications/:id", "read:notifications", (request, me) =>
+  Effect.gen(function*() {
+    const row = yield* deps.notifications.one(me.id, yield* pathId(request.params[0]!))
+    const [notification] = row === undefined ? [] : yield* Notifications.show(deps, me, [row], null)
+    return notification === undefined ? yield* Effect.fail(notFound()) : { status: 200, body: Notifications.json(notification) }
+  }))
+
+const dismiss = (deps: Needs) => personal("POST", "/api/v1/notifications/:id/dismiss", "write:notifications", (request, me) =>
+  Effect.gen(function*() {
+    const done = yield* deps.notifications.dismiss(me.id, yield* pathId(request.params[0]!))
+    return done ? Answer.json({}) : yield* Effect.fail(notFound())
+  }))
+
+const clear = (deps: Needs) => personal("POST", "/api/v1/notifications/clear", "write:notifications", (_, me) =>
+  Effect.as(deps.notifications.clear(me.id), Answer.json({})))
+
+const unread = (deps: Needs) => personal("GET", "/api/v1/notifications/unread_count", "read:notifications", (request, me) =>
+  Effect.gen(function*() {
+    const input = yield* decodePage(request.fields)
+    return Answer.json({ count: yield* deps.notifications.unread(me.id, filterOf(input), countLimit(input)) })
+  }))
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [list(deps), read(deps), dismiss(deps), clear(deps), unread(deps)]

@@ -1,0 +1,37 @@
+/** `/health` and `/ready` for load balancers. The operators' port serves the same and the metrics (`cluster/src/telemetry/OpsServer.ts`). */
+import * as Dependencies from "@rookery/observe/Dependencies"
+import { warnOnce } from "@rookery/observe/OldNames"
+import * as Prometheus from "@rookery/observe/Prometheus"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { isAmong } from "../../http/ClientAddress.ts"
+import { notFound } from "../../http/Errors.ts"
+import { withRateClass, open, type Request, type Route, route } from "../../http/Route.ts"
+
+type Needs = Pick<Deps, "readiness"> & Partial<Pick<Deps, "settings">>
+
+const isLoopback = isAmong(["127.0.0.0/8", "::1"])
+
+/** A proxy on this machine also comes from loopback. Nearly all proxies add one of these headers. */
+const proxyHeader = /^(?:forwarded|via|x-forwarded-[a-z]+|x-real-ip)$/
+
+const isDirectAndLocal = ({ address, headers }: Request): boolean =>
+  isLoopback(address()) && !Object.keys(headers).some((name) => proxyHeader.test(name))
+
+/** The first release served metrics only here. */
+const localMetrics = withRateClass("probe", route("GET", "/metrics", open, (request) => {
+  if (!isDirectAndLocal(request)) return Effect.fail(notFound())
+  warnOnce("GET /metrics on PORT")
+  return Effect.map(Prometheus.render, (text) => Answer.text(text, Prometheus.contentType))
+}))
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  withRateClass("probe", route("GET", "/health", open, () => Effect.succeed(Answer.text("OK")))),
+  withRateClass("probe", route("GET", "/ready", open, () =>
+    Effect.map(deps.readiness, (state) => {
+      const { body, status } = Dependencies.answerOf(state)
+      return Answer.json(body, status)
+    }))),
+  ...deps.settings?.servesLocalMetrics === true ? [localMetrics] : []
+]

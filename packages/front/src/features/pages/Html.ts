@@ -1,0 +1,74 @@
+/** Makes pages for browsers. They run no scripts and load nothing from other servers. */
+import { createHash } from "node:crypto"
+import * as Text from "../posts/TextHtml.ts"
+import type { Answer } from "../../http/Answer.ts"
+import { logo, style } from "./PageStyle.ts"
+import type { Request } from "../../http/Route.ts"
+
+/** Safe HTML. `html` escapes every value that is not `Markup`. */
+export interface Markup {
+  readonly markup: string
+}
+
+type Part = string | number | undefined | Markup | ReadonlyArray<Markup>
+
+const partOf = (part: Part): string => {
+  if (part === undefined) return ""
+  if (typeof part === "object") return "markup" in part ? part.markup : part.map((one) => one.markup).join("")
+  return Text.escape(String(part))
+}
+
+export const html = (strings: TemplateStringsArray, ...parts: ReadonlyArray<Part>): Markup => ({
+  markup: strings.reduce((text, piece, i) => text + partOf(parts[i - 1]) + piece)
+})
+
+/** Puts markup into a translated sentence, at the place where its language wants it. */
+export const inSentence = (sentence: (part: string) => string, part: Markup): Markup => ({
+  markup: sentence("\0").split("\0").map(Text.escape).join(part.markup)
+})
+
+const styleHash = createHash("sha256").update(style).digest("base64")
+
+/** Whether the request comes from a browser. API clients do not name `text/html` in `Accept`. */
+export const wantsPage = (request: Request): boolean => (request.headers.accept ?? "").includes("text/html")
+
+export interface Page {
+  readonly title: string
+  readonly body: Markup
+  /** The name of the server. It stands beside the logo. */
+  readonly server?: string
+  readonly status?: number
+  /** Where the page's forms may lead: `form-action` of the Content-Security-Policy. Nowhere unless set. */
+  readonly formAction?: string
+  /** `lang` and `dir` of the page. English unless set. */
+  readonly language?: { readonly code: string; readonly direction: string }
+  readonly wide?: boolean
+  /** More headers: name, value, name, value. */
+  readonly headers?: ReadonlyArray<string>
+}
+
+const english = { code: "en", direction: "ltr" }
+
+/** Returns a whole page. Its headers forbid scripts, frames and foreign content, and hide its address from other sites. */
+export const page = (
+  {
+    body, formAction = "'none'", headers = [], language = english, server = "", status = 200, title, wide = false
+  }: Page
+): Answer => ({
+  status,
+  type: "text/html; charset=utf-8",
+  body: `<!doctype html><html lang="${language.code}" dir="${language.direction}"><head><meta charset="utf-8"><title>${Text.escape(title)}</title>` +
+    `<meta name="viewport" content="width=device-width, initial-scale=1"><style>${style}</style></head>` +
+    `<body><header>${logo}<bdi>${Text.escape(server)}</bdi></header>` +
+    `<main${wide ? " class=\"wide\"" : ""}>${body.markup}</main></body></html>`,
+  headers: [
+    "content-security-policy",
+    `default-src 'none'; style-src 'sha256-${styleHash}'; font-src 'self'; form-action ${formAction}; ` +
+    "base-uri 'none'; frame-ancestors 'none'",
+    "x-frame-options",
+    "DENY",
+    "referrer-policy",
+    "same-origin",
+    ...headers
+  ]
+})

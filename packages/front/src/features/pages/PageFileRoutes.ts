@@ -1,0 +1,51 @@
+/** Files that the front serves with or without the web app: default avatars, and the font of its own pages. */
+import { Effect } from "effect"
+import { readFile } from "node:fs/promises"
+import type { Answer } from "../../http/Answer.ts"
+import { notFound } from "../../http/Errors.ts"
+import { fontFiles, fontFolder } from "./PageStyle.ts"
+import { core, open, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as DefaultAvatar from "../accounts/DefaultAvatar.ts"
+
+const cache = "public, max-age=604800"
+
+/**
+ * Serves a fixed set of files, and makes each only once. `makerOf` returns undefined for other names, which bounds the
+ * memory: all avatars together take about 16 MB.
+ */
+const files = (
+  pattern: string,
+  type: string,
+  makerOf: (name: string) => (() => Promise<Uint8Array>) | undefined
+): Route => {
+  const made = new Map<string, Promise<Uint8Array>>()
+  return core(withRateClass("file", route("GET", pattern, open, (request) => {
+    const name = request.params[0]!
+    const make = makerOf(name)
+    if (make === undefined) return Effect.fail(notFound())
+    return Effect.promise(async (): Promise<Answer> => {
+      if (!made.has(name)) made.set(name, make())
+      try {
+        return { status: 200, type, cache, body: await made.get(name)! }
+      } catch (error) {
+        made.delete(name)
+        throw error
+      }
+    })
+  })))
+}
+
+const avatarNamed = (name: string) => {
+  const design = DefaultAvatar.designNamed(name)
+  return design === undefined ? undefined : () => DefaultAvatar.draw(design)
+}
+
+const fontNamed = (name: string) =>
+  fontFiles.includes(name)
+    ? () => readFile(new URL(import.meta.resolve(`@fontsource-variable/figtree/files/${name}`)))
+    : undefined
+
+export const routes = (): ReadonlyArray<Route> => [
+  files(DefaultAvatar.pathPattern, "image/png", avatarNamed),
+  files(`${fontFolder}/:name`, "font/woff2", fontNamed)
+]

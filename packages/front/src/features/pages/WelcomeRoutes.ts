@@ -1,0 +1,56 @@
+/** The page at the server's address, for people with a browser. Other clients get a 404. */
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Answer } from "../../http/Answer.ts"
+import * as EdgeCaching from "../../http/EdgeCaching.ts"
+import { ApiError } from "../../http/Errors.ts"
+import { html, type Markup, page, wantsPage } from "./Html.ts"
+import { open, type Route, route } from "../../http/Route.ts"
+import type * as Instance from "../instance/InstanceJson.ts"
+import type { FrontSettings } from "../../Settings.ts"
+
+type Needs = Pick<Deps, "settings" | "totals">
+
+/** Caches must store the two answers of this address separately. */
+const vary = ["vary", "Accept"]
+
+const nothing = new ApiError({ status: 404, error: "Not found", headers: vary })
+
+const counted = (count: number, one: string, many: string): string => `${count.toLocaleString("en")} ${count === 1 ? one : many}`
+
+const totalsText = (totals: Instance.Totals | undefined): Markup | undefined =>
+  totals && html`<p>${counted(totals.accounts, "person", "people")}, ${counted(totals.posts, "post", "posts")}.</p>`
+
+const signUpText = (settings: FrontSettings): string =>
+  settings.registrationsOpen ? "Sign up or log in there." : "Log in there. Only the operator of this server creates new accounts."
+
+const pageOf = (settings: FrontSettings, totals: Instance.Totals | undefined): Answer =>
+  page({
+    title: settings.title,
+    headers: vary,
+    body: html`<h1>${settings.title}</h1>
+<p dir="auto">${settings.description}</p>
+<p>This server is for client apps; it shows no timelines in a browser.</p>
+${totalsText(totals)}
+<h2>With a client</h2>
+<p>Open any Mastodon client, for the phone, the web or the terminal, and enter the address of this server:</p>
+<code class="code">${settings.publicUrl}</code>
+<p>${signUpText(settings)}</p>
+<h2>For developers and operators</h2>
+<ul>
+<li>The <a href="https://docs.joinmastodon.org/client/intro/">Mastodon client API</a>, and <a href="/api/v2/instance">this server's description</a></li>
+<li><a href="/api/x">Additions to that API</a>, also as <a href="/api/x/openapi.json">OpenAPI</a></li>
+<li>For operators: <a href="/health">health</a>, <a href="/ready">readiness</a>; README.md and docs/operations.md in Rookery's sources</li>
+</ul>
+<p>Rookery ${settings.version}</p>`
+  })
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  route("GET", "/", open, (request) => {
+    // Monitors and clients send HEAD to check that the server runs.
+    if (request.method !== "HEAD" && !wantsPage(request)) return Effect.fail(nothing)
+    // Show the page even if the totals are unavailable.
+    return Effect.map(Effect.option(deps.totals), (totals) =>
+      EdgeCaching.cacheable(request, deps.settings.limits, pageOf(deps.settings, totals._tag === "Some" ? totals.value : undefined)))
+  })
+]

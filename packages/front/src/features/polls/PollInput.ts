@@ -1,0 +1,81 @@
+/** Parses and checks the poll of a new or edited status. */
+import * as Limits from "@rookery/domain/Limits"
+import type { Poll, PollDraft } from "@rookery/domain/polls/Poll"
+import * as TextLength from "@rookery/domain/text/TextLength"
+import { Effect, Schema } from "effect"
+import { type ApiError, invalid } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+
+/** Maximum options in a request. This includes empty ones, which are ignored. */
+const optionsSentMax = 100
+
+/** Some clients send an empty text instead of no poll. */
+export const PollInput = Input.maybe(Schema.Union([Schema.Literal(""), Schema.Struct({
+  options: Input.maybe(Input.listOf(Input.Text, optionsSentMax)),
+  expires_in: Input.maybe(Schema.Union([Schema.Int, Schema.String.check(Schema.isPattern(/^[0-9]{1,10}$/)), Schema.Literal("")])),
+  multiple: Input.maybe(Input.Flag),
+  hide_totals: Input.maybe(Input.Flag)
+})]))
+
+type Given = Schema.Struct.Type<{ readonly poll: typeof PollInput }>["poll"]
+
+const problemOf = (options: ReadonlyArray<string>, seconds: number): string | undefined => {
+  if (options.length < 2) return "Poll options must be at least two"
+  if (options.length > Limits.pollOptionsMax) return `Poll options can't be more than ${Limits.pollOptionsMax}`
+  if (new Set(options).size < options.length) return "Poll options can't contain duplicates"
+  if (!options.every((option) => TextLength.fits(option, Limits.pollOptionCharactersMax))) return `Poll options can't be longer than ${Limits.pollOptionCharactersMax} characters each`
+  if (seconds < Limits.pollSecondsMin) return "The end of the poll is too soon"
+  return seconds > Limits.pollSecondsMax ? "The end of the poll is too far in the future" : undefined
+}
+
+const optionsOf = ({ options }: NonNullable<Exclude<Given, "">>): ReadonlyArray<string> =>
+  Input.asList<string>(options ?? undefined).map((option) => option.trim()).filter((option) => option !== "")
+
+/**
+ * Whether an edit leaves the poll alone. Clients send the poll again with each edit. If it has ended or soon will, the time that is left is
+ * too short for a new poll, so it only says that nothing changes.
+ */
+export const isKept = (given: Given, current: Poll | undefined): boolean => {
+  if (!given || current === undefined || Number(given.expires_in ?? 0) >= Limits.pollSecondsMin) return false
+  const options = optionsOf(given)
+  return options.length === current.options.length && options.every((option, i) => option === current.options[i])
+}
+
+/** Returns the poll that the client sent; null if there is none. A post has either pictures or a poll, since clients show only one of them. */
+export const pollOf = (given: Given, hasMedia: boolean): Effect.Effect<PollDraft | null, ApiError> => {
+  if (given === undefined || given === null || given === "") return Effect.succeed(null)
+  if (hasMedia) return Effect.fail(invalid("Validation failed: A post cannot have pictures and a poll"))
+  const options = optionsOf(given)
+  const seconds = Number(given.expires_in ?? 0)
+  const problem = problemOf(options, seconds)
+  return problem !== undefined ? Effect.fail(invalid(`Validation failed: ${problem}`)) : Effect.succeed({
+    options,
+    multiple: given.multiple ?? false,
+    hideTotals: given.hide_totals ?? false,
+    seconds
+  })
+}
+
+/**
+ * Returns the poll of an edited status: undefined if it stays as it is, null if it is removed. A poll that is null or
+ * empty removes it, and so do pictures that take its place. `now` is in milliseconds since 1970.
+ */
+export const editOf = (
+  given: Given,
+  current: Poll | undefined,
+  hasMedia: boolean,
+  now: number
+): Effect.Effect<PollDraft | null | undefined, ApiError> => {
+  if (current === undefined) return Effect.map(pollOf(given, hasMedia), (poll) => poll ?? undefined)
+  if (!given) return Effect.succeed(given === undefined && !hasMedia ? undefined : null)
+  const seconds = given.expires_in === "" ? undefined : given.expires_in ?? undefined
+  const whole = {
+    options: given.options ?? current.options,
+    expires_in: seconds ?? Math.round((current.expiresAt - now) / 1_000),
+    multiple: given.multiple ?? current.multiple,
+    hide_totals: given.hide_totals ?? current.hideTotals
+  }
+  if (!hasMedia && isKept(whole, current)) return Effect.succeed(undefined)
+  return Effect.map(pollOf(whole, hasMedia), (poll) =>
+    poll && seconds === undefined ? { ...poll, endsAt: current.expiresAt } : poll)
+}

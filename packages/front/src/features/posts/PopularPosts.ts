@@ -1,0 +1,53 @@
+/** Finds the post that somebody likes or votes on. Caches it for a second, since many people may do so at the same time. */
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import { type ApiError, notFound } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import type { Request } from "../../http/Route.ts"
+import type { Account } from "../auth/Identity.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
+import * as Rules from "../../read/Rules.ts"
+
+type Needs = Pick<Deps, "blocksAndMutes" | "follows" | "reader">
+
+export interface PopularPosts {
+  /** Returns the status in the path; 404 if the caller may not see it. For a repost, this is the reposted status. */
+  readonly targetOf: (request: Request, me: Account) => Effect.Effect<Hydrated, ApiError | StoreError>
+}
+
+/**
+ * How long a post is cached, in milliseconds. Every like and vote changes the post and drops it from the other caches, so a popular post
+ * would be read again for each of them. The old copy only serves to check visibility, which hardly ever changes. The answer is checked again.
+ */
+const cachedMillis = 1_000
+const cachedMax = 1_000
+
+interface CachedPost {
+  readonly item: Hydrated
+  readonly until: number
+}
+
+export const ifVisible = (deps: Needs, me: Account, item: Hydrated): Effect.Effect<Hydrated, ApiError | StoreError> =>
+  Effect.flatMap(Rules.visible(deps, me, [item], "named"), ([shown]) => shown === undefined ? Effect.fail(notFound()) : Effect.succeed(shown))
+
+export const make = (deps: Needs): PopularPosts => {
+  const known = new Map<bigint, CachedPost>()
+  const remember = (id: bigint, item: Hydrated): void => {
+    if (known.size >= cachedMax) known.delete(known.keys().next().value!)
+    known.set(id, { item, until: performance.now() + cachedMillis })
+  }
+  const itemOf = (id: PostId, me: Account): Effect.Effect<Hydrated, ApiError | StoreError> =>
+    Effect.suspend(() => {
+      const found = known.get(id)
+      if (found !== undefined && found.until > performance.now()) return ifVisible(deps, me, found.item)
+      known.delete(id)
+      return Effect.tap(deps.reader.one(me, id), (item) => Effect.sync(() => remember(id, item)))
+    })
+  return {
+    targetOf: (request, me) =>
+      Effect.flatMap(Input.postId(request.params[0]!), (id) =>
+        Effect.map(itemOf(id, me), (item) => item.inner ?? item))
+  }
+}

@@ -1,0 +1,31 @@
+/** Scheduled posts as clients see them. */
+import type { PostDraft } from "@rookery/domain/posts/Post"
+import type { ScheduledPost } from "@rookery/store/posts/ScheduledPostStore"
+import type { Addresses } from "../../http/Addresses.ts"
+import * as Media from "../media/MediaJson.ts"
+
+/** What the client sent, so that it can change the post. Some fields exist only for compatibility. */
+const paramsOf = ({ app, language, media = [], poll, sensitive, spoiler, text, visibility }: PostDraft) => ({
+  text,
+  spoiler_text: spoiler,
+  sensitive,
+  visibility,
+  language,
+  media_ids: media.length === 0 ? null : media.map(String),
+  in_reply_to_id: null,
+  poll: poll === undefined ? null : { options: poll.options, expires_in: poll.seconds, multiple: poll.multiple, hide_totals: poll.hideTotals },
+  quoted_status_id: null,
+  scheduled_at: null,
+  idempotency: null,
+  application_id: Number(app ?? 0),
+  with_rate_limit: false
+})
+
+/** The `ScheduledStatus` entity as JSON. The contract wants `in_reply_to_id` as a number, which `JSON.stringify` would round. */
+export const json = ({ draft, id, media, scheduledAt }: ScheduledPost, addresses: Addresses): string =>
+  JSON.stringify({
+    id: String(id),
+    scheduled_at: new Date(scheduledAt).toISOString(),
+    params: paramsOf(draft),
+    media_attachments: media.map((one) => Media.entity(one, addresses))
+  }).replace("\"in_reply_to_id\":null", `"in_reply_to_id":${draft.replyTo}`)

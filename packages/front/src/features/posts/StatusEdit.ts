@@ -1,0 +1,82 @@
+/** Edits a post. Every field that the client did not send keeps its value. */
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as PostParts from "@rookery/domain/text/TextTokens"
+import { editedMeanwhile } from "@rookery/protocol/PostOwner"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Answer } from "../../http/Answer.ts"
+import { type ApiError, notFound } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import type { Account } from "../auth/Identity.ts"
+import * as AllowedMentions from "./AllowedMentions.ts"
+import * as MediaInput from "../media/MediaInput.ts"
+import * as PollInput from "../polls/PollInput.ts"
+import * as StatusInput from "./StatusInput.ts"
+
+type Needs = Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">
+
+/** Fills the missing fields from the post. Empty texts remove the content warning and the language. */
+const completed = (input: StatusInput.StatusInput, current: Post, hasMedia: boolean): StatusInput.StatusInput => {
+  const status = input.status ?? current.text
+  // A content warning that is sent alone becomes the text. An old one must not.
+  const oldWarning = status.trim() === "" && !hasMedia ? "" : current.spoiler
+  const warning = input.spoiler_text === undefined ? oldWarning : input.spoiler_text ?? ""
+  return {
+    ...input,
+    status,
+    spoiler_text: warning,
+    // A first content warning makes the post sensitive, as in a new post.
+    sensitive: input.sensitive ?? (current.sensitive || (current.spoiler === "" && warning !== "")),
+    language: input.language === "" ? null : Input.languageOf(input.language ?? "") ?? current.language
+  }
+}
+
+const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostId, input: StatusInput.StatusInput) {
+  const { postCharactersMax, publicUrl } = deps.settings
+  const current = (yield* deps.reader.one(me, id)).rendered.post
+  if (current.author !== me.id) return yield* Effect.fail(notFound())
+  const media = yield* MediaInput.editsOf(input, current.media.map((one) => one.id))
+  const hasMedia = (media ?? current.media).length > 0
+  const poll = yield* PollInput.editOf(input.poll, current.poll, hasMedia, Date.now())
+  const whole = completed(input, current, hasMedia)
+  const { language, sensitive, spoiler, text } = yield* StatusInput.contentOf(whole, postCharactersMax, hasMedia)
+  // A name in the old text may belong to somebody by now, who must not become a recipient unasked.
+  const mentions = typeof input.status === "string"
+    ? PostParts.namesAfterEdit(text, new URL(publicUrl).host, current)
+    : current.mentions.map(({ username }) => username.toLowerCase())
+  const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
+  if (refusal !== undefined) return refusal
+  return yield* deps.calls.edit(id, {
+    by: me.id,
+    basedOn: current.version,
+    text,
+    spoiler,
+    sensitive,
+    language,
+    mentions,
+    ...(media === undefined ? {} : { media }),
+    ...(poll === undefined ? {} : { poll })
+  })
+})
+
+const isStale = (error: ApiError | StoreError): boolean => error._tag === "ApiError" && error.error === editedMeanwhile
+
+/**
+ * Returns the edited post, or the refusal of `allowed_mentions`.
+ *
+ * The unchanged fields come from the cache. If that is behind, or another edit comes first, the post's actor refuses,
+ * and the edit starts again from the new version. That cannot happen more often than a post can be edited.
+ */
+export const editPost = (
+  deps: Needs,
+  me: Account,
+  id: PostId,
+  input: StatusInput.StatusInput
+): Effect.Effect<Post | Answer, ApiError | StoreError> =>
+  editOnce(deps, me, id, input).pipe(
+    Effect.tapError((error) => isStale(error) ? Effect.sync(() => deps.hydration.dropPost(id)) : Effect.void),
+    Effect.retry({ while: isStale, times: Limits.editsMax })
+  )

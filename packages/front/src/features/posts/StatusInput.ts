@@ -1,0 +1,71 @@
+/** Parses and checks the input for a new or edited status. */
+import type { PostDraft } from "@rookery/domain/posts/Post"
+import { visibilities } from "@rookery/domain/posts/Post"
+import * as TextLength from "@rookery/domain/text/TextLength"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import { Effect, Schema } from "effect"
+import { type ApiError, invalid, textTooLarge } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import { AllowedMentions } from "./AllowedMentions.ts"
+import * as MediaInput from "../media/MediaInput.ts"
+import { PollInput } from "../polls/PollInput.ts"
+
+const Visibility = Schema.Union([Schema.Literals(visibilities), Schema.Literal("")])
+
+export const decodeStatus = Input.decoder(Schema.Struct({
+  status: Input.maybe(Input.Text),
+  in_reply_to_id: Input.MaybeId,
+  sensitive: Input.maybe(Input.Flag),
+  spoiler_text: Input.maybe(Input.Text),
+  visibility: Input.maybe(Visibility),
+  language: Input.maybe(Input.Text.check(Input.noPlaceholder)),
+  allowed_mentions: AllowedMentions,
+  ...MediaInput.Attached,
+  poll: PollInput,
+  scheduled_at: Input.maybe(Schema.Union([Schema.Literal(""), Input.Instant])),
+  quoted_status_id: Input.maybe(Schema.Unknown.check(Input.noPlaceholder))
+}))
+
+export type StatusInput = Effect.Success<ReturnType<typeof decodeStatus>>
+
+type Defaults = Pick<AccountRow, "defaultPrivacy" | "defaultSensitive" | "defaultLanguage">
+
+/** Fills missing fields with the author's preferences. */
+export const withDefaults = (input: StatusInput, defaults: Defaults | undefined): StatusInput =>
+  defaults === undefined ? input : {
+    ...input,
+    visibility: input.visibility || defaults.defaultPrivacy,
+    sensitive: input.sensitive ?? (defaults.defaultSensitive || null),
+    language: input.language || defaults.defaultLanguage
+  }
+
+const isGiven = (value: unknown): boolean =>
+  Array.isArray(value) ? value.some(isGiven) : value !== undefined && value !== null && value !== ""
+
+/** Names an unsupported feature in the input. The request is refused, because ignoring the field would surprise people. */
+const unsupported = ({ quoted_status_id }: StatusInput): string | undefined => isGiven(quoted_status_id) ? "Quotes are not supported" : undefined
+
+export type StatusContent = Pick<PostDraft, "text" | "spoiler" | "sensitive" | "visibility" | "language">
+
+/** Checks the text and its flags. A content warning without text or pictures becomes the text. A post with pictures needs no text. */
+export const contentOf = (input: StatusInput, charactersMax: number, hasMedia: boolean): Effect.Effect<StatusContent, ApiError> => {
+  const refusal = unsupported(input)
+  if (refusal !== undefined) return Effect.fail(invalid(`Validation failed: ${refusal}`))
+  const given = input.status ?? ""
+  const isBlank = given.trim() === ""
+  const isWarningOnly = isBlank && !hasMedia
+  const text = isWarningOnly ? input.spoiler_text ?? "" : given
+  const spoiler = isWarningOnly ? "" : input.spoiler_text ?? ""
+  if (text.trim() === "" && !hasMedia) return Effect.fail(invalid("Validation failed: Text can't be blank"))
+  if (!TextLength.fitsInPost(text, charactersMax, spoiler)) {
+    if (TextLength.isOnlyTooLarge(text, charactersMax, spoiler)) return Effect.fail(textTooLarge("Text"))
+    return Effect.fail(invalid(`Validation failed: Text character limit of ${charactersMax} exceeded`))
+  }
+  return Effect.succeed({
+    text,
+    spoiler,
+    sensitive: input.sensitive ?? spoiler !== "",
+    visibility: input.visibility || "public",
+    language: Input.languageOf(input.language ?? "") ?? null
+  })
+}

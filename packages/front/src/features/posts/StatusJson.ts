@@ -1,0 +1,243 @@
+/**
+ * Renders a post as JSON that is the same for every viewer: `head`, then the author's account, then `tail`. The viewer state (liked,
+ * reposted and so on) has fixed places in the tail. `true ` is as long as `false`, so setting a value only overwrites five bytes of a copy.
+ */
+import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import type { Post, Visibility } from "@rookery/domain/posts/Post"
+import type { Poll } from "@rookery/domain/polls/Poll"
+import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Account from "../accounts/AccountJson.ts"
+import type { Addresses } from "../../http/Addresses.ts"
+import * as Json from "../../read/JsonBytes.ts"
+import * as Media from "../media/MediaJson.ts"
+import * as PollEntity from "../polls/PollJson.ts"
+import * as Text from "./TextHtml.ts"
+
+export interface RenderedPost {
+  readonly id: PostId
+  readonly authorNo: LocalNo
+  readonly visibility: Visibility
+  readonly repostOf: PostId | null
+  /** The author of the post replied to. */
+  readonly replyToAuthor: AccountId | null
+  /** Ids of the people whom the post mentions. */
+  readonly mentioned: ReadonlyArray<AccountId>
+  readonly pinned: boolean
+  /** Whether anybody liked, reposted or bookmarked it. */
+  readonly hasInteractions: boolean
+  /** The app that sent the post. Only its author sees it. */
+  readonly app: AppId | null
+  readonly poll: Poll | undefined
+  /** The whole post. A cached post builds this object at every access, so pages read the fields above instead. */
+  readonly post: Post
+  /** The author's username, which never changes. */
+  readonly username: string
+  /** Hashtags, normalised as in PostParts. */
+  readonly tags: ReadonlyArray<string>
+  /** UTF-8 JSON, with one character for each byte. */
+  readonly head: string
+  /** For a repost, it ends where the reposted status is inserted. */
+  readonly tail: Buffer
+}
+
+/** The viewer state in the tail. */
+const viewerStateJson = ",\"favourited\":false,\"reblogged\":false,\"bookmarked\":false,\"pinned\":false,\"muted\":false,\"filtered\":[]"
+const offsetOf = (name: string): number => viewerStateJson.indexOf(`"${name}":`) + name.length + 3
+export const favouritedAt = offsetOf("favourited")
+export const rebloggedAt = offsetOf("reblogged")
+export const bookmarkedAt = offsetOf("bookmarked")
+export const pinnedAt = offsetOf("pinned")
+export const mutedAt = offsetOf("muted")
+/** Where the viewer's matching filters are inserted, between the brackets. */
+export const filteredAt = offsetOf("filtered") + 1
+/** Where the app of the author's own post replaces `null`. */
+export const applicationAt = viewerStateJson.length + ",\"application\":".length
+/** Replaces `false` when a value is set. JSON allows the space. */
+export const trueBytes = Buffer.from("true ")
+export const nullBytes = Buffer.from("null")
+
+/** Ends the JSON of a repost, after the reposted status. */
+export const repostEnd = Buffer.from("}")
+
+/** Parts of URLs that are the same in all statuses of a server. */
+interface Origin {
+  readonly publicUrl: string
+  readonly host: string
+  readonly uri: Buffer
+  readonly url: Buffer
+}
+
+const makeOrigin = (publicUrl: string): Origin => {
+  const text = JSON.stringify(publicUrl).slice(1, -1)
+  return {
+    publicUrl,
+    host: new URL(publicUrl).host,
+    uri: Buffer.from(`,"uri":"${Account.actorUri(text, "")}`),
+    url: Buffer.from(`","url":"${Account.profileUrl(text, "")}`)
+  }
+}
+
+/** The origin that was used last. A process serves only one. */
+let origin = makeOrigin("http://localhost")
+
+const originOf = (publicUrl: string): Origin => {
+  if (origin.publicUrl !== publicUrl) origin = makeOrigin(publicUrl)
+  return origin
+}
+
+/** Returns the people and the host to which names in the text can link. */
+export const namesOf = (post: Pick<Post, "mentions">, publicUrl: string): Text.Names => ({
+  publicUrl,
+  host: originOf(publicUrl).host,
+  people: new Map(post.mentions.map(({ username }) => [username.toLowerCase(), username]))
+})
+
+const mentionEntity = (publicUrl: string) => ({ id, username }: Post["mentions"][number]) => ({
+  id: String(id),
+  username,
+  url: Account.profileUrl(publicUrl, username),
+  acct: username
+})
+
+/** Parsed links, mentions and hashtags of a text. */
+interface Named {
+  readonly parts: ReadonlyArray<PostParts.Part>
+  readonly tags: ReadonlyArray<string>
+}
+
+/** Constant parts of the JSON, in order. */
+const pieces = {
+  id: Buffer.from(`{"id":"`),
+  createdAt: Buffer.from(`","created_at":"`),
+  replyTo: Buffer.from(`","in_reply_to_id":`),
+  replyToAuthor: Buffer.from(`,"in_reply_to_account_id":`),
+  notSensitive: Buffer.from(`,"sensitive":false,"spoiler_text":`),
+  sensitive: Buffer.from(`,"sensitive":true,"spoiler_text":`),
+  visibility: Buffer.from(`,"visibility":"`),
+  language: Buffer.from(`","language":`),
+  ofUri: Buffer.from("/statuses/"),
+  replies: Buffer.from(`","replies_count":`),
+  reposts: Buffer.from(`,"reblogs_count":`),
+  likes: Buffer.from(`,"favourites_count":`),
+  editedAt: Buffer.from(`,"quotes_count":0,"edited_at":`),
+  content: Buffer.from(`,"content":`),
+  mentions: Buffer.from(`,"mentions":`),
+  tags: Buffer.from(`,"tags":`),
+  media: Buffer.from(`,"media_attachments":`),
+  account: Buffer.from(`,"account":`)
+}
+
+const writeId = (id: bigint | null): void => Json.ascii(id === null ? "null" : `"${id}"`)
+
+const writeOrNull = (text: string | null): void => text === null ? Json.ascii("null") : Json.string(text)
+
+const writeFacts = (id: string, post: Post): void => {
+  Json.bytes(pieces.id)
+  Json.ascii(id)
+  Json.bytes(pieces.createdAt)
+  Json.instant(Snowflake.millisOf(post.id))
+  Json.bytes(pieces.replyTo)
+  writeId(post.replyTo)
+  Json.bytes(pieces.replyToAuthor)
+  writeId(post.replyToAuthor)
+  Json.bytes(post.sensitive ? pieces.sensitive : pieces.notSensitive)
+  Json.string(post.spoiler)
+  Json.bytes(pieces.visibility)
+  Json.ascii(post.visibility)
+  Json.bytes(pieces.language)
+  writeOrNull(post.language)
+}
+
+/** Writes the URLs of the post. The last string stays open; `writeCounts` closes it. */
+const writeAddresses = (id: string, username: string, { uri, url }: Origin): void => {
+  Json.bytes(uri)
+  Json.inner(username)
+  Json.bytes(pieces.ofUri)
+  Json.ascii(id)
+  Json.bytes(url)
+  Json.inner(username)
+  Json.ascii("/")
+  Json.ascii(id)
+}
+
+const writeCounts = ({ editedAt, likes, replies, reposts }: Post): void => {
+  Json.bytes(pieces.replies)
+  Json.ascii(String(replies))
+  Json.bytes(pieces.reposts)
+  Json.ascii(String(reposts))
+  Json.bytes(pieces.likes)
+  Json.ascii(String(likes))
+  Json.bytes(pieces.editedAt)
+  writeOrNull(editedAt === null ? null : new Date(editedAt).toISOString())
+}
+
+const writeList = <A>(items: ReadonlyArray<A>, entity: (item: A) => unknown): void =>
+  items.length === 0 ? Json.ascii("[]") : Json.json(JSON.stringify(items.map(entity)))
+
+const headOf = (post: Post, username: string, named: Named, addresses: Addresses): string => {
+  const { publicUrl } = addresses
+  const id = String(post.id)
+  const html = Text.toHtml(post.text, named.parts.length === 0 ? undefined : namesOf(post, publicUrl), named.parts)
+  Json.begin()
+  writeFacts(id, post)
+  writeAddresses(id, username, originOf(publicUrl))
+  writeCounts(post)
+  Json.bytes(pieces.content)
+  Json.string(html)
+  Json.bytes(pieces.mentions)
+  writeList(post.mentions, mentionEntity(publicUrl))
+  Json.bytes(pieces.tags)
+  writeList(named.tags, (name) => ({ name, url: Text.tagUrl(publicUrl, name) }))
+  Json.bytes(pieces.media)
+  writeList(post.media, (media) => Media.entity(media, addresses))
+  Json.bytes(pieces.account)
+  return Json.finish()
+}
+
+/** Begins with `application`, which only the author sees. The others are for features that Rookery does not support, and for polls. */
+const rest = JSON.stringify({
+  application: null,
+  emojis: [],
+  card: null,
+  poll: null,
+  quote: null,
+  quote_approval: null
+}).slice(1, -1)
+
+const plainTail = Buffer.from(`${viewerStateJson},${rest},"reblog":null}`)
+const repostTail = Buffer.from(`${viewerStateJson},${rest},"reblog":`)
+
+export const hasInteractions = ({ bookmarks, likes, reposts }: Post): boolean => likes > 0 || reposts > 0 || bookmarks > 0
+
+export const tailOf = (isRepost: boolean): Buffer => isRepost ? repostTail : plainTail
+
+const pollField = "\"poll\":"
+const pollAt = plainTail.indexOf(`${pollField}null`) + pollField.length
+
+/** The tail of a post with a poll, as one viewer sees it now. */
+export const tailWithPoll = ({ id }: RenderedPost, poll: Poll, choices: ReadonlyArray<number> | undefined): Buffer =>
+  Buffer.concat([plainTail.subarray(0, pollAt), Buffer.from(JSON.stringify(PollEntity.entity(id, poll, choices))), plainTail.subarray(pollAt + "null".length)])
+
+export const render = (post: Post, username: string, addresses: Addresses): RenderedPost => {
+  const parts = PostParts.parse(post.text)
+  const tags = PostParts.tagsAmong(parts)
+  const { app, authorNo, id, pinned, replyToAuthor, repostOf, visibility } = post
+  return {
+    id,
+    authorNo,
+    visibility,
+    repostOf,
+    replyToAuthor,
+    mentioned: post.mentions.map((mention) => mention.id),
+    pinned,
+    hasInteractions: hasInteractions(post),
+    app,
+    poll: post.poll,
+    post,
+    username,
+    tags,
+    head: headOf(post, username, { parts, tags }, addresses),
+    tail: tailOf(repostOf !== null)
+  }
+}

@@ -1,0 +1,67 @@
+/** Converts plain text to the HTML that clients show. It escapes text, makes paragraphs, and links URLs, people and hashtags. */
+import * as HashtagScanner from "@rookery/domain/text/HashtagScanner"
+import * as PostParts from "@rookery/domain/text/TextTokens"
+
+const entities: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;", "'": "&#39;" }
+
+export const escape = (text: string): string => text.replaceAll(/[&<>"']/g, (character) => entities[character]!)
+
+/** The people and the host to which names in a text can link. */
+export interface Names {
+  readonly publicUrl: string
+  /** The host of `publicUrl`. */
+  readonly host: string
+  /** Usernames of mentioned people in their original spelling, by lower-case name. */
+  readonly people: ReadonlyMap<string, string>
+}
+
+const link = (url: string): string => {
+  const scheme = url.slice(0, url.indexOf("//") + 2)
+  return `<a href="${escape(url)}" rel="nofollow noopener noreferrer" target="_blank">` +
+    `<span class="invisible">${escape(scheme)}</span><span>${escape(url.slice(scheme.length))}</span></a>`
+}
+
+export const profileUrl = (publicUrl: string, username: string): string => `${publicUrl}/@${username}`
+
+export const tagUrl = (publicUrl: string, tag: string): string => `${publicUrl}/tags/${encodeURIComponent(tag)}`
+
+/** Links a mention or hashtag. Clients recognise them by these CSS classes. */
+const nameLink = (part: PostParts.Part, text: string, names: Names | undefined): string | undefined => {
+  if (names === undefined || part.kind === "link") return undefined
+  if (part.kind === "tag") {
+    const closing = HashtagScanner.isSign(text.at(-1)) ? "#" : ""
+    return `<a href="${escape(tagUrl(names.publicUrl, part.tag))}" class="mention hashtag" rel="tag">` +
+      `#<span>${escape(text.slice(1, text.length - closing.length))}</span>${closing}</a>`
+  }
+  const username = PostParts.isLocal(part, names.host) ? names.people.get(part.name.toLowerCase()) : undefined
+  if (username === undefined) return undefined
+  return `<span class="h-card" translate="no"><a href="${escape(profileUrl(names.publicUrl, username))}" class="u-url mention">` +
+    `@<span>${escape(username)}</span></a></span>`
+}
+
+const linked = (text: string, names: Names | undefined, parts: ReadonlyArray<PostParts.Part>, from: number, to: number): string => {
+  let html = ""
+  let at = from
+  for (const part of parts) {
+    const shown = text.slice(part.start, part.end)
+    const anchor = part.kind === "link" ? link(shown) : nameLink(part, shown, names)
+    if (anchor === undefined) continue
+    html += escape(text.slice(at, part.start)) + anchor
+    at = part.end
+  }
+  return html + escape(text.slice(at, to))
+}
+
+/** Escapes one line, and links its URLs, people and hashtags. */
+export const linkify = (text: string, names: Names): string => linked(text, names, PostParts.parse(text), 0, text.length)
+
+/** Converts line breaks to HTML. No link, mention or hashtag contains one. */
+const inParagraphs = (html: string): string =>
+  html.includes("\n") ? html.replaceAll("\r\n", "\n").replaceAll(/\n{2,}/g, "</p><p>").replaceAll("\n", "<br />") : html
+
+/** Converts a text to HTML paragraphs. Without `names`, only URLs become links. Callers that have parsed the text already can pass its `parts`. */
+export const toHtml = (text: string, names?: Names, parts = PostParts.parse(text)): string => {
+  const from = text.length - text.trimStart().length
+  const to = text.trimEnd().length
+  return from >= to ? "" : `<p>${inParagraphs(linked(text, names, parts, from, to))}</p>`
+}

@@ -1,0 +1,76 @@
+/**
+ * Finds pages of posts. A page ends when it is full, when all posts are searched, or when its time is up. After a timeout the search is not
+ * complete, and `reached` says where to continue.
+ */
+import type { Condition } from "@rookery/domain/search/SearchQuery"
+import type { SearchStore } from "@rookery/store/search/SearchStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Account } from "../auth/Identity.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
+import type { Reader } from "../../read/Reader.ts"
+
+/** The search conditions, and the ids between which to search, both exclusive. */
+export interface PostQuestion {
+  readonly conditions: ReadonlyArray<Condition>
+  readonly above: bigint
+  readonly below: bigint
+  /** Whether to return the page right above `above` instead of the newest one. */
+  readonly upwards: boolean
+  readonly limit: number
+}
+
+export interface FoundPosts {
+  /** Newest first. */
+  readonly items: ReadonlyArray<Hydrated>
+  /** The id from which the next page continues, in the direction of the search. */
+  readonly reached: bigint
+  /** Whether all posts were searched. */
+  readonly isWhole: boolean
+}
+
+export interface PostSearch {
+  readonly page: (viewer: Account, question: PostQuestion) => Effect.Effect<FoundPosts, StoreError>
+}
+
+/** Extra hits to request, because some may be hidden from the viewer. */
+const spare = 8
+const hitsMax = 200
+/** With less time left than this, in milliseconds, no further search starts. */
+const millisMin = 50
+
+/** `now` is a clock in milliseconds with any start. */
+export const make = (
+  search: SearchStore["Service"],
+  reader: Pick<Reader, "visible">,
+  millisMax: number,
+  now: () => number
+): PostSearch => {
+  /** Returns the visible hits. It leaves out posts that were edited after they were indexed, because the words may be gone. */
+  const shown = (viewer: Account, hits: ReadonlyArray<{ readonly id: bigint; readonly version: number }>) => {
+    const versions = new Map(hits.map(({ id, version }) => [id, version]))
+    return Effect.map(reader.visible(viewer, hits.map(({ id }) => id), "offered", null), (items) =>
+      items.filter(({ rendered: { post } }) => versions.get(post.id) === post.version))
+  }
+
+  const fill = (viewer: Account, question: PostQuestion, until: number, found: ReadonlyArray<Hydrated>): Effect.Effect<FoundPosts, StoreError> =>
+    Effect.gen(function*() {
+      const { limit, upwards } = question
+      const left = until - now()
+      const asked = Math.min(hitsMax, limit - found.length + spare)
+      const { hits, isWhole, reached } = yield* search.posts({ ...question, viewer: viewer.id, limit: asked, millis: left })
+      const items = [...found, ...(yield* shown(viewer, hits))]
+      if (items.length > limit || (items.length === limit && !isWhole)) {
+        const page = items.slice(0, limit)
+        return { items: page, reached: page[limit - 1]!.rendered.id, isWhole: false }
+      }
+      if (isWhole || until - now() < millisMin) return { items, reached, isWhole }
+      return yield* fill(viewer, { ...question, ...(upwards ? { above: reached } : { below: reached }) }, until, items)
+    })
+
+  return {
+    page: (viewer, question) =>
+      Effect.map(Effect.suspend(() => fill(viewer, question, now() + millisMax, [])), (found) =>
+        question.upwards ? { ...found, items: found.items.toReversed() } : found)
+  }
+}

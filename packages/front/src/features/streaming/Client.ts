@@ -1,0 +1,120 @@
+/** One open stream, as a WebSocket or as server-sent events: its account, and what it listens to. It is small, since there are tens of thousands. */
+import * as Metrics from "@rookery/observe/Metrics"
+import type { ServerResponse } from "node:http"
+import type { WebSocket } from "ws"
+import type { Account } from "../auth/Identity.ts"
+import * as Frames from "./Frames.ts"
+
+export interface Client {
+  readonly socket: WebSocket | ServerResponse
+  readonly account: Account
+  readonly tokenHash: string
+  /** Scopes that streams need, as far as the token has them. */
+  readonly mayReadStatuses: boolean
+  readonly mayReadNotifications: boolean
+  /** Keys of its streams (Subscriptions.ts); most have one. */
+  streams: string | ReadonlyArray<string>
+  /** Whether the client answered, or read what we wrote, since the last sweep. */
+  alive: boolean
+  /** Messages, pings and pongs of a WebSocket since the last sweep. */
+  messages: number
+  /** Only for resumable streams: called instead of sending an event. The stream then reads new events from the store. */
+  readonly wake: (() => void) | undefined
+}
+
+/** Close codes. Clients reconnect after all of them but `policy`. */
+export const closeCodes = { goingAway: 1001, policy: 1008, restart: 1012, tryAgainLater: 1013 } as const
+
+/** Property of a socket that holds its client. It saves a closure for each listener. */
+const clientKey = Symbol("client")
+
+type BoundSocket = Client["socket"] & { [clientKey]?: Client }
+
+export const bindSocket = (client: Client): void => {
+  ;(client.socket as BoundSocket)[clientKey] = client
+}
+
+export const ofSocket = (socket: Client["socket"]): Client | undefined => (socket as BoundSocket)[clientKey]
+
+const isWebSocket = (socket: Client["socket"]): socket is WebSocket => "ping" in socket
+
+const isOpen = (socket: Client["socket"]): boolean =>
+  isWebSocket(socket) ? socket.readyState === socket.OPEN : !socket.destroyed && !socket.writableEnded
+
+const buffered = (socket: Client["socket"]): number => isWebSocket(socket) ? socket.bufferedAmount : socket.writableLength
+
+const text = { binary: false } as const
+
+const write = (client: Client, bytes: Buffer | string, bufferMax: number): void => {
+  const { socket } = client
+  if (!isOpen(socket)) return
+  if (buffered(socket) > bufferMax) {
+    drop(client, closeCodes.tryAgainLater, "slow")
+    return
+  }
+  if (isWebSocket(socket)) socket.send(bytes, text)
+  else socket.write(bytes)
+  Metrics.streamEvents.value++
+}
+
+/** Sends a frame of one stream. Closes the stream if the client does not read, instead of waiting. */
+export const send = (client: Client, frame: Frames.Frame, stream: string, bufferMax: number): void =>
+  write(client, isWebSocket(client.socket) ? Frames.message(frame, stream) : Frames.serverSent(frame), bufferMax)
+
+/** Answers a message from the client. */
+export const answer = (client: Client, message: string, bufferMax: number): void => write(client, message, bufferMax)
+
+/** Ends a connection that should have closed by now. */
+export const endIfClosing = (client: Client): void => {
+  if (client.alive) return
+  const { socket } = client
+  if (isWebSocket(socket) ? socket.readyState === socket.CLOSING : socket.writableEnded && !socket.destroyed) terminate(client)
+}
+
+/** Closes the stream, with a code if it is a WebSocket. If the client does not answer, a sweep ends the connection. */
+export const drop = (client: Client, code: number, reason: string): void => {
+  const { socket } = client
+  if (!isOpen(socket)) return
+  client.alive = false
+  if (isWebSocket(socket)) socket.close(code, reason)
+  // Unread events would keep the connection of a slow reader open.
+  else if (reason === "slow") socket.destroy()
+  else socket.end()
+  Metrics.streamsDropped.at(reason).value++
+}
+
+export const terminate = (client: Client): void => {
+  if (isWebSocket(client.socket)) client.socket.terminate()
+  else client.socket.destroy()
+}
+
+/** Maximum number of messages and pings between two sweeps. Normal clients send a few at the start, and then some pings. */
+const messagesMax = 500
+
+/** Counts `count` messages, pings or pongs. Returns false, and closes the stream, if the client sends too many. */
+export const countMessage = (client: Client, count = 1): boolean => {
+  client.messages += count
+  if (client.messages <= messagesMax) return true
+  // A closing socket is still read. So cut off a client that goes on sending.
+  if (client.messages > 2 * messagesMax) terminate(client)
+  else drop(client, closeCodes.policy, "too many messages")
+  return false
+}
+
+/** Pings the client. Ends it if it has not answered the last ping. */
+export const check = (client: Client): void => {
+  const { socket } = client
+  client.messages = 0
+  if (!client.alive) {
+    Metrics.streamsDropped.at("idle").value++
+    return terminate(client)
+  }
+  if (isWebSocket(socket)) {
+    client.alive = false
+    socket.ping()
+    return
+  }
+  // Everything written at the last sweep must be sent by now. If not, the next sweep ends the client.
+  client.alive = socket.writableLength === 0
+  if (client.alive && isOpen(socket)) socket.write(Frames.heartbeat)
+}

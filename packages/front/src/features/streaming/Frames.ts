@@ -1,0 +1,47 @@
+/** Events in the form in which streams receive them. Each frame is encoded once for each format, however many clients get it. */
+import type { Hydrated } from "../../read/Hydration.ts"
+import type { ViewerStateByPost } from "../../read/ViewerState.ts"
+import * as Presentation from "../../read/Presentation.ts"
+import * as StreamNames from "./StreamNames.ts"
+
+export type EventName = "update" | "status.update" | "delete" | "notification" | "conversation" | "filters_changed"
+
+export interface Frame {
+  readonly event: EventName
+  /** JSON in one line, or only an id. Undefined for `filters_changed`. */
+  readonly payload: string | undefined
+  readonly encoded: Map<string, Buffer>
+}
+
+export const make = (event: EventName, payload: string | undefined): Frame => ({ event, payload, encoded: new Map() })
+
+/** A frame with a whole status. */
+export const status = (event: "update" | "status.update", item: Hydrated, viewerStates: ViewerStateByPost): Frame =>
+  make(event, Presentation.one(item, viewerStates).toString("utf8"))
+
+/** A frame for a deleted post. It contains only the id. */
+export const deleted = (id: bigint): Frame => make("delete", String(id))
+
+/** Says that the person's filters changed, so that the client reads them again. It has no content. */
+export const filtersChanged: Frame = make("filters_changed", undefined)
+
+const once = (frame: Frame, key: string, text: () => string): Buffer => {
+  const known = frame.encoded.get(key)
+  if (known !== undefined) return known
+  const bytes = Buffer.from(text())
+  frame.encoded.set(key, bytes)
+  return bytes
+}
+
+/** Returns the frame as a WebSocket message for `stream`. */
+export const message = (frame: Frame, stream: string): Buffer =>
+  once(frame, stream, () =>
+    `{"stream":${JSON.stringify(StreamNames.wireName(stream))},"event":"${frame.event}"${frame.payload === undefined ? "" : `,"payload":${JSON.stringify(frame.payload)}`}}`)
+
+/** Returns the frame as a server-sent event. Browsers ignore events without data, so Mastodon sends `undefined`, and so do we. */
+export const serverSent = (frame: Frame): Buffer =>
+  once(frame, "", () => `event: ${frame.event}\ndata: ${frame.payload}\n\n`)
+
+export const heartbeat = ":thump\n"
+
+export const error = (message: string): string => JSON.stringify({ error: message, status: 400 })

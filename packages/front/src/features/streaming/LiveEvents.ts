@@ -1,0 +1,107 @@
+/**
+ * Receives live events from every timeline shard that has people connected to this front. Each shard has one stream of events, its feed.
+ * When a feed ends, the front opens it again, and reports from its own table who is connected. `CatchUp` sends what they missed.
+ */
+import * as Logs from "@rookery/observe/Logs"
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import { Effect, FiberMap, Schedule, type Scope, Stream } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { ApiError } from "../../http/Errors.ts"
+import * as CatchUp from "./CatchUp.ts"
+import * as Dispatch from "./Dispatch.ts"
+import * as People from "./People.ts"
+import * as StreamHandover from "./StreamHandover.ts"
+
+export interface LiveEvents {
+  /** Reports a connected person to their shard. Fails if the shard does not answer in time. */
+  readonly connect: (person: People.Person) => Effect.Effect<void, ApiError>
+  /** Reports to the shard that the person has left, unless they are back already. */
+  readonly disconnect: (person: People.Person) => Effect.Effect<void>
+  /** Ends the live events of a shard, and lets the other fronts continue them. Call it before the streams close. */
+  readonly handOver: (shard: number) => Effect.Effect<void>
+}
+
+/** People who are reported to one shard at the same time. */
+const connectsAtOnce = 16
+
+/** Time until a feed that ended opens again. It is random, so that not all fronts do it at once. */
+const reopening = Schedule.jittered(Schedule.spaced(150))
+
+/** People are reported to a moved shard at a random time within this many milliseconds. Requests go first, and no event is lost meanwhile. */
+const reconnectMillisMax = 2_000
+
+/** Time between two searches for people who are not reported to their shard yet, in milliseconds. */
+const sweepMillis = 2_000
+
+export const make = (
+  { bus, calls, streamEvents }: Pick<Deps, "bus" | "calls" | "streamEvents">,
+  frontId: string,
+  dispatching: Dispatch.DispatchDeps
+): Effect.Effect<LiveEvents, never, Scope.Scope> =>
+  Effect.gen(function*() {
+    const { people } = dispatching
+    const feeds = yield* FiberMap.make<number>()
+    const reconnects = yield* FiberMap.make<number>()
+    const catchUp = yield* CatchUp.make(people, streamEvents, (events) => Dispatch.dispatch(dispatching, events))
+    const { arrived, handOver } = yield* StreamHandover.make(bus, people, catchUp)
+    /** Shards that have had an open feed. */
+    const opened = new Set<number>()
+
+    const startOver = (shard: number): void => {
+      People.disconnectAll(people, shard)
+      if (opened.has(shard)) catchUp.interrupted(shard)
+    }
+
+    const connectPerson = (person: People.Person): Effect.Effect<void, ApiError> =>
+      Effect.tap(calls.connect(person.account.id, person.account.no, frontId), () =>
+        Effect.sync(() => void (person.connected = true)))
+
+    /** Reports all people whom the shard does not know. A later sweep tries again if this fails. */
+    const connectMissing = (shard: number) =>
+      Effect.suspend(() =>
+        Effect.forEach(People.unconnected(people, shard), (person) => Effect.ignore(connectPerson(person)), {
+          concurrency: connectsAtOnce,
+          discard: true
+        })
+      )
+
+    const onChunk = (shard: number, chunk: Uint8Array) => {
+      // Every feed starts with an empty chunk, also when the cluster has moved it to another runner. That runner does not know our people.
+      if (chunk.byteLength === 0) {
+        const delay = opened.has(shard) ? Math.random() * reconnectMillisMax : 0
+        startOver(shard)
+        opened.add(shard)
+        return Effect.asVoid(FiberMap.run(reconnects, shard, Effect.delay(connectMissing(shard), delay)))
+      }
+      return catchUp.send(shard, EventBatch.decode(chunk)).pipe(
+        Effect.catchCause((cause) => Effect.logWarning(Logs.names.streamDropped, cause))
+      )
+    }
+
+    const feed = (shard: number) =>
+      Effect.suspend(() => {
+        startOver(shard)
+        return Stream.runForEach(calls.events(shard, frontId), (chunk) => onChunk(shard, chunk))
+      }).pipe(
+        Effect.exit,
+        Effect.repeat(reopening)
+      )
+
+    const ensureFeed = (shard: number) => FiberMap.run(feeds, shard, feed(shard), { onlyIfMissing: true })
+
+    yield* Effect.suspend(() =>
+      Effect.forEach([...people.byShard.keys()].filter((shard) => !FiberMap.hasUnsafe(reconnects, shard)), connectMissing, { discard: true })
+    ).pipe(Effect.repeat(Schedule.spaced(sweepMillis)), Effect.forkScoped)
+
+    return {
+      handOver,
+      connect: (person) =>
+        Effect.suspend(() => {
+          arrived(person)
+          return person.connected ? Effect.void : Effect.andThen(ensureFeed(person.account.shard), connectPerson(person))
+        }),
+      disconnect: ({ account }) =>
+        Effect.suspend(() =>
+          people.byNo.has(account.no) ? Effect.void : Effect.ignore(calls.disconnect(account.id, account.no, frontId)))
+    }
+  })

@@ -1,0 +1,148 @@
+/** The streaming part of the front: opens streams, sends events to them, and closes them. */
+import * as Counters from "@rookery/observe/Counters"
+import * as Metrics from "@rookery/observe/Metrics"
+import { Effect, type Scope } from "effect"
+import type { IncomingMessage, Server, ServerResponse } from "node:http"
+import type { Deps } from "../../Deps.ts"
+import type { RequestForwarder } from "../../http/RequestForwarder.ts"
+import type { StreamCheck } from "../../cache/Invalidations.ts"
+import * as ViewerStates from "../../read/ViewerStates.ts"
+import * as Client from "./Client.ts"
+import type * as Streams from "./Streams.ts"
+import * as Dispatch from "./Dispatch.ts"
+import * as EventStreams from "./EventStreams.ts"
+import * as HomeEvents from "../timelines/HomeEvents.ts"
+import * as ListStreams from "../lists/ListStreams.ts"
+import * as LiveEvents from "./LiveEvents.ts"
+import * as NotificationLoader from "../notifications/NotificationLoader.ts"
+import * as People from "./People.ts"
+import * as TokenRecheck from "./TokenRecheck.ts"
+import * as WebSockets from "./WebSockets.ts"
+import * as PublicTimelineStreams from "../timelines/PublicTimelineStreams.ts"
+import * as Subscriptions from "./Subscriptions.ts"
+import type * as StreamRequest from "./StreamRequest.ts"
+
+type Needs = Pick<
+  Deps,
+  | "accounts" | "blocksAndMutes" | "bus" | "calls" | "conversations" | "follows" | "homePage" | "hydration"
+  | "listFeeds" | "notifications" | "oauth" | "polls" | "posts" | "reader" | "remotePosts" | "settings" | "skeleton" | "streamEvents" | "tokens"
+>
+
+export interface StreamingServer {
+  /** Serves a request that opens an event stream. Returns false for any other request. */
+  readonly tryServe: (request: IncomingMessage, response: ServerResponse) => boolean
+  /** Serves WebSocket upgrades until the scope closes. Then tells all clients to reconnect. */
+  readonly attach: (server: Server) => Effect.Effect<void, never, Scope.Scope>
+  /** Checks the tokens of open streams again. */
+  readonly check: StreamCheck
+  /** Tells the streams of an account that its filters changed. */
+  readonly sendFiltersChanged: (account: bigint) => void
+  readonly lists: ListStreams.ListStreams
+}
+
+/** How long clients have to answer a close, in milliseconds. */
+const closeMillis = 1_000
+
+const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
+  Effect.gen(function*() {
+    const { limits } = deps.settings
+    const people = People.make()
+    const events = yield* LiveEvents.make(deps, deps.settings.frontId, {
+      people,
+      blocksAndMutes: deps.blocksAndMutes,
+      homePage: deps.homePage,
+      hydration: deps.hydration,
+      reader: deps.reader,
+      skeleton: deps.skeleton,
+      notificationLoader: yield* NotificationLoader.make(deps.notifications),
+      isRepostedAgain: HomeEvents.makeRepostedAgain(),
+      viewerStates,
+      bufferMax: limits.socketBufferMax
+    })
+    const runCallback = Effect.runCallbackWith(yield* Effect.context<never>())
+    const run = (effect: Effect.Effect<void>) => void runCallback(effect)
+    const open = new Set<Client.Client>()
+    const check = TokenRecheck.make(open, people, deps.tokens, run)
+    const subscriptions = Subscriptions.make()
+    const clients: Streams.Streams = {
+      open,
+      entering: 0,
+      isClosed: false,
+      people,
+      subscriptions,
+      lists: ListStreams.make({ ...deps, subscriptions, viewerStates, bufferMax: limits.socketBufferMax, run }),
+      limits,
+      events,
+      run,
+      recheck: check.one
+    }
+    return { clients, check }
+  })
+
+/** A front that stops spreads the closing of its streams over this many milliseconds for each stream, and at most `spreadMillisMax`. */
+const [spreadMillis, spreadMillisMax] = [30, 4_000]
+
+/** Hands the streams over to other fronts shard by shard, since clients that all reconnect at once would overload them. */
+const handOver = Effect.fnUntraced(function*({ events, open, people }: Streams.Streams) {
+  const shards = [...people.byShard].filter(([, own]) => own.size > 0)
+  const apartMillis = Math.min(spreadMillisMax, spreadMillis * open.size) / shards.length
+  yield* Effect.forEach(shards, ([shard, own], n) =>
+    Effect.map(Effect.delay(events.handOver(shard), n * apartMillis), () => {
+      for (const client of [...own.values()].flatMap(People.clientsOf)) Client.drop(client, Client.closeCodes.restart, "restart")
+    }), { concurrency: "unbounded", discard: true })
+})
+
+/** Tells all clients to reconnect, and ends connections that do not close in time. */
+const closeAll = ({ open }: Streams.Streams) =>
+  Effect.suspend(() => {
+    for (const client of open) Client.drop(client, Client.closeCodes.restart, "restart")
+    return open.size === 0 ? Effect.void : Effect.andThen(
+      Effect.sleep(closeMillis),
+      Effect.sync(() => open.forEach(Client.terminate))
+    )
+  })
+
+const attach = (clients: Streams.Streams, onUpgrade: ReturnType<typeof WebSockets.onUpgrade>) => (server: Server) =>
+  Effect.gen(function*() {
+    const removeReader = Counters.addGaugeReader(Metrics.streams, () => clients.open.size)
+    const timer = setInterval(() => clients.open.forEach(Client.check), clients.limits.pingMillis)
+    const closingTimer = setInterval(() => clients.open.forEach(Client.endIfClosing), closeMillis)
+    server.on("upgrade", onUpgrade)
+    yield* Effect.addFinalizer(() =>
+      Effect.sync(() => {
+        clients.isClosed = true
+        clearInterval(timer)
+        clearInterval(closingTimer)
+        removeReader()
+      }).pipe(Effect.andThen(handOver(clients)), Effect.andThen(closeAll(clients)))
+    )
+  })
+
+export const make = (deps: Needs, authorize: StreamRequest.AuthorizeStream, forwarder: RequestForwarder): Effect.Effect<StreamingServer, never, Scope.Scope> =>
+  Effect.gen(function*() {
+    const viewerStates = yield* ViewerStates.make(deps, deps.blocksAndMutes)
+    const { check, clients } = yield* makeClients(deps, viewerStates)
+    const run = Effect.runCallbackWith(yield* Effect.context<never>())
+    yield* PublicTimelineStreams.listen(deps.bus, {
+      people: clients.people,
+      subscriptions: clients.subscriptions,
+      conversations: deps.conversations,
+      conversationDeps: deps,
+      hydration: deps.hydration,
+      viewerStates,
+      relations: deps,
+      isRemote: deps.remotePosts.isRemote,
+      bufferMax: clients.limits.socketBufferMax
+    })
+    const { blocksAndMutes, homePage, hydration, notifications, posts, reader, skeleton, streamEvents } = deps
+    const { pingMillis, socketBufferMax } = clients.limits
+    const home = { blocksAndMutes, homePage, reader, skeleton }
+    const resume = { ...home, streamEvents, notifications, posts, hydration, viewerStates, bufferMax: socketBufferMax, slowMillisMax: pingMillis }
+    return {
+      tryServe: EventStreams.tryServe({ clients, authorize, forwarder, resume, run: (effect, options) => run(effect, options) }),
+      attach: attach(clients, WebSockets.onUpgrade({ clients, authorize, forwarder, run })),
+      check,
+      lists: clients.lists,
+      sendFiltersChanged: (account) => Dispatch.sendFiltersChanged({ people: clients.people, bufferMax: socketBufferMax }, account)
+    }
+  })

@@ -1,0 +1,118 @@
+/** WebSocket streams: upgrade, messages and close. */
+import { Cause, Effect, Exit } from "effect"
+import type { IncomingMessage } from "node:http"
+import type { Duplex } from "node:stream"
+import { type RawData, type WebSocket, WebSocketServer } from "ws"
+import { badRequest, unavailable } from "../../http/Errors.ts"
+import type { RequestForwarder } from "../../http/RequestForwarder.ts"
+import * as RequestLog from "../../http/telemetry/RequestLog.ts"
+import * as Client from "./Client.ts"
+import * as Streams from "./Streams.ts"
+import * as ClientMessages from "./ClientMessages.ts"
+import * as People from "./People.ts"
+import * as StreamRequest from "./StreamRequest.ts"
+
+/** Longest message from a client, in bytes. */
+const messageBytesMax = 4_096
+
+const makeServer = () =>
+  new WebSocketServer({
+    noServer: true,
+    clientTracking: false,
+    perMessageDeflate: false,
+    maxPayload: messageBytesMax,
+    // Only whole messages are counted, so one must not consist of thousands of empty pieces.
+    maxFragments: 16,
+    // Browsers close the connection unless the answer repeats a subprotocol that they offered.
+    handleProtocols: (protocols) => protocols.values().next().value ?? false
+  })
+
+type Refusable = Parameters<typeof StreamRequest.refusal>[0]
+
+const refusalOf = (cause: Cause.Cause<Refusable>): Refusable => {
+  const error = Cause.findErrorOption(cause)
+  return error._tag === "Some" ? error.value : badRequest("The request could not be read")
+}
+
+/** Answers with an error instead of an upgrade. Reads and discards what else the client sends: unread data would keep the connection open. */
+export const refuse = (request: IncomingMessage, socket: Duplex, error: Refusable): void => {
+  RequestLog.end(request, StreamRequest.toApiError(error).status)
+  socket.resume()
+  socket.end(StreamRequest.refusal(error, request), () => socket.destroy())
+}
+
+export interface WebSocketDeps {
+  readonly clients: Streams.Streams
+  readonly authorize: StreamRequest.AuthorizeStream
+  readonly forwarder: Pick<RequestForwarder, "tryForwardUpgrade">
+  readonly run: (effect: Effect.Effect<void, Refusable>, options: { onExit: (exit: Exit.Exit<void, Refusable>) => void }) => unknown
+}
+
+/** Makes the server's listener for upgrades. */
+export const onUpgrade = ({ authorize, clients, forwarder, run }: WebSocketDeps) => {
+  const server = makeServer()
+  RequestLog.watchUpgrades(server)
+  const { people } = clients
+
+  // All sockets share these functions. With closures an idle socket would take twice the memory.
+  function onMessage(this: WebSocket, data: RawData, isBinary: boolean): void {
+    const client = Client.ofSocket(this)
+    if (client === undefined || !Client.countMessage(client) || isBinary) return
+    ClientMessages.receive(clients, client, data.toString())
+  }
+  function onPing(this: WebSocket): void {
+    const client = Client.ofSocket(this)
+    if (client !== undefined) Client.countMessage(client)
+  }
+  function onPong(this: WebSocket): void {
+    const client = Client.ofSocket(this)
+    if (client !== undefined && Client.countMessage(client)) client.alive = true
+  }
+  function onClose(this: WebSocket): void {
+    const client = Client.ofSocket(this)
+    if (client !== undefined) Streams.leave(clients, client)
+  }
+  function onError(this: WebSocket): void {
+    this.terminate()
+  }
+
+  const enter = (socket: WebSocket, person: People.Person, { identity, stream }: StreamRequest.Admitted): void => {
+    const client = Streams.enter(clients, socket, person, identity)
+    socket.on("message", onMessage)
+    socket.on("ping", onPing)
+    socket.on("pong", onPong)
+    socket.on("close", onClose)
+    socket.on("error", onError)
+    if (stream !== undefined) ClientMessages.start(clients, client, stream)
+  }
+
+  /** Opens the stream once the person's shard knows that they are connected, so that no later event is missed. */
+  const admit = (request: IncomingMessage, socket: Duplex, head: Buffer): Effect.Effect<void, Refusable> =>
+    Effect.flatMap(StreamRequest.admit(authorize, clients.lists, request), (admitted) => {
+      const person = People.beginEntering(people, admitted.identity.account!)
+      const connected = Streams.hasTooMany(clients, person)
+        ? Effect.fail(Streams.tooMany)
+        : Effect.andThen(clients.events.connect(person), Effect.sync(() =>
+          server.handleUpgrade(request, socket, head, (webSocket) => enter(webSocket, person, admitted))))
+      return connected.pipe(
+        Effect.ensuring(Effect.suspend(() => People.endEntering(people, person) ? clients.events.disconnect(person) : Effect.void))
+      )
+    })
+
+  // The library finds errors in the handshake late, and would answer them in its own format.
+  server.on("wsClientError", (error: Error, socket: Duplex, request: IncomingMessage) =>
+    refuse(request, socket, badRequest(error.message)))
+
+  return (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
+    socket.on("error", () => socket.destroy())
+    if (!clients.isClosed && forwarder.tryForwardUpgrade(request, socket, head)) return
+    if (clients.isClosed || Streams.isFull(clients)) return refuse(request, socket, unavailable())
+    clients.entering++
+    run(admit(request, socket, head), {
+      onExit: (exit) => {
+        clients.entering--
+        if (Exit.isFailure(exit)) refuse(request, socket, refusalOf(exit.cause))
+      }
+    })
+  }
+}

@@ -1,0 +1,69 @@
+/** The posts of one account. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import type { AuthorQuery } from "@rookery/store/timelines/TimelineStore"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import * as EdgeCaching from "../../http/EdgeCaching.ts"
+import * as Input from "../../http/input/Input.ts"
+import * as LinkHeader from "../../http/LinkHeader.ts"
+import { optional, type Route, route } from "../../http/Route.ts"
+import type { Account } from "../auth/Identity.ts"
+import type { Page } from "../../read/Reader.ts"
+import { addressOf, anyAccount, viewerOf } from "../RouteSteps.ts"
+
+type Needs = Pick<Deps, "accounts" | "authorPages" | "publicTimelines" | "reader" | "savedPosts" | "settings" | "remoteProfiles">
+
+const decodeQuery = Input.decoder(Schema.Struct({
+  ...Input.Paging,
+  exclude_replies: Schema.optionalKey(Input.Flag),
+  exclude_reblogs: Schema.optionalKey(Input.Flag),
+  only_media: Schema.optionalKey(Input.Flag),
+  pinned: Schema.optionalKey(Input.Flag),
+  tagged: Schema.optionalKey(Input.shortText(PostParts.nameOfTagMax))
+}))
+
+type StatusesInput = Effect.Success<ReturnType<typeof decodeQuery>>
+type Filter = Omit<AuthorQuery, keyof PageQuery>
+
+const emptyPage: Page = { items: [], cursors: undefined }
+
+/** Returns the pinned posts. They are few and have their own order, so there is only one page. */
+const pinned = (deps: Needs, author: AccountId, viewer: Account | undefined, limit: number) =>
+  Effect.flatMap(FeaturedProfiles.pinsOf(deps, author), (ids) =>
+    Effect.map(deps.reader.visible(viewer, ids, "profile"), (items): Page => ({ items: items.slice(0, limit), cursors: undefined })))
+
+const pageOf = (deps: Needs, author: AccountId, viewer: Account | undefined, input: StatusesInput, filter: Filter) => {
+  const bounds = Input.pageBounds(input)
+  if (input.pinned === true) return input.max_id ? Effect.succeed(emptyPage) : pinned(deps, author, viewer, bounds.limit)
+  const tag = PostParts.tagKeyOf(input.tagged ?? "")
+  return deps.reader.page(viewer, bounds, (query) => {
+    const full = { ...query, ...filter }
+    return tag === "" ? deps.authorPages.page(author, full) : deps.publicTimelines.authorTagPage(author, tag, full)
+  }, "profile")
+}
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  route("GET", "/api/v1/accounts/:id/statuses", optional("read:statuses"), (request) =>
+    Effect.gen(function*() {
+      const author = yield* Input.accountId(request.params[0]!)
+      const input = yield* decodeQuery(request.fields)
+      const viewer = viewerOf(request)
+      const filter = {
+        excludeReplies: input.exclude_replies === true,
+        excludeReposts: input.exclude_reblogs === true,
+        onlyMedia: input.only_media === true,
+        // The rules decide later whether this viewer may see private posts.
+        includePrivate: viewer !== undefined
+      }
+      const page = yield* pageOf(deps, author, viewer, input, filter)
+      // An empty page may mean that the account does not exist, so check that.
+      if (page.items.length === 0) yield* anyAccount(deps, author)
+      const bytes = yield* deps.reader.present(viewer, page.items)
+      const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors)
+      return EdgeCaching.cacheable(request, deps.settings.limits, Answer.page(bytes, link))
+    }))
+]

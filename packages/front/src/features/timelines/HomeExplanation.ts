@@ -1,0 +1,104 @@
+/** Explains why a post is in a person's home timeline, or why it is not. */
+import * as Filters from "@rookery/domain/filters/Filters"
+import * as TerminalText from "@rookery/domain/text/TerminalText"
+import type { HidingRule } from "@rookery/domain/posts/VisibilityRules"
+import type { FollowStore } from "@rookery/store/relations/FollowStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Account } from "../auth/Identity.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
+import * as PostFilters from "../filters/PostFilters.ts"
+import type { SkeletonRead } from "../../read/Reader.ts"
+import * as Rules from "../../read/Rules.ts"
+
+/** Why the timeline has a post. */
+type Source = "own" | "followed_account" | "followed_hashtag"
+
+export type Reason =
+  | Source
+  | HidingRule
+  /** Another datacenter owns the post and does not answer. */
+  | "unavailable"
+  /** The post does not exist, or the post that it reposts does not. */
+  | "deleted"
+  | "not_followed"
+  | "filtered"
+  /** A repost of a post that is shortly below it. */
+  | "repeated"
+  /** The post belongs there, but has not arrived. This lasts some seconds after it was published. */
+  | "not_delivered"
+
+export interface Explanation {
+  readonly isShown: boolean
+  readonly reason: Reason
+  /** The author, or the person who reposted. Undefined if the post does not exist. */
+  readonly author?: Hydrated["author"]["row"]
+  /** The followed hashtag that brings the post. */
+  readonly hashtag?: string
+  /** The title of the filter that hides the post. */
+  readonly filter?: string
+}
+
+type Needs = Pick<Deps, "blocksAndMutes" | "hydration" | "reader"> & { readonly follows: FollowStore["Service"] }
+
+const sourceOf = (viewpoint: Rules.Viewpoint, me: Account, item: Hydrated): Pick<Explanation, "hashtag"> & { readonly reason: Source } | undefined => {
+  const author = item.author.row.id
+  if (author === me.id) return { reason: "own" }
+  if (viewpoint.readsRepliesTo(author)) return { reason: "followed_account" }
+  const hashtag = Rules.followedTagOf(viewpoint.blocksAndMutes, item)
+  return hashtag === undefined ? undefined : { reason: "followed_hashtag", hashtag }
+}
+
+const filterOn = ({ blocksAndMutes: { filters } }: Rules.Viewpoint, me: Account, item: Hydrated): string | undefined =>
+  filters && PostFilters.matchesOf(filters, me, item).find((match) => Filters.hides(match, "home"))?.filter.title
+
+/**
+ * Decides as the home timeline does, and names the first reason. `skeleton` reads the timeline of `me`. If it comes from the runners, the answer
+ * also says whether the post has arrived there.
+ */
+export const explain = <E>(deps: Needs, me: Account, id: bigint, skeleton: SkeletonRead<E>): Effect.Effect<Explanation, E | StoreError> =>
+  Effect.gen(function*() {
+    const [item] = yield* deps.hydration.posts([id])
+    if (item === undefined) return { isShown: false, reason: deps.hydration.isUnavailable(id) ? "unavailable" : "deleted" }
+    const author = item.author.row
+    const hidden = (reason: Reason): Explanation => ({ isShown: false, reason, author })
+    const viewpoint = yield* Rules.homeViewpointOn(deps, me, item)
+    const forbidden = Rules.hiddenBy("named", viewpoint, item)
+    if (forbidden !== undefined) return hidden(forbidden)
+    const source = sourceOf(viewpoint, me, item)
+    if (source === undefined) return hidden("not_followed")
+    const unwanted = Rules.hiddenBy("home", viewpoint, item)
+    if (unwanted !== undefined) return hidden(unwanted)
+    const filter = filterOn(viewpoint, me, item)
+    if (filter !== undefined) return { ...hidden("filtered"), filter }
+    const arrived = yield* skeleton({ maxId: id + 1n, sinceId: id - 1n, minId: 0n, limit: 1 })
+    if (arrived.length === 0) return hidden("not_delivered")
+    return (yield* deps.reader.isRepeat(me, item, skeleton)) ? hidden("repeated") : { isShown: true, author, ...source }
+  })
+
+/** Returns one sentence in English. `reader` and `author` are names. */
+export const sentenceOf = ({ author, filter, hashtag, reason }: Explanation, reader: string): string => {
+  const by = author === undefined ? "somebody" : `@${author.username}`
+  const sentences: Readonly<Record<Reason, string>> = {
+    own: `${reader} wrote or reposted it`,
+    followed_account: `${reader} follows ${by}, who wrote or reposted it`,
+    followed_hashtag: `${reader} follows the hashtag #${hashtag}`,
+    unavailable: "another datacenter has the post, and does not answer",
+    deleted: "the post does not exist, or it reposts one that does not",
+    not_followed: `${reader} follows neither ${by} nor a hashtag of the post`,
+    author_suspended: "its author is suspended",
+    blocked: `${reader} and its author have a block between them`,
+    visibility: `${by} wrote it for followers, or for the people whom it mentions`,
+    muted: `${reader} mutes its author`,
+    exclusive_list: `${reader} has ${by} in a list that keeps posts out of the home timeline`,
+    mentions_hidden_person: `it mentions somebody whom ${reader} blocks or mutes`,
+    reply_to_stranger: `it is a reply to somebody whom ${reader} does not follow`,
+    language: `${reader} follows ${by} only for posts in other languages`,
+    reposts_off: `${reader} follows ${by} without their reposts`,
+    filtered: `the filter ${TerminalText.quoted(filter ?? "")} of ${reader} hides it`,
+    repeated: "it reposts a post that is shortly below it in the timeline",
+    not_delivered: "it belongs there, but has not arrived yet"
+  }
+  return sentences[reason]
+}

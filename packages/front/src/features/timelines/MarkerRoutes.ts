@@ -1,0 +1,42 @@
+/** Markers: how far people have read their timelines. */
+import { type MarkerTimeline, markerTimelines } from "@rookery/domain/notifications/Notification"
+import type { Marker } from "@rookery/store/notifications/NotificationPolicyStore"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import * as Input from "../../http/input/Input.ts"
+import { personal, type Route } from "../../http/Route.ts"
+
+type Needs = Pick<Deps, "notificationPolicies">
+
+const decodeNamed = Input.decoder(Schema.Struct({
+  timeline: Schema.optionalKey(Input.listOf(Schema.Literals(markerTimelines), markerTimelines.length))
+}))
+
+const Position = Schema.optionalKey(Schema.NullOr(Schema.Struct({ last_read_id: Input.MaybeId })))
+const decodePositions = Input.decoder(Schema.Struct({ home: Position, notifications: Position }))
+
+const entities = (markers: ReadonlyArray<Marker>) =>
+  Object.fromEntries(markers.map((marker) => [marker.timeline, {
+    last_read_id: String(marker.lastReadId),
+    version: marker.version,
+    updated_at: new Date(marker.updatedAt).toISOString()
+  }]))
+
+const read = (deps: Needs) => personal("GET", "/api/v1/markers", "read:statuses", (request, me) =>
+  Effect.gen(function*() {
+    const { timeline } = yield* decodeNamed(request.fields)
+    return Answer.json(entities(yield* deps.notificationPolicies.markers(me.id, Input.asList<MarkerTimeline>(timeline))))
+  }))
+
+const write = (deps: Needs) => personal("POST", "/api/v1/markers", "write:statuses", (request, me) =>
+  Effect.gen(function*() {
+    const input = yield* decodePositions(request.fields)
+    const positions = markerTimelines.flatMap((timeline) => {
+      const lastReadId = Input.idOf(input[timeline]?.last_read_id)
+      return lastReadId === undefined ? [] : [{ timeline, lastReadId }]
+    })
+    return Answer.json(entities(positions.length === 0 ? [] : yield* deps.notificationPolicies.setMarkers(me.id, positions)))
+  }))
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [read(deps), write(deps)]

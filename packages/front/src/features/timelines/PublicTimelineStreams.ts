@@ -1,0 +1,140 @@
+/**
+ * Streams of public timelines, hashtags and conversations. Events from the bus become frames for the clients that listen here. If an event
+ * is lost, clients see the post when they next read the timeline.
+ */
+import type { Bus } from "@rookery/bus/Bus"
+import { PostId } from "@rookery/domain/ids/Ids"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import * as Logs from "@rookery/observe/Logs"
+import { decodePublicTimelineEvent, type PublicTimelineEvent, publicTimelineSubject } from "@rookery/protocol/BusMessages"
+import type { ConversationStore } from "@rookery/store/conversations/ConversationStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect, Schedule, type Scope, Stream } from "effect"
+import type { Account } from "../auth/Identity.ts"
+import type { Hydrated, Hydration } from "../../read/Hydration.ts"
+import type { ViewerStates } from "../../read/ViewerStates.ts"
+import * as Rules from "../../read/Rules.ts"
+import * as Conversation from "../conversations/ConversationJson.ts"
+import * as Client from "../streaming/Client.ts"
+import * as Frames from "../streaming/Frames.ts"
+import * as People from "../streaming/People.ts"
+import * as StreamNames from "../streaming/StreamNames.ts"
+import * as Subscriptions from "../streaming/Subscriptions.ts"
+
+export interface PublicTimelineDeps {
+  readonly people: People.People
+  readonly subscriptions: Subscriptions.Subscriptions
+  readonly conversations: ConversationStore["Service"]
+  readonly conversationDeps: Parameters<typeof Conversation.entities>[0]
+  readonly hydration: Hydration
+  readonly viewerStates: ViewerStates
+  readonly relations: Rules.Relations
+  /** Whether another datacenter owns the post. */
+  readonly isRemote: (id: bigint) => boolean
+  readonly bufferMax: number
+}
+
+const utf8 = new TextDecoder()
+
+/** People for whom rules and viewer states are loaded at the same time. */
+const peopleAtOnce = 64
+
+/** Number of recent posts that are remembered, since fan-out may send an event twice. */
+const recentMax = 4_096
+
+/** Maximum number of waiting messages. Further ones are dropped. */
+const waitingMax = 4_096
+
+/** Returns the clients of an account that listen to its conversations. */
+const directClients = (deps: PublicTimelineDeps, account: string): ReadonlyArray<Client.Client> => {
+  const person = deps.people.byId.get(BigInt(account))
+  if (person === undefined) return []
+  return People.clientsOf(person)
+    .filter((client) => client.wake === undefined && Subscriptions.listens(client, "direct"))
+}
+
+/**
+ * Returns the clients that listen to the event's timelines or conversation, each with the keys of its matching streams.
+ */
+const listeners = (
+  deps: PublicTimelineDeps,
+  { people, postId, topics }: PublicTimelineEvent
+): Map<Client.Client, Array<string>> => {
+  const found = new Map<Client.Client, Array<string>>()
+  const isRemote = deps.isRemote(BigInt(postId))
+  for (const key of topics.flatMap((timeline) => StreamNames.ofPublicTimeline(timeline, isRemote))) {
+    for (const client of deps.subscriptions.get(key) ?? []) found.set(client, [...(found.get(client) ?? []), key])
+  }
+  for (const client of people.flatMap((id) => directClients(deps, id))) found.set(client, ["direct"])
+  return found
+}
+
+/** Removes streams that show only posts with pictures, if the post has none. */
+const wanting = (item: Hydrated, found: Map<Client.Client, Array<string>>): Map<Client.Client, Array<string>> =>
+  item.rendered.post.media.length > 0 ? found : new Map(Array.from(found, ([client, keys]) =>
+    [client, keys.filter((key) => !StreamNames.isOnlyMedia(key))] as const).filter(([, keys]) => keys.length > 0))
+
+const send = (deps: PublicTimelineDeps, found: ReadonlyArray<readonly [Client.Client, ReadonlyArray<string>]>, frame: Frames.Frame): void => {
+  for (const [client, keys] of found) for (const key of keys) Client.send(client, frame, key, deps.bufferMax)
+}
+
+/** Sends the status to each listener who may see it, with the viewer state of that person. */
+const sendStatus = (deps: PublicTimelineDeps, found: Map<Client.Client, Array<string>>, kind: "update" | "edit", item: Hydrated) => {
+  const name = kind === "edit" ? "status.update" : "update"
+  const byAccount = Map.groupBy(found, ([client]) => client.account.id)
+  let plain: Frames.Frame | undefined
+  return Effect.forEach(byAccount.values(), (own) => {
+    const viewer: Account = own[0]![0].account
+    return Effect.flatMap(Rules.visible(deps.relations, viewer, [item], "offered"), (seen) =>
+      seen.length === 0 ? Effect.void : Effect.map(deps.viewerStates.of(viewer, [item]), (viewerStates) =>
+        send(deps, own, viewerStates.size === 0 ? plain ??= Frames.status(name, item, viewerStates) : Frames.status(name, item, viewerStates))))
+  }, { concurrency: peopleAtOnce, discard: true })
+}
+
+/** Sends the conversation to its members who listen at this front. */
+const sendConversations = (deps: PublicTimelineDeps, { people, postId }: PublicTimelineEvent): Effect.Effect<void, StoreError> => {
+  const listening = new Map<bigint, ReadonlyArray<Client.Client>>()
+  for (const id of people) {
+    const clients = directClients(deps, id)
+    if (clients.length > 0) listening.set(BigInt(id), clients)
+  }
+  if (listening.size === 0) return Effect.void
+  const accounts = [...listening.values()].map((clients) => clients[0]!.account)
+  return Effect.flatMap(deps.conversations.ofPost(PostId.make(BigInt(postId)), accounts.map((account) => account.id)), (rows) =>
+    Effect.forEach(rows, (row) => {
+      const clients = listening.get(row.account)!
+      return Effect.map(Conversation.entities(deps.conversationDeps, clients[0]!.account, [row]), ([entity]) => {
+        if (entity === undefined) return
+        send(deps, clients.map((client) => [client, ["direct"]] as const), Frames.make("conversation", JSON.stringify(entity)))
+      })
+    }, { concurrency: peopleAtOnce, discard: true }))
+}
+
+const apply = (deps: PublicTimelineDeps, event: PublicTimelineEvent): Effect.Effect<void, StoreError> => {
+  const found = listeners(deps, event)
+  const id = BigInt(event.postId)
+  if (event.kind !== "update") deps.hydration.dropPost(id)
+  if (event.people.length > 0 && event.kind === "update") return sendConversations(deps, event)
+  if (found.size === 0) return Effect.void
+  const { kind } = event
+  if (kind === "delete") return Effect.sync(() => send(deps, [...found], Frames.deleted(id)))
+  return Effect.flatMap(deps.hydration.posts([id]), ([item]) =>
+    item === undefined ? Effect.void : sendStatus(deps, wanting(item, found), kind, item))
+}
+
+const listenOnce = (bus: Bus["Service"], deps: PublicTimelineDeps, recent: Set<string>) =>
+  Effect.scoped(Effect.gen(function*() {
+    const deliveries = yield* bus.subscribe(publicTimelineSubject, { bufferMax: waitingMax })
+    yield* Stream.runForEach(deliveries, (delivery) => {
+      if (delivery._tag !== "Message") return Effect.void
+      return decodePublicTimelineEvent(utf8.decode(delivery.data)).pipe(
+        Effect.flatMap((event) =>
+          event.kind === "update" && RecentKeys.isRepeat(recent, event.postId, recentMax) ? Effect.void : apply(deps, event)),
+        Effect.catchCause((cause) => Effect.logWarning(Logs.names.streamDropped, cause))
+      )
+    })
+  }))
+
+/** Listens for as long as the scope is open; subscribes again when the subscription fails or ends. */
+export const listen = (bus: Bus["Service"], deps: PublicTimelineDeps): Effect.Effect<void, never, Scope.Scope> =>
+  listenOnce(bus, deps, new Set()).pipe(Effect.exit, Effect.repeat(Schedule.spaced(500)), Effect.forkScoped, Effect.asVoid)

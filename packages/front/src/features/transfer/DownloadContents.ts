@@ -1,0 +1,67 @@
+/** Everything that a person gets with "download my data". */
+import type { RecordKind } from "@rookery/store/transfer/OwnRecords"
+import { Readable } from "node:stream"
+import * as Documents from "./DownloadDocuments.ts"
+import type { Sources } from "./DownloadSources.ts"
+import * as Tables from "./DownloadTables.ts"
+import type { ArchiveFile } from "./Zip.ts"
+
+export type { Sources }
+
+type Entry = readonly [name: string, about: string, content: AsyncIterable<string>]
+
+/** Nothing is read until somebody iterates over a content. */
+const entriesOf = (sources: Sources, pictures: Documents.Pictures): ReadonlyArray<Entry> => {
+  const records = (kind: RecordKind, about: string): Entry => [`${kind}.json`, about, Documents.records(sources, kind, pictures)]
+  return [
+    ["profile.json", "your profile", Documents.profile(sources)],
+    ["settings.json", "your settings, and how far you have read", Documents.settings(sources)],
+    ["posts.json", "your posts, messages and reposts, newest first, with all edits", Documents.posts(sources, pictures)],
+    ["scheduled_posts.json", "posts that you scheduled", Documents.scheduledPosts(sources, pictures)],
+    records("unposted_pictures", "pictures that you uploaded and have not posted yet"),
+    ["following_accounts.csv", "people you follow", Tables.following(sources)],
+    records("follow_requests", "people you asked to follow"),
+    ["followers.csv", "people who follow you", Tables.people(sources, `/api/v1/accounts/${sources.id}/followers`)],
+    ["blocked_accounts.csv", "people you block", Tables.people(sources, "/api/v1/blocks")],
+    ["muted_accounts.csv", "people you mute", Tables.muted(sources)],
+    ["temporary_mutes.json", "when mutes end", Documents.temporaryMutes(sources)],
+    records("muted_conversations", "conversations you mute, by their first post"),
+    records("notes", "your private notes about people"),
+    ["lists.csv", "the members of your lists", Tables.listMembers(sources)],
+    ["lists.json", "your lists and their settings", Documents.answer(sources, "/api/v1/lists")],
+    ["followed_hashtags.json", "hashtags you follow", Documents.followedHashtags(sources)],
+    ["featured_hashtags.json", "hashtags featured on your profile", Documents.answer(sources, "/api/v1/featured_tags")],
+    ["featured_accounts.json", "people featured on your profile", Documents.featuredAccounts(sources)],
+    ["bookmarks.csv", "addresses of posts you bookmarked", Tables.savedPosts(sources, "/api/v1/bookmarks")],
+    ["likes.csv", "addresses of posts you liked", Tables.savedPosts(sources, "/api/v1/favourites")],
+    records("votes", "your votes in polls"),
+    ["filters.json", "your filters", Documents.answer(sources, "/api/v2/filters")],
+    records("reports", "reports you sent to the moderators"),
+    records("notification_senders", "people whose filtered notifications you accepted or dismissed"),
+    records("dismissed_suggestions", "suggested people you dismissed"),
+    ["logins.json", "apps and browsers that are logged in", Documents.answer(sources, "/api/x/account/logins")]
+  ]
+}
+
+const readme = ({ title }: Sources, entries: ReadonlyArray<Entry>): string => {
+  const line = (name: string, about: string): string => `${name.padEnd(29)}${about}\n`
+  const limit = Documents.picturesMax.toLocaleString("en")
+  return `Your data on ${title}, ${new Date().toISOString().slice(0, 10)}\n\n` +
+    entries.map(([name, about]) => line(name, about)).join("") +
+    line("pictures/", `your pictures (the newest ${limit} at most); each "url" or "file" ends with one's name`) +
+    "\nMastodon and Rookery can import the lists of people you follow, block and mute.\n" +
+    "Rookery also imports the other CSV files, followed_hashtags.json, notes.json and filters.json.\n" +
+    "In CSV files, a text that a spreadsheet would run as a formula starts with an extra apostrophe.\n"
+}
+
+/** Returns all files in order. Each is read only when its turn comes. */
+export const contentsOf = async function*(sources: Sources): AsyncGenerator<ArchiveFile> {
+  const pictures = new Set(sources.profilePictures)
+  const entries = entriesOf(sources, pictures)
+  yield { name: "README.txt", content: Readable.from([readme(sources, entries)]) }
+  for (const [name, , content] of entries) yield { name, content }
+  for (const key of pictures) {
+    const content = await sources.picture(key)
+    if (content !== undefined) yield { name: `pictures/${key.split("/")[1]}`, content, isCompressed: true }
+  }
+}

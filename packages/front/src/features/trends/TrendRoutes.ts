@@ -1,0 +1,44 @@
+/** Trending hashtags and posts. */
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import * as EdgeCaching from "../../http/EdgeCaching.ts"
+import * as Input from "../../http/input/Input.ts"
+import { documented, extra, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
+import { tagList, viewerOf } from "../RouteSteps.ts"
+
+type Needs = Pick<Deps, "featuredTags" | "blocksAndMutes" | "reader" | "searchAndTrends" | "settings">
+
+const decodePage = Input.decoder(Schema.Struct(Input.Offsets))
+
+/** Trending hashtags. `/api/v1/trends` is the older name of this route. */
+const tags = (deps: Needs, path: string) => route("GET", path, optional(), (request) =>
+  Effect.gen(function*() {
+    const { limit, offset } = Input.offsetBounds(yield* decodePage(request.fields), 10, 20)
+    const names = (yield* deps.searchAndTrends.trendingTags).slice(offset, offset + limit)
+    return EdgeCaching.cacheable(request, deps.settings.limits, Answer.json(yield* tagList(deps, names, viewerOf(request))))
+  }))
+
+/** Answers with a page of trending posts. Hidden posts are removed before the page is cut, so that pages are full. */
+const pageOf = <E>(deps: Needs, request: Request, ids: Effect.Effect<ReadonlyArray<bigint>, E>) =>
+  Effect.gen(function*() {
+    const { limit, offset } = Input.offsetBounds(yield* decodePage(request.fields), 20, 40)
+    const viewer = viewerOf(request)
+    const shown = yield* deps.reader.visible(viewer, yield* ids, "offered")
+    // Posts may have been edited after the trends were computed.
+    const page = shown.filter(({ rendered: { post } }) => !post.sensitive && post.spoiler === "").slice(offset, offset + limit)
+    return Answer.bytes(yield* deps.reader.present(viewer, page))
+  })
+
+const statuses = (deps: Needs) => route("GET", "/api/v1/trends/statuses", optional(), (request) =>
+  Effect.map(pageOf(deps, request, deps.searchAndTrends.trendingPosts), (answer) => EdgeCaching.cacheable(request, deps.settings.limits, answer)))
+
+const community = (deps: Needs) =>
+  documented(personal("GET", "/api/x/trends/community", "read:statuses", (request, me) => pageOf(deps, request, deps.searchAndTrends.communityPosts(me.no))), {
+    summary: "Trending posts by people in your community: a group of people who follow each other a lot",
+    fields: { limit: "How many posts to return; the default is 20", offset: "How many posts to skip" },
+    answer: "A list of `Status`, at most 20 in all. Empty until the server has found your community, which it does once a day"
+  })
+
+export const routes = (deps: Needs): ReadonlyArray<Route> =>
+  [tags(deps, "/api/v1/trends/tags"), tags(deps, "/api/v1/trends"), statuses(deps), community(deps)].map(extra)

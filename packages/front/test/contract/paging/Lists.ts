@@ -1,0 +1,91 @@
+/** Every list of the API, each with at least five items. */
+import { Effect } from "effect"
+import type { Client, Someone } from "../../fixtures/FrontFixture.ts"
+import * as Moderators from "../../fixtures/Moderators.ts"
+import { index } from "../../fixtures/SearchAndTrends.ts"
+
+/** An item of a list. Groups of notifications have a key instead of an id, and hashtags a name. */
+export interface Item {
+  readonly id?: string
+  readonly name?: string
+  readonly group_key?: string
+}
+
+export interface List {
+  /** Path with parameters, but without those for paging. */
+  readonly path: string
+  readonly token: string
+  /** Finds the items in an answer. Default: the answer is the list. */
+  readonly itemsOf?: (body: Readonly<Record<string, ReadonlyArray<Item>>>) => ReadonlyArray<Item>
+}
+
+/** Fills all lists. Returns them by the name of their operation. */
+export const make = (client: Client) =>
+  Effect.gen(function*() {
+    const act = (by: Someone, path: string, json: object = {}) => client.ok("POST", `/api/v1/${path}`, { token: by.token, json })
+    const mona = yield* Moderators.make(client)
+    const [hera, sam] = [yield* client.signUp("hera"), yield* client.signUp("sam")]
+    const friends = yield* Effect.forEach(["ann", "bob", "cat", "dan", "eve"], (name) => client.signUp(name))
+    yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: hera.token, json: { locked: true } })
+    yield* client.ok("PATCH", "/api/v2/notifications/policy", { token: hera.token, json: { for_not_following: "filter" } })
+
+    const posts: ReadonlyArray<{ readonly id: string }> = yield* Effect.forEach(friends, (_, n) => client.post(mona, `a #walk on day ${n}`))
+    for (const { id } of posts) for (const verb of ["favourite", "bookmark"]) yield* act(mona, `statuses/${id}/${verb}`)
+    const post = posts[0]!.id
+    for (const friend of friends) {
+      yield* act(mona, `accounts/${friend.id}/follow`)
+      yield* act(mona, `accounts/${friend.id}/endorse`)
+      yield* act(friend, `accounts/${mona.id}/follow`)
+      yield* act(friend, `accounts/${hera.id}/follow`)
+      for (const verb of ["favourite", "reblog"]) yield* act(friend, `statuses/${post}/${verb}`)
+      yield* client.post(friend, "@mona shall we walk?", { visibility: "direct" })
+      yield* client.post(friend, "@hera shall we walk?")
+      for (const verb of ["mute", "block"]) yield* act(sam, `accounts/${friend.id}/${verb}`)
+      yield* act(hera, "reports", { account_id: friend.id })
+    }
+    for (let i = 0; i < 4; i++) yield* client.post(mona, `@ann at ${i}?`, { visibility: "direct" })
+    for (let i = 0; i < 3; i++) {
+      yield* mona.suspend(sam)
+      yield* mona.unsuspend(sam)
+    }
+    for (let hour = 0; hour < 5; hour++) yield* act(mona, "statuses", { status: "a walk", scheduled_at: `2040-01-01T0${hour}:00:00Z` })
+    for (const tag of ["oak", "elm", "ash", "fir", "yew"]) yield* act(mona, `tags/${tag}/follow`)
+    const list = yield* act(mona, "lists", { title: "walkers" })
+    yield* act(mona, `lists/${list.id}/accounts`, { account_ids: [mona.id, ...friends.map(({ id }) => id)] })
+    yield* index
+
+    const of = ({ token }: { readonly token: string }) => (path: string): List => ({ path, token })
+    const [monas, heras, sams] = [of(mona), of(hera), of(sam)]
+    const lists: Readonly<Record<string, List>> = {
+      "GET /api/v1/accounts/{id}/endorsements": monas(`/api/v1/accounts/${mona.id}/endorsements`),
+      "GET /api/v1/accounts/{id}/followers": monas(`/api/v1/accounts/${mona.id}/followers`),
+      "GET /api/v1/accounts/{id}/following": monas(`/api/v1/accounts/${mona.id}/following`),
+      "GET /api/v1/accounts/{id}/statuses": monas(`/api/v1/accounts/${mona.id}/statuses`),
+      "GET /api/v1/blocks": sams("/api/v1/blocks"),
+      "GET /api/v1/bookmarks": monas("/api/v1/bookmarks"),
+      "GET /api/v1/conversations": monas("/api/v1/conversations"),
+      "GET /api/v1/endorsements": monas("/api/v1/endorsements"),
+      "GET /api/v1/favourites": monas("/api/v1/favourites"),
+      "GET /api/v1/follow_requests": heras("/api/v1/follow_requests"),
+      "GET /api/v1/followed_tags": monas("/api/v1/followed_tags"),
+      "GET /api/v1/lists/{id}/accounts": monas(`/api/v1/lists/${list.id}/accounts`),
+      "GET /api/v1/mutes": sams("/api/v1/mutes"),
+      "GET /api/v1/notifications": monas("/api/v1/notifications"),
+      "GET /api/v1/notifications/requests": heras("/api/v1/notifications/requests"),
+      "GET /api/v1/scheduled_statuses": monas("/api/v1/scheduled_statuses"),
+      "GET /api/v2/notifications": { ...monas("/api/v2/notifications"), itemsOf: (body) => body["notification_groups"]! },
+      "GET /api/v2/search": { ...monas("/api/v2/search?q=walk&type=statuses"), itemsOf: (body) => body["statuses"]! },
+      "GET /api/v1/statuses/{id}/favourited_by": monas(`/api/v1/statuses/${post}/favourited_by`),
+      "GET /api/v1/statuses/{id}/reblogged_by": monas(`/api/v1/statuses/${post}/reblogged_by`),
+      "GET /api/v1/timelines/direct": monas("/api/v1/timelines/direct"),
+      "GET /api/v1/timelines/home": monas("/api/v1/timelines/home"),
+      "GET /api/v1/timelines/list/{list_id}": monas(`/api/v1/timelines/list/${list.id}`),
+      "GET /api/v1/timelines/public": monas("/api/v1/timelines/public"),
+      "GET /api/v1/timelines/tag/{hashtag}": monas("/api/v1/timelines/tag/walk"),
+      "GET /api/x/admin/accounts": monas("/api/x/admin/accounts"),
+      "GET /api/x/conversations/statuses": monas(`/api/x/conversations/statuses?account_ids[]=${friends[0]!.id}`),
+      "GET /api/x/admin/reports": monas("/api/x/admin/reports"),
+      "GET /api/x/admin/log": monas("/api/x/admin/log")
+    }
+    return lists
+  })

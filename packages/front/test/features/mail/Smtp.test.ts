@@ -1,0 +1,53 @@
+/** Reads the mails that arrive at a mail server with a real parser. */
+import { assert, describe, it } from "@effect/vitest"
+import { Effect } from "effect"
+import PostalMime from "postal-mime"
+import * as Smtp from "../../../src/features/mail/Smtp.ts"
+import { languageOf, textOf } from "../../../src/features/mail/MailTexts.ts"
+import { nextMail, smtpSink } from "../../fixtures/SmtpSink.ts"
+
+const title = "Tom & <Jerry> \"鸦\", x@y.z"
+
+describe("a mail", () => {
+  it.live("arrives as it was written, in every language", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { mails, url } = yield* smtpSink
+      const from = { name: title, address: "no-reply@rookery.example" }
+      const send = Smtp.make({ smtpUrl: url, from: { ...from, name: "The name at the start" } })
+      const facts = { server: title, username: "ann", link: `https://rookery.example/reset-password?key=${"k".repeat(80)}` }
+      const subjects = new Set<string>()
+      for (const header of ["en", "de", "es", "ar-EG", "ja", "zh-CN,zh;q=0.9"]) {
+        for (const kind of ["recovery", "password-changed"] as const) {
+          const { body, subject } = textOf(kind, languageOf(header), facts)
+          yield* send({ to: "o'neil+x@example.org", subject, text: body, server: title })
+          const { source, to } = yield* nextMail(mails)
+          const mail = yield* Effect.promise(() => PostalMime.parse(Buffer.from(source, "latin1")))
+          assert.deepStrictEqual([to, mail.to, mail.from], ["o'neil+x@example.org", [{ address: to, name: "" }], from])
+          assert.deepStrictEqual([mail.subject, mail.text!.trim()], [subject, body])
+          assert.include(body.split("\n"), facts.link)
+          subjects.add(subject)
+        }
+      }
+      assert.strictEqual(subjects.size, 12)
+    })))
+
+  it.live("comes from the configured sender, whose name may have a comma", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { mails, url } = yield* smtpSink
+      for (const from of ["Birds, Inc. <hi@rookery.example>", "\"Birds, Inc.\" <hi@rookery.example>"]) {
+        yield* Smtp.make({ smtpUrl: url, from })({ to: "ann@example.org", subject: "s", text: "t" })
+        const { source } = yield* nextMail(mails)
+        assert.deepStrictEqual((yield* Effect.promise(() => PostalMime.parse(source))).from, { name: "Birds, Inc.", address: "hi@rookery.example" })
+      }
+    })))
+
+  it.live("is not sent to a stored address that names somebody else", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { mails, url } = yield* smtpSink
+      const send = Smtp.make({ smtpUrl: url, from: "no-reply@rookery.example" })
+      for (const to of ["x,victim@example.org", "x<victim@example.org>", "x:victim@example.org;"]) {
+        assert.isTrue((yield* Effect.flip(send({ to, subject: "s", text: "t" }))).isFinal)
+      }
+      assert.isEmpty(mails)
+    })))
+})

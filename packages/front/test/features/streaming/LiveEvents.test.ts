@@ -1,0 +1,161 @@
+/** Tests the live events of a front when shards move, and when sockets do not read. */
+import { assert, describe, it } from "@effect/vitest"
+import { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import { Unavailable } from "@rookery/protocol/Errors"
+import { Effect, Queue, Stream } from "effect"
+import { TestClock } from "effect/testing"
+import type { WebSocket } from "ws"
+import type { ActorCalls } from "../../../src/ActorCalls.ts"
+import type { Deps } from "../../../src/Deps.ts"
+import { unavailable } from "../../../src/http/Errors.ts"
+import * as Client from "../../../src/features/streaming/Client.ts"
+import * as LiveEvents from "../../../src/features/streaming/LiveEvents.ts"
+import type { NotificationLoader } from "../../../src/features/notifications/NotificationLoader.ts"
+import * as People from "../../../src/features/streaming/People.ts"
+import type { BlocksAndMutes } from "../../../src/read/ViewerContext.ts"
+import type { Reader } from "../../../src/read/Reader.ts"
+import type { Skeleton } from "../../../src/read/Skeleton.ts"
+import type { Hydration } from "../../../src/read/Hydration.ts"
+import type { Account } from "../../../src/features/auth/Identity.ts"
+
+const account = (n: number): Account => ({ id: AccountId.make(BigInt(n)), no: LocalNo.make(n), shard: 1 })
+
+/** A socket that records what it gets. */
+const makeSocket = () => {
+  const sent: Array<string> = []
+  const socket = {
+    OPEN: 1,
+    CLOSING: 2,
+    readyState: 1,
+    bufferedAmount: 0,
+    closedWith: undefined as number | undefined,
+    isTerminated: false,
+    send: (data: Buffer | string) => void sent.push(String(data)),
+    ping: () => {},
+    close: (code: number) => {
+      socket.closedWith = code
+      socket.readyState = 2
+    },
+    terminate: () => void (socket.isTerminated = true)
+  }
+  return { sent, socket }
+}
+
+const enter = (people: People.People, n: number) => {
+  const { sent, socket } = makeSocket()
+  const client: Client.Client = { socket: socket as unknown as WebSocket, account: account(n), tokenHash: "", mayReadStatuses: true, mayReadNotifications: true, streams: "user", alive: true,
+    messages: 0, wake: undefined }
+  const person = People.beginEntering(people, client.account)
+  People.add(person, client)
+  People.endEntering(people, person)
+  return { client, person, sent, socket }
+}
+
+/** A shard with feeds that the test opens, fills and breaks. */
+const makeShard = () => {
+  const feeds: Array<Queue.Queue<Uint8Array, Unavailable>> = []
+  const reports: Array<string> = []
+  let isUp = true
+  const calls = {
+    events: () =>
+      Stream.unwrap(Effect.map(Queue.unbounded<Uint8Array, Unavailable>(), (queue) => {
+        feeds.push(queue)
+        return Stream.fromQueue(queue)
+      })),
+    connect: (id: AccountId) => Effect.suspend(() => (reports.push(`+${id}`), isUp ? Effect.void : Effect.fail(unavailable()))),
+    disconnect: (id: AccountId) => Effect.sync(() => void reports.push(`-${id}`))
+  } as unknown as ActorCalls
+  return { feeds, reports, calls, setUp: (up: boolean) => void (isUp = up) }
+}
+
+const hydration = { dropPost: () => {}, posts: () => Effect.succeed([]) } as unknown as Hydration
+const bus = { subscribe: () => Effect.succeed(Stream.never) } as unknown as Deps["bus"]
+const streamEvents = { recent: () => Effect.succeed([]) } as unknown as Deps["streamEvents"]
+
+const make = (shard: ReturnType<typeof makeShard>, people: People.People) =>
+  LiveEvents.make({ calls: shard.calls, bus, streamEvents }, "front-1", {
+    people,
+    hydration,
+    reader: {} as Reader,
+    skeleton: {} as Skeleton,
+    homePage: () => Effect.succeed([]),
+    isRepostedAgain: () => false,
+    notificationLoader: {} as NotificationLoader,
+    viewerStates: { of: () => Effect.succeed(new Map()) },
+    blocksAndMutes: { of: () => Effect.succeed(new Map()) } as unknown as BlocksAndMutes,
+    bufferMax: 1_000
+  })
+
+const deletion = (people: ReadonlyArray<number>) =>
+  EventBatch.encode([{ kind: EventBatch.kinds.delete, postId: 7n, authorNo: 1, people }])
+
+const opened = new Uint8Array(0)
+
+describe("the feeds of a front", () => {
+  it.effect("open again when they end, and the front reports its people to the shard again", () =>
+    Effect.gen(function*() {
+      const people = People.make()
+      const shard = makeShard()
+      const events = yield* make(shard, people)
+      const [ann, bob] = [enter(people, 1), enter(people, 2)]
+      yield* events.connect(ann.person)
+      yield* events.connect(bob.person)
+      yield* events.connect(ann.person)
+      yield* TestClock.adjust(1)
+      assert.lengthOf(shard.feeds, 1, "one feed for the shard")
+      assert.deepStrictEqual(shard.reports, ["+1", "+2"])
+      yield* Queue.offer(shard.feeds[0]!, deletion([1, 2]))
+      yield* TestClock.adjust(1)
+      assert.deepStrictEqual([ann.sent.length, bob.sent.length], [1, 1])
+
+      yield* Queue.fail(shard.feeds[0]!, new Unavailable({ reason: "the shard has moved" }))
+      yield* TestClock.adjust(500)
+      assert.lengthOf(shard.feeds, 2)
+      yield* Queue.offer(shard.feeds[1]!, opened)
+      yield* TestClock.adjust(1)
+      assert.deepStrictEqual(shard.reports.slice(2), ["+1", "+2"])
+
+      // The cluster has moved the feed, and the same stream starts again.
+      yield* Queue.offer(shard.feeds[1]!, opened)
+      yield* TestClock.adjust(2_000)
+      assert.deepStrictEqual(shard.reports.slice(4), ["+1", "+2"])
+    }))
+
+  it.effect("report people later to a shard that was down, but not those who have left", () =>
+    Effect.gen(function*() {
+      const people = People.make()
+      const shard = makeShard()
+      const events = yield* make(shard, people)
+      const ann = enter(people, 1)
+      const bob = enter(people, 2)
+      yield* events.connect(ann.person)
+      shard.setUp(false)
+      yield* Queue.offer(shard.feeds[0]!, opened)
+      yield* TestClock.adjust(1)
+      yield* Effect.flip(events.connect(bob.person))
+      assert.isUndefined(People.remove(people, enter(people, 2).client), "bob has another socket")
+      const gone = People.remove(people, bob.client)
+      yield* events.disconnect(gone!)
+      shard.reports.length = 0
+      shard.setUp(true)
+      yield* TestClock.adjust(3_000)
+      assert.deepStrictEqual(shard.reports, ["+1"])
+      assert.isTrue(ann.person.connected)
+    }))
+
+  it.effect("close a socket that does not read, and end it if it does not close", () =>
+    Effect.gen(function*() {
+      const people = People.make()
+      const shard = makeShard()
+      const events = yield* make(shard, people)
+      const slow = enter(people, 1)
+      yield* events.connect(slow.person)
+      slow.socket.bufferedAmount = 1_001
+      yield* Queue.offer(shard.feeds[0]!, deletion([1]))
+      yield* TestClock.adjust(1)
+      assert.deepStrictEqual([slow.sent.length, slow.socket.closedWith], [0, 1013])
+      Client.endIfClosing(slow.client)
+      assert.isTrue(slow.socket.isTerminated)
+    }))
+})

@@ -1,0 +1,95 @@
+/** Tests that pages are full although the viewer may not see some posts, against a plain list. */
+import { assert, describe, inject, it } from "@effect/vitest"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import * as Seeded from "@rookery/testkit/Seeded"
+import { Effect } from "effect"
+import type { Hydrated, Hydration } from "../../src/read/Hydration.ts"
+import type { Relations } from "../../src/read/Rules.ts"
+import * as Reader from "../../src/read/Reader.ts"
+
+const runs = 120
+const idsMax = 700
+
+/** A timeline of `1n…`, in which some posts are missing. The values of `reposts` are the reposted posts. */
+const makeTimeline = (random: Seeded.Seeded) => {
+  const share = random.pick([0, 0.02, 0.3, 1])
+  const ids = Array.from({ length: random.int(idsMax) }, (_, n) => BigInt(n + 1))
+  const repostShare = random.pick([0, 0.1, 0.9])
+  const reposts = new Map(ids.filter(() => random.chance(repostShare)).map((id) => [id, BigInt(random.int(random.pick([3, idsMax])))]))
+  return { ids, reposts, there: new Set(ids.filter(() => random.chance(share))) }
+}
+
+const hydrated = (id: bigint, repostOf?: bigint): Hydrated =>
+  ({
+    rendered: { id, visibility: "public", repostOf: repostOf ?? null, replyToAuthor: null, mentioned: [] },
+    author: { row: { disabledAt: null } },
+    inner: repostOf === undefined ? undefined : hydrated(repostOf)
+  }) as unknown as Hydrated
+
+/** The timeline without reposts of a post that is among the 40 next older ones. */
+const withoutRepeats = (ids: ReadonlyArray<bigint>, reposts: ReadonlyMap<bigint, bigint>): ReadonlyArray<bigint> =>
+  ids.filter((id, i) => {
+    const post = reposts.get(id)
+    return post === undefined || !ids.slice(Math.max(0, i - 40), i).some((older) => (reposts.get(older) ?? older) === post)
+  })
+
+const inRange = (query: PageQuery, id: bigint): boolean =>
+  (query.maxId === undefined || id < query.maxId) && id > query.sinceId && id > query.minId
+
+/** The expected page: newest first, or the posts right above `minId`. */
+const plain = (ids: ReadonlyArray<bigint>, query: PageQuery): ReadonlyArray<bigint> => {
+  const found = ids.filter((id) => inRange(query, id)).toReversed()
+  return query.minId > 0n ? found.slice(Math.max(0, found.length - query.limit)) : found.slice(0, query.limit)
+}
+
+const queryOf = (random: Seeded.Seeded): PageQuery => ({
+  maxId: random.chance(0.5) ? BigInt(random.int(idsMax) + 1) : undefined,
+  sinceId: random.chance(0.3) ? BigInt(random.int(idsMax)) : 0n,
+  minId: random.chance(0.3) ? BigInt(random.int(idsMax)) : 0n,
+  limit: 1 + random.int(40)
+})
+
+describe("a page", () => {
+  const seed = inject("oracleSeed")
+  it.effect(`has the same posts as the plain list of visible ones, without repeated reposts at home (seed ${seed})`, () =>
+    Effect.gen(function*() {
+      const random = Seeded.make(seed)
+      for (let run = 0; run < runs; run++) {
+        const { ids, reposts, there } = makeTimeline(random)
+        const hydration = {
+          posts: (requested: ReadonlyArray<bigint>) => Effect.succeed(requested.map((id) => there.has(id) ? hydrated(id, reposts.get(id)) : undefined))
+        } as unknown as Hydration
+        const reader = Reader.make(hydration, { of: () => Effect.succeed(new Map()) }, {} as Relations)
+        const query = queryOf(random)
+        const context = random.pick(["offered", "home"] as const)
+        const page = yield* reader.page(undefined, query, (part) => Effect.succeed(plain(ids, part)), context)
+        const visible = ids.filter((id) => there.has(id))
+        const expected = plain(context === "home" ? withoutRepeats(visible, reposts) : visible, query)
+        const where = `seed ${seed}, run ${run}, ${context}: ${JSON.stringify({ ...query, maxId: String(query.maxId), sinceId: String(query.sinceId), minId: String(query.minId) })}`
+        assert.deepStrictEqual(page.items.map((item) => item.rendered.id), expected, where)
+        assert.deepStrictEqual(page.cursors, expected.length === 0 ? undefined : { first: expected[0]!, last: expected.at(-1)! }, where)
+      }
+    }))
+
+  it.effect("says where to continue if too many posts are hidden to fill it", () =>
+    Effect.gen(function*() {
+      const ids = Array.from({ length: 20_000 }, (_, n) => BigInt(n + 1))
+      const there = new Set([1n, 20_000n])
+      const hydration = {
+        posts: (requested: ReadonlyArray<bigint>) => Effect.succeed(requested.map((id) => there.has(id) ? hydrated(id) : undefined))
+      } as unknown as Hydration
+      const reader = Reader.make(hydration, { of: () => Effect.succeed(new Map()) }, {} as Relations)
+      const walk = (query: PageQuery, next: (page: Reader.Page) => PageQuery) =>
+        Effect.gen(function*() {
+          const found: Array<bigint> = []
+          for (let page = yield* reader.page(undefined, query, (part) => Effect.succeed(plain(ids, part))); page.cursors !== undefined;) {
+            found.push(...page.items.map((item): bigint => item.rendered.id))
+            page = yield* reader.page(undefined, next(page), (part) => Effect.succeed(plain(ids, part)))
+          }
+          return found
+        })
+      const newest: PageQuery = { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 }
+      assert.deepStrictEqual(yield* walk(newest, ({ cursors }) => ({ ...newest, maxId: cursors!.last })), [20_000n, 1n])
+      assert.deepStrictEqual(yield* walk({ ...newest, minId: 1n }, ({ cursors }) => ({ ...newest, minId: cursors!.first })), [20_000n])
+    }))
+})

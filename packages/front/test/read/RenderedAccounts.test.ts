@@ -1,0 +1,64 @@
+import { assert, describe, it } from "@effect/vitest"
+import { LocalNo } from "@rookery/domain/ids/Ids"
+import type { AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
+import { Deferred, Effect, Fiber } from "effect"
+import * as RenderedAccounts from "../../src/read/RenderedAccounts.ts"
+import { clockAt } from "../fixtures/Clock.ts"
+import { eventually, settingsOf } from "../fixtures/FrontFixture.ts"
+import { rowOf } from "../fixtures/RemotePost.ts"
+
+const accountOf = (no: number): AccountRow => ({ ...rowOf(LocalNo.make(no)), id: BigInt(no) * 10n as AccountRow["id"] })
+
+const make = (before: Effect.Effect<void> = Effect.void) =>
+  Effect.gen(function*() {
+    const loaded: Array<number> = []
+    const byNos = (nos: ReadonlyArray<number>) =>
+      Effect.map(before, () => {
+        loaded.push(...nos)
+        return nos.map(accountOf)
+      })
+    const settings = settingsOf({})
+    const cache = yield* RenderedAccounts.make({ byNos } as unknown as AccountStore["Service"], settings, settings.limits)
+    return { cache, loaded }
+  })
+
+describe("accounts in use", () => {
+  it.live("are reloaded before they expire", () =>
+    Effect.gen(function*() {
+      const clock = yield* clockAt(0)
+      const { cache, loaded } = yield* make()
+      for (const now of [0, 20_000, 25_000]) {
+        clock.mockReturnValue(now)
+        yield* cache.all([1, 2])
+      }
+      yield* eventually(Effect.sync(() => loaded.length), (count) => count > 2, 5_000)
+      assert.deepStrictEqual(loaded, [1, 2, 1, 2])
+    }))
+})
+
+describe("a changed account", () => {
+  it.effect("is loaded again, and no other account is", () =>
+    Effect.gen(function*() {
+      const { cache, loaded } = yield* make()
+      const all = Array.from({ length: 3_000 }, (_, n) => n + 1)
+      yield* cache.all(all)
+      cache.invalidateId(70n)
+      cache.invalidateId(999_999n)
+      yield* cache.all(all)
+      assert.deepStrictEqual(loaded.slice(all.length), [7])
+    }))
+
+  it.effect("is not cached if it changed during its load; others of the same load are", () =>
+    Effect.gen(function*() {
+      const started = yield* Deferred.make<void>()
+      const gate = yield* Deferred.make<void>()
+      const { cache, loaded } = yield* make(Effect.andThen(Deferred.succeed(started, undefined), Deferred.await(gate)))
+      const reading = yield* Effect.forkChild(cache.all([1, 2]))
+      yield* Deferred.await(started)
+      cache.invalidateId(10n)
+      yield* Deferred.succeed(gate, undefined)
+      assert.lengthOf(yield* Fiber.join(reading), 2)
+      yield* cache.all([1, 2])
+      assert.deepStrictEqual(loaded, [1, 2, 1])
+    }))
+})

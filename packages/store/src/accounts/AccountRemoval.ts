@@ -1,0 +1,225 @@
+/** Deletes an account for good, in steps that stay far below the time limit of a transaction. */
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { Effect } from "effect"
+import type { SqlClient, SqlError, Statement } from "effect/sql"
+import { StoreError } from "../StoreError.ts"
+import { taskKinds } from "../outbox/OutboxTask.ts"
+import { remove, removeReposts } from "../posts/PostChanges.ts"
+import { textLocations } from "../archive/Reader.ts"
+import { unprunedMatch } from "../posts/PostRows.ts"
+import { int8s, operation } from "../db/Statement.ts"
+
+const rowsPerStep = 500
+const stepsMax = 1_000_000
+
+type Step = Effect.Effect<number, SqlError.SqlError>
+
+/** Repeats a step until it finds nothing to do. Each run has the full timeout of an operation. */
+const drain = (name: string, step: Step): Effect.Effect<void, StoreError> =>
+  Effect.gen(function*() {
+    for (let i = 0; i < stepsMax; i++) {
+      if ((yield* operation(name, step)) === 0) return
+    }
+    return yield* new StoreError({ operation: name, cause: new Error(`not finished after ${stepsMax} steps`) })
+  })
+
+/** Writes an outbox row that makes all fronts drop their copies of the posts or accounts that `changed` selects. */
+const announce = (sql: SqlClient.SqlClient, id: AccountId, what: "posts" | "accounts", changed: Statement.Fragment) =>
+  sql`
+    INSERT INTO outbox (owner, kind, payload, claimed_until)
+    SELECT ${id}, ${taskKinds.Account}, jsonb_build_object(${what}::text, jsonb_agg(c.id::text)), clock_timestamp()
+    FROM (${changed}) AS c (id) HAVING count(*) > 0`
+
+/**
+ * Deletes the account's posts, and then the reposts of each: nobody can repost a deleted post. If this fails half-way, Sweep.ts
+ * removes the remaining reposts.
+ */
+const posts = (name: string, sql: SqlClient.SqlClient, id: AccountId) =>
+  Effect.gen(function*() {
+    for (let i = 0; i < stepsMax; i++) {
+      const rows = yield* operation(name, sql<{ id: PostId; parent: PostId | null }>`
+        SELECT id, coalesce(repost_of, reply_to) AS parent FROM posts
+        WHERE author = ${id} AND deleted_at IS NULL ORDER BY id DESC LIMIT ${rowsPerStep}`)
+      if (rows.length === 0) return
+      for (const row of rows) {
+        yield* operation(name, remove(sql, row.id))
+        yield* drain(name, removeReposts(sql, row.id, rowsPerStep))
+      }
+      // Each deletion has its own outbox row, but the account may be gone before its actor gets to that.
+      const changed = rows.flatMap((row) => row.parent === null ? [row.id] : [row.id, row.parent])
+      yield* operation(name, announce(sql, id, "posts", sql`SELECT unnest(${int8s(changed)})`))
+    }
+  })
+
+/** Ends follows in one direction. Each counts as a change of the other account's set. */
+const following = (sql: SqlClient.SqlClient, id: AccountId) =>
+  Effect.map(
+    sql<{ account: AccountId }>`
+      WITH part AS MATERIALIZED (
+        SELECT followee FROM follows WHERE follower = ${id} AND active ORDER BY followee LIMIT ${rowsPerStep}
+      ), locked AS MATERIALIZED (
+        SELECT account FROM authors JOIN part ON account = followee ORDER BY account FOR UPDATE OF authors
+      ), ended AS (
+        DELETE FROM follows f USING locked WHERE f.follower = ${id} AND f.followee = locked.account AND f.active
+        RETURNING f.followee
+      ), announced AS (${announce(sql, id, "accounts", sql`SELECT followee FROM ended`)})
+      UPDATE authors SET followers = followers - 1, edge_sequence = edge_sequence + 1
+      FROM ended WHERE account = ended.followee RETURNING account`,
+    (rows) => rows.length
+  )
+
+const followers = (sql: SqlClient.SqlClient, id: AccountId) =>
+  Effect.map(
+    sql<{ account: AccountId }>`
+      WITH part AS MATERIALIZED (
+        SELECT follower FROM follows WHERE followee = ${id} AND active AND NOT is_remote(follower) ORDER BY follower LIMIT ${rowsPerStep}
+      ), locked AS MATERIALIZED (
+        SELECT account FROM readers JOIN part ON account = follower ORDER BY account FOR UPDATE OF readers
+      ), ended AS (
+        DELETE FROM follows f USING locked WHERE f.followee = ${id} AND f.follower = locked.account AND f.active
+        RETURNING f.follower
+      ), announced AS (${announce(sql, id, "accounts", sql`SELECT follower FROM ended`)})
+      UPDATE readers SET following = following - 1, follow_version = follow_version + 1
+      FROM ended WHERE account = ended.follower RETURNING account`,
+    (rows) => rows.length
+  )
+
+/** Deletes likes or bookmarks and adjusts their counters. */
+const likesOrBookmarks = (sql: SqlClient.SqlClient, name: "likes" | "bookmarks", id: AccountId) =>
+  Effect.map(
+    sql`
+      WITH part AS MATERIALIZED (
+        SELECT post_id FROM ${sql.literal(name)} WHERE account = ${id} ORDER BY post_id LIMIT ${rowsPerStep}
+      ), gone AS MATERIALIZED (
+        DELETE FROM ${sql.literal(name)} l USING part WHERE l.account = ${id} AND l.post_id = part.post_id RETURNING l.post_id
+      ), locked AS MATERIALIZED (
+        SELECT c.post_id FROM post_counts c JOIN gone ON gone.post_id = c.post_id ORDER BY c.post_id FOR UPDATE OF c
+      ), counted AS (
+        UPDATE post_counts c SET ${sql.literal(`${name} = ${name} - 1`)} FROM locked WHERE c.post_id = locked.post_id
+      ), announced AS (${announce(sql, id, "posts", sql`SELECT post_id FROM gone`)})
+      SELECT 1 FROM gone`,
+    (rows) => rows.length
+  )
+
+/** Deletes votes and takes them out of the totals. The owner of a remote poll does the same when it learns of the deletion. */
+export const removeVotes = (sql: SqlClient.SqlClient, id: AccountId) =>
+  Effect.map(
+    sql`
+      WITH part AS MATERIALIZED (
+        SELECT post_id FROM poll_votes WHERE account = ${id} ORDER BY post_id LIMIT ${rowsPerStep}
+      ), locked AS MATERIALIZED (
+        SELECT q.post_id, q.ballot FROM polls q JOIN part ON part.post_id = q.post_id ORDER BY q.post_id FOR UPDATE OF q
+      ), gone AS MATERIALIZED (
+        DELETE FROM poll_votes v USING part WHERE v.account = ${id} AND v.post_id = part.post_id RETURNING v.post_id, v.ballot, v.choices
+      ), counted AS (
+        UPDATE polls q SET voters = q.voters - 1, votes = ARRAY(
+          SELECT u.total - ((gone.choices >> (u.place - 1)::int) & 1) FROM unnest(q.votes) WITH ORDINALITY AS u (total, place) ORDER BY u.place
+        ) FROM gone JOIN locked ON locked.post_id = gone.post_id AND locked.ballot = gone.ballot
+        WHERE q.post_id = gone.post_id AND NOT is_remote(q.post_id)
+      ), announced AS (${announce(sql, id, "posts", sql`SELECT post_id FROM gone`)})
+      SELECT 1 FROM gone`,
+    (rows) => rows.length
+  )
+
+/** Expires all pictures, so that the next sweep deletes them. */
+const media = (sql: SqlClient.SqlClient, id: AccountId) =>
+  Effect.map(
+    sql`
+      WITH part AS MATERIALIZED (
+        SELECT id FROM media WHERE account = ${id} AND (expires_at IS NULL OR expires_at > now()) ORDER BY id LIMIT ${rowsPerStep}
+      )
+      UPDATE media m SET post_id = NULL, expires_at = now() FROM part WHERE m.id = part.id RETURNING 1`,
+    (rows) => rows.length
+  )
+
+/**
+ * Removes the texts of deleted posts, also of those deleted long ago. Each step continues after the last one. So create a new step
+ * for each account removal.
+ */
+const postTexts = (sql: SqlClient.SqlClient, id: AccountId): Step => {
+  let after = 0n
+  return Effect.suspend(() =>
+    Effect.map(
+      sql<{ id: PostId }>`
+        WITH part AS MATERIALIZED (
+          SELECT id FROM posts WHERE author = ${id} AND deleted_at IS NOT NULL AND id > ${after} ORDER BY id LIMIT ${rowsPerStep}
+        ), unedited AS (
+          DELETE FROM post_edits e USING part WHERE e.post_id = part.id
+        ), gone AS (
+          UPDATE posts p SET text = '', spoiler = '', media = NULL, app = NULL, content = ${textLocations.inRow} FROM part
+          WHERE ${sql.literal(unprunedMatch("p.id", "part.id"))}
+            AND (p.text <> '' OR p.spoiler <> '' OR p.media IS NOT NULL OR p.content <> ${textLocations.inRow}) RETURNING p.id
+        ), loosened AS (
+          INSERT INTO past_loose (id) SELECT id FROM gone WHERE past_chunk_of(id) IS NOT NULL
+        )
+        SELECT id FROM part ORDER BY id`,
+      (rows) => {
+        after = rows.at(-1)?.id ?? after
+        return rows.length
+      }
+    )
+  )
+}
+
+/** Deletes rows that name the account in `column`. The condition `which` lets Postgres use a partial index. */
+const rowsOfAccount = (sql: SqlClient.SqlClient, id: AccountId, table: string, column: string, which = "true"): Step =>
+  Effect.map(
+    sql`
+      DELETE FROM ${sql.literal(table)} WHERE ctid = ANY(ARRAY(
+        SELECT ctid FROM ${sql.literal(table)} WHERE ${sql.literal(column)} = ${id} AND ${sql.literal(which)} LIMIT ${rowsPerStep}
+      )) RETURNING 1`,
+    (rows) => rows.length
+  )
+
+const conversations = (sql: SqlClient.SqlClient, id: AccountId): Step =>
+  Effect.map(
+    sql`
+      WITH part AS MATERIALIZED (
+        SELECT t.conversation, t.post_id FROM conversation_posts t JOIN conversations c ON c.id = t.conversation
+        WHERE c.account = ${id} LIMIT ${rowsPerStep}
+      )
+      DELETE FROM conversation_posts t USING part WHERE t.conversation = part.conversation AND t.post_id = part.post_id RETURNING 1`,
+    (rows) => rows.length
+  )
+
+/** Tables that can have many rows of one account. Rows in other tables go with the account row. */
+const manyOf: ReadonlyArray<readonly [table: string, column: string, which?: string]> = [
+  ["follows", "follower"], ["follows", "followee", "active"], ["follows", "followee", "NOT active"], ["pins", "account"], ["post_mentions", "account"], ["private_mentions", "account"], ["conversations", "account"],
+  ["notifications", "account"], ["write_keys", "account"], ["blocks", "account"], ["blocks", "target"], ["mutes", "account"],
+  ["mutes", "target"], ["follow_requests", "account"], ["follow_requests", "target"], ["endorsements", "account"],
+  ["endorsements", "target"], ["account_notes", "account"], ["account_notes", "target"],
+  ["list_members", "account"]
+]
+
+const rest = (name: string, sql: SqlClient.SqlClient, id: AccountId) =>
+  Effect.gen(function*() {
+    yield* drain(name, postTexts(sql, id))
+    yield* drain(name, conversations(sql, id))
+    for (const rows of manyOf) yield* drain(name, rowsOfAccount(sql, id, ...rows))
+    const gone = yield* operation(name, sql`DELETE FROM accounts WHERE id = ${id} RETURNING 1`)
+    return gone.length > 0
+  })
+
+/**
+ * Suspends the account first, so that it can write nothing more. Then deletes its data and keeps all counters correct at every
+ * moment. After a failure, call it again.
+ */
+export const removeAccount = (sql: SqlClient.SqlClient, id: AccountId): Effect.Effect<boolean, StoreError> => {
+  const name = "AccountStore.remove"
+  const disable = sql`
+    WITH gone AS (UPDATE accounts SET disabled_at = coalesce(disabled_at, now()) WHERE id = ${id} RETURNING id)
+    UPDATE authors SET disabled = true FROM gone WHERE account = gone.id`
+  return Effect.gen(function*() {
+    const own = yield* operation(name, sql`SELECT 1 FROM accounts WHERE id = ${id} AND NOT remote`)
+    if (own.length === 0) return false
+    yield* operation(name, disable)
+    yield* posts(name, sql, id)
+    yield* drain(name, following(sql, id))
+    yield* drain(name, followers(sql, id))
+    yield* drain(name, likesOrBookmarks(sql, "likes", id))
+    yield* drain(name, likesOrBookmarks(sql, "bookmarks", id))
+    yield* drain(name, removeVotes(sql, id))
+    yield* drain(name, media(sql, id))
+    return yield* rest(name, sql, id)
+  })
+}

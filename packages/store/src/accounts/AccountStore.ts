@@ -1,0 +1,160 @@
+/** Accounts as rows: profiles, counters and credentials. */
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type { Visibility } from "@rookery/domain/posts/Post"
+import type * as Roles from "@rookery/domain/accounts/Roles"
+import { Context, type Effect } from "effect"
+import type { OwnRecord, RecordQuery } from "../transfer/OwnRecords.ts"
+import type { StoreError } from "../StoreError.ts"
+
+export interface ProfileField {
+  readonly name: string
+  readonly value: string
+}
+
+/** The settings of a profile. */
+export interface ProfileSettings {
+  /** Whether everybody may find the account's public posts by search. */
+  readonly indexable: boolean
+  /** Whether to hide from others whom the account follows, and who follows it. */
+  readonly hideCollections: boolean
+  /** Which tabs clients show on the profile. */
+  readonly showMedia: boolean
+  readonly showMediaReplies: boolean
+  readonly showFeatured: boolean
+  /** Descriptions of the pictures, for people who cannot see them. */
+  readonly avatarDescription: string
+  readonly headerDescription: string
+}
+
+/** The settings of new accounts. */
+export const usualSettings: ProfileSettings = {
+  indexable: true,
+  hideCollections: false,
+  showMedia: true,
+  showMediaReplies: true,
+  showFeatured: true,
+  avatarDescription: "",
+  headerDescription: ""
+}
+
+/** An account with its public counters. All times are milliseconds since 1970. */
+export interface AccountRow extends ProfileSettings, Roles.Stored {
+  readonly id: AccountId
+  readonly no: LocalNo
+  readonly shard: number
+  readonly username: string
+  readonly displayName: string
+  readonly note: string
+  readonly locked: boolean
+  readonly bot: boolean
+  /** Whether the account may appear in suggestions and directories. */
+  readonly discoverable: boolean
+  readonly fields: ReadonlyArray<ProfileField>
+  /** Usernames in the description and the fields that belong to accounts. They are shown as links. */
+  readonly named: ReadonlyArray<string>
+  /** Websites that may name the account as the author of their articles. */
+  readonly attributionDomains: ReadonlyArray<string>
+  /** Defaults for the person's new posts. */
+  readonly defaultPrivacy: Visibility
+  readonly defaultSensitive: boolean
+  readonly defaultLanguage: string | null
+  /** Object keys of the pictures (domain/media/Media.ts). */
+  readonly avatar: string | null
+  readonly header: string | null
+  /** Another datacenter owns the account. This row is a copy of what that datacenter last sent, and is read-only here. */
+  readonly remote: boolean
+  /** When the account was suspended (ModerationStore.ts); null if it is not. */
+  readonly disabledAt: number | null
+  readonly followers: number
+  readonly following: number
+  readonly statuses: number
+  readonly lastStatusAt: number | null
+}
+
+export interface NewAccount {
+  readonly id: AccountId
+  readonly shard: number
+  readonly username: string
+  readonly email: string | null
+  /** Hash as a PHC string. Null for an account without a login. */
+  readonly passwordHash: string | null
+  readonly admin: boolean
+}
+
+export interface Credentials {
+  readonly id: AccountId
+  readonly username: string
+  readonly email: string | null
+  readonly passwordHash: string | null
+  readonly disabledAt: number | null
+}
+
+/** The settings that a person may change. Missing fields stay as they are. */
+export type ProfileChange = Partial<
+  Pick<
+    AccountRow,
+    | "displayName"
+    | "note"
+    | "locked"
+    | "bot"
+    | "discoverable"
+    | "fields"
+    | "attributionDomains"
+    | keyof ProfileSettings
+    | "defaultPrivacy"
+    | "defaultSensitive"
+    | "defaultLanguage"
+  >
+>
+
+/** The field that another account already uses. */
+export type TakenField = "username" | "email"
+
+/** `active`: who posted last comes first. `new`: the newest account comes first. */
+export type DirectoryOrder = "active" | "new"
+
+/** Numbers of one week. `week` is Monday at midnight (UTC), in milliseconds since 1970. */
+export interface WeekActivity {
+  readonly week: number
+  readonly posts: number
+  readonly logins: number
+  readonly registrations: number
+}
+
+export class AccountStore extends Context.Service<AccountStore, {
+  /** Creates the account with its author and reader rows. Returns the new row, or the field that is already taken. */
+  readonly create: (account: NewAccount) => Effect.Effect<AccountRow | TakenField, StoreError>
+  /** Returns accounts in any order, without unknown ones. At most 1,000 ids. */
+  readonly byIds: (ids: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyArray<AccountRow>, StoreError>
+  readonly byNos: (nos: ReadonlyArray<LocalNo>) => Effect.Effect<ReadonlyArray<AccountRow>, StoreError>
+  /** Ignores case and compares in NFKC form. */
+  readonly byUsername: (username: string) => Effect.Effect<AccountRow | undefined, StoreError>
+  /** Finds credentials by username or e-mail address. */
+  readonly credentials: (login: string) => Effect.Effect<Credentials | undefined, StoreError>
+  /** Returns undefined for unknown accounts and for those of other datacenters. */
+  readonly update: (id: AccountId, change: ProfileChange) => Effect.Effect<AccountRow | undefined, StoreError>
+  /**
+   * Deletes the account for good, with its posts, follows, likes and tokens. Nobody else gets its username until `freeUsername`. Returns
+   * false for unknown and remote accounts.
+   */
+  readonly remove: (id: AccountId) => Effect.Effect<boolean, StoreError>
+  /** Returns a page of what the person made, for the download of their data. */
+  readonly records: (id: AccountId, query: RecordQuery) => Effect.Effect<ReadonlyArray<OwnRecord>, StoreError>
+  /** Notes that the account must be deleted. `nextRemoval` then returns it until `remove` is done. */
+  readonly requestRemoval: (id: AccountId) => Effect.Effect<void, StoreError>
+  /** Returns an account that must be deleted; another one each time, if there are several. */
+  readonly nextRemoval: Effect.Effect<AccountId | undefined, StoreError>
+  /** Frees the username of a deleted account of this datacenter. Returns false if there is none. */
+  readonly freeUsername: (username: string) => Effect.Effect<boolean, StoreError>
+  /** Returns the discoverable accounts at the top of the directory. `isLocal` leaves out those of other datacenters. */
+  readonly directory: (order: DirectoryOrder, isLocal: boolean, limit: number) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
+  /** Lists this datacenter's own accounts above `after`, ascending by id. */
+  readonly list: (after: AccountId | undefined, limit: number) => Effect.Effect<ReadonlyArray<AccountRow>, StoreError>
+  /** Counts this datacenter's own accounts. */
+  readonly totals: Effect.Effect<
+    { readonly accounts: number; readonly posts: number; readonly activeMonth: number },
+    StoreError
+  >
+  /** The activity of this datacenter in the last twelve weeks, this week first. */
+  readonly activity: Effect.Effect<ReadonlyArray<WeekActivity>, StoreError>
+}>()("rookery/store/AccountStore") {}

@@ -1,0 +1,101 @@
+/** The apps and browsers that are logged in to an account, and one-time keys for links. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import { type Login, loginsMax, type OAuthStore } from "./OAuthStore.ts"
+import { operation, storable, texts } from "../db/Statement.ts"
+
+type Part = Pick<OAuthStore["Service"], "createKey" | "endLogins" | "keyOwner" | "logins" | "markUsed" | "resetPassword" | "setPassword">
+
+interface LoginRow extends Omit<Login, "createdAt" | "usedAt"> {
+  readonly createdAt: Date
+  readonly usedAt: Date | null
+}
+
+const list = (sql: SqlClient.SqlClient, account: AccountId) =>
+  Effect.map(
+    sql<LoginRow>`
+      SELECT t.token_hash AS "tokenHash", p.name AS app, p.website, t.device, t.created_at AS "createdAt", t.used_at AS "usedAt"
+      FROM oauth_tokens t JOIN oauth_apps p ON p.id = t.app_id
+      WHERE t.account = ${account} AND t.revoked_at IS NULL ORDER BY coalesce(t.used_at, t.created_at) DESC, t.token_hash LIMIT ${loginsMax}`,
+    (rows) => rows.map((row): Login => ({ ...row, createdAt: row.createdAt.getTime(), usedAt: row.usedAt?.getTime() ?? null }))
+  )
+
+/** Ends everything except the token `keep`. A browser that is logged in on the authorize page could get a new token, so that ends too. */
+const setPassword = (sql: SqlClient.SqlClient, account: AccountId, passwordHash: string, keep: string) =>
+  Effect.map(
+    sql`
+      WITH changed AS (UPDATE accounts SET password_hash = ${passwordHash} WHERE id = ${account} AND NOT remote RETURNING id),
+      tokens AS (
+        UPDATE oauth_tokens t SET revoked_at = now() FROM changed
+        WHERE t.account = changed.id AND t.revoked_at IS NULL AND t.token_hash <> ${keep}
+      ),
+      codes AS (DELETE FROM oauth_codes c USING changed WHERE c.account = changed.id),
+      logins AS (DELETE FROM oauth_logins l USING changed WHERE l.account = changed.id),
+      places AS (DELETE FROM known_places p USING changed WHERE p.account = changed.id),
+      keys AS (DELETE FROM account_keys k USING changed WHERE k.account = changed.id)
+      SELECT 1 FROM changed`,
+    (rows) => rows.length > 0
+  )
+
+const owner = (sql: SqlClient.SqlClient, keyHash: string, purpose: string) =>
+  Effect.map(
+    sql<{ account: AccountId }>`
+      SELECT k.account FROM account_keys k JOIN accounts a ON a.id = k.account
+      WHERE k.key_hash = ${keyHash} AND k.purpose = ${purpose} AND k.expires_at > now() AND a.disabled_at IS NULL
+      FOR UPDATE OF k`,
+    ([row]) => row?.account
+  )
+
+export const make = (sql: SqlClient.SqlClient): Part => ({
+  logins: (account) => operation("OAuthStore.logins", list(sql, account)),
+  endLogins: (account, { except, only }) =>
+    operation(
+      "OAuthStore.endLogins",
+      Effect.map(
+        sql`
+          WITH codes AS (DELETE FROM oauth_codes WHERE account = ${account}), logins AS (DELETE FROM oauth_logins WHERE account = ${account}),
+          keys AS (DELETE FROM account_keys WHERE account = ${account} AND purpose = 'archive')
+          UPDATE oauth_tokens SET revoked_at = now() WHERE account = ${account} AND revoked_at IS NULL
+            AND token_hash <> ${except} AND (${only ?? null}::text IS NULL OR starts_with(token_hash, ${only ?? null}::text)) RETURNING 1`,
+        (rows) => rows.length
+      )
+    ),
+  markUsed: (tokenHashes) =>
+    operation(
+      "OAuthStore.markUsed",
+      // Other fronts may mark the same tokens now, in another order.
+      Effect.asVoid(sql`
+        UPDATE oauth_tokens SET used_at = now() WHERE token_hash = ANY(ARRAY(
+          SELECT token_hash FROM oauth_tokens WHERE token_hash = ANY(${texts(tokenHashes)}) FOR UPDATE SKIP LOCKED
+        ))`)
+    ),
+  setPassword: (account, passwordHash, keep = "") => operation("OAuthStore.setPassword", setPassword(sql, account, passwordHash, keep)),
+  createKey: ({ account, expiresAt, keyHash, purpose }) =>
+    operation(
+      "OAuthStore.createKey",
+      Effect.asVoid(sql`
+        INSERT INTO account_keys (key_hash, account, purpose, expires_at) VALUES (${keyHash}, ${account}, ${storable(purpose)}, ${new Date(expiresAt)})`)
+    ),
+  keyOwner: (keyHash, purpose) => operation("OAuthStore.keyOwner", owner(sql, keyHash, purpose)),
+  resetPassword: (keyHash, passwordHash) =>
+    operation(
+      "OAuthStore.resetPassword",
+      sql.withTransaction(Effect.gen(function*() {
+        const account = yield* owner(sql, keyHash, "password")
+        // This also deletes the key.
+        if (account !== undefined) yield* setPassword(sql, account, passwordHash, "")
+        return account
+      }))
+    )
+})
+
+/** Deletes at most `rows` expired keys. Returns how many. */
+export const sweepKeys = (sql: SqlClient.SqlClient, rows: number): Effect.Effect<number, SqlError.SqlError> =>
+  Effect.map(
+    sql`
+      DELETE FROM account_keys WHERE key_hash = ANY(ARRAY(
+        SELECT key_hash FROM account_keys WHERE expires_at < now() LIMIT ${rows} FOR UPDATE SKIP LOCKED
+      )) RETURNING 1`,
+    (deleted) => deleted.length
+  )

@@ -1,0 +1,33 @@
+/** Makes a database safe to use after it went back in time. Clients, snapshots and other datacenters still know the time that was lost. */
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import * as Moments from "../db/Moments.ts"
+
+/**
+ * Microseconds since the start of our ids. No sequence or version rises that fast, so this is above all numbers of the lost time, also after
+ * several restores. It stays below 2^53 for 285 years.
+ */
+const aboveAllNumbers = `(${Moments.nowMillis} - ${Snowflake.epochMillis}) * 1000`
+
+/** This row of `cluster_settings` exists from a restore until the end of `rookery datacenters rejoin`. A single datacenter never has it. */
+export const mustRejoinSetting = "mustRejoin"
+
+/** Whether the database must fetch the lost time from other datacenters before servers may start. */
+export const mustRejoin = Effect.flatMap(SqlClient.SqlClient, (sql) =>
+  Effect.map(sql`SELECT FROM cluster_settings WHERE name = ${mustRejoinSetting}`, (rows) => rows.length > 0))
+
+/** Run it while no server uses the database. Safe to repeat. */
+export const markRestored = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  // Sequences of 32 bits stay dense. Their numbers, such as the local numbers of accounts, only reach snapshots.
+  yield* sql`
+    SELECT setval(quote_ident(sequencename), greatest(last_value, ${sql.literal(aboveAllNumbers)})) FROM pg_sequences
+    WHERE schemaname = current_schema() AND data_type = 'bigint'::regtype`
+  // Runners ignore the snapshot of a window with another follow version.
+  yield* sql`UPDATE readers SET follow_version = greatest(follow_version + 1, (SELECT ${sql.literal(aboveAllNumbers)}))`
+  yield* sql`
+    INSERT INTO cluster_settings (name, value) SELECT ${mustRejoinSetting}, 'true' FROM gossip_datacenters WHERE NOT own ON CONFLICT DO NOTHING`
+  yield* Moments.record(sql, "restoredAt")
+  yield* Moments.record(sql, "timelinesRebuiltAt")
+})

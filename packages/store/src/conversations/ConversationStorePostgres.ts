@@ -1,0 +1,80 @@
+/** Conversations in Postgres. The statement that publishes a direct post also adds it to its conversations (PublishMentionsAndTags.ts). */
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import type { Conversation, ConversationStore, WithPeople } from "./ConversationStore.ts"
+import type { WithShownTo } from "../posts/ShownTo.ts"
+import { idMax, newestFirst, pageBy } from "../db/Paging.ts"
+import { onlyVisible } from "../posts/ShownToSql.ts"
+import { int8s, operation } from "../db/Statement.ts"
+
+const columns = `v.id, v.account, v.people, v.last_post AS "lastPost", v.unread`
+
+export const make = Effect.map(SqlClient.SqlClient, (sql): ConversationStore["Service"] => {
+  const from = sql.literal(`SELECT ${columns} FROM conversations v`)
+  const hasOnly = (people: ReadonlyArray<AccountId>) =>
+    sql`AND v.people @> ${int8s(people)} AND NOT EXISTS (
+      SELECT FROM accounts k WHERE k.id = ANY(v.people) AND k.id <> ALL(${int8s(people)}) AND k.disabled_at IS NULL)`
+  /** Reads the newest posts of each conversation first, and skips conversations without any above the lower bound. */
+  const posts = (account: AccountId, query: PageQuery & WithShownTo & WithPeople) => {
+    const upwards = query.minId > 0n
+    const above = query.minId > query.sinceId ? query.minId : query.sinceId
+    const order = sql.literal(`ORDER BY post_id ${upwards ? "ASC" : "DESC"}`)
+    return Effect.map(
+      sql<{ id: PostId }>`
+        SELECT DISTINCT post_id AS id FROM (
+          SELECT e.post_id FROM conversations v CROSS JOIN LATERAL (
+            SELECT t.post_id FROM conversation_posts t
+            WHERE t.conversation = v.id AND t.post_id > ${above} AND t.post_id < ${query.maxId ?? idMax} ${onlyVisible(sql, query.shownTo, "t.post_id")}
+            ${order} LIMIT ${query.limit}
+          ) e
+          WHERE v.account = ${account} AND v.last_post > ${above}
+            ${query.people === undefined ? sql.literal("") : hasOnly(query.people)}
+        ) found ${order} LIMIT ${query.limit}`,
+      (rows) => (upwards ? rows.toReversed() : rows).map((row) => row.id)
+    )
+  }
+
+  return {
+    posts: (account, query) => operation("ConversationStore.posts", posts(account, query)),
+    list: (account, query) =>
+      operation(
+        "ConversationStore.list",
+        Effect.map(
+          sql<Conversation>`
+            ${from} WHERE v.account = ${account} AND v.last_post IS NOT NULL AND ${pageBy(sql, "v.last_post", query)}`,
+          (rows) => newestFirst(query, rows)
+        )
+      ),
+    ofPost: (post, accounts) =>
+      operation(
+        "ConversationStore.ofPost",
+        sql<Conversation>`
+          ${from} JOIN conversation_posts t ON t.conversation = v.id
+          WHERE t.post_id = ${post} AND v.account = ANY(${int8s(accounts)}) AND v.last_post IS NOT NULL`
+      ),
+    setUnread: (account, id, unread) =>
+      operation(
+        "ConversationStore.setUnread",
+        Effect.map(
+          sql<Conversation>`
+            UPDATE conversations v SET unread = ${unread}
+            WHERE v.id = ${id} AND v.account = ${account} AND v.last_post IS NOT NULL RETURNING ${sql.literal(columns)}`,
+          ([row]) => row
+        )
+      ),
+    remove: (account, id) =>
+      operation(
+        "ConversationStore.remove",
+        Effect.map(
+          sql`
+            WITH gone AS (DELETE FROM conversations WHERE id = ${id} AND account = ${account} RETURNING id), posts AS (
+              DELETE FROM conversation_posts t USING gone WHERE t.conversation = gone.id
+            )
+            SELECT 1 FROM gone`,
+          (rows) => rows.length > 0
+        )
+      )
+  }
+})

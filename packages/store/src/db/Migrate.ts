@@ -1,0 +1,240 @@
+/** Migrates a database to the schema of this version, and checks that it belongs to this cluster. */
+import { Cause, Effect, Predicate, Schedule, Schema } from "effect"
+import { Migrator, SqlClient } from "effect/sql"
+import accounts from "./migrations/0001_accounts.ts"
+import follows from "./migrations/0002_follows.ts"
+import posts from "./migrations/0003_posts.ts"
+import work from "./migrations/0004_work.ts"
+import oauthCodes from "./migrations/0005_oauth_codes.ts"
+import relations from "./migrations/0006_relations.ts"
+import postParts from "./migrations/0007_post_parts.ts"
+import notifications from "./migrations/0008_notifications.ts"
+import media from "./migrations/0009_media.ts"
+import search from "./migrations/0010_search.ts"
+import moderation from "./migrations/0011_moderation.ts"
+import gossip from "./migrations/0020_gossip.ts"
+import claims from "./migrations/0021_claims.ts"
+import past from "./migrations/0022_past.ts"
+import farWords from "./migrations/0023_far_words.ts"
+import direct from "./migrations/0028_direct.ts"
+import gone from "./migrations/0029_gone.ts"
+import ends from "./migrations/0030_ends.ts"
+import knownPlaces from "./migrations/0031_known_places.ts"
+import openPosts from "./migrations/0032_open_posts.ts"
+import privateCounts from "./migrations/0033_private_counts.ts"
+import followedTags from "./migrations/0034_followed_tags.ts"
+import lists from "./migrations/0036_lists.ts"
+import filters from "./migrations/0038_filters.ts"
+import scheduledPosts from "./migrations/0039_scheduled_posts.ts"
+import withdrawnNotifications from "./migrations/0040_withdrawn_notifications.ts"
+import polls from "./migrations/0041_polls.ts"
+import letters from "./migrations/0042_letters.ts"
+import profiles from "./migrations/0043_profiles.ts"
+import webApp from "./migrations/0044_web_app.ts"
+import postApps from "./migrations/0045_post_apps.ts"
+import graph from "./migrations/0047_graph.ts"
+import graphRuns from "./migrations/0048_graph_runs.ts"
+import ownAccounts from "./migrations/0050_own_accounts.ts"
+import communityTrends from "./migrations/0051_community_trends.ts"
+import latePosts from "./migrations/0052_late_posts.ts"
+import accountMoves from "./migrations/0053_account_moves.ts"
+import scripts from "./migrations/0054_scripts.ts"
+import owner from "./migrations/0055_owner.ts"
+import { ensurePartitions, schemaLock } from "./Partitions.ts"
+
+const migrations = {
+  "0001_accounts": accounts,
+  "0002_follows": follows,
+  "0003_posts": posts,
+  "0004_work": work,
+  "0005_oauth_codes": oauthCodes,
+  "0006_relations": relations,
+  "0007_post_parts": postParts,
+  "0008_notifications": notifications,
+  "0009_media": media,
+  "0010_search": search,
+  "0011_moderation": moderation,
+  "0020_gossip": gossip,
+  "0021_claims": claims,
+  "0022_past": past,
+  "0023_far_words": farWords,
+  "0028_direct": direct,
+  "0029_gone": gone,
+  "0030_ends": ends,
+  "0031_known_places": knownPlaces,
+  "0032_open_posts": openPosts,
+  "0033_private_counts": privateCounts,
+  "0034_followed_tags": followedTags,
+  "0036_lists": lists,
+  "0038_filters": filters,
+  "0039_scheduled_posts": scheduledPosts,
+  "0040_withdrawn_notifications": withdrawnNotifications,
+  "0041_polls": polls,
+  "0042_letters": letters,
+  "0043_profiles": profiles,
+  "0044_web_app": webApp,
+  "0045_post_apps": postApps,
+  "0047_graph": graph,
+  "0048_graph_runs": graphRuns,
+  "0050_own_accounts": ownAccounts,
+  "0051_community_trends": communityTrends,
+  "0052_late_posts": latePosts,
+  "0053_account_moves": accountMoves,
+  "0054_scripts": scripts,
+  "0055_owner": owner
+}
+
+const table = "rookery_migrations"
+
+/** Runs the missing migrations up to `last`. The caller holds `schemaLock`. */
+export const migrateTo = (last: string) =>
+  Migrator.make({})({ table, loader: Migrator.fromRecord(Object.fromEntries(Object.entries(migrations).filter(([name]) => name <= last))) })
+
+/** Whether this program has the migration with this name. */
+export const isKnownSchema = (name: string): boolean => Object.hasOwn(migrations, name)
+
+/** Name of the newest migration that this program knows. */
+const newest = Object.keys(migrations).sort().at(-1)!
+
+const nameOf = (id: number, name: string): string => `${String(id).padStart(4, "0")}_${name}`
+
+/** Reads the name of the database's newest migration, such as `0030_ends`. Undefined for an empty database. */
+export const schemaOf = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  const [found] = yield* sql<{ exists: boolean }>`SELECT to_regclass(${table}) IS NOT NULL AS exists`
+  if (found?.exists !== true) return undefined
+  const [row] = yield* sql<{ id: number; name: string }>`
+    SELECT migration_id AS id, name FROM ${sql(table)} ORDER BY migration_id DESC LIMIT 1`
+  return row && nameOf(row.id, row.name)
+})
+
+/** The schema of the database is older or newer than this program needs. */
+export class SchemaMismatch extends Schema.TaggedError<SchemaMismatch>()("SchemaMismatch", {
+  found: Schema.UndefinedOr(Schema.String),
+  isNewer: Schema.Boolean
+}) {
+  override get message(): string {
+    if (this.found === undefined) return "the database is empty: run \"npm run rookery -- migrate\" first"
+    return this.isNewer
+      ? `the database has the schema ${this.found} of a newer Rookery, and this one knows only ${newest}: start the newer version, or restore an older backup`
+      : `the database has the schema ${this.found} of an older Rookery, and this one needs ${newest}: run "npm run rookery -- migrate" first`
+  }
+}
+
+/** Fails with `SchemaMismatch` if migrations are missing. Only logs a newer schema, since two versions run together during an upgrade. */
+export const requireSchema = Effect.gen(function*() {
+  const found = yield* schemaOf
+  if (found === undefined || found < newest) return yield* new SchemaMismatch({ found, isNewer: false })
+  if (found > newest) yield* Effect.logWarning(new SchemaMismatch({ found, isNewer: true }).message)
+})
+
+/** Fails with `SchemaMismatch` if the schema is newer. For the one-process program, which never runs beside another version. */
+export const refuseNewerSchema = Effect.gen(function*() {
+  const found = yield* schemaOf
+  if (found !== undefined && found > newest) return yield* new SchemaMismatch({ found, isNewer: true })
+})
+
+/**
+ * While a migration waits for a table, all other queries of that table wait behind it. So it gives up after this time, and tries again.
+ * Autovacuum only yields after a second.
+ */
+const lockMillisMax = 1_500
+const lockRetries = { schedule: Schedule.spaced("2 seconds"), times: 100 }
+
+/** Whether an error, or one of its causes, is Postgres' `lock_not_available` or `deadlock_detected`. */
+const isLockConflict = (error: unknown): boolean =>
+  Predicate.isObject(error) && (error["code"] === "55P03" || error["code"] === "40P01" || isLockConflict(error["cause"]))
+
+const retryLockConflicts = <A, E, R>(attempt: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
+  Effect.exit(attempt).pipe(
+    Effect.repeat({
+      ...lockRetries,
+      while: (exit) =>
+        exit._tag === "Failure" && isLockConflict(Cause.squash(exit.cause))
+          ? Effect.as(Effect.logWarning("the migration waits for a long transaction, such as a backup"), true)
+          : Effect.succeed(false)
+    }),
+    Effect.flatten
+  )
+
+/**
+ * Runs missing migrations in one transaction, and creates partitions for the coming months. Idempotent. If several processes start
+ * together, one migrates and the others wait. Leaves a newer schema as it is.
+ */
+export const migrate = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  const found = yield* schemaOf
+  if (found !== undefined && found > newest) return []
+  const locked = sql`SELECT pg_advisory_xact_lock(${schemaLock})`.pipe(
+    Effect.andThen(sql.unsafe(`SET LOCAL lock_timeout = ${lockMillisMax}`)),
+    Effect.andThen(migrateTo(newest))
+  )
+  // A start with nothing to migrate must not wait for a backup, which holds the lock.
+  const completed = found === newest ? [] : yield* retryLockConflicts(sql.withTransaction(locked))
+  yield* ensurePartitions
+  return completed
+})
+
+/** The process was started with another number of shards than the database has. */
+class ShardCountMismatch extends Schema.TaggedError<ShardCountMismatch>()("ShardCountMismatch", {
+  stored: Schema.String,
+  given: Schema.String
+}) {
+  override get message(): string {
+    return `this database has ${this.stored} shards, but SHARDS_PER_GROUP is ${this.given}: start with SHARDS_PER_GROUP=${this.stored}, or ` +
+      `change the database with "npm run rookery -- shards ${this.given}"`
+  }
+}
+
+/** The members of a cluster have different values of a shared setting. */
+class MembersDiffer extends Schema.TaggedError<MembersDiffer>()("MembersDiffer", {
+  name: Schema.String,
+  stored: Schema.String,
+  given: Schema.String
+}) {
+  override get message(): string {
+    return `the members of this cluster run with ${this.name} ${this.stored}, this one was given ${this.given}: give it the same, or ` +
+      `change it for all: stop every member, run "npm run rookery -- migrate" with the new value, and start them with it`
+  }
+}
+
+/** Stores a setting if it is missing. Returns the stored value. */
+const stored = (name: string, given: string) =>
+  Effect.gen(function*() {
+    const sql = yield* SqlClient.SqlClient
+    yield* sql`INSERT INTO cluster_settings (name, value) VALUES (${name}, ${given}) ON CONFLICT DO NOTHING`
+    const rows = yield* sql<{ value: string }>`SELECT value FROM cluster_settings WHERE name = ${name}`
+    return rows[0]!.value
+  })
+
+/** Name of the shard count in `cluster_settings`. */
+export const shardCountSetting = "shardsPerGroup"
+
+/** Stores the shard count at the first start. Fails with `ShardCountMismatch` if a later start has another one. */
+export const checkShardCount = (shardsPerGroup: number) =>
+  Effect.gen(function*() {
+    const given = String(shardsPerGroup)
+    const found = yield* stored(shardCountSetting, given)
+    if (found !== given) return yield* new ShardCountMismatch({ stored: found, given })
+  })
+
+type SharedSettings = Readonly<Record<string, number>>
+
+/** Stores settings that all members must share at the first start. Fails with `MembersDiffer` if a later member has other values. */
+export const checkSharedSettings = (agreed: SharedSettings) =>
+  Effect.forEach(Object.entries(agreed), ([name, value]) =>
+    Effect.flatMap(stored(name, String(value)), (found) =>
+      found === String(value) ? Effect.void : Effect.fail(new MembersDiffer({ name, stored: found, given: String(value) }))), { discard: true })
+
+/** Replaces the shared settings if no member is running. All running members hold `lock` in shared mode, so taking it proves that there are none. */
+export const replaceSharedSettings = (agreed: SharedSettings, lock: bigint) =>
+  Effect.gen(function*() {
+    const sql = yield* SqlClient.SqlClient
+    const [row] = yield* sql<{ taken: boolean }>`SELECT pg_try_advisory_xact_lock(${lock}) AS taken`
+    if (row?.taken !== true) return yield* checkSharedSettings(agreed)
+    for (const [name, value] of Object.entries(agreed)) {
+      yield* sql`
+        INSERT INTO cluster_settings (name, value) VALUES (${name}, ${String(value)})
+        ON CONFLICT (name) DO UPDATE SET value = excluded.value`
+    }
+  }).pipe((record) => Effect.flatMap(SqlClient.SqlClient, (sql) => sql.withTransaction(record)))

@@ -1,0 +1,24 @@
+/** The SQL for one page of a list. All lists with cursors of their own use it, so they all page by the same rule. */
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import type { SqlClient, Statement } from "effect/sql"
+import type { CursorQuery } from "../relations/FollowStore.ts"
+
+export const idMax = 9_223_372_036_854_775_807n
+
+/** The direction of a page of posts, and its exclusive bounds. */
+export const boundsOf = (query: PageQuery) => ({
+  upwards: query.minId > 0n,
+  above: query.minId > query.sinceId ? query.minId : query.sinceId,
+  below: query.maxId ?? idMax
+})
+
+/** Condition, order and limit of a page. Put it at the end of the `WHERE`. `column` has the cursors. */
+export const pageBy = (sql: SqlClient.SqlClient, column: string, { after, before, limit, upwards }: CursorQuery): Statement.Fragment => {
+  const cursor = sql.literal(column)
+  return sql`${cursor} > ${after ?? 0n} AND ${cursor} < ${before ?? idMax}
+    ORDER BY ${cursor} ${sql.literal(upwards === true ? "ASC" : "DESC")} LIMIT ${limit}`
+}
+
+/** Returns the rows of a page with the newest first. */
+export const newestFirst = <A>({ upwards }: CursorQuery, rows: ReadonlyArray<A>): ReadonlyArray<A> =>
+  upwards === true ? rows.toReversed() : rows

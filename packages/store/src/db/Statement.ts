@@ -1,0 +1,72 @@
+/** Shared by all Postgres stores: array parameters, timeouts, retries and errors. */
+import { PgTypes } from "@effect/sql-pg"
+import * as Limits from "@rookery/domain/Limits"
+import type { BreakerOpen } from "@rookery/observe/Breaker"
+import * as Outages from "@rookery/observe/Outages"
+import * as Tracing from "@rookery/observe/Tracing"
+import { type Cause, Effect, Result, Schedule } from "effect"
+import type { SqlError } from "effect/sql"
+import { StoreError } from "../StoreError.ts"
+import { measured } from "./PoolMetrics.ts"
+
+/** Creates an array parameter with an explicit type. Postgres cannot infer the type of an empty array, or of one with only nulls. */
+const array = (oid: number) => (values: ReadonlyArray<unknown>): PgTypes.Parameter =>
+  Result.getOrThrow(PgTypes.array(values, oid))
+
+export const int8s: (values: ReadonlyArray<bigint | null>) => PgTypes.Parameter = array(PgTypes.OID.int8)
+export const int4s: (values: ReadonlyArray<number>) => PgTypes.Parameter = array(PgTypes.OID.int4)
+export const float8s: (values: ReadonlyArray<number>) => PgTypes.Parameter = array(PgTypes.OID.float8)
+export const int2s: (values: ReadonlyArray<number>) => PgTypes.Parameter = array(PgTypes.OID.int2)
+export const bools: (values: ReadonlyArray<boolean>) => PgTypes.Parameter = array(PgTypes.OID.bool)
+export const texts: (values: ReadonlyArray<string | null>) => PgTypes.Parameter = array(PgTypes.OID.text)
+export const byteas: (values: ReadonlyArray<Uint8Array>) => PgTypes.Parameter = array(PgTypes.OID.bytea)
+
+/** Removes U+0000, which Postgres cannot store in text. One such text would fail its whole batch. */
+export const storable = (text: string): string => text.includes("\u0000") ? text.replaceAll("\u0000", "") : text
+
+/**
+ * Whether another transaction caused the error, so that a retry can succeed. After a unique violation, the retry finds the row that
+ * the other transaction inserted.
+ */
+const isContention = (error: SqlError.SqlError): boolean =>
+  error.reason._tag === "DeadlockError" || error.reason._tag === "SerializationError" ||
+  error.reason._tag === "UniqueViolation"
+
+const retriesMax = 5
+const backoff = Schedule.exponential("5 millis").pipe(Schedule.jittered)
+
+/** Shorter timeout in milliseconds while the server is known to be down. */
+const awayMillisMax = 1_000
+
+const millisMax = (): number => Outages.isDownForLong("Postgres") ? awayMillisMax : Limits.transactionMillisMax
+
+const storeError = (name: string) => (cause: SqlError.SqlError | Cause.TimeoutError | BreakerOpen): StoreError => {
+  if (cause._tag === "SqlError" && cause.reason._tag === "ConnectionError") Outages.requestCheck("Postgres")
+  return new StoreError({ operation: name, cause })
+}
+
+/** Only the watch of Postgres opens the breaker: statements also time out when the server is merely busy. */
+const throughBreaker = <A, E, R>(call: Effect.Effect<A, E, R>): Effect.Effect<A, E | BreakerOpen, R> =>
+  Outages.breakers.Postgres.isOpen() ? Outages.breakers.Postgres.guard(call, () => false) : call
+
+const answered = Effect.sync(() => Outages.answered("Postgres"))
+
+/**
+ * Runs one operation of a store. Retries a few times after conflicts, and ends with the time limit of transactions. Turns every
+ * failure into a `StoreError` with the operation's name.
+ */
+export const operation = <A, R>(
+  name: string,
+  effect: Effect.Effect<A, SqlError.SqlError, R>
+): Effect.Effect<A, StoreError, R> =>
+  Effect.suspend(() =>
+    effect.pipe(
+      Effect.retry({ while: isContention, times: retriesMax, schedule: backoff }),
+      measured(name),
+      Tracing.span(name),
+      Effect.tap(answered),
+      Effect.timeout(millisMax()),
+      throughBreaker,
+      Effect.mapError(storeError(name))
+    )
+  )

@@ -1,0 +1,171 @@
+/** Regular maintenance of the tables. Several processes can run it at the same time. */
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import type { StoreError } from "../StoreError.ts"
+import { countActivity } from "../instance/Activity.ts"
+import { sweepPlaces } from "../auth/KnownPlaces.ts"
+import { sweepKeys as sweepAccountKeys } from "../auth/Logins.ts"
+import { sweepMails } from "../mail/MailStorePostgres.ts"
+import { sweepExpired } from "../auth/OAuthCodes.ts"
+import { ensurePartitions } from "./Partitions.ts"
+import { sweepRefused } from "../posts/ScheduledPostStorePostgres.ts"
+import { removeReposts } from "../posts/PostChanges.ts"
+import { recountPrivate } from "./PrivateRecount.ts"
+import { convertLetters } from "../search/SearchLetters.ts"
+import { operation } from "./Statement.ts"
+
+/** Maximum number of rows in one statement, and of statements in one sweep. The next sweep does the rest. */
+const rowsPerStep = 5_000
+const stepsMax = 200
+
+/** Days that changes of posts are kept. Must exceed the maximum age of a position in `/api/x/stream` (StreamEventStore.ts). */
+const changeDays = 8
+
+export interface SweepResult {
+  readonly changes: number
+  readonly keys: number
+  readonly reposts: number
+  /** Old authorization codes, logins, links and mails, and known devices and networks. */
+  readonly expired: number
+  /** Expired mutes. */
+  readonly mutes: number
+  readonly notifications: number
+}
+
+export interface SweepOptions {
+  /** Days that notifications are kept. Must exceed the maximum age of a position in `/api/x/stream`. */
+  readonly notificationDays: number
+}
+
+/** Repeats a step until it returns 0. Returns the total number of rows. */
+const drain = (step: Effect.Effect<number, StoreError>): Effect.Effect<number, StoreError> =>
+  Effect.gen(function*() {
+    let sum = 0
+    for (let i = 0; i < stepsMax; i++) {
+      const taken = yield* step
+      if (taken === 0) break
+      sum += taken
+    }
+    return sum
+  })
+
+/** Deletes request keys after a day. The time comes from the post's id. */
+const sweepKeys = (sql: SqlClient.SqlClient) =>
+  operation(
+    "sweep.keys",
+    Effect.map(
+      sql`
+        DELETE FROM write_keys WHERE ctid = ANY(ARRAY(
+          SELECT ctid FROM write_keys
+          WHERE post_id < ((extract(epoch FROM now() - interval '1 day') * 1000)::bigint - ${BigInt(Snowflake.epochMillis)}) << 22
+          ORDER BY post_id LIMIT ${rowsPerStep} FOR UPDATE SKIP LOCKED
+        )) RETURNING 1`,
+      (rows) => rows.length
+    )
+  )
+
+/** Deletes reposts of recently deleted posts, if that deletion was interrupted. */
+const sweepReposts = (sql: SqlClient.SqlClient) =>
+  operation(
+    "sweep.reposts",
+    Effect.gen(function*() {
+      const posts = yield* sql<{ id: PostId }>`
+        SELECT p.id FROM posts p WHERE p.deleted_at > now() - interval '2 days'
+          AND EXISTS (SELECT FROM reposts r WHERE r.post_id = p.id AND NOT is_remote(r.account)) LIMIT 1`
+      return posts.length === 0 ? 0 : yield* removeReposts(sql, posts[0]!.id, rowsPerStep)
+    })
+  )
+
+/** How long a deleted post keeps its poll, since its author may want to edit and publish it again. */
+const redraftHours = 1
+
+/** Deletes the votes and then the poll of a deleted post. */
+const sweepPolls = (sql: SqlClient.SqlClient) =>
+  operation(
+    "sweep.polls",
+    Effect.gen(function*() {
+      const [post] = yield* sql<{ id: PostId }>`
+        SELECT p.id FROM posts p WHERE p.deleted_at > now() - interval '2 days' AND p.deleted_at < now() - ${redraftHours}::int * interval '1 hour'
+          AND EXISTS (SELECT FROM polls q WHERE q.post_id = p.id) LIMIT 1`
+      if (post === undefined) return 0
+      const votes = yield* sql`
+        DELETE FROM poll_votes WHERE post_id = ${post.id} AND account = ANY(ARRAY(
+          SELECT account FROM poll_votes WHERE post_id = ${post.id} ORDER BY account LIMIT ${rowsPerStep}
+        )) RETURNING 1`
+      if (votes.length === 0) yield* sql`DELETE FROM polls WHERE post_id = ${post.id}`
+      return votes.length + 1
+    })
+  )
+
+const sweepChanges = (sql: SqlClient.SqlClient) =>
+  operation(
+    "sweep.changes",
+    Effect.map(
+      sql`
+        DELETE FROM post_changes WHERE id = ANY(ARRAY(
+          SELECT id FROM post_changes WHERE created_at < now() - ${changeDays}::int * interval '1 day'
+          ORDER BY created_at LIMIT ${rowsPerStep} FOR UPDATE SKIP LOCKED
+        )) RETURNING 1`,
+      (rows) => rows.length
+    )
+  )
+
+const sweepMutes = (sql: SqlClient.SqlClient) =>
+  operation(
+    "sweep.mutes",
+    Effect.map(
+      sql`
+        DELETE FROM mutes WHERE ctid = ANY(ARRAY(
+          SELECT ctid FROM mutes WHERE expires_at < now() ORDER BY expires_at LIMIT ${rowsPerStep} FOR UPDATE SKIP LOCKED
+        )) RETURNING 1`,
+      (rows) => rows.length
+    )
+  )
+
+/** Deletes old notifications. Also deletes the notification requests of senders who have done nothing since. */
+const sweepNotifications = (sql: SqlClient.SqlClient, days: number) =>
+  operation(
+    "sweep.notifications",
+    Effect.map(
+      sql`
+        WITH old AS MATERIALIZED (
+          SELECT account, id FROM notifications WHERE created_at < now() - ${days}::int * interval '1 day'
+          ORDER BY created_at LIMIT ${rowsPerStep} FOR UPDATE SKIP LOCKED
+        ), gone AS (
+          DELETE FROM notifications n USING old WHERE n.account = old.account AND n.id = old.id
+          RETURNING n.account, n.from_account, n.filtered
+        ), unasked AS (
+          DELETE FROM notification_requests r USING (SELECT DISTINCT account, from_account FROM gone WHERE filtered) g
+          WHERE r.account = g.account AND r.from_account = g.from_account AND NOT r.accepted
+            AND r.updated_at < now() - ${days}::int * interval '1 day'
+        )
+        SELECT 1 AS one FROM gone`,
+      (rows) => rows.length
+    )
+  )
+
+/**
+ * Creates future partitions, deletes expired rows, finishes interrupted deletions, and converts rows of earlier versions. Run it every few
+ * minutes.
+ */
+export const sweep = ({ notificationDays }: SweepOptions): Effect.Effect<SweepResult, StoreError, SqlClient.SqlClient> => Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  yield* operation("sweep.partitions", ensurePartitions)
+  const keys = yield* drain(sweepKeys(sql))
+  const reposts = yield* drain(sweepReposts(sql))
+  yield* drain(sweepPolls(sql))
+  const expired = (yield* drain(operation("sweep.expired", sweepExpired(sql, rowsPerStep)))) +
+    (yield* drain(operation("sweep.places", sweepPlaces(sql, rowsPerStep)))) +
+    (yield* drain(operation("sweep.accountKeys", sweepAccountKeys(sql, rowsPerStep)))) +
+    (yield* drain(operation("sweep.mails", sweepMails(sql, rowsPerStep))))
+  const changes = yield* drain(sweepChanges(sql))
+  yield* drain(operation("sweep.recount", recountPrivate(sql)))
+  yield* drain(operation("sweep.scheduled", sweepRefused(sql, rowsPerStep)))
+  yield* drain(operation("sweep.letters", convertLetters(sql)))
+  yield* drain(operation("sweep.activity", countActivity(sql)))
+  const mutes = yield* drain(sweepMutes(sql))
+  const notifications = yield* drain(sweepNotifications(sql, notificationDays))
+  return { changes, keys, reposts, expired, mutes, notifications }
+})

@@ -1,0 +1,109 @@
+/** The follow graph in Postgres. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { facts } from "@rookery/domain/graph/FollowVisibility"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import {
+  dismissedMax,
+  type GraphList,
+  type GraphListKind,
+  graphListMax,
+  type GraphStore,
+  type LatestFollowees,
+  type NumberedAccount,
+  type PopularAccount
+} from "./GraphStore.ts"
+import { int4s, int8s, operation, texts } from "../db/Statement.ts"
+
+interface Packed {
+  readonly no: number
+  /** 4 bytes for each number, big-endian. Null for an empty list. */
+  readonly packed: Uint8Array | null
+}
+
+const pack = (column: string, from: string): string =>
+  `(SELECT string_agg(int4send(${column}), '') FROM (SELECT ${column} FROM ${from} LIMIT ${graphListMax}) f)`
+
+const columns: Readonly<Record<GraphListKind, string>> = {
+  followees: pack("followee_no", "follows WHERE follower = a.id AND active ORDER BY id DESC"),
+  followers: pack("follower_no", "follows WHERE followee = a.id AND active ORDER BY id DESC"),
+  dismissed: pack("target_no", "dismissed_suggestions WHERE account = a.id"),
+  community: `(SELECT int4send(s.community + 1) FROM graph_scores s
+    WHERE s.run = (SELECT id FROM graph_runs WHERE published_at IS NOT NULL) AND s.account_no = a.no)`,
+  facts: `int4send(a.hide_collections::int * ${facts.hidesFollows} + a.locked::int * ${facts.locked}
+    + (a.disabled_at IS NOT NULL)::int * ${facts.suspended} + a.discoverable::int * ${facts.discoverable}
+    + a.remote::int * ${facts.remote}) || coalesce((
+      SELECT int4send(a.shard) || int8send(a.id) || substr(int8send(r.follow_version), 5) || substr(int8send(w.edge_sequence), 5)
+      FROM readers r, authors w WHERE r.account = a.id AND w.account = a.id AND NOT a.remote), '')`
+}
+
+const numbersIn = (kind: GraphListKind, packed: Uint8Array): Uint32Array => {
+  const bytes = Buffer.from(new Uint8Array(packed).buffer)
+  const numbers = new Uint32Array(bytes.swap32().buffer)
+  return kind === "facts" ? numbers : numbers.sort()
+}
+
+const nothing = new Uint32Array(0)
+
+/** Latest posts of each hashtag that `authorsOf` reads. */
+const postsPerTag = 50
+
+export const make = Effect.map(SqlClient.SqlClient, (sql): GraphStore["Service"] => {
+  const lists = (kind: GraphListKind, nos: ReadonlyArray<number>) =>
+    Effect.map(
+      sql<Packed>`SELECT a.no, ${sql.literal(columns[kind])} AS packed FROM accounts a WHERE a.no = ANY(${int4s(nos)})`,
+      (rows) => rows.map(({ no, packed }): GraphList => ({ no, numbers: packed === null ? nothing : numbersIn(kind, packed) }))
+    )
+
+  const numbersOf = (ids: ReadonlyArray<AccountId>) => sql<NumberedAccount>`SELECT id, no FROM accounts WHERE id = ANY(${int8s(ids)})`
+
+  const remoteAmong = (nos: ReadonlyArray<number>) => sql<NumberedAccount>`SELECT id, no FROM accounts WHERE no = ANY(${int4s(nos)}) AND remote`
+
+  const latestFollowees = (ids: ReadonlyArray<AccountId>, limit: number) =>
+    sql<LatestFollowees>`
+      SELECT a.id, array(SELECT followee FROM follows WHERE follower = a.id AND active ORDER BY id DESC LIMIT ${limit}) AS followees
+      FROM accounts a WHERE a.id = ANY(${int8s(ids)}) AND NOT a.remote AND NOT a.hide_collections AND NOT a.locked AND a.disabled_at IS NULL`
+
+  /** Finds the top first, since a join with all accounts would take too long. Twice as many, because some may not be suggested. */
+  const popular = (limit: number) =>
+    sql<PopularAccount>`
+      WITH counts AS (
+        SELECT account, (followers + followers_elsewhere)::float8 AS followers FROM authors WHERE followers + followers_elsewhere > 0
+      ), top AS MATERIALIZED (SELECT * FROM counts ORDER BY followers DESC LIMIT ${2 * limit})
+      SELECT a.no, t.followers / (SELECT sum(followers) FROM counts) AS share FROM top t JOIN accounts a ON a.id = t.account
+      WHERE a.discoverable AND a.disabled_at IS NULL ORDER BY t.followers DESC, a.no LIMIT ${limit}`
+
+  const publishedRun = Effect.map(sql<{ id: bigint }>`SELECT id FROM graph_runs WHERE published_at IS NOT NULL`, ([row]) => row?.id)
+
+  const authorsOf = (tags: ReadonlyArray<string>, limit: number) =>
+    Effect.map(
+      sql<{ no: number }>`
+        SELECT a.no FROM unnest(${texts(tags)}) AS i (tag)
+        CROSS JOIN LATERAL (
+          SELECT author FROM post_tags t WHERE t.tag = i.tag AND t.visibility = 0 ORDER BY post_id DESC LIMIT ${postsPerTag}
+        ) p JOIN accounts a ON a.id = p.author
+        GROUP BY a.no ORDER BY count(*) DESC, a.no LIMIT ${limit}`,
+      (rows) => rows.map(({ no }) => no)
+    )
+
+  const dismiss = (account: AccountId, target: AccountId) =>
+    Effect.andThen(
+      sql`
+        INSERT INTO dismissed_suggestions (account, target, target_no)
+        SELECT ${account}, id, no FROM accounts WHERE id = ${target} ON CONFLICT DO NOTHING`,
+      sql`
+        DELETE FROM dismissed_suggestions WHERE account = ${account} AND id <= (
+          SELECT id FROM dismissed_suggestions WHERE account = ${account} ORDER BY id DESC OFFSET ${dismissedMax} LIMIT 1)`
+    )
+
+  return {
+    lists: (kind, nos) => operation("GraphStore.lists", lists(kind, nos)),
+    numbersOf: (ids) => operation("GraphStore.numbersOf", numbersOf(ids)),
+    remoteAmong: (nos) => operation("GraphStore.remoteAmong", remoteAmong(nos)),
+    latestFollowees: (ids, limit) => operation("GraphStore.latestFollowees", latestFollowees(ids, limit)),
+    popular: (limit) => operation("GraphStore.popular", popular(limit)),
+    publishedRun: operation("GraphStore.publishedRun", publishedRun),
+    authorsOf: (tags, limit) => operation("GraphStore.authorsOf", authorsOf(tags, limit)),
+    dismiss: (account, target) => operation("GraphStore.dismiss", Effect.asVoid(dismiss(account, target)))
+  }
+})

@@ -1,0 +1,65 @@
+/** Featured hashtags in Postgres. Posts are counted when somebody looks, so that publishing has nothing to do for them. */
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { Effect } from "effect"
+import { SqlClient, type Statement } from "effect/sql"
+import type { FeaturedTag, FeaturedTagStore } from "./FeaturedTagStore.ts"
+import { operation } from "../db/Statement.ts"
+
+/** Number of latest posts whose hashtags are suggested. */
+const suggestedFrom = 1_000
+
+interface Row {
+  readonly id: bigint
+  readonly tag: string
+  readonly posts: bigint
+  readonly last: PostId | null
+}
+
+export const make = Effect.map(SqlClient.SqlClient, (sql): FeaturedTagStore["Service"] => {
+  const listed = (which: Statement.Fragment) =>
+    Effect.map(
+      sql<Row>`
+        SELECT f.id, f.tag, used.posts, used.last FROM featured_tags f CROSS JOIN LATERAL (
+          SELECT count(*) AS posts, max(post_id) AS last FROM post_tags t WHERE t.author = f.account AND t.tag = f.tag AND t.visibility <= 1
+        ) used WHERE ${which} ORDER BY used.posts DESC, f.id`,
+      (rows) => rows.map(({ id, last, posts, tag }): FeaturedTag =>
+        ({ id, tag, posts: Number(posts), lastPostAt: last === null ? null : Snowflake.millisOf(last) }))
+    )
+
+  /** Locks the author row first, so that the count below stays valid until the commit. */
+  const feature = (account: AccountId, tag: string) =>
+    sql.withTransaction(Effect.gen(function*() {
+      yield* sql`SELECT FROM authors WHERE account = ${account} FOR UPDATE`
+      const [others] = yield* sql<{ count: bigint }>`SELECT count(*) AS count FROM featured_tags WHERE account = ${account} AND tag <> ${tag}`
+      if (others!.count >= Limits.featuredTagsMax) return "Full"
+      yield* sql`INSERT INTO featured_tags (account, tag) VALUES (${account}, ${tag}) ON CONFLICT DO NOTHING`
+      return (yield* listed(sql`f.account = ${account} AND f.tag = ${tag}`))[0]!
+    }))
+
+  const suggestions = (account: AccountId, limit: number) =>
+    Effect.map(
+      sql<{ tag: string }>`
+        SELECT t.tag FROM (
+          SELECT id FROM posts WHERE author = ${account} AND deleted_at IS NULL ORDER BY id DESC LIMIT ${suggestedFrom}
+        ) p JOIN post_tags t ON t.post_id = p.id
+        WHERE NOT EXISTS (SELECT FROM featured_tags f WHERE f.account = ${account} AND f.tag = t.tag)
+        GROUP BY t.tag ORDER BY count(*) DESC, max(p.id) DESC LIMIT ${limit}`,
+      (rows) => rows.map((row) => row.tag)
+    )
+
+  return {
+    list: (account) => operation("FeaturedTagStore.list", listed(sql`f.account = ${account}`)),
+    feature: (account, tag) => operation("FeaturedTagStore.feature", feature(account, tag)),
+    unfeature: (account, which) =>
+      operation(
+        "FeaturedTagStore.unfeature",
+        Effect.map(
+          sql`DELETE FROM featured_tags WHERE account = ${account} AND ${"id" in which ? sql`id = ${which.id}` : sql`tag = ${which.tag}`} RETURNING 1`,
+          (rows) => rows.length > 0
+        )
+      ),
+    suggestions: (account, limit) => operation("FeaturedTagStore.suggestions", suggestions(account, limit))
+  }
+})

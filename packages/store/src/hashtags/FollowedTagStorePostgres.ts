@@ -1,0 +1,49 @@
+/** Followed hashtags in Postgres. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import { Effect } from "effect"
+import { SqlClient, type SqlError } from "effect/sql"
+import type { FollowedTagStore, FollowTagResult } from "./FollowedTagStore.ts"
+import type { CursorQuery } from "../relations/FollowStore.ts"
+import { newestFirst, pageBy } from "../db/Paging.ts"
+import { operation, storable } from "../db/Statement.ts"
+import { reloadWindow } from "../timelines/WindowReload.ts"
+
+const full: FollowTagResult = { _tag: "Full" }
+const same: FollowTagResult = { _tag: "Same" }
+
+export const make = Effect.map(SqlClient.SqlClient, (sql): FollowedTagStore["Service"] => {
+  const follow = (account: AccountId, tag: string): Effect.Effect<boolean | "Full", SqlError.SqlError> =>
+    Effect.gen(function*() {
+      const [row] = yield* sql<{ others: bigint; isFollowed: boolean }>`
+        SELECT count(*) AS others, coalesce(bool_or(tag = ${tag}), false) AS "isFollowed" FROM followed_tags WHERE account = ${account}`
+      if (row!.isFollowed) return false
+      if (Number(row!.others) >= Limits.followedTagsMax) return "Full"
+      yield* sql`INSERT INTO followed_tags (account, tag) VALUES (${account}, ${tag})`
+      return true
+    })
+
+  const unfollow = (account: AccountId, tag: string) =>
+    Effect.map(sql`DELETE FROM followed_tags WHERE account = ${account} AND tag = ${tag} RETURNING 1`, (rows) => rows.length > 0)
+
+  /** Locks the reader row first, so that the count stays valid until the commit. */
+  const set = (account: AccountId, tag: string, following: boolean) =>
+    sql.withTransaction(Effect.gen(function*() {
+      yield* sql`SELECT FROM readers WHERE account = ${account} FOR UPDATE`
+      const changed = yield* following ? follow(account, tag) : unfollow(account, tag)
+      if (changed === "Full") return full
+      const outboxId = changed ? yield* reloadWindow(sql, account) : undefined
+      return outboxId === undefined ? same : { _tag: "Changed", outboxId } as const
+    }))
+
+  const list = (account: AccountId, query: CursorQuery) =>
+    Effect.map(
+      sql<{ tag: string; cursor: bigint }>`SELECT tag, id AS cursor FROM followed_tags WHERE account = ${account} AND ${pageBy(sql, "id", query)}`,
+      (rows) => newestFirst(query, rows)
+    )
+
+  return {
+    set: (account, tag, following) => operation("FollowedTagStore.set", set(account, storable(tag), following)),
+    list: (account, query) => operation("FollowedTagStore.list", list(account, query))
+  }
+})

@@ -1,0 +1,191 @@
+/**
+ * Mints ids with a leased machine id. The lease is renewed in the background, or at once if an id needs it. A lost lease is
+ * replaced by one for another machine id. While the lease cannot be proven, nothing is minted.
+ *
+ * Ids contain the database's time. Between renewals, this process advances it with its monotonic clock. So all processes of a
+ * datacenter agree on the time, and changes of the wall clock have no effect.
+ */
+import * as IdGenerator from "@rookery/domain/ids/IdGenerator"
+import { idMintRefusals } from "@rookery/observe/Metrics"
+import * as Logs from "@rookery/observe/Logs"
+import * as Outages from "@rookery/observe/Outages"
+import { Clock, Deferred, Effect, Latch, Layer, type Scope } from "effect"
+import { randomUUID } from "node:crypto"
+import { IdSource, idsPerCallMax, IdsUnavailable } from "./IdSource.ts"
+import * as LeaseClock from "./LeaseClock.ts"
+import { LeaseStore, type MachineLease } from "./LeaseStore.ts"
+
+/** All times in milliseconds. */
+export interface LeasedIdsOptions {
+  /** The machine ids of the datacenter, both inclusive. */
+  readonly block: { readonly first: number; readonly last: number }
+  /** Name of this process in the lease row. A random part is added. */
+  readonly process: string
+  readonly leaseMillis: number
+  /** How far ahead of the database's time a lease reserves ids. After the clock was set back, ids can be ahead of it by as much. */
+  readonly aheadMillis: number
+  readonly renewMillis: number
+  /** Timeouts of one call to the lease store, and of one `mint`. */
+  readonly callMillisMax: number
+  readonly mintMillisMax: number
+}
+
+export const defaults = {
+  leaseMillis: 10_000,
+  aheadMillis: 2_000,
+  renewMillis: 700,
+  callMillisMax: 2_000,
+  mintMillisMax: 3_000
+} as const
+
+/** Minimum pauses between renewals in milliseconds: after a failure, and after a success. */
+const failedPauseMillis = 200
+const pauseMillis = 10
+
+interface State {
+  readonly mint: IdGenerator.IdGenerator
+  readonly clock: LeaseClock.LeaseClock
+  readonly wanted: Latch.Latch
+  round: Deferred.Deferred<void>
+  /** Set while renewals fail. */
+  failure: IdsUnavailable["reason"] | undefined
+}
+
+const noteFailure = (state: State, reason: IdsUnavailable["reason"], cause?: unknown) =>
+  Effect.suspend(() => {
+    const isNew = state.failure !== reason
+    state.failure = reason
+    if (!isNew) return Effect.void
+    const name = reason === "blockFull" ? Logs.names.leaseBlockFull : Logs.names.leaseRenewalFailed
+    return cause === undefined ? Effect.logWarning(name) : Effect.logWarning(name, cause)
+  })
+
+const makeLeasing = (options: LeasedIdsOptions, state: State) =>
+  Effect.gen(function*() {
+    const store = yield* LeaseStore
+    const holder = `${options.process}/${randomUUID()}`
+
+    /** Calls the lease store and uses the lease that it returns. Returns false if there is none. */
+    const take = (call: Effect.Effect<MachineLease | undefined, unknown>) =>
+      Effect.gen(function*() {
+        const askedAt = state.clock.read()
+        const lease = yield* Effect.timeout(call, options.callMillisMax)
+        if (lease === undefined) return false
+        IdGenerator.grant(state.mint, LeaseClock.synchronize(state.clock, askedAt, lease))
+        state.failure = undefined
+        return true
+      })
+
+    const acquire = take(store.acquire(options.block, holder, options.leaseMillis, options.aheadMillis)).pipe(
+      Effect.flatMap((isLeased) =>
+        isLeased
+          ? Effect.logInfo(Logs.names.leaseAcquired).pipe(
+            Effect.annotateLogs({ machine: state.mint.lease?.machine, holder })
+          )
+          : noteFailure(state, "blockFull")
+      )
+    )
+
+    const replace = (machine: number) =>
+      Effect.suspend(() => {
+        IdGenerator.revoke(state.mint)
+        return Effect.logWarning(Logs.names.leaseLost).pipe(Effect.annotateLogs({ machine, holder }))
+      }).pipe(Effect.andThen(acquire))
+
+    const renew = (machine: number) =>
+      take(store.renew(machine, holder, options.leaseMillis, options.aheadMillis)).pipe(
+        Effect.flatMap((isOurs) => isOurs ? Effect.void : replace(machine))
+      )
+
+    const round = Effect.suspend(() => state.mint.lease === undefined ? acquire : renew(state.mint.lease.machine)).pipe(
+      Effect.catchCause((cause) => noteFailure(state, "leaseUnproven", cause))
+    )
+
+    const release = Effect.suspend(() =>
+      state.mint.lease === undefined ? Effect.void : store.release(state.mint.lease.machine, holder)
+    ).pipe(
+      Effect.timeout(options.callMillisMax),
+      Effect.catchCause((cause) => noteFailure(state, "leaseUnproven", cause))
+    )
+    return { round, release }
+  })
+
+/** Renews the lease every `renewMillis`, or at once when an id needs it. */
+const keepLeased = (options: LeasedIdsOptions, state: State, round: Effect.Effect<void>) =>
+  Effect.gen(function*() {
+    yield* round
+    yield* state.wanted.close
+    yield* Deferred.succeed(state.round, undefined)
+    state.round = Deferred.makeUnsafe()
+    yield* Effect.sleep(state.failure === undefined ? pauseMillis : failedPauseMillis)
+    yield* Effect.timeoutOption(state.wanted.await, options.renewMillis)
+  }).pipe(Effect.forever)
+
+/** Starts a renewal and waits until it ends. */
+const awaitRound = (state: State): Effect.Effect<void> =>
+  Effect.suspend(() => Effect.andThen(state.wanted.open, Deferred.await(state.round)))
+
+const unavailable = (state: State) =>
+  Effect.suspend(() => {
+    idMintRefusals.value++
+    return Effect.fail(new IdsUnavailable({ reason: state.failure ?? "leaseUnproven" }))
+  })
+
+/** Adds ids until there are `count`. Returns the reason if it must stop earlier. */
+const fill = (state: State, ids: Array<bigint>, count: number): IdGenerator.Refusal | undefined => {
+  while (ids.length < count) {
+    const id = IdGenerator.next(state.mint, LeaseClock.now(state.clock))
+    if (typeof id !== "bigint") return id
+    ids.push(id)
+  }
+  return undefined
+}
+
+const makeMinting = (options: LeasedIdsOptions, state: State) => {
+  const fillPatiently = (ids: Array<bigint>, count: number): Effect.Effect<Array<bigint>> =>
+    Effect.suspend(() => {
+      const refusal = fill(state, ids, count)
+      if (refusal === undefined) return Effect.succeed(ids)
+      const pause = refusal._tag === "Wait" ? Effect.sleep(refusal.millis) : awaitRound(state)
+      return Effect.andThen(pause, fillPatiently(ids, count))
+    })
+
+  const mintMany = (count: number) =>
+    Effect.suspend(() => {
+      if (count > idsPerCallMax) return Effect.die(new RangeError(`${count} ids at once`))
+      const ids: Array<bigint> = []
+      if (fill(state, ids, count) === undefined) return Effect.succeed(ids)
+      // The renewals go on in the background.
+      if (Outages.breakers.Postgres.isOpen()) return unavailable(state)
+      return Effect.timeoutOrElse(fillPatiently(ids, count), {
+        duration: options.mintMillisMax,
+        orElse: () => unavailable(state)
+      })
+    })
+  return { mint: Effect.map(mintMany(1), (ids) => ids[0]!), mintMany }
+}
+
+const make = (
+  options: LeasedIdsOptions
+): Effect.Effect<IdSource["Service"], IdsUnavailable, LeaseStore | Scope.Scope> =>
+  Effect.gen(function*() {
+    const clock = LeaseClock.make(yield* Clock.Clock)
+    const wanted = yield* Latch.make()
+    const state: State = { mint: IdGenerator.make(), clock, wanted, round: Deferred.makeUnsafe(), failure: undefined }
+    const { release, round } = yield* makeLeasing(options, state)
+    yield* Effect.addFinalizer(() => release)
+    yield* Effect.forkScoped(keepLeased(options, state, round))
+    // A killed process holds its machine id until the lease expires. So if all ids look taken, wait for one lease time.
+    yield* awaitRound(state).pipe(
+      Effect.repeat({ until: () => state.mint.lease !== undefined }),
+      Effect.timeoutOrElse({
+        duration: options.leaseMillis + options.callMillisMax,
+        orElse: () => unavailable(state)
+      })
+    )
+    return makeMinting(options, state)
+  })
+
+/** Holds a lease for as long as the layer lives. Building it fails if no machine id becomes free within one lease time. */
+export const layer = (options: LeasedIdsOptions): Layer.Layer<IdSource, IdsUnavailable, LeaseStore> =>
+  Layer.effect(IdSource, make(options))

@@ -1,0 +1,44 @@
+/** Who runs the server, and what it says about itself: roles, the owner's settings, and set-up links. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { InstanceSettings, Name } from "@rookery/domain/instance/InstanceSettings"
+import type { Role } from "@rookery/domain/accounts/Roles"
+import { Context, type Effect } from "effect"
+import type { StoreError } from "../StoreError.ts"
+
+/** What an owner has saved. Null for a value that was never saved. */
+export interface SavedSettings extends Readonly<Record<Name, string | null>> {
+  /** Milliseconds since 1970. It rises with every change. */
+  readonly changedAt: number
+}
+
+/** `Busy`: another set-up is under way. `Invalid`: the link is unknown or has expired, or the server has an owner. */
+export type Reservation = "Reserved" | "Busy" | "Invalid"
+
+export class InstanceStore extends Context.Service<InstanceStore, {
+  readonly settings: Effect.Effect<SavedSettings | undefined, StoreError>
+  /** Missing values stay as they are. */
+  readonly saveSettings: (change: Partial<InstanceSettings>) => Effect.Effect<void, StoreError>
+  /** Stores the settings of another datacenter, if they are newer. */
+  readonly adoptSettings: (settings: SavedSettings) => Effect.Effect<void, StoreError>
+  /** Whether an account of this datacenter is an owner. */
+  readonly hasOwner: Effect.Effect<boolean, StoreError>
+  /**
+   * Changes nothing for unknown accounts and those of other datacenters. A new owner ends all set-up links for good.
+   */
+  readonly setRole: (account: AccountId, role: Role) => Effect.Effect<void, StoreError>
+  /** Returns false and adds nothing if there is an owner. Earlier links stay valid, since each front prints its own. */
+  readonly addSetupLink: (keyHash: string, validMillis: number) => Effect.Effect<boolean, StoreError>
+  readonly isSetupLink: (keyHash: string) => Effect.Effect<boolean, StoreError>
+  /** Keeps other set-ups out for a while, so that only the one that succeeds creates an account. */
+  readonly reserveSetup: (keyHash: string, millis: number) => Effect.Effect<Reservation, StoreError>
+  readonly releaseSetup: (keyHash: string) => Effect.Effect<void, StoreError>
+  /**
+   * Makes the account the owner and saves the settings, in one transaction. Returns false and changes nothing if the
+   * link is invalid.
+   */
+  readonly completeSetup: (
+    keyHash: string,
+    owner: AccountId,
+    settings: Partial<InstanceSettings>
+  ) => Effect.Effect<boolean, StoreError>
+}>()("rookery/store/InstanceStore") {}

@@ -1,0 +1,101 @@
+/** Roles, the owner's settings and set-up links in Postgres. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { InstanceSettings } from "@rookery/domain/instance/InstanceSettings"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import { Effect } from "effect"
+import { SqlClient, type SqlError } from "effect/sql"
+import type { InstanceStore, Reservation, SavedSettings } from "./InstanceStore.ts"
+import { operation } from "../db/Statement.ts"
+
+export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Service"] => {
+  const isFound = (rows: ReadonlyArray<unknown>): boolean => rows.length > 0
+  const fromNow = (millis: number) => sql`clock_timestamp() + ${millis}::int * interval '1 millisecond'`
+
+  /**
+   * Runs the steps of all set-ups and changes of roles one after the other. Each sees what the one before has
+   * committed.
+   */
+  const inTurn = <A>(name: string, step: Effect.Effect<A, SqlError.SqlError>) =>
+    operation(name, sql.withTransaction(Effect.andThen(sql`LOCK TABLE setup_links IN EXCLUSIVE MODE`, step)))
+
+  const settings = Effect.map(
+    sql<Omit<SavedSettings, "changedAt"> & { changedAt: Date }>`
+      SELECT title, description, contact_email AS "contactEmail", changed_at AS "changedAt" FROM instance_settings`,
+    ([row]): SavedSettings | undefined => row && { ...row, changedAt: row.changedAt.getTime() }
+  )
+
+  // The stored time may come from a datacenter whose clock is ahead.
+  const saveSettings = ({ contactEmail, description, title }: Partial<InstanceSettings>) =>
+    Effect.asVoid(sql`
+      INSERT INTO instance_settings AS s (title, description, contact_email, changed_at)
+      VALUES (${title ?? null}, ${description ?? null}, ${contactEmail ?? null}, clock_timestamp())
+      ON CONFLICT (single) DO UPDATE SET
+        title = coalesce(excluded.title, s.title),
+        description = coalesce(excluded.description, s.description),
+        contact_email = coalesce(excluded.contact_email, s.contact_email),
+        changed_at = greatest(excluded.changed_at, s.changed_at + interval '1 millisecond')`)
+
+  // Between changes of the same millisecond, all datacenters choose the same one.
+  const adoptSettings = ({ changedAt, contactEmail, description, title }: SavedSettings) =>
+    Effect.asVoid(sql`
+      INSERT INTO instance_settings AS s (title, description, contact_email, changed_at)
+      VALUES (${title}, ${description}, ${contactEmail}, ${new Date(changedAt)})
+      ON CONFLICT (single) DO UPDATE SET title = excluded.title, description = excluded.description,
+        contact_email = excluded.contact_email, changed_at = excluded.changed_at
+      WHERE (s.changed_at, s::text COLLATE "C") < (excluded.changed_at, excluded::text COLLATE "C")`)
+
+  const hasOwner = Effect.map(sql`SELECT 1 FROM accounts WHERE role = 'owner' LIMIT 1`, isFound)
+
+  const setRole = Effect.fnUntraced(function*(account: AccountId, wanted: Roles.Role) {
+    const { admin, role } = Roles.toStored(wanted)
+    const changed = yield* sql`
+      UPDATE accounts SET admin = ${admin}, role = ${role} WHERE id = ${account} AND NOT remote RETURNING 1`
+    if (isFound(changed) && wanted === "owner") yield* sql`DELETE FROM setup_links`
+    return isFound(changed)
+  })
+
+  const addSetupLink = Effect.fnUntraced(function*(keyHash: string, validMillis: number) {
+    if (yield* hasOwner) return false
+    yield* sql`DELETE FROM setup_links WHERE expires_at <= clock_timestamp()`
+    yield* sql`INSERT INTO setup_links (key_hash, expires_at) VALUES (${keyHash}, ${fromNow(validMillis)})`
+    return true
+  })
+
+  const isSetupLink = (keyHash: string) =>
+    Effect.map(sql`SELECT 1 FROM setup_links WHERE key_hash = ${keyHash} AND expires_at > clock_timestamp()`, isFound)
+
+  const reserveSetup = Effect.fnUntraced(function*(keyHash: string, millis: number) {
+    if (!(yield* isSetupLink(keyHash))) return "Invalid"
+    if (isFound(yield* sql`SELECT 1 FROM setup_links WHERE reserved_until > clock_timestamp()`)) return "Busy"
+    yield* sql`UPDATE setup_links SET reserved_until = ${fromNow(millis)} WHERE key_hash = ${keyHash}`
+    return "Reserved"
+  })
+
+  const completeSetup = Effect.fnUntraced(function*(
+    keyHash: string,
+    owner: AccountId,
+    change: Partial<InstanceSettings>
+  ) {
+    if (!(yield* isSetupLink(keyHash)) || !(yield* setRole(owner, "owner"))) return false
+    yield* saveSettings(change)
+    return true
+  })
+
+  return {
+    settings: operation("InstanceStore.settings", settings),
+    saveSettings: (change) => operation("InstanceStore.saveSettings", saveSettings(change)),
+    adoptSettings: (other) => operation("InstanceStore.adoptSettings", adoptSettings(other)),
+    hasOwner: operation("InstanceStore.hasOwner", hasOwner),
+    setRole: (account, role) => inTurn("InstanceStore.setRole", Effect.asVoid(setRole(account, role))),
+    addSetupLink: (keyHash, validMillis) => inTurn("InstanceStore.addSetupLink", addSetupLink(keyHash, validMillis)),
+    isSetupLink: (keyHash) => operation("InstanceStore.isSetupLink", isSetupLink(keyHash)),
+    reserveSetup: (keyHash, millis) => inTurn<Reservation>("InstanceStore.reserveSetup", reserveSetup(keyHash, millis)),
+    releaseSetup: (keyHash) =>
+      operation(
+        "InstanceStore.releaseSetup",
+        Effect.asVoid(sql`UPDATE setup_links SET reserved_until = NULL WHERE key_hash = ${keyHash}`)
+      ),
+    completeSetup: (keyHash, owner, change) =>
+      inTurn("InstanceStore.completeSetup", completeSetup(keyHash, owner, change))
+  }
+})

@@ -1,0 +1,34 @@
+/** Mails that wait to be sent. A mail is stored before anybody looks whether its account exists, so that the time of an answer reveals nothing. */
+import { Context, type Effect } from "effect"
+import type { StoreError } from "../StoreError.ts"
+
+/** `recovery`: a link to choose a new password. `password-changed`: tells the owner that somebody did so. */
+export type MailKind = "recovery" | "password-changed"
+
+export interface NewMail {
+  readonly kind: MailKind
+  /** Username or e-mail address, as a person typed it. */
+  readonly login: string
+  /** Language tag, such as `de`. */
+  readonly language: string
+}
+
+export interface DueMail extends NewMail {
+  readonly id: bigint
+  /** Milliseconds since 1970. */
+  readonly createdAt: number
+}
+
+/** Maximum number of waiting mails. It only matters while the mail server is away, or during an attack. */
+export const mailsMax = 10_000
+
+export class MailStore extends Context.Service<MailStore, {
+  /** Returns false if `mailsMax` mails wait already. */
+  readonly add: (mail: NewMail) => Effect.Effect<boolean, StoreError>
+  /** Returns mails that are due, the oldest first. Nobody else gets them for `claimMillis`. */
+  readonly claim: (limit: number, claimMillis: number) => Effect.Effect<ReadonlyArray<DueMail>, StoreError>
+  /** Makes a mail due again after `delayMillis`. */
+  readonly retry: (id: bigint, delayMillis: number) => Effect.Effect<void, StoreError>
+  /** Deletes a mail that was sent, or that nobody can get. */
+  readonly complete: (id: bigint) => Effect.Effect<void, StoreError>
+}>()("rookery/store/MailStore") {}

@@ -1,0 +1,28 @@
+/** Pictures as JSON in the database, with ids as decimal strings. */
+import type { MediaId } from "@rookery/domain/ids/Ids"
+import type { Media } from "@rookery/domain/media/Media"
+import { storable } from "../db/Statement.ts"
+
+export type StoredMedium = Omit<Media, "id"> & { readonly id: string }
+export type StoredMedia = ReadonlyArray<StoredMedium> | null
+
+/** Values of `media.purpose`. */
+export const purposes = { post: 0, avatar: 1, header: 2 } as const
+/** Values of `media.state`. `detached`: the post was deleted, and another post may use the picture. `scheduled`: kept for a scheduled post. */
+export const states = { pending: 0, stored: 1, expired: 2, detached: 3, scheduled: 4 } as const
+
+export const mediumOf = (stored: StoredMedium): Media => ({ ...stored, id: BigInt(stored.id) as MediaId })
+
+export const mediaOf = (stored: StoredMedia): ReadonlyArray<Media> => (stored ?? []).map(mediumOf)
+
+export const mediumText = (media: Media): string =>
+  JSON.stringify({ ...media, description: storableOrNull(media.description), id: String(media.id) })
+
+/** Returns the changed details of a picture as JSON, to merge into the stored ones. */
+export const changeText = ({ description, focus }: { readonly description?: string | null; readonly focus?: Media["focus"] }): string =>
+  JSON.stringify({
+    ...(description === undefined ? {} : { description: storableOrNull(description) }),
+    ...(focus === undefined ? {} : { focus })
+  })
+
+const storableOrNull = (text: string | null): string | null => text === null ? null : storable(text)

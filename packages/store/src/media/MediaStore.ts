@@ -1,0 +1,36 @@
+/** Port for storing the bytes of pictures. An object is written once, under a key that we choose (domain/media/Media.ts), and never changes. */
+import { Context, type Effect, type Stream } from "effect"
+import type { Readable } from "node:stream"
+import type { StoreError } from "../StoreError.ts"
+
+/** Bytes `start` to `end` (inclusive) of an object with `total` bytes. */
+export interface MediaObject {
+  readonly total: number
+  readonly start: number
+  readonly end: number
+  /** The caller must read the stream to its end or destroy it. */
+  readonly bytes: Readable
+}
+
+/** From `start` to `end` (inclusive), or to the end of the object. */
+export interface ByteRange {
+  readonly start: number
+  readonly end?: number
+}
+
+export interface ListedObject {
+  readonly key: string
+  /** In bytes. */
+  readonly size: number
+}
+
+export class MediaStore extends Context.Service<MediaStore, {
+  /** Stores the whole object or nothing. The key determines the content type. */
+  readonly put: (key: string, bytes: Uint8Array) => Effect.Effect<void, StoreError>
+  /** Returns undefined if there is no such object. A range that starts beyond the end returns the whole object. */
+  readonly get: (key: string, range?: ByteRange) => Effect.Effect<MediaObject | undefined, StoreError>
+  /** Deletes objects. Missing ones are no error. */
+  readonly remove: (keys: ReadonlyArray<string>) => Effect.Effect<void, StoreError>
+  /** All objects with a valid key, ordered by the folder in their key. */
+  readonly list: Stream.Stream<ListedObject, StoreError>
+}>()("rookery/store/MediaStore") {}

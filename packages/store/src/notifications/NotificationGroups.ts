@@ -1,0 +1,174 @@
+/**
+ * Groups of notifications. A group stands in the list once, at its newest notification. The query jumps from group to
+ * group, so that even a group of a hundred thousand is a single step.
+ */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Notification from "@rookery/domain/notifications/Notification"
+import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import { Effect } from "effect"
+import type { SqlClient, Statement } from "effect/sql"
+import type { CursorQuery } from "../relations/FollowStore.ts"
+import { type NotificationFilter, type NotificationGroup, samplesMax } from "./NotificationStore.ts"
+import { kindNumbers, objectOf, matchesFilter, visibleCondition } from "./NotificationRows.ts"
+import { idMax } from "../db/Paging.ts"
+
+interface GroupRow {
+  readonly groupKey: string
+  readonly kind: number
+  readonly object: bigint
+  readonly newestId: bigint
+  readonly count: bigint
+  readonly sample: ReadonlyArray<AccountId>
+  readonly pageMinId: bigint
+  readonly pageMaxId: bigint
+  readonly pageNewestAt: Date
+}
+
+const groupOf = (row: GroupRow): NotificationGroup => ({
+  ...row,
+  kind: Notification.kinds[row.kind]!,
+  object: objectOf(row.object),
+  count: Number(row.count),
+  pageNewestAt: row.pageNewestAt.getTime()
+})
+
+/** The group key of the notification `n`. */
+const keyOf = (sql: SqlClient.SqlClient, grouped: ReadonlyArray<NotificationKind>): Statement.Fragment =>
+  sql`CASE WHEN n.group_key IS NOT NULL AND n.kind = ANY(${kindNumbers(grouped)}) THEN n.group_key
+    ELSE 'ungrouped-' || n.id END`
+
+/**
+ * Describes the group of each row in `reps (id, key, kind, object, from_account, created_at)`. The samples leave out people whom
+ * the owner blocked or muted, and those whom their policy filtered, unless `includeFiltered`. The count includes them,
+ * since a lookup for each would cost too much. The page begins at the id `from`.
+ */
+const described = (
+  sql: SqlClient.SqlClient,
+  account: AccountId,
+  from: Statement.Fragment,
+  includeFiltered: boolean
+): Statement.Fragment =>
+  sql`
+    SELECT reps.key AS "groupKey", reps.kind, reps.object, whole."newestId", whole.count, newest.sample,
+      page."pageMinId", reps.id AS "pageMaxId", reps.created_at AS "pageNewestAt"
+    FROM reps
+    CROSS JOIN LATERAL (
+      SELECT coalesce(max(n.id), reps.id) AS "newestId", greatest(count(*), 1) AS count FROM notifications n
+      WHERE n.account = ${account} AND n.group_key = reps.key AND NOT n.dismissed
+    ) whole
+    CROSS JOIN LATERAL (
+      SELECT coalesce(array_agg(s.from_account ORDER BY s.id DESC), ARRAY[reps.from_account]) AS sample FROM (
+        SELECT n.id, n.from_account FROM notifications n
+        WHERE n.account = ${account} AND n.group_key = reps.key AND ${sql.literal(visibleCondition)}
+          AND (${includeFiltered} OR NOT n.filtered)
+        ORDER BY n.id DESC LIMIT ${samplesMax}
+      ) s
+    ) newest
+    CROSS JOIN LATERAL (
+      SELECT coalesce(min(n.id), reps.id) AS "pageMinId" FROM notifications n
+      WHERE n.account = ${account} AND n.group_key = reps.key AND NOT n.dismissed AND n.id >= ${from}
+    ) page
+    ORDER BY reps.id DESC`
+
+/** How many groups the walk remembers, to pass their other notifications without a lookup. */
+const rememberedMax = 200
+
+/**
+ * Reads the groups whose newest notification, their head, is within the bounds. The walk stops at the first
+ * notification of each group and at its head. Only heads count for the page.
+ */
+export const groups = (
+  sql: SqlClient.SqlClient,
+  account: AccountId,
+  filter: NotificationFilter,
+  { after: above = 0n, before: below = idMax, limit, upwards = false }: CursorQuery,
+  grouped: ReadonlyArray<NotificationKind>
+) => {
+  const key = keyOf(sql, grouped)
+  const matches = matchesFilter(sql, account, filter)
+  const step = (further: Statement.Fragment): Statement.Fragment =>
+    sql`
+      SELECT one.*, coalesce(newest.id, one.id) AS head FROM (
+        SELECT n.id, ${key} AS key, n.kind, n.object, n.from_account, n.created_at FROM notifications n
+        WHERE ${matches} AND n.id > ${above} AND n.id < ${below} AND ${further}
+        ORDER BY n.id ${sql.literal(upwards ? "ASC" : "DESC")} LIMIT 1
+      ) one LEFT JOIN LATERAL (
+        SELECT n.id FROM notifications n
+        WHERE ${matches} AND n.group_key = one.key AND n.id > one.id ORDER BY n.id DESC LIMIT 1
+      ) newest ON true`
+  const isNext = sql`
+    n.id ${sql.literal(upwards ? ">" : "<")} walk.id AND ((${key}) <> ALL(walk.seen) OR n.id = ANY(walk.heads))`
+  const remembered = sql.literal(`[1:${rememberedMax}]`)
+  // Clients continue below `page_min_id`, so a page must not reach below a group that it leaves out.
+  const bound = sql`${above < idMax ? above + 1n : idMax}::bigint`
+  const lowest = upwards ? bound : sql`(SELECT CASE WHEN count(*) < ${limit} THEN ${bound} ELSE min(id) END FROM reps)`
+  return Effect.map(
+    sql<GroupRow>`
+      WITH RECURSIVE walk AS (
+        SELECT step.*, ARRAY[step.key] AS seen, ARRAY[step.head] AS heads, (step.id = step.head)::int AS found
+        FROM (${step(sql`true`)}) step
+        UNION ALL
+        SELECT step.*, (step.key || walk.seen)${remembered}, (step.head || walk.heads)${remembered},
+          walk.found + (step.id = step.head)::int
+        FROM walk CROSS JOIN LATERAL (${step(isNext)}) step
+        WHERE walk.found < ${limit}
+      ), reps AS MATERIALIZED (SELECT id, key, kind, object, from_account, created_at FROM walk WHERE id = head)
+      ${described(sql, account, lowest, filter.includeFiltered)}`,
+    (rows) => rows.map(groupOf)
+  )
+}
+
+/** Condition: the notification `n` has this group key, alone or in a group. */
+const keyed = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string): Statement.Fragment => {
+  const alone = /^ungrouped-([0-9]{1,18})$/.exec(groupKey)
+  return alone === null
+    ? sql`n.account = ${account} AND n.group_key = ${groupKey}`
+    : sql`n.account = ${account} AND n.id = ${BigInt(alone[1]!)}::bigint`
+}
+
+export const group = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string) =>
+  Effect.map(
+    sql<GroupRow>`
+      WITH reps AS MATERIALIZED (
+        SELECT n.id, ${groupKey}::text AS key, n.kind, n.object, n.from_account, n.created_at FROM notifications n
+        WHERE ${keyed(sql, account, groupKey)} AND ${sql.literal(visibleCondition)} ORDER BY n.id DESC LIMIT 1
+      )
+      ${described(sql, account, sql`0`, true)}`,
+    ([row]) => row && groupOf(row)
+  )
+
+export const groupAccounts = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string, limit: number) =>
+  Effect.map(
+    sql<{ from: AccountId }>`
+      SELECT n.from_account AS "from" FROM notifications n
+      WHERE ${keyed(sql, account, groupKey)} AND ${sql.literal(visibleCondition)} ORDER BY n.id DESC LIMIT ${limit}`,
+    (rows) => rows.map((row) => row.from)
+  )
+
+export const dismissGroup = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string) =>
+  Effect.map(
+    sql`
+      UPDATE notifications n SET dismissed = true, withdrawn = false
+      WHERE ${keyed(sql, account, groupKey)} AND (n.withdrawn OR NOT n.dismissed) RETURNING 1`,
+    (rows) => rows.length > 0
+  )
+
+/** Maximum number of unread notifications to read when counting their groups. */
+const unreadRowsMax = 10_000
+
+export const unreadGroups = (
+  sql: SqlClient.SqlClient,
+  account: AccountId,
+  filter: NotificationFilter,
+  above: Statement.Fragment,
+  grouped: ReadonlyArray<NotificationKind>,
+  limit: number
+) =>
+  Effect.map(
+    sql<{ count: bigint }>`
+      SELECT least(count(DISTINCT key), ${BigInt(limit)}) AS count FROM (
+        SELECT ${keyOf(sql, grouped)} AS key FROM notifications n
+        WHERE ${matchesFilter(sql, account, filter)} AND n.id > ${above} LIMIT ${unreadRowsMax}
+      ) unread`,
+    ([row]) => Number(row!.count)
+  )

@@ -1,0 +1,87 @@
+/**
+ * Notifications are created by the statement that causes them. Each cause selects candidates. The code here decides who is really
+ * notified (blocks, mutes, policy), avoids duplicates, and writes the outbox row for the live event.
+ */
+import * as Notification from "@rookery/domain/notifications/Notification"
+import type { SqlClient, Statement } from "effect/sql"
+import { taskKinds } from "../outbox/OutboxTask.ts"
+
+/** Kind numbers for the column `kind` of the candidates. */
+export const notificationKind = {
+  favourite: Notification.numberOf("favourite"),
+  reblog: Notification.numberOf("reblog"),
+  follow: Notification.numberOf("follow"),
+  followRequest: Notification.numberOf("follow_request"),
+  mention: Notification.numberOf("mention"),
+  update: Notification.numberOf("update"),
+  status: Notification.numberOf("status"),
+  poll: Notification.numberOf("poll")
+} as const
+
+const groupSeconds = Notification.groupHours * 3_600
+
+const groupKey = `CASE c.kind
+  WHEN ${notificationKind.favourite} THEN 'favourite-' || c.object || '-' || floor(extract(epoch FROM now()) / ${groupSeconds})
+  WHEN ${notificationKind.reblog} THEN 'reblog-' || c.object || '-' || floor(extract(epoch FROM now()) / ${groupSeconds})
+  WHEN ${notificationKind.follow} THEN 'follow-' || floor(extract(epoch FROM now()) / ${groupSeconds}) END`
+
+/**
+ * CTEs that create notifications. Put them after a comma into the `WITH` of the causing statement.
+ * `candidates` selects rows `(account bigint, kind smallint, from_account bigint, object bigint, private boolean)`: the person to
+ * notify, the kind, the person who caused it, the post or 0, and whether it is a direct mention. Rows where both people are the
+ * same are ignored, except for the end of a poll.
+ * An existing notification stays as it is. One that was withdrawn is back in the list, but people are not notified of it again. Only a
+ * repeated edit notifies again.
+ */
+export const insertNotifications = (sql: SqlClient.SqlClient, candidates: Statement.Fragment): Statement.Fragment =>
+  sql`
+    noticed AS (
+      INSERT INTO notifications AS n (account, kind, object, from_account, group_key, filtered)
+      SELECT c.account, c.kind, c.object, c.from_account, ${sql.literal(groupKey)}, v.verdict = 1
+      FROM (SELECT DISTINCT * FROM (${candidates}) AS x (account, kind, from_account, object, private)) c
+      CROSS JOIN LATERAL notice_verdict(c.account, c.from_account, c.kind::smallint, c.private) AS v (verdict)
+      WHERE (c.account <> c.from_account OR c.kind = ${sql.literal(String(notificationKind.poll))}) AND v.verdict < 2
+      ORDER BY c.account, c.kind, c.object, c.from_account
+      ON CONFLICT (account, kind, object, from_account) DO UPDATE
+        SET id = CASE WHEN n.withdrawn THEN n.id ELSE excluded.id END,
+          created_at = CASE WHEN n.withdrawn THEN n.created_at ELSE now() END,
+          arrived = CASE WHEN n.withdrawn THEN n.arrived ELSE pg_current_xact_id() END,
+          dismissed = false, withdrawn = false
+        WHERE n.withdrawn OR n.kind = ${sql.literal(String(notificationKind.update))}
+      RETURNING n.id, n.account, n.from_account, n.filtered, n.arrived
+    ), fresh_notices AS MATERIALIZED (
+      SELECT * FROM noticed WHERE arrived = pg_current_xact_id()
+    ), noticed_requests AS (
+      INSERT INTO notification_requests AS r (account, from_account)
+      SELECT DISTINCT account, from_account FROM fresh_notices WHERE filtered
+      ON CONFLICT (account, from_account) DO UPDATE SET updated_at = now(), dismissed = false
+    ), noticed_told AS (
+      INSERT INTO outbox (owner, kind, payload, claimed_until)
+      SELECT a.id, ${sql.literal(String(taskKinds.Notify))},
+        jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_agg(n.id::text ORDER BY n.id)), clock_timestamp()
+      FROM fresh_notices n JOIN accounts a ON a.id = n.account WHERE NOT n.filtered GROUP BY a.id
+    )`
+
+/** Condition for `notifications n`: it belongs to the row `x`. */
+const matches = "n.account = x.account AND n.kind = x.kind AND n.object = x.object AND n.from_account = x.from_account"
+
+/**
+ * A CTE that hides notifications of actions that were taken back, such as a like. The row stays, so that repeating the action does not
+ * notify again. `undone` has the columns of the candidates without `private`.
+ */
+export const withdrawNotifications = (sql: SqlClient.SqlClient, undone: Statement.Fragment): Statement.Fragment =>
+  sql`
+    withdrawn_notices AS (
+      UPDATE notifications n SET dismissed = true, withdrawn = true FROM (${undone}) AS x (account, kind, from_account, object)
+      WHERE ${sql.literal(matches)} AND NOT n.dismissed
+    )`
+
+/** A CTE that deletes answered notifications, such as follow requests. A new request then notifies again. */
+export const deleteNotifications = (sql: SqlClient.SqlClient, answered: Statement.Fragment): Statement.Fragment =>
+  sql`
+    deleted_notices AS (
+      DELETE FROM notifications n USING (${answered}) AS x (account, kind, from_account, object) WHERE ${sql.literal(matches)}
+    )`
+
+/** Maximum number of people whom one statement notifies for one cause. */
+export const notifiedMax = 10_000

@@ -1,0 +1,204 @@
+/** Edits and deletions of posts. Locks are taken in the same order as in publishing: authors, posts, counters. */
+import type { PgTypes } from "@effect/sql-pg"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { MediaEdit } from "@rookery/domain/media/Media"
+import * as PostParts from "@rookery/domain/text/TextTokens"
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import { unusedHours } from "../media/AttachmentStore.ts"
+import type { AuditInfo } from "../moderation/ModerationStore.ts"
+import type { EditChange } from "./PostStore.ts"
+import { deleteReferences } from "./PostReferences.ts"
+import { changeText, states } from "../media/MediaRows.ts"
+import { notificationKind, insertNotifications, notifiedMax } from "../notifications/NotificationWrites.ts"
+import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
+import { textLocations } from "../archive/Reader.ts"
+import { changePoll } from "../polls/PollWrites.ts"
+import { pollOptionsOf, postsOf, unprunedMatch } from "./PostRows.ts"
+import { isFree } from "../media/PublishMedia.ts"
+import { mentionsOf } from "./PublishMentionsAndTags.ts"
+import { int8s, storable, texts } from "../db/Statement.ts"
+
+/** Kinds in `post_changes`. `late` is a remote post that arrived long after it was written. */
+export const changeKinds = { late: 1, delete: 2, edit: 3 } as const
+type EventKind = (typeof changeKinds)["delete" | "edit"]
+
+interface OutboxId {
+  readonly outboxId: bigint
+}
+
+/** The public hashtags of the post `changed.id`, before this statement deletes them. */
+export const tagsOfChanged = "(SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = changed.id AND t.visibility = 0)"
+
+/**
+ * Writes the outbox row and the change log entry for each change. Needs a CTE `changed` with the posts' `id`, `author` and the columns in
+ * `payload`. A sweeper may claim the rows after `claimMillis`.
+ */
+const insertOutboxRow = (sql: SqlClient.SqlClient, kind: number, logged: EventKind, payload: string, claimMillis = followUpClaimMillis) =>
+  sql`, logged AS (
+        INSERT INTO post_changes (post_id, author, kind, tags)
+        SELECT id, author, ${logged}, ${sql.literal(logged === changeKinds.delete ? tagsOfChanged : "NULL")} FROM changed
+      )
+      INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
+      SELECT author, ${kind}, id, ${sql.literal(payload)}, clock_timestamp() + ${claimMillis}::int * interval '1 millisecond'
+      FROM changed RETURNING id AS "outboxId"`
+
+const editPayload = "jsonb_build_object('visibility', visibility)"
+const removalPayload = "jsonb_build_object('replyTo', reply_to::text, 'repostOf', repost_of::text, 'visibility', visibility)"
+
+const postById = (sql: SqlClient.SqlClient, id: PostId) =>
+  Effect.map(postsOf(sql, [id]), ([post]) => post!)
+
+/** Selects the people who reposted the edited post in `changed`, the latest first. */
+const repostersOfEdit = (sql: SqlClient.SqlClient) =>
+  sql`SELECT r.account, ${notificationKind.update}::int, changed.author, changed.id, false
+      FROM changed CROSS JOIN LATERAL (
+        SELECT account FROM reposts WHERE post_id = changed.id ORDER BY wrapper DESC LIMIT ${notifiedMax}
+      ) r`
+
+/** Selects the people who are mentioned in the edited post. Those who were notified before are not notified again. */
+const mentionedInEdit = (sql: SqlClient.SqlClient) =>
+  sql`SELECT n.account, ${notificationKind.mention}::int, changed.author, changed.id, changed.visibility = 3 FROM changed, named_people n`
+
+/** CTEs that update the rows of mentions and tags from `named_people` and the new text of `changed`. */
+const updateMentionsAndTags = (sql: SqlClient.SqlClient, tags: PgTypes.Parameter) =>
+  sql`unmentioned AS (
+        DELETE FROM post_mentions m USING changed
+        WHERE m.post_id = changed.id AND m.account NOT IN (SELECT account FROM named_people)
+      ), mentioning AS (
+        INSERT INTO post_mentions (account, post_id) SELECT n.account, changed.id FROM changed, named_people n
+        ON CONFLICT DO NOTHING
+      ), untagged AS (
+        DELETE FROM post_tags t USING changed WHERE t.post_id = changed.id AND t.tag <> ALL(${tags})
+      ), tagging AS (
+        INSERT INTO post_tags (post_id, tag, author, visibility)
+        SELECT changed.id, t.tag, changed.author, changed.visibility FROM changed, unnest(${tags}) AS t (tag)
+        ON CONFLICT DO NOTHING
+      )`
+
+/**
+ * CTEs that replace the pictures of the post in the CTE `fence`. `replaced` is the post again, but empty if a picture belongs to
+ * somebody else or is in another post. `carried` has the new pictures.
+ * Removed pictures stay attached to the post, since its history shows them.
+ */
+const replaceMedia = (sql: SqlClient.SqlClient, media: ReadonlyArray<MediaEdit>) =>
+  sql`wanted_media AS MATERIALIZED (
+        SELECT media, change::jsonb AS change, place
+        FROM unnest(${int8s(media.map((one) => one.id))}, ${texts(media.map(changeText))}) WITH ORDINALITY AS w (media, change, place)
+      ), held_media AS MATERIALIZED (
+        SELECT m.id, m.shown || w.change AS shown, w.place FROM wanted_media w JOIN media m ON m.id = w.media
+        JOIN fence f ON f.author = m.account
+        WHERE (m.post_id = f.id AND m.state = ${states.stored}) OR (${sql.literal(isFree)})
+        ORDER BY m.id FOR UPDATE OF m
+      ), replaced AS MATERIALIZED (
+        SELECT * FROM fence WHERE (SELECT count(*) FROM wanted_media) = (SELECT count(*) FROM held_media)
+      ), carried AS MATERIALIZED (
+        SELECT jsonb_agg(shown ORDER BY place) AS media FROM held_media
+      ), attaching AS (
+        UPDATE media m SET post_id = r.id, expires_at = NULL, shown = h.shown, state = ${states.stored}
+        FROM replaced r, held_media h WHERE m.id = h.id
+      )`
+
+/** Result of an edit with an unavailable picture. */
+export const mediaUnavailable = "no media"
+
+/**
+ * Edits a post and saves the previous version in its history. Does not change remote posts. Archived posts must be restored first
+ * (archive/EditArchived.ts).
+ */
+export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, change: EditChange) =>
+  Effect.gen(function*() {
+    const names = texts((change.mentions ?? []).map(storable))
+    const tags = texts(PostParts.tagsOf(storable(change.text)))
+    const [queued] = yield* sql<OutboxId>`
+      WITH fence AS MATERIALIZED (
+        SELECT id, author, version, text, spoiler, sensitive, media, coalesce(edited_at, to_timestamp(0)) AS at FROM posts
+        WHERE id = ${id} AND version = ${version} AND deleted_at IS NULL AND NOT is_remote(id)
+          AND content = ${textLocations.inRow} FOR UPDATE
+      ), ${replaceMedia(sql, change.media ?? [])}, named_people AS MATERIALIZED (
+        SELECT id AS account, username FROM accounts WHERE username_key = ANY(${names}) AND disabled_at IS NULL
+      ), changed AS (
+        UPDATE posts p SET text = ${storable(change.text)}, spoiler = ${storable(change.spoiler)},
+          sensitive = ${change.sensitive}, language = ${change.language}, edited_at = now(), version = p.version + 1,
+          mentions = (SELECT ${sql.literal(mentionsOf)} FROM named_people n),
+          media = CASE WHEN ${change.media === undefined} THEN p.media ELSE (SELECT media FROM carried) END
+        FROM replaced r WHERE p.id = ${id} AND p.id = r.id RETURNING p.id, p.author, p.visibility
+      ), kept AS (
+        INSERT INTO post_edits (post_id, version, text, spoiler, sensitive, media, at, poll)
+        SELECT id, version, text, spoiler, sensitive, media, at, ${sql.literal(pollOptionsOf("replaced"))} FROM replaced
+      ), ${changePoll(sql, change.poll)} ${updateMentionsAndTags(sql, tags)}, ${insertNotifications(sql, sql`${repostersOfEdit(sql)} UNION ALL ${mentionedInEdit(sql)}`)}
+      ${insertOutboxRow(sql, taskKinds.Edited, changeKinds.edit, editPayload)}`
+    if (queued !== undefined) return { post: yield* postById(sql, id), outboxId: queued.outboxId }
+    return change.media !== undefined && (yield* isAt(sql, id, version)) ? mediaUnavailable : undefined
+  })
+
+/** Whether the post still has this version. If so, a failed edit was refused because of its pictures. */
+const isAt = (sql: SqlClient.SqlClient, id: PostId, version: number) =>
+  Effect.map(
+    sql`SELECT 1 FROM posts WHERE id = ${id} AND version = ${version} AND deleted_at IS NULL AND content = ${textLocations.inRow}`,
+    (rows) => rows.length > 0
+  )
+
+/**
+ * Sets the tombstone and updates the counters: the author's posts, and the replies or reposts of the other post. A concurrent
+ * repost waits for the lock on the post, so none can be created after this.
+ */
+export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo) =>
+  Effect.gen(function*() {
+    // The author cannot reuse the pictures of a post that a moderator deleted.
+    const isModerated = audit !== undefined
+    const [queued] = yield* sql<OutboxId>`
+      WITH owner AS MATERIALIZED (
+        SELECT a.account FROM authors a
+        WHERE a.account = (SELECT author FROM posts WHERE id = ${id} AND deleted_at IS NULL AND NOT is_remote(id)) FOR UPDATE
+      ), changed AS (
+        UPDATE posts p SET deleted_at = now() FROM owner WHERE p.id = ${id} AND p.deleted_at IS NULL
+        RETURNING p.id, p.author, p.reply_to, p.repost_of, p.visibility
+      ), unposted AS (
+        UPDATE authors SET statuses = statuses - 1 FROM changed WHERE account = changed.author
+      ), unwrapped AS (
+        DELETE FROM reposts r USING changed WHERE r.account = changed.author AND r.post_id = changed.repost_of
+      ), counted AS (
+        UPDATE post_counts n SET replies = n.replies - (changed.reply_to IS NOT NULL)::int,
+          reposts = n.reposts - (changed.repost_of IS NOT NULL)::int
+        FROM changed WHERE n.post_id = coalesce(changed.repost_of, changed.reply_to)
+      ), unpinned AS (
+        DELETE FROM pins USING changed WHERE pins.account = changed.author AND pins.post_id = changed.id
+      ), unshown AS (
+        UPDATE media m SET post_id = NULL, expires_at = now() + ${isModerated ? 0 : unusedHours}::int * interval '1 hour',
+          state = ${isModerated ? states.expired : states.detached}::smallint
+        FROM changed WHERE m.post_id = changed.id
+      ), audited AS (
+        INSERT INTO moderation_log (actor, action, account, post_id, reason)
+        SELECT ${audit?.by ?? null}::bigint, 'delete_post', author, id, ${storable(audit?.reason ?? "")} FROM changed
+        WHERE ${isModerated}
+      ), ${deleteReferences(sql)}
+      ${insertOutboxRow(sql, taskKinds.Removed, changeKinds.delete, removalPayload)}`
+    return queued && { post: yield* postById(sql, id), outboxId: queued.outboxId }
+  })
+
+/**
+ * Deletes up to `limit` local reposts of a deleted post, as if their authors had done it: their followers get live events too. Returns how
+ * many.
+ */
+export const removeReposts = (sql: SqlClient.SqlClient, id: PostId, limit: number) =>
+  Effect.map(
+    sql<OutboxId>`
+      WITH part AS MATERIALIZED (
+        SELECT account, wrapper FROM reposts WHERE post_id = ${id} AND NOT is_remote(account) ORDER BY account LIMIT ${limit}
+      ), owners AS MATERIALIZED (
+        SELECT a.account FROM authors a JOIN part s ON s.account = a.account ORDER BY a.account FOR UPDATE OF a
+      ), changed AS (
+        UPDATE posts p SET deleted_at = now() FROM owners JOIN part s ON s.account = owners.account
+        WHERE ${sql.literal(unprunedMatch("p.id", "s.wrapper"))} AND p.deleted_at IS NULL
+        RETURNING p.id, p.author, p.reply_to, p.repost_of, p.visibility
+      ), unposted AS (
+        UPDATE authors SET statuses = statuses - 1 FROM changed WHERE account = changed.author
+      ), unwrapped AS (
+        DELETE FROM reposts r USING changed WHERE r.account = changed.author AND r.post_id = ${id}
+      ), counted AS (
+        UPDATE post_counts SET reposts = reposts - (SELECT count(*) FROM changed) WHERE post_id = ${id}
+      )
+      ${insertOutboxRow(sql, taskKinds.Removed, changeKinds.delete, removalPayload, 0)}`,
+    (rows) => rows.length
+  )

@@ -1,0 +1,111 @@
+/** Columns of posts, and their conversion. */
+import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import type { Poll } from "@rookery/domain/polls/Poll"
+import { type Post, visibilities } from "@rookery/domain/posts/Post"
+import { Effect } from "effect"
+import type { SqlClient, SqlError, Statement } from "effect/sql"
+import { mediaOf, type StoredMedia } from "../media/MediaRows.ts"
+import { chunkColumn, textLocations, restoreTexts } from "../archive/Reader.ts"
+import { int8s } from "../db/Statement.ts"
+
+/** Mentions as stored in the database, with ids as decimal strings. */
+export type StoredMentions = ReadonlyArray<{ readonly id: string; readonly username: string }> | null
+
+export const mentionsOf = (stored: StoredMentions): Post["mentions"] =>
+  (stored ?? []).map(({ id, username }) => ({ id: BigInt(id) as AccountId, username }))
+
+interface PostRow {
+  readonly id: PostId
+  readonly author: AccountId
+  readonly authorNo: LocalNo
+  readonly text: string
+  readonly spoiler: string
+  readonly sensitive: boolean
+  readonly visibility: number
+  readonly language: string | null
+  readonly replyTo: PostId | null
+  readonly replyToAuthor: AccountId | null
+  readonly repostOf: PostId | null
+  readonly editedAt: Date | null
+  readonly version: number
+  readonly likes: number
+  readonly reposts: number
+  readonly replies: number
+  readonly bookmarks: number
+  readonly pinned: boolean
+  readonly mentions: StoredMentions
+  readonly media: StoredMedia
+  readonly app: AppId | null
+  readonly poll: Poll | null
+  /** Where the text is (archive/Reader.ts). */
+  readonly content: number
+  readonly chunk: bigint | null
+}
+
+/** The poll of the post `p`, as domain/polls/Poll.ts describes it. */
+const pollOf = `
+  SELECT json_build_object('options', q.options, 'multiple', q.multiple, 'hideTotals', q.hide_totals, 'expiresAt', millis_of(q.expires_at),
+    'votes', q.votes, 'voters', q.voters) FROM polls q WHERE q.post_id = p.id`
+
+/** SQL for the options of the current poll of a post. NULL if it has none. */
+export const pollOptionsOf = (post: string): string =>
+  `(SELECT q.options FROM post_counts n JOIN polls q ON q.post_id = n.post_id WHERE n.post_id = ${post}.id AND n.polled)`
+
+/** Columns of `posts p LEFT JOIN post_counts c`. */
+const postColumns = `
+  p.id, p.author, p.author_no AS "authorNo", p.text, p.spoiler, p.sensitive, p.visibility, p.language,
+  p.reply_to AS "replyTo", p.reply_to_author AS "replyToAuthor", p.repost_of AS "repostOf",
+  p.edited_at AS "editedAt", p.version,
+  coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts, coalesce(c.replies, 0) AS replies,
+  coalesce(c.bookmarks + c.private_reposts, 0) AS bookmarks, coalesce(c.pinned, false) AS pinned, p.mentions, p.media, p.app, p.content, ${chunkColumn},
+  CASE WHEN c.polled THEN (${pollOf}) END AS poll`
+
+const selectPosts = `SELECT ${postColumns} FROM posts p LEFT JOIN post_counts c ON c.post_id = p.id`
+
+/** Copies field by field. With thousands of rows a second, spreading objects is too slow. */
+const wholeOf = (row: PostRow): Post => ({
+  id: row.id,
+  author: row.author,
+  authorNo: row.authorNo,
+  text: row.text,
+  spoiler: row.spoiler,
+  sensitive: row.sensitive,
+  visibility: visibilities[row.visibility]!,
+  language: row.language,
+  replyTo: row.replyTo,
+  replyToAuthor: row.replyToAuthor,
+  repostOf: row.repostOf,
+  editedAt: row.editedAt?.getTime() ?? null,
+  version: row.version,
+  likes: row.likes,
+  reposts: row.reposts,
+  replies: row.replies,
+  bookmarks: row.bookmarks,
+  pinned: row.pinned,
+  mentions: mentionsOf(row.mentions),
+  media: mediaOf(row.media),
+  app: row.app
+})
+
+const postOf = (row: PostRow): Post => {
+  const post = row.poll === null ? wholeOf(row) : { ...wholeOf(row), poll: row.poll }
+  return row.content === textLocations.remote && row.chunk === null ? { ...post, absent: true } : post
+}
+
+/** Reads posts by id, including archived texts. Includes deleted posts unless the condition `also` excludes them. */
+export const postsOf = (
+  sql: SqlClient.SqlClient,
+  ids: ReadonlyArray<PostId>,
+  also: Statement.Fragment = sql``
+): Effect.Effect<ReadonlyArray<Post>, SqlError.SqlError> => {
+  const read = (wanted: ReadonlyArray<bigint>) => sql<PostRow>`${sql.literal(selectPosts)} WHERE p.id = ANY(${int8s(wanted)}) ${also}`
+  return Effect.map(Effect.flatMap(read(ids), (rows) => restoreTexts(sql, rows, read)), (rows) => rows.map(postOf))
+}
+
+/**
+ * Condition `column = value` that uses the index but avoids pruning partitions row by row.
+ * Such pruning crashes PostgreSQL 18 (seen on 18.4) in a statement that also locks rows. When a lock meets a concurrent update, the
+ * recheck initialises and frees the pruning data of all parts of the statement. Parts that run later then use freed memory.
+ */
+export const unprunedMatch = (column: string, value: string): string =>
+  `${column} = ANY(array_append(NULL::bigint[], ${value}))`

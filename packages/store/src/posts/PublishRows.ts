@@ -1,0 +1,50 @@
+/** Rows to publish as columns, and the rules for replying and reposting. */
+import type { AppId } from "@rookery/domain/ids/Ids"
+import { visibilities } from "@rookery/domain/posts/Post"
+import type { PublishRow } from "./PostStore.ts"
+import { unprunedMatch } from "./PostRows.ts"
+import { blockedText } from "../relations/RelationRules.ts"
+import { bools, int2s, int4s, int8s, storable, texts } from "../db/Statement.ts"
+
+/** Converts rows to columns. A repost has no text and is not a reply. */
+export const columnsOf = (rows: ReadonlyArray<PublishRow>) => ({
+  ids: int8s(rows.map((row) => row.id)),
+  authors: int8s(rows.map((row) => row.author)),
+  versions: int8s(rows.map((row) => row.version === undefined ? null : BigInt(row.version))),
+  keys: texts(rows.map((row) => storable(row.requestKey))),
+  texts: texts(rows.map((row) => textOf(row))),
+  spoilers: texts(rows.map((row) => storable(row.draft.spoiler))),
+  sensitive: bools(rows.map((row) => row.draft.sensitive)),
+  visibility: int2s(rows.map((row) => visibilities.indexOf(row.draft.visibility))),
+  languages: texts(rows.map((row) => row.draft.language)),
+  replies: int8s(rows.map((row) => row.draft.repostOf === null ? row.draft.replyTo : null)),
+  reposts: int8s(rows.map((row) => row.draft.repostOf)),
+  apps: int8s(rows.map(appOf)),
+  claims: int4s(rows.map((row) => row.claimMillis))
+})
+
+/** A repost has no app, as in Mastodon. */
+export const appOf = ({ draft }: PublishRow): AppId | null => draft.repostOf === null ? draft.app ?? null : null
+
+export const textOf = (row: PublishRow): string => row.draft.repostOf === null ? storable(row.draft.text) : ""
+
+/**
+ * Conditions for replies and reposts. `t` is the post that the request names. `p` is the post that counts: the original if `t` is a
+ * repost.
+ * People may reply to posts that they can see (domain/posts/VisibilityRules.ts). They may repost public posts, and their own unless
+ * direct.
+ * `OFFSET 0` makes Postgres start with the request. A plan from the time when `posts` was empty would otherwise join all posts with all posts.
+ */
+export const target = `
+  CROSS JOIN LATERAL (SELECT id, repost_of FROM posts WHERE ${unprunedMatch("id", "c.named")} AND deleted_at IS NULL OFFSET 0) t
+  JOIN posts p ON ${unprunedMatch("p.id", "coalesce(t.repost_of, t.id)")} AND p.deleted_at IS NULL
+  JOIN authors o ON o.account = p.author AND NOT o.disabled`
+
+const unblocked = `NOT ${blockedText("c.author", "p.author")}`
+
+export const mayRepost = `((p.visibility <= 1 OR (p.visibility = 2 AND p.author = c.author)) AND ${unblocked})`
+
+const isMentioned = "EXISTS (SELECT FROM post_mentions m WHERE m.account = c.author AND m.post_id = p.id)"
+
+export const mayReply = `((p.visibility <= 1 OR p.author = c.author OR ${isMentioned} OR (p.visibility = 2 AND EXISTS (
+  SELECT FROM follows f WHERE f.follower = c.author AND f.followee = p.author AND f.active))) AND ${unblocked})`

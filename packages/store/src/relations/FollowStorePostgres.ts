@@ -1,0 +1,160 @@
+/** Follow edges in Postgres. One statement commits an edge with its counters, versions and outbox row. */
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import { Effect } from "effect"
+import { SqlClient, type SqlError } from "effect/sql"
+import type { CursorQuery, FollowFlags, FollowResult, FollowStore, RelationRow } from "./FollowStore.ts"
+import { type ChangedRow, edgeChange, edgeOf, flagColumns, languagesOf } from "./EdgeChange.ts"
+import { notificationKind, insertNotifications, withdrawNotifications } from "../notifications/NotificationWrites.ts"
+import { newestFirst, pageBy } from "../db/Paging.ts"
+import { blockedBetween } from "./RelationRules.ts"
+import { int8s, operation } from "../db/Statement.ts"
+
+type Change = Parameters<FollowStore["Service"]["set"]>[0]
+
+/** Tells why nothing was written. Null columns belong to missing rows. */
+interface StateRow {
+  readonly followVersion: bigint | null
+  readonly following: number
+  readonly enabled: boolean
+  readonly followeeEnabled: boolean | null
+  readonly active: boolean
+  readonly blocked: boolean
+  readonly requested: boolean
+}
+
+/** Also returns `Stale` if something changed between the two statements. The actor then loads again and retries. */
+const refusalOf = (change: Change, state: StateRow | undefined): FollowResult => {
+  if (!state || state.followVersion === null || !state.enabled) return { _tag: "NotFound" }
+  if (change.follower === change.followee || state.followeeEnabled === null) return { _tag: "NotFound" }
+  if (Number(state.followVersion) !== change.followVersion) return { _tag: "Stale" }
+  if (state.active === change.following) return { _tag: "Same", followVersion: change.followVersion }
+  if (change.following && !state.followeeEnabled) return { _tag: "NotFound" }
+  if (change.following && state.blocked) return { _tag: "Blocked" }
+  if (change.following && state.requested) return { _tag: "Requested" }
+  return change.following && state.following >= Limits.followeesMax ? { _tag: "Full" } : { _tag: "Stale" }
+}
+
+export const make = Effect.map(SqlClient.SqlClient, (sql): FollowStore["Service"] => {
+  /**
+   * Locks the reader row, then the edge, then the author row. The reader row has the expected version once it is locked. So this
+   * statement's snapshot of the reader's edges is still valid.
+   */
+  const change = (input: Change) =>
+    sql<ChangedRow>`
+      WITH fence AS MATERIALIZED (
+        SELECT r.account, r.following FROM readers r
+        WHERE r.account = ${input.follower} AND r.follow_version = ${BigInt(input.followVersion)} FOR UPDATE
+      ), pair AS (
+        SELECT a.id AS follower, a.no AS follower_no, a.shard, b.id AS followee, b.no AS followee_no,
+          ${flagColumns(sql, input.flags ?? {})}
+        FROM fence JOIN accounts a ON a.id = fence.account JOIN accounts b ON b.id = ${input.followee}
+        WHERE a.id <> b.id AND a.disabled_at IS NULL
+          AND (NOT ${input.following} OR (b.disabled_at IS NULL AND NOT b.locked AND NOT ${blockedBetween(sql, "a.id", "b.id")}
+            AND fence.following < ${Limits.followeesMax}))
+          AND EXISTS (SELECT FROM follows f WHERE f.follower = a.id AND f.followee = b.id AND f.active) <> ${input.following}
+      ), ${edgeChange(sql, input.following, input.claimMillis)}`
+
+  /** Creates a follow request for a locked account. Checks the reader's version too, since a block raises the versions of both sides. */
+  const request = (input: Change) =>
+    sql`
+      WITH fence AS MATERIALIZED (
+        SELECT r.account FROM readers r
+        WHERE r.account = ${input.follower} AND r.follow_version = ${BigInt(input.followVersion)} FOR UPDATE
+      ), asked AS (
+        INSERT INTO follow_requests AS q (account, target, account_no, target_no, reblogs, notify, languages)
+        SELECT a.id, b.id, a.no, b.no, ${flagColumns(sql, input.flags ?? {})}
+        FROM fence JOIN accounts a ON a.id = fence.account JOIN accounts b ON b.id = ${input.followee}
+        WHERE a.id <> b.id AND a.disabled_at IS NULL AND b.disabled_at IS NULL AND b.locked
+          AND NOT ${blockedBetween(sql, "a.id", "b.id")}
+          AND NOT EXISTS (SELECT FROM follows f WHERE f.follower = a.id AND f.followee = b.id AND f.active)
+        ON CONFLICT DO NOTHING RETURNING account, target
+      ), ${insertNotifications(sql, sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint, false FROM asked`)}
+      SELECT FROM asked`
+
+  const withdraw = (input: Change) =>
+    sql`
+      WITH undone AS (
+        DELETE FROM follow_requests WHERE account = ${input.follower} AND target = ${input.followee}
+        RETURNING account, target
+      ), ${withdrawNotifications(sql, sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint FROM undone`)}
+      SELECT FROM undone`
+
+  /** Changes the given flags of an existing edge or request. The others stay. */
+  const setFlags = (input: Change, flags: FollowFlags) => {
+    const changed = sql`reblogs = coalesce(${flags.reblogs ?? null}::boolean, reblogs),
+      notify = coalesce(${flags.notify ?? null}::boolean, notify), languages = CASE WHEN ${flags.languages === undefined}
+        THEN languages ELSE ${languagesOf(flags)}::text[] END`
+    return sql`
+      WITH asked AS (
+        UPDATE follow_requests SET ${changed} WHERE account = ${input.follower} AND target = ${input.followee}
+      )
+      UPDATE follows SET ${changed} WHERE follower = ${input.follower} AND followee = ${input.followee} AND active`
+  }
+
+  const state = (input: Change) =>
+    sql<StateRow>`
+      SELECT r.follow_version AS "followVersion", r.following, a.disabled_at IS NULL AS enabled,
+        (SELECT disabled_at IS NULL FROM accounts WHERE id = ${input.followee}) AS "followeeEnabled",
+        EXISTS (SELECT FROM follows WHERE follower = a.id AND followee = ${input.followee} AND active) AS active,
+        ${blockedBetween(sql, "a.id", sql`${input.followee}::bigint`)} AS blocked,
+        EXISTS (SELECT FROM follow_requests WHERE account = a.id AND target = ${input.followee}) AS requested
+      FROM accounts a JOIN readers r ON r.account = a.id WHERE a.id = ${input.follower}`
+
+  const refused = (input: Change): Effect.Effect<FollowResult, SqlError.SqlError> =>
+    Effect.gen(function*() {
+      yield* input.following ? request(input) : withdraw(input)
+      if (input.following && input.flags !== undefined) yield* setFlags(input, input.flags)
+      const [found] = yield* state(input)
+      return refusalOf(input, found)
+    })
+
+  const set = (input: Change): Effect.Effect<FollowResult, SqlError.SqlError> =>
+    Effect.flatMap(change(input), ([row]) =>
+      row === undefined ? refused(input) : Effect.succeed<FollowResult>({
+        _tag: "Changed",
+        edge: edgeOf(input.follower, input.followee, input.following, row),
+        outboxId: row.outboxId
+      }))
+
+  const reader = (account: AccountId) =>
+    Effect.map(
+      sql<{ followVersion: bigint; no: LocalNo }>`
+        SELECT r.follow_version AS "followVersion", a.no FROM readers r JOIN accounts a ON a.id = r.account
+        WHERE r.account = ${account}`,
+      ([row]) => row && { followVersion: Number(row.followVersion), no: row.no }
+    )
+
+  const followees = (followers: ReadonlyArray<AccountId>) =>
+    Effect.map(
+      sql<{ follower: AccountId; ids: Uint8Array }>`
+        SELECT follower, string_agg(int8send(followee), '' ORDER BY followee) AS ids FROM follows
+        WHERE follower = ANY(${int8s(followers)}) AND active GROUP BY follower`,
+      (rows) => new Map(rows.map((row) => [row.follower, row.ids]))
+    )
+
+  const relations = (viewer: AccountId, others: ReadonlyArray<AccountId>) =>
+    sql<RelationRow>`
+      SELECT a.id,
+        EXISTS (SELECT FROM follows WHERE follower = ${viewer} AND followee = a.id AND active) AS following,
+        EXISTS (SELECT FROM follows WHERE follower = a.id AND followee = ${viewer} AND active) AS "followedBy"
+      FROM accounts a WHERE a.id = ANY(${int8s(others)})`
+
+  const page = (own: "follower" | "followee", other: "follower" | "followee") => (account: AccountId, query: CursorQuery) =>
+    Effect.map(
+      sql<{ id: AccountId; cursor: bigint }>`
+        SELECT ${sql(other)} AS id, id AS cursor FROM follows WHERE ${sql(own)} = ${account} AND active AND ${pageBy(sql, "follows.id", query)}`,
+      (rows) => ({ accounts: newestFirst(query, rows) })
+    )
+  const followers = page("followee", "follower")
+  const following = page("follower", "followee")
+
+  return {
+    reader: (account) => operation("FollowStore.reader", reader(account)),
+    set: (input) => operation("FollowStore.set", set(input)),
+    followees: (followers) => operation("FollowStore.followees", followees(followers)),
+    relations: (viewer, others) => operation("FollowStore.relations", relations(viewer, others)),
+    followers: (account, query) => operation("FollowStore.followers", followers(account, query)),
+    following: (account, query) => operation("FollowStore.following", following(account, query))
+  }
+})

@@ -1,0 +1,159 @@
+/** Relations in Postgres: all reads, and the writes that do not affect windows. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import type { CursorQuery } from "./FollowStore.ts"
+import { type FullRelation, type RelationList, type RelationStore, type BlockOrMute, relationBits, blocksAndMutesMax } from "./RelationStore.ts"
+import { newestFirst, pageBy } from "../db/Paging.ts"
+import { change } from "./RelationChange.ts"
+import { isMuteActive } from "./RelationRules.ts"
+import { int4s, int8s, operation, storable } from "../db/Statement.ts"
+
+interface RelationRow extends Omit<FullRelation, "mutingUntil"> {
+  readonly mutingUntil: Date | null
+}
+
+interface BlockOrMuteRow {
+  readonly viewer: AccountId
+  readonly no: number
+  readonly bits: number
+  readonly languages: ReadonlyArray<string> | null
+  /** Null in the row with the viewer's followed hashtags, which are in `languages`. */
+  readonly id: AccountId | null
+}
+
+/** SQL for every reason to hide posts from the viewer `i.viewer`, or to show them. Each row has the other account's local number and id. */
+const reasons = (limit: string) => `
+  (SELECT target_no AS no, ${relationBits.blocking} AS bits, NULL::text[] AS languages, target AS id FROM blocks WHERE account = i.viewer ${limit})
+  UNION ALL (SELECT account_no, ${relationBits.blockedBy}, NULL, account FROM blocks WHERE target = i.viewer ${limit})
+  UNION ALL (SELECT target_no, ${relationBits.muting}, NULL, target FROM mutes m WHERE account = i.viewer AND ${isMuteActive} ${limit})
+  UNION ALL (SELECT followee_no, ${relationBits.withoutReposts}, NULL, followee FROM follows
+    WHERE follower = i.viewer AND active AND NOT reblogs ${limit})
+  UNION ALL (SELECT followee_no, ${relationBits.languageFilter}, languages, followee FROM follows
+    WHERE follower = i.viewer AND active AND languages IS NOT NULL ${limit})
+  UNION ALL (SELECT account_no, ${relationBits.inExclusiveList}, NULL, account FROM list_members
+    WHERE owner = i.viewer AND account <> i.viewer AND exclusive ${limit})
+  UNION ALL (SELECT no, ${relationBits.mutesConversations}, NULL, id FROM accounts
+    WHERE id = i.viewer AND EXISTS (SELECT FROM conversation_mutes WHERE account = i.viewer))
+  UNION ALL (SELECT a.no, ${relationBits.filters}, NULL, a.id FROM filters f JOIN accounts a ON a.id = f.account
+    WHERE f.account = i.viewer AND f.list <> '[]')
+  UNION ALL (SELECT 0, 0, array_agg(tag), NULL FROM followed_tags WHERE account = i.viewer HAVING count(*) > 0)`
+
+const sumBits = (rows: ReadonlyArray<BlockOrMuteRow>): Array<BlockOrMute> => {
+  const others = new Map<number, BlockOrMute>()
+  for (const { bits, languages, no } of rows) {
+    const known = others.get(no)
+    const wanted = languages ?? known?.[2]
+    const sum = (known?.[1] ?? 0) | bits
+    others.set(no, wanted === undefined ? [no, sum] : [no, sum, wanted])
+  }
+  return [...others.values()]
+}
+
+const relationsIn = (rows: ReadonlyArray<BlockOrMuteRow>) => ({
+  others: sumBits(rows.filter(({ id }) => id !== null)),
+  hidden: [...new Set(rows.flatMap(({ bits, id }) => id === null || (bits & (relationBits.blocking | relationBits.muting)) === 0 ? [] : [id]))],
+  tags: rows.find(({ id }) => id === null)?.languages ?? []
+})
+
+/** The query reads one row more than the limit for each reason. If that row is there, the list was cut. */
+const isComplete = (rows: ReadonlyArray<BlockOrMuteRow>): boolean => {
+  const counts = new Map<number, number>()
+  for (const { bits } of rows) counts.set(bits, (counts.get(bits) ?? 0) + 1)
+  return [...counts.values()].every((count) => count <= blocksAndMutesMax)
+}
+
+export const make = Effect.map(SqlClient.SqlClient, (sql): RelationStore["Service"] => {
+  const between = (viewer: AccountId, others: ReadonlyArray<AccountId>) =>
+    Effect.map(
+      sql<RelationRow>`
+        SELECT a.id, a.disabled_at IS NOT NULL AS suspended, f.follower IS NOT NULL AS following, coalesce(f.reblogs, q.reblogs, false) AS reblogs,
+          coalesce(f.notify, q.notify, false) AS notify, coalesce(f.languages, q.languages) AS languages,
+          EXISTS (SELECT FROM follows WHERE follower = a.id AND followee = ${viewer} AND active) AS "followedBy",
+          EXISTS (SELECT FROM blocks WHERE account = ${viewer} AND target = a.id) AS blocking,
+          EXISTS (SELECT FROM blocks WHERE account = a.id AND target = ${viewer}) AS "blockedBy",
+          m.account IS NOT NULL AS muting, coalesce(m.notifications, false) AS "mutingNotifications",
+          m.expires_at AS "mutingUntil", q.account IS NOT NULL AS requested,
+          EXISTS (SELECT FROM follow_requests WHERE account = a.id AND target = ${viewer}) AS "requestedBy",
+          f.follower IS NOT NULL AND EXISTS (SELECT FROM endorsements WHERE account = ${viewer} AND target = a.id) AS endorsed,
+          coalesce((SELECT note FROM account_notes WHERE account = ${viewer} AND target = a.id), '') AS note
+        FROM accounts a
+        LEFT JOIN follows f ON f.follower = ${viewer} AND f.followee = a.id AND f.active
+        LEFT JOIN follow_requests q ON q.account = ${viewer} AND q.target = a.id
+        LEFT JOIN mutes m ON m.account = ${viewer} AND m.target = a.id AND ${sql.literal(isMuteActive)}
+        WHERE a.id = ANY(${int8s(others)})`,
+      (rows) => rows.map((row): FullRelation => ({ ...row, mutingUntil: row.mutingUntil?.getTime() ?? null }))
+    )
+
+  const blocksAndMutes = (viewers: ReadonlyArray<AccountId>) =>
+    Effect.map(
+      sql<BlockOrMuteRow>`
+        SELECT i.viewer, r.no, r.bits, r.languages, r.id FROM unnest(${int8s(viewers)}) AS i (viewer)
+        CROSS JOIN LATERAL (${sql.literal(reasons(`LIMIT ${blocksAndMutesMax + 1}`))}) r`,
+      (rows) => {
+        const byViewer = Map.groupBy(rows, (row) => row.viewer)
+        return Array.from(byViewer, ([viewer, own]) => ({ viewer, isComplete: isComplete(own), ...relationsIn(own) }))
+      }
+    )
+
+  const blocksAndMutesAmong = (viewer: AccountId, nos: ReadonlyArray<number>, ids: ReadonlyArray<AccountId> = []) =>
+    Effect.map(
+      sql<BlockOrMuteRow>`
+        SELECT i.viewer, r.no, r.bits, r.languages, r.id FROM (SELECT ${viewer}::bigint AS viewer) i
+        CROSS JOIN LATERAL (${sql.literal(reasons(""))}) r WHERE r.no = ANY(${int4s(nos)}) OR r.id = ANY(${int8s(ids)}) OR r.id IS NULL`,
+      relationsIn
+    )
+
+  const setNote = (account: AccountId, target: AccountId, note: string) =>
+    note === ""
+      ? sql`DELETE FROM account_notes WHERE account = ${account} AND target = ${target}`
+      : sql`
+        INSERT INTO account_notes (account, target, note)
+        SELECT ${account}, id, ${storable(note)} FROM accounts WHERE id = ${target}
+        ON CONFLICT (account, target) DO UPDATE SET note = excluded.note`
+
+  const setEndorsed = (account: AccountId, target: AccountId, endorsed: boolean) =>
+    endorsed
+      ? Effect.map(
+        sql`
+          INSERT INTO endorsements AS e (account, target, account_no, target_no)
+          SELECT follower, followee, follower_no, followee_no FROM follows
+          WHERE follower = ${account} AND followee = ${target} AND active
+          ON CONFLICT (account, target) DO UPDATE SET created_at = e.created_at RETURNING 1 AS one`,
+        (rows) => rows.length > 0
+      )
+      : Effect.as(sql`DELETE FROM endorsements WHERE account = ${account} AND target = ${target}`, true)
+
+  const standing: Readonly<Record<RelationList, string>> = {
+    blocks: "true",
+    follow_requests: "true",
+    mutes: isMuteActive,
+    // An endorsement lasts as long as its follow.
+    endorsements: "EXISTS (SELECT FROM follows f WHERE f.follower = m.account AND f.followee = m.target AND f.active)"
+  }
+
+  const list = (table: RelationList, account: AccountId, query: CursorQuery) => {
+    const [own, other] = table === "follow_requests" ? ["target", "account"] as const : ["account", "target"] as const
+    const rows = sql<{ id: AccountId; cursor: bigint }>`
+      SELECT ${sql(other)} AS id, m.id AS cursor FROM ${sql(table)} m
+      WHERE ${sql(own)} = ${account} AND ${sql.literal(standing[table])} AND ${pageBy(sql, "m.id", query)}`
+    return Effect.map(rows, (found) => ({ accounts: newestFirst(query, found) }))
+  }
+
+  const requestCount = (account: AccountId) =>
+    Effect.map(
+      sql<{ count: bigint }>`SELECT count(*) AS count FROM follow_requests WHERE target = ${account}`,
+      ([row]) => Number(row!.count)
+    )
+
+  return {
+    change: (input) => operation("RelationStore.change", change(sql, input)),
+    between: (viewer, others) => operation("RelationStore.between", between(viewer, others)),
+    blocksAndMutes: (viewers) => operation("RelationStore.blocksAndMutes", blocksAndMutes(viewers)),
+    blocksAndMutesAmong: (viewer, nos, ids) => operation("RelationStore.blocksAndMutesAmong", blocksAndMutesAmong(viewer, nos, ids)),
+    setNote: (account, target, note) => operation("RelationStore.setNote", Effect.asVoid(setNote(account, target, note))),
+    setEndorsed: (account, target, endorsed) => operation("RelationStore.setEndorsed", setEndorsed(account, target, endorsed)),
+    list: (table, account, query) => operation("RelationStore.list", list(table, account, query)),
+    requestCount: (account) => operation("RelationStore.requestCount", requestCount(account))
+  }
+})

@@ -1,0 +1,145 @@
+/**
+ * Keeps `post_search` and `tags` up to date, in steps of one transaction each.
+ *
+ * Posts do not become visible in id order, but the delay is at most the duration of a transaction. So each step checks all posts
+ * since `Limits.overlapMillis` ago again, and skips those that are indexed. Edits and deletions come from `post_changes`, up to the
+ * oldest open transaction.
+ */
+import * as Limits from "@rookery/domain/Limits"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import type { IndexProgress } from "./SearchStore.ts"
+import { hasBacklog, reindexStep } from "./SearchReindex.ts"
+import { replace, type Row, rowsOf } from "./SearchRows.ts"
+
+export { replace, type Row, rowsOf }
+
+/** Maximum number of posts, and of changes, in one step. */
+const stepMax = 2_000
+
+interface Progress {
+  readonly postsTo: bigint
+  readonly changesFrom: string
+  /** Milliseconds since 1970, by the database's clock. */
+  readonly now: number
+  readonly oldestOpen: string
+  readonly hasBacklog: boolean
+}
+
+/** Locks the progress row until the transaction ends. Returns undefined if another process has the lock. */
+const lockProgress = (sql: SqlClient.SqlClient) =>
+  Effect.map(
+    sql<Progress>`
+      SELECT posts_to AS "postsTo", changes_from::text AS "changesFrom",
+        (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS now,
+        pg_snapshot_xmin(pg_current_snapshot())::text AS "oldestOpen", ${sql.literal(hasBacklog)} AS "hasBacklog"
+      FROM search_progress FOR UPDATE SKIP LOCKED`,
+    ([row]) => row
+  )
+
+interface Look {
+  readonly posts: bigint
+  readonly last: bigint | null
+  readonly missing: ReadonlyArray<bigint> | null
+}
+
+/** Reads the next posts above `from`. Most recent posts are indexed already, so only the missing ones are read completely. */
+const newPosts = (sql: SqlClient.SqlClient, from: bigint) =>
+  Effect.gen(function*() {
+    const [look] = yield* sql<Look>`
+      SELECT count(*) AS posts, max(id) AS last, array_agg(id) FILTER (
+        WHERE is_live AND NOT EXISTS (SELECT FROM post_search s WHERE s.post_id = p.id)
+      ) AS missing
+      FROM (
+        SELECT id, deleted_at IS NULL AND repost_of IS NULL AS is_live FROM posts WHERE id > ${from} ORDER BY id LIMIT ${stepMax}
+      ) p`
+    const rows = yield* rowsOf(sql, look!.missing ?? [])
+    return { rows, isFull: look!.posts === BigInt(stepMax), last: look!.last ?? from }
+  })
+
+/** Returns the current state of changed posts, and the last transaction that was covered. */
+const changedPosts = (sql: SqlClient.SqlClient, { changesFrom, oldestOpen }: Progress) =>
+  Effect.gen(function*() {
+    const changes = yield* sql<{ id: bigint; arrived: string }>`
+      SELECT post_id AS id, arrived::text AS arrived FROM post_changes
+      WHERE arrived >= ${changesFrom}::text::xid8 AND arrived < ${oldestOpen}::text::xid8
+      ORDER BY arrived LIMIT ${stepMax}`
+    const isFull = changes.length === stepMax
+    const rows = yield* rowsOf(sql, [...new Set(changes.map((one) => one.id))])
+    return { rows, isFull, changesTo: isFull ? changes[stepMax - 1]!.arrived : oldestOpen }
+  })
+
+const withoutRepeats = (rows: ReadonlyArray<Row>): ReadonlyArray<Row> => [...new Map(rows.map((row) => [row.id, row])).values()]
+
+interface Step extends IndexProgress {
+  /** The last post that the step checked. */
+  readonly last: bigint
+  /** Whether rows of an earlier version wait to be indexed again. */
+  readonly hasBacklog?: boolean
+}
+
+/** Indexes posts above `from`, or above the saved progress if that is higher. Returns undefined while another process is indexing. */
+const step = (sql: SqlClient.SqlClient, from: bigint): Effect.Effect<Step | undefined, SqlError.SqlError> =>
+  sql.withTransaction(Effect.gen(function*() {
+    const progress = yield* lockProgress(sql)
+    if (progress === undefined) return undefined
+    const start = larger(from, progress.postsTo)
+    const fresh = yield* newPosts(sql, start)
+    const changed = yield* changedPosts(sql, progress)
+    const rows = withoutRepeats([...fresh.rows, ...changed.rows])
+    yield* replace(sql, rows)
+    const { isFull, last } = fresh
+    const settled = Snowflake.floorAt(Math.floor(progress.now) - Limits.overlapMillis)
+    const postsTo = larger(progress.postsTo, isFull && last < settled ? last : settled)
+    yield* sql`UPDATE search_progress SET posts_to = ${postsTo}, changes_from = ${changed.changesTo}::text::xid8`
+    return { posts: rows.length, more: changed.isFull || isFull, last, hasBacklog: progress.hasBacklog }
+  }))
+
+const larger = (a: bigint, b: bigint): bigint => a > b ? a : b
+
+/** Maximum number of steps in one run. The next run does the rest. */
+const stepsMax = 20
+
+/** Maximum steps of reindexing in one run. New posts wait for them. */
+const reindexStepsMax = 4
+
+type Run<E> = (step: Effect.Effect<Step | undefined, SqlError.SqlError>) => Effect.Effect<Step | undefined, E>
+
+/** Returns whether there may be more to do. */
+const reindex = <E>(sql: SqlClient.SqlClient, run: Run<E>): Effect.Effect<boolean, E> =>
+  Effect.gen(function*() {
+    const one = Effect.map(reindexStep(sql), (more): Step => ({ posts: 0, more, last: 0n }))
+    for (let i = 0; i < reindexStepsMax; i++) if ((yield* run(one))?.more !== true) return false
+    return true
+  })
+
+/**
+ * Repeats steps until nothing is left, and then continues reindexing. The caller's `run` executes each step. Returns
+ * undefined if another process is indexing.
+ */
+export const index = <E>(sql: SqlClient.SqlClient, run: Run<E>): Effect.Effect<IndexProgress | undefined, E> =>
+  Effect.gen(function*() {
+    let posts = 0
+    let from = 0n
+    for (let i = 0; i < stepsMax; i++) {
+      const made = yield* run(step(sql, from))
+      if (made === undefined) return i === 0 ? undefined : { posts, more: true }
+      posts += made.posts
+      from = made.last
+      if (!made.more) return { posts, more: made.hasBacklog === true && (yield* reindex(sql, run)) }
+    }
+    return { posts, more: true }
+  })
+
+/**
+ * Replaces the transaction ids of another server after a restore. Changes that are not indexed yet get small ids, which every server has passed.
+ * Half a step shares one id, since the index moves on only if a step sees two.
+ */
+export const renumberChanges = (sql: SqlClient.SqlClient) =>
+  sql`
+    WITH progress AS (UPDATE search_progress SET changes_from = '1')
+    UPDATE post_changes c SET arrived = n.arrived::text::xid8 FROM (
+      SELECT id, CASE WHEN arrived < changes_from THEN 0 ELSE 1 + row_number() OVER (ORDER BY arrived DESC) / ${stepMax / 2}::int END AS arrived
+      FROM post_changes, search_progress
+    ) n WHERE n.id = c.id`

@@ -1,0 +1,82 @@
+/**
+ * Indexes again what an earlier version indexed (db/migrations/0054_scripts.ts): names first, then posts from the newest
+ * to the oldest. Each step commits together with its progress, so any runner can continue after a crash.
+ */
+import { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import { textLocations } from "../archive/Reader.ts"
+import { followSplitTag } from "./SearchRetag.ts"
+import { replace, rowsOf } from "./SearchRows.ts"
+import { isCurrent } from "./SearchWords.ts"
+import { int2s, int8s } from "../db/Statement.ts"
+
+type Sql<A> = Effect.Effect<A, SqlError.SqlError>
+
+/** Maximum rows in one step. Their texts are split without a pause, and the runner serves timelines too. */
+const stepMax = 500
+
+/** Both exclusive. */
+interface Range {
+  readonly subject: "accounts" | "posts"
+  readonly above: bigint
+  readonly below: bigint
+}
+
+/** Condition: `reindexStep` has work. */
+export const hasBacklog =
+  "(EXISTS (SELECT FROM search_reindex) OR EXISTS (SELECT FROM split_tags WHERE done_to IS NOT NULL))"
+
+/**
+ * Computes the stored column `name_words` again. This is not replicated, since other datacenters do the same. Returns
+ * the ids checked.
+ */
+const reindexNames = (sql: SqlClient.SqlClient, { above, below }: Range) =>
+  Effect.gen(function*() {
+    yield* sql`SELECT set_config('rookery.quiet', 'on', true)`
+    return yield* sql<{ id: bigint }>`
+      WITH part AS MATERIALIZED (
+        SELECT id FROM accounts WHERE id > ${above} AND id < ${below} ORDER BY id DESC LIMIT ${stepMax}
+      ), changed AS (
+        UPDATE accounts SET display_name = display_name
+        WHERE id = ANY(ARRAY(SELECT id FROM part)) AND display_name ~ '[^ -~]'
+      )
+      SELECT id FROM part ORDER BY id DESC`
+  })
+
+/**
+ * A row whose text is not here keeps its words. The text of a recent remote post is fetched again. Returns the ids
+ * checked.
+ */
+const reindexPosts = (sql: SqlClient.SqlClient, { above, below }: Range) =>
+  Effect.gen(function*() {
+    const part = yield* sql<{ id: bigint; isCurrent: boolean }>`
+      SELECT post_id AS id, ${isCurrent(sql)} AS "isCurrent" FROM post_search
+      WHERE post_id > ${above} AND post_id < ${below} ORDER BY post_id DESC LIMIT ${stepMax}`
+    const rows = yield* rowsOf(sql, part.filter((row) => !row.isCurrent).map((row) => row.id))
+    yield* replace(sql, rows.filter((row) => row.isGone || row.content !== textLocations.remote))
+    const wanted = rows.flatMap(({ id, wordsAt }) => wordsAt === null ? [] : [{ id, wordsAt }])
+    if (wanted.length > 0) {
+      yield* sql`
+        UPDATE post_search s SET words_at = w.datacenter
+        FROM unnest(${int8s(wanted.map((row) => row.id))}, ${int2s(wanted.map((row) => row.wordsAt))})
+          AS w (id, datacenter)
+        WHERE s.post_id = w.id AND s.words_at IS NULL`
+    }
+    return part
+  })
+
+/** Runs one step. Returns false if there was nothing to do, or if another process is indexing. */
+export const reindexStep = (sql: SqlClient.SqlClient): Sql<boolean> =>
+  sql.withTransaction(Effect.gen(function*() {
+    const locked = yield* sql`SELECT FROM search_progress FOR UPDATE SKIP LOCKED`
+    if (locked.length === 0) return false
+    if (yield* followSplitTag(sql)) return true
+    const [range] = yield* sql<Range>`SELECT subject, above, below FROM search_reindex ORDER BY subject LIMIT 1`
+    if (range === undefined) return false
+    const checked: ReadonlyArray<{ readonly id: bigint }> =
+      range.subject === "accounts" ? yield* reindexNames(sql, range) : yield* reindexPosts(sql, range)
+    yield* checked.length < stepMax
+      ? sql`DELETE FROM search_reindex WHERE subject = ${range.subject}`
+      : sql`UPDATE search_reindex SET below = ${checked.at(-1)!.id} WHERE subject = ${range.subject}`
+    return true
+  }))

@@ -1,0 +1,105 @@
+/**
+ * Reads posts for the search index, and writes their rows in `post_search`. The caller holds the lock on
+ * `search_progress`.
+ */
+import * as PostParts from "@rookery/domain/text/TextTokens"
+import { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import { chunkColumn, textLocations, restoreTexts } from "../archive/Reader.ts"
+import type { StoredMedia } from "../media/MediaRows.ts"
+import { pollOptionsOf, type StoredMentions } from "../posts/PostRows.ts"
+import { retag } from "./SearchRetag.ts"
+import { countTags } from "./SearchTags.ts"
+import { vectorOf } from "./SearchWords.ts"
+import { int2s, int4s, int8s, texts } from "../db/Statement.ts"
+
+export interface Row {
+  readonly id: bigint
+  readonly author: bigint
+  readonly visibility: number
+  readonly version: number
+  readonly text: string
+  readonly spoiler: string
+  readonly sensitive: boolean
+  readonly language: string | null
+  readonly isReply: boolean
+  readonly hasMedia: boolean
+  readonly mentions: StoredMentions
+  readonly media: StoredMedia
+  readonly pollOptions: ReadonlyArray<string> | null
+  /** Whether the post must not be in the index: it is deleted or a repost. */
+  readonly isGone: boolean
+  readonly isIndexed: boolean
+  /** Its rows in `post_tags`. */
+  readonly storedTags?: ReadonlyArray<string> | null
+  /** Tags of a remote post, whose text is not here. */
+  readonly announcedTags: ReadonlyArray<string> | null
+  /** The datacenter with the text, if the text is wanted here but missing. */
+  readonly wordsAt: number | null
+  /** Where the text is (archive/Reader.ts). */
+  readonly content: number
+  readonly chunk: bigint | null
+}
+
+/** Condition: somebody here may find the remote post. It is public, its author has followers here, or it mentions somebody. */
+const isFindable = `(p.visibility = 0 OR EXISTS (SELECT FROM authors a WHERE a.account = p.author AND a.followers > 0)
+  OR EXISTS (SELECT FROM post_mentions m WHERE m.post_id = p.id))`
+
+const selectRows = `
+  SELECT p.id, p.author, p.visibility, p.version, p.text, p.spoiler, p.sensitive, p.language, p.mentions, p.media,
+    ${pollOptionsOf("p")} AS "pollOptions",
+    p.reply_to IS NOT NULL AS "isReply", p.media IS NOT NULL AS "hasMedia", p.content, ${chunkColumn},
+    p.deleted_at IS NOT NULL OR p.repost_of IS NOT NULL AS "isGone",
+    EXISTS (SELECT FROM post_search s WHERE s.post_id = p.id) AS "isIndexed",
+    (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) AS "storedTags",
+    CASE WHEN p.content = ${textLocations.remote} THEN (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) END AS "announcedTags",
+    CASE WHEN p.content = ${textLocations.remote} AND ${isFindable} THEN home_of(p.id) END AS "wordsAt"
+  FROM posts p`
+
+export const rowsOf = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>): Effect.Effect<ReadonlyArray<Row>, SqlError.SqlError> => {
+  const read = (wanted: ReadonlyArray<bigint>) => sql<Row>`${sql.literal(selectRows)} WHERE p.id = ANY(${int8s(wanted)})`
+  return ids.length === 0 ? Effect.succeed([]) : Effect.flatMap(read(ids), (rows) => restoreTexts(sql, rows, read))
+}
+
+/**
+ * Mentions are the stored ones. They decide who may read the post, so a text that parses differently now must not add
+ * any.
+ */
+const searched = (row: Row) => ({
+  ...row,
+  otherTexts: [...(row.pollOptions ?? []), ...(row.media ?? []).map(({ description }) => description ?? "")],
+  storedTags: row.storedTags ?? null,
+  tags: row.isGone ? [] : row.announcedTags ?? PostParts.tagsOf(row.text),
+  mentioned: (row.mentions ?? []).map(({ username }) => username)
+})
+
+/** Removes posts from `post_search` and subtracts them from `tags`. */
+const removeFromIndex = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
+  sql`
+    WITH gone AS (DELETE FROM post_search WHERE post_id = ANY(${int8s(ids)}) RETURNING visibility, words)
+    INSERT INTO tags AS t (tag, posts)
+    SELECT w.tag, -count(*) FROM gone CROSS JOIN LATERAL (
+      SELECT DISTINCT tag_key(substr(lexeme, 2)) AS tag FROM unnest(gone.words) WHERE left(lexeme, 1) = '#'
+    ) w WHERE gone.visibility = 0 GROUP BY 1 ORDER BY 1
+    ON CONFLICT (tag) DO UPDATE SET posts = t.posts + excluded.posts`
+
+const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<ReturnType<typeof searched>>) =>
+  sql`
+    INSERT INTO post_search (post_id, author, visibility, version, words_at, words)
+    SELECT id, author, visibility, version, nullif(words_at, -1), words::tsvector
+    FROM unnest(${int8s(rows.map((row) => row.id))}, ${int8s(rows.map((row) => row.author))},
+      ${int2s(rows.map((row) => row.visibility))}, ${int4s(rows.map((row) => row.version))}, ${int2s(rows.map((row) => row.wordsAt ?? -1))},
+      ${texts(rows.map(vectorOf))}) AS r (id, author, visibility, version, words_at, words)`
+
+/** Indexes posts. Removes their earlier entries first, also from the tag counts. */
+export const replace = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>): Effect.Effect<void, SqlError.SqlError> =>
+  Effect.gen(function*() {
+    const old = rows.filter((row) => row.isIndexed).map((row) => row.id)
+    if (old.length > 0) yield* removeFromIndex(sql, old)
+    const posts = rows.map(searched)
+    yield* retag(sql, posts.filter((post) => post.isGone || post.text !== "" || post.content !== textLocations.remote))
+    const current = posts.filter((post) => !post.isGone)
+    if (current.length === 0) return
+    yield* insert(sql, current)
+    yield* countTags(sql, current.filter((post) => post.visibility === 0))
+  })

@@ -1,0 +1,111 @@
+/**
+ * The table `tags`, which counts the public posts of each hashtag and keeps its spelling, and the search for hashtags.
+ */
+import * as PostParts from "@rookery/domain/text/TextTokens"
+import { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import type { SpelledTag } from "./SearchStore.ts"
+import { int8s, texts } from "../db/Statement.ts"
+
+type Sql<A> = Effect.Effect<A, SqlError.SqlError>
+
+/** Limits of one search: most used tags considered, and tags with the prefix considered. */
+const topTagsMax = 2_000
+const prefixTagsMax = 2_000
+
+/** Limits of one search for new tags: the latest uses of any tag, and the latest edits, that are considered. */
+const recentUsesMax = 5_000
+const recentChangesMax = 200
+
+/** Sorts after every text that continues the prefix, in byte order. */
+const prefixEnd = "\u{10ffff}"
+
+/** Returns how a text writes each of its hashtags, the first time. */
+const spellingsIn = (text: string): ReadonlyMap<string, string> =>
+  new Map(PostParts.parse(text).toReversed().flatMap((part) =>
+    part.kind === "tag" ? [[part.tag, part.written] as const] : []))
+
+/** A public post. Its text is empty if it is not in this datacenter. */
+export interface TaggedPost {
+  readonly id: bigint
+  readonly text: string
+  readonly tags: ReadonlyArray<string>
+}
+
+interface Use {
+  posts: bigint
+  spelling: string | null
+  spelledIn: bigint | null
+}
+
+const usesOf = (posts: ReadonlyArray<TaggedPost>): ReadonlyMap<string, Use> => {
+  const uses = new Map<string, Use>()
+  for (const { id, tags, text } of posts) {
+    if (tags.length === 0) continue
+    const spellings = spellingsIn(text)
+    for (const tag of tags) {
+      const use = uses.get(tag) ?? { posts: 0n, spelling: null, spelledIn: null }
+      const spelling = spellings.get(tag)
+      const isFirst = spelling !== undefined && (use.spelledIn === null || id < use.spelledIn)
+      uses.set(tag, { ...use, posts: use.posts + 1n, ...(isFirst ? { spelling, spelledIn: id } : {}) })
+    }
+  }
+  return uses
+}
+
+/**
+ * The oldest post decides the spelling, also when it is edited. A hashtag whose posts were all deleted starts afresh.
+ */
+const isRespelled = "(t.posts = 0 OR t.spelled_in IS NULL OR excluded.spelled_in <= t.spelled_in)"
+
+/** Adds posts to `tags`. */
+export const countTags = (sql: SqlClient.SqlClient, posts: ReadonlyArray<TaggedPost>): Sql<void> => {
+  const uses = usesOf(posts)
+  const all = [...uses.values()]
+  return uses.size === 0 ? Effect.void : Effect.asVoid(sql`
+    INSERT INTO tags AS t (tag, posts, spelling, spelled_in)
+    SELECT * FROM unnest(${texts([...uses.keys()])}, ${int8s(all.map((use) => use.posts))},
+      ${texts(all.map((use) => use.spelling))}, ${int8s(all.map((use) => use.spelledIn))}) ORDER BY 1
+    ON CONFLICT (tag) DO UPDATE SET posts = t.posts + excluded.posts,
+      spelling = CASE WHEN ${sql.literal(isRespelled)} THEN excluded.spelling ELSE t.spelling END,
+      spelled_in = CASE WHEN ${sql.literal(isRespelled)} THEN excluded.spelled_in ELSE t.spelled_in END`)
+}
+
+export const tagsBeginning = (sql: SqlClient.SqlClient, prefix: string, limit: number): Sql<ReadonlyArray<string>> =>
+  Effect.map(
+    sql<{ tag: string }>`
+      WITH top AS MATERIALIZED (
+        SELECT tag, posts FROM tags ORDER BY posts DESC LIMIT ${topTagsMax}
+      ), begun AS MATERIALIZED (
+        SELECT tag, posts FROM tags WHERE tag >= ${prefix} AND tag <= ${prefix + prefixEnd}
+        ORDER BY tag LIMIT ${prefixTagsMax}
+      ), found AS (
+        SELECT * FROM top WHERE starts_with(tag, ${prefix}) UNION SELECT * FROM begun
+      )
+      SELECT tag FROM found WHERE posts > 0 ORDER BY tag = ${prefix} DESC, posts DESC, tag LIMIT ${limit}`,
+    (rows) => rows.map((row) => row.tag)
+  )
+
+/**
+ * `posts_to` stays `Limits.overlapMillis` behind the clock, so this also covers results of `tagsBeginning` that fronts
+ * have cached.
+ */
+export const recentTags = (sql: SqlClient.SqlClient, prefix: string, limit: number): Sql<ReadonlyArray<SpelledTag>> =>
+  Effect.map(
+    sql<{ tag: string; text: string | null }>`
+      WITH used AS MATERIALIZED (
+        (SELECT post_id, tag, visibility FROM post_tags WHERE post_id > (SELECT posts_to FROM search_progress)
+          ORDER BY post_id DESC LIMIT ${recentUsesMax})
+        UNION ALL
+        SELECT post_id, tag, visibility FROM post_tags WHERE post_id = ANY(ARRAY(
+          SELECT post_id FROM post_changes ORDER BY id DESC LIMIT ${recentChangesMax}))
+      ), found AS MATERIALIZED (
+        SELECT tag, min(post_id) AS first, count(DISTINCT post_id) AS posts FROM used
+        WHERE visibility = 0 AND starts_with(tag, ${prefix}) GROUP BY tag ORDER BY posts DESC, tag LIMIT ${limit}
+      )
+      SELECT f.tag, (SELECT text FROM posts WHERE id = f.first) AS text FROM found f ORDER BY f.posts DESC, f.tag`,
+    (rows) => rows.map(({ tag, text }) => ({ tag, spelling: spellingsIn(text ?? "").get(tag) ?? tag }))
+  )
+
+export const spellingsOf = (sql: SqlClient.SqlClient, tags: ReadonlyArray<string>): Sql<ReadonlyArray<SpelledTag>> =>
+  sql<SpelledTag>`SELECT tag, spelling FROM tags WHERE tag = ANY(${texts(tags)}) AND posts > 0 AND spelling IS NOT NULL`

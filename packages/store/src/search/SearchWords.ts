@@ -1,0 +1,128 @@
+/** Converts posts and searches to Postgres full-text search: a `tsvector` for each post, and a `tsquery` for each search. */
+import * as Alphabets from "@rookery/domain/text/Alphabets"
+import * as Letters from "@rookery/domain/text/Letters"
+import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as IndexTerms from "@rookery/domain/search/IndexTerms"
+import type { Condition } from "@rookery/domain/search/SearchQuery"
+import * as SearchText from "@rookery/domain/search/SearchText"
+import type { SqlClient, Statement } from "effect/sql"
+import { storable } from "../db/Statement.ts"
+
+/** The parts of a post that are searched. */
+export interface SearchedPost {
+  readonly id: bigint
+  readonly author: bigint
+  readonly text: string
+  readonly spoiler: string
+  /** Options of the poll, and descriptions of the pictures. */
+  readonly otherTexts: ReadonlyArray<string>
+  readonly sensitive: boolean
+  readonly language: string | null
+  readonly isReply: boolean
+  readonly hasMedia: boolean
+  readonly mentioned: ReadonlyArray<string>
+  /** Normalised. */
+  readonly tags: ReadonlyArray<string>
+}
+
+/** Highest word position that Postgres stores. Words after it all get this position, and can still be found. */
+const placeMax = 16_383
+/** Maximum number of positions for one word. Later ones are ignored. */
+const placesMax = 255
+/** Distance between two texts of a post, such as the content warning and the text, so that no phrase matches across them. */
+const gap = 10
+
+const quoted = (word: string): string => `'${storable(word).replaceAll("\\", "\\\\").replaceAll("'", "''")}'`
+
+/** Returns the language, and also the language without its region. */
+const languagesOf = (code: string | null): ReadonlyArray<string> => code === null ? [] : [code, code.split("-", 1)[0]!]
+
+const termsOf = (post: SearchedPost): ReadonlyArray<string> => [
+  IndexTerms.current,
+  ...IndexTerms.timesOf(post.id),
+  IndexTerms.author(post.author),
+  ...post.tags.map(IndexTerms.tag),
+  ...post.mentioned.map(IndexTerms.mention),
+  ...languagesOf(post.language).map(IndexTerms.language),
+  ...(PostParts.parse(post.text).some((part) => part.kind === "link") ? [IndexTerms.link] : []),
+  ...(post.hasMedia ? [IndexTerms.media] : []),
+  ...(post.isReply ? [IndexTerms.reply] : []),
+  ...(post.sensitive ? [IndexTerms.sensitive] : [])
+]
+
+export const vectorOf = (post: SearchedPost): string => {
+  const places = new Map<string, Array<number>>()
+  const add = (word: string, place: number): void => {
+    const known = places.get(word)
+    if (known === undefined) places.set(word, [Math.min(place, placeMax)])
+    else if (known.length < placesMax) known.push(Math.min(place, placeMax))
+  }
+  const language = languagesOf(post.language).at(-1)?.toLowerCase() ?? ""
+  let start = 1
+  for (const text of [post.spoiler, post.text, ...post.otherTexts]) {
+    const found = SearchText.wordsOf(text, start)
+    for (const { isTail, letter, marked, place, word } of found) {
+      if (marked === undefined) add(word, place)
+      else for (const form of Alphabets.formsOf(marked, language)) add(form, place)
+      if (letter !== undefined && !isTail) add(letter, place)
+    }
+    start = found.length === 0 ? start : found[found.length - 1]!.place + gap
+  }
+  const words = [...places].map(([word, at]) => `${quoted(word)}:${at.join(",")}`)
+  return [...words, ...new Set(termsOf(post).map(quoted))].join(" ")
+}
+
+/** Condition on a row of `post_search`: its words follow the present rules. */
+export const isCurrent = (sql: SqlClient.SqlClient): Statement.Fragment =>
+  sql`words @@ ${quoted(IndexTerms.current)}::text::tsquery`
+
+/** Matches a word or term, in its present or its earlier form. */
+const either = (present: string, earlier: string | undefined): string =>
+  earlier === undefined ? quoted(present) : `(${quoted(present)} | ${quoted(earlier)})`
+
+/** Adds the form that a query has for rows with none of these terms. */
+const orUnless = (query: string, other: string | undefined, terms: ReadonlyArray<string>): string =>
+  other === undefined || other === query ? query : `(${query}) | ((${other}) & !(${terms.map(quoted).join(" | ")}))`
+
+/** Scripts without spaces are indexed in pairs of characters. A single last character must match as a prefix of a pair. */
+const lexeme = ({ earlier, isTail, letter, marked, word }: SearchText.Word, form: (marked: string) => string): string =>
+  isTail && letter === undefined ? `${quoted(word)}:*` : either(marked === undefined ? word : form(marked), earlier)
+
+const phrase = (words: ReadonlyArray<SearchText.Word>, form = (marked: string) => marked): string =>
+  words.map((word, i) => `${i === 0 ? "" : `<${word.place - words[i - 1]!.place}> `}${lexeme(word, form)}`).join(" ")
+
+const markedLanguages = Alphabets.markedLanguages.map(IndexTerms.language)
+
+const matching = (one: Condition): string => {
+  if (one.kind === "term") {
+    return orUnless(either(one.term, one.earlier), one.outdated && quoted(one.outdated), [IndexTerms.current])
+  }
+  const present = orUnless(phrase(one.words), phrase(one.words, Letters.letterForm), markedLanguages)
+  return orUnless(present, one.outdated && phrase(one.outdated), [IndexTerms.current])
+}
+
+const condition = (one: Condition): string => `${one.isNot ? "!" : ""}(${matching(one)})`
+
+/** All conditions must match, and one of the time terms. */
+export const queryOf = (conditions: ReadonlyArray<Condition>, times: ReadonlyArray<string>): string =>
+  [...conditions.map(condition), `(${times.map(quoted).join(" | ")})`].join(" & ")
+
+/**
+ * In `accounts.name_words`, it begins the words that are not ASCII, and alone marks a name that has such words
+ * (migration 0054).
+ */
+const nameSign = "="
+
+const nameWord = (word: string, ending: string): string => {
+  if (Letters.isAscii(word)) return quoted(word) + ending
+  const outdated = quoted(Letters.outdatedSearchForm(word)) + ending
+  return `(${orUnless(quoted(nameSign + word) + ending, outdated, [nameSign])})`
+}
+
+/** Each word must match the beginning of a word in a name. */
+export const beginningsOf = (words: ReadonlyArray<string>): string =>
+  words.map((word) => nameWord(word, ":*")).join(" & ")
+
+/** Each word must be a word in a name. */
+export const wholeWordsOf = (words: ReadonlyArray<string>): string =>
+  words.map((word) => nameWord(word, "")).join(" & ")

@@ -1,0 +1,55 @@
+/** Finds the live events of the last moments for many people in one query. It has the same sources as `StreamEventStorePostgres.ts`. */
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { SqlClient } from "effect/sql"
+import { type EventsSince, type RecentEvent, streamEventKinds } from "./StreamEventStore.ts"
+import { visibleCondition } from "../notifications/NotificationRows.ts"
+import { float8s, int8s } from "../db/Statement.ts"
+
+/** The time in the id `p.id`, in milliseconds since 1970. */
+const postMillis = `(p.id / ${Snowflake.floorAt(Snowflake.millisOf(0n) + 1)} + ${Snowflake.millisOf(0n)})::float8`
+const millisOf = (column: string) => `floor(extract(epoch FROM ${column}) * 1000)::float8`
+
+export const recentEvents = (sql: SqlClient.SqlClient, people: ReadonlyArray<EventsSince>, limit: number) =>
+  sql<RecentEvent>`
+    WITH changes AS MATERIALIZED (
+      SELECT c.kind, c.post_id, c.author, c.created_at, p.visibility,
+        coalesce(c.tags, ARRAY(SELECT t.tag FROM post_tags t WHERE t.post_id = c.post_id AND t.visibility = 0)) AS tags
+      FROM post_changes c LEFT JOIN posts p ON p.id = c.post_id
+      WHERE c.created_at >= to_timestamp(${Math.min(...people.map(({ since }) => since))}::float8 / 1000)
+    )
+    SELECT r.account, e.kind, e.id, e.millis
+    FROM unnest(
+      ${int8s(people.map(({ account }) => account))},
+      ${float8s(people.map(({ since }) => since))},
+      ${int8s(people.map(({ since }) => Snowflake.floorAt(since)))}
+    ) AS r (account, since, floor)
+    CROSS JOIN LATERAL (
+      WITH authors AS MATERIALIZED (
+        SELECT followee AS author, ${sql.literal(millisOf("created_at"))} AS followed FROM follows WHERE follower = r.account AND active
+        UNION ALL SELECT r.account, 0
+      ), tags AS MATERIALIZED (
+        SELECT tag FROM followed_tags WHERE account = r.account
+      )
+      SELECT kind, id, max(millis) AS millis FROM (
+        SELECT ${streamEventKinds.update}::int AS kind, p.id, ${sql.literal(postMillis)} AS millis
+        FROM authors a CROSS JOIN LATERAL (
+          SELECT id FROM posts WHERE author = a.author AND deleted_at IS NULL AND id >= r.floor AND (visibility < 3 OR author = r.account)
+          ORDER BY id DESC LIMIT ${limit}
+        ) p
+        WHERE ${sql.literal(postMillis)} >= a.followed
+        UNION ALL
+        SELECT ${streamEventKinds.update}::int, p.id, ${sql.literal(postMillis)}
+        FROM tags CROSS JOIN LATERAL (
+          SELECT post_id AS id FROM post_tags WHERE tag = tags.tag AND visibility = 0 AND post_id >= r.floor ORDER BY post_id DESC LIMIT ${limit}
+        ) p
+        UNION ALL
+        SELECT c.kind, c.post_id, ${sql.literal(millisOf("c.created_at"))} FROM changes c
+        WHERE c.author = r.account OR (coalesce(c.visibility, 0) < 3 AND c.author IN (SELECT author FROM authors)) OR c.tags && ARRAY(SELECT tag FROM tags)
+        UNION ALL
+        SELECT ${streamEventKinds.notification}::int, n.id, ${sql.literal(millisOf("n.created_at"))}
+        FROM (SELECT * FROM notifications WHERE account = r.account ORDER BY id DESC LIMIT ${limit}) n
+        WHERE n.created_at >= to_timestamp(r.since / 1000) AND NOT n.filtered AND ${sql.literal(visibleCondition)}
+      ) found
+      WHERE millis >= r.since GROUP BY kind, id ORDER BY 3 DESC LIMIT ${limit}
+    ) e
+    ORDER BY e.millis, e.kind, e.id`

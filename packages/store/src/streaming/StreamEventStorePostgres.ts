@@ -1,0 +1,131 @@
+/** Stream events in Postgres. They are ordered by the transaction that wrote them (`arrived`), and end below the oldest open transaction. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { type StreamEvent, type StreamEventKind, streamEventKinds, type StreamEventStore, type StreamEventPage, type Position, positionAgeMax } from "./StreamEventStore.ts"
+import { visibleCondition } from "../notifications/NotificationRows.ts"
+import { changeKinds } from "../posts/PostChanges.ts"
+import * as Moments from "../db/Moments.ts"
+import { recentEvents } from "./RecentEvents.ts"
+import { operation } from "../db/Statement.ts"
+
+type Store = StreamEventStore["Service"]
+
+interface SnapshotRow {
+  readonly oldest: bigint
+  readonly next: bigint
+  readonly millis: number
+}
+
+interface StreamEventRow {
+  readonly kind: StreamEventKind
+  readonly id: bigint
+  readonly transaction: bigint
+  readonly millis: number
+}
+
+/**
+ * How far before a position's time to look for post ids. An id is minted at most one operation before its transaction starts, and
+ * the transaction runs no longer than that. Remote posts that arrive later than `overlapMillis` are in `post_changes`.
+ */
+const lookBackMillis = 2 * Limits.overlapMillis
+
+const snapshotColumns = `
+  pg_snapshot_xmin(pg_current_snapshot())::text::bigint AS oldest,
+  pg_snapshot_xmax(pg_current_snapshot())::text::bigint AS next,
+  (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS millis`
+
+const positionAt = (row: SnapshotRow): Position => ({
+  transaction: row.oldest,
+  kind: 0,
+  id: 0n,
+  millis: Math.floor(row.millis)
+})
+
+const eventOf = (row: StreamEventRow): StreamEvent => ({
+  kind: row.kind,
+  id: row.id,
+  position: {
+    transaction: row.transaction,
+    kind: row.kind,
+    id: row.id,
+    millis: row.millis > 0 ? Math.floor(row.millis) : Snowflake.millisOf(row.id)
+  }
+})
+
+export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
+  const snapshot = Effect.map(sql<SnapshotRow>`SELECT ${sql.literal(snapshotColumns)}`, ([row]) => row!)
+
+  /** `oldest` comes from the snapshot of this statement. All transactions below it have ended, so their rows are visible here. */
+  const rows = (account: AccountId, from: Position, limit: number) => {
+    const since = sql`${String(from.transaction)}::text::xid8`
+    const range = (column: string) => sql`${sql.literal(column)} >= ${since} AND ${sql.literal(column)} < s.oldest`
+    const floor = Snowflake.floorAt(from.millis - lookBackMillis)
+    return sql<StreamEventRow & { oldest: bigint; next: bigint; now: number; restoredAt: bigint }>`
+      WITH s AS MATERIALIZED (SELECT pg_snapshot_xmin(pg_current_snapshot()) AS oldest), authors AS MATERIALIZED (
+        SELECT followee AS author FROM follows WHERE follower = ${account} AND active UNION ALL SELECT ${account}
+      ), tags AS MATERIALIZED (
+        SELECT tag FROM followed_tags WHERE account = ${account}
+      ), found AS (
+        SELECT ${streamEventKinds.update}::int AS kind, e.id, e.arrived, 0::float8 AS millis
+        FROM authors CROSS JOIN s CROSS JOIN LATERAL (
+          SELECT p.id, p.arrived FROM posts p
+          WHERE p.author = authors.author AND p.deleted_at IS NULL AND p.id >= ${floor} AND ${range("p.arrived")}
+            AND (p.visibility < 3 OR p.author = ${account})
+        ) e
+        UNION ALL
+        SELECT c.kind, c.post_id, c.arrived, extract(epoch FROM c.created_at) * 1000
+        FROM s JOIN post_changes c ON ${range("c.arrived")} JOIN authors ON authors.author = c.author
+        WHERE c.kind <> ${changeKinds.late} OR EXISTS (SELECT FROM posts p WHERE p.id = c.post_id AND p.deleted_at IS NULL AND p.visibility < 3)
+        UNION ALL
+        SELECT ${streamEventKinds.update}::int, p.id, p.arrived, 0
+        FROM tags CROSS JOIN s JOIN post_tags t ON t.tag = tags.tag AND t.visibility = 0 AND t.post_id >= ${floor}
+        JOIN posts p ON p.id = t.post_id AND p.deleted_at IS NULL AND ${range("p.arrived")}
+        UNION ALL
+        SELECT c.kind, c.post_id, c.arrived, extract(epoch FROM c.created_at) * 1000
+        FROM tags CROSS JOIN s JOIN post_changes c ON ${range("c.arrived")} AND (c.tags @> ARRAY[tags.tag]
+          OR EXISTS (SELECT FROM post_tags t WHERE t.post_id = c.post_id AND t.tag = tags.tag AND t.visibility = 0))
+        UNION ALL
+        SELECT ${streamEventKinds.notification}::int, n.id, n.arrived, extract(epoch FROM n.created_at) * 1000
+        FROM s JOIN notifications n ON n.account = ${account} AND ${range("n.arrived")}
+        WHERE NOT n.filtered AND ${sql.literal(visibleCondition)}
+      ), page AS (
+        -- A reader who continues from far back finds a late post by its id too.
+        SELECT kind, id, arrived, max(millis) AS millis FROM found
+        WHERE (arrived, kind, id) > (${since}, ${from.kind}::int, ${from.id}::bigint)
+        GROUP BY arrived, kind, id ORDER BY arrived, kind, id LIMIT ${limit}
+      )
+      SELECT snap.oldest, snap.next, snap.millis AS now, page.kind, page.id, page.arrived::text::bigint AS transaction, page.millis,
+        ${sql.literal(Moments.millisOf("restoredAt"))} AS "restoredAt"
+      FROM (SELECT ${sql.literal(snapshotColumns)}) snap LEFT JOIN page ON true
+      ORDER BY page.arrived, page.kind, page.id`
+  }
+
+  const isReadable = (from: Position, now: SnapshotRow): boolean =>
+    from.transaction <= now.next && from.millis > now.millis - positionAgeMax
+
+  const after = (account: AccountId, from: Position, limit: number) =>
+    Effect.map(rows(account, from, limit), (found): StreamEventPage | undefined => {
+      const { next, now, oldest, restoredAt } = found[0]!
+      // A position from before a restore counts the transactions of another server.
+      if (from.millis < restoredAt || !isReadable(from, { oldest, next, millis: now })) return undefined
+      const events = found[0]!.id === null ? [] : found.map(eventOf)
+      const more = events.length === limit
+      const safePosition = positionAt({ oldest, next, millis: now })
+      const isAhead = safePosition.transaction >= from.transaction
+      return {
+        events,
+        position: more ? events[events.length - 1]!.position : isAhead ? safePosition : from,
+        more,
+        hasOpenTransactions: oldest < next
+      }
+    })
+
+  return {
+    currentPosition: operation("StreamEventStore.currentPosition", Effect.map(snapshot, positionAt)),
+    after: (account, from, limit) => operation("StreamEventStore.after", after(account, from, limit)),
+    recent: (people, limit) => operation("StreamEventStore.recent", recentEvents(sql, people, limit))
+  }
+})

@@ -1,0 +1,79 @@
+/**
+ * The newest posts of all authors, read in one scan. Many windows can take their entries from it. That costs less than an index lookup for each
+ * followee of each reader.
+ */
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import type { WindowRows } from "./TimelineStore.ts"
+
+const { entryBytes } = EntryBytes
+const authorOffset = 8
+
+export interface NewestPosts {
+  /** As `EntryBytes`. Direct posts have the negative number of their author, since only the author's own window takes them. */
+  readonly view: DataView
+  /** The index of each author's newest post. */
+  readonly newestOf: ReadonlyMap<number, number>
+  /** For each post, the index of its author's next older one, or -1. */
+  readonly older: Int32Array
+  /** No post is missing from this id up. 0n if the scan reached the oldest post. */
+  readonly floor: bigint
+}
+
+/** Reads the newest `count` rows. Deleted posts count too, so that they cannot make the scan longer. */
+export const scan = (sql: SqlClient.SqlClient, count: number) =>
+  Effect.map(
+    sql<{ entries: Uint8Array; floor: bigint }>`
+      SELECT CASE WHEN count(*) = ${count} THEN min(id) ELSE 0 END AS floor,
+        coalesce(string_agg(int8send(id) || int4send(CASE WHEN visibility < 3 THEN author_no ELSE -author_no END), '' ORDER BY id DESC)
+          FILTER (WHERE deleted_at IS NULL), '') AS entries
+      FROM (SELECT id, author_no, visibility, deleted_at FROM posts ORDER BY id DESC LIMIT ${count}) p`,
+    ([row]): NewestPosts => {
+      const { entries, floor } = row!
+      const view = new DataView(entries.buffer, entries.byteOffset, entries.byteLength)
+      const newestOf = new Map<number, number>()
+      const older = new Int32Array(EntryBytes.countOf(entries))
+      for (let i = older.length - 1; i >= 0; i--) {
+        const author = view.getInt32(i * entryBytes + authorOffset)
+        older[i] = newestOf.get(author) ?? -1
+        newestOf.set(author, i)
+      }
+      return { view, newestOf, older, floor }
+    }
+  )
+
+/** Returns one bit for each post, set if the window takes it. Reading the bits in order is cheaper than sorting the posts. */
+const select = ({ newestOf, older }: NewestPosts, window: WindowRows): Int32Array => {
+  const bits = new Int32Array(Math.ceil(older.length / 32))
+  const add = (author: number): void => {
+    for (let i = newestOf.get(author) ?? -1; i !== -1; i = older[i]!) bits[i >> 5]! |= 1 << (31 - i % 32)
+  }
+  const hidden = new Set(window.hidden)
+  add(-1 * window.readerNo)
+  for (const author of window.followees) if (!hidden.has(author)) add(author)
+  return bits
+}
+
+/** Copies the first `entriesMax` selected posts. */
+const copy = ({ view }: NewestPosts, bits: Int32Array, entriesMax: number): Uint8Array => {
+  const copied = new DataView(new ArrayBuffer(entriesMax * entryBytes))
+  let to = 0
+  for (let word = 0; word < bits.length; word++) {
+    for (let rest = bits[word]!; rest !== 0 && to < copied.byteLength; to += entryBytes) {
+      const bit = Math.clz32(rest)
+      rest ^= 1 << (31 - bit)
+      const from = (32 * word + bit) * entryBytes
+      copied.setBigUint64(to, view.getBigUint64(from))
+      copied.setUint32(to + authorOffset, Math.abs(view.getInt32(from + authorOffset)))
+    }
+  }
+  return new Uint8Array(copied.buffer, 0, to)
+}
+
+/** Adds the newest entries from `since` up to a window without entries. Undefined if the scan does not reach back far enough for this reader. */
+export const fill = (posts: NewestPosts, window: WindowRows, since: bigint, entriesMax: number): WindowRows | undefined => {
+  const entries = EntryBytes.above(copy(posts, select(posts, window), entriesMax), since, entriesMax)
+  const isFull = EntryBytes.countOf(entries) === entriesMax
+  return isFull || posts.floor <= since ? { ...window, entries, floor: isFull ? EntryBytes.idAt(entries, entriesMax - 1) : 0n } : undefined
+}

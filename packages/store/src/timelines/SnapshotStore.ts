@@ -1,0 +1,23 @@
+/** Snapshots of home timeline windows. If one is lost, it is rebuilt with a query. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { Context, type Effect } from "effect"
+import type { StoreError } from "../StoreError.ts"
+
+export interface WindowSnapshot {
+  readonly followVersion: number
+  readonly floor: bigint
+  /** `entries` has every entitled post from `floor` up to this id (exclusive). Newer posts must be read again. */
+  readonly completeBelow: bigint
+  /** Packed by `EntryBytes`. */
+  readonly entries: Uint8Array
+}
+
+export class SnapshotStore extends Context.Service<SnapshotStore, {
+  /** Replaces the snapshots of many readers. They expire by themselves. */
+  readonly saveWindows: (
+    snapshots: ReadonlyArray<{ readonly reader: AccountId; readonly snapshot: WindowSnapshot }>
+  ) => Effect.Effect<void, StoreError>
+  readonly loadWindow: (reader: AccountId) => Effect.Effect<WindowSnapshot | undefined, StoreError>
+  /** Fails while the store is unavailable. */
+  readonly ping: Effect.Effect<void, StoreError>
+}>()("rookery/store/SnapshotStore") {}

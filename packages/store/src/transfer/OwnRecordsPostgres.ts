@@ -1,0 +1,59 @@
+/** Reads the records of OwnRecords.ts, page by page. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { categories } from "@rookery/domain/moderation/Moderation"
+import type { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import type { OwnRecord, RecordKind, RecordQuery } from "./OwnRecords.ts"
+import type { StoreError } from "../StoreError.ts"
+import { purposes, states } from "../media/MediaRows.ts"
+import { operation } from "../db/Statement.ts"
+
+const iso = (column: string): string => `to_char(${column} AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')`
+
+/** Each selects the rows of the account `$1`, with a unique `cursor`. Ids are texts, since JSON numbers lose digits. */
+const selections: Readonly<Record<RecordKind, string>> = {
+  notes: `
+    SELECT n.target AS cursor, a.username AS account, n.note
+    FROM account_notes n JOIN accounts a ON a.id = n.target WHERE n.account = $1 AND n.note <> ''`,
+  // Votes of an earlier ballot were for options that an edit has replaced.
+  votes: `
+    SELECT v.post_id AS cursor, v.post_id::text AS post_id, ARRAY(
+      SELECT o.title FROM unnest(q.options) WITH ORDINALITY AS o (title, place)
+      WHERE (v.choices >> (o.place - 1)::int) & 1 = 1 ORDER BY o.place
+    ) AS choices
+    FROM poll_votes v JOIN polls q ON q.post_id = v.post_id AND q.ballot = v.ballot WHERE v.account = $1`,
+  reports: `
+    SELECT r.id AS cursor, a.username AS account, r.comment, r.posts::text[] AS post_ids,
+      ('{${categories.join(",")}}'::text[])[r.category + 1] AS category, ${iso("r.created_at")} AS created_at
+    FROM reports r JOIN accounts a ON a.id = r.target WHERE r.reporter = $1`,
+  follow_requests: `
+    SELECT r.target AS cursor, a.username AS account, r.reblogs, r.notify, r.languages,
+      ${iso("r.created_at")} AS created_at
+    FROM follow_requests r JOIN accounts a ON a.id = r.target WHERE r.account = $1`,
+  muted_conversations: `
+    SELECT thread AS cursor, thread::text AS post_id, ${iso("created_at")} AS created_at
+    FROM conversation_mutes WHERE account = $1`,
+  dismissed_suggestions: `
+    SELECT d.target AS cursor, a.username AS account
+    FROM dismissed_suggestions d JOIN accounts a ON a.id = d.target WHERE d.account = $1`,
+  notification_senders: `
+    SELECT r.from_account AS cursor, a.username AS account, r.accepted
+    FROM notification_requests r JOIN accounts a ON a.id = r.from_account
+    WHERE r.account = $1 AND (r.accepted OR r.dismissed)`,
+  unposted_pictures: `
+    SELECT id AS cursor, (shown->>'stem') || '-original.' || (shown->>'extension') AS file,
+      shown->>'description' AS description
+    FROM media WHERE account = $1 AND purpose = ${purposes.post} AND state = ${states.stored}
+      AND post_id IS NULL AND expires_at > now()`
+}
+
+export const ownRecords = (
+  sql: SqlClient.SqlClient,
+  id: AccountId,
+  { after, kind, limit }: RecordQuery
+): Effect.Effect<ReadonlyArray<OwnRecord>, StoreError> =>
+  operation("AccountStore.records", sql.unsafe<OwnRecord>(
+    `SELECT cursor, to_jsonb(r) - 'cursor' AS "values" FROM (${selections[kind]}) r
+     WHERE cursor > $2 ORDER BY cursor LIMIT $3::int`,
+    [id, after, limit]
+  ))

@@ -1,0 +1,141 @@
+import { assert, layer } from "@effect/vitest"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { PostDraft } from "@rookery/domain/posts/Post"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Seeded from "@rookery/testkit/Seeded"
+import { Deferred, Effect, Fiber, Schedule } from "effect"
+import { SqlClient } from "effect/sql"
+import type { AccountRow } from "../../src/accounts/AccountStore.ts"
+import { type StreamEvent, streamEventKinds, StreamEventStore, type Position } from "../../src/streaming/StreamEventStore.ts"
+import { PostStore } from "../../src/posts/PostStore.ts"
+import * as Database from "../Database.ts"
+
+const { follow, people } = Database
+
+let minted = 0
+/** Ids need the current time here, since a stream looks back only for a limited time. */
+const newId = () => Snowflake.make(Date.now(), 1, minted++ % 4_096) as PostId
+
+const post = (author: AccountRow, draft: Partial<PostDraft> = {}) =>
+  Effect.gen(function*() {
+    const posts = yield* PostStore
+    const version = yield* Database.versionOf(author)
+    const [result] = yield* posts.publish([{ ...Database.row(author, version, draft), id: newId() }])
+    return result!._tag === "Published" ? result!.post : yield* Effect.die(new Error(result!._tag))
+  })
+
+const seed = Number(process.hrtime.bigint() & 0xffff_ffn)
+
+/** Waits until all current transactions have ended, at most 20 s. Transactions in other databases of the server delay streams too. */
+const settled = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  const [now] = yield* sql<{ xid: bigint }>`SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint AS xid`
+  const xmin = Effect.map(
+    sql<{ xid: bigint }>`SELECT pg_snapshot_xmin(pg_current_snapshot())::text::bigint AS xid`,
+    ([row]) => row!.xid
+  )
+  const waiting = Effect.repeat(xmin, { until: (xid) => xid >= now!.xid, schedule: Schedule.spaced(10) })
+  yield* Effect.timeout(waiting, 20_000)
+})
+
+/** Reads pages of `limit` events until none are left. */
+const readOn = (account: AccountRow, from: Position, limit = 100) =>
+  Effect.gen(function*() {
+    const store = yield* StreamEventStore
+    const events: Array<StreamEvent> = []
+    let position = from
+    for (let more = true; more;) {
+      const page = yield* store.after(account.id, position, limit)
+      events.push(...page!.events)
+      ;({ more, position } = page!)
+    }
+    return { events, position }
+  })
+
+const updates = (events: ReadonlyArray<StreamEvent>) =>
+  events.filter((event) => event.kind === streamEventKinds.update).map((event) => event.id)
+
+const like = (by: AccountRow, id: PostId) => Effect.flatMap(PostStore, (posts) => posts.setLikes([{ postId: id, account: by.id, liked: true }]))
+
+layer(Database.layer, { excludeTestServices: true })("StreamEventStore", (it) => {
+  it.effect("returns posts of followees, their edits and deletions, and notifications", () =>
+    Effect.gen(function*() {
+      const posts = yield* PostStore
+      const [ann, bob, cid] = yield* people(3)
+      yield* follow(bob!, ann!)
+      const mine = yield* post(bob!)
+      yield* settled
+      const from = yield* (yield* StreamEventStore).currentPosition
+      const hers = yield* post(ann!)
+      yield* post(cid!)
+      yield* post(ann!, { visibility: "direct" })
+      yield* posts.edit(hers.id, 1, { text: "better", spoiler: "", sensitive: false, language: null })
+      yield* like(cid!, mine.id)
+      yield* settled
+      const { events, position } = yield* readOn(bob!, from)
+      assert.deepStrictEqual(events.map((event) => event.kind), [1, 3, 4])
+      assert.deepStrictEqual(events.slice(0, 2).map((event) => event.id), [hers.id, hers.id])
+      yield* posts.remove(hers.id)
+      yield* settled
+      const next = yield* readOn(bob!, position)
+      assert.deepStrictEqual(next.events.map(({ id, kind }) => ({ id, kind })), [{ id: hers.id, kind: 2 }])
+      assert.deepStrictEqual((yield* readOn(bob!, next.position)).events, [])
+    }))
+
+  it.effect("waits for a transaction that commits late, and then returns its events once", () =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const [ann, bob] = yield* people(2)
+      yield* follow(bob!, ann!)
+      yield* settled
+      const from = yield* (yield* StreamEventStore).currentPosition
+      const written = yield* Deferred.make<void>()
+      const release = yield* Deferred.make<void>()
+      const late = newId()
+      const slow = yield* Effect.forkChild(sql.withTransaction(Effect.gen(function*() {
+        yield* sql`INSERT INTO posts (id, author, author_no, visibility) VALUES (${late}, ${ann!.id}, ${ann!.no}, 0)`
+        yield* Deferred.succeed(written, undefined)
+        yield* Deferred.await(release)
+      })))
+      yield* Deferred.await(written)
+      const early = yield* post(ann!)
+      const before = yield* readOn(bob!, from)
+      assert.deepStrictEqual(updates(before.events), [], "no event is returned after an open transaction")
+      yield* Deferred.succeed(release, undefined)
+      yield* Fiber.join(slow)
+      yield* settled
+      const { events } = yield* readOn(bob!, before.position)
+      assert.deepStrictEqual(updates(events), [late, early.id])
+    }))
+
+  it.effect("refuses a position that is too old or from another database", () =>
+    Effect.gen(function*() {
+      const store = yield* StreamEventStore
+      const [ann] = yield* people(1)
+      const now = yield* store.currentPosition
+      assert.isUndefined(yield* store.after(ann!.id, { ...now, millis: now.millis - 8 * 86_400_000 }, 10))
+      assert.isUndefined(yield* store.after(ann!.id, { ...now, transaction: now.transaction + 1_000_000n }, 10))
+    }))
+
+  it.effect(`has no gap and no repeat with concurrent writers, wherever the reader resumes (seed ${seed})`, () =>
+    Effect.gen(function*() {
+      const random = Seeded.make(seed)
+      const [reader, ...authors] = yield* people(5)
+      yield* Effect.forEach(authors, (author) => follow(reader!, author))
+      let position = yield* (yield* StreamEventStore).currentPosition
+      const write = (author: AccountRow) =>
+        Effect.forEach(Array.from({ length: 10 }), () => post(author), { discard: true })
+      const writing = yield* Effect.forkChild(Effect.forEach(authors, write, { concurrency: "unbounded" }))
+      const seen: Array<bigint> = []
+      const store = yield* StreamEventStore
+      while (seen.length < 40) {
+        const page = (yield* store.after(reader!.id, position, 1 + random.int(4)))!
+        const kept = page.events.slice(0, random.int(page.events.length + 1))
+        seen.push(...updates(kept))
+        // A client resumes from the last event that it saw, or from the position of an idle stream.
+        position = kept.length < page.events.length ? kept.at(-1)?.position ?? position : page.position
+      }
+      yield* Fiber.join(writing)
+      assert.strictEqual(new Set(seen).size, 40)
+    }), 60_000)
+})

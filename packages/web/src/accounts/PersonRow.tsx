@@ -1,0 +1,23 @@
+/** A person in a list. */
+import type { ReactNode } from "react"
+import type { Account } from "../api/Api.ts"
+import { Avatar } from "../parts/Avatar.tsx"
+import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
+import { FollowButton } from "../relations/FollowButton.tsx"
+
+interface PersonRowProps {
+  readonly account: Account
+  /** Why the person is in the list. */
+  readonly reason?: string
+  /** Shown instead of the button to follow. */
+  readonly children?: ReactNode
+}
+
+export const PersonRow = ({ account, children, reason }: PersonRowProps): ReactNode => (
+  <div className="person" data-href={pathOfAccount(account)}>
+    <Avatar account={account} />
+    <a className="person-name" href={pathOfAccount(account)}><bdi className="name">{nameOf(account)}</bdi><span className="handle">@{account.acct}</span></a>
+    {children ?? <FollowButton account={account} />}
+    {reason !== undefined && <p className="person-reason quiet">{reason}</p>}
+  </div>
+)

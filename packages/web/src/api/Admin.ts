@@ -1,0 +1,97 @@
+/** Rookery's own routes for moderators and operators, which masto does not know. A running server describes them at `/api/x`. */
+import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
+import { MastoHttpError, type mastodon } from "masto"
+import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
+import { useMe } from "../auth/Accounts.ts"
+import type { Account, Api, Post } from "./Api.ts"
+import { type Cursor, type Page, readPage } from "./Pages.ts"
+
+export interface ModeratedAccount {
+  readonly id: string
+  readonly username: string
+  readonly email: string | null
+  readonly createdAt: string
+  readonly role: mastodon.v1.Role
+  readonly suspendedAt: string | null
+  readonly openReports: number
+  readonly account: Account
+}
+
+export interface ModeratedReport extends Omit<mastodon.v1.Report, "targetAccount"> {
+  /** Who reported. Null if the account was deleted. */
+  readonly account: Account | null
+  readonly targetAccount: Account | null
+  readonly statuses: ReadonlyArray<Post>
+}
+
+export interface LogEntry {
+  readonly id: string
+  readonly at: string
+  /** Null for an operator at the terminal. */
+  readonly by: string | null
+  readonly action: "delete_post" | "reopen" | "resolve" | "suspend" | "unsuspend"
+  readonly accountId: string
+  readonly reportId: string | null
+  readonly reason: string
+}
+
+const serializer = new SerializerNativeImpl()
+
+/** Calls a route below `/api/x/admin`. Throws masto's errors, like all other calls. */
+export type CallAdmin = (method: "DELETE" | "GET" | "PATCH" | "POST", path: string, params?: object) => Promise<{ readonly data: unknown; readonly headers: Headers }>
+
+const makeCall = (token: string): CallAdmin => async (method, path, params = {}) => {
+  const isRead = method === "GET"
+  const query = isRead ? `?${serializer.serialize("querystring", params)}` : ""
+  const answer = await fetch(`/api/x/admin/${path}${query}`, {
+    method,
+    headers: { authorization: `Bearer ${token}`, ...(isRead ? {} : { "content-type": "application/json" }) },
+    ...(isRead ? {} : { body: serializer.serialize("json", params) })
+  })
+  const data = serializer.deserialize<unknown>("json", await answer.text())
+  if (!answer.ok) throw new MastoHttpError({ statusCode: answer.status, message: (data as { readonly error: string }).error })
+  return { data, headers: answer.headers }
+}
+
+export const useAdmin = (): CallAdmin => makeCall(useMe()?.token ?? "")
+
+export interface ReportFilter {
+  readonly resolved: boolean
+  readonly targetAccountId?: string
+}
+
+/** Makes a list that loads page by page. Everything under `admin` loads again after an action. */
+const listQuery = <T>(call: CallAdmin, path: string, filter: object) =>
+  infiniteQueryOptions({
+    queryKey: ["admin", path, filter],
+    queryFn: ({ pageParam }): Promise<Page<T>> => 
+      readPage((params) => call("GET", path, { ...filter, ...params }) as Promise<{ readonly data: Array<T>; readonly headers: Headers }>, pageParam),
+    initialPageParam: undefined as Cursor | undefined,
+    getNextPageParam: (page) => page.next
+  })
+
+export const reportsQuery = (call: CallAdmin, filter: ReportFilter) => listQuery<ModeratedReport>(call, "reports", filter)
+
+export const moderatedAccountsQuery = (call: CallAdmin, filter: { readonly username?: string; readonly suspended?: boolean }) => listQuery<ModeratedAccount>(call, "accounts", filter)
+
+export const logQuery = (call: CallAdmin, filter: { readonly accountId?: string } = {}) => listQuery<LogEntry>(call, "log", filter)
+
+export const reportQuery = (call: CallAdmin, id: string) =>
+  queryOptions({ queryKey: ["admin", "report", id], queryFn: async () => (await call("GET", `reports/${id}`)).data as ModeratedReport })
+
+export const moderatedAccountQuery = (call: CallAdmin, id: string) =>
+  queryOptions({ queryKey: ["admin", "account", id], queryFn: async () => (await call("GET", `accounts/${id}`)).data as ModeratedAccount })
+
+export type ServerSetting = "contactEmail" | "description" | "title"
+
+export interface ServerSettings extends Readonly<Record<ServerSetting, string>> {
+  /** The environment variable that sets a value, so that the owner cannot change it. */
+  readonly fixedBy: Readonly<Record<ServerSetting, string | null>>
+}
+
+export const serverSettingsQuery = (call: CallAdmin) =>
+  queryOptions({ queryKey: ["admin", "settings"], queryFn: async () => (await call("GET", "settings")).data as ServerSettings })
+
+/** An account by its id, to name it. */
+export const accountByIdQuery = (api: Api, id: string) =>
+  queryOptions({ queryKey: ["account-by-id", id], queryFn: () => api.v1.accounts.$select(id).fetch(), staleTime: Infinity })

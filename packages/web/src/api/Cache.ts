@@ -1,0 +1,128 @@
+/** Changes posts in all loaded timelines at once, so that a like shows everywhere. */
+import type { InfiniteData, QueryClient, QueryFilters } from "@tanstack/react-query"
+import type { Post, SearchResults, Thread } from "./Api.ts"
+import type { Page } from "./Pages.ts"
+import type { TimelineName } from "./Queries.ts"
+
+/** Returns the changed post, or undefined to remove it. */
+export type Change = (post: Post) => Post | undefined
+
+type Timeline = InfiniteData<Page<Post>>
+
+/** Everything that queries with a key `["posts", …]` hold. */
+type Holder = Post | Array<Post> | Thread | SearchResults | Timeline | { readonly items: Array<Post> }
+
+type Matches = (post: Post) => boolean
+
+const changed = (post: Post, matches: Matches, change: Change): Post | undefined => {
+  if (matches(post)) return change(post)
+  if (!post.reblog || !matches(post.reblog)) return post
+  const reblog = change(post.reblog)
+  return reblog === undefined ? undefined : { ...post, reblog }
+}
+
+/** Returns undefined if no post matches. The query then stays as it is: nothing renders again, and it does not count as fresh. */
+const changedHolder = (holder: Holder, matches: Matches, change: Change): Holder | undefined => {
+  const has = (posts: Array<Post>): boolean => posts.some((post) => matches(post) || (post.reblog && matches(post.reblog)))
+  const list = (posts: Array<Post>): Array<Post> => posts.flatMap((post) => changed(post, matches, change) ?? [])
+  if (Array.isArray(holder)) return has(holder) ? list(holder) : undefined
+  if ("pages" in holder) {
+    return holder.pages.some(({ items }) => has(items)) ? { ...holder, pages: holder.pages.map((page) => ({ ...page, items: list(page.items) })) } : undefined
+  }
+  if ("ancestors" in holder) {
+    return has(holder.ancestors) || has(holder.descendants) ? { ancestors: list(holder.ancestors), descendants: list(holder.descendants) } : undefined
+  }
+  if ("statuses" in holder) return has(holder.statuses) ? { ...holder, statuses: list(holder.statuses) } : undefined
+  if ("items" in holder) return has(holder.items) ? { ...holder, items: list(holder.items) } : undefined
+  return has([holder]) ? changed(holder, matches, change) : undefined
+}
+
+/**
+ * Changes posts in the loaded lists. An answer that is on its way would undo that, so the change is repeated when it
+ * arrives. A next page always needs this, since it comes with the earlier pages as they were. Other answers may or may
+ * not have the change, so they get it only if it `isIdempotent`.
+ */
+const changeAll = (
+  queries: QueryClient,
+  filters: QueryFilters,
+  matches: Matches,
+  change: Change,
+  isIdempotent: boolean
+): void => {
+  for (const { promise, queryKey, state } of queries.getQueryCache().findAll(filters)) {
+    const apply = (): void =>
+      void queries.setQueryData<Holder | null>(queryKey, (holder) => holder && changedHolder(holder, matches, change))
+    apply()
+    const isMissed = state.fetchStatus === "fetching" && (isIdempotent || state.fetchMeta?.fetchMore !== undefined)
+    // The query shows its own failure.
+    if (isMissed) promise?.then(apply, () => {})
+  }
+}
+
+/** Changes a post in every loaded list, also inside reposts. */
+export const changePost = (queries: QueryClient, id: string, change: Change, isIdempotent = false): void =>
+  changeAll(queries, { queryKey: ["posts"] }, (post) => post.id === id, change, isIdempotent)
+
+/** Removes a person's posts and reposts from one timeline, or from all lists. Their profile keeps them. */
+export const removeAuthor = (queries: QueryClient, author: string, name?: TimelineName): void =>
+  changeAll(
+    queries,
+    { queryKey: name === undefined ? ["posts"] : ["posts", name], predicate: ({ queryKey }) => (queryKey[1] as Partial<TimelineName>).kind !== "account" },
+    ({ account }) => account.id === author,
+    () => undefined,
+    true
+  )
+
+/** Ids of the posts that were deleted last. An answer that was already on its way must not bring them back. */
+const deleted = new Set<string>()
+const deletedMax = 1_000
+
+export const wasDeleted = (post: Pick<Post, "id" | "reblog">): boolean => deleted.has(post.id) || deleted.has(post.reblog?.id ?? "")
+
+/** Removes a deleted post from every loaded list. If its own page is open, that says so. */
+export const removePost = (queries: QueryClient, id: string): void => {
+  if (deleted.add(id).size > deletedMax) deleted.delete(deleted.values().next().value!)
+  changePost(queries, id, () => undefined, true)
+  void queries.resetQueries({ queryKey: ["posts", "one", id] })
+}
+
+/** Returns the posts of a timeline. Undefined if it is not loaded. */
+export const loadedPosts = (queries: QueryClient, name: TimelineName): ReadonlyArray<Post> | undefined =>
+  queries.getQueryData<Timeline>(["posts", name])?.pages.flatMap(({ items }) => items)
+
+/** Adds a post at the top of a timeline, if that is on the screen. */
+export const addNewest = (queries: QueryClient, name: TimelineName, post: Post): void =>
+  void queries.setQueriesData<Timeline>({ queryKey: ["posts", name], type: "active" }, (timeline) =>
+    timeline && { ...timeline, pages: timeline.pages.map((page, i) => i === 0 ? { ...page, items: [post, ...page.items] } : page) })
+
+/** Adds a reply to all loaded threads that show the post which it answers. */
+export const addReply = (queries: QueryClient, reply: Post): void => {
+  if (!reply.inReplyToId) return
+  for (const { queryKey, state } of queries.getQueryCache().findAll({ queryKey: ["posts", "thread"] })) {
+    const thread = state.data as Thread | undefined
+    if (thread === undefined || thread.descendants.some(({ id }) => id === reply.id)) continue
+    const isShown = queryKey[2] === reply.inReplyToId || thread.descendants.some(({ id }) => id === reply.inReplyToId)
+    if (isShown) queries.setQueryData<Thread>(queryKey, { ...thread, descendants: [...thread.descendants, reply] })
+  }
+}
+
+/** Finds a post in any loaded list. */
+export const findPost = (queries: QueryClient, id: string): Post | undefined => {
+  let found: Post | undefined
+  const note = (post: Post): Post => found = post
+  // The change leaves every post as it is.
+  for (const [, holder] of queries.getQueriesData<Holder | null>({ queryKey: ["posts"] })) {
+    if (holder) changedHolder(holder, (post) => post.id === id, note)
+    if (found !== undefined) return found
+  }
+  return undefined
+}
+
+/** Replaces the posts of a timeline. Older ones load from the last of them on, so nothing is missing. */
+export const startWith = (queries: QueryClient, name: TimelineName, posts: Array<Post>): void => {
+  const queryKey = ["posts", name]
+  const last = posts.at(-1)
+  // A page that is loading would bring the earlier posts back.
+  void queries.cancelQueries({ queryKey, exact: true })
+  queries.setQueryData<Timeline>(queryKey, { pages: [{ items: posts, next: last && { max_id: last.id } }], pageParams: [undefined] })
+}

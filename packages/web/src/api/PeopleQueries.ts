@@ -1,0 +1,71 @@
+/** Lists of people, as queries. */
+import { infiniteQueryOptions, keepPreviousData, queryOptions } from "@tanstack/react-query"
+import type { Account, Api } from "./Api.ts"
+import { type Cursor, type Page, readPage } from "./Pages.ts"
+
+export type PeopleName =
+  | { readonly kind: "blocks" | "mutes" | "requests" }
+  | { readonly kind: "followers" | "following" | "members"; readonly id: string }
+
+/** Rows are small, so a page has more of them than of posts. */
+const pageSize = 40
+
+const readPeople = (api: Api, name: PeopleName, cursor: Cursor | undefined): Promise<Page<Account>> => {
+  const { accounts, blocks, followRequests, lists, mutes } = api.v1
+  switch (name.kind) {
+    case "blocks":
+      return readPage(blocks.list.$raw, cursor, pageSize)
+    case "mutes":
+      return readPage(mutes.list.$raw, cursor, pageSize)
+    case "requests":
+      return readPage(followRequests.list.$raw, cursor, pageSize)
+    case "followers":
+      return readPage(accounts.$select(name.id).followers.list.$raw, cursor, pageSize)
+    case "following":
+      return readPage(accounts.$select(name.id).following.list.$raw, cursor, pageSize)
+    case "members":
+      return readPage(lists.$select(name.id).accounts.list.$raw, cursor, pageSize)
+  }
+}
+
+export const peopleQuery = (api: Api, name: PeopleName) =>
+  infiniteQueryOptions({
+    queryKey: ["people", name],
+    queryFn: ({ pageParam }) => readPeople(api, name, pageParam),
+    initialPageParam: undefined as Cursor | undefined,
+    getNextPageParam: (page) => page.next
+  })
+
+const readFamiliar = async (api: Api, id: string): Promise<ReadonlyArray<Account>> => {
+  // masto's type has only the ids, but then the server would not find them.
+  const params = { id: [id] } as unknown as ReadonlyArray<string>
+  return (await api.v1.accounts.familiarFollowers.fetch(params))[0]?.accounts ?? []
+}
+
+/** People whom the viewer follows, and who follow this account. */
+export const familiarQuery = (api: Api, id: string) =>
+  queryOptions({ queryKey: ["familiar", id], queryFn: () => readFamiliar(api, id), staleTime: 600_000 })
+
+/** The viewer's own account, with what only they see of it. */
+export const ownAccountQuery = (api: Api) =>
+  queryOptions({ queryKey: ["own-account"], queryFn: () => api.v1.accounts.verifyCredentials() })
+
+/** A person's own newest posts, to choose from in a report. */
+export const recentPostsQuery = (api: Api, id: string) =>
+  queryOptions({ queryKey: ["posts", "recent", id], queryFn: async () => await api.v1.accounts.$select(id).statuses.list({ excludeReblogs: true, limit: 20 }) })
+
+/** People whose name begins with a text, those whom the viewer follows first. */
+export const findPeopleQuery = (api: Api, text: string) =>
+  queryOptions({ queryKey: ["find-people", text], queryFn: async () => await api.v1.accounts.search.list({ q: text, limit: 10 }), enabled: text !== "", placeholderData: keepPreviousData })
+
+export const filtersQuery = (api: Api) => queryOptions({ queryKey: ["filters"], queryFn: async () => await api.v2.filters.list() })
+
+/** The hashtags on the viewer's profile. */
+export const featuredTagsQuery = (api: Api) => queryOptions({ queryKey: ["featured-tags"], queryFn: async () => await api.v1.featuredTags.list() })
+
+export const suggestionsQuery = (api: Api, limit: number) =>
+  queryOptions({ queryKey: ["suggestions", limit], queryFn: () => api.x.suggestions.fetch({ limit }), staleTime: 600_000 })
+
+/** The shortest chain of follows from the viewer to a person, with both ends. Empty if there is none of up to three follows. */
+export const chainQuery = (api: Api, from: string, to: string) =>
+  queryOptions({ queryKey: ["chain", from, to], queryFn: () => api.x.accounts.$select(from).path.fetch({ to }), staleTime: 600_000 })

@@ -1,0 +1,91 @@
+/**
+ * What the app reads from the API, as queries of TanStack Query. The server's renderer uses the same ones, so the browser starts with their
+ * results. Keys of timelines begin with `posts`, so that `Cache.ts` finds the posts in them.
+ */
+import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
+import type { Api, Post } from "./Api.ts"
+import { type Cursor, type Page, readPage } from "./Pages.ts"
+import { readRelationship } from "./Relationships.ts"
+
+type Source =
+  | { readonly kind: "home" | "public" | "favourites" | "bookmarks" | "popular" | "community" }
+  | { readonly kind: "search"; readonly text: string; readonly below: string }
+  | { readonly kind: "tag"; readonly tag: string }
+  | { readonly kind: "list"; readonly id: string }
+  | { readonly kind: "account"; readonly id: string; readonly show: "posts" | "replies" | "media" }
+
+/** A timeline that the app can show. `navigation/Visit.ts` explains `visit`. */
+export type TimelineName = Source & { readonly visit?: string | undefined }
+
+export const home = { kind: "home" } as const
+
+/** Posts in a full page. The app looks through home and saved posts, so their pages are as large as the API allows. */
+export const pageSizeOf = ({ kind }: Pick<TimelineName, "kind">): number => kind === "home" || kind === "bookmarks" || kind === "favourites" ? 40 : 20
+
+/** Reads one page. Without a cursor, it has the newest posts. */
+export const readTimeline = (api: Api, name: TimelineName, cursor: Cursor | undefined): Promise<Page<Post>> => {
+  const { timelines } = api.v1
+  switch (name.kind) {
+    case "home":
+      return readPage(timelines.home.list.$raw, cursor, pageSizeOf(name))
+    case "public":
+      return readPage(timelines.public.list.$raw, cursor)
+    case "popular":
+      return readPage(api.v1.trends.statuses.list.$raw, cursor)
+    case "community":
+      return readPage(api.x.trends.community.list.$raw, cursor)
+    case "search":
+      return readPage(async (params) => {
+        const { data, headers } = await api.v2.search.list.$raw({ q: name.text, type: "statuses", ...params })
+        return { data: data.statuses, headers }
+      }, cursor ?? { max_id: name.below })
+    case "favourites":
+      return readPage(api.v1.favourites.list.$raw, cursor, pageSizeOf(name))
+    case "bookmarks":
+      return readPage(api.v1.bookmarks.list.$raw, cursor, pageSizeOf(name))
+    case "tag":
+      return readPage(timelines.tag.$select(encodeURIComponent(name.tag)).list.$raw, cursor)
+    case "list":
+      return readPage(timelines.list.$select(name.id).list.$raw, cursor)
+    case "account": {
+      const filter = { posts: { excludeReplies: true }, replies: {}, media: { onlyMedia: true } }[name.show]
+      return readPage((params) => api.v1.accounts.$select(name.id).statuses.list.$raw({ ...filter, ...params }), cursor)
+    }
+  }
+}
+
+/** A timeline never loads itself again: new posts wait until the reader asks for them. */
+export const timelineQuery = (api: Api, name: TimelineName) =>
+  infiniteQueryOptions({
+    queryKey: ["posts", name],
+    queryFn: ({ pageParam }) => readTimeline(api, name, pageParam),
+    initialPageParam: undefined as Cursor | undefined,
+    getNextPageParam: (page) => page.next,
+    staleTime: Infinity,
+    structuralSharing: false
+  })
+
+export const postQuery = (api: Api, id: string) =>
+  queryOptions({ queryKey: ["posts", "one", id], queryFn: () => api.v1.statuses.$select(id).fetch() })
+
+export const threadQuery = (api: Api, id: string) =>
+  queryOptions({ queryKey: ["posts", "thread", id], queryFn: () => api.v1.statuses.$select(id).context.fetch() })
+
+export const pinnedQuery = (api: Api, id: string) =>
+  queryOptions({ queryKey: ["posts", "pinned", id], queryFn: async () => await api.v1.accounts.$select(id).statuses.list({ pinned: true }) })
+
+export const accountQuery = (api: Api, acct: string) =>
+  queryOptions({ queryKey: ["account", acct.toLowerCase()], queryFn: () => api.v1.accounts.lookup({ acct }) })
+
+export const instanceQuery = (api: Api) =>
+  queryOptions({ queryKey: ["instance"], queryFn: () => api.v2.instance.fetch(), staleTime: 600_000 })
+
+export const trendingTagsQuery = (api: Api) =>
+  queryOptions({ queryKey: ["trends", "tags"], queryFn: async () => await api.v1.trends.tags.list({ limit: 5 }), staleTime: 60_000 })
+
+export const relationshipQuery = (api: Api, id: string) =>
+  queryOptions({ queryKey: ["relationship", id], queryFn: () => readRelationship(api, id) })
+
+/** People, posts and hashtags that match a text. */
+export const searchQuery = (api: Api, text: string) =>
+  queryOptions({ queryKey: ["posts", "search", text], queryFn: async () => await api.v2.search.list({ q: text, limit: pageSizeOf({ kind: "search" }) }), enabled: text !== "" })

@@ -1,0 +1,93 @@
+/** The accounts that are logged in with this browser, in its local storage. All tabs share them. */
+import { useSyncExternalStore } from "react"
+import type { Account } from "../api/Api.ts"
+import { deleteCopies } from "../offline/Copies.ts"
+import { accountsKey } from "../StorageKeys.ts"
+import { forgetPlace } from "../timelines/Place.ts"
+
+export interface SignedIn {
+  readonly id: string
+  readonly acct: string
+  readonly displayName: string
+  readonly avatar: string
+  readonly token: string
+}
+
+interface Stored {
+  readonly accounts: ReadonlyArray<SignedIn>
+  /** The id of the account that this browser uses now. */
+  readonly current: string | undefined
+}
+
+const none: Stored = { accounts: [], current: undefined }
+
+const read = (text: string | null): Stored => {
+  if (text === null) return none
+  try {
+    return JSON.parse(text) as Stored
+  } catch {
+    return none
+  }
+}
+
+let text: string | null = null
+let stored = none
+
+/** Returns the same object until the storage changes. */
+const current = (): Stored => {
+  const now = localStorage.getItem(accountsKey)
+  if (now !== text) {
+    text = now
+    stored = read(now)
+  }
+  return stored
+}
+
+const listeners = new Set<() => void>()
+
+const write = (next: Stored): void => {
+  localStorage.setItem(accountsKey, JSON.stringify(next))
+  for (const listener of listeners) listener()
+}
+
+const subscribe = (listener: () => void): () => void => {
+  listeners.add(listener)
+  window.addEventListener("storage", listener)
+  return () => {
+    listeners.delete(listener)
+    window.removeEventListener("storage", listener)
+  }
+}
+
+/** Adds an account, or replaces its token, and switches to it. */
+export const add = (account: Account, token: string): void => {
+  const { acct, avatar, displayName, id } = account
+  write({ accounts: [...current().accounts.filter((one) => one.id !== id), { id, acct, displayName, avatar, token }], current: id })
+}
+
+/** Stores the new name and picture of an account. The answer may come after a switch or a log-out, so nothing else changes. */
+export const updateProfile = ({ acct, avatar, displayName, id }: Pick<Account, "acct" | "avatar" | "displayName" | "id">): void => {
+  const accounts = current().accounts.map((one) => one.id === id ? { ...one, acct, displayName, avatar } : one)
+  if (JSON.stringify(accounts) !== JSON.stringify(current().accounts)) write({ ...current(), accounts })
+}
+
+/** Whether this browser still has that log-in. */
+export const isSignedIn = ({ token }: SignedIn): boolean => current().accounts.some((one) => one.token === token)
+
+export const switchTo = (id: string): void => write({ ...current(), current: id })
+
+/** Forgets an account and what it has read. If it was in use, the first of the others follows. */
+export const remove = (id: string): void => {
+  const accounts = current().accounts.filter((one) => one.id !== id)
+  write({ accounts, current: current().current === id ? accounts[0]?.id : current().current })
+  forgetPlace(id)
+  void deleteCopies()
+}
+
+export const useAccounts = (): Stored => useSyncExternalStore(subscribe, current, () => none)
+
+/** Returns the account in use. Undefined if nobody is logged in. */
+export const useMe = (): SignedIn | undefined => {
+  const { accounts, current: id } = useAccounts()
+  return accounts.find((account) => account.id === id)
+}

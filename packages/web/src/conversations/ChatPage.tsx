@@ -1,0 +1,143 @@
+/** The messages with one person or a group, and a line to write the next one. The path names the people. */
+import "../styles/chat.css"
+import { mentionsMax } from "@rookery/domain/text/TextTokens"
+import { useInfiniteQuery, useQueries, useQueryClient } from "@tanstack/react-query"
+import { type ReactNode, useEffect, useEffectEvent, useRef } from "react"
+import { useMe } from "../auth/Accounts.ts"
+import type { Account } from "../api/Api.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { itemsOf } from "../api/Pages.ts"
+import { accountQuery, relationshipQuery } from "../api/Queries.ts"
+import { keyOf, titleOf } from "./Chats.ts"
+import { Message } from "./Message.tsx"
+import { MessageForm } from "./MessageForm.tsx"
+import { historyQuery, markRead, useChats } from "./Queries.ts"
+import { Avatar } from "../parts/Avatar.tsx"
+import { Loaded } from "../parts/Loaded.tsx"
+import { say } from "../parts/Messages.tsx"
+import { PageHeader } from "../parts/PageHeader.tsx"
+import { Failed, Loading } from "../parts/States.tsx"
+import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
+import type { PageProps } from "../Routes.ts"
+import { useLocale, useWords } from "../words/Words.ts"
+import { isMissing, Missing } from "../navigation/MissingPage.tsx"
+
+type People = ReadonlyArray<Account>
+
+/** Marks the chat as read once its messages are shown, and again after each new one. */
+const useMarkRead = (people: People, isShown: boolean): void => {
+  const words = useWords()
+  const api = useApi()
+  const queries = useQueryClient()
+  const chat = useChats().find(({ key }) => key === keyOf(people))
+  const unread = isShown && chat?.isUnread === true ? chat.last.id : undefined
+  const mark = useEffectEvent(() =>
+    void markRead(api, queries, chat!).catch(() => navigator.onLine && say(words.notDone)))
+  useEffect(() => {
+    if (unread !== undefined) mark()
+  }, [unread])
+}
+
+/** Says why a message would not arrive. The server would accept it all the same. */
+const useObstacle = (others: People): string | undefined => {
+  const texts = useWords().conversations
+  const api = useApi()
+  const relations = useQueries({ queries: others.map(({ id }) => relationshipQuery(api, id)) })
+  return others.map((account, i) => {
+    const relation = relations[i]!.data
+    if (relation?.blocking === true) return texts.blocked(nameOf(account))
+    return relation?.blockedBy === true || account.suspended === true ? texts.unreachable(nameOf(account)) : undefined
+  }).find((text) => text !== undefined)
+}
+
+const Beginning = ({ names, others }: { readonly names: string; readonly others: People }): ReactNode => {
+  const texts = useWords().conversations
+  return (
+    <div className="chat-beginning">
+      <p className="chat-people">
+        {others.map((account) => (
+          <a key={account.id} href={pathOfAccount(account)}>
+            <Avatar account={account} size={56} />
+            <bdi>@{account.acct}</bdi>
+          </a>
+        ))}
+      </p>
+      <p>{others.length > 0 && <>{texts.start(names)}<br /></>}{texts.notEncrypted}</p>
+    </div>
+  )
+}
+
+const Chat = ({ people }: { readonly people: People }): ReactNode => {
+  const locale = useLocale()
+  const { words } = locale
+  const texts = words.conversations
+  const me = useMe()!
+  const others = people.filter(({ id }) => id !== me.id)
+  const query = useInfiniteQuery(historyQuery(useApi(), people))
+  const messages = query.data === undefined ? [] : itemsOf(query.data).toReversed()
+  const obstacle = useObstacle(others)
+  const list = useRef<HTMLDivElement>(null)
+  useMarkRead(people, query.isSuccess && !query.isFetching)
+  const names = titleOf(others, locale)
+  const ids = new Set(messages.map(({ id }) => id))
+  const earlier = (
+    <button
+      type="button"
+      className="button"
+      disabled={query.isFetchingNextPage}
+      onClick={() => void query.fetchNextPage()}
+    >
+      {query.isFetchNextPageError ? words.tryAgain : texts.earlier}
+    </button>
+  )
+  return (
+    <section className="chat">
+      <PageHeader title={names} hasBack>
+        {others.length === 1 && (
+          <a className="button-icon" href={pathOfAccount(others[0]!)} aria-label={words.profile}>
+            <Avatar account={others[0]!} size={32} />
+          </a>
+        )}
+      </PageHeader>
+      <div ref={list} className="chat-list">
+        <Loaded query={query}>
+          {() => (
+            <div role="log" aria-label={texts.title}>
+              {query.hasNextPage
+                ? <p className="chat-beginning">{earlier}</p>
+                : <Beginning names={names} others={others} />}
+              {messages.map((post, i) => (
+                <Message
+                  key={post.id}
+                  post={post}
+                  before={messages[i - 1]}
+                  isInGroup={others.length > 1}
+                  isParentShown={ids.has(post.inReplyToId ?? "")}
+                />
+              ))}
+            </div>
+          )}
+        </Loaded>
+      </div>
+      {obstacle !== undefined && <p className="chat-closed">{obstacle}</p>}
+      {obstacle === undefined && others.length > 0 && (
+        <MessageForm people={others} last={messages.at(-1)?.id} onSent={() => list.current?.scrollTo(0, 0)} />
+      )}
+    </section>
+  )
+}
+
+export default function ChatPage({ params }: PageProps): ReactNode {
+  const api = useApi()
+  const me = useMe()!
+  const names = [...new Set(params["name"]!.toLowerCase().split(","))].slice(0, mentionsMax)
+  const found = useQueries({ queries: names.map((name) => accountQuery(api, name)) })
+  if (found.some(({ error }) => isMissing(error))) return <Missing />
+  const accounts = found.flatMap(({ data }) => data ?? [])
+  if (accounts.length < names.length) {
+    return found.some(({ isError }) => isError)
+      ? <Failed onRetry={() => found.forEach(({ refetch }) => void refetch())} />
+      : <Loading />
+  }
+  return <Chat people={accounts.length === 1 ? accounts : accounts.filter(({ id }) => id !== me.id)} />
+}

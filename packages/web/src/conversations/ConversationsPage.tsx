@@ -1,0 +1,103 @@
+/** The list of the viewer's chats, newest first. */
+import "../styles/notifications.css"
+import "../styles/chat.css"
+import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import { useMe } from "../auth/Accounts.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { conversationsQuery } from "../api/ListQueries.ts"
+import { type Chat, pathOfChat, titleOf, withoutAddress } from "./Chats.ts"
+import { Faces } from "./Faces.tsx"
+import { markRead, reloadMessages, useChats } from "./Queries.ts"
+import { ask } from "../parts/Ask.tsx"
+import { Icon } from "../parts/Icon.tsx"
+import { Loaded } from "../parts/Loaded.tsx"
+import { ListEnd, LongList } from "../parts/LongList.tsx"
+import { Menu, MenuButton, type MenuItem } from "../parts/MenuButton.tsx"
+import { say } from "../parts/Messages.tsx"
+import { PageHeader } from "../parts/PageHeader.tsx"
+import { Empty } from "../parts/States.tsx"
+import { Time } from "../parts/Time.tsx"
+import { directionOf } from "../posts/Direction.ts"
+import { excerpt } from "../posts/PlainText.ts"
+import { useLocale, useWords } from "../words/Words.ts"
+
+const excerptMax = 160
+
+const useItems = (chat: Chat): ReadonlyArray<MenuItem> => {
+  const words = useWords()
+  const texts = words.conversations
+  const api = useApi()
+  const queries = useQueryClient()
+  const targets = chat.conversations.map(({ id }) => api.v1.conversations.$select(id))
+  const fail = (): void => void say(words.notDone)
+  const toggle = (): void =>
+    void (chat.isUnread ? markRead(api, queries, chat) : targets[0]!.unread().then(() => reloadMessages(queries)))
+      .catch(fail)
+  const remove = (): void =>
+    void Promise.all(targets.map((target) => target.remove()))
+      .then(() => say(texts.removed), fail)
+      .then(() => reloadMessages(queries))
+  return [
+    { id: "read", icon: "check", label: chat.isUnread ? texts.markRead : texts.markUnread, run: toggle },
+    {
+      id: "remove", icon: "trash", label: texts.remove, isDangerous: true,
+      run: () => ask({ text: texts.removeQuestion, yes: texts.remove, no: words.cancel }, remove)
+    }
+  ]
+}
+
+const Row = ({ chat }: { readonly chat: Chat }): ReactNode => {
+  const locale = useLocale()
+  const { words } = locale
+  const texts = words.conversations
+  const me = useMe()!
+  const items = useItems(chat)
+  const { isUnread, last } = chat
+  const others = chat.people.filter(({ id }) => id !== me.id)
+  const names = titleOf(others, locale)
+  const text = last.spoilerText || excerpt(withoutAddress(last.content), excerptMax) ||
+    (last.mediaAttachments.length > 0 ? words.picture : excerpt(last.content, excerptMax))
+  return (
+    <article className={isUnread ? "conversation conversation-unread" : "conversation"}>
+      {isUnread && <span className="unread-mark"><span className="hidden">{texts.unread}</span></span>}
+      <Faces people={others.length === 0 ? [last.account] : others} />
+      <a className="conversation-link" href={pathOfChat(others.length === 0 ? [me] : others)}>
+        <span className="conversation-title">
+          <span className="name">{names}</span>
+          <span className="post-time"><Time at={last.createdAt} /></span>
+        </span>
+        <span className="conversation-text">
+          {last.account.id === me.id && <span>{texts.you}</span>}
+          <span dir={directionOf(text)}>{text}</span>
+        </span>
+      </a>
+      <MenuButton label={texts.options} renderMenu={(frame) => <Menu {...frame} items={items} />}>
+        <Icon name="more" />
+      </MenuButton>
+    </article>
+  )
+}
+
+export default function ConversationsPage(): ReactNode {
+  const { conversations: texts } = useWords()
+  const query = useInfiniteQuery(conversationsQuery(useApi()))
+  const chats = useChats()
+  return (
+    <>
+      <PageHeader title={texts.title}>
+        <a className="button button-main" href="/conversations/new">{texts.write}</a>
+      </PageHeader>
+      <Loaded query={query}>
+        {() => chats.length === 0 && !query.hasNextPage
+          ? <Empty title={texts.empty}><p>{texts.emptyHint}</p></Empty>
+          : (
+            <>
+              <LongList items={chats}>{(chat) => <Row key={chat.key} chat={chat} />}</LongList>
+              <ListEnd query={query} />
+            </>
+          )}
+      </Loaded>
+    </>
+  )
+}

@@ -1,0 +1,139 @@
+/** The input line under a chat. Its draft is saved like that of a post. */
+import { useQuery } from "@tanstack/react-query"
+import { type KeyboardEvent, type ReactNode, useEffect, useRef } from "react"
+import { useMe } from "../auth/Accounts.ts"
+import type { Account } from "../api/Api.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { instanceQuery } from "../api/Queries.ts"
+import { EmojiButton } from "../emoji/EmojiButton.tsx"
+import { navigate } from "../navigation/History.ts"
+import { Icon } from "../parts/Icon.tsx"
+import { useNow } from "../parts/Time.tsx"
+import { directionOfField } from "../posts/Direction.ts"
+import { useWords } from "../words/Words.ts"
+import { type Draft, empty } from "../write/drafts/Draft.ts"
+import * as Drafts from "../write/drafts/StoredDrafts.ts"
+import { acceptedFiles, charactersLeft, isReady, limitsOf } from "../write/Limits.ts"
+import { PictureList } from "../media/PictureList.tsx"
+import { useDraft } from "../write/drafts/useDraft.ts"
+import { useForm } from "../write/useForm.ts"
+import { usePictures } from "../media/usePictures.ts"
+import { addressed, keyOf, pathOfChat } from "./Chats.ts"
+import { ConfirmRecipients } from "./ConfirmRecipients.tsx"
+import { withoutMentions } from "./Recipients.ts"
+import { type Outgoing, useSendMessage } from "./useSendMessage.ts"
+
+interface MessageFormProps {
+  readonly people: ReadonlyArray<Account>
+  /** The id of the newest message. */
+  readonly last: string | undefined
+  readonly onSent: () => void
+}
+
+const start: Draft = { ...empty, visibility: "direct" }
+
+/**
+ * On a touch screen, Enter is the only way to a new line, and a focused field would cover the chat with the keyboard.
+ */
+const hasKeyboard = (): boolean => matchMedia("(pointer: fine)").matches
+
+/**
+ * Enter also confirms a word in the input methods for Chinese and Japanese. Safari reports that only by the code 229.
+ */
+const isSendKey = ({ ctrlKey, key, metaKey, nativeEvent, shiftKey }: KeyboardEvent): boolean =>
+  key === "Enter" && !shiftKey && !ctrlKey && !metaKey &&
+  !nativeEvent.isComposing && nativeEvent.keyCode !== 229 && hasKeyboard()
+
+/** What the writer has typed while the message was on its way stays. */
+const without = (draft: Draft, sent: Draft): Draft => ({
+  ...draft,
+  text: draft.text.startsWith(sent.text) ? draft.text.slice(sent.text.length) : draft.text,
+  pictures: draft.pictures.filter(({ id }) => !sent.pictures.some((picture) => picture.id === id))
+})
+
+export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNode => {
+  const words = useWords()
+  const me = useMe()!
+  const { data: instance } = useQuery(instanceQuery(useApi()))
+  const limits = limitsOf(instance)
+  const field = useRef<HTMLTextAreaElement>(null)
+  const files = useRef<HTMLInputElement>(null)
+  const draftKey = Drafts.keyOf(me.id, `to=${keyOf(people)}`)
+  const { change, draft, hasNoRoom, isRestored, update } = useDraft(draftKey, start)
+  const pictures = usePictures({ draft, update, token: me.token, limits, mayBeGone: isRestored })
+  const { dismiss, form, isSending, problem, send, unexpected } = useSendMessage(draftKey, (sent) => {
+    update((current) => without(current, sent.draft))
+    onSent()
+    // With more people, it is another chat.
+    if (sent.people.length > people.length && form.current !== null) navigate(pathOfChat(sent.people))
+  })
+  const whole = { ...draft, text: addressed(people, draft.text) }
+  const left = charactersLeft(whole, limits)
+  const hasContent = draft.text.trim() !== "" || draft.pictures.length > 0
+  const maySend = isReady(whole, limits, useNow()) && hasContent && !isSending && pictures.uploads.length === 0
+  const submit = (changes: Partial<Outgoing> = {}): void => {
+    if (maySend) send({ draft, text: draft.text, people, replyTo: last, ...changes })
+    field.current!.focus()
+  }
+  useForm(form, { onSend: () => submit(), onFiles: pictures.add })
+  useEffect(() => {
+    if (hasKeyboard()) field.current!.focus()
+  }, [])
+  const notice = left < 0
+    ? words.write.tooLong(-left)
+    : problem ?? pictures.notice ?? (hasNoRoom ? words.write.noRoom : undefined)
+  return (
+    <form ref={form} className="message-form" onSubmit={(event) => (event.preventDefault(), submit())}>
+      {unexpected !== undefined && (
+        <ConfirmRecipients
+          accounts={unexpected}
+          onInclude={() => submit({ people: [...people, ...unexpected], replyTo: undefined })}
+          onLeaveOut={() =>
+            submit({ text: withoutMentions(draft.text, unexpected, instance?.domain ?? location.host) })}
+          onCancel={() => (dismiss(), field.current!.focus())}
+        />
+      )}
+      {notice !== undefined && <p className="notice" role="alert">{notice}</p>}
+      <PictureList {...pictures.listOf(draft)} />
+      <div className="message-line">
+        <input
+          ref={files}
+          type="file"
+          hidden
+          multiple
+          accept={acceptedFiles(limits)}
+          onChange={({ target }) => {
+            pictures.add([...target.files ?? []])
+            target.value = ""
+          }}
+        />
+        <button
+          type="button"
+          className="button-icon tool"
+          aria-label={words.write.addPictures}
+          onClick={() => files.current!.click()}
+        >
+          <Icon name="picture" />
+        </button>
+        <EmojiButton field={field} />
+        <textarea
+          ref={field}
+          className="input"
+          rows={1}
+          value={draft.text}
+          dir={directionOfField(draft.text)}
+          aria-label={words.conversations.placeholder}
+          placeholder={words.conversations.placeholder}
+          onChange={({ target }) => (dismiss(), change({ text: target.value }))}
+          onKeyDown={(event) => isSendKey(event) && (event.preventDefault(), submit())}
+          onPaste={(event) => {
+            if (event.clipboardData.files.length === 0) return
+            event.preventDefault()
+            pictures.add([...event.clipboardData.files])
+          }}
+        />
+        <button className="button button-main" disabled={!maySend}>{words.conversations.send}</button>
+      </div>
+    </form>
+  )
+}

@@ -1,0 +1,8 @@
+/** People whom the reader may want to follow. */
+import type { ReactNode } from "react"
+import { ExploreHeader } from "../search/ExploreHeader.tsx"
+import { Suggestions } from "./Suggestions.tsx"
+
+export default function WhoToFollowPage(): ReactNode {
+  return <><ExploreHeader current="/people" /><Suggestions /></>
+}

@@ -1,0 +1,44 @@
+/** The hashtags on the person's own profile. */
+import { featuredTagsMax } from "@rookery/domain/Limits"
+import { useQuery, useQueryClient } from "@tanstack/react-query"
+import type { ReactNode, SubmitEvent } from "react"
+import { useApi } from "../api/ApiContext.ts"
+import { featuredTagsQuery } from "../api/PeopleQueries.ts"
+import { Icon } from "../parts/Icon.tsx"
+import { say } from "../parts/Messages.tsx"
+import { reasonOf } from "../parts/ReasonOf.ts"
+import { useWords } from "../words/Words.ts"
+
+export const FeaturedTags = (): ReactNode => {
+  const words = useWords()
+  const texts = words.preferences.profile
+  const api = useApi()
+  const queries = useQueryClient()
+  const query = featuredTagsQuery(api)
+  const { data: tags = [] } = useQuery(query)
+  const reload = (): Promise<void> => queries.invalidateQueries({ queryKey: query.queryKey })
+  const fail = (error: unknown): void => void say(reasonOf(error) ?? words.notDone)
+  const add = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    const form = event.currentTarget
+    const name = String(new FormData(form).get("tag")).trim().replace(/^#/, "")
+    api.v1.featuredTags.create({ name }).then(() => {
+      form.reset()
+      return reload()
+    }).catch(fail)
+  }
+  return (
+    <section className="setting">
+      <h2>{texts.tags}</h2>
+      <p className="field-hint">{texts.tagsHint}</p>
+      {tags.length > 0 && (
+        <ul className="chips">
+          {tags.map(({ id, name }) => (
+            <li key={id}><bdi>#{name}</bdi><button type="button" aria-label={texts.removeTag(name)} title={texts.removeTag(name)} onClick={() => void api.v1.featuredTags.$select(id).remove().then(reload, fail)}><Icon name="x" /></button></li>
+          ))}
+        </ul>
+      )}
+      {tags.length < featuredTagsMax && <form className="input-line" onSubmit={add}><input className="input" name="tag" required aria-label={texts.addTag} placeholder={texts.addTag} dir="auto" autoComplete="off" autoCapitalize="none" /><button className="button">{texts.add}</button></form>}
+    </section>
+  )
+}

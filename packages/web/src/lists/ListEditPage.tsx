@@ -1,0 +1,55 @@
+/** The people in a list, and its settings. */
+import "../styles/forms.css"
+import { useQuery, useQueryClient } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import type { List } from "../api/Api.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { listQuery } from "../api/ListQueries.ts"
+import ListForm from "./ListForm.tsx"
+import { Members } from "./Members.tsx"
+import { navigate } from "../navigation/History.ts"
+import { ask } from "../parts/Ask.tsx"
+import { say } from "../parts/Messages.tsx"
+import { PageHeader } from "../parts/PageHeader.tsx"
+import { Failed, Loading } from "../parts/States.tsx"
+import type { PageProps } from "../Routes.ts"
+import { useWords } from "../words/Words.ts"
+import { isMissing, Missing } from "../navigation/MissingPage.tsx"
+
+const Settings = ({ list }: { readonly list: List }): ReactNode => {
+  const words = useWords()
+  const api = useApi()
+  const queries = useQueryClient()
+  const remove = (): void => {
+    api.v1.lists.$select(list.id).remove().then(async () => {
+      navigate("/lists", { replace: true })
+      say(words.lists.removed(list.title))
+      await queries.invalidateQueries({ queryKey: ["lists"] })
+    }, () => say(words.notDone))
+  }
+  return (
+    <section className="setting">
+      <ListForm key={list.title} list={list} onSaved={() => void say(words.saved)} />
+      <button type="button" className="button button-danger" onClick={() => ask({ text: words.lists.removeSure, yes: words.lists.remove, no: words.cancel }, remove)}>{words.lists.remove}</button>
+    </section>
+  )
+}
+
+export default function ListEditPage({ params, query }: PageProps): ReactNode {
+  const words = useWords()
+  const id = params["id"]!
+  const { data: list, error, refetch } = useQuery(listQuery(useApi(), id))
+  if (isMissing(error)) return <Missing />
+  const showsSettings = query.get("show") === "settings"
+  const path = `/lists/${id}/edit`
+  return (
+    <>
+      <PageHeader title={list?.title ?? words.lists.edit} hasBack />
+      <nav className="tabs" aria-label={words.lists.edit}>
+        <a href={path} aria-current={showsSettings ? undefined : "page"}>{words.lists.members}</a>
+        <a href={`${path}?show=settings`} aria-current={showsSettings ? "page" : undefined}>{words.lists.settings}</a>
+      </nav>
+      {!showsSettings ? <Members list={id} /> : list !== undefined ? <Settings list={list} /> : error === null ? <Loading /> : <Failed onRetry={() => void refetch()} />}
+    </>
+  )
+}

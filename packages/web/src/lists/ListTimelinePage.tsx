@@ -1,0 +1,28 @@
+/** The posts of the people in a list. */
+import { useQuery } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import { useApi } from "../api/ApiContext.ts"
+import { listQuery } from "../api/ListQueries.ts"
+import { Icon } from "../parts/Icon.tsx"
+import { PageHeader } from "../parts/PageHeader.tsx"
+import { Empty } from "../parts/States.tsx"
+import type { PageProps } from "../Routes.ts"
+import { Timeline } from "../timelines/Timeline.tsx"
+import { useWords } from "../words/Words.ts"
+import { isMissing, Missing } from "../navigation/MissingPage.tsx"
+
+export default function ListTimelinePage({ params }: PageProps): ReactNode {
+  const words = useWords()
+  const id = params["id"]!
+  const { data: list, error } = useQuery(listQuery(useApi(), id))
+  if (isMissing(error)) return <Missing />
+  const edit = `/lists/${id}/edit`
+  return (
+    <>
+      <PageHeader title={list?.title ?? words.lists.title} hasBack>
+        <a className="button-icon" href={edit} aria-label={words.lists.edit} title={words.lists.edit}><Icon name="gear" /></a>
+      </PageHeader>
+      <Timeline name={{ kind: "list", id }} empty={<Empty title={words.lists.noPosts}><p>{words.lists.noPostsHint}</p><a className="button" href={edit}>{words.lists.addPeople}</a></Empty>} />
+    </>
+  )
+}

@@ -1,0 +1,134 @@
+/** The pictures of a draft, and those that are on their way to the server. */
+import { type ReactNode, useRef, useState } from "react"
+import { Icon } from "../parts/Icon.tsx"
+import { useWords } from "../words/Words.ts"
+import type { DraftPicture } from "../write/drafts/Draft.ts"
+import { WriteIcon } from "../write/Icons.tsx"
+import { PictureDetails } from "./PictureDetails.tsx"
+import type { Slot } from "./PictureOrder.ts"
+import type { Upload } from "./useUploads.ts"
+
+interface PictureListProps {
+  /** In the order of the post. */
+  readonly slots: ReadonlyArray<Slot<Upload>>
+  readonly descriptionMax: number
+  /** Takes a function, since an upload may have ended after the list was drawn. */
+  readonly onChange: (change: (pictures: ReadonlyArray<DraftPicture>) => ReadonlyArray<DraftPicture>) => void
+  readonly onRetry: (upload: Upload) => void
+  readonly onRemoveUpload: (upload: Upload) => void
+}
+
+interface TileProps {
+  readonly picture: DraftPicture
+  readonly number: number
+  readonly isLast: boolean
+  readonly onOpen: () => void
+  readonly onMove: (by: number) => void
+  readonly onRemove: () => void
+}
+
+const Tile = ({ isLast, number, onMove, onOpen, onRemove, picture }: TileProps): ReactNode => {
+  const { write: words } = useWords()
+  return (
+    <li className="draft-picture">
+      <img src={picture.url} alt={picture.description} />
+      <div className="tile-top">
+        {number > 1 && <button type="button" className="tile-button" aria-label={words.moveEarlier(number)} onClick={() => onMove(-1)}><WriteIcon name="arrowLeft" /></button>}
+        {!isLast && <button type="button" className="tile-button" aria-label={words.moveLater(number)} onClick={() => onMove(1)}><WriteIcon name="arrowRight" /></button>}
+        <button type="button" className="tile-button tile-remove" aria-label={words.removePicture(number)} onClick={onRemove}><Icon name="x" /></button>
+      </div>
+      <button type="button" className="tile-button tile-bar" data-describes={picture.id} onClick={onOpen}>
+        <span>{picture.description === "" ? words.describe : `✓ ${words.described}`}<span className="hidden"> {words.pictureNumber(number)}</span></span>
+      </button>
+    </li>
+  )
+}
+
+const UploadTile = ({ onRemove, onRetry, upload }: { readonly upload: Upload; readonly onRetry: () => void; readonly onRemove: () => void }): ReactNode => {
+  const words = useWords()
+  const { hasFailed, name, progress, url } = upload
+  // Most browsers cannot show HEIC.
+  const [hasPreview, setPreview] = useState(true)
+  return (
+    <li className={hasFailed ? "draft-picture draft-upload failed" : "draft-picture draft-upload"}>
+      {hasPreview
+        ? <img src={url} alt="" onError={() => setPreview(false)} />
+        : <bdi className="upload-name">{name}</bdi>}
+      <div className="tile-top">
+        <button type="button" className="tile-button tile-remove" aria-label={`${words.write.cancel}: ${name}`} onClick={onRemove}><Icon name="x" /></button>
+      </div>
+      {hasFailed
+        ? <button type="button" className="tile-button tile-bar" aria-label={`${words.write.uploadFailed(name)} ${words.tryAgain}`} onClick={onRetry}>{words.tryAgain}</button>
+        : <progress className="tile-bar" max={1} value={progress} aria-label={words.write.uploading(name)} />}
+    </li>
+  )
+}
+
+const moved = (pictures: ReadonlyArray<DraftPicture>, id: string, by: number): ReadonlyArray<DraftPicture> => {
+  const from = pictures.findIndex((picture) => picture.id === id)
+  return from === -1 ? pictures : pictures.toSpliced(from, 1).toSpliced(from + by, 0, pictures[from]!)
+}
+
+export const PictureList = (
+  { descriptionMax, onChange, onRemoveUpload, onRetry, slots }: PictureListProps
+): ReactNode => {
+  const [openId, setOpen] = useState<string>()
+  const list = useRef<HTMLUListElement>(null)
+  const pictures = slots.flatMap(({ picture }) => picture ?? [])
+  const open = pictures.findIndex(({ id }) => id === openId)
+  if (slots.length === 0) return null
+  /** Keeps the focus near, since the pressed button may disappear. */
+  const focusTile = (id: string | undefined): void => list.current?.querySelector<HTMLElement>(`[data-describes="${id}"]`)?.focus()
+  const close = (): void => {
+    focusTile(openId)
+    setOpen(undefined)
+  }
+  const remove = (i: number): void => {
+    focusTile((pictures[i + 1] ?? pictures[i - 1])?.id)
+    onChange((current) => current.filter(({ id }) => id !== pictures[i]!.id))
+  }
+  const move = (i: number, by: number): void => {
+    focusTile(pictures[i]!.id)
+    onChange((current) => moved(current, pictures[i]!.id, by))
+  }
+  return (
+    <>
+      <ul ref={list} className="draft-pictures">
+        {slots.map(({ picture, upload }) => {
+          if (picture === undefined) {
+            return (
+              <UploadTile
+                key={upload.id}
+                upload={upload}
+                onRetry={() => onRetry(upload)}
+                onRemove={() => onRemoveUpload(upload)}
+              />
+            )
+          }
+          const i = pictures.indexOf(picture)
+          return (
+            <Tile
+              key={picture.id}
+              picture={picture}
+              number={i + 1}
+              isLast={i === pictures.length - 1}
+              onOpen={() => setOpen(openId === picture.id ? undefined : picture.id)}
+              onMove={(by) => move(i, by)}
+              onRemove={() => remove(i)}
+            />
+          )
+        })}
+      </ul>
+      {open >= 0 && (
+        <PictureDetails
+          key={openId}
+          picture={pictures[open]!}
+          number={open + 1}
+          descriptionMax={descriptionMax}
+          onChange={(picture) => onChange((current) => current.map((one) => one.id === picture.id ? picture : one))}
+          onClose={close}
+        />
+      )}
+    </>
+  )
+}

@@ -1,0 +1,85 @@
+/** The pictures of a post, in a grid. Each has its proportions before it loads, so that nothing moves. */
+import { type CSSProperties, lazy, type ReactNode, useState } from "react"
+import type { Picture, Post } from "../api/Api.ts"
+import { wantsStillPictures } from "../Appearance.ts"
+import { Late } from "../parts/Late.tsx"
+import { readableMin, shapeOf, sizeOf } from "./Size.ts"
+import { isServer } from "../Platform.ts"
+import { useWords } from "../words/Words.ts"
+import { StillPicture } from "./StillPicture.tsx"
+
+/** One picture keeps its proportions within these limits, as width divided by height. */
+const ratioMin = 0.75
+const ratioMax = 2.4
+
+/** The server stores everything that moves as WebP, and photographs as JPEG. */
+const movingEnding = ".webp"
+
+/** Earlier versions made previews of tall and wide pictures too small to fill a post. */
+const previewOf = (picture: Picture): string => {
+  const small = sizeOf(picture, "small")
+  const isBlurred = shapeOf(small) !== undefined && Math.min(small.width, small.height) < readableMin
+  return (isBlurred ? picture.url : picture.previewUrl) ?? picture.url ?? picture.previewUrl ?? ""
+}
+
+/** Keeps the author's focal point visible when the picture is cut. Pages from the server may have no style attributes. */
+const positionOf = ({ meta }: Picture): CSSProperties | undefined => {
+  const focus = (meta as { readonly focus?: { readonly x: number; readonly y: number } } | null)?.focus
+  // Clients send the middle if the author has chosen nothing.
+  if (isServer || !focus || (focus.x === 0 && focus.y === 0)) return undefined
+  return { objectPosition: `${(focus.x + 1) * 50}% ${(1 - focus.y) * 50}%` }
+}
+
+const Viewer = lazy(() => import("./PictureViewer.tsx"))
+
+interface PictureLinkProps {
+  readonly picture: Picture
+  readonly isAlone: boolean
+  readonly onOpen: () => void
+}
+
+/** Without scripts, the link opens the picture's file. */
+const PictureLink = ({ isAlone, onOpen, picture }: PictureLinkProps): ReactNode => {
+  const words = useWords()
+  const { height, width } = sizeOf(picture)
+  const shape = shapeOf({ height, width })
+  const address = previewOf(picture)
+  const description = picture.description || words.picture
+  const ratio = isAlone ? Math.min(ratioMax, Math.max(ratioMin, width / height)) : 1
+  // SVG needs no style attribute, which the Content-Security-Policy would refuse in pages from the server.
+  return (
+    <a
+      className={shape === "tall" ? "picture picture-tall" : "picture"}
+      href={picture.url ?? picture.previewUrl ?? ""}
+      onClick={(event) => (event.preventDefault(), onOpen())}
+    >
+      <svg viewBox={`0 0 ${Math.round(ratio * 1_000)} 1000`} aria-hidden="true" />
+      {wantsStillPictures() && address.endsWith(movingEnding)
+        ? <StillPicture address={address} description={description} />
+        : <img src={address} width={width} height={height} style={positionOf(picture)} alt={description} loading="lazy" decoding="async" />}
+      {shape !== undefined && <span className="picture-shape">{words.viewer[shape]}</span>}
+    </a>
+  )
+}
+
+export const Pictures = ({ post }: { readonly post: Post }): ReactNode => {
+  const words = useWords()
+  const { filtered = [], mediaAttachments: pictures, sensitive, spoilerText } = post
+  const [open, setOpen] = useState<number>()
+  const close = (): void => setOpen(undefined)
+  const [isShown, setShown] = useState((!sensitive || spoilerText !== "") && !filtered?.some(({ filter }) => filter.filterAction === "blur"))
+  if (pictures.length === 0) return null
+  if (!isShown) {
+    return (
+      <button type="button" className="picture-cover" onClick={() => setShown(true)}>
+        {words.sensitive} · {words.showAnyway}
+      </button>
+    )
+  }
+  return (
+    <div className={`pictures pictures-${pictures.length}`}>
+      {pictures.map((picture, i) => <PictureLink key={picture.id} picture={picture} isAlone={pictures.length === 1} onOpen={() => setOpen(i)} />)}
+      {open !== undefined && <Late onClose={close}><Viewer pictures={pictures} first={open} onClose={close} /></Late>}
+    </div>
+  )
+}

@@ -1,0 +1,88 @@
+/** Adds pictures to a draft: checks the files, uploads them, and notices pictures that the server has deleted since. */
+import { useEffect, useEffectEvent, useState } from "react"
+import { useApi } from "../api/ApiContext.ts"
+import { useLocale } from "../words/Words.ts"
+import type { Draft, DraftPicture, Part } from "../write/drafts/Draft.ts"
+import { type Limits, mayBePicture } from "../write/Limits.ts"
+import { changePart, partsOf } from "../write/drafts/ThreadParts.ts"
+import { slotsOf, withPicture } from "./PictureOrder.ts"
+import { isMissing } from "../write/Send.ts"
+import { type Upload, useUploads } from "./useUploads.ts"
+
+interface Options {
+  readonly draft: Draft
+  readonly update: (change: (draft: Draft) => Draft) => void
+  readonly token: string
+  readonly limits: Limits
+  /** Whether the pictures are from an earlier time and may be gone. The server keeps unused pictures for a day. */
+  readonly mayBeGone: boolean
+}
+
+type Change = (pictures: ReadonlyArray<DraftPicture>) => ReadonlyArray<DraftPicture>
+
+export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options) => {
+  const api = useApi()
+  const { code, words: { write: words } } = useLocale()
+  const [notice, setNotice] = useState<string>()
+  const [turns] = useState(() => new Map<string, number>())
+  const changePictures = (id: Part["id"], change: Change): void =>
+    update((current) => changePart(current, id, ({ pictures }) => ({ pictures: change(pictures) })))
+  const { add: upload, remove, retry, uploads } = useUploads(token, (picture, { id, part }) => {
+    turns.set(picture.id, id)
+    changePictures(part, (pictures) => withPicture(pictures, picture, turns))
+  })
+  const uploadsOf = ({ id }: Part): ReadonlyArray<Upload> => uploads.filter(({ part }) => part === id)
+
+  const findGone = useEffectEvent(() => {
+    if (!mayBeGone) return
+    for (const part of partsOf(draft)) {
+      for (const { id } of part.pictures) {
+        api.v1.media.$select(id).fetch().catch((error: unknown) => {
+          if (!isMissing(error)) return
+          changePictures(part.id, (pictures) => pictures.filter((picture) => picture.id !== id))
+          setNotice(words.pictureGone)
+        })
+      }
+    }
+  })
+  useEffect(() => findGone(), [])
+
+  const refusalOf = (file: File): string | undefined => {
+    if (!mayBePicture(file.type, limits)) return words.wrongType(file.name)
+    if (file.size <= limits.pictureBytes) return undefined
+    const megabytes = new Intl.NumberFormat(code, { style: "unit", unit: "megabyte" })
+    // Rounded down, or a refused file could be smaller than the limit that it is told.
+    return words.tooLarge(file.name, megabytes.format(Math.floor(limits.pictureBytes / 100_000) / 10))
+  }
+
+  const add = (files: ReadonlyArray<File>, part: Part = draft): void => {
+    const refusals = files.map(refusalOf)
+    const good = files.filter((_, i) => refusals[i] === undefined)
+    const room = limits.pictures - part.pictures.length - uploadsOf(part).length
+    setNotice(good.length > room ? words.picturesMax(limits.pictures) : refusals.find((refusal) => refusal !== undefined))
+    for (const file of good.slice(0, Math.max(0, room))) upload(file, part.id)
+  }
+
+  const refused = uploads.find(({ refusal }) => refusal !== undefined)
+  return {
+    uploads,
+    uploadsOf,
+    add,
+    remove,
+    retry,
+    notice: refused === undefined ? notice : `${words.uploadFailed(refused.name)} ${refused.refusal}`,
+    /** Stops all uploads. */
+    clear: (): void => {
+      for (const one of uploads) remove(one)
+      setNotice(undefined)
+    },
+    /** Returns what `PictureList` needs for one post of the draft. */
+    listOf: (part: Part) => ({
+      slots: slotsOf(part.pictures, uploadsOf(part), turns),
+      descriptionMax: limits.descriptionCharacters,
+      onChange: (change: Change): void => changePictures(part.id, change),
+      onRetry: retry,
+      onRemoveUpload: remove
+    })
+  }
+}

@@ -1,0 +1,64 @@
+/** Actions of moderators. Each asks for a reason first, which the log keeps. */
+import { commentMax } from "@rookery/domain/moderation/Moderation"
+import { useQueryClient } from "@tanstack/react-query"
+import type { ReactNode, SubmitEvent } from "react"
+import { useAdmin } from "../api/Admin.ts"
+import { limitedTo } from "../LimitedTo.ts"
+import { focusAtOnce } from "../parts/Focus.ts"
+import { openDialog } from "../parts/Dialogs.tsx"
+import { say } from "../parts/Messages.tsx"
+import { useWords } from "../words/Words.ts"
+
+interface Action {
+  readonly title: string
+  readonly hint?: string
+  readonly method?: "DELETE" | "POST"
+  /** Path of the route below `/api/x/admin`. */
+  readonly path: string
+  readonly isDangerous?: boolean
+  readonly onDone?: () => void
+}
+
+const ActionForm = ({ action, onClose }: { readonly action: Action; readonly onClose: () => void }): ReactNode => {
+  const words = useWords()
+  const call = useAdmin()
+  const queries = useQueryClient()
+  const act = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    const reason = String(new FormData(event.currentTarget).get("reason")).trim()
+    onClose()
+    call(action.method ?? "POST", action.path, { reason }).then(() => {
+      action.onDone?.()
+      return queries.invalidateQueries({ queryKey: ["admin"] })
+    }, () => say(words.notDone))
+  }
+  return (
+    <form className="dialog-body" onSubmit={act}>
+      {action.hint !== undefined && <p>{action.hint}</p>}
+      <div className="field">
+        <label htmlFor="reason">{words.moderation.reason}</label>
+        <textarea id="reason" className="input" name="reason" {...limitedTo(commentMax)} dir="auto" ref={focusAtOnce} />
+      </div>
+      <p className="form-actions">
+        <button className={action.isDangerous === true ? "button button-destroy" : "button button-main"}>{action.title}</button>
+        <button type="button" className="button" onClick={onClose}>{words.cancel}</button>
+      </p>
+    </form>
+  )
+}
+
+/** A button that opens the form of an action. */
+export const ActionButton = ({ action }: { readonly action: Action }): ReactNode => (
+  <button type="button" className={action.isDangerous === true ? "button button-danger" : "button"} onClick={() => openDialog(action.title, (close) => <ActionForm action={action} onClose={close} />)}>
+    {action.title}
+  </button>
+)
+
+/** Suspends an account, or ends that. */
+export const SuspendButton = ({ id, isSuspended }: { readonly id: string; readonly isSuspended: boolean }): ReactNode => {
+  const { moderation: texts } = useWords()
+  const action = isSuspended
+    ? { title: texts.unsuspend, hint: texts.unsuspendHint, path: `accounts/${id}/unsuspend` }
+    : { title: texts.suspend, hint: texts.suspendHint, path: `accounts/${id}/suspend`, isDangerous: true }
+  return <ActionButton action={action} />
+}

@@ -1,0 +1,73 @@
+/** What moderators see of an account: details, reports about it, and what happened to it. */
+import "../styles/forms.css"
+import "../styles/moderation.css"
+import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import { logQuery, type ModeratedAccount, moderatedAccountQuery, reportsQuery, useAdmin } from "../api/Admin.ts"
+import { SuspendButton } from "./Actions.tsx"
+import { ForModerators } from "./ForModerators.tsx"
+import { LogRow } from "./LogRow.tsx"
+import { ReportRow } from "./ReportRow.tsx"
+import { roleLabel, useMaySuspend } from "./Staff.ts"
+import { Loaded } from "../parts/Loaded.tsx"
+import { PageHeader } from "../parts/PageHeader.tsx"
+import { PersonRow } from "../accounts/PersonRow.tsx"
+import { nameOf } from "../posts/Addresses.ts"
+import type { PageProps } from "../Routes.ts"
+import * as Times from "../words/Times.ts"
+import { useLocale, useWords } from "../words/Words.ts"
+
+const History = ({ id }: { readonly id: string }): ReactNode => {
+  const { moderation: texts } = useWords()
+  const call = useAdmin()
+  const open = useInfiniteQuery(reportsQuery(call, { resolved: false, targetAccountId: id }))
+  const resolved = useInfiniteQuery(reportsQuery(call, { resolved: true, targetAccountId: id }))
+  const log = useInfiniteQuery(logQuery(call, { accountId: id }))
+  // The newest page of each is enough here. Everything is in the lists of the moderation page.
+  const reports = [open, resolved].flatMap(({ data }) => data?.pages[0]?.items ?? [])
+  const entries = log.data?.pages[0]?.items ?? []
+  return (
+    <>
+      {reports.length > 0 && <section><h2 className="section-title">{texts.show.open}</h2>{reports.map((report) => <ReportRow key={report.id} report={report} />)}</section>}
+      {entries.length > 0 && <section><h2 className="section-title">{texts.show.log}</h2>{entries.map((entry) => <LogRow key={entry.id} entry={entry} />)}</section>}
+    </>
+  )
+}
+
+const Details = ({ found }: { readonly found: ModeratedAccount }): ReactNode => {
+  const { code, words } = useLocale()
+  const texts = words.moderation
+  const { account, createdAt, email, id, suspendedAt } = found
+  const role = roleLabel(found, words)
+  const maySuspend = useMaySuspend(found)
+  const facts = [
+    [texts.email, email],
+    [texts.joined, Times.full(Date.parse(createdAt), code)],
+    [texts.suspendedSince, suspendedAt && Times.full(Date.parse(suspendedAt), code)]
+  ] as const
+  return (
+    <>
+      <PersonRow account={account} {...(role === undefined ? {} : { reason: role })}>
+        {maySuspend ? <SuspendButton id={id} isSuspended={suspendedAt !== null} /> : <span />}
+      </PersonRow>
+      <section className="setting">
+        <dl className="profile-fields facts">{facts.map(([name, value]) => value && <div key={name}><dt>{name}</dt><dd>{value}</dd></div>)}</dl>
+      </section>
+      <History id={id} />
+    </>
+  )
+}
+
+const Person = ({ id }: { readonly id: string }): ReactNode => <Loaded query={useQuery(moderatedAccountQuery(useAdmin(), id))}>{(found) => <Details found={found} />}</Loaded>
+
+export default function ModeratedPersonPage({ params }: PageProps): ReactNode {
+  const { moderation: texts } = useWords()
+  const id = params["id"]!
+  const { data } = useQuery({ ...moderatedAccountQuery(useAdmin(), id), enabled: false })
+  return (
+    <>
+      <PageHeader title={data === undefined ? texts.about : nameOf(data.account)} hasBack />
+      <ForModerators><Person id={id} /></ForModerators>
+    </>
+  )
+}

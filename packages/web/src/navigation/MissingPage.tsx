@@ -1,0 +1,19 @@
+/** The page for an address that leads nowhere. */
+import { MastoHttpError } from "masto"
+import type { ReactNode } from "react"
+import { PageHeader } from "../parts/PageHeader.tsx"
+import { Empty } from "../parts/States.tsx"
+import { useWords } from "../words/Words.ts"
+
+/** Whether the API says that something does not exist, or that this viewer may not see it. */
+export const isMissing = (error: unknown): boolean => error instanceof MastoHttpError && error.statusCode === 404
+
+export const Missing = (): ReactNode => {
+  const words = useWords()
+  return (
+    <>
+      <PageHeader title={words.pageMissing} hasBack />
+      <Empty title={words.pageMissingHint}><a className="button" href="/">{words.toStart}</a></Empty>
+    </>
+  )
+}

@@ -1,0 +1,60 @@
+/** Groups of notifications: those of the same kind about the same post, or from the same hours, are one entry. */
+import type { InfiniteData } from "@tanstack/react-query"
+import type { mastodon } from "masto"
+import type { Account } from "../api/Api.ts"
+import { isNewer } from "../api/Ids.ts"
+import type { Page } from "../api/Pages.ts"
+
+export type Kind = "favourite" | "reblog" | "follow" | "follow_request" | "mention" | "update" | "status" | "poll"
+
+export interface Group {
+  readonly id: string
+  readonly kind: Kind
+  /** How many people did this. `people` has the newest of them. */
+  readonly count: number
+  readonly people: ReadonlyArray<Account>
+  /** The post that it is about. */
+  readonly postId: string | undefined
+  readonly newestId: string
+  readonly at: string
+}
+
+export type GroupPages = InfiniteData<Page<Group>>
+
+const kinds: ReadonlySet<string> = new Set<Kind>(["favourite", "reblog", "follow", "follow_request", "mention", "update", "status", "poll"])
+
+/** Reads the groups of an answer. Kinds that this app does not know are left out. */
+export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNotificationsResults): Array<Group> => {
+  const byId = new Map(accounts.map((account) => [account.id, account]))
+  return notificationGroups.flatMap((group) => {
+    if (!kinds.has(group.type)) return []
+    const people = [...group.sampleAccountIds].flatMap((id) => byId.get(id) ?? [])
+    return people.length === 0 ? [] : [{
+      id: group.groupKey,
+      kind: group.type as Kind,
+      count: Math.max(group.notificationsCount, people.length),
+      people,
+      postId: "statusId" in group ? group.statusId ?? undefined : undefined,
+      newestId: group.pageMaxId!,
+      at: group.latestPageNotificationAt!
+    }]
+  })
+}
+
+/** Counts the groups of the newest page that the list does not have yet, or that have grown. */
+export const freshCount = ({ pages }: GroupPages, newest: Page<Group>): number => {
+  // A group is on two pages if it lost its newest notification in between. The first has the newest id.
+  const known = new Map(pages.toReversed().flatMap(({ items }) => items.map((group) => [group.id, group.newestId])))
+  return newest.items.filter(({ id, newestId }) => isNewer(newestId, known.get(id) ?? "")).length
+}
+
+/** Puts the newest page on top of a list. Groups that grew move up. If notifications may be missing in between, the list begins anew. */
+export const withNewest = (list: GroupPages, newest: Page<Group>): GroupPages => {
+  const top = list.pages[0]?.items[0]
+  const oldest = newest.items.at(-1)
+  const hasGap = top === undefined || (newest.next !== undefined && oldest !== undefined && isNewer(oldest.newestId, top.newestId))
+  if (hasGap) return { pages: [newest], pageParams: [undefined] }
+  const moved = new Set(newest.items.map(({ id }) => id))
+  const rest = list.pages.map((page) => ({ ...page, items: page.items.filter(({ id }) => !moved.has(id)) }))
+  return { ...list, pages: [{ ...rest[0]!, items: [...newest.items, ...rest[0]!.items] }, ...rest.slice(1)] }
+}

@@ -1,0 +1,54 @@
+/** People whose notifications were held back, because the viewer may not know them. */
+import "../styles/notifications.css"
+import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
+import type { mastodon } from "masto"
+import type { ReactNode } from "react"
+import { useApi } from "../api/ApiContext.ts"
+import { notificationRequestsQuery } from "../api/NotificationQueries.ts"
+import { PagedList } from "../parts/LongList.tsx"
+import { say } from "../parts/Messages.tsx"
+import { PageHeader } from "../parts/PageHeader.tsx"
+import { Empty } from "../parts/States.tsx"
+import { PersonRow } from "../accounts/PersonRow.tsx"
+import { nameOf } from "../posts/Addresses.ts"
+import { excerpt } from "../posts/PlainText.ts"
+import { useWords } from "../words/Words.ts"
+
+const excerptMax = 160
+
+const Request = ({ request }: { readonly request: mastodon.v1.NotificationRequest }): ReactNode => {
+  const words = useWords()
+  const api = useApi()
+  const queries = useQueryClient()
+  const { account, id, lastStatus, notificationsCount } = request
+  const answer = (isAccepted: boolean) => (): void => {
+    const target = api.v1.notifications.requests.$select(id)
+    const sent = isAccepted ? target.accept() : target.dismiss()
+    sent.then(() => {
+      if (isAccepted) say(words.notified.accepted(nameOf(account)))
+      return queries.invalidateQueries({ queryKey: ["notifications"] })
+    }, () => say(words.notDone))
+  }
+  const text = lastStatus ? lastStatus.spoilerText || excerpt(lastStatus.content, excerptMax) : words.notified.count(notificationsCount)
+  return (
+    <PersonRow account={account} reason={text}>
+      <span className="form-actions">
+        <button type="button" className="button button-accent" onClick={answer(true)}>{words.notified.accept}</button>
+        <button type="button" className="button" onClick={answer(false)}>{words.notified.dismiss}</button>
+      </span>
+    </PersonRow>
+  )
+}
+
+export default function NotificationRequestsPage(): ReactNode {
+  const words = useWords()
+  const query = useInfiniteQuery(notificationRequestsQuery(useApi()))
+  return (
+    <>
+      <PageHeader title={words.notified.requestsTitle} hasBack />
+      <PagedList query={query} empty={<Empty title={words.notified.requestsEmpty}><p>{words.notified.requestsEmptyHint}</p><a className="button" href="/settings/notifications">{words.notified.requestsSettings}</a></Empty>}>
+        {(request) => <Request key={request.id} request={request} />}
+      </PagedList>
+    </>
+  )
+}

@@ -1,0 +1,90 @@
+/** What others did: answers, likes, reposts, follows. */
+import "../styles/notifications.css"
+import { useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-query"
+import { type ReactNode, useEffect, useState } from "react"
+import { useApi } from "../api/ApiContext.ts"
+import { isNewer } from "../api/Ids.ts"
+import { notificationPolicyQuery, notificationsQuery, readMarkerQuery, type Show, shows, unreadQuery } from "../api/NotificationQueries.ts"
+import type { GroupPages } from "./Groups.ts"
+import { NotificationRow } from "./NotificationRow.tsx"
+import { useFresh } from "./useFresh.ts"
+import { Icon } from "../parts/Icon.tsx"
+import { PagedList } from "../parts/LongList.tsx"
+import { PageHeader } from "../parts/PageHeader.tsx"
+import { Empty, Failed, Loading } from "../parts/States.tsx"
+import type { PageProps } from "../Routes.ts"
+import { useWords } from "../words/Words.ts"
+
+/** Links to notifications that the policy holds back. */
+const Requests = (): ReactNode => {
+  const words = useWords()
+  const { data: policy } = useQuery(notificationPolicyQuery(useApi()))
+  const count = policy?.summary.pendingRequestsCount ?? 0
+  if (count === 0) return null
+  return <a className="line-link" href="/notifications/requests"><span><strong>{words.notified.requestsTitle}</strong><span className="quiet">{words.notified.requestsWaiting(count)}</span></span><Icon name="caretRight" /></a>
+}
+
+/** Tells the server how far the person has read, so that other devices know it too. */
+const useReadMarker = (list: GroupPages, show: Show): void => {
+  const api = useApi()
+  const queries = useQueryClient()
+  const newest = list.pages[0]?.items[0]?.newestId
+  useEffect(() => {
+    // Other tabs of the page show only a part, so newer notifications may still be unread.
+    if (show !== "all" || newest === undefined || !isNewer(newest, queries.getQueryData(readMarkerQuery(api).queryKey) ?? "0")) return
+    api.v1.markers.create({ notifications: { lastReadId: newest } }).then(() => {
+      queries.setQueryData(readMarkerQuery(api).queryKey, newest)
+      return queries.invalidateQueries({ queryKey: unreadQuery(api).queryKey })
+    }, () => {})
+  }, [api, newest, queries, show])
+}
+
+const Loaded = ({ list, marker, show }: { readonly list: GroupPages; readonly marker: string; readonly show: Show }): ReactNode => {
+  const words = useWords()
+  const query = useInfiniteQuery(notificationsQuery(useApi(), show))
+  // What was unread when the page opened stays marked while it is open.
+  const [readUntil] = useState(marker)
+  const [count, showAll] = useFresh(show, list)
+  useReadMarker(list, show)
+  const toTop = (): void => {
+    showAll()
+    window.scrollTo({ top: 0 })
+    // The button disappears, and would take the focus with it.
+    document.querySelector<HTMLElement>("main")?.focus({ preventScroll: true })
+  }
+  return (
+    <>
+      {count > 0 && <div className="new-posts"><button type="button" onClick={toTop}>{words.notified.fresh}</button></div>}
+      <PagedList query={query} empty={<Empty title={words.notified.emptyTitle}><p>{words.notified.empty[show]}</p><a className="button" href="/write">{words.notified.firstPost}</a></Empty>}>
+        {(group) => <NotificationRow key={group.id} group={group} isUnread={isNewer(group.newestId, readUntil)} />}
+      </PagedList>
+    </>
+  )
+}
+
+const List = ({ show }: { readonly show: Show }): ReactNode => {
+  const api = useApi()
+  const list = useInfiniteQuery(notificationsQuery(api, show))
+  const marker = useQuery(readMarkerQuery(api))
+  if (list.data !== undefined && marker.data !== undefined) return <Loaded list={list.data} marker={marker.data} show={show} />
+  const retry = (): void => void Promise.all([list.refetch(), marker.refetch()])
+  return list.isError || marker.isError ? <Failed onRetry={retry} /> : <Loading />
+}
+
+export default function NotificationsPage({ query }: PageProps): ReactNode {
+  const words = useWords()
+  const asked = query.get("show")
+  const show = shows.find((one) => one === asked) ?? "all"
+  return (
+    <>
+      <PageHeader title={words.notifications}>
+        <a className="button-icon" href="/settings/notifications" aria-label={words.notified.requestsSettings} title={words.notified.requestsSettings}><Icon name="gear" /></a>
+      </PageHeader>
+      <nav className="tabs" aria-label={words.notifications}>
+        {shows.map((one) => <a key={one} href={one === "all" ? "/notifications" : `/notifications?show=${one}`} aria-current={one === show ? "page" : undefined}>{words.notified.show[one]}</a>)}
+      </nav>
+      <Requests />
+      <List key={show} show={show} />
+    </>
+  )
+}

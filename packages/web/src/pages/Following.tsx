@@ -1,4 +1,0 @@
-/** Whom a person follows. */
-import { makePeoplePage } from "./People.tsx"
-
-export default makePeoplePage("following")

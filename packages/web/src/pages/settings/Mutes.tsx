@@ -1,7 +1,0 @@
-/** The people whom the viewer muted. */
-import type { ReactNode } from "react"
-import { HiddenPeople } from "../../settings/HiddenPeople.tsx"
-
-export default function MutesSection(): ReactNode {
-  return <HiddenPeople kind="mutes" />
-}

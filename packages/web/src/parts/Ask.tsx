@@ -1,0 +1,21 @@
+/** Asks before something that cannot be taken back. */
+import { openDialog } from "./Dialogs.tsx"
+
+interface Question {
+  readonly text: string
+  /** Names what happens, such as "Delete". */
+  readonly yes: string
+  readonly no: string
+}
+
+/** Shows a question over the page. Runs `act` if the person agrees. */
+export const ask = ({ no, text, yes }: Question, act: () => void): void =>
+  openDialog(yes, (close) => (
+    <div className="dialog-body">
+      <p>{text}</p>
+      <p className="form-actions">
+        <button type="button" className="button button-destroy" onClick={() => (close(), act())}>{yes}</button>
+        <button type="button" className="button" onClick={close}>{no}</button>
+      </p>
+    </div>
+  ))

@@ -1,0 +1,83 @@
+/** A poll: the form to vote, or the result. */
+import { useQueryClient } from "@tanstack/react-query"
+import { type ReactNode, type SubmitEvent, useState } from "react"
+import { useMe } from "../auth/Accounts.ts"
+import type { Post } from "../api/Api.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { changePost } from "../api/Cache.ts"
+import { say } from "../parts/Messages.tsx"
+import { isServer } from "../Platform.ts"
+import { useNow } from "../parts/Time.tsx"
+import * as Times from "../words/Times.ts"
+import { useLocale } from "../words/Words.ts"
+import { directionOf } from "../posts/Direction.ts"
+
+type Poll = NonNullable<Post["poll"]>
+
+const Results = ({ poll }: { readonly poll: Poll }): ReactNode => {
+  const { code } = useLocale()
+  const share = new Intl.NumberFormat(code, { style: "percent" })
+  const total = poll.votersCount ?? poll.votesCount
+  return (
+    <ul className="poll">
+      {poll.options.map(({ title, votesCount }, i) => {
+        const part = total > 0 ? (votesCount ?? 0) / total : 0
+        return (
+          <li key={i} className="poll-option">
+            <progress max={1} value={part} aria-hidden="true" />
+            <span dir={directionOf(title)}>{title}{poll.ownVotes?.includes(i) === true && " ✓"}</span>
+            <span className="poll-share">{votesCount === null ? "" : share.format(part)}</span>
+          </li>
+        )
+      })}
+    </ul>
+  )
+}
+
+const Ends = ({ at }: { readonly at: string }): ReactNode => {
+  const { code, words } = useLocale()
+  const now = useNow()
+  const time = Date.parse(at)
+  return <time dateTime={at} title={Times.full(time, code)}>{words.pollEnds(isServer ? Times.date(time, code) : Times.relative(time, now, code))}</time>
+}
+
+export const PollView = ({ post }: { readonly post: Post }): ReactNode => {
+  const me = useMe()
+  const api = useApi()
+  const queries = useQueryClient()
+  const { words } = useLocale()
+  const [isSending, setSending] = useState(false)
+  const poll = post.poll
+  if (!poll) return null
+  const mayVote = me !== undefined && !poll.expired && poll.voted !== true && post.account.id !== me.id
+  const vote = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    const choices = new FormData(event.currentTarget).getAll("choice").map(Number)
+    if (choices.length === 0) return
+    setSending(true)
+    api.v1.polls.$select(poll.id).votes.create({ choices }).then(
+      (result) => changePost(queries, post.id, (current) => ({ ...current, poll: result }), true),
+      () => say(words.notDone)
+    ).finally(() => setSending(false))
+  }
+  return (
+    <div className="post-poll">
+      {mayVote
+        ? (
+          <form className="poll" onSubmit={vote}>
+            {poll.options.map(({ title }, i) => (
+              <label key={i} className="poll-choice">
+                <input type={poll.multiple ? "checkbox" : "radio"} name="choice" value={i} />
+                <span dir={directionOf(title)}>{title}</span>
+              </label>
+            ))}
+            <button className="button" disabled={isSending}>{words.vote}</button>
+          </form>
+        )
+        : <Results poll={poll} />}
+      <p className="quiet">
+        {words.votes(poll.votesCount)} · {poll.expired || !poll.expiresAt ? words.pollEnded : <Ends at={poll.expiresAt} />}
+      </p>
+    </div>
+  )
+}

@@ -1,0 +1,114 @@
+/** What one can do with a post, as items for its menu. */
+import { type QueryClient, useQueryClient } from "@tanstack/react-query"
+import { useContext } from "react"
+import { useMe } from "../auth/Accounts.ts"
+import type { Api, Post } from "../api/Api.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { changePost } from "../api/Cache.ts"
+import { pinnedQuery } from "../api/Queries.ts"
+import { leave, navigate } from "../navigation/History.ts"
+import { ask } from "../parts/Ask.tsx"
+import type { MenuItem } from "../parts/MenuButton.tsx"
+import { say } from "../parts/Messages.tsx"
+import { pathOfPost } from "./Addresses.ts"
+import { KindContext } from "../timelines/Kind.ts"
+import { useWords, type Words } from "../words/Words.ts"
+import { draftOf } from "../write/drafts/Draft.ts"
+import { keyOf, save } from "../write/drafts/StoredDrafts.ts"
+import { findReason } from "./Reasons.ts"
+import { remove } from "../write/Send.ts"
+
+interface Context {
+  readonly api: Api
+  readonly queries: QueryClient
+  readonly words: Words
+  /** The id of the viewer. */
+  readonly me: string
+  readonly post: Post
+}
+
+/** Deletes the post, and opens its text as a draft. */
+const rewrite = async ({ api, me, post, queries }: Context): Promise<void> => {
+  const { text } = await api.v1.statuses.$select(post.id).source.fetch()
+  const target = new URLSearchParams({ ...(post.inReplyToId ? { reply: post.inReplyToId } : {}), again: post.id }).toString()
+  // The draft comes first, so that the text is never lost.
+  save(localStorage, keyOf(me, target), { draft: draftOf(post, text), at: Date.now() })
+  await remove(api, queries, post)
+  navigate(`/write?${target}`)
+}
+
+const editItems = ({ api, post, queries, words: { notDone, write: words } }: Context): ReadonlyArray<MenuItem> => {
+  const isPinned = post.pinned === true
+  const pin = async (): Promise<void> => {
+    const target = api.v1.statuses.$select(post.id)
+    await (isPinned ? target.unpin() : target.pin())
+    changePost(queries, post.id, (current) => ({ ...current, pinned: !isPinned }))
+    void queries.invalidateQueries({ queryKey: pinnedQuery(api, post.account.id).queryKey })
+    say(isPinned ? words.unpinned : words.pinned)
+  }
+  return [
+    { id: "edit", icon: "pencil", label: words.edit, href: `/write?edit=${post.id}` },
+    // The server pins no posts that only mentioned people see.
+    ...(post.visibility === "direct" ? [] : [{ id: "pin", icon: "pin" as const, label: isPinned ? words.unpin : words.pin, run: () => void pin().catch(() => say(notDone)) }])
+  ]
+}
+
+const deleteItems = (context: Context): ReadonlyArray<MenuItem> => {
+  const { api, post, queries, words: { notDone, write: words } } = context
+  const askAndRun = (text: string, yes: string, act: () => Promise<unknown>): void =>
+    ask({ text, yes, no: words.keep }, () => void act().catch(() => say(notDone)))
+  return [
+    {
+      id: "rewrite", icon: "redraft", label: words.rewrite, startsGroup: true, isDangerous: true,
+      run: () => askAndRun(words.rewriteQuestion, words.rewrite, () => rewrite(context))
+    },
+    {
+      id: "delete", icon: "trash", label: words.delete, isDangerous: true,
+      run: () => askAndRun(words.deleteQuestion, words.delete, async () => {
+        await remove(api, queries, post)
+        // The page of the post has nothing to show any more.
+        if (location.pathname === pathOfPost(post)) leave()
+        say(words.deleted)
+      })
+    }
+  ]
+}
+
+const muteItem = ({ api, post, queries, words: { notDone, write: words } }: Context): MenuItem => {
+  const isMuted = post.muted === true
+  const run = (): void => {
+    const target = api.v1.statuses.$select(post.id)
+    const sent = isMuted ? target.unmute() : target.mute()
+    sent.then(() => {
+      changePost(queries, post.id, (current) => ({ ...current, muted: !isMuted }))
+      say(isMuted ? words.unmuted : words.muted)
+    }, () => say(notDone))
+  }
+  return { id: "mute-conversation", icon: isMuted ? "bell" : "bellSlash", label: isMuted ? words.unmute : words.mute, run }
+}
+
+/** Returns the items for a post. `entry` is the post itself, or the repost that brought it to the viewer. */
+export const usePostItems = (post: Post, entry: Post): ReadonlyArray<MenuItem> => {
+  const api = useApi()
+  const queries = useQueryClient()
+  const words = useWords()
+  const me = useMe()?.id
+  const kind = useContext(KindContext)
+  const copy = (): void => {
+    navigator.clipboard.writeText(post.url ?? post.uri).then(() => say(words.write.copied), () => say(words.notDone))
+  }
+  const explain = (): void => {
+    findReason({ api, kind, entry, path: location.pathname, words: words.write }).then(say, () => say(words.notDone))
+  }
+  const why: MenuItem = { id: "why", icon: "question", label: words.write.why, run: explain }
+  const items: ReadonlyArray<MenuItem> = [
+    { id: "copy", icon: "link", label: words.write.copyLink, run: copy },
+    ...(post.visibility === "direct" ? [] : [why])
+  ]
+  if (me === undefined) return items
+  const context = { api, queries, words, me, post }
+  const isOwn = post.account.id === me
+  const takesPart = isOwn || post.mentions.some(({ id }) => id === me)
+  const mute = takesPart ? [muteItem(context)] : []
+  return isOwn ? [...editItems(context), ...items, ...mute, ...deleteItems(context)] : [...items, ...mute]
+}

@@ -1,0 +1,19 @@
+/** The "More" menu of a post. */
+import type { ReactNode } from "react"
+import type { Post } from "../api/Api.ts"
+import Menu from "../parts/Menu.tsx"
+import type { MenuFrame } from "../parts/MenuButton.tsx"
+import { useAuthorItems } from "../accounts/AccountActions.tsx"
+import { usePostItems } from "./PostItems.ts"
+
+interface PostMenuProps extends MenuFrame {
+  readonly post: Post
+  /** The entry of the timeline: the post itself, or a repost of it. */
+  readonly entry: Post
+}
+
+export default function PostMenu({ entry, post, ...frame }: PostMenuProps): ReactNode {
+  // Those about the author come late, and stand below, so that nothing moves under the finger.
+  const items = [...usePostItems(post, entry), ...useAuthorItems(post)]
+  return <Menu {...frame} items={items} />
+}

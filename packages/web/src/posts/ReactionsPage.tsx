@@ -1,0 +1,55 @@
+/** Who liked a post, or who reposted it. */
+import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import type { Post } from "../api/Api.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { postQuery } from "../api/Queries.ts"
+import { PagedList } from "../parts/LongList.tsx"
+import { PageHeader } from "../parts/PageHeader.tsx"
+import { Empty, Failed, Loading } from "../parts/States.tsx"
+import { PersonRow } from "../accounts/PersonRow.tsx"
+import { nameOf, pathOfPost } from "./Addresses.ts"
+import { type Reaction, reactionsQuery } from "./Reactions.ts"
+import type { PageProps } from "../Routes.ts"
+import { useWords } from "../words/Words.ts"
+import { isMissing, Missing } from "../navigation/MissingPage.tsx"
+
+const List = ({ kind, post }: { readonly post: Post; readonly kind: Reaction }): ReactNode => {
+  const words = useWords().threads
+  const query = useInfiniteQuery(reactionsQuery(useApi(), post.id, kind))
+  // The counters include people whom the reader has blocked or muted.
+  const [count, nobody] = kind === "likes"
+    ? [post.favouritesCount, words.noLikes]
+    : [post.reblogsCount, words.noReposts]
+  return (
+    <PagedList query={query} empty={<Empty title={count > 0 ? words.hiddenPeople : nobody} />}>
+      {(person) => <PersonRow key={person.id} account={person} />}
+    </PagedList>
+  )
+}
+
+const makePage = (kind: Reaction) =>
+  function ReactionsPage({ params }: PageProps): ReactNode {
+    const words = useWords()
+    const { data, error, refetch } = useQuery({ ...postQuery(useApi(), params["id"]!), staleTime: 0 })
+    if (isMissing(error)) return <Missing />
+    if (data === undefined) return error === null ? <Loading /> : <Failed onRetry={() => void refetch()} />
+    const post = data.reblog ?? data
+    const tab = (name: Reaction, label: string): ReactNode => (
+      <a href={`${pathOfPost(post)}/${name}`} aria-current={name === kind ? "page" : undefined}>{label}</a>
+    )
+    const title = words.threads.postBy(nameOf(post.account))
+    return (
+      <>
+        <PageHeader title={title} hasBack />
+        <nav className="tabs" aria-label={title}>
+          {tab("likes", words.likedBy(post.favouritesCount))}
+          {tab("reposts", words.repostedBy(post.reblogsCount))}
+        </nav>
+        <List post={post} kind={kind} />
+      </>
+    )
+  }
+
+export const likes = { default: makePage("likes") }
+export const reposts = { default: makePage("reposts") }

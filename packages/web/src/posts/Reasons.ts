@@ -1,0 +1,54 @@
+/** Explains why a post is where the reader sees it. */
+import type { Api, Post } from "../api/Api.ts"
+import type { TimelineName } from "../api/Queries.ts"
+import { nameOf } from "./Addresses.ts"
+import { findRoute } from "../Routes.ts"
+import type { Words } from "../words/Words.ts"
+
+interface Question {
+  readonly api: Api
+  /** The timeline with the post, if it is in one. */
+  readonly kind: TimelineName["kind"] | undefined
+  /** The post, or the repost that brought it here. */
+  readonly entry: Post
+  /** The path of the page with the post. */
+  readonly path: string
+  readonly words: Words["write"]
+}
+
+const homeReason = async ({ api, entry: { account, id, reblog }, words }: Question): Promise<string> => {
+  const { hashtag, reason } = await api.x.timelines.home.explain.fetch({ statusId: id })
+  switch (reason) {
+    case "own":
+      return reblog ? words.whyOwnRepost : words.whyOwn
+    case "followed_account":
+      return reblog ? words.whyRepost(nameOf(account)) : words.whyFollow(nameOf(account))
+    case "followed_hashtag":
+      return words.whyTag(hashtag!)
+    default:
+      // It was there when the page loaded, and is not any more.
+      return words.whyUnknown
+  }
+}
+
+/** All other reasons, by the kind of the timeline or the name of the route. The first parameter of the route is a name or a hashtag. */
+const reasons: Readonly<Record<string, (words: Words["write"], entry: Post, parameter: string) => string>> = {
+  post: (words) => words.whyThread,
+  profile: (words, _, name) => words.whyProfile(name),
+  tag: (words, _, tag) => words.whyTagPage(tag),
+  list: (words, { account }) => words.whyList(nameOf(account)),
+  public: (words) => words.whyPublic,
+  popular: (words) => words.whyPopular,
+  community: (words) => words.whyCommunity,
+  search: (words) => words.whySearch,
+  bookmarks: (words) => words.whyBookmark,
+  favourites: (words) => words.whyLike
+}
+
+/** Returns one sentence for the reader. */
+export const findReason = async (question: Question): Promise<string> => {
+  const { entry, kind, path, words } = question
+  const { params, route } = findRoute(path)!
+  if (kind === "home") return homeReason(question)
+  return (reasons[kind ?? ""] ?? reasons[route.name])?.(words, entry, Object.values(params)[0] ?? "") ?? words.whyUnknown
+}

@@ -1,0 +1,24 @@
+/** People who ask to follow the viewer. */
+import { useInfiniteQuery } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import { useApi } from "../api/ApiContext.ts"
+import { peopleQuery } from "../api/PeopleQueries.ts"
+import { PagedList } from "../parts/LongList.tsx"
+import { PageHeader } from "../parts/PageHeader.tsx"
+import { Empty } from "../parts/States.tsx"
+import { PersonRow } from "../accounts/PersonRow.tsx"
+import { RequestButtons } from "./RequestButtons.tsx"
+import { useWords } from "../words/Words.ts"
+
+export default function FollowRequestsPage(): ReactNode {
+  const { relations } = useWords()
+  const query = useInfiniteQuery(peopleQuery(useApi(), { kind: "requests" }))
+  return (
+    <>
+      <PageHeader title={relations.requests} hasBack />
+      <PagedList query={query} empty={<Empty title={relations.noRequests}><p>{relations.noRequestsHint}</p></Empty>}>
+        {(person) => <PersonRow key={person.id} account={person}><RequestButtons account={person} /></PersonRow>}
+      </PagedList>
+    </>
+  )
+}

@@ -1,0 +1,4 @@
+/** Whom a person follows. */
+import { makePeoplePage } from "./PeoplePage.tsx"
+
+export default makePeoplePage("following")

@@ -1,0 +1,34 @@
+/** The viewer's relation to a person: follows, mutes, blocks and more. Changes show at once, and are taken back if the server refuses them. */
+import { useQueryClient } from "@tanstack/react-query"
+import type { Account, Api, Relationship } from "../api/Api.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { removeAuthor } from "../api/Cache.ts"
+import { home, relationshipQuery } from "../api/Queries.ts"
+import { saveQuery } from "../api/Saving.ts"
+import { say } from "../parts/Messages.tsx"
+import { catchUpWithFollow } from "../timelines/CatchUp.ts"
+import { useWords } from "../words/Words.ts"
+
+type Target = ReturnType<Api["v1"]["accounts"]["$select"]>
+
+/** `expected` is what changes. `send` tells the server, and `onDone` runs when it has agreed. */
+export type ChangeRelation = (expected: Partial<Relationship>, send: (target: Target) => Promise<Relationship>, onDone?: () => void) => void
+
+export const useChangeRelation = (account: Pick<Account, "id">): ChangeRelation => {
+  const api = useApi()
+  const queries = useQueryClient()
+  const words = useWords()
+  const { queryKey } = relationshipQuery(api, account.id)
+  return (expected, send, onDone) => {
+    saveQuery(queries, queryKey, expected, () => send(api.v1.accounts.$select(account.id))).then(() => {
+      if (expected.blocking === true || expected.muting === true) removeAuthor(queries, account.id)
+      else if (expected.following === false) removeAuthor(queries, account.id, home)
+      else if (expected.following === true || expected.muting === false) catchUpWithFollow(api, queries)
+      // The numbers of followers may have changed.
+      void queries.invalidateQueries({ queryKey: ["account"] })
+      // Lists of people load again at their next visit. An open one keeps its rows, so that a slip can be undone.
+      void queries.invalidateQueries({ queryKey: ["people"], refetchType: "none" })
+      onDone?.()
+    }, () => say(words.notDone))
+  }
+}

@@ -1,0 +1,33 @@
+import { useQuery, useQueryClient } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import { useMe } from "../../auth/Accounts.ts"
+import { type OwnAccount, useOwnAccount } from "../../api/OwnAccount.ts"
+import { say } from "../../parts/Messages.tsx"
+import { useWords } from "../../words/Words.ts"
+import { PasswordField } from "./PasswordField.tsx"
+import { useConfirmed } from "./useConfirmed.ts"
+
+export const Password = (): ReactNode => {
+  const { passwords } = useWords().account
+  const me = useMe()
+  const call = useOwnAccount()
+  const queries = useQueryClient()
+  const { data: account } = useQuery({ queryKey: ["own account"], queryFn: () => call<OwnAccount>("GET", "") })
+  const { isSending, problems, submit } = useConfirmed("/password", (form) => {
+    form.reset()
+    say(passwords.changed)
+    void queries.invalidateQueries({ queryKey: ["own account"] })
+  })
+  return (
+    <section className="setting">
+      <h2>{passwords.title}</h2>
+      {account !== undefined && <p className="quiet">{account.sends_mail && account.email !== null ? passwords.mailTo(account.email) : passwords.noMail}</p>}
+      <form className="form account-form" onSubmit={submit}>
+        <input name="username" defaultValue={me?.acct} autoComplete="username" readOnly hidden />
+        <PasswordField name="password" label={passwords.current} problem={problems["password"]} />
+        <PasswordField name="new_password" label={passwords.next} hint={passwords.nextHint} isNew problem={problems["new_password"]} />
+        <div><button type="submit" className="button" disabled={isSending}>{passwords.change}</button></div>
+      </form>
+    </section>
+  )
+}

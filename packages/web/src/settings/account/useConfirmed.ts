@@ -1,0 +1,34 @@
+/** Sends a form that changes the account, and explains what the server refuses. */
+import { type SubmitEvent, useState } from "react"
+import { Refused, useOwnAccount } from "../../api/OwnAccount.ts"
+import { say } from "../../parts/Messages.tsx"
+import { useWords, type Words } from "../../words/Words.ts"
+
+/** Problems by field. */
+type Problems = Readonly<Record<string, string>>
+
+const problemsOf = ({ details, status }: Refused, { passwords }: Words["account"]): Problems => {
+  if (status === 429) return { password: passwords.tooMany }
+  const texts: Readonly<Record<string, string>> = { ERR_WRONG: passwords.wrong, ERR_INVALID: passwords.easy, ERR_TOO_LONG: passwords.long, ERR_TOO_SHORT: passwords.short }
+  return Object.fromEntries(Object.entries(details).map(([field, [first]]) => [field, texts[first?.error ?? ""] ?? passwords.short]))
+}
+
+/** Posts the fields of a form to `path`, and calls `onDone` after success. */
+export const useConfirmed = (path: string, onDone: (form: HTMLFormElement) => void) => {
+  const words = useWords()
+  const call = useOwnAccount()
+  const [problems, setProblems] = useState<Problems>({})
+  const [isSending, setSending] = useState(false)
+  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    const form = event.currentTarget
+    setSending(true)
+    setProblems({})
+    call("POST", path, Object.fromEntries(new FormData(form))).then(() => onDone(form), (error: unknown) => {
+      const found = error instanceof Refused ? problemsOf(error, words.account) : {}
+      if (Object.keys(found).length > 0) setProblems(found)
+      else say(words.notDone)
+    }).finally(() => setSending(false))
+  }
+  return { isSending, problems, submit }
+}

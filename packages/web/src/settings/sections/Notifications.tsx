@@ -1,0 +1,43 @@
+/** Which notifications from people whom one may not know appear. */
+import { policyActions } from "@rookery/domain/notifications/Notification"
+import { useQuery, useQueryClient } from "@tanstack/react-query"
+import type { mastodon } from "masto"
+import type { ReactNode } from "react"
+import { useApi } from "../../api/ApiContext.ts"
+import { notificationPolicyQuery } from "../../api/NotificationQueries.ts"
+import { saveQuery } from "../../api/Saving.ts"
+import { Loaded } from "../../parts/Loaded.tsx"
+import { say } from "../../parts/Messages.tsx"
+import { useWords } from "../../words/Words.ts"
+
+const senders = ["forNotFollowing", "forNotFollowers", "forNewAccounts", "forPrivateMentions"] as const
+
+const Choices = ({ policy }: { readonly policy: mastodon.v2.NotificationPolicy }): ReactNode => {
+  const words = useWords()
+  const texts = words.preferences.notifications
+  const api = useApi()
+  const queries = useQueryClient()
+  const { queryKey } = notificationPolicyQuery(api)
+  const set = (change: Partial<mastodon.v2.NotificationPolicy>): void => {
+    saveQuery(queries, queryKey, change, () => api.v2.notifications.policy.update(change))
+      .catch(() => say(words.notDone))
+  }
+  return (
+    <section className="setting">
+      <p className="quiet">{texts.hint}</p>
+      {senders.map((sender) => (
+        <label key={sender} className="setting-line">
+          <span>{texts.from[sender]}</span>
+          <select className="input" value={policy[sender]} onChange={(event) => set({ [sender]: event.target.value })}>
+            {policyActions.map((action) => <option key={action} value={action}>{texts.actions[action]}</option>)}
+          </select>
+        </label>
+      ))}
+      <a href="/notifications/requests">{words.notified.requestsTitle}</a>
+    </section>
+  )
+}
+
+export default function NotificationsSection(): ReactNode {
+  return <Loaded query={useQuery(notificationPolicyQuery(useApi()))}>{(policy) => <Choices policy={policy} />}</Loaded>
+}

@@ -1,0 +1,112 @@
+/** What others see of the person: name, text, pictures, fields and hashtags. */
+import { profileFieldsMax } from "@rookery/domain/Limits"
+import { type ReactNode, type SubmitEvent, useState } from "react"
+import { Loaded } from "../../parts/Loaded.tsx"
+import { say } from "../../parts/Messages.tsx"
+import { reasonOf } from "../../parts/ReasonOf.ts"
+import { pathOfAccount } from "../../posts/Addresses.ts"
+import { FeaturedTags } from "../../hashtags/FeaturedTags.tsx"
+import { ProfilePictures } from "../ProfilePictures.tsx"
+import { type OwnAccount, useOwnAccount, useSaveOwn } from "../useOwnAccount.ts"
+import { useWords } from "../../words/Words.ts"
+
+interface Field {
+  readonly name: string
+  readonly value: string
+}
+
+interface FieldsProps {
+  readonly fields: ReadonlyArray<Field>
+  readonly onChange: (fields: Array<Field>) => void
+}
+
+const Fields = ({ fields, onChange }: FieldsProps): ReactNode => {
+  const texts = useWords().preferences.profile
+  const rows = Array.from({ length: profileFieldsMax }, (_, i) =>
+    ({ name: fields[i]?.name ?? "", value: fields[i]?.value ?? "" }))
+  const input = (i: number, part: keyof Field, label: string): ReactNode => (
+    <input
+      className="input"
+      name={`field-${part}`}
+      value={rows[i]![part]}
+      onChange={({ target }) => onChange(rows.with(i, { ...rows[i]!, [part]: target.value }))}
+      aria-label={`${label} ${i + 1}`}
+      placeholder={label}
+      dir="auto"
+      autoComplete="off"
+    />
+  )
+  return (
+    <fieldset className="field">
+      <legend>{texts.fields}</legend>
+      <p className="field-hint">{texts.fieldsHint}</p>
+      {rows.map((_, i) => (
+        <div key={i} className="profile-field">
+          {input(i, "name", texts.fieldName)}
+          {input(i, "value", texts.fieldValue)}
+        </div>
+      ))}
+    </fieldset>
+  )
+}
+
+interface Edits {
+  readonly displayName?: string
+  readonly note?: string
+  readonly fieldsAttributes?: Array<Field>
+}
+
+/** Keeps and sends only what the person has typed. The rest follows the server, where another client may change it. */
+const ProfileForm = ({ own }: { readonly own: OwnAccount }): ReactNode => {
+  const words = useWords()
+  const texts = words.preferences.profile
+  const save = useSaveOwn()
+  const [edits, setEdits] = useState<Edits>({})
+  const [isSaving, setSaving] = useState(false)
+  const [problem, setProblem] = useState<string>()
+  const edit = (change: Edits): void => setEdits({ ...edits, ...change })
+  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    setSaving(true)
+    setProblem(undefined)
+    save(edits).then(() => {
+      setEdits((now) => now === edits ? {} : now)
+      say(words.saved)
+    }, (error: unknown) => setProblem(reasonOf(error) ?? words.notDone)).finally(() => setSaving(false))
+  }
+  const { displayName = own.displayName, fieldsAttributes = own.source.fields, note = own.source.note } = edits
+  return (
+    <form className="form" onSubmit={submit}>
+      <div className="field">
+        <label htmlFor="profile-name">{texts.name}</label>
+        <input
+          id="profile-name" className="input" name="name" dir="auto" autoComplete="name"
+          value={displayName} onChange={({ target }) => edit({ displayName: target.value })}
+        />
+      </div>
+      <div className="field">
+        <label htmlFor="profile-note">{texts.note}</label>
+        <textarea
+          id="profile-note" className="input" name="note" dir="auto"
+          value={note} onChange={({ target }) => edit({ note: target.value })}
+        />
+      </div>
+      <Fields fields={fieldsAttributes} onChange={(fields) => edit({ fieldsAttributes: fields })} />
+      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
+      <p className="form-actions"><button className="button button-main" disabled={isSaving}>{words.save}</button><a className="button" href={pathOfAccount(own)}>{texts.see}</a></p>
+    </form>
+  )
+}
+
+export default function ProfileSection(): ReactNode {
+  return (
+    <Loaded query={useOwnAccount()}>
+      {(own) => (
+        <>
+          <section className="setting"><ProfilePictures own={own} /><ProfileForm own={own} /></section>
+          <FeaturedTags />
+        </>
+      )}
+    </Loaded>
+  )
+}

@@ -1,0 +1,98 @@
+/** The server's name, description and contact address, for its owner. */
+import { lengthMax } from "@rookery/domain/instance/InstanceSettings"
+import { useQuery, useQueryClient } from "@tanstack/react-query"
+import { type ReactNode, type SubmitEvent, useState } from "react"
+import { isOwner } from "../../auth/Roles.ts"
+import { type ServerSetting, type ServerSettings, serverSettingsQuery, useAdmin } from "../../api/Admin.ts"
+import { useApi } from "../../api/ApiContext.ts"
+import { instanceQuery } from "../../api/Queries.ts"
+import { Loaded } from "../../parts/Loaded.tsx"
+import { say } from "../../parts/Messages.tsx"
+import { reasonOf } from "../../parts/ReasonOf.ts"
+import { Empty } from "../../parts/States.tsx"
+import { useOwnAccount } from "../useOwnAccount.ts"
+import { useWords } from "../../words/Words.ts"
+
+interface FieldProps {
+  readonly settings: ServerSettings
+  readonly name: ServerSetting
+  readonly label: string
+  readonly hint?: string
+}
+
+const Field = ({ hint, label, name, settings }: FieldProps): ReactNode => {
+  const texts = useWords().setup.server
+  const id = `server-${name}`
+  const variable = settings.fixedBy[name]
+  const note = variable === null ? hint : texts.fixed(variable)
+  const shared = {
+    id,
+    name,
+    className: "input",
+    defaultValue: settings[name],
+    maxLength: lengthMax[name],
+    required: true,
+    disabled: variable !== null,
+    autoComplete: "off",
+    dir: name === "contactEmail" ? "ltr" : "auto",
+    "aria-describedby": note === undefined ? undefined : `${id}-hint`
+  }
+  return (
+    <div className="field">
+      <label htmlFor={id}>{label}</label>
+      {name === "description"
+        ? <textarea {...shared} />
+        : <input {...shared} type={name === "title" ? "text" : "email"} />}
+      {note !== undefined && <p className="field-hint" id={`${id}-hint`}>{note}</p>}
+    </div>
+  )
+}
+
+const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactNode => {
+  const words = useWords()
+  const texts = words.setup.server
+  const api = useApi()
+  const call = useAdmin()
+  const queries = useQueryClient()
+  const [isSaving, setSaving] = useState(false)
+  const [problem, setProblem] = useState<string>()
+  const show = ({ data }: { readonly data: unknown }): void => {
+    const saved = data as ServerSettings
+    const { contactEmail: email, description, title } = saved
+    queries.setQueryData(serverSettingsQuery(call).queryKey, saved)
+    // Another front could still answer with the old values.
+    queries.setQueryData(instanceQuery(api).queryKey, (old) =>
+      old && { ...old, title, description, contact: { ...old.contact, email } })
+    say(words.saved)
+  }
+  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    // Form data has no disabled fields.
+    const change = Object.fromEntries(new FormData(event.currentTarget))
+    setSaving(true)
+    setProblem(undefined)
+    call("PATCH", "settings", change)
+      .then(show, (error: unknown) => setProblem(reasonOf(error) ?? words.notDone))
+      .finally(() => setSaving(false))
+  }
+  return (
+    <form className="form" onSubmit={submit}>
+      <Field settings={settings} name="title" label={texts.name} />
+      <Field settings={settings} name="description" label={texts.description} hint={texts.descriptionHint} />
+      <Field settings={settings} name="contactEmail" label={texts.contact} hint={texts.contactHint} />
+      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
+      <p className="form-actions"><button className="button button-main" disabled={isSaving}>{words.save}</button></p>
+    </form>
+  )
+}
+
+const ForOwner = (): ReactNode => (
+  <Loaded query={useQuery(serverSettingsQuery(useAdmin()))}>
+    {(settings) => <section className="setting"><ServerForm settings={settings} /></section>}
+  </Loaded>
+)
+
+export default function ServerSection(): ReactNode {
+  const { ownerOnly } = useWords().setup.server
+  return <Loaded query={useOwnAccount()}>{(own) => isOwner(own) ? <ForOwner /> : <Empty title={ownerOnly} />}</Loaded>
+}

@@ -1,0 +1,79 @@
+/**
+ * Receives new posts, edits, deletions, messages and notifications while the page is visible. All of them use one
+ * connection.
+ */
+import { type QueryClient, type QueryFilters, useQueryClient } from "@tanstack/react-query"
+import type { mastodon } from "masto"
+import { useEffect } from "react"
+import { useApi } from "../api/ApiContext.ts"
+import { addReply, changePost, removePost } from "../api/Cache.ts"
+import { renewAfter } from "../api/Freshness.ts"
+import { home } from "../api/Queries.ts"
+import { reloadMessages } from "../conversations/Queries.ts"
+import { breakMillis } from "../timelines/Away.ts"
+import { catchUp } from "../timelines/CatchUp.ts"
+import { reopenHome } from "../timelines/Opening.ts"
+import { addWaiting } from "../timelines/Waiting.ts"
+import { listen } from "./Stream.ts"
+
+/** A first load that is under way would not start again, and may miss the notification. So it is cancelled first. */
+const reloadNotifications = (queries: QueryClient): void => {
+  const filter: QueryFilters = {
+    queryKey: ["notifications"],
+    predicate: ({ queryKey }) => queryKey[1] !== "conversations"
+  }
+  void queries.cancelQueries(filter).then(() => queries.invalidateQueries(filter))
+}
+
+const receive = (queries: QueryClient, event: mastodon.streaming.Event): void => {
+  if (event.stream.includes("direct")) void reloadMessages(queries)
+  if (event.event === "update") {
+    addWaiting(queries, home, [event.payload])
+    addReply(queries, event.payload)
+  } else if (event.event === "status.update") {
+    const post = event.payload
+    changePost(queries, post.id, (before) => ({ ...before, ...post, favourited: before.favourited ?? null, reblogged: before.reblogged ?? null, bookmarked: before.bookmarked ?? null }))
+  } else if (event.event === "delete") {
+    removePost(queries, event.payload)
+  } else if (event.event === "notification") {
+    const { payload } = event
+    renewAfter(queries, payload)
+    if (payload.type === "mention") addReply(queries, payload.status)
+    // The event for the conversation comes by another way, on which it can be lost.
+    if (payload.type === "mention" && payload.status.visibility === "direct") void reloadMessages(queries)
+    reloadNotifications(queries)
+  } else if (event.event === "filters_changed") {
+    reopenHome(queries)
+  }
+}
+
+export const useLive = (token: string): void => {
+  const api = useApi()
+  const queries = useQueryClient()
+  useEffect(() => {
+    let stop: (() => void) | undefined
+    let hiddenAt = Infinity
+    const loadMissed = (): Promise<boolean> => {
+      reloadNotifications(queries)
+      void reloadMessages(queries)
+      return catchUp(api, queries, home)
+    }
+    const update = (): void => {
+      stop?.()
+      stop = document.hidden || !navigator.onLine ? undefined : listen(token, loadMissed, (event) => receive(queries, event))
+      // The reader may have used another device during a break.
+      if (stop !== undefined && Date.now() - hiddenAt >= breakMillis) reopenHome(queries)
+      hiddenAt = document.hidden ? Math.min(hiddenAt, Date.now()) : Infinity
+    }
+    update()
+    const ending = new AbortController()
+    const { signal } = ending
+    for (const name of ["visibilitychange", "online", "offline"]) window.addEventListener(name, update, { signal })
+    // A new service worker has no copy of what loaded before it.
+    if ("serviceWorker" in navigator) navigator.serviceWorker.addEventListener("controllerchange", () => void loadMissed(), { signal })
+    return () => {
+      stop?.()
+      ending.abort()
+    }
+  }, [api, queries, token])
+}

@@ -1,0 +1,46 @@
+/** Loads the posts that a timeline missed. They wait above it. */
+import type { QueryClient } from "@tanstack/react-query"
+import type { Api, Post } from "../api/Api.ts"
+import { loadedPosts } from "../api/Cache.ts"
+import { home, pageSizeOf, readTimeline, type TimelineName, timelineQuery } from "../api/Queries.ts"
+import { openingKey } from "./Opening.ts"
+import { isForHome } from "./Rows.ts"
+import { addNewestPage, addWaiting, showWaiting } from "./Waiting.ts"
+
+const whenOpened = (queries: QueryClient) => Promise.allSettled([queries.getQueryCache().find({ queryKey: openingKey })?.promise ?? Promise.resolve()])
+
+/**
+ * Reads the newest page of a timeline that is loaded. The address has no cursor, so this also renews the copy that the service worker keeps.
+ * Returns whether it worked.
+ */
+export const catchUp = async (api: Api, queries: QueryClient, name: TimelineName): Promise<boolean> => {
+  // Home may be opening with posts from before this call.
+  await whenOpened(queries)
+  if (loadedPosts(queries, name) === undefined) return true
+  const page = await readTimeline(api, name, undefined).catch(() => undefined)
+  if (page !== undefined) addNewestPage(queries, name, page.items)
+  return page !== undefined
+}
+
+/** Brings the posts of a new followee into home. A nearly empty home loads again, so that a new person also sees earlier posts. */
+export const catchUpWithFollow = (api: Api, queries: QueryClient): void => {
+  const { queryKey } = timelineQuery(api, home)
+  const count = loadedPosts(queries, home)?.filter(isForHome).length ?? 0
+  const isNearlyEmpty = count <= pageSizeOf(home) && queries.getQueryData(queryKey)?.pages.at(-1)?.next === undefined
+  // An empty home suggests people. They must stay while the reader chooses.
+  const isChoosing = count === 0 && location.pathname === "/"
+  void (isNearlyEmpty && !isChoosing ? queries.resetQueries({ queryKey }) : catchUp(api, queries, home))
+}
+
+/** Brings the reader's new post into home. It waits like any other, unless they are at the top and it is no answer. */
+export const addOwnPost = async (
+  queries: QueryClient,
+  post: Post,
+  isAnswer = Boolean(post.inReplyToId)
+): Promise<void> => {
+  if (!isForHome(post)) return
+  const isAtTop = window.scrollY === 0 && queries.getQueryCache().find({ queryKey: openingKey })?.isActive() === true
+  await whenOpened(queries)
+  addWaiting(queries, home, [post])
+  if (isAtTop && !isAnswer) showWaiting(queries, home)
+}

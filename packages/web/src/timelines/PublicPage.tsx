@@ -1,0 +1,16 @@
+/** The newest public posts of everybody. */
+import type { ReactNode } from "react"
+import { ExploreHeader } from "../search/ExploreHeader.tsx"
+import { Empty } from "../parts/States.tsx"
+import { Timeline } from "./Timeline.tsx"
+import { useWords } from "../words/Words.ts"
+
+export default function PublicPage(): ReactNode {
+  const words = useWords()
+  return (
+    <>
+      <ExploreHeader current="/public" />
+      <Timeline name={{ kind: "public" }} empty={<Empty title={words.publicEmpty} />} />
+    </>
+  )
+}

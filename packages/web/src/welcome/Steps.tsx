@@ -1,0 +1,108 @@
+/** The steps of the page that welcomes a new member. */
+import { type ChangeEvent, type ReactNode, type SubmitEvent, useEffect, useRef, useState } from "react"
+import { Avatar } from "../parts/Avatar.tsx"
+import { reasonOf } from "../parts/ReasonOf.ts"
+import { pictureTypes } from "../settings/ProfilePictures.tsx"
+import { type OwnAccount, type OwnChange, useSaveOwn } from "../settings/useOwnAccount.ts"
+import { useWords } from "../words/Words.ts"
+import { FirstPeople } from "./FirstPeople.tsx"
+
+interface StepProps {
+  readonly own: OwnAccount
+  readonly onNext: () => void
+  readonly onBack: () => void
+}
+
+/** Takes the focus, since the button that opened the step is gone. Screen readers then read the new step. */
+const Heading = ({ hint, title }: { readonly title: string; readonly hint: string }): ReactNode => {
+  const heading = useRef<HTMLHeadingElement>(null)
+  useEffect(() => heading.current?.focus({ preventScroll: true }), [])
+  return <header><h2 ref={heading} tabIndex={-1}>{title}</h2><p className="quiet">{hint}</p></header>
+}
+
+/** Saves a change of the profile. If the server refuses it, `problem` shows why. */
+const useSaving = () => {
+  const words = useWords()
+  const saveOwn = useSaveOwn()
+  const [isSaving, setSaving] = useState(false)
+  const [reason, setReason] = useState<string>()
+  const save = (change: OwnChange, onSaved?: () => void): void => {
+    setSaving(true)
+    setReason(undefined)
+    saveOwn(change)
+      .then(onSaved, (error: unknown) => setReason(reasonOf(error) ?? words.notDone))
+      .finally(() => setSaving(false))
+  }
+  return { save, isSaving, problem: reason !== undefined && <p className="field-error" role="alert">{reason}</p> }
+}
+
+export const NameStep = ({ onNext, own }: StepProps): ReactNode => {
+  const words = useWords()
+  const texts = words.setup.firstSteps
+  const { isSaving, problem, save } = useSaving()
+  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    const displayName = String(new FormData(event.currentTarget).get("name")).trim()
+    if (displayName === own.displayName) onNext()
+    else save({ displayName }, onNext)
+  }
+  return (
+    <form className="first-step" onSubmit={submit}>
+      <Heading title={texts.name} hint={texts.nameHint(`@${own.acct}`)} />
+      <div className="field">
+        <label htmlFor="first-name">{words.preferences.profile.name}</label>
+        <input
+          id="first-name" className="input" name="name" defaultValue={own.displayName} dir="auto" autoComplete="name"
+        />
+      </div>
+      {problem}
+      <p className="form-actions"><button className="button button-main" disabled={isSaving}>{texts.next}</button></p>
+    </form>
+  )
+}
+
+export const PictureStep = ({ onBack, onNext, own }: StepProps): ReactNode => {
+  const words = useWords()
+  const texts = words.setup.firstSteps
+  const { choosePicture } = words.preferences.profile
+  const { isSaving, problem, save } = useSaving()
+  const input = useRef<HTMLInputElement>(null)
+  const choose = ({ target }: ChangeEvent<HTMLInputElement>): void => {
+    const [avatar] = target.files ?? []
+    if (avatar !== undefined) save({ avatar })
+    // Otherwise the same file could not be chosen again after a failure.
+    target.value = ""
+  }
+  return (
+    <div className="first-step">
+      <Heading title={texts.picture} hint={texts.pictureHint} />
+      <div className="first-picture" aria-busy={isSaving}>
+        <Avatar account={own} size={96} />
+        <input ref={input} type="file" accept={pictureTypes} hidden onChange={choose} aria-label={texts.picture} />
+        <button type="button" className="button" disabled={isSaving} onClick={() => input.current!.click()}>
+          {choosePicture}
+        </button>
+      </div>
+      {problem}
+      <p className="form-actions">
+        <button type="button" className="button button-main" disabled={isSaving} onClick={onNext}>{texts.next}</button>
+        <button type="button" className="button" onClick={onBack}>{words.back}</button>
+      </p>
+    </div>
+  )
+}
+
+export const PeopleStep = ({ onBack, onNext }: StepProps): ReactNode => {
+  const words = useWords()
+  const texts = words.setup.firstSteps
+  return (
+    <>
+      <div className="first-step"><Heading title={texts.people} hint={texts.peopleHint} /></div>
+      <FirstPeople />
+      <p className="form-actions first-steps-end">
+        <button type="button" className="button button-main" onClick={onNext}>{texts.done}</button>
+        <button type="button" className="button" onClick={onBack}>{words.back}</button>
+      </p>
+    </>
+  )
+}

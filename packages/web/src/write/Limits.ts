@@ -1,0 +1,71 @@
+/** What the server accepts, and whether a draft is ready to be posted. */
+import * as TextLength from "@rookery/domain/text/TextLength"
+import type { Instance } from "../api/Api.ts"
+import { type Draft, type Part, writtenOptions } from "./drafts/Draft.ts"
+import { isBlank, partsOf } from "./drafts/ThreadParts.ts"
+import { isTooSoon } from "./drafts/Schedule.ts"
+
+export interface Limits {
+  readonly characters: number
+  readonly pictures: number
+  readonly pictureBytes: number
+  readonly pictureTypes: ReadonlyArray<string>
+  readonly descriptionCharacters: number
+  readonly options: number
+  readonly optionCharacters: number
+}
+
+/** Applies until the server's configuration is loaded. The server checks everything again. */
+const usual: Limits = {
+  characters: 500,
+  pictures: 4,
+  pictureBytes: Infinity,
+  pictureTypes: [],
+  descriptionCharacters: 1_500,
+  options: 4,
+  optionCharacters: 50
+}
+
+export const limitsOf = (instance: Instance | undefined): Limits => {
+  if (instance === undefined) return usual
+  const { mediaAttachments: media, polls, statuses } = instance.configuration
+  return {
+    characters: statuses.maxCharacters,
+    pictures: statuses.maxMediaAttachments,
+    pictureBytes: media.imageSizeLimit,
+    pictureTypes: media.supportedMimeTypes,
+    // The types of the client do not have it yet.
+    descriptionCharacters: (media as { readonly descriptionLimit?: number }).descriptionLimit ?? usual.descriptionCharacters,
+    options: polls.maxOptions,
+    optionCharacters: polls.maxCharactersPerOption
+  }
+}
+
+/** Returns how many characters are left. Negative if there are too many. */
+export const charactersLeft = ({ text, warning }: Part, { characters }: Limits): number =>
+  characters - TextLength.charactersOfPost(text, warning)
+
+const isPartReady = ({ pictures, poll, text, warning = "" }: Part, limits: Limits): boolean => {
+  if (text.trim() === "" && warning.trim() === "" && pictures.length === 0) return false
+  if (!TextLength.fitsInPost(text, limits.characters, warning)) return false
+  if (poll === undefined) return true
+  const options = writtenOptions(poll)
+  return options.length >= 2 && new Set(options).size === options.length
+}
+
+/** Whether the server would accept the draft. Blank posts of a thread are left out. */
+export const isReady = (draft: Draft, limits: Limits, now: number): boolean => {
+  if (draft.scheduledAt !== undefined && isTooSoon(draft.scheduledAt, now)) return false
+  const written = partsOf(draft).filter((part) => !isBlank(part))
+  return written.length > 0 && written.every((part) => isPartReady(part, limits))
+}
+
+/**
+ * Many systems do not know HEIC, so their browsers give such files no type. The server then decides, by the content.
+ */
+export const mayBePicture = (type: string, { pictureTypes }: Limits): boolean =>
+  type === "" || type === "application/octet-stream" || pictureTypes.length === 0 || pictureTypes.includes(type)
+
+/** What the dialog for choosing files offers. It needs the endings of HEIC files where it does not know their type. */
+export const acceptedFiles = ({ pictureTypes }: Limits): string =>
+  [...pictureTypes, ...(pictureTypes.includes("image/heic") ? [".heic", ".heif", ".hif"] : [])].join(",")

@@ -1,0 +1,100 @@
+/** What the pages for writing read from the API. */
+import { type QueryClient, queryOptions, useQuery } from "@tanstack/react-query"
+import type { Api } from "../api/Api.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { findPost } from "../api/Cache.ts"
+import { instanceQuery, postQuery } from "../api/Queries.ts"
+import { type Draft, draftOf, pictureOf, type Visibility } from "./drafts/Draft.ts"
+import { localTime } from "./drafts/Schedule.ts"
+
+export const preferencesQuery = (api: Api) => queryOptions({ queryKey: ["preferences"], queryFn: () => api.v1.preferences.fetch(), staleTime: 300_000 })
+
+/**
+ * Whether the author's defaults and the server's limits are loaded, or cannot be. A post must not depend on how fast
+ * they come.
+ */
+export const useHasSettings = (): boolean => {
+  const api = useApi()
+  const preferences = useQuery(preferencesQuery(api))
+  const instance = useQuery(instanceQuery(api))
+  return [preferences, instance].every(({ data, isFetched }) => data !== undefined || isFetched)
+}
+
+export interface ScheduledPost {
+  readonly id: string
+  readonly scheduled_at: string
+  readonly params: { readonly text: string; readonly spoiler_text: string; readonly in_reply_to_id: string | null }
+  readonly media_attachments: ReadonlyArray<{ readonly id: string; readonly preview_url: string; readonly description: string | null }>
+}
+
+/** Most scheduled posts in one answer. Few people have more. */
+const scheduledMax = 40
+
+/** Reads scheduled posts, the next one first. Ids of answered posts are numbers there, which JavaScript would round. So they become texts first. */
+export const scheduledQuery = (token: string) =>
+  queryOptions({
+    queryKey: ["scheduled"],
+    queryFn: async (): Promise<ReadonlyArray<ScheduledPost>> => {
+      const answer = await fetch(`/api/v1/scheduled_statuses?limit=${scheduledMax}`, { headers: { authorization: `Bearer ${token}` } })
+      if (!answer.ok) throw new Error(`the server answered ${answer.status}`)
+      const text = await answer.text()
+      const posts = JSON.parse(text.replaceAll(/"in_reply_to_id":([0-9]+)/g, "\"in_reply_to_id\":\"$1\"")) as Array<ScheduledPost>
+      return posts.toSorted((a, b) => Date.parse(a.scheduled_at) - Date.parse(b.scheduled_at))
+    },
+    staleTime: 0
+  })
+
+/** The post that a reply answers. It is mostly in a loaded list already. */
+export const parentQuery = (api: Api, queries: QueryClient, id: string) => {
+  const found = findPost(queries, id)
+  return queryOptions({ ...postQuery(api, id), ...(found === undefined ? {} : { initialData: found.reblog ?? found }) })
+}
+
+/** A published post as a draft, with the text that its author wrote. */
+export const editedQuery = (api: Api, id: string) =>
+  queryOptions({
+    queryKey: ["source", id],
+    queryFn: async () => {
+      const [post, source] = await Promise.all([api.v1.statuses.$select(id).fetch(), api.v1.statuses.$select(id).source.fetch()])
+      return draftOf(post, source.text)
+    },
+    staleTime: 0,
+    gcTime: 0
+  })
+
+/** Parameters of a scheduled post that the types of the client lack. */
+interface ScheduledParams {
+  readonly text: string
+  readonly spoilerText: string
+  readonly sensitive: boolean
+  readonly visibility: Visibility
+  readonly language: string | null
+  readonly inReplyToId: string | null
+  readonly poll: { readonly options: ReadonlyArray<string>; readonly expiresIn: number; readonly multiple: boolean; readonly hideTotals: boolean } | null
+}
+
+/** A scheduled post as a draft. */
+export const rescheduledQuery = (api: Api, id: string) =>
+  queryOptions({
+    queryKey: ["rescheduled", id],
+    queryFn: async (): Promise<Draft> => {
+      const { mediaAttachments, params, scheduledAt } = await api.v1.scheduledStatuses.$select(id).fetch()
+      const { language, poll, sensitive, spoilerText, text, visibility } = params as unknown as ScheduledParams
+      return {
+        text,
+        warning: spoilerText === "" ? undefined : spoilerText,
+        pictures: mediaAttachments.map(pictureOf),
+        isSensitive: mediaAttachments.length === 0 ? undefined : sensitive,
+        visibility,
+        language: language ?? undefined,
+        poll: poll === null ? undefined : { options: poll.options, seconds: poll.expiresIn, isMultiple: poll.multiple, hidesTotals: poll.hideTotals },
+        scheduledAt: localTime(Date.parse(scheduledAt))
+      }
+    },
+    staleTime: 0,
+    gcTime: 0
+  })
+
+/** All versions of a post, the oldest first. */
+export const editsQuery = (api: Api, id: string) =>
+  queryOptions({ queryKey: ["edits", id], queryFn: async () => await api.v1.statuses.$select(id).history.list() })

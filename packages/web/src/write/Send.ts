@@ -1,0 +1,98 @@
+/**
+ * Publishes, edits and schedules posts. A post is sent at once, and "Undo" deletes it again. If the app waited with sending instead, a post that
+ * it had confirmed would be lost with the tab.
+ */
+import type { QueryClient } from "@tanstack/react-query"
+import { type mastodon, MastoHttpError } from "masto"
+import type { Api, Post } from "../api/Api.ts"
+import { addNewest, addReply, changePost } from "../api/Cache.ts"
+import { randomKey } from "../RandomKey.ts"
+import { addOwnPost } from "../timelines/CatchUp.ts"
+import type { Words } from "../words/Words.ts"
+import { type Draft, type DraftPicture, fieldsOf, focusText } from "./drafts/Draft.ts"
+import type { Attempt } from "./drafts/StoredDrafts.ts"
+
+/** What somebody writes: a new post, an answer, a new version of a post, or of a scheduled one. */
+export interface Target {
+  readonly replyTo?: string | undefined
+  readonly edit?: string | undefined
+  readonly scheduled?: string | undefined
+}
+
+/** Returns the attempt to repeat, or a new one if the content has changed since. */
+export const attemptFor = (draft: Draft, before: Attempt | undefined): Attempt => {
+  const content = JSON.stringify(draft)
+  return before?.content === content ? before : { key: randomKey(), content }
+}
+
+export const isMissing = (error: unknown): boolean => error instanceof MastoHttpError && error.statusCode === 404
+
+export const unlessMissing = (error: unknown): undefined => {
+  if (!isMissing(error)) throw error
+}
+
+/** Sends descriptions and focal points of uploaded pictures. */
+const describe = async (api: Api, pictures: ReadonlyArray<DraftPicture>): Promise<void> => {
+  const changed = pictures.filter(({ isChanged }) => isChanged === true)
+  // An earlier attempt may have published a missing picture already. Otherwise the server refuses the post and says
+  // why.
+  await Promise.all(changed.map(({ description, focus, id }) =>
+    api.v1.media.$select(id).update({ description, focus: focusText(focus) }).catch(unlessMissing)
+  ))
+}
+
+/** The client has one type for posts with pictures and another for those without. This is either. */
+const parametersOf = (draft: Draft) => fieldsOf(draft, Date.now()) as unknown as mastodon.rest.v1.CreateStatusParams
+
+/** Publishes a new post, or schedules it. A scheduled post has `scheduledAt`. */
+export const create = async (api: Api, draft: Draft, { replyTo, scheduled }: Target, { key }: Attempt): Promise<Post | { readonly scheduledAt: string }> => {
+  await describe(api, draft.pictures)
+  const at = draft.scheduledAt === undefined ? {} : { scheduledAt: new Date(draft.scheduledAt).toISOString() }
+  const sent = await api.v1.statuses.create({ ...parametersOf(draft), ...at, ...(replyTo === undefined ? {} : { inReplyToId: replyTo }) }, {
+    requestInit: { headers: { "Idempotency-Key": key } }
+  })
+  // Only now, so that there is always one of them. If this fails, the next attempt gets the same new post, and removes
+  // the old one.
+  if (scheduled !== undefined) await api.v1.scheduledStatuses.$select(scheduled).remove().catch(unlessMissing)
+  return sent
+}
+
+/** Saves a new version of a post. */
+export const edit = (api: Api, draft: Draft, id: string): Promise<Post> =>
+  api.v1.statuses.$select(id).update({
+    // An edit keeps what it does not send.
+    ...(draft.poll === undefined ? { poll: null } : {}),
+    ...parametersOf(draft),
+    mediaIds: draft.pictures.map((picture) => picture.id),
+    mediaAttributes: draft.pictures.map((picture) => ({ id: picture.id, description: picture.description, focus: focusText(picture.focus) }))
+  } as mastodon.rest.v1.UpdateStatusParams)
+
+const countReply = (queries: QueryClient, { inReplyToId }: Post, difference: number): void => {
+  if (inReplyToId) changePost(queries, inReplyToId, (parent) => ({ ...parent, repliesCount: Math.max(0, parent.repliesCount + difference) }))
+}
+
+/** Shows a new post everywhere at once. The later posts of a new thread are no answers. */
+export const showPublished = (queries: QueryClient, post: Post, isAnswer = Boolean(post.inReplyToId)): void => {
+  void addOwnPost(queries, post, isAnswer)
+  addNewest(queries, { kind: "account", id: post.account.id, show: isAnswer ? "replies" : "posts" }, post)
+  addReply(queries, post)
+  if (post.visibility === "direct") void queries.invalidateQueries({ queryKey: ["notifications", "conversations"] })
+  countReply(queries, post, 1)
+}
+
+/** Deletes a post. It disappears from all lists when the server has confirmed it. */
+export const remove = async (api: Api, queries: QueryClient, post: Post): Promise<void> => {
+  await api.v1.statuses.$select(post.id).remove()
+  changePost(queries, post.id, () => undefined)
+  countReply(queries, post, -1)
+}
+
+/** Says what went wrong, and what to do. */
+export const problemOf = (error: unknown, words: Words["write"]): string => {
+  if (!navigator.onLine) return words.offline
+  if (!(error instanceof MastoHttpError)) return words.notSent
+  if (error.statusCode === 401 || error.statusCode === 403) return words.loggedOut
+  if (error.statusCode === 429) return words.tooMany
+  if (error.statusCode === 404) return words.parentMissing
+  return error.statusCode >= 500 ? words.notSent : words.refused(error.message.replace(/^Validation failed: /, ""))
+}

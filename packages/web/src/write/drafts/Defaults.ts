@@ -1,0 +1,32 @@
+/** What a draft gets where its author has chosen nothing. */
+import { useQuery } from "@tanstack/react-query"
+import type { Post } from "../../api/Api.ts"
+import { useApi } from "../../api/ApiContext.ts"
+import { type Draft, type Visibility, visibilityOfReply } from "./Draft.ts"
+import { partsOf, withParts } from "./ThreadParts.ts"
+import { preferencesQuery } from "../Queries.ts"
+
+interface Defaults {
+  readonly visibility: Visibility
+  readonly language: string
+  readonly isSensitive: boolean
+}
+
+/** Returns who sees the post, its language, and whether its pictures are sensitive, unless the author has chosen that. */
+export const useDefaults = (parent: Post | undefined, isTargetGone: boolean): Defaults => {
+  const { data: preferences } = useQuery(preferencesQuery(useApi()))
+  // If the setting could not be loaded, a post must not become more public than the author wants.
+  const preferred = preferences?.["posting:default:visibility"] ?? "private"
+  return {
+    // A post that is gone may have been a direct message.
+    visibility: isTargetGone ? "direct" : parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
+    language: preferences?.["posting:default:language"] ?? navigator.language.split("-")[0]!,
+    isSensitive: preferences?.["posting:default:sensitive"] ?? true
+  }
+}
+
+export const withDefaults = (draft: Draft, { isSensitive, language, visibility }: Defaults): Draft => ({
+  ...withParts(draft, partsOf(draft).map((part) => ({ ...part, isSensitive: part.isSensitive ?? isSensitive }))),
+  visibility: draft.visibility ?? visibility,
+  language: draft.language ?? language
+})

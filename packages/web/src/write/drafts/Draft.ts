@@ -1,0 +1,132 @@
+/** What somebody is writing, and how it is sent to the API. */
+import type { mastodon } from "masto"
+import type { Post } from "../../api/Api.ts"
+
+export type Visibility = mastodon.v1.StatusVisibility
+
+export interface DraftPicture {
+  readonly id: string
+  readonly url: string
+  readonly description: string
+  /** The most important point, from -1 to 1 in both directions. (-1, 1) is top left. */
+  readonly focus: { readonly x: number; readonly y: number }
+  /** Whether the server does not have this description and focus yet. */
+  readonly isChanged?: boolean
+}
+
+export interface DraftPoll {
+  readonly options: ReadonlyArray<string>
+  readonly seconds: number
+  /** When the poll of an edited post ends. Undefined after its author has chosen another time. */
+  readonly endsAt?: string | undefined
+  readonly isMultiple: boolean
+  readonly hidesTotals: boolean
+}
+
+/** One post of a draft. */
+export interface Part {
+  /** Tells the posts of a thread apart. The post that a draft began with has none. */
+  readonly id?: string | undefined
+  readonly text: string
+  /** The content warning. Undefined without its field. */
+  readonly warning?: string | undefined
+  readonly pictures: ReadonlyArray<DraftPicture>
+  readonly isSensitive?: boolean | undefined
+  readonly poll?: DraftPoll | undefined
+}
+
+/** The first post that is not published yet, and what all posts of its thread share. */
+export interface Draft extends Part {
+  /** Further posts. Each answers the one before. */
+  readonly more?: ReadonlyArray<Part> | undefined
+  /** How many posts of the thread are published already, and the id of the last one. */
+  readonly published?: { readonly count: number; readonly last: string } | undefined
+  /** Ids of the people whom the author has confirmed. A direct post reaches nobody else. */
+  readonly recipients?: ReadonlyArray<string> | undefined
+  /** Undefined until the author chooses one. The defaults apply until then. */
+  readonly visibility?: Visibility | undefined
+  readonly language?: string | undefined
+  /** Local time, as in a `datetime-local` field. */
+  readonly scheduledAt?: string | undefined
+}
+
+export const empty: Draft = { text: "", pictures: [] }
+
+export const newPoll: DraftPoll = { options: ["", ""], seconds: 86_400, isMultiple: false, hidesTotals: false }
+
+const contentOf = ({ more = [], pictures, poll, text, warning }: Draft): string =>
+  JSON.stringify([text.trim(), warning ?? "", pictures, poll ?? null, more])
+
+/** Whether the author has written something that was not there at the start. */
+export const isChanged = (draft: Draft, start: Draft): boolean => contentOf(draft) !== contentOf(start)
+
+/** From the most open to the most private. */
+const order: ReadonlyArray<Visibility> = ["public", "unlisted", "private", "direct"]
+
+/** A reply is as private as the post that it answers, or more if the author's preference is. */
+export const visibilityOfReply = (parent: Visibility, preferred: Visibility): Visibility =>
+  order[Math.max(order.indexOf(parent), order.indexOf(preferred))]!
+
+/** The text that a reply starts with: everybody who takes part, except the author of the reply. */
+export const mentionsOf = (parent: Post, me: string): string => {
+  const names = new Set([parent.account.acct, ...parent.mentions.map(({ acct }) => acct)])
+  names.delete(me)
+  return [...names].map((name) => `@${name} `).join("")
+}
+
+/** Who gets a direct reply without a question: the author of the post, and whoever has got it as a message. */
+const recipientsOfReply = ({ account, mentions, visibility }: Post): ReadonlyArray<string> =>
+  [account, ...(visibility === "direct" ? mentions : [])].map(({ id }) => id)
+
+/** What a reply starts with. `me` is the name of its author. */
+export const replyTo = (parent: Post, me: string): Draft =>
+  ({ ...empty, text: mentionsOf(parent, me), recipients: recipientsOfReply(parent) })
+
+export const pictureOf = ({ description, id, meta, previewUrl, url }: mastodon.v1.MediaAttachment): DraftPicture => {
+  const focus = (meta as { readonly focus?: DraftPicture["focus"] } | null)?.focus
+  return { id, url: previewUrl ?? url ?? "", description: description ?? "", focus: focus ?? { x: 0, y: 0 } }
+}
+
+/** An edit sends the poll again, with the time that is left. The server then leaves it as it is. */
+const secondsOf = ({ endsAt, seconds }: DraftPoll, now: number): number =>
+  endsAt === undefined ? seconds : Math.max(0, Math.round((Date.parse(endsAt) - now) / 1_000))
+
+const pollOf = ({ expiresAt, multiple, options }: mastodon.v1.Poll): DraftPoll => ({
+  options: options.map(({ title }) => title),
+  seconds: newPoll.seconds,
+  endsAt: expiresAt ?? undefined,
+  isMultiple: multiple,
+  // Only hidden results have no number.
+  hidesTotals: options.some(({ votesCount }) => votesCount === null)
+})
+
+/** Returns the draft for a post that exists already. `text` is what its author wrote. */
+export const draftOf = (post: Post, text: string): Draft => ({
+  text,
+  warning: post.spoilerText === "" ? undefined : post.spoilerText,
+  pictures: post.mediaAttachments.map(pictureOf),
+  isSensitive: post.mediaAttachments.length === 0 ? undefined : post.sensitive,
+  visibility: post.visibility,
+  recipients: post.visibility === "direct" ? post.mentions.map(({ id }) => id) : undefined,
+  language: post.language ?? undefined,
+  poll: post.poll ? pollOf(post.poll) : undefined
+})
+
+export const focusText = ({ x, y }: DraftPicture["focus"]): string => `${x.toFixed(2)},${y.toFixed(2)}`
+
+export const writtenOptions = ({ options }: DraftPoll): ReadonlyArray<string> => options.map((option) => option.trim()).filter((option) => option !== "")
+
+/** Returns the fields that new and edited posts share. */
+export const fieldsOf = (
+  { isSensitive, language, pictures, poll, recipients = [], text, visibility, warning = "" }: Draft,
+  now: number
+) => ({
+  status: text,
+  spoilerText: warning,
+  sensitive: warning !== "" || (pictures.length > 0 && isSensitive === true),
+  ...(visibility === undefined ? {} : { visibility }),
+  ...(visibility === "direct" ? { allowedMentions: recipients } : {}),
+  ...(language === undefined ? {} : { language }),
+  ...(pictures.length === 0 ? {} : { mediaIds: pictures.map(({ id }) => id) }),
+  ...(poll === undefined ? {} : { poll: { options: writtenOptions(poll), expiresIn: secondsOf(poll, now), multiple: poll.isMultiple, hideTotals: poll.hidesTotals } })
+})

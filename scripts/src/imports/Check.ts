@@ -1,0 +1,66 @@
+/** Checks every source file and package.json of the project against the import rules. */
+import { readdir, readFile } from "node:fs/promises"
+import { dirname, join, posix, relative, sep } from "node:path"
+import { datacenterProblems } from "./Datacenters.ts"
+import { importProblem, mayReadEnvironment, type Place, relativeProblem, PACKAGES } from "./Rules.ts"
+import { readFacts } from "./SourceFile.ts"
+
+const SOURCE = /\.[cm]?[jt]sx?$/
+
+/** Returns the package of a file. `path` starts at the project's root and uses `/`. Undefined outside the packages. */
+const placeOf = (path: string): Place | undefined => {
+  const [top, second, third] = path.split("/")
+  if (top === "packages" && second !== undefined) return { packageName: second, isTest: third === "test" }
+  if (top === "cluster" || top === "config" || top === "scripts") return { packageName: top, isTest: second === "test" }
+  return top === "test" ? { packageName: "test", isTest: true } : undefined
+}
+
+/** Returns the problems of one file, each as `path:line: problem`. */
+export const checkSource = (path: string, text: string): Array<string> => {
+  const place = placeOf(path)
+  if (place === undefined) return []
+  const facts = readFacts(path, text)
+  const wrongImports = facts.imports.flatMap(({ line, text: specifier }) => {
+    const problem = specifier.startsWith(".")
+      ? relativeProblem(place, placeOf(posix.join(posix.dirname(path), specifier)))
+      : importProblem(place, specifier)
+    return problem === undefined ? [] : [`${path}:${line}: ${problem} (${specifier})`]
+  })
+  const reads = mayReadEnvironment(place) ? [] : facts.environmentReads
+  const datacenters = place.isTest ? [] : datacenterProblems(path, facts)
+  return [...wrongImports, ...datacenters, ...reads.map(({ line, text: what }) => `${path}:${line}: packages never read the environment (${what})`)]
+}
+
+/** Returns the problems of a package.json. Its dependencies follow the same rules as imports. */
+export const checkManifest = (path: string, text: string): Array<string> => {
+  const place = placeOf(path)
+  if (place === undefined) return []
+  if (PACKAGES[place.packageName] === undefined) return [`${path}: package ${place.packageName} has no rule`]
+  const { dependencies = {} }: { dependencies?: Record<string, string> } = JSON.parse(text)
+  return Object.keys(dependencies).flatMap((name) => {
+    const problem = importProblem(place, name)
+    return problem === undefined ? [] : [`${path}: ${problem}`]
+  })
+}
+
+/** Returns all problems of the project under `root`, and the number of checked files. */
+export const checkProject = async (root: string): Promise<{ files: number; problems: Array<string> }> => {
+  const files = await readProject(root)
+  const problems = files.map(({ path, text }) => posix.basename(path) === "package.json" ? checkManifest(path, text) : checkSource(path, text))
+  return { files: files.length, problems: problems.flat() }
+}
+
+/** Reads every source file and package.json of the project, sorted by path. Paths start at `root` and use `/`. */
+export const readProject = async (root: string): Promise<Array<{ readonly path: string; readonly text: string }>> => {
+  const folders = ["packages", "cluster", "config", "scripts", "test"].map((name) => join(root, name))
+  const files = (await Promise.all(folders.map(listFiles))).flat().sort()
+  return Promise.all(files.map(async (file) => ({ path: relative(root, file).split(sep).join("/"), text: await readFile(file, "utf8") })))
+}
+
+const listFiles = async (folder: string): Promise<Array<string>> => {
+  const entries = await readdir(folder, { withFileTypes: true, recursive: true }).catch(() => [])
+  return entries
+    .filter((entry) => entry.isFile() && (SOURCE.test(entry.name) || entry.name === "package.json"))
+    .map((entry) => join(entry.parentPath, entry.name))
+    .filter((file) => !dirname(file).split(sep).some((name) => name === "node_modules" || name === "dist"))
+}

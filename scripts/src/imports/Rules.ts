@@ -1,0 +1,87 @@
+/** Rules for imports between packages. */
+
+/** Packages that every package with decisions may import. It may use the ports of `store` and `bus`, but not their implementations. */
+const ports = ["domain", "protocol", "store", "bus", "observe"]
+
+/** Every package, with the packages that it may import. A package without an entry is an error, so a new one needs a decision. */
+export const PACKAGES: Readonly<Record<string, ReadonlyArray<string>>> = {
+  domain: [],
+  observe: [],
+  protocol: ["domain", "observe"],
+  store: ["domain", "observe"],
+  bus: ["domain", "observe"],
+  fanout: ports,
+  front: ports,
+  graph: ports,
+  entities: [...ports, "fanout", "graph"],
+  // It implements ports of `front` and `entities`, and uses their helpers.
+  datacenters: [...ports, "graph", "front", "entities"],
+  // It uses the public API like any client. From `domain` it takes the rules for texts.
+  web: ["domain"],
+  testkit: [...ports, "fanout", "graph", "front", "entities"],
+  config: ["domain", "observe"],
+  cluster: [...ports, "fanout", "graph", "front", "entities", "datacenters", "web", "config"],
+  scripts: [...ports, "fanout", "graph", "front", "entities", "web", "config", "cluster", "testkit"],
+  test: [...ports, "fanout", "graph", "front", "entities", "datacenters", "web", "config", "cluster", "testkit", "scripts"]
+}
+
+/**
+ * Packages that may import implementations of the ports: `store` and `bus` themselves, programs and tests. `datacenters` has its own SQL and NATS
+ * code, which applies the writes of other datacenters in the same way as `store` does with ours.
+ */
+const SEES_IMPLEMENTATIONS = new Set(["store", "bus", "datacenters", "testkit", "cluster", "scripts", "test"])
+
+/** The ports of `store` whose names do not end with `Store`, and the modules that use nothing but ports. */
+const OTHER_PORTS = new Set([
+  "IdSource",
+  "LeasedIds",
+  "MediaSweep",
+  "OwnRecords",
+  "RateLimits",
+  "SharedResults",
+  "ShownTo",
+  "StoreError"
+])
+
+/** In `store`, a port stands beside its implementations. In `bus`, they have folders of their own. */
+const isImplementation = (specifier: string): boolean => {
+  const [, packageName, ...path] = specifier.split("/")
+  const name = path.at(-1)
+  if (name === undefined) return false
+  if (packageName === "store") return !name.endsWith("Store") && !OTHER_PORTS.has(name)
+  return packageName === "bus" && path.length > 1
+}
+
+/** Programs and their helpers. All other packages take their settings as arguments. */
+const READS_ENVIRONMENT = new Set(["cluster", "config", "scripts", "test"])
+
+/** The package of a file, and whether it is a test. */
+export interface Place {
+  readonly packageName: string
+  /** Tests of a package may import everything that `test` may. */
+  readonly isTest: boolean
+}
+
+/** Returns why `place` may not import `specifier`. Undefined if it may. {@link relativeProblem} checks relative paths. */
+export const importProblem = (place: Place, specifier: string): string | undefined => {
+  const target = /^@rookery\/([^/]+)/.exec(specifier)?.[1]
+  if (target === undefined || target === place.packageName) return undefined
+  const from = place.isTest ? "test" : place.packageName
+  const allowed = PACKAGES[from]
+  if (allowed === undefined) return `package ${from} has no rule`
+  if (!allowed.includes(target)) return `${from} may not import ${target}`
+  if (isImplementation(specifier) && !SEES_IMPLEMENTATIONS.has(from)) {
+    return `${from} may import the ports of ${target}, not an implementation`
+  }
+  return undefined
+}
+
+/** Returns why a relative import between two places is not allowed. Imports from another package must use its name. */
+export const relativeProblem = (from: Place, to: Place | undefined): string | undefined => {
+  if (to === undefined) return "the path leads out of the packages"
+  if (to.packageName !== from.packageName) return `import @rookery/${to.packageName} by name, not by path`
+  return to.isTest && !from.isTest ? "a package's code may not import its tests" : undefined
+}
+
+/** True if code at `place` may read the environment. */
+export const mayReadEnvironment = (place: Place): boolean => place.isTest || READS_ENVIRONMENT.has(place.packageName)

@@ -1,0 +1,104 @@
+/**
+ * Bundles the programs into `dist/`, since Node runs no TypeScript under `node_modules`:
+ *
+ * - `rookery.cjs` has all commands. Its modules run when they are first imported, as they do in a checkout.
+ * - `main.js` runs that file with a cache of its compiled code.
+ * - Each thread has a file of its own.
+ */
+import type { Packaged } from "@rookery/cluster/programs/Packaged"
+import { hash } from "node:crypto"
+import { readFileSync } from "node:fs"
+import { isBuiltin } from "node:module"
+import { join } from "node:path"
+import { build, type BuildOptions, type OutputChunk, type Plugin } from "rolldown"
+import { sourceLocations } from "./SourceLocations.ts"
+
+type Facts = Omit<Packaged, "webApp">
+
+interface Manifest {
+  readonly files: ReadonlyArray<string>
+  /**
+   * What stays outside the bundle: native code, files that are read at run time, and code whose licence lets people
+   * replace it.
+   */
+  readonly dependencies: Readonly<Record<string, string>>
+}
+
+/** Native helpers that `ws` uses if they are installed. It works without them. */
+const OPTIONAL = ["bufferutil", "utf-8-validate"]
+
+const packagedModule = (root: string, facts: Facts): Plugin => ({
+  name: "packaged",
+  load: (id) =>
+    id === join(root, "cluster/src/programs/Packaged.ts")
+      ? `export const packaged = { ...${JSON.stringify(facts)}, webApp: import.meta.dirname + "/web" }`
+      : undefined
+})
+
+/**
+ * Loads each module from outside when its importer runs. The bundler would load all of them at the top, for every
+ * command.
+ */
+const lateExternals = (isOutside: (id: string) => boolean): Plugin => {
+  const prefix = "\0outside:"
+  return {
+    name: "late-externals",
+    resolveId: (id, importer) => {
+      if (!isOutside(id) && !isBuiltin(id)) return undefined
+      return importer?.startsWith(prefix) === true ? { id, external: true } : prefix + id
+    },
+    load: (id) =>
+      id.startsWith(prefix) ? `module.exports = require(${JSON.stringify(id.slice(prefix.length))})` : undefined
+  }
+}
+
+/** Bundles one program into one file. */
+const bundleOne = async (root: string, input: string, name: string, options: BuildOptions): Promise<OutputChunk> => {
+  const { output } = await build({
+    cwd: root,
+    input,
+    platform: "node",
+    // An import that cannot be found is only a warning, and would fail when the program runs.
+    onLog: (level, log, handle) => handle(log.code === "UNRESOLVED_IMPORT" ? "error" : level, log),
+    ...options,
+    output: {
+      file: join(root, "dist", name),
+      codeSplitting: false,
+      // Some modules must run before all others, such as the one that turns on Effect's compiler of schemas.
+      strictExecutionOrder: true,
+      // Names stay, for stack traces and profiles.
+      minify: "dce-only",
+      comments: false,
+      ...options.output
+    }
+  })
+  return output[0]
+}
+
+/** Returns the paths of all modules that went into the files. */
+export const bundle = async (root: string, facts: Facts): Promise<ReadonlyArray<string>> => {
+  const { dependencies, files }: Manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
+  const outside = [...Object.keys(dependencies), ...OPTIONAL]
+  const isOutside = (id: string): boolean => outside.some((name) => id === name || id.startsWith(`${name}/`))
+  const threads = new Map<string, string>()
+  const plugins = [packagedModule(root, facts), sourceLocations(root, files, threads)]
+
+  const commands = await bundleOne(root, "cluster/src/installed.ts", "rookery.cjs", {
+    plugins: [...plugins, lateExternals(isOutside)],
+    transform: { define: { "import.meta": "importMeta" } },
+    // Otherwise V8 compiles all modules at once, also those that a command never runs.
+    optimization: { pifeForModuleWrappers: false },
+    output: {
+      format: "cjs",
+      dynamicImportInCjs: false,
+      postBanner: "(function (require, importMeta) { \"use strict\"",
+      postFooter: "})"
+    }
+  })
+  const define = { BUNDLE_DIGEST: JSON.stringify(hash("sha256", commands.code)) }
+  const chunks = [commands, await bundleOne(root, "scripts/src/package/main.ts", "main.js", { transform: { define } })]
+  for (const [name, source] of threads) {
+    chunks.push(await bundleOne(root, source, name, { plugins, external: isOutside }))
+  }
+  return chunks.flatMap(({ modules }) => Object.keys(modules).filter((id) => modules[id]!.renderedLength > 0))
+}

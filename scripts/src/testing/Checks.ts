@@ -1,0 +1,49 @@
+/** The checks that need no server: types, lint, imports between packages, regular expressions, import cycles, unused code. */
+import { Effect } from "effect"
+import { run } from "./ChildProgram.ts"
+
+/** The result of a step. `name` is for people. */
+export interface StepResult {
+  readonly name: string
+  readonly isGood: boolean
+}
+
+interface Check {
+  readonly name: string
+  readonly script: string
+  readonly args: ReadonlyArray<string>
+}
+
+const KNIP = "node_modules/knip/bin/knip.js"
+const KNIP_OPTIONS = ["--no-progress", "--no-config-hints"]
+
+/**
+ * Paths of scripts start at the project's root. The slowest check comes first. Types are checked in source only; the linter and editors use
+ * `tsconfig.json`, which has the tests too.
+ */
+const CHECKS: ReadonlyArray<Check> = [
+  { name: "regular expressions", script: "scripts/src/checkRegexes.ts", args: [] },
+  { name: "type check", script: "node_modules/typescript/bin/tsc", args: ["--noEmit", "-p", "tsconfig.source.json"] },
+  { name: "type check of the web app", script: "node_modules/typescript/bin/tsc", args: ["--noEmit", "-p", "packages/web/tsconfig.source.json"] },
+  { name: "lint", script: "node_modules/oxlint/bin/oxlint", args: ["--type-aware", "--deny-warnings"] },
+  { name: "imports", script: "scripts/src/checkImports.ts", args: [] },
+  { name: "cycles", script: KNIP, args: [...KNIP_OPTIONS, "--cycles"] },
+  { name: "dead code", script: KNIP, args: [...KNIP_OPTIONS, "--exclude", "cycles"] }
+]
+
+/** Runs all checks, two at a time, and prints each result. Shows a check's output only if it fails. */
+export const runChecks = (root: string): Effect.Effect<Array<StepResult>> =>
+  Effect.forEach(CHECKS, (check) => runCheck(root, check), { concurrency: 2 })
+
+const runCheck = Effect.fnUntraced(function*(root: string, check: Check) {
+  const started = performance.now()
+  const { code, output } = yield* run({ ...check, cwd: root, isShown: false })
+  report(check.name, code === 0, started)
+  if (code !== 0) console.error(output.trimEnd())
+  return { name: check.name, isGood: code === 0 }
+})
+
+/** Prints one line for a step that has just ended. */
+export const report = (name: string, isGood: boolean, started: number): void => {
+  console.log(`${isGood ? "✓" : "✗"} ${name} (${((performance.now() - started) / 1000).toFixed(1)} s)`)
+}

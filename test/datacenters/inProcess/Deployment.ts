@@ -1,0 +1,193 @@
+/**
+ * Runs complete datacenters in this process. Each has the real actors and its own database. Their links are in memory, unreliable, and can be cut.
+ * A datacenter can stop and start again with its database, and its clock can be wrong.
+ */
+import { Links } from "@rookery/datacenters/links/Links"
+import * as Datacenters from "@rookery/datacenters/Datacenters"
+import * as Gossip from "@rookery/datacenters/gossip/Gossip"
+import * as GossipContext from "@rookery/datacenters/gossip/GossipContext"
+import type { Settings } from "@rookery/entities/Settings"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import * as RemotePostCache from "@rookery/datacenters/posts/RemotePostCache"
+import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
+import * as RemotePostCacheMemory from "@rookery/datacenters/memory/RemotePostCacheMemory"
+import * as SnapshotStoreMemory from "@rookery/store/timelines/SnapshotStoreMemory"
+import * as GossipStorePostgres from "@rookery/datacenters/postgres/GossipStorePostgres"
+import * as Client from "@rookery/testkit/Client"
+import * as Seeded from "@rookery/testkit/Seeded"
+import * as TestCluster from "@rookery/testkit/TestCluster"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
+import { Clock, Context, Effect, Exit, Layer, Scope } from "effect"
+import * as FaultyLinks from "./FaultyLinks.ts"
+import * as Network from "./Network.ts"
+
+export interface Options {
+  readonly postgresUrl: string
+  readonly seed: number
+  readonly datacenters: number
+  readonly settings?: Partial<Settings>
+  /** Milliseconds by which each datacenter's clock is ahead. Default: 0. */
+  readonly clocks?: ReadonlyArray<number>
+  readonly duplicateShare?: number
+  readonly delayMillisMax?: number
+  readonly lostAnswerShare?: number
+  /** Default: links in memory. */
+  readonly network?: (names: ReadonlyArray<string>) => Effect.Effect<Network.Network, unknown, Scope.Scope>
+  /** Maximum number of cached remote posts in each datacenter. */
+  readonly copiesMax?: number
+  readonly gossip?: Partial<GossipContext.GossipSettings>
+}
+
+const tombstoneMillis = 40 * 86_400_000
+
+const wellKnown = ["east", "west", "south", "north"]
+const machinesEach = 100
+
+type Cluster = Layer.Success<ReturnType<typeof TestCluster.layer>>
+type CommandServices = Layer.Success<ReturnType<typeof TestCluster.withoutActors>>
+
+/** A running datacenter. */
+export interface RunningDatacenter {
+  readonly context: Context.Context<Cluster | GossipStore>
+  readonly client: Client.Client
+  readonly replication: GossipContext.GossipContext
+  readonly scope: Scope.Closeable
+}
+
+export interface Datacenter {
+  readonly number: number
+  readonly name: string
+  readonly linkFaults: FaultyLinks.LinkFaults
+  readonly sent: FaultyLinks.Sent
+  readonly running: () => RunningDatacenter | undefined
+  readonly start: Effect.Effect<void, unknown>
+  readonly stop: Effect.Effect<void>
+  /** Copies the database, with a short stop. Returns an effect that stops the datacenter, and leaves it only this copy. */
+  readonly backUp: Effect.Effect<Effect.Effect<void, unknown>, unknown>
+  /** Runs an operator's command with its own connections, also while the datacenter is stopped. */
+  readonly command: <A>(run: (context: GossipContext.GossipContext) => Effect.Effect<A, unknown, CommandServices>) => Effect.Effect<A, unknown>
+  /** Fails while the datacenter is stopped. */
+  readonly run: <A, E>(effect: Effect.Effect<A, E, Cluster | GossipStore>) => Effect.Effect<A, E>
+}
+
+export interface Deployment {
+  readonly all: Array<Datacenter>
+  readonly network: Network.Network
+}
+
+interface Plan {
+  readonly options: Options
+  readonly names: ReadonlyArray<string>
+  readonly network: Network.Network
+  readonly random: Seeded.Seeded
+}
+
+const topology = (names: ReadonlyArray<string>, own: string) =>
+  Datacenters.make(
+    names.map((name, i) => ({ name, machines: { first: machinesEach * i, last: machinesEach * (i + 1) - 1 } })),
+    own
+  )
+
+/** A clock with a wrong time of day. Its delays are correct. */
+const shifted = (clock: Clock.Clock, millis: number): Clock.Clock =>
+  Object.assign(Object.create(clock) as Clock.Clock, {
+    currentTimeMillisUnsafe: () => clock.currentTimeMillisUnsafe() + millis,
+    currentTimeMillis: Effect.map(clock.currentTimeMillis, (now) => now + millis),
+    currentTimeNanosUnsafe: () => clock.currentTimeNanosUnsafe() + BigInt(millis) * 1_000_000n,
+    currentTimeNanos: Effect.map(clock.currentTimeNanos, (now) => now + BigInt(millis) * 1_000_000n)
+  })
+
+const patience = { attemptMillis: 10_000, patienceMillis: 30_000 }
+
+/** Short intervals, so that tests do not wait long. */
+const gossipSettings = {
+  ...GossipContext.defaults,
+  countsMillis: 200,
+  tombstoneMillis,
+  repairMillis: 500,
+  fullScanMillis: 500,
+  fastFullScanMillis: 10,
+  graceMillis: 1_000
+}
+
+type Known = Pick<Datacenter, "number" | "name" | "linkFaults" | "sent">
+
+/** Makes the parts that gossip needs. */
+const contextOf = (plan: Plan, { linkFaults, name, sent }: Known) =>
+  Effect.gen(function*() {
+    const datacenters = topology(plan.names, name)
+    const { shardOf } = yield* ShardDirectory.make
+    const stores = Layer.merge(GossipStorePostgres.layer({ datacenters, shardOf, tombstoneMillis }), RemotePostCacheMemory.layer({ ...RemotePostCache.defaults, copiesMax: plan.options.copiesMax ?? RemotePostCache.defaults.copiesMax }))
+    const context = yield* Layer.build(Layer.merge(stores, plan.network.links(name)))
+    const gossip = Context.get(context, GossipStore)
+    const links = FaultyLinks.make(Context.get(context, Links), linkFaults, plan.random.fork(), sent)
+    return { datacenters, links, gossip, copies: Context.get(context, RemotePostCache.RemotePostCache), settings: { ...gossipSettings, ...plan.options.gossip } }
+  })
+
+const begin = (plan: Plan, databaseUrl: string, of: Known, machine: number) =>
+  Effect.gen(function*() {
+    const scope = yield* Scope.fork(yield* Effect.scope, "sequential")
+    const snapshots = SnapshotStoreMemory.layer({ entriesMax: 10_000, ttlSeconds: 600 })
+    const settings = { sweepMillis: 100, claimMillis: 2_000, ...plan.options.settings }
+    let context: GossipContext.GossipContext | undefined
+    const replication = Effect.flatMap(contextOf(plan, of), (made) => Gossip.make(context = made))
+    const cluster = yield* Layer.buildWithMemoMap(
+      TestCluster.layer({ databaseUrl, snapshots, settings, machine, replication }),
+      Layer.makeMemoMapUnsafe(),
+      scope
+    )
+    const client = yield* Effect.provideContext(Client.make(patience), cluster)
+    const running: RunningDatacenter = { context: Context.add(cluster, GossipStore, context!.gossip), client, replication: context!, scope }
+    return running
+  })
+
+/** Makes a datacenter that uses a new machine number after each start. */
+const makeOne = (plan: Plan, name: string, number: number) =>
+  Effect.gen(function*() {
+    let databaseUrl = yield* TestCluster.database(plan.options.postgresUrl)
+    const { delayMillisMax = 0, duplicateShare = 0, lostAnswerShare = 0 } = plan.options
+    const of = { number, name, linkFaults: { away: false, delayMillisMax, duplicateShare, lostAnswerShare }, sent: { messages: 0, bytes: 0 } }
+    const scope = yield* Effect.scope
+    const clock = shifted(yield* Clock.Clock, plan.options.clocks?.[number] ?? 0)
+    let running: RunningDatacenter | undefined
+    let starts = 0
+    const datacenter: Datacenter = {
+      ...of,
+      running: () => running,
+      start: Effect.suspend(() =>
+        running !== undefined ? Effect.void : begin(plan, databaseUrl, of, machinesEach * number + starts++).pipe(
+          Effect.provideService(Clock.Clock, clock),
+          Scope.provide(scope),
+          Effect.map((begun) => void (running = begun))
+        )
+      ),
+      stop: Effect.suspend(() => {
+        if (running === undefined) return Effect.void
+        const ending = Scope.close(running.scope, Exit.void)
+        running = undefined
+        return ending
+      }),
+      backUp: Effect.gen(function*() {
+        yield* datacenter.stop
+        const copy = yield* Scope.provide(TestDatabase.copy(plan.options.postgresUrl, databaseUrl), scope)
+        yield* datacenter.start
+        return Effect.map(Effect.andThen(datacenter.stop, plan.network.wipe(name)), () => void (databaseUrl = copy))
+      }),
+      command: (run) =>
+        Effect.suspend(() => Effect.flatMap(contextOf(plan, of), run).pipe(Effect.scoped, Effect.provide(TestCluster.withoutActors(databaseUrl), { local: true }))),
+      run: (effect) =>
+        Effect.suspend(() => running === undefined ? Effect.die(new Error(`${name} is stopped`)) : Effect.provideContext(effect, running.context))
+    }
+    yield* datacenter.start
+    return datacenter
+  })
+
+/** Starts all datacenters. */
+export const make = (options: Options) =>
+  Effect.gen(function*() {
+    const names = Array.from({ length: options.datacenters }, (_, i) => wellKnown[i] ?? `dc${i + 1}`)
+    const network = yield* options.network?.(names) ?? Effect.succeed(Network.inMemory(names))
+    const plan: Plan = { options, names, network, random: Seeded.make(options.seed).fork() }
+    const all: Array<Datacenter> = yield* Effect.forEach(names, (name, i) => makeOne(plan, name, i))
+    return { all, network } satisfies Deployment
+  })

@@ -1,0 +1,86 @@
+/** Reads `/api/x/stream` continuously, at changing fronts. Each connection resumes after the last event. */
+import * as Oracle from "@rookery/testkit/Oracle"
+import type { Seeded } from "@rookery/testkit/Seeded"
+import { Effect, Schedule } from "effect"
+import { violated } from "../../oracle/Scenario.ts"
+import * as EventStream from "../EventStream.ts"
+import type { Person, Scenario } from "./Scenario.ts"
+
+export interface Listener {
+  readonly person: Person
+  /** Ids of received posts, in order. */
+  readonly updates: Array<string>
+  readonly deletes: Set<string>
+  readonly notifications: Array<string>
+  /** Id of the last event, to resume after it. Undefined until the stream has started. */
+  cursor: string | undefined
+}
+
+const stayMillisMin = 1_000
+const stayMillisMax = 6_000
+const pauseMillis = 200
+/** Limit for a front that waits for an unreachable datacenter. */
+const beginMillisMax = 20_000
+
+/** Events without a name only update the cursor. */
+const take = (listener: Listener, { data, event, id }: EventStream.Received): void => {
+  const idIn = () => (JSON.parse(data) as { readonly id: string }).id
+  if (event === "update") listener.updates.push(idIn())
+  if (event === "notification") listener.notifications.push(idIn())
+  if (event === "delete") listener.deletes.add(data)
+  listener.cursor = id ?? listener.cursor
+}
+
+/** Reads until the stream ends or `millis` have passed. After any error, the next connection continues. */
+const stay = (scenario: Scenario, listener: Listener, via: string, millis: number) =>
+  Effect.promise(async () => {
+    const abort = new AbortController()
+    let timer = setTimeout(() => abort.abort(), beginMillisMax)
+    const reading = EventStream.read(scenario.fixture.datacenter(via).frontsUrl, {
+      token: listener.person.token,
+      cursor: listener.cursor,
+      signal: abort.signal,
+      onOpen: () => {
+        clearTimeout(timer)
+        timer = setTimeout(() => abort.abort(), millis)
+      },
+      take: (received) => take(listener, received)
+    })
+    // Errors, refusals and the time limit have the same effect.
+    await reading.catch(() => 0)
+    clearTimeout(timer)
+  })
+
+/** Reads until the scope ends. Returns once the stream has started, so that all later events must arrive. */
+export const start = (scenario: Scenario, person: Person, random: Seeded) =>
+  Effect.gen(function*() {
+    const listener: Listener = { person, updates: [], deletes: new Set(), notifications: [], cursor: undefined }
+    const next = Effect.suspend(() => {
+      const via = listener.cursor === undefined || random.chance(0.5) ? person.datacenter : random.pick(scenario.fixture.names)
+      return stay(scenario, listener, via, stayMillisMin + random.int(stayMillisMax - stayMillisMin))
+    })
+    yield* Effect.forkScoped(Effect.forever(Effect.andThen(next, Effect.sleep(pauseMillis))))
+    const begun = Effect.suspend(() => listener.cursor === undefined ? violated("a stream starts", { person: person.name }) : Effect.void)
+    yield* Effect.retry(begun, Schedule.upTo(Schedule.spaced("50 millis"), { duration: beginMillisMax }))
+    return listener
+  })
+
+/** Checks that each existing post arrived once, and that a deletion arrived for each received post that was deleted. */
+export const verify = (scenario: Scenario, { deletes, notifications, person, updates }: Listener) =>
+  Effect.gen(function*() {
+    const details = { person: person.name, datacenter: person.datacenter }
+    const again = [...updates, ...notifications].filter((id, n, all) => all.indexOf(id) !== n)
+    if (again.length > 0) yield* violated("a resumed stream repeats nothing (I9)", { ...details, again })
+    // Reposts may be missing: the post was in the timeline already, and is not sent twice.
+    const missing = Oracle.home(scenario.oracle, person.id)
+      .filter((id) => scenario.oracle.posts.get(id)!.repostOf === null)
+      .map(String).filter((id) => !updates.includes(id))
+    if (missing.length > 0) {
+      yield* violated("a resumed stream has no gap (I9)", { ...details, came: updates.length, missing: missing.map((id) => scenario.oracle.posts.get(BigInt(id))) })
+    }
+    const unended = updates.filter((id) => {
+      const post = scenario.oracle.posts.get(BigInt(id))
+      return post?.deleted === true && post.repostOf === null && !deletes.has(id)
+    })
+    if (unended.length > 0) yield* violated("a stream reports the deletion of posts that it delivered (I3)", { ...details, unended })
+  })

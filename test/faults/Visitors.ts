@@ -1,0 +1,109 @@
+/** People who use a front like client apps: they send HTTP requests, retry when asked to, and read a stream. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import { Data, Effect, type Scope } from "effect"
+import { createHash, randomBytes } from "node:crypto"
+
+export interface Visitor {
+  readonly token: string
+  /** Number of answers by HTTP status. 0 means no answer before the client's timeout. */
+  readonly answers: Map<number, number>
+}
+
+/** An answer that no client should ever get. */
+export class UnexpectedAnswer extends Data.TaggedError("UnexpectedAnswer")<{ readonly message: string }> {}
+
+const requestMillis = 15_000
+/** Maximum attempts of a client that gets status 503. */
+const attemptsMax = 60
+const pauseMillis = 300
+
+/** Creates an access token for `account`, as OAuth does. */
+export const signIn = (account: AccountId) =>
+  Effect.gen(function*() {
+    const oauth = yield* OAuthStore
+    const token = randomBytes(16).toString("hex")
+    const app = yield* oauth.createApp({
+      clientId: randomBytes(8).toString("hex"),
+      secretHash: "",
+      name: "a visitor",
+      website: null,
+      redirectUris: [],
+      scopes: "read write"
+    })
+    const tokenHash = createHash("sha256").update(token).digest("hex")
+    yield* oauth.createToken({ tokenHash, appId: app.id, account, scopes: "read write", createdAt: Date.now() })
+    const visitor: Visitor = { token, answers: new Map() }
+    return visitor
+  })
+
+interface Answer {
+  readonly status: number
+  readonly body: unknown
+}
+
+const send = (visitor: Visitor, url: string, init: RequestInit): Effect.Effect<Answer> =>
+  Effect.promise(async () => {
+    const answer = await fetch(url, { ...init, signal: AbortSignal.timeout(requestMillis) })
+      .then(async (response) => ({ status: response.status, body: await response.json() }))
+      .catch(() => ({ status: 0, body: undefined }))
+    visitor.answers.set(answer.status, (visitor.answers.get(answer.status) ?? 0) + 1)
+    return answer
+  })
+
+/** Repeats a request until its status is 200. Retries after 503 and after timeouts. Any other status is an error. */
+const sendWithRetries = (visitor: Visitor, url: string, init: RequestInit): Effect.Effect<unknown, UnexpectedAnswer> =>
+  Effect.gen(function*() {
+    for (let attempt = 0; attempt < attemptsMax; attempt++) {
+      const { body, status } = yield* send(visitor, url, init)
+      if (status === 200) return body
+      if (status !== 503 && status !== 0) {
+        return yield* new UnexpectedAnswer({ message: `${init.method ?? "GET"} ${url} was answered ${status} ${JSON.stringify(body)}` })
+      }
+      yield* Effect.sleep(pauseMillis)
+    }
+    return yield* new UnexpectedAnswer({ message: `${url} was not answered in ${attemptsMax} attempts` })
+  })
+
+/** Publishes one post and returns its id. Retries use the same idempotency key. */
+export const post = (visitor: Visitor, front: string, status: string) =>
+  Effect.map(
+    sendWithRetries(visitor, `${front}/api/v1/statuses`, {
+      method: "POST",
+      headers: { authorization: `Bearer ${visitor.token}`, "idempotency-key": status },
+      body: new URLSearchParams({ status })
+    }),
+    (body) => (body as { readonly id: string }).id
+  )
+
+/** Reads the whole home timeline page by page, until a page is short. */
+export const home = (visitor: Visitor, front: string, limit: number) =>
+  Effect.gen(function*() {
+    const ids: Array<string> = []
+    while (true) {
+      const below = ids.length === 0 ? "" : `&max_id=${ids.at(-1)}`
+      const page = (yield* sendWithRetries(visitor, `${front}/api/v1/timelines/home?limit=${limit}${below}`, {
+        headers: { authorization: `Bearer ${visitor.token}` }
+      })) as ReadonlyArray<{ readonly id: string }>
+      ids.push(...page.map(({ id }) => id))
+      if (page.length < limit) return ids
+    }
+  })
+
+/** Returns the ids of posts that the person's stream delivers from now on. The socket closes with the scope. */
+export const listen = (visitor: Visitor, front: string): Effect.Effect<ReadonlySet<string>, never, Scope.Scope> =>
+  Effect.acquireRelease(
+    Effect.promise(() =>
+      new Promise<{ readonly received: Set<string>; readonly socket: WebSocket }>((resolve, reject) => {
+        const url = `${front.replace("http", "ws")}/api/v1/streaming?stream=user&access_token=${visitor.token}`
+        const socket = new WebSocket(url)
+        const received = new Set<string>()
+        socket.addEventListener("message", ({ data }) => {
+          const { event, payload } = JSON.parse(String(data)) as { readonly event: string; readonly payload: string }
+          if (event === "update") received.add((JSON.parse(payload) as { readonly id: string }).id)
+        })
+        socket.addEventListener("open", () => resolve({ received, socket }), { once: true })
+        socket.addEventListener("error", () => reject(new Error("the stream could not be opened")), { once: true })
+      })),
+    ({ socket }) => Effect.sync(() => socket.close())
+  ).pipe(Effect.map(({ received }) => received))

@@ -1,0 +1,90 @@
+/** A server with the people of `People.ts`, and a real browser, for all tests of one file. */
+import { afterAll, assert, beforeAll, inject, vi } from "@effect/vitest"
+import * as TestCluster from "@rookery/testkit/TestCluster"
+import { Effect, Exit, Scope } from "effect"
+import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core"
+import { startOne } from "../cluster/One.ts"
+import * as program from "../cluster/Program.ts"
+import { logIn, startBrowser } from "./Browser.ts"
+import { makeCall, seed, type Seeded } from "./Seed.ts"
+
+export interface Site {
+  readonly url: string
+  readonly databaseUrl: string
+  readonly seeded: Seeded
+  readonly browser: Browser
+}
+
+/** Settings for tests: no limits, since all people share one address, and trends at once. */
+const settings = { RATE_LIMITS: "off", TRENDS_MILLIS: "1000", TRENDS_ACCOUNTS_MIN: "2", INSTANCE_TITLE: "Testville" }
+
+const nobody: Seeded = { people: new Map(), posts: [] }
+
+const start = Effect.fnUntraced(function*(isEmpty: boolean) {
+  const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
+  const { url } = yield* startOne(yield* program.folder, { ...settings, DATABASE_URL: databaseUrl })
+  const browser = yield* startBrowser
+  return { url, databaseUrl, browser, seeded: isEmpty ? nobody : yield* Effect.promise(() => seed(url)) }
+})
+
+const startMillisMax = 120_000
+
+/** Starts the server and the browser before the first test of the file, and stops them after the last. Call it outside of tests. */
+export const useSite = ({ isEmpty = false } = {}): () => Site => {
+  const scope = Scope.makeUnsafe()
+  let site: Site | undefined
+  beforeAll(async () => {
+    site = await Effect.runPromise(Scope.provide(start(isEmpty), scope))
+  }, startMillisMax)
+  afterAll(() => Effect.runPromise(Scope.close(scope, Exit.void)))
+  return () => site!
+}
+
+export interface Visit {
+  readonly page: Page
+  /** Errors in the console, uncaught errors, and requests that failed. Requests that the page itself cancelled do not count. */
+  readonly problems: Array<string>
+  readonly close: () => Promise<void>
+}
+
+const watch = (page: Page, problems: Array<string>): void => {
+  page.on("console", (message) => message.type() === "error" && problems.push(`console: ${message.text()} ${message.location().url}`))
+  page.on("pageerror", (error) => problems.push(`error: ${error.message}`))
+  page.on("requestfailed", (request) => {
+    const reason = request.failure()?.errorText ?? ""
+    if (reason !== "net::ERR_ABORTED") problems.push(`request: ${request.url()} ${reason}`)
+  })
+}
+
+/** Opens a page in a new browser profile. */
+export const visit = async ({ browser, url }: Site, path: string, options: BrowserContextOptions = {}): Promise<Visit> => {
+  const context = await browser.newContext({ baseURL: url, viewport: { width: 1280, height: 900 }, locale: "en-GB", reducedMotion: "reduce", ...options })
+  const page = await context.newPage()
+  const problems: Array<string> = []
+  watch(page, problems)
+  await page.goto(path)
+  return { page, problems, close: () => context.close() }
+}
+
+/** Opens a page as a person of `People.ts`, who logs in first. */
+export const visitAs = async (site: Site, name: string, path: string, options?: BrowserContextOptions): Promise<Visit> => {
+  const visited = await visit(site, `/log-in?${new URLSearchParams({ next: path }).toString()}`, options)
+  await logIn(visited.page, name)
+  return visited
+}
+
+/** Calls the API below `/api/v1/` as a person of `People.ts`. */
+export const callAs = ({ seeded, url }: Site, name: string, method: string, path: string, body?: object) =>
+  makeCall(url)(method, `/api/v1/${path}`, seeded.people.get(name)!.token, body)
+
+/** Finds posts on the open page. Earlier pages stay in the document, hidden. */
+export const postWith = (page: Page, text: string): Locator => page.locator("main .post:visible", { hasText: text })
+
+/** Repeats a check until it passes, for as long as Playwright waits. */
+export const soon = (check: () => Promise<void> | void): Promise<void> => vi.waitFor(check, { timeout: 30_000, interval: 50 })
+
+/** Waits until the browser's tab has this title. */
+export const hasTitle = (page: Page, title: RegExp): Promise<void> => soon(async () => assert.match(await page.title(), title))
+
+/** Waits until an expression is true in the page. `waitForFunction` repeats with `eval`, which the app's Content-Security-Policy forbids. */
+export const until = (page: Page, expression: string): Promise<void> => soon(async () => assert.isTrue(await page.evaluate(expression), expression))
