@@ -14,13 +14,20 @@ export default defineConfig({
     globalSetup: ["./test/setup/globalSetup.ts"],
     // Projects run in the order of their names, so the longest files start first: those that start whole clusters.
     projects: [
-      { test: { ...shared, name: "clusters", include: ["{cluster,config,scripts}/test/**/*.test.ts", "test/**/*.test.ts"] } },
+      {
+        test: {
+          ...shared,
+          name: "clusters",
+          include: ["{cluster,config,scripts}/test/**/*.test.ts", "test/**/*.test.ts"]
+        }
+      },
       {
         test: {
           ...shared,
           name: "packages",
           include: ["packages/*/test/**/*.test.ts"],
-          // Files run one after the other in the same processes. Otherwise loading the modules for each file takes as long as many tests.
+          // Files run one after the other in the same processes. Otherwise loading the modules for each file takes as
+          // long as many tests.
           isolate: false
         }
       }

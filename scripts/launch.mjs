@@ -92,7 +92,7 @@ function runAsChild(node, args, env) {
 
 /** Replaces this process with the program. Signals, `kill -9` and the exit code then need no forwarding. */
 function becomeProgram(node, args, env) {
-  process.removeAllListeners("warning"); // execve is marked experimental
+  process.removeAllListeners("warning") // execve is marked experimental
   process.execve(node, [node, ...args], env)
 }
 

@@ -11,7 +11,7 @@ function main() {
   if (!existsSync(program)) {
     fail(
       "the package is not built. From a git URL, install it with its scripts allowed. " +
-        "In a checkout, use \"npm run rookery --\"",
+        'In a checkout, use "npm run rookery --"',
       1
     )
   }

@@ -33,15 +33,25 @@ const matches = (text: string, pattern: RegExp): Array<string> => {
 }
 
 const manifests = find("kubernetes/{base,autoscaling,monitoring,example}/*.yaml")
-const allFiles = [...manifests, ...find("systemd/**/*.{service,conf}", "systemd/{rookery,await-ready}", "*{file,.yaml,.conf}")].map(read).join("\n")
+const allFiles = [
+  ...manifests,
+  ...find("systemd/**/*.{service,conf}", "systemd/{rookery,await-ready}", "*{file,.yaml,.conf}")
+].map(read).join("\n")
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-const { NODE_COMPILE_CACHE: compileCache, ...image } = parseEnv(matches(read("Containerfile"), /^ENV (.*)/gm).join(" ").replaceAll(" ", "\n"))
+const { NODE_COMPILE_CACHE: compileCache, ...image } = parseEnv(
+  matches(read("Containerfile"), /^ENV (.*)/gm).join(" ").replaceAll(" ", "\n")
+)
 const unit = (name: string, instance = ""): Environment =>
-  parseEnv(matches(read(`systemd/units/rookery-${name}.service`), /^Environment=(.*)/gm).join(" ").replaceAll(" ", "\n").replaceAll("%i", instance))
-const { services }: { services: Record<string, { command: unknown; environment: Environment }> } =
-  parse(read("compose.yaml").replaceAll(/\$\{[^${}]*\}/g, "value"), { merge: true })
+  parseEnv(
+    matches(read(`systemd/units/rookery-${name}.service`), /^Environment=(.*)/gm).join(" ").replaceAll(" ", "\n")
+      .replaceAll("%i", instance)
+  )
+const { services }: { services: Record<string, { command: unknown; environment: Environment }> } = parse(
+  read("compose.yaml").replaceAll(/\$\{[^${}]*\}/g, "value"),
+  { merge: true }
+)
 const servicesWith = (command: string) => Object.keys(services).filter((name) => services[name]!.command === command)
 
 describe("settings and metrics", () => {
@@ -53,14 +63,25 @@ describe("settings and metrics", () => {
     "runner unit": unit("runner@", "1"),
     "single unit": unit("single"),
     pod: parseEnv([...literals, read("kubernetes/example/secrets.env.example")].join("\n")),
-    ...Object.fromEntries(["front", "runner", "migrate"].flatMap(servicesWith).map((name) => [`container ${name}`, services[name]!.environment]))
+    ...Object.fromEntries(
+      ["front", "runner", "migrate"].flatMap(servicesWith).map((
+        name
+      ) => [`container ${name}`, services[name]!.environment])
+    )
   }
 
-  it.effect.each(Object.keys(environments))("the programs accept the settings of the %s", (name) =>
-    Effect.gen(function*() {
-      assert.includeMembers(settingNames, Object.keys(environments[name]!))
-      yield* Effect.provideService(load, ConfigProvider.ConfigProvider, ConfigProvider.fromUnknown(environments[name]))
-    }))
+  it.effect.each(Object.keys(environments))(
+    "the programs accept the settings of the %s",
+    (name) =>
+      Effect.gen(function*() {
+        assert.includeMembers(settingNames, Object.keys(environments[name]!))
+        yield* Effect.provideService(
+          load,
+          ConfigProvider.ConfigProvider,
+          ConfigProvider.fromUnknown(environments[name])
+        )
+      })
+  )
 
   it("every setting that a file names exists", () => {
     const ofOtherPrograms = /^(AF_|POSTGRES_|HTTPS?_PORT$|NODE_|(REDIS|NATS)_PASSWORD$)/
@@ -78,7 +99,9 @@ describe("settings and metrics", () => {
 describe("stopping", () => {
   it("no supervisor kills a process that is still stopping", () => {
     const patterns = [/TimeoutStopSec=(\d+)s/g, /stop_grace_period: (\d+)s/g, /terminationGracePeriodSeconds: (\d+)/g]
-    for (const seconds of patterns.flatMap((pattern) => matches(allFiles, pattern))) assert.isAbove(Number(seconds) * 1_000, STOP_LIMIT_MS)
+    for (const seconds of patterns.flatMap((pattern) => matches(allFiles, pattern))) {
+      assert.isAbove(Number(seconds) * 1_000, STOP_LIMIT_MS)
+    }
   })
 
   it("the proxy stops using a front or a connection before the front closes it", () => {
@@ -90,16 +113,24 @@ describe("stopping", () => {
 
 describe("ports and paths", () => {
   it("all units can run on one machine, and the firewall knows their ports", () => {
-    const ports = [..."123456789"].flatMap((n) => [unit("front@", n), unit("runner@", n)]).flatMap(Object.entries<string | undefined>)
+    const ports = [..."123456789"].flatMap((n) => [unit("front@", n), unit("runner@", n)]).flatMap(
+      Object.entries<string | undefined>
+    )
     assert.strictEqual(new Set(ports.map(([, port]) => port)).size, ports.length)
     for (const [name, port] of ports) {
       const rule = read("nftables.conf").split("\n").find((line) => line.endsWith(`"${name}"`))!
-      assert.isTrue(matches(rule, /(\d{4}-\d{4})/g).some((range) => range.slice(0, 4) <= port! && port! <= range.slice(5)), `${name}=${port}`)
+      assert.isTrue(
+        matches(rule, /(\d{4}-\d{4})/g).some((range) => range.slice(0, 4) <= port! && port! <= range.slice(5)),
+        `${name}=${port}`
+      )
     }
   })
 
   it("the proxy of the compose file knows all fronts", () => {
-    assert.strictEqual(services["proxy"]!.environment["FRONTS"], servicesWith("front").map((name) => `${name}:${settings.port.fallback}`).join(" "))
+    assert.strictEqual(
+      services["proxy"]!.environment["FRONTS"],
+      servicesWith("front").map((name) => `${name}:${settings.port.fallback}`).join(" ")
+    )
   })
 
   it("pods and network policies name the ports of the image", () => {
@@ -115,14 +146,25 @@ describe("ports and paths", () => {
 
   it("units and the image name files that the package has", () => {
     const { files } = JSON.parse(read("../../package.json"))
-    const isShipped = (path) => existsSync(join(folder, "../..", path)) && files.some((one) => `${path}/`.startsWith(`${one}/`))
+    const isShipped = (path) =>
+      existsSync(join(folder, "../..", path)) && files.some((one) => `${path}/`.startsWith(`${one}/`))
     const named = matches(allFiles, /\/opt\/rookery\/(?:current|node_modules\/rookery)\/(\S+)/g)
     assert.deepStrictEqual(named.filter((path) => !isShipped(path)), [])
   })
 })
 
 describe("Kubernetes", () => {
-  const models = { Deployment, Ingress, Namespace, NetworkPolicy, PodDisruptionBudget, PodMonitor, ScaledObject, Service, StatefulSet }
+  const models = {
+    Deployment,
+    Ingress,
+    Namespace,
+    NetworkPolicy,
+    PodDisruptionBudget,
+    PodMonitor,
+    ScaledObject,
+    Service,
+    StatefulSet
+  }
   const objects = manifests.filter((path) => !path.endsWith("kustomization.yaml"))
     .flatMap((path) => parseAllDocuments(read(path)).map((document) => document.toJS()))
   const ofKind = (kind: keyof typeof models) => objects.filter((object) => object.kind === kind)
@@ -131,12 +173,19 @@ describe("Kubernetes", () => {
     const Model = models[object.kind as keyof typeof models]
     assert.strictEqual(object.apiVersion, Model.apiVersion)
     // The patch gets its selector from each deployment.
-    new Model(object.metadata.name === "every-deployment" ? { ...object, spec: { ...object.spec, selector: {} } } : object).validate()
+    new Model(
+      object.metadata.name === "every-deployment" ? { ...object, spec: { ...object.spec, selector: {} } } : object
+    ).validate()
   })
 
   it.each(["front", "runner"])("the budget and the scaler of %ss point at their deployment", (program) => {
-    const { metadata, spec } = ofKind("Deployment").find(({ spec }) => spec.template.spec.containers[0].args?.[0] === program)
-    assert.deepInclude(ofKind("PodDisruptionBudget").map(({ spec }) => spec.selector.matchLabels), spec.template.metadata.labels)
+    const { metadata, spec } = ofKind("Deployment").find(({ spec }) =>
+      spec.template.spec.containers[0].args?.[0] === program
+    )
+    assert.deepInclude(
+      ofKind("PodDisruptionBudget").map(({ spec }) => spec.selector.matchLabels),
+      spec.template.metadata.labels
+    )
     const scaler = ofKind("ScaledObject").find(({ spec }) => spec.scaleTargetRef.name === metadata.name)
     assert.include(scaler.spec.triggers[0].metadata.query, `sum(rookery_${program}s_needed`)
   })

@@ -29,9 +29,9 @@ const valueOf = (word: string): unknown => {
 const hintFor = (word: string): string => {
   if (word === "") return ", but the file ends"
   if (/^(?:\/[/*]|#)/.test(word)) return "; JSON has no comments"
-  if (/^['‘“”„]/.test(word)) return "; only straight double quotes (\") are allowed"
-  if (word.startsWith("\"") && valueOf(word) === undefined) {
-    return "; close the text with \", and write a backslash as \\\\"
+  if (/^['‘“”„]/.test(word)) return '; only straight double quotes (") are allowed'
+  if (word.startsWith('"') && valueOf(word) === undefined) {
+    return '; close the text with ", and write a backslash as \\\\'
   }
   return /^\s/.test(word) ? "; there is an unusual space, such as a no-break space" : ""
 }

@@ -1,6 +1,6 @@
 /**
- * Users and passwords with which a datacenter's processes connect to their own NATS server, for the links to other datacenters.
- * They are in a separate file, because they differ in each datacenter while the topology is the same.
+ * Users and passwords with which a datacenter's processes connect to their own NATS server, for the links to other
+ * datacenters. They are in a separate file, because they differ in each datacenter while the topology is the same.
  */
 import { Effect, Schema } from "effect"
 import * as JsonFile from "./JsonFile.ts"
@@ -24,9 +24,12 @@ const format = {
   keys: [LinkCredentials, User, TlsFiles.TlsFiles].flatMap(({ fields }) => Object.keys(fields))
 }
 
-const FORM = "{\"own\": {\"user\", \"password\"}, \"others\": {NAME: {\"user\", \"password\"}}}"
+const FORM = '{"own": {"user", "password"}, "others": {NAME: {"user", "password"}}}'
 
-/** Reads the file. `others` are the datacenters that need a user. Fails with a readable reason, which contains no secrets. */
+/**
+ * Reads the file. `others` are the datacenters that need a user. Fails with a readable reason, which contains no
+ * secrets.
+ */
 export const load = (file: string, others: ReadonlyArray<string>): Effect.Effect<LinkCredentials, string> =>
   Effect.gen(function*() {
     const decoding = JsonFile.decode(format, yield* JsonFile.readText(file))

@@ -1,4 +1,7 @@
-/** Reads all settings when a program starts. Reports all wrong values together, so that operators can correct them at once. */
+/**
+ * Reads all settings when a program starts. Reports all wrong values together, so that operators can correct them at
+ * once.
+ */
 import { oldNamesOf, warnOnce } from "@rookery/observe/OldNames"
 import { Config, Effect, Option, Schema } from "effect"
 import { isDeepStrictEqual } from "node:util"
@@ -16,7 +19,9 @@ export class ConfigurationError extends Schema.TaggedError<ConfigurationError>()
   problems: Schema.Array(Problem)
 }) {
   override get message(): string {
-    const lines = this.problems.map(({ allowed, name, value }) => `  ${name} is ${JSON.stringify(value)}; allowed is ${allowed}`)
+    const lines = this.problems.map(({ allowed, name, value }) =>
+      `  ${name} is ${JSON.stringify(value)}; allowed is ${allowed}`
+    )
     return ["wrong configuration:", ...lines].join("\n")
   }
 }
@@ -67,7 +72,9 @@ const readOne = (setting: Setting<unknown>, problems: Array<Problem>) =>
   Effect.map(find(setting), (given) => {
     if (given === undefined) return setting.fallback
     const value = setting.read(given.text.trim())
-    if (value === undefined) problems.push(problem(given.name, setting.isSecret === true ? "…" : given.text, setting.allowed))
+    if (value === undefined) {
+      problems.push(problem(given.name, setting.isSecret === true ? "…" : given.text, setting.allowed))
+    }
     return value
   })
 
@@ -87,7 +94,8 @@ const mediaProblems = (values: Settings): Array<Problem> => {
   if (values.mediaStore === "folder") return []
   const needed = ["s3Bucket", "s3AccessKeyId", "s3SecretAccessKey"] as const
   return needed.filter((key) => (values[key] ?? "") === "").map((key) =>
-    problem(settings[key].name, "", `${settings[key].allowed}, since ${settings.mediaStore.name} is s3`))
+    problem(settings[key].name, "", `${settings[key].allowed}, since ${settings.mediaStore.name} is s3`)
+  )
 }
 
 const lockProblems = (values: Settings): Array<Problem> => {
@@ -108,7 +116,9 @@ const readTopology = (values: Settings, problems: Array<Problem>) =>
     const { datacenters } = yield* Effect.catch(Topology.load(values.topology), noteTopology)
     const own = datacenters.find(({ name }) => name === values.datacenter)
     if (own === undefined && datacenters.length > 0) {
-      problems.push(problem("DATACENTER", values.datacenter, `one of ${datacenters.map(({ name }) => name).join(", ")}`))
+      problems.push(
+        problem("DATACENTER", values.datacenter, `one of ${datacenters.map(({ name }) => name).join(", ")}`)
+      )
     }
     return { datacenters, own }
   })

@@ -24,16 +24,23 @@ export const media = {
   }),
   mediaBaseUrl: url("MEDIA_BASE_URL", ["http:", "https:"], {
     example: "https://media.example.org",
-    doc: "Start of the URLs of pictures. Set it if a CDN serves PUBLIC_URL/media or the bucket. Default: PUBLIC_URL/media"
+    doc:
+      "Start of the URLs of pictures. Set it if a CDN serves PUBLIC_URL/media or the bucket. Default: PUBLIC_URL/media"
   }),
-  mediaMaxBytes: integer("MEDIA_MAX_BYTES", 65_536, 67_108_864, { fallback: 41_943_040, doc: "Most bytes of an uploaded picture" }),
+  mediaMaxBytes: integer("MEDIA_MAX_BYTES", 65_536, 67_108_864, {
+    fallback: 41_943_040,
+    doc: "Most bytes of an uploaded picture"
+  }),
   s3Endpoint: url("S3_ENDPOINT", ["http:", "https:"], {
     example: "https://s3.example.org",
     doc: "URL of the S3 service, without the bucket. Default: Amazon S3 in S3_REGION"
   }),
   s3Bucket: word("S3_BUCKET", "Name of the S3 bucket, which must exist"),
   s3Region: word("S3_REGION", "Region of the S3 service", "us-east-1"),
-  s3AccessKeyId: word("S3_ACCESS_KEY_ID", "Access key of the S3 service. It must allow reading, writing and deleting objects"),
+  s3AccessKeyId: word(
+    "S3_ACCESS_KEY_ID",
+    "Access key of the S3 service. It must allow reading, writing and deleting objects"
+  ),
   s3SecretAccessKey: secret("S3_SECRET_ACCESS_KEY", "Secret of the access key"),
   s3PathStyle: boolean("S3_PATH_STYLE", {
     fallback: false,

@@ -62,7 +62,11 @@ export const fraction = (name: string, minimum: number, maximum: number, about: 
   show: showAny
 })
 
-export const oneOf = <const A extends string>(name: string, values: ReadonlyArray<A>, about: About<NoInfer<A>>): Setting<A> => ({
+export const oneOf = <const A extends string>(
+  name: string,
+  values: ReadonlyArray<A>,
+  about: About<NoInfer<A>>
+): Setting<A> => ({
   ...about,
   name,
   allowed: `one of ${values.join(", ")}`,
@@ -154,7 +158,12 @@ export const origin = (setting: Setting<string | undefined>): Setting<string | u
 export const list = (
   name: string,
   isItem: (item: string) => boolean,
-  about: { readonly doc: string; readonly allowed: string; readonly countMax: number; readonly fallback?: ReadonlyArray<string> }
+  about: {
+    readonly doc: string
+    readonly allowed: string
+    readonly countMax: number
+    readonly fallback?: ReadonlyArray<string>
+  }
 ): Setting<ReadonlyArray<string>> => ({
   name,
   doc: about.doc,

@@ -1,7 +1,7 @@
 /** All settings of the programs. */
 import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
-import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
 import { reservedByDefault } from "@rookery/domain/accounts/Usernames"
+import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
 import { isIP } from "node:net"
 import { logs } from "./LogSettings.ts"
 import { media } from "./MediaSettings.ts"
@@ -20,7 +20,8 @@ const isNetwork = (item: string): boolean => {
 /** A host name or IP address. `URL` refuses invalid addresses such as 999.1.1.1, which the pattern allows. */
 const host = (name: string, about: { readonly fallback: string; readonly doc: string }): Setting<string> => {
   const letters = text(name, { ...aHost, ...about })
-  const read = (value: string) => URL.canParse(`http://${isIP(value) === 6 ? `[${value}]` : value}`) ? letters.read(value) : undefined
+  const read = (value: string) =>
+    URL.canParse(`http://${isIP(value) === 6 ? `[${value}]` : value}`) ? letters.read(value) : undefined
   return { ...letters, read }
 }
 
@@ -50,10 +51,14 @@ const serving = {
   port: integer("PORT", 0, 65_535, { fallback: 8_080, doc: "Port of the HTTP server; 0 means any free port" }),
   opsHost: host("OPS_HOST", {
     fallback: "127.0.0.1",
-    doc: "Address on which each program serves /metrics, /health and /ready for operators. By default, only this machine can reach it"
+    doc:
+      "Address on which each program serves /metrics, /health and /ready for operators. By default, only this machine can reach it"
   }),
   opsPort: optional(
-    integer("OPS_PORT", 0, 65_535, { fallback: 0, doc: "Port for /metrics, /health and /ready; 0 means any free port" }),
+    integer("OPS_PORT", 0, 65_535, {
+      fallback: 0,
+      doc: "Port for /metrics, /health and /ready; 0 means any free port"
+    }),
     "1,000 above PORT"
   ),
   publicUrl: origin(url("PUBLIC_URL", ["http:", "https:"], {
@@ -67,12 +72,17 @@ const serving = {
   }),
   shutdownDelayMillis: integer("SHUTDOWN_DELAY_MILLIS", 0, 10_000, {
     fallback: 5_000,
-    doc: "How long a front continues to serve after SIGTERM, in milliseconds. Meanwhile /ready answers 503, so load balancers stop using it"
+    doc:
+      "How long a front continues to serve after SIGTERM, in milliseconds. Meanwhile /ready answers 503, so load balancers stop using it"
   }),
-  bodyBytesMax: integer("BODY_BYTES_MAX", 1_024, 16_777_216, { fallback: 262_144, doc: "Most bytes of a request's body. The default grows if POST_TEXT_MAX needs more" }),
+  bodyBytesMax: integer("BODY_BYTES_MAX", 1_024, 16_777_216, {
+    fallback: 262_144,
+    doc: "Most bytes of a request's body. The default grows if POST_TEXT_MAX needs more"
+  }),
   requestWaitMillisMax: integer("REQUEST_WAIT_MILLIS_MAX", 0, 10_000, {
     fallback: 20,
-    doc: "How long requests may wait before a front starts them, in milliseconds. Above it, it first gives simpler answers, then refuses the least important requests; 0 never does"
+    doc:
+      "How long requests may wait before a front starts them, in milliseconds. Above it, it first gives simpler answers, then refuses the least important requests; 0 never does"
   })
 }
 
@@ -83,11 +93,13 @@ const caching = {
   }),
   edgeCacheStaleSeconds: integer("EDGE_CACHE_STALE_SECONDS", 0, 86_400, {
     fallback: 60,
-    doc: "How long a CDN may then still serve the old copy while it fetches a new one, in seconds (stale-while-revalidate)"
+    doc:
+      "How long a CDN may then still serve the old copy while it fetches a new one, in seconds (stale-while-revalidate)"
   }),
   viewCountFlushMillis: integer("VIEW_COUNT_FLUSH_MILLIS", 100, 600_000, {
     fallback: 5_000,
-    doc: "How often a front saves the view counts of posts, in milliseconds. A crash loses the views since the last save"
+    doc:
+      "How often a front saves the view counts of posts, in milliseconds. A crash loses the views since the last save"
   })
 }
 
@@ -118,15 +130,22 @@ const product = {
   instanceContactEmail,
   postTextMax: integer("POST_TEXT_MAX", 1, 10_000, { fallback: 500, doc: "Most characters of a post" }),
   registrationsOpen: boolean("REGISTRATIONS_OPEN", { fallback: true, doc: "Whether anyone may sign up" }),
-  webApp: boolean("WEB_APP", { fallback: true, doc: "Whether browsers get the web app. Otherwise they see a page that recommends a client" }),
+  webApp: boolean("WEB_APP", {
+    fallback: true,
+    doc: "Whether browsers get the web app. Otherwise they see a page that recommends a client"
+  }),
   reservedUsernames: list("RESERVED_USERNAMES", (item) => /^[A-Za-z0-9_]{1,30}$/.test(item), {
     countMax: 1_000,
     fallback: reservedByDefault,
     allowed: "at most 1,000 usernames, separated by commas",
-    doc: "Usernames that nobody may choose at sign-up, because the account would look official. Each name also reserves its plural, and combinations with digits, underscores and other names of the list. Replaces the default list"
+    doc:
+      "Usernames that nobody may choose at sign-up, because the account would look official. Each name also reserves its plural, and combinations with digits, underscores and other names of the list. Replaces the default list"
   }),
   passwordGrant: optional(
-    boolean("PASSWORD_GRANT", { fallback: false, doc: "Whether apps may ask people for their password and log in with it (OAuth's password grant)" }),
+    boolean("PASSWORD_GRANT", {
+      fallback: false,
+      doc: "Whether apps may ask people for their password and log in with it (OAuth's password grant)"
+    }),
     "true in the one-process program, false in a cluster"
   ),
   notificationDays: integer("NOTIFICATION_DAYS", 14, 3_650, {
@@ -142,7 +161,8 @@ const product = {
 const mail = {
   smtpUrl: url("SMTP_URL", ["smtp:", "smtps:"], {
     example: "smtp://user:password@mail.example.org:587",
-    doc: "The mail server through which people get links to recover their password. With smtps: it uses TLS from the start. Without it, only operators can give out such links"
+    doc:
+      "The mail server through which people get links to recover their password. With smtps: it uses TLS from the start. Without it, only operators can give out such links"
   }),
   smtpFrom: text("SMTP_FROM", {
     fallback: "",
@@ -173,10 +193,14 @@ const dependencies = {
     example: "nats://host:4222",
     doc: "URL of the NATS server. Without it, the bus works only within one process"
   }),
-  databasePoolMax: integer("DATABASE_POOL_MAX", 2, 500, { fallback: 10, doc: "Most connections to Postgres for each process" }),
+  databasePoolMax: integer("DATABASE_POOL_MAX", 2, 500, {
+    fallback: 10,
+    doc: "Most connections to Postgres for each process"
+  }),
   connectAttemptsMax: integer("CONNECT_ATTEMPTS_MAX", 1, 1_000, {
     fallback: 30,
-    doc: "How often a program tries to reach a server when it starts, or to restart the embedded database, before it gives up"
+    doc:
+      "How often a program tries to reach a server when it starts, or to restart the embedded database, before it gives up"
   }),
   connectPauseMillis: integer("CONNECT_PAUSE_MILLIS", 10, 60_000, {
     fallback: 1_000,
@@ -239,7 +263,8 @@ const cluster = {
   }),
   remotePrefetchFollowers: integer("REMOTE_PREFETCH_FOLLOWERS", 1, 100_000_000, {
     fallback: 100,
-    doc: "From this number of local followers on, the content of a remote author's posts is fetched before anybody reads it"
+    doc:
+      "From this number of local followers on, the content of a remote author's posts is fetched before anybody reads it"
   }),
   remoteSearchDays: integer("REMOTE_SEARCH_DAYS", 0, 36_500, {
     fallback: 90,
@@ -251,15 +276,23 @@ const cluster = {
   }),
   tombstoneDays: integer("TOMBSTONE_DAYS", 7, 36_500, {
     fallback: 40,
-    doc: "Days for which deletions are remembered, so that no late message restores a post. Must be the same in all datacenters"
+    doc:
+      "Days for which deletions are remembered, so that no late message restores a post. Must be the same in all datacenters"
   }),
   shardsPerGroup: prime("SHARDS_PER_GROUP", 2, 9_973, {
     fallback: 127,
     doc: "Number of shards of the cluster. For an existing database, `rookery shards COUNT` changes it"
   }),
-  runnerHost: text("RUNNER_HOST", { ...aHost, fallback: "127.0.0.1", doc: "Address on which other members reach this one" }),
+  runnerHost: text("RUNNER_HOST", {
+    ...aHost,
+    fallback: "127.0.0.1",
+    doc: "Address on which other members reach this one"
+  }),
   runnerListenHost: optional(
-    host("RUNNER_LISTEN_HOST", { fallback: "127.0.0.1", doc: "Local address on which to listen for other members, for example behind NAT" }),
+    host("RUNNER_LISTEN_HOST", {
+      fallback: "127.0.0.1",
+      doc: "Local address on which to listen for other members, for example behind NAT"
+    }),
     "as RUNNER_HOST"
   ),
   runnerPort: integer("RUNNER_PORT", 1, 65_535, { fallback: 4_431, doc: "Port for other members" }),
@@ -269,11 +302,13 @@ const cluster = {
   }),
   shardLockExpirationMillis: integer("SHARD_LOCK_EXPIRATION_MILLIS", 500, 300_000, {
     fallback: 6_000,
-    doc: "Time without renewal after which a runner loses its shards, in milliseconds. Also the longest pause of a process. Crashes are noticed sooner"
+    doc:
+      "Time without renewal after which a runner loses its shards, in milliseconds. Also the longest pause of a process. Crashes are noticed sooner"
   }),
   handoverMillis: integer("HANDOVER_MILLIS", 0, 10_000, {
     fallback: 8_000,
-    doc: "How long a runner takes to get its shards when it starts, and to give them away when it stops, in milliseconds. 0 moves all at once"
+    doc:
+      "How long a runner takes to get its shards when it starts, and to give them away when it stops, in milliseconds. 0 moves all at once"
   }),
   assignmentsRefreshMillis: integer("ASSIGNMENTS_REFRESH_MILLIS", 100, 60_000, {
     fallback: 500,
@@ -285,7 +320,8 @@ const cluster = {
   }),
   entityPollMillis: integer("ENTITY_POLL_MILLIS", 50, 10_000, {
     fallback: 1_000,
-    doc: "Longest pause of the loop that manages shards, in milliseconds. It limits the downtime after a restart of Postgres"
+    doc:
+      "Longest pause of the loop that manages shards, in milliseconds. It limits the downtime after a restart of Postgres"
   })
 }
 
@@ -296,7 +332,8 @@ const searchAndTrends = {
   }),
   searchMillisMax: integer("SEARCH_MILLIS_MAX", 100, 8_000, {
     fallback: 2_000,
-    doc: "Longest time for one page of search results, in milliseconds. Then the page shows the posts found so far, and the next page continues"
+    doc:
+      "Longest time for one page of search results, in milliseconds. Then the page shows the posts found so far, and the next page continues"
   }),
   trendsMillis: integer("TRENDS_MILLIS", 1_000, 86_400_000, {
     fallback: 60_000,
@@ -304,7 +341,8 @@ const searchAndTrends = {
   }),
   trendsHalfLifeMillis: integer("TRENDS_HALF_LIFE_MILLIS", 60_000, 604_800_000, {
     fallback: 21_600_000,
-    doc: "Half-life of trends, in milliseconds. After this time, the use of a tag and the score of a post count only half"
+    doc:
+      "Half-life of trends, in milliseconds. After this time, the use of a tag and the score of a post count only half"
   }),
   trendsAccountsMin: integer("TRENDS_ACCOUNTS_MIN", 2, 1_000_000, {
     fallback: 3,
@@ -322,11 +360,25 @@ const graph = {
   }),
   graphFollowsMax: integer("GRAPH_FOLLOWS_MAX", 1_000, 1_000_000_000, {
     fallback: 20_000_000,
-    doc: "Most follows for which a runner computes influence and communities. Each million takes up to 70 MB of memory meanwhile"
+    doc:
+      "Most follows for which a runner computes influence and communities. Each million takes up to 70 MB of memory meanwhile"
   })
 }
 
-export const settings = { ...serving, ...limiting, ...caching, ...product, ...mail, ...dependencies, ...fanout, ...cluster, ...searchAndTrends, ...graph, ...media, ...logs }
+export const settings = {
+  ...serving,
+  ...limiting,
+  ...caching,
+  ...product,
+  ...mail,
+  ...dependencies,
+  ...fanout,
+  ...cluster,
+  ...searchAndTrends,
+  ...graph,
+  ...media,
+  ...logs
+}
 
 /** The values of all settings. */
 export type Settings = {

@@ -45,14 +45,16 @@ export const check = (given: TlsFiles): Effect.Effect<TlsFiles, string> =>
     const key = yield* read("key", files.key, "private key without a passphrase", (pem) => createPrivateKey(pem))
     if (certificate === undefined && key === undefined) return files
     if (certificate === undefined || key === undefined) {
-      return yield* Effect.fail("tls needs both \"cert\" and \"key\", or neither")
+      return yield* Effect.fail('tls needs both "cert" and "key", or neither')
     }
     return certificate.checkPrivateKey(key) ? files : yield* Effect.fail("tls.key is not the key of tls.cert")
   })
 
 /** Hosts of Postgres hand out URLs that name certificate files. Our driver ignores those without a word. */
 export const warnOfIgnored = (databaseUrl: string | undefined): Effect.Effect<void> => {
-  const given = ["sslrootcert", "sslcert", "sslkey"].filter((name) => URL.parse(databaseUrl ?? "")?.searchParams.has(name))
+  const given = ["sslrootcert", "sslcert", "sslkey"].filter((name) =>
+    URL.parse(databaseUrl ?? "")?.searchParams.has(name)
+  )
   if (given.length === 0) return Effect.void
   return warnOnce(`DATABASE_URL: no file is read for ${given.join(", ")}; name your own CA in NODE_EXTRA_CA_CERTS`)
 }

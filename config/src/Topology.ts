@@ -1,10 +1,10 @@
 /**
- * The topology: a file that lists all datacenters. Each has its machine ids, its username slots, and the addresses where others reach it.
- * Ids contain a machine id, so they show which datacenter owns a record.
- * All datacenters use the same file; only the addresses may differ. Secrets are in another file (`LinkCredentials.ts`).
+ * The topology: a file that lists all datacenters. Each has its machine ids, its username slots, and the addresses
+ * where others reach it. Ids contain a machine id, so they show which datacenter owns a record. All datacenters use the
+ * same file; only the addresses may differ. Secrets are in another file (`LinkCredentials.ts`).
  */
-import { machineMax } from "@rookery/domain/ids/Snowflake"
 import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
+import { machineMax } from "@rookery/domain/ids/Snowflake"
 import { Effect, Schema } from "effect"
 import { isAbsolute, join } from "node:path"
 import { fileURLToPath } from "node:url"
@@ -23,18 +23,36 @@ export const Datacenter = Schema.Struct({
   name: Schema.String.check(Schema.isPattern(/^[\w-]{1,32}$/)),
   /** The machine ids, both ends inclusive. */
   machines: Schema.Struct({ first: Machine, last: Machine }),
-  /** Its NATS server. Its own processes connect to `url`; the NATS servers of other datacenters connect to `leafUrl` as leaf nodes. */
-  nats: Schema.optionalKey(Schema.Struct({ url: address(/^(nats|tls):\/\/[^/?#\s@]+$/), leafUrl: address(/^(nats-leaf|tls):\/\/[^/?#\s@]+$/) })),
+  /**
+   * Its NATS server. Its own processes connect to `url`; the NATS servers of other datacenters connect to `leafUrl` as
+   * leaf nodes.
+   */
+  nats: Schema.optionalKey(
+    Schema.Struct({ url: address(/^(nats|tls):\/\/[^/?#\s@]+$/), leafUrl: address(/^(nats-leaf|tls):\/\/[^/?#\s@]+$/) })
+  ),
   /** Its fronts, for requests from the fronts of other datacenters. Any of them can answer any request. */
-  fronts: Schema.optionalKey(Schema.Array(address(/^https?:\/\/[^/?#\s@]+$/)).check(Schema.isMinLength(1), Schema.isMaxLength(addressesMax))),
-  /** Start of the URLs of its pictures: its MEDIA_BASE_URL. If left out, other datacenters fetch its pictures through its fronts. */
+  fronts: Schema.optionalKey(
+    Schema.Array(address(/^https?:\/\/[^/?#\s@]+$/)).check(Schema.isMinLength(1), Schema.isMaxLength(addressesMax))
+  ),
+  /**
+   * Start of the URLs of its pictures: its MEDIA_BASE_URL. If left out, other datacenters fetch its pictures through
+   * its fronts.
+   */
   media: Schema.optionalKey(address(/^https?:\/\/[^?#\s@]+$/)),
-  /** Its username slots, as ranges with inclusive ends. Set them for all datacenters or for none. If none has them, they are split evenly. */
-  slots: Schema.optionalKey(Schema.Array(Schema.Struct({ first: Slot, last: Slot })).check(Schema.isMaxLength(UsernameSlots.slotCount)))
+  /**
+   * Its username slots, as ranges with inclusive ends. Set them for all datacenters or for none. If none has them, they
+   * are split evenly.
+   */
+  slots: Schema.optionalKey(
+    Schema.Array(Schema.Struct({ first: Slot, last: Slot })).check(Schema.isMaxLength(UsernameSlots.slotCount))
+  )
 })
 export type Datacenter = typeof Datacenter.Type
 
-/** Databases and messages store a datacenter's position in this list. So never reorder the list, and add new datacenters at the end. */
+/**
+ * Databases and messages store a datacenter's position in this list. So never reorder the list, and add new datacenters
+ * at the end.
+ */
 export const Topology = Schema.Struct({
   datacenters: Schema.Array(Datacenter).check(Schema.isMinLength(1), Schema.isMaxLength(datacentersMax))
 })

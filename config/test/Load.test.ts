@@ -28,13 +28,15 @@ describe("The configuration", () => {
 
   it.effect("shows the values in effect without their secrets", () =>
     Effect.gen(function*() {
-      const values = valuesTable(yield* withEnvironment({
-        PORT: "9000",
-        DATABASE_URL: "postgres://db/rookery?password=hunter2&sslmode=require",
-        REDIS_URL: "redis://:hunter2@cache",
-        NATS_URL: "nats://hunter2@bus:4222",
-        S3_SECRET_ACCESS_KEY: "hunter2"
-      }))
+      const values = valuesTable(
+        yield* withEnvironment({
+          PORT: "9000",
+          DATABASE_URL: "postgres://db/rookery?password=hunter2&sslmode=require",
+          REDIS_URL: "redis://:hunter2@cache",
+          NATS_URL: "nats://hunter2@bus:4222",
+          S3_SECRET_ACCESS_KEY: "hunter2"
+        })
+      )
       assert.sameMembers(
         values.filter(({ isDefault }) => !isDefault).map(({ value }) => value),
         ["9000", "postgres://db/rookery?password=***&sslmode=require", "redis://:***@cache", "nats:***@bus:4222", "***"]
@@ -44,7 +46,9 @@ describe("The configuration", () => {
   it("has default ports that Linux never uses for outgoing connections", () => {
     const ports = settingsTable().filter(({ name }) => name === "PORT" || name.endsWith("_PORT"))
     assert.deepStrictEqual(ports.map(({ name }) => name), ["PORT", "OPS_PORT", "RUNNER_PORT"])
-    for (const { fallback, name } of ports) assert.isBelow(Number(fallback.replace("1,000 above PORT", "9080")), 32_768, name)
+    for (const { fallback, name } of ports) {
+      assert.isBelow(Number(fallback.replace("1,000 above PORT", "9080")), 32_768, name)
+    }
   })
 
   it.effect("is read from the environment, where empty values are ignored and one name may be the start of another", () =>
@@ -72,7 +76,10 @@ describe("The configuration", () => {
     Effect.gen(function*() {
       assert.isUndefined((yield* withEnvironment({})).passwordGrant)
       assert.isFalse((yield* withEnvironment({ PASSWORD_GRANT: "no" })).passwordGrant)
-      assert.strictEqual(settingsTable().find(({ name }) => name === "PASSWORD_GRANT")!.fallback, "true in the one-process program, false in a cluster")
+      assert.strictEqual(
+        settingsTable().find(({ name }) => name === "PASSWORD_GRANT")!.fallback,
+        "true in the one-process program, false in a cluster"
+      )
     }))
 
   it.effect("reports all wrong values at once, with their names and what is allowed", () =>
@@ -82,9 +89,9 @@ describe("The configuration", () => {
         error.message,
         [
           "wrong configuration:",
-          "  PORT is \"eighty\"; allowed is a whole number from 0 to 65535",
-          "  POST_TEXT_MAX is \"0\"; allowed is a whole number from 1 to 10000",
-          "  LOG_LEVEL is \"loud\"; allowed is one of All, Trace, Debug, Info, Warn, Error, Fatal, None"
+          '  PORT is "eighty"; allowed is a whole number from 0 to 65535',
+          '  POST_TEXT_MAX is "0"; allowed is a whole number from 1 to 10000',
+          '  LOG_LEVEL is "loud"; allowed is one of All, Trace, Debug, Info, Warn, Error, Fatal, None'
         ].join("\n")
       )
     }))
@@ -139,8 +146,17 @@ describe("The configuration", () => {
   it.effect("requires all settings of a bucket, and never shows its secret key", () =>
     Effect.gen(function*() {
       const { problems } = yield* problemsOf({ MEDIA_STORE: "s3" })
-      assert.deepStrictEqual(problems.map((problem) => problem.name), ["S3_BUCKET", "S3_ACCESS_KEY_ID", "S3_SECRET_ACCESS_KEY"])
-      const access = { MEDIA_STORE: "s3", S3_BUCKET: "b", S3_ACCESS_KEY_ID: "AKIA", S3_SECRET_ACCESS_KEY: "very secret" }
+      assert.deepStrictEqual(problems.map((problem) => problem.name), [
+        "S3_BUCKET",
+        "S3_ACCESS_KEY_ID",
+        "S3_SECRET_ACCESS_KEY"
+      ])
+      const access = {
+        MEDIA_STORE: "s3",
+        S3_BUCKET: "b",
+        S3_ACCESS_KEY_ID: "AKIA",
+        S3_SECRET_ACCESS_KEY: "very secret"
+      }
       const settings = yield* withEnvironment(access)
       assert.strictEqual(Redacted.value(settings.s3SecretAccessKey!), "very secret")
       assert.notInclude(JSON.stringify(settings.s3SecretAccessKey), "very")
@@ -177,7 +193,8 @@ const folder = Effect.acquireRelease(
 )
 
 describe("A topology", () => {
-  const reasonFor = (topology: unknown) => Effect.map(Effect.flip(Topology.parse(JSON.stringify(topology))), (e) => e.reason)
+  const reasonFor = (topology: unknown) =>
+    Effect.map(Effect.flip(Topology.parse(JSON.stringify(topology))), (e) => e.reason)
 
   it.effect("refuses shared machine ids, duplicate names and machine ids that are too large", () =>
     Effect.gen(function*() {
@@ -197,11 +214,16 @@ describe("A topology", () => {
         const { [key]: _, ...rest } = other
         return reasonFor({ datacenters: [one, rest] })
       }
-      assert.include(yield* without("nats"), "b needs \"nats\"")
-      assert.include(yield* without("fronts"), "b needs \"fronts\"")
-      assert.include(yield* reasonFor({ datacenters: [one, { ...other, nats: one.nats }] }), "two datacenters have the leaf address")
+      assert.include(yield* without("nats"), 'b needs "nats"')
+      assert.include(yield* without("fronts"), 'b needs "fronts"')
+      assert.include(
+        yield* reasonFor({ datacenters: [one, { ...other, nats: one.nats }] }),
+        "two datacenters have the leaf address"
+      )
       assert.isString(yield* reasonFor({ datacenters: [one, { ...other, fronts: ["ftp://b"] }] }))
-      assert.isString(yield* reasonFor({ datacenters: [one, { ...other, nats: { ...other.nats, url: "nats://user:secret@b" } }] }))
+      assert.isString(
+        yield* reasonFor({ datacenters: [one, { ...other, nats: { ...other.nats, url: "nats://user:secret@b" } }] })
+      )
       assert.isString(yield* reasonFor({ datacenters: [] }))
       yield* Topology.parse(JSON.stringify({ datacenters: [datacenter("a", 0, 1_023)] }))
     }))
@@ -216,7 +238,7 @@ describe("A topology", () => {
       })
       assert.include(yield* reasonFor(withSlots([[0, 600]], [[600, 1_023]])), "slot 600 is given twice")
       assert.include(yield* reasonFor(withSlots([[0, 599]], [[601, 1_023]])), "slot 600 is given to nobody")
-      assert.include(yield* reasonFor(withSlots([[0, 1_023]], undefined)), "d1 has no \"slots\"")
+      assert.include(yield* reasonFor(withSlots([[0, 1_023]], undefined)), 'd1 has no "slots"')
       yield* Topology.parse(JSON.stringify(withSlots([[0, 9], [20, 1_023]], [[10, 19]], [])))
     }))
 })
@@ -244,7 +266,8 @@ describe("The configuration with several datacenters", () => {
   it.live("requires the link credentials, and never shows them in an error", () =>
     Effect.gen(function*() {
       const env = yield* arrange
-      const messageFor = (change: Partial<typeof env>) => Effect.map(problemsOf({ ...env, ...change }), ({ message }) => message)
+      const messageFor = (change: Partial<typeof env>) =>
+        Effect.map(problemsOf({ ...env, ...change }), ({ message }) => message)
       assert.include(yield* messageFor({ LINK_CREDENTIALS: "" }), "LINK_CREDENTIALS")
       assert.include(yield* messageFor({ LINK_CREDENTIALS: `${env.LINK_CREDENTIALS}.json` }), "there is no such file")
       yield* write(env.LINK_CREDENTIALS, users)

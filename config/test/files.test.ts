@@ -43,15 +43,15 @@ describe("a topology file", () => {
 
   it.each<[string, string, RegExp]>([
     ["1023 }", "1023 },", /^line 3 is not valid JSON: remove the comma before }/],
-    ["\"home\",", "\"home\"", /^line 3 is not valid JSON: expected a comma or }/],
-    ["\"home\",", "\"home\", // ours", /^line 2 .*JSON has no comments/],
-    ["\"home\"", "“home”", /^line 2 .*straight double quotes/],
+    ['"home",', '"home"', /^line 3 is not valid JSON: expected a comma or }/],
+    ['"home",', '"home", // ours', /^line 2 .*JSON has no comments/],
+    ['"home"', "“home”", /^line 2 .*straight double quotes/],
     ["\n] }", "\n", /^line 4 .*but the file ends/],
-    ["\"last\": 1023", "\"last\": 1023,\n\"first\": 1", /^line 4: the key "first" is in line 3 too/],
-    ["1023", "\"1023\"", /^line 3: datacenters\[0\]\.machines\.last: /],
-    ["\"name\": \"home\",", "", /^line 2: datacenters\[0\]\.name: Missing/],
-    ["\"home\",", "\"home\", \"slot\": [],", /^line 2: the key "slot" is unknown; did you mean "slots"/],
-    ["\n] }", "\n], \"media\": \"https://a.example\" }", /^line 5: "media" does not belong here/],
+    ['"last": 1023', '"last": 1023,\n"first": 1', /^line 4: the key "first" is in line 3 too/],
+    ["1023", '"1023"', /^line 3: datacenters\[0\]\.machines\.last: /],
+    ['"name": "home",', "", /^line 2: datacenters\[0\]\.name: Missing/],
+    ['"home",', '"home", "slot": [],', /^line 2: the key "slot" is unknown; did you mean "slots"/],
+    ["\n] }", '\n], "media": "https://a.example" }', /^line 5: "media" does not belong here/],
     [topology, " ", /the file is empty/]
   ])("names the line if %j becomes %j", async (from, to, reason) => {
     expect(await reasonFor(fileWith(topology.replace(from, to)))).toMatch(reason)
@@ -60,7 +60,7 @@ describe("a topology file", () => {
   it("may have other keys, which get one warning", async () => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
     const loading = Topology.load(
-      fileWith(topology.replace("\"home\",", "\"home\", \"region\": { \"name\": \"eu\" },"))
+      fileWith(topology.replace('"home",', '"home", "region": { "name": "eu" },'))
     )
     await Effect.runPromise(Effect.andThen(loading, loading))
     expect(warn.mock.calls).toEqual([[
@@ -75,7 +75,7 @@ describe("a topology file", () => {
 
 describe("a JSON text", () => {
   it("has an error exactly if JSON.parse finds one", () => {
-    const text = "{\"a\": [1, -2.5e3, true, null, \"b\\n\\\"\"], \"c\": {\"d\": {}}, \"e\": []}"
+    const text = '{"a": [1, -2.5e3, true, null, "b\\n\\""], "c": {"d": {}}, "e": []}'
     const fails = (read: () => unknown, kind: new() => Error): boolean => {
       try {
         read()
@@ -88,7 +88,7 @@ describe("a JSON text", () => {
     for (let seed = 0; seed < 1_000; seed++) {
       const random = Seeded.make(seed)
       const at = random.int(text.length)
-      const changed = text.slice(0, at) + random.pick(["", ..."{}[],:\"\\ \n\t\u00a00x"]) +
+      const changed = text.slice(0, at) + random.pick(["", ...'{}[],:"\\ \n\t\u00a00x']) +
         text.slice(at + random.int(2))
       expect(fails(() => placesIn(changed), JsonError), `seed ${seed}`).toBe(
         fails(() => JSON.parse(changed), SyntaxError)
@@ -101,7 +101,7 @@ describe("a file of credentials", () => {
   const reasonFor = (text: string) => Effect.runPromise(Effect.flip(LinkCredentials.load(fileWith(text), [])))
   const withTls = (tls: object) => JSON.stringify({ own: { user: "a", password: "b" }, others: {}, tls })
 
-  it.each(["hunter2", "\"hunter2", "\"hunter 2\"", "[\"hunter2\"]", "\"a\", \"password\": \"hunter2\""])(
+  it.each(["hunter2", '"hunter2', '"hunter 2"', '["hunter2"]', '"a", "password": "hunter2"'])(
     "names the line of the password %s, and does not show it",
     async (password) => {
       const reason = await reasonFor(`{ "others": {},\n"own": { "user": "a", "password": ${password} } }`)
@@ -140,7 +140,7 @@ describe("the URL of the database", () => {
 
 describe("a path", () => {
   it("is read as a shell would read ~ and quotes", () => {
-    expect(["~", "~/data", "\"~/my data\"", "'/srv/a'", "a~/b", "~a"].map(Paths.expand))
+    expect(["~", "~/data", '"~/my data"', "'/srv/a'", "a~/b", "~a"].map(Paths.expand))
       .toEqual([homedir(), join(homedir(), "data"), join(homedir(), "my data"), "/srv/a", "a~/b", "~a"])
   })
 

@@ -6,7 +6,7 @@ export default defineConfig(({ isSsrBuild = false }) => ({
   base: "/",
   plugins: [emojiPlugin],
   // Every build is for production, also if NODE_ENV has another value, as in tests.
-  define: { "process.env.NODE_ENV": "\"production\"" },
+  define: { "process.env.NODE_ENV": '"production"' },
   oxc: { jsx: { runtime: "automatic", development: false } },
   publicDir: isSsrBuild ? false : "public",
   build: {
@@ -16,9 +16,14 @@ export default defineConfig(({ isSsrBuild = false }) => ({
     manifest: isSsrBuild ? false : "manifest.json",
     modulePreload: { polyfill: false },
     rolldownOptions: {
-      input: isSsrBuild ? "src/server.tsx" : { browser: "src/browser.tsx", boot: "src/boot.ts", worker: "src/offline/worker.ts" },
+      input: isSsrBuild
+        ? "src/server.tsx"
+        : { browser: "src/browser.tsx", boot: "src/boot.ts", worker: "src/offline/worker.ts" },
       // A service worker controls only the folder that it comes from.
-      output: { entryFileNames: ({ name }) => isSsrBuild ? "server.js" : name === "worker" ? "worker.js" : "assets/[name]-[hash].js" },
+      output: {
+        entryFileNames: ({ name }) =>
+          isSsrBuild ? "server.js" : name === "worker" ? "worker.js" : "assets/[name]-[hash].js"
+      },
       // Then `boot.ts` needs no imports, and can run before the first paint.
       optimization: { inlineConst: { mode: "all", pass: 2 } }
     }

@@ -1,12 +1,11 @@
 /**
- * `npm run cluster -- --runners 2 --fronts 1`: runs a real cluster on this machine.
- * It has its own Postgres, Redis and NATS, and every runner and front is a separate process. With `--datacenters 3` it runs several linked clusters.
- * It accepts operator commands on its terminal and, for `npm run rookery -- cluster …`, on a loopback port. It restarts crashed servers and members,
- * and stops everything when it ends.
+ * `npm run cluster -- --runners 2 --fronts 1`: runs a real cluster on this machine. It has its own Postgres, Redis and
+ * NATS, and every runner and front is a separate process. With `--datacenters 3` it runs several linked clusters. It
+ * accepts operator commands on its terminal and, for `npm run rookery -- cluster …`, on a loopback port. It restarts
+ * crashed servers and members, and stops everything when it ends.
  */
 import "@rookery/cluster/programs/NodeVersion"
 import * as NodeServices from "@effect/platform-node/NodeServices"
-import * as Paths from "@rookery/config/Paths"
 import { clusterFolder } from "@rookery/cluster/admin/Database"
 import type * as ClusterFile from "@rookery/cluster/local/ClusterFile"
 import type * as ControlServer from "@rookery/cluster/local/ControlServer"
@@ -17,6 +16,7 @@ import * as operator from "@rookery/cluster/local/Operator"
 import * as main from "@rookery/cluster/programs/Main"
 import { ensureServers } from "@rookery/cluster/servers/Debian"
 import type { ServerError } from "@rookery/cluster/servers/ServerProcess"
+import * as Paths from "@rookery/config/Paths"
 import { Deferred, Effect, Schema } from "effect"
 import { Command, Flag } from "effect/cli"
 import { join, resolve } from "node:path"
@@ -46,7 +46,9 @@ const flags = {
   loss: Flag.Finite("loss").pipe(
     Flag.withSchema(Schema.Finite.check(Schema.isBetween({ minimum: 0, maximum: 0.5 }))),
     Flag.withDefault(0),
-    Flag.withDescription("share of lost packets between datacenters, 0 to 0.5; a lost packet causes a delay, as with TCP")
+    Flag.withDescription(
+      "share of lost packets between datacenters, 0 to 0.5; a lost packet causes a delay, as with TCP"
+    )
   ),
   folder: Flag.String("data").pipe(
     Flag.withDefault(process.env["DATA_DIR"] ?? ".data"),
@@ -61,7 +63,10 @@ const run = Effect.fnUntraced(function*(options: localDatacenters.Options) {
   const lost = yield* Deferred.make<never, ServerError>()
   const onGivenUp = (error: ServerError) => Effect.andThen(main.exitWithError(error), Deferred.fail(lost, error))
   const supervised = { ...options, folder, supervision: { attemptsMax: 10, pauseMillis: 500, onGivenUp } }
-  yield* Effect.raceFirst(options.datacenters > 1 ? localDatacenters.run(supervised) : runOne(supervised), Deferred.await(lost))
+  yield* Effect.raceFirst(
+    options.datacenters > 1 ? localDatacenters.run(supervised) : runOne(supervised),
+    Deferred.await(lost)
+  )
 })
 
 const runOne = Effect.fnUntraced(function*(options: localDatacenters.Supervised) {
@@ -93,7 +98,10 @@ const entryOf = (cluster: LocalCluster.LocalCluster, control: ControlServer.Cont
   members: cluster.members().map(memberEntry)
 })
 
-const startMembers = (cluster: LocalCluster.LocalCluster, options: { readonly runners: number; readonly fronts: number }) => {
+const startMembers = (
+  cluster: LocalCluster.LocalCluster,
+  options: { readonly runners: number; readonly fronts: number }
+) => {
   const many = <A, E>(times: number, effect: Effect.Effect<A, E>) =>
     Effect.all(Array.from({ length: times }, () => effect), { concurrency: 2 })
   return Effect.andThen(many(options.runners, cluster.startRunner()), many(options.fronts, cluster.startFront()))
@@ -111,13 +119,15 @@ const describe = (cluster: LocalCluster.LocalCluster, file: string): string => {
     `  All addresses are in ${file}`,
     "",
     ...(front === undefined ? [] : [`Try: curl ${front.url}/api/v2/instance`]),
-    "Type \"help\" for a list of commands. Ctrl-C stops everything.",
+    'Type "help" for a list of commands. Ctrl-C stops everything.',
     ""
   ].join("\n")
 }
 
 const command = Command.make("cluster", flags, (options) => Effect.scoped(run(options))).pipe(
-  Command.withDescription("Run a real cluster on this machine, in separate processes. It chooses free ports and prints them; PORT has no effect")
+  Command.withDescription(
+    "Run a real cluster on this machine, in separate processes. It chooses free ports and prints them; PORT has no effect"
+  )
 )
 
 main.run(Command.run(command, { version: "0.1.0" }).pipe(Effect.provide(NodeServices.layer)))

@@ -1,9 +1,12 @@
-/** `npm run cluster -- --datacenters 3`: runs several complete datacenters on this machine, optionally with a slow or lossy network between them. */
+/**
+ * `npm run cluster -- --datacenters 3`: runs several complete datacenters on this machine, optionally with a slow or
+ * lossy network between them.
+ */
 import { datacentersFolder } from "@rookery/cluster/admin/Database"
 import type * as ClusterFile from "@rookery/cluster/local/ClusterFile"
 import type * as ControlServer from "@rookery/cluster/local/ControlServer"
-import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
 import * as datacentersOperator from "@rookery/cluster/local/DatacentersOperator"
+import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
 import type { Supervision } from "@rookery/cluster/servers/Supervise"
 import { Effect } from "effect"
 import { join } from "node:path"
@@ -54,7 +57,10 @@ const membersOf = (local: LocalDatacenters.LocalDatacenters) =>
     (datacenter.cluster()?.members() ?? []).map((member) => ({ datacenter: datacenter.name, member }))
   )
 
-const entryOf = (local: LocalDatacenters.LocalDatacenters, control: ControlServer.Control): ClusterFile.ClusterEntry => ({
+const entryOf = (
+  local: LocalDatacenters.LocalDatacenters,
+  control: ControlServer.Control
+): ClusterFile.ClusterEntry => ({
   pid: process.pid,
   control,
   datacenters: local.datacenters.map((datacenter) => {
@@ -76,7 +82,7 @@ const describe = (local: LocalDatacenters.LocalDatacenters, { latencyMillis, los
     `Between them: ${latencyMillis} ms one way, ${loss * 100} % of the packets lost. All addresses are in ${file}`,
     "",
     `To administer ${first!.name}: env $(cat ${first!.envFile}) npm run rookery -- status`,
-    "Type \"help\" for a list of commands. Ctrl-C stops everything.",
+    'Type "help" for a list of commands. Ctrl-C stops everything.',
     ""
   ].join("\n")
 }

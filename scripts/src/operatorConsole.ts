@@ -59,7 +59,13 @@ export const startConsole = Effect.fnUntraced(function*({ entry, execute, folder
   yield* Effect.addFinalizer(() => Effect.promise(() => ClusterFile.remove(folder)))
   // Nothing reports a member that was restarted after a crash, so update the file every second.
   const keepCurrent = Effect.repeat(announce, Schedule.spaced("1 second"))
-  return { announce, untilQuit: Effect.andThen(Effect.all([Effect.forkScoped(readTerminal(line)), Effect.forkScoped(keepCurrent)]), Deferred.await(quit)) }
+  return {
+    announce,
+    untilQuit: Effect.andThen(
+      Effect.all([Effect.forkScoped(readTerminal(line)), Effect.forkScoped(keepCurrent)]),
+      Deferred.await(quit)
+    )
+  }
 })
 
 export const memberEntry = (member: LocalCluster.Member): ClusterFile.ClusterEntry["members"][number] => ({

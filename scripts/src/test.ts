@@ -20,7 +20,10 @@ const args = process.argv.slice(2)
 /** Processes that were stopped may need this long to end after the last test. */
 const LEFTOVER_GRACE_MS = 2000
 
-/** Makes a folder for all files of the run. Other users may enter it but not list it, since PostgreSQL's user has a folder inside. */
+/**
+ * Makes a folder for all files of the run. Other users may enter it but not list it, since PostgreSQL's user has a
+ * folder inside.
+ */
 const makeFolder = async (): Promise<string> => {
   const folder = await mkdtemp(join(tmpdir(), "rookery-test-"))
   await chmod(folder, 0o711)
@@ -35,19 +38,25 @@ const removeFolder = async (folder: string): Promise<void> => {
 
 const startServers = Effect.fnUntraced(function*(folder: string) {
   const started = performance.now()
-  yield* Debian.ensureServers(["redis-server", "nats-server", "haproxy", "chromium", "prometheus"], (line) => console.log(line))
+  yield* Debian.ensureServers(
+    ["redis-server", "nats-server", "haproxy", "chromium", "prometheus"],
+    (line) => console.log(line)
+  )
   const servers = yield* LocalServers.start(folder, LocalServers.UNSAFE_BUT_FAST)
   report("servers: PostgreSQL, Redis, NATS", true, started)
   return { postgresUrl: servers.postgres.url, redisUrl: servers.redis.url, natsUrl: servers.nats.url }
 })
 
-/** Starts the servers and runs the checks at the same time. The tests wait for both, so that their output is not mixed. */
+/**
+ * Starts the servers and runs the checks at the same time. The tests wait for both, so that their output is not mixed.
+ */
 const runSteps = Effect.fnUntraced(function*(folder: string) {
   const checks = args.length === 0 ? runChecks(root) : Effect.succeed<Array<StepResult>>([])
   const [servers, results] = yield* Effect.all([startServers(folder), checks], { concurrency: 2 })
   const tests = yield* runVitest(root, folder, args, {
     ROOKERY_TEST_SERVERS: JSON.stringify(servers),
-    // Tests start many Node processes with the same modules. They start with less CPU time if they share the compiled code.
+    // Tests start many Node processes with the same modules. They start with less CPU time if they share the compiled
+    // code.
     NODE_COMPILE_CACHE: join(folder, "compiled"),
     TMPDIR: join(folder, "tmp")
   })

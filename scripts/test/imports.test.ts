@@ -8,15 +8,19 @@ const isRefused = (path: string, text: string) => checkSource(path, text).length
 describe("the import rules", () => {
   it("name only packages that exist", () => {
     const root = new URL("../../", import.meta.url)
-    const exists = (name: string) => existsSync(new URL(`packages/${name}/`, root)) || existsSync(new URL(`${name}/`, root))
+    const exists = (name: string) =>
+      existsSync(new URL(`packages/${name}/`, root)) || existsSync(new URL(`${name}/`, root))
     const named = new Set([...Object.keys(PACKAGES), ...Object.values(PACKAGES).flat()])
     assert.deepStrictEqual([...named].filter((name) => !exists(name)), [])
   })
 
   it("refuses forbidden imports, and names the file and line", () => {
-    assert.deepStrictEqual(checkSource("packages/domain/src/Post.ts", `\nimport * as P from "@rookery/protocol/Author"\n`), [
-      "packages/domain/src/Post.ts:2: domain may not import protocol (@rookery/protocol/Author)"
-    ])
+    assert.deepStrictEqual(
+      checkSource("packages/domain/src/Post.ts", `\nimport * as P from "@rookery/protocol/Author"\n`),
+      [
+        "packages/domain/src/Post.ts:2: domain may not import protocol (@rookery/protocol/Author)"
+      ]
+    )
     assert.isTrue(isRefused("packages/front/src/Api.ts", `import * as A from "@rookery/entities/AuthorLive"`))
     assert.isTrue(isRefused("packages/fanout/src/Plan.ts", `import * as A from "@rookery/entities/AuthorLive"`))
     assert.isTrue(isRefused("cluster/src/singleProcess.ts", `import * as T from "@rookery/testkit/TestDatabase"`))
@@ -26,7 +30,9 @@ describe("the import rules", () => {
   it("accepts imports that the rules allow", () => {
     assert.isFalse(isRefused("packages/entities/src/AuthorLive.ts", `import * as F from "@rookery/fanout/Batcher"`))
     assert.isFalse(isRefused("packages/front/src/Api.ts", `import * as S from "@rookery/store/posts/PostStore"`))
-    assert.isFalse(isRefused("cluster/src/singleProcess.ts", `import * as P from "@rookery/store/posts/PostStorePostgres"`))
+    assert.isFalse(
+      isRefused("cluster/src/singleProcess.ts", `import * as P from "@rookery/store/posts/PostStorePostgres"`)
+    )
     assert.isFalse(isRefused("packages/front/test/Api.test.ts", `import * as T from "@rookery/testkit/TestDatabase"`))
   })
 
@@ -35,7 +41,9 @@ describe("the import rules", () => {
     assert.isTrue(isRefused("packages/entities/src/AuthorLive.ts", text))
     assert.isTrue(isRefused("packages/front/src/Api.ts", `export * from "@rookery/bus/nats/Bus"`))
     assert.isTrue(isRefused("packages/front/src/Api.ts", `import * as S from "@rookery/store/media/MediaStoreS3"`))
-    assert.isTrue(isRefused("packages/entities/src/AuthorLive.ts", `import * as F from "@rookery/store/media/MediaStoreFolder"`))
+    assert.isTrue(
+      isRefused("packages/entities/src/AuthorLive.ts", `import * as F from "@rookery/store/media/MediaStoreFolder"`)
+    )
     assert.isFalse(isRefused("packages/testkit/src/TestCluster.ts", text))
   })
 
@@ -51,15 +59,28 @@ describe("the import rules", () => {
     const branch = `export const x = (topology: unknown) => topology === undefined`
     const call = `import * as D from "./D.ts"\nexport const x = D.isSingle(1)`
     const imported = `import * as G from "@rookery/datacenters/gossip/Gossip"`
-    for (const path of ["packages/front/src/Front.ts", "packages/entities/src/Runner.ts", "cluster/src/programs/front.ts"]) {
-      assert.deepStrictEqual(checkSource(path, call), [`${path}:2: only a few files know of other datacenters; use a port (isSingle)`])
+    for (
+      const path of ["packages/front/src/Front.ts", "packages/entities/src/Runner.ts", "cluster/src/programs/front.ts"]
+    ) {
+      assert.deepStrictEqual(checkSource(path, call), [
+        `${path}:2: only a few files know of other datacenters; use a port (isSingle)`
+      ])
       assert.isTrue(isRefused(path, branch), path)
       assert.isTrue(isRefused(path, imported), path)
     }
-    for (const path of ["packages/datacenters/src/forFronts.ts", "cluster/src/dependencies/OtherDatacenters.ts", "packages/front/test/x.test.ts"]) {
+    for (const path of [
+      "packages/datacenters/src/forFronts.ts",
+      "cluster/src/dependencies/OtherDatacenters.ts",
+      "packages/front/test/x.test.ts"
+    ]) {
       for (const text of [branch, call, imported]) assert.isFalse(isRefused(path, text), path)
     }
-    assert.isFalse(isRefused("cluster/src/rookery.ts", `import * as datacenters from "./commands/datacenters.ts"\nexport const x = [datacenters.command]`))
+    assert.isFalse(
+      isRefused(
+        "cluster/src/rookery.ts",
+        `import * as datacenters from "./commands/datacenters.ts"\nexport const x = [datacenters.command]`
+      )
+    )
   })
 
   it("refuses relative paths into another package", () => {

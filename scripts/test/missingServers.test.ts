@@ -12,16 +12,20 @@ const fileOf = (path: string): string => fileURLToPath(new URL(path, import.meta
 const runTests = (hidden: string, path = process.env["PATH"]) => {
   const folder = mkdtempSync(join(tmpdir(), "rookery-missing-"))
   try {
-    const { status, stderr, stdout } = spawnSync(process.execPath, [fileOf("../bootstrap.mjs"), "test", "no-such-test"], {
-      encoding: "utf8",
-      env: {
-        ...process.env,
-        NODE_OPTIONS: `--import=${fileOf("programs/withoutPrograms.mjs")}`,
-        HIDDEN_PROGRAMS: hidden,
-        PATH: path,
-        TMPDIR: folder
+    const { status, stderr, stdout } = spawnSync(
+      process.execPath,
+      [fileOf("../bootstrap.mjs"), "test", "no-such-test"],
+      {
+        encoding: "utf8",
+        env: {
+          ...process.env,
+          NODE_OPTIONS: `--import=${fileOf("programs/withoutPrograms.mjs")}`,
+          HIDDEN_PROGRAMS: hidden,
+          PATH: path,
+          TMPDIR: folder
+        }
       }
-    })
+    )
     return { status, output: stdout + stderr, left: readdirSync(folder) }
   } finally {
     rmSync(folder, { recursive: true, force: true })
@@ -33,7 +37,11 @@ const withApt = <A>(use: (path: string) => A): A => {
   const folder = mkdtempSync(join(tmpdir(), "rookery-apt-"))
   const options = { mode: 0o755 }
   try {
-    writeFileSync(join(folder, "apt-get"), "#!/bin/sh\necho \"E: Could not resolve 'deb.debian.org'\" >&2\nexit 100\n", options)
+    writeFileSync(
+      join(folder, "apt-get"),
+      "#!/bin/sh\necho \"E: Could not resolve 'deb.debian.org'\" >&2\nexit 100\n",
+      options
+    )
     writeFileSync(join(folder, "dpkg"), "#!/bin/sh\nexit 100\n", options)
     return use(folder + delimiter + process.env["PATH"])
   } finally {
@@ -57,7 +65,10 @@ describe("a machine without the servers that tests need", () => {
 
   it("gets a list of only the missing servers", () => {
     const { output, status } = runTests("nats-server dpkg")
-    assert.include(output, `\nFailed: servers\nnats-server: not on this machine, and there is no apt to download them. Install with: sudo apt-get install nats-server ${advice}`)
+    assert.include(
+      output,
+      `\nFailed: servers\nnats-server: not on this machine, and there is no apt to download them. Install with: sudo apt-get install nats-server ${advice}`
+    )
     assert.strictEqual(status, 1)
   })
 

@@ -2,7 +2,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import { checkRegexes } from "../src/regexes/Check.ts"
 
-const problemsOf = async (path: string, ...lines: ReadonlyArray<string>) => (await checkRegexes([{ path, text: lines.join("\n") }])).problems
+const problemsOf = async (path: string, ...lines: ReadonlyArray<string>) =>
+  (await checkRegexes([{ path, text: lines.join("\n") }])).problems
 
 const code = "packages/domain/src/Some.ts"
 const test = "packages/domain/test/Some.test.ts"
@@ -18,15 +19,18 @@ describe("the check of regular expressions", () => {
   })
 
   it("checks patterns that are built from constants", async () => {
-    const names = "const names = \"[a-z0-9_]+(?:[a-z0-9_.-]*[a-z0-9_])?\""
-    assert.lengthOf(await problemsOf(code, names, "const sign = /@/", "new RegExp(`${sign.source}(${names})(?![a-z0-9_@])`, \"giu\")"), 1)
+    const names = 'const names = "[a-z0-9_]+(?:[a-z0-9_.-]*[a-z0-9_])?"'
+    assert.lengthOf(
+      await problemsOf(code, names, "const sign = /@/", 'new RegExp(`${sign.source}(${names})(?![a-z0-9_@])`, "giu")'),
+      1
+    )
     assert.lengthOf(await problemsOf(code, names, "RegExp(names)"), 0)
   })
 
   it("follows constants into other modules", async () => {
     const using = (from: string) => `import * as Parts from "${from}"\nnew RegExp(\`^(\${Parts.word})+$\`)`
     const { problems } = await checkRegexes([
-      { path: "packages/domain/src/Parts.ts", text: "const letter = \"a\"\nexport const word = `${letter}+`" },
+      { path: "packages/domain/src/Parts.ts", text: 'const letter = "a"\nexport const word = `${letter}+`' },
       { path: code, text: using("./Parts.ts") },
       { path: "packages/front/src/Other.ts", text: using("@rookery/domain/Parts") }
     ])

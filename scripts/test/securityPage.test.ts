@@ -15,8 +15,13 @@ it("names tests that exist", () => {
   const [met = ""] = tables.split("## Does not hold yet")
   const names = lastCells(met).flatMap((cell) => [...cell.matchAll(/`([^`]+)`/g)].map(([, name]) => name!))
   assert.isAbove(names.length, 50)
-  const ofPackages = new Set(["front", "datacenters"].flatMap((name) =>
-    readdirSync(new URL(`packages/${name}/test/`, root), { recursive: true, encoding: "utf8" }).map((path) => basename(path))))
+  const ofPackages = new Set(
+    ["front", "datacenters"].flatMap((name) =>
+      readdirSync(new URL(`packages/${name}/test/`, root), { recursive: true, encoding: "utf8" }).map((path) =>
+        basename(path)
+      )
+    )
+  )
   const exists = (file: string): boolean => file.includes("/") ? existsSync(new URL(file, root)) : ofPackages.has(file)
   const missing = new Set(names.map((name) => `${name}.test.ts`).filter((file) => !exists(file)))
   assert.deepStrictEqual([...missing], [])

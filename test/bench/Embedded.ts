@@ -11,8 +11,15 @@ const settingsOf = (url: string) => ({ url: Redacted.make(url), maxConnections: 
 
 const migrateWith = (checkout: string, url: string) =>
   Effect.flatMap(
-    run({ script: join(checkout, "scripts/bootstrap.mjs"), args: ["rookery", "migrate"], cwd: checkout, env: { DATABASE_URL: url }, isShown: false }),
-    ({ code, output }) => code === 0 ? Effect.void : Effect.fail(new Error(`${checkout} could not migrate:\n${output.trimEnd()}`))
+    run({
+      script: join(checkout, "scripts/bootstrap.mjs"),
+      args: ["rookery", "migrate"],
+      cwd: checkout,
+      env: { DATABASE_URL: url },
+      isShown: false
+    }),
+    ({ code, output }) =>
+      code === 0 ? Effect.void : Effect.fail(new Error(`${checkout} could not migrate:\n${output.trimEnd()}`))
   )
 
 /** Starts a database that lasts until the scope closes. It has the schema of `checkout`, by default of this one. */

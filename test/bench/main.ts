@@ -2,39 +2,63 @@
 import { Cause, Effect, Exit } from "effect"
 import { dirname } from "node:path"
 import { fileURLToPath } from "node:url"
-import type { Bench } from "./harness/Bench.ts"
-import * as Machine from "./harness/Machine.ts"
-import { help, parse, UsageError } from "./harness/Options.ts"
-import { publish } from "./harness/Output.ts"
-import { loadChild, runLoadChild } from "./load/Child.ts"
+import { archive } from "./archive/Archive.ts"
 import { bareChild, runBareChild } from "./baselines/BareServer.ts"
 import { redis } from "./baselines/Redis.ts"
 import { compare } from "./compare/Compare.ts"
+import { datacenterLatency } from "./datacenterLatency/DatacenterLatency.ts"
 import { failover } from "./failover/Failover.ts"
 import { fanout } from "./fanout/Fanout.ts"
 import { feed } from "./feed/Feed.ts"
 import { gossip } from "./gossip/Gossip.ts"
 import { graphJobs } from "./graphJobs/GraphJobs.ts"
-import { lists } from "./lists/Lists.ts"
+import type { Bench } from "./harness/Bench.ts"
+import * as Machine from "./harness/Machine.ts"
+import { help, parse, UsageError } from "./harness/Options.ts"
+import { publish } from "./harness/Output.ts"
 import { hotPost } from "./hotPost/HotPost.ts"
+import { largeAuthor } from "./largeAuthor/LargeAuthor.ts"
+import { lists } from "./lists/Lists.ts"
+import { loadChild, runLoadChild } from "./load/Child.ts"
 import { memory } from "./memory/Memory.ts"
 import { clientChild, runClientChild } from "./neighbours/Client.ts"
 import { neighbours } from "./neighbours/Neighbours.ts"
 import { notify } from "./notify/Notify.ts"
-import { archive } from "./archive/Archive.ts"
-import { datacenterLatency } from "./datacenterLatency/DatacenterLatency.ts"
 import { relations } from "./relations/Relations.ts"
 import { restart } from "./restart/Restart.ts"
-import { runSurgeChild, surgeChild } from "./surge/Generator.ts"
-import { surge } from "./surge/Surge.ts"
 import { scale } from "./scale/Scale.ts"
 import { start as startTime } from "./start/Start.ts"
 import { stream } from "./stream/Stream.ts"
-import { largeAuthor } from "./largeAuthor/LargeAuthor.ts"
+import { runSurgeChild, surgeChild } from "./surge/Generator.ts"
+import { surge } from "./surge/Surge.ts"
 import { watch } from "./watch/Watch.ts"
 import { web } from "./web/Web.ts"
 
-const benches: ReadonlyArray<Bench> = [fanout, largeAuthor, feed, memory, redis, lists, graphJobs, notify, stream, hotPost, gossip, archive, datacenterLatency, neighbours, relations, surge, failover, restart, startTime, scale, watch, web, compare]
+const benches: ReadonlyArray<Bench> = [
+  fanout,
+  largeAuthor,
+  feed,
+  memory,
+  redis,
+  lists,
+  graphJobs,
+  notify,
+  stream,
+  hotPost,
+  gossip,
+  archive,
+  datacenterLatency,
+  neighbours,
+  relations,
+  surge,
+  failover,
+  restart,
+  startTime,
+  scale,
+  watch,
+  web,
+  compare
+]
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 

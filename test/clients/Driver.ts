@@ -61,13 +61,24 @@ export interface Person {
   readonly edit: (id: string, text: string) => Promise<Status>
   readonly remove: (id: string) => Promise<void>
   readonly act: (verb: "favourite" | "reblog" | "bookmark", id: string) => Promise<Status>
-  readonly relate: (verb: "follow" | "block", id: string) => Promise<{ readonly following: boolean; readonly blocking: boolean }>
+  readonly relate: (
+    verb: "follow" | "block",
+    id: string
+  ) => Promise<{ readonly following: boolean; readonly blocking: boolean }>
   readonly upload: (picture: Blob, description: string) => Promise<string>
   /** Returns all ids of a timeline, read page by page. */
   readonly walk: (timeline: Timeline, pageSize: number) => Promise<ReadonlyArray<string>>
   readonly bookmarks: () => Promise<ReadonlyArray<string>>
   readonly notifications: () => Promise<ReadonlyArray<Notification>>
-  readonly search: (text: string) => Promise<{ readonly accounts: ReadonlyArray<string>; readonly statuses: ReadonlyArray<string>; readonly tags: ReadonlyArray<string> }>
+  readonly search: (
+    text: string
+  ) => Promise<
+    {
+      readonly accounts: ReadonlyArray<string>
+      readonly statuses: ReadonlyArray<string>
+      readonly tags: ReadonlyArray<string>
+    }
+  >
   /** Sets the home marker and returns the stored value. */
   readonly mark: (id: string) => Promise<string | undefined>
   readonly lists: () => Promise<ReadonlyArray<unknown>>

@@ -1,8 +1,20 @@
-/** A journey through the API as client apps use it, from sign-up to streaming. Requests go to one front, and streams come from another. */
+/**
+ * A journey through the API as client apps use it, from sign-up to streaming. Requests go to one front, and streams
+ * come from another.
+ */
 import { assert } from "@effect/vitest"
 import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect, Schedule } from "effect"
-import { type App, type Driver, type Heard, type Listener, type Person, scopes, type Server, type SignUp } from "./Driver.ts"
+import {
+  type App,
+  type Driver,
+  type Heard,
+  type Listener,
+  type Person,
+  scopes,
+  type Server,
+  type SignUp
+} from "./Driver.ts"
 
 const redirectUri = "https://client.example/back"
 
@@ -14,7 +26,11 @@ const soon = <A>(what: string, ask: () => Promise<A>, isThere: (answer: A) => bo
   )
 
 const hears = ({ heard }: Listener, event: Heard["event"], what: string) =>
-  soon(`${event} of ${what} is received`, async () => [...heard], (all) => all.some((one) => one.event === event && one.what === what))
+  soon(
+    `${event} of ${what} is received`,
+    async () => [...heard],
+    (all) => all.some((one) => one.event === event && one.what === what)
+  )
 
 const ask = <A>(question: () => Promise<A>) => Effect.promise(question)
 
@@ -29,7 +45,12 @@ const listening = (person: Person, stream: "user" | { readonly tag: string }) =>
 const codeFor = (server: Server, app: App, { email, password }: SignUp) =>
   Effect.gen(function*() {
     const browser = makeBrowser(server.rest)
-    const query = new URLSearchParams({ response_type: "code", client_id: app.clientId, redirect_uri: redirectUri, scope: scopes.join(" ") })
+    const query = new URLSearchParams({
+      response_type: "code",
+      client_id: app.clientId,
+      redirect_uri: redirectUri,
+      scope: scopes.join(" ")
+    })
     const login = yield* browser.visit(`/oauth/authorize?${query.toString()}`)
     const consent = yield* browser.logIn(login, email, password)
     const back = yield* browser.press(consent, "allow")
@@ -40,7 +61,10 @@ const nameOf = (name: string): SignUp => ({ username: name, email: `${name}@exam
 
 /** A 1 × 1 PNG. */
 const picture = new Blob([
-  Buffer.from("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==", "base64")
+  Buffer.from(
+    "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==",
+    "base64"
+  )
 ], { type: "image/png" })
 
 interface Cast {
@@ -64,14 +88,29 @@ const enter = (driver: Driver, server: Server, prefix: string) =>
     const cidToken = yield* ask(() => driver.byPassword(server, app, cid))
     const people = [annToken, bobToken, cidToken].map((token) => driver.person(server, token))
     const ids = yield* ask(() => Promise.all(people.map((person) => person.id())))
-    return { ann: people[0]!, bob: people[1]!, cid: people[2]!, annId: ids[0]!, bobId: ids[1]!, cidId: ids[2]! } satisfies Cast
+    return {
+      ann: people[0]!,
+      bob: people[1]!,
+      cid: people[2]!,
+      annId: ids[0]!,
+      bobId: ids[1]!,
+      cidId: ids[2]!
+    } satisfies Cast
   })
 
 /** People publish, reply to, favourite, repost and edit posts. Others receive the live events. */
 const conversation = ({ ann, annId, bob, cid }: Cast, server: Server, tag: string) =>
   Effect.gen(function*() {
-    const [bobs, anns, tags] = [yield* listening(bob, "user"), yield* listening(ann, "user"), yield* listening(cid, { tag })]
-    yield* soon("people stream from the other front", () => Promise.all(server.metrics.map(streamsAt)), ([rest, streaming]) => rest === 0 && streaming === 3)
+    const [bobs, anns, tags] = [
+      yield* listening(bob, "user"),
+      yield* listening(ann, "user"),
+      yield* listening(cid, { tag })
+    ]
+    yield* soon(
+      "people stream from the other front",
+      () => Promise.all(server.metrics.map(streamsAt)),
+      ([rest, streaming]) => rest === 0 && streaming === 3
+    )
     assert.isTrue((yield* ask(() => bob.relate("follow", annId))).following)
     yield* hears(anns, "notification", "follow")
 
@@ -98,15 +137,24 @@ const conversation = ({ ann, annId, bob, cid }: Cast, server: Server, tag: strin
     return { post, reply }
   })
 
-const isPage = (ids: ReadonlyArray<string>, all: ReadonlyArray<string>): boolean => all.every((id) => ids.includes(id)) && new Set(ids).size === ids.length
+const isPage = (ids: ReadonlyArray<string>, all: ReadonlyArray<string>): boolean =>
+  all.every((id) => ids.includes(id)) && new Set(ids).size === ids.length
 
 /** Reads everything back, page by page. */
-const reading = ({ ann, annId, bob, bobId }: Cast, tag: string, { post, reply }: { readonly post: { readonly id: string }; readonly reply: { readonly id: string } }) =>
+const reading = (
+  { ann, annId, bob, bobId }: Cast,
+  tag: string,
+  { post, reply }: { readonly post: { readonly id: string }; readonly reply: { readonly id: string } }
+) =>
   Effect.gen(function*() {
     const more = yield* Effect.forEach([1, 2, 3], (n) => ask(() => ann.post(`number ${n} #${tag}`)))
     const all = [...more.map(({ id }) => id), post.id]
     yield* soon("home has all", () => bob.walk("home", 2), (ids) => isPage(ids, [...all, reply.id]))
-    yield* soon("the public timeline has all", () => bob.walk("public", 2), (ids) => isPage(ids, all) && !ids.includes(reply.id))
+    yield* soon(
+      "the public timeline has all",
+      () => bob.walk("public", 2),
+      (ids) => isPage(ids, all) && !ids.includes(reply.id)
+    )
     yield* soon("the tag has all", () => bob.walk({ tag }, 2), (ids) => isPage(ids, all) && ids.length === all.length)
     assert.deepStrictEqual(yield* ask(bob.bookmarks), [post.id])
     assert.deepStrictEqual(yield* ask(bob.lists), [])
@@ -118,7 +166,11 @@ const reading = ({ ann, annId, bob, bobId }: Cast, tag: string, { post, reply }:
     assert.strictEqual(notifications.find(({ type }) => type === "mention")?.status, reply.id)
 
     yield* soon("the account is found", () => bob.search(`${tag}_ann`), ({ accounts }) => accounts.includes(annId))
-    yield* soon("the posts are found", () => bob.search("number"), ({ statuses }) => more.every(({ id }) => statuses.includes(id)))
+    yield* soon(
+      "the posts are found",
+      () => bob.search("number"),
+      ({ statuses }) => more.every(({ id }) => statuses.includes(id))
+    )
     yield* soon("the tag is found", () => bob.search(`#${tag}`), ({ tags }) => tags.includes(tag))
   })
 
@@ -136,7 +188,10 @@ const blocking = ({ ann, annId, bob, bobId, cid, cidId }: Cast) =>
     yield* hears(cids, "update", after.id)
     const last = yield* ask(() => cid.post("and now something else"))
     yield* hears(bobs, "update", last.id)
-    assert.isFalse(bobs.heard.some(({ what }) => what === after.id), "bob received a post that ann wrote after she blocked him")
+    assert.isFalse(
+      bobs.heard.some(({ what }) => what === after.id),
+      "bob received a post that ann wrote after she blocked him"
+    )
     const home = yield* ask(() => bob.walk("home", 20))
     assert.isFalse([before.id, after.id].some((id) => home.includes(id)), "bob's home shows what ann wrote")
   })

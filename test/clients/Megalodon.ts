@@ -4,7 +4,17 @@ import { createReadStream } from "node:fs"
 import { mkdtemp, rm, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { type App, type Driver, type Heard, type Listener, type Person, scopes, type Server, type Status, type Timeline } from "./Driver.ts"
+import {
+  type App,
+  type Driver,
+  type Heard,
+  type Listener,
+  type Person,
+  scopes,
+  type Server,
+  type Status,
+  type Timeline
+} from "./Driver.ts"
 
 const clientOf = ({ rest }: Server, token?: string): MegalodonInterface => generator("mastodon", rest, token ?? null)
 
@@ -20,7 +30,11 @@ const statusOf = (status: Entity.Status): Status => ({
 
 const idsOf = (list: ReadonlyArray<{ readonly id: string }>): ReadonlyArray<string> => list.map(({ id }) => id)
 
-const pageOf = (client: MegalodonInterface, timeline: Timeline, options: { readonly limit: number; readonly max_id?: string }) => {
+const pageOf = (
+  client: MegalodonInterface,
+  timeline: Timeline,
+  options: { readonly limit: number; readonly max_id?: string }
+) => {
   if (timeline === "home") return client.getHomeTimeline(options)
   return timeline === "public" ? client.getPublicTimeline(options) : client.getTagTimeline(timeline.tag, options)
 }
@@ -89,10 +103,18 @@ const personOf = (server: Server, token: string): Person => {
     walk: (timeline, pageSize) => walk(client, timeline, pageSize),
     bookmarks: async () => idsOf((await client.getBookmarks()).data),
     notifications: async () =>
-      (await client.getNotifications()).data.map(({ account, status, type }) => ({ type, from: account?.id ?? "", status: status?.id })),
+      (await client.getNotifications()).data.map(({ account, status, type }) => ({
+        type,
+        from: account?.id ?? "",
+        status: status?.id
+      })),
     search: async (text) => {
       const { data } = await client.search(text)
-      return { accounts: idsOf(data.accounts), statuses: idsOf(data.statuses), tags: data.hashtags.map(({ name }) => name) }
+      return {
+        accounts: idsOf(data.accounts),
+        statuses: idsOf(data.statuses),
+        tags: data.hashtags.map(({ name }) => name)
+      }
     },
     mark: async (id) => {
       await client.saveMarkers({ home: { last_read_id: id } })
@@ -106,14 +128,24 @@ const personOf = (server: Server, token: string): Person => {
 
 /** The library only supports the grant with a code. */
 const granted = async ({ rest }: Server, app: App, grant: Record<string, string>): Promise<string> => {
-  const body = new URLSearchParams({ client_id: app.clientId, client_secret: app.clientSecret, scope: scopes.join(" "), ...grant })
-  const token = await (await fetch(`${rest}/oauth/token`, { method: "POST", body })).json() as { readonly access_token: string }
+  const body = new URLSearchParams({
+    client_id: app.clientId,
+    client_secret: app.clientSecret,
+    scope: scopes.join(" "),
+    ...grant
+  })
+  const token = await (await fetch(`${rest}/oauth/token`, { method: "POST", body })).json() as {
+    readonly access_token: string
+  }
   return token.access_token
 }
 
 export const driver: Driver = {
   register: async (server, redirectUri) => {
-    const { client_id: clientId, client_secret: clientSecret } = await clientOf(server).registerApp("megalodon", { scopes: [...scopes], redirect_uris: redirectUri })
+    const { client_id: clientId, client_secret: clientSecret } = await clientOf(server).registerApp("megalodon", {
+      scopes: [...scopes],
+      redirect_uris: redirectUri
+    })
     return { clientId, clientSecret }
   },
   signUp: async (server, app, { email, password, username }) => {
@@ -122,6 +154,7 @@ export const driver: Driver = {
   },
   byCode: async (server, { clientId, clientSecret }, code, redirectUri) =>
     (await clientOf(server).fetchAccessToken(clientId, clientSecret, code, redirectUri)).access_token,
-  byPassword: (server, app, { email: username, password }) => granted(server, app, { grant_type: "password", username, password }),
+  byPassword: (server, app, { email: username, password }) =>
+    granted(server, app, { grant_type: "password", username, password }),
   person: personOf
 }

@@ -30,16 +30,21 @@ const withServer = <A, E>(use: (server: Server) => Effect.Effect<A, E>) =>
       [fixture.startFront(), fixture.startFront({ port }), fixture.startRunner(), fixture.startRunner()],
       { concurrency: 4 }
     )
-    return yield* use({ rest: rest.url, streaming: `ws://127.0.0.1:${port}`, metrics: [rest.opsUrl, streaming.opsUrl] }).pipe(
-      Effect.onError(() => Effect.sync(() => console.log(fixture.recentLogs())))
-    )
+    return yield* use({ rest: rest.url, streaming: `ws://127.0.0.1:${port}`, metrics: [rest.opsUrl, streaming.opsUrl] })
+      .pipe(
+        Effect.onError(() => Effect.sync(() => console.log(fixture.recentLogs())))
+      )
   }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error"))
 
 const drivers: Readonly<Record<string, Driver>> = { masto: Masto.driver, megalodon: Megalodon.driver }
 
 describe("client libraries with a cluster", () => {
-  it.live("complete a journey from sign-up to streaming, with requests to one front and streams from the other", () =>
-    withServer((server) =>
-      Effect.forEach(Object.entries(drivers), ([name, driver]) => journey(driver, server, name), { discard: true })
-    ), 300_000)
+  it.live(
+    "complete a journey from sign-up to streaming, with requests to one front and streams from the other",
+    () =>
+      withServer((server) =>
+        Effect.forEach(Object.entries(drivers), ([name, driver]) => journey(driver, server, name), { discard: true })
+      ),
+    300_000
+  )
 })

@@ -23,7 +23,9 @@ import { Effect, Schedule, Stream } from "effect"
 export const soon = <A, E>(ask: Effect.Effect<A, E>, isThere: (answer: A) => boolean) =>
   ask.pipe(
     Effect.repeat({ until: isThere, schedule: Schedule.spaced("20 millis"), times: 1_500 }),
-    Effect.tap((answer) => Effect.sync(() => assert.isTrue(isThere(answer), JSON.stringify(answer, (_, value) => String(value)))))
+    Effect.tap((answer) =>
+      Effect.sync(() => assert.isTrue(isThere(answer), JSON.stringify(answer, (_, value) => String(value))))
+    )
   )
 
 /** Helpers that sign people up, publish, and wait until all deliveries have finished. */
@@ -44,7 +46,8 @@ const makePeople = Effect.gen(function*() {
   })
   type Person = Effect.Success<ReturnType<typeof signUp>>
 
-  const publish = (by: Person, text = "hello") => author(String(by.id)).Publish({ requestKey: `key-${keys++}`, draft: draft(text) })
+  const publish = (by: Person, text = "hello") =>
+    author(String(by.id)).Publish({ requestKey: `key-${keys++}`, draft: draft(text) })
   const lock = (person: Person) => accounts.update(person.id, { locked: true })
   const modeOf = (person: Person) => Effect.map(author(String(person.id)).Describe(), ({ mode }) => mode.mode)
   const becomes = (person: Person, mode: "push" | "pull") => soon(modeOf(person), (now) => now === mode)
@@ -61,7 +64,8 @@ const makeRelations = Effect.map(UserTimeline.client, (reader) => {
   const block = (by: Person, { id: other }: Person, blocked = true) => of(by).SetBlock({ other, blocked })
   const mute = (by: Person, { id: other }: Person, muted = true, millis: number | null = null) =>
     of(by).SetMute({ other, muted, notifications: true, millis })
-  const answer = (by: Person, { id: follower }: Person, accepted: boolean) => of(by).AnswerFollow({ follower, accepted })
+  const answer = (by: Person, { id: follower }: Person, accepted: boolean) =>
+    of(by).AnswerFollow({ follower, accepted })
   const removeFollower = (by: Person, { id: follower }: Person) => of(by).RemoveFollower({ follower })
   return { follow, block, mute, answer, removeFollower }
 })
@@ -85,7 +89,9 @@ const makeFeeds = Effect.gen(function*() {
       const front = `front-${by.no}`
       yield* Effect.forkScoped(Stream.runForEach(shardOf(by).Events({ front }), (chunk) =>
         Effect.sync(() => {
-          for (const event of EventBatch.decode(chunk)) if (event.kind === EventBatch.kinds.update) received.push(event.postId)
+          for (const event of EventBatch.decode(chunk)) {
+            if (event.kind === EventBatch.kinds.update) received.push(event.postId)
+          }
         })))
       const connect = sessions(String(by.id)).Connect({ accountNo: by.no, front })
       yield* Effect.retry(connect, { schedule: Schedule.spaced("20 millis"), times: 200 })

@@ -21,22 +21,32 @@ export const ask = (url: string, token: string, body?: Record<string, string>) =
     return { status: response.status, body: await response.json() }
   })
 
-/** Creates an account with the CLI and returns its token. `flags` are more options for the account, and `env` selects the database. */
-export const makeToken = Effect.fnUntraced(function*(env: Readonly<Record<string, string>>, name: string, ...flags: ReadonlyArray<string>) {
-  const person = ["--email", `${name}@example.org`, "--password", "correct-horse", ...flags]
-  const created = yield* program.run("rookery", ["accounts", "create", name, ...person], env)
-  assert.strictEqual(created.code, 0, created.output)
-  return (yield* program.run("rookery", ["accounts", "token", name], env)).stdout.trim()
-})
+/**
+ * Creates an account with the CLI and returns its token. `flags` are more options for the account, and `env` selects
+ * the database.
+ */
+export const makeToken = Effect.fnUntraced(
+  function*(env: Readonly<Record<string, string>>, name: string, ...flags: ReadonlyArray<string>) {
+    const person = ["--email", `${name}@example.org`, "--password", "correct-horse", ...flags]
+    const created = yield* program.run("rookery", ["accounts", "create", name, ...person], env)
+    assert.strictEqual(created.code, 0, created.output)
+    return (yield* program.run("rookery", ["accounts", "token", name], env)).stdout.trim()
+  }
+)
 
 /** Returns a function that runs `rookery` on a data folder, and checks its exit code and output. */
 export const commandOn = (dataDir: string) =>
-  Effect.fnUntraced(function*(args: ReadonlyArray<string>, code: number, says: RegExp, env: Readonly<Record<string, string>> = {}) {
-    const ended = yield* program.run("rookery", args, { DATA_DIR: dataDir, ...env })
-    assert.match(ended.output, says)
-    assert.strictEqual(ended.code, code, ended.output)
-  })
+  Effect.fnUntraced(
+    function*(args: ReadonlyArray<string>, code: number, says: RegExp, env: Readonly<Record<string, string>> = {}) {
+      const ended = yield* program.run("rookery", args, { DATA_DIR: dataDir, ...env })
+      assert.match(ended.output, says)
+      assert.strictEqual(ended.code, code, ended.output)
+    }
+  )
 
 /** Reads the contents of the first page of a home timeline. */
 export const homeAt = (url: string, token: string) =>
-  Effect.map(ask(`${url}/api/v1/timelines/home`, token), ({ body }) => (body as Array<{ content: string }>).map(({ content }) => content))
+  Effect.map(
+    ask(`${url}/api/v1/timelines/home`, token),
+    ({ body }) => (body as Array<{ content: string }>).map(({ content }) => content)
+  )

@@ -5,7 +5,10 @@ import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import * as program from "./Program.ts"
 
-/** Starts without members. `env` applies only to members. So a test can tell whether a member or the CLI made a decision. */
+/**
+ * Starts without members. `env` applies only to members. So a test can tell whether a member or the CLI made a
+ * decision.
+ */
 export const startOperated = Effect.fnUntraced(function*(env: Readonly<Record<string, string>> = {}) {
   const servers = {
     postgresUrl: yield* TestCluster.database(inject("postgresUrl")),

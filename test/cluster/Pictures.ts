@@ -3,7 +3,10 @@ import { assert } from "@effect/vitest"
 import { Effect } from "effect"
 
 /** A PNG with one pixel. */
-const png = Buffer.from("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==", "base64")
+const png = Buffer.from(
+  "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==",
+  "base64"
+)
 
 interface Picture {
   readonly id: string
@@ -16,7 +19,11 @@ export const upload = (base: string, token: string) =>
   Effect.promise(async (): Promise<Picture> => {
     const form = new FormData()
     form.set("file", new Blob([png]), "a.png")
-    const response = await fetch(`${base}/api/v2/media`, { method: "POST", body: form, headers: { authorization: `Bearer ${token}` } })
+    const response = await fetch(`${base}/api/v2/media`, {
+      method: "POST",
+      body: form,
+      headers: { authorization: `Bearer ${token}` }
+    })
     assert.strictEqual(response.status, 200)
     return await response.json() as Picture
   })

@@ -14,7 +14,8 @@ const root = fileURLToPath(new URL("../..", import.meta.url))
 const run = (file: string, ...args: ReadonlyArray<string>) => promisify(execFile)(file, args, { cwd: root })
 
 /** False without git, and in a shallow clone or an unpacked archive. */
-export const hasCommit = (wanted: string) => Effect.isSuccess(Effect.tryPromise(() => run("git", "cat-file", "-e", wanted)))
+export const hasCommit = (wanted: string) =>
+  Effect.isSuccess(Effect.tryPromise(() => run("git", "cat-file", "-e", wanted)))
 
 export const isInHistory = hasCommit(commit)
 

@@ -25,7 +25,10 @@ export interface Ended {
 export interface Program {
   readonly pid: number
   readonly ended: Effect.Effect<Ended>
-  /** Waits until the output matches, and returns the first match. Fails if the program ends, or after `millis` (default: 30 s). */
+  /**
+   * Waits until the output matches, and returns the first match. Fails if the program ends, or after `millis` (default:
+   * 30 s).
+   */
   readonly says: (pattern: RegExp, millis?: number) => Effect.Effect<RegExpExecArray, DidNotSay>
   readonly tell: (line: string) => void
   readonly kill: (signal: NodeJS.Signals) => void
@@ -80,7 +83,12 @@ export const run = (name: keyof typeof programs, args: ReadonlyArray<string>, en
 export const shell = (commands: string): Effect.Effect<Ended> =>
   Effect.scoped(Effect.flatMap(startCommand("/bin/sh", ["-e", "-c", commands], {}), ({ ended }) => ended))
 
-const launch = (command: string, args: ReadonlyArray<string>, env: Environment, { cwd = fileOf(""), uid }: Place): Program => {
+const launch = (
+  command: string,
+  args: ReadonlyArray<string>,
+  env: Environment,
+  { cwd = fileOf(""), uid }: Place
+): Program => {
   const child = spawn(command, args, {
     cwd,
     ...(uid === undefined ? {} : { uid, gid: uid }),
@@ -117,8 +125,14 @@ const listen = (child: ChildProcess, collected: Collected): Promise<Ended> => {
   })
 }
 
-const says = (collected: Collected, end: Promise<Ended>, pattern: RegExp, millis: number): Effect.Effect<RegExpExecArray, DidNotSay> => {
-  const fail = (why: string) => new DidNotSay({ message: `${why} without output that matches ${pattern}; the output was:\n${collected.output}` })
+const says = (
+  collected: Collected,
+  end: Promise<Ended>,
+  pattern: RegExp,
+  millis: number
+): Effect.Effect<RegExpExecArray, DidNotSay> => {
+  const fail = (why: string) =>
+    new DidNotSay({ message: `${why} without output that matches ${pattern}; the output was:\n${collected.output}` })
   return Effect.callback<RegExpExecArray, DidNotSay>((resume) => {
     const look = () => {
       const match = pattern.exec(collected.output)

@@ -14,64 +14,81 @@ const setUp = Effect.gen(function*() {
     url,
     signUp: (name: string, ...flags: ReadonlyArray<string>) => makeToken(env, name, ...flags),
     accounts: (...args: ReadonlyArray<string>) => program.run("rookery", ["accounts", ...args], env),
-    check: (token: string) => Effect.map(ask(`${url}/api/v1/accounts/verify_credentials`, token), ({ status }) => status)
+    check: (token: string) =>
+      Effect.map(ask(`${url}/api/v1/accounts/verify_credentials`, token), ({ status }) => status)
   }
 })
 
 describe("accounts", () => {
-  it.live("get their role from --admin or from an operator, who may choose a common password", () =>
-    Effect.scoped(Effect.gen(function*() {
-      const { accounts, one, signUp, url } = yield* setUp
-      const boss = yield* signUp("boss", "--admin")
-      const ada = yield* signUp("ada")
-      const administer = (token: string) => Effect.map(ask(`${url}/api/x/admin/accounts`, token), ({ status }) => status)
-      assert.strictEqual(yield* administer(boss), 200)
-      assert.strictEqual(yield* administer(ada), 403)
-      assert.match((yield* accounts("list")).stdout, /^\d+ +boss +admin +0 /m)
+  it.live(
+    "get their role from --admin or from an operator, who may choose a common password",
+    () =>
+      Effect.scoped(Effect.gen(function*() {
+        const { accounts, one, signUp, url } = yield* setUp
+        const boss = yield* signUp("boss", "--admin")
+        const ada = yield* signUp("ada")
+        const administer = (token: string) =>
+          Effect.map(ask(`${url}/api/x/admin/accounts`, token), ({ status }) => status)
+        assert.strictEqual(yield* administer(boss), 200)
+        assert.strictEqual(yield* administer(ada), 403)
+        assert.match((yield* accounts("list")).stdout, /^\d+ +boss +admin +0 /m)
 
-      assert.strictEqual((yield* accounts("role", "boss", "none")).stdout, "boss is now an ordinary member\n")
-      assert.strictEqual(yield* administer(boss), 403)
-      assert.strictEqual((yield* accounts("role", "@ada", "moderator")).stdout, "ada is now a moderator\n")
-      assert.strictEqual(yield* administer((yield* accounts("token", "ada")).stdout.trim()), 200)
+        assert.strictEqual((yield* accounts("role", "boss", "none")).stdout, "boss is now an ordinary member\n")
+        assert.strictEqual(yield* administer(boss), 403)
+        assert.strictEqual((yield* accounts("role", "@ada", "moderator")).stdout, "ada is now a moderator\n")
+        assert.strictEqual(yield* administer((yield* accounts("token", "ada")).stdout.trim()), 200)
 
-      const [link] = yield* one.says(/http:\S+\/setup\?key=\S+/)
-      const open = Effect.promise(async () => (await fetch(link)).status)
-      assert.strictEqual(yield* open, 200)
-      yield* accounts("role", "ada", "owner")
-      assert.strictEqual(yield* open, 410)
+        const [link] = yield* one.says(/http:\S+\/setup\?key=\S+/)
+        const open = Effect.promise(async () => (await fetch(link)).status)
+        assert.strictEqual(yield* open, 200)
+        yield* accounts("role", "ada", "owner")
+        assert.strictEqual(yield* open, 410)
 
-      const weak = yield* accounts("create", "script", "--email", "script@localhost", "--password", "password")
-      assert.deepStrictEqual([weak.code, weak.stdout.includes("warning")], [0, false])
-      assert.include(weak.output, "warning: the password is easy to guess")
-    })), 120_000)
+        const weak = yield* accounts("create", "script", "--email", "script@localhost", "--password", "password")
+        assert.deepStrictEqual([weak.code, weak.stdout.includes("warning")], [0, false])
+        assert.include(weak.output, "warning: the password is easy to guess")
+      })),
+    120_000
+  )
 
-  it.live("can be disabled and enabled, as well as suspended and unsuspended", () =>
-    Effect.scoped(Effect.gen(function*() {
-      const { accounts, check, signUp } = yield* setUp
-      const bob = yield* signUp("bob")
-      assert.include((yield* accounts("disable", "bob", "--reason", "a test")).stdout, "bob is suspended")
-      yield* soon(check(bob), (status) => status === 403)
-      assert.match((yield* accounts("list")).stdout, /bob +suspended /)
-      assert.include((yield* accounts("suspend", "bob")).stdout, "bob is already suspended")
-      assert.include((yield* accounts("enable", "bob")).stdout, "bob is not suspended")
-      yield* soon(check(bob), (status) => status === 200)
-      assert.match((yield* accounts("--help")).stdout, /suspend, disable [^]*unsuspend, enable /)
-    })), 120_000)
+  it.live(
+    "can be disabled and enabled, as well as suspended and unsuspended",
+    () =>
+      Effect.scoped(Effect.gen(function*() {
+        const { accounts, check, signUp } = yield* setUp
+        const bob = yield* signUp("bob")
+        assert.include((yield* accounts("disable", "bob", "--reason", "a test")).stdout, "bob is suspended")
+        yield* soon(check(bob), (status) => status === 403)
+        assert.match((yield* accounts("list")).stdout, /bob +suspended /)
+        assert.include((yield* accounts("suspend", "bob")).stdout, "bob is already suspended")
+        assert.include((yield* accounts("enable", "bob")).stdout, "bob is not suspended")
+        yield* soon(check(bob), (status) => status === 200)
+        assert.match((yield* accounts("--help")).stdout, /suspend, disable [^]*unsuspend, enable /)
+      })),
+    120_000
+  )
 
-  it.live("get a new password or a link for one from an operator, and are logged out", () =>
-    Effect.scoped(Effect.gen(function*() {
-      const { accounts, check, signUp, url } = yield* setUp
-      const bob = yield* signUp("bob")
-      assert.strictEqual(yield* check(bob), 200)
-      const refused = yield* accounts("password", "bob", "--password", "bob-12345")
-      assert.deepStrictEqual([refused.code, refused.output.includes("easy to guess")], [1, true])
-      assert.include((yield* accounts("password", "bob", "--password", "staple-battery")).stdout, "bob has a new password")
-      yield* soon(check(bob), (status) => status === 401)
+  it.live(
+    "get a new password or a link for one from an operator, and are logged out",
+    () =>
+      Effect.scoped(Effect.gen(function*() {
+        const { accounts, check, signUp, url } = yield* setUp
+        const bob = yield* signUp("bob")
+        assert.strictEqual(yield* check(bob), 200)
+        const refused = yield* accounts("password", "bob", "--password", "bob-12345")
+        assert.deepStrictEqual([refused.code, refused.output.includes("easy to guess")], [1, true])
+        assert.include(
+          (yield* accounts("password", "bob", "--password", "staple-battery")).stdout,
+          "bob has a new password"
+        )
+        yield* soon(check(bob), (status) => status === 401)
 
-      const printed = yield* accounts("password", "bob")
-      const page = yield* Effect.promise(() => fetch(/^http:\S+/.exec(printed.stdout)![0]))
-      assert.deepStrictEqual([page.status, printed.stdout.startsWith(`${url}/reset-password?key=`)], [200, true])
-    })), 120_000)
+        const printed = yield* accounts("password", "bob")
+        const page = yield* Effect.promise(() => fetch(/^http:\S+/.exec(printed.stdout)![0]))
+        assert.deepStrictEqual([page.status, printed.stdout.startsWith(`${url}/reset-password?key=`)], [200, true])
+      })),
+    120_000
+  )
 
   it.live("lose their posts and tokens at once when deleted", () =>
     Effect.scoped(Effect.gen(function*() {
@@ -83,7 +100,10 @@ describe("accounts", () => {
       const statusOf = (path: string) => Effect.map(ask(url + path, bob), ({ status }) => status)
       assert.strictEqual(yield* statusOf(`/api/v1/statuses/${id}`), 200)
       const explained = yield* program.run("rookery", ["timeline", "explain", "bob", `${url}/@eve/${id}`], env)
-      assert.strictEqual(explained.stdout, "The home timeline does not have the post: @bob follows neither @eve nor a hashtag of the post.\n")
+      assert.strictEqual(
+        explained.stdout,
+        "The home timeline does not have the post: @bob follows neither @eve nor a hashtag of the post.\n"
+      )
       assert.include((yield* accounts("delete", "eve")).stdout, "deleted eve, posts: 1")
       yield* soon(check(eve), (status) => status === 401)
       yield* soon(statusOf(`/api/v1/statuses/${id}`), (status) => status === 404)

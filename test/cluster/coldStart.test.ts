@@ -7,7 +7,10 @@ import { soon, withActors } from "./Actors.ts"
 
 const settings = { firstLoadEntries: 3, windowEntriesMax: 20 }
 
-/** Records the size of each load. While the latch is closed, it holds back the results of those loads for which `isHeld` is true. */
+/**
+ * Records the size of each load. While the latch is closed, it holds back the results of those loads for which `isHeld`
+ * is true.
+ */
 const watchLoads = (isHeld: (size: number, reader: bigint) => boolean) => {
   const sizes: Array<number> = []
   const latch = Latch.makeUnsafe(true)
@@ -19,7 +22,12 @@ const watchLoads = (isHeld: (size: number, reader: bigint) => boolean) => {
         return isHeld(size, readers[0]!.reader) ? latch.await : Effect.void
       })
   })
-  return { sizes, latch, timelines, reach: (count: number) => soon(Effect.sync(() => sizes.length), (length) => length === count) }
+  return {
+    sizes,
+    latch,
+    timelines,
+    reach: (count: number) => soon(Effect.sync(() => sizes.length), (length) => length === count)
+  }
 }
 
 describe("a home timeline that is not in memory", () => {
@@ -29,7 +37,8 @@ describe("a home timeline that is not in memory", () => {
       Effect.gen(function*() {
         const [ann, bob, eve] = [yield* signUp("ann"), yield* signUp("bob"), yield* signUp("eve")]
         yield* Effect.all([follow(bob, ann), follow(bob, eve), publish(eve)])
-        const ids = (yield* Effect.replicateEffect(Effect.suspend(() => publish(ann)), 8)).map(({ id }) => id).toReversed()
+        const ids = (yield* Effect.replicateEffect(Effect.suspend(() => publish(ann)), 8)).map(({ id }) => id)
+          .toReversed()
         yield* quiet
         assert.deepStrictEqual([yield* home(bob, 2), loads.sizes], [ids.slice(0, 2), [3]])
 
@@ -70,25 +79,33 @@ describe("an overloaded runner", () => {
     const loads = watchLoads(() => false)
     const runner = { isOverloaded: false, checks: 0 }
     const mustSave = Effect.sync(() => (runner.checks++, runner.isOverloaded))
-    return withActors({ awayMillis: 0, awayCheckMillis: 10 }, ({ follow, home, listen, publish, quiet, signUp }) =>
-      Effect.scoped(Effect.gen(function*() {
-        const [ann, away, online] = [yield* signUp("ann"), yield* signUp("away"), yield* signUp("online")]
-        yield* Effect.all([follow(away, ann), follow(online, ann), home(away)])
-        const received = yield* listen(online)
-        const before = windowsOfAwayPeople.value
-        const droppedAfterChecks = Effect.suspend(() => {
-          const checks = runner.checks + 2
-          return Effect.map(soon(Effect.sync(() => runner.checks), (now) => now >= checks), () => windowsOfAwayPeople.value - before)
-        })
-        assert.strictEqual(yield* droppedAfterChecks, 0)
-        runner.isOverloaded = true
-        assert.strictEqual(yield* droppedAfterChecks, 1)
-        const { id } = yield* publish(ann)
-        yield* quiet
-        yield* soon(Effect.succeed(received), (ids) => ids.includes(id))
-        runner.isOverloaded = false
-        assert.strictEqual(yield* droppedAfterChecks, 1)
-        assert.deepStrictEqual([yield* home(away), loads.sizes.length], [[id], 3])
-      })), loads.timelines, mustSave)
+    return withActors(
+      { awayMillis: 0, awayCheckMillis: 10 },
+      ({ follow, home, listen, publish, quiet, signUp }) =>
+        Effect.scoped(Effect.gen(function*() {
+          const [ann, away, online] = [yield* signUp("ann"), yield* signUp("away"), yield* signUp("online")]
+          yield* Effect.all([follow(away, ann), follow(online, ann), home(away)])
+          const received = yield* listen(online)
+          const before = windowsOfAwayPeople.value
+          const droppedAfterChecks = Effect.suspend(() => {
+            const checks = runner.checks + 2
+            return Effect.map(
+              soon(Effect.sync(() => runner.checks), (now) => now >= checks),
+              () => windowsOfAwayPeople.value - before
+            )
+          })
+          assert.strictEqual(yield* droppedAfterChecks, 0)
+          runner.isOverloaded = true
+          assert.strictEqual(yield* droppedAfterChecks, 1)
+          const { id } = yield* publish(ann)
+          yield* quiet
+          yield* soon(Effect.succeed(received), (ids) => ids.includes(id))
+          runner.isOverloaded = false
+          assert.strictEqual(yield* droppedAfterChecks, 1)
+          assert.deepStrictEqual([yield* home(away), loads.sizes.length], [[id], 3])
+        })),
+      loads.timelines,
+      mustSave
+    )
   })
 })

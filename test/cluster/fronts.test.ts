@@ -1,6 +1,6 @@
 /** Tests that fronts are members without shards. Nothing is sent to them, and their requests are not confused. */
-import { assert, describe, it } from "@effect/vitest"
 import { PgClient } from "@effect/sql-pg"
+import { assert, describe, it } from "@effect/vitest"
 import * as ClusterSockets from "@rookery/cluster/sharding/ClusterSockets"
 import { defaultKnobs } from "@rookery/cluster/sharding/ShardingSettings"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
@@ -57,7 +57,10 @@ describe("fronts of one cluster", () => {
       const machines = yield* Effect.forEach(fronts, machineOf)
       assert.strictEqual(new Set(machines).size, fronts.length)
       // In parallel, so that all fronts make ids with the same times and sequence numbers.
-      const rounds = Array.from({ length: 1000 }, (_, n) => fronts.map((front, f) => ({ front, entity: `${n % 50}`, text: `${f}/${n}` })))
+      const rounds = Array.from(
+        { length: 1000 },
+        (_, n) => fronts.map((front, f) => ({ front, entity: `${n % 50}`, text: `${f}/${n}` }))
+      )
       const requests = rounds.flat()
       const answers = yield* Effect.forEach(
         requests,

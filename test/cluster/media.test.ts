@@ -9,7 +9,15 @@ import * as program from "./Program.ts"
 
 const makeToken = Effect.fnUntraced(function*(dataDir: string) {
   const env = { DATA_DIR: dataDir }
-  const created = yield* program.run("rookery", ["accounts", "create", "ada", "--email", "ada@example.org", "--password", "correct-horse"], env)
+  const created = yield* program.run("rookery", [
+    "accounts",
+    "create",
+    "ada",
+    "--email",
+    "ada@example.org",
+    "--password",
+    "correct-horse"
+  ], env)
   assert.strictEqual(created.code, 0, created.output)
   return (yield* program.run("rookery", ["accounts", "token", "ada"], env)).stdout.trim()
 })
@@ -38,27 +46,35 @@ describe("pictures", () => {
       const keys = [picture.url, picture.preview_url].map((address) => address.replace("https://cdn.example/m/", ""))
       assert.sameMembers([...server.objects.keys()], keys)
       assert.strictEqual(yield* typeAt(`${url}/media/${keys[0]}`), "200 image/webp")
-      assert.strictEqual(yield* typeAt(`${url}/media/${keys[0]!.replace("original", "avatar")}`), "404 application/json; charset=utf-8")
+      assert.strictEqual(
+        yield* typeAt(`${url}/media/${keys[0]!.replace("original", "avatar")}`),
+        "404 application/json; charset=utf-8"
+      )
     })), 120_000)
 
-  it.live("can be uploaded to one front, posted through another, and served by both", () =>
-    Effect.scoped(Effect.gen(function*() {
-      const dataDir = yield* program.folder
-      const cluster = yield* program.start("cluster", ["--runners", "1", "--fronts", "2"], { DATA_DIR: dataDir })
-      yield* cluster.says(/The cluster runs\./)
-      const { members }: { readonly members: ReadonlyArray<{ readonly kind: string; readonly url: string }> } =
-        JSON.parse(yield* Effect.promise(() => readFile(join(dataDir, "cluster.json"), "utf8")))
-      const [first, second] = members.filter(({ kind }) => kind === "front").map(({ url }) => url)
-      const token = yield* makeToken(dataDir)
-      const picture = yield* upload(first!, token)
-      const posted = yield* Effect.promise(() =>
-        fetch(`${second}/api/v1/statuses`, {
-          method: "POST",
-          body: new URLSearchParams({ "media_ids[]": picture.id }),
-          headers: { authorization: `Bearer ${token}` }
-        }))
-      assert.strictEqual(posted.status, 200)
-      const key = new URL(picture.url).pathname
-      for (const front of [first, second]) assert.strictEqual(yield* typeAt(front + key), "200 image/webp")
-    })), 180_000)
+  it.live(
+    "can be uploaded to one front, posted through another, and served by both",
+    () =>
+      Effect.scoped(Effect.gen(function*() {
+        const dataDir = yield* program.folder
+        const cluster = yield* program.start("cluster", ["--runners", "1", "--fronts", "2"], { DATA_DIR: dataDir })
+        yield* cluster.says(/The cluster runs\./)
+        const { members }: { readonly members: ReadonlyArray<{ readonly kind: string; readonly url: string }> } = JSON
+          .parse(yield* Effect.promise(() => readFile(join(dataDir, "cluster.json"), "utf8")))
+        const [first, second] = members.filter(({ kind }) => kind === "front").map(({ url }) => url)
+        const token = yield* makeToken(dataDir)
+        const picture = yield* upload(first!, token)
+        const posted = yield* Effect.promise(() =>
+          fetch(`${second}/api/v1/statuses`, {
+            method: "POST",
+            body: new URLSearchParams({ "media_ids[]": picture.id }),
+            headers: { authorization: `Bearer ${token}` }
+          })
+        )
+        assert.strictEqual(posted.status, 200)
+        const key = new URL(picture.url).pathname
+        for (const front of [first, second]) assert.strictEqual(yield* typeAt(front + key), "200 image/webp")
+      })),
+    180_000
+  )
 })

@@ -1,4 +1,7 @@
-/** Tests how blocks, mutes and follow requests change windows and live feeds, with the actors of one runner on a real database. */
+/**
+ * Tests how blocks, mutes and follow requests change windows and live feeds, with the actors of one runner on a real
+ * database.
+ */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { soon, withActors } from "./Actors.ts"
@@ -70,57 +73,70 @@ describe("relations", () => {
         yield* mute(ann, bob, true, 3_000)
         const during = yield* publish(bob)
         yield* quiet
-        yield* soon(Effect.andThen(Effect.suspend(() => publish(bob)), Effect.sync(() => [...received])), (ids) => ids.length > 1)
+        yield* soon(
+          Effect.andThen(Effect.suspend(() => publish(bob)), Effect.sync(() => [...received])),
+          (ids) => ids.length > 1
+        )
         assert.strictEqual(received[0], first.id)
         assert.notInclude(received, during.id)
       }))))
 
   it.live("a muted author in pull mode is not merged into home, and is again after unmuting", () =>
-    withActors({ threshold: { promoteAt: 2, demoteShare: 0.5 } }, ({ becomes, follow, home, mute, publish, quiet, signUp }) =>
-      Effect.gen(function*() {
-        const [ann, bob, eve] = [yield* signUp("ann"), yield* signUp("bob"), yield* signUp("eve")]
-        yield* follow(ann, bob)
-        yield* follow(eve, bob)
-        yield* becomes(bob, "pull")
-        const first = yield* publish(bob)
-        yield* quiet
-        assert.deepStrictEqual(yield* home(ann), [first.id])
-        yield* mute(ann, bob)
-        assert.deepStrictEqual(yield* home(ann), [])
-        const second = yield* publish(bob)
-        yield* quiet
-        assert.deepStrictEqual(yield* home(ann), [])
-        assert.deepStrictEqual(yield* home(eve), [second.id, first.id])
-        yield* mute(ann, bob, false)
-        assert.deepStrictEqual(yield* home(ann), [second.id, first.id])
-      })))
+    withActors(
+      { threshold: { promoteAt: 2, demoteShare: 0.5 } },
+      ({ becomes, follow, home, mute, publish, quiet, signUp }) =>
+        Effect.gen(function*() {
+          const [ann, bob, eve] = [yield* signUp("ann"), yield* signUp("bob"), yield* signUp("eve")]
+          yield* follow(ann, bob)
+          yield* follow(eve, bob)
+          yield* becomes(bob, "pull")
+          const first = yield* publish(bob)
+          yield* quiet
+          assert.deepStrictEqual(yield* home(ann), [first.id])
+          yield* mute(ann, bob)
+          assert.deepStrictEqual(yield* home(ann), [])
+          const second = yield* publish(bob)
+          yield* quiet
+          assert.deepStrictEqual(yield* home(ann), [])
+          assert.deepStrictEqual(yield* home(eve), [second.id, first.id])
+          yield* mute(ann, bob, false)
+          assert.deepStrictEqual(yield* home(ann), [second.id, first.id])
+        })
+    ))
 
   it.live("a live feed leaves out blocked and muted authors in push and pull mode, and shows them again later", () =>
-    withActors({ threshold: { promoteAt: 3, demoteShare: 0.5 } }, ({ becomes, block, follow, listen, mute, publish, quiet, signUp }) =>
-      Effect.scoped(Effect.gen(function*() {
-        const [ann, bob, star, eve, fay] = [
-          yield* signUp("ann"), yield* signUp("bob"), yield* signUp("star"), yield* signUp("eve"), yield* signUp("fay")
-        ]
-        for (const fan of [ann, eve, fay]) yield* follow(fan, star)
-        yield* follow(ann, bob)
-        yield* follow(ann, eve)
-        yield* becomes(star, "pull")
-        const received = yield* listen(ann)
-        const before = [yield* publish(bob), yield* publish(star), yield* publish(eve)]
-        yield* soon(Effect.sync(() => [...received]), (ids) => ids.length === 3)
-        assert.sameMembers([...received], before.map((post) => post.id as bigint))
-        yield* mute(ann, star)
-        yield* mute(ann, bob)
-        yield* block(eve, ann)
-        const during = [yield* publish(bob), yield* publish(star), yield* publish(eve)]
-        yield* quiet
-        yield* mute(ann, star, false)
-        yield* mute(ann, bob, false)
-        const after = [yield* publish(bob), yield* publish(star)]
-        yield* soon(Effect.sync(() => [...received]), (ids) => ids.length >= 5)
-        assert.sameMembers([...received], [...before, ...after].map((post) => post.id as bigint))
-        assert.strictEqual(during.length, 3)
-      }))))
+    withActors(
+      { threshold: { promoteAt: 3, demoteShare: 0.5 } },
+      ({ becomes, block, follow, listen, mute, publish, quiet, signUp }) =>
+        Effect.scoped(Effect.gen(function*() {
+          const [ann, bob, star, eve, fay] = [
+            yield* signUp("ann"),
+            yield* signUp("bob"),
+            yield* signUp("star"),
+            yield* signUp("eve"),
+            yield* signUp("fay")
+          ]
+          for (const fan of [ann, eve, fay]) yield* follow(fan, star)
+          yield* follow(ann, bob)
+          yield* follow(ann, eve)
+          yield* becomes(star, "pull")
+          const received = yield* listen(ann)
+          const before = [yield* publish(bob), yield* publish(star), yield* publish(eve)]
+          yield* soon(Effect.sync(() => [...received]), (ids) => ids.length === 3)
+          assert.sameMembers([...received], before.map((post) => post.id as bigint))
+          yield* mute(ann, star)
+          yield* mute(ann, bob)
+          yield* block(eve, ann)
+          const during = [yield* publish(bob), yield* publish(star), yield* publish(eve)]
+          yield* quiet
+          yield* mute(ann, star, false)
+          yield* mute(ann, bob, false)
+          const after = [yield* publish(bob), yield* publish(star)]
+          yield* soon(Effect.sync(() => [...received]), (ids) => ids.length >= 5)
+          assert.sameMembers([...received], [...before, ...after].map((post) => post.id as bigint))
+          assert.strictEqual(during.length, 3)
+        }))
+    ))
 
   it.live("a new follower receives the very next post", () =>
     withActors({}, ({ follow, listen, publish, quiet, signUp }) =>

@@ -20,16 +20,27 @@ const useActors = (url: string, one: number, other: number) =>
   Effect.promise(async () => {
     const call = async (person: number, method: string, path: string, body?: object) => {
       const headers = { authorization: `Bearer ${tokenOf(person)}`, "content-type": "application/json" }
-      const response = await fetch(`${url}/api/v1/${path}`, { method, headers, ...(body === undefined ? {} : { body: JSON.stringify(body) }) })
+      const response = await fetch(`${url}/api/v1/${path}`, {
+        method,
+        headers,
+        ...(body === undefined ? {} : { body: JSON.stringify(body) })
+      })
       assert.strictEqual(response.status, 200, `${method} ${path}`)
-      return await response.json() as { readonly id: string; readonly content: string } & Record<"account" | "poll", { readonly id: string }>
+      return await response.json() as
+        & { readonly id: string; readonly content: string }
+        & Record<"account" | "poll", { readonly id: string }>
     }
-    const { account, id, poll } = await call(one, "POST", "statuses", { status: "Tea? #upgrade", poll: { options: ["yes", "no"], expires_in: 600 } })
+    const { account, id, poll } = await call(one, "POST", "statuses", {
+      status: "Tea? #upgrade",
+      poll: { options: ["yes", "no"], expires_in: 600 }
+    })
     await call(other, "POST", `polls/${poll.id}/votes`, { choices: [0] })
     for (const action of ["favourite", "reblog"]) await call(other, "POST", `statuses/${id}/${action}`)
     assert.include((await call(one, "PUT", `statuses/${id}`, { status: "Coffee?" })).content, "Coffee?")
     for (const path of ["timelines/tag/upgrade", "notifications"]) await call(one, "GET", path)
-    for (const action of ["follow", "mute", "unmute", "block", "unblock"]) await call(other, "POST", `accounts/${account.id}/${action}`)
+    for (const action of ["follow", "mute", "unmute", "block", "unblock"]) {
+      await call(other, "POST", `accounts/${account.id}/${action}`)
+    }
     await call(one, "DELETE", `statuses/${id}`)
   })
 
@@ -37,12 +48,17 @@ describe("a cluster of the previous version", () => {
   it.live("is upgraded under load, and clients see no error", ({ skip }) =>
     Effect.scoped(Effect.gen(function*() {
       if (!(yield* previousVersion.isInHistory)) {
-        const reason = `the upgrade is NOT tested: git does not have commit ${previousVersion.commit}. Use a full clone, or run "git fetch --unshallow"`
+        const reason =
+          `the upgrade is NOT tested: git does not have commit ${previousVersion.commit}. Use a full clone, or run "git fetch --unshallow"`
         console.warn(reason)
         skip(reason)
       }
       const folder = yield* program.folder
-      const postgresUrl = yield* TestDatabase.make({ serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void })
+      const postgresUrl = yield* TestDatabase.make({
+        serverUrl: inject("postgresUrl"),
+        template: "empty",
+        migrate: () => Effect.void
+      })
       const nats = yield* NatsServer.start({ folder: join(folder, "nats") })
       const lines: Array<string> = []
       yield* Effect.addFinalizer((exit) => Effect.sync(() => exit._tag === "Failure" && console.log(lines.join("\n"))))
@@ -55,11 +71,20 @@ describe("a cluster of the previous version", () => {
 
       const old = yield* LocalCluster.make({ ...optionsOf("old"), checkout: yield* previousVersion.checkout })
       const graph = yield* Traffic.populate(postgresUrl, plan)
-      const [oldRunner, oldFront] = yield* Effect.all([old.startRunner(), old.startFront({ env: { SHUTDOWN_DELAY_MILLIS: "3000" } })], { concurrency: 2 })
+      const [oldRunner, oldFront] = yield* Effect.all([
+        old.startRunner(),
+        old.startFront({ env: { SHUTDOWN_DELAY_MILLIS: "3000" } })
+      ], { concurrency: 2 })
       const port = yield* findFreePort
-      const traffic = yield* Traffic.start(yield* Balancer.start([oldFront.url, `http://127.0.0.1:${port}`]), graph, plan)
+      const traffic = yield* Traffic.start(
+        yield* Balancer.start([oldFront.url, `http://127.0.0.1:${port}`]),
+        graph,
+        plan
+      )
       const use = (...fronts: ReadonlyArray<LocalCluster.Member>) =>
-        Effect.forEach(fronts, ({ url }, n) => useActors(url, plan.streams + 2 * n, plan.streams + 2 * n + 1), { concurrency: 2 })
+        Effect.forEach(fronts, ({ url }, n) => useActors(url, plan.streams + 2 * n, plan.streams + 2 * n + 1), {
+          concurrency: 2
+        })
       // The old processes prepare their statements before the schema changes.
       yield* use(oldFront)
 

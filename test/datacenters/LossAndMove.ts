@@ -33,7 +33,9 @@ const authorAndReader = Effect.fnUntraced(function*(east: LocalDatacenter, west:
 const replaceMachines = Effect.fnUntraced(function*(datacenter: LocalDatacenter) {
   yield* datacenter.stop
   yield* datacenter.wipeNats
-  for (const folder of ["postgres", "redis", "media"]) yield* Effect.promise(() => rm(join(dirname(datacenter.envFile), folder), { recursive: true }))
+  for (const folder of ["postgres", "redis", "media"]) {
+    yield* Effect.promise(() => rm(join(dirname(datacenter.envFile), folder), { recursive: true }))
+  }
   yield* datacenter.start({ runners: 0, fronts: 0 })
 })
 
@@ -67,10 +69,14 @@ export const recoverEast = Effect.fnUntraced(function*(east: LocalDatacenter, we
 
 const logIn = Effect.fnUntraced(function*(frontsUrl: string, username: string) {
   const scope = "read write"
-  const app = yield* call(`${frontsUrl}/api/v1/apps`, { body: { client_name: "test", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: scope } })
+  const app = yield* call(`${frontsUrl}/api/v1/apps`, {
+    body: { client_name: "test", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: scope }
+  })
   const { client_id, client_secret } = app.json as Record<string, string>
   const { password } = People.registration(username, "mail")
-  const { json } = yield* call(`${frontsUrl}/oauth/token`, { body: { grant_type: "password", client_id, client_secret, username, password, scope } })
+  const { json } = yield* call(`${frontsUrl}/oauth/token`, {
+    body: { grant_type: "password", client_id, client_secret, username, password, scope }
+  })
   return (json as { readonly access_token: string }).access_token
 })
 
@@ -79,7 +85,11 @@ export const moveToWest = Effect.fnUntraced(function*(east: LocalDatacenter, wes
   const earlier = yield* at(author).post("before the move")
   yield* reads(reader, "before the move")
   assert.include(yield* rookery(east, ["datacenters", "move", "mia", "west"]), "mia has moved to west")
-  yield* until("her token has ended", call(`${east.frontsUrl}/api/v1/timelines/home`, { token: author.token }), ({ status }) => status === 401)
+  yield* until(
+    "her token has ended",
+    call(`${east.frontsUrl}/api/v1/timelines/home`, { token: author.token }),
+    ({ status }) => status === 401
+  )
 
   const { avatar } = yield* at(reader).api<{ avatar: string }>("/accounts/lookup?acct=mia")
   assert.include(avatar, avatarPath)

@@ -1,6 +1,6 @@
 /** Two complete datacenters for tests, with a latency of 20 ms between them. */
-import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
 import type { LocalDatacenter } from "@rookery/cluster/local/LocalDatacenter"
+import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
 import { Effect } from "effect"
 import * as program from "../cluster/Program.ts"
 
@@ -12,21 +12,30 @@ export const twoDatacenters = Effect.gen(function*() {
     folder,
     datacenters: names,
     latencyMillis: 20,
-    env: { LOG_LEVEL: "Warn", PASSWORD_GRANT: "true", RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", RATE_LIMIT_EXEMPT: "127.0.0.1", REPAIR_INTERVAL_MILLIS: "2000", REMOTE_PREFETCH_FOLLOWERS: "2" },
+    env: {
+      LOG_LEVEL: "Warn",
+      PASSWORD_GRANT: "true",
+      RATE_LIMITS: "off",
+      REQUEST_WAIT_MILLIS_MAX: "0",
+      RATE_LIMIT_EXEMPT: "127.0.0.1",
+      REPAIR_INTERVAL_MILLIS: "2000",
+      REMOTE_PREFETCH_FOLLOWERS: "2"
+    },
     onLine: (datacenter, member, line) => {
       if (process.env["ROOKERY_LINES"] !== undefined) console.log(`${datacenter} ${member}: ${line}`)
     }
   })
-  yield* Effect.forEach(names, (name) => datacenters.datacenter(name).start({ runners: 1, fronts: 1 }), { concurrency: 2 })
+  yield* Effect.forEach(names, (name) => datacenters.datacenter(name).start({ runners: 1, fronts: 1 }), {
+    concurrency: 2
+  })
   return datacenters
 })
 
-export const cut = ({ network }: LocalDatacenters.LocalDatacenters) =>
-  Effect.sync(() => network.cut("east", "west"))
-export const heal = ({ network }: LocalDatacenters.LocalDatacenters) =>
-  Effect.sync(() => network.heal("east", "west"))
+export const cut = ({ network }: LocalDatacenters.LocalDatacenters) => Effect.sync(() => network.cut("east", "west"))
+export const heal = ({ network }: LocalDatacenters.LocalDatacenters) => Effect.sync(() => network.heal("east", "west"))
 
-export const runnerOf = (datacenter: LocalDatacenter) => datacenter.cluster()!.members().find(({ kind }) => kind === "runner")!.opsUrl
+export const runnerOf = (datacenter: LocalDatacenter) =>
+  datacenter.cluster()!.members().find(({ kind }) => kind === "runner")!.opsUrl
 
 /** Reads a metric of a member. `name` includes the labels. 0 while the metric does not exist. */
 export const metric = (url: string, name: string) =>

@@ -1,12 +1,15 @@
-/** Compares several datacenters in one process with the oracle. Links duplicate, delay and lose messages, datacenters stop, and clocks are wrong. */
+/**
+ * Compares several datacenters in one process with the oracle. Links duplicate, delay and lose messages, datacenters
+ * stop, and clocks are wrong.
+ */
 import { describe, it } from "@effect/vitest"
 import * as Replay from "@rookery/testkit/Replay"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, References } from "effect"
 import { inject } from "vitest"
-import * as Faults from "./inProcess/Faults.ts"
-import { drive } from "./inProcess/Drive.ts"
 import * as Deployment from "./inProcess/Deployment.ts"
+import { drive } from "./inProcess/Drive.ts"
+import * as Faults from "./inProcess/Faults.ts"
 import * as Scenario from "./inProcess/Scenario.ts"
 
 const firstSeed = inject("oracleSeed")
@@ -29,11 +32,22 @@ const round = (seed: number) =>
       settings: { threshold: { promoteAt: 3 + random.int(3), demoteShare: 0.7 } }
     })
     const scenario = yield* Scenario.make(deployment, 12)
-    const report = yield* drive(scenario, { replay: Replay.fromSeed(seed), millis: roundMillis, disturb: Faults.injectRandom, agreeMillis: 60_000 })
+    const report = yield* drive(scenario, {
+      replay: Replay.fromSeed(seed),
+      millis: roundMillis,
+      disturb: Faults.injectRandom,
+      agreeMillis: 60_000
+    })
     console.log(`union: seed ${seed}`, JSON.stringify(report), JSON.stringify(scenario.done))
   }).pipe(Effect.scoped, quietly)
 
 describe("datacenters compared with the oracle", () => {
-  it.live("agree after cut links, stops, deleted streams and clocks ten minutes apart", () =>
-    Effect.forEach(Array.from({ length: Math.ceil(millis / (2 * roundMillis)) }, (_, n) => firstSeed + n), round, { discard: true }), millis * 3 + 240_000)
+  it.live(
+    "agree after cut links, stops, deleted streams and clocks ten minutes apart",
+    () =>
+      Effect.forEach(Array.from({ length: Math.ceil(millis / (2 * roundMillis)) }, (_, n) => firstSeed + n), round, {
+        discard: true
+      }),
+    millis * 3 + 240_000
+  )
 })

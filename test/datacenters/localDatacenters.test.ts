@@ -1,4 +1,6 @@
-/** Tests `npm run cluster -- --datacenters 2` without npm: complete, linked datacenters whose links an operator can cut. */
+/**
+ * Tests `npm run cluster -- --datacenters 2` without npm: complete, linked datacenters whose links an operator can cut.
+ */
 import { assert, describe, it } from "@effect/vitest"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect, Schedule } from "effect"
@@ -7,8 +9,12 @@ import { join } from "node:path"
 import * as program from "../cluster/Program.ts"
 
 interface ClusterFile {
-  readonly datacenters: ReadonlyArray<{ readonly name: string; readonly frontsUrl: string; readonly envFile: string; readonly servers?: object }>
-  readonly members: ReadonlyArray<{ readonly datacenter: string; readonly kind: string; readonly url: string; readonly opsUrl: string }>
+  readonly datacenters: ReadonlyArray<
+    { readonly name: string; readonly frontsUrl: string; readonly envFile: string; readonly servers?: object }
+  >
+  readonly members: ReadonlyArray<
+    { readonly datacenter: string; readonly kind: string; readonly url: string; readonly opsUrl: string }
+  >
 }
 
 const startLimitMillis = 150_000
@@ -18,10 +24,12 @@ const readCluster = (dataDir: string) =>
 
 const readEnv = (file: string) =>
   Effect.promise(async () =>
-    Object.fromEntries((await readFile(file, "utf8")).trim().split("\n").map((line) => {
-      const at = line.indexOf("=")
-      return [line.slice(0, at), line.slice(at + 1)]
-    })) as Record<string, string>
+    Object.fromEntries(
+      (await readFile(file, "utf8")).trim().split("\n").map((line) => {
+        const at = line.indexOf("=")
+        return [line.slice(0, at), line.slice(at + 1)]
+      })
+    ) as Record<string, string>
   )
 
 const get = (url: string) => Effect.promise(() => fetch(url, { signal: AbortSignal.timeout(20_000) }))
@@ -40,61 +48,87 @@ const tokenOf = (env: Readonly<Record<string, string>>, dataDir: string, name: s
   })
 
 describe("the local datacenters", () => {
-  it.live("connect, survive cut links and restarts, and create different ids", () =>
-    Effect.scoped(Effect.gen(function*() {
-      const dataDir = yield* program.folder
-      const cli = (env: Readonly<Record<string, string>>, ...args: ReadonlyArray<string>) =>
-        Effect.tap(program.run("rookery", args, { DATA_DIR: dataDir, ...env }), ({ code, output }) =>
-          Effect.sync(() => assert.strictEqual(code, 0, output)))
-      const args = ["--datacenters", "2", "--runners", "1", "--fronts", "1", "--latency-ms", "20"]
-      const cluster = yield* program.start("cluster", args, { DATA_DIR: dataDir })
-      yield* cluster.says(/The datacenters run\./, startLimitMillis)
-      const { datacenters, members } = yield* readCluster(dataDir)
-      assert.deepStrictEqual(datacenters.map(({ name }) => name), ["east", "west"])
-      assert.strictEqual(members.length, 4)
-      for (const { datacenter, opsUrl } of members) yield* linkIs(opsUrl, datacenter === "east" ? "west" : "east", 1)
+  it.live(
+    "connect, survive cut links and restarts, and create different ids",
+    () =>
+      Effect.scoped(Effect.gen(function*() {
+        const dataDir = yield* program.folder
+        const cli = (env: Readonly<Record<string, string>>, ...args: ReadonlyArray<string>) =>
+          Effect.tap(
+            program.run("rookery", args, { DATA_DIR: dataDir, ...env }),
+            ({ code, output }) => Effect.sync(() => assert.strictEqual(code, 0, output))
+          )
+        const args = ["--datacenters", "2", "--runners", "1", "--fronts", "1", "--latency-ms", "20"]
+        const cluster = yield* program.start("cluster", args, { DATA_DIR: dataDir })
+        yield* cluster.says(/The datacenters run\./, startLimitMillis)
+        const { datacenters, members } = yield* readCluster(dataDir)
+        assert.deepStrictEqual(datacenters.map(({ name }) => name), ["east", "west"])
+        assert.strictEqual(members.length, 4)
+        for (const { datacenter, opsUrl } of members) yield* linkIs(opsUrl, datacenter === "east" ? "west" : "east", 1)
 
-      const [east, west] = [datacenters[0]!, datacenters[1]!]
-      yield* cli({}, "cluster", "cut", "east", "west", "--one-way")
-      const eastFront = members.find(({ datacenter, kind }) => datacenter === "east" && kind === "front")!
-      yield* linkIs(eastFront.opsUrl, "west", 0)
-      assert.strictEqual((yield* get(`${eastFront.url}/ready`)).status, 200)
-      yield* cli({}, "cluster", "heal", "east", "west")
-      yield* linkIs(eastFront.opsUrl, "west", 1)
+        const [east, west] = [datacenters[0]!, datacenters[1]!]
+        yield* cli({}, "cluster", "cut", "east", "west", "--one-way")
+        const eastFront = members.find(({ datacenter, kind }) => datacenter === "east" && kind === "front")!
+        yield* linkIs(eastFront.opsUrl, "west", 0)
+        assert.strictEqual((yield* get(`${eastFront.url}/ready`)).status, 200)
+        yield* cli({}, "cluster", "heal", "east", "west")
+        yield* linkIs(eastFront.opsUrl, "west", 1)
 
-      assert.match((yield* program.run("rookery", ["accounts", "list"], { DATA_DIR: dataDir })).output, /several datacenters run here/)
-      for (const { envFile, frontsUrl, name } of [east, west]) {
-        yield* cli(yield* readEnv(envFile), "accounts", "create", name, "--email", `${name}@example.org`, "--password", "correct-horse")
-        const account = yield* Effect.promise(async () => (await fetch(`${frontsUrl}/api/v1/accounts/lookup?acct=${name}`)).json())
-        const machine = Snowflake.machineOf(BigInt((account as { readonly id: string }).id))
-        assert.strictEqual(machine < 512 ? "east" : "west", name)
-      }
+        assert.match(
+          (yield* program.run("rookery", ["accounts", "list"], { DATA_DIR: dataDir })).output,
+          /several datacenters run here/
+        )
+        for (const { envFile, frontsUrl, name } of [east, west]) {
+          yield* cli(
+            yield* readEnv(envFile),
+            "accounts",
+            "create",
+            name,
+            "--email",
+            `${name}@example.org`,
+            "--password",
+            "correct-horse"
+          )
+          const account = yield* Effect.promise(async () =>
+            (await fetch(`${frontsUrl}/api/v1/accounts/lookup?acct=${name}`)).json()
+          )
+          const machine = Snowflake.machineOf(BigInt((account as { readonly id: string }).id))
+          assert.strictEqual(machine < 512 ? "east" : "west", name)
+        }
 
-      const eastEnv = yield* readEnv(east.envFile)
-      const asEast = { headers: { authorization: `Bearer ${yield* tokenOf(eastEnv, dataDir, "east")}` } }
-      const whoAmI = Effect.promise(() => fetch(`${west.frontsUrl}/api/v1/accounts/verify_credentials`, asEast))
-      const me = yield* Effect.flatMap(whoAmI, (response) => Effect.promise(() => response.json()))
-      assert.strictEqual((me as { readonly username: string }).username, "east", "the west's front forwards requests of the east's users")
-      const again = ["accounts", "create", "West", "--email", "other@example.org", "--password", "correct-horse"]
-      const refused = yield* program.run("rookery", again, { DATA_DIR: dataDir, ...eastEnv })
-      assert.match(refused.output, /the name is taken/, "only one datacenter decides about a name")
+        const eastEnv = yield* readEnv(east.envFile)
+        const asEast = { headers: { authorization: `Bearer ${yield* tokenOf(eastEnv, dataDir, "east")}` } }
+        const whoAmI = Effect.promise(() => fetch(`${west.frontsUrl}/api/v1/accounts/verify_credentials`, asEast))
+        const me = yield* Effect.flatMap(whoAmI, (response) => Effect.promise(() => response.json()))
+        assert.strictEqual(
+          (me as { readonly username: string }).username,
+          "east",
+          "the west's front forwards requests of the east's users"
+        )
+        const again = ["accounts", "create", "West", "--email", "other@example.org", "--password", "correct-horse"]
+        const refused = yield* program.run("rookery", again, { DATA_DIR: dataDir, ...eastEnv })
+        assert.match(refused.output, /the name is taken/, "only one datacenter decides about a name")
 
-      // The command waits at most 2 s for metrics, so a busy machine may need a second attempt.
-      const status = Effect.map(cli(eastEnv, "datacenters", "status"), ({ output }) => output)
-      const isComplete = (text: string) =>
-        /this is east\nwest +connected, \d+ messages to read\n[^]*0 messages refused\nto be sent: \d+ changes/.test(text)
-      const shown = yield* Effect.repeat(status, { until: isComplete, times: 5 })
-      assert.isTrue(isComplete(shown), shown)
-      assert.match((yield* cli({}, "cluster", "stop-datacenter", "west")).output, /west stopped/)
-      yield* linkIs(eastFront.opsUrl, "west", 0)
-      assert.isUndefined((yield* readCluster(dataDir)).datacenters[1]!.servers)
-      yield* cli({}, "cluster", "start-datacenter", "west")
-      yield* linkIs(eastFront.opsUrl, "west", 1)
-      assert.strictEqual((yield* get(`${west.frontsUrl}/api/v1/accounts/lookup?acct=west`)).status, 200)
-      yield* cli({}, "cluster", "add-runner", "--datacenter", "west")
-      assert.match((yield* cli({}, "cluster", "status")).output, /west[^]*runner 2/)
+        // The command waits at most 2 s for metrics, so a busy machine may need a second attempt.
+        const status = Effect.map(cli(eastEnv, "datacenters", "status"), ({ output }) => output)
+        const isComplete = (text: string) =>
+          /this is east\nwest +connected, \d+ messages to read\n[^]*0 messages refused\nto be sent: \d+ changes/.test(
+            text
+          )
+        const shown = yield* Effect.repeat(status, { until: isComplete, times: 5 })
+        assert.isTrue(isComplete(shown), shown)
+        assert.match((yield* cli({}, "cluster", "stop-datacenter", "west")).output, /west stopped/)
+        yield* linkIs(eastFront.opsUrl, "west", 0)
+        assert.isUndefined((yield* readCluster(dataDir)).datacenters[1]!.servers)
+        yield* cli({}, "cluster", "start-datacenter", "west")
+        yield* linkIs(eastFront.opsUrl, "west", 1)
+        assert.strictEqual((yield* get(`${west.frontsUrl}/api/v1/accounts/lookup?acct=west`)).status, 200)
+        yield* cli({}, "cluster", "add-runner", "--datacenter", "west")
+        assert.match((yield* cli({}, "cluster", "status")).output, /west[^]*runner 2/)
 
-      cluster.kill("SIGINT")
-      assert.strictEqual((yield* cluster.ended).code, 0)
-    })), 300_000)
+        cluster.kill("SIGINT")
+        assert.strictEqual((yield* cluster.ended).code, 0)
+      })),
+    300_000
+  )
 })

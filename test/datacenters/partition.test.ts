@@ -1,13 +1,13 @@
 /** Tests datacenters while the links between them are cut, and after the links are restored. */
 import { assert, describe, it } from "@effect/vitest"
+import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Settings } from "@rookery/entities/Settings"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
-import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, References } from "effect"
 import { inject } from "vitest"
-import { follow, homeOf, healLink, cutLink, publish, waitForPost, remove, until } from "./inProcess/Actions.ts"
+import { cutLink, follow, healLink, homeOf, publish, remove, until, waitForPost } from "./inProcess/Actions.ts"
 import * as Deployment from "./inProcess/Deployment.ts"
 import * as Scenario from "./inProcess/Scenario.ts"
 import { agreement } from "./inProcess/Verify.ts"
@@ -17,10 +17,23 @@ const agreeMillis = 60_000
 
 const scene = (people: number, settings: Partial<Settings> = {}, clocks: ReadonlyArray<number> = []) =>
   Effect.gen(function*() {
-    const deployment = yield* Deployment.make({ postgresUrl: inject("postgresUrl"), seed: 1, datacenters: 3, duplicateShare: 0.5, delayMillisMax: 30, settings, clocks })
+    const deployment = yield* Deployment.make({
+      postgresUrl: inject("postgresUrl"),
+      seed: 1,
+      datacenters: 3,
+      duplicateShare: 0.5,
+      delayMillisMax: 30,
+      settings,
+      clocks
+    })
     const scenario = yield* Scenario.make(deployment, people)
     yield* agreement(scenario, agreeMillis)
-    return { deployment, scenario, people: scenario.people, at: deployment.all as [Deployment.Datacenter, Deployment.Datacenter, Deployment.Datacenter] }
+    return {
+      deployment,
+      scenario,
+      people: scenario.people,
+      at: deployment.all as [Deployment.Datacenter, Deployment.Datacenter, Deployment.Datacenter]
+    }
   })
 
 const quietly = Effect.provideService(References.MinimumLogLevel, "Error")
@@ -32,50 +45,64 @@ const statuses = (at: Deployment.Datacenter, { id }: Scenario.Person) =>
   at.run(Effect.map(Effect.flatMap(AccountStore, (accounts) => accounts.byIds([id])), ([row]) => row?.statuses))
 
 describe("datacenters with cut links", () => {
-  it.live("never show a deleted post again, even after late announcements, reposts, a lost stream or a restart", () =>
-    Effect.gen(function*() {
-      const { at: [east, west, south], people: [ann, bob, cat], deployment, scenario } = yield* scene(3)
-      yield* Effect.forEach([bob!, cat!], (reader) => follow(reader, ann!))
-      yield* Effect.forEach([ann!, bob!], (author) => follow(cat!, author))
-      yield* agreement(scenario, agreeMillis)
-      const known = yield* publish(ann!, "known everywhere")
-      yield* Effect.forEach([bob!, cat!], (reader) => waitForPost(reader, known.id))
-      cutLink(deployment, east, west)
-      const late = yield* publish(ann!, "known in the south alone")
-      yield* waitForPost(cat!, late.id)
-      const repost = yield* publish(cat!, "reposted", late.id)
-      yield* remove(ann!, known.id)
-      yield* remove(ann!, late.id)
-      // Datacenters without the deletion still show the post, and people can repost it.
-      assert.include(yield* homeOf(bob!), known.id)
-      const shared = yield* publish(bob!, "shared", known.id)
-      yield* deployment.network.wipe(east.name)
-      healLink(deployment, east, west)
-      yield* agreement(scenario, agreeMillis)
-      const gone: ReadonlyArray<PostId> = [known.id, late.id, repost.id, shared.id]
-      for (const at of [east, west, south]) {
-        for (const id of [known.id, late.id]) assert.isFalse(yield* isHere(at, id), `${id} in ${at.name}`)
-      }
-      // The reposts are deleted too, and no counter includes them.
-      for (const at of [east, west, south]) {
-        for (const author of [bob!, cat!]) yield* until("reposts were deleted with the original", Effect.map(statuses(at, author), (count) => count === 0))
-      }
-      yield* west.stop
-      yield* west.start
-      const last = yield* publish(ann!, "the last")
-      for (const reader of [bob!, cat!]) {
-        yield* waitForPost(reader, last.id)
-        for (const id of yield* homeOf(reader)) assert.notInclude(gone, id)
-      }
-    }).pipe(Effect.scoped, quietly), limitMillis)
+  it.live(
+    "never show a deleted post again, even after late announcements, reposts, a lost stream or a restart",
+    () =>
+      Effect.gen(function*() {
+        const { at: [east, west, south], people: [ann, bob, cat], deployment, scenario } = yield* scene(3)
+        yield* Effect.forEach([bob!, cat!], (reader) => follow(reader, ann!))
+        yield* Effect.forEach([ann!, bob!], (author) => follow(cat!, author))
+        yield* agreement(scenario, agreeMillis)
+        const known = yield* publish(ann!, "known everywhere")
+        yield* Effect.forEach([bob!, cat!], (reader) => waitForPost(reader, known.id))
+        cutLink(deployment, east, west)
+        const late = yield* publish(ann!, "known in the south alone")
+        yield* waitForPost(cat!, late.id)
+        const repost = yield* publish(cat!, "reposted", late.id)
+        yield* remove(ann!, known.id)
+        yield* remove(ann!, late.id)
+        // Datacenters without the deletion still show the post, and people can repost it.
+        assert.include(yield* homeOf(bob!), known.id)
+        const shared = yield* publish(bob!, "shared", known.id)
+        yield* deployment.network.wipe(east.name)
+        healLink(deployment, east, west)
+        yield* agreement(scenario, agreeMillis)
+        const gone: ReadonlyArray<PostId> = [known.id, late.id, repost.id, shared.id]
+        for (const at of [east, west, south]) {
+          for (const id of [known.id, late.id]) assert.isFalse(yield* isHere(at, id), `${id} in ${at.name}`)
+        }
+        // The reposts are deleted too, and no counter includes them.
+        for (const at of [east, west, south]) {
+          for (const author of [bob!, cat!]) {
+            yield* until(
+              "reposts were deleted with the original",
+              Effect.map(statuses(at, author), (count) => count === 0)
+            )
+          }
+        }
+        yield* west.stop
+        yield* west.start
+        const last = yield* publish(ann!, "the last")
+        for (const reader of [bob!, cat!]) {
+          yield* waitForPost(reader, last.id)
+          for (const id of yield* homeOf(reader)) assert.notInclude(gone, id)
+        }
+      }).pipe(Effect.scoped, quietly),
+    limitMillis
+  )
 
   it.live("show each post once if an author's fan-out mode changes in only one of them", () =>
     Effect.gen(function*() {
       const readers = 18
-      const { at: [east, west], people, deployment, scenario } = yield* scene(readers + 3, { threshold: { promoteAt: 4, demoteShare: 0.7 } })
+      const { at: [east, west], people, deployment, scenario } = yield* scene(readers + 3, {
+        threshold: { promoteAt: 4, demoteShare: 0.7 }
+      })
       const star = people[0]!
       const fans = people.slice(3).filter(({ datacenter }) => datacenter !== east)
-      const [westFans, southFans] = [fans.filter(({ datacenter }) => datacenter === west), fans.filter(({ datacenter }) => datacenter !== west)]
+      const [westFans, southFans] = [
+        fans.filter(({ datacenter }) => datacenter === west),
+        fans.filter(({ datacenter }) => datacenter !== west)
+      ]
       yield* Effect.forEach([westFans[0]!, westFans[1]!, southFans[0]!], (fan) => follow(fan, star))
       const first = yield* publish(star, "before")
       yield* waitForPost(westFans[0]!, first.id)
@@ -93,7 +120,10 @@ describe("datacenters with cut links", () => {
         yield* waitForPost(fan, after.id)
         assert.deepStrictEqual(yield* homeOf(fan), expected)
       }
-      const modes = yield* Effect.forEach([east, west], (at) => Effect.map(at.running()!.client.describe(star.id), ({ mode }) => mode.mode))
+      const modes = yield* Effect.forEach(
+        [east, west],
+        (at) => Effect.map(at.running()!.client.describe(star.id), ({ mode }) => mode.mode)
+      )
       assert.deepStrictEqual(modes, ["push", "pull"])
       // The followers leave again while the link is cut.
       cutLink(deployment, east, west)
@@ -115,8 +145,13 @@ describe("datacenters with cut links", () => {
       for (const other of [west, south]) cutLink(deployment, east, other)
       const posts = [yield* publish(bob, "ahead"), yield* publish(cat, "behind")]
       // Both datacenters have sent everything before the server loses it.
-      yield* until("everything is sent", Effect.map(Effect.forEach([west, south], (at) => at.run(Effect.flatMap(GossipStore, (gossip) => gossip.backlog))), (left) =>
-        left.every(({ rows }) => rows === 0)))
+      yield* until(
+        "everything is sent",
+        Effect.map(
+          Effect.forEach([west, south], (at) => at.run(Effect.flatMap(GossipStore, (gossip) => gossip.backlog))),
+          (left) => left.every(({ rows }) => rows === 0)
+        )
+      )
       for (const other of [west, south]) {
         yield* deployment.network.wipe(other.name)
         healLink(deployment, east, other)

@@ -20,7 +20,12 @@ describe("three datacenters as processes", () => {
       const random = Seeded.make(seed)
       const fixture = yield* Fixture.make(yield* program.folder, { datacenters: 3, runners: 1, fronts: 1 }, random)
       const tokens = yield* Scenario.programs(fixture)
-      const report = yield* Round.run(fixture, tokens, { run: "one", replay: Replay.fromSeed(seed), faults: Seeded.shuffled(random, Faults.kinds), agreeMillis })
+      const report = yield* Round.run(fixture, tokens, {
+        run: "one",
+        replay: Replay.fromSeed(seed),
+        faults: Seeded.shuffled(random, Faults.kinds),
+        agreeMillis
+      })
       console.log(`processes: seed ${seed}`, JSON.stringify(report))
       assert.isAbove(report.operations, 60)
     }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")), limitMillis)

@@ -11,14 +11,26 @@ const startMillis = 200_000
 
 const ids = (statuses: ReadonlyArray<People.Status>) => statuses.map((status) => status.id)
 
-const timeline = (reader: People.Person, path: string) => at(reader).api<ReadonlyArray<People.Status>>(`/timelines/${path}`)
+const timeline = (reader: People.Person, path: string) =>
+  at(reader).api<ReadonlyArray<People.Status>>(`/timelines/${path}`)
 
 const shows = (reader: People.Person, path: string, expected: ReadonlyArray<string>) =>
-  until(`${path} shows ${expected.join(", ")}`, timeline(reader, path), (list) => String(ids(list)) === String(expected))
+  until(
+    `${path} shows ${expected.join(", ")}`,
+    timeline(reader, path),
+    (list) => String(ids(list)) === String(expected)
+  )
 
 const found = (reader: People.Person, text: string) =>
-  Effect.flatMap(People.call(`${reader.frontsUrl}/api/v2/search?type=statuses&q=${encodeURIComponent(text)}`, { token: reader.token }), ({ json, status }) =>
-    status === 200 ? Effect.succeed(ids((json as { readonly statuses: ReadonlyArray<People.Status> }).statuses)) : Effect.fail(new Error(`${status}`)))
+  Effect.flatMap(
+    People.call(`${reader.frontsUrl}/api/v2/search?type=statuses&q=${encodeURIComponent(text)}`, {
+      token: reader.token
+    }),
+    ({ json, status }) =>
+      status === 200
+        ? Effect.succeed(ids((json as { readonly statuses: ReadonlyArray<People.Status> }).statuses))
+        : Effect.fail(new Error(`${status}`))
+  )
 
 const finds = (reader: People.Person, text: string, expected: ReadonlyArray<string>) =>
   until(`${text} finds ${expected.join(", ")}`, found(reader, text), (list) => String(list) === String(expected))
@@ -36,8 +48,10 @@ interface Poll {
 }
 
 const history = (reader: People.Person, id: string) =>
-  Effect.map(People.call(`${reader.frontsUrl}/api/v1/statuses/${id}/history`, { token: reader.token }), ({ json, status }) =>
-    ({ status, versions: json as ReadonlyArray<Version> }))
+  Effect.map(
+    People.call(`${reader.frontsUrl}/api/v1/statuses/${id}/history`, { token: reader.token }),
+    ({ json, status }) => ({ status, versions: json as ReadonlyArray<Version> })
+  )
 
 const bytesAt = (url: string) =>
   Effect.tryPromise(async () => {
@@ -50,7 +64,9 @@ const bytesAt = (url: string) =>
 const stream = (reader: People.Person, path: string) =>
   Effect.acquireRelease(
     Effect.callback<{ readonly socket: WebSocket; readonly events: Array<string> }, Error>((resume) => {
-      const socket = new WebSocket(`${reader.frontsUrl.replace("http", "ws")}/api/v1/streaming?${path}`, { headers: { authorization: `Bearer ${reader.token}` } })
+      const socket = new WebSocket(`${reader.frontsUrl.replace("http", "ws")}/api/v1/streaming?${path}`, {
+        headers: { authorization: `Bearer ${reader.token}` }
+      })
       const events: Array<string> = []
       socket.on("message", (data) => {
         const { event, payload }: { event: string; payload: string } = JSON.parse(String(data))
@@ -67,99 +83,121 @@ const hears = (what: string, events: ReadonlyArray<string>, expected: string) =>
   until(`${what} receives ${expected}`, Effect.sync(() => events), (list) => list.includes(expected))
 
 describe("a post of another datacenter", () => {
-  it.live("has pictures, hashtags, edit history and search results, and none of them after its deletion", () =>
-    Effect.scoped(Effect.gen(function*() {
-      const datacenters = yield* twoDatacenters
-      const [east, west] = [datacenters.datacenter("east"), datacenters.datacenter("west")]
-      const ann = yield* soon("sign-up in the east", People.signUp(east.frontsUrl, "ann"))
-      const bob = yield* soon("sign-up in the west", People.signUp(west.frontsUrl, "bob"))
-      const tagged = yield* stream(bob, "stream=hashtag&tag=rook")
-      const open = yield* stream(bob, "stream=public")
-      const local = yield* stream(bob, "stream=public:local")
-      const list = yield* at(bob).api<{ readonly id: string }>("/lists", { body: { title: "the east" } })
-      yield* soon("the west knows her", at(bob).api(`/lists/${list.id}/accounts`, { body: { account_ids: [ann.id] } }))
-      const listed = yield* stream(bob, `stream=list&list=${list.id}`)
+  it.live(
+    "has pictures, hashtags, edit history and search results, and none of them after its deletion",
+    () =>
+      Effect.scoped(Effect.gen(function*() {
+        const datacenters = yield* twoDatacenters
+        const [east, west] = [datacenters.datacenter("east"), datacenters.datacenter("west")]
+        const ann = yield* soon("sign-up in the east", People.signUp(east.frontsUrl, "ann"))
+        const bob = yield* soon("sign-up in the west", People.signUp(west.frontsUrl, "bob"))
+        const tagged = yield* stream(bob, "stream=hashtag&tag=rook")
+        const open = yield* stream(bob, "stream=public")
+        const local = yield* stream(bob, "stream=public:local")
+        const list = yield* at(bob).api<{ readonly id: string }>("/lists", { body: { title: "the east" } })
+        yield* soon(
+          "the west knows her",
+          at(bob).api(`/lists/${list.id}/accounts`, { body: { account_ids: [ann.id] } })
+        )
+        const listed = yield* stream(bob, `stream=list&list=${list.id}`)
 
-      // The avatar and the post's picture load through the fronts of the west.
-      const { avatar } = yield* People.setAvatar(ann)
-      const media = yield* People.upload(ann, "a rook")
-      const post = yield* at(ann).post("the #rook over the ocean", { media_ids: [media.id] })
-      const near = yield* at(bob).post("the #rook of the west")
-      yield* shows(bob, "tag/rook", [near.id, post.id])
-      const [, shown] = yield* timeline(bob, "tag/rook")
-      assert.deepStrictEqual({ ...shown!.media_attachments[0], url: "", preview_url: "" }, { ...media, url: "", preview_url: "" })
-      const { url } = shown!.media_attachments[0]!
-      assert.notStrictEqual(new URL(url).origin, new URL(media.url).origin)
-      assert.deepStrictEqual(yield* bytesAt(url), yield* bytesAt(media.url))
-      const theirs = yield* until("the west knows her picture", at(bob).api<{ readonly avatar: string }>(`/accounts/${ann.id}`), (account) =>
-        new URL(account.avatar).pathname === new URL(avatar).pathname)
-      assert.deepStrictEqual(yield* bytesAt(theirs.avatar), yield* bytesAt(avatar))
+        // The avatar and the post's picture load through the fronts of the west.
+        const { avatar } = yield* People.setAvatar(ann)
+        const media = yield* People.upload(ann, "a rook")
+        const post = yield* at(ann).post("the #rook over the ocean", { media_ids: [media.id] })
+        const near = yield* at(bob).post("the #rook of the west")
+        yield* shows(bob, "tag/rook", [near.id, post.id])
+        const [, shown] = yield* timeline(bob, "tag/rook")
+        assert.deepStrictEqual(
+          { ...shown!.media_attachments[0], url: "", preview_url: "" },
+          { ...media, url: "", preview_url: "" }
+        )
+        const { url } = shown!.media_attachments[0]!
+        assert.notStrictEqual(new URL(url).origin, new URL(media.url).origin)
+        assert.deepStrictEqual(yield* bytesAt(url), yield* bytesAt(media.url))
+        const theirs = yield* until(
+          "the west knows her picture",
+          at(bob).api<{ readonly avatar: string }>(`/accounts/${ann.id}`),
+          (account) => new URL(account.avatar).pathname === new URL(avatar).pathname
+        )
+        assert.deepStrictEqual(yield* bytesAt(theirs.avatar), yield* bytesAt(avatar))
 
-      // Timelines and streams distinguish local and remote posts.
-      yield* shows(bob, "public", [near.id, post.id])
-      yield* shows(bob, "public?local=true", [near.id])
-      yield* shows(bob, "public?remote=true", [post.id])
-      yield* shows(bob, "tag/rook?local=true", [near.id])
-      yield* shows(bob, "public?only_media=true", [post.id])
-      yield* shows(bob, `list/${list.id}`, [post.id])
-      yield* hears("the list", listed.events, `update ${post.id}`)
-      yield* hears("the tag", tagged.events, `update ${post.id}`)
-      yield* hears("the public timeline", open.events, `update ${post.id}`)
-      yield* hears("the local timeline", local.events, `update ${near.id}`)
-      assert.notInclude(local.events, `update ${post.id}`)
+        // Timelines and streams distinguish local and remote posts.
+        yield* shows(bob, "public", [near.id, post.id])
+        yield* shows(bob, "public?local=true", [near.id])
+        yield* shows(bob, "public?remote=true", [post.id])
+        yield* shows(bob, "tag/rook?local=true", [near.id])
+        yield* shows(bob, "public?only_media=true", [post.id])
+        yield* shows(bob, `list/${list.id}`, [post.id])
+        yield* hears("the list", listed.events, `update ${post.id}`)
+        yield* hears("the tag", tagged.events, `update ${post.id}`)
+        yield* hears("the public timeline", open.events, `update ${post.id}`)
+        yield* hears("the local timeline", local.events, `update ${near.id}`)
+        assert.notInclude(local.events, `update ${post.id}`)
 
-      // Search finds the words of the current text.
-      yield* finds(bob, "ocean", [post.id])
-      yield* at(ann).api(`/statuses/${post.id}`, { method: "PUT", body: { status: "the #crow over the sea", media_ids: [] } })
-      yield* finds(bob, "sea", [post.id])
-      yield* finds(bob, "ocean", [])
-      yield* hears("the list", listed.events, `status.update ${post.id}`)
-      yield* shows(bob, "tag/crow", [post.id])
-      yield* shows(bob, "tag/rook", [near.id])
-      const { versions } = yield* history(bob, post.id)
-      assert.deepStrictEqual(versions.map(({ content }) => /ocean|sea/.exec(content)?.[0]), ["ocean", "sea"])
-      assert.deepStrictEqual(versions.map(({ media_attachments: [picture] }) => picture?.description), ["a rook", undefined])
+        // Search finds the words of the current text.
+        yield* finds(bob, "ocean", [post.id])
+        yield* at(ann).api(`/statuses/${post.id}`, {
+          method: "PUT",
+          body: { status: "the #crow over the sea", media_ids: [] }
+        })
+        yield* finds(bob, "sea", [post.id])
+        yield* finds(bob, "ocean", [])
+        yield* hears("the list", listed.events, `status.update ${post.id}`)
+        yield* shows(bob, "tag/crow", [post.id])
+        yield* shows(bob, "tag/rook", [near.id])
+        const { versions } = yield* history(bob, post.id)
+        assert.deepStrictEqual(versions.map(({ content }) => /ocean|sea/.exec(content)?.[0]), ["ocean", "sea"])
+        assert.deepStrictEqual(versions.map(({ media_attachments: [picture] }) => picture?.description), [
+          "a rook",
+          undefined
+        ])
 
-      // The owner counts the votes in a poll, and everybody sees the same totals.
-      const asked = yield* at(ann).post("east or west?", { poll: { options: ["east", "west"], expires_in: 3_600 } })
-      const pollFor = (reader: People.Person) => at(reader).api<Poll>(`/polls/${asked.id}`)
-      yield* until("the west has the poll", pollFor(bob), (poll) => poll.options.length === 2)
-      const voted = yield* at(bob).api<Poll>(`/polls/${asked.id}/votes`, { method: "POST", body: { choices: [1] } })
-      assert.deepInclude(voted, { voted: true, own_votes: [1], voters_count: 1 })
-      const again = yield* People.call(`${bob.frontsUrl}/api/v1/polls/${asked.id}/votes`, { token: bob.token, body: { choices: [0] } })
-      assert.strictEqual(again.status, 422)
-      for (const reader of [ann, bob]) {
-        const poll = yield* until("the vote counts", pollFor(reader), ({ voters_count: voters }) => voters === 1)
-        assert.deepStrictEqual(poll.options, [{ title: "east", votes_count: 0 }, { title: "west", votes_count: 1 }])
-      }
-      yield* at(ann).remove(asked.id)
+        // The owner counts the votes in a poll, and everybody sees the same totals.
+        const asked = yield* at(ann).post("east or west?", { poll: { options: ["east", "west"], expires_in: 3_600 } })
+        const pollFor = (reader: People.Person) => at(reader).api<Poll>(`/polls/${asked.id}`)
+        yield* until("the west has the poll", pollFor(bob), (poll) => poll.options.length === 2)
+        const voted = yield* at(bob).api<Poll>(`/polls/${asked.id}/votes`, { method: "POST", body: { choices: [1] } })
+        assert.deepInclude(voted, { voted: true, own_votes: [1], voters_count: 1 })
+        const again = yield* People.call(`${bob.frontsUrl}/api/v1/polls/${asked.id}/votes`, {
+          token: bob.token,
+          body: { choices: [0] }
+        })
+        assert.strictEqual(again.status, 422)
+        for (const reader of [ann, bob]) {
+          const poll = yield* until("the vote counts", pollFor(reader), ({ voters_count: voters }) => voters === 1)
+          assert.deepStrictEqual(poll.options, [{ title: "east", votes_count: 0 }, { title: "west", votes_count: 1 }])
+        }
+        yield* at(ann).remove(asked.id)
 
-      // While the link is cut, local data is available, and other requests get status 503.
-      yield* cut(datacenters)
-      yield* until("the history is unavailable", history(bob, post.id), ({ status }) => status === 503)
-      yield* heal(datacenters)
-      yield* until("the history is back", history(bob, post.id), ({ status }) => status === 200)
+        // While the link is cut, local data is available, and other requests get status 503.
+        yield* cut(datacenters)
+        yield* until("the history is unavailable", history(bob, post.id), ({ status }) => status === 503)
+        yield* heal(datacenters)
+        yield* until("the history is back", history(bob, post.id), ({ status }) => status === 200)
 
-      // Repair finds an announcement that got lost, together with its hashtags.
-      const sentChanges = metric(runnerOf(east), 'rookery_gossip_shipped_total{to="all"}')
-      yield* west.stopNats
-      const before = yield* sentChanges
-      const lost = yield* at(ann).post("#lost at sea")
-      yield* until("the east's stream has it", sentChanges, (facts) => facts >= before + 2)
-      yield* east.stopNats
-      yield* east.wipeNats
-      yield* east.startNats
-      yield* west.startNats
-      yield* shows(bob, "tag/lost", [lost.id])
-      yield* finds(bob, "sea", [lost.id, post.id])
+        // Repair finds an announcement that got lost, together with its hashtags.
+        const sentChanges = metric(runnerOf(east), 'rookery_gossip_shipped_total{to="all"}')
+        yield* west.stopNats
+        const before = yield* sentChanges
+        const lost = yield* at(ann).post("#lost at sea")
+        yield* until("the east's stream has it", sentChanges, (facts) => facts >= before + 2)
+        yield* east.stopNats
+        yield* east.wipeNats
+        yield* east.startNats
+        yield* west.startNats
+        yield* shows(bob, "tag/lost", [lost.id])
+        yield* finds(bob, "sea", [lost.id, post.id])
 
-      // The deletion.
-      yield* at(ann).remove(post.id)
-      yield* shows(bob, "tag/crow", [])
-      yield* finds(bob, "sea", [lost.id])
-      yield* shows(bob, `list/${list.id}`, [lost.id])
-      yield* hears("the list", listed.events, `delete ${post.id}`)
-      yield* hears("the public timeline", open.events, `delete ${post.id}`)
-      assert.strictEqual((yield* history(bob, post.id)).status, 404)
-    })), startMillis)
+        // The deletion.
+        yield* at(ann).remove(post.id)
+        yield* shows(bob, "tag/crow", [])
+        yield* finds(bob, "sea", [lost.id])
+        yield* shows(bob, `list/${list.id}`, [lost.id])
+        yield* hears("the list", listed.events, `delete ${post.id}`)
+        yield* hears("the public timeline", open.events, `delete ${post.id}`)
+        assert.strictEqual((yield* history(bob, post.id)).status, 404)
+      })),
+    startMillis
+  )
 })

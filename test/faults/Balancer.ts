@@ -37,7 +37,14 @@ export const start = Effect.fnUntraced(function*(fronts: ReadonlyArray<string>, 
   const port = yield* findFreePort
   const { env, file } = yield* requireServer("haproxy")
   yield* Effect.promise(() => writeFile(join(folder, "haproxy.cfg"), configuration(port, fronts, connectionsMax)))
-  const server = yield* spawn({ name: "HAProxy", file, args: ["-db", "-f", "haproxy.cfg"], cwd: folder, env, stop: [["SIGTERM", 5_000]] })
+  const server = yield* spawn({
+    name: "HAProxy",
+    file,
+    args: ["-db", "-f", "haproxy.cfg"],
+    cwd: folder,
+    env,
+    stop: [["SIGTERM", 5_000]]
+  })
   yield* awaitReady(server, () => answers(port, "GET /health HTTP/1.0\r\n\r\n", "200 OK"), readyMillis)
   return `http://127.0.0.1:${port}`
 })

@@ -3,8 +3,8 @@ import { AccountId } from "@rookery/domain/ids/Ids"
 import * as PageBatch from "@rookery/protocol/PageBatch"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { TimelineShard } from "@rookery/protocol/TimelineShard"
-import { IdSource } from "@rookery/store/ids/IdSource"
 import { importAccounts, type ImportedAccount, importEdges } from "@rookery/store/graph/BulkImport"
+import { IdSource } from "@rookery/store/ids/IdSource"
 import { Effect, Schedule } from "effect"
 
 export interface Crowd {
@@ -44,10 +44,14 @@ interface Reading {
   readonly readers: ReadonlyArray<ImportedAccount>
 }
 
-const byShard = (directory: ShardDirectory.ShardDirectory, readers: ReadonlyArray<ImportedAccount>): ReadonlyArray<Reading> => {
+const byShard = (
+  directory: ShardDirectory.ShardDirectory,
+  readers: ReadonlyArray<ImportedAccount>
+): ReadonlyArray<Reading> => {
   const shards = Map.groupBy(readers, ({ id }) => directory.shardOf(String(id)))
   return [...shards].flatMap(([shard, people]) =>
-    chunksOf(people, PageBatch.requestsMax).map((part) => ({ shard, readers: part })))
+    chunksOf(people, PageBatch.requestsMax).map((part) => ({ shard, readers: part }))
+  )
 }
 
 /** Reads the newest `limit` ids of every reader's home timeline, with a few hundred messages. */
@@ -57,8 +61,16 @@ export const homes = (readers: ReadonlyArray<ImportedAccount>, limit: number) =>
     const client = yield* TimelineShard.client
     const readOnce = (reading: Reading) =>
       Effect.gen(function*() {
-        const requests = PageBatch.encodeRequests(reading.readers.map(({ id, no }) =>
-          ({ reader: id, readerNo: no, maxId: undefined, sinceId: 0n, minId: 0n, limit })))
+        const requests = PageBatch.encodeRequests(
+          reading.readers.map(({ id, no }) => ({
+            reader: id,
+            readerNo: no,
+            maxId: undefined,
+            sinceId: 0n,
+            minId: 0n,
+            limit
+          }))
+        )
         const bytes = yield* client(directory.timelineShardId(reading.shard)).Read({ requests })
         const answers = PageBatch.decodeAnswers(bytes)
         if (answers.some(({ status }) => status !== PageBatch.statuses.ok)) return yield* Effect.fail("unavailable")

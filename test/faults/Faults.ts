@@ -1,8 +1,8 @@
 /** Faults of a cluster, and a load that runs during a fault. */
 import type { Member } from "@rookery/cluster/local/LocalCluster"
 import { defaultThreshold } from "@rookery/domain/timelines/FanoutMode"
-import type * as Replay from "@rookery/testkit/Replay"
 import * as Client from "@rookery/testkit/Client"
+import type * as Replay from "@rookery/testkit/Replay"
 import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { drive, type Report } from "../oracle/Drive.ts"
@@ -26,7 +26,8 @@ const serverAwayMillis = 500
 
 export type Fault = (fixture: Fixture, random: Seeded) => Effect.Effect<void, unknown>
 
-export const runnersOf = (fixture: Fixture): ReadonlyArray<Member> => fixture.members().filter(({ kind }) => kind === "runner")
+export const runnersOf = (fixture: Fixture): ReadonlyArray<Member> =>
+  fixture.members().filter(({ kind }) => kind === "runner")
 
 /** All faults by name. The number of runners is the same before and after each. */
 export const faults: Readonly<Record<string, Fault>> = {
@@ -42,7 +43,8 @@ export const faults: Readonly<Record<string, Fault>> = {
       yield* Effect.sleep(standstillMillis)
       yield* stopped.kill("SIGCONT")
     }),
-  "Redis is emptied and restarted": (fixture) => Effect.andThen(fixture.flushRedis, fixture.redis.restart(serverAwayMillis)),
+  "Redis is emptied and restarted": (fixture) =>
+    Effect.andThen(fixture.flushRedis, fixture.redis.restart(serverAwayMillis)),
   "Postgres restarts": (fixture) => fixture.postgres.restart(serverAwayMillis),
   "a runner joins and another is drained": (fixture, random) =>
     Effect.gen(function*() {
@@ -90,5 +92,7 @@ export const underFault = (fixture: Fixture, round: Round): Effect.Effect<Report
     })
   })
 
-type Needs = Effect.Services<ReturnType<typeof drive>> | Effect.Services<ReturnType<typeof Scenario.make>> |
+type Needs =
+  Effect.Services<ReturnType<typeof drive>> |
+  Effect.Services<ReturnType<typeof Scenario.make>> |
   Effect.Services<ReturnType<typeof Client.make>>

@@ -1,18 +1,18 @@
 /**
- * A cluster for fault tests. Its servers can stop and start on the same ports, its runners are processes, and the test joins as a client like a
- * front. Everything ends with the scope.
+ * A cluster for fault tests. Its servers can stop and start on the same ports, its runners are processes, and the test
+ * joins as a client like a front. Everything ends with the scope.
  */
 import * as BusMemory from "@rookery/bus/memory/BusMemory"
-import * as ClusterSockets from "@rookery/cluster/sharding/ClusterSockets"
-import { defaultKnobs } from "@rookery/cluster/sharding/ShardingSettings"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
 import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
 import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
-import { answers } from "@rookery/cluster/servers/Readiness"
 import * as NatsServer from "@rookery/cluster/servers/NatsServer"
+import { answers } from "@rookery/cluster/servers/Readiness"
 import * as RedisServer from "@rookery/cluster/servers/RedisServer"
 import type { ServerError } from "@rookery/cluster/servers/ServerProcess"
+import * as ClusterSockets from "@rookery/cluster/sharding/ClusterSockets"
+import { defaultKnobs } from "@rookery/cluster/sharding/ShardingSettings"
 import * as LocalIds from "@rookery/store/ids/LocalIds"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { type Context, Effect, Exit, Latch, Layer, References, Scope } from "effect"
@@ -56,7 +56,12 @@ export const restartable = <A extends { readonly port: number }>(
       scope = yield* Scope.fork(parent)
       server = yield* Scope.provide(start(server.port), scope)
     })
-    return { now: () => server, stop, start: startAgain, restart: (awayMillis) => Effect.andThen(stop, Effect.delay(startAgain, awayMillis)) }
+    return {
+      now: () => server,
+      stop,
+      start: startAgain,
+      restart: (awayMillis) => Effect.andThen(stop, Effect.delay(startAgain, awayMillis))
+    }
   })
 
 const linesKept = 400
@@ -66,7 +71,8 @@ export const make = (env: Readonly<Record<string, string>>) =>
   Effect.gen(function*() {
     const path = yield* folder
     const postgres = yield* restartable((port) =>
-      EmbeddedPostgres.start({ folder: joinPath(path, "postgres"), port, settings: UNSAFE_BUT_FAST }))
+      EmbeddedPostgres.start({ folder: joinPath(path, "postgres"), port, settings: UNSAFE_BUT_FAST })
+    )
     const redis = yield* restartable((port) => RedisServer.start({ folder: joinPath(path, "redis"), port }))
     const nats = yield* restartable((port) => NatsServer.start({ folder: joinPath(path, "nats"), port }))
     const lines: Array<string> = []
@@ -108,8 +114,8 @@ export const join = (fixture: Fixture) =>
 type Joined = ReturnType<typeof join> extends Effect.Effect<Context.Context<infer S>, infer _E, infer _R> ? S : never
 
 /**
- * Runs `use` with a new cluster, as a client of its actors. `use` starts the members. If it fails, the error includes their output. Everything is
- * cleaned up afterwards.
+ * Runs `use` with a new cluster, as a client of its actors. `use` starts the members. If it fails, the error includes
+ * their output. Everything is cleaned up afterwards.
  */
 export const withFixture = <A, E>(
   env: Readonly<Record<string, string>>,

@@ -1,4 +1,6 @@
-/** Kills a runner during fan-outs to many followers. Then checks that every timeline has each acknowledged post once. */
+/**
+ * Kills a runner during fan-outs to many followers. Then checks that every timeline has each acknowledged post once.
+ */
 import type { Member } from "@rookery/cluster/local/LocalCluster"
 import { PostId } from "@rookery/domain/ids/Ids"
 import { defaults } from "@rookery/entities/Settings"
@@ -10,8 +12,8 @@ import type { StoreError } from "@rookery/store/StoreError"
 import * as Client from "@rookery/testkit/Client"
 import { draft } from "@rookery/testkit/Drafts"
 import { Deferred, Effect, Schedule } from "effect"
-import { quiesce } from "../oracle/Verify.ts"
 import { violated } from "../oracle/Scenario.ts"
+import { quiesce } from "../oracle/Verify.ts"
 import * as Crowd from "./Crowd.ts"
 import { recoveryMillis, runnersOf } from "./Faults.ts"
 import * as Fixture from "./Fixture.ts"
@@ -27,7 +29,9 @@ export interface Stage {
   readonly acknowledged: Array<bigint>
 }
 
-/** Creates an author with `size` followers. Call it before any runner starts, since it writes directly to the database. */
+/**
+ * Creates an author with `size` followers. Call it before any runner starts, since it writes directly to the database.
+ */
 export const prepare = (name: string, size: number) =>
   Effect.gen(function*() {
     const client = yield* Client.make({ attemptMillis: 5_000, patienceMillis: 40_000 })
@@ -50,11 +54,13 @@ const runnerOfAuthor = (fixture: Fixture.Fixture, stage: Stage) =>
     const before = yield* counts
     yield* publish(stage, `probe ${stage.acknowledged.length}`)
     const after = yield* counts
-    return runners.find((_, n) => after[n]! > before[n]!) ?? (yield* violated("a runner published the post", { before, after }))
+    return runners.find((_, n) => after[n]! > before[n]!) ??
+      (yield* violated("a runner published the post", { before, after }))
   })
 
 /**
- * Commits a post without its fan-out, as a runner does that is killed right after the commit. The outbox row stays claimed until the claim expires.
+ * Commits a post without its fan-out, as a runner does that is killed right after the commit. The outbox row stays
+ * claimed until the claim expires.
  */
 const commitWithoutFanout = ({ acknowledged, crowd: { author } }: Stage) =>
   Effect.gen(function*() {
@@ -77,8 +83,8 @@ const untilServed = ({ crowd }: Stage) =>
   })
 
 /**
- * Publishes many posts at once and kills the runner at the first acknowledgement. Ends when all posts are acknowledged and delivered, and readers get
- * answers again.
+ * Publishes many posts at once and kills the runner at the first acknowledgement. Ends when all posts are acknowledged
+ * and delivered, and readers get answers again.
  */
 const publishAndKill = (stage: Stage, runner: Member, isOwn: boolean) =>
   Effect.gen(function*() {
@@ -108,7 +114,9 @@ const verify = ({ acknowledged, crowd }: Stage, when: string) =>
   Effect.gen(function*() {
     const expected = [...acknowledged].sort((a, b) => (a > b ? -1 : 1)).slice(0, newestMax)
     const homes = yield* Crowd.homes([...crowd.followers, crowd.author], newestMax)
-    const wrong = [...homes].filter(([, ids]) => ids.length !== expected.length || ids.some((id, n) => id !== expected[n]))
+    const wrong = [...homes].filter(([, ids]) =>
+      ids.length !== expected.length || ids.some((id, n) => id !== expected[n])
+    )
     if (wrong.length > 0) {
       yield* violated("every follower has every acknowledged post, once (I1, I2)", {
         when,

@@ -8,7 +8,8 @@ import { tokenOf } from "../bench/load/Tokens.ts"
 const reconnectMillis = 500
 
 /** Names one event of one person. `status` is the id of the post that the event is about. */
-export const keyOf = (person: number, event: "update" | "notification", status: string | undefined): string => `${event} ${status} for ${person}`
+export const keyOf = (person: number, event: "update" | "notification", status: string | undefined): string =>
+  `${event} ${status} for ${person}`
 
 /** Opens the streams of the first `count` people. They close with the scope. */
 export const open = Effect.fnUntraced(function*(url: string, count: number) {
@@ -25,19 +26,29 @@ export const open = Effect.fnUntraced(function*(url: string, count: number) {
     received.set(key, (received.get(key) ?? 0) + 1)
   }
   const connect = (person: number): WebSocket => {
-    const socket = new WebSocket(`${url.replace("http", "ws")}/api/v1/streaming?stream=user&access_token=${tokenOf(person)}`)
+    const socket = new WebSocket(
+      `${url.replace("http", "ws")}/api/v1/streaming?stream=user&access_token=${tokenOf(person)}`
+    )
     sockets.set(person, socket)
     return socket
       .on("message", (data) => receive(person, String(data)))
       .on("error", ({ message }) => refusals.push({ at: performance.now(), error: `stream: ${message}` }))
-      .on("close", () => setTimeout(() => sockets.has(person) && connect(person), reconnectMillis * (1 + person / count)).unref())
+      .on(
+        "close",
+        () => setTimeout(() => sockets.has(person) && connect(person), reconnectMillis * (1 + person / count)).unref()
+      )
   }
 
   yield* Effect.addFinalizer(() =>
     Effect.sync(() => {
       for (const socket of sockets.values()) socket.terminate()
       sockets.clear()
-    }))
-  yield* Effect.forEach(Array.from({ length: count }), (_, person) => Effect.promise(() => once(connect(person), "open")), { concurrency: 8 })
+    })
+  )
+  yield* Effect.forEach(
+    Array.from({ length: count }),
+    (_, person) => Effect.promise(() => once(connect(person), "open")),
+    { concurrency: 8 }
+  )
   return { received, refusals }
 })

@@ -46,14 +46,18 @@ export const start = <Kind extends string>(requests: Readonly<Record<Kind, () =>
     const answers: Array<Answer<Kind>> = []
     for (const kind of kinds) {
       const once = Effect.promise(async () => answers.push(await answerOf(kind, requests[kind])))
-      yield* Effect.replicateEffect(Effect.forkScoped(Effect.repeat(once, Schedule.spaced(pauseMillis))), clientsPerKind)
+      yield* Effect.replicateEffect(
+        Effect.forkScoped(Effect.repeat(once, Schedule.spaced(pauseMillis))),
+        clientsPerKind
+      )
     }
     /** Returns the answers to requests that began after a time of `performance.now()`. */
     const after = (time: number): ReadonlyArray<Answer<Kind>> => answers.filter(({ since }) => since > time)
     /** Waits for some answers to new requests of each kind, and returns them. */
     const sample = Effect.gen(function*() {
       const from = performance.now()
-      const isComplete = () => kinds.every((wanted) => after(from).filter(({ kind }) => kind === wanted).length >= sampleSize)
+      const isComplete = () =>
+        kinds.every((wanted) => after(from).filter(({ kind }) => kind === wanted).length >= sampleSize)
       yield* until("all kinds of requests are answered", Effect.sync(isComplete))
       return after(from)
     })

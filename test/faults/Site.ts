@@ -12,13 +12,19 @@ import type { Fixture } from "./Fixture.ts"
 import * as RequestLoops from "./RequestLoops.ts"
 import * as Visitors from "./Visitors.ts"
 
-/** A proxy in front of a server. `change` delays or holds back the server's answers. A server without a port uses that of the proxy. */
+/**
+ * A proxy in front of a server. `change` delays or holds back the server's answers. A server without a port uses that
+ * of the proxy.
+ */
 const linkTo = Effect.fnUntraced(function*(serverUrl: string) {
   const [server, url] = [new URL(serverUrl), new URL(serverUrl)]
   const target = () => ({ host: server.hostname, port: Number(server.port || url.port) })
   const conditions = { forth: LinkFlow.makeDirection(0, 0), back: LinkFlow.makeDirection(0, 0) }
   url.port = String((yield* LinkProxy.start({ target, conditions })).port)
-  return { url: url.href, change: (what: Parameters<typeof LinkFlow.change>[1]) => Effect.sync(() => LinkFlow.change(conditions.back, what)) }
+  return {
+    url: url.href,
+    change: (what: Parameters<typeof LinkFlow.change>[1]) => Effect.sync(() => LinkFlow.change(conditions.back, what))
+  }
 })
 
 /** The runner listens here. Other members reach its proxy, at the same port of 127.0.0.1. */
@@ -37,8 +43,16 @@ const write = (visitor: Visitors.Visitor, url: string) =>
 
 /** The reader's home timeline has one post, which they liked. The writer posts all the time. */
 const makePeople = Effect.fnUntraced(function*(url: string) {
-  const { people } = yield* Scenario.make(yield* Client.make({ attemptMillis: 5_000, patienceMillis: 40_000 }), "guest", 3)
-  const [author, reader, writer] = yield* Effect.all([Visitors.signIn(people[0]!.id), Visitors.signIn(people[1]!.id), Visitors.signIn(people[2]!.id)])
+  const { people } = yield* Scenario.make(
+    yield* Client.make({ attemptMillis: 5_000, patienceMillis: 40_000 }),
+    "guest",
+    3
+  )
+  const [author, reader, writer] = yield* Effect.all([
+    Visitors.signIn(people[0]!.id),
+    Visitors.signIn(people[1]!.id),
+    Visitors.signIn(people[2]!.id)
+  ])
   const account = `${url}/api/v1/accounts/${people[0]!.id}`
   yield* write(reader, `${account}/follow`)
   const liked = yield* Visitors.post(author, url, "hello")
@@ -78,11 +92,26 @@ export const start = Effect.fnUntraced(function*(fixture: Fixture) {
     S3_SECRET_ACCESS_KEY: bucket.secretAccessKey,
     S3_PATH_STYLE: "true"
   }
-  const startRunner = fixture.startRunner({ env: { ...env, RUNNER_LISTEN_HOST: runnerHost, RUNNER_PORT: new URL(links.runner.url).port } })
-  const [runner, ...fronts] = yield* Effect.all([startRunner, fixture.startFront({ env }), fixture.startFront({ env })], { concurrency: 3 })
+  const startRunner = fixture.startRunner({
+    env: { ...env, RUNNER_LISTEN_HOST: runnerHost, RUNNER_PORT: new URL(links.runner.url).port }
+  })
+  const [runner, ...fronts] = yield* Effect.all(
+    [startRunner, fixture.startFront({ env }), fixture.startFront({ env })],
+    { concurrency: 3 }
+  )
   const url = yield* Balancer.start(fronts.map((front) => front.url))
   const { liked, requests, writer } = yield* makePeople(url)
-  return { fronts, liked, links, objects, runner, startRunner, traffic: yield* RequestLoops.start(requests), url, writer }
+  return {
+    fronts,
+    liked,
+    links,
+    objects,
+    runner,
+    startRunner,
+    traffic: yield* RequestLoops.start(requests),
+    url,
+    writer
+  }
 })
 
 export type Site = Effect.Success<ReturnType<typeof start>>

@@ -12,7 +12,11 @@ export const make = (member: Member) =>
 
 /** Sharding that sends every message to `member`. */
 const layer = (member: Member) => {
-  const runner = Runner.make({ address: RunnerAddress.make("127.0.0.1", member.clusterPort), groups: ["default"], weight: 1 })
+  const runner = Runner.make({
+    address: RunnerAddress.make("127.0.0.1", member.clusterPort),
+    groups: ["default"],
+    weight: 1
+  })
   const alone = Layer.effect(
     RunnerStorage.RunnerStorage,
     Effect.tap(RunnerStorage.makeMemory, (storage) => storage.register(runner, true))
@@ -20,6 +24,8 @@ const layer = (member: Member) => {
   return SocketRunner.layerClientOnly.pipe(
     Layer.provide([NodeClusterSocket.layerClientProtocol, MessageStorage.layerNoop, alone]),
     Layer.provide(RpcSerialization.layerSchemaBinary()),
-    Layer.provideMerge(ShardingConfig.layer({ shardsPerGroup: TestCluster.shardsPerGroup, sendRetryInterval: "50 millis" }))
+    Layer.provideMerge(
+      ShardingConfig.layer({ shardsPerGroup: TestCluster.shardsPerGroup, sendRetryInterval: "50 millis" })
+    )
   )
 }

@@ -1,6 +1,6 @@
 /**
- * Steady traffic of many people, and a record of what they notice. They read home, post with a mention, and keep streams open. Requests start
- * on time even if earlier ones hang, and are never repeated.
+ * Steady traffic of many people, and a record of what they notice. They read home, post with a mention, and keep
+ * streams open. Requests start on time even if earlier ones hang, and are never repeated.
  */
 import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import * as Seeded from "@rookery/testkit/Seeded"
@@ -53,10 +53,21 @@ const listenersByAuthor = ({ accounts, followees, starts }: GraphGenerator.Follo
 const send = (agent: Agent, url: string, person: number, body?: object) =>
   new Promise<string>((resolve, reject) => {
     const headers = { authorization: `Bearer ${tokenOf(person)}`, "content-type": "application/json" }
-    const sent = request(url, { agent, headers, method: body === undefined ? "GET" : "POST", timeout: requestMillisMax }, (response) => {
-      text(response).then((answer) => response.statusCode === 200 ? resolve(answer) : reject(new Error(`${response.statusCode} for ${url}`)), reject)
+    const sent = request(url, {
+      agent,
+      headers,
+      method: body === undefined ? "GET" : "POST",
+      timeout: requestMillisMax
+    }, (response) => {
+      text(response).then(
+        (answer) =>
+          response.statusCode === 200 ? resolve(answer) : reject(new Error(`${response.statusCode} for ${url}`)),
+        reject
+      )
     })
-    sent.on("timeout", () => sent.destroy(new Error(`no answer for ${url}`))).on("error", reject).end(JSON.stringify(body))
+    sent.on("timeout", () => sent.destroy(new Error(`no answer for ${url}`))).on("error", reject).end(
+      JSON.stringify(body)
+    )
   })
 
 /** Opens the streams, and then sends requests until `finish` runs or the scope closes. */
@@ -71,7 +82,9 @@ export const start = Effect.fnUntraced(function*(url: string, graph: GraphGenera
   const read = (person: number) => send(agent, `${url}/api/v1/timelines/home?limit=20`, person).then(() => [])
   const post = async (author: number) => {
     const mentioned = random.int(plan.streams)
-    const answer = await send(agent, `${url}/api/v1/statuses`, author, { status: `Good morning, @${usernameOf(mentioned)}` })
+    const answer = await send(agent, `${url}/api/v1/statuses`, author, {
+      status: `Good morning, @${usernameOf(mentioned)}`
+    })
     const { id } = JSON.parse(answer) as { readonly id: string }
     const updates = listeners[author]!.map((person) => Listeners.keyOf(person, "update", id))
     return mentioned === author ? updates : [...updates, Listeners.keyOf(mentioned, "notification", id)]
@@ -81,7 +94,8 @@ export const start = Effect.fnUntraced(function*(url: string, graph: GraphGenera
   let started = 0
   const timer = setInterval(() => {
     const at = performance.now()
-    const record = (events: ReadonlyArray<string>, error?: string) => samples.push({ at, millis: performance.now() - at, error, events })
+    const record = (events: ReadonlyArray<string>, error?: string) =>
+      samples.push({ at, millis: performance.now() - at, error, events })
     while (started < (at - startedAt) * plan.rate / 1_000) {
       const act = started++ % postEvery === 0 ? post : read
       act(random.int(plan.people)).then(record, (error: Error) => record([], error.message))
@@ -97,13 +111,18 @@ export const start = Effect.fnUntraced(function*(url: string, graph: GraphGenera
     const events = requests.flatMap((sample) => sample.events)
     return {
       requests,
-      errors: [...requests, ...streams.refusals.filter(({ at }) => at >= from && at < to)].flatMap(({ error }) => error ?? []),
+      errors: [...requests, ...streams.refusals.filter(({ at }) => at >= from && at < to)].flatMap(({ error }) =>
+        error ?? []
+      ),
       events: events.length,
       lost: events.filter((key) => !streams.received.has(key)),
       repeated: events.filter((key) => (streams.received.get(key) ?? 0) > 1)
     }
   }
-  /** Ends the requests and waits for their answers. Then waits up to `millis` for the live events of requests since `from`. */
+  /**
+   * Ends the requests and waits for their answers. Then waits up to `millis` for the live events of requests since
+   * `from`.
+   */
   const finish = (from: number, millis: number) =>
     stop.pipe(
       Effect.andThen(until(() => samples.length === started)),

@@ -58,7 +58,9 @@ const sendWithRetries = (visitor: Visitor, url: string, init: RequestInit): Effe
       const { body, status } = yield* send(visitor, url, init)
       if (status === 200) return body
       if (status !== 503 && status !== 0) {
-        return yield* new UnexpectedAnswer({ message: `${init.method ?? "GET"} ${url} was answered ${status} ${JSON.stringify(body)}` })
+        return yield* new UnexpectedAnswer({
+          message: `${init.method ?? "GET"} ${url} was answered ${status} ${JSON.stringify(body)}`
+        })
       }
       yield* Effect.sleep(pauseMillis)
     }
@@ -104,6 +106,7 @@ export const listen = (visitor: Visitor, front: string): Effect.Effect<ReadonlyS
         })
         socket.addEventListener("open", () => resolve({ received, socket }), { once: true })
         socket.addEventListener("error", () => reject(new Error("the stream could not be opened")), { once: true })
-      })),
+      })
+    ),
     ({ socket }) => Effect.sync(() => socket.close())
   ).pipe(Effect.map(({ received }) => received))

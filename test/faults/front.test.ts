@@ -1,4 +1,6 @@
-/** Tests what client apps see through a front during faults. They may be asked to retry, but must get no other errors. */
+/**
+ * Tests what client apps see through a front during faults. They may be asked to retry, but must get no other errors.
+ */
 import { assert, describe, it } from "@effect/vitest"
 import * as Logs from "@rookery/observe/Logs"
 import * as Client from "@rookery/testkit/Client"
@@ -65,7 +67,10 @@ const setUp = (front: string) =>
     const scenario = yield* Scenario.make(client, "visitor", people)
     const visitors = yield* Effect.forEach(scenario.people, ({ id }) => Visitors.signIn(id))
     const followAll = (reader: Scenario.TestPerson) =>
-      Effect.forEach(scenario.people.filter((person) => person !== reader), ({ id }) => client.setFollow(reader.id, id, true))
+      Effect.forEach(
+        scenario.people.filter((person) => person !== reader),
+        ({ id }) => client.setFollow(reader.id, id, true)
+      )
     yield* Effect.forEach(scenario.people, followAll, { concurrency: people, discard: true })
     const streams = yield* Effect.forEach(visitors, (visitor) => Visitors.listen(visitor, front))
     return { front, client, scenario, visitors, streams } satisfies Scene
@@ -95,38 +100,54 @@ const timelineIsWhole = (front: string, visitor: Visitors.Visitor, acknowledged:
   })
 
 /**
- * Checks that streams which were open during the faults deliver new posts. A stream may miss a post while the front searches for moved shards. The
- * timeline has it, but this check then needs another post.
+ * Checks that streams which were open during the faults deliver new posts. A stream may miss a post while the front
+ * searches for moved shards. The timeline has it, but this check then needs another post.
  */
 const streamsDeliver = ({ client, scenario, streams }: Scene) =>
   Effect.gen(function*() {
     const posts: Array<string> = []
-    yield* soon(settleMillis, Effect.gen(function*() {
-      const post = yield* client.publish(scenario.people[0]!.id, `after all ${posts.length}`, draft("after all"))
-      posts.push(String(post.id))
-      yield* Effect.sleep(liveEventMillis)
-      const deaf = streams.flatMap((received, n) => received.has(String(post.id)) ? [] : [n])
-      if (deaf.length > 0) yield* Scenario.violated("an open stream delivers a post (I1)", { deaf, posts })
-    }))
+    yield* soon(
+      settleMillis,
+      Effect.gen(function*() {
+        const post = yield* client.publish(scenario.people[0]!.id, `after all ${posts.length}`, draft("after all"))
+        posts.push(String(post.id))
+        yield* Effect.sleep(liveEventMillis)
+        const deaf = streams.flatMap((received, n) => received.has(String(post.id)) ? [] : [n])
+        if (deaf.length > 0) yield* Scenario.violated("an open stream delivers a post (I1)", { deaf, posts })
+      })
+    )
     return posts.length
   })
 
 describe("client apps", () => {
-  it.live("post and read during every fault with no error except 503, and receive posts afterwards", () =>
-    Fixture.withFixture({ ...env, LOG_LEVEL: "Info" }, (fixture) =>
-      Effect.gen(function*() {
-        const [front] = yield* Effect.all([fixture.startFront(), fixture.startRunner(), fixture.startRunner()], { concurrency: 3 })
-        const scene = yield* setUp(front.url)
-        const acknowledged = yield* throughFaults(fixture, scene)
-        console.log(`${acknowledged.length} posts acknowledged, answers by status`, tallyOf(scene.visitors))
-        assert.isAbove(acknowledged.length, people)
-        yield* soon(settleMillis, Effect.forEach(
-          scene.visitors,
-          (visitor) => timelineIsWhole(front.url, visitor, acknowledged),
-          { concurrency: 2, discard: true }
-        ))
-        assert.include(front.logs(), Logs.names.memberEnded, "the front revalidates its caches when a runner is killed")
-        const posts = yield* streamsDeliver(scene)
-        console.log(`every open stream delivered the ${posts === 1 ? "first" : `${posts}th`} post after the faults`)
-      })), 180_000)
+  it.live(
+    "post and read during every fault with no error except 503, and receive posts afterwards",
+    () =>
+      Fixture.withFixture({ ...env, LOG_LEVEL: "Info" }, (fixture) =>
+        Effect.gen(function*() {
+          const [front] = yield* Effect.all([fixture.startFront(), fixture.startRunner(), fixture.startRunner()], {
+            concurrency: 3
+          })
+          const scene = yield* setUp(front.url)
+          const acknowledged = yield* throughFaults(fixture, scene)
+          console.log(`${acknowledged.length} posts acknowledged, answers by status`, tallyOf(scene.visitors))
+          assert.isAbove(acknowledged.length, people)
+          yield* soon(
+            settleMillis,
+            Effect.forEach(
+              scene.visitors,
+              (visitor) => timelineIsWhole(front.url, visitor, acknowledged),
+              { concurrency: 2, discard: true }
+            )
+          )
+          assert.include(
+            front.logs(),
+            Logs.names.memberEnded,
+            "the front revalidates its caches when a runner is killed"
+          )
+          const posts = yield* streamsDeliver(scene)
+          console.log(`every open stream delivered the ${posts === 1 ? "first" : `${posts}th`} post after the faults`)
+        })),
+    180_000
+  )
 })

@@ -18,7 +18,12 @@ describe("a cluster under load", () => {
           Effect.gen(function*() {
             const seed = firstSeed + n
             const from = Date.now()
-            const report = yield* underFault(fixture, { run: `fault${n}`, replay: Replay.fromSeed(seed, firstSeed), millis, fault })
+            const report = yield* underFault(fixture, {
+              run: `fault${n}`,
+              replay: Replay.fromSeed(seed, firstSeed),
+              millis,
+              fault
+            })
             console.log(`${name}: seed ${seed}, ${Date.now() - from} ms`, report)
           }), { discard: true })
         assert.strictEqual(runnersOf(fixture).length, 2)

@@ -50,39 +50,48 @@ const troubleIn = (said: string): ReadonlyArray<{ readonly message: unknown }> =
     .filter(({ level }) => level === "WARN" || level === "ERROR")
 
 describe("while Postgres is away", () => {
-  it.live("writes get an answer in time with a time to retry, and the log stays short", () =>
-    Effect.scoped(Effect.gen(function*() {
-      const folder = yield* program.folder
-      const postgres = yield* Fixture.restartable((port) =>
-        EmbeddedPostgres.start({ folder: join(folder, "postgres"), port, settings: UNSAFE_BUT_FAST }))
-      const env = { DATABASE_URL: postgres.now().url, DATA_DIR: folder, PORT: "0", LOG_FORMAT: "json" }
-      const one = yield* program.start("one", [], env)
-      const [, url] = yield* one.says(/is running at (http:\S+)/, 120_000)
-      const person = ["--email", "ada@example.org", "--password", "correct-horse"]
-      assert.strictEqual((yield* program.run("rookery", ["accounts", "create", "ada", ...person], env)).code, 0)
-      const token = (yield* program.run("rookery", ["accounts", "token", "ada"], env)).stdout.trim()
+  it.live(
+    "writes get an answer in time with a time to retry, and the log stays short",
+    () =>
+      Effect.scoped(Effect.gen(function*() {
+        const folder = yield* program.folder
+        const postgres = yield* Fixture.restartable((port) =>
+          EmbeddedPostgres.start({ folder: join(folder, "postgres"), port, settings: UNSAFE_BUT_FAST })
+        )
+        const env = { DATABASE_URL: postgres.now().url, DATA_DIR: folder, PORT: "0", LOG_FORMAT: "json" }
+        const one = yield* program.start("one", [], env)
+        const [, url] = yield* one.says(/is running at (http:\S+)/, 120_000)
+        const person = ["--email", "ada@example.org", "--password", "correct-horse"]
+        assert.strictEqual((yield* program.run("rookery", ["accounts", "create", "ada", ...person], env)).code, 0)
+        const token = (yield* program.run("rookery", ["accounts", "token", "ada"], env)).stdout.trim()
 
-      let done = false
-      const posting = yield* Effect.forkChild(keepPosting(url!, token, () => done))
-      yield* postgres.restart(awayMillis)
-      yield* one.says(new RegExp(Logs.names.dependencyBack))
-      done = true
-      const answers = yield* Fiber.join(posting)
-      const refused = answers.filter(({ status }) => status !== 200)
-      console.log(`${answers.length} writes, ${refused.length} refused, the slowest after ${Math.round(Math.max(...answers.map(({ millis }) => millis)))} ms`)
-      assert.isAbove(refused.length, 0)
-      for (const { millis, retryAfter, status, text } of answers) {
-        assert.isBelow(millis, answeredMillisMax)
-        if (status === 200) continue
-        assert.strictEqual(status, 503, text)
-        assert.match(retryAfter!, /^[15]$/)
-      }
-      assert.isTrue(refused.some(({ text }) => text.includes("cannot reach its database")))
-      assert.strictEqual((yield* Effect.promise(() => post(url!, token))).status, 200)
+        let done = false
+        const posting = yield* Effect.forkChild(keepPosting(url!, token, () => done))
+        yield* postgres.restart(awayMillis)
+        yield* one.says(new RegExp(Logs.names.dependencyBack))
+        done = true
+        const answers = yield* Fiber.join(posting)
+        const refused = answers.filter(({ status }) => status !== 200)
+        console.log(
+          `${answers.length} writes, ${refused.length} refused, the slowest after ${
+            Math.round(Math.max(...answers.map(({ millis }) => millis)))
+          } ms`
+        )
+        assert.isAbove(refused.length, 0)
+        for (const { millis, retryAfter, status, text } of answers) {
+          assert.isBelow(millis, answeredMillisMax)
+          if (status === 200) continue
+          assert.strictEqual(status, 503, text)
+          assert.match(retryAfter!, /^[15]$/)
+        }
+        assert.isTrue(refused.some(({ text }) => text.includes("cannot reach its database")))
+        assert.strictEqual((yield* Effect.promise(() => post(url!, token))).status, 200)
 
-      one.kill("SIGTERM")
-      const trouble = troubleIn((yield* one.ended).stdout)
-      assert.strictEqual(trouble.filter(({ message }) => message === Logs.names.dependencyLost).length, 1)
-      assert.isAtMost(trouble.length, 6, JSON.stringify(trouble))
-    })), 180_000)
+        one.kill("SIGTERM")
+        const trouble = troubleIn((yield* one.ended).stdout)
+        assert.strictEqual(trouble.filter(({ message }) => message === Logs.names.dependencyLost).length, 1)
+        assert.isAtMost(trouble.length, 6, JSON.stringify(trouble))
+      })),
+    180_000
+  )
 })

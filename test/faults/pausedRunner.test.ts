@@ -5,8 +5,8 @@ import { draft } from "@rookery/testkit/Drafts"
 import { Effect, Fiber, Schedule } from "effect"
 import { newest } from "../oracle/Perform.ts"
 import * as Scenario from "../oracle/Scenario.ts"
-import * as StaleClient from "./StaleClient.ts"
 import * as Fixture from "./Fixture.ts"
+import * as StaleClient from "./StaleClient.ts"
 
 /** Enough people that both runners own some. */
 const people = 16
@@ -35,41 +35,45 @@ const setUp = (fixture: Fixture.Fixture) =>
   })
 
 describe("a runner that is paused until its lease expires", () => {
-  it.live("refuses reads instead of returning old data, and loses no writes", () =>
-    Fixture.withFixture(env, (fixture) =>
-      Effect.gen(function*() {
-        const { author, before, client, direct, held, still } = yield* setUp(fixture)
-        assert.isAbove(held.length, 0)
-        yield* still.kill("SIGSTOP")
-        const during = yield* client.publish(author.id, "during", draft("news"))
-        // When the other runner shows the post to everybody, it has taken over all shards.
-        yield* Effect.forEach(held, (reader) => client.home(reader, newest(5)), { concurrency: 4 }).pipe(
-          Effect.repeat({
-            until: (pages) => pages.every((page) => page[0]?.id === during.id),
-            times: 100,
-            schedule: Schedule.spaced(100)
-          })
-        )
-        const reads = Array.from({ length: readsEach }, () => held).flat()
-        const asking = yield* Effect.forkChild(Effect.forEach(
-          reads,
-          (reader) => Effect.exit(direct.skeleton(reader, newest(5))),
-          { concurrency: "unbounded" }
-        ))
-        yield* Effect.sleep(300)
-        yield* still.kill("SIGCONT")
-        const answers = yield* Fiber.join(asking)
-        const answered = answers.filter((exit) => exit._tag === "Success")
-        console.log(`${reads.length} reads at the paused runner: ${answered.length} answered, the rest refused`)
-        const stale = answered.filter((exit) => exit.value[0]?.id !== during.id)
-        assert.strictEqual(stale.length, 0)
-
-        const after = yield* client.publish(author.id, "after", draft("news"))
-        const ids = [after.id, during.id, before.id]
-        const home = (reader: Scenario.TestPerson) =>
-          Effect.map(client.home(reader, newest(5)), (page) => page.map(({ id }) => id)).pipe(
-            Effect.repeat({ until: (page) => page.length === ids.length, times: 100, schedule: Schedule.spaced(100) })
+  it.live(
+    "refuses reads instead of returning old data, and loses no writes",
+    () =>
+      Fixture.withFixture(env, (fixture) =>
+        Effect.gen(function*() {
+          const { author, before, client, direct, held, still } = yield* setUp(fixture)
+          assert.isAbove(held.length, 0)
+          yield* still.kill("SIGSTOP")
+          const during = yield* client.publish(author.id, "during", draft("news"))
+          // When the other runner shows the post to everybody, it has taken over all shards.
+          yield* Effect.forEach(held, (reader) => client.home(reader, newest(5)), { concurrency: 4 }).pipe(
+            Effect.repeat({
+              until: (pages) => pages.every((page) => page[0]?.id === during.id),
+              times: 100,
+              schedule: Schedule.spaced(100)
+            })
           )
-        for (const reader of held) assert.deepStrictEqual(yield* home(reader), ids)
-      })), 90_000)
+          const reads = Array.from({ length: readsEach }, () => held).flat()
+          const asking = yield* Effect.forkChild(Effect.forEach(
+            reads,
+            (reader) => Effect.exit(direct.skeleton(reader, newest(5))),
+            { concurrency: "unbounded" }
+          ))
+          yield* Effect.sleep(300)
+          yield* still.kill("SIGCONT")
+          const answers = yield* Fiber.join(asking)
+          const answered = answers.filter((exit) => exit._tag === "Success")
+          console.log(`${reads.length} reads at the paused runner: ${answered.length} answered, the rest refused`)
+          const stale = answered.filter((exit) => exit.value[0]?.id !== during.id)
+          assert.strictEqual(stale.length, 0)
+
+          const after = yield* client.publish(author.id, "after", draft("news"))
+          const ids = [after.id, during.id, before.id]
+          const home = (reader: Scenario.TestPerson) =>
+            Effect.map(client.home(reader, newest(5)), (page) => page.map(({ id }) => id)).pipe(
+              Effect.repeat({ until: (page) => page.length === ids.length, times: 100, schedule: Schedule.spaced(100) })
+            )
+          for (const reader of held) assert.deepStrictEqual(yield* home(reader), ids)
+        })),
+    90_000
+  )
 })

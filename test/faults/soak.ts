@@ -11,21 +11,22 @@
  *
  *   npm run soak -- --datacenters 3 --processes --minutes 60 [--seed N]
  *
- * Ends with exit code 1 at the first violated promise. It prints a command that repeats the round, and the output of the members.
+ * Ends with exit code 1 at the first violated promise. It prints a command that repeats the round, and the output of
+ * the members.
  */
-import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
 import { ensureServers } from "@rookery/cluster/servers/Debian"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
 import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import * as Replay from "@rookery/testkit/Replay"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Cause, Effect, References } from "effect"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
-import * as Processes from "../datacenters/processes/Soak.ts"
 import * as OverNats from "../datacenters/inProcess/OverNats.ts"
+import * as Processes from "../datacenters/processes/Soak.ts"
 import { env, faults, underFault } from "./Faults.ts"
 import * as Fixture from "./Fixture.ts"
-import { prepare, type Stage, killDuringFanout, warm } from "./KillDuringFanout.ts"
+import { killDuringFanout, prepare, type Stage, warm } from "./KillDuringFanout.ts"
 
 const minutesDefault = 10
 const crowdSize = 10_000
@@ -74,13 +75,23 @@ const seed = Math.floor(numberOf("seed", values.seed, Math.random() * 0x1_0000_0
 const say = (text: string): void => console.log(`${new Date().toISOString()} ${text}`)
 
 const { only } = values
-const names = Object.keys(faults).filter((name) => only === undefined || name.toLowerCase().includes(only.toLowerCase()))
-if (names.length === 0) refuse(`--only is "${only}"; there are ${Object.keys(faults).map((name) => `"${name}"`).join(", ")}`)
+const names = Object.keys(faults).filter((name) =>
+  only === undefined || name.toLowerCase().includes(only.toLowerCase())
+)
+if (names.length === 0) {
+  refuse(`--only is "${only}"; there are ${Object.keys(faults).map((name) => `"${name}"`).join(", ")}`)
+}
 
 /** Returns the command that starts with the round of this seed. */
 const commandOf = (seed: number): string =>
-  ["npm run soak --", ...(["only", "datacenters"] as const).flatMap((name) => values[name] === undefined ? [] : [`--${name} ${values[name]}`]),
-    ...(values.processes === true ? ["--processes"] : []), `--seed ${seed}`].join(" ")
+  [
+    "npm run soak --",
+    ...(["only", "datacenters"] as const).flatMap((name) =>
+      values[name] === undefined ? [] : [`--${name} ${values[name]}`]
+    ),
+    ...(values.processes === true ? ["--processes"] : []),
+    `--seed ${seed}`
+  ].join(" ")
 
 const replayOf = (n: number): Replay.Replay => ({ seed: seed + n, again: commandOf(seed + n) })
 
@@ -91,8 +102,16 @@ const round = (fixture: Fixture.Fixture, stage: Stage, n: number) =>
     if (random.chance(killShare) && only === undefined) {
       const whose = random.pick(["own", "other"] as const)
       const killed = killDuringFanout(fixture, stage, whose)
-      const { doneMillis, millis, open } = yield* Replay.nameSeedOnFailure(replayOf(n), killed, () => `${whose} runner killed in fan-outs`)
-      return say(`round ${n}: ${whose} runner killed in ${open} fan-outs, served again after ${Math.round(millis)} ms, all finished after ${Math.round(doneMillis)} ms`)
+      const { doneMillis, millis, open } = yield* Replay.nameSeedOnFailure(
+        replayOf(n),
+        killed,
+        () => `${whose} runner killed in fan-outs`
+      )
+      return say(
+        `round ${n}: ${whose} runner killed in ${open} fan-outs, served again after ${
+          Math.round(millis)
+        } ms, all finished after ${Math.round(doneMillis)} ms`
+      )
     }
     const name = random.pick(names)
     const millis = 4_000 + random.int(12_000)
@@ -125,7 +144,11 @@ const inProcessSoak = (datacenters: number) =>
         millis: Math.min(inProcessRoundMillis, minutes * 60_000),
         datacenters
       })
-      say(`round ${n}: ${operations} operations, ${JSON.stringify(disturbances)}; ${checks} checks, all agreed within ${agreedMillis} ms of the repair`)
+      say(
+        `round ${n}: ${operations} operations, ${
+          JSON.stringify(disturbances)
+        }; ${checks} checks, all agreed within ${agreedMillis} ms of the repair`
+      )
     }
     say(`${n} rounds, no promise violated`)
   }).pipe(Effect.provideService(References.MinimumLogLevel, "Error"))
@@ -148,7 +171,8 @@ const program = chosen.pipe(
     Effect.sync(() => {
       console.error(`the soak with --seed ${seed} failed:\n${Cause.pretty(cause)}`)
       process.exitCode = 1
-    }))
+    })
+  )
 )
 
 const stop = new AbortController()

@@ -42,11 +42,15 @@ export const readHtml = (source: string): Element => {
     if (harmless.includes(code)) return
     throw new Error(`${code}: ${JSON.stringify(source.slice(Math.max(0, startOffset - 40), startOffset + 40))}`)
   }
-  return elementOf(source.startsWith("<!doctype") ? parse(source, { onParseError }) : parseFragment(source, { onParseError }))
+  return elementOf(
+    source.startsWith("<!doctype") ? parse(source, { onParseError }) : parseFragment(source, { onParseError })
+  )
 }
 
 /** All elements below `root`, or those with a name. */
 export const findAll = (root: Element, name?: string): ReadonlyArray<Element> =>
-  root.children.flatMap((child) => [...(name === undefined || child.name === name ? [child] : []), ...findAll(child, name)])
+  root.children.flatMap((
+    child
+  ) => [...(name === undefined || child.name === name ? [child] : []), ...findAll(child, name)])
 
 export const textOf = (root: Element, name: string): string | undefined => findAll(root, name)[0]?.text

@@ -9,13 +9,17 @@ import { findAll, readHtml, readXml, textOf } from "./Parsers.ts"
 
 const origin = "https://rookery.example"
 
-const asHtml = (text: string) => `<p>${text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;")}</p>`
+const asHtml = (text: string) =>
+  `<p>${text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;")}</p>`
 
 /** Everything that the post hides has the word "secret". */
 const postOf = (random: Seeded.Seeded): Post => {
   const text = (isHidden = false) => awkwardText(random, random.chance(0.1) ? 120 : 8) + (isHidden ? "secret" : "")
   const [isWarned, sensitive] = [random.chance(0.3), random.chance(0.3)]
-  const picture = () => ({ url: `${origin}/${isWarned || sensitive ? "secret" : "shown"}.jpg`, description: text(isWarned || sensitive) })
+  const picture = () => ({
+    url: `${origin}/${isWarned || sensitive ? "secret" : "shown"}.jpg`,
+    description: text(isWarned || sensitive)
+  })
   return {
     url: `${origin}/@ann/1`,
     createdAt: "2026-01-01T00:00:00.000Z",
@@ -55,8 +59,16 @@ describe("the RSS writer", () => {
         assert.includeMembers(["p", "a", "strong", "img", "ul", "li"], findAll(body).map(({ name }) => name), again)
         if (spoilerText !== "") continue
         const descriptions = sensitive ? [] : mediaAttachments.map(({ description }) => visible(description!))
-        assert.deepStrictEqual(findAll(body, "img").map(({ attributes }) => visible(attributes["alt"]!)), descriptions, again)
-        assert.deepStrictEqual(findAll(body, "li").map(({ text }) => visible(text)), (poll?.options ?? []).map((one) => visible(one.title)), again)
+        assert.deepStrictEqual(
+          findAll(body, "img").map(({ attributes }) => visible(attributes["alt"]!)),
+          descriptions,
+          again
+        )
+        assert.deepStrictEqual(
+          findAll(body, "li").map(({ text }) => visible(text)),
+          (poll?.options ?? []).map((one) => visible(one.title)),
+          again
+        )
       }
     }
   })

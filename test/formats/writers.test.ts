@@ -1,7 +1,7 @@
 /** Checks the writers of CSV, terminal lines and e-mail addresses with real parsers. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as CsvWriter from "@rookery/domain/tables/CsvWriter"
 import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
+import * as CsvWriter from "@rookery/domain/tables/CsvWriter"
 import * as TerminalText from "@rookery/domain/text/TerminalText"
 import { awkwardText } from "@rookery/testkit/AwkwardText"
 import * as Seeded from "@rookery/testkit/Seeded"
@@ -16,7 +16,10 @@ describe("the CSV writer", () => {
     const random = Seeded.make(seed)
     for (let run = 0; run < 1_000; run++) {
       const width = 1 + random.int(4)
-      const table = Array.from({ length: 1 + random.int(4) }, () => Array.from({ length: width }, () => awkwardText(random, 4)))
+      const table = Array.from(
+        { length: 1 + random.int(4) },
+        () => Array.from({ length: width }, () => awkwardText(random, 4))
+      )
       const cells = parse(table.map(CsvWriter.lineOf).join(""), { bom: true, record_delimiter: ["\r\n", "\n", "\r"] })
       for (const cell of cells.flat()) assert.notMatch(cell, /^[\t\r]|^\s*[=+@＝-]/, again)
       assert.deepStrictEqual(cells.map((row) => row.map(CsvWriter.unescapeFormula)), table, again)
@@ -24,7 +27,10 @@ describe("the CSV writer", () => {
   })
 
   it("leaves numbers and ordinary texts as they are, and quotes what other spreadsheets split", () => {
-    assert.strictEqual(CsvWriter.lineOf(["ann@example.org", "'tis", -1.5, 2n ** 60n, true]), "ann@example.org,'tis,-1.5,1152921504606846976,true\n")
+    assert.strictEqual(
+      CsvWriter.lineOf(["ann@example.org", "'tis", -1.5, 2n ** 60n, true]),
+      "ann@example.org,'tis,-1.5,1152921504606846976,true\n"
+    )
     assert.strictEqual(CsvWriter.lineOf(["a;=1", "=1", "'=1"]), "\"a;=1\",'=1,''=1\n")
   })
 })
@@ -42,25 +48,77 @@ describe("a text for the terminal", () => {
 
 describe("an e-mail address", () => {
   it("may have the forms that people use", () => {
-    for (const address of ["a@b.co", "o'neil+birds@mail.example.org", "first.last@xn--bcher-kva.example", "jörg@bücher.example", "用户@例子.中国", "12345@163.com"]) {
+    for (const address of [
+      "a@b.co",
+      "o'neil+birds@mail.example.org",
+      "first.last@xn--bcher-kva.example",
+      "jörg@bücher.example",
+      "用户@例子.中国",
+      "12345@163.com"
+    ]) {
       assert.isTrue(EmailAddress.isPublic(address), address)
     }
-    assert.deepStrictEqual([EmailAddress.isValid("root@localhost"), EmailAddress.isPublic("root@localhost"), EmailAddress.isPublic("a@127.0.0.1")], [true, false, false])
+    assert.deepStrictEqual(
+      [
+        EmailAddress.isValid("root@localhost"),
+        EmailAddress.isPublic("root@localhost"),
+        EmailAddress.isPublic("a@127.0.0.1")
+      ],
+      [true, false, false]
+    )
   })
 
   it("is refused if it names a list, a name, a route or nothing", () => {
-    const before = ["x,", "x;", "x:", "x ", "<", "(x)", "\"x\"", "x\\", "x\r\nBcc: ", "x%", "x!", "=?utf-8?q?x?=", "x@", ".", "x..", "x，", "\u200B", "\u3164", "x".repeat(60)]
+    const before = [
+      "x,",
+      "x;",
+      "x:",
+      "x ",
+      "<",
+      "(x)",
+      '"x"',
+      "x\\",
+      "x\r\nBcc: ",
+      "x%",
+      "x!",
+      "=?utf-8?q?x?=",
+      "x@",
+      ".",
+      "x..",
+      "x，",
+      "\u200B",
+      "\u3164",
+      "x".repeat(60)
+    ]
     const after = [",x", ">", ".", "-", "..com", "(x)", "\n", "/x", "。cn"]
-    const others = ["", "@", "victim", "victim@", "@example.org", "victim@[127.0.0.1]", "victim@ｅxample.org", `a@${"b.".repeat(130)}org`]
-    for (const address of [...before.map((x) => `${x}victim@example.org`), ...after.map((x) => `victim@example.org${x}`), ...others]) {
+    const others = [
+      "",
+      "@",
+      "victim",
+      "victim@",
+      "@example.org",
+      "victim@[127.0.0.1]",
+      "victim@ｅxample.org",
+      `a@${"b.".repeat(130)}org`
+    ]
+    for (const address of [
+      ...before.map((x) => `${x}victim@example.org`),
+      ...after.map((x) => `victim@example.org${x}`),
+      ...others
+    ]) {
       assert.isFalse(EmailAddress.isValid(address), address)
     }
   })
 
   it("is the same one mailbox for a mail parser, whenever it is accepted", () => {
     const random = Seeded.make(seed)
-    const accepted = Array.from({ length: 5_000 }, () => `${awkwardText(random, 2)}v${awkwardText(random, 1)}@example.org`).filter(EmailAddress.isValid)
+    const accepted = Array.from(
+      { length: 5_000 },
+      () => `${awkwardText(random, 2)}v${awkwardText(random, 1)}@example.org`
+    ).filter(EmailAddress.isValid)
     assert.isAbove(accepted.length, 100)
-    for (const address of accepted) assert.deepStrictEqual(addressParser(address).map((one) => one.address), [address], again)
+    for (const address of accepted) {
+      assert.deepStrictEqual(addressParser(address).map((one) => one.address), [address], again)
+    }
   })
 })

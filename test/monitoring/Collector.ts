@@ -18,7 +18,9 @@ const spansOf = ({ resourceSpans }: OtlpTracer.TraceData): ReadonlyArray<Span> =
 export const startCollector = Effect.fnUntraced(function*(authorization: string) {
   const spans: Array<Span> = []
   const server = createServer((request, response) => {
-    if (request.url !== "/v1/traces" || request.headers.authorization !== authorization) return void response.writeHead(403).end()
+    if (request.url !== "/v1/traces" || request.headers.authorization !== authorization) {
+      return void response.writeHead(403).end()
+    }
     void text(request).then((body) => {
       spans.push(...spansOf(JSON.parse(body)))
       response.end("{}")

@@ -1,4 +1,7 @@
-/** A series with its values in good times and in the incident, in promtool's notation: `0+60x90` starts at 0 and adds 60 for 90 minutes. */
+/**
+ * A series with its values in good times and in the incident, in promtool's notation: `0+60x90` starts at 0 and adds 60
+ * for 90 minutes.
+ */
 type Series = readonly [name: string, good: string, bad: string]
 
 const gauge = (name: string, good: number, bad = good): Series => [name, `${good}+0x90`, `${bad}+0x90`]
@@ -17,9 +20,15 @@ export const incidents: Readonly<Record<string, ReadonlyArray<Series>>> = {
   RookeryNoRunner: [[role("runner"), "1+0x90", "1 stale"], gauge(role("front"), 1)],
   RookeryProcessDown: [gauge(`up{job="rookery"}`, 1, 0), gauge(`up{job="other"}`, 0)],
   RookeryProcessRestarts: [["rookery_process_start_time_seconds", "1+0x80 2+0x10", "0+60x90"]],
-  RookeryPostgresDown: [gauge(`rookery_dependency_up{name="postgres"}`, 1, 0), gauge(`rookery_dependency_up{name="bus"}`, 0)],
+  RookeryPostgresDown: [
+    gauge(`rookery_dependency_up{name="postgres"}`, 1, 0),
+    gauge(`rookery_dependency_up{name="bus"}`, 0)
+  ],
   RookeryDependencyDown: [gauge(`rookery_dependency_up{name="bus"}`, 1, 0)],
-  RookeryRequestsFail: [counter(`rookery_http_requests_total{status="404"}`, 1_000), counter(`rookery_http_requests_total{status="503"}`, 5, 50)],
+  RookeryRequestsFail: [
+    counter(`rookery_http_requests_total{status="404"}`, 1_000),
+    counter(`rookery_http_requests_total{status="503"}`, 5, 50)
+  ],
   RookeryHomeSlow: slower("rookery_http_seconds", `route="/api/v1/timelines/home"`, "0.1", "2.5"),
   RookeryOverloaded: [gauge("rookery_overload_level", 1, 2)],
   RookeryNeedsFronts: [gauge("rookery_fronts_needed", 0.9, 1.2), gauge(role("front"), 1)],
@@ -28,15 +37,26 @@ export const incidents: Readonly<Record<string, ReadonlyArray<Series>>> = {
   RookeryPoolFull: [counter("rookery_postgres_pool_wait_seconds_total", 5, 200)],
   RookeryHeapFull: [gauge("rookery_process_heap_bytes", 50, 90), gauge("rookery_process_heap_limit_bytes", 100)],
   RookeryBreakerOpen: [counter(`rookery_breaker_refused_total{dependency="media"}`, 0, 3)],
-  RookeryRunnerSilent: [gauge(`rookery_breakers_open{dependency="runners"}`, 0, 1), gauge(`rookery_breakers_open{dependency="redis"}`, 1)],
+  RookeryRunnerSilent: [
+    gauge(`rookery_breakers_open{dependency="runners"}`, 0, 1),
+    gauge(`rookery_breakers_open{dependency="redis"}`, 1)
+  ],
   RookeryRunnerOverloaded: [gauge("rookery_runners_overloaded", 0, 1), counter("rookery_throttled_total", 0)],
   RookeryRunnerPaused: [["rookery_pauses_total", "1+0x90", "0+0x85 1+0x5"]],
-  RookeryTimelineWrong: [[`rookery_home_checks_total{result="different"}`, "0+0x90", "0+0x85 1+0x5"], counter(`rookery_home_checks_total{result="equal"}`, 6)],
+  RookeryTimelineWrong: [
+    [`rookery_home_checks_total{result="different"}`, "0+0x90", "0+0x85 1+0x5"],
+    counter(`rookery_home_checks_total{result="equal"}`, 6)
+  ],
   RookeryArchiveDamaged: [counter("rookery_archive_lost_total", 0, 1)],
 
   RookeryLinkDown: [gauge(`rookery_link_up{datacenter="eu"}`, 1, 0)],
-  RookeryLinkFlapping: ["a", "b"].map((instance) => [`rookery_link_up{datacenter="eu",instance="${instance}"}`, "1+0x90", "1 0 ".repeat(46).trim()]),
-  RookeryLinkLag: [gauge(`rookery_link_pending{datacenter="eu"}`, 10, 900), gauge(`rookery_link_up{datacenter="eu"}`, 1)],
+  RookeryLinkFlapping: ["a", "b"].map((
+    instance
+  ) => [`rookery_link_up{datacenter="eu",instance="${instance}"}`, "1+0x90", "1 0 ".repeat(46).trim()]),
+  RookeryLinkLag: [
+    gauge(`rookery_link_pending{datacenter="eu"}`, 10, 900),
+    gauge(`rookery_link_up{datacenter="eu"}`, 1)
+  ],
   RookeryGossipDelay: slower("rookery_gossip_delay_seconds", `datacenter="eu"`, "0.5", "30"),
   RookeryGossipBacklog: [gauge("rookery_gossip_outbox_oldest_seconds", 1, 90)],
   RookeryGossipRefused: [counter(`rookery_gossip_refused_total{datacenter="eu"}`, 0, 1)],

@@ -22,8 +22,12 @@ interface Rule {
 
 const root = join(import.meta.dirname, "../..")
 const ruleFiles = readdirSync(join(root, "config/alerts")).map((name) => join(root, "config/alerts", name))
-const rules = ruleFiles.flatMap((file) => parse(readFileSync(file, "utf8")).groups).flatMap((group): ReadonlyArray<Rule> => group.rules)
-const graphs = dashboards.flatMap(({ rows }) => Object.values(rows).flat()).flatMap(([, , queries]) => Object.entries(queries))
+const rules = ruleFiles.flatMap((file) => parse(readFileSync(file, "utf8")).groups).flatMap((
+  group
+): ReadonlyArray<Rule> => group.rules)
+const graphs = dashboards.flatMap(({ rows }) => Object.values(rows).flat()).flatMap(([, , queries]) =>
+  Object.entries(queries)
+)
 
 const labelsByMetric = new Map<string, ReadonlyArray<string>>([["up", []]])
 for (const { kind, labels, name } of Counters.registered()) {
@@ -31,7 +35,8 @@ for (const { kind, labels, name } of Counters.registered()) {
   else labelsByMetric.set(name, labels)
 }
 
-const found = (text: string, pattern: RegExp): ReadonlyArray<string> => Array.from(text.matchAll(pattern), ([, part]) => part!)
+const found = (text: string, pattern: RegExp): ReadonlyArray<string> =>
+  Array.from(text.matchAll(pattern), ([, part]) => part!)
 
 /** Asserts that the metrics of a query exist, and have the labels that it and its caption use. */
 const assertReal = (query: string, caption: string): void => {
@@ -51,7 +56,9 @@ const promtool = Effect.fnUntraced(function*(args: ReadonlyArray<string>, conten
   const { file: prometheus } = yield* requireServer("prometheus")
   const file = join(yield* program.folder, "input.yml")
   writeFileSync(file, JSON.stringify(content))
-  const { error, status, stderr, stdout } = spawnSync(join(dirname(prometheus), "promtool"), [...args, file], { encoding: "utf8" })
+  const { error, status, stderr, stdout } = spawnSync(join(dirname(prometheus), "promtool"), [...args, file], {
+    encoding: "utf8"
+  })
   assert.strictEqual(status, 0, error?.message ?? stdout + stderr)
 })
 
@@ -66,7 +73,10 @@ describe("alerts", () => {
   })
 
   it("have limits below the last bucket, since no quantile can exceed that", () => {
-    const histograms = { rookery_http_seconds: Metrics.httpSeconds, rookery_gossip_delay_seconds: Metrics.gossipDelaySeconds }
+    const histograms = {
+      rookery_http_seconds: Metrics.httpSeconds,
+      rookery_gossip_delay_seconds: Metrics.gossipDelaySeconds
+    }
     for (const { expr } of rules.filter((rule) => rule.expr.includes("histogram_quantile"))) {
       const [, histogram] = Object.entries(histograms).find(([name]) => expr.includes(name))!
       assert.isBelow(Number(expr.split("> ")[1]), histogram.at("test").bounds.at(-1)!, expr)
@@ -91,11 +101,16 @@ describe("alerts", () => {
 describe("dashboards", () => {
   it.live("have valid queries over real metrics and labels", () => {
     for (const [legend, query] of graphs) assertReal(query, legend)
-    const asRules = graphs.map(([, query], i) => ({ record: `graph_${i}`, expr: query.replaceAll("$__rate_interval", "1m") }))
+    const asRules = graphs.map(([, query], i) => ({
+      record: `graph_${i}`,
+      expr: query.replaceAll("$__rate_interval", "1m")
+    }))
     return promtool(["check", "rules"], { groups: [{ name: "dashboards", rules: asRules }] })
   })
 
   it("are committed as their source describes them", () => {
-    for (const dashboard of dashboards) assert.isTrue(readFileSync(fileOf(dashboard), "utf8") === jsonOf(dashboard), "run `npm run dashboards`")
+    for (const dashboard of dashboards) {
+      assert.isTrue(readFileSync(fileOf(dashboard), "utf8") === jsonOf(dashboard), "run `npm run dashboards`")
+    }
   })
 })

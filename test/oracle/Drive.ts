@@ -2,10 +2,10 @@
 import * as Replay from "@rookery/testkit/Replay"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Fiber } from "effect"
-import * as Plan from "./Plan.ts"
 import { perform } from "./Perform.ts"
-import { quiesce, verify } from "./Verify.ts"
+import * as Plan from "./Plan.ts"
 import type { Scenario } from "./Scenario.ts"
+import { quiesce, verify } from "./Verify.ts"
 
 export interface Drive {
   /** Contains the seed of all random choices. */
@@ -51,7 +51,10 @@ export const drive = (scenario: Scenario, options: Drive) => {
     report.batches++
     report.operations += operations.length
     yield* disturb
-    yield* Effect.forEach(operations, (operation) => perform(scenario, operation), { concurrency: "unbounded", discard: true })
+    yield* Effect.forEach(operations, (operation) => perform(scenario, operation), {
+      concurrency: "unbounded",
+      discard: true
+    })
     if (!checks.chance(1 / options.batchesPerCheck)) return
     report.checks++
     yield* check(scenario, options, checks)

@@ -1,11 +1,12 @@
 /**
- * Runs several runners in this process, with real sockets and shard locks. Runners join and leave while a client without shards uses their actors.
+ * Runs several runners in this process, with real sockets and shard locks. Runners join and leave while a client
+ * without shards uses their actors.
  */
-import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import type { Bus } from "@rookery/bus/Bus"
+import * as BusMemory from "@rookery/bus/memory/BusMemory"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as ClusterSockets from "@rookery/cluster/sharding/ClusterSockets"
 import { defaultKnobs, type Knobs } from "@rookery/cluster/sharding/ShardingSettings"
-import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as Entities from "@rookery/entities/Entities"
 import * as Replication from "@rookery/entities/Replication"
 import type { Settings } from "@rookery/entities/Settings"
@@ -60,7 +61,9 @@ const startRunner = (shared: Shared) =>
     const registered = Latch.makeUnsafe()
     const below = yield* buildAlone(member(shared, yield* findFreePort, true, registered), scope)
     yield* registered.await
-    yield* buildAlone(Entities.layer(shared.options.settings, Replication.none), scope).pipe(Effect.provideContext(below))
+    yield* buildAlone(Entities.layer(shared.options.settings, Replication.none), scope).pipe(
+      Effect.provideContext(below)
+    )
     return scope
   })
 
@@ -78,7 +81,9 @@ export const make = (options: Options, runners: number) =>
 
     /** Starts another runner, stops one in order, or does both at once. Only one change runs at a time. */
     const change = (random: Seeded): Effect.Effect<void, unknown> => {
-      const what = random.pick(running.length < 2 ? ["start"] : running.length > 3 ? ["stop"] : ["start", "stop", "replace"])
+      const what = random.pick(
+        running.length < 2 ? ["start"] : running.length > 3 ? ["stop"] : ["start", "stop", "replace"]
+      )
       const leaving = random.int(running.length)
       if (changing) return Effect.void
       changing = true

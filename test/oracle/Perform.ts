@@ -6,17 +6,26 @@ import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as Oracle from "@rookery/testkit/Oracle"
 import { Effect } from "effect"
 import type { Operation } from "./Plan.ts"
-import { violated, changingPair, readPage, withPair, type Scenario } from "./Scenario.ts"
+import { changingPair, readPage, type Scenario, violated, withPair } from "./Scenario.ts"
 
 type Of<Tag extends Operation["_tag"]> = Extract<Operation, { readonly _tag: Tag }>
 
 export const newest = (limit: number): PageQuery => ({ maxId: undefined, sinceId: 0n, minId: 0n, limit })
 
 /** The planned text. `people` are those whom it may mention. */
-export const textOf = ({ mentioned, post, tag }: Of<"Publish">, people: ReadonlyArray<{ readonly name: string }>): string =>
-  [`post ${post}`, ...(tag === null ? [] : [`#${tag}`]), ...(mentioned === null ? [] : [`@${people[mentioned]!.name}`])].join(" ")
+export const textOf = (
+  { mentioned, post, tag }: Of<"Publish">,
+  people: ReadonlyArray<{ readonly name: string }>
+): string =>
+  [`post ${post}`, ...(tag === null ? [] : [`#${tag}`]), ...(mentioned === null ? [] : [`@${people[mentioned]!.name}`])]
+    .join(" ")
 
-const draftOf = (operation: Of<"Publish">, text: string, replyTo: PostId | null, repostOf: PostId | null): PostDraft => ({
+const draftOf = (
+  operation: Of<"Publish">,
+  text: string,
+  replyTo: PostId | null,
+  repostOf: PostId | null
+): PostDraft => ({
   text,
   mentions: PostParts.namesOf(text, ""),
   spoiler: "",
@@ -28,14 +37,17 @@ const draftOf = (operation: Of<"Publish">, text: string, replyTo: PostId | null,
 })
 
 /** Returns the post with this number. Undefined if it was not created, for example a reply to a deleted post. */
-const postOf = (scenario: Scenario, post: number | null): PostId | null | undefined => post === null ? null : scenario.posts[post]
+const postOf = (scenario: Scenario, post: number | null): PostId | null | undefined =>
+  post === null ? null : scenario.posts[post]
 
 /** Whether a reply or repost is allowed depends on the relation between the two people. */
 const publish = (scenario: Scenario, operation: Of<"Publish">) =>
   Effect.suspend(() => {
     const by = scenario.people[operation.by]!
     const about = authorOf(scenario, operation.replyTo ?? operation.repostOf)
-    return about === undefined || about === by.id ? publishNow(scenario, operation) : withPair(scenario, by.id, about, publishNow(scenario, operation))
+    return about === undefined || about === by.id
+      ? publishNow(scenario, operation)
+      : withPair(scenario, by.id, about, publishNow(scenario, operation))
   })
 
 const authorOf = (scenario: Scenario, post: number | null): bigint | undefined => {
@@ -57,19 +69,28 @@ const publishNow = (scenario: Scenario, operation: Of<"Publish">) =>
     scenario.posts[operation.post] = post.id
     if (operation.again) {
       const repeated = yield* scenario.client.publish(by.id, key, draft)
-      if (repeated.id !== post.id) yield* violated("a request key publishes only once", { key, first: post.id, second: repeated.id })
+      if (repeated.id !== post.id) {
+        yield* violated("a request key publishes only once", { key, first: post.id, second: repeated.id })
+      }
     }
     // An older repost of the same post may hide a repost.
     if (repostOf !== null || isBeingDeleted(scenario, post.id) || !isShownTo(scenario, by.id, post.id)) return
     const page = yield* readPage(scenario, by, { ...newest(1), maxId: post.id + 1n })
     if (page[0]?.id !== post.id && !isBeingDeleted(scenario, post.id) && isShownTo(scenario, by.id, post.id)) {
-      yield* violated("an author's post is in their own timeline at once (I6)", { by: by.id, post: post.id, page: page.map(({ id }) => id) })
+      yield* violated("an author's post is in their own timeline at once (I6)", {
+        by: by.id,
+        post: post.id,
+        page: page.map(({ id }) => id)
+      })
     }
   }).pipe(
     Effect.catchTag("NotFound", (error) => {
-      const missing = [operation.replyTo, operation.repostOf].some((about) => about !== null && isBeingDeleted(scenario, scenario.posts[about]))
+      const missing = [operation.replyTo, operation.repostOf].some((about) =>
+        about !== null && isBeingDeleted(scenario, scenario.posts[about])
+      )
       const about = authorOf(scenario, operation.replyTo ?? operation.repostOf)
-      const isBarred = about !== undefined && Oracle.isBlocked(scenario.oracle, scenario.people[operation.by]!.id, about)
+      const isBarred = about !== undefined &&
+        Oracle.isBlocked(scenario.oracle, scenario.people[operation.by]!.id, about)
       return missing || isBarred ? Effect.void : Effect.fail(error)
     })
   )
@@ -97,8 +118,10 @@ const follow = (scenario: Scenario, { by, followee, following }: Of<"Follow">) =
       for (const [id, author] of reader.seen) if (author === other.id) reader.seen.delete(id)
     }
   }).pipe(
-    Effect.catchTag("Refused", (error) =>
-      Oracle.isBlocked(scenario.oracle, reader.id, other.id) ? Effect.void : Effect.fail(error))
+    Effect.catchTag(
+      "Refused",
+      (error) => Oracle.isBlocked(scenario.oracle, reader.id, other.id) ? Effect.void : Effect.fail(error)
+    )
   )
   return Effect.andThen(changingPair(scenario, reader.id, other.id, change), readPage(scenario, reader, newest(40)))
 }
@@ -150,8 +173,11 @@ const remove = (scenario: Scenario, operation: Of<"Delete">) =>
     if (id === undefined) return
     const mayBeGone = isBeingDeleted(scenario, id)
     scenario.deleting.add(id)
-    yield* Effect.catchTag(scenario.client.remove(by.id, id), "NotFound", () =>
-      mayBeGone ? Effect.void : violated("a repeated deletion gets an answer", { id }))
+    yield* Effect.catchTag(
+      scenario.client.remove(by.id, id),
+      "NotFound",
+      () => mayBeGone ? Effect.void : violated("a repeated deletion gets an answer", { id })
+    )
     Oracle.remove(scenario.oracle, id)
     yield* readPage(scenario, by, { ...newest(5), maxId: id + 1n })
   })
@@ -172,14 +198,22 @@ const like = (scenario: Scenario, operation: Of<"Like">) =>
     if (id === undefined) return
     const by = scenario.people[operation.by]!
     const author = scenario.oracle.posts.get(id)!.author
-    yield* withPair(scenario, by.id, author, Effect.gen(function*() {
-      yield* scenario.client.setLike(by.id, id, operation.liked)
-      // A front would refuse this like, and the database ignores it.
-      if (operation.liked && Oracle.isBlocked(scenario.oracle, by.id, author)) return
-      Oracle.setLike(scenario.oracle, by.id, id, operation.liked)
-    }))
+    yield* withPair(
+      scenario,
+      by.id,
+      author,
+      Effect.gen(function*() {
+        yield* scenario.client.setLike(by.id, id, operation.liked)
+        // A front would refuse this like, and the database ignores it.
+        if (operation.liked && Oracle.isBlocked(scenario.oracle, by.id, author)) return
+        Oracle.setLike(scenario.oracle, by.id, id, operation.liked)
+      })
+    )
   }).pipe(
-    Effect.catchTag("NotFound", (error) => isBeingDeleted(scenario, scenario.posts[operation.post]) ? Effect.void : Effect.fail(error))
+    Effect.catchTag(
+      "NotFound",
+      (error) => isBeingDeleted(scenario, scenario.posts[operation.post]) ? Effect.void : Effect.fail(error)
+    )
   )
 
 const setOverride = (scenario: Scenario, { by, override }: Of<"Override">) =>
@@ -189,8 +223,16 @@ const setOverride = (scenario: Scenario, { by, override }: Of<"Override">) =>
     scenario.overrides.set(id, override)
   })
 
-/** Makes a query for a page of the given kind, at a position in the timeline (0…1), or sometimes at an id that is not in it. */
-export const queryOf = (timeline: ReadonlyArray<bigint>, kind: Of<"Read">["kind"], limit: number, anchor: number): PageQuery => {
+/**
+ * Makes a query for a page of the given kind, at a position in the timeline (0…1), or sometimes at an id that is not in
+ * it.
+ */
+export const queryOf = (
+  timeline: ReadonlyArray<bigint>,
+  kind: Of<"Read">["kind"],
+  limit: number,
+  anchor: number
+): PageQuery => {
   const at = timeline[Math.floor(anchor * timeline.length)]
   if (at === undefined || kind === "newest") return newest(limit)
   const id = anchor < 0.2 ? at + 1n : at

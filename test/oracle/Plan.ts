@@ -1,6 +1,6 @@
 /**
- * Plans a random run from its seed. People and posts are numbers in the order of the plan. No choice depends on an answer, so a seed always gives the
- * same run, whatever the timing.
+ * Plans a random run from its seed. People and posts are numbers in the order of the plan. No choice depends on an
+ * answer, so a seed always gives the same run, whatever the timing.
  */
 import type { Visibility } from "@rookery/domain/posts/Post"
 import type { Override } from "@rookery/domain/timelines/FanoutMode"
@@ -27,12 +27,24 @@ export type Operation =
   | { readonly _tag: "Block"; readonly by: number; readonly other: number; readonly blocked: boolean }
   | { readonly _tag: "Mute"; readonly by: number; readonly other: number; readonly muted: boolean }
   /** Adds somebody to a list of this person, or removes them. */
-  | { readonly _tag: "List"; readonly by: number; readonly exclusive: boolean; readonly other: number; readonly listed: boolean }
+  | {
+    readonly _tag: "List"
+    readonly by: number
+    readonly exclusive: boolean
+    readonly other: number
+    readonly listed: boolean
+  }
   | { readonly _tag: "Delete"; readonly by: number; readonly post: number }
   | { readonly _tag: "Edit"; readonly by: number; readonly post: number; readonly text: string }
   | { readonly _tag: "Like"; readonly by: number; readonly post: number; readonly liked: boolean }
   | { readonly _tag: "Override"; readonly by: number; readonly override: Override }
-  | { readonly _tag: "Read"; readonly by: number; readonly kind: ReadKind; readonly limit: number; readonly anchor: number }
+  | {
+    readonly _tag: "Read"
+    readonly by: number
+    readonly kind: ReadKind
+    readonly limit: number
+    readonly anchor: number
+  }
 
 export const readKinds = ["newest", "below", "since", "above"] as const
 export type ReadKind = (typeof readKinds)[number]
@@ -47,7 +59,10 @@ interface PlannedPost {
 export interface Plan {
   readonly random: Seeded.Seeded
   readonly people: number
-  /** Hashtags of this plan only. Several rounds may share a database, and home timelines have posts of strangers with followed hashtags. */
+  /**
+   * Hashtags of this plan only. Several rounds may share a database, and home timelines have posts of strangers with
+   * followed hashtags.
+   */
   readonly tags: ReadonlyArray<string>
   readonly posts: Array<PlannedPost>
   readonly follows: ReadonlyArray<Set<number>>
@@ -97,7 +112,9 @@ const publish = (plan: Plan, by: number, before: number): Operation => {
   const how = random.weighted({ plain: 6, reply: 2, repost: 2 })
   const about = how === "plain" ? null : livingPost(plan, before, isOpen)
   const repostOf = how === "repost" ? about : null
-  const visibility: Visibility = repostOf === null ? random.weighted(visibilityWeights) : random.weighted({ public: 4, private: 1 })
+  const visibility: Visibility = repostOf === null
+    ? random.weighted(visibilityWeights)
+    : random.weighted({ public: 4, private: 1 })
   const post = plan.posts.push({ author: by, visibility, repostOf, deleted: false }) - 1
   const mentioned = random.chance(0.15) ? random.int(plan.people) : null
   return {
@@ -195,12 +212,32 @@ const list = (plan: Plan, by: number): Operation => {
   return { _tag: "List", by, exclusive, other: whom, listed }
 }
 
-const override = (plan: Plan, by: number): Operation =>
-  ({ _tag: "Override", by, override: plan.random.weighted({ auto: 2, push: 1, pull: 1 }) })
+const override = (plan: Plan, by: number): Operation => ({
+  _tag: "Override",
+  by,
+  override: plan.random.weighted({ auto: 2, push: 1, pull: 1 })
+})
 
-const followTag = ({ random, tags }: Plan, by: number): Operation => ({ _tag: "FollowTag", by, tag: random.pick(tags), following: random.chance(0.5) })
+const followTag = ({ random, tags }: Plan, by: number): Operation => ({
+  _tag: "FollowTag",
+  by,
+  tag: random.pick(tags),
+  following: random.chance(0.5)
+})
 
-const weights = { publish: 10, follow: 7, followTag: 1, block: 1, mute: 2, list: 2, remove: 2, edit: 1, like: 3, override: 0.5, read: 8 }
+const weights = {
+  publish: 10,
+  follow: 7,
+  followTag: 1,
+  block: 1,
+  mute: 2,
+  list: 2,
+  remove: 2,
+  edit: 1,
+  like: 3,
+  override: 0.5,
+  read: 8
+}
 
 const operation = (plan: Plan, by: number, before: number): Operation => {
   switch (plan.random.weighted(weights)) {
@@ -230,12 +267,15 @@ const operation = (plan: Plan, by: number, before: number): Operation => {
 }
 
 /**
- * Returns operations that run at the same time, each by a different person. In one of eight batches, many people follow or unfollow a popular author
- * who is publishing.
+ * Returns operations that run at the same time, each by a different person. In one of eight batches, many people follow
+ * or unfollow a popular author who is publishing.
  */
 export const nextBatch = (plan: Plan): ReadonlyArray<Operation> => {
   const before = plan.posts.length
-  const actors = Seeded.shuffled(plan.random, Array.from({ length: plan.people }, (_, n) => n)).slice(0, 1 + plan.random.int(plan.people))
+  const actors = Seeded.shuffled(plan.random, Array.from({ length: plan.people }, (_, n) => n)).slice(
+    0,
+    1 + plan.random.int(plan.people)
+  )
   if (!plan.random.chance(0.125)) return actors.map((by) => operation(plan, by, before))
   const star = popular(plan)
   const following = plan.random.chance(0.5)

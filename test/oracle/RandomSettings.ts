@@ -1,4 +1,7 @@
-/** Chooses random limits. Small ones make rare events frequent. Large ones prevent reloads, so that errors in deliveries stay visible. */
+/**
+ * Chooses random limits. Small ones make rare events frequent. Large ones prevent reloads, so that errors in deliveries
+ * stay visible.
+ */
 import type { Settings } from "@rookery/entities/Settings"
 import type { Seeded } from "@rookery/testkit/Seeded"
 

@@ -1,15 +1,15 @@
 /** People and posts of a random run, the oracle, and checks that are valid while people are writing. */
-import { defaultThreshold, type Override, type Threshold } from "@rookery/domain/timelines/FanoutMode"
 import { AccountId, type PostId } from "@rookery/domain/ids/Ids"
 import { repliesPolicies } from "@rookery/domain/lists/Lists"
 import type { Post } from "@rookery/domain/posts/Post"
 import * as PostParts from "@rookery/domain/text/TextTokens"
+import { defaultThreshold, type Override, type Threshold } from "@rookery/domain/timelines/FanoutMode"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import { type ListSettings, ListStore } from "@rookery/store/lists/ListStore"
 import type * as Client from "@rookery/testkit/Client"
 import * as Oracle from "@rookery/testkit/Oracle"
-import { type ListSettings, ListStore } from "@rookery/store/lists/ListStore"
-import { IdSource } from "@rookery/store/ids/IdSource"
-import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { Effect, Semaphore } from "effect"
 
 export interface TestPerson extends Client.Person {
@@ -32,7 +32,10 @@ export interface Scenario {
   readonly overrides: Map<bigint, Override>
   /** Thresholds of the fan-out mode, equal to the cluster's setting. */
   readonly threshold: Threshold
-  /** Pairs whose relation is changing now, and pairs whose relation has changed (latest last). A read at the same time proves nothing about them. */
+  /**
+   * Pairs whose relation is changing now, and pairs whose relation has changed (latest last). A read at the same time
+   * proves nothing about them.
+   */
   readonly changing: Set<string>
   readonly changed: Array<string>
   /** One operation at a time for each pair, since its result depends on the relation between the two. */
@@ -49,8 +52,10 @@ export class InvariantViolation extends Error {
   }
 }
 
-export const violated = (promise: string, detail: Readonly<Record<string, unknown>>): Effect.Effect<never, InvariantViolation> =>
-  Effect.fail(new InvariantViolation(promise, detail))
+export const violated = (
+  promise: string,
+  detail: Readonly<Record<string, unknown>>
+): Effect.Effect<never, InvariantViolation> => Effect.fail(new InvariantViolation(promise, detail))
 
 const createPerson = (client: Client.Client, oracle: Oracle.Oracle, run: string, n: number) =>
   Effect.gen(function*() {
@@ -66,8 +71,17 @@ const createPerson = (client: Client.Client, oracle: Oracle.Oracle, run: string,
     })
     if (typeof row === "string") return yield* violated("an unused name is free", { n, taken: row })
     const repliesPolicy = repliesPolicies[n % repliesPolicies.length]!
-    const [list, exclusiveList] = yield* Effect.all([false, true].map((exclusive) => createList(oracle, id, { title: "list", repliesPolicy, exclusive })))
-    return { id, no: row.no, name: row.username, list: list!, exclusiveList: exclusiveList!, seen: new Map<bigint, bigint>() }
+    const [list, exclusiveList] = yield* Effect.all(
+      [false, true].map((exclusive) => createList(oracle, id, { title: "list", repliesPolicy, exclusive }))
+    )
+    return {
+      id,
+      no: row.no,
+      name: row.username,
+      list: list!,
+      exclusiveList: exclusiveList!,
+      seen: new Map<bigint, bigint>()
+    }
   })
 
 const createList = (oracle: Oracle.Oracle, owner: AccountId, settings: ListSettings) =>
@@ -80,7 +94,10 @@ const createList = (oracle: Oracle.Oracle, owner: AccountId, settings: ListSetti
 export const make = (client: Client.Client, run: string, people: number, threshold = defaultThreshold) =>
   Effect.gen(function*() {
     const oracle = Oracle.make()
-    const everyone = yield* Effect.forEach(Array.from({ length: people }, (_, n) => n), (n) => createPerson(client, oracle, run, n))
+    const everyone = yield* Effect.forEach(
+      Array.from({ length: people }, (_, n) => n),
+      (n) => createPerson(client, oracle, run, n)
+    )
     for (const person of everyone) Oracle.addAccount(oracle, person.id, person.name)
     const scenario: Scenario = {
       client,
@@ -109,17 +126,27 @@ export const withPair = <A, E, R>(scenario: Scenario, one: bigint, other: bigint
 }
 
 /** Runs a change of the relation between two people. Until it ends, reads prove nothing about them. */
-export const changingPair = <A, E, R>(scenario: Scenario, one: bigint, other: bigint, change: Effect.Effect<A, E, R>) => {
+export const changingPair = <A, E, R>(
+  scenario: Scenario,
+  one: bigint,
+  other: bigint,
+  change: Effect.Effect<A, E, R>
+) => {
   const pair = pairOf(one, other)
-  return withPair(scenario, one, other, Effect.acquireUseRelease(
-    Effect.sync(() => void scenario.changing.add(pair)),
-    () => change,
-    () =>
-      Effect.sync(() => {
-        scenario.changing.delete(pair)
-        scenario.changed.push(pair)
-      })
-  ))
+  return withPair(
+    scenario,
+    one,
+    other,
+    Effect.acquireUseRelease(
+      Effect.sync(() => void scenario.changing.add(pair)),
+      () => change,
+      () =>
+        Effect.sync(() => {
+          scenario.changing.delete(pair)
+          scenario.changed.push(pair)
+        })
+    )
+  )
 }
 
 const isBeingDeleted = (scenario: Scenario, id: bigint): boolean => {
@@ -131,35 +158,56 @@ const isBeingDeleted = (scenario: Scenario, id: bigint): boolean => {
 const inRange = (query: PageQuery, id: bigint): boolean =>
   (query.maxId === undefined || id < query.maxId) && id > query.sinceId && id > query.minId
 
-/** True if the page must contain this id when it is in the timeline. A short page covers the whole range of the query. */
+/**
+ * True if the page must contain this id when it is in the timeline. A short page covers the whole range of the query.
+ */
 const covers = (query: PageQuery, page: ReadonlyArray<Post>, id: bigint): boolean => {
   if (!inRange(query, id)) return false
   if (page.length < query.limit) return true
   return query.minId > 0n ? id <= page[0]!.id : id >= page.at(-1)!.id
 }
 
-/** Returns what is wrong with a page: order, bounds or hidden people. `gone` has the posts that were deleted before the request. */
-const flaw = (scenario: Scenario, reader: TestPerson, query: PageQuery, page: ReadonlyArray<Post>, gone: ReadonlySet<bigint>, uncertain: ReadonlySet<string>): string | undefined => {
+/**
+ * Returns what is wrong with a page: order, bounds or hidden people. `gone` has the posts that were deleted before the
+ * request.
+ */
+const flaw = (
+  scenario: Scenario,
+  reader: TestPerson,
+  query: PageQuery,
+  page: ReadonlyArray<Post>,
+  gone: ReadonlySet<bigint>,
+  uncertain: ReadonlySet<string>
+): string | undefined => {
   if (page.length > query.limit) return "a page has at most `limit` posts"
   for (const [n, post] of page.entries()) {
     if (n > 0 && post.id >= page[n - 1]!.id) return "a page has each post once, newest first (I2)"
     if (!inRange(query, post.id)) return "a page stays within its bounds (I7)"
-    if (gone.has(post.id) || (post.repostOf !== null && gone.has(post.repostOf))) return "a deleted post stays deleted (I3)"
+    if (gone.has(post.id) || (post.repostOf !== null && gone.has(post.repostOf))) {
+      return "a deleted post stays deleted (I3)"
+    }
     const authors = Oracle.authorsOf(scenario.oracle, scenario.oracle.posts.get(post.id) ?? { ...post, deleted: false })
     if (authors.some((author) => uncertain.has(pairOf(reader.id, author)))) continue
-    if (authors.some((author) => Oracle.isHidden(scenario.oracle, reader.id, author))) return "nobody blocked or muted is in a timeline (I4)"
+    if (authors.some((author) => Oracle.isHidden(scenario.oracle, reader.id, author))) {
+      return "nobody blocked or muted is in a timeline (I4)"
+    }
     if (post.author === reader.id) continue
-    if (Oracle.isInExclusiveList(scenario.oracle, reader.id, post.author)) return "members of exclusive lists are not in a home timeline"
+    if (Oracle.isInExclusiveList(scenario.oracle, reader.id, post.author)) {
+      return "members of exclusive lists are not in a home timeline"
+    }
     const isFollowed = scenario.oracle.follows.get(reader.id)!.has(post.author)
-    if (!isFollowed && PostParts.tagsOf(post.text).length === 0) return "only followed authors and hashtags are in a timeline (I4)"
+    if (!isFollowed && PostParts.tagsOf(post.text).length === 0) {
+      return "only followed authors and hashtags are in a timeline (I4)"
+    }
     if (post.visibility === "direct") return "nobody else sees a direct post"
   }
   return undefined
 }
 
 /**
- * True if a post that was read before must still be there. A block by its author may have ended the follow. A repost may go when an older repost of
- * the same post arrives, and a post with a hashtag when somebody edits it or unfollows the hashtag.
+ * True if a post that was read before must still be there. A block by its author may have ended the follow. A repost
+ * may go when an older repost of the same post arrives, and a post with a hashtag when somebody edits it or unfollows
+ * the hashtag.
  */
 const isDue = (scenario: Scenario, reader: TestPerson, id: bigint, uncertain: ReadonlySet<string>): boolean => {
   const post = scenario.oracle.posts.get(id)
@@ -179,10 +227,21 @@ export const readPage = (scenario: Scenario, reader: TestPerson, query: PageQuer
     const uncertain = new Set([...changing, ...scenario.changing, ...scenario.changed.slice(changed)])
     const ids = page.map((post) => post.id as bigint)
     const found = flaw(scenario, reader, query, page, gone, uncertain)
-    if (found !== undefined) return yield* violated(found, { reader: reader.id, query, ids, authors: page.map((post) => post.author) })
+    if (found !== undefined) {
+      return yield* violated(found, { reader: reader.id, query, ids, authors: page.map((post) => post.author) })
+    }
     for (const id of reader.seen.keys()) {
-      if (covers(query, page, id) && !ids.includes(id) && !isBeingDeleted(scenario, id) && isDue(scenario, reader, id, uncertain)) {
-        return yield* violated("a post that was read once stays readable (I6)", { reader: reader.id, query, ids, missing: id, post: scenario.oracle.posts.get(id) })
+      if (
+        covers(query, page, id) && !ids.includes(id) && !isBeingDeleted(scenario, id) &&
+        isDue(scenario, reader, id, uncertain)
+      ) {
+        return yield* violated("a post that was read once stays readable (I6)", {
+          reader: reader.id,
+          query,
+          ids,
+          missing: id,
+          post: scenario.oracle.posts.get(id)
+        })
       }
     }
     for (const post of page) reader.seen.set(post.id, post.author)

@@ -1,16 +1,16 @@
 /** Checks every page of every timeline and every counter against the oracle, once all deliveries have finished. */
-import type { Mode } from "@rookery/domain/timelines/FanoutMode"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import type { Seeded } from "@rookery/testkit/Seeded"
-import * as Oracle from "@rookery/testkit/Oracle"
+import type { Mode } from "@rookery/domain/timelines/FanoutMode"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
+import * as Oracle from "@rookery/testkit/Oracle"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect, Schedule } from "effect"
-import { readKinds } from "./Plan.ts"
 import { newest, queryOf } from "./Perform.ts"
-import { violated, readPage, type TestPerson, type Scenario } from "./Scenario.ts"
+import { readKinds } from "./Plan.ts"
+import { readPage, type Scenario, type TestPerson, violated } from "./Scenario.ts"
 
 /** Waits until the outbox is empty. Fails if a row remains. */
 export const quiesce = (withinMillis: number) =>
@@ -44,11 +44,17 @@ const walk = (scenario: Scenario, reader: TestPerson, random: Seeded) =>
       if (page.length < limit) break
     }
     if (!same(expected, actual)) {
-      yield* violated("a home timeline equals the oracle's (I8)", { reader: reader.id, limits, ...difference(scenario, expected, actual) })
+      yield* violated("a home timeline equals the oracle's (I8)", {
+        reader: reader.id,
+        limits,
+        ...difference(scenario, expected, actual)
+      })
     }
     for (const post of yield* scenario.client.hydrate(actual.map((id) => ({ id, authorNo: 0 })))) {
       const text = scenario.oracle.posts.get(post.id)!.text
-      if (post.text !== text) yield* violated("a post has its last text", { id: post.id, expected: text, actual: post.text })
+      if (post.text !== text) {
+        yield* violated("a post has its last text", { id: post.id, expected: text, actual: post.text })
+      }
     }
   })
 
@@ -64,13 +70,18 @@ const listTimeline = (scenario: Scenario, owner: TestPerson, list: bigint, rando
       if (page.length < limit) break
     }
     if (same(expected, actual)) return
-    yield* violated("a list equals the oracle's (I8)", { list: scenario.oracle.lists.get(list)!, limit, ...difference(scenario, expected, actual) })
+    yield* violated("a list equals the oracle's (I8)", {
+      list: scenario.oracle.lists.get(list)!,
+      limit,
+      ...difference(scenario, expected, actual)
+    })
   })
 
 /** Checks that the ids contain no posts of hidden people, even before a front applies its rules. */
 const skeletonIsClean = (scenario: Scenario, reader: TestPerson) =>
   Effect.gen(function*() {
-    const isHidden = ({ id }: TestPerson) => Oracle.isHidden(scenario.oracle, reader.id, id) || Oracle.isInExclusiveList(scenario.oracle, reader.id, id)
+    const isHidden = ({ id }: TestPerson) =>
+      Oracle.isHidden(scenario.oracle, reader.id, id) || Oracle.isInExclusiveList(scenario.oracle, reader.id, id)
     const hidden = new Set(scenario.people.filter(isHidden).map((person) => person.no))
     const entries = yield* scenario.client.skeleton(reader, newest(40))
     const found = entries.filter((entry) => hidden.has(entry.authorNo))
@@ -86,13 +97,21 @@ const pages = (scenario: Scenario, reader: TestPerson, random: Seeded) =>
       const expected = Oracle.page(timeline, query)
       const actual = (yield* readPage(scenario, reader, query)).map((post) => post.id as bigint)
       if (!same(expected, actual)) {
-        yield* violated("a page equals the oracle's (I7)", { reader: reader.id, query, ...difference(scenario, expected, actual) })
+        yield* violated("a page equals the oracle's (I7)", {
+          reader: reader.id,
+          query,
+          ...difference(scenario, expected, actual)
+        })
       }
     }), { discard: true })
 
 const authorTimelines = (scenario: Scenario, author: TestPerson, random: Seeded) =>
   Effect.gen(function*() {
-    const view = { excludeReplies: random.chance(0.5), excludeReposts: random.chance(0.5), includePrivate: random.chance(0.5) }
+    const view = {
+      excludeReplies: random.chance(0.5),
+      excludeReposts: random.chance(0.5),
+      includePrivate: random.chance(0.5)
+    }
     const timeline = Oracle.authorTimeline(scenario.oracle, author.id, view)
     const query = queryOf(timeline, random.pick(readKinds), 1 + random.int(12), random.next())
     // The front removes reposts of deleted posts, so this requests more than one page.
@@ -101,7 +120,12 @@ const authorTimelines = (scenario: Scenario, author: TestPerson, random: Seeded)
     const expected = Oracle.page(timeline, { ...query, limit: 1_000 })
     const actual = shown.map((post) => post.id as bigint)
     if (!same(expected, actual)) {
-      yield* violated("an author's timeline equals the oracle's (I8)", { author: author.id, view, query, ...difference(scenario, expected, actual) })
+      yield* violated("an author's timeline equals the oracle's (I8)", {
+        author: author.id,
+        view,
+        query,
+        ...difference(scenario, expected, actual)
+      })
     }
   })
 
@@ -119,7 +143,11 @@ const counters = (scenario: Scenario) =>
     for (const { followers, following, id, statuses } of accounts) {
       const expected = Oracle.accountCounts(scenario.oracle, id)
       if (followers !== expected.followers || following !== expected.following || statuses !== expected.statuses) {
-        yield* violated("an account's counters equal its sets (I10)", { id, expected, actual: { followers, following, statuses } })
+        yield* violated("an account's counters equal its sets (I10)", {
+          id,
+          expected,
+          actual: { followers, following, statuses }
+        })
       }
     }
   })
@@ -140,11 +168,14 @@ const mode = (scenario: Scenario, author: TestPerson) =>
   Effect.gen(function*() {
     const expected = modesOf(scenario, author)
     const actual = (yield* scenario.client.describe(author.id)).mode.mode
-    if (!expected.includes(actual)) yield* violated("an author has the expected fan-out mode", { author: author.id, expected, actual })
+    if (!expected.includes(actual)) {
+      yield* violated("an author has the expected fan-out mode", { author: author.id, expected, actual })
+    }
   }).pipe(Effect.retry({ schedule: Schedule.upTo(Schedule.spaced("50 millis"), { duration: settleMillis }) }))
 
 /** Checks that every author's mode matches the number of followers and the override. */
-export const verifyModes = (scenario: Scenario) => Effect.forEach(scenario.people, (person) => mode(scenario, person), { discard: true })
+export const verifyModes = (scenario: Scenario) =>
+  Effect.forEach(scenario.people, (person) => mode(scenario, person), { discard: true })
 
 export const verify = (scenario: Scenario, random: Seeded) =>
   Effect.gen(function*() {

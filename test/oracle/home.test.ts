@@ -34,7 +34,12 @@ const oneRunner = (seed: number) =>
     const run = Effect.gen(function*() {
       const client = yield* Client.make({ attemptMillis: 5_000, patienceMillis: 20_000 })
       const scenario = yield* Scenario.make(client, "one", people, tuned.settings.threshold)
-      return yield* drive(scenario, { replay: Replay.fromSeed(seed), millis: roundMillis, batchesPerCheck: 12, quiesceMillis: 15_000 })
+      return yield* drive(scenario, {
+        replay: Replay.fromSeed(seed),
+        millis: roundMillis,
+        batchesPerCheck: 12,
+        quiesceMillis: 15_000
+      })
     })
     tell("one runner", seed, yield* Effect.provide(run, cluster))
   }).pipe(Effect.scoped, quietly)
@@ -50,19 +55,29 @@ const fleet = (seed: number) =>
       const client = yield* Client.make({ attemptMillis: 5_000, patienceMillis: 30_000 })
       const scenario = yield* Scenario.make(client, "fleet", people, tuned.settings.threshold)
       const disturbances = { disturb: runners.change, disturbShare: 0.1 }
-      return yield* drive(scenario, { replay: Replay.fromSeed(seed), millis, batchesPerCheck: 12, quiesceMillis: 20_000, ...disturbances })
+      return yield* drive(scenario, {
+        replay: Replay.fromSeed(seed),
+        millis,
+        batchesPerCheck: 12,
+        quiesceMillis: 20_000,
+        ...disturbances
+      })
     })
     tell("fleet", seed, yield* Effect.provideContext(run, runners.client))
   }).pipe(Effect.scoped, quietly)
 
 describe("home timelines compared with the oracle", () => {
   // There are several rounds, since each has other random settings. The error of a failed round contains its seed.
-  it.live("one runner: follows, posts, deletes, transitions, evictions, idle actors, bad snapshots", () =>
-    Effect.forEach(
-      Array.from({ length: Math.ceil(millis / roundMillis) }, (_, round) => firstSeed + round),
-      oneRunner,
-      { discard: true }
-    ), millis * 2 + 60_000)
+  it.live(
+    "one runner: follows, posts, deletes, transitions, evictions, idle actors, bad snapshots",
+    () =>
+      Effect.forEach(
+        Array.from({ length: Math.ceil(millis / roundMillis) }, (_, round) => firstSeed + round),
+        oneRunner,
+        { discard: true }
+      ),
+    millis * 2 + 60_000
+  )
 
   it.live("several runners that join and leave while people write and read", () => fleet(firstSeed), millis + 90_000)
 })

@@ -4,8 +4,8 @@ import * as Client from "@rookery/testkit/Client"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { inject } from "vitest"
-import { quiesce, verifyModes } from "./Verify.ts"
 import * as Scenario from "./Scenario.ts"
+import { quiesce, verifyModes } from "./Verify.ts"
 
 const readers = 8
 

@@ -1,24 +1,29 @@
 import { assert, describe, it } from "@effect/vitest"
 import { LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import { IdSource } from "@rookery/store/ids/IdSource"
 import { AuthorStore } from "@rookery/store/author/AuthorStore"
-import { FollowStore } from "@rookery/store/relations/FollowStore"
+import { importPosts } from "@rookery/store/graph/BulkImport"
+import { IdSource } from "@rookery/store/ids/IdSource"
 import { PostStore } from "@rookery/store/posts/PostStore"
+import { FollowStore } from "@rookery/store/relations/FollowStore"
+import * as SnapshotStoreMemory from "@rookery/store/timelines/SnapshotStoreMemory"
+import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import * as Client from "@rookery/testkit/Client"
 import { draft } from "@rookery/testkit/Drafts"
-import * as SnapshotStoreMemory from "@rookery/store/timelines/SnapshotStoreMemory"
 import * as TestCluster from "@rookery/testkit/TestCluster"
-import { importPosts } from "@rookery/store/graph/BulkImport"
-import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Layer } from "effect"
 import { inject } from "vitest"
 import { newest } from "./Perform.ts"
-import { quiesce } from "./Verify.ts"
 import * as Scenario from "./Scenario.ts"
+import { quiesce } from "./Verify.ts"
 
 /** Commits a post without its fan-out, as a runner does that is killed right after the commit. */
-const commitWithoutFanout = (author: Scenario.TestPerson, requestKey: string, visibility: "public" | "direct", claimMillis = 1) =>
+const commitWithoutFanout = (
+  author: Scenario.TestPerson,
+  requestKey: string,
+  visibility: "public" | "direct",
+  claimMillis = 1
+) =>
   Effect.gen(function*() {
     const { version } = (yield* (yield* AuthorStore).load(author.id))!
     const id = PostId.make(yield* (yield* IdSource).mint)
@@ -57,7 +62,8 @@ describe("after a crash between a post's commit and its fan-out", () => {
         const id = yield* commitWithoutFanout(author, "key", "public")
         yield* quiesce(10_000)
         for (const person of scenario.people) assert.deepStrictEqual(yield* homeOf(scenario, person), [id])
-      })))
+      })
+    ))
 
   it.live("authors find their direct posts in their own windows", () =>
     withPeople((scenario) =>
@@ -67,7 +73,8 @@ describe("after a crash between a post's commit and its fan-out", () => {
         const id = yield* commitWithoutFanout(author, "key", "direct")
         yield* quiesce(10_000)
         assert.deepStrictEqual(yield* homeOf(scenario, author), [id])
-      })))
+      })
+    ))
 
   it.live("authors who repeat the request with the same key find the post at once", () =>
     withPeople((scenario) =>
@@ -78,7 +85,8 @@ describe("after a crash between a post's commit and its fan-out", () => {
         const repeated = yield* scenario.client.publish(author.id, "key", draft("hello"))
         assert.strictEqual(repeated.id, id)
         assert.deepStrictEqual(yield* homeOf(scenario, author), [id])
-      })))
+      })
+    ))
 })
 
 describe("a follow that commits while its answer is lost", () => {
@@ -95,7 +103,8 @@ describe("a follow that commits while its answer is lost", () => {
           yield* quiesce(10_000)
           assert.deepStrictEqual(yield* homeOf(scenario, follower), following ? [id] : [])
         }
-      })))
+      })
+    ))
 })
 
 describe("a runner that gets the shards of another", () => {
@@ -114,7 +123,9 @@ describe("a runner that gets the shards of another", () => {
       yield* Effect.gen(function*() {
         yield* quiesce(30_000)
         const client = yield* Client.make({ attemptMillis: 5_000, patienceMillis: 20_000 })
-        for (const person of scenario.people) assert.deepStrictEqual(yield* homeOf({ ...scenario, client }, person), [id])
+        for (const person of scenario.people) {
+          assert.deepStrictEqual(yield* homeOf({ ...scenario, client }, person), [id])
+        }
       }).pipe(Effect.provide(cluster, { local: true }))
     }), 60_000)
 })

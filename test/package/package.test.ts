@@ -81,12 +81,11 @@ const textAt = (url) => Effect.promise(async () => (await fetch(url, { headers: 
 
 /** Signs up, posts with a picture, reads home, and opens the post's page. Returns the token. */
 const firstVisit = Effect.fnUntraced(function*(url) {
-  const app =
-    (yield* ask(`${url}/api/v1/apps`, "", {
-      client_name: "test",
-      redirect_uris: "urn:ietf:wg:oauth:2.0:oob",
-      scopes: "read write"
-    })).body
+  const app = (yield* ask(`${url}/api/v1/apps`, "", {
+    client_name: "test",
+    redirect_uris: "urn:ietf:wg:oauth:2.0:oob",
+    scopes: "read write"
+  })).body
   const grant = {
     grant_type: "client_credentials",
     client_id: app.client_id,
@@ -198,7 +197,7 @@ describe("the tarball", () => {
         RATE_LIMITS: "off",
         SHUTDOWN_DELAY_MILLIS: "0"
       }
-      assert.include(yield* run(["status"], env, 1), "run \"npx rookery migrate\" first")
+      assert.include(yield* run(["status"], env, 1), 'run "npx rookery migrate" first')
       yield* run(["migrate"], env)
       const PORT = `${yield* findFreePort}`
       const member = (kind, more) =>
@@ -227,7 +226,7 @@ describe("the tarball", () => {
         const env = { PATH: tools, DATABASE_URL: yield* emptyDatabase }
         const { output } = yield* (yield* program.startCommand(join(own, "cluster/deploy/rookery"), ["status"], env))
           .ended
-        assert.include(output, "run \"rookery migrate\" first")
+        assert.include(output, 'run "rookery migrate" first')
       })),
     USE_MS
   )

@@ -31,8 +31,8 @@ const timesFor = async (call: Call): Promise<number> => {
 }
 
 /**
- * Measures both calls in turn and takes the best of five. Repeats this if `large` took more than `ratioMax` times as long. Undefined if
- * `large` is too fast to measure.
+ * Measures both calls in turn and takes the best of five. Repeats this if `large` took more than `ratioMax` times as
+ * long. Undefined if `large` is too fast to measure.
  */
 export const growthOf = async (small: Call, large: Call, ratioMax: number): Promise<Growth | undefined> => {
   // The first calls include the compilation of the code.

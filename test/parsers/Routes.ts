@@ -1,21 +1,34 @@
 /** Tests how routes parse single fields. There are no stores, so each request ends at its first query. */
 import type { Deps } from "@rookery/front/Deps"
-import { ApiError } from "@rookery/front/http/Errors"
+import { routes } from "@rookery/front/features/AllRoutes"
 import type { Identity } from "@rookery/front/features/auth/Identity"
 import { all as scopes } from "@rookery/front/features/auth/Scopes"
-import { routes } from "@rookery/front/features/AllRoutes"
+import { ApiError } from "@rookery/front/http/Errors"
 import { defaultLimits } from "@rookery/front/Settings"
 import { Effect } from "effect"
 import type { Parser } from "./Parsers.ts"
 
 const noAnswer = Effect.fail(new ApiError({ status: 503, error: "No store is here" }))
-const settings = { publicUrl: "https://a.b", title: "", description: "", registrationsOpen: true, postCharactersMax: 500, limits: defaultLimits }
+const settings = {
+  publicUrl: "https://a.b",
+  title: "",
+  description: "",
+  registrationsOpen: true,
+  postCharactersMax: 500,
+  limits: defaultLimits
+}
 const service = new Proxy({}, { get: () => () => noAnswer })
 const known: Readonly<Record<string, unknown>> = { settings, topology: undefined, totals: noAnswer }
 const deps = new Proxy({}, { get: (_, name: string) => name in known ? known[name] : service }) as Deps
 
 const all = routes(deps)
-const identity = { tokenHash: "", appId: 1n, scopes: new Set(scopes), account: { id: 1n, no: 1, shard: 1 }, suspended: false } as unknown as Identity
+const identity = {
+  tokenHash: "",
+  appId: 1n,
+  scopes: new Set(scopes),
+  account: { id: 1n, no: 1, shard: 1 },
+  suspended: false
+} as unknown as Identity
 
 const headers = defaultLimits.headerBytesMax
 const body = Math.floor(defaultLimits.bodyBytesMax / 3)
@@ -65,8 +78,14 @@ const reader = (name: string, field: string | undefined) => {
 
 export const routeParsers: ReadonlyArray<Parser> = [
   ...fields.flatMap(([name, lengthMax, ...names]) =>
-    names.map((field) => ({ name: `${field} of ${name}`, lengthMax, read: reader(name, field) }))),
-  ...["GET /api/v1/tags/:name", "GET /api/v1/statuses/:id", "GET /api/v2/notifications/:key", "POST /api/v1/conversations/:id/read"].map((name) => ({
+    names.map((field) => ({ name: `${field} of ${name}`, lengthMax, read: reader(name, field) }))
+  ),
+  ...[
+    "GET /api/v1/tags/:name",
+    "GET /api/v1/statuses/:id",
+    "GET /api/v2/notifications/:key",
+    "POST /api/v1/conversations/:id/read"
+  ].map((name) => ({
     name: `the path of ${name}`,
     lengthMax: headers,
     read: reader(name, undefined)

@@ -1,6 +1,6 @@
 /**
- * Tests that every parser takes linear time. This is the project's only test that measures time. A text that is eight times as long may
- * take twenty times as long. With quadratic time it would take 64 times as long.
+ * Tests that every parser takes linear time. This is the project's only test that measures time. A text that is eight
+ * times as long may take twenty times as long. With quadratic time it would take 64 times as long.
  */
 import { assert, describe, it } from "@effect/vitest"
 import { growthOf } from "./Growth.ts"
@@ -16,14 +16,18 @@ const problemOf = async ({ lengthMax, read }: Parser, name: string): Promise<str
   const [small, large] = [lengthMax / lengthRatio, lengthMax].map((length) => hostileTexts[name]!(Math.floor(length)))
   const growth = await growthOf(() => read(small!), () => read(large!), timeRatioMax)
   if (growth === undefined || growth.large <= timeRatioMax * growth.small) return undefined
-  return `${name}: ${growth.small.toFixed(2)} ms for ${small!.length} characters, ${growth.large.toFixed(2)} ms for ${large!.length}`
+  return `${name}: ${growth.small.toFixed(2)} ms for ${small!.length} characters, ${growth.large.toFixed(2)} ms for ${
+    large!.length
+  }`
 }
 
 describe("the time to parse a text grows linearly", () => {
   for (const parser of [...parsers, ...routeParsers]) {
     it(`of ${parser.name}`, { timeout: 240_000 }, async () => {
       const problems: Array<string> = []
-      for (const name of Object.keys(hostileTexts)) problems.push(...[await problemOf(parser, name)].filter((one) => one !== undefined))
+      for (const name of Object.keys(hostileTexts)) {
+        problems.push(...[await problemOf(parser, name)].filter((one) => one !== undefined))
+      }
       assert.deepStrictEqual(problems, [])
     })
   }

@@ -1,4 +1,6 @@
-/** Fills a server with what the first release could store, and reads all of it back. It uses only that release's API. */
+/**
+ * Fills a server with what the first release could store, and reads all of it back. It uses only that release's API.
+ */
 import { assert, vi } from "@effect/vitest"
 import { Effect } from "effect"
 import { createHash } from "node:crypto"
@@ -20,7 +22,10 @@ export interface Filled {
 const callOn = (url: string) => async (token: string | undefined, method: string, path: string, body?: object) => {
   const response = await fetch(url + path, {
     method,
-    headers: { ...token === undefined ? {} : { authorization: `Bearer ${token}` }, ...body && { "content-type": "application/json" } },
+    headers: {
+      ...token === undefined ? {} : { authorization: `Bearer ${token}` },
+      ...body && { "content-type": "application/json" }
+    },
     ...body && { body: JSON.stringify(body) }
   })
   const text = await response.text()
@@ -34,11 +39,26 @@ export const fill = (url: string) =>
   Effect.promise(async (): Promise<Filled> => {
     const call = callOn(url)
     const scope = "read write follow"
-    const app = await call(undefined, "POST", "/api/v1/apps", { client_name: "test", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: scope })
+    const app = await call(undefined, "POST", "/api/v1/apps", {
+      client_name: "test",
+      redirect_uris: "urn:ietf:wg:oauth:2.0:oob",
+      scopes: scope
+    })
     const { client_id, client_secret } = app
-    const granted = await call(undefined, "POST", "/oauth/token", { grant_type: "client_credentials", client_id, client_secret, scope })
+    const granted = await call(undefined, "POST", "/oauth/token", {
+      grant_type: "client_credentials",
+      client_id,
+      client_secret,
+      scope
+    })
     const signUp = async (username: string): Promise<Person> => {
-      const form = { username, email: `${username}@example.org`, password: "correct horse battery", agreement: true, locale: "en" }
+      const form = {
+        username,
+        email: `${username}@example.org`,
+        password: "correct horse battery",
+        agreement: true,
+        locale: "en"
+      }
       const { access_token: token } = await call(granted.access_token, "POST", "/api/v1/accounts", form)
       return { token, id: (await call(token, "GET", "/api/v1/accounts/verify_credentials")).id }
     }
@@ -46,7 +66,10 @@ export const fill = (url: string) =>
     const publish = async ({ token }: Person, status: string, more = {}) =>
       (await call(token, "POST", "/api/v1/statuses", { status, ...more })).id as string
 
-    await call(ada.token, "PATCH", "/api/v1/accounts/update_credentials", { display_name: "Ada 李", note: "Counts rooks" })
+    await call(ada.token, "PATCH", "/api/v1/accounts/update_credentials", {
+      display_name: "Ada 李",
+      note: "Counts rooks"
+    })
     await call(bob.token, "POST", `/api/v1/accounts/${ada.id}/follow`)
     await call(bob.token, "POST", `/api/v1/accounts/${eve.id}/block`)
     const picture = await Effect.runPromise(upload(url, ada.token))
@@ -63,7 +86,11 @@ export const fill = (url: string) =>
     // The search index and the counters follow in the background.
     await vi.waitFor(async () => {
       assert.lengthOf((await call(bob.token, "GET", search)).statuses, 2)
-      assert.include(await call(bob.token, "GET", `/api/v1/statuses/${post}`), { favourites_count: 1, reblogs_count: 1, replies_count: 1 })
+      assert.include(await call(bob.token, "GET", `/api/v1/statuses/${post}`), {
+        favourites_count: 1,
+        reblogs_count: 1,
+        replies_count: 1
+      })
       assert.lengthOf(await call(ada.token, "GET", "/api/v1/notifications"), 4)
     }, { timeout: 60_000, interval: 200 })
     return { ada, bob, post, picturePath: new URL(picture.url).pathname }
@@ -73,17 +100,41 @@ export const fill = (url: string) =>
  * Fields that depend on the version. Default pictures and descriptions of roles are not stored. The first release did
  * not store `indexable` either, and counted private posts in `statuses_count`.
  */
-const derived = new Set(["avatar", "avatar_static", "header", "header_static", "role", "roles", "indexable", "statuses_count"])
+const derived = new Set([
+  "avatar",
+  "avatar_static",
+  "header",
+  "header_static",
+  "role",
+  "roles",
+  "indexable",
+  "statuses_count"
+])
 
-const stored = (value: unknown): unknown => JSON.parse(JSON.stringify(value, (key, one) => derived.has(key) ? undefined : one))
+const stored = (value: unknown): unknown =>
+  JSON.parse(JSON.stringify(value, (key, one) => derived.has(key) ? undefined : one))
 
 /** Returns the answers by path. */
 export const read = (url: string, { ada, bob, picturePath, post }: Filled) =>
   Effect.promise(async () => {
     const call = callOn(url)
-    const ofBob = ["timelines/home", "timelines/tag/birds", "bookmarks", "favourites", "blocks", "conversations",
-      `accounts/${ada.id}/statuses`, `accounts/${ada.id}/followers`, `statuses/${post}/context`, `statuses/${post}/history`]
-    const paths = [...ofBob.map((path) => [bob, `/api/v1/${path}`] as const), [bob, search] as const, [ada, "/api/v1/notifications"] as const]
+    const ofBob = [
+      "timelines/home",
+      "timelines/tag/birds",
+      "bookmarks",
+      "favourites",
+      "blocks",
+      "conversations",
+      `accounts/${ada.id}/statuses`,
+      `accounts/${ada.id}/followers`,
+      `statuses/${post}/context`,
+      `statuses/${post}/history`
+    ]
+    const paths = [
+      ...ofBob.map((path) => [bob, `/api/v1/${path}`] as const),
+      [bob, search] as const,
+      [ada, "/api/v1/notifications"] as const
+    ]
     const answers: Record<string, unknown> = {}
     for (const [{ token }, path] of paths) {
       answers[path] = stored(await call(token, "GET", path))

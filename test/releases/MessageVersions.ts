@@ -16,9 +16,13 @@ export const released = (commit: string): Load => {
   const scope = Scope.makeUnsafe()
   let folder: string | undefined
   beforeAll(async () => {
-    if (await Effect.runPromise(hasCommit(commit))) folder = await Effect.runPromise(Scope.provide(checkoutOf(commit), scope))
+    if (await Effect.runPromise(hasCommit(commit))) {
+      folder = await Effect.runPromise(Scope.provide(checkoutOf(commit), scope))
+    }
   })
-  beforeEach(({ skip }) => skip(folder === undefined, `NOT tested: git does not have commit ${commit}. Use a full clone`))
+  beforeEach(({ skip }) =>
+    skip(folder === undefined, `NOT tested: git does not have commit ${commit}. Use a full clone`)
+  )
   afterAll(() => Effect.runPromise(Scope.close(scope, Exit.void)))
   return (specifier) => createRequire(join(folder!, "package.json"))(specifier)
 }

@@ -13,8 +13,8 @@ import type * as EventBatch from "@rookery/protocol/EventBatch"
 import type * as PageBatch from "@rookery/protocol/PageBatch"
 import * as WordCodec from "@rookery/protocol/WordCodec"
 import { usualSettings } from "@rookery/store/accounts/AccountStore"
-import type * as SnapshotStoreRedis from "@rookery/store/timelines/SnapshotStoreRedis"
 import { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
+import type * as SnapshotStoreRedis from "@rookery/store/timelines/SnapshotStoreRedis"
 import { longestEmoji } from "@rookery/testkit/AwkwardText"
 import { Arbitrary, Effect, Redacted, Result, Schema } from "effect"
 import type { Entity } from "effect/cluster"
@@ -50,21 +50,37 @@ function* batches(from: Load, to: Load): Generator<readonly [unknown, unknown]> 
   for (let round = 0; round < rounds; round++) {
     const records = many(5, () => ({
       kind: random.pick(Object.values(deliveries[0].kinds)),
-      lo: count(), hi: count(), authorNo: count(), epoch: count(), readers: Uint32Array.from(many(5, count))
+      lo: count(),
+      hi: count(),
+      authorNo: count(),
+      epoch: count(),
+      readers: Uint32Array.from(many(5, count))
     }))
     const out = WordCodec.writer()
     for (const record of records) deliveries[0].append(out, record, record.readers, 0, record.readers.length)
     const read: typeof records = []
-    deliveries[1].decode(WordCodec.bytes(out), ({ from: first, to: end, words, ...header }) =>
-      read.push({ ...header, readers: words.slice(first, end) }))
+    deliveries[1].decode(
+      WordCodec.bytes(out),
+      ({ from: first, to: end, words, ...header }) => read.push({ ...header, readers: words.slice(first, end) })
+    )
     yield [read, records]
 
-    const live = many(5, () =>
-      ({ kind: random.pick(Object.values(events[0].kinds)), postId: north(), authorNo: count(), people: many(5, count) }))
+    const live = many(5, () => ({
+      kind: random.pick(Object.values(events[0].kinds)),
+      postId: north(),
+      authorNo: count(),
+      people: many(5, count)
+    }))
     yield [events[1].decode(events[0].encode(live)), live]
 
-    const requests = many(5, () =>
-      ({ readerNo: count(), reader: north(), maxId: north(), sinceId: north(), minId: 0n, limit: count() }))
+    const requests = many(5, () => ({
+      readerNo: count(),
+      reader: north(),
+      maxId: north(),
+      sinceId: north(),
+      minId: 0n,
+      limit: count()
+    }))
     yield [pages[1].decodeRequests(pages[0].encodeRequests(requests)), requests]
     const answers = many(5, () => ({
       status: random.pick(Object.values(pages[0].statuses)),
@@ -72,14 +88,23 @@ function* batches(from: Load, to: Load): Generator<readonly [unknown, unknown]> 
     }))
     yield [pages[1].decodeAnswers(pages[0].encodeAnswers(answers)), answers]
 
-    const envelope = { kind: "message", sender: north(), number: count(), data: Uint8Array.from(many(9, count)) } as const
+    const envelope = {
+      kind: "message",
+      sender: north(),
+      number: count(),
+      data: Uint8Array.from(many(9, count))
+    } as const
     yield [envelopes[1].decode(envelopes[0].encode(envelope)), envelope]
   }
 }
 
 const jsonFiles = [
-  ...["Follow", "Identity", "Move", "Rejoin", "Replication", "Vote"].map((name) => `@rookery/datacenters/messages/${name}Requests`),
-  ...["Author", "BusMessages", "PostOwner", "Relationships", "Session", "TimelineShard", "UserTimeline"].map((name) => `@rookery/protocol/${name}`),
+  ...["Follow", "Identity", "Move", "Rejoin", "Replication", "Vote"].map((name) =>
+    `@rookery/datacenters/messages/${name}Requests`
+  ),
+  ...["Author", "BusMessages", "PostOwner", "Relationships", "Session", "TimelineShard", "UserTimeline"].map((name) =>
+    `@rookery/protocol/${name}`
+  ),
   "@rookery/datacenters/posts/RemoteContentFetcher"
 ]
 
@@ -90,18 +115,25 @@ const schemasIn = (value: unknown): Record<string, unknown> => {
   return Object.fromEntries([
     ["request", request],
     ["answer", answer],
-    ...calls.flatMap(({ _tag, payloadSchema, successSchema }) => [[_tag, payloadSchema], [`${_tag} result`, successSchema]])
+    ...calls.flatMap((
+      { _tag, payloadSchema, successSchema }
+    ) => [[_tag, payloadSchema], [`${_tag} result`, successSchema]])
   ])
 }
 
 /** The schemas of all requests between datacenters, messages to actors and messages of the bus, by name. */
 const schemasOf = (load: Load) =>
-  new Map(jsonFiles.flatMap((file) =>
-    Object.entries(load<object>(file)).flatMap(([name, value]) =>
-      Object.entries(schemasIn(value)).flatMap(([part, schema]) =>
-        Schema.isSchema(schema) && !RpcSchema.isStreamSchema(schema)
-          ? [[`${file} ${name} ${part}`, schema as Schema.Codec<unknown, unknown>] as const]
-          : []))))
+  new Map(
+    jsonFiles.flatMap((file) =>
+      Object.entries(load<object>(file)).flatMap(([name, value]) =>
+        Object.entries(schemasIn(value)).flatMap(([part, schema]) =>
+          Schema.isSchema(schema) && !RpcSchema.isStreamSchema(schema)
+            ? [[`${file} ${name} ${part}`, schema as Schema.Codec<unknown, unknown>] as const]
+            : []
+        )
+      )
+    )
+  )
 
 /** Returns what the receiver reads, or the error's text. */
 const carry = (sender: Schema.Codec<unknown, unknown>, receiver: Schema.Codec<unknown, unknown>, value: unknown) => {
@@ -112,63 +144,90 @@ const carry = (sender: Schema.Codec<unknown, unknown>, receiver: Schema.Codec<un
 describe(`cfd37728 and the current code (seed ${seed})`, () => {
   const old = released("cfd37728")
 
-  describe.each([["to the release", current, old], ["from the release", old, current]] as const)("%s", (_, from, to) => {
-    it("gossip, contents and histories", () => {
-      const { changes, content, count, many, north, revision } = makeValues()
-      const [sender, receiver] = [codecsOf(from), codecsOf(to)]
-      for (let round = 0; round < rounds; round++) {
-        const sent = changes()
-        assert.deepStrictEqual(received(to, sender.gossip.pack("north", sent)), sent)
-        const wants = many(5, () => ({ id: north(), version: count() }))
-        assert.deepStrictEqual(receiver.contents.decodeWants(sender.contents.encodeWants(wants)), wants)
-        const answer = { contents: many(3, content), later: many(2, north) }
-        assert.deepStrictEqual(
-          receiver.contents.decodeOwnerAnswer(receiver.south, 0, sender.contents.encodeOwnerAnswer("north", sent, answer)),
-          { changes: { _tag: "Changes", changes: sent }, answer }
-        )
-        const [id, revisions] = [north(), many(3, revision)]
-        assert.strictEqual(receiver.histories.decodeRequest(sender.histories.encodeRequest(id)), id)
-        assert.deepStrictEqual(receiver.histories.decodeAnswer(sender.histories.encodeAnswer(revisions)), revisions)
-      }
-    })
-
-    it("word batches and envelopes", () => {
-      for (const [read, sent] of batches(from, to)) assert.deepStrictEqual(read, sent)
-    })
-
-    it("cursors of streams", () => {
-      const { count, many, north, random } = makeValues()
-      const [sender, receiver] = [from, to].map((load) => load<typeof Cursor>("@rookery/front/live/Cursor"))
-      const event = () => ({ kind: random.pick([1, 2, 3, 4] as const), id: north() })
-      for (let round = 0; round < rounds; round++) {
-        const cursor = { position: { ...event(), transaction: BigInt(count()), millis: count() }, pending: many(5, event) }
-        assert.deepStrictEqual(receiver!.decode(sender!.encode(cursor)), cursor)
-      }
-    })
-
-    it.live("snapshots in Redis", () =>
-      Effect.gen(function*() {
-        const { count, north } = makeValues()
-        const settings = { url: Redacted.make(inject("redisUrl")), keyPrefix: `messages-${crypto.randomUUID()}:`, ttlSeconds: 60 }
-        const storeOf = (load: Load) => load<typeof SnapshotStoreRedis>("@rookery/store/redis/SnapshotStoreRedis").layer(settings)
-        const entries = Buffer.from(Array.from({ length: 3 * entryBytes }, count))
-        const [reader, snapshot] = [north(), { followVersion: count(), floor: north(), completeBelow: north(), entries }]
-        yield* Effect.provide(SnapshotStore.use((store) => store.saveWindows([{ reader, snapshot }])), storeOf(from))
-        assert.deepStrictEqual(yield* Effect.provide(SnapshotStore.use((store) => store.loadWindow(reader)), storeOf(to)), snapshot)
-      }))
-
-    it.effect("random values of every schema that the release has", () =>
-      Effect.gen(function*() {
-        const [known, senders, receivers] = [schemasOf(old), schemasOf(from), schemasOf(to)]
-        assert.isAbove(known.size, 100)
-        for (const [name, schema] of known) {
-          const [sender, receiver] = [senders, receivers].map((all) => all.get(name) ?? assert.fail(`${name} is gone`))
-          const values = yield* Arbitrary.sampleEffect(Arbitrary.schema(schema), { count: 10, seed })
-          // The release itself loses values that JSON cannot hold, such as infinity.
-          for (const value of values) assert.deepStrictEqual(carry(sender!, receiver!, value), carry(schema, schema, value), name)
+  describe.each([["to the release", current, old], ["from the release", old, current]] as const)(
+    "%s",
+    (_, from, to) => {
+      it("gossip, contents and histories", () => {
+        const { changes, content, count, many, north, revision } = makeValues()
+        const [sender, receiver] = [codecsOf(from), codecsOf(to)]
+        for (let round = 0; round < rounds; round++) {
+          const sent = changes()
+          assert.deepStrictEqual(received(to, sender.gossip.pack("north", sent)), sent)
+          const wants = many(5, () => ({ id: north(), version: count() }))
+          assert.deepStrictEqual(receiver.contents.decodeWants(sender.contents.encodeWants(wants)), wants)
+          const answer = { contents: many(3, content), later: many(2, north) }
+          assert.deepStrictEqual(
+            receiver.contents.decodeOwnerAnswer(
+              receiver.south,
+              0,
+              sender.contents.encodeOwnerAnswer("north", sent, answer)
+            ),
+            { changes: { _tag: "Changes", changes: sent }, answer }
+          )
+          const [id, revisions] = [north(), many(3, revision)]
+          assert.strictEqual(receiver.histories.decodeRequest(sender.histories.encodeRequest(id)), id)
+          assert.deepStrictEqual(receiver.histories.decodeAnswer(sender.histories.encodeAnswer(revisions)), revisions)
         }
-      }))
-  })
+      })
+
+      it("word batches and envelopes", () => {
+        for (const [read, sent] of batches(from, to)) assert.deepStrictEqual(read, sent)
+      })
+
+      it("cursors of streams", () => {
+        const { count, many, north, random } = makeValues()
+        const [sender, receiver] = [from, to].map((load) => load<typeof Cursor>("@rookery/front/live/Cursor"))
+        const event = () => ({ kind: random.pick([1, 2, 3, 4] as const), id: north() })
+        for (let round = 0; round < rounds; round++) {
+          const cursor = {
+            position: { ...event(), transaction: BigInt(count()), millis: count() },
+            pending: many(5, event)
+          }
+          assert.deepStrictEqual(receiver!.decode(sender!.encode(cursor)), cursor)
+        }
+      })
+
+      it.live("snapshots in Redis", () =>
+        Effect.gen(function*() {
+          const { count, north } = makeValues()
+          const settings = {
+            url: Redacted.make(inject("redisUrl")),
+            keyPrefix: `messages-${crypto.randomUUID()}:`,
+            ttlSeconds: 60
+          }
+          const storeOf = (load: Load) =>
+            load<typeof SnapshotStoreRedis>("@rookery/store/redis/SnapshotStoreRedis").layer(settings)
+          const entries = Buffer.from(Array.from({ length: 3 * entryBytes }, count))
+          const [reader, snapshot] = [north(), {
+            followVersion: count(),
+            floor: north(),
+            completeBelow: north(),
+            entries
+          }]
+          yield* Effect.provide(SnapshotStore.use((store) => store.saveWindows([{ reader, snapshot }])), storeOf(from))
+          assert.deepStrictEqual(
+            yield* Effect.provide(SnapshotStore.use((store) => store.loadWindow(reader)), storeOf(to)),
+            snapshot
+          )
+        }))
+
+      it.effect("random values of every schema that the release has", () =>
+        Effect.gen(function*() {
+          const [known, senders, receivers] = [schemasOf(old), schemasOf(from), schemasOf(to)]
+          assert.isAbove(known.size, 100)
+          for (const [name, schema] of known) {
+            const [sender, receiver] = [senders, receivers].map((all) =>
+              all.get(name) ?? assert.fail(`${name} is gone`)
+            )
+            const values = yield* Arbitrary.sampleEffect(Arbitrary.schema(schema), { count: 10, seed })
+            // The release itself loses values that JSON cannot hold, such as infinity.
+            for (const value of values) {
+              assert.deepStrictEqual(carry(sender!, receiver!, value), carry(schema, schema, value), name)
+            }
+          }
+        }))
+    }
+  )
 
   it("the release reads the longest profile, and the changes beside it", () => {
     const { account, post } = makeValues()
@@ -183,7 +242,10 @@ describe(`cfd37728 and the current code (seed ${seed})`, () => {
       const [before, after] = [post(), post()]
       const [first, read, last] = received(old, codecsOf(current).gossip.pack("north", [before, profile, after]))
       assert.deepStrictEqual([first, last], [before, after])
-      assert.strictEqual(read?._tag === "Account" && read.note.replace(emoji(100), "").replaceAll(longestEmoji, ""), "…")
+      assert.strictEqual(
+        read?._tag === "Account" && read.note.replace(emoji(100), "").replaceAll(longestEmoji, ""),
+        "…"
+      )
     }
   })
 
@@ -197,7 +259,10 @@ describe(`cfd37728 and the current code (seed ${seed})`, () => {
       const bytes = contents.encodeAnswer({ contents: [long, other], later: [] }, readsLongTexts)
       assert.deepStrictEqual(asker.contents.decodeAnswer(bytes).contents, [{ ...long, text: expected }, other])
     }
-    assert.strictEqual(codecsOf(old).histories.decodeAnswer(histories.encodeAnswer([{ ...revision(), text }]))[0]!.text, cut)
+    assert.strictEqual(
+      codecsOf(old).histories.decodeAnswer(histories.encodeAnswer([{ ...revision(), text }]))[0]!.text,
+      cut
+    )
   })
 })
 
@@ -219,7 +284,10 @@ describe(`b7adc1e4 and the current code (seed ${seed})`, () => {
     for (let round = 0; round < rounds; round++) {
       const sent = firstChanges()
       assert.deepStrictEqual(received(current, gossip.pack("north", sent)), sent)
-      assert.deepStrictEqual((gossip.decode(south, 0, now.gossip.encode("north", sent)) as unknown as Facts).facts, sent)
+      assert.deepStrictEqual(
+        (gossip.decode(south, 0, now.gossip.encode("north", sent)) as unknown as Facts).facts,
+        sent
+      )
       const wants = many(5, () => ({ id: north(), version: count() }))
       const answer = { contents: many(3, content), later: many(2, north) }
       for (const [from, to] of [[contents, now.contents], [now.contents, contents]] as const) {
@@ -228,7 +296,10 @@ describe(`b7adc1e4 and the current code (seed ${seed})`, () => {
       }
       const revisions = many(3, () => ({ ...revision(), poll: null }))
       assert.deepStrictEqual(now.histories.decodeAnswer(histories.encodeAnswer(revisions)), revisions)
-      assert.deepStrictEqual(histories.decodeAnswer(now.histories.encodeAnswer(revisions)).map((one) => ({ ...one, poll: null })), revisions)
+      assert.deepStrictEqual(
+        histories.decodeAnswer(now.histories.encodeAnswer(revisions)).map((one) => ({ ...one, poll: null })),
+        revisions
+      )
     }
   })
 })

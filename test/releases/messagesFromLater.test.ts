@@ -58,10 +58,19 @@ describe(`between datacenters (seed ${seed})`, () => {
     const [sent, id, revisions] = [changes(), north(), [revision(), revision()]]
     const [wants, answer] = [[{ id, version: 1 }], { contents: [content(), content()], later: [id] }]
     for (const later of [extended, (message: Uint8Array) => Buffer.concat([message, Uint8Array.of(255, 0, 9)])]) {
-      assert.deepStrictEqual(Gossip.decode(south, 0, later(Gossip.encode("north", sent))), { _tag: "Changes", changes: sent })
-      assert.deepStrictEqual(Contents.decodeRequest(later(Contents.encodeWants(wants))), { wants, readsLongTexts: true })
+      assert.deepStrictEqual(Gossip.decode(south, 0, later(Gossip.encode("north", sent))), {
+        _tag: "Changes",
+        changes: sent
+      })
+      assert.deepStrictEqual(Contents.decodeRequest(later(Contents.encodeWants(wants))), {
+        wants,
+        readsLongTexts: true
+      })
       assert.deepStrictEqual(Contents.decodeAnswer(later(Contents.encodeAnswer(answer))), answer)
-      assert.deepStrictEqual(Contents.decodeOwnerAnswer(south, 0, later(Contents.encodeOwnerAnswer("north", sent, answer))).answer, answer)
+      assert.deepStrictEqual(
+        Contents.decodeOwnerAnswer(south, 0, later(Contents.encodeOwnerAnswer("north", sent, answer))).answer,
+        answer
+      )
       assert.strictEqual(Histories.decodeRequest(later(Histories.encodeRequest(id))), id)
       assert.deepStrictEqual(Histories.decodeAnswer(later(Histories.encodeAnswer(revisions))), revisions)
     }
@@ -90,7 +99,10 @@ describe(`between datacenters (seed ${seed})`, () => {
     const [hidden, answer] = [post(), { _tag: "Answer", follower: own(), followee: north(), version: 1 }]
     const later = [{ ...hidden, visibility: 4 }, { ...answer, verdict: 4 }] as Array<ReplicatedChange>
     const narrowest = [{ ...hidden, visibility: 3 }, { ...answer, verdict: 3 }] as Array<ReplicatedChange>
-    assert.deepStrictEqual(Gossip.decode(south, 0, Gossip.encode("north", later)), { _tag: "Changes", changes: narrowest })
+    assert.deepStrictEqual(Gossip.decode(south, 0, Gossip.encode("north", later)), {
+      _tag: "Changes",
+      changes: narrowest
+    })
   })
 
   it("a change of a new kind is skipped, but the limits of a message still hold", () => {
@@ -123,10 +135,13 @@ describe("inside a cluster", () => {
     assert.deepStrictEqual(EventBatch.decode(words(99, 11, 0, 0, 2, 1, 1, /* known: */ 2, 12, 0, 5, 1, 7)), [
       { kind: 2, postId: 12n, authorNo: 5, people: [7] }
     ])
-    assert.deepStrictEqual(PageBatch.decodeAnswers(words(0, 1, 12, 0, 5, /* extension: */ 256, 1, 1, 1, 1, /* new: */ 99, 1, 13, 0, 5)), [
-      { status: PageBatch.statuses.ok, entries: [{ id: 12n, authorNo: 5 }] },
-      { status: PageBatch.statuses.unavailable, entries: [] }
-    ])
+    assert.deepStrictEqual(
+      PageBatch.decodeAnswers(words(0, 1, 12, 0, 5, /* extension: */ 256, 1, 1, 1, 1, /* new: */ 99, 1, 13, 0, 5)),
+      [
+        { status: PageBatch.statuses.ok, entries: [{ id: 12n, authorNo: 5 }] },
+        { status: PageBatch.statuses.unavailable, entries: [] }
+      ]
+    )
   })
 
   it.effect("the bus skips new messages and events, but not the known parts beside them", () =>
@@ -138,9 +153,16 @@ describe("inside a cluster", () => {
       assert.isTrue(yield* Effect.isFailure(decode({ _tag: "PostChanged" })), "a broken message is still reported")
 
       const event = { kind: "update", postId: "1", topics: ["public"], people: [] } as const
-      assert.deepStrictEqual(yield* BusMessages.decodePublicTimelineEvent(JSON.stringify({ ...event, later: 1 })), event)
+      assert.deepStrictEqual(
+        yield* BusMessages.decodePublicTimelineEvent(JSON.stringify({ ...event, later: 1 })),
+        event
+      )
       const moves = { closed: [{ person: 1, since: 2, sent: [[99, "3", 4], [1, "5", 6]], later: 1 }], resumed: [] }
-      assert.deepStrictEqual(Schema.decodeSync(BusMessages.StreamMoves)(JSON.stringify(moves)).closed, [{ person: 1, since: 2, sent: [[1, 5n, 6]] }])
+      assert.deepStrictEqual(Schema.decodeSync(BusMessages.StreamMoves)(JSON.stringify(moves)).closed, [{
+        person: 1,
+        since: 2,
+        sent: [[1, 5n, 6]]
+      }])
 
       const envelope = Envelope.encode({ kind: "message", sender: 1n, number: 2, data: Uint8Array.of(3) })
       assert.include(Envelope.decode(envelope.with(1, 99)), { kind: "heartbeat", number: 2 })
@@ -148,7 +170,11 @@ describe("inside a cluster", () => {
 
   it("an actor's answer may have new fields and reasons", () => {
     const suggestion = { no: 1, followedBy: { count: 0, people: [] } }
-    const answer = Schema.decodeUnknownSync(Relationships.Suggest.successSchema)([{ ...suggestion, reason: "later", later: 1 }])
+    const answer = Schema.decodeUnknownSync(Relationships.Suggest.successSchema)([{
+      ...suggestion,
+      reason: "later",
+      later: 1
+    }])
     assert.deepStrictEqual<unknown>(answer, [{ ...suggestion, reason: "popular" }])
   })
 

@@ -17,13 +17,19 @@ const seesAtHome = (reader: Person, id: string) =>
 const follows = Effect.fnUntraced(function*(reader: Person, author: Person) {
   yield* soon("the author is known", at(reader).follow(author.id))
   const draft = { poll: { options: ["yes", "no"], expires_in: 600 } }
-  const { id, poll } = yield* at(author).api<Status & { poll: { id: string } }>("/statuses", { body: { status: "Tea? #茶", ...draft } })
+  const { id, poll } = yield* at(author).api<Status & { poll: { id: string } }>("/statuses", {
+    body: { status: "Tea? #茶", ...draft }
+  })
   yield* seesAtHome(reader, id)
   yield* soon("the vote counts", at(reader).api(`/polls/${poll.id}/votes`, { body: { choices: [0] } }))
   yield* at(reader).like(id)
   yield* until("the like arrives", at(author).notifications, (all) => all.some(({ type }) => type === "favourite"))
   yield* at(author).edit(id, "Coffee?")
-  yield* until("the edit arrives", at(reader).api<ReadonlyArray<Status>>(`/statuses/${id}/history`), ({ length }) => length === 2)
+  yield* until(
+    "the edit arrives",
+    at(reader).api<ReadonlyArray<Status>>(`/statuses/${id}/history`),
+    ({ length }) => length === 2
+  )
   const forwarded = yield* call(`${reader.frontsUrl}/api/v1/accounts/verify_credentials`, { token: author.token })
   assert.include(forwarded.json, { id: author.id })
   yield* at(author).remove(id)
@@ -33,19 +39,28 @@ const follows = Effect.fnUntraced(function*(reader: Person, author: Person) {
 /** Texts that the release would refuse. */
 const readsLongTexts = Effect.fnUntraced(function*(reader: Person, author: Person) {
   yield* at(author).api("/accounts/update_credentials", { method: "PATCH", body: { note: longestEmoji.repeat(500) } })
-  yield* until("the profile arrives", at(reader).api<{ note: string }>(`/accounts/${author.id}`), ({ note }) => note.includes("…"))
+  yield* until(
+    "the profile arrives",
+    at(reader).api<{ note: string }>(`/accounts/${author.id}`),
+    ({ note }) => note.includes("…")
+  )
   yield* seesAtHome(reader, (yield* at(author).post(longestEmoji.repeat(2_000))).id)
 
   const app = { client_name: longestEmoji.repeat(30), redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: "read" }
   const { client_id } = (yield* call(`${author.frontsUrl}/api/v1/apps`, { body: app })).json as { client_id: string }
   const query = new URLSearchParams({ client_id, redirect_uri: app.redirect_uris, response_type: "code" })
-  const page = yield* Effect.promise(async () => (await fetch(`${reader.frontsUrl}/oauth/authorize?${query.toString()}`)).text())
+  const page = yield* Effect.promise(async () =>
+    (await fetch(`${reader.frontsUrl}/oauth/authorize?${query.toString()}`)).text()
+  )
   assert.match(page, /class="name">[^<]+…</)
 })
 
 it.live("a datacenter of the last release and a current one work together", ({ skip }) =>
   Effect.gen(function*() {
-    skip(!(yield* previousVersion.isInHistory), `NOT tested: git does not have commit ${previousVersion.commit}. Use a full clone`)
+    skip(
+      !(yield* previousVersion.isInHistory),
+      `NOT tested: git does not have commit ${previousVersion.commit}. Use a full clone`
+    )
     const checkout = yield* previousVersion.checkout
     const lines: Array<string> = []
     yield* Effect.addFinalizer((exit) => Effect.sync(() => exit._tag === "Failure" && console.log(lines.join("\n"))))

@@ -1,4 +1,6 @@
-/** Released migrations never change: restoring a backup runs them again, and must get the schema that the backup had. */
+/**
+ * Released migrations never change: restoring a backup runs them again, and must get the schema that the backup had.
+ */
 import { assert, describe, expect, inject, it, vi } from "@effect/vitest"
 import { migrate } from "@rookery/store/db/Migrate"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
@@ -37,9 +39,12 @@ describe("migrations", () => {
     // Two of them store the time.
     const now = vi.spyOn(Date, "now").mockReturnValue(Date.UTC(2027, 0, 1))
     onTestFinished(() => now.mockRestore())
-    const released = files.map((file) => file.slice(0, -3)).filter((name) => /^\d/.test(name) && name <= releases.at(-1)!.schema)
-    const found = await onEmptyDatabase(Effect.flatMap(SqlClient.SqlClient, (sql) =>
-      sql.withTransaction(Effect.forEach(released, checksumOf))))
+    const released = files.map((file) => file.slice(0, -3)).filter((name) =>
+      /^\d/.test(name) && name <= releases.at(-1)!.schema
+    )
+    const found = await onEmptyDatabase(
+      Effect.flatMap(SqlClient.SqlClient, (sql) => sql.withTransaction(Effect.forEach(released, checksumOf)))
+    )
     const frozen = readFileSync(new URL("./migrations.sha256", import.meta.url), "utf8").trimEnd().split("\n")
     expect(found, "write a new migration instead of changing a released one").toEqual(frozen)
   })
@@ -50,7 +55,8 @@ describe("migrations", () => {
         .map(([, path]) => path!)
         .filter((path) => !/^effect(?:\/sql)?$/.test(path))
         .filter((path) => !path.startsWith(".") || !files.includes(join(dirname(file), path)))
-        .map((path) => `${file} imports ${path}`))
+        .map((path) => `${file} imports ${path}`)
+    )
     assert.deepStrictEqual(outside, [])
   })
 

@@ -3,10 +3,10 @@ import { assert, describe, expect, it } from "@effect/vitest"
 import { loadFor } from "@rookery/cluster/commands/All"
 import * as derive from "@rookery/cluster/programs/Derive"
 import { load, settingsTable } from "@rookery/config/Load"
-import * as StreamNames from "@rookery/front/features/streaming/StreamNames"
 import { routes } from "@rookery/front/features/AllRoutes"
-import { downloads } from "@rookery/front/features/transfer/DownloadRoutes"
 import * as WebPages from "@rookery/front/features/pages/WebPageRoutes"
+import * as StreamNames from "@rookery/front/features/streaming/StreamNames"
+import { downloads } from "@rookery/front/features/transfer/DownloadRoutes"
 import * as Counters from "@rookery/observe/Counters"
 import "@rookery/observe/Metrics"
 import { oldNamesOf } from "@rookery/observe/OldNames"
@@ -18,7 +18,8 @@ import { fileURLToPath } from "node:url"
 
 const file = fileURLToPath(new URL("./names.txt", import.meta.url))
 
-const heading = `# What programs may rely on. "npm test -- test/releases/names -u" adds new names. Never remove one that was released.`
+const heading =
+  `# What programs may rely on. "npm test -- test/releases/names -u" adds new names. Never remove one that was released.`
 
 const defaults = Effect.provideService(load, ConfigProvider.ConfigProvider, ConfigProvider.fromEnv({ env: {} }))
 const settings = derive.front(await Effect.runPromise(defaults), "front")
@@ -42,7 +43,9 @@ const commandNames = (parent: string) => (command: Command.Command.Any): Readonl
   const path = `${parent} ${command.name}`
   return [
     `command ${path}`,
-    ...helpOf(command).flags.flatMap(({ aliases, name }) => [`--${name}`, ...aliases]).map((flag) => `flag ${path} ${flag}`),
+    ...helpOf(command).flags.flatMap(({ aliases, name }) => [`--${name}`, ...aliases]).map((flag) =>
+      `flag ${path} ${flag}`
+    ),
     ...command.subcommands.flatMap(({ commands }) => commands).flatMap(commandNames(path))
   ]
 }
@@ -51,7 +54,8 @@ const metricNames = () => {
   const rendered = new Set([...Prometheus.renderOwn().matchAll(/^# TYPE (\w+)/gm)].map(([, name]) => name))
   return [...Counters.registered()].flatMap(({ kind, labels, name }) =>
     [name, ...oldNamesOf("metrics", name)].filter((one) => rendered.has(one))
-      .flatMap((one) => [`metric ${one} ${kind}`, ...labels.map((label) => `label ${one} ${label}`)]))
+      .flatMap((one) => [`metric ${one} ${kind}`, ...labels.map((label) => `label ${one} ${label}`)])
+  )
 }
 
 const current = [

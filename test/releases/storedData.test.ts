@@ -14,8 +14,13 @@ import { type Release, releases } from "./Releases.ts"
 import { onDatabase, schemaFile, schemaText } from "./SchemaText.ts"
 
 /** Links in answers must be the same in all versions, so the servers have a public address. */
-const settingsFor = (port: number) =>
-  ({ PORT: String(port), OPS_PORT: "0", PUBLIC_URL: "https://rookery.example", WEB_APP: "false", RATE_LIMITS: "off" })
+const settingsFor = (port: number) => ({
+  PORT: String(port),
+  OPS_PORT: "0",
+  PUBLIC_URL: "https://rookery.example",
+  WEB_APP: "false",
+  RATE_LIMITS: "off"
+})
 
 const succeeds = (ended: program.Ended) => assert.strictEqual(ended.code, 0, ended.output)
 
@@ -58,19 +63,25 @@ const open = Effect.fnUntraced(function*(
 }, Effect.scoped)
 
 describe.each(releases)("what $commit stored", (release) => {
-  it("opens whole, from its data folder and from a backup, with the schema of a new database", ({ skip }) =>
-    Effect.runPromise(Effect.scoped(Effect.gen(function*() {
-      if (!(yield* hasCommit(release.commit))) skip(`git does not have ${release.commit}: run "git fetch --unshallow"`)
-      const [dataDir, other] = [yield* program.folder, yield* program.folder]
-      const backup = join(other, "backup")
-      const { filled, shown } = yield* runRelease(release, dataDir, backup)
-      // Today's answers may have more fields.
-      const whole = { shown, schema: readFileSync(schemaFile, "utf8"), status: 200 }
-      expect(yield* open({ DATA_DIR: dataDir }, filled)).toMatchObject(whole)
+  it(
+    "opens whole, from its data folder and from a backup, with the schema of a new database",
+    ({ skip }) =>
+      Effect.runPromise(Effect.scoped(Effect.gen(function*() {
+        if (!(yield* hasCommit(release.commit))) {
+          skip(`git does not have ${release.commit}: run "git fetch --unshallow"`)
+        }
+        const [dataDir, other] = [yield* program.folder, yield* program.folder]
+        const backup = join(other, "backup")
+        const { filled, shown } = yield* runRelease(release, dataDir, backup)
+        // Today's answers may have more fields.
+        const whole = { shown, schema: readFileSync(schemaFile, "utf8"), status: 200 }
+        expect(yield* open({ DATA_DIR: dataDir }, filled)).toMatchObject(whole)
 
-      const empty = { serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }
-      const restored = { DATA_DIR: other, DATABASE_URL: yield* TestDatabase.make(empty) }
-      succeeds(yield* program.run("rookery", ["restore", backup], restored))
-      expect(yield* open(restored, filled)).toMatchObject(whole)
-    }))), 300_000)
+        const empty = { serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }
+        const restored = { DATA_DIR: other, DATABASE_URL: yield* TestDatabase.make(empty) }
+        succeeds(yield* program.run("rookery", ["restore", backup], restored))
+        expect(yield* open(restored, filled)).toMatchObject(whole)
+      }))),
+    300_000
+  )
 })

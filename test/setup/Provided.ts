@@ -1,4 +1,7 @@
-/** Values that every test may `inject` from vitest: the servers of this run. Each server is real, private and on loopback. */
+/**
+ * Values that every test may `inject` from vitest: the servers of this run. Each server is real, private and on
+ * loopback.
+ */
 export interface TestServers {
   /** URL of a superuser. Tests create their own databases with `@rookery/testkit/TestDatabase`. */
   readonly postgresUrl: string

@@ -1,6 +1,6 @@
 /** Provides servers for the tests. `npm test` has already started them. If vitest runs directly, this starts them. */
-import { start, UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import { ensureServers } from "@rookery/cluster/servers/Debian"
+import { start, UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import { Effect, Exit, Scope } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
@@ -58,7 +58,10 @@ const temporaryFolder = Effect.acquireRelease(
 
 const startServers = Effect.gen(function*() {
   const folder = yield* temporaryFolder
-  yield* ensureServers(["redis-server", "nats-server", "haproxy", "chromium", "prometheus"], (line) => console.log(line))
+  yield* ensureServers(
+    ["redis-server", "nats-server", "haproxy", "chromium", "prometheus"],
+    (line) => console.log(line)
+  )
   const { nats, postgres, redis } = yield* start(folder, UNSAFE_BUT_FAST)
   return { postgresUrl: postgres.url, redisUrl: redis.url, natsUrl: nats.url }
 })

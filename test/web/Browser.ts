@@ -4,7 +4,10 @@ import { Effect } from "effect"
 import { chromium, type Page } from "playwright-core"
 import { password } from "./Seed.ts"
 
-/** Chromium's sandbox needs rights that containers rarely have, and it only opens our pages here. A simulated GPU costs much CPU time. */
+/**
+ * Chromium's sandbox needs rights that containers rarely have, and it only opens our pages here. A simulated GPU costs
+ * much CPU time.
+ */
 const args = ["--no-sandbox", "--disable-gpu", "--disable-software-rasterizer"]
 
 /** Starts Chromium, and closes it with the scope. */

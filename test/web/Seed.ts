@@ -12,16 +12,26 @@ export interface Seeded {
 export const password = "correct horse battery"
 
 /** Makes a function that calls the API. It throws if the server refuses. */
-export const makeCall = (url: string) => async (method: string, path: string, token: string | undefined, body?: object | FormData): Promise<Record<string, string>> => {
-  const isForm = body instanceof FormData
-  const answer = await fetch(url + path, {
-    method,
-    headers: { ...(token === undefined ? {} : { authorization: `Bearer ${token}` }), ...(isForm || body === undefined ? {} : { "content-type": "application/json" }) },
-    ...(body === undefined ? {} : { body: isForm ? body : JSON.stringify(body) })
-  })
-  if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${await answer.text()}`)
-  return await answer.json() as Record<string, string>
-}
+export const makeCall =
+  (url: string) =>
+  async (
+    method: string,
+    path: string,
+    token: string | undefined,
+    body?: object | FormData
+  ): Promise<Record<string, string>> => {
+    const isForm = body instanceof FormData
+    const answer = await fetch(url + path, {
+      method,
+      headers: {
+        ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
+        ...(isForm || body === undefined ? {} : { "content-type": "application/json" })
+      },
+      ...(body === undefined ? {} : { body: isForm ? body : JSON.stringify(body) })
+    })
+    if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${await answer.text()}`)
+    return await answer.json() as Record<string, string>
+  }
 
 type Call = ReturnType<typeof makeCall>
 
@@ -33,26 +43,56 @@ const fileForm = (name: string, file: Buffer, type: string, more: Readonly<Recor
 }
 
 const signUpAll = async (call: Call): Promise<Seeded["people"]> => {
-  const app = await call("POST", "/api/v1/apps", undefined, { client_name: "Seed", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: "read write follow" })
-  const { access_token: appToken } = await call("POST", "/oauth/token", undefined, { ...app, grant_type: "client_credentials", scope: "read write follow" })
+  const app = await call("POST", "/api/v1/apps", undefined, {
+    client_name: "Seed",
+    redirect_uris: "urn:ietf:wg:oauth:2.0:oob",
+    scopes: "read write follow"
+  })
+  const { access_token: appToken } = await call("POST", "/oauth/token", undefined, {
+    ...app,
+    grant_type: "client_credentials",
+    scope: "read write follow"
+  })
   const made = new Map<string, { token: string; id: string }>()
   for (const { displayName, name, note } of people) {
-    const { access_token: token } = await call("POST", "/api/v1/accounts", appToken, { username: name, email: `${name}@rookery.example`, password, agreement: true })
-    const { id } = await call("PATCH", "/api/v1/accounts/update_credentials", token, { display_name: displayName, note: note ?? "" })
+    const { access_token: token } = await call("POST", "/api/v1/accounts", appToken, {
+      username: name,
+      email: `${name}@rookery.example`,
+      password,
+      agreement: true
+    })
+    const { id } = await call("PATCH", "/api/v1/accounts/update_credentials", token, {
+      display_name: displayName,
+      note: note ?? ""
+    })
     const picture = await portrait(name)
-    if (picture !== undefined) await call("PATCH", "/api/v1/accounts/update_credentials", token, fileForm("avatar", picture, "image/png"))
+    if (picture !== undefined) {
+      await call("PATCH", "/api/v1/accounts/update_credentials", token, fileForm("avatar", picture, "image/png"))
+    }
     made.set(name, { token: token!, id: id! })
   }
   for (const { follows = [], name } of people) {
-    for (const other of follows) await call("POST", `/api/v1/accounts/${made.get(other)!.id}/follow`, made.get(name)!.token)
+    for (const other of follows) {
+      await call("POST", `/api/v1/accounts/${made.get(other)!.id}/follow`, made.get(name)!.token)
+    }
   }
   return made
 }
 
-const publish = async (call: Call, token: string, { language, pictures = [], poll, text, warning }: SeedPost, replyTo: string | undefined): Promise<string> => {
+const publish = async (
+  call: Call,
+  token: string,
+  { language, pictures = [], poll, text, warning }: SeedPost,
+  replyTo: string | undefined
+): Promise<string> => {
   const media: Array<string> = []
   for (const { description, scene } of pictures) {
-    const { id } = await call("POST", "/api/v2/media", token, fileForm("file", await landscape(scene), "image/jpeg", { description }))
+    const { id } = await call(
+      "POST",
+      "/api/v2/media",
+      token,
+      fileForm("file", await landscape(scene), "image/jpeg", { description })
+    )
     media.push(id!)
   }
   const { id } = await call("POST", "/api/v1/statuses", token, {
@@ -71,7 +111,12 @@ export const seed = async (url: string): Promise<Seeded> => {
   const made = await signUpAll(call)
   const ids: Array<string> = []
   for (const post of posts) {
-    const id = await publish(call, made.get(post.by)!.token, post, post.replyTo === undefined ? undefined : ids[post.replyTo])
+    const id = await publish(
+      call,
+      made.get(post.by)!.token,
+      post,
+      post.replyTo === undefined ? undefined : ids[post.replyTo]
+    )
     ids.push(id)
     for (const name of post.likedBy ?? []) await call("POST", `/api/v1/statuses/${id}/favourite`, made.get(name)!.token)
     for (const name of post.repostedBy ?? []) await call("POST", `/api/v1/statuses/${id}/reblog`, made.get(name)!.token)

@@ -29,7 +29,10 @@ const start = Effect.fnUntraced(function*(isEmpty: boolean) {
 
 const startMillisMax = 120_000
 
-/** Starts the server and the browser before the first test of the file, and stops them after the last. Call it outside of tests. */
+/**
+ * Starts the server and the browser before the first test of the file, and stops them after the last. Call it outside
+ * of tests.
+ */
 export const useSite = ({ isEmpty = false } = {}): () => Site => {
   const scope = Scope.makeUnsafe()
   let site: Site | undefined
@@ -42,13 +45,19 @@ export const useSite = ({ isEmpty = false } = {}): () => Site => {
 
 export interface Visit {
   readonly page: Page
-  /** Errors in the console, uncaught errors, and requests that failed. Requests that the page itself cancelled do not count. */
+  /**
+   * Errors in the console, uncaught errors, and requests that failed. Requests that the page itself cancelled do not
+   * count.
+   */
   readonly problems: Array<string>
   readonly close: () => Promise<void>
 }
 
 const watch = (page: Page, problems: Array<string>): void => {
-  page.on("console", (message) => message.type() === "error" && problems.push(`console: ${message.text()} ${message.location().url}`))
+  page.on(
+    "console",
+    (message) => message.type() === "error" && problems.push(`console: ${message.text()} ${message.location().url}`)
+  )
   page.on("pageerror", (error) => problems.push(`error: ${error.message}`))
   page.on("requestfailed", (request) => {
     const reason = request.failure()?.errorText ?? ""
@@ -57,8 +66,18 @@ const watch = (page: Page, problems: Array<string>): void => {
 }
 
 /** Opens a page in a new browser profile. */
-export const visit = async ({ browser, url }: Site, path: string, options: BrowserContextOptions = {}): Promise<Visit> => {
-  const context = await browser.newContext({ baseURL: url, viewport: { width: 1280, height: 900 }, locale: "en-GB", reducedMotion: "reduce", ...options })
+export const visit = async (
+  { browser, url }: Site,
+  path: string,
+  options: BrowserContextOptions = {}
+): Promise<Visit> => {
+  const context = await browser.newContext({
+    baseURL: url,
+    viewport: { width: 1280, height: 900 },
+    locale: "en-GB",
+    reducedMotion: "reduce",
+    ...options
+  })
   const page = await context.newPage()
   const problems: Array<string> = []
   watch(page, problems)
@@ -67,7 +86,12 @@ export const visit = async ({ browser, url }: Site, path: string, options: Brows
 }
 
 /** Opens a page as a person of `People.ts`, who logs in first. */
-export const visitAs = async (site: Site, name: string, path: string, options?: BrowserContextOptions): Promise<Visit> => {
+export const visitAs = async (
+  site: Site,
+  name: string,
+  path: string,
+  options?: BrowserContextOptions
+): Promise<Visit> => {
   const visited = await visit(site, `/log-in?${new URLSearchParams({ next: path }).toString()}`, options)
   await logIn(visited.page, name)
   return visited
@@ -81,10 +105,16 @@ export const callAs = ({ seeded, url }: Site, name: string, method: string, path
 export const postWith = (page: Page, text: string): Locator => page.locator("main .post:visible", { hasText: text })
 
 /** Repeats a check until it passes, for as long as Playwright waits. */
-export const soon = (check: () => Promise<void> | void): Promise<void> => vi.waitFor(check, { timeout: 30_000, interval: 50 })
+export const soon = (check: () => Promise<void> | void): Promise<void> =>
+  vi.waitFor(check, { timeout: 30_000, interval: 50 })
 
 /** Waits until the browser's tab has this title. */
-export const hasTitle = (page: Page, title: RegExp): Promise<void> => soon(async () => assert.match(await page.title(), title))
+export const hasTitle = (page: Page, title: RegExp): Promise<void> =>
+  soon(async () => assert.match(await page.title(), title))
 
-/** Waits until an expression is true in the page. `waitForFunction` repeats with `eval`, which the app's Content-Security-Policy forbids. */
-export const until = (page: Page, expression: string): Promise<void> => soon(async () => assert.isTrue(await page.evaluate(expression), expression))
+/**
+ * Waits until an expression is true in the page. `waitForFunction` repeats with `eval`, which the app's
+ * Content-Security-Policy forbids.
+ */
+export const until = (page: Page, expression: string): Promise<void> =>
+  soon(async () => assert.isTrue(await page.evaluate(expression), expression))

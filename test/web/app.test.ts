@@ -6,7 +6,8 @@ import { callAs, postWith, soon, until, useSite, visit, visitAs } from "./Site.t
 
 const site = useSite()
 
-const write = async (name: string, status: string, more: object = {}): Promise<string> => (await callAs(site(), name, "POST", "statuses", { status, ...more }))["id"]!
+const write = async (name: string, status: string, more: object = {}): Promise<string> =>
+  (await callAs(site(), name, "POST", "statuses", { status, ...more }))["id"]!
 
 /** Pixels from the top of the screen. */
 const topOf = async (post: Locator): Promise<number> => (await post.boundingBox())!.y
@@ -18,7 +19,12 @@ describe("the first visit", () => {
   it("loads little JavaScript, and shows the same post before and after it has started", async () => {
     const { close, page, problems } = await visit(site(), "about:blank", { serviceWorkers: "block" })
     const sizes: Array<Promise<number>> = []
-    page.on("response", (response) => response.url().endsWith(".js") && sizes.push(response.request().sizes().then(({ responseBodySize }) => responseBodySize)))
+    page.on(
+      "response",
+      (response) =>
+        response.url().endsWith(".js") &&
+        sizes.push(response.request().sizes().then(({ responseBodySize }) => responseBodySize))
+    )
     await page.goto(`/@marta/${site().seeded.posts[0]}`)
     await page.locator(".post-main .action-like").waitFor()
     await page.waitForLoadState("networkidle")
@@ -60,7 +66,9 @@ describe("the reader's place", () => {
     await page.reload()
     await page.getByRole("button", { name: "11 new posts" }).waitFor()
     const phone = await visitAs(site(), "ada", "/", { viewport: { width: 390, height: 844 } })
-    for (const one of [page, phone.page]) assert.include(await one.locator("main .post:visible").first().innerText(), "eleven years")
+    for (const one of [page, phone.page]) {
+      assert.include(await one.locator("main .post:visible").first().innerText(), "eleven years")
+    }
     assert.deepStrictEqual([...problems, ...phone.problems], [])
     await Promise.all([close(), phone.close()])
   })
@@ -71,11 +79,16 @@ describe("the reader's place", () => {
     const question = await write("omar", "Tea or coffee?")
     for (const name of ["ada", "marta"]) await write(name, "Coffee", { in_reply_to_id: question })
     for (let i = 0; i < 7; i++) await write("marta", `Seedling ${i}`)
-    await soon(async () => assert.include(JSON.stringify(await callAs(site(), "noor", "GET", "timelines/home")), "Seedling 6"))
+    await soon(async () =>
+      assert.include(JSON.stringify(await callAs(site(), "noor", "GET", "timelines/home")), "Seedling 6")
+    )
     await page.clock.setSystemTime(Date.now() + 3_600_000)
     await page.goto("/")
     const card = page.getByRole("region", { name: "While you were away" })
-    assert.match(await card.innerText(), /10 posts from 3 people\s+Marta\s+8 posts.*Tea or coffee\?\s+2 people you follow replied/s)
+    assert.match(
+      await card.innerText(),
+      /10 posts from 3 people\s+Marta\s+8 posts.*Tea or coffee\?\s+2 people you follow replied/s
+    )
     assert.deepStrictEqual(await seriousProblems(page), [])
     await card.getByRole("button", { name: "Show new posts" }).click()
     await postWith(page, "Seedling 0").scrollIntoViewIfNeeded()
@@ -164,10 +177,16 @@ describe("reading", () => {
     await section.getByRole("button", { name: "More" }).click()
     await page.getByRole("menuitem", { name: "Why am I seeing this?" }).click()
     await page.getByText("It’s popular with people close to those you follow").waitFor()
-    await page.route("**/favourite", (route) => section.getByRole("button", { name: "Unlike" }).waitFor().then(() => route.abort()))
+    await page.route(
+      "**/favourite",
+      (route) => section.getByRole("button", { name: "Unlike" }).waitFor().then(() => route.abort())
+    )
     await section.getByRole("button", { name: "Like" }).click()
     await page.getByText("That didn’t work").waitFor()
-    assert.strictEqual(await section.getByRole("button", { name: "Like", exact: true }).getAttribute("aria-pressed"), "false")
+    assert.strictEqual(
+      await section.getByRole("button", { name: "Like", exact: true }).getAttribute("aria-pressed"),
+      "false"
+    )
     await close()
   })
 
@@ -192,12 +211,25 @@ describe("reading", () => {
 describe("a link", () => {
   it("cannot choose which path of the API the app calls", async () => {
     const evil = encodeURIComponent("../statuses?status=evil#")
-    for (const path of [`/lists/${evil}/edit`, `/moderation/people/${evil}`, `/@ada/${evil}`, `/tags/${evil}`, "/tags/...rss"]) {
+    for (const path of [
+      `/lists/${evil}/edit`,
+      `/moderation/people/${evil}`,
+      `/@ada/${evil}`,
+      `/tags/${evil}`,
+      "/tags/...rss"
+    ]) {
       assert.strictEqual((await fetch(site().url + path, { headers: { accept: "text/html" } })).status, 404, path)
     }
-    const { close, page, problems } = await visitAs(site(), "ada", `/write?reply=${evil}&edit=${evil}&scheduled=${evil}`)
+    const { close, page, problems } = await visitAs(
+      site(),
+      "ada",
+      `/write?reply=${evil}&edit=${evil}&scheduled=${evil}`
+    )
     await page.getByLabel("Text of the post").waitFor()
-    assert.notInclude(await page.evaluate<string>("performance.getEntriesByType('resource').map(({ name }) => name).join()"), "evil")
+    assert.notInclude(
+      await page.evaluate<string>("performance.getEntriesByType('resource').map(({ name }) => name).join()"),
+      "evil"
+    )
     assert.deepStrictEqual(problems, [])
     await close()
   })

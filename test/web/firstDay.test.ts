@@ -8,7 +8,7 @@ import sharp from "sharp"
 import { seriousProblems } from "./Accessibility.ts"
 import { portrait } from "./Pictures.ts"
 import { makeCall, password } from "./Seed.ts"
-import { hasTitle, postWith, soon, until, useSite, visit, type Visit } from "./Site.ts"
+import { hasTitle, postWith, soon, until, useSite, type Visit, visit } from "./Site.ts"
 
 const site = useSite({ isEmpty: true })
 
@@ -48,8 +48,13 @@ const showNewPosts = async (page: Page, text: string): Promise<void> => {
 
 /** A screenshot of a long chat. */
 const tallPicture = (): Promise<Buffer> => {
-  const lines = Array.from({ length: 100 }, (_, i) =>
-    `<rect x="${40 + (i % 2) * 300}" y="${20 + i * 90}" width="700" height="60" rx="20" fill="hsl(${i * 3} 60% 60%)"/>`)
+  const lines = Array.from(
+    { length: 100 },
+    (_, i) =>
+      `<rect x="${40 + (i % 2) * 300}" y="${20 + i * 90}" width="700" height="60" rx="20" fill="hsl(${
+        i * 3
+      } 60% 60%)"/>`
+  )
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="1080" height="9000">${lines.join("")}</svg>`
   return sharp(Buffer.from(svg)).flatten({ background: "white" }).jpeg().toBuffer()
 }
@@ -97,7 +102,7 @@ describe("the first day of three people", () => {
   })
 
   it("Bo and Cleo sign up", async () => {
-    [bo, cleo] = await Promise.all([signUp("bo", "Bo", phone), signUp("cleo", "Cleo")])
+    ;[bo, cleo] = await Promise.all([signUp("bo", "Bo", phone), signUp("cleo", "Cleo")])
     for (const page of [bo, cleo]) await button(page, "Done").click()
     for (const page of [ada, bo, cleo]) await page.getByText("Your timeline is empty").waitFor()
     assert.lengthOf(await button(bo, "Bo: your pages and accounts").all(), 1)
@@ -252,7 +257,9 @@ describe("the first day of three people", () => {
     await postWith(ada, "I remember that day").waitFor()
     const lines = await shown(ada, ".notification p").allInnerTexts()
     assert.sameMembers(lines.map((line) => line.replace(/^(Bo|Cleo) and/, "Somebody and")), [
-      "Somebody and 1 other followed you", "Somebody and 1 other liked your post", "Bo reposted your post"
+      "Somebody and 1 other followed you",
+      "Somebody and 1 other liked your post",
+      "Bo reposted your post"
     ])
     await button(postWith(ada, "I remember that day"), "Like").click()
     await postWith(ada, "I remember that day").locator(".post-time").click()
@@ -294,7 +301,7 @@ describe("the first day of three people", () => {
   })
 
   it("Ada changes her name and picture in another app, and everybody sees them", async () => {
-    const token = await ada.evaluate<string>("/\"token\":\"([^\"]+)\"/.exec(Object.values(localStorage).join())[1]")
+    const token = await ada.evaluate<string>('/"token":"([^"]+)"/.exec(Object.values(localStorage).join())[1]')
     const form = new FormData()
     form.set("display_name", "Ada Birk")
     form.set("avatar", new Blob([new Uint8Array((await portrait("ada"))!)], { type: "image/png" }), "ada.png")

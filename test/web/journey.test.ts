@@ -1,17 +1,21 @@
-/** Two new people use the web app in two browsers, from the sign-up to the log-out. Each step continues where the one before ended. */
+/**
+ * Two new people use the web app in two browsers, from the sign-up to the log-out. Each step continues where the one
+ * before ended.
+ */
 import { afterEach, assert, describe, it } from "@effect/vitest"
 import { readFile } from "node:fs/promises"
 import type { Page } from "playwright-core"
 import { logIn } from "./Browser.ts"
 import { landscape } from "./Pictures.ts"
 import { password } from "./Seed.ts"
-import { hasTitle, postWith, until, useSite, visit, type Visit, visitAs } from "./Site.ts"
+import { hasTitle, postWith, until, useSite, type Visit, visit, visitAs } from "./Site.ts"
 
 const site = useSite()
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true })
 const field = (page: Page) => page.getByLabel("Text of the post")
-const goTo = (page: Page, name: string) => page.getByRole("navigation", { name: "Main menu" }).getByRole("link", { name }).click()
+const goTo = (page: Page, name: string) =>
+  page.getByRole("navigation", { name: "Main menu" }).getByRole("link", { name }).click()
 
 const chooseOwn = async (page: Page, name: string): Promise<void> => {
   await button(page, /your pages and accounts$/).click()
@@ -55,7 +59,10 @@ const follow = async ({ page }: Visit, name: string): Promise<void> => {
   await page.keyboard.press("Enter")
   await page.getByRole("heading", { name: "People" }).waitFor()
   const followed = page.waitForResponse("**/follow")
-  await page.locator("main .person:visible", { hasText: `@${name}` }).getByRole("button", { name: "Follow", exact: true }).click()
+  await page.locator("main .person:visible", { hasText: `@${name}` }).getByRole("button", {
+    name: "Follow",
+    exact: true
+  }).click()
   await followed
   await goTo(page, "Home")
 }
@@ -79,7 +86,11 @@ describe("two people, one at a desk and one with a phone", () => {
   it("follow each other, and see a post with a picture arrive", async () => {
     await Promise.all([follow(ines, "theo"), follow(theo, "ines")])
     await goTo(ines.page, "Write")
-    await ines.page.locator("input[type=file]").setInputFiles({ name: "river.jpg", mimeType: "image/jpeg", buffer: await landscape(0) })
+    await ines.page.locator("input[type=file]").setInputFiles({
+      name: "river.jpg",
+      mimeType: "image/jpeg",
+      buffer: await landscape(0)
+    })
     await button(ines.page, "Describe (picture 1)").press("Enter")
     await ines.page.getByLabel("What’s in the picture?").fill("A river")
     await button(ines.page, "Done").click()
@@ -158,14 +169,18 @@ describe("two people, one at a desk and one with a phone", () => {
     await send(ines.page, "Sunday it is")
     await page.context().setOffline(false)
     await button(page, "1 new post").waitFor()
-    assert.deepStrictEqual(problems.splice(0).filter((problem) => !/net::ERR_(?:FAILED|INTERNET_DISCONNECTED)/.test(problem)), [])
+    assert.deepStrictEqual(
+      problems.splice(0).filter((problem) => !/net::ERR_(?:FAILED|INTERNET_DISCONNECTED)/.test(problem)),
+      []
+    )
     await button(page, "1 new post").click()
     await postWith(page, "Sunday it is").waitFor()
     assert.strictEqual(await page.getByText("Offline.").count(), 0)
   })
 
   it("log out, and leave no timeline and no draft in the browser", async () => {
-    const copies = "caches.open('answers').then((cache) => cache.keys()).then((keys) => keys.map(({ url }) => url).join())"
+    const copies =
+      "caches.open('answers').then((cache) => cache.keys()).then((keys) => keys.map(({ url }) => url).join())"
     for (const { close, page } of [ines, theo]) {
       assert.include(await page.evaluate<string>(copies), "timelines/home")
       await writeDraft(page)

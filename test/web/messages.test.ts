@@ -7,7 +7,10 @@ import { callAs, soon, useSite, visit, visitAs } from "./Site.ts"
 const site = useSite()
 
 const phone = {
-  viewport: { width: 390, height: 800 }, isMobile: true, hasTouch: true, serviceWorkers: "block"
+  viewport: { width: 390, height: 800 },
+  isMobile: true,
+  hasTouch: true,
+  serviceWorkers: "block"
 } as const
 
 const line = (page: Page) => page.getByRole("textbox", { name: "Write a message" })
@@ -49,7 +52,8 @@ describe("a message", () => {
 
     // Another app starts a new thread, and deletes it again.
     const { id } = await callAs(site(), "ada", "POST", "statuses", {
-      status: "@marta from elsewhere", visibility: "direct"
+      status: "@marta from elsewhere",
+      visibility: "direct"
     })
     for (const one of [page, ada.page]) await shows(one, ["Between us, lena is annoying", "Be kind", "from elsewhere"])
     await callAs(site(), "ada", "DELETE", `statuses/${id}`)

@@ -15,7 +15,11 @@ const get = async (path: string, headers: Record<string, string> = browserLike) 
 
 /** What a chat program shows of a link: the Open Graph fields of its page. */
 const previewOf = (html: string): Record<string, string> =>
-  Object.fromEntries([...html.matchAll(/<meta (?:property|name)="([^"]+)" content="([^"]*)">/g)].map(([, name, content]) => [name!, content!]))
+  Object.fromEntries(
+    [...html.matchAll(/<meta (?:property|name)="([^"]+)" content="([^"]*)">/g)].map((
+      [, name, content]
+    ) => [name!, content!])
+  )
 
 const postPath = (index: number, name: string): string => `/@${name}/${site().seeded.posts[index]}`
 
@@ -78,7 +82,7 @@ describe("a link to a post", () => {
   it("has the forms for one's account in the browser's language", async () => {
     for (const path of ["/log-in", "/sign-up", "/forgot-password", "/reset-password"]) {
       const { text } = await get(path, { ...browserLike, "accept-language": "fr, ar-EG;q=0.8, en;q=0.5" })
-      assert.include(text, "<html lang=\"ar\" dir=\"rtl\">", path)
+      assert.include(text, '<html lang="ar" dir="rtl">', path)
       assert.notMatch(text.split("<body>")[1]!.replaceAll(/<[^<>]*>/g, "\n"), /[a-z] [a-z]/i, path)
     }
   })
@@ -88,8 +92,8 @@ describe("a link to a post", () => {
     assert.strictEqual(page.status, 404)
     assert.include(page.text, "This page doesn’t exist")
     const program = await get("/@marta/1", { accept: "application/json" })
-    assert.deepStrictEqual([program.status, program.text], [404, "{\"error\":\"Not found\"}"])
-    assert.strictEqual((await get("/api/v1/nothing", { accept: "*/*" })).text, "{\"error\":\"Not found\"}")
+    assert.deepStrictEqual([program.status, program.text], [404, '{"error":"Not found"}'])
+    assert.strictEqual((await get("/api/v1/nothing", { accept: "*/*" })).text, '{"error":"Not found"}')
   })
 })
 
@@ -121,13 +125,18 @@ describe("files of the app", () => {
     assert.match(file.headers.get("cache-control")!, /max-age=31536000, immutable/)
     assert.strictEqual(file.headers.get("content-encoding"), "br")
     assert.match(headers.get("content-security-policy")!, /default-src 'none'; script-src 'self'; style-src 'self'/)
-    assert.deepStrictEqual([...text.matchAll(/(?:src|href)="(https?:[^"]+)"/g)].filter(([, url]) => !url!.startsWith(site().url)), [])
+    assert.deepStrictEqual(
+      [...text.matchAll(/(?:src|href)="(https?:[^"]+)"/g)].filter(([, url]) => !url!.startsWith(site().url)),
+      []
+    )
   })
 })
 
 describe("after `rookery degrade`", () => {
   const degrade = async (argument: string, level = argument): Promise<void> => {
-    const { code, output } = await Effect.runPromise(program.run("rookery", ["degrade", argument], { DATABASE_URL: site().databaseUrl }))
+    const { code, output } = await Effect.runPromise(
+      program.run("rookery", ["degrade", argument], { DATABASE_URL: site().databaseUrl })
+    )
     assert.strictEqual(code, 0, output)
     await soon(async () => assert.strictEqual(JSON.parse((await get("/api/x/status")).text).level, level))
   }

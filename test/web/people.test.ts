@@ -1,4 +1,6 @@
-/** Tests how people find out about each other, keep each other away, and get help from moderators, in a real browser. */
+/**
+ * Tests how people find out about each other, keep each other away, and get help from moderators, in a real browser.
+ */
 import { assert, beforeAll, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
@@ -6,14 +8,25 @@ import type { Page, Request } from "playwright-core"
 import * as program from "../cluster/Program.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { password } from "./Seed.ts"
-import { callAs, hasTitle, postWith, soon, useSite, visit, type Visit, visitAs } from "./Site.ts"
+import { callAs, hasTitle, postWith, soon, useSite, type Visit, visit, visitAs } from "./Site.ts"
 
 const site = useSite()
 
 const call = (name: string, path: string, body: object = {}) => callAs(site(), name, "POST", path, body)
 
 beforeAll(async () => {
-  await Effect.runPromise(program.run("rookery", ["accounts", "create", "mona", "--email", "mona@rookery.example", "--password", password, "--admin"], { DATABASE_URL: site().databaseUrl }))
+  await Effect.runPromise(
+    program.run("rookery", [
+      "accounts",
+      "create",
+      "mona",
+      "--email",
+      "mona@rookery.example",
+      "--password",
+      password,
+      "--admin"
+    ], { DATABASE_URL: site().databaseUrl })
+  )
 })
 
 /** Closes the browser's profile. Returns what went wrong in it. */
@@ -106,18 +119,35 @@ describe("a report", () => {
   it("shows the earlier posts that the moderator may see, and says where one is missing", async () => {
     const hidden = await call("noor", "statuses", { status: "A note to myself", visibility: "private" })
     const open = await call("noor", "statuses", { status: "An open question", in_reply_to_id: hidden["id"] })
-    const rude = await call("sam", "statuses", { status: "@noor a rude answer", visibility: "direct", in_reply_to_id: open["id"] })
-    const report = await call("noor", "reports", { account_id: site().seeded.people.get("sam")!.id, status_ids: [rude["id"]] })
+    const rude = await call("sam", "statuses", {
+      status: "@noor a rude answer",
+      visibility: "direct",
+      in_reply_to_id: open["id"]
+    })
+    const report = await call("noor", "reports", {
+      account_id: site().seeded.people.get("sam")!.id,
+      status_ids: [rude["id"]]
+    })
     const { close, page } = await visitAs(site(), "mona", `/moderation/reports/${report["id"]}`)
-    await soon(async () => assert.match(await page.locator(".reported-post").innerText(), /^An earlier post was deleted.*An open question.*a rude answer/s))
+    await soon(async () =>
+      assert.match(
+        await page.locator(".reported-post").innerText(),
+        /^An earlier post was deleted.*An open question.*a rude answer/s
+      )
+    )
     assert.strictEqual(await postWith(page, "A note to myself").count(), 0)
     await close()
   })
 })
 
-/** Finds names in a source file of the app, so that new pages are checked too. Node cannot import the file, since it leads to JSX. */
+/**
+ * Finds names in a source file of the app, so that new pages are checked too. Node cannot import the file, since it
+ * leads to JSX.
+ */
 const namesIn = async (file: string, pattern: RegExp): Promise<ReadonlyArray<string>> => {
-  const names = [...(await readFile(new URL(`../../packages/web/src/${file}`, import.meta.url), "utf8")).matchAll(pattern)].map(([, name]) => name!)
+  const names = [
+    ...(await readFile(new URL(`../../packages/web/src/${file}`, import.meta.url), "utf8")).matchAll(pattern)
+  ].map(([, name]) => name!)
   assert.isNotEmpty(names)
   return names
 }
@@ -131,7 +161,12 @@ const allPaths = async (): Promise<ReadonlyArray<string>> => {
   await call("kenji", "statuses", { status: "@ada between us", visibility: "direct" })
   const report = await call("ada", "reports", { account_id: kenji, status_ids: [posts[5]] })
   const examples = {
-    ":name/:id": `ada/${posts[1]}`, ":name": "lena", ":tag": "birds", "lists/:id": `lists/${list["id"]}`, "reports/:id": `reports/${report["id"]}`, "people/:id": `people/${kenji}`
+    ":name/:id": `ada/${posts[1]}`,
+    ":name": "lena",
+    ":tag": "birds",
+    "lists/:id": `lists/${list["id"]}`,
+    "reports/:id": `reports/${report["id"]}`,
+    "people/:id": `people/${kenji}`
   }
   const sections = await namesIn("settings/SettingsPage.tsx", /\{ name: "(\w+)"/g)
   const paths = (await namesIn("Routes.ts", /"(\/[^"]*)", \(\) => import/g))
@@ -144,10 +179,15 @@ const allPaths = async (): Promise<ReadonlyArray<string>> => {
 /** Opens pages as a link in the app does, and returns their problems. */
 const problemsOf = async (page: Page, paths: ReadonlyArray<string>): Promise<ReadonlyArray<string>> => {
   const loading = new Set<Request>()
-  page.on("request", (request) => loading.add(request)).on("requestfinished", (request) => loading.delete(request)).on("requestfailed", (request) => loading.delete(request))
+  page.on("request", (request) => loading.add(request)).on("requestfinished", (request) => loading.delete(request)).on(
+    "requestfailed",
+    (request) => loading.delete(request)
+  )
   const problems: Array<string> = []
   for (const path of paths) {
-    await page.evaluate(`history.pushState(null, "", "${path}"); dispatchEvent(new PopStateEvent("popstate")); new Promise(requestAnimationFrame)`)
+    await page.evaluate(
+      `history.pushState(null, "", "${path}"); dispatchEvent(new PopStateEvent("popstate")); new Promise(requestAnimationFrame)`
+    )
     await soon(async () => assert.strictEqual(await page.locator(".skeleton:visible").count() + loading.size, 0, path))
     problems.push(...(await seriousProblems(page)).map((problem) => `${path} ${problem}`))
   }
@@ -157,7 +197,9 @@ const problemsOf = async (page: Page, paths: ReadonlyArray<string>): Promise<Rea
 describe("axe finds nothing serious in either theme", () => {
   it("on any page of the app", async () => {
     const paths = (await allPaths()).filter((path) => path !== "/signed-in")
-    for (const [name, own] of Map.groupBy(paths, (path) => /^\/(?:moderation|operations)/.test(path) ? "mona" : "ada")) {
+    for (
+      const [name, own] of Map.groupBy(paths, (path) => /^\/(?:moderation|operations)/.test(path) ? "mona" : "ada")
+    ) {
       const person = await visitAs(site(), name, "/about", { serviceWorkers: "block" })
       assert.deepStrictEqual(await problemsOf(person.page, own), [])
       assert.deepStrictEqual(await finish(person), [])
@@ -165,8 +207,19 @@ describe("axe finds nothing serious in either theme", () => {
   }, 180_000)
 
   it("on the pages for visitors, with a tablet", async () => {
-    const { close, page } = await visit(site(), "about:blank", { viewport: { width: 820, height: 900 }, serviceWorkers: "block" })
-    for (const path of ["/", "/signed-in", "/log-in", "/sign-up", "/forgot-password", "/reset-password", "/oauth/authorize"]) {
+    const { close, page } = await visit(site(), "about:blank", {
+      viewport: { width: 820, height: 900 },
+      serviceWorkers: "block"
+    })
+    for (const path of [
+      "/",
+      "/signed-in",
+      "/log-in",
+      "/sign-up",
+      "/forgot-password",
+      "/reset-password",
+      "/oauth/authorize"
+    ]) {
       await page.goto(path)
       assert.deepStrictEqual(await seriousProblems(page), [], path)
     }

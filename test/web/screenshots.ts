@@ -1,6 +1,7 @@
 /**
- * `npm run screenshots [-- FOLDER]`: takes pictures of the main pages with the people of `People.ts`. By default it makes those of the
- * documentation, in `docs/web/`. With a folder, it takes every page at three widths, in both themes, to judge a change.
+ * `npm run screenshots [-- FOLDER]`: takes pictures of the main pages with the people of `People.ts`. By default it
+ * makes those of the documentation, in `docs/web/`. With a folder, it takes every page at three widths, in both themes,
+ * to judge a change.
  *
  * For all scripts, install fonts first: `apt-get install fonts-noto-core fonts-noto-cjk fonts-noto-color-emoji`.
  */
@@ -34,7 +35,11 @@ const allViews = [390, 820, 1_440].flatMap((width): Array<View> => [[width, "lig
 
 const write = async (page: Page): Promise<void> => {
   await page.getByLabel("Text of the post").fill("First light over the river. The rooks were up before me, as always.")
-  await page.locator("input[type=file]").setInputFiles({ name: "river.jpg", mimeType: "image/jpeg", buffer: await landscape(0) })
+  await page.locator("input[type=file]").setInputFiles({
+    name: "river.jpg",
+    mimeType: "image/jpeg",
+    buffer: await landscape(0)
+  })
   await page.getByRole("button", { name: "Describe" }).waitFor()
 }
 
@@ -72,7 +77,10 @@ const writeOrphan = async (url: string, { people }: Seeded): Promise<string> => 
   const call = makeCall(url)
   const { token } = people.get("sam")!
   const parent = await call("POST", "/api/v1/statuses", token, { status: "The 7:14 is late." })
-  const reply = await call("POST", "/api/v1/statuses", token, { status: "My mistake. It was the clock.", in_reply_to_id: parent["id"] })
+  const reply = await call("POST", "/api/v1/statuses", token, {
+    status: "My mistake. It was the clock.",
+    in_reply_to_id: parent["id"]
+  })
   await call("DELETE", `/api/v1/statuses/${parent["id"]}`, token)
   return reply["id"]!
 }
@@ -80,7 +88,9 @@ const writeOrphan = async (url: string, { people }: Seeded): Promise<string> => 
 const save = async (page: Page, [width, colorScheme]: View, file: string): Promise<void> => {
   await page.setViewportSize({ width, height: 860 })
   await page.emulateMedia({ colorScheme })
-  await page.evaluate("Promise.all([...document.images].filter((image) => image.checkVisibility() && image.y < innerHeight && image.y > 0).map((image) => image.decode()))")
+  await page.evaluate(
+    "Promise.all([...document.images].filter((image) => image.checkVisibility() && image.y < innerHeight && image.y > 0).map((image) => image.decode()))"
+  )
   await sharp(await page.screenshot({ scale: width < 700 ? "device" : "css" })).webp({ quality: 82 }).toFile(file)
   console.log(file)
 }
@@ -88,13 +98,20 @@ const save = async (page: Page, [width, colorScheme]: View, file: string): Promi
 const take = async (page: Page, { name, path, prepare, view }: Shot, folder: string | undefined): Promise<void> => {
   await page.goto(path, { waitUntil: "networkidle" })
   await prepare?.(page)
-  if (folder !== undefined) for (const one of allViews) await save(page, one, join(folder, `${name}-${one.join("-")}.webp`))
-  else if (view !== undefined) await save(page, view, join(docs, `${name}.webp`))
+  if (folder !== undefined) {
+    for (const one of allViews) await save(page, one, join(folder, `${name}-${one.join("-")}.webp`))
+  } else if (view !== undefined) await save(page, view, join(docs, `${name}.webp`))
 }
 
 const main = Effect.gen(function*() {
   const folder = process.argv[2]
-  const one = yield* program.start("one", [], { DATA_DIR: yield* program.folder, PORT: "0", RATE_LIMITS: "off", TRENDS_MILLIS: "1000", TRENDS_ACCOUNTS_MIN: "2" })
+  const one = yield* program.start("one", [], {
+    DATA_DIR: yield* program.folder,
+    PORT: "0",
+    RATE_LIMITS: "off",
+    TRENDS_MILLIS: "1000",
+    TRENDS_ACCOUNTS_MIN: "2"
+  })
   const [, url = ""] = yield* one.says(/is running at (http:\S+)/, 120_000)
   const browser = yield* startBrowser
   yield* Effect.promise(async () => {
@@ -102,7 +119,15 @@ const main = Effect.gen(function*() {
     await mkdir(folder ?? docs, { recursive: true })
     for (const [person, shots] of Map.groupBy(shotsOf(seeded, await writeOrphan(url, seeded)), (shot) => shot.person)) {
       // On mobile devices, scroll bars take no room.
-      const page = await browser.newPage({ baseURL: url, isMobile: true, hasTouch: true, deviceScaleFactor: 2, reducedMotion: "reduce", locale: "en-GB", serviceWorkers: "block" })
+      const page = await browser.newPage({
+        baseURL: url,
+        isMobile: true,
+        hasTouch: true,
+        deviceScaleFactor: 2,
+        reducedMotion: "reduce",
+        locale: "en-GB",
+        serviceWorkers: "block"
+      })
       if (person !== undefined) await page.goto("/log-in?next=/about").then(() => logIn(page, person))
       for (const shot of shots) await take(page, shot, folder)
       await page.close()

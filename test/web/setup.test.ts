@@ -10,7 +10,12 @@ import { startBrowser } from "./Browser.ts"
 import { password } from "./Seed.ts"
 
 const setUp = async (browser: Browser, url: string, link: string): Promise<void> => {
-  const page = await browser.newPage({ baseURL: url, locale: "en-GB", reducedMotion: "reduce", serviceWorkers: "block" })
+  const page = await browser.newPage({
+    baseURL: url,
+    locale: "en-GB",
+    reducedMotion: "reduce",
+    serviceWorkers: "block"
+  })
   const press = (name: string) => page.getByRole("main").getByRole("button", { name, exact: true }).click()
   const assertDescriptionIsLocked = async () => {
     await page.getByText("The environment variable INSTANCE_DESCRIPTION sets this.").waitFor()
@@ -34,7 +39,8 @@ const setUp = async (browser: Browser, url: string, link: string): Promise<void>
   await page.getByRole("dialog").locator("textarea").fill("Anybody here?")
   await page.getByRole("button", { name: "Post", exact: true }).click()
   await page.locator("main .post:visible", { hasText: "Anybody here?" }).waitFor()
-  await page.locator("main .person:visible", { hasText: "@ann" }).getByRole("button", { name: "Follow", exact: true }).click()
+  await page.locator("main .person:visible", { hasText: "@ann" }).getByRole("button", { name: "Follow", exact: true })
+    .click()
   await page.getByRole("main").getByRole("heading", { name: "Who to follow" }).waitFor({ state: "detached" })
 
   await page.goto("/settings")
@@ -46,17 +52,21 @@ const setUp = async (browser: Browser, url: string, link: string): Promise<void>
   await page.getByRole("link", { name: "Crow Hill" }).waitFor()
 }
 
-it.live("the printed link makes an owner, who renames the server in the web app", () =>
-  Effect.scoped(Effect.gen(function*() {
-    const env = { DATABASE_URL: yield* TestCluster.database(inject("postgresUrl")), INSTANCE_DESCRIPTION: "Fixed" }
-    const { one, url } = yield* startOne(yield* program.folder, env)
-    const [link] = yield* one.says(/http:\S+\/setup\?key=\S+/)
-    yield* makeToken(env, "ann")
-    const browser = yield* startBrowser
-    yield* Effect.promise(() => setUp(browser, url, link))
+it.live(
+  "the printed link makes an owner, who renames the server in the web app",
+  () =>
+    Effect.scoped(Effect.gen(function*() {
+      const env = { DATABASE_URL: yield* TestCluster.database(inject("postgresUrl")), INSTANCE_DESCRIPTION: "Fixed" }
+      const { one, url } = yield* startOne(yield* program.folder, env)
+      const [link] = yield* one.says(/http:\S+\/setup\?key=\S+/)
+      yield* makeToken(env, "ann")
+      const browser = yield* startBrowser
+      yield* Effect.promise(() => setUp(browser, url, link))
 
-    const read = (path: string) => Effect.promise(async () => (await fetch(url + path)).text())
-    const { contact, description, title } = JSON.parse(yield* read("/api/v2/instance"))
-    assert.deepStrictEqual([title, description, contact.email], ["Crow Hill", "Fixed", "office@rookery.example"])
-    for (const path of ["/", "/log-in", "/manifest.webmanifest"]) assert.include(yield* read(path), "Crow Hill", path)
-  })), 180_000)
+      const read = (path: string) => Effect.promise(async () => (await fetch(url + path)).text())
+      const { contact, description, title } = JSON.parse(yield* read("/api/v2/instance"))
+      assert.deepStrictEqual([title, description, contact.email], ["Crow Hill", "Fixed", "office@rookery.example"])
+      for (const path of ["/", "/log-in", "/manifest.webmanifest"]) assert.include(yield* read(path), "Crow Hill", path)
+    })),
+  180_000
+)

@@ -67,7 +67,7 @@ describe("the import", () => {
     await post(`accounts/${idOf("marta")}/follow`, { reblogs: false, notify: true, languages: ["de", "en"] })
     await post(`accounts/${stranger.id}/block`)
     await post(`accounts/${idOf("sam")}/mute`, { notifications: false })
-    await post(`accounts/${idOf("marta")}/note`, { comment: "Sells \"honey\"" })
+    await post(`accounts/${idOf("marta")}/note`, { comment: 'Sells "honey"' })
     const list = await post("lists", { title: "=1+1, #2 家族" })
     await post(`lists/${list.id}/accounts`, { account_ids: [idOf("marta")] })
     await post(`statuses/${posts[1]}/bookmark`)

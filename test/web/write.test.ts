@@ -1,4 +1,7 @@
-/** Tests writing in the web app: drafts, pictures, undo, schedules, and the menu of a post. All by keyboard where people would. */
+/**
+ * Tests writing in the web app: drafts, pictures, undo, schedules, and the menu of a post. All by keyboard where people
+ * would.
+ */
 import { assert, describe, it } from "@effect/vitest"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
@@ -7,7 +10,9 @@ import { callAs, postWith, until, useSite, visit, visitAs } from "./Site.ts"
 
 const site = useSite()
 
-/** The first test also waits for the first log-in and for the rules of accessibility. On a busy machine that takes long. */
+/**
+ * The first test also waits for the first log-in and for the rules of accessibility. On a busy machine that takes long.
+ */
 const longMillisMax = 120_000
 
 const field = (page: Page) => page.getByLabel("Text of the post")
@@ -20,45 +25,55 @@ const openMenu = async (page: Page, text: string): Promise<void> => {
 /** Returns the texts of a person's posts, the newest first. */
 const postsOf = async (name: string): Promise<ReadonlyArray<string>> => {
   const answer = await fetch(`${site().url}/api/v1/accounts/${site().seeded.people.get(name)!.id}/statuses?limit=5`)
-  return (await answer.json() as ReadonlyArray<{ readonly content: string }>).map(({ content }) => content.replaceAll(/<[^<>]*>/g, ""))
+  return (await answer.json() as ReadonlyArray<{ readonly content: string }>).map(({ content }) =>
+    content.replaceAll(/<[^<>]*>/g, "")
+  )
 }
 
 const picture = () => sharp({ create: { width: 600, height: 400, channels: 3, background: "#47a" } }).png().toBuffer()
 
 describe("a new post", () => {
-  it("completes names and hashtags, survives a reload, and shows at once; undo brings text and picture back", async () => {
-    const { close, page, problems } = await visitAs(site(), "ada", "/")
-    await page.locator("main .post").first().waitFor()
-    await page.keyboard.press("n")
-    await field(page).waitFor()
-    await page.keyboard.type("Look @ken")
-    await page.getByRole("option", { name: "@kenji" }).waitFor()
-    await page.keyboard.press("Enter")
-    await page.keyboard.type("a heron #bir")
-    await page.getByRole("option", { name: "#birds" }).waitFor()
-    await page.keyboard.press("Tab")
-    await page.locator("input[type=file]").setInputFiles({ name: "heron.png", mimeType: "image/png", buffer: await picture() })
-    await page.getByRole("button", { name: "Describe (picture 1)" }).press("Enter")
-    await page.keyboard.type("A heron")
-    assert.deepStrictEqual(await seriousProblems(page), [])
-    await page.reload()
-    await page.getByText("Draft restored.").waitFor()
-    assert.strictEqual(await field(page).inputValue(), "Look @kenji a heron #birds ")
-    await page.getByRole("heading", { name: "Home" }).waitFor()
-    await page.keyboard.press("Control+Enter")
-    await postWith(page, "a heron").getByRole("img", { name: "A heron" }).waitFor()
+  it(
+    "completes names and hashtags, survives a reload, and shows at once; undo brings text and picture back",
+    async () => {
+      const { close, page, problems } = await visitAs(site(), "ada", "/")
+      await page.locator("main .post").first().waitFor()
+      await page.keyboard.press("n")
+      await field(page).waitFor()
+      await page.keyboard.type("Look @ken")
+      await page.getByRole("option", { name: "@kenji" }).waitFor()
+      await page.keyboard.press("Enter")
+      await page.keyboard.type("a heron #bir")
+      await page.getByRole("option", { name: "#birds" }).waitFor()
+      await page.keyboard.press("Tab")
+      await page.locator("input[type=file]").setInputFiles({
+        name: "heron.png",
+        mimeType: "image/png",
+        buffer: await picture()
+      })
+      await page.getByRole("button", { name: "Describe (picture 1)" }).press("Enter")
+      await page.keyboard.type("A heron")
+      assert.deepStrictEqual(await seriousProblems(page), [])
+      await page.reload()
+      await page.getByText("Draft restored.").waitFor()
+      assert.strictEqual(await field(page).inputValue(), "Look @kenji a heron #birds ")
+      await page.getByRole("heading", { name: "Home" }).waitFor()
+      await page.keyboard.press("Control+Enter")
+      await postWith(page, "a heron").getByRole("img", { name: "A heron" }).waitFor()
 
-    await page.getByRole("button", { name: "Undo", exact: true }).click()
-    await field(page).waitFor()
-    await postWith(page, "a heron").waitFor({ state: "detached" })
-    await page.getByRole("img", { name: "A heron" }).waitFor()
-    await page.getByRole("button", { name: "Start over" }).click()
-    await page.keyboard.press("Escape")
-    await field(page).waitFor({ state: "detached" })
-    assert.notInclude((await postsOf("ada")).join(), "heron")
-    assert.deepStrictEqual(problems, [])
-    await close()
-  }, longMillisMax)
+      await page.getByRole("button", { name: "Undo", exact: true }).click()
+      await field(page).waitFor()
+      await postWith(page, "a heron").waitFor({ state: "detached" })
+      await page.getByRole("img", { name: "A heron" }).waitFor()
+      await page.getByRole("button", { name: "Start over" }).click()
+      await page.keyboard.press("Escape")
+      await field(page).waitFor({ state: "detached" })
+      assert.notInclude((await postsOf("ada")).join(), "heron")
+      assert.deepStrictEqual(problems, [])
+      await close()
+    },
+    longMillisMax
+  )
 
   it("is posted once if the answer is lost and the author tries again", async () => {
     const { close, page } = await visitAs(site(), "sam", "/write", { serviceWorkers: "block" })
@@ -83,7 +98,10 @@ describe("a new post", () => {
     await page.route("**/api/v1/preferences", (route) => route.fulfill({ status: 403, json: { error: "No" } }))
     await page.goto("/write")
     await field(page).fill("Only for friends")
-    const [answer] = await Promise.all([page.waitForResponse("**/api/v1/statuses"), page.keyboard.press("Control+Enter")])
+    const [answer] = await Promise.all([
+      page.waitForResponse("**/api/v1/statuses"),
+      page.keyboard.press("Control+Enter")
+    ])
     assert.propertyVal(await answer.json(), "visibility", "private")
     await close()
   })
@@ -91,8 +109,15 @@ describe("a new post", () => {
   it("has sensitive pictures if the author's settings say so", async () => {
     await callAs(site(), "omar", "PATCH", "accounts/update_credentials", { source: { sensitive: true } })
     const { close, page } = await visitAs(site(), "omar", "/write", { serviceWorkers: "block" })
-    await page.locator("input[type=file]").setInputFiles({ name: "heron.png", mimeType: "image/png", buffer: await picture() })
-    const [answer] = await Promise.all([page.waitForResponse("**/api/v1/statuses"), page.getByRole("button", { name: "Post", exact: true }).click()])
+    await page.locator("input[type=file]").setInputFiles({
+      name: "heron.png",
+      mimeType: "image/png",
+      buffer: await picture()
+    })
+    const [answer] = await Promise.all([
+      page.waitForResponse("**/api/v1/statuses"),
+      page.getByRole("button", { name: "Post", exact: true }).click()
+    ])
     assert.propertyVal(await answer.json(), "sensitive", true)
     await close()
   })

@@ -1,7 +1,7 @@
 /** Account commands for operators. */
 import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
-import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Roles from "@rookery/domain/accounts/Roles"
+import { AccountId } from "@rookery/domain/ids/Ids"
 import * as PasswordRules from "@rookery/front/features/auth/passwords/PasswordRules"
 import * as Passwords from "@rookery/front/features/auth/passwords/Passwords"
 import * as ResetLink from "@rookery/front/features/auth/passwords/ResetLink"
@@ -10,10 +10,10 @@ import * as Secrets from "@rookery/front/features/auth/Secrets"
 import type { FrontSettings } from "@rookery/front/Settings"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { type AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
-import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect, Option, Stream } from "effect"
 import { AdminError } from "./AdminError.ts"
@@ -49,7 +49,10 @@ const check = (person: NewPerson): string | undefined => {
   return hasCommonPassword(person) ? undefined : passwordProblem(person.password, [])
 }
 
-/** Creates an account that can log in at once. Unlike a sign-up, it accepts a common password: scripts of operators rely on that. */
+/**
+ * Creates an account that can log in at once. Unlike a sign-up, it accepts a common password: scripts of operators rely
+ * on that.
+ */
 export const create = Effect.fnUntraced(function*(person: NewPerson, registry: Registry) {
   const problem = usernameProblem(person.username) ?? check(person)
   if (problem !== undefined) return yield* new AdminError({ message: problem })
@@ -60,7 +63,8 @@ export const create = Effect.fnUntraced(function*(person: NewPerson, registry: R
   const made = yield* Effect.catchTag(
     registry.createAccount({ id, shard: directory.shardOf(`${id}`), username, email, passwordHash, admin }),
     "DatacenterUnreachable",
-    ({ datacenter }) => new AdminError({ message: `the datacenter ${datacenter}, which decides about this name, cannot be reached` })
+    ({ datacenter }) =>
+      new AdminError({ message: `the datacenter ${datacenter}, which decides about this name, cannot be reached` })
   )
   if (typeof made === "string") {
     return yield* new AdminError({ message: `the ${made === "email" ? "e-mail address" : "name"} is taken` })
@@ -77,10 +81,17 @@ const APP = "rookery-cli"
 const SCOPES = "read write follow push profile"
 const ADMIN_SCOPES = "admin:read admin:write"
 
-/** Creates another access token for the account. Its earlier tokens stay valid. `prefix` is the setting `secretPrefix` of fronts. */
+/**
+ * Creates another access token for the account. Its earlier tokens stay valid. `prefix` is the setting `secretPrefix`
+ * of fronts.
+ */
 export const token = Effect.fnUntraced(function*(username: string, prefix: string) {
   const account = yield* find(username)
-  if (account.remote) return yield* new AdminError({ message: `the account ${username} belongs to another datacenter: ask for the token there` })
+  if (account.remote) {
+    return yield* new AdminError({
+      message: `the account ${username} belongs to another datacenter: ask for the token there`
+    })
+  }
   if (account.disabledAt !== null) return yield* new AdminError({ message: `${username} is suspended` })
   const oauth = yield* OAuthStore
   const app = (yield* oauth.appByClientId(APP)) ?? (yield* oauth.createApp({
@@ -105,16 +116,22 @@ export const token = Effect.fnUntraced(function*(username: string, prefix: strin
 
 const ownAccount = Effect.fnUntraced(function*(username: string) {
   const account = yield* find(username)
-  if (account.remote) return yield* new AdminError({ message: `the account ${username} belongs to another datacenter: set the password there` })
+  if (account.remote) {
+    return yield* new AdminError({
+      message: `the account ${username} belongs to another datacenter: set the password there`
+    })
+  }
   return account
 })
 
 /** Returns a link with which the person can choose a new password. It works once. */
-export const resetLink = Effect.fnUntraced(function*(username: string, settings: Pick<FrontSettings, "publicUrl" | "secretPrefix">) {
-  const account = yield* ownAccount(username)
-  if (account.disabledAt !== null) return yield* new AdminError({ message: `${username} is suspended` })
-  return yield* ResetLink.make(yield* OAuthStore, settings, account.id)
-})
+export const resetLink = Effect.fnUntraced(
+  function*(username: string, settings: Pick<FrontSettings, "publicUrl" | "secretPrefix">) {
+    const account = yield* ownAccount(username)
+    if (account.disabledAt !== null) return yield* new AdminError({ message: `${username} is suspended` })
+    return yield* ResetLink.make(yield* OAuthStore, settings, account.id)
+  }
+)
 
 /** Sets a new password and ends all logins, tokens and codes of the account. */
 export const setPassword = Effect.fnUntraced(function*(username: string, password: string) {
@@ -128,7 +145,11 @@ export const setPassword = Effect.fnUntraced(function*(username: string, passwor
 /** Changes a role. The result also has the role before, and whether this datacenter still has an owner. */
 export const setRole = Effect.fnUntraced(function*(username: string, role: Roles.Role) {
   const account = yield* find(username)
-  if (account.remote) return yield* new AdminError({ message: `the account ${username} belongs to another datacenter: set the role there` })
+  if (account.remote) {
+    return yield* new AdminError({
+      message: `the account ${username} belongs to another datacenter: set the role there`
+    })
+  }
   const instance = yield* InstanceStore
   yield* instance.setRole(account.id, role)
   return { account, before: Roles.of(account), hasOwner: yield* instance.hasOwner }
@@ -138,10 +159,18 @@ const PAGE = 1000
 
 /** Streams all accounts in the order of their ids, page by page. */
 export const list: Stream.Stream<AccountRow, StoreError, AccountStore> = Stream.unwrap(
-  Effect.map(AccountStore, (accounts) =>
-    Stream.paginate(undefined as AccountId | undefined, (after) =>
-      Effect.map(accounts.list(after, PAGE), (rows) =>
-        [rows, rows.length === PAGE ? Option.some(rows.at(-1)!.id) : Option.none()] as const)))
+  Effect.map(
+    AccountStore,
+    (accounts) =>
+      Stream.paginate(
+        undefined as AccountId | undefined,
+        (after) =>
+          Effect.map(
+            accounts.list(after, PAGE),
+            (rows) => [rows, rows.length === PAGE ? Option.some(rows.at(-1)!.id) : Option.none()] as const
+          )
+      )
+  )
 )
 
 /** Suspends or reinstates an account. The result also says whether that changed anything. */
@@ -157,13 +186,17 @@ export const freeName = Effect.fnUntraced(function*(username: string) {
   if (yield* accounts.freeUsername(username)) return
   const account = yield* accounts.byUsername(username)
   return yield* new AdminError({
-    message: account === undefined ? `no deleted account had the name ${username} here` : `the account ${account.username} still exists`
+    message: account === undefined
+      ? `no deleted account had the name ${username} here`
+      : `the account ${account.username} still exists`
   })
 })
 
 export const remove = Effect.fnUntraced(function*(username: string) {
   const account = yield* find(username)
-  if (account.remote) return yield* new AdminError({ message: `the account ${username} belongs to another datacenter: delete it there` })
+  if (account.remote) {
+    return yield* new AdminError({ message: `the account ${username} belongs to another datacenter: delete it there` })
+  }
   yield* (yield* AccountStore).remove(account.id)
   return account
 })

@@ -1,6 +1,6 @@
 /**
- * Tells running servers what the CLI changed: a cluster over NATS, a single process through Postgres, since its bus is in memory.
- * Messages may get lost. Caches then reload the data when it expires.
+ * Tells running servers what the CLI changed: a cluster over NATS, a single process through Postgres, since its bus is
+ * in memory. Messages may get lost. Caches then reload the data when it expires.
  */
 import { PgClient } from "@effect/sql-pg"
 import { Bus } from "@rookery/bus/Bus"
@@ -19,28 +19,38 @@ export const announce = (message: Invalidation, natsUrl: string | undefined) => 
   const overPostgres = Effect.flatMap(PgClient.PgClient, (sql) => sql.notify(CHANNEL, text))
   const overNats = (url: string) =>
     Effect.flatMap(Bus, (bus) => bus.publish(invalidationSubject, new TextEncoder().encode(text))).pipe(
-      Effect.provide(Layer.unwrap(Effect.promise(async () => (await import("@rookery/bus/nats/BusNats")).layer({ url, name: "rookery cli", prefix: PREFIX }))))
+      Effect.provide(
+        Layer.unwrap(
+          Effect.promise(async () =>
+            (await import("@rookery/bus/nats/BusNats")).layer({ url, name: "rookery cli", prefix: PREFIX })
+          )
+        )
+      )
     )
   return Effect.andThen(overPostgres, natsUrl === undefined ? Effect.void : overNats(natsUrl)).pipe(
     Effect.timeout(SEND_LIMIT),
-    Effect.catch((error) => Effect.logWarning("Running servers were not notified; they notice the change within a minute", error))
+    Effect.catch((error) =>
+      Effect.logWarning("Running servers were not notified; they notice the change within a minute", error)
+    )
   )
 }
 
 /** Forwards messages from the CLI to the bus of this process. */
-export const layerListener: Layer.Layer<never, never, Bus | PgClient.PgClient> = Layer.effectDiscard(Effect.gen(function*() {
-  const bus = yield* Bus
-  const sql = yield* PgClient.PgClient
-  const listen = Effect.scoped(Effect.gen(function*() {
-    const invalidations = yield* sql.listen(CHANNEL)
-    yield* Queue.take(invalidations).pipe(
-      Effect.flatMap(({ payload }) => bus.publish(invalidationSubject, new TextEncoder().encode(payload))),
-      Effect.forever
+export const layerListener: Layer.Layer<never, never, Bus | PgClient.PgClient> = Layer.effectDiscard(
+  Effect.gen(function*() {
+    const bus = yield* Bus
+    const sql = yield* PgClient.PgClient
+    const listen = Effect.scoped(Effect.gen(function*() {
+      const invalidations = yield* sql.listen(CHANNEL)
+      yield* Queue.take(invalidations).pipe(
+        Effect.flatMap(({ payload }) => bus.publish(invalidationSubject, new TextEncoder().encode(payload))),
+        Effect.forever
+      )
+    }))
+    yield* listen.pipe(
+      Effect.tapError((error) => Effect.logDebug("Listening for changes by the CLI failed; trying again", error)),
+      Effect.retry(Schedule.spaced("2 seconds")),
+      Effect.forkScoped
     )
-  }))
-  yield* listen.pipe(
-    Effect.tapError((error) => Effect.logDebug("Listening for changes by the CLI failed; trying again", error)),
-    Effect.retry(Schedule.spaced("2 seconds")),
-    Effect.forkScoped
-  )
-}))
+  })
+)

@@ -1,22 +1,25 @@
 /** Provides the stores and the id source for an operator's command. */
 import { type Configuration, load } from "@rookery/config/Load"
 import * as Logs from "@rookery/observe/Logs"
-import * as LeasedIds from "@rookery/store/ids/LeasedIds"
 import * as client from "@rookery/store/db/Client"
 import { checkShardCount, migrate, requireSchema } from "@rookery/store/db/Migrate"
+import * as LeasedIds from "@rookery/store/ids/LeasedIds"
 import { Effect, Latch, Layer, Redacted } from "effect"
 import type { SqlClient } from "effect/sql"
+import { isatty } from "node:tty"
 import { awaitPostgres } from "../dependencies/AwaitPostgres.ts"
 import * as MediaStorage from "../dependencies/MediaStorage.ts"
 import { findFreePort } from "../local/FreePort.ts"
 import * as derive from "../programs/Derive.ts"
 import * as database from "./Database.ts"
-import { isatty } from "node:tty"
 
 const NAME = "rookery cli"
 
 /** The database that the command works on. An embedded one is started if necessary. `prepare` runs when it answers. */
-const layerPool = <E>(mustExist: boolean, prepare: (found: database.Database) => Effect.Effect<unknown, E, SqlClient.SqlClient>) =>
+const layerPool = <E>(
+  mustExist: boolean,
+  prepare: (found: database.Database) => Effect.Effect<unknown, E, SqlClient.SqlClient>
+) =>
   Layer.unwrap(Effect.gen(function*() {
     const configuration = yield* load
     const found = yield* database.find(configuration, mustExist)
@@ -41,25 +44,33 @@ const layerDatabase = (options: { readonly mustExist: boolean }) =>
 const layerPostgres = Layer.unwrap(Effect.promise(async () => (await import("@rookery/store/db/AllStores")).layer))
 
 const layerSharding = (configuration: Configuration) =>
-  Layer.unwrap(Effect.promise(async () => (await import("../sharding/LocalSharding.ts")).layer(derive.knobs(configuration))))
+  Layer.unwrap(
+    Effect.promise(async () => (await import("../sharding/LocalSharding.ts")).layer(derive.knobs(configuration)))
+  )
 
 const layerIds = (configuration: Configuration) =>
   LeasedIds.layer({ ...LeasedIds.defaults, block: configuration.machines, process: NAME })
 
 /** Leases ids only for commands that create some: a lease takes a moment and a machine number. */
-const layerWithIds = Layer.unwrap(Effect.map(load, (configuration) =>
-  Layer.merge(layerSharding(configuration), layerIds(configuration)).pipe(
-    Layer.provideMerge(layerPostgres)
-  ))).pipe(Layer.provideMerge(layerDatabase({ mustExist: false })))
+const layerWithIds = Layer.unwrap(
+  Effect.map(load, (configuration) =>
+    Layer.merge(layerSharding(configuration), layerIds(configuration)).pipe(
+      Layer.provideMerge(layerPostgres)
+    ))
+).pipe(Layer.provideMerge(layerDatabase({ mustExist: false })))
 
 /** A command prints its own results, so the log shows only warnings and errors. */
 const layerLogs = Logs.layer({ format: "pretty", level: "Warn", isTerminal: isatty(2) })
 
-/** Creates no database. If the operator only forgot `DATABASE_URL`, later commands would take the empty one for the real one. */
+/**
+ * Creates no database. If the operator only forgot `DATABASE_URL`, later commands would take the empty one for the real
+ * one.
+ */
 export const withDatabase = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.provide(effect, layerDatabase({ mustExist: true })).pipe(Effect.provide(layerLogs))
 
-export const withStores = <A, E, R>(effect: Effect.Effect<A, E, R>) => withDatabase(Effect.provide(effect, layerPostgres))
+export const withStores = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
+  withDatabase(Effect.provide(effect, layerPostgres))
 
 /** For the command that changes the number of shards: it need not be that of the configuration. */
 export const withAnyShardCount = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
@@ -73,17 +84,22 @@ export const withAnySchema = (options: { readonly mustExist: boolean }) => <A, E
 export const withMedia = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.provide(effect, Layer.unwrap(Effect.map(Effect.flatMap(load, database.findMedia), MediaStorage.layer)))
 
-/** For commands that create accounts. They may run before the first start, so they create a missing embedded database. */
+/**
+ * For commands that create accounts. They may run before the first start, so they create a missing embedded database.
+ */
 export const withIds = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.provide(effect, layerWithIds).pipe(Effect.provide(layerLogs))
 
 /** Joins the cluster without shards, to send messages to its actors. Needs the database. */
 export const asMember = (configuration: Configuration) => <A, E, R>(effect: Effect.Effect<A, E, R>) =>
-  Effect.flatMap(Effect.zip(findFreePort, Effect.promise(() => import("../sharding/ClusterSockets.ts"))), ([port, ClusterSockets]) => {
-    const registered = Latch.makeUnsafe()
-    // Nobody connects to this port: members answer on the connection that the request came from.
-    const member = { host: "127.0.0.1", port, holdsShards: false }
-    return Effect.andThen(Effect.timeout(registered.await, "15 seconds"), effect).pipe(
-      Effect.provide(ClusterSockets.layer(derive.knobs(configuration), member, registered))
-    )
-  })
+  Effect.flatMap(
+    Effect.zip(findFreePort, Effect.promise(() => import("../sharding/ClusterSockets.ts"))),
+    ([port, ClusterSockets]) => {
+      const registered = Latch.makeUnsafe()
+      // Nobody connects to this port: members answer on the connection that the request came from.
+      const member = { host: "127.0.0.1", port, holdsShards: false }
+      return Effect.andThen(Effect.timeout(registered.await, "15 seconds"), effect).pipe(
+        Effect.provide(ClusterSockets.layer(derive.knobs(configuration), member, registered))
+      )
+    }
+  )

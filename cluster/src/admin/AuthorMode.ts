@@ -17,13 +17,15 @@ export const throughActor = Effect.fnUntraced(function*(username: string, overri
   return yield* client(`${account.id}`).SetOverride({ override }).pipe(
     Effect.retry({ times: ATTEMPTS_MAX, schedule: Schedule.spaced("500 millis") }),
     Effect.timeout(CALL_LIMIT),
-    Effect.mapError((cause) => new AdminError({ message: `the cluster refused the change: ${cause.message || cause._tag}` }))
+    Effect.mapError((cause) =>
+      new AdminError({ message: `the cluster refused the change: ${cause.message || cause._tag}` })
+    )
   )
 })
 
 /**
- * Writes the mode to the database, for when no actor can be reached. A running server finds the change in its outbox. A server that starts later
- * reads the row.
+ * Writes the mode to the database, for when no actor can be reached. A running server finds the change in its outbox. A
+ * server that starts later reads the row.
  */
 export const throughStore = Effect.fnUntraced(function*(
   username: string,

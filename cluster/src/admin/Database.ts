@@ -1,6 +1,7 @@
 /**
- * Finds the database for an operator's command. `DATABASE_URL` comes first. Without it, this looks for a local cluster that runs on the data
- * folder, and then for a single process. If neither runs, it starts the embedded database until the scope closes.
+ * Finds the database for an operator's command. `DATABASE_URL` comes first. Without it, this looks for a local cluster
+ * that runs on the data folder, and then for a single process. If neither runs, it starts the embedded database until
+ * the scope closes.
  */
 import type { Configuration } from "@rookery/config/Load"
 import { Effect, type Scope } from "effect"
@@ -43,8 +44,10 @@ export const find = Effect.fnUntraced(function*(configuration: Configuration, mu
 })
 
 const severalMessage = (datacenters: ReadonlyArray<{ readonly name: string; readonly envFile: string }>): string =>
-  ["several datacenters run here; choose one:", ...datacenters.map(({ envFile, name }) =>
-    `  ${name}: env $(cat ${envFile}) npm run rookery -- …`)].join("\n")
+  [
+    "several datacenters run here; choose one:",
+    ...datacenters.map(({ envFile, name }) => `  ${name}: env $(cat ${envFile}) npm run rookery -- …`)
+  ].join("\n")
 
 /** URL of the NATS server of the cluster that uses this database. Undefined for a single process. */
 export const findNats = Effect.fnUntraced(function*({ dataDir, databaseUrl, natsUrl }: Configuration) {
@@ -52,7 +55,10 @@ export const findNats = Effect.fnUntraced(function*({ dataDir, databaseUrl, nats
   return (yield* stateOf(() => ClusterFile.read(dataDir)))?.natsUrl
 })
 
-/** Address under which people reach the server, without a slash at the end. Without `PUBLIC_URL`, it is that of the server that runs on the data folder. */
+/**
+ * Address under which people reach the server, without a slash at the end. Without `PUBLIC_URL`, it is that of the
+ * server that runs on the data folder.
+ */
 export const findPublicUrl = Effect.fnUntraced(function*(configuration: Configuration) {
   const { dataDir, databaseUrl, publicUrl } = configuration
   if (publicUrl !== undefined || databaseUrl !== undefined) return derive.publicUrlOf(configuration)
@@ -64,11 +70,19 @@ export const findPublicUrl = Effect.fnUntraced(function*(configuration: Configur
 export const findMedia = Effect.fnUntraced(function*(configuration: Configuration) {
   const { dataDir, databaseUrl } = configuration
   const isCluster = databaseUrl === undefined && (yield* stateOf(() => ClusterFile.read(dataDir))) !== undefined
-  return derive.mediaPlace(isCluster ? { ...configuration, dataDir: clusterFolder(dataDir), mediaFolder: "" } : configuration)
+  return derive.mediaPlace(
+    isCluster ? { ...configuration, dataDir: clusterFolder(dataDir), mediaFolder: "" } : configuration
+  )
 })
 
 const stateOf = <A>(read: () => Promise<A>): Effect.Effect<A, AdminError> =>
-  Effect.tryPromise({ try: read, catch: (cause) => new AdminError({ message: `cannot find out what runs here: ${cause instanceof Error ? cause.message : String(cause)}` }) })
+  Effect.tryPromise({
+    try: read,
+    catch: (cause) =>
+      new AdminError({
+        message: `cannot find out what runs here: ${cause instanceof Error ? cause.message : String(cause)}`
+      })
+  })
 
 /** Data folders of clusters that are not running. A new database beside them would be mistaken for theirs. */
 const sleeping = [
@@ -77,16 +91,28 @@ const sleeping = [
 ] as const
 
 const sleepingMessage = (folder: string, start: string): string =>
-  `${folder} has the data of a local cluster that is not running: start it with "${start}" first${packaged === undefined ? "" : " (in a checkout)"}, or choose another database with DATA_DIR or DATABASE_URL`
+  `${folder} has the data of a local cluster that is not running: start it with "${start}" first${
+    packaged === undefined ? "" : " (in a checkout)"
+  }, or choose another database with DATA_DIR or DATABASE_URL`
 
 const startEmbedded = (dataDir: string, mustExist: boolean): Effect.Effect<Database, AdminError, Scope.Scope> => {
   const folder = embeddedFolder(dataDir)
   const isNew = !existsSync(folder)
   const asleep = sleeping.find((one) => isNew && existsSync(one.folder(dataDir)))
-  if (asleep !== undefined) return Effect.fail(new AdminError({ message: sleepingMessage(asleep.folder(dataDir), asleep.start) }))
-  if (isNew && mustExist) return Effect.fail(new AdminError({ message: `${dataDir} has no database: set DATA_DIR or DATABASE_URL as for the server` }))
+  if (asleep !== undefined) {
+    return Effect.fail(new AdminError({ message: sleepingMessage(asleep.folder(dataDir), asleep.start) }))
+  }
+  if (isNew && mustExist) {
+    return Effect.fail(
+      new AdminError({ message: `${dataDir} has no database: set DATA_DIR or DATABASE_URL as for the server` })
+    )
+  }
   return EmbeddedPostgres.start({ folder }).pipe(
     Effect.mapError((error) => new AdminError({ message: error.message })),
-    Effect.map(({ url }) => ({ url, what: isNew ? `a new database in ${folder}` : `the database in ${folder}`, isOurs: true }))
+    Effect.map(({ url }) => ({
+      url,
+      what: isNew ? `a new database in ${folder}` : `the database in ${folder}`,
+      isOurs: true
+    }))
   )
 }

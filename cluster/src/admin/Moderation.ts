@@ -23,7 +23,12 @@ export const deleteThroughActor = Effect.fnUntraced(function*(text: string, reas
   return yield* client(`${id}`).Moderate({ by: null, reason }).pipe(
     Effect.timeout(CALL_LIMIT),
     Effect.mapError((error) =>
-      new AdminError({ message: error._tag === "NotFound" ? `there is no post ${text}` : `the cluster refused the change: ${error.message || error._tag}` }))
+      new AdminError({
+        message: error._tag === "NotFound"
+          ? `there is no post ${text}`
+          : `the cluster refused the change: ${error.message || error._tag}`
+      })
+    )
   )
 })
 
@@ -36,8 +41,14 @@ export const deleteFromStore = Effect.fnUntraced(function*(text: string, reason:
 
 /** Newest first. */
 export const reports = (resolved: boolean) =>
-  Effect.flatMap(ModerationStore, (moderation) =>
-    moderation.reports({ resolved, reporter: undefined, target: undefined }, { before: undefined, after: undefined, limit: PAGE }))
+  Effect.flatMap(
+    ModerationStore,
+    (moderation) =>
+      moderation.reports(
+        { resolved, reporter: undefined, target: undefined },
+        { before: undefined, after: undefined, limit: PAGE }
+      )
+  )
 
 export const resolve = Effect.fnUntraced(function*(text: string, reason: string) {
   const id = yield* idOf(text)

@@ -1,4 +1,6 @@
-/** Shows a progress bar on standard error. A terminal gets a bar that is redrawn; a file gets a line every 2 seconds. */
+/**
+ * Shows a progress bar on standard error. A terminal gets a bar that is redrawn; a file gets a line every 2 seconds.
+ */
 import { Effect, Exit } from "effect"
 import { count } from "./Figures.ts"
 
@@ -48,7 +50,11 @@ export const start = (
 }
 
 /** Units per second. */
-const rateOf = (samples: ReadonlyArray<{ readonly at: number; readonly done: number }>, time: number, done: number): number => {
+const rateOf = (
+  samples: ReadonlyArray<{ readonly at: number; readonly done: number }>,
+  time: number,
+  done: number
+): number => {
   const first = samples[0]!
   return time > first.at ? (done - first.done) * 1000 / (time - first.at) : 0
 }

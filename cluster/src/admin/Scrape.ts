@@ -24,15 +24,27 @@ export const member = (opsUrl: string): Effect.Effect<ReadonlyArray<Sample>> =>
     parse(await (await fetch(`${opsUrl}/metrics`, { signal: AbortSignal.timeout(timeoutMillis) })).text())
   ).pipe(Effect.orElseSucceed(() => []))
 
-export const valuesOf = (samples: ReadonlyArray<Sample>, name: string, labels: Readonly<Record<string, string>> = {}): ReadonlyArray<number> =>
+export const valuesOf = (
+  samples: ReadonlyArray<Sample>,
+  name: string,
+  labels: Readonly<Record<string, string>> = {}
+): ReadonlyArray<number> =>
   samples
-    .filter((sample) => sample.name === name && Object.entries(labels).every(([label, value]) => sample.labels[label] === value))
+    .filter((sample) =>
+      sample.name === name && Object.entries(labels).every(([label, value]) => sample.labels[label] === value)
+    )
     .map((sample) => sample.value)
 
-export const sumOf = (...args: Parameters<typeof valuesOf>): number => valuesOf(...args).reduce((sum, value) => sum + value, 0)
+export const sumOf = (...args: Parameters<typeof valuesOf>): number =>
+  valuesOf(...args).reduce((sum, value) => sum + value, 0)
 
 /** Upper bound of the bucket that contains this quantile, over all members. Undefined without observations. */
-export const quantileOf = (samples: ReadonlyArray<Sample>, name: string, labels: Readonly<Record<string, string>>, share: number): number | undefined => {
+export const quantileOf = (
+  samples: ReadonlyArray<Sample>,
+  name: string,
+  labels: Readonly<Record<string, string>>,
+  share: number
+): number | undefined => {
   const bounds = new Map<number, number>()
   for (const { labels: own, name: bucket, value } of samples) {
     if (bucket !== `${name}_bucket` || Object.entries(labels).some(([label, wanted]) => own[label] !== wanted)) continue

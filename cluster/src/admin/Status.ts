@@ -6,8 +6,8 @@ import { SqlClient } from "effect/sql"
 import { get, type IncomingMessage } from "node:http"
 import { text } from "node:stream/consumers"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
-import * as processName from "../dependencies/ProcessName.ts"
 import { MEMBERS_PREFIX } from "../dependencies/Prefix.ts"
+import * as processName from "../dependencies/ProcessName.ts"
 
 const ANSWER_LIMIT_MS = 2000
 
@@ -29,14 +29,18 @@ const kindOf = (entry: string): MemberStatus["kind"] => {
 }
 
 /**
- * Lists the registered members with their locks. A lock belongs to a database session, and the session's name says which process it is
- * (`dependencies/ProcessName.ts`).
+ * Lists the registered members with their locks. A lock belongs to a database session, and the session's name says
+ * which process it is (`dependencies/ProcessName.ts`).
  */
 export const members = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  const [table] = yield* sql<{ exists: boolean }>`SELECT to_regclass(${`${MEMBERS_PREFIX}_runners`}) IS NOT NULL AS exists`
+  const [table] = yield* sql<
+    { exists: boolean }
+  >`SELECT to_regclass(${`${MEMBERS_PREFIX}_runners`}) IS NOT NULL AS exists`
   if (!table?.exists) return []
-  const rows = yield* sql<{ address: string; healthy: boolean; runner: string; age: number; name: string | null; shards: bigint }>`
+  const rows = yield* sql<
+    { address: string; healthy: boolean; runner: string; age: number; name: string | null; shards: bigint }
+  >`
     SELECT r.address, r.healthy, r.runner, extract(epoch FROM now() - r.last_heartbeat)::float8 AS age, s.name, coalesce(s.shards, 0) AS shards
     FROM ${sql(`${MEMBERS_PREFIX}_runners`)} r
     LEFT JOIN (
@@ -55,22 +59,33 @@ export const members = Effect.gen(function*() {
   }))
 })
 
-/** Finds the single process that serves the database, if there is one. It does not register as a member, and it owns every shard. */
-export const singleProcess = Effect.map(DatabaseLock.singleProcessSession, (session) =>
-  session === undefined ? undefined : { opsUrl: processName.parse(session)?.opsUrl })
+/**
+ * Finds the single process that serves the database, if there is one. It does not register as a member, and it owns
+ * every shard.
+ */
+export const singleProcess = Effect.map(
+  DatabaseLock.singleProcessSession,
+  (session) => session === undefined ? undefined : { opsUrl: processName.parse(session)?.opsUrl }
+)
 
 /** Reads one gauge or counter of a member. Undefined if the member does not answer. */
 export const metric = (opsUrl: string, name: string): Effect.Effect<number | undefined> =>
   Effect.tryPromise(async () => {
     // The first `fetch` of a process is slow: it compiles its HTTP parser.
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      get(`${opsUrl}/metrics`, { agent: false, signal: AbortSignal.timeout(ANSWER_LIMIT_MS) }, resolve).on("error", reject)
+      get(`${opsUrl}/metrics`, { agent: false, signal: AbortSignal.timeout(ANSWER_LIMIT_MS) }, resolve).on(
+        "error",
+        reject
+      )
     })
     const line = (await text(response)).split("\n").find((one) => one.startsWith(`${name} `))
     return line === undefined ? undefined : Number(line.slice(name.length + 1))
   }).pipe(Effect.orElseSucceed(() => undefined))
 
-/** Whether the process accepts a connection but gives no answer, as a frozen one does. False if a firewall is in the way. */
+/**
+ * Whether the process accepts a connection but gives no answer, as a frozen one does. False if a firewall is in the
+ * way.
+ */
 export const hangs = (opsUrl: string): Effect.Effect<boolean> =>
   Effect.callback((resume) => {
     const request = get(`${opsUrl}/health`, { agent: false, timeout: ANSWER_LIMIT_MS })
@@ -78,7 +93,10 @@ export const hangs = (opsUrl: string): Effect.Effect<boolean> =>
       resume(Effect.succeed(answer))
       request.destroy()
     }
-    request.on("response", () => settle(false)).on("error", () => settle(false)).on("timeout", () => settle(request.socket?.connecting === false))
+    request.on("response", () => settle(false)).on("error", () => settle(false)).on(
+      "timeout",
+      () => settle(request.socket?.connecting === false)
+    )
   })
 
 export const backlog = Effect.flatMap(Outbox.make, (outbox) => outbox.backlog)

@@ -2,8 +2,8 @@
 import * as Paths from "@rookery/config/Paths"
 import * as Media from "@rookery/domain/media/Media"
 import { reasonOf } from "@rookery/observe/ReasonOf"
-import { MediaStore } from "@rookery/store/media/MediaStore"
 import * as dump from "@rookery/store/backup/Dump"
+import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Effect, Stream } from "effect"
 import { open, rename, rm, stat } from "node:fs/promises"
 import { sep } from "node:path"
@@ -27,17 +27,27 @@ interface Counts {
   missingKey?: string
 }
 
-const readObject = Effect.fnUntraced(function*(key: string) {
-  const object = yield* (yield* MediaStore).get(key)
-  if (object === undefined) return undefined
-  return yield* Effect.tryPromise(() => buffer(object.bytes)).pipe(
-    Effect.timeout(PICTURE_LIMIT),
-    Effect.ensuring(Effect.sync(() => object.bytes.destroy()))
-  )
-}, (effect, key) => Effect.mapError(effect, (cause) => new AdminError({ message: `the picture ${key} cannot be read: ${reasonOf(cause)}` })))
+const readObject = Effect.fnUntraced(
+  function*(key: string) {
+    const object = yield* (yield* MediaStore).get(key)
+    if (object === undefined) return undefined
+    return yield* Effect.tryPromise(() => buffer(object.bytes)).pipe(
+      Effect.timeout(PICTURE_LIMIT),
+      Effect.ensuring(Effect.sync(() => object.bytes.destroy()))
+    )
+  },
+  (effect, key) =>
+    Effect.mapError(
+      effect,
+      (cause) => new AdminError({ message: `the picture ${key} cannot be read: ${reasonOf(cause)}` })
+    )
+)
 
 const entriesOf = (source: dump.Dump, hasPictures: boolean, counts: Counts, onStep: OnStep) => {
-  const header: BackupFile.Entry = { kind: "header", header: { createdAt: new Date().toISOString(), hasPictures, layout: source.layout } }
+  const header: BackupFile.Entry = {
+    kind: "header",
+    header: { createdAt: new Date().toISOString(), hasPictures, layout: source.layout }
+  }
   const rows = Stream.map(source.rows, ({ count, json, table }): BackupFile.Entry => {
     counts.rows += count
     onStep("rows", counts.rows / Math.max(counts.rows, source.estimatedRows))
@@ -53,33 +63,48 @@ const entriesOf = (source: dump.Dump, hasPictures: boolean, counts: Counts, onSt
     onStep("pictures", (counts.pictures + counts.missing + counts.deleted) / source.pictureCount)
     return bytes === undefined ? [] : [{ kind: "picture", key, bytes } as const]
   })
-  const pictures = Stream.flattenIterable(Stream.mapEffect(source.pictures, readPicture, { concurrency: PICTURES_AT_ONCE }))
+  const pictures = Stream.flattenIterable(
+    Stream.mapEffect(source.pictures, readPicture, { concurrency: PICTURES_AT_ONCE })
+  )
   return Stream.succeed(header).pipe(Stream.concat(rows), Stream.concat(hasPictures ? pictures : Stream.empty))
 }
 
 /**
- * Writes a temporary file, and reads it again. Only then the file gets its name, so a failure leaves an earlier backup as it was.
- * If pictures are missing, the file gets another name. It is kept, since the pictures may be lost for good.
+ * Writes a temporary file, and reads it again. Only then the file gets its name, so a failure leaves an earlier backup
+ * as it was. If pictures are missing, the file gets another name. It is kept, since the pictures may be lost for good.
  */
-export const backup = Effect.fnUntraced(function*(path: string, options: { readonly withPictures: boolean; readonly onStep: OnStep }) {
-  const cannotWrite = (reason: string) => new AdminError({ message: `${path} cannot be written: ${reason}` })
-  const attempt = <A>(run: () => Promise<A>) => Effect.tryPromise({ try: run, catch: (cause) => cannotWrite(Paths.failureOf(path, cause)) })
-  const existing = yield* Effect.promise(() => stat(path).catch(() => undefined))
-  if (existing?.isFile() === false || path.endsWith(sep)) return yield* cannotWrite("name a file, not a folder or a device")
+export const backup = Effect.fnUntraced(
+  function*(path: string, options: { readonly withPictures: boolean; readonly onStep: OnStep }) {
+    const cannotWrite = (reason: string) => new AdminError({ message: `${path} cannot be written: ${reason}` })
+    const attempt = <A>(run: () => Promise<A>) =>
+      Effect.tryPromise({ try: run, catch: (cause) => cannotWrite(Paths.failureOf(path, cause)) })
+    const existing = yield* Effect.promise(() => stat(path).catch(() => undefined))
+    if (existing?.isFile() === false || path.endsWith(sep)) {
+      return yield* cannotWrite("name a file, not a folder or a device")
+    }
 
-  const draft = `${path}.${Date.now()}.part`
-  const file = yield* Effect.acquireRelease(
-    // It has private posts and hashes of passwords.
-    attempt(() => open(draft, "wx", 0o600)),
-    (file) => Effect.ensuring(Effect.promise(() => file.close()), Effect.promise(() => rm(draft, { force: true })))
-  )
-  const counts: Counts = { rows: 0, pictures: 0, deleted: 0, missing: 0 }
-  yield* Effect.scoped(Effect.flatMap(dump.open, (source) =>
-    Stream.runForEach(BackupFile.encode(entriesOf(source, options.withPictures, counts, options.onStep)), (bytes) =>
-      attempt(() => file.appendFile(bytes)))))
-  yield* attempt(() => file.sync())
-  yield* BackupFile.check(draft, (share) => options.onStep("check", share))
-  const target = counts.missing === 0 ? path : `${path}.incomplete`
-  yield* attempt(() => rename(draft, target))
-  return { ...counts, path: target, bytes: (yield* attempt(() => file.stat())).size }
-}, Effect.scoped)
+    const draft = `${path}.${Date.now()}.part`
+    const file = yield* Effect.acquireRelease(
+      // It has private posts and hashes of passwords.
+      attempt(() => open(draft, "wx", 0o600)),
+      (file) => Effect.ensuring(Effect.promise(() => file.close()), Effect.promise(() => rm(draft, { force: true })))
+    )
+    const counts: Counts = { rows: 0, pictures: 0, deleted: 0, missing: 0 }
+    yield* Effect.scoped(
+      Effect.flatMap(
+        dump.open,
+        (source) =>
+          Stream.runForEach(
+            BackupFile.encode(entriesOf(source, options.withPictures, counts, options.onStep)),
+            (bytes) => attempt(() => file.appendFile(bytes))
+          )
+      )
+    )
+    yield* attempt(() => file.sync())
+    yield* BackupFile.check(draft, (share) => options.onStep("check", share))
+    const target = counts.missing === 0 ? path : `${path}.incomplete`
+    yield* attempt(() => rename(draft, target))
+    return { ...counts, path: target, bytes: (yield* attempt(() => file.stat())).size }
+  },
+  Effect.scoped
+)

@@ -1,5 +1,6 @@
 /**
- * The file of a backup: lines of text, compressed with Zstandard. Each line has a kind, a name and data, with tabs between them.
+ * The file of a backup: lines of text, compressed with Zstandard. Each line has a kind, a name and data, with tabs
+ * between them.
  *
  *     rookery-backup  1       the header as JSON
  *     rows            TABLE   a batch of rows as JSON
@@ -86,11 +87,14 @@ async function* entriesOf(lines: AsyncIterable<Buffer>): AsyncGenerator<Entry> {
     const [kind, name = "", data = ""] = line.toString("utf8", 0, line.length - 1).split("\t", 3)
     if (header === undefined) {
       if (kind !== MAGIC) throw new Error("it has no header")
-      if (name !== FORMAT) throw new AdminError({ message: "a newer Rookery wrote this backup: restore it with that version" })
+      if (name !== FORMAT) {
+        throw new AdminError({ message: "a newer Rookery wrote this backup: restore it with that version" })
+      }
       header = decodeHeader(data)
       yield { kind: "header", header }
-    } else if (kind === "rows" && header.layout.tables.some((table) => table.name === name)) yield { kind, table: name, json: data }
-    else if (kind === "picture" && Media.isKey(name)) yield { kind, key: name, bytes: Buffer.from(data, "base64") }
+    } else if (kind === "rows" && header.layout.tables.some((table) => table.name === name)) {
+      yield { kind, table: name, json: data }
+    } else if (kind === "picture" && Media.isKey(name)) yield { kind, key: name, bytes: Buffer.from(data, "base64") }
     else if (kind === "end" && data === hash.digest("hex")) return
     else throw new Error(kind === "end" ? "its checksum is wrong" : "it has an invalid line")
     hash.update(line)
@@ -102,7 +106,9 @@ async function* decompressed(path: string, onProgress: (share: number) => void):
   const found = await stat(path)
   const { size } = found
   // A restore reads the file twice.
-  if (found.isFIFO()) throw new AdminError({ message: `${path} cannot be read: it is a pipe; save its content as a file` })
+  if (found.isFIFO()) {
+    throw new AdminError({ message: `${path} cannot be read: it is a pipe; save its content as a file` })
+  }
   const file = createReadStream(path, { highWaterMark: CHUNK_BYTES })
   const plain = file.pipe(createZstdDecompress({ chunkSize: CHUNK_BYTES }))
   file.once("error", (error) => plain.destroy(error))
@@ -125,7 +131,8 @@ export const read = (path: string, onProgress: (share: number) => void): Stream.
         ? `cannot be read: ${Paths.failureOf(path, cause)}`
         : `is damaged, or is not a backup of Rookery: ${reasonOf(cause)}`
       return new AdminError({ message: `${path} ${problem}` })
-    }))
+    })
+  )
 
 /** Reads the whole file and compares its checksum. Returns its header. */
 export const check = (path: string, onProgress: (share: number) => void): Effect.Effect<Header, AdminError> =>

@@ -1,7 +1,7 @@
 /** Restores a backup. The database changes in one transaction, so a failure or Ctrl-C leaves it as it was. */
-import { MediaStore } from "@rookery/store/media/MediaStore"
 import { hasData, load } from "@rookery/store/backup/Load"
 import { isKnownSchema } from "@rookery/store/db/Migrate"
+import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"
@@ -20,7 +20,9 @@ export interface Checked {
 export const check = Effect.fnUntraced(function*(path: string, onStep: OnStep) {
   const header = yield* BackupFile.check(path, (share) => onStep("check", share))
   if (!isKnownSchema(header.layout.schema)) {
-    return yield* new AdminError({ message: `${path} has the schema ${header.layout.schema} of a newer Rookery: restore it with that version` })
+    return yield* new AdminError({
+      message: `${path} has the schema ${header.layout.schema} of a newer Rookery: restore it with that version`
+    })
   }
   return { path, header } satisfies Checked
 })
@@ -30,23 +32,34 @@ export const whileStopped = <A, E, R>(change: Effect.Effect<A, E, R>) =>
   Effect.flatMap(SqlClient.SqlClient, (sql) =>
     sql.withTransaction(Effect.gen(function*() {
       const [lock] = yield* sql<{ taken: boolean }>`SELECT pg_try_advisory_xact_lock(${LOCK}) AS taken`
-      if (lock?.taken !== true) return yield* new AdminError({ message: "Rookery runs on this database: stop all its processes first" })
+      if (lock?.taken !== true) {
+        return yield* new AdminError({ message: "Rookery runs on this database: stop all its processes first" })
+      }
       return yield* change
     })))
 
-/** Replaces the database, and adds the pictures to the media store. Returns the tables and columns that are not Rookery's and were left out. */
-export const restore = Effect.fnUntraced(function*({ header, path }: Checked, options: { readonly replace: boolean; readonly onStep: OnStep }) {
-  const { onStep, replace } = options
-  if (!replace && (yield* hasData)) {
-    return yield* new AdminError({
-      message: "the database is not empty: choose an empty one with DATA_DIR or DATABASE_URL, or add --replace to delete everything in it"
-    })
-  }
-  const media = yield* MediaStore
-  // A key always names the same bytes. So pictures do no harm if the transaction fails later.
-  const rows = BackupFile.read(path, (share) => onStep("restore", share)).pipe(
-    Stream.tap((entry) => entry.kind === "picture" ? media.put(entry.key, entry.bytes) : Effect.void, { concurrency: PICTURES_AT_ONCE }),
-    Stream.filter((entry) => entry.kind === "rows")
-  )
-  return yield* load(header.layout, rows, (share) => onStep("indexes", share))
-}, whileStopped)
+/**
+ * Replaces the database, and adds the pictures to the media store. Returns the tables and columns that are not
+ * Rookery's and were left out.
+ */
+export const restore = Effect.fnUntraced(
+  function*({ header, path }: Checked, options: { readonly replace: boolean; readonly onStep: OnStep }) {
+    const { onStep, replace } = options
+    if (!replace && (yield* hasData)) {
+      return yield* new AdminError({
+        message:
+          "the database is not empty: choose an empty one with DATA_DIR or DATABASE_URL, or add --replace to delete everything in it"
+      })
+    }
+    const media = yield* MediaStore
+    // A key always names the same bytes. So pictures do no harm if the transaction fails later.
+    const rows = BackupFile.read(path, (share) => onStep("restore", share)).pipe(
+      Stream.tap((entry) => entry.kind === "picture" ? media.put(entry.key, entry.bytes) : Effect.void, {
+        concurrency: PICTURES_AT_ONCE
+      }),
+      Stream.filter((entry) => entry.kind === "rows")
+    )
+    return yield* load(header.layout, rows, (share) => onStep("indexes", share))
+  },
+  whileStopped
+)

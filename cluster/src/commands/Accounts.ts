@@ -5,15 +5,18 @@ import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import { Console, Effect, Option, Redacted, Stream } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import * as accounts from "../admin/Accounts.ts"
+import * as adminInvalidations from "../admin/AdminInvalidations.ts"
 import * as adminLayer from "../admin/AdminLayer.ts"
 import * as database from "../admin/Database.ts"
 import * as otherDatacenters from "../admin/datacenters/OtherDatacenters.ts"
-import * as adminInvalidations from "../admin/AdminInvalidations.ts"
 import { secretPrefix } from "../dependencies/OtherDatacenters.ts"
 
 const name = Argument.String("name").pipe(Argument.withDescription("the account's name, without @"))
 
-export const reason = Flag.String("reason").pipe(Flag.withDefault(""), Flag.withDescription("why; stored in the moderation log"))
+export const reason = Flag.String("reason").pipe(
+  Flag.withDefault(""),
+  Flag.withDescription("why; stored in the moderation log")
+)
 
 const newPassword = Flag.Redacted("password").pipe(Flag.withDescription("8 to 128 characters"))
 
@@ -26,7 +29,9 @@ const create = Command.make("create", {
   const person = { username: name, email, password: Redacted.value(password), admin }
   return Effect.flatMap(otherDatacenters.registry, (registry) => accounts.create(person, registry)).pipe(
     Effect.scoped,
-    Effect.tap(() => accounts.hasCommonPassword(person) ? Console.error(`warning: ${accounts.easyToGuess}`) : Effect.void),
+    Effect.tap(() =>
+      accounts.hasCommonPassword(person) ? Console.error(`warning: ${accounts.easyToGuess}`) : Effect.void
+    ),
     Effect.tap((account) => Console.log(`created ${account.username} (id ${account.id}), who can log in now`)),
     adminLayer.withIds
   )
@@ -43,20 +48,33 @@ const setRole = Effect.fnUntraced(function*(name: string, role: Roles.Role) {
   const { account, before, hasOwner } = yield* accounts.setRole(name, role)
   yield* notifyServers(account)
   yield* Console.log(`${account.username} is ${before === role ? "already" : "now"} ${roleNames[role]}`)
-  if (before === "owner" && !hasOwner) yield* Console.error("warning: no owner is left; name one, or restart the server for a set-up link")
+  if (before === "owner" && !hasOwner) {
+    yield* Console.error("warning: no owner is left; name one, or restart the server for a set-up link")
+  }
 })
 
 const role = Command.make("role", {
   name,
-  role: Argument.Literals("role", Roles.all.toReversed()).pipe(Argument.withDescription("owner, admin, moderator or none"))
+  role: Argument.Literals("role", Roles.all.toReversed()).pipe(
+    Argument.withDescription("owner, admin, moderator or none")
+  )
 }, (input) => adminLayer.withStores(setRole(input.name, input.role))).pipe(
-  Command.withDescription("Change a role. Moderators handle reports, admins also see the server's figures, owners also change its settings")
+  Command.withDescription(
+    "Change a role. Moderators handle reports, admins also see the server's figures, owners also change its settings"
+  )
 )
 
-const token = Command.make("token", { name }, ({ name }) =>
-  Effect.flatMap(load, (configuration) => accounts.token(name, secretPrefix(configuration))).pipe(Effect.tap((secret) => Console.log(secret)), adminLayer.withStores)).pipe(
-    Command.withDescription("Print a new access token for an account")
-  )
+const token = Command.make(
+  "token",
+  { name },
+  ({ name }) =>
+    Effect.flatMap(load, (configuration) => accounts.token(name, secretPrefix(configuration))).pipe(
+      Effect.tap((secret) => Console.log(secret)),
+      adminLayer.withStores
+    )
+).pipe(
+  Command.withDescription("Print a new access token for an account")
+)
 
 const setPassword = (name: string, password: string) =>
   accounts.setPassword(name, password).pipe(
@@ -66,23 +84,36 @@ const setPassword = (name: string, password: string) =>
 
 const printResetLink = Effect.fnUntraced(function*(name: string) {
   const configuration = yield* load
-  const link = yield* accounts.resetLink(name, { publicUrl: yield* database.findPublicUrl(configuration), secretPrefix: secretPrefix(configuration) })
+  const link = yield* accounts.resetLink(name, {
+    publicUrl: yield* database.findPublicUrl(configuration),
+    secretPrefix: secretPrefix(configuration)
+  })
   yield* Console.log(`${link}\n\nGive this link to ${name}, and to nobody else. It works once, within an hour.`)
 })
 
-const password = Command.make("password", { name, password: Flag.optional(newPassword) }, (input) =>
-  Option.match(input.password, {
-    onNone: () => printResetLink(input.name),
-    onSome: (secret) => setPassword(input.name, Redacted.value(secret))
-  }).pipe(adminLayer.withStores)).pipe(
-    Command.withDescription("Print a link with which a person can choose a new password; or, with --password, set it and end all log-ins")
+const password = Command.make(
+  "password",
+  { name, password: Flag.optional(newPassword) },
+  (input) =>
+    Option.match(input.password, {
+      onNone: () => printResetLink(input.name),
+      onSome: (secret) => setPassword(input.name, Redacted.value(secret))
+    }).pipe(adminLayer.withStores)
+).pipe(
+  Command.withDescription(
+    "Print a link with which a person can choose a new password; or, with --password, set it and end all log-ins"
   )
+)
 
-const list = Command.make("list", {}, () =>
-  Console.log(columns("id", "name", "state", "posts", "followers", "following")).pipe(
-    Effect.andThen(Stream.runForEach(accounts.list, (account) => Console.log(describe(account)))),
-    adminLayer.withStores
-  )).pipe(Command.withDescription("List all accounts"))
+const list = Command.make(
+  "list",
+  {},
+  () =>
+    Console.log(columns("id", "name", "state", "posts", "followers", "following")).pipe(
+      Effect.andThen(Stream.runForEach(accounts.list, (account) => Console.log(describe(account)))),
+      adminLayer.withStores
+    )
+).pipe(Command.withDescription("List all accounts"))
 
 const suspend = Command.make("suspend", { name, reason }, (input) => setSuspended(input, true)).pipe(
   Command.withDescription("Lock an account out and hide its content, including reposts by others; nothing is deleted"),
@@ -112,7 +143,8 @@ const setSuspended = ({ name, reason }: { readonly name: string; readonly reason
   accounts.setSuspended(name, suspended, reason).pipe(
     Effect.tap(({ account }) => notifyServers(account)),
     Effect.tap(({ account: { username }, changed }) =>
-      Console.log(`${username} is ${changed ? "" : "already "}${suspended ? "suspended" : "not suspended"}`)),
+      Console.log(`${username} is ${changed ? "" : "already "}${suspended ? "suspended" : "not suspended"}`)
+    ),
     adminLayer.withStores
   )
 
@@ -127,7 +159,9 @@ const notifyServers = Effect.fnUntraced(function*(account: AccountRow) {
 })
 
 const columns = (...[id, name, state, posts, followers, following]: ReadonlyArray<string>): string =>
-  `${id!.padEnd(20)} ${name!.padEnd(30)} ${state!.padEnd(9)} ${posts!.padStart(8)} ${followers!.padStart(10)} ${following!.padStart(10)}`
+  `${id!.padEnd(20)} ${name!.padEnd(30)} ${state!.padEnd(9)} ${posts!.padStart(8)} ${followers!.padStart(10)} ${
+    following!.padStart(10)
+  }`
 
 const stateOf = (account: AccountRow): string => {
   if (account.disabledAt !== null) return "suspended"

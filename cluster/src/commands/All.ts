@@ -1,4 +1,7 @@
-/** The commands of `rookery`, in the order of its help. Each has its own modules, and loading all of them takes longer than most commands run. */
+/**
+ * The commands of `rookery`, in the order of its help. Each has its own modules, and loading all of them takes longer
+ * than most commands run.
+ */
 
 const loaders = {
   "start": async () => (await import("./Programs.ts")).start,
@@ -28,7 +31,10 @@ const loaders = {
   "migrate": async () => (await import("./Programs.ts")).migrate
 }
 
-/** Loads the command that the first argument names. If it names none, loads all: help, completions and suggestions list them. */
+/**
+ * Loads the command that the first argument names. If it names none, loads all: help, completions and suggestions list
+ * them.
+ */
 export const loadFor = (firstArgument: string | undefined) => {
   const all = Object.entries(loaders)
   const named = all.filter(([name]) => name === firstArgument)

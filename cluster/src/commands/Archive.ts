@@ -11,14 +11,16 @@ import * as progressBar from "../admin/ProgressBar.ts"
 import { archiveCutoff } from "../jobs/Archive.ts"
 
 /**
- * Consecutive attempts, one second apart, that may find another process at work or rows locked. Then the command gives up and leaves the work to the
- * runners.
+ * Consecutive attempts, one second apart, that may find another process at work or rows locked. Then the command gives
+ * up and leaves the work to the runners.
  */
 const WAITS_MAX = 60
 
 const megabytes = (bytes: number): string => `${(bytes / 1_000_000).toFixed(1)} MB`.padStart(12)
 const saved = ({ bytesAfter, bytesBefore }: Pick<PartStatus, "bytesBefore" | "bytesAfter">): string =>
-  bytesBefore === 0 ? "" : `${(100 * (1 - bytesAfter / bytesBefore)).toFixed(0)} % saved, ${(bytesBefore / bytesAfter).toFixed(2)} : 1`
+  bytesBefore === 0
+    ? ""
+    : `${(100 * (1 - bytesAfter / bytesBefore)).toFixed(0)} % saved, ${(bytesBefore / bytesAfter).toFixed(2)} : 1`
 
 /** Partitions are named by month. The first one has everything older. */
 const monthOf = (name: string): string => {
@@ -28,7 +30,9 @@ const monthOf = (name: string): string => {
 
 const describe = (part: PartStatus): string =>
   part.live
-    ? `${monthOf(part.name)} ${count(part.posts).padStart(14)} posts ${megabytes(part.bytesBefore)} before ${megabytes(part.bytesAfter)} now  ${saved(part)}`
+    ? `${monthOf(part.name)} ${count(part.posts).padStart(14)} posts ${megabytes(part.bytesBefore)} before ${
+      megabytes(part.bytesAfter)
+    } now  ${saved(part)}`
     : `${monthOf(part.name)} ${count(part.posts).padStart(14)} posts copied so far`
 
 const show = Effect.gen(function*() {
@@ -39,11 +43,16 @@ const show = Effect.gen(function*() {
   const after = live.reduce((sum, part) => sum + part.bytesAfter, 0)
   yield* Console.log([
     ...(parts.length === 0 ? ["no month is compressed yet"] : parts.map(describe)),
-    ...(live.length > 1 ? [`${"all".padEnd(8)} ${count(live.reduce((sum, part) => sum + part.posts, 0)).padStart(14)} posts ${megabytes(before)} before ${
-      megabytes(after)} now  ${saved({ bytesBefore: before, bytesAfter: after })}`] : []),
+    ...(live.length > 1 ?
+      [`${"all".padEnd(8)} ${count(live.reduce((sum, part) => sum + part.posts, 0)).padStart(14)} posts ${
+        megabytes(before)
+      } before ${megabytes(after)} now  ${saved({ bytesBefore: before, bytesAfter: after })}`] :
+      []),
     archiveAfterDays === 0
       ? "ARCHIVE_AFTER_DAYS is 0: nothing more is compressed"
-      : `${waiting.length === 0 ? "no month" : waiting.map((name) => monthOf(name).trim()).join(", ")} older than ${archiveAfterDays} days ${waiting.length > 1 ? "wait" : "waits"}`
+      : `${
+        waiting.length === 0 ? "no month" : waiting.map((name) => monthOf(name).trim()).join(", ")
+      } older than ${archiveAfterDays} days ${waiting.length > 1 ? "wait" : "waits"}`
   ].join("\n"))
 })
 
@@ -67,7 +76,11 @@ const bars = () => {
 
 const runAll = Effect.gen(function*() {
   const { archiveAfterDays } = yield* load
-  if (archiveAfterDays === 0) return yield* new AdminError({ message: "ARCHIVE_AFTER_DAYS is 0, so no post is ever archived; set a number of days" })
+  if (archiveAfterDays === 0) {
+    return yield* new AdminError({
+      message: "ARCHIVE_AFTER_DAYS is 0, so no post is ever archived; set a number of days"
+    })
+  }
   const before = yield* archiveCutoff(archiveAfterDays)
   const bar = bars()
   let waits = 0
@@ -79,7 +92,11 @@ const runAll = Effect.gen(function*() {
     if (waits > 0) yield* Effect.sleep("1 second")
   }
   bar.end()
-  if (waits > 0) yield* Console.log("another process is archiving, or these posts are being written all the time; the runners will continue")
+  if (waits > 0) {
+    yield* Console.log(
+      "another process is archiving, or these posts are being written all the time; the runners will continue"
+    )
+  }
   yield* show
 })
 
@@ -88,7 +105,9 @@ const statusCommand = Command.make("status", {}, () => adminLayer.withStores(sho
 )
 
 const run = Command.make("run", {}, () => adminLayer.withStores(runAll)).pipe(
-  Command.withDescription("Compress the months older than ARCHIVE_AFTER_DAYS now; the server may keep running, and an interrupted run can be started again")
+  Command.withDescription(
+    "Compress the months older than ARCHIVE_AFTER_DAYS now; the server may keep running, and an interrupted run can be started again"
+  )
 )
 
 export const subcommands = [statusCommand, run] as const

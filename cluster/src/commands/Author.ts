@@ -1,6 +1,6 @@
 /** `rookery author NAME --fanout push|pull|auto` */
-import { overrides } from "@rookery/domain/timelines/FanoutMode"
 import { load } from "@rookery/config/Load"
+import { overrides } from "@rookery/domain/timelines/FanoutMode"
 import { Console, Effect } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import * as adminLayer from "../admin/AdminLayer.ts"
@@ -11,7 +11,9 @@ import * as derive from "../programs/Derive.ts"
 const flags = {
   name: Argument.String("name").pipe(Argument.withDescription("the author's name, without @")),
   fanout: Flag.Literals("fanout", overrides).pipe(
-    Flag.withDescription("push: write to every follower's timeline; pull: merge when a follower reads; auto: decide by the number of followers")
+    Flag.withDescription(
+      "push: write to every follower's timeline; pull: merge when a follower reads; auto: decide by the number of followers"
+    )
   )
 }
 

@@ -8,54 +8,87 @@ import { resolve } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import * as adminLayer from "../admin/AdminLayer.ts"
 import { bytes, count } from "../admin/Figures.ts"
+import { pathArgument } from "../admin/PathArgument.ts"
 import { withSteps } from "../admin/ProgressBar.ts"
 import * as Backup from "../backup/Backup.ts"
 import * as Restore from "../backup/Restore.ts"
-import { pathArgument } from "../admin/PathArgument.ts"
 
 const file = pathArgument("file", "the file of the backup")
 
-const toggle = (name: string, description: string) => Flag.Boolean(name).pipe(Flag.withDefault(false), Flag.withDescription(description))
+const toggle = (name: string, description: string) =>
+  Flag.Boolean(name).pipe(Flag.withDefault(false), Flag.withDescription(description))
 
 const printWithNextStep = (result: string) =>
-  Effect.flatMap(mustRejoin, (must) => Console.log(`${result}. ${must ? 'Run "rookery datacenters rejoin" now' : "You can start Rookery now"}`))
-
-export const backup = Command.make("backup", {
-  file,
-  withoutPictures: toggle("without-pictures", "only the database, if you copy the pictures in another way")
-}, Effect.fnUntraced(function*({ file, withoutPictures }) {
-  const written = yield* withSteps((onStep) => Backup.backup(file, { withPictures: !withoutPictures, onStep })).pipe(
-    adminLayer.withMedia,
-    adminLayer.withAnySchema({ mustExist: true })
+  Effect.flatMap(
+    mustRejoin,
+    (must) => Console.log(`${result}. ${must ? 'Run "rookery datacenters rejoin" now' : "You can start Rookery now"}`)
   )
-  yield* Console.log(`wrote and checked ${resolve(written.path)}: ${count(written.rows)} rows, ${count(written.pictures)} files of pictures, ${bytes(written.bytes)}`)
-  if (written.deleted > 0) yield* Console.log(`it lacks ${count(written.deleted)} files of pictures that were deleted meanwhile`)
-  if (written.missing === 0) return
-  return yield* new AdminError({
-    message: `the backup lacks ${count(written.missing)} files of pictures that were not found, such as ${written.missingKey}: ` +
-      "give this command the same MEDIA_STORE and MEDIA_FOLDER as the server"
-  })
-})).pipe(Command.withDescription("Write the database and the pictures into one file, also while Rookery runs"))
 
-export const restore = Command.make("restore", {
-  file,
-  replace: toggle("replace", "delete everything that is in the database now"),
-  check: toggle("check", "only check the file; change nothing")
-}, Effect.fnUntraced(function*({ check, file, replace }) {
-  const checked = yield* withSteps((onStep) => Restore.check(file, onStep))
-  const { createdAt, hasPictures, layout } = checked.header
-  yield* Console.log(`${file} is complete: a backup of ${createdAt}, schema ${layout.schema}, ${hasPictures ? "with" : "without"} pictures`)
-  if (check) return
-  yield* Effect.gen(function*() {
-    const leftOut = yield* withSteps((onStep) => Restore.restore(checked, { replace, onStep }))
-    if (leftOut.length > 0) yield* Console.log(`left out, since they are not Rookery's: ${leftOut.join(", ")}`)
-    yield* printWithNextStep("restored")
-    yield* Effect.catchTag(checkShardCount((yield* load).shardsPerGroup), "ShardCountMismatch", ({ message }) => Console.log(message))
-  }).pipe(adminLayer.withMedia, adminLayer.withAnySchema({ mustExist: false }))
-})).pipe(Command.withDescription("Restore a backup, while Rookery is stopped"))
+export const backup = Command.make(
+  "backup",
+  {
+    file,
+    withoutPictures: toggle("without-pictures", "only the database, if you copy the pictures in another way")
+  },
+  Effect.fnUntraced(function*({ file, withoutPictures }) {
+    const written = yield* withSteps((onStep) => Backup.backup(file, { withPictures: !withoutPictures, onStep })).pipe(
+      adminLayer.withMedia,
+      adminLayer.withAnySchema({ mustExist: true })
+    )
+    yield* Console.log(
+      `wrote and checked ${resolve(written.path)}: ${count(written.rows)} rows, ${
+        count(written.pictures)
+      } files of pictures, ${bytes(written.bytes)}`
+    )
+    if (written.deleted > 0) {
+      yield* Console.log(`it lacks ${count(written.deleted)} files of pictures that were deleted meanwhile`)
+    }
+    if (written.missing === 0) return
+    return yield* new AdminError({
+      message:
+        `the backup lacks ${
+          count(written.missing)
+        } files of pictures that were not found, such as ${written.missingKey}: ` +
+        "give this command the same MEDIA_STORE and MEDIA_FOLDER as the server"
+    })
+  })
+).pipe(Command.withDescription("Write the database and the pictures into one file, also while Rookery runs"))
+
+export const restore = Command.make(
+  "restore",
+  {
+    file,
+    replace: toggle("replace", "delete everything that is in the database now"),
+    check: toggle("check", "only check the file; change nothing")
+  },
+  Effect.fnUntraced(function*({ check, file, replace }) {
+    const checked = yield* withSteps((onStep) => Restore.check(file, onStep))
+    const { createdAt, hasPictures, layout } = checked.header
+    yield* Console.log(
+      `${file} is complete: a backup of ${createdAt}, schema ${layout.schema}, ${
+        hasPictures ? "with" : "without"
+      } pictures`
+    )
+    if (check) return
+    yield* Effect.gen(function*() {
+      const leftOut = yield* withSteps((onStep) => Restore.restore(checked, { replace, onStep }))
+      if (leftOut.length > 0) yield* Console.log(`left out, since they are not Rookery's: ${leftOut.join(", ")}`)
+      yield* printWithNextStep("restored")
+      yield* Effect.catchTag(
+        checkShardCount((yield* load).shardsPerGroup),
+        "ShardCountMismatch",
+        ({ message }) => Console.log(message)
+      )
+    }).pipe(adminLayer.withMedia, adminLayer.withAnySchema({ mustExist: false }))
+  })
+).pipe(Command.withDescription("Restore a backup, while Rookery is stopped"))
 
 export const recovered = Command.make("recovered", {}, () =>
   Restore.whileStopped(markRestored).pipe(
     Effect.andThen(printWithNextStep("ids and timelines of the lost time will not be used again")),
     adminLayer.withStores
-  )).pipe(Command.withDescription("Prepare a database that went back in time by point-in-time recovery, before Rookery starts"))
+  )).pipe(
+    Command.withDescription(
+      "Prepare a database that went back in time by point-in-time recovery, before Rookery starts"
+    )
+  )

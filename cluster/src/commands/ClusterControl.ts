@@ -13,14 +13,16 @@ const send = Effect.fnUntraced(function*(line: string) {
   const { dataDir } = yield* load
   const entry = yield* attempt(() => ClusterFile.read(dataDir))
   if (entry === undefined) {
-    return yield* new AdminError({ message: `no local cluster is running on ${dataDir}; in a checkout of Rookery, start one with: npm run cluster` })
+    return yield* new AdminError({
+      message: `no local cluster is running on ${dataDir}; in a checkout of Rookery, start one with: npm run cluster`
+    })
   }
   const answer = yield* attempt(() => ControlServer.send(entry.control, line))
   if (!answer.ok) return yield* new AdminError({ message: answer.text })
   yield* Console.log(answer.text)
 })
 
-const number = Argument.Int("number").pipe(Argument.withDescription("as \"status\" shows it"))
+const number = Argument.Int("number").pipe(Argument.withDescription('as "status" shows it'))
 
 const datacenter = Flag.String("datacenter").pipe(
   Flag.optional,
@@ -42,22 +44,31 @@ const numbered = (name: string, line: string, what: string) =>
     Command.withDescription(what)
   )
 
-const forBoth = (verb: string, what: string) => [
-  numbered(`${verb}-runner`, `${verb} runner`, `${what} a runner`),
-  numbered(`${verb}-front`, `${verb} front`, `${what} a front`)
-] as const
+const forBoth = (verb: string, what: string) =>
+  [
+    numbered(`${verb}-runner`, `${verb} runner`, `${what} a runner`),
+    numbered(`${verb}-front`, `${verb} front`, `${what} a front`)
+  ] as const
 
-const name = (what: string) => Argument.String(what).pipe(Argument.withDescription("a datacenter, as \"status\" shows it"))
+const name = (what: string) =>
+  Argument.String(what).pipe(Argument.withDescription('a datacenter, as "status" shows it'))
 
 const cut = Command.make("cut", {
   from: name("from"),
   to: name("to"),
-  oneWay: Flag.Boolean("one-way").pipe(Flag.withDefault(false), Flag.withDescription("cut only traffic from the first to the second"))
+  oneWay: Flag.Boolean("one-way").pipe(
+    Flag.withDefault(false),
+    Flag.withDescription("cut only traffic from the first to the second")
+  )
 }, ({ from, oneWay, to }) => send(`cut ${from} ${to}${oneWay ? " --one-way" : ""}`)).pipe(
   Command.withDescription("Cut the link between two datacenters")
 )
 
-const heal = Command.make("heal", { one: name("one"), other: name("other") }, ({ one, other }) => send(`heal ${one} ${other}`)).pipe(
+const heal = Command.make(
+  "heal",
+  { one: name("one"), other: name("other") },
+  ({ one, other }) => send(`heal ${one} ${other}`)
+).pipe(
   Command.withDescription("Restore the link between two datacenters")
 )
 

@@ -17,18 +17,27 @@ const run = Effect.fnUntraced(function*(repair: boolean) {
       Effect.sync(() => {
         onStep(`${kind}s`, share)
         total += wrong.length
-        shown.push(...wrong.slice(0, SHOWN_MAX - shown.length).map(({ differences, id }) => `${kind} ${id}: ${differences}`))
-      })))
+        shown.push(
+          ...wrong.slice(0, SHOWN_MAX - shown.length).map(({ differences, id }) => `${kind} ${id}: ${differences}`)
+        )
+      }))
+  )
   if (total === 0) return yield* Console.log("all counters are right")
   yield* Console.log([...shown, ...(total > shown.length ? ["…"] : [])].join("\n"))
-  if (!repair) return yield* new AdminError({ message: `wrong: ${count(total)}. Run "npm run rookery -- counters repair"` })
+  if (!repair) {
+    return yield* new AdminError({ message: `wrong: ${count(total)}. Run "npm run rookery -- counters repair"` })
+  }
   yield* Console.log(`corrected: ${count(total)}. Fronts show the new numbers when their caches expire`)
 }, adminLayer.withStores)
 
 export const command = Command.make("counters").pipe(
   Command.withDescription("Check and repair the numbers of followers, posts, likes, reposts, replies and votes"),
   Command.withSubcommands([
-    Command.make("check", {}, () => run(false)).pipe(Command.withDescription("List wrong counters; the exit code is 1 if there are any")),
-    Command.make("repair", {}, () => run(true)).pipe(Command.withDescription("Correct wrong counters, also while Rookery runs"))
+    Command.make("check", {}, () => run(false)).pipe(
+      Command.withDescription("List wrong counters; the exit code is 1 if there are any")
+    ),
+    Command.make("repair", {}, () => run(true)).pipe(
+      Command.withDescription("Correct wrong counters, also while Rookery runs")
+    )
   ])
 )

@@ -7,8 +7,8 @@ import * as adminLayer from "../admin/AdminLayer.ts"
 import * as datacenters from "../admin/datacenters/LinkStatus.ts"
 import { moveAccount } from "../admin/datacenters/MoveAccount.ts"
 import { rejoin } from "../admin/datacenters/Rejoin.ts"
-import * as LocalSharding from "../sharding/LocalSharding.ts"
 import * as derive from "../programs/Derive.ts"
+import * as LocalSharding from "../sharding/LocalSharding.ts"
 
 const number = (value: number): string => value.toLocaleString("en-US")
 
@@ -28,7 +28,9 @@ const describe = (link: datacenters.LinkStatus): string => {
     `${link.name.padEnd(12)} ${connectionOf(link)}, ${number(pending)} messages to read`,
     `${" ".repeat(13)}${number(applied)} changes applied${late}`,
     `${" ".repeat(13)}${number(differed)} ranges differed, ${number(repaired)} changes repaired`,
-    `${" ".repeat(13)}${number(refused)} messages refused${lastReason === undefined ? "" : `, the latest: ${lastReason}`}`
+    `${" ".repeat(13)}${number(refused)} messages refused${
+      lastReason === undefined ? "" : `, the latest: ${lastReason}`
+    }`
   ].join("\n")
 }
 
@@ -40,43 +42,73 @@ const show = Effect.gen(function*() {
     `this is ${own}`,
     ...links.map(describe),
     `to be sent: ${number(backlog.rows)} changes, the oldest ${backlog.oldestSeconds.toFixed(1)} s old`,
-    `contents of remote posts: ${cacheHitRate === undefined ? "none was requested" : `${(cacheHitRate * 100).toFixed(1)} % found in the cache`}`
+    `contents of remote posts: ${
+      cacheHitRate === undefined ? "none was requested" : `${(cacheHitRate * 100).toFixed(1)} % found in the cache`
+    }`
   ].join("\n"))
 })
 
 const status = Command.make("status", {}, () => adminLayer.withStores(show)).pipe(
-  Command.withDescription("Show the links to other datacenters: waiting messages, repairs, refused messages, and the cache hit rate of remote posts")
+  Command.withDescription(
+    "Show the links to other datacenters: waiting messages, repairs, refused messages, and the cache hit rate of remote posts"
+  )
 )
 
 /** Provides the stores and the shards of accounts, without a lease of ids. */
 const withShards = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
-  adminLayer.withStores(Effect.flatMap(load, (configuration) => Effect.provide(effect, LocalSharding.layer(derive.knobs(configuration)))))
+  adminLayer.withStores(
+    Effect.flatMap(load, (configuration) => Effect.provide(effect, LocalSharding.layer(derive.knobs(configuration))))
+  )
 
 const describeRejoin = (summary: Summary): string =>
   [
     `accounts: ${number(summary.accountsRecovered)} recovered, ${number(summary.accountsDeleted)} deleted again`,
-    `posts: ${number(summary.postsRecovered)} recovered, ${number(summary.postsLost)} lost, ${number(summary.postsDeleted)} deleted again`,
+    `posts: ${number(summary.postsRecovered)} recovered, ${number(summary.postsLost)} lost, ${
+      number(summary.postsDeleted)
+    } deleted again`,
     `edits: ${number(summary.editsRecovered)} recovered, ${number(summary.editsLost)} lost`,
-    ...(summary.accountsRecovered > 0 ? ['people without a password need a link from "rookery accounts password NAME"'] : []),
+    ...(summary.accountsRecovered > 0
+      ? ['people without a password need a link from "rookery accounts password NAME"']
+      : []),
     "this datacenter has rejoined: start its runners and fronts"
   ].join("\n")
 
-const rejoinCommand = Command.make("rejoin", {
-  without: Flag.String("without").pipe(Flag.atLeast(0), Flag.withDescription("a datacenter that is lost too, and cannot be asked; may be repeated")),
-  acceptOldBackup: Flag.Boolean("accept-old-backup").pipe(
-    Flag.withDefault(false),
-    Flag.withDescription("go on with a backup older than TOMBSTONE_DAYS, although deleted posts may come back")
+const rejoinCommand = Command.make(
+  "rejoin",
+  {
+    without: Flag.String("without").pipe(
+      Flag.atLeast(0),
+      Flag.withDescription("a datacenter that is lost too, and cannot be asked; may be repeated")
+    ),
+    acceptOldBackup: Flag.Boolean("accept-old-backup").pipe(
+      Flag.withDefault(false),
+      Flag.withDescription("go on with a backup older than TOMBSTONE_DAYS, although deleted posts may come back")
+    )
+  },
+  ({ acceptOldBackup, without }) =>
+    withShards(Effect.flatMap(rejoin(without, acceptOldBackup), (summary) => Console.log(describeRejoin(summary))))
+).pipe(
+  Command.withDescription(
+    "After a restore and before servers start: recover the changes since the backup from the other datacenters"
   )
-}, ({ acceptOldBackup, without }) => withShards(Effect.flatMap(rejoin(without, acceptOldBackup), (summary) => Console.log(describeRejoin(summary))))).pipe(
-  Command.withDescription("After a restore and before servers start: recover the changes since the backup from the other datacenters")
 )
 
-const move = Command.make("move", {
-  name: Argument.String("name").pipe(Argument.withDescription("an account of this datacenter")),
-  datacenter: Argument.String("datacenter").pipe(Argument.withDescription("the datacenter that it moves to")),
-  formerName: Flag.String("former-name").pipe(Flag.optional, Flag.withDescription("name of the account that keeps the posts; for ann in east, ann_east by default"))
-}, ({ datacenter, formerName, name }) => withShards(Effect.flatMap(moveAccount(name, datacenter, Option.getOrUndefined(formerName)), Console.log))).pipe(
-  Command.withDescription("Move an account with its name, password, settings and followers. Its posts stay here. Safe to repeat after an interruption")
+const move = Command.make(
+  "move",
+  {
+    name: Argument.String("name").pipe(Argument.withDescription("an account of this datacenter")),
+    datacenter: Argument.String("datacenter").pipe(Argument.withDescription("the datacenter that it moves to")),
+    formerName: Flag.String("former-name").pipe(
+      Flag.optional,
+      Flag.withDescription("name of the account that keeps the posts; for ann in east, ann_east by default")
+    )
+  },
+  ({ datacenter, formerName, name }) =>
+    withShards(Effect.flatMap(moveAccount(name, datacenter, Option.getOrUndefined(formerName)), Console.log))
+).pipe(
+  Command.withDescription(
+    "Move an account with its name, password, settings and followers. Its posts stay here. Safe to repeat after an interruption"
+  )
 )
 
 export const command = Command.make("datacenters").pipe(

@@ -17,9 +17,13 @@ const flags = {
 export const command = Command.make("degrade", flags, ({ level }) =>
   adminLayer.withStores(Effect.gen(function*() {
     yield* OverloadLevel.write(level === auto ? normal : level)
-    yield* Console.log(level === auto
-      ? "within two seconds, each front decides again by its load"
-      : `within two seconds, all fronts save work. ${meanings[level]}.\nA front with too much load does more by itself. \`rookery degrade auto\` ends this`)
+    yield* Console.log(
+      level === auto
+        ? "within two seconds, each front decides again by its load"
+        : `within two seconds, all fronts save work. ${
+          meanings[level]
+        }.\nA front with too much load does more by itself. \`rookery degrade auto\` ends this`
+    )
   }))).pipe(
-  Command.withDescription("Make all fronts save work, before or while too many people come")
-)
+    Command.withDescription("Make all fronts save work, before or while too many people come")
+  )

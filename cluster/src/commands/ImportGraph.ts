@@ -3,16 +3,16 @@ import { load } from "@rookery/config/Load"
 import { Console, Effect, Option, Schema } from "effect"
 import { Command, Flag } from "effect/cli"
 import * as adminLayer from "../admin/AdminLayer.ts"
-import * as importGraph from "../admin/graph/ImportGraph.ts"
 import * as otherDatacenters from "../admin/datacenters/OtherDatacenters.ts"
-import * as derive from "../programs/Derive.ts"
+import * as importGraph from "../admin/graph/ImportGraph.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
+import * as derive from "../programs/Derive.ts"
 
 const between = (minimum: number, maximum: number) =>
   Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum, maximum })))
 
 const flags = {
-  file: pathArgument("file", "a table of followers and followees, plain or gzipped; or the folder of \"graph export\""),
+  file: pathArgument("file", 'a table of followers and followees, plain or gzipped; or the folder of "graph export"'),
   columns: Flag.String("columns").pipe(
     Flag.optional,
     Flag.map(Option.getOrUndefined),

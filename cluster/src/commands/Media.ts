@@ -29,7 +29,9 @@ const add = (sums: Sums, name: string, { size }: UsedObject): void => {
 
 const largest = (sums: Sums): string =>
   [...sums].sort(([, a], [, b]) => b.size - a.size).slice(0, LARGEST_SHOWN)
-    .map(([name, { files, size }]) => `${name.padEnd(31)} ${count(files).padStart(11)} files ${bytes(size).padStart(10)}`).join("\n")
+    .map(([name, { files, size }]) =>
+      `${name.padEnd(31)} ${count(files).padStart(11)} files ${bytes(size).padStart(10)}`
+    ).join("\n")
 
 /** Keys come in the order of their first two hexadecimal digits, which gives the progress. */
 const forEachBatch = <E>(use: (objects: ReadonlyArray<UsedObject>) => Effect.Effect<void, E>) =>
@@ -37,7 +39,8 @@ const forEachBatch = <E>(use: (objects: ReadonlyArray<UsedObject>) => Effect.Eff
     Stream.runForEach(usedObjects, (objects) => {
       onStep("files", Number.parseInt(objects[0]!.key.slice(0, 2), 16) / 256)
       return use(objects)
-    }))
+    })
+  )
 
 const usage = Command.make("usage", {}, () =>
   Effect.gen(function*() {
@@ -50,8 +53,11 @@ const usage = Command.make("usage", {}, () =>
           add(byUse, labels[object.use], object)
           if (object.username !== null) add(byAccount, `@${object.username}`, object)
         }
-      }))
-    yield* Console.log(byUse.size === 0 ? "there are no pictures" : `${largest(byUse)}\n\n${largest(byAccount)}`.trimEnd())
+      })
+    )
+    yield* Console.log(
+      byUse.size === 0 ? "there are no pictures" : `${largest(byUse)}\n\n${largest(byAccount)}`.trimEnd()
+    )
   }).pipe(adminLayer.withMedia, adminLayer.withDatabase)).pipe(
     Command.withDescription("Show the space that pictures take, by their use and for the largest accounts")
   )
@@ -59,7 +65,10 @@ const usage = Command.make("usage", {}, () =>
 const deleteOrphans = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   if ((yield* sql`SELECT 1 FROM accounts LIMIT 1`).length === 0) {
-    return yield* new AdminError({ message: "this database has no accounts, so all files seem to be orphans: set DATA_DIR or DATABASE_URL as for the server" })
+    return yield* new AdminError({
+      message:
+        "this database has no accounts, so all files seem to be orphans: set DATA_DIR or DATABASE_URL as for the server"
+    })
   }
   const store = yield* MediaStore
   const deleted: Sums = new Map()

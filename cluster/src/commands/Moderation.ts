@@ -2,15 +2,15 @@
 import { load } from "@rookery/config/Load"
 import * as TerminalText from "@rookery/domain/text/TerminalText"
 import * as TextLength from "@rookery/domain/text/TextLength"
-import type { Report } from "@rookery/store/moderation/ModerationStore"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { Report } from "@rookery/store/moderation/ModerationStore"
 import { Console, Effect } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
+import * as adminInvalidations from "../admin/AdminInvalidations.ts"
 import * as adminLayer from "../admin/AdminLayer.ts"
 import * as database from "../admin/Database.ts"
 import * as moderation from "../admin/Moderation.ts"
 import * as status from "../admin/Status.ts"
-import * as adminInvalidations from "../admin/AdminInvalidations.ts"
 import { reason } from "./Accounts.ts"
 
 const id = Argument.String("id").pipe(Argument.withDescription("the id, a number"))
@@ -23,7 +23,12 @@ const remove = Command.make("delete", { id, reason }, ({ id, reason }) =>
     const post = hasRunner
       ? yield* moderation.deleteThroughActor(id, reason).pipe(adminLayer.asMember(configuration))
       : yield* moderation.deleteFromStore(id, reason)
-    if (!hasRunner) yield* adminInvalidations.announce({ _tag: "PostChanged", postIds: [`${post.id}`] }, yield* database.findNats(configuration))
+    if (!hasRunner) {
+      yield* adminInvalidations.announce(
+        { _tag: "PostChanged", postIds: [`${post.id}`] },
+        yield* database.findNats(configuration)
+      )
+    }
     yield* Console.log(`deleted ${post.id}: ${TerminalText.quoted(TextLength.cut(post.text, 80))}`)
   }).pipe(adminLayer.withStores)).pipe(Command.withDescription("Delete any post and its reposts for ever"))
 
@@ -33,21 +38,29 @@ export const posts = Command.make("posts").pipe(
 )
 
 const describe = (names: ReadonlyMap<bigint, string>, report: Report): string => {
-  const nameOf = (account: bigint | null) => account === null ? "a deleted account" : names.get(account) ?? String(account)
+  const nameOf = (account: bigint | null) =>
+    account === null ? "a deleted account" : names.get(account) ?? String(account)
   const posts = report.posts.length === 0 ? "" : `, posts ${report.posts.join(" ")}`
-  return `${report.id}  ${new Date(report.createdAt).toISOString()}  ${report.category}: ${nameOf(report.reporter)} reports ` +
+  return `${report.id}  ${new Date(report.createdAt).toISOString()}  ${report.category}: ${
+    nameOf(report.reporter)
+  } reports ` +
     `${nameOf(report.target)}${posts}${report.comment === "" ? "" : `\n    ${TerminalText.quoted(report.comment)}`}`
 }
 
 const list = Command.make("list", {
-  resolved: Flag.Boolean("resolved").pipe(Flag.withDefault(false), Flag.withDescription("list resolved reports instead"))
+  resolved: Flag.Boolean("resolved").pipe(
+    Flag.withDefault(false),
+    Flag.withDescription("list resolved reports instead")
+  )
 }, ({ resolved }) =>
   Effect.gen(function*() {
     const reports = yield* moderation.reports(resolved)
     const people = new Set(reports.flatMap(({ reporter, target }) => reporter === null ? [target] : [reporter, target]))
     const rows = people.size === 0 ? [] : yield* (yield* AccountStore).byIds([...people])
     const names = new Map(rows.map((row) => [row.id as bigint, row.username]))
-    yield* Console.log(reports.length === 0 ? "no reports" : reports.map((report) => describe(names, report)).join("\n"))
+    yield* Console.log(
+      reports.length === 0 ? "no reports" : reports.map((report) => describe(names, report)).join("\n")
+    )
   }).pipe(adminLayer.withStores)).pipe(Command.withDescription("List the newest open reports"))
 
 const resolve = Command.make("resolve", { id, reason }, ({ id, reason }) =>

@@ -9,8 +9,8 @@ import { AdminError } from "../admin/AdminError.ts"
 import * as adminLayer from "../admin/AdminLayer.ts"
 import * as progressBar from "../admin/ProgressBar.ts"
 import { LOCK } from "../dependencies/DatabaseLock.ts"
-import * as LocalSharding from "../sharding/LocalSharding.ts"
 import * as derive from "../programs/Derive.ts"
+import * as LocalSharding from "../sharding/LocalSharding.ts"
 
 const name = settings.shardsPerGroup.name
 
@@ -25,16 +25,22 @@ const change = Effect.fnUntraced(function*(count: number) {
     onProgress: (done, accounts) => progress.at(done / accounts)
   })
   progress.end()
-  if (!isDone) return yield* new AdminError({ message: "a server uses this database: stop all runners and fronts first" })
+  if (!isDone) {
+    return yield* new AdminError({ message: "a server uses this database: stop all runners and fronts first" })
+  }
   yield* Console.log(`the database has ${count} shards now. Start all servers with ${name}=${count}`)
 })
 
 export const command = Command.make("shards", {
-  count: Argument.Int("count").pipe(Argument.withDescription("a prime number, at least four times the number of runners that you expect"))
+  count: Argument.Int("count").pipe(
+    Argument.withDescription("a prime number, at least four times the number of runners that you expect")
+  )
 }, ({ count }) =>
   Effect.gen(function*() {
     if (settings.shardsPerGroup.read(String(count)) === undefined) {
-      return yield* new AdminError({ message: `${count} cannot be the number of shards: ${settings.shardsPerGroup.allowed}` })
+      return yield* new AdminError({
+        message: `${count} cannot be the number of shards: ${settings.shardsPerGroup.allowed}`
+      })
     }
     yield* adminLayer.withAnyShardCount(change(count))
   })).pipe(Command.withDescription("Change the number of shards of the stopped database, for more runners"))

@@ -43,10 +43,14 @@ const show = Effect.gen(function*() {
   const members = yield* status.members
   const lines = [
     ...(singleProcess === undefined ? [] : [yield* describeSingleProcess(singleProcess)]),
-    ...(yield* Effect.forEach(members, (member) =>
-      Effect.all([healthOf(member), residentsOf(member.opsUrl)], { concurrency: 2 }).pipe(
-        Effect.map(([health, residents]) => describe(member, health, residents))
-      ), { concurrency: 8 }))
+    ...(yield* Effect.forEach(
+      members,
+      (member) =>
+        Effect.all([healthOf(member), residentsOf(member.opsUrl)], { concurrency: 2 }).pipe(
+          Effect.map(([health, residents]) => describe(member, health, residents))
+        ),
+      { concurrency: 8 }
+    ))
   ]
   const backlog = yield* status.backlog
   const totals = yield* status.totals

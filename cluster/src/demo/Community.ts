@@ -26,7 +26,8 @@ export interface Post {
 /** The fields of the set-up page. */
 export const server = {
   title: "Rookery demo",
-  description: "A small town by a river. All people and posts here are sample data, and are deleted when the demo stops.",
+  description:
+    "A small town by a river. All people and posts here are sample data, and are deleted when the demo stops.",
   contact_email: "demo@example.org"
 }
 
@@ -43,11 +44,27 @@ export const people: Readonly<Record<Name, Person>> = {
     note: "Counts birds before breakfast. Teaches biology after it.",
     follows: ["alex", "kenji", "lena", "lin", "marta", "noor", "sam"]
   },
-  kenji: { displayName: "森 健二", note: "橋と鳥の絵を描いています。I draw bridges and birds.", follows: ["ada", "lin", "marta", "noor"] },
-  lena: { displayName: "Lena Vogt 🌿", note: "Stadtplanerin. Fahrrad, Bäume, Bänke.", follows: ["ada", "alex", "omar", "sam"] },
+  kenji: {
+    displayName: "森 健二",
+    note: "橋と鳥の絵を描いています。I draw bridges and birds.",
+    follows: ["ada", "lin", "marta", "noor"]
+  },
+  lena: {
+    displayName: "Lena Vogt 🌿",
+    note: "Stadtplanerin. Fahrrad, Bäume, Bänke.",
+    follows: ["ada", "alex", "omar", "sam"]
+  },
   lin: { displayName: "林悦", note: "图书管理员，周末做饭。Librarian.", follows: ["ada", "kenji", "omar"] },
-  marta: { displayName: "Marta Ríos", note: "Panadera. Despierta antes que los pájaros.", follows: ["ada", "alex", "kenji", "sam"] },
-  noor: { displayName: "Noor", note: "Night shifts, and the same window every day.", follows: ["ada", "lin", "marta", "omar"] },
+  marta: {
+    displayName: "Marta Ríos",
+    note: "Panadera. Despierta antes que los pájaros.",
+    follows: ["ada", "alex", "kenji", "sam"]
+  },
+  noor: {
+    displayName: "Noor",
+    note: "Night shifts, and the same window every day.",
+    follows: ["ada", "lin", "marta", "omar"]
+  },
   omar: { displayName: "عمر الحداد", note: "أصلح الدراجات وأحمّص القهوة.", follows: ["ada", "lena", "lin", "noor"] },
   sam: { displayName: "Sam Okafor", note: "Drives the number 4 tram.", follows: ["ada", "lena", "marta"] }
 }
@@ -63,21 +80,40 @@ export const posts: ReadonlyArray<Post> = [
       { by: "ada", text: "@alex Noise: about two hundred rooks. You will miss them when you travel. Welcome!" }
     ]
   },
-  { by: "lin", language: "zh", text: "图书馆的旧地图终于整理完了。一百年前，车站那里还是一片树林。 #history", likedBy: ["ada", "kenji"] },
-  { by: "sam", text: "A heron stood on the tracks and looked at my tram until I apologised. #birds", likedBy: ["ada", "lena"], repostedBy: ["marta"] },
+  {
+    by: "lin",
+    language: "zh",
+    text: "图书馆的旧地图终于整理完了。一百年前，车站那里还是一片树林。 #history",
+    likedBy: ["ada", "kenji"]
+  },
+  {
+    by: "sam",
+    text: "A heron stood on the tracks and looked at my tram until I apologised. #birds",
+    likedBy: ["ada", "lena"],
+    repostedBy: ["marta"]
+  },
   {
     by: "marta",
     warning: "How last night's film ends",
     text: "It was the lighthouse keeper who wrote the letters. I cried into my popcorn.",
     likedBy: ["noor"]
   },
-  { by: "ada", isDirect: true, text: "@alex We count the nests on Sunday at eight. I have a spare pair of binoculars, if you like." },
+  {
+    by: "ada",
+    isDirect: true,
+    text: "@alex We count the nests on Sunday at eight. I have a spare pair of binoculars, if you like."
+  },
   {
     by: "omar",
     language: "ar",
     text: "وصلت حبوب القهوة الجديدة. من يحضر دراجته للتصليح هذا الأسبوع يحصل على فنجان مجانًا. #قهوة",
     likedBy: ["lena", "noor"],
-    replies: [{ by: "noor", language: "ar", text: "@omar دراجتي سليمة، لكن يمكنني أن أجد فيها عطلًا.", likedBy: ["omar"] }]
+    replies: [{
+      by: "noor",
+      language: "ar",
+      text: "@omar دراجتي سليمة، لكن يمكنني أن أجد فيها عطلًا.",
+      likedBy: ["omar"]
+    }]
   },
   {
     by: "marta",
@@ -99,7 +135,8 @@ export const posts: ReadonlyArray<Post> = [
   {
     by: "lena",
     language: "de",
-    text: "Beschlossen: Die Mühlenstraße wird im Frühjahr autofrei. Platz für zwölf Bäume und vier Bänke! #stadtplanung",
+    text:
+      "Beschlossen: Die Mühlenstraße wird im Frühjahr autofrei. Platz für zwölf Bäume und vier Bänke! #stadtplanung",
     likedBy: ["ada", "omar", "sam"],
     replies: [{ by: "sam", language: "de", text: "@lena Und die Linie 4 kommt endlich pünktlich.", likedBy: ["lena"] }]
   },
@@ -128,7 +165,11 @@ export const posts: ReadonlyArray<Post> = [
   {
     by: "lena",
     text: "We have money for twelve more trees. Where should they go?",
-    poll: { "Along the tram line": ["sam"], "On the market square": ["marta", "noor", "omar"], "At the school": ["ada", "lin"] },
+    poll: {
+      "Along the tram line": ["sam"],
+      "On the market square": ["marta", "noor", "omar"],
+      "At the school": ["ada", "lin"]
+    },
     likedBy: ["ada", "omar"]
   },
   {
@@ -140,7 +181,8 @@ export const posts: ReadonlyArray<Post> = [
   },
   {
     by: "ada",
-    text: "This morning's count: 94 nests, six more than last year. The town is growing at both ends of the trees. #birds",
+    text:
+      "This morning's count: 94 nests, six more than last year. The town is growing at both ends of the trees. #birds",
     likedBy: ["kenji", "lena", "marta", "sam"]
   }
 ]
@@ -148,13 +190,32 @@ export const posts: ReadonlyArray<Post> = [
 /** These arrive one by one while the demo runs. */
 export const laterPosts: ReadonlyArray<Post> = [
   { by: "marta", text: "@alex The rye is out of the oven. I have put one aside for you.", likedBy: ["ada"] },
-  { by: "omar", text: "Somebody left a red bicycle bell in the workshop. It has been ringing for its owner all day.", likedBy: ["lena"] },
-  { by: "kenji", language: "ja", text: "橋の上でスケッチしていたら、カラスに鉛筆を持っていかれた。 #birds", likedBy: ["ada", "noor"] },
-  { by: "lena", language: "de", text: "Die erste Bank steht. Sie ist schon besetzt.", likedBy: ["sam"], repostedBy: ["ada"] },
+  {
+    by: "omar",
+    text: "Somebody left a red bicycle bell in the workshop. It has been ringing for its owner all day.",
+    likedBy: ["lena"]
+  },
+  {
+    by: "kenji",
+    language: "ja",
+    text: "橋の上でスケッチしていたら、カラスに鉛筆を持っていかれた。 #birds",
+    likedBy: ["ada", "noor"]
+  },
+  {
+    by: "lena",
+    language: "de",
+    text: "Die erste Bank steht. Sie ist schon besetzt.",
+    likedBy: ["sam"],
+    repostedBy: ["ada"]
+  },
   {
     by: "noor",
     text: "Off to work. Good night, everybody who gets one.",
     replies: [{ by: "marta", language: "es", text: "@noor Nos vemos a las cinco, como siempre.", likedBy: ["noor"] }]
   },
-  { by: "ada", text: "Correction: 95 nests. One was hiding behind the station clock. #birds", likedBy: ["kenji", "marta"] }
+  {
+    by: "ada",
+    text: "Correction: 95 nests. One was hiding behind the station clock. #birds",
+    likedBy: ["kenji", "marta"]
+  }
 ]

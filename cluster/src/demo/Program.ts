@@ -7,10 +7,10 @@ import { join } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import { isFree } from "../local/FreePort.ts"
 import * as commandLine from "../programs/CommandLine.ts"
-import * as logs from "../telemetry/Logs.ts"
 import type { OnReady } from "../programs/SingleProcess.ts"
 import * as start from "../programs/Start.ts"
 import { version } from "../programs/Version.ts"
+import * as logs from "../telemetry/Logs.ts"
 import { laterPosts, visitor } from "./Community.ts"
 import { drawAll, seed } from "./Seed.ts"
 
@@ -80,11 +80,14 @@ export const program = Effect.scoped(Effect.gen(function*() {
     const { password, publish } = yield* Effect.tryPromise({ try: seeding, catch: failed })
     yield* Console.log(message(url, password))
     // A post fails if the visitor has deleted what it answers, or suspended its author.
-    const later = Effect.forEach(laterPosts, (post) =>
-      Effect.tryPromise({ try: () => publish(post), catch: failed }).pipe(
-        Effect.catch(({ message }) => Effect.logWarning(message)),
-        Effect.delay(postInterval)
-      ))
+    const later = Effect.forEach(
+      laterPosts,
+      (post) =>
+        Effect.tryPromise({ try: () => publish(post), catch: failed }).pipe(
+          Effect.catch(({ message }) => Effect.logWarning(message)),
+          Effect.delay(postInterval)
+        )
+    )
     yield* Effect.forkIn(later, scope)
   })
   yield* Effect.provide(start.run(configuration, fill), logs.layer(configuration))

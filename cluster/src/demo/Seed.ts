@@ -88,24 +88,35 @@ const introduceAll = async (call: Call, tokens: Record<Name, string>, { portrait
   const names = Object.keys(people) as Array<Name>
   const ids = new Map<Name, string>()
   for (const name of names) {
-    const { id } = await call("PATCH", "/api/v1/accounts/update_credentials", tokens[name], formOf({
-      display_name: people[name].displayName,
-      note: people[name].note,
-      avatar: portraits.get(name),
-      "fields_attributes[0][name]": "Sample data",
-      "fields_attributes[0][value]": "Not a real person"
-    }))
+    const { id } = await call(
+      "PATCH",
+      "/api/v1/accounts/update_credentials",
+      tokens[name],
+      formOf({
+        display_name: people[name].displayName,
+        note: people[name].note,
+        avatar: portraits.get(name),
+        "fields_attributes[0][name]": "Sample data",
+        "fields_attributes[0][value]": "Not a real person"
+      })
+    )
     ids.set(name, id)
   }
-  await Promise.all(names.flatMap((name) =>
-    people[name].follows.map((other) => call("POST", `/api/v1/accounts/${ids.get(other)!}/follow`, tokens[name]))))
+  await Promise.all(
+    names.flatMap((name) =>
+      people[name].follows.map((other) => call("POST", `/api/v1/accounts/${ids.get(other)!}/follow`, tokens[name]))
+    )
+  )
 }
 
 const makePublish = (call: Call, tokens: Record<Name, string>, pictures: Pictures) => {
   const publish = async (post: Post, replyTo?: string): Promise<void> => {
     const { by, language = "en", likedBy = [], poll, replies = [], repostedBy = [] } = post
-    const uploads = await Promise.all((post.pictures ?? []).map(({ description, scene }) =>
-      call("POST", "/api/v2/media", tokens[by], formOf({ file: pictures.scenes[scene], description }))))
+    const uploads = await Promise.all(
+      (post.pictures ?? []).map(({ description, scene }) =>
+        call("POST", "/api/v2/media", tokens[by], formOf({ file: pictures.scenes[scene], description }))
+      )
+    )
     const made = await call("POST", "/api/v1/statuses", tokens[by], {
       status: post.text,
       language,
@@ -119,7 +130,8 @@ const makePublish = (call: Call, tokens: Record<Name, string>, pictures: Picture
       ...likedBy.map((name) => call("POST", `/api/v1/statuses/${made.id}/favourite`, tokens[name])),
       ...repostedBy.map((name) => call("POST", `/api/v1/statuses/${made.id}/reblog`, tokens[name])),
       ...Object.values(poll ?? {}).flatMap((voters, choice) =>
-        voters.map((name) => call("POST", `/api/v1/polls/${made.poll.id}/votes`, tokens[name], { choices: [choice] })))
+        voters.map((name) => call("POST", `/api/v1/polls/${made.poll.id}/votes`, tokens[name], { choices: [choice] }))
+      )
     ])
     for (const reply of replies) await publish(reply, made.id)
   }

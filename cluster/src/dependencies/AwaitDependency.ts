@@ -13,16 +13,22 @@ export class DependencyError extends Data.TaggedError("DependencyError")<{
 }> {
   override get message(): string {
     const { address, attempts, name, reason, setting } = this
-    return `${name} at ${address} could not be used in ${attempts} attempts: ${reason}; ${whatToDo(reason, name, setting)}`
+    return `${name} at ${address} could not be used in ${attempts} attempts: ${reason}; ${
+      whatToDo(reason, name, setting)
+    }`
   }
 }
 
 /** Advice for an operator, chosen by the error text of the server or its client library. */
 const whatToDo = (reason: string, name: string, setting: string): string => {
   if (/database "[^"]*" does not exist/i.test(reason)) return `create the database, or name another in ${setting}`
-  if (/password|authenti|authoriz|noauth|noperm|wrongpass|role "|sasl|pg_hba/i.test(reason)) return `correct the user or the password in ${setting}`
+  if (/password|authenti|authoriz|noauth|noperm|wrongpass|role "|sasl|pg_hba/i.test(reason)) {
+    return `correct the user or the password in ${setting}`
+  }
   if (/ENOTFOUND|EAI_AGAIN/.test(reason)) return `correct the host in ${setting}`
-  if (/certificate|ssl|tls/i.test(reason)) return `check that the server and ${setting} agree on TLS, and that this machine trusts the certificate`
+  if (/certificate|ssl|tls/i.test(reason)) {
+    return `check that the server and ${setting} agree on TLS, and that this machine trusts the certificate`
+  }
   return `start ${name}, or correct ${setting}`
 }
 
@@ -61,7 +67,9 @@ export const awaitDependency = <R>(dependency: Dependency<R>): Effect.Effect<voi
     Effect.timeout(ATTEMPT_LIMIT_MS),
     Effect.tapError(say),
     Effect.retry({ times: retryPolicy.attemptsMax - 1, schedule: Schedule.spaced(retryPolicy.pauseMillis) }),
-    Effect.mapError((cause) => new DependencyError({ name, setting, address, attempts: retryPolicy.attemptsMax, reason: reasonOf(cause) })),
+    Effect.mapError((cause) =>
+      new DependencyError({ name, setting, address, attempts: retryPolicy.attemptsMax, reason: reasonOf(cause) })
+    ),
     Effect.asVoid
   )
 }

@@ -2,8 +2,9 @@
 import { Effect, type Exit, Fiber, Layer, Scope } from "effect"
 
 /**
- * Returns `layer` with a limit of `millis` for closing. A part that needs longer continues to close in the background, or ends with the process. Use
- * it for parts that wait for other processes, which may be paused. Whatever closes after them, such as the shard locks, must not wait.
+ * Returns `layer` with a limit of `millis` for closing. A part that needs longer continues to close in the background,
+ * or ends with the process. Use it for parts that wait for other processes, which may be paused. Whatever closes after
+ * them, such as the shard locks, must not wait.
  */
 export const closesWithin = <A, E, R>(layer: Layer.Layer<A, E, R>, millis: number): Layer.Layer<A, E, R> =>
   Layer.effectContext(

@@ -1,6 +1,6 @@
 /**
- * Makes sure that a database serves either a single process or a cluster, never both. Otherwise each would act as the owner of every timeline.
- * A single process holds an exclusive lock. Members of a cluster share it.
+ * Makes sure that a database serves either a single process or a cluster, never both. Otherwise each would act as the
+ * owner of every timeline. A single process holds an exclusive lock. Members of a cluster share it.
  */
 import { Data, Deferred, Effect, Layer, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
@@ -25,7 +25,10 @@ const kinds = {
   }
 }
 
-/** Fails if the database is in use. After a lost connection it takes the lock again. Calls `onLost` if another process took it meanwhile. */
+/**
+ * Fails if the database is in use. After a lost connection it takes the lock again. Calls `onLost` if another process
+ * took it meanwhile.
+ */
 export const layer = (
   kind: keyof typeof kinds,
   onLost: (error: DatabaseInUse) => Effect.Effect<void>
@@ -45,7 +48,11 @@ export const layer = (
     }))
     const keep = hold.pipe(
       // Postgres may notice only after a moment that a killed predecessor is gone. Until then its lock remains.
-      Effect.retry({ while: (error) => error._tag === "DatabaseInUse", schedule: Schedule.spaced("250 millis"), times: 12 }),
+      Effect.retry({
+        while: (error) => error._tag === "DatabaseInUse",
+        schedule: Schedule.spaced("250 millis"),
+        times: 12
+      }),
       Effect.retry({ while: (error) => error._tag !== "DatabaseInUse", schedule: Schedule.spaced("500 millis") }),
       Effect.catchTag("DatabaseInUse", (error) => Effect.andThen(Deferred.fail(first, error), onLost(error)))
     )
@@ -55,12 +62,13 @@ export const layer = (
 
 /** Sessions that hold the lock in one Postgres lock mode: the session's name (`ProcessName.ts`) and a unique id. */
 const holders = (mode: "ExclusiveLock" | "ShareLock") =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    sql<{ name: string; session: string }>`
+  Effect.flatMap(SqlClient.SqlClient, (sql) => sql<{ name: string; session: string }>`
       SELECT a.application_name AS name, concat(a.pid, ' ', a.backend_start) AS session FROM pg_locks l JOIN pg_stat_activity a USING (pid)
       WHERE l.locktype = 'advisory' AND l.granted AND l.mode = ${mode}
         AND l.database = (SELECT oid FROM pg_database WHERE datname = current_database())
-        AND l.classid = ${Number(LOCK >> 32n)}::oid AND l.objid = ${String(LOCK & 0xffff_ffffn)}::text::oid AND l.objsubid = 1`)
+        AND l.classid = ${Number(LOCK >> 32n)}::oid AND l.objid = ${
+          String(LOCK & 0xffff_ffffn)
+        }::text::oid AND l.objsubid = 1`)
 
 /** Session name of the single process that serves the database. Undefined if there is none. */
 export const singleProcessSession = Effect.map(holders("ExclusiveLock"), ([row]) => row?.name)

@@ -1,13 +1,12 @@
 /**
- * Watches a server that this process needs.
- * An outage gives one log line when it begins, one after 10, 20, 40 … seconds, and one when it ends. Errors that it causes meanwhile are counted, not
- * logged.
+ * Watches a server that this process needs. An outage gives one log line when it begins, one after 10, 20, 40 …
+ * seconds, and one when it ends. Errors that it causes meanwhile are counted, not logged.
  */
 import type { Breaker } from "@rookery/observe/Breaker"
+import { hardTimeout } from "@rookery/observe/HardTimeout"
 import * as Logs from "@rookery/observe/Logs"
 import { dependencyUp } from "@rookery/observe/Metrics"
 import * as Outages from "@rookery/observe/Outages"
-import { hardTimeout } from "@rookery/observe/HardTimeout"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Cause, Clock, Effect, Layer } from "effect"
 import { addressOf } from "./AwaitDependency.ts"
@@ -33,7 +32,10 @@ const probeMillis = 2_000
 const standstillMillis = 1_000
 /** Slow probes in a row that make a server slow. */
 const slowProbesMin = 2
-/** Share of a slow probe's time in which this process must have been idle. A busy process notices even a fast answer late. */
+/**
+ * Share of a slow probe's time in which this process must have been idle. A busy process notices even a fast answer
+ * late.
+ */
 const idleShareMin = 0.1
 const firstReminderMillis = 10_000
 
@@ -42,7 +44,9 @@ const seconds = (millis: number): number => Math.round(millis / 1_000)
 const todo = "bring it back; this process reconnects by itself"
 
 /** Probes the server once. Logs changes of its state, and reminders during an outage. */
-const makeLook = <R>({ breaker, meanwhile, name, part, probe, slowMillis = Number.POSITIVE_INFINITY, url }: Watched<R>) => {
+const makeLook = <R>(
+  { breaker, meanwhile, name, part, probe, slowMillis = Number.POSITIVE_INFINITY, url }: Watched<R>
+) => {
   const state = Outages.stateOf(name)
   let goneAt = 0
   let slowProbes = 0
@@ -60,7 +64,13 @@ const makeLook = <R>({ breaker, meanwhile, name, part, probe, slowMillis = Numbe
     }
     if (now - goneAt < reminderMillis) return Effect.void
     reminderMillis *= 2
-    return say("Error", Logs.names.dependencyAway, { seconds: seconds(now - goneAt), heldBack: state.heldBack, reason, meanwhile, todo })
+    return say("Error", Logs.names.dependencyAway, {
+      seconds: seconds(now - goneAt),
+      heldBack: state.heldBack,
+      reason,
+      meanwhile,
+      todo
+    })
   }
   const there = (now: number) => {
     const { goneSince, heldBack } = state
@@ -68,7 +78,9 @@ const makeLook = <R>({ breaker, meanwhile, name, part, probe, slowMillis = Numbe
     state.goneSince = undefined
     if (goneSince === undefined && state.isSlow) return Effect.void
     state.heldBack = 0
-    if (goneSince !== undefined) return say("Info", Logs.names.dependencyBack, { seconds: seconds(now - goneAt), heldBack })
+    if (goneSince !== undefined) {
+      return say("Info", Logs.names.dependencyBack, { seconds: seconds(now - goneAt), heldBack })
+    }
     return heldBack > 0 ? say("Info", Logs.names.dependencyStumbled, { heldBack }) : Effect.void
   }
   const judgeSpeed = (millis: number, idleMillis: number) => {
@@ -78,7 +90,9 @@ const makeLook = <R>({ breaker, meanwhile, name, part, probe, slowMillis = Numbe
     state.isSlow = slowProbes >= slowProbesMin
     if (state.isSlow === wasSlow) return Effect.void
     state.heldBack = 0
-    return wasSlow ? say("Info", Logs.names.dependencyFast, { heldBack }) : say("Warn", Logs.names.dependencySlow, { millis: Math.round(millis), meanwhile })
+    return wasSlow
+      ? say("Info", Logs.names.dependencyFast, { heldBack })
+      : say("Warn", Logs.names.dependencySlow, { millis: Math.round(millis), meanwhile })
   }
   return Effect.gen(function*() {
     const began = performance.now()
@@ -88,8 +102,12 @@ const makeLook = <R>({ breaker, meanwhile, name, part, probe, slowMillis = Numbe
     // Under load, the probe may time out in a queue while other requests succeed.
     const answers = exit._tag === "Success" || state.answeredAt > began
     if (answers) yield* there(now)
-    else if (performance.now() - began < probeMillis + standstillMillis) yield* gone(now, reasonOf(Cause.squash(exit.cause)))
-    if (exit._tag === "Success") yield* judgeSpeed(performance.now() - began, performance.nodeTiming.idleTime - idleBefore)
+    else if (performance.now() - began < probeMillis + standstillMillis) {
+      yield* gone(now, reasonOf(Cause.squash(exit.cause)))
+    }
+    if (exit._tag === "Success") {
+      yield* judgeSpeed(performance.now() - began, performance.nodeTiming.idleTime - idleBefore)
+    }
     breaker?.setOpen(state.isSlow || Outages.isDownForLong(name))
     state.checkRequested = false
   })

@@ -1,7 +1,7 @@
 /** Connects a process to the place of its pictures. */
+import { MediaStore } from "@rookery/store/media/MediaStore"
 import * as MediaStoreFolder from "@rookery/store/media/MediaStoreFolder"
 import * as MediaStoreS3 from "@rookery/store/media/MediaStoreS3"
-import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Data, Effect, Layer } from "effect"
 
 /** Where pictures are stored. */
@@ -10,9 +10,13 @@ export type MediaPlace =
   | { readonly kind: "s3"; readonly settings: MediaStoreS3.Settings }
 
 /** Pictures cannot be stored in the configured folder. */
-class MediaFolderUnusable extends Data.TaggedError("MediaFolderUnusable")<{ readonly folder: string; readonly cause: unknown }> {
+class MediaFolderUnusable
+  extends Data.TaggedError("MediaFolderUnusable")<{ readonly folder: string; readonly cause: unknown }>
+{
   override get message(): string {
-    return `MEDIA_FOLDER ${this.folder} cannot be used: ${this.cause instanceof Error ? this.cause.message : String(this.cause)}`
+    return `MEDIA_FOLDER ${this.folder} cannot be used: ${
+      this.cause instanceof Error ? this.cause.message : String(this.cause)
+    }`
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Connects a program to the other datacenters, if the topology has any. Runners and fronts only see the ports, with or without them.
- * The large parts load when they are needed, so that commands and single datacenters start faster.
+ * Connects a program to the other datacenters, if the topology has any. Runners and fronts only see the ports, with or
+ * without them. The large parts load when they are needed, so that commands and single datacenters start faster.
  */
 import type { Configuration } from "@rookery/config/Load"
 import * as Datacenters from "@rookery/datacenters/Datacenters"
@@ -23,11 +23,13 @@ import { PREFIX } from "./Prefix.ts"
 
 const dayMillis = 86_400_000
 
-const datacentersOf = ({ datacenter, datacenters }: Configuration): Datacenters.Datacenters => Datacenters.make(datacenters, datacenter)
+const datacentersOf = ({ datacenter, datacenters }: Configuration): Datacenters.Datacenters =>
+  Datacenters.make(datacenters, datacenter)
 
 /**
- * Opens the links to the other datacenters. They close with the scope. Returns undefined if there are no others. Waits for this datacenter's NATS
- * server, but never for another datacenter. The metrics `rookery_link_up` and `rookery_link_pending` show the state of the links.
+ * Opens the links to the other datacenters. They close with the scope. Returns undefined if there are no others. Waits
+ * for this datacenter's NATS server, but never for another datacenter. The metrics `rookery_link_up` and
+ * `rookery_link_pending` show the state of the links.
  */
 export const link = (configuration: Configuration, processName: string, retryPolicy: RetryPolicy) =>
   Effect.gen(function*() {
@@ -45,7 +47,13 @@ export const link = (configuration: Configuration, processName: string, retryPol
       tls: links.credentials.tls
     })
     const probe = Effect.scoped(Layer.build(Layer.fresh(layer)))
-    yield* awaitDependency({ name: "NATS (links)", setting: "LINK_CREDENTIALS and nats.url of TOPOLOGY", url: links.natsUrl, probe, retryPolicy })
+    yield* awaitDependency({
+      name: "NATS (links)",
+      setting: "LINK_CREDENTIALS and nats.url of TOPOLOGY",
+      url: links.natsUrl,
+      probe,
+      retryPolicy
+    })
     const linked: Linked = { datacenters, links: Context.get(yield* Layer.build(layer), Links) }
     return linked
   })
@@ -55,8 +63,15 @@ export const remotePostCache = ({ redisUrl, remoteContentCacheMax }: Configurati
   const settings = { ...Copies.defaults, copiesMax: remoteContentCacheMax }
   const layer = redisUrl === undefined
     ? RemotePostCacheMemory.layer(settings)
-    : Layer.unwrap(Effect.promise(async () =>
-      (await import("@rookery/datacenters/redis/RemotePostCacheRedis")).layer({ ...settings, url: Redacted.make(redisUrl), keyPrefix: PREFIX })))
+    : Layer.unwrap(
+      Effect.promise(async () =>
+        (await import("@rookery/datacenters/redis/RemotePostCacheRedis")).layer({
+          ...settings,
+          url: Redacted.make(redisUrl),
+          keyPrefix: PREFIX
+        })
+      )
+    )
   return Effect.map(Layer.build(layer), (context) => Context.get(context, Copies.RemotePostCache))
 }
 
@@ -70,12 +85,16 @@ const gossipSettings = (configuration: Configuration): GossipContext.GossipSetti
 })
 
 /** Makes the parts that replication needs. */
-export const gossipContext = Effect.fnUntraced(function*(configuration: Configuration, linked: Linked, copies: Copies.RemotePostCache["Service"]) {
-  const settings = gossipSettings(configuration)
-  const { shardOf } = yield* ShardDirectory.make
-  const stores = yield* Layer.build(GossipStorePostgres.layer({ datacenters: linked.datacenters, shardOf, tombstoneMillis: settings.tombstoneMillis }))
-  return { ...linked, gossip: Context.get(stores, GossipStore), copies, settings }
-})
+export const gossipContext = Effect.fnUntraced(
+  function*(configuration: Configuration, linked: Linked, copies: Copies.RemotePostCache["Service"]) {
+    const settings = gossipSettings(configuration)
+    const { shardOf } = yield* ShardDirectory.make
+    const stores = yield* Layer.build(
+      GossipStorePostgres.layer({ datacenters: linked.datacenters, shardOf, tombstoneMillis: settings.tombstoneMillis })
+    )
+    return { ...linked, gossip: Context.get(stores, GossipStore), copies, settings }
+  }
+)
 
 const connected = (configuration: Configuration, linked: Linked) =>
   Effect.gen(function*() {
@@ -110,7 +129,10 @@ export const make = (configuration: Configuration, processName: string, retryPol
 
 export type OtherDatacenters = Effect.Success<ReturnType<typeof make>>
 
-/** Tells the database about the other datacenters, if there are any. From then on, the database records changes for them. */
+/**
+ * Tells the database about the other datacenters, if there are any. From then on, the database records changes for
+ * them.
+ */
 export const enableReplication = (configuration: Configuration) =>
   configuration.links === undefined ? Effect.void : GossipStorePostgres.enable(datacentersOf(configuration))
 

@@ -1,15 +1,15 @@
 /** Connects a process to everything outside it: Postgres, snapshots, the bus, media files, and the source of ids. */
-import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import { Bus } from "@rookery/bus/Bus"
+import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import * as Outages from "@rookery/observe/Outages"
-import * as LeasedIds from "@rookery/store/ids/LeasedIds"
 import * as RateLimitsMemory from "@rookery/store/admission/RateLimitsMemory"
 import * as SharedResultsAlone from "@rookery/store/cache/SharedResultsAlone"
-import * as SnapshotStoreMemory from "@rookery/store/timelines/SnapshotStoreMemory"
-import * as client from "@rookery/store/db/Client"
 import * as postgres from "@rookery/store/db/AllStores"
-import { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
+import * as client from "@rookery/store/db/Client"
 import { checkShardCount, requireSchema } from "@rookery/store/db/Migrate"
+import * as LeasedIds from "@rookery/store/ids/LeasedIds"
+import { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
+import * as SnapshotStoreMemory from "@rookery/store/timelines/SnapshotStoreMemory"
 import { Effect, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { awaitDependency, type RetryPolicy } from "./AwaitDependency.ts"
@@ -47,7 +47,8 @@ const SNAPSHOT_ENTRIES_MAX = 4_000_000
 const REDIS_SLOW_MS = 250
 
 /** The clients of Redis and NATS take a while to load, and a single process usually needs neither. */
-const lazily = <A, E, R>(load: () => Promise<Layer.Layer<A, E, R>>): Layer.Layer<A, E, R> => Layer.unwrap(Effect.promise(load))
+const lazily = <A, E, R>(load: () => Promise<Layer.Layer<A, E, R>>): Layer.Layer<A, E, R> =>
+  Layer.unwrap(Effect.promise(load))
 
 /** Connection pool. It is ready when Postgres answers and the database belongs to this cluster. */
 export const layerPostgres = (options: Options) => {
@@ -77,13 +78,21 @@ const layerIds = (options: Options) =>
 
 const layerSnapshots = (options: Options) => {
   const { retryPolicy, redisUrl } = options
-  if (redisUrl === undefined) return SnapshotStoreMemory.layer({ entriesMax: SNAPSHOT_ENTRIES_MAX, ttlSeconds: SNAPSHOT_TTL_S, file: options.snapshotFile })
+  if (redisUrl === undefined) {
+    return SnapshotStoreMemory.layer({
+      entriesMax: SNAPSHOT_ENTRIES_MAX,
+      ttlSeconds: SNAPSHOT_TTL_S,
+      file: options.snapshotFile
+    })
+  }
   const redis = lazily(async () => {
     const { layer } = await import("@rookery/store/timelines/SnapshotStoreRedis")
     return layer({ url: Redacted.make(redisUrl), keyPrefix: PREFIX, ttlSeconds: SNAPSHOT_TTL_S })
   })
-  const check = Effect.flatMap(SnapshotStore, ({ ping }) =>
-    awaitDependency({ name: "Redis", setting: "REDIS_URL", url: redisUrl, probe: ping, retryPolicy }))
+  const check = Effect.flatMap(
+    SnapshotStore,
+    ({ ping }) => awaitDependency({ name: "Redis", setting: "REDIS_URL", url: redisUrl, probe: ping, retryPolicy })
+  )
   const watch = Layer.unwrap(Effect.map(SnapshotStore, ({ ping }) =>
     DependencyWatch.layer({
       name: "Redis",
@@ -120,10 +129,23 @@ const layerBus = (options: Options) => {
     return layer({ url, name: options.processName, prefix: PREFIX })
   })
   const probe = Effect.scoped(Layer.build(Layer.fresh(nats)))
-  const watch = Layer.unwrap(Effect.map(Bus, ({ ping }) =>
-    DependencyWatch.layer({ name: "NATS", part: "bus", url, probe: ping, meanwhile: "other members show changes after seconds, not at once" })))
+  const watch = Layer.unwrap(
+    Effect.map(
+      Bus,
+      ({ ping }) =>
+        DependencyWatch.layer({
+          name: "NATS",
+          part: "bus",
+          url,
+          probe: ping,
+          meanwhile: "other members show changes after seconds, not at once"
+        })
+    )
+  )
   const watched = Layer.provideMerge(watch, nats)
-  return Layer.unwrap(Effect.as(awaitDependency({ name: "NATS", setting: "NATS_URL", url, probe, retryPolicy }), watched))
+  return Layer.unwrap(
+    Effect.as(awaitDependency({ name: "NATS", setting: "NATS_URL", url, probe, retryPolicy }), watched)
+  )
 }
 
 /** Needs `layerPostgres`. */

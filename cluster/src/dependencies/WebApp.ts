@@ -7,7 +7,10 @@ import * as Web from "@rookery/web/Web"
 import { Effect } from "effect"
 import { packaged } from "../programs/Packaged.ts"
 
-/** Returns undefined if the settings turn the app off, or if it cannot be built. The API works without it, so that is only logged. */
+/**
+ * Returns undefined if the settings turn the app off, or if it cannot be built. The API works without it, so that is
+ * only logged.
+ */
 export const load = ({ webApp }: Configuration): Effect.Effect<WebApp | undefined> =>
   webApp
     ? Effect.gen(function*() {

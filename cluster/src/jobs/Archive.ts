@@ -25,9 +25,13 @@ const STEPS_MAX = 100_000
 
 /** Posts with smaller ids are old enough to archive. Negative if archiving is off. */
 export const archiveCutoff = (archiveAfterDays: number): Effect.Effect<bigint> =>
-  Effect.map(Clock.currentTimeMillis, (now) => archiveAfterDays === 0 ? -1n : Snowflake.floorAt(now - archiveAfterDays * DAY_MS))
+  Effect.map(
+    Clock.currentTimeMillis,
+    (now) => archiveAfterDays === 0 ? -1n : Snowflake.floorAt(now - archiveAfterDays * DAY_MS)
+  )
 
-const sum = <A>(items: ReadonlyArray<A>, of: (item: A) => number): number => items.reduce((total, item) => total + of(item), 0)
+const sum = <A>(items: ReadonlyArray<A>, of: (item: A) => number): number =>
+  items.reduce((total, item) => total + of(item), 0)
 
 const measure = (archiveAfterDays: number) =>
   Effect.gen(function*() {

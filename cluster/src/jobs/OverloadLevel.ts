@@ -1,4 +1,7 @@
-/** The level of overload that an operator sets for all processes. It is a row in Postgres, so processes that start later know it too. */
+/**
+ * The level of overload that an operator sets for all processes. It is a row in Postgres, so processes that start later
+ * know it too.
+ */
 import { isLevel, type Level } from "@rookery/front/admission/Levels"
 import { Effect, Schedule, Stream } from "effect"
 import { SqlClient } from "effect/sql"
@@ -14,18 +17,27 @@ export const read: Effect.Effect<Level, unknown, SqlClient.SqlClient> = Effect.g
 })
 
 export const write = (level: Level) =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    sql`INSERT INTO cluster_settings (name, value) VALUES (${name}, ${level}) ON CONFLICT (name) DO UPDATE SET value = excluded.value`)
+  Effect.flatMap(
+    SqlClient.SqlClient,
+    (sql) =>
+      sql`INSERT INTO cluster_settings (name, value) VALUES (${name}, ${level}) ON CONFLICT (name) DO UPDATE SET value = excluded.value`
+  )
 
 /** Emits the level every two seconds. Emits nothing while Postgres is away, so that fronts keep the last one. */
-export const stream: Stream.Stream<Level, never, SqlClient.SqlClient> = Stream.fromEffectSchedule(Effect.option(read), Schedule.spaced(lookInterval)).pipe(
+export const stream: Stream.Stream<Level, never, SqlClient.SqlClient> = Stream.fromEffectSchedule(
+  Effect.option(read),
+  Schedule.spaced(lookInterval)
+).pipe(
   Stream.flatMap((found) => found._tag === "Some" ? Stream.make(found.value) : Stream.empty)
 )
 
 /** Share of its time that the event loop of an overloaded runner works at least. */
 const busyMin = 0.9
 
-/** Returns a check whether a runner must save work: it has hardly rested since the last check, or an operator has set a level. */
+/**
+ * Returns a check whether a runner must save work: it has hardly rested since the last check, or an operator has set a
+ * level.
+ */
 export const forRunner = (): Effect.Effect<boolean, never, SqlClient.SqlClient> => {
   let last = performance.eventLoopUtilization()
   return Effect.suspend(() => {

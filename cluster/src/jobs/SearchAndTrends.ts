@@ -1,6 +1,6 @@
 /**
- * Keeps the search index and the trends up to date.
- * Every runner tries, but only one does the work. The others return at once. If that runner dies, the next one that tries replaces it.
+ * Keeps the search index and the trends up to date. Every runner tries, but only one does the work. The others return
+ * at once. If that runner dies, the next one that tries replaces it.
  */
 import * as Metrics from "@rookery/observe/Metrics"
 import { SearchStore } from "@rookery/store/search/SearchStore"

@@ -24,7 +24,9 @@ const DatacenterEntry = Schema.Struct({
   frontsUrl: Schema.String,
   /** File with the environment of this datacenter for the CLI and other programs, as `NAME=value` lines. */
   envFile: Schema.String,
-  servers: Schema.optionalKey(Schema.Struct({ postgresUrl: Schema.String, redisUrl: Schema.String, natsUrl: Schema.String }))
+  servers: Schema.optionalKey(
+    Schema.Struct({ postgresUrl: Schema.String, redisUrl: Schema.String, natsUrl: Schema.String })
+  )
 })
 
 const ClusterEntry = Schema.Struct({

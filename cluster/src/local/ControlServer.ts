@@ -1,4 +1,7 @@
-/** The control port of a local cluster. It accepts operator commands over HTTP on loopback from scripts, tests and the CLI. */
+/**
+ * The control port of a local cluster. It accepts operator commands over HTTP on loopback from scripts, tests and the
+ * CLI.
+ */
 import { Effect, type Scope } from "effect"
 import { randomBytes, timingSafeEqual } from "node:crypto"
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http"
@@ -17,7 +20,9 @@ const BODY_MAX = 4096
 export const start = (execute: (line: string) => Promise<Answer>): Effect.Effect<Control, Error, Scope.Scope> => {
   const token = randomBytes(24).toString("hex")
   const server = createServer({ requestTimeout: 10_000 }, (request, response) => {
-    answer(request, response, token, execute).catch((cause: unknown) => reply(response, 500, { ok: false, text: String(cause) }))
+    answer(request, response, token, execute).catch((cause: unknown) =>
+      reply(response, 500, { ok: false, text: String(cause) })
+    )
   })
   const listen = Effect.callback<Control, Error>((resume) => {
     server.once("error", (error) => resume(Effect.fail(error)))

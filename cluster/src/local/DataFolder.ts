@@ -1,5 +1,6 @@
 /**
- * Makes sure that only one program uses DATA_DIR at a time. The CLI finds the database through this folder, and two programs would give two answers.
+ * Makes sure that only one program uses DATA_DIR at a time. The CLI finds the database through this folder, and two
+ * programs would give two answers.
  */
 import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Effect, type Scope } from "effect"
@@ -12,12 +13,17 @@ const adviceOn = (cause: unknown): string => {
   return code === undefined ? "" : ": name a folder that this user may write to"
 }
 
-/** Locks the folder until the scope ends, and creates it if it is missing. Fails while another running program holds it. */
+/**
+ * Locks the folder until the scope ends, and creates it if it is missing. Fails while another running program holds it.
+ */
 export const lock = (folder: string): Effect.Effect<void, AdminError, Scope.Scope> =>
   Effect.asVoid(Effect.acquireRelease(
     Effect.tryPromise({
       try: () => makeFolder(folder).then(() => lockFolder(folder)),
-      catch: (cause) => new AdminError({ message: `DATA_DIR: ${cause instanceof Error ? cause.message : String(cause)}${adviceOn(cause)}` })
+      catch: (cause) =>
+        new AdminError({
+          message: `DATA_DIR: ${cause instanceof Error ? cause.message : String(cause)}${adviceOn(cause)}`
+        })
     }),
     (release) => Effect.promise(release)
   ))

@@ -1,5 +1,6 @@
 /**
- * Operator commands for several datacenters on one machine. They cut and restore links, stop and start datacenters, and control the members of each.
+ * Operator commands for several datacenters on one machine. They cut and restore links, stop and start datacenters, and
+ * control the members of each.
  */
 import { Effect } from "effect"
 import type { LocalDatacenter } from "./LocalDatacenter.ts"
@@ -22,23 +23,34 @@ const answer = (ok: boolean, text: string): Effect.Effect<operator.Answer> => Ef
 export const execute = (local: LocalDatacenters, line: string): Effect.Effect<operator.Answer> => {
   const [verb = "", ...rest] = line.trim().toLowerCase().split(/\s+/)
   if (verb === "help" || verb === "") return answer(true, HELP)
-  if ((verb === "quit" || verb === "exit") && rest.length === 0) return Effect.succeed({ ok: true, text: "stopping", quit: true })
+  if ((verb === "quit" || verb === "exit") && rest.length === 0) {
+    return Effect.succeed({ ok: true, text: "stopping", quit: true })
+  }
   if (verb === "status" && rest.length === 0) return Effect.sync(() => ({ ok: true, text: describe(local) }))
   if (verb === "cut" || verb === "heal") return changeLink(local, verb, rest)
   if (verb === "stop-datacenter" || verb === "start-datacenter") return changeDatacenter(local, verb, rest)
   const datacenter = find(local, verb)
-  return datacenter === undefined ? answer(false, `not understood: ${line.trim()}\n${HELP}`) : inDatacenter(datacenter, rest.join(" "))
+  return datacenter === undefined
+    ? answer(false, `not understood: ${line.trim()}\n${HELP}`)
+    : inDatacenter(datacenter, rest.join(" "))
 }
 
 const find = (local: LocalDatacenters, name: string | undefined): LocalDatacenter | undefined =>
   local.datacenters.find((datacenter) => datacenter.name === name)
 
-const changeLink = ({ network }: LocalDatacenters, verb: "cut" | "heal", words: ReadonlyArray<string>): Effect.Effect<operator.Answer> => {
+const changeLink = (
+  { network }: LocalDatacenters,
+  verb: "cut" | "heal",
+  words: ReadonlyArray<string>
+): Effect.Effect<operator.Answer> => {
   const [from = "", to = "", option, ...rest] = words
   const isOneWay = verb === "cut" && option === "--one-way"
   const known = network.datacenters.includes(from) && network.datacenters.includes(to) && from !== to
   if (!known || rest.length > 0 || option !== undefined && !isOneWay) {
-    return answer(false, `"${verb}" needs two of ${network.datacenters.join(", ")}${verb === "cut" ? ", and optionally --one-way" : ""}`)
+    return answer(
+      false,
+      `"${verb}" needs two of ${network.datacenters.join(", ")}${verb === "cut" ? ", and optionally --one-way" : ""}`
+    )
   }
   return Effect.sync(() => {
     if (verb === "heal") network.heal(from, to)
@@ -66,14 +78,18 @@ const changeDatacenter = (
 /** `quit` and `help` are excluded, since they concern all datacenters. */
 const inDatacenter = (datacenter: LocalDatacenter, line: string): Effect.Effect<operator.Answer> => {
   const cluster = datacenter.cluster()
-  if (cluster === undefined) return answer(false, `${datacenter.name} is stopped; start it with: start-datacenter ${datacenter.name}`)
+  if (cluster === undefined) {
+    return answer(false, `${datacenter.name} is stopped; start it with: start-datacenter ${datacenter.name}`)
+  }
   return /^(add|stop|kill|pause|continue|status)\b/.test(line)
     ? operator.execute(cluster, line)
     : answer(false, `not understood: ${datacenter.name} ${line}\n${HELP}`)
 }
 
 const describeLink = ({ isCut }: LocalDatacenters["network"], from: string, to: string): string => {
-  const cuts = [[from, to], [to, from]].filter(([one, other]) => isCut(one!, other!)).map(([one, other]) => `${one} → ${other}`)
+  const cuts = [[from, to], [to, from]].filter(([one, other]) => isCut(one!, other!)).map(([one, other]) =>
+    `${one} → ${other}`
+  )
   return `${from} – ${to}: ${cuts.length === 0 ? "open" : `cut ${cuts.join(" and ")}`}`
 }
 

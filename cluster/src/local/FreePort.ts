@@ -1,4 +1,6 @@
-/** Finds a free loopback port for a member. A member must know its address before it listens, so it cannot use port 0. */
+/**
+ * Finds a free loopback port for a member. A member must know its address before it listens, so it cannot use port 0.
+ */
 import { Effect } from "effect"
 import { createServer } from "node:net"
 

@@ -31,9 +31,13 @@ export interface Options {
 
 export const make = (options: Options): LinkNetwork => {
   const { datacenters, latencyMillis = 0, loss = 0, random } = options
-  const directions = new Map(datacenters.flatMap((from) =>
-    datacenters.filter((to) => to !== from).map((to) => [`${from}>${to}`, Flow.makeDirection(latencyMillis, loss)] as const)
-  ))
+  const directions = new Map(
+    datacenters.flatMap((from) =>
+      datacenters.filter((to) => to !== from).map((to) =>
+        [`${from}>${to}`, Flow.makeDirection(latencyMillis, loss)] as const
+      )
+    )
+  )
   const directionOf = (from: string, to: string): Flow.LinkDirection => {
     const found = directions.get(`${from}>${to}`)
     if (found === undefined) throw new RangeError(`there is no link from ${from} to ${to}`)

@@ -1,4 +1,7 @@
-/** Runs the NATS servers of several datacenters on this machine. They are linked through proxies, and each has its own users and passwords. */
+/**
+ * Runs the NATS servers of several datacenters on this machine. They are linked through proxies, and each has its own
+ * users and passwords.
+ */
 import type { LinkCredentials } from "@rookery/config/LinkCredentials"
 import * as linkNames from "@rookery/datacenters/nats/LinkNames"
 import * as serverConfiguration from "@rookery/datacenters/nats/ServerConfiguration"
@@ -27,23 +30,30 @@ export interface LinkedNats {
   readonly wipe: Effect.Effect<void>
 }
 
-/** Nothing listens at this address. Each server reaches each other one through a separate proxy, so no single address can be advertised to all. */
+/**
+ * Nothing listens at this address. Each server reaches each other one through a separate proxy, so no single address
+ * can be advertised to all.
+ */
 const refusing = "127.0.0.1:1"
 
 const secret = (): string => randomBytes(24).toString("hex")
 
 /** Prepares the servers without starting them. The proxies between them run until the scope ends. */
-export const make = Effect.fnUntraced(function*(folderOf: (datacenter: string) => string, network: LinkNetwork, supervision?: Supervision) {
-  const { datacenters } = network
-  const passwords = Object.fromEntries(datacenters.map((origin) => [
-    origin,
-    Object.fromEntries(datacenters.map((reader) => [reader, secret()]))
-  ]))
-  const ports = new Map<string, { readonly port: number; readonly leafPort: number }>()
-  for (const name of datacenters) ports.set(name, { port: yield* findFreePort, leafPort: yield* findFreePort })
-  const plan = { datacenters, passwords, ports, folderOf, network, supervision }
-  return new Map(yield* Effect.forEach(datacenters, (name) => Effect.map(makeOne(plan, name), (one) => [name, one] as const)))
-})
+export const make = Effect.fnUntraced(
+  function*(folderOf: (datacenter: string) => string, network: LinkNetwork, supervision?: Supervision) {
+    const { datacenters } = network
+    const passwords = Object.fromEntries(datacenters.map((origin) => [
+      origin,
+      Object.fromEntries(datacenters.map((reader) => [reader, secret()]))
+    ]))
+    const ports = new Map<string, { readonly port: number; readonly leafPort: number }>()
+    for (const name of datacenters) ports.set(name, { port: yield* findFreePort, leafPort: yield* findFreePort })
+    const plan = { datacenters, passwords, ports, folderOf, network, supervision }
+    return new Map(
+      yield* Effect.forEach(datacenters, (name) => Effect.map(makeOne(plan, name), (one) => [name, one] as const))
+    )
+  }
+)
 
 interface Plan {
   readonly datacenters: ReadonlyArray<string>

@@ -1,14 +1,15 @@
 /**
- * Runs a real cluster on this machine: its own Postgres, Redis and NATS, and any number of runners and fronts as separate processes.
- * The local cluster program, the fault tests and the benches use it to start, kill, stop and continue members. It restarts nothing unless
- * `supervision` is set. Everything ends with the scope or, on Linux, with this process.
+ * Runs a real cluster on this machine: its own Postgres, Redis and NATS, and any number of runners and fronts as
+ * separate processes. The local cluster program, the fault tests and the benches use it to start, kill, stop and
+ * continue members. It restarts nothing unless `supervision` is set. Everything ends with the scope or, on Linux, with
+ * this process.
  */
 import { Effect, Exit, Scope } from "effect"
-import type { ServerError } from "../servers/ServerProcess.ts"
-import { supervise, type Supervision } from "../servers/Supervise.ts"
 import { resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import * as LocalServers from "../servers/LocalServers.ts"
+import type { ServerError } from "../servers/ServerProcess.ts"
+import { supervise, type Supervision } from "../servers/Supervise.ts"
 import { findFreePort } from "./FreePort.ts"
 import * as MemberProcess from "./MemberProcess.ts"
 
@@ -21,11 +22,16 @@ export interface Options {
   readonly servers?: ServerUrls | undefined
   /** Rookery's settings for every member, as environment variables. */
   readonly env?: Readonly<Record<string, string>> | undefined
-  /** Folder with another version of Rookery, which migrates the database and runs the members. This version by default. */
+  /**
+   * Folder with another version of Rookery, which migrates the database and runs the members. This version by default.
+   */
   readonly checkout?: string | undefined
   /** Receives every output line of every member, with the member's name. */
   readonly onLine?: ((member: string, line: string) => void) | undefined
-  /** Restarts crashed servers and members at the same addresses. `onGivenUp` runs for servers only; a lost member is only logged. */
+  /**
+   * Restarts crashed servers and members at the same addresses. `onGivenUp` runs for servers only; a lost member is
+   * only logged.
+   */
   readonly supervision?: Supervision | undefined
 }
 
@@ -66,9 +72,14 @@ export interface LocalCluster extends ServerUrls {
 }
 
 const programOf = ({ checkout }: Options): string =>
-  checkout === undefined ? fileURLToPath(new URL("../rookery.ts", import.meta.url)) : resolve(checkout, "cluster/src/rookery.ts")
+  checkout === undefined
+    ? fileURLToPath(new URL("../rookery.ts", import.meta.url))
+    : resolve(checkout, "cluster/src/rookery.ts")
 
-/** Starts the servers and migrates the database. Members start later, with `startRunner` and `startFront`. Everything stops with the scope. */
+/**
+ * Starts the servers and migrates the database. Members start later, with `startRunner` and `startFront`. Everything
+ * stops with the scope.
+ */
 export const make = Effect.fnUntraced(function*(options: Options) {
   const servers = options.servers === undefined
     ? yield* LocalServers.start(options.folder, options.postgresSettings, options.supervision)
@@ -83,7 +94,8 @@ export const make = Effect.fnUntraced(function*(options: Options) {
       // On one machine, a quick start matters more than a short pause.
       HANDOVER_MILLIS: process.env["HANDOVER_MILLIS"] ?? "0",
       ...options.env,
-      // Members run as this user, so they can open the Unix socket. Others who get the URL may not be allowed into its folder.
+      // Members run as this user, so they can open the Unix socket. Others who get the URL may not be allowed into its
+      // folder.
       DATABASE_URL: servers?.postgres.socketUrl ?? urls.postgresUrl,
       REDIS_URL: urls.redisUrl,
       NATS_URL: urls.natsUrl
@@ -128,9 +140,14 @@ const startMember = Effect.fnUntraced(function*(state: State, kind: Kind, start:
   }
   const { supervision } = state.options
   const once = launch(state, identity, start)
-  const started = supervision === undefined ? once : supervise(nameOf(identity), () => once, { ...supervision, onGivenUp: Effect.logError })
+  const started = supervision === undefined
+    ? once
+    : supervise(nameOf(identity), () => once, { ...supervision, onGivenUp: Effect.logError })
   const scope = yield* Scope.fork(state.scope, "sequential")
-  const { member } = yield* started.pipe(Scope.provide(scope), Effect.onError((cause) => Scope.close(scope, Exit.failCause(cause))))
+  const { member } = yield* started.pipe(
+    Scope.provide(scope),
+    Effect.onError((cause) => Scope.close(scope, Exit.failCause(cause)))
+  )
   return member
 })
 
@@ -167,7 +184,10 @@ const launch = Effect.fnUntraced(function*(state: State, identity: MemberIdentit
   const url = kind === "front" ? `http://127.0.0.1:${httpPort}` : opsUrl
   const member: Member = { ...process, kind, number, clusterPort, url, opsUrl }
   state.running.add(member)
-  yield* Effect.forkIn(Effect.andThen(member.exited, () => Effect.sync(() => state.running.delete(member))), state.scope)
+  yield* Effect.forkIn(
+    Effect.andThen(member.exited, () => Effect.sync(() => state.running.delete(member))),
+    state.scope
+  )
   return { member, process: { ended: member.exited, output: member.logs, wasStopped: member.wasStopped } }
 })
 

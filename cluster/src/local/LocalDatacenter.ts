@@ -1,4 +1,7 @@
-/** Runs one of several datacenters on this machine. It can be stopped and started again with the same addresses and data. */
+/**
+ * Runs one of several datacenters on this machine. It can be stopped and started again with the same addresses and
+ * data.
+ */
 import type { Datacenter, Topology } from "@rookery/config/Topology"
 import { Effect, Exit, Scope } from "effect"
 import { writeFile } from "node:fs/promises"
@@ -26,13 +29,19 @@ export interface LocalDatacenter {
   /** URL that leads to any of its fronts, for its own clients. It stays the same when fronts start and stop. */
   readonly frontsUrl: string
   readonly natsUrl: string
-  /** File with environment variables for the CLI: `env $(cat FILE) npm run rookery -- …` administers this datacenter. Each start writes it. */
+  /**
+   * File with environment variables for the CLI: `env $(cat FILE) npm run rookery -- …` administers this datacenter.
+   * Each start writes it.
+   */
   readonly envFile: string
   /** Environment variables of its programs. Undefined while it is stopped. */
   readonly env: () => Readonly<Record<string, string>> | undefined
   /** Undefined while it is stopped. */
   readonly cluster: () => LocalCluster.LocalCluster | undefined
-  /** Starts the servers, then the members. By default it starts as many members as ran before. Does nothing if it is running. */
+  /**
+   * Starts the servers, then the members. By default it starts as many members as ran before. Does nothing if it is
+   * running.
+   */
   readonly start: (members?: Members) => Effect.Effect<void, StartError>
   /** Stops the members in order, then the servers. Does nothing if it is stopped. */
   readonly stop: Effect.Effect<void>
@@ -90,7 +99,8 @@ export const make = Effect.fnUntraced(function*(shared: SharedParts, name: strin
     prepare: Effect.promise(() => writeFiles(state, frontUrls)),
     env: () => state.running?.env,
     cluster: () => state.running?.cluster,
-    start: (members) => Effect.suspend(() => state.running === undefined ? start(state, members ?? state.members) : Effect.void),
+    start: (members) =>
+      Effect.suspend(() => state.running === undefined ? start(state, members ?? state.members) : Effect.void),
     stop: Effect.suspend(() => stop(state)),
     stopNats: Effect.suspend(() => stopNats(state)),
     startNats: Effect.suspend(() => startNats(state)),
@@ -99,7 +109,10 @@ export const make = Effect.fnUntraced(function*(shared: SharedParts, name: strin
   return datacenter
 })
 
-/** Starts the proxies to the fronts of every datacenter. Returns their URLs by datacenter. The proxy to its own fronts has no simulated network. */
+/**
+ * Starts the proxies to the fronts of every datacenter. Returns their URLs by datacenter. The proxy to its own fronts
+ * has no simulated network.
+ */
 const startFrontProxies = Effect.fnUntraced(function*({ name, shared }: State) {
   const frontUrls = new Map<string, string>()
   for (const to of shared.names) {
@@ -120,13 +133,21 @@ const anyFront = (shared: SharedParts, name: string) => {
 const topologyFile = ({ options }: State): string => join(options.folder, "topology.json")
 const credentialsFile = ({ options }: State): string => join(options.folder, "links.json")
 
-/** Writes the topology with the addresses that this datacenter uses. It reaches each other datacenter through its own proxies. */
+/**
+ * Writes the topology with the addresses that this datacenter uses. It reaches each other datacenter through its own
+ * proxies.
+ */
 const writeFiles = async (state: State, frontUrls: ReadonlyMap<string, string>): Promise<void> => {
   const { name, shared } = state
   const topology: Topology = {
     datacenters: shared.names.map((other) => {
       const { leafUrl, url } = shared.nats.get(other)!
-      return { name: other, machines: shared.machines.get(other)!, nats: { url, leafUrl }, fronts: [frontUrls.get(other)!] }
+      return {
+        name: other,
+        machines: shared.machines.get(other)!,
+        nats: { url, leafUrl },
+        fronts: [frontUrls.get(other)!]
+      }
     })
   }
   await stateFile.write(topologyFile(state), topology)
@@ -140,7 +161,9 @@ const start = (state: State, members: Members): Effect.Effect<void, StartError> 
       const servers = yield* startServers(state, scope)
       const env = envOf(state, servers.urls)
       yield* Effect.promise(() => writeEnvFile(state, env))
-      const cluster = yield* LocalCluster.make({ ...state.options, servers: servers.urls, env }).pipe(Scope.provide(scope))
+      const cluster = yield* LocalCluster.make({ ...state.options, servers: servers.urls, env }).pipe(
+        Scope.provide(scope)
+      )
       state.running = { scope, env, cluster, nats: servers.nats }
       const many = <A, E>(times: number, effect: Effect.Effect<A, E>) =>
         Effect.all(Array.from({ length: times }, () => effect), { concurrency: 2, discard: true })
@@ -155,15 +178,20 @@ const start = (state: State, members: Members): Effect.Effect<void, StartError> 
 
 const startServers = Effect.fnUntraced(function*({ name, options, ports, shared }: State, scope: Scope.Closeable) {
   const nats = yield* Scope.fork(scope)
-  const all = yield* Effect.all({
-    postgres: EmbeddedPostgres.start({
-      folder: join(options.folder, "postgres"),
-      port: ports.postgres,
-      settings: options.postgresSettings ?? {}
-    }, options.supervision).pipe(Scope.provide(scope)),
-    redis: RedisServer.start({ folder: join(options.folder, "redis"), port: ports.redis }, options.supervision).pipe(Scope.provide(scope)),
-    nats: shared.nats.get(name)!.start.pipe(Scope.provide(nats))
-  }, { concurrency: "unbounded" })
+  const all = yield* Effect.all(
+    {
+      postgres: EmbeddedPostgres.start({
+        folder: join(options.folder, "postgres"),
+        port: ports.postgres,
+        settings: options.postgresSettings ?? {}
+      }, options.supervision).pipe(Scope.provide(scope)),
+      redis: RedisServer.start({ folder: join(options.folder, "redis"), port: ports.redis }, options.supervision).pipe(
+        Scope.provide(scope)
+      ),
+      nats: shared.nats.get(name)!.start.pipe(Scope.provide(nats))
+    },
+    { concurrency: "unbounded" }
+  )
   return { nats, urls: { postgresUrl: all.postgres.socketUrl, redisUrl: all.redis.url, natsUrl: all.nats.url } }
 })
 
@@ -179,9 +207,13 @@ const envOf = (state: State, urls: LocalCluster.ServerUrls): Readonly<Record<str
 })
 
 const writeEnvFile = ({ options }: State, env: Readonly<Record<string, string>>): Promise<void> =>
-  writeFile(join(options.folder, "datacenter.env"), Object.entries(env).map(([key, value]) => `${key}=${value}\n`).join(""), {
-    mode: 0o600
-  })
+  writeFile(
+    join(options.folder, "datacenter.env"),
+    Object.entries(env).map(([key, value]) => `${key}=${value}\n`).join(""),
+    {
+      mode: 0o600
+    }
+  )
 
 const stop = (state: State): Effect.Effect<void> => {
   const { running } = state

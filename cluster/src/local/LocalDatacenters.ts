@@ -1,7 +1,7 @@
 /**
- * Runs several complete datacenters on this machine. Each is a real cluster with its own Postgres, Redis and NATS.
- * All traffic between two datacenters, both links and forwarded requests, goes through proxies with latency, packet loss and cuts. Nothing restarts
- * unless `supervision` is set, and everything ends with the scope.
+ * Runs several complete datacenters on this machine. Each is a real cluster with its own Postgres, Redis and NATS. All
+ * traffic between two datacenters, both links and forwarded requests, goes through proxies with latency, packet loss
+ * and cuts. Nothing restarts unless `supervision` is set, and everything ends with the scope.
  */
 import { Effect } from "effect"
 import { join } from "node:path"
@@ -60,14 +60,17 @@ export const make = Effect.fnUntraced(function*(options: Options) {
   const machines = new Map(names.map((name, i) => [name, machinesOf(i, names.length)]))
   const shared: Datacenter.SharedParts = { names, network, nats, machines, all: new Map() }
   for (const name of names) {
-    shared.all.set(name, yield* Datacenter.make(shared, name, {
-      folder: join(folder, name),
-      checkout: options.checkoutOf?.(name),
-      postgresSettings: options.postgresSettings,
-      supervision: options.supervision,
-      env: { ...options.env, ...envOf?.(name) },
-      onLine: (member, line) => onLine?.(name, member, line)
-    }))
+    shared.all.set(
+      name,
+      yield* Datacenter.make(shared, name, {
+        folder: join(folder, name),
+        checkout: options.checkoutOf?.(name),
+        postgresSettings: options.postgresSettings,
+        supervision: options.supervision,
+        env: { ...options.env, ...envOf?.(name) },
+        onLine: (member, line) => onLine?.(name, member, line)
+      })
+    )
   }
   yield* Effect.forEach(shared.all.values(), ({ prepare }) => prepare, { discard: true })
   const result: LocalDatacenters = {

@@ -33,7 +33,10 @@ export interface MemberProcess {
   readonly stop: Effect.Effect<void>
 }
 
-/** Message that a member sends over its IPC channel when it is ready. If the channel closes, the member knows that its parent is gone. */
+/**
+ * Message that a member sends over its IPC channel when it is ready. If the channel closes, the member knows that its
+ * parent is gone.
+ */
 export const READY_MESSAGE = "ready"
 
 /** V8 flags that the scripts gave this process (scripts/bootstrap.mjs). Members get the same. */
@@ -114,11 +117,13 @@ const stopByForce = (exited: Effect.Effect<string>, kill: MemberProcess["kill"])
   )
 
 const awaitReady = (member: Launched): Effect.Effect<void, ServerError> => {
-  const fail = (reason: string) =>
-    Effect.suspend(() => Effect.fail(errorOf(member, reason)))
+  const fail = (reason: string) => Effect.suspend(() => Effect.fail(errorOf(member, reason)))
   return member.ready.pipe(
     Effect.raceFirst(Effect.flatMap(member.exited, (how) => fail(`ended before it was ready (${how})`))),
-    Effect.timeoutOrElse({ duration: READY_LIMIT_MS, orElse: () => fail(`was not ready within ${READY_LIMIT_MS / 1000} s`) })
+    Effect.timeoutOrElse({
+      duration: READY_LIMIT_MS,
+      orElse: () => fail(`was not ready within ${READY_LIMIT_MS / 1000} s`)
+    })
   )
 }
 
@@ -140,7 +145,10 @@ const collect = (child: ChildProcess, onLine: (line: string) => void): () => str
   return () => tail
 }
 
-/** On Linux the kernel kills a member when its parent dies. This also works for a paused member, which cannot notice that itself. */
+/**
+ * On Linux the kernel kills a member when its parent dies. This also works for a paused member, which cannot notice
+ * that itself.
+ */
 const underParent = (file: string, args: ReadonlyArray<string>) => {
   const setpriv = process.platform === "linux" ? findBinary("setpriv") : undefined
   return setpriv === undefined ? { file, args } : { file: setpriv, args: ["--pdeathsig=SIGKILL", file, ...args] }

@@ -1,7 +1,7 @@
 /** Operator commands for a running local cluster, from its terminal or its control port. */
 import { Effect } from "effect"
-import type { Kind, LocalCluster, Member } from "./LocalCluster.ts"
 import type { ServerError } from "../servers/ServerProcess.ts"
+import type { Kind, LocalCluster, Member } from "./LocalCluster.ts"
 
 export const HELP = `add runner|front           start one more
 stop runner|front N        drain and stop it
@@ -26,11 +26,15 @@ export const execute = (cluster: LocalCluster, line: string): Effect.Effect<Answ
   const [verb = "", kind = "", number = "", ...rest] = line.trim().toLowerCase().split(/\s+/)
   if (verb === "help" || verb === "") return Effect.succeed({ ok: true, text: HELP })
   if (verb === "status" && kind === "") return Effect.sync(() => ({ ok: true, text: describeAll(cluster) }))
-  if ((verb === "quit" || verb === "exit") && kind === "") return Effect.succeed({ ok: true, text: "stopping", quit: true })
+  if ((verb === "quit" || verb === "exit") && kind === "") {
+    return Effect.succeed({ ok: true, text: "stopping", quit: true })
+  }
   if (!isKind(kind) || rest.length > 0) return Effect.succeed(unknown(line))
   if (verb === "add" && number === "") return answer(add(cluster, kind))
   const member = cluster.members().find((other) => other.kind === kind && `${other.number}` === number)
-  if (member === undefined && number === "") return Effect.succeed({ ok: false, text: `the number is missing: ${verb} ${kind} N; see "status"` })
+  if (member === undefined && number === "") {
+    return Effect.succeed({ ok: false, text: `the number is missing: ${verb} ${kind} N; see "status"` })
+  }
   if (member === undefined) return Effect.succeed({ ok: false, text: `no ${kind} ${number} is running; see "status"` })
   if (verb === "stop") return answer(Effect.as(member.stop, `${member.name} stopped`))
   if (Object.hasOwn(SIGNALS, verb)) {
@@ -41,8 +45,11 @@ export const execute = (cluster: LocalCluster, line: string): Effect.Effect<Answ
 }
 
 export const describe = (member: Member): string =>
-  `${member.name.padEnd(10)} pid ${String(member.pid).padEnd(8)} cluster 127.0.0.1:${member.clusterPort}  ${member.url}${
-    member.kind === "front" ? `  metrics ${member.opsUrl}` : ""}`
+  `${member.name.padEnd(10)} pid ${
+    String(member.pid).padEnd(8)
+  } cluster 127.0.0.1:${member.clusterPort}  ${member.url}${
+    member.kind === "front" ? `  metrics ${member.opsUrl}` : ""
+  }`
 
 const describeAll = (cluster: LocalCluster): string => {
   const lines = cluster.members().map(describe)

@@ -13,9 +13,11 @@ export type SingleProcessEntry = typeof SingleProcessEntry.Type
 
 const pathIn = (folder: string): string => join(folder, "one.json")
 
-export const write = (folder: string, entry: SingleProcessEntry): Promise<void> => stateFile.write(pathIn(folder), entry)
+export const write = (folder: string, entry: SingleProcessEntry): Promise<void> =>
+  stateFile.write(pathIn(folder), entry)
 
 export const remove = (folder: string): Promise<void> => stateFile.remove(pathIn(folder))
 
 /** Undefined if no single process runs on this folder. */
-export const read = (folder: string): Promise<SingleProcessEntry | undefined> => stateFile.read(pathIn(folder), SingleProcessEntry)
+export const read = (folder: string): Promise<SingleProcessEntry | undefined> =>
+  stateFile.read(pathIn(folder), SingleProcessEntry)

@@ -1,4 +1,7 @@
-/** Files in which a running program publishes its addresses. They contain secrets, so their mode is 0600. Writes are atomic. */
+/**
+ * Files in which a running program publishes its addresses. They contain secrets, so their mode is 0600. Writes are
+ * atomic.
+ */
 import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Option, Schema } from "effect"
 import { readFile, rename, rm, writeFile } from "node:fs/promises"
@@ -14,7 +17,9 @@ export const write = async (file: string, content: object): Promise<void> => {
 
 export const remove = (file: string): Promise<void> => rm(file, { force: true })
 
-/** Reads the file. Undefined if there is no file, or if the process that wrote it has ended. Rejects invalid content. */
+/**
+ * Reads the file. Undefined if there is no file, or if the process that wrote it has ended. Rejects invalid content.
+ */
 export const read = async <A extends { readonly pid: number }>(
   file: string,
   schema: Schema.Codec<A, unknown>

@@ -7,14 +7,14 @@ import type * as GraphJob from "@rookery/graph/jobs/GraphJob"
 import { join, resolve } from "node:path"
 import type { RetryPolicy } from "../dependencies/AwaitDependency.ts"
 import type { MediaPlace } from "../dependencies/MediaStorage.ts"
-import type { Knobs, Member } from "../sharding/ShardingSettings.ts"
 import type * as Storage from "../dependencies/Storage.ts"
+import type { Knobs, Member } from "../sharding/ShardingSettings.ts"
 import { instanceSettings } from "./InstanceSettings.ts"
 import { version } from "./Version.ts"
 
 /**
- * Actors close after this time without a message. Effect checks every 5 s at most.
- * Each actor holds 12 to 19 kB in many small objects, which the garbage collector must visit. Data worth keeping is cached outside of them.
+ * Actors close after this time without a message. Effect checks every 5 s at most. Each actor holds 12 to 19 kB in many
+ * small objects, which the garbage collector must visit. Data worth keeping is cached outside of them.
  */
 const ENTITY_IDLE_MS = 3_000
 
@@ -51,7 +51,9 @@ const withoutSlash = (address: string): string => address.replace(/\/$/, "")
 
 export const mediaPlace = (configuration: Configuration): MediaPlace => {
   const { dataDir, mediaFolder, mediaStore, s3Endpoint, s3Region, s3SecretAccessKey } = configuration
-  if (mediaStore === "folder") return { kind: "folder", folder: resolve(mediaFolder === "" ? join(dataDir, "media") : mediaFolder) }
+  if (mediaStore === "folder") {
+    return { kind: "folder", folder: resolve(mediaFolder === "" ? join(dataDir, "media") : mediaFolder) }
+  }
   return {
     kind: "s3",
     settings: {
@@ -86,9 +88,9 @@ export const storage = (
 })
 
 /**
- * Longest pause of this process after which it still trusts its shard locks.
- * The last renewal may be one refresh interval older than the pause, and locks expire after `shardLockExpirationMillis`. So the pause must be well
- * below the difference.
+ * Longest pause of this process after which it still trusts its shard locks. The last renewal may be one refresh
+ * interval older than the pause, and locks expire after `shardLockExpirationMillis`. So the pause must be well below
+ * the difference.
  */
 const pauseMax = (configuration: Configuration): number =>
   Math.min(
@@ -105,7 +107,10 @@ export const entities = (configuration: Configuration): Entities.Settings => ({
   confirmMillis: 2 * configuration.shardLockRefreshMillis
 })
 
-export const graphJob = ({ graphFollowsMax, graphRunAt }: Configuration): GraphJob.Settings => ({ runAt: graphRunAt, followsMax: graphFollowsMax })
+export const graphJob = ({ graphFollowsMax, graphRunAt }: Configuration): GraphJob.Settings => ({
+  runAt: graphRunAt,
+  followsMax: graphFollowsMax
+})
 
 export const urlOf = (host: string, port: number): string => `http://${host.includes(":") ? `[${host}]` : host}:${port}`
 
@@ -115,16 +120,20 @@ const anyAddress = new Set(["0.0.0.0", "::"])
 export const opsUrl = ({ opsHost, opsPort, runnerHost }: WithPorts): string =>
   urlOf(anyAddress.has(opsHost) ? runnerHost : opsHost, opsPort)
 
-const cacheLimits = ({ edgeCacheSeconds, edgeCacheStaleSeconds, homeCheckMillis, viewCountFlushMillis }: Configuration) =>
-  ({ edgeCacheSeconds, edgeCacheStaleSeconds, homeCheckMillis, viewCountFlushMillis })
+const cacheLimits = (
+  { edgeCacheSeconds, edgeCacheStaleSeconds, homeCheckMillis, viewCountFlushMillis }: Configuration
+) => ({ edgeCacheSeconds, edgeCacheStaleSeconds, homeCheckMillis, viewCountFlushMillis })
 
-const waitLimit = ({ requestWaitMillisMax }: Configuration) => ({ requestWaitMillisMax: requestWaitMillisMax === 0 ? Infinity : requestWaitMillisMax })
+const waitLimit = ({ requestWaitMillisMax }: Configuration) => ({
+  requestWaitMillisMax: requestWaitMillisMax === 0 ? Infinity : requestWaitMillisMax
+})
 
 /** True if an item is an IP address or network. Usernames and account ids contain no dots or colons. */
 const isAddress = (item: string): boolean => /[.:]/.test(item)
 
 /** The URL under which clients reach the server. */
-export const publicUrlOf = ({ host, port, publicUrl }: Pick<Configuration, "host" | "port" | "publicUrl">): string => withoutSlash(publicUrl ?? urlOf(host, port))
+export const publicUrlOf = ({ host, port, publicUrl }: Pick<Configuration, "host" | "port" | "publicUrl">): string =>
+  withoutSlash(publicUrl ?? urlOf(host, port))
 
 /** The default grows with the length of posts: in a url-encoded form, the longest emoji takes 105 bytes. */
 const bodyLimit = ({ bodyBytesMax, postTextMax }: Configuration): number =>
@@ -156,5 +165,13 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   exemptAccounts: configuration.rateLimitExempt.filter((item) => !isAddress(item)),
   rateLimits: configuration.rateLimits,
   postCharactersMax: configuration.postTextMax,
-  limits: { ...defaultLimits, ...cacheLimits(configuration), ...waitLimit(configuration), shutdownDelayMillis: configuration.shutdownDelayMillis, bodyBytesMax: bodyLimit(configuration), searchMillisMax: configuration.searchMillisMax, uploadBytesMax: configuration.mediaMaxBytes }
+  limits: {
+    ...defaultLimits,
+    ...cacheLimits(configuration),
+    ...waitLimit(configuration),
+    shutdownDelayMillis: configuration.shutdownDelayMillis,
+    bodyBytesMax: bodyLimit(configuration),
+    searchMillisMax: configuration.searchMillisMax,
+    uploadBytesMax: configuration.mediaMaxBytes
+  }
 })

@@ -6,8 +6,9 @@ import { localize } from "./CommandLine.ts"
 const tagOf = (error: Error): string => "_tag" in error && typeof error._tag === "string" ? error._tag : error.name
 
 /**
- * Describes why a program failed; never empty. For an expected error this is its message, and the innermost cause if the message does
- * not contain it: some libraries only say "Open". An unexpected error (defect) includes its stack trace.
+ * Describes why a program failed; never empty. For an expected error this is its message, and the innermost cause if
+ * the message does not contain it: some libraries only say "Open". An unexpected error (defect) includes its stack
+ * trace.
  */
 export const failureText = (cause: Cause.Cause<unknown>): string => {
   const error = Cause.squash(cause)

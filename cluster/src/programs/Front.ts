@@ -3,21 +3,24 @@ import { load } from "@rookery/config/Load"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
+import type { OtherDatacenters } from "../dependencies/OtherDatacenters.ts"
+import * as WebApp from "../dependencies/WebApp.ts"
 import { withPorts } from "../local/FreePort.ts"
 import * as MemberExits from "../sharding/MemberExits.ts"
-import * as WebApp from "../dependencies/WebApp.ts"
-import type { OtherDatacenters } from "../dependencies/OtherDatacenters.ts"
-import * as derive from "./Derive.ts"
-import { serveClients } from "./ServeClients.ts"
 import * as logs from "../telemetry/Logs.ts"
+import * as derive from "./Derive.ts"
 import * as member from "./Member.ts"
+import { serveClients } from "./ServeClients.ts"
 
 const logSetupLink = (setupLink: Effect.Effect<string | undefined, StoreError>): Effect.Effect<void> =>
   Effect.matchEffect(setupLink, {
     onSuccess: (link) =>
       link === undefined
         ? Effect.void
-        : Effect.annotateLogs(Effect.logInfo("this server has no owner; the link sets it up, once and within 24 hours"), { link }),
+        : Effect.annotateLogs(
+          Effect.logInfo("this server has no owner; the link sets it up, once and within 24 hours"),
+          { link }
+        ),
     onFailure: (error) => Effect.logWarning("no set-up link could be made", error)
   })
 

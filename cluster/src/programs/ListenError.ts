@@ -15,9 +15,13 @@ export class CannotListen extends Data.TaggedError("CannotListen")<{
     const names = `(${settings.host}, ${settings.port})`
     switch (codeOf(error)) {
       case "EADDRINUSE":
-        return `${place} is taken by another program ${names}: stop that one, or choose another port, such as ${settings.port}=${port < 65_535 ? port + 1 : port - 1}`
+        return `${place} is taken by another program ${names}: stop that one, or choose another port, such as ${settings.port}=${
+          port < 65_535 ? port + 1 : port - 1
+        }`
       case "EACCES":
-        return `this user may not listen on ${place} ${names}: choose a port from 1024 on, such as ${settings.port}=${port + 8_000}`
+        return `this user may not listen on ${place} ${names}: choose a port from 1024 on, such as ${settings.port}=${
+          port + 8_000
+        }`
       case "EADDRNOTAVAIL":
       case "ENOTFOUND":
       case "EAI_AGAIN":

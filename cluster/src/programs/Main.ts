@@ -1,4 +1,7 @@
-/** Runs a program as a process. It stops in order on Ctrl-C, on `SIGTERM` or when its parent ends, and prints why it failed. */
+/**
+ * Runs a program as a process. It stops in order on Ctrl-C, on `SIGTERM` or when its parent ends, and prints why it
+ * failed.
+ */
 import * as NodeRuntime from "@effect/platform-node/NodeRuntime"
 import { Cause, Effect, Exit, References, Runtime } from "effect"
 import { READY_MESSAGE } from "../local/MemberProcess.ts"
@@ -8,8 +11,8 @@ import { failureText } from "./FailureText.ts"
 export const STOP_LIMIT_MS = 20_000
 
 /**
- * Runs `program`. The exit code is 0 if it ends or is stopped, and 1 if it fails.
- * Effect would create a span for each actor message and each SQL statement. So its tracing is off, except for sampled requests (observe/Tracing.ts).
+ * Runs `program`. The exit code is 0 if it ends or is stopped, and 1 if it fails. Effect would create a span for each
+ * actor message and each SQL statement. So its tracing is off, except for sampled requests (observe/Tracing.ts).
  */
 export const run = <E>(program: Effect.Effect<unknown, E>): void => {
   stopWithParent()
@@ -31,7 +34,8 @@ const report = (exit: Exit.Exit<unknown, unknown>): number => {
 /** True if Effect's CLI has already printed the error. */
 const isReported = (error: unknown): boolean =>
   typeof error === "object" && error !== null &&
-  (Runtime.errorReported in error && error[Runtime.errorReported] === false || "_tag" in error && error._tag === "ShowHelp")
+  (Runtime.errorReported in error && error[Runtime.errorReported] === false ||
+    "_tag" in error && error._tag === "ShowHelp")
 
 const stop = (): void => void process.kill(process.pid, "SIGTERM")
 

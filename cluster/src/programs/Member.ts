@@ -6,25 +6,26 @@ import { checkSharedSettings } from "@rookery/store/db/Migrate"
 import { Effect, Latch, Layer, type Scope } from "effect"
 import { RunnerAddress } from "effect/cluster"
 import { AdminError } from "../admin/AdminError.ts"
-import * as ClusterSockets from "../sharding/ClusterSockets.ts"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
-import { Handover } from "../sharding/Handover.ts"
-import * as OpsServer from "../telemetry/OpsServer.ts"
 import * as OtherDatacenters from "../dependencies/OtherDatacenters.ts"
 import * as processName from "../dependencies/ProcessName.ts"
-import * as SilentRunners from "../sharding/SilentRunners.ts"
 import * as Storage from "../dependencies/Storage.ts"
+import * as ClusterSockets from "../sharding/ClusterSockets.ts"
+import { Handover } from "../sharding/Handover.ts"
+import * as SilentRunners from "../sharding/SilentRunners.ts"
+import * as logs from "../telemetry/Logs.ts"
+import * as OpsServer from "../telemetry/OpsServer.ts"
+import * as signals from "../telemetry/ScalingSignals.ts"
 import * as TraceExport from "../telemetry/TraceExport.ts"
 import * as derive from "./Derive.ts"
-import * as logs from "../telemetry/Logs.ts"
 import { announceReady } from "./Main.ts"
-import * as signals from "../telemetry/ScalingSignals.ts"
 import { describeVersion } from "./Version.ts"
 
 /** Time limit for joining the cluster after Postgres answers. */
 const REGISTER_LIMIT_S = 30
 
-export const addressOf = (configuration: Configuration): string => `${configuration.runnerHost}:${configuration.runnerPort}`
+export const addressOf = (configuration: Configuration): string =>
+  `${configuration.runnerHost}:${configuration.runnerPort}`
 
 /** A cluster needs all three servers, since its processes do not share memory. */
 const storageOptions = (configuration: derive.WithPorts, kind: string): Effect.Effect<Storage.Options, AdminError> => {
@@ -38,12 +39,24 @@ const storageOptions = (configuration: derive.WithPorts, kind: string): Effect.E
   return Effect.succeed({ ...derive.storage(configuration, name), postgresUrl, redisUrl, natsUrl })
 }
 
-const layerInfrastructure = (configuration: Configuration, storage: Storage.Options, holdsShards: boolean, registered: Latch.Latch) => {
+const layerInfrastructure = (
+  configuration: Configuration,
+  storage: Storage.Options,
+  holdsShards: boolean,
+  registered: Latch.Latch
+) => {
   const end = (error: Error) =>
     Effect.andThen(Effect.logFatal(error.message), Effect.sync(() => process.kill(process.pid, "SIGTERM")))
   const agrees = Layer.effectDiscard(checkSharedSettings(derive.clusterWideSettings(configuration)))
-  const database = Layer.provideMerge(Layer.provideMerge(agrees, DatabaseLock.layer("member", end)), Storage.layerPostgres(storage))
-  const sockets = ClusterSockets.layer(derive.knobs(configuration), derive.member(configuration, holdsShards), registered)
+  const database = Layer.provideMerge(
+    Layer.provideMerge(agrees, DatabaseLock.layer("member", end)),
+    Storage.layerPostgres(storage)
+  )
+  const sockets = ClusterSockets.layer(
+    derive.knobs(configuration),
+    derive.member(configuration, holdsShards),
+    registered
+  )
   return Layer.provideMerge(sockets, Storage.layer(storage)).pipe(Layer.provideMerge(database))
 }
 
@@ -53,29 +66,40 @@ type Infrastructure = Layer.Success<ReturnType<typeof layerInfrastructure>>
 const holdShards = Effect.flatMap(Handover, ({ join, leave }) => Effect.andThen(Effect.addFinalizer(() => leave), join))
 
 /**
- * Joins the cluster, runs `serve`, and stays until the process is stopped. `serve` returns the state that `/ready` shows.
+ * Joins the cluster, runs `serve`, and stays until the process is stopped. `serve` returns the state that `/ready`
+ * shows.
  */
 export const run = <E>(
   configuration: derive.WithPorts,
   kind: "runner" | "front",
-  serve: (others: OtherDatacenters.OtherDatacenters) => Effect.Effect<Effect.Effect<Dependencies.State>, E, Infrastructure | Scope.Scope>
+  serve: (
+    others: OtherDatacenters.OtherDatacenters
+  ) => Effect.Effect<Effect.Effect<Dependencies.State>, E, Infrastructure | Scope.Scope>
 ) => {
   const life = Effect.gen(function*() {
     yield* TraceExport.start(configuration, { serviceName: `rookery-${kind}`, serviceVersion: derive.version })
     const registered = Latch.makeUnsafe()
     const storage = yield* storageOptions(configuration, kind)
-    yield* Effect.logInfo(Logs.names.starting).pipe(Effect.annotateLogs({ kind, address: addressOf(configuration), version: describeVersion() }))
-    const infrastructure = yield* Layer.build(layerInfrastructure(configuration, storage, kind === "runner", registered))
+    yield* Effect.logInfo(Logs.names.starting).pipe(
+      Effect.annotateLogs({ kind, address: addressOf(configuration), version: describeVersion() })
+    )
+    const infrastructure = yield* Layer.build(
+      layerInfrastructure(configuration, storage, kind === "runner", registered)
+    )
     // Wait for the machine number. Requests with another member's number could be confused.
     yield* registered.await.pipe(Effect.timeoutOrElse({
       duration: REGISTER_LIMIT_S * 1000,
-      orElse: () => Effect.fail(new AdminError({ message: `the cluster could not be joined within ${REGISTER_LIMIT_S} s` }))
+      orElse: () =>
+        Effect.fail(new AdminError({ message: `the cluster could not be joined within ${REGISTER_LIMIT_S} s` }))
     }))
     const others = yield* OtherDatacenters.make(configuration, storage.processName, storage.retryPolicy)
     const readiness = yield* Effect.provideContext(serve(others), infrastructure)
     yield* signals.start(configuration, [kind])
     yield* Layer.build(OpsServer.layer({ ...configuration, readiness }))
-    yield* Effect.provideContext(SilentRunners.watch(RunnerAddress.make(configuration.runnerHost, configuration.runnerPort)), infrastructure)
+    yield* Effect.provideContext(
+      SilentRunners.watch(RunnerAddress.make(configuration.runnerHost, configuration.runnerPort)),
+      infrastructure
+    )
     if (kind === "runner") yield* Effect.provideContext(holdShards, infrastructure)
     yield* Effect.logInfo(Logs.names.ready).pipe(Effect.annotateLogs({ kind, address: addressOf(configuration) }))
     yield* announceReady

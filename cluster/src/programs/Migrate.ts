@@ -1,7 +1,7 @@
 /** Updates a database to the schema of this version. */
 import { load } from "@rookery/config/Load"
-import * as client from "@rookery/store/db/Client"
 import { reasonOf } from "@rookery/observe/ReasonOf"
+import * as client from "@rookery/store/db/Client"
 import { checkShardCount, migrate, replaceSharedSettings, requireSchema } from "@rookery/store/db/Migrate"
 import { Console, Effect, Redacted } from "effect"
 import type { SqlClient } from "effect/sql"
@@ -15,17 +15,24 @@ import * as derive from "./Derive.ts"
 export const program = Effect.scoped(Effect.gen(function*() {
   const configuration = yield* load
   const found = yield* database.find(configuration)
-  yield* on(found.url, derive.retryPolicy(configuration), configuration.shardsPerGroup, Effect.andThen(
-    replaceSharedSettings(derive.clusterWideSettings(configuration), DatabaseLock.LOCK),
-    enableReplication(configuration)
-  ))
+  yield* on(
+    found.url,
+    derive.retryPolicy(configuration),
+    configuration.shardsPerGroup,
+    Effect.andThen(
+      replaceSharedSettings(derive.clusterWideSettings(configuration), DatabaseLock.LOCK),
+      enableReplication(configuration)
+    )
+  )
   yield* Console.log(`${found.what} is up to date`)
 }))
 
 const cannotMigrate = (error: Error) => {
   const reason = reasonOf(error)
   const todo = /permission denied|must be owner/.test(reason) ? ": the user of DATABASE_URL must own the database" : ""
-  return Effect.fail(new AdminError({ message: `the migration of the database failed: ${error.message}: ${reason}${todo}` }))
+  return Effect.fail(
+    new AdminError({ message: `the migration of the database failed: ${error.message}: ${reason}${todo}` })
+  )
 }
 
 /** Waits for the server, migrates, and checks that the database has the same shard count. Then runs `more`. */

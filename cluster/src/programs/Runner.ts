@@ -3,23 +3,32 @@ import { load } from "@rookery/config/Load"
 import * as Entities from "@rookery/entities/Entities"
 import * as Dependencies from "@rookery/observe/Dependencies"
 import { Effect, Layer } from "effect"
-import * as SearchAndTrends from "../jobs/SearchAndTrends.ts"
-import * as Housekeeping from "../jobs/Housekeeping.ts"
-import * as MediaHousekeeping from "../jobs/MediaHousekeeping.ts"
 import type { OtherDatacenters } from "../dependencies/OtherDatacenters.ts"
 import * as Archive from "../jobs/Archive.ts"
 import * as GraphJob from "../jobs/GraphJob.ts"
+import * as Housekeeping from "../jobs/Housekeeping.ts"
+import * as MediaHousekeeping from "../jobs/MediaHousekeeping.ts"
 import * as OverloadLevel from "../jobs/OverloadLevel.ts"
-import * as TracedActors from "../telemetry/TracedActors.ts"
+import * as SearchAndTrends from "../jobs/SearchAndTrends.ts"
 import { withPorts } from "../local/FreePort.ts"
+import * as TracedActors from "../telemetry/TracedActors.ts"
 import * as derive from "./Derive.ts"
 import * as member from "./Member.ts"
 
 export const program = Effect.gen(function*() {
   const configuration = yield* Effect.flatMap(load, withPorts)
   const serve = Effect.fnUntraced(function*(others: OtherDatacenters) {
-    const tables = Layer.mergeAll(Housekeeping.layer(configuration), MediaHousekeeping.layer, Archive.layer(configuration), GraphJob.layer(configuration), SearchAndTrends.layer(configuration))
-    const actors = Layer.provide(Entities.layer(derive.entities(configuration), yield* others.replication, OverloadLevel.forRunner()), TracedActors.layer)
+    const tables = Layer.mergeAll(
+      Housekeeping.layer(configuration),
+      MediaHousekeeping.layer,
+      Archive.layer(configuration),
+      GraphJob.layer(configuration),
+      SearchAndTrends.layer(configuration)
+    )
+    const actors = Layer.provide(
+      Entities.layer(derive.entities(configuration), yield* others.replication, OverloadLevel.forRunner()),
+      TracedActors.layer
+    )
     yield* Layer.build(Layer.mergeAll(actors, tables))
     return Effect.sync(() => Dependencies.stateOf())
   })

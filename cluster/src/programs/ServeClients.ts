@@ -2,8 +2,8 @@
 import * as Front from "@rookery/front/Front"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
-import { CannotListen } from "./ListenError.ts"
 import * as OverloadLevel from "../jobs/OverloadLevel.ts"
+import { CannotListen } from "./ListenError.ts"
 
 const settings = { host: "HOST", port: "PORT" }
 
@@ -13,5 +13,8 @@ export const serveClients = (...[own, others, endedProcesses, web]: Parameters<t
     const levels = Stream.provideService(OverloadLevel.stream, SqlClient.SqlClient, yield* SqlClient.SqlClient)
     return yield* Front.serve(own, others, endedProcesses, web, levels)
   }).pipe(
-    Effect.catchTag("ListenError", ({ cause, host, port }) => Effect.fail(new CannotListen({ host, port, settings, error: cause })))
+    Effect.catchTag(
+      "ListenError",
+      ({ cause, host, port }) => Effect.fail(new CannotListen({ host, port, settings, error: cause }))
+    )
   )

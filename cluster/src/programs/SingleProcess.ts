@@ -1,4 +1,7 @@
-/** Runs Rookery as a single process on an existing database. It is runner and front in one, and its snapshots and bus are in memory. */
+/**
+ * Runs Rookery as a single process on an existing database. It is runner and front in one, and its snapshots and bus
+ * are in memory.
+ */
 import type { Configuration } from "@rookery/config/Load"
 import * as Entities from "@rookery/entities/Entities"
 import * as Logs from "@rookery/observe/Logs"
@@ -7,36 +10,43 @@ import { Effect, Layer, Stream } from "effect"
 import { join } from "node:path"
 import type { AdminError } from "../admin/AdminError.ts"
 import * as adminInvalidations from "../admin/AdminInvalidations.ts"
-import * as SearchAndTrends from "../jobs/SearchAndTrends.ts"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
-import * as Housekeeping from "../jobs/Housekeeping.ts"
-import * as MediaHousekeeping from "../jobs/MediaHousekeeping.ts"
-import * as Archive from "../jobs/Archive.ts"
-import * as GraphJob from "../jobs/GraphJob.ts"
-import * as LocalSharding from "../sharding/LocalSharding.ts"
-import * as OpsServer from "../telemetry/OpsServer.ts"
 import * as OtherDatacenters from "../dependencies/OtherDatacenters.ts"
-import * as OverloadLevel from "../jobs/OverloadLevel.ts"
 import * as processName from "../dependencies/ProcessName.ts"
 import * as Storage from "../dependencies/Storage.ts"
-import * as TracedActors from "../telemetry/TracedActors.ts"
-import * as TraceExport from "../telemetry/TraceExport.ts"
 import * as WebApp from "../dependencies/WebApp.ts"
+import * as Archive from "../jobs/Archive.ts"
+import * as GraphJob from "../jobs/GraphJob.ts"
+import * as Housekeeping from "../jobs/Housekeeping.ts"
+import * as MediaHousekeeping from "../jobs/MediaHousekeeping.ts"
+import * as OverloadLevel from "../jobs/OverloadLevel.ts"
+import * as SearchAndTrends from "../jobs/SearchAndTrends.ts"
 import { withPorts } from "../local/FreePort.ts"
 import * as SingleProcessFile from "../local/SingleProcessFile.ts"
+import * as LocalSharding from "../sharding/LocalSharding.ts"
+import * as OpsServer from "../telemetry/OpsServer.ts"
+import * as signals from "../telemetry/ScalingSignals.ts"
+import * as TracedActors from "../telemetry/TracedActors.ts"
+import * as TraceExport from "../telemetry/TraceExport.ts"
 import * as derive from "./Derive.ts"
-import { serveClients } from "./ServeClients.ts"
 import { announceReady } from "./Main.ts"
 import * as migrate from "./Migrate.ts"
-import * as signals from "../telemetry/ScalingSignals.ts"
+import { serveClients } from "./ServeClients.ts"
 import { type Addresses, welcome } from "./Welcome.ts"
 
-const nameOf = (configuration: derive.WithPorts): string => processName.make("one", "alone", derive.opsUrl(configuration))
+const nameOf = (configuration: derive.WithPorts): string =>
+  processName.make("one", "alone", derive.opsUrl(configuration))
 
 const layerInfrastructure = (configuration: derive.WithPorts, postgresUrl: string) => {
   const { natsUrl, redisUrl } = configuration
   const snapshotFile = join(configuration.dataDir, "snapshots.bin")
-  const storage = { ...derive.storage(configuration, nameOf(configuration)), postgresUrl, redisUrl, natsUrl, snapshotFile }
+  const storage = {
+    ...derive.storage(configuration, nameOf(configuration)),
+    postgresUrl,
+    redisUrl,
+    natsUrl,
+    snapshotFile
+  }
   const end = (error: Error) =>
     Effect.andThen(Effect.logFatal(error.message), Effect.sync(() => process.kill(process.pid, "SIGTERM")))
   const database = Layer.provideMerge(DatabaseLock.layer("alone", end), Storage.layerPostgres(storage))
@@ -46,8 +56,8 @@ const layerInfrastructure = (configuration: derive.WithPorts, postgresUrl: strin
 }
 
 /**
- * Defaults for the single process. The password grant is allowed, so that people can try any client. `shutdownDelayMillis` does not apply, since
- * there is no other front for its clients.
+ * Defaults for the single process. The password grant is allowed, so that people can try any client.
+ * `shutdownDelayMillis` does not apply, since there is no other front for its clients.
  */
 const singleProcessDefaults = (configuration: Configuration): Configuration => ({
   ...configuration,
@@ -58,7 +68,10 @@ const singleProcessDefaults = (configuration: Configuration): Configuration => (
 /** Runs when the server answers. */
 export type OnReady = (addresses: Addresses) => Effect.Effect<void, AdminError>
 
-/** Migrates the database and serves until the process is stopped. With `isEmbedded` it also publishes the database URL in the data folder. */
+/**
+ * Migrates the database and serves until the process is stopped. With `isEmbedded` it also publishes the database URL
+ * in the data folder.
+ */
 export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boolean, onReady?: OnReady) =>
   Effect.gen(function*() {
     const configuration = yield* withPorts(given)
@@ -69,7 +82,10 @@ export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boo
     const replication = yield* Effect.provideContext(others.replication, infrastructure)
     const actors = yield* Layer.build(
       Layer.mergeAll(
-        Layer.provide(Entities.layer(derive.entities(configuration), replication, OverloadLevel.forRunner()), TracedActors.layer),
+        Layer.provide(
+          Entities.layer(derive.entities(configuration), replication, OverloadLevel.forRunner()),
+          TracedActors.layer
+        ),
         Housekeeping.layer(configuration),
         MediaHousekeeping.layer,
         Archive.layer(configuration),
@@ -82,7 +98,10 @@ export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boo
     )
     const front = derive.front(singleProcessDefaults(configuration), "one")
     const web = yield* WebApp.load(configuration)
-    const listening = yield* Effect.flatMap(others.connectFront(front), (ports) => serveClients(front, ports, Stream.never, web)).pipe(
+    const listening = yield* Effect.flatMap(
+      others.connectFront(front),
+      (ports) => serveClients(front, ports, Stream.never, web)
+    ).pipe(
       Effect.provideContext(infrastructure),
       Effect.provideContext(actors)
     )
@@ -97,4 +116,7 @@ export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boo
   }).pipe(Effect.ensuring(Effect.logInfo(Logs.names.stopping)))
 
 const noteWhere = (dataDir: string, entry: SingleProcessFile.SingleProcessEntry) =>
-  Effect.acquireRelease(Effect.promise(() => SingleProcessFile.write(dataDir, entry)), () => Effect.promise(() => SingleProcessFile.remove(dataDir)))
+  Effect.acquireRelease(
+    Effect.promise(() => SingleProcessFile.write(dataDir, entry)),
+    () => Effect.promise(() => SingleProcessFile.remove(dataDir))
+  )

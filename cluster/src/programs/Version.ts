@@ -6,13 +6,19 @@ import { packaged } from "./Packaged.ts"
 
 const projectRoot = join(import.meta.dirname, "../../..")
 
-/** Returns the commit and its date. `git archive` writes them into `cluster/BUILD`. In a checkout, that file still has the format for git. */
+/**
+ * Returns the commit and its date. `git archive` writes them into `cluster/BUILD`. In a checkout, that file still has
+ * the format for git.
+ */
 const buildOf = (root: string): string => {
   const stamp = readFileSync(join(root, "cluster/BUILD"), "utf8").trim()
   if (!stamp.startsWith("$Format:")) return stamp
   const format = stamp.slice("$Format:".length, -1)
   // Without --git-dir, a copy inside another repository would show a commit of that one.
-  const git = spawnSync("git", [`--git-dir=${join(root, ".git")}`, "log", "-1", `--format=${format}`], { encoding: "utf8", timeout: 5_000 })
+  const git = spawnSync("git", [`--git-dir=${join(root, ".git")}`, "log", "-1", `--format=${format}`], {
+    encoding: "utf8",
+    timeout: 5_000
+  })
   return git.status === 0 ? git.stdout.trim() : "unknown"
 }
 

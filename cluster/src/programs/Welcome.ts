@@ -6,26 +6,41 @@ import { resolve } from "node:path"
 import * as commandLine from "./CommandLine.ts"
 
 /** Settings that the CLI needs with the same values as the server, to find its database and to create ids. */
-const commandLineSettings = ["databaseUrl", "dataDir", "shardsPerGroup", "topology", "datacenter", "linkCredentials"] as const
+const commandLineSettings = [
+  "databaseUrl",
+  "dataDir",
+  "shardsPerGroup",
+  "topology",
+  "datacenter",
+  "linkCredentials"
+] as const
 
 type Where = Pick<Configuration, (typeof commandLineSettings)[number]>
 
 type Serving = Partial<Pick<Configuration, "publicUrl" | "webApp">>
 
 /** Quotes a value for the shell if necessary. */
-const quote = (value: string): string => /^[\w./:@%+,-]+$/.test(value) ? value : `'${value.replaceAll("'", String.raw`'\''`)}'`
+const quote = (value: string): string =>
+  /^[\w./:@%+,-]+$/.test(value) ? value : `'${value.replaceAll("'", String.raw`'\''`)}'`
 
-/** Returns `NAME=value ` for each setting that differs from its default. Paths are absolute, so the commands work in any folder. */
+/**
+ * Returns `NAME=value ` for each setting that differs from its default. Paths are absolute, so the commands work in any
+ * folder.
+ */
 const prefixOf = (where: Where): string => {
   const actual = { ...where, dataDir: resolve(where.dataDir) }
   // With DATABASE_URL, the data folder does not matter.
   const defaultFolder = where.databaseUrl === undefined ? resolve(settings.dataDir.fallback) : actual.dataDir
-  return commandLineSettings.filter((key) => actual[key] !== (key === "dataDir" ? defaultFolder : settings[key].fallback))
+  return commandLineSettings.filter((key) =>
+    actual[key] !== (key === "dataDir" ? defaultFolder : settings[key].fallback)
+  )
     .map((key) => `${settings[key].name}=${quote(withoutPassword(`${actual[key]}`))} `).join("")
 }
 
 const hiddenPassword = ({ databaseUrl }: Where): string =>
-  databaseUrl === undefined || withoutPassword(databaseUrl) === databaseUrl ? "" : " (with the password of DATABASE_URL instead of ***)"
+  databaseUrl === undefined || withoutPassword(databaseUrl) === databaseUrl
+    ? ""
+    : " (with the password of DATABASE_URL instead of ***)"
 
 export interface Addresses {
   /** For clients. */

@@ -1,8 +1,9 @@
 /**
- * Finds the binaries of Redis, NATS, HAProxy, Chromium and Prometheus on this machine, or else downloads Debian's packages and unpacks them into a cache folder.
+ * Finds the binaries of Redis, NATS, HAProxy, Chromium and Prometheus on this machine, or else downloads Debian's
+ * packages and unpacks them into a cache folder.
  *
- * Apt uses its own lists and archives in that folder, and `dpkg -x` unpacks them. This needs no root, changes nothing in the system, and starts no
- * services.
+ * Apt uses its own lists and archives in that folder, and `dpkg -x` unpacks them. This needs no root, changes nothing
+ * in the system, and starts no services.
  */
 import { Effect } from "effect"
 import { execFile } from "node:child_process"
@@ -13,7 +14,10 @@ import { promisify } from "node:util"
 import { findBinary } from "./Binaries.ts"
 import { ServerError } from "./ServerProcess.ts"
 
-/** Tests use HAProxy as the load balancer in front of fronts, Chromium for the web app, and Prometheus for the `promtool` beside it. */
+/**
+ * Tests use HAProxy as the load balancer in front of fronts, Chromium for the web app, and Prometheus for the
+ * `promtool` beside it.
+ */
 export type ServerName = "redis-server" | "nats-server" | "haproxy" | "chromium" | "prometheus"
 
 /** A binary and the environment variables that it needs. */
@@ -33,14 +37,24 @@ const BINARY_FOLDERS = ["usr/lib/chromium", "usr/bin", "usr/sbin"].map((folder) 
 const locateServer = async (name: ServerName): Promise<Program | undefined> => {
   const file = findBinary(name, BINARY_FOLDERS)
   if (file === undefined) return undefined
-  return file.startsWith(CACHE) ? { file, env: { LD_LIBRARY_PATH: (await libraryFolders()).join(":") } } : { file, env: {} }
+  return file.startsWith(CACHE)
+    ? { file, env: { LD_LIBRARY_PATH: (await libraryFolders()).join(":") } }
+    : { file, env: {} }
 }
 
-/** Packages put some libraries into folders of their own, such as `x86_64-linux-gnu/pulseaudio`. Installed programs know these by absolute paths. */
+/**
+ * Packages put some libraries into folders of their own, such as `x86_64-linux-gnu/pulseaudio`. Installed programs know
+ * these by absolute paths.
+ */
 const libraryFolders = async (): Promise<ReadonlyArray<string>> => {
-  const files = await Promise.all(["usr/lib", "lib"].map((base) =>
-    readdir(join(CACHE, base), { recursive: true, withFileTypes: true }).catch(() => [])))
-  const folders = new Set(files.flat().filter(({ name }) => /^lib.*\.so(\.|$)/.test(name)).map(({ parentPath }) => parentPath))
+  const files = await Promise.all(
+    ["usr/lib", "lib"].map((base) =>
+      readdir(join(CACHE, base), { recursive: true, withFileTypes: true }).catch(() => [])
+    )
+  )
+  const folders = new Set(
+    files.flat().filter(({ name }) => /^lib.*\.so(\.|$)/.test(name)).map(({ parentPath }) => parentPath)
+  )
   // The common folders come first.
   return [...folders].sort((one, other) => one.length - other.length)
 }
@@ -48,10 +62,15 @@ const libraryFolders = async (): Promise<ReadonlyArray<string>> => {
 /** Returns a server's binary. If it is missing, the error says what to install. */
 export const requireServer = (name: ServerName): Effect.Effect<Program, ServerError> =>
   Effect.promise(() => locateServer(name)).pipe(
-    Effect.flatMap((program) => program === undefined ? Effect.fail(missing([name], "not on this machine")) : Effect.succeed(program))
+    Effect.flatMap((program) =>
+      program === undefined ? Effect.fail(missing([name], "not on this machine")) : Effect.succeed(program)
+    )
   )
 
-/** Makes sure that all the named servers are available, and downloads the missing ones from Debian. `say` receives progress messages. */
+/**
+ * Makes sure that all the named servers are available, and downloads the missing ones from Debian. `say` receives
+ * progress messages.
+ */
 export const ensureServers = Effect.fnUntraced(function*(
   names: ReadonlyArray<ServerName>,
   say: (line: string) => void
@@ -66,7 +85,8 @@ export const ensureServers = Effect.fnUntraced(function*(
   yield* Effect.tryPromise({
     // The cache folder is replaced, so it must contain everything that the system lacks.
     try: () => fetchPackages(names.filter((name) => findBinary(name) === undefined)),
-    catch: (cause) => missing(absent, `not on this machine, and Debian's packages could not be fetched: ${describe(cause)}`)
+    catch: (cause) =>
+      missing(absent, `not on this machine, and Debian's packages could not be fetched: ${describe(cause)}`)
   })
   yield* Effect.forEach(absent, requireServer, { discard: true })
 })
@@ -82,7 +102,9 @@ const fetchPackages = async (names: ReadonlyArray<ServerName>): Promise<void> =>
   const work = `${CACHE}.new-${process.pid}`
   try {
     const archives = join(work, "cache", "archives")
-    await Promise.all([join(work, "lists", "partial"), join(archives, "partial")].map((folder) => mkdir(folder, { recursive: true })))
+    await Promise.all(
+      [join(work, "lists", "partial"), join(archives, "partial")].map((folder) => mkdir(folder, { recursive: true }))
+    )
     const apt = (...args: Array<string>) => run("apt-get", [...aptOptions(work), ...args], aptEnvironment())
     await apt("update")
     await apt("install", "--download-only", "--yes", "--no-install-recommends", ...names)
@@ -94,14 +116,15 @@ const fetchPackages = async (names: ReadonlyArray<ServerName>): Promise<void> =>
   }
 }
 
-const aptOptions = (work: string): Array<string> => [
-  `Dir::State::lists=${join(work, "lists")}`,
-  `Dir::Cache=${join(work, "cache")}`,
-  "Debug::NoLocking=1",
-  "Acquire::Retries=2",
-  // Apt's own download user may not be able to enter this checkout.
-  ...(process.getuid?.() === 0 ? ["APT::Sandbox::User=root"] : [])
-].flatMap((option) => ["-o", option])
+const aptOptions = (work: string): Array<string> =>
+  [
+    `Dir::State::lists=${join(work, "lists")}`,
+    `Dir::Cache=${join(work, "cache")}`,
+    "Debug::NoLocking=1",
+    "Acquire::Retries=2",
+    // Apt's own download user may not be able to enter this checkout.
+    ...(process.getuid?.() === 0 ? ["APT::Sandbox::User=root"] : [])
+  ].flatMap((option) => ["-o", option])
 
 const aptEnvironment = () => ({
   timeout: DOWNLOAD_LIMIT_MS,

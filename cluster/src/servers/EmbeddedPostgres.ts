@@ -1,6 +1,6 @@
 /**
- * Runs a real PostgreSQL from npm as a child process on a private loopback port. If this process is root, the server runs as an unprivileged user.
- * So a laptop, the tests and a datacenter all use the same database engine.
+ * Runs a real PostgreSQL from npm as a child process on a private loopback port. If this process is root, the server
+ * runs as an unprivileged user. So a laptop, the tests and a datacenter all use the same database engine.
  */
 import * as Logs from "@rookery/observe/Logs"
 import { makeFolder } from "@rookery/store/media/MakeFolder"
@@ -8,7 +8,16 @@ import { Effect, Schedule, type Scope } from "effect"
 import { readFile, realpath } from "node:fs/promises"
 import { join } from "node:path"
 import { findPostgres, type PostgresBinaries } from "./PostgresBinaries.ts"
-import { lockFolder, folderSeenFrom, initialise, readPassword, recover, requireData, serverUid, USER } from "./PostgresFolder.ts"
+import {
+  folderSeenFrom,
+  initialise,
+  lockFolder,
+  readPassword,
+  recover,
+  requireData,
+  serverUid,
+  USER
+} from "./PostgresFolder.ts"
 import { awaitReady, onPort } from "./Readiness.ts"
 import { ServerError, type ServerProcess, spawn } from "./ServerProcess.ts"
 import { supervise, type Supervision } from "./Supervise.ts"
@@ -35,8 +44,8 @@ export interface EmbeddedPostgres {
   /** URL with user and password. The database is `postgres`. */
   readonly url: string
   /**
-   * The same over a Unix socket, which costs both sides less CPU than loopback TCP. Only for local processes that may enter the folder. Equals `url`
-   * if the folder's path is too long for a socket.
+   * The same over a Unix socket, which costs both sides less CPU than loopback TCP. Only for local processes that may
+   * enter the folder. Equals `url` if the folder's path is too long for a socket.
    */
   readonly socketUrl: string
   readonly port: number
@@ -48,13 +57,17 @@ export interface EmbeddedPostgres {
 const NAME = "PostgreSQL"
 const NOBODY = 65_534
 /**
- * How long PostgreSQL may take to start. After a crash it first replays its log, which can take minutes on slow disks and starts again if
- * interrupted. So the limit is high, and a message every ten seconds says that it is still starting.
+ * How long PostgreSQL may take to start. After a crash it first replays its log, which can take minutes on slow disks
+ * and starts again if interrupted. So the limit is high, and a message every ten seconds says that it is still
+ * starting.
  */
 const READY_LIMIT_MS = 1_800_000
 const SLOW_MS = 10_000
 
-/** Maximum bytes in the path of a Unix socket. The kernel allows 108 on Linux and 104 on other systems, including the final zero byte. */
+/**
+ * Maximum bytes in the path of a Unix socket. The kernel allows 108 on Linux and 104 on other systems, including the
+ * final zero byte.
+ */
 const SOCKET_PATH_MAX = 103
 
 const SETTINGS: Readonly<Record<string, string>> = {
@@ -69,11 +82,21 @@ const SETTINGS: Readonly<Record<string, string>> = {
   log_min_messages: "warning"
 }
 
-/** Starts PostgreSQL until the scope closes, and creates the data folder if needed. With `supervision` it is restarted after a crash. */
-export const start = (options: Options, supervision?: Supervision): Effect.Effect<EmbeddedPostgres, ServerError, Scope.Scope> =>
+/**
+ * Starts PostgreSQL until the scope closes, and creates the data folder if needed. With `supervision` it is restarted
+ * after a crash.
+ */
+export const start = (
+  options: Options,
+  supervision?: Supervision
+): Effect.Effect<EmbeddedPostgres, ServerError, Scope.Scope> =>
   supervision === undefined
     ? startOnce(options)
-    : supervise(NAME, (previous) => startOnce(previous === undefined ? options : { ...options, port: previous.port, mustExist: true }), supervision)
+    : supervise(
+      NAME,
+      (previous) => startOnce(previous === undefined ? options : { ...options, port: previous.port, mustExist: true }),
+      supervision
+    )
 
 const startOnce = Effect.fnUntraced(function*(options: StartOptions) {
   const folder = yield* attempt(() => folderOf(options))
@@ -103,7 +126,14 @@ const prepare = async (folder: string, options: StartOptions): Promise<Prepared>
   else await initialise(folder, binaries, uid)
   await recover(folder)
   const password = await readPassword(folder)
-  return { folder, binaries, uid, password, settings: { ...SETTINGS, ...options.settings }, onSpawned: options.onSpawned }
+  return {
+    folder,
+    binaries,
+    uid,
+    password,
+    settings: { ...SETTINGS, ...options.settings },
+    onSpawned: options.onSpawned
+  }
 }
 
 const startOn = (prepared: Prepared, port: number): Effect.Effect<EmbeddedPostgres, ServerError, Scope.Scope> => {
@@ -122,7 +152,11 @@ const bySocket = (url: string, folder: string, port: number): string =>
 
 const launch = Effect.fnUntraced(function*(prepared: Prepared, port: number) {
   const data = join(prepared.folder, "data")
-  const settings = Object.entries({ unix_socket_directories: folderSeenFrom(data), ...prepared.settings, port: `${port}` })
+  const settings = Object.entries({
+    unix_socket_directories: folderSeenFrom(data),
+    ...prepared.settings,
+    port: `${port}`
+  })
   const server = yield* spawn({
     name: NAME,
     file: prepared.binaries.postgres,
@@ -138,7 +172,10 @@ const launch = Effect.fnUntraced(function*(prepared: Prepared, port: number) {
 })
 
 const sayThatItIsSlow = Effect.forever(Effect.delay(
-  Effect.annotateLogs(Effect.logWarning(Logs.names.serverSlow), { server: NAME, why: "it may be replaying its log after a crash" }),
+  Effect.annotateLogs(Effect.logWarning(Logs.names.serverSlow), {
+    server: NAME,
+    why: "it may be replaying its log after a crash"
+  }),
   SLOW_MS
 ))
 
@@ -146,7 +183,8 @@ const explainOtherVersion = (error: ServerError): ServerError => {
   const [, version] = /initialized by PostgreSQL version (\d+)/.exec(error.output ?? "") ?? []
   return version === undefined ? error : new ServerError({
     server: NAME,
-    reason: `the data folder is from version ${version}. Make a backup with the Rookery that wrote it: see "A new major version of Postgres" in docs/operations.md`
+    reason:
+      `the data folder is from version ${version}. Make a backup with the Rookery that wrote it: see "A new major version of Postgres" in docs/operations.md`
   })
 }
 

@@ -1,6 +1,6 @@
 /**
- * One direction of a proxied connection.
- * A lost packet looks as it does over TCP: the application loses no data, but everything after the packet waits until it is sent again.
+ * One direction of a proxied connection. A lost packet looks as it does over TCP: the application loses no data, but
+ * everything after the packet waits until it is sent again.
  */
 import type { Socket } from "node:net"
 
@@ -15,9 +15,17 @@ export interface LinkDirection {
   readonly listeners: Set<() => void>
 }
 
-export const makeDirection = (latencyMillis: number, loss: number): LinkDirection => ({ latencyMillis, loss, isCut: false, listeners: new Set() })
+export const makeDirection = (latencyMillis: number, loss: number): LinkDirection => ({
+  latencyMillis,
+  loss,
+  isCut: false,
+  listeners: new Set()
+})
 
-export const change = (direction: LinkDirection, what: Partial<Pick<LinkDirection, "latencyMillis" | "loss" | "isCut">>): void => {
+export const change = (
+  direction: LinkDirection,
+  what: Partial<Pick<LinkDirection, "latencyMillis" | "loss" | "isCut">>
+): void => {
   Object.assign(direction, what)
   for (const listener of direction.listeners) listener()
 }
@@ -25,9 +33,15 @@ export const change = (direction: LinkDirection, what: Partial<Pick<LinkDirectio
 /** Bytes in a packet, and bytes that may be in flight before the sender must wait. */
 const packetBytes = 1_448
 const windowBytes = 4 * 1_024 * 1_024
-/** Bytes that a sender sends without any acknowledgement if the way back is cut. This is the usual initial window of TCP. */
+/**
+ * Bytes that a sender sends without any acknowledgement if the way back is cut. This is the usual initial window of
+ * TCP.
+ */
 const unheardBytesMax = 10 * packetBytes
-/** Milliseconds. Linux waits at least the first one longer than the round trip before it resends, and at most the second one between two resends. */
+/**
+ * Milliseconds. Linux waits at least the first one longer than the round trip before it resends, and at most the second
+ * one between two resends.
+ */
 const repeatMillisMin = 200
 const repeatMillisMax = 120_000
 
@@ -35,7 +49,11 @@ const repeatMillisMax = 120_000
 const duplicatesForRepeat = 3
 
 /** Milliseconds by which lost packets delay a chunk. */
-export const stallOf = (bytes: number, direction: Pick<LinkDirection, "latencyMillis" | "loss">, random: () => number): number => {
+export const stallOf = (
+  bytes: number,
+  direction: Pick<LinkDirection, "latencyMillis" | "loss">,
+  random: () => number
+): number => {
   if (direction.loss <= 0) return 0
   const packets = Math.max(1, Math.ceil(bytes / packetBytes))
   const roundTrip = 2 * direction.latencyMillis
@@ -65,8 +83,17 @@ interface Piece {
   readonly due: number
 }
 
-/** Copies data from `from` to `to` with the conditions of `direction`. `back` carries the acknowledgements. Returns a function that stops it. */
-export const pump = (from: Socket, to: Socket, direction: LinkDirection, back: LinkDirection, random: () => number): () => void => {
+/**
+ * Copies data from `from` to `to` with the conditions of `direction`. `back` carries the acknowledgements. Returns a
+ * function that stops it.
+ */
+export const pump = (
+  from: Socket,
+  to: Socket,
+  direction: LinkDirection,
+  back: LinkDirection,
+  random: () => number
+): () => void => {
   const pieces: Array<Piece> = []
   let bytes = 0
   let unheard = 0

@@ -10,7 +10,9 @@ export interface Options {
   readonly random?: (() => number) | undefined
 }
 
-/** State of the network between two datacenters. All proxies between them share it, and it can change while they run. */
+/**
+ * State of the network between two datacenters. All proxies between them share it, and it can change while they run.
+ */
 export interface Conditions {
   /** From the caller to the target, and back. */
   readonly forth: Flow.LinkDirection
@@ -53,7 +55,10 @@ const listen = (options: Options): Effect.Effect<Listening, Error> =>
     server.listen(0, "127.0.0.1", () => resume(Effect.succeed({ server, close })))
   })
 
-/** Connects the caller to the target. Returns a function that closes both connections. `onEnd` runs when both have closed. */
+/**
+ * Connects the caller to the target. Returns a function that closes both connections. `onEnd` runs when both have
+ * closed.
+ */
 const carry = (options: Options, caller: Socket, onEnd: () => void): () => void => {
   const { conditions, random = Math.random } = options
   const target = options.target()

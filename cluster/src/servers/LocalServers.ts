@@ -13,7 +13,10 @@ export interface LocalServers {
   readonly nats: NatsServer.NatsServer
 }
 
-/** For data that nobody needs later: a crash of the machine may lose some. If only the server is killed, nothing is lost. */
+/**
+ * For data that nobody needs later: a crash of the machine may lose some. If only the server is killed, nothing is
+ * lost.
+ */
 export const UNSAFE_BUT_FAST: Readonly<Record<string, string>> = {
   fsync: "off",
   full_page_writes: "off"
@@ -25,8 +28,11 @@ export const start = (
   postgresSettings: Readonly<Record<string, string>> = {},
   supervision?: Supervision
 ): Effect.Effect<LocalServers, ServerError, Scope.Scope> =>
-  Effect.all({
-    postgres: EmbeddedPostgres.start({ folder: join(folder, "postgres"), settings: postgresSettings }, supervision),
-    redis: RedisServer.start({ folder: join(folder, "redis") }, supervision),
-    nats: NatsServer.start({ folder: join(folder, "nats") }, supervision)
-  }, { concurrency: "unbounded" })
+  Effect.all(
+    {
+      postgres: EmbeddedPostgres.start({ folder: join(folder, "postgres"), settings: postgresSettings }, supervision),
+      redis: RedisServer.start({ folder: join(folder, "redis") }, supervision),
+      nats: NatsServer.start({ folder: join(folder, "nats") }, supervision)
+    },
+    { concurrency: "unbounded" }
+  )

@@ -32,10 +32,17 @@ export interface NatsServer {
 const READY_LIMIT_MS = 15_000
 
 /** Starts a NATS server until the scope closes. With `supervision` it is restarted after a crash. */
-export const start = (options: Options, supervision?: Supervision): Effect.Effect<NatsServer, ServerError, Scope.Scope> =>
+export const start = (
+  options: Options,
+  supervision?: Supervision
+): Effect.Effect<NatsServer, ServerError, Scope.Scope> =>
   supervision === undefined
     ? startOnce(options)
-    : supervise("NATS", (previous) => startOnce(previous === undefined ? options : { ...options, port: previous.port }), supervision)
+    : supervise(
+      "NATS",
+      (previous) => startOnce(previous === undefined ? options : { ...options, port: previous.port }),
+      supervision
+    )
 
 const startOnce = (options: Options) => onPort("NATS", options.port, (port) => startOn(options, port))
 
@@ -54,7 +61,7 @@ const startOn = Effect.fnUntraced(function*(options: Options, port: number) {
     stop: [["SIGTERM", 10_000]]
   })
   // The server sends a greeting on connect. The greeting mentions JetStream only once it is ready.
-  yield* awaitReady(server, () => answers(port, "", "\"jetstream\":true"), READY_LIMIT_MS)
+  yield* awaitReady(server, () => answers(port, "", '"jetstream":true'), READY_LIMIT_MS)
   return { url: `nats://127.0.0.1:${port}`, port, pid: server.pid, process: server }
 })
 

@@ -1,7 +1,8 @@
 /**
  * Manages the folder of an embedded PostgreSQL: its lock, its creation, and cleaning up after a crash.
  *
- * `data/` belongs to the server, `password` is the superuser's (mode 0600), and `owner` names the Rookery process that uses the folder.
+ * `data/` belongs to the server, `password` is the superuser's (mode 0600), and `owner` names the Rookery process that
+ * uses the folder.
  */
 import { execFile } from "node:child_process"
 import { randomBytes } from "node:crypto"
@@ -19,7 +20,9 @@ const run = promisify(execFile)
 const ORPHAN_LIMIT_MS = 30_000
 const INIT_LIMIT_MS = 120_000
 
-/** Locks the folder for this process. Fails while another living process uses it. Returns a function that unlocks it. */
+/**
+ * Locks the folder for this process. Fails while another living process uses it. Returns a function that unlocks it.
+ */
 export const lockFolder = async (folder: string): Promise<() => Promise<void>> => {
   const file = join(folder, "owner")
   const [pid, started] = (await readOptional(file)).split(" ")
@@ -31,8 +34,8 @@ export const lockFolder = async (folder: string): Promise<() => Promise<void>> =
 }
 
 /**
- * Returns the user id for the server. Undefined if this process is not root. Otherwise it is the owner of the existing data, so that an
- * ordinary user's folder stays theirs, or `unprivileged` if there is no data or root owns it.
+ * Returns the user id for the server. Undefined if this process is not root. Otherwise it is the owner of the existing
+ * data, so that an ordinary user's folder stays theirs, or `unprivileged` if there is no data or root owns it.
  */
 export const serverUid = async (folder: string, unprivileged: number): Promise<number | undefined> => {
   if (process.getuid?.() !== 0) return undefined
@@ -40,8 +43,15 @@ export const serverUid = async (folder: string, unprivileged: number): Promise<n
   return data === undefined || data.uid === 0 ? unprivileged : data.uid
 }
 
-/** Creates the database unless it exists. It uses a temporary name first, so that an interrupted run leaves no half-made database. */
-export const initialise = async (folder: string, binaries: PostgresBinaries, uid: number | undefined): Promise<void> => {
+/**
+ * Creates the database unless it exists. It uses a temporary name first, so that an interrupted run leaves no half-made
+ * database.
+ */
+export const initialise = async (
+  folder: string,
+  binaries: PostgresBinaries,
+  uid: number | undefined
+): Promise<void> => {
   if (await stat(join(folder, "data")).catch(() => undefined)) return
   const draft = await mkdtemp(join(folder, "new-"))
   try {
@@ -65,13 +75,16 @@ export const requireData = async (folder: string): Promise<void> => {
 /** The password of {@link USER}. */
 export const readPassword = (folder: string): Promise<string> =>
   readFile(join(folder, "password"), "utf8").catch((cause: unknown) => {
-    throw new Error(`${join(folder, "password")} is missing or not readable: the data beside it cannot be opened`, { cause })
+    throw new Error(`${join(folder, "password")} is missing or not readable: the data beside it cannot be opened`, {
+      cause
+    })
   })
 
 /**
- * Cleans up after a killed run. It stops a server that still runs, and waits for it.
- * The lock file may contain a process id that now belongs to another program, and then PostgreSQL refuses to start. So this writes our own id into
- * it, which PostgreSQL recognises as stale. The file must stay: PostgreSQL uses it to find backends that outlived their server.
+ * Cleans up after a killed run. It stops a server that still runs, and waits for it. The lock file may contain a
+ * process id that now belongs to another program, and then PostgreSQL refuses to start. So this writes our own id into
+ * it, which PostgreSQL recognises as stale. The file must stay: PostgreSQL uses it to find backends that outlived their
+ * server.
  */
 export const recover = async (folder: string): Promise<void> => {
   const data = join(folder, "data")
@@ -88,13 +101,25 @@ export const recover = async (folder: string): Promise<void> => {
   }
 }
 
-/** Path of the server's working folder, as the server sees it. On Linux the server then needs no access to the folders above. */
+/**
+ * Path of the server's working folder, as the server sees it. On Linux the server then needs no access to the folders
+ * above.
+ */
 export const folderSeenFrom = (folder: string): string => process.platform === "linux" ? "/proc/self/cwd" : folder
 
 const initArguments = (data: string): ReadonlyArray<string> => {
   const seen = folderSeenFrom(data)
-  return ["-D", seen, `--pwfile=${seen}/../password`, `--username=${USER}`, "--auth=scram-sha-256",
-    "--encoding=UTF8", "--locale=C", "--locale-provider=builtin", "--builtin-locale=C.UTF-8"]
+  return [
+    "-D",
+    seen,
+    `--pwfile=${seen}/../password`,
+    `--username=${USER}`,
+    "--auth=scram-sha-256",
+    "--encoding=UTF8",
+    "--locale=C",
+    "--locale-provider=builtin",
+    "--builtin-locale=C.UTF-8"
+  ]
 }
 
 const makePassword = async (folder: string): Promise<string> => {
@@ -107,7 +132,12 @@ const giveTo = async (uid: number, paths: ReadonlyArray<string>): Promise<void> 
   for (const path of paths) await chown(path, uid, uid)
 }
 
-const runAs = async (uid: number | undefined, cwd: string, file: string, args: ReadonlyArray<string>): Promise<void> => {
+const runAs = async (
+  uid: number | undefined,
+  cwd: string,
+  file: string,
+  args: ReadonlyArray<string>
+): Promise<void> => {
   const identity = uid === undefined ? {} : { uid, gid: uid }
   const env = { ...process.env, LC_ALL: "C", TZ: "UTC" }
   await run(file, args, { cwd, env, timeout: INIT_LIMIT_MS, ...identity })

@@ -2,7 +2,10 @@
 import { execFileSync } from "node:child_process"
 import { readFileSync, readlinkSync } from "node:fs"
 
-/** Start time of the process, in a format that depends on the platform. Undefined if there is no such process, or only a zombie. */
+/**
+ * Start time of the process, in a format that depends on the platform. Undefined if there is no such process, or only a
+ * zombie.
+ */
 export const startTime = (pid: number): string | undefined => {
   if (!isAlive(pid)) return undefined
   if (process.platform === "linux") return linuxStartTime(pid)

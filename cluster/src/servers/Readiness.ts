@@ -27,7 +27,8 @@ const isFree = (port: number): Promise<boolean> =>
   })
 
 /**
- * Starts a server on `port`, or on a free port. If another program takes the free port first, it tries another one. It never replaces a given `port`.
+ * Starts a server on `port`, or on a free port. If another program takes the free port first, it tries another one. It
+ * never replaces a given `port`.
  */
 export const onPort = <A>(
   name: string,
@@ -44,7 +45,10 @@ export const onPort = <A>(
 
 const isPortTaken = (error: ServerError): boolean => /address already in use/i.test(error.output ?? "")
 
-/** Waits until `isReady` returns true. Fails after `limitMs`, or at once if the server ends. Uses the real clock, so tests need `it.live`. */
+/**
+ * Waits until `isReady` returns true. Fails after `limitMs`, or at once if the server ends. Uses the real clock, so
+ * tests need `it.live`.
+ */
 export const awaitReady = (
   server: ServerProcess,
   isReady: () => Promise<boolean>,
@@ -61,7 +65,10 @@ export const awaitReady = (
   )
 }
 
-/** True if a server on the loopback port answers `greeting` with text that contains `expected`. An empty `greeting` sends nothing. */
+/**
+ * True if a server on the loopback port answers `greeting` with text that contains `expected`. An empty `greeting`
+ * sends nothing.
+ */
 export const answers = (port: number, greeting: string, expected: string): Promise<boolean> =>
   new Promise((resolve) => {
     let text = ""

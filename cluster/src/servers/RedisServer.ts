@@ -28,10 +28,17 @@ export interface RedisServer {
 const READY_LIMIT_MS = 15_000
 
 /** Starts a Redis server until the scope closes. With `supervision` it is restarted after a crash. */
-export const start = (options: Options, supervision?: Supervision): Effect.Effect<RedisServer, ServerError, Scope.Scope> =>
+export const start = (
+  options: Options,
+  supervision?: Supervision
+): Effect.Effect<RedisServer, ServerError, Scope.Scope> =>
   supervision === undefined
     ? startOnce(options)
-    : supervise("Redis", (previous) => startOnce(previous === undefined ? options : { ...options, port: previous.port }), supervision)
+    : supervise(
+      "Redis",
+      (previous) => startOnce(previous === undefined ? options : { ...options, port: previous.port }),
+      supervision
+    )
 
 const startOnce = (options: Options) => onPort("Redis", options.port, (port) => startOn(options, port))
 
@@ -44,8 +51,19 @@ const startOn = Effect.fnUntraced(function*(options: Options, port: number) {
   const server = yield* spawn({
     name: "Redis",
     file: program.file,
-    args: ["--port", `${port}`, "--bind", "127.0.0.1", "--dir", ".", "--save", "", "--appendonly", "no",
-      ...(options.args ?? [])],
+    args: [
+      "--port",
+      `${port}`,
+      "--bind",
+      "127.0.0.1",
+      "--dir",
+      ".",
+      "--save",
+      "",
+      "--appendonly",
+      "no",
+      ...(options.args ?? [])
+    ],
     cwd: options.folder,
     env: program.env,
     stop: [["SIGTERM", 5000]]

@@ -1,8 +1,8 @@
 /**
  * Runs a server such as PostgreSQL, Redis or NATS as a child process until the scope ends.
  *
- * Each child has its own session, so that Ctrl-C in a terminal reaches only this process, which then stops the children in order. On Linux the kernel
- * signals the children if this process is killed.
+ * Each child has its own session, so that Ctrl-C in a terminal reaches only this process, which then stops the children
+ * in order. On Linux the kernel signals the children if this process is killed.
  */
 import { Data, Effect, type Scope } from "effect"
 import { type ChildProcess, spawn as spawnChild } from "node:child_process"
@@ -29,7 +29,9 @@ export interface Command {
   readonly env?: Readonly<Record<string, string>>
   /** User id and group id of the server. Only root can set it. */
   readonly uid?: number | undefined
-  /** Signals that stop it, in order, each with a time limit in milliseconds. `SIGKILL` follows if none of them works. */
+  /**
+   * Signals that stop it, in order, each with a time limit in milliseconds. `SIGKILL` follows if none of them works.
+   */
   readonly stop: ReadonlyArray<readonly [NodeJS.Signals, number]>
 }
 
@@ -89,7 +91,9 @@ const startChild = async (command: Command): Promise<Launched> => {
   return { process: running, server, stop: (target) => stopChild(target, command.stop) }
 }
 
-/** Uses `setpriv` (part of util-linux, so on every Debian) to make the kernel signal the server if this process dies. */
+/**
+ * Uses `setpriv` (part of util-linux, so on every Debian) to make the kernel signal the server if this process dies.
+ */
 const withParentDeathSignal = (command: Command) => {
   const setpriv = process.platform === "linux" ? findBinary("setpriv") : undefined
   const signal = command.stop[0]?.[0]

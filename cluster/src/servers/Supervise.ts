@@ -1,6 +1,6 @@
 /**
- * Restarts a child server after a crash, for example when it was killed or its disk is full. The server keeps its port, so clients
- * reconnect by themselves. A server that was stopped on purpose is not restarted.
+ * Restarts a child server after a crash, for example when it was killed or its disk is full. The server keeps its port,
+ * so clients reconnect by themselves. A server that was stopped on purpose is not restarted.
  */
 import * as Logs from "@rookery/observe/Logs"
 import { Cause, Deferred, Effect, type Scope } from "effect"
@@ -18,7 +18,10 @@ export interface Child {
 export interface Supervision {
   /** Failed restarts in a row before we give up. The count starts again after the server has run for a minute. */
   readonly attemptsMax: number
-  /** Pause before the second restart, in milliseconds. It doubles with each further restart, up to 10 s. The first restart has no pause. */
+  /**
+   * Pause before the second restart, in milliseconds. It doubles with each further restart, up to 10 s. The first
+   * restart has no pause.
+   */
   readonly pauseMillis: number
   /** Runs once, when we give up. The error contains the number of attempts and the last failure. */
   readonly onGivenUp: (error: ServerError) => Effect.Effect<void>
@@ -31,8 +34,8 @@ const pauseOf = (attempt: number, { pauseMillis }: Supervision): number =>
   attempt === 1 ? 0 : Math.min(pauseMillisMax, pauseMillis * 2 ** (attempt - 2))
 
 /**
- * Starts a server, and restarts it until the scope closes. Fails if the first start fails. `start` gets the previous run, so that it can
- * use the same port and data; undefined at the first start.
+ * Starts a server, and restarts it until the scope closes. Fails if the first start fails. `start` gets the previous
+ * run, so that it can use the same port and data; undefined at the first start.
  */
 export const supervise = <A extends { readonly process: Child }>(
   name: string,
@@ -54,8 +57,16 @@ export const supervise = <A extends { readonly process: Child }>(
       yield* Deferred.succeed(first, server)
       const how = yield* server.process.ended
       if (server.process.wasStopped?.() === true) return
-      return yield* new ServerError({ server: name, reason: `ended by itself (${how})`, output: server.process.output() })
-    })).pipe(Effect.catchDefect((defect) => Effect.fail(new ServerError({ server: name, reason: Cause.pretty(Cause.die(defect)) }))))
+      return yield* new ServerError({
+        server: name,
+        reason: `ended by itself (${how})`,
+        output: server.process.output()
+      })
+    })).pipe(
+      Effect.catchDefect((defect) =>
+        Effect.fail(new ServerError({ server: name, reason: Cause.pretty(Cause.die(defect)) }))
+      )
+    )
 
     const keepRunning = Effect.gen(function*() {
       let attempt = 0

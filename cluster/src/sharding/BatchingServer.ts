@@ -1,4 +1,7 @@
-/** A TCP server that sends all answers of one turn of the event loop together. One group commit can finish hundreds of calls at once. */
+/**
+ * A TCP server that sends all answers of one turn of the event loop together. One group commit can finish hundreds of
+ * calls at once.
+ */
 import * as NodeSocket from "@effect/platform-node/NodeSocket"
 import * as NodeSocketServer from "@effect/platform-node/NodeSocketServer"
 import { Effect, Layer, Option } from "effect"

@@ -10,39 +10,59 @@
  * Messages are not stored. What must not be lost is in the outbox.
  */
 import { Effect, type Latch, Layer } from "effect"
-import { MessageStorage, RunnerAddress, type Runners, RunnerServer, type RunnerStorage, ShardingConfig } from "effect/cluster"
+import {
+  MessageStorage,
+  RunnerAddress,
+  type Runners,
+  RunnerServer,
+  type RunnerStorage,
+  ShardingConfig
+} from "effect/cluster"
 import { RpcSerialization, RpcServer } from "effect/rpc"
 import { SocketServer } from "effect/socket"
 import { closesWithin } from "../dependencies/ClosesWithin.ts"
-import * as FairScheduler from "./FairScheduler.ts"
+import { CannotListen } from "../programs/ListenError.ts"
 import * as BatchingServer from "./BatchingServer.ts"
+import * as FairScheduler from "./FairScheduler.ts"
 import * as GuardedRunners from "./GuardedRunners.ts"
 import * as Handover from "./Handover.ts"
-import { CannotListen } from "../programs/ListenError.ts"
 import * as MemberStorage from "./MemberStorage.ts"
 import * as ReadOnlyShards from "./ReadOnlyShards.ts"
 import * as RunnerConnections from "./RunnerConnections.ts"
 import * as RunnerProbe from "./RunnerProbe.ts"
 import * as RunnerWeights from "./RunnerWeights.ts"
-import { type Knobs, type Member, clusterConfig } from "./ShardingSettings.ts"
+import { clusterConfig, type Knobs, type Member } from "./ShardingSettings.ts"
 
 /** On closing, the server waits for its peers. One of them may be a paused process. */
 const CLOSE_LIMIT_MS = 2000
 
-/** Needs a `SqlClient`, and uses a `Bus` if there is one. `registered` opens when the process may send messages. Wait for it before serving clients. */
+/**
+ * Needs a `SqlClient`, and uses a `Bus` if there is one. `registered` opens when the process may send messages. Wait
+ * for it before serving clients.
+ */
 export const layer = (knobs: Knobs, member: Member, registered: Latch.Latch) => {
   const address = RunnerAddress.make(member.host, member.port)
   const host = member.listenHost ?? member.host
   const settings = { host: member.listenHost === undefined ? "RUNNER_HOST" : "RUNNER_LISTEN_HOST", port: "RUNNER_PORT" }
   const listening = BatchingServer.layer({ host, port: member.port }).pipe(
-    Layer.catch((error) => Layer.effect(SocketServer.SocketServer, Effect.fail(new CannotListen({ host, port: member.port, settings, error }))))
+    Layer.catch((error) =>
+      Layer.effect(
+        SocketServer.SocketServer,
+        Effect.fail(new CannotListen({ host, port: member.port, settings, error }))
+      )
+    )
   )
   const server = RunnerServer.layer.pipe(Layer.provide(RpcServer.layerProtocolSocketServer))
   const watch = member.holdsShards ? RunnerProbe.layerWatch(address) : Layer.empty
-  // Runners repeat their messages from the outbox, and send one delivery at a time to each shard. So they need no breakers.
-  const guards: Layer.Layer<never, never, Runners.Runners | RunnerStorage.RunnerStorage> =
-    member.holdsShards ? ReadOnlyShards.layer(knobs) : GuardedRunners.layer(knobs)
-  const sharding = FairScheduler.sharding.pipe(Layer.provide([Handover.layerClock, RunnerWeights.layer]), Layer.provide(guards))
+  // Runners repeat their messages from the outbox, and send one delivery at a time to each shard. So they need no
+  // breakers.
+  const guards: Layer.Layer<never, never, Runners.Runners | RunnerStorage.RunnerStorage> = member.holdsShards
+    ? ReadOnlyShards.layer(knobs)
+    : GuardedRunners.layer(knobs)
+  const sharding = FairScheduler.sharding.pipe(
+    Layer.provide([Handover.layerClock, RunnerWeights.layer]),
+    Layer.provide(guards)
+  )
   return Layer.merge(closesWithin(server, CLOSE_LIMIT_MS), watch).pipe(
     Layer.provideMerge(Layer.provideMerge(sharding, RunnerConnections.layer)),
     // Listen before registering: other members connect as soon as a member is registered.

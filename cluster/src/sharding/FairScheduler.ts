@@ -1,6 +1,6 @@
 /**
- * A scheduler that runs a limited number of a fiber's tasks in each turn of the event loop.
- * Effect's own scheduler runs all of them at once. When 1,700 idle actors closed in one turn, the process answered nobody for 40 to 70 ms.
+ * A scheduler that runs a limited number of a fiber's tasks in each turn of the event loop. Effect's own scheduler runs
+ * all of them at once. When 1,700 idle actors closed in one turn, the process answered nobody for 40 to 70 ms.
  */
 import { Layer, Scheduler } from "effect"
 import { Sharding } from "effect/cluster"

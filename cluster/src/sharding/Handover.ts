@@ -1,9 +1,9 @@
 /**
  * Moves shards between runners with short pauses (decision 172).
  *
- * A runner starts on standby: it is a member and can send messages, but has no shards. It then takes its shards in steps, and gives them
- * away in steps before it stops. Each change is announced on the bus, so that all members act on it together. Without the bus, they notice it
- * at their next regular read.
+ * A runner starts on standby: it is a member and can send messages, but has no shards. It then takes its shards in
+ * steps, and gives them away in steps before it stops. Each change is announced on the bus, so that all members act on
+ * it together. Without the bus, they notice it at their next regular read.
  */
 import { Bus } from "@rookery/bus/Bus"
 import { Clock, Context, Duration, Effect, Equal, FiberHandle, Latch, Layer, Option, Schedule, Stream } from "effect"
@@ -36,8 +36,15 @@ const makeAnnouncements = Effect.gen(function*() {
   const bus = Option.getOrUndefined(yield* Effect.serviceOption(Bus))
   if (bus === undefined) return { membersChanged, announce: membersChanged.open }
   const log = (error: unknown) => Effect.logDebug("Changes of members are not announced", error)
-  yield* Stream.unwrap(bus.subscribe(SUBJECT)).pipe(Stream.runForEach(() => membersChanged.open), Effect.catch(log), Effect.forkScoped)
-  return { membersChanged, announce: Effect.andThen(Effect.catch(bus.publish(SUBJECT, new Uint8Array(0)), log), membersChanged.open) }
+  yield* Stream.unwrap(bus.subscribe(SUBJECT)).pipe(
+    Stream.runForEach(() => membersChanged.open),
+    Effect.catch(log),
+    Effect.forkScoped
+  )
+  return {
+    membersChanged,
+    announce: Effect.andThen(Effect.catch(bus.publish(SUBJECT, new Uint8Array(0)), log), membersChanged.open)
+  }
 })
 
 /** Records which shards this runner has locked, and how its attempts went. */
@@ -63,7 +70,10 @@ const trackLocks = (storage: Storage) => {
   return { held, operations, lockRetryMillis }
 }
 
-/** Wraps the storage of members. `join` and `leave` take `millis` each. Without it, a runner has its shards from the start. */
+/**
+ * Wraps the storage of members. `join` and `leave` take `millis` each. Without it, a runner has its shards from the
+ * start.
+ */
 export const layer = (millis: number | undefined) =>
   Layer.effectContext(Effect.gen(function*() {
     const storage = yield* RunnerStorage.RunnerStorage
@@ -76,11 +86,18 @@ export const layer = (millis: number | undefined) =>
 
     const register = Effect.suspend(() => Effect.tap(storage.register(ownEntry(config, step / STEPS), true), announce))
     const goTo = (next: number) => Effect.andThen(Effect.sync(() => void (step = next)), Effect.asVoid(register))
-    const others = Effect.map(storage.getRunners, (members) =>
-      members.flatMap(([member, healthy]) => healthy && !Equal.equals(member.address, self) ? [member] : []))
+    const others = Effect.map(
+      storage.getRunners,
+      (members) =>
+        members.flatMap(([member, healthy]) => healthy && !Equal.equals(member.address, self) ? [member] : [])
+    )
     /** Steps need another runner, and are only worth their time if there is a front. */
-    const mayStep = Effect.map(others, (members) =>
-      members.some(takesShards) && members.some((member) => !takesShards(member) && member.weight > 0) && !members.some(needsFixedWeights))
+    const mayStep = Effect.map(
+      others,
+      (members) =>
+        members.some(takesShards) && members.some((member) => !takesShards(member) && member.weight > 0) &&
+        !members.some(needsFixedWeights)
+    )
 
     /** Makes all steps towards `goal` but the last one. */
     const approach = Effect.fnUntraced(function*(goal: number) {
@@ -101,7 +118,8 @@ export const layer = (millis: number | undefined) =>
       yield* goTo(STEPS)
     })
 
-    // After a long pause, a runner refuses reads for two refreshes of its locks (`PauseGuard.ts`). Until then, the others keep its shards.
+    // After a long pause, a runner refuses reads for two refreshes of its locks (`PauseGuard.ts`). Until then, the
+    // others keep its shards.
     const rejoin = Effect.gen(function*() {
       if ((yield* others).some(takesShards)) yield* Effect.sleep(2 * Duration.toMillis(config.shardLockRefreshInterval))
       yield* join
@@ -112,7 +130,9 @@ export const layer = (millis: number | undefined) =>
       const now = yield* Clock.currentTimeMillis
       const hasExpired = now - lastAwakeAt > Duration.toMillis(config.shardLockExpiration)
       lastAwakeAt = now
-      if (hasExpired && millis !== undefined && step === STEPS) yield* Effect.ensuring(goTo(0), FiberHandle.run(rejoining, rejoin))
+      if (hasExpired && millis !== undefined && step === STEPS) {
+        yield* Effect.ensuring(goTo(0), FiberHandle.run(rejoining, rejoin))
+      }
     })
 
     const leave = Effect.gen(function*() {
@@ -125,7 +145,9 @@ export const layer = (millis: number | undefined) =>
     }).pipe(
       Effect.interruptible,
       Effect.timeout((millis ?? 0) + LEAVE_LIMIT_MS),
-      Effect.catch((error) => Effect.logWarning("the shards were not handed over; they move when this runner has ended", error))
+      Effect.catch((error) =>
+        Effect.logWarning("the shards were not handed over; they move when this runner has ended", error)
+      )
     )
 
     const wrapped = RunnerStorage.RunnerStorage.of({
@@ -133,10 +155,16 @@ export const layer = (millis: number | undefined) =>
       ...operations,
       register: () => Effect.andThen(standByAfterPause, register),
       refresh: (address, shards) => Effect.andThen(standByAfterPause, storage.refresh(address, shards)),
-      // Without healthy members, Effect marks itself healthy after each read. An announcement would start the next read at once.
-      setRunnerHealth: (address, healthy) => Effect.tap(storage.setRunnerHealth(address, healthy), Equal.equals(address, self) ? Effect.void : announce)
+      // Without healthy members, Effect marks itself healthy after each read. An announcement would start the next read
+      // at once.
+      setRunnerHealth: (address, healthy) =>
+        Effect.tap(storage.setRunnerHealth(address, healthy), Equal.equals(address, self) ? Effect.void : announce)
     })
-    const clock = ShardingClock.make(yield* Clock.Clock, { membersInterval: config.refreshAssignmentsInterval, membersChanged, lockRetryMillis })
+    const clock = ShardingClock.make(yield* Clock.Clock, {
+      membersInterval: config.refreshAssignmentsInterval,
+      membersChanged,
+      lockRetryMillis
+    })
     return Context.make(RunnerStorage.RunnerStorage, wrapped).pipe(Context.add(Handover, { join, leave, clock }))
   }))
 

@@ -2,7 +2,7 @@
 import { Layer } from "effect"
 import { MessageStorage, RunnerHealth, Runners, RunnerStorage, type Sharding, ShardingConfig } from "effect/cluster"
 import * as FairScheduler from "./FairScheduler.ts"
-import { singleProcessConfig, type Knobs } from "./ShardingSettings.ts"
+import { type Knobs, singleProcessConfig } from "./ShardingSettings.ts"
 
 export const layer = (
   knobs: Knobs

@@ -1,9 +1,9 @@
 /**
  * Keeps the list of members and the shard locks in Postgres, and gives each member a unique machine number.
  *
- * Senders make request ids from a 10-bit machine number. If two senders have the same number, they can make the same id, and a runner then confuses
- * their requests. So every member gets its number from the row that it registers. If a living member already has the number (the row numbers differ
- * by a multiple of 1,024), the new member registers again.
+ * Senders make request ids from a 10-bit machine number. If two senders have the same number, they can make the same
+ * id, and a runner then confuses their requests. So every member gets its number from the row that it registers. If a
+ * living member already has the number (the row numbers differ by a multiple of 1,024), the new member registers again.
  */
 import { Effect, type Latch, Layer } from "effect"
 import { MachineId, RunnerStorage, type ShardingConfig, SqlRunnerStorage } from "effect/cluster"
@@ -24,14 +24,16 @@ export const layer = (
     Effect.gen(function*() {
       const storage = yield* SqlRunnerStorage.make({ prefix: MEMBERS_PREFIX })
       const sql = yield* SqlClient.SqlClient
-      const register: RunnerStorage.RunnerStorage["Service"]["register"] = Effect.fnUntraced(function*(runner, healthy) {
-        for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-          const machine = yield* storage.register(runner, healthy)
-          if (!(yield* isShared(sql, machine))) return MachineId.make(machine % MACHINES)
-          yield* storage.unregister(runner.address)
+      const register: RunnerStorage.RunnerStorage["Service"]["register"] = Effect.fnUntraced(
+        function*(runner, healthy) {
+          for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            const machine = yield* storage.register(runner, healthy)
+            if (!(yield* isShared(sql, machine))) return MachineId.make(machine % MACHINES)
+            yield* storage.unregister(runner.address)
+          }
+          return yield* Effect.die(new Error(`no free machine number in ${ATTEMPTS_MAX} attempts`))
         }
-        return yield* Effect.die(new Error(`no free machine number in ${ATTEMPTS_MAX} attempts`))
-      })
+      )
       return RunnerStorage.RunnerStorage.of({
         ...storage,
         register: (runner, healthy) => Effect.tap(register(runner, healthy), () => registered.open)

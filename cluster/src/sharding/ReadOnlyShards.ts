@@ -1,7 +1,8 @@
 /**
  * Lets a runner keep its shards while Postgres is away, so that it can still answer reads from memory (decision 155).
  *
- * Effect's cluster drops all shards as soon as it cannot refresh their locks. This layer reports that failure only when Postgres is back.
+ * Effect's cluster drops all shards as soon as it cannot refresh their locks. This layer reports that failure only when
+ * Postgres is back.
  */
 import * as ClusterHealth from "@rookery/observe/ClusterHealth"
 import { Effect, Layer, Schedule } from "effect"
@@ -14,7 +15,9 @@ type Refresh = RunnerStorage.RunnerStorage["Service"]["refresh"]
 const timeShare = 0.95
 const retries = Schedule.spaced("100 millis")
 
-const locksLost = new ClusterError.PersistenceError({ cause: new Error("the shard locks were lost while Postgres was away") })
+const locksLost = new ClusterError.PersistenceError({
+  cause: new Error("the shard locks were lost while Postgres was away")
+})
 
 /** Wraps the refresh of locks. `millisMax` is the cluster's time limit for it. */
 export const keepInOutage = (refresh: Refresh, millisMax: number): Refresh => (address, shardIds) =>
@@ -32,7 +35,8 @@ export const keepInOutage = (refresh: Refresh, millisMax: number): Refresh => (a
       return shards
     })
     const attempt = state.locksLostAt === undefined
-      // A short restart of Postgres costs no shards: this runner's heartbeat is valid for longer than these retries take.
+      // A short restart of Postgres costs no shards: this runner's heartbeat is valid for longer than these retries
+      // take.
       ? Effect.retry(refresh(address, shards), retries)
       // Another runner may have had the shards meanwhile, so they must start anew.
       : Effect.andThen(Effect.retry(probe, retries), Effect.fail(locksLost))
@@ -40,8 +44,11 @@ export const keepInOutage = (refresh: Refresh, millisMax: number): Refresh => (a
   })
 
 export const layer = (knobs: Knobs): Layer.Layer<RunnerStorage.RunnerStorage, never, RunnerStorage.RunnerStorage> =>
-  Layer.effect(RunnerStorage.RunnerStorage, Effect.map(RunnerStorage.RunnerStorage, (storage) => ({
-    ...storage,
-    // The cluster computes its limit in the same way, but does not export it.
-    refresh: keepInOutage(storage.refresh, Math.min(knobs.lockRefreshMillis, knobs.lockExpirationMillis / 3))
-  })))
+  Layer.effect(
+    RunnerStorage.RunnerStorage,
+    Effect.map(RunnerStorage.RunnerStorage, (storage) => ({
+      ...storage,
+      // The cluster computes its limit in the same way, but does not export it.
+      refresh: keepInOutage(storage.refresh, Math.min(knobs.lockRefreshMillis, knobs.lockExpirationMillis / 3))
+    }))
+  )

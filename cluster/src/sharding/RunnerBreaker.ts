@@ -1,8 +1,9 @@
 /**
  * A front's circuit breaker and throttles for one runner (decision 154).
  *
- * It judges the runner by pings. An actor's answer may also wait for Postgres or for the lock of a shard, but a ping waits only for the
- * runner's event loop. It counts time in ticks, so a pause of this front is one tick, however long it was.
+ * It judges the runner by pings. An actor's answer may also wait for Postgres or for the lock of a shard, but a ping
+ * waits only for the runner's event loop. It counts time in ticks, so a pause of this front is one tick, however long
+ * it was.
  */
 import * as ClientThrottle from "@rookery/domain/admission/ClientThrottle"
 import * as Breaker from "@rookery/observe/Breaker"
@@ -73,7 +74,9 @@ export const make = ({ address, failoverMillis, now, ping }: Options): RunnerBre
     if (silentTicks === silentTicksMax) breaker.setOpen(true)
     // If requests still come, the runner still has shards.
     if (silentTicks === failoverTicks && unusedTicks < silentTicksMax) {
-      yield* Effect.annotateLogs(Effect.logWarning(Logs.names.runnerUnreachable), { runner: `${address.host}:${address.port}` })
+      yield* Effect.annotateLogs(Effect.logWarning(Logs.names.runnerUnreachable), {
+        runner: `${address.host}:${address.port}`
+      })
     }
     if (isPinging || (inFlight === 0 && silentTicks === undefined && latePings === 0)) return
     isPinging = true
@@ -86,7 +89,8 @@ export const make = ({ address, failoverMillis, now, ping }: Options): RunnerBre
   })
 
   const refuse = (actor: EntityAddress.EntityAddress): Send => {
-    // The cluster repeats the request after this error. So it waits here, and reaches the next owner of its shard without delay.
+    // The cluster repeats the request after this error. So it waits here, and reaches the next owner of its shard
+    // without delay.
     if (silentTicks! < failoverTicks) return Effect.fail(new ClusterError.RunnerUnavailable({ address }))
     breaker.refuse()
     return Effect.fail(new NotSent({ address: actor }))
@@ -95,11 +99,19 @@ export const make = ({ address, failoverMillis, now, ping }: Options): RunnerBre
     if (!throttles.has(kind)) throttles.set(kind, ClientThrottle.make(Math.random))
     return throttles.get(kind)!
   }
-  /** Whether the runner refused the request, or is so overloaded that the caller gave up. A shard that moves is no refusal. */
-  const isRefusal = (cause: Cause.Cause<Effect.Error<Send>>): boolean => tagOf(cause) === "MailboxFull" || (isOverloaded() && Cause.hasInterrupts(cause))
+  /**
+   * Whether the runner refused the request, or is so overloaded that the caller gave up. A shard that moves is no
+   * refusal.
+   */
+  const isRefusal = (cause: Cause.Cause<Effect.Error<Send>>): boolean =>
+    tagOf(cause) === "MailboxFull" || (isOverloaded() && Cause.hasInterrupts(cause))
 
   return {
-    watch: tick.pipe(Effect.repeat({ until: () => unusedTicks >= unusedTicksMax }), Effect.ensuring(forget), Effect.asVoid),
+    watch: tick.pipe(
+      Effect.repeat({ until: () => unusedTicks >= unusedTicksMax }),
+      Effect.ensuring(forget),
+      Effect.asVoid
+    ),
     guard: (actor, send) =>
       Effect.suspend(() => {
         unusedTicks = 0

@@ -1,8 +1,9 @@
 /**
  * The connections of a member to runners.
  *
- * When a runner loses its shards, Effect sends new messages elsewhere, but still waits for earlier ones. If the runner hangs, they block their
- * queues and event feeds until it continues. So this module closes those connections, and Effect sends the messages to the new owners.
+ * When a runner loses its shards, Effect sends new messages elsewhere, but still waits for earlier ones. If the runner
+ * hangs, they block their queues and event feeds until it continues. So this module closes those connections, and
+ * Effect sends the messages to the new owners.
  */
 import * as NodeSocket from "@effect/platform-node/NodeSocket"
 import { Effect, Equal, Layer } from "effect"
@@ -25,7 +26,10 @@ const makeProtocol = (connections: Connections) =>
       codecFor: serialization.codecFor,
       make: Effect.fnUntraced(function*(address: RunnerAddress.RunnerAddress) {
         const closer = new AbortController()
-        yield* Effect.acquireRelease(Effect.sync(() => connections.set(closer, address)), () => Effect.sync(() => connections.delete(closer)))
+        yield* Effect.acquireRelease(
+          Effect.sync(() => connections.set(closer, address)),
+          () => Effect.sync(() => connections.delete(closer))
+        )
         const socket = yield* NodeSocket.makeNet({
           host: address.host,
           port: address.port,

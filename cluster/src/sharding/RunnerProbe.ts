@@ -1,8 +1,8 @@
 /**
  * Detects a dead runner before its lease expires.
  *
- * If the process is gone, its port refuses TCP connections at once. A paused or hanging process still accepts them. It keeps its shards until the
- * lease expires, so a long pause is never mistaken for a death.
+ * If the process is gone, its port refuses TCP connections at once. A paused or hanging process still accepts them. It
+ * keeps its shards until the lease expires, so a long pause is never mistaken for a death.
  */
 import * as Logs from "@rookery/observe/Logs"
 import { Effect, Layer, Schedule } from "effect"
@@ -15,7 +15,10 @@ const CONNECT_LIMIT_MS = 1000
 const ATTEMPTS = 3
 const BETWEEN_ATTEMPTS = "100 millis"
 const WATCH_INTERVAL = "400 millis"
-/** Number of neighbours that each runner watches. It is constant, so the work does not grow with the square of the runners. */
+/**
+ * Number of neighbours that each runner watches. It is constant, so the work does not grow with the square of the
+ * runners.
+ */
 const WATCHED_MAX = 3
 
 const connects = (address: RunnerAddress.RunnerAddress): Effect.Effect<void, Error> =>
@@ -42,8 +45,8 @@ const isAlive = (address: RunnerAddress.RunnerAddress): Effect.Effect<boolean> =
 export const layerHealth: Layer.Layer<RunnerHealth.RunnerHealth> = Layer.succeed(RunnerHealth.RunnerHealth, { isAlive })
 
 /**
- * Watches the next few runners after `self` in the order of their names. The cluster's own check runs on one runner only. If that runner dies, nobody
- * would check until its lease expires.
+ * Watches the next few runners after `self` in the order of their names. The cluster's own check runs on one runner
+ * only. If that runner dies, nobody would check until its lease expires.
  */
 export const layerWatch = (self: RunnerAddress.RunnerAddress): Layer.Layer<never, never, RunnerStorage.RunnerStorage> =>
   Layer.effectDiscard(Effect.gen(function*() {
@@ -54,9 +57,13 @@ export const layerWatch = (self: RunnerAddress.RunnerAddress): Layer.Layer<never
         Effect.andThen(storage.setRunnerHealth(address, false))
       )
     const look = Effect.gen(function*() {
-      const gone = yield* Effect.filter(yield* neighboursOf(self), (address) => Effect.map(isAlive(address), (alive) => !alive), {
-        concurrency: WATCHED_MAX
-      })
+      const gone = yield* Effect.filter(
+        yield* neighboursOf(self),
+        (address) => Effect.map(isAlive(address), (alive) => !alive),
+        {
+          concurrency: WATCHED_MAX
+        }
+      )
       yield* Effect.forEach(gone, report, { discard: true })
     })
     yield* look.pipe(

@@ -1,13 +1,17 @@
 /**
  * Lets a runner change its weight, and so its share of the shards (decision 172).
  *
- * Effect takes a runner with a new weight for another runner. It puts the new entry into its hash ring, and then removes the previous entry
- * from the rings of that entry's groups. Both have the same address, so the runner would lose all shards. Therefore we empty those groups first.
+ * Effect takes a runner with a new weight for another runner. It puts the new entry into its hash ring, and then
+ * removes the previous entry from the rings of that entry's groups. Both have the same address, so the runner would
+ * lose all shards. Therefore we empty those groups first.
  */
 import { Effect, Equal, Layer, Option } from "effect"
 import { Runner, RunnerStorage, ShardingConfig } from "effect/cluster"
 
-/** The weight of a member that neither starts nor stops. It is not quite 1, so that we can tell it from members of earlier versions. */
+/**
+ * The weight of a member that neither starts nor stops. It is not quite 1, so that we can tell it from members of
+ * earlier versions.
+ */
 export const FULL = 1023 / 1024
 
 /** Whether the member is of a version without this module. It only understands weights that change from or to 0. */
@@ -24,7 +28,10 @@ export const ownEntry = (config: ShardingConfig.ShardingConfig["Service"], share
     weight: share * config.runnerShardWeight
   })
 
-/** The list of members as sharding must see it. Provide it to nothing else, since each read prepares the entries of the previous one. */
+/**
+ * The list of members as sharding must see it. Provide it to nothing else, since each read prepares the entries of the
+ * previous one.
+ */
 export const layer = Layer.effect(
   RunnerStorage.RunnerStorage,
   Effect.gen(function*() {
@@ -39,7 +46,8 @@ export const layer = Layer.effect(
         const entry = Runner.make({ ...member, groups: [...member.groups] })
         groupsByAddress.set(String(member.address), entry.groups as Array<string>)
         if (healthy && takesShards(member)) previous.get(String(member.address))?.splice(0)
-        // Effect registers again and again until it finds itself with its full weight. An entry without groups is enough.
+        // Effect registers again and again until it finds itself with its full weight. An entry without groups is
+        // enough.
         const isSelfMissing = Equal.equals(member.address, self.address) && member.weight !== self.weight
         return isSelfMissing ? [[entry, healthy], [self, false]] : [[entry, healthy]]
       })

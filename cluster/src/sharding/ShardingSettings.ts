@@ -24,8 +24,8 @@ export interface Knobs {
   /** An actor closes after being idle for this long. Effect checks about every 5 s. */
   readonly entityIdleMillis: number
   /**
-   * How long a silent runner (paused, or without the database) keeps its shards, and how often it renews its locks. A shorter time recovers sooner; a
-   * longer one tolerates longer pauses.
+   * How long a silent runner (paused, or without the database) keeps its shards, and how often it renews its locks. A
+   * shorter time recovers sooner; a longer one tolerates longer pauses.
    */
   readonly lockExpirationMillis: number
   readonly lockRefreshMillis: number

@@ -1,6 +1,6 @@
 /**
- * Logs runners that hang. Their ports still accept connections, so only a message shows it. Their shards stay until their locks expire,
- * since a short pause costs less than loading all their timelines elsewhere.
+ * Logs runners that hang. Their ports still accept connections, so only a message shows it. Their shards stay until
+ * their locks expire, since a short pause costs less than loading all their timelines elsewhere.
  */
 import * as Logs from "@rookery/observe/Logs"
 import { Effect, FiberMap, Schedule } from "effect"
@@ -26,19 +26,31 @@ const watchOne = (runners: Runners.Runners["Service"], address: RunnerAddress.Ru
     // A broken connection is no silence: `RunnerProbe` reports runners that have ended.
     const hasAnswered = yield* Effect.raceFirst(Effect.isSuccess(runners.ping(address)), timer)
     if (!hasAnswered || silentSince === undefined) return
-    yield* Effect.annotateLogs(Effect.logInfo(Logs.names.runnerBack), { millis: Math.round(performance.now() - silentSince) })
+    yield* Effect.annotateLogs(Effect.logInfo(Logs.names.runnerBack), {
+      millis: Math.round(performance.now() - silentSince)
+    })
     silentSince = undefined
-  }).pipe(Effect.repeat(Schedule.spaced(PING_INTERVAL_MS)), Effect.annotateLogs({ runner: RunnerProbe.nameOf(address) }))
+  }).pipe(
+    Effect.repeat(Schedule.spaced(PING_INTERVAL_MS)),
+    Effect.annotateLogs({ runner: RunnerProbe.nameOf(address) })
+  )
 }
 
-/** Watches the next few runners after `self` until the scope closes. Fronts do it too, since a cluster may have only one runner. */
+/**
+ * Watches the next few runners after `self` until the scope closes. Fronts do it too, since a cluster may have only one
+ * runner.
+ */
 export const watch = Effect.fnUntraced(function*(self: RunnerAddress.RunnerAddress) {
   const runners = yield* Runners.Runners
   const watched = yield* FiberMap.make<string>()
   const update = Effect.gen(function*() {
-    const wanted = new Map((yield* RunnerProbe.neighboursOf(self)).map((address) => [RunnerProbe.nameOf(address), address]))
+    const wanted = new Map(
+      (yield* RunnerProbe.neighboursOf(self)).map((address) => [RunnerProbe.nameOf(address), address])
+    )
     for (const [name] of [...watched]) if (!wanted.has(name)) yield* FiberMap.remove(watched, name)
-    for (const [name, address] of wanted) yield* FiberMap.run(watched, name, watchOne(runners, address), { onlyIfMissing: true })
+    for (const [name, address] of wanted) {
+      yield* FiberMap.run(watched, name, watchOne(runners, address), { onlyIfMissing: true })
+    }
   })
   yield* update.pipe(
     Effect.catch((error) => Effect.logDebug("Reading the runners failed", error)),

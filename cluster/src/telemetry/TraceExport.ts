@@ -1,4 +1,7 @@
-/** Sends traces to a collector, as OTLP over HTTP. If it fails four times, the exporter drops spans for a minute. Requests never wait for it. */
+/**
+ * Sends traces to a collector, as OTLP over HTTP. If it fails four times, the exporter drops spans for a minute.
+ * Requests never wait for it.
+ */
 import type { Configuration } from "@rookery/config/Load"
 import * as Logs from "@rookery/observe/Logs"
 import * as Metrics from "@rookery/observe/Metrics"
@@ -24,17 +27,23 @@ const watched = (client: HttpClient.HttpClient): HttpClient.HttpClient => {
       return isFailing ? Effect.logWarning(Logs.names.tracesLost, error) : Effect.logInfo(Logs.names.tracesBack)
     })
   return HttpClient.transform(client, (answer, request) => {
-    const tooSlow = () => new HttpClientError.TransportError({ request, description: `no answer in ${answerMillisMax} ms` })
+    const tooSlow = () =>
+      new HttpClientError.TransportError({ request, description: `no answer in ${answerMillisMax} ms` })
     return answer.pipe(
       Effect.tap((response) => response.arrayBuffer),
-      Effect.timeoutOrElse({ duration: answerMillisMax, orElse: () => Effect.fail(new HttpClientError.HttpClientError({ reason: tooSlow() })) }),
+      Effect.timeoutOrElse({
+        duration: answerMillisMax,
+        orElse: () => Effect.fail(new HttpClientError.HttpClientError({ reason: tooSlow() }))
+      }),
       Effect.tap(({ status }) => note(status < 300 ? undefined : new Error(`the collector answers ${status}`))),
       Effect.tapError(note)
     )
   })
 }
 
-/** The Postgres driver ignores the URL when it sets these, and names `postgres` on `localhost:5432` for every database. */
+/**
+ * The Postgres driver ignores the URL when it sets these, and names `postgres` on `localhost:5432` for every database.
+ */
 const guessedByDriver = new Set(["server.address", "server.port", "db.namespace"])
 
 const withoutGuesses = (tracer: Tracer.Tracer): Tracer.Tracer =>
@@ -53,7 +62,9 @@ export const start = Effect.fnUntraced(function*(
   service: { readonly serviceName: string; readonly serviceVersion: string }
 ): Effect.fn.Return<void, never, Scope.Scope> {
   if (traceEndpoint === undefined) return
-  const services = yield* Layer.build(Layer.mergeAll(OtlpExporter.layerFlusher, OtlpSerialization.layerJson, FetchHttpClient.layer))
+  const services = yield* Layer.build(
+    Layer.mergeAll(OtlpExporter.layerFlusher, OtlpSerialization.layerJson, FetchHttpClient.layer)
+  )
   const tracer = yield* OtlpTracer.make({
     url: `${traceEndpoint.replace(/\/$/, "")}/v1/traces`,
     headers: traceHeaders && Redacted.value(traceHeaders),

@@ -12,14 +12,24 @@ import * as Restore from "../../src/backup/Restore.ts"
 const folder = mkdtempSync(join(tmpdir(), "rookery-backup-"))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-const layout = { schema: "9999_future", tables: [{ name: "posts", columns: ["text"] }], partitions: [], sequences: [], functions: [], triggers: [] }
+const layout = {
+  schema: "9999_future",
+  tables: [{ name: "posts", columns: ["text"] }],
+  partitions: [],
+  sequences: [],
+  functions: [],
+  triggers: []
+}
 const key = `ab/7-${"ab".repeat(16)}-original.webp`
 const entries: ReadonlyArray<BackupFile.Entry> = [
   { kind: "header", header: { createdAt: "2026-01-01T00:00:00.000Z", hasPictures: true, layout } },
   { kind: "rows", table: "posts", json: JSON.stringify([["heron\t\n"], ["🐦".repeat(200_000)]]) },
   { kind: "picture", key, bytes: randomBytes(300_000) }
 ]
-const encoded = Effect.map(Stream.runCollect(BackupFile.encode(Stream.fromIterable(entries))), (chunks) => Buffer.concat(chunks))
+const encoded = Effect.map(
+  Stream.runCollect(BackupFile.encode(Stream.fromIterable(entries))),
+  (chunks) => Buffer.concat(chunks)
+)
 
 const fileWith = (bytes: Uint8Array | string): string => {
   writeFileSync(join(folder, "backup"), bytes)
@@ -35,7 +45,8 @@ describe("the file of a backup", () => {
   it.live("is refused with a reason if it is cut, changed, foreign or too new", () =>
     Effect.gen(function*() {
       const whole = yield* encoded
-      const changed = (from: string | RegExp, to: string) => zstdCompressSync(zstdDecompressSync(whole).toString().replace(from, to))
+      const changed = (from: string | RegExp, to: string) =>
+        zstdCompressSync(zstdDecompressSync(whole).toString().replace(from, to))
       const cases: ReadonlyArray<readonly [Uint8Array | string, string]> = [
         ["", "is damaged"],
         ["PGDMP, a dump of another tool", "is not a backup"],
@@ -47,6 +58,8 @@ describe("the file of a backup", () => {
         [changed("backup\t1", "backup\t2"), "a newer Rookery wrote"],
         [whole, "9999_future of a newer Rookery"]
       ]
-      for (const [bytes, reason] of cases) assert.include((yield* Effect.flip(Restore.check(fileWith(bytes), () => {}))).message, reason)
+      for (const [bytes, reason] of cases) {
+        assert.include((yield* Effect.flip(Restore.check(fileWith(bytes), () => {}))).message, reason)
+      }
     }))
 })

@@ -10,7 +10,10 @@ import { TestClock, TestConsole } from "effect/testing"
 
 const refused = Object.assign(new Error("connect ECONNREFUSED"), { code: "ECONNREFUSED" })
 const ofAbsence = new StoreError({ operation: "test", cause: refused })
-const diskFull = new SqlError.UnknownError({ cause: new Error("could not write init file: No space left on device"), operation: "connect" })
+const diskFull = new SqlError.UnknownError({
+  cause: new Error("could not write init file: No space left on device"),
+  operation: "connect"
+})
 const ofFullDisk = new StoreError({ operation: "test", cause: new SqlError.SqlError({ reason: diskFull }) })
 const ofAnythingElse = new StoreError({ operation: "test", cause: new Error("syntax error") })
 
@@ -20,11 +23,17 @@ interface Line {
   readonly annotations: Readonly<Record<string, unknown>>
 }
 
-const lines = Effect.map(TestConsole.logLines, (all): ReadonlyArray<Line> => all.map((line) => JSON.parse(String(line))))
+const lines = Effect.map(
+  TestConsole.logLines,
+  (all): ReadonlyArray<Line> => all.map((line) => JSON.parse(String(line)))
+)
 const messages = Effect.map(lines, (all) => all.map(({ message }) => message))
 
 /** Runs `use` with a server that it can switch off. */
-const withServer = <A, E>(use: (server: { isThere: boolean }) => Effect.Effect<A, E>, name: Outages.Dependency = "NATS") =>
+const withServer = <A, E>(
+  use: (server: { isThere: boolean }) => Effect.Effect<A, E>,
+  name: Outages.Dependency = "NATS"
+) =>
   Effect.suspend(() => {
     const server = { isThere: true }
     const watch = DependencyWatch.layer({
@@ -53,14 +62,27 @@ describe("DependencyWatch", () => {
         server.isThere = true
         yield* TestClock.adjust(1_000)
         const { dependencyAway, dependencyBack, dependencyLost } = Logs.names
-        assert.deepStrictEqual(yield* messages, [dependencyLost, dependencyAway, dependencyAway, dependencyAway, dependencyAway, dependencyBack])
+        assert.deepStrictEqual(yield* messages, [
+          dependencyLost,
+          dependencyAway,
+          dependencyAway,
+          dependencyAway,
+          dependencyAway,
+          dependencyBack
+        ])
         const all = yield* lines
         assert.deepInclude(all[0], { level: "ERROR" })
-        assert.deepInclude(all[0]!.annotations, { dependency: "NATS", address: "127.0.0.1:4222", reason: "connect ECONNREFUSED", meanwhile: "there are no live events" })
+        assert.deepInclude(all[0]!.annotations, {
+          dependency: "NATS",
+          address: "127.0.0.1:4222",
+          reason: "connect ECONNREFUSED",
+          meanwhile: "there are no live events"
+        })
         assert.match(String(all[0]!.annotations["todo"]), /bring it back/)
         assert.deepInclude(all.at(-1)!.annotations, { seconds: 100, heldBack: 200 })
         assert.notInclude(JSON.stringify(all), "secret")
-      })))
+      })
+    ))
 
   it.effect("logs errors with another cause, and all errors after the outage", () =>
     withServer((server) =>
@@ -71,10 +93,13 @@ describe("DependencyWatch", () => {
         server.isThere = true
         yield* TestClock.adjust(1_000)
         yield* Effect.logWarning("a host does not answer", ofAbsence)
-        const [lost, wrong, back, host] = (yield* messages).map((message) => Array.isArray(message) ? message[0] : message)
+        const [lost, wrong, back, host] = (yield* messages).map((message) =>
+          Array.isArray(message) ? message[0] : message
+        )
         assert.deepStrictEqual([lost, back], [Logs.names.dependencyLost, Logs.names.dependencyBack])
         assert.deepStrictEqual([wrong, host], ["a statement is wrong", "a host does not answer"])
-      })))
+      })
+    ))
 
   it.effect("leaves out connections that Postgres refuses during its own outage, but not during that of another server", () =>
     Effect.gen(function*() {
@@ -86,7 +111,9 @@ describe("DependencyWatch", () => {
             yield* Effect.logWarning(`refused while ${name} is away`, ofFullDisk)
           }), name)
       }
-      assert.deepStrictEqual((yield* messages).filter((message) => message !== Logs.names.dependencyLost), ["refused while Redis is away"])
+      assert.deepStrictEqual((yield* messages).filter((message) => message !== Logs.names.dependencyLost), [
+        "refused while Redis is away"
+      ])
     }))
 
   it.effect("probes at once when a connection breaks, and logs one line if only that connection broke", () =>
@@ -102,5 +129,6 @@ describe("DependencyWatch", () => {
         assert.deepStrictEqual(yield* messages, [Logs.names.dependencyStumbled, Logs.names.dependencyLost])
         server.isThere = true
         yield* TestClock.adjust(1_000)
-      })))
+      })
+    ))
 })

@@ -8,9 +8,13 @@ describe("a runner", () => {
   it.live("saves work while its event loop hardly rests, or an operator has set a level", () =>
     Effect.gen(function*() {
       const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
-      const loop = yield* Effect.acquireRelease(Effect.sync(() => vi.spyOn(performance, "eventLoopUtilization")), (spy) => Effect.sync(() => spy.mockRestore()))
+      const loop = yield* Effect.acquireRelease(
+        Effect.sync(() => vi.spyOn(performance, "eventLoopUtilization")),
+        (spy) => Effect.sync(() => spy.mockRestore())
+      )
       const check = OverloadLevel.forRunner()
-      const savesAt = (utilization: number) => Effect.andThen(Effect.sync(() => loop.mockReturnValue({ utilization, idle: 0, active: 0 })), check)
+      const savesAt = (utilization: number) =>
+        Effect.andThen(Effect.sync(() => loop.mockReturnValue({ utilization, idle: 0, active: 0 })), check)
       yield* Effect.gen(function*() {
         assert.deepStrictEqual(yield* Effect.forEach([0.8, 0.95, 0.1], savesAt), [false, true, false])
         yield* OverloadLevel.write("reduced")

@@ -28,7 +28,7 @@ describe("a state file", () => {
 
   it("is named in the error if it is damaged", () =>
     inFolder(async (folder) => {
-      for (const text of ["{", "{\"pid\": 1}", ""]) {
+      for (const text of ["{", '{"pid": 1}', ""]) {
         await writeFile(join(folder, "one.json"), text)
         const failure = await SingleProcessFile.read(folder).then(() => undefined, String)
         assert.include(failure, join(folder, "one.json"))

@@ -18,5 +18,8 @@ const program = `
 it("has free threads while as many pictures and password hashes as possible are running", () => {
   const env: NodeJS.ProcessEnv = { ...process.env }
   delete env["UV_THREADPOOL_SIZE"]
-  assert.strictEqual(execFileSync(process.execPath, ["--input-type=module", "-e", program], { env, encoding: "utf8" }).trim(), "short")
+  assert.strictEqual(
+    execFileSync(process.execPath, ["--input-type=module", "-e", program], { env, encoding: "utf8" }).trim(),
+    "short"
+  )
 })

@@ -19,7 +19,9 @@ beforeAll(() => {
   copyProject(checkout)
   // The tests may run in an archive, where git has replaced the format.
   run("echo '$Format:%h of %cs$' > cluster/BUILD")
-  run("git init -q && git add . && git -c user.name=ada -c user.email=ada@example.org -c commit.gpgsign=false commit -qnm first")
+  run(
+    "git init -q && git add . && git -c user.name=ada -c user.email=ada@example.org -c commit.gpgsign=false commit -qnm first"
+  )
 })
 afterAll(() => rmSync(checkout, { recursive: true }))
 

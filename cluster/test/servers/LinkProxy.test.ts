@@ -44,12 +44,14 @@ const until = (what: string, holds: () => boolean) =>
     Effect.retry({ schedule: Schedule.spaced("10 millis"), times: 2_000 })
   )
 
-const arrange = Effect.fnUntraced(function*(conditions: { readonly latencyMillis?: number; readonly loss?: number } = {}) {
-  const echo = yield* startEcho
-  const network = LinkNetwork.make({ datacenters: ["a", "b"], ...conditions })
-  const proxy = yield* network.proxy("a", "b", () => ({ host: "127.0.0.1", port: echo.port }))
-  return { echo, network, ...(yield* dial(proxy.port)) }
-})
+const arrange = Effect.fnUntraced(
+  function*(conditions: { readonly latencyMillis?: number; readonly loss?: number } = {}) {
+    const echo = yield* startEcho
+    const network = LinkNetwork.make({ datacenters: ["a", "b"], ...conditions })
+    const proxy = yield* network.proxy("a", "b", () => ({ host: "127.0.0.1", port: echo.port }))
+    return { echo, network, ...(yield* dial(proxy.port)) }
+  }
+)
 
 /** Makes many round trips over another link. Data on the first link would have arrived meanwhile. */
 const otherRoundTrips = Effect.scoped(Effect.gen(function*() {
@@ -86,22 +88,26 @@ describe("LinkProxy", () => {
       yield* until("all bytes", () => received.bytes === large.length + 1)
     }).pipe(Effect.scoped))
 
-  it.live("passes only the first window if the way back is cut, since no acknowledgement arrives", () =>
-    Effect.gen(function*() {
-      const { echo, network, received, socket } = yield* arrange({ latencyMillis: 20 })
-      socket.write(large)
-      yield* until("the echo has it", () => echo.received() === large.length)
-      yield* until("all bytes", () => received.bytes === large.length)
-      network.cut("b", "a", true)
-      for (let i = 0; i < 20; i++) socket.write(large)
-      yield* until("something passes", () => echo.received() > large.length)
-      yield* otherRoundTrips
-      assert.isBelow(echo.received(), 2 * large.length)
-      assert.strictEqual(received.bytes, large.length)
-      assert.isFalse(network.isCut("a", "b"))
-      network.heal("a", "b")
-      yield* until("all bytes", () => received.bytes === 21 * large.length)
-    }).pipe(Effect.scoped), 60_000)
+  it.live(
+    "passes only the first window if the way back is cut, since no acknowledgement arrives",
+    () =>
+      Effect.gen(function*() {
+        const { echo, network, received, socket } = yield* arrange({ latencyMillis: 20 })
+        socket.write(large)
+        yield* until("the echo has it", () => echo.received() === large.length)
+        yield* until("all bytes", () => received.bytes === large.length)
+        network.cut("b", "a", true)
+        for (let i = 0; i < 20; i++) socket.write(large)
+        yield* until("something passes", () => echo.received() > large.length)
+        yield* otherRoundTrips
+        assert.isBelow(echo.received(), 2 * large.length)
+        assert.strictEqual(received.bytes, large.length)
+        assert.isFalse(network.isCut("a", "b"))
+        network.heal("a", "b")
+        yield* until("all bytes", () => received.bytes === 21 * large.length)
+      }).pipe(Effect.scoped),
+    60_000
+  )
 
   it.live("closes a connection when the target closes it, and when there is no target", () =>
     Effect.gen(function*() {

@@ -54,7 +54,9 @@ describe("a private server", () => {
 
   it.live("fails with its name if its program is missing", () =>
     Effect.gen(function*() {
-      const error = yield* Effect.flip(spawnServer({ name: "Nobody", file: "/nonexistent/server", args: [], cwd: "/", stop: [] }))
+      const error = yield* Effect.flip(
+        spawnServer({ name: "Nobody", file: "/nonexistent/server", args: [], cwd: "/", stop: [] })
+      )
       assert.match(error.message, /Nobody: cannot be run/)
     }))
 })

@@ -52,11 +52,17 @@ describe("a supervised server", () => {
       const folder = yield* temporaryFolder
       const lastError = yield* Deferred.make<ServerError>()
       const onGivenUp = (error: ServerError) => Effect.asVoid(Deferred.succeed(lastError, error))
-      const { pid } = yield* EmbeddedPostgres.start({ folder, settings: UNSAFE_BUT_FAST }, { attemptsMax: 2, pauseMillis: 20, onGivenUp })
+      const { pid } = yield* EmbeddedPostgres.start(
+        { folder, settings: UNSAFE_BUT_FAST },
+        { attemptsMax: 2, pauseMillis: 20, onGivenUp }
+      )
       yield* Effect.promise(() => rename(join(folder, "data"), join(folder, "elsewhere")))
       process.kill(pid, "SIGKILL")
       const { message } = yield* Deferred.await(lastError)
-      assert.match(message, /^PostgreSQL: could not be restarted in 2 attempts; the last error: the database in .* is missing$/)
+      assert.match(
+        message,
+        /^PostgreSQL: could not be restarted in 2 attempts; the last error: the database in .* is missing$/
+      )
       assert.notInclude(yield* Effect.promise(() => readdir(folder)), "data")
     }).pipe(quietly))
 })

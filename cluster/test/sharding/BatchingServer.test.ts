@@ -30,8 +30,10 @@ describe("BatchingServer", () => {
     Effect.gen(function*() {
       const server = yield* SocketServer.SocketServer
       const waiting = yield* Deferred.make<number>()
-      const answer = Effect.flatMap(Effect.serviceOption(NodeSocket.NetSocket), (connection) =>
-        Deferred.succeed(waiting, answerTwice(Option.getOrThrow(connection))))
+      const answer = Effect.flatMap(
+        Effect.serviceOption(NodeSocket.NetSocket),
+        (connection) => Deferred.succeed(waiting, answerTwice(Option.getOrThrow(connection)))
+      )
       yield* Effect.forkScoped(server.run(() => answer))
       const client = yield* Effect.forkScoped(received(portOf(server)))
       assert.strictEqual(yield* Deferred.await(waiting), "one,two".length)

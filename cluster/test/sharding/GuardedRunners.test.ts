@@ -4,14 +4,33 @@ import { clusterConfig, defaultKnobs } from "@rookery/cluster/sharding/ShardingS
 import * as ActorCalls from "@rookery/front/ActorCalls"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { Effect, Layer } from "effect"
-import { ClusterError, MessageStorage, Runner, RunnerAddress, RunnerHealth, Runners, RunnerStorage, Sharding, ShardingConfig } from "effect/cluster"
+import {
+  ClusterError,
+  MessageStorage,
+  Runner,
+  RunnerAddress,
+  RunnerHealth,
+  Runners,
+  RunnerStorage,
+  Sharding,
+  ShardingConfig
+} from "effect/cluster"
 
 /** The only runner of the cluster. It refuses every message. */
-const fullRunner = Layer.effect(Runners.Runners, Effect.gen(function*() {
-  const storage = yield* RunnerStorage.RunnerStorage
-  yield* storage.register(Runner.make({ address: RunnerAddress.make("runner", 1), groups: ["default"], weight: 1 }), true)
-  return Runners.Runners.of({ ...yield* Runners.Runners, send: ({ message }) => Effect.fail(new ClusterError.MailboxFull({ address: message.envelope.address })) })
-}))
+const fullRunner = Layer.effect(
+  Runners.Runners,
+  Effect.gen(function*() {
+    const storage = yield* RunnerStorage.RunnerStorage
+    yield* storage.register(
+      Runner.make({ address: RunnerAddress.make("runner", 1), groups: ["default"], weight: 1 }),
+      true
+    )
+    return Runners.Runners.of({
+      ...yield* Runners.Runners,
+      send: ({ message }) => Effect.fail(new ClusterError.MailboxFull({ address: message.envelope.address }))
+    })
+  })
+)
 
 const front = Sharding.layer.pipe(
   Layer.provide(GuardedRunners.layer(defaultKnobs)),

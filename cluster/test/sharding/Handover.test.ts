@@ -2,7 +2,17 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import { Context, Effect, Layer } from "effect"
-import { MessageStorage, Runner, RunnerAddress, RunnerHealth, Runners, RunnerStorage, ShardId, Sharding, ShardingConfig } from "effect/cluster"
+import {
+  MessageStorage,
+  Runner,
+  RunnerAddress,
+  RunnerHealth,
+  Runners,
+  RunnerStorage,
+  ShardId,
+  Sharding,
+  ShardingConfig
+} from "effect/cluster"
 import { TestClock } from "effect/testing"
 import * as Handover from "../../src/sharding/Handover.ts"
 import * as RunnerWeights from "../../src/sharding/RunnerWeights.ts"
@@ -13,15 +23,19 @@ const stepMillis = handoverMillis / 16
 const shards = Array.from({ length: defaultKnobs.shardsPerGroup }, (_, n) => ShardId.make("default", n + 1))
 
 /** A release takes some time, so the next owner's first attempt fails. */
-const storage = Layer.effect(RunnerStorage.RunnerStorage, Effect.map(RunnerStorage.makeMemory, (memory) => {
-  const owners = new Map<ShardId.ShardId, number>()
-  return RunnerStorage.RunnerStorage.of({
-    ...memory,
-    acquire: ({ port }, wanted) => Effect.sync(() => [...wanted].filter((shard) => !owners.has(shard) && owners.set(shard, port))),
-    refresh: ({ port }, held) => Effect.sync(() => [...held].filter((shard) => owners.get(shard) === port)),
-    release: (_, shard) => Effect.map(Effect.repeat(Effect.yieldNow, { times: 3 }), () => void owners.delete(shard))
+const storage = Layer.effect(
+  RunnerStorage.RunnerStorage,
+  Effect.map(RunnerStorage.makeMemory, (memory) => {
+    const owners = new Map<ShardId.ShardId, number>()
+    return RunnerStorage.RunnerStorage.of({
+      ...memory,
+      acquire: ({ port }, wanted) =>
+        Effect.sync(() => [...wanted].filter((shard) => !owners.has(shard) && owners.set(shard, port))),
+      refresh: ({ port }, held) => Effect.sync(() => [...held].filter((shard) => owners.get(shard) === port)),
+      release: (_, shard) => Effect.map(Effect.repeat(Effect.yieldNow, { times: 3 }), () => void owners.delete(shard))
+    })
   })
-}))
+)
 
 /** Moves the clock in small steps, so that all fibers run in between. */
 const pass = (millis: number) => Effect.repeat(TestClock.adjust(2), { times: millis / 2 - 1 })
@@ -30,15 +44,27 @@ const startRunner = Effect.fnUntraced(function*(port: number) {
   const context = yield* Layer.build(Sharding.layer.pipe(
     Layer.provide([Handover.layerClock, RunnerWeights.layer, Runners.layerNoop, RunnerHealth.layerNoop]),
     Layer.provideMerge(Handover.layer(handoverMillis)),
-    Layer.provide([MessageStorage.layerNoop, ShardingConfig.layer(clusterConfig(defaultKnobs, { host: "runner", port, holdsShards: true }))]),
+    Layer.provide([
+      MessageStorage.layerNoop,
+      ShardingConfig.layer(clusterConfig(defaultKnobs, { host: "runner", port, holdsShards: true }))
+    ]),
     Layer.fresh
   ))
-  return { ...Context.get(context, Handover.Handover), count: () => shards.filter(Context.get(context, Sharding.Sharding).hasShardId).length }
+  return {
+    ...Context.get(context, Handover.Handover),
+    count: () => shards.filter(Context.get(context, Sharding.Sharding).hasShardId).length
+  }
 })
 
-/** Starts a runner with all shards, and one on standby. `countsDuring` returns how many shards the second has at the end of each step. */
+/**
+ * Starts a runner with all shards, and one on standby. `countsDuring` returns how many shards the second has at the end
+ * of each step.
+ */
 const setUp = Effect.fnUntraced(function*(frontWeight: number) {
-  yield* (yield* RunnerStorage.RunnerStorage).register(Runner.make({ address: RunnerAddress.make("front", 1), groups: [], weight: frontWeight }), true)
+  yield* (yield* RunnerStorage.RunnerStorage).register(
+    Runner.make({ address: RunnerAddress.make("front", 1), groups: [], weight: frontWeight }),
+    true
+  )
   const [first, second] = [yield* startRunner(1), yield* startRunner(2)]
   yield* first.join
   yield* pass(stepMillis)
@@ -48,7 +74,11 @@ const setUp = Effect.fnUntraced(function*(frontWeight: number) {
     const counts: Array<number> = []
     for (let millis = 0; millis < handoverMillis; millis += stepMillis) {
       yield* pass(stepMillis - 10)
-      assert.strictEqual(first.count() + second.count(), shards.length, "every shard has its owner before the next step")
+      assert.strictEqual(
+        first.count() + second.count(),
+        shards.length,
+        "every shard has its owner before the next step"
+      )
       counts.push(second.count())
       yield* pass(10)
     }

@@ -36,7 +36,9 @@ describe("actors that become idle together", () => {
   it.live("close over many turns of the event loop", () =>
     Effect.gen(function*() {
       const of = yield* Idler.client
-      yield* Effect.forEach(Array.from({ length: actors }, (_, i) => of(`idler-${i}`)), (idler) => idler.Wake(), { concurrency: 50 })
+      yield* Effect.forEach(Array.from({ length: actors }, (_, i) => of(`idler-${i}`)), (idler) => idler.Wake(), {
+        concurrency: 50
+      })
       assert.isAtMost(yield* mostOfOneTurn, 128)
     }).pipe(Effect.provide(Layer.provideMerge(idlers, sharding))), 30_000)
 })

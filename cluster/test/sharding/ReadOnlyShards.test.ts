@@ -15,9 +15,15 @@ describe("a runner that cannot refresh its locks", () => {
     ({ outage }) =>
       Effect.gen(function*() {
         let isAway = true
-        const refresh = ReadOnlyShards.keepInOutage((_, ids) => Effect.suspend(() => isAway ? outage : Effect.succeed([...ids])), 20)
+        const refresh = ReadOnlyShards.keepInOutage(
+          (_, ids) => Effect.suspend(() => isAway ? outage : Effect.succeed([...ids])),
+          20
+        )
         yield* Effect.addFinalizer(() => Effect.ignore(ReadOnlyShards.keepInOutage(() => broken, 20)(address, [])))
-        assert.deepStrictEqual([yield* refresh(address, shards), yield* refresh(address, shards), shardAccess()], [shards, shards, "read"])
+        assert.deepStrictEqual(
+          [yield* refresh(address, shards), yield* refresh(address, shards), shardAccess()],
+          [shards, shards, "read"]
+        )
         isAway = false
         Outages.answered("Postgres")
         assert.deepStrictEqual([shardAccess(), yield* Effect.isFailure(refresh(address, shards))], ["none", true])
@@ -29,7 +35,10 @@ describe("a runner that cannot refresh its locks", () => {
   it.live("loses nothing if a retry succeeds in time", () =>
     Effect.gen(function*() {
       let attempts = 0
-      const refresh = ReadOnlyShards.keepInOutage((_, ids) => Effect.suspend(() => ++attempts < 3 ? broken : Effect.succeed([...ids])), 60_000)
+      const refresh = ReadOnlyShards.keepInOutage(
+        (_, ids) => Effect.suspend(() => ++attempts < 3 ? broken : Effect.succeed([...ids])),
+        60_000
+      )
       assert.deepStrictEqual([yield* refresh(address, shards), shardAccess()], [shards, "all"])
     }))
 })

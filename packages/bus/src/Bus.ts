@@ -1,11 +1,14 @@
-/** The port for messages between processes. Publish and subscribe are best effort, and subscribers learn when messages may be lost. */
+/**
+ * The port for messages between processes. Publish and subscribe are best effort, and subscribers learn when messages
+ * may be lost.
+ */
 import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
 
 export class BusError extends Schema.TaggedError<BusError>()("BusError", { cause: Schema.Defect() }) {}
 
 /**
- * A message, or the notice that some may have been lost: by a reconnect, a gap in the sender's numbers, or a full buffer. After
- * `MaybeLost`, drop everything that depends on the messages.
+ * A message, or the notice that some may have been lost: by a reconnect, a gap in the sender's numbers, or a full
+ * buffer. After `MaybeLost`, drop everything that depends on the messages.
  */
 export type Delivery =
   | { readonly _tag: "Message"; readonly subject: string; readonly data: Uint8Array }
@@ -13,11 +16,14 @@ export type Delivery =
 
 export class Bus extends Context.Service<Bus, {
   /**
-   * Sends to every current subscriber of `subject`, also in this process. Never waits for subscribers. Fails if the bus is unreachable, or
-   * if data is larger than 64 kB.
+   * Sends to every current subscriber of `subject`, also in this process. Never waits for subscribers. Fails if the bus
+   * is unreachable, or if data is larger than 64 kB.
    */
   readonly publish: (subject: string, data: Uint8Array) => Effect.Effect<void, BusError>
-  /** The subscription is active when the effect ends. A subscriber that is `bufferMax` messages behind gets `MaybeLost` and continues. */
+  /**
+   * The subscription is active when the effect ends. A subscriber that is `bufferMax` messages behind gets `MaybeLost`
+   * and continues.
+   */
   readonly subscribe: (
     subject: string,
     options?: { readonly bufferMax?: number }

@@ -1,4 +1,7 @@
-/** The bounded queue of messages that one subscriber has not read. It reports when it drops messages. Only one stream may read it. */
+/**
+ * The bounded queue of messages that one subscriber has not read. It reports when it drops messages. Only one stream
+ * may read it.
+ */
 import { busMaybeLost, busMessages } from "@rookery/observe/Metrics"
 import { type Cause, Effect, Queue, type Scope, Stream } from "effect"
 import type { Delivery } from "./Bus.ts"
@@ -22,7 +25,10 @@ export const make = (bufferMax: number): Effect.Effect<Inbox, never, Scope.Scope
     const queue = yield* Queue.unbounded<Delivery, Cause.Done>()
     yield* Effect.addFinalizer(() => Queue.end(queue))
 
-    /** Reports a loss. It clears the queue first, since the subscriber drops its state on `MaybeLost` and needs no earlier messages. */
+    /**
+     * Reports a loss. It clears the queue first, since the subscriber drops its state on `MaybeLost` and needs no
+     * earlier messages.
+     */
     const maybeLost = (reason: LossReason) => {
       busMaybeLost.at(reason).value++
       while (Queue.sizeUnsafe(queue) > 0) Queue.takeUnsafe(queue)

@@ -1,16 +1,16 @@
 import { assert, describe, it } from "@effect/vitest"
+import { connect } from "@nats-io/transport-node"
 import { Bus, type Delivery } from "@rookery/bus/Bus"
 import * as BusNats from "@rookery/bus/nats/BusNats"
-import * as EndedSockets from "../src/nats/EndedSockets.ts"
 import * as Envelope from "@rookery/bus/nats/Envelope"
 import * as SequenceNumbers from "@rookery/bus/nats/SequenceNumbers"
 import * as NatsServer from "@rookery/cluster/servers/NatsServer"
-import { connect } from "@nats-io/transport-node"
 import { Context, Effect, Exit, Layer, Schedule, Scope, Stream } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { inject } from "vitest"
+import * as EndedSockets from "../src/nats/EndedSockets.ts"
 
 const open = (url: string, prefix: string) =>
   Effect.map(Layer.build(BusNats.layer({ url, name: "test", prefix })), (context) => Context.get(context, Bus))
@@ -110,7 +110,9 @@ describe("The bus over NATS", () => {
 describe("SequenceNumbers", () => {
   it("forgets the sender that was silent longest, and reports a gap at its next message", () => {
     const numbers = SequenceNumbers.make()
-    for (let sender = 0; sender < SequenceNumbers.sendersMax; sender++) SequenceNumbers.hasGap(numbers, BigInt(sender), 1)
+    for (let sender = 0; sender < SequenceNumbers.sendersMax; sender++) {
+      SequenceNumbers.hasGap(numbers, BigInt(sender), 1)
+    }
     assert.isFalse(SequenceNumbers.hasGap(numbers, 0n, 2))
     assert.isFalse(SequenceNumbers.hasGap(numbers, 99_999_999n, 1))
     assert.strictEqual(numbers.last.size, SequenceNumbers.sendersMax)

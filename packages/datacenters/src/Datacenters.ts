@@ -1,11 +1,14 @@
 /**
- * Tells which datacenter owns an id, and which one decides who gets a username. The machine number in the id gives the first,
- * the slot that the name hashes to gives the second.
+ * Tells which datacenter owns an id, and which one decides who gets a username. The machine number in the id gives the
+ * first, the slot that the name hashes to gives the second.
  */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 
-/** Datacenters are numbered by their position in the topology. Positions never change: new datacenters are added at the end. */
+/**
+ * Datacenters are numbered by their position in the topology. Positions never change: new datacenters are added at the
+ * end.
+ */
 export interface Datacenters {
   readonly names: ReadonlyArray<string>
   /** The number of this process's datacenter. */
@@ -29,7 +32,12 @@ export const make = (topology: ReadonlyArray<Datacenter>, own: string): Datacent
   topology.forEach(({ machines }, i) => machineOwners.fill(i, machines.first, machines.last + 1))
   const names = topology.map((datacenter) => datacenter.name)
   if (!names.includes(own)) throw new RangeError(`there is no datacenter ${own} in the topology`)
-  return { names, own: names.indexOf(own), machineOwners, slotOwners: UsernameSlots.assign(topology.map((datacenter) => datacenter.slots)) }
+  return {
+    names,
+    own: names.indexOf(own),
+    machineOwners,
+    slotOwners: UsernameSlots.assign(topology.map((datacenter) => datacenter.slots))
+  }
 }
 
 /** The number of the datacenter that owns an id, or undefined if the id's machine belongs to none. */

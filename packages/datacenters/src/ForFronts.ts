@@ -12,14 +12,22 @@ import * as RemotePosts from "./posts/RemotePosts.ts"
 import * as RemoteProfiles from "./profiles/RemoteProfiles.ts"
 import { remoteOwnerOf, type Topology } from "./Topology.ts"
 
-/** Returns the URL of a picture's folder, by the picture's id. If its datacenter has no media URL, any front forwards requests for it. */
-export const remoteMediaUrl = (topology: Pick<Topology, "datacenters" | "media">, publicUrl: string) => (id: bigint): string | undefined => {
-  const owner = remoteOwnerOf(topology, id)
-  return owner === undefined ? undefined : topology.media[owner] ?? `${publicUrl}/media`
-}
+/**
+ * Returns the URL of a picture's folder, by the picture's id. If its datacenter has no media URL, any front forwards
+ * requests for it.
+ */
+export const remoteMediaUrl =
+  (topology: Pick<Topology, "datacenters" | "media">, publicUrl: string) => (id: bigint): string | undefined => {
+    const owner = remoteOwnerOf(topology, id)
+    return owner === undefined ? undefined : topology.media[owner] ?? `${publicUrl}/media`
+  }
 
 /** The connection ends with the scope. `more` replaces single limits. */
-export const connect = ({ limits, publicUrl, trustedProxies = [] }: FrontSettings, topology: Topology, more: Partial<ForwardingLimits.ForwardingLimits> = {}) =>
+export const connect = (
+  { limits, publicUrl, trustedProxies = [] }: FrontSettings,
+  topology: Topology,
+  more: Partial<ForwardingLimits.ForwardingLimits> = {}
+) =>
   Effect.gen(function*() {
     yield* Registry.serve(topology)
     yield* Instances.serve(topology)
@@ -34,7 +42,11 @@ export const connect = ({ limits, publicUrl, trustedProxies = [] }: FrontSetting
       instances: Instances.make(topology),
       remotePosts: yield* RemotePosts.make(topology),
       remoteProfiles: yield* RemoteProfiles.make(topology),
-      settings: { secretPrefix: SecretOwner.prefixOf(topology.datacenters), remoteMediaUrl: remoteMediaUrl(topology, publicUrl), pictureUrls: topology.media.flatMap((url) => url ?? []) }
+      settings: {
+        secretPrefix: SecretOwner.prefixOf(topology.datacenters),
+        remoteMediaUrl: remoteMediaUrl(topology, publicUrl),
+        pictureUrls: topology.media.flatMap((url) => url ?? [])
+      }
     }
     return others
   })

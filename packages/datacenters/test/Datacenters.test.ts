@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Datacenters from "../src/Datacenters.ts"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Datacenters from "../src/Datacenters.ts"
 
 const blocks = [
   { name: "east", machines: { first: 0, last: 299 } },
@@ -13,7 +13,10 @@ const idOf = (machine: number) => Snowflake.make(Snowflake.epochMillis + 1_000, 
 describe("Datacenters", () => {
   it("own the ids of their machines, including the first and the last; an id of any other machine has no owner", () => {
     const datacenters = Datacenters.make(blocks, "west")
-    assert.deepStrictEqual([0, 299, 300, 599, 700, 1023].map((machine) => Datacenters.ownerOf(datacenters, idOf(machine))), [0, 0, 1, 1, 2, 2])
+    assert.deepStrictEqual(
+      [0, 299, 300, 599, 700, 1023].map((machine) => Datacenters.ownerOf(datacenters, idOf(machine))),
+      [0, 0, 1, 1, 2, 2]
+    )
     assert.isUndefined(Datacenters.ownerOf(datacenters, idOf(600)))
     assert.isTrue(Datacenters.isOwn(datacenters, idOf(300)))
     assert.isFalse(Datacenters.isOwn(datacenters, idOf(299)))
@@ -28,7 +31,11 @@ describe("Datacenters", () => {
     const datacenters = Datacenters.make(blocks, "east")
     const { slotOwners: slots } = datacenters
     // Slots 123, 628 and 726.
-    assert.deepStrictEqual(["ada", "größe", "user-17"].map((key) => Datacenters.usernameOwnerOf(datacenters, key)), [0, 1, 2])
+    assert.deepStrictEqual(["ada", "größe", "user-17"].map((key) => Datacenters.usernameOwnerOf(datacenters, key)), [
+      0,
+      1,
+      2
+    ])
     assert.deepStrictEqual([0, 340, 341, 681, 682, 1023].map((slot) => slots[slot]), [0, 0, 1, 1, 2, 2])
   })
 

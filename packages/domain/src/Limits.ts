@@ -31,8 +31,9 @@ export const featuredTagsMax = 10
 export const attributionDomainsMax = 10
 
 /**
- * The longest time that a transaction may run (Postgres enforces it), and the largest difference of two clocks, in milliseconds.
- * A load from the database and live delivery must overlap by at least their sum; otherwise a post could be in neither.
+ * The longest time that a transaction may run (Postgres enforces it), and the largest difference of two clocks, in
+ * milliseconds. A load from the database and live delivery must overlap by at least their sum; otherwise a post could
+ * be in neither.
  */
 export const transactionMillisMax = 10_000
 export const clockSkewMillisMax = 2_000
@@ -43,7 +44,10 @@ export const pinsMax = 5
 /** Maximum edits of one post. Its history shows all versions in one answer. */
 export const editsMax = 25
 
-/** Maximum scheduled posts of one account, in total and for one day, and how far ahead they must be scheduled. As in Mastodon. */
+/**
+ * Maximum scheduled posts of one account, in total and for one day, and how far ahead they must be scheduled. As in
+ * Mastodon.
+ */
 export const scheduledPostsMax = 300
 export const scheduledPostsPerDayMax = 25
 export const scheduleLeadMillis = 300_000

@@ -1,30 +1,37 @@
 /** All actors of a runner, and their background loops. */
-import { Effect, Layer } from "effect"
 import * as GraphUpdates from "@rookery/graph/GraphUpdates"
 import { RelationshipsLive } from "@rookery/graph/RelationshipsLive"
+import { Effect, Layer } from "effect"
 import * as AccountRemovals from "./accounts/AccountRemovals.ts"
 import { AuthorLive } from "./author/AuthorLive.ts"
-import * as FollowedTags from "./hashtags/FollowedTags.ts"
-import * as BulkImports from "./graph/BulkImports.ts"
-import * as InteractionBatches from "./posts/InteractionBatches.ts"
 import * as Modes from "./author/Modes.ts"
+import * as Publishing from "./author/Publishing.ts"
+import * as BulkImports from "./graph/BulkImports.ts"
+import * as FollowedTags from "./hashtags/FollowedTags.ts"
 import * as NotificationDelivery from "./notifications/NotificationDelivery.ts"
 import * as OutboxSweeper from "./outbox/OutboxSweeper.ts"
 import * as PollEndings from "./polls/PollEndings.ts"
+import * as InteractionBatches from "./posts/InteractionBatches.ts"
 import { PostOwnerLive } from "./posts/PostOwnerLive.ts"
-import * as Publishing from "./author/Publishing.ts"
-import type { Replication } from "./Replication.ts"
-import * as Residency from "./timelines/memory/Residency.ts"
-import * as Runner from "./Runner.ts"
 import * as ScheduledPosts from "./posts/ScheduledPosts.ts"
-import { SessionLive } from "./streaming/SessionLive.ts"
+import { UserTimelineLive } from "./relations/UserTimelineLive.ts"
+import type { Replication } from "./Replication.ts"
+import * as Runner from "./Runner.ts"
 import { defaults, type Settings } from "./Settings.ts"
+import { SessionLive } from "./streaming/SessionLive.ts"
+import * as Residency from "./timelines/memory/Residency.ts"
 import * as SnapshotSaver from "./timelines/memory/SnapshotSaver.ts"
 import { TimelineShardLive } from "./timelines/TimelineShardLive.ts"
-import { UserTimelineLive } from "./relations/UserTimelineLive.ts"
 
-/** Registers the actors with the cluster. It reads the authors' fan-out modes before any actor serves. `mustSave` tells whether the runner is overloaded. */
-export const layer = <R = never>(settings: Partial<Settings>, replication: Replication, mustSave: Effect.Effect<boolean, never, R> = Effect.succeed(false)) =>
+/**
+ * Registers the actors with the cluster. It reads the authors' fan-out modes before any actor serves. `mustSave` tells
+ * whether the runner is overloaded.
+ */
+export const layer = <R = never>(
+  settings: Partial<Settings>,
+  replication: Replication,
+  mustSave: Effect.Effect<boolean, never, R> = Effect.succeed(false)
+) =>
   Layer.unwrap(
     Effect.gen(function*() {
       const runner = yield* Runner.make({ ...defaults, ...settings }, replication.followeesElsewhere)

@@ -30,7 +30,11 @@ export const postEvent = (
 export type NewPost = Pick<Post, "id" | "author">
 
 export const authorsPosted = (bus: Bus["Service"], posts: ReadonlyArray<NewPost>): Effect.Effect<void> =>
-  send(bus, { _tag: "AuthorsPosted", accountIds: posts.map(({ author }) => String(author)), postIds: posts.map(({ id }) => String(id)) })
+  send(bus, {
+    _tag: "AuthorsPosted",
+    accountIds: posts.map(({ author }) => String(author)),
+    postIds: posts.map(({ id }) => String(id))
+  })
 
 export const imported = (bus: Bus["Service"]): Effect.Effect<void> => send(bus, { _tag: "Imported" })
 
@@ -46,10 +50,18 @@ export const sendStreamEvent = (bus: Bus["Service"], event: BusMessages.PublicTi
     Effect.catch((error) => Effect.logWarning("a live event for streams could not be sent", error))
   )
 
-/** Sends the live event for a post. Does nothing if no public timeline, hashtag timeline or conversation has the post. */
-export const sendPostEvent = (bus: Bus["Service"], kind: BusMessages.PublicTimelineEvent["kind"], post: Post): Effect.Effect<void> => {
+/**
+ * Sends the live event for a post. Does nothing if no public timeline, hashtag timeline or conversation has the post.
+ */
+export const sendPostEvent = (
+  bus: Bus["Service"],
+  kind: BusMessages.PublicTimelineEvent["kind"],
+  post: Post
+): Effect.Effect<void> => {
   const timelines = PublicTimelines.forPost(post)
-  const people = post.visibility === "direct" ? [post.author, ...post.mentions.map((mention) => mention.id)].map(String) : []
+  const people = post.visibility === "direct"
+    ? [post.author, ...post.mentions.map((mention) => mention.id)].map(String)
+    : []
   return timelines.length === 0 && people.length === 0
     ? Effect.void
     : sendStreamEvent(bus, { kind, postId: String(post.id), authorNo: post.authorNo, topics: timelines, people })

@@ -1,8 +1,9 @@
 /**
  * Detects that this process was paused (SIGSTOP, or a machine that swaps) for so long that its shard locks may be lost.
  *
- * Postgres advisory locks give no fencing token. After a long pause, another runner may own our shards. So reads are refused until the
- * locks are confirmed or lost. While Postgres is away the locks are lost too, but then the runner may still read.
+ * Postgres advisory locks give no fencing token. After a long pause, another runner may own our shards. So reads are
+ * refused until the locks are confirmed or lost. While Postgres is away the locks are lost too, but then the runner may
+ * still read.
  */
 import type { ShardAccess } from "@rookery/observe/ClusterHealth"
 import { Effect, type Scope } from "effect"

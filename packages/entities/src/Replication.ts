@@ -18,12 +18,18 @@ export interface Replication {
   readonly committed: () => void
   /** Returns the number of the datacenter that owns a post; undefined if it is this one. */
   readonly ownerOf: (id: PostId) => number | undefined
-  /** Sends votes to the datacenter that owns their polls, which counts them. Returns results in the order of the votes. */
+  /**
+   * Sends votes to the datacenter that owns their polls, which counts them. Returns results in the order of the votes.
+   */
   readonly vote: (owner: number, votes: ReadonlyArray<Vote>) => Effect.Effect<ReadonlyArray<VoteResult>, unknown>
-  /** Asks the owners of remote accounts whom these follow (graph/RemoteFollowees.ts). Undefined for a single datacenter. */
+  /**
+   * Asks the owners of remote accounts whom these follow (graph/RemoteFollowees.ts). Undefined for a single datacenter.
+   */
   readonly followeesElsewhere?: FolloweesElsewhere
   /** Runs until the scope closes. Returns the actors that belong to it. */
-  readonly start: (runner: ReplicationRunner) => Effect.Effect<Layer.Layer<never, never, Sharding.Sharding>, Error, Scope.Scope | Sharding.Sharding>
+  readonly start: (
+    runner: ReplicationRunner
+  ) => Effect.Effect<Layer.Layer<never, never, Sharding.Sharding>, Error, Scope.Scope | Sharding.Sharding>
 }
 
 /** For a single datacenter. */

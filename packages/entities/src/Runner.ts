@@ -1,12 +1,12 @@
 /**
- * State and services that the actors of one runner share: the windows of its shards, the feed caches of pulled authors, the delivery
- * queues, and clients for other actors. There is one for each process.
+ * State and services that the actors of one runner share: the windows of its shards, the feed caches of pulled authors,
+ * the delivery queues, and clients for other actors. There is one for each process.
  */
 import { Bus } from "@rookery/bus/Bus"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
-import * as DeliveryQueues from "@rookery/fanout/DeliveryQueues"
 import * as WindowSlab from "@rookery/domain/structures/WindowSlab"
+import * as DeliveryQueues from "@rookery/fanout/DeliveryQueues"
 import * as FollowGraph from "@rookery/graph/FollowGraph"
 import type { FolloweesElsewhere } from "@rookery/graph/RemoteFollowees"
 import * as ClusterHealth from "@rookery/observe/ClusterHealth"
@@ -21,20 +21,20 @@ import { type OutboxRow, OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, FiberSet, Latch } from "effect"
 import { randomInt } from "node:crypto"
-import * as FollowedTags from "./hashtags/FollowedTags.ts"
 import * as FollowerCache from "./author/FollowerCache.ts"
-import * as Invalidations from "./Invalidations.ts"
 import * as LocalDeliveries from "./author/LocalDeliveries.ts"
-import * as PauseGuard from "./PauseGuard.ts"
-import * as PulledAuthors from "./timelines/PulledAuthors.ts"
-import * as FeedCacheReader from "./timelines/FeedCacheReader.ts"
-import * as SessionTable from "./streaming/SessionTable.ts"
-import type { Settings } from "./Settings.ts"
-import * as ShardWindows from "./timelines/memory/ShardWindows.ts"
 import * as SharedFollows from "./graph/SharedFollows.ts"
+import * as FollowedTags from "./hashtags/FollowedTags.ts"
+import * as Invalidations from "./Invalidations.ts"
+import * as PauseGuard from "./PauseGuard.ts"
+import type { Settings } from "./Settings.ts"
+import * as SessionTable from "./streaming/SessionTable.ts"
+import * as FeedCacheReader from "./timelines/FeedCacheReader.ts"
+import * as ShardWindows from "./timelines/memory/ShardWindows.ts"
+import * as WindowLoader from "./timelines/memory/WindowLoader.ts"
 import * as PublicTimelineCache from "./timelines/PublicTimelineCache.ts"
 import * as PublicTimelineDelivery from "./timelines/PublicTimelineDelivery.ts"
-import * as WindowLoader from "./timelines/memory/WindowLoader.ts"
+import * as PulledAuthors from "./timelines/PulledAuthors.ts"
 
 /** Maximum outbox rows that one write deletes. */
 const deletedMax = 1_000
@@ -42,7 +42,10 @@ const deletedMax = 1_000
 /** Maximum rows or posts in one query. After an outage of other datacenters, thousands arrive together. */
 const readMax = 256
 
-/** How long a finished row waits for others before it is deleted, in milliseconds. This is far less than its claim lasts. */
+/**
+ * How long a finished row waits for others before it is deleted, in milliseconds. This is far less than its claim
+ * lasts.
+ */
 const deleteWaitMillis = 50
 
 /** Maximum rows that the store releases in one write. */
@@ -51,7 +54,10 @@ const releasedMax = 512
 const tokenMax = 2 ** 47
 
 export interface Runner {
-  /** Identifies this process. It changes with every restart. Clients use it to learn which shards are on the same runner. */
+  /**
+   * Identifies this process. It changes with every restart. Clients use it to learn which shards are on the same
+   * runner.
+   */
   readonly token: number
   readonly settings: Settings
   readonly directory: ShardDirectory.ShardDirectory
@@ -72,7 +78,10 @@ export interface Runner {
   readonly readPost: (id: PostId) => Effect.Effect<Post | undefined, unknown>
   /** Deletes a finished outbox row. Calls are batched. */
   readonly finishOutboxRow: (outboxId: bigint) => Effect.Effect<void, unknown>
-  /** Releases an outbox row, with the shards that it has reached. It can be claimed again after `retryMillis`; the wait doubles each time. */
+  /**
+   * Releases an outbox row, with the shards that it has reached. It can be claimed again after `retryMillis`; the wait
+   * doubles each time.
+   */
   readonly releaseOutboxRow: (outboxId: bigint, progress: Uint8Array) => Effect.Effect<void, unknown>
   /** Outbox rows that this runner processes now, with the shards that each has reached. */
   readonly driving: Map<bigint, Uint8Array>
@@ -84,7 +93,11 @@ export interface Runner {
   /** Tells the fronts that these posts changed. */
   readonly postsChanged: (ids: ReadonlyArray<PostId>) => Effect.Effect<void>
   /** Tells the fronts about an edit or a deletion, and that the counters of `parents` changed with it. */
-  readonly postEvent: (kind: "edit" | "delete", post: Invalidations.NewPost, parents?: ReadonlyArray<PostId>) => Effect.Effect<void>
+  readonly postEvent: (
+    kind: "edit" | "delete",
+    post: Invalidations.NewPost,
+    parents?: ReadonlyArray<PostId>
+  ) => Effect.Effect<void>
   /** Tells the fronts about new posts. */
   readonly authorsPosted: (posts: ReadonlyArray<Invalidations.NewPost>) => Effect.Effect<void>
   /** Tells the fronts that a bulk import may have changed anything. */
@@ -104,19 +117,20 @@ const makeActors = Effect.gen(function*() {
 export type Actors = Effect.Success<typeof makeActors>
 
 /** Sends a batch to one shard: directly if the shard is on this runner, otherwise as a message. */
-const makeSend = (
-  settings: Settings,
-  actors: Actors,
-  { directory, guard, shards }: Pick<Runner, "directory" | "guard" | "shards">
-): DeliveryQueues.SendBatch =>
-(shardNo, batch) =>
-  Effect.suspend((): Effect.Effect<void, unknown> => {
-    const shard = shards.get(shardNo)
-    if (shard !== undefined && guard.trusted()) return Effect.try(() => ShardWindows.deliverBatch(shard, batch))
-    return actors.timelineShard(directory.timelineShardId(shardNo)).Deliver({ batch }).pipe(
-      Effect.timeout(settings.messageTimeoutMillis)
-    )
-  })
+const makeSend =
+  (
+    settings: Settings,
+    actors: Actors,
+    { directory, guard, shards }: Pick<Runner, "directory" | "guard" | "shards">
+  ): DeliveryQueues.SendBatch =>
+  (shardNo, batch) =>
+    Effect.suspend((): Effect.Effect<void, unknown> => {
+      const shard = shards.get(shardNo)
+      if (shard !== undefined && guard.trusted()) return Effect.try(() => ShardWindows.deliverBatch(shard, batch))
+      return actors.timelineShard(directory.timelineShardId(shardNo)).Deliver({ batch }).pipe(
+        Effect.timeout(settings.messageTimeoutMillis)
+      )
+    })
 
 const readPosts = (posts: PostStore["Service"]) => (ids: ReadonlyArray<PostId>) =>
   Effect.map(posts.byIds(ids), (found) => {
@@ -194,7 +208,12 @@ export const make = (settings: Settings, followeesElsewhere?: FolloweesElsewhere
       guard,
       deliveryQueues: DeliveryQueues.make({
         send: makeSend(settings, actors, { directory, guard, shards }),
-        deliverLocally: LocalDeliveries.make({ shards, guard, lingerMillis: settings.lingerMillis, runFork: runUntraced }),
+        deliverLocally: LocalDeliveries.make({
+          shards,
+          guard,
+          lingerMillis: settings.lingerMillis,
+          runFork: runUntraced
+        }),
         prefetch: LocalDeliveries.prefetch(shards),
         lingerMillis: settings.lingerMillis,
         queueBytesMax: settings.queueBytesMax,
@@ -208,8 +227,13 @@ export const make = (settings: Settings, followeesElsewhere?: FolloweesElsewhere
       postEvent: (kind, post, parents) => Invalidations.postEvent(bus, kind, post, parents),
       authorsPosted: (posts) => Invalidations.authorsPosted(bus, posts),
       imported: Invalidations.imported(bus),
-      publicTimelines: yield* PublicTimelineDelivery.make(actors, directory, bus, settings.messageTimeoutMillis, (shard) =>
-        guard.trusted() ? shards.get(shard)?.publicTimelines : undefined),
+      publicTimelines: yield* PublicTimelineDelivery.make(
+        actors,
+        directory,
+        bus,
+        settings.messageTimeoutMillis,
+        (shard) => guard.trusted() ? shards.get(shard)?.publicTimelines : undefined
+      ),
       claimOutboxRow: claims.request,
       readPost: reads.request,
       finishOutboxRow: deletions.request,
@@ -222,4 +246,3 @@ export const make = (settings: Settings, followeesElsewhere?: FolloweesElsewhere
     }
     return runner
   })
-

@@ -1,18 +1,24 @@
 /** Settings of the actors. Times are in milliseconds. */
-import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
 import * as Limits from "@rookery/domain/Limits"
+import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
 
 export interface Settings {
   readonly threshold: FanoutMode.Threshold
   /** Maximum entries of a window, and of an author feed cache. */
   readonly windowEntriesMax: number
-  /** Entries that a window loads for its first read. A page of 20 also needs the 40 entries below it, to hide repeated reposts. */
+  /**
+   * Entries that a window loads for its first read. A page of 20 also needs the 40 entries below it, to hide repeated
+   * reposts.
+   */
   readonly firstLoadEntries: number
   /** Maximum posts of one author that a window load reads. */
   readonly loadPostsPerAuthorMax: number
   /** Maximum windows in a runner's memory. Beyond it, the least recently read are evicted. */
   readonly residentTimelinesMax: number
-  /** People who are not online and have not read their timeline for this long are away. An overloaded runner delivers nothing to them. */
+  /**
+   * People who are not online and have not read their timeline for this long are away. An overloaded runner delivers
+   * nothing to them.
+   */
   readonly awayMillis: number
   /** How often a runner checks whether it is overloaded. */
   readonly awayCheckMillis: number
@@ -26,7 +32,10 @@ export interface Settings {
   readonly modesIntervalMillis: number
   /** How often a runner checks for bulk imports. After one, it drops its caches. */
   readonly importsIntervalMillis: number
-  /** After a pause longer than this, a runner drops its caches and refuses reads for `confirmMillis`. Must be below the expiration of shard locks. */
+  /**
+   * After a pause longer than this, a runner drops its caches and refuses reads for `confirmMillis`. Must be below the
+   * expiration of shard locks.
+   */
   readonly pauseMaxMillis: number
   /** How long shard locks count as uncertain after a pause. Must cover at least two lock refreshes. */
   readonly confirmMillis: number
@@ -34,15 +43,18 @@ export interface Settings {
   readonly claimMillis: number
   /** Shortest wait before a failed outbox row is retried. It doubles each time. */
   readonly retryMillis: number
-  /** Longest wait before a failed outbox row is retried. Once a fault is over, a follower gets the post after this time and one sweep at most. */
+  /**
+   * Longest wait before a failed outbox row is retried. Once a fault is over, a follower gets the post after this time
+   * and one sweep at most.
+   */
   readonly retryMillisMax: number
   /** How often a runner looks for outbox rows that no runner processes. */
   readonly sweepMillis: number
   /** How often changed windows are written to the snapshot store. */
   readonly snapshotMillis: number
   /**
-   * How long a delivery queue waits between two messages, to form batches. It delays a post by this time at most. An idle queue waits an
-   * eighth of it.
+   * How long a delivery queue waits between two messages, to form batches. It delays a post by this time at most. An
+   * idle queue waits an eighth of it.
    */
   readonly lingerMillis: number
   /** Timeout of one message to another actor. */

@@ -34,7 +34,14 @@ describe("PauseGuard", () => {
     Effect.gen(function*() {
       let access: ShardAccess = "read"
       let losses = 0
-      const guard = yield* PauseGuard.make({ pauseMaxMillis: 1, confirmMillis: 1, now: () => 0, onPause: () => {}, access: () => access, onLocksLost: () => losses++ })
+      const guard = yield* PauseGuard.make({
+        pauseMaxMillis: 1,
+        confirmMillis: 1,
+        now: () => 0,
+        onPause: () => {},
+        access: () => access,
+        onLocksLost: () => losses++
+      })
       assert.deepStrictEqual([guard.mayRead(), guard.trusted()], [true, false])
       access = "none"
       assert.deepStrictEqual([guard.mayRead(), guard.trusted(), losses], [false, false, 1])

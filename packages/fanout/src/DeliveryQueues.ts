@@ -1,7 +1,7 @@
 /**
- * Sends posts from fan-out to the timeline shards, through one queue for each shard. At most one message of a queue is in flight.
- * Posts that arrive meanwhile go together in the next message. So a slow shard gets fewer and larger messages.
- * All authors of a runner share the queues.
+ * Sends posts from fan-out to the timeline shards, through one queue for each shard. At most one message of a queue is
+ * in flight. Posts that arrive meanwhile go together in the next message. So a slow shard gets fewer and larger
+ * messages. All authors of a runner share the queues.
  */
 import { batchRecords, deliveryBatches, deliveryFailures } from "@rookery/observe/Metrics"
 import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
@@ -12,8 +12,8 @@ import { Effect } from "effect"
 export type SendBatch = (shard: number, batch: Uint8Array) => Effect.Effect<void, unknown>
 
 /**
- * Delivers a record directly to a shard in this process. Returns false if the record needs a message instead. Must neither wait
- * nor throw.
+ * Delivers a record directly to a shard in this process. Returns false if the record needs a message instead. Must
+ * neither wait nor throw.
  */
 export type DeliverLocally = (
   shard: number,
@@ -26,10 +26,16 @@ export type DeliverLocally = (
 /** The readers of each shard, as a flat list of `shard, from, to`. The readers are `numbers[from…to)`. */
 export type Parts = ReadonlyArray<number>
 
-/** Called before a post is offered to these readers, so that the windows of local shards can be loaded into the CPU's caches. Changes nothing. */
+/**
+ * Called before a post is offered to these readers, so that the windows of local shards can be loaded into the CPU's
+ * caches. Changes nothing.
+ */
 export type PrefetchWindows = (authorNo: number, numbers: Uint32Array, parts: Parts) => void
 
-/** Called once for each record of a shard: with true if the shard has it, or with false if the caller must try again later. */
+/**
+ * Called once for each record of a shard: with true if the shard has it, or with false if the caller must try again
+ * later.
+ */
 export type OnResult = (shard: number, delivered: boolean) => void
 
 /** A waiting message. Records are encoded as soon as they arrive, so no record needs an object. */
@@ -49,7 +55,10 @@ export interface DeliveryQueuesOptions {
   readonly send: SendBatch
   readonly deliverLocally?: DeliverLocally
   readonly prefetch?: PrefetchWindows
-  /** How long a queue waits for more records between two messages, in milliseconds. It does not wait if the next message is full. */
+  /**
+   * How long a queue waits for more records between two messages, in milliseconds. It does not wait if the next message
+   * is full.
+   */
   readonly lingerMillis: number
   /** Most bytes that may wait in one queue. Above it, `offer` refuses records. */
   readonly queueBytesMax: number
@@ -58,8 +67,8 @@ export interface DeliveryQueuesOptions {
 
 export interface DeliveryQueues {
   /**
-   * Queues a record for the readers `numbers[from…to)`. If the record is refused or delivered locally, `onResult` is called before
-   * `offer` returns.
+   * Queues a record for the readers `numbers[from…to)`. If the record is refused or delivered locally, `onResult` is
+   * called before `offer` returns.
    */
   readonly offer: (
     shard: number,
@@ -120,7 +129,10 @@ export const make = (options: DeliveryQueuesOptions): DeliveryQueues => {
       })
     })
 
-  /** Waits for more records. Without this pause, each post would get its own message if the shard answers within microseconds. */
+  /**
+   * Waits for more records. Without this pause, each post would get its own message if the shard answers within
+   * microseconds.
+   */
   const linger = (queue: DeliveryQueue, millis: number): Effect.Effect<void> =>
     Effect.suspend(() => queue.waitingBytes >= fullBytes ? Effect.void : Effect.sleep(millis))
 

@@ -2,9 +2,9 @@
  * Delivers one post to every timeline shard that has followers of its author, and records which shards have it.
  * If a run fails, its outbox row stays, and another run continues later. Delivering a post twice does no harm.
  */
-import type { Mode } from "@rookery/domain/timelines/FanoutMode"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import { kinds, type Kind, type RecordHeader } from "@rookery/protocol/DeliveryBatch"
+import type { Mode } from "@rookery/domain/timelines/FanoutMode"
+import { type Kind, kinds, type RecordHeader } from "@rookery/protocol/DeliveryBatch"
 import { Deferred, Effect } from "effect"
 import type { DeliveryQueues, Parts } from "./DeliveryQueues.ts"
 import * as ShardBitmap from "./ShardBitmap.ts"
@@ -18,7 +18,10 @@ export interface FanoutJob {
   readonly postId: bigint
   readonly authorNo: number
   readonly epoch: number
-  /** What to send to the shards. `both` sends a push and a refresh. `remove` deletes the post; `edit` sends a live event to online readers. */
+  /**
+   * What to send to the shards. `both` sends a push and a refresh. `remove` deletes the post; `edit` sends a live event
+   * to online readers.
+   */
   readonly how: Mode | "remove" | "edit"
   readonly recipients: Recipients
   /** A bitmap of the shards that have the post. `run` updates it. */

@@ -1,20 +1,24 @@
 /**
- * An author's followers in this datacenter. They are local numbers, grouped by timeline shard and sorted within each group.
+ * An author's followers in this datacenter. They are local numbers, grouped by timeline shard and sorted within each
+ * group.
  *
- * All are in one array. A separate array for each of the 127 shards would cost more than its content, since each array takes
- * about 200 bytes besides.
- * New changes are in a map first. They are merged into the array when the set is used, or when there are many.
- * A merge makes a new array and never changes the old one, because waiting deliveries may still read it.
+ * All are in one array. A separate array for each of the 127 shards would cost more than its content, since each array
+ * takes about 200 bytes besides. New changes are in a map first. They are merged into the array when the set is used,
+ * or when there are many. A merge makes a new array and never changes the old one, because waiting deliveries may still
+ * read it.
  */
 export interface FollowerSet {
   /**
-   * First all followers, sorted by shard and then by number. Then an index with two words for each shard that has followers: the
-   * shard, and the end of its followers in this array.
+   * First all followers, sorted by shard and then by number. Then an index with two words for each shard that has
+   * followers: the shard, and the end of its followers in this array.
    */
   words: Uint32Array
   /** The number of shards that have followers. */
   shards: number
-  /** Changes that are not merged yet: the shard of each new follower, or the negative shard of each removed one. Undefined if there are none. */
+  /**
+   * Changes that are not merged yet: the shard of each new follower, or the negative shard of each removed one.
+   * Undefined if there are none.
+   */
   changes: Map<number, number> | undefined
   count: number
 }
@@ -22,12 +26,18 @@ export interface FollowerSet {
 /** One shard's followers. */
 type ShardFollowers = readonly [shard: number, numbers: Uint32Array]
 
-/** With more changes than this, the set is merged. A merge copies the whole set, so it must not run for each new follower. */
+/**
+ * With more changes than this, the set is merged. A merge copies the whole set, so it must not run for each new
+ * follower.
+ */
 const changesMax = 1_024
 
 export const empty = (): FollowerSet => ({ words: new Uint32Array(0), shards: 0, changes: undefined, count: 0 })
 
-/** The position of the index entry of the `i`th shard. For the first one, this is also the number of followers in the array. */
+/**
+ * The position of the index entry of the `i`th shard. For the first one, this is also the number of followers in the
+ * array.
+ */
 const indexAt = ({ shards, words }: FollowerSet, i: number): number => words.length - 2 * (shards - i)
 
 const shardAt = (set: FollowerSet, i: number): number => set.words[indexAt(set, i)]!
@@ -57,7 +67,10 @@ const sorted = (byShard: ReadonlyMap<number, Iterable<number>>): Array<ShardFoll
 
 const numbersPerShard = 2 ** 32
 
-/** Makes a set from the followers' numbers and their shards, in any order. Sorts all at once, which is faster than sorting each shard. */
+/**
+ * Makes a set from the followers' numbers and their shards, in any order. Sorts all at once, which is faster than
+ * sorting each shard.
+ */
 export const from = (followers: Uint32Array, shardsOfThem: Uint16Array): FollowerSet => {
   const keys = Float64Array.from(followers, (no, i) => shardsOfThem[i]! * numbersPerShard + no).sort()
   const index: Array<number> = []

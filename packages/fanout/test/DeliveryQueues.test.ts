@@ -2,9 +2,9 @@ import { assert, describe, it } from "@effect/vitest"
 import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
 import { Deferred, Effect } from "effect"
 import { TestClock } from "effect/testing"
-import * as FollowerSet from "../src/FollowerSet.ts"
-import * as Fanout from "../src/Fanout.ts"
 import * as DeliveryQueues from "../src/DeliveryQueues.ts"
+import * as Fanout from "../src/Fanout.ts"
+import * as FollowerSet from "../src/FollowerSet.ts"
 import * as ShardBitmap from "../src/ShardBitmap.ts"
 
 const one = [1]
@@ -49,7 +49,13 @@ const makeQueues = Effect.fnUntraced(function*(
     sent.push({ shard, posts, answer })
     return Deferred.await(answered)
   }
-  const queues = DeliveryQueues.make({ send, lingerMillis, queueBytesMax, runFork: (effect) => void runFork(effect), ...local })
+  const queues = DeliveryQueues.make({
+    send,
+    lingerMillis,
+    queueBytesMax,
+    runFork: (effect) => void runFork(effect),
+    ...local
+  })
   return { queues, sent }
 })
 
@@ -75,7 +81,9 @@ describe("DeliveryQueues", () => {
     Effect.gen(function*() {
       let isLocal = true
       const local: Array<number> = []
-      const { queues, sent } = yield* makeQueues(1_000_000, 1, { deliverLocally: (_, { lo }) => isLocal && local.push(lo) > 0 })
+      const { queues, sent } = yield* makeQueues(1_000_000, 1, {
+        deliverLocally: (_, { lo }) => isLocal && local.push(lo) > 0
+      })
       const results: Array<number> = []
       const offer = (lo: number) => push(queues, 1, lo, (ok) => ok && results.push(lo))
       offer(1)
@@ -202,7 +210,8 @@ describe("Fanout", () => {
       const count = (parts: DeliveryQueues.Parts) => parts.filter((_, i) => i % 3 === 0).length
       const local: Pick<DeliveryQueues.DeliveryQueuesOptions, "deliverLocally" | "prefetch"> = {
         prefetch: (authorNo, _, parts) => steps.push(`expect ${authorNo} ${count(parts)}`),
-        deliverLocally: (shard, _, numbers, from, to) => steps.push(`offer ${shard} ${numbers.subarray(from, to).join(" ")}`) > 0
+        deliverLocally: (shard, _, numbers, from, to) =>
+          steps.push(`offer ${shard} ${numbers.subarray(from, to).join(" ")}`) > 0
       }
       const { queues } = yield* makeQueues(1_000_000, 1, local)
       yield* Fanout.run(queues, jobOf("push", [1, 9]))

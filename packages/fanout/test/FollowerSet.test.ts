@@ -20,23 +20,27 @@ const contents = (set: FollowerSet.FollowerSet): Array<number> =>
   groups(set).flatMap(([, numbers]) => [...numbers]).sort((a, b) => a - b)
 
 describe("FollowerSet", () => {
-  it.prop("equals a Set after random changes, grouped by shard and sorted", { changes: Schema.Array(Change) }, ({ changes }) => {
-    const set = FollowerSet.empty()
-    const model = new Set<number>()
-    for (const { add, no } of changes) {
-      const changed = add ? FollowerSet.add(set, shardOf(no), no) : FollowerSet.remove(set, shardOf(no), no)
-      assert.strictEqual(changed, add !== model.has(no))
-      if (add) model.add(no)
-      else model.delete(no)
+  it.prop(
+    "equals a Set after random changes, grouped by shard and sorted",
+    { changes: Schema.Array(Change) },
+    ({ changes }) => {
+      const set = FollowerSet.empty()
+      const model = new Set<number>()
+      for (const { add, no } of changes) {
+        const changed = add ? FollowerSet.add(set, shardOf(no), no) : FollowerSet.remove(set, shardOf(no), no)
+        assert.strictEqual(changed, add !== model.has(no))
+        if (add) model.add(no)
+        else model.delete(no)
+      }
+      assert.deepStrictEqual(contents(set), [...model].sort((a, b) => a - b))
+      assert.strictEqual(set.count, model.size)
+      for (const [shard, numbers] of groups(set)) {
+        assert.isAbove(numbers.length, 0, "an empty shard would get a useless message")
+        assert.deepStrictEqual([...numbers], [...numbers].sort((a, b) => a - b))
+        for (const no of numbers) assert.strictEqual(shardOf(no), shard)
+      }
     }
-    assert.deepStrictEqual(contents(set), [...model].sort((a, b) => a - b))
-    assert.strictEqual(set.count, model.size)
-    for (const [shard, numbers] of groups(set)) {
-      assert.isAbove(numbers.length, 0, "an empty shard would get a useless message")
-      assert.deepStrictEqual([...numbers], [...numbers].sort((a, b) => a - b))
-      for (const no of numbers) assert.strictEqual(shardOf(no), shard)
-    }
-  })
+  )
 
   it("can be built from followers in any order", () => {
     const set = fromNumbers([9, 2, 5, 1])
@@ -45,7 +49,11 @@ describe("FollowerSet", () => {
     assert.deepStrictEqual(FollowerSet.shardsOf(set), [2, 3])
     assert.strictEqual(fromNumbers([]).count, 0)
     const high = fromNumbers([4_294_967_295, 4_294_967_294], () => 65_535)
-    assert.deepStrictEqual(groups(high).map(([shard, numbers]) => [shard, ...numbers]), [[65_535, 4_294_967_294, 4_294_967_295]])
+    assert.deepStrictEqual(groups(high).map(([shard, numbers]) => [shard, ...numbers]), [[
+      65_535,
+      4_294_967_294,
+      4_294_967_295
+    ]])
     assert.strictEqual(FollowerSet.byteLength(set), 4 * 4 + 2 * 8)
   })
 

@@ -1,4 +1,7 @@
-/** Sends messages from a front to actors, with a timeout and retries. A retried write has the same request key, so that it happens once. */
+/**
+ * Sends messages from a front to actors, with a timeout and retries. A retried write has the same request key, so that
+ * it happens once.
+ */
 import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import type { MediaEdit } from "@rookery/domain/media/Media"
 import type { PollDraft } from "@rookery/domain/polls/Poll"
@@ -8,13 +11,13 @@ import * as Outages from "@rookery/observe/Outages"
 import * as Tracing from "@rookery/observe/Tracing"
 import { Author } from "@rookery/protocol/Author"
 import { type NotFound, NotSent, type Refused, type Unavailable } from "@rookery/protocol/Errors"
-import { type People, Relationships, type Suggestion } from "@rookery/protocol/Relationships"
-import { PostOwner } from "@rookery/protocol/PostOwner"
 import { ifActorIsUnknown } from "@rookery/protocol/IfActorIsUnknown"
-import { trackRetries } from "@rookery/protocol/TrackRetries"
+import { PostOwner } from "@rookery/protocol/PostOwner"
+import { type People, Relationships, type Suggestion } from "@rookery/protocol/Relationships"
 import { Session } from "@rookery/protocol/Session"
 import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
-import { TimelineShard, type PublicTimelineQuery } from "@rookery/protocol/TimelineShard"
+import { type PublicTimelineQuery, TimelineShard } from "@rookery/protocol/TimelineShard"
+import { trackRetries } from "@rookery/protocol/TrackRetries"
 import { type FollowFlags, UserTimeline } from "@rookery/protocol/UserTimeline"
 import { Cause, Duration, Effect, flow, Schedule, type Stream } from "effect"
 import type { ClusterError, Sharding } from "effect/cluster"
@@ -32,7 +35,10 @@ type CallError = Refusal | Unavailable | NotFound | Refused
 
 /** Whether a retry may help. While Postgres is down it does not. */
 const isRetryable = (error: CallError): boolean => {
-  if (error._tag === "NotFound" || error._tag === "Refused" || error instanceof NotSent || Outages.isDownForLong("Postgres")) return false
+  if (
+    error._tag === "NotFound" || error._tag === "Refused" || error instanceof NotSent ||
+    Outages.isDownForLong("Postgres")
+  ) return false
   Metrics.retries.at(error._tag).value++
   return true
 }
@@ -46,21 +52,26 @@ const backoff = Schedule.exponential(20).pipe(
 const answerOf = (error: CallError): ApiError =>
   error._tag === "NotFound" ? notFound() : error._tag === "Refused" ? invalid(error.reason) : unavailable()
 
-/** Retries a call for `millis`. If the actor has said why it cannot answer, `log` gets the reason, since the client only sees a 503. */
-const bounded = (millis: number, log: (cause: Cause.Cause<unknown>) => void) => <A>(call: Effect.Effect<A, CallError>): Effect.Effect<A, ApiError> =>
-  Effect.suspend(() => {
-    let last: CallError | undefined
-    const giveUp = () => {
-      if (last?._tag === "Unavailable") log(Cause.fail(last))
-      return Effect.fail(unavailable())
-    }
-    return call.pipe(
-      Tracing.span("message", { kind: "client" }),
-      Effect.retry({ while: (error) => isRetryable(last = error), schedule: backoff }),
-      Effect.mapError(answerOf),
-      Effect.timeoutOrElse({ duration: millis, orElse: giveUp })
-    )
-  })
+/**
+ * Retries a call for `millis`. If the actor has said why it cannot answer, `log` gets the reason, since the client only
+ * sees a 503.
+ */
+const bounded =
+  (millis: number, log: (cause: Cause.Cause<unknown>) => void) =>
+  <A>(call: Effect.Effect<A, CallError>): Effect.Effect<A, ApiError> =>
+    Effect.suspend(() => {
+      let last: CallError | undefined
+      const giveUp = () => {
+        if (last?._tag === "Unavailable") log(Cause.fail(last))
+        return Effect.fail(unavailable())
+      }
+      return call.pipe(
+        Tracing.span("message", { kind: "client" }),
+        Effect.retry({ while: (error) => isRetryable(last = error), schedule: backoff }),
+        Effect.mapError(answerOf),
+        Effect.timeoutOrElse({ duration: millis, orElse: giveUp })
+      )
+    })
 
 /** Fails at once while Postgres is away. In the runner, the call would wait behind statements that hang. */
 const needsPostgres = <A>(call: Effect.Effect<A, ApiError>): Effect.Effect<A, ApiError> =>
@@ -74,7 +85,9 @@ const needsPostgres = <A>(call: Effect.Effect<A, ApiError>): Effect.Effect<A, Ap
 const nobody: People = { count: 0, people: [] }
 const later = Effect.failSync(() => unavailable())
 
-/** Who asks about the follow graph. `hidden` has the local numbers of people whom they must not see, as 32-bit words. */
+/**
+ * Who asks about the follow graph. `hidden` has the local numbers of people whom they must not see, as 32-bit words.
+ */
 export interface GraphViewer {
   readonly id: AccountId
   readonly no: LocalNo
@@ -82,10 +95,18 @@ export interface GraphViewer {
 }
 
 export interface GraphCalls {
-  readonly familiar: (viewer: GraphViewer, others: ReadonlyArray<LocalNo>, limit: number) => Effect.Effect<ReadonlyArray<People>, ApiError>
+  readonly familiar: (
+    viewer: GraphViewer,
+    others: ReadonlyArray<LocalNo>,
+    limit: number
+  ) => Effect.Effect<ReadonlyArray<People>, ApiError>
   readonly common: (viewer: GraphViewer, one: LocalNo, other: LocalNo, limit: number) => Effect.Effect<People, ApiError>
   readonly path: (viewer: GraphViewer, from: LocalNo, to: LocalNo) => Effect.Effect<ReadonlyArray<LocalNo>, ApiError>
-  readonly suggest: (viewer: GraphViewer, tags: ReadonlyArray<string>, limit: number) => Effect.Effect<ReadonlyArray<Suggestion>, ApiError>
+  readonly suggest: (
+    viewer: GraphViewer,
+    tags: ReadonlyArray<string>,
+    limit: number
+  ) => Effect.Effect<ReadonlyArray<Suggestion>, ApiError>
   readonly dismiss: (viewer: Pick<GraphViewer, "id" | "no">, target: AccountId) => Effect.Effect<void, ApiError>
 }
 
@@ -130,13 +151,16 @@ export interface ActorCalls {
   ) => Effect.Effect<void, ApiError>
   readonly answerFollow: (account: AccountId, follower: AccountId, accepted: boolean) => Effect.Effect<void, ApiError>
   readonly removeFollower: (account: AccountId, follower: AccountId) => Effect.Effect<void, ApiError>
-  /** Applies a committed change of relations to the account's home timeline. `outboxId` is the change's row in the outbox. */
+  /**
+   * Applies a committed change of relations to the account's home timeline. `outboxId` is the change's row in the
+   * outbox.
+   */
   readonly resumeRelation: (account: AccountId, outboxId: bigint) => Effect.Effect<void, ApiError>
   /** Sends a `PageBatch` to a shard, and returns its answers. */
   readonly readPages: (shard: number, requests: Uint8Array) => Effect.Effect<Uint8Array, ApiError>
   /**
-   * Like `readPages`, for people of several shards on one runner. `shards` are 32-bit words. Reads only the runner's memory, and also
-   * returns the runner's number. With `load`, the runner first loads missing windows.
+   * Like `readPages`, for people of several shards on one runner. `shards` are 32-bit words. Reads only the runner's
+   * memory, and also returns the runner's number. With `load`, the runner first loads missing windows.
    */
   readonly readMemory: (
     shard: number,
@@ -144,7 +168,10 @@ export interface ActorCalls {
     requests: Uint8Array,
     load: boolean
   ) => Effect.Effect<{ readonly runner: number; readonly answers: Uint8Array }, ApiError>
-  /** Reads pages of public and hashtag timelines from the shard that owns them, in order. Null for a page that could not be read. */
+  /**
+   * Reads pages of public and hashtag timelines from the shard that owns them, in order. Null for a page that could not
+   * be read.
+   */
   readonly readPublicTimelines: (
     shard: number,
     queries: ReadonlyArray<PublicTimelineQuery>
@@ -178,16 +205,24 @@ export const make = (
     return {
       relationships: {
         familiar: ({ hidden, id, no }, others, limit) =>
-          ifActorIsUnknown(read(graphOf(id).Familiar({ viewer: no, hidden, others, limit })), Effect.succeed(others.map(() => nobody))),
-        common: ({ hidden, id, no }, one, other, limit) => ifActorIsUnknown(read(graphOf(id).Common({ viewer: no, hidden, one, other, limit })), later),
-        path: ({ hidden, id, no }, from, to) => ifActorIsUnknown(read(graphOf(id).Path({ viewer: no, hidden, from, to })), later),
-        suggest: ({ hidden, id, no }, tags, limit) => ifActorIsUnknown(read(graphOf(id).Suggest({ viewer: no, hidden, tags, limit })), Effect.succeed([])),
-        dismiss: ({ id, no }, target) => ifActorIsUnknown(write(graphOf(id).Dismiss({ viewer: no, account: id, target })), later)
+          ifActorIsUnknown(
+            read(graphOf(id).Familiar({ viewer: no, hidden, others, limit })),
+            Effect.succeed(others.map(() => nobody))
+          ),
+        common: ({ hidden, id, no }, one, other, limit) =>
+          ifActorIsUnknown(read(graphOf(id).Common({ viewer: no, hidden, one, other, limit })), later),
+        path: ({ hidden, id, no }, from, to) =>
+          ifActorIsUnknown(read(graphOf(id).Path({ viewer: no, hidden, from, to })), later),
+        suggest: ({ hidden, id, no }, tags, limit) =>
+          ifActorIsUnknown(read(graphOf(id).Suggest({ viewer: no, hidden, tags, limit })), Effect.succeed([])),
+        dismiss: ({ id, no }, target) =>
+          ifActorIsUnknown(write(graphOf(id).Dismiss({ viewer: no, account: id, target })), later)
       },
       publish: (id, requestKey, draft) => write(author(String(id)).Publish({ requestKey, draft })),
       edit: (id, change) => write(postOwner(String(id)).Edit(change)),
       remove: (id, by) => write(trackRetries((again) => postOwner(String(id)).Delete({ by, again }))),
-      moderate: (id, by, reason) => write(trackRetries((again) => postOwner(String(id)).Moderate({ by, reason, again }))),
+      moderate: (id, by, reason) =>
+        write(trackRetries((again) => postOwner(String(id)).Moderate({ by, reason, again }))),
       setLike: (id, by, liked) => write(postOwner(String(id)).SetLike({ by, liked })),
       vote: (id, by, choices) => write(trackRetries((again) => postOwner(String(id)).Vote({ by, choices, again }))),
       setFollow: (id, followee, following, flags) =>
@@ -200,7 +235,8 @@ export const make = (
       readPages: (shard, requests) => read(timelineShard(directory.timelineShardId(shard)).Read({ requests })),
       readMemory: (shard, shards, requests, load) =>
         read(timelineShard(directory.timelineShardId(shard)).ReadMemory({ shards, requests, load })),
-      readPublicTimelines: (shard, queries) => read(timelineShard(directory.timelineShardId(shard)).PublicTimelinePages({ queries })),
+      readPublicTimelines: (shard, queries) =>
+        read(timelineShard(directory.timelineShardId(shard)).PublicTimelinePages({ queries })),
       online: (shard, people) => read(timelineShard(directory.timelineShardId(shard)).Online({ people })),
       connect: (id, accountNo, front) => read(session(String(id)).Connect({ accountNo, front })),
       disconnect: (id, accountNo, front) => read(session(String(id)).Disconnect({ accountNo, front })),

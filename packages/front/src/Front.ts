@@ -1,87 +1,92 @@
 /** The front: serves the API over HTTP and WebSocket until its scope closes. It can lose all its state without harm. */
 import { Bus } from "@rookery/bus/Bus"
 import { defaults as defaultRateLimits } from "@rookery/domain/admission/RequestLimits"
-import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import * as Logs from "@rookery/observe/Logs"
-import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
-import { MediaStore } from "@rookery/store/media/MediaStore"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { RateLimits } from "@rookery/store/admission/RateLimits"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import { SharedResults } from "@rookery/store/cache/SharedResults"
 import { ConversationStore } from "@rookery/store/conversations/ConversationStore"
 import { FilterStore } from "@rookery/store/filters/FilterStore"
-import { FollowedTagStore } from "@rookery/store/hashtags/FollowedTagStore"
-import { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
-import { FollowStore } from "@rookery/store/relations/FollowStore"
 import { GraphStore } from "@rookery/store/graph/GraphStore"
+import { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
+import { FollowedTagStore } from "@rookery/store/hashtags/FollowedTagStore"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { ListStore } from "@rookery/store/lists/ListStore"
-import { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
-import { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
-import { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
 import { MailStore } from "@rookery/store/mail/MailStore"
+import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
+import { MediaStore } from "@rookery/store/media/MediaStore"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
 import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
-import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { PollStore } from "@rookery/store/polls/PollStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
-import { RateLimits } from "@rookery/store/admission/RateLimits"
-import { RelationStore } from "@rookery/store/relations/RelationStore"
+import { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
 import { ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
+import { FollowStore } from "@rookery/store/relations/FollowStore"
+import { RelationStore } from "@rookery/store/relations/RelationStore"
 import { SearchStore } from "@rookery/store/search/SearchStore"
-import { SharedResults } from "@rookery/store/cache/SharedResults"
+import { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
+import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
 import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
-import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import { TrendStore } from "@rookery/store/trends/TrendStore"
 import { Effect, Stream } from "effect"
 import * as ActorCalls from "./ActorCalls.ts"
-import type { Deps } from "./Deps.ts"
 import * as FairQueue from "./admission/FairQueue.ts"
-import * as ClientAddress from "./http/ClientAddress.ts"
-import * as RequestHandler from "./http/RequestHandler.ts"
-import * as RequestLog from "./http/telemetry/RequestLog.ts"
-import * as RouteMetrics from "./http/telemetry/RouteMetrics.ts"
-import * as Router from "./http/Router.ts"
-import * as Upload from "./http/input/Upload.ts"
+import * as Overload from "./admission/Overload.ts"
 import * as Peers from "./admission/Peers.ts"
-import * as PublicApi from "./http/PublicApi.ts"
-import * as Server from "./http/Server.ts"
 import * as Throttle from "./admission/Throttle.ts"
+import * as Invalidations from "./cache/Invalidations.ts"
+import type { Deps } from "./Deps.ts"
+import { routes } from "./features/AllRoutes.ts"
+import * as LoginThrottle from "./features/auth/passwords/LoginThrottle.ts"
+import * as Tokens from "./features/auth/Tokens.ts"
 import * as Instance from "./features/instance/Instance.ts"
 import * as OtherInstances from "./features/instance/OtherInstances.ts"
 import * as SetupLink from "./features/instance/SetupLink.ts"
-import * as Invalidations from "./cache/Invalidations.ts"
-import { isStream } from "./features/streaming/EventStreams.ts"
-import * as StreamingServer from "./features/streaming/StreamingServer.ts"
+import * as Totals from "./features/instance/Totals.ts"
+import * as ListFeeds from "./features/lists/ListFeeds.ts"
 import * as MailSender from "./features/mail/MailSender.ts"
 import * as MediaAccess from "./features/media/MediaAccess.ts"
 import * as MediaUpload from "./features/media/MediaUpload.ts"
-import * as LoginThrottle from "./features/auth/passwords/LoginThrottle.ts"
-import * as Tokens from "./features/auth/Tokens.ts"
-import * as Overload from "./admission/Overload.ts"
-import * as AuthorPages from "./features/timelines/AuthorPages.ts"
-import * as ListFeeds from "./features/lists/ListFeeds.ts"
-import * as SearchAndTrends from "./features/search/SearchAndTrends.ts"
-import * as HomeCheck from "./features/timelines/HomeCheck.ts"
-import * as Hydration from "./read/Hydration.ts"
-import * as ViewerStates from "./read/ViewerStates.ts"
-import * as PostSearch from "./features/search/PostSearch.ts"
-import * as Reader from "./read/Reader.ts"
-import * as BlocksAndMutes from "./read/ViewerContext.ts"
-import * as Skeleton from "./read/Skeleton.ts"
-import * as PublicTimelineReads from "./features/timelines/PublicTimelineReads.ts"
-import * as Totals from "./features/instance/Totals.ts"
-import * as Views from "./features/posts/Views.ts"
 import * as Readiness from "./features/operations/Readiness.ts"
-import type { OtherDatacenters } from "./OtherDatacenters.ts"
-import { routes } from "./features/AllRoutes.ts"
-import * as Archive from "./features/transfer/DownloadRoutes.ts"
-import * as WebPages from "./features/pages/WebPageRoutes.ts"
-import type { FrontSettings } from "./Settings.ts"
 import type { WebApp } from "./features/pages/WebApp.ts"
+import * as WebPages from "./features/pages/WebPageRoutes.ts"
+import * as Views from "./features/posts/Views.ts"
+import * as PostSearch from "./features/search/PostSearch.ts"
+import * as SearchAndTrends from "./features/search/SearchAndTrends.ts"
+import { isStream } from "./features/streaming/EventStreams.ts"
+import * as StreamingServer from "./features/streaming/StreamingServer.ts"
+import * as AuthorPages from "./features/timelines/AuthorPages.ts"
+import * as HomeCheck from "./features/timelines/HomeCheck.ts"
+import * as PublicTimelineReads from "./features/timelines/PublicTimelineReads.ts"
+import * as Archive from "./features/transfer/DownloadRoutes.ts"
+import * as ClientAddress from "./http/ClientAddress.ts"
+import * as Upload from "./http/input/Upload.ts"
+import * as PublicApi from "./http/PublicApi.ts"
+import * as RequestHandler from "./http/RequestHandler.ts"
+import * as Router from "./http/Router.ts"
+import * as Server from "./http/Server.ts"
+import * as RequestLog from "./http/telemetry/RequestLog.ts"
+import * as RouteMetrics from "./http/telemetry/RouteMetrics.ts"
+import type { OtherDatacenters } from "./OtherDatacenters.ts"
+import * as Hydration from "./read/Hydration.ts"
+import * as Reader from "./read/Reader.ts"
+import * as Skeleton from "./read/Skeleton.ts"
+import * as BlocksAndMutes from "./read/ViewerContext.ts"
+import * as ViewerStates from "./read/ViewerStates.ts"
+import type { FrontSettings } from "./Settings.ts"
 
 /** Makes everything that the routes need. */
-const makeDeps = (configured: FrontSettings, others: OtherDatacenters, overload: Overload.Overload, draining: { value: boolean }) =>
+const makeDeps = (
+  configured: FrontSettings,
+  others: OtherDatacenters,
+  overload: Overload.Overload,
+  draining: { value: boolean }
+) =>
   Effect.gen(function*() {
     const { instances = OtherInstances.none, registry, remotePosts, remoteProfiles } = others
     const instance = yield* Instance.start(configured, yield* InstanceStore, instances)
@@ -104,7 +109,10 @@ const makeDeps = (configured: FrontSettings, others: OtherDatacenters, overload:
     const directory = yield* ShardDirectory.make
     const calls = yield* ActorCalls.make(directory, limits)
     const hydration = yield* Hydration.make({ posts, accounts }, settings, limits, remotePosts)
-    const reader = Reader.make(hydration, yield* ViewerStates.make({ oauth, polls, posts }, blocksAndMutes), { follows, blocksAndMutes })
+    const reader = Reader.make(hydration, yield* ViewerStates.make({ oauth, polls, posts }, blocksAndMutes), {
+      follows,
+      blocksAndMutes
+    })
     const skeleton = yield* Skeleton.make(calls)
     const { homePage } = yield* TimelineStore
     const isDraining = () => draining.value
@@ -130,7 +138,10 @@ const makeDeps = (configured: FrontSettings, others: OtherDatacenters, overload:
       filters,
       blocksAndMutes,
       homePage,
-      homeCheck: yield* HomeCheck.start({ blocksAndMutes, follows, homePage, hydration, overload, reader, skeleton }, limits),
+      homeCheck: yield* HomeCheck.start(
+        { blocksAndMutes, follows, homePage, hydration, overload, reader, skeleton },
+        limits
+      ),
       authorPages: yield* AuthorPages.make(yield* TimelineStore, limits.authorPageBytes, limits.authorPageMillis),
       savedPosts,
       scheduledPosts: yield* ScheduledPostStore,
@@ -139,7 +150,12 @@ const makeDeps = (configured: FrontSettings, others: OtherDatacenters, overload:
       activity: yield* Totals.makeActivity(accounts, sharing),
       publicTimelines,
       search,
-      searchAndTrends: yield* SearchAndTrends.make({ accounts, search, publicTimelines, trends: yield* TrendStore }, publicUrl, limits, sharing),
+      searchAndTrends: yield* SearchAndTrends.make(
+        { accounts, search, publicTimelines, trends: yield* TrendStore },
+        publicUrl,
+        limits,
+        sharing
+      ),
       postSearch: PostSearch.make(search, reader, limits.searchMillisMax, () => performance.now()),
       conversations: yield* ConversationStore,
       lists,
@@ -153,7 +169,8 @@ const makeDeps = (configured: FrontSettings, others: OtherDatacenters, overload:
       mediaAccess: yield* MediaAccess.make(attachments, hydration, remotePosts),
       streamEvents: yield* StreamEventStore,
       mails,
-      mailSender: settings.mail && (yield* MailSender.start({ accounts, mails, oauth, registry, settings }, settings.mail)),
+      mailSender: settings.mail &&
+        (yield* MailSender.start({ accounts, mails, oauth, registry, settings }, settings.mail)),
       moderation: yield* ModerationStore,
       snapshots: yield* SnapshotStore,
       ids,
@@ -165,7 +182,12 @@ const makeDeps = (configured: FrontSettings, others: OtherDatacenters, overload:
       reader,
       remotePosts,
       remoteProfiles,
-      tokens: yield* Tokens.make(oauth, limits.tokensCached, limits.tokenMillis, Tokens.isLimitedUnless(settings.exemptAccounts ?? [])),
+      tokens: yield* Tokens.make(
+        oauth,
+        limits.tokensCached,
+        limits.tokenMillis,
+        Tokens.isLimitedUnless(settings.exemptAccounts ?? [])
+      ),
       rateLimits,
       loginHashes: FairQueue.make({ ...hashes, atOnce: limits.loginHashesAtOnce }),
       signUpHashes: FairQueue.make({ ...hashes, atOnce: limits.signUpHashesAtOnce }),
@@ -183,17 +205,22 @@ const makeRouter = (deps: Deps, web: WebApp | undefined) =>
     const api = Router.make(routes(deps, web !== undefined))
     const { overload } = deps
     // A page leaves out what an overloaded front refuses. An archive must be complete.
-    const readAdmitted = PublicApi.make(api, services, ({ priority }, from) => !overload.isSaving() || overload.admits(priority, ClientAddress.networkOf(from.address())))
+    const readAdmitted = PublicApi.make(
+      api,
+      services,
+      ({ priority }, from) => !overload.isSaving() || overload.admits(priority, ClientAddress.networkOf(from.address()))
+    )
     const pages = web === undefined ? [] : WebPages.routes(deps, web, readAdmitted)
     return Router.withPages(api, Router.make([...Archive.downloads(deps, PublicApi.make(api, services)), ...pages]))
   })
 
 /**
- * Starts the HTTP server. Returns its address with the actual port, and the state that `/ready` shows. When the scope closes, `/ready`
- * answers 503 for `shutdownDelayMillis`. Then streams close with a code that tells clients to reconnect, active requests finish, and
- * connections close. `endedProcesses` emits when a process may have ended before it announced its changes. Without `web`, browsers only
- * see a page about clients. `levelsByHand` emits the levels of overload that an operator sets. Running `setupLink` makes a link
- * with which the server gets its owner, if it has none.
+ * Starts the HTTP server. Returns its address with the actual port, and the state that `/ready` shows. When the scope
+ * closes, `/ready` answers 503 for `shutdownDelayMillis`. Then streams close with a code that tells clients to
+ * reconnect, active requests finish, and connections close. `endedProcesses` emits when a process may have ended before
+ * it announced its changes. Without `web`, browsers only see a page about clients. `levelsByHand` emits the levels of
+ * overload that an operator sets. Running `setupLink` makes a link with which the server gets its owner, if it has
+ * none.
  */
 export const serve = (
   settings: FrontSettings,
@@ -216,8 +243,12 @@ export const serve = (
       isExempt: ClientAddress.isAmong(settings.exemptAddresses ?? [])
     })
     const run = Effect.runForkWith(yield* Effect.context<never>())
-    const throttle = Throttle.make(settings.rateLimits ?? defaultRateLimits, yield* RateLimits, deps.tokens, (address) =>
-      void run(Effect.annotateLogs(Effect.logWarning(Logs.names.proxyNotTrusted), { address })))
+    const throttle = Throttle.make(
+      settings.rateLimits ?? defaultRateLimits,
+      yield* RateLimits,
+      deps.tokens,
+      (address) => void run(Effect.annotateLogs(Effect.logWarning(Logs.names.proxyNotTrusted), { address }))
+    )
     const router = yield* makeRouter(deps, web)
     const record = RequestLog.make({ accessLog: settings.accessLog, router, peers, addressOf, isStream, run })
     const handle = RequestHandler.make({
@@ -242,11 +273,17 @@ export const serve = (
     yield* Effect.addFinalizer(() => forwarder.drain)
     const { authorPages, hydration, blocksAndMutes, listFeeds, tokens } = deps
     const caches = { hydration, authorPages, tokens, blocksAndMutes, listFeeds }
-    yield* Invalidations.listen(deps.bus, { ...caches, streams: live.check, listStreams: live.lists, sendFiltersChanged: live.sendFiltersChanged })
+    yield* Invalidations.listen(deps.bus, {
+      ...caches,
+      streams: live.check,
+      listStreams: live.lists,
+      sendFiltersChanged: live.sendFiltersChanged
+    })
     yield* Invalidations.revalidateWhenProcessesEnd(endedProcesses, hydration)
     // Streams close first. That takes seconds, and they need invalidations until then.
     yield* live.attach(server)
     yield* Effect.addFinalizer(() =>
-      Effect.andThen(Effect.sync(() => void (draining.value = true)), Effect.sleep(settings.limits.shutdownDelayMillis)))
+      Effect.andThen(Effect.sync(() => void (draining.value = true)), Effect.sleep(settings.limits.shutdownDelayMillis))
+    )
     return { ...listening, readiness: deps.readiness, setupLink: SetupLink.make(deps.instance) }
   })

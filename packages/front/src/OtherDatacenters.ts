@@ -2,10 +2,10 @@
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Effect } from "effect"
-import * as RequestForwarder from "./http/RequestForwarder.ts"
-import type { OtherInstances } from "./features/instance/OtherInstances.ts"
-import * as Registry from "./features/auth/Registry.ts"
 import * as FeaturedProfiles from "./features/accounts/FeaturedProfiles.ts"
+import * as Registry from "./features/auth/Registry.ts"
+import type { OtherInstances } from "./features/instance/OtherInstances.ts"
+import * as RequestForwarder from "./http/RequestForwarder.ts"
 import * as RemotePosts from "./read/RemotePosts.ts"
 import type { FrontSettings } from "./Settings.ts"
 
@@ -23,5 +23,11 @@ export interface OtherDatacenters {
 /** For a single datacenter. */
 export const none = Effect.gen(function*() {
   const registry = Registry.local(yield* AccountStore, yield* OAuthStore)
-  return { forwarder: RequestForwarder.none, registry, remotePosts: RemotePosts.none, remoteProfiles: FeaturedProfiles.none, settings: {} } satisfies OtherDatacenters
+  return {
+    forwarder: RequestForwarder.none,
+    registry,
+    remotePosts: RemotePosts.none,
+    remoteProfiles: FeaturedProfiles.none,
+    settings: {}
+  } satisfies OtherDatacenters
 })

@@ -1,11 +1,11 @@
 /** Settings and limits of a front. */
 
+import type { RequestLimits } from "@rookery/domain/admission/RequestLimits"
 import type * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
 import * as Limits from "@rookery/domain/Limits"
-import type { RequestLimits } from "@rookery/domain/admission/RequestLimits"
+import type { Bounds } from "./admission/FairQueue.ts"
 import type { MailSettings } from "./features/mail/Smtp.ts"
 import type { Addresses } from "./http/Addresses.ts"
-import type { Bounds } from "./admission/FairQueue.ts"
 
 export interface FrontSettings extends Addresses {
   /** Address to listen on; port 0 takes a free one. */
@@ -13,10 +13,16 @@ export interface FrontSettings extends Addresses {
   readonly port: number
   /** Identifies this process to the runners. Unique among all fronts that run at the same time. */
   readonly frontId: string
-  /** Prefix of tokens, codes and client ids, such as `2.`. It tells other datacenters where to check them. Empty by default. */
+  /**
+   * Prefix of tokens, codes and client ids, such as `2.`. It tells other datacenters where to check them. Empty by
+   * default.
+   */
   readonly secretPrefix?: string
   readonly version: string
-  /** This and the next two are replaced by what the owner has saved. Read them for each request (features/instance/Instance.ts). */
+  /**
+   * This and the next two are replaced by what the owner has saved. Read them for each request
+   * (features/instance/Instance.ts).
+   */
   readonly title: string
   readonly description: string
   /** If empty, clients see the postmaster of this host. */
@@ -30,7 +36,9 @@ export interface FrontSettings extends Addresses {
   readonly passwordGrant: boolean
   /** The server for outgoing mails. Without it, people cannot recover their password by themselves. */
   readonly mail?: MailSettings | undefined
-  /** Addresses and networks of trusted proxies, which report the client's address in `X-Forwarded-For`. None unless set. */
+  /**
+   * Addresses and networks of trusted proxies, which report the client's address in `X-Forwarded-For`. None unless set.
+   */
   readonly trustedProxies?: ReadonlyArray<string>
   /** Whether programs on this machine may read `/metrics` on the port of clients. Only for a front without a proxy. */
   readonly servesLocalMetrics?: boolean
@@ -52,10 +60,16 @@ export interface FrontLimits {
   readonly headerBytesMax: number
   /** Requests that are being answered. Those whose body is still arriving do not count. */
   readonly requestsInFlightMax: number
-  /** How long requests may wait before they start, in milliseconds. Above it the front saves work, and then refuses requests. */
+  /**
+   * How long requests may wait before they start, in milliseconds. Above it the front saves work, and then refuses
+   * requests.
+   */
   readonly requestWaitMillisMax: number
   readonly connectionsMax: number
-  /** Limits for one address: connections, new connections in `newConnectionsMillis`, active requests, and bytes of unread answers. */
+  /**
+   * Limits for one address: connections, new connections in `newConnectionsMillis`, active requests, and bytes of
+   * unread answers.
+   */
   readonly connectionsPerAddressMax: number
   readonly newConnectionsPerAddressMax: number
   readonly newConnectionsMillis: number
@@ -78,7 +92,10 @@ export interface FrontLimits {
   /** Maximum bytes of one uploaded file, and of all uploads in memory. */
   readonly uploadBytesMax: number
   readonly uploadsBufferedMax: number
-  /** Pictures that are encoded at the same time, and pictures that wait. Each takes a core, and memory (docs/pictures.md). */
+  /**
+   * Pictures that are encoded at the same time, and pictures that wait. Each takes a core, and memory
+   * (docs/pictures.md).
+   */
   readonly picturesAtOnce: number
   readonly picturesWaiting: number
   /** Pictures of one account that may wait. */
@@ -105,10 +122,16 @@ export interface FrontLimits {
   readonly accountCacheBytes: number
   /** Maximum age of an account's counters when the account appears inside a status. */
   readonly accountMillis: number
-  /** How long shared caches may store public answers (60 to 180), and how long they may still use them while they fetch new ones; in seconds. */
+  /**
+   * How long shared caches may store public answers (60 to 180), and how long they may still use them while they fetch
+   * new ones; in seconds.
+   */
   readonly edgeCacheSeconds: number
   readonly edgeCacheStaleSeconds: number
-  /** Time between two comparisons of a home timeline with the database, and the age from which posts must have arrived; in milliseconds. */
+  /**
+   * Time between two comparisons of a home timeline with the database, and the age from which posts must have arrived;
+   * in milliseconds.
+   */
   readonly homeCheckMillis: number
   readonly homeSettleMillis: number
   /** Time between two writes of view counts. */
@@ -117,7 +140,10 @@ export interface FrontLimits {
   readonly missingMillis: number
   /** Maximum time for one page of search results. After it, the page shows the results so far. */
   readonly searchMillisMax: number
-  /** Searches of posts that run at the same time, and that wait. Keep `atOnce` above the reads of one client (`readsAtOnce`), and well below the pool for Postgres. */
+  /**
+   * Searches of posts that run at the same time, and that wait. Keep `atOnce` above the reads of one client
+   * (`readsAtOnce`), and well below the pool for Postgres.
+   */
   readonly searches: Bounds
   /** How long the front caches search results for names and tags, the daily figures of tags, and trends. */
   readonly searchCacheMillis: number
@@ -129,7 +155,10 @@ export interface FrontLimits {
   /** Unsent bytes of one slow socket after which it is closed. */
   readonly socketBufferMax: number
   readonly pingMillis: number
-  /** Password hashes at once; each takes a thread and 19 MiB. Sign-ups have their own queue, so that they do not delay log-ins. */
+  /**
+   * Password hashes at once; each takes a thread and 19 MiB. Sign-ups have their own queue, so that they do not delay
+   * log-ins.
+   */
   readonly loginHashesAtOnce: number
   readonly signUpHashesAtOnce: number
   /** Password hashes that may wait in each of the two queues: in total, and of one network. */

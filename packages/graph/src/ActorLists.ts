@@ -1,6 +1,6 @@
 /**
- * Reads follows that the actors of this runner hold anyway, so that the graph needs no copy of them (decision 140). A list counts only if it has
- * the version that the graph read from Postgres with the account's facts.
+ * Reads follows that the actors of this runner hold anyway, so that the graph needs no copy of them (decision 140). A
+ * list counts only if it has the version that the graph read from Postgres with the account's facts.
  */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
@@ -11,7 +11,10 @@ export interface VersionedList {
   readonly numbers: Uint32Array
 }
 
-/** Both functions return undefined if no actor of this runner holds the list. Actors replace their arrays, and never change them. */
+/**
+ * Both functions return undefined if no actor of this runner holds the list. Actors replace their arrays, and never
+ * change them.
+ */
 export interface ActorLists {
   /** The followees of a home timeline: ascending, and with the reader. The version is the follow version. */
   readonly followees: (shard: number, reader: number) => VersionedList | undefined
@@ -34,7 +37,12 @@ const without = (numbers: Uint32Array, no: number): Uint32Array => {
 }
 
 /** Returns the current list of an account, if an actor has it. `facts` is the account's list of that name. */
-export const find = (actors: ActorLists, kind: "followees" | "followers", no: number, facts: Uint32Array): Uint32Array | undefined => {
+export const find = (
+  actors: ActorLists,
+  kind: "followees" | "followers",
+  no: number,
+  facts: Uint32Array
+): Uint32Array | undefined => {
   const shard = facts[factWords.shard]
   if (shard === undefined) return undefined
   if (kind === "followers") {

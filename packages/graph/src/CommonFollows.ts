@@ -8,29 +8,47 @@ import { includes, intersection, intersectionWithUnsorted } from "./SortedNumber
 import * as Viewer from "./Viewer.ts"
 
 /**
- * For each account, returns those of `people` who follow it. This reads whom each of `people` follows if a list of followers is not complete:
- * because it is too long, or because another datacenter owns the account.
+ * For each account, returns those of `people` who follow it. This reads whom each of `people` follows if a list of
+ * followers is not complete: because it is too long, or because another datacenter owns the account.
  */
-export const followersAmong = Effect.fnUntraced(function*(lists: FollowLists, people: Uint32Array, accounts: ReadonlyArray<number>) {
-  const followers = yield* lists.read("followers", accounts)
-  const about = yield* lists.facts(accounts)
-  const isComplete = followers.map((list, i) => list.length < graphListMax && (about[i]! & facts.remote) === 0)
-  const followed = isComplete.includes(false) ? yield* lists.read("followees", people) : []
-  return accounts.map((account, i) =>
-    isComplete[i] ? intersectionWithUnsorted(people, followers[i]!) : people.filter((_, at) => includes(followed[at]!, account)))
-})
+export const followersAmong = Effect.fnUntraced(
+  function*(lists: FollowLists, people: Uint32Array, accounts: ReadonlyArray<number>) {
+    const followers = yield* lists.read("followers", accounts)
+    const about = yield* lists.facts(accounts)
+    const isComplete = followers.map((list, i) => list.length < graphListMax && (about[i]! & facts.remote) === 0)
+    const followed = isComplete.includes(false) ? yield* lists.read("followees", people) : []
+    return accounts.map((account, i) =>
+      isComplete[i]
+        ? intersectionWithUnsorted(people, followers[i]!)
+        : people.filter((_, at) => includes(followed[at]!, account))
+    )
+  }
+)
 
 /** For each account, returns the viewer's followees who follow it. */
-export const familiarFollowers = (lists: FollowLists, viewer: Viewer.Viewer, accounts: ReadonlyArray<number>): Effect.Effect<ReadonlyArray<Uint32Array>, StoreError> =>
-  Effect.flatMap(followersAmong(lists, viewer.followees, accounts), (all) =>
-    Effect.forEach(all, (found, i) => Viewer.visibleFollowers(lists, viewer, found, accounts[i]!)))
+export const familiarFollowers = (
+  lists: FollowLists,
+  viewer: Viewer.Viewer,
+  accounts: ReadonlyArray<number>
+): Effect.Effect<ReadonlyArray<Uint32Array>, StoreError> =>
+  Effect.flatMap(
+    followersAmong(lists, viewer.followees, accounts),
+    (all) => Effect.forEach(all, (found, i) => Viewer.visibleFollowers(lists, viewer, found, accounts[i]!))
+  )
 
 /** Returns the accounts that both follow, as far as the viewer may learn about both follows. */
-export const commonFollowees = (lists: FollowLists, viewer: Viewer.Viewer, one: number, other: number): Effect.Effect<Uint32Array, StoreError> =>
+export const commonFollowees = (
+  lists: FollowLists,
+  viewer: Viewer.Viewer,
+  one: number,
+  other: number
+): Effect.Effect<Uint32Array, StoreError> =>
   Effect.gen(function*() {
     const [first, second] = yield* lists.read("followees", [one, other])
     const common = intersection(first!, second!)
     const [firstFacts, secondFacts] = yield* Viewer.factsOf(lists, viewer, [one, other])
     const commonFacts = yield* Viewer.factsOf(lists, viewer, common)
-    return common.filter((_, i) => isFollowVisible(firstFacts!, commonFacts[i]!) && isFollowVisible(secondFacts!, commonFacts[i]!))
+    return common.filter((_, i) =>
+      isFollowVisible(firstFacts!, commonFacts[i]!) && isFollowVisible(secondFacts!, commonFacts[i]!)
+    )
   })

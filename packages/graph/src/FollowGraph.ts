@@ -20,12 +20,23 @@ export interface Asker {
 
 export interface FollowGraph {
   /** Returns the asker's followees who follow each of `others`. */
-  readonly familiar: (asker: Asker, others: ReadonlyArray<number>) => Effect.Effect<ReadonlyArray<Uint32Array>, StoreError>
+  readonly familiar: (
+    asker: Asker,
+    others: ReadonlyArray<number>
+  ) => Effect.Effect<ReadonlyArray<Uint32Array>, StoreError>
   readonly common: (asker: Asker, one: number, other: number) => Effect.Effect<Uint32Array, StoreError>
   /** Returns the shortest chain of one to three follows, with both ends. Undefined if there is none. */
-  readonly path: (asker: Asker, from: number, to: number) => Effect.Effect<ReadonlyArray<number> | undefined, StoreError>
+  readonly path: (
+    asker: Asker,
+    from: number,
+    to: number
+  ) => Effect.Effect<ReadonlyArray<number> | undefined, StoreError>
   /** `tags` are the hashtags that the asker follows. */
-  readonly suggest: (asker: Asker, tags: ReadonlyArray<string>, limit: number) => Effect.Effect<ReadonlyArray<Suggestions.Suggestion>, StoreError>
+  readonly suggest: (
+    asker: Asker,
+    tags: ReadonlyArray<string>,
+    limit: number
+  ) => Effect.Effect<ReadonlyArray<Suggestions.Suggestion>, StoreError>
   readonly dismiss: (asker: number, account: AccountId, target: AccountId) => Effect.Effect<void, StoreError>
   readonly lists: FollowLists.FollowLists
 }
@@ -55,23 +66,33 @@ export const make = (bytesMax: number, actors = ActorLists.none, elsewhere?: Fol
       run = published
       return yield* store.popular(popularMax)
     })
-    const popular = yield* Effect.cachedWithTTL(findPopular, (exit) => Exit.isSuccess(exit) ? popularLife(exit.value.length) : 0)
+    const popular = yield* Effect.cachedWithTTL(
+      findPopular,
+      (exit) => Exit.isSuccess(exit) ? popularLife(exit.value.length) : 0
+    )
     const viewerOf = ({ hidden, no }: Asker) => Viewer.make(lists, no, hidden)
 
     return {
       familiar: (asker, others) =>
         Effect.flatMap(viewerOf(asker), (viewer) => CommonFollows.familiarFollowers(lists, viewer, others)),
-      common: (asker, one, other) => Effect.flatMap(viewerOf(asker), (viewer) => CommonFollows.commonFollowees(lists, viewer, one, other)),
-      path: (asker, from, to) => Effect.flatMap(viewerOf(asker), (viewer) => ShortestPath.find(lists, viewer, from, to)),
+      common: (asker, one, other) =>
+        Effect.flatMap(viewerOf(asker), (viewer) => CommonFollows.commonFollowees(lists, viewer, one, other)),
+      path: (asker, from, to) =>
+        Effect.flatMap(viewerOf(asker), (viewer) => ShortestPath.find(lists, viewer, from, to)),
       suggest: (asker, tags, limit) =>
         Effect.gen(function*() {
           const viewer = yield* viewerOf(asker)
           const [dismissed] = yield* lists.read("dismissed", [asker.no])
           const hasTags = tags.length > 0 && viewer.followees.length < fewFollowees
           const tagAuthors = hasTags ? yield* store.authorsOf(tags.slice(0, tagsMax), tagAuthorsMax) : nobody
-          return yield* Suggestions.find(lists, scores, viewer, { popular: yield* popular, tagAuthors, dismissed: dismissed! }, limit)
+          return yield* Suggestions.find(lists, scores, viewer, {
+            popular: yield* popular,
+            tagAuthors,
+            dismissed: dismissed!
+          }, limit)
         }),
-      dismiss: (no, account, target) => Effect.andThen(store.dismiss(account, target), Effect.sync(() => lists.drop([no]))),
+      dismiss: (no, account, target) =>
+        Effect.andThen(store.dismiss(account, target), Effect.sync(() => lists.drop([no]))),
       lists
     } satisfies FollowGraph
   })

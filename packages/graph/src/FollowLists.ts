@@ -1,23 +1,28 @@
 /**
- * The follow graph in a runner's memory: whom accounts follow and who follows them, as local numbers. Lists come from the runner's actors if
- * these hold them. Others are loaded from Postgres when they are needed, many in one query. Those that are read most stay in memory.
+ * The follow graph in a runner's memory: whom accounts follow and who follows them, as local numbers. Lists come from
+ * the runner's actors if these hold them. Others are loaded from Postgres when they are needed, many in one query.
+ * Those that are read most stay in memory.
  *
- * A changed list is dropped, and loaded again by its next reader. Changes by this runner's people call `drop` at once. All others come over the bus.
+ * A changed list is dropped, and loaded again by its next reader. Changes by this runner's people call `drop` at once.
+ * All others come over the bus.
  */
-import type { AccountId } from "@rookery/domain/ids/Ids"
 import { facts } from "@rookery/domain/graph/FollowVisibility"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { graphLists, graphListsLoaded, graphMemory } from "@rookery/observe/Metrics"
 import { type GraphList, type GraphListKind, GraphStore } from "@rookery/store/graph/GraphStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Deferred, Effect, FiberSet, Semaphore } from "effect"
 import * as ActorLists from "./ActorLists.ts"
 import * as ListMemory from "./ListMemory.ts"
-import * as RemoteFollowees from "./RemoteFollowees.ts"
 import type { FolloweesElsewhere } from "./RemoteFollowees.ts"
+import * as RemoteFollowees from "./RemoteFollowees.ts"
 import { union } from "./SortedNumbers.ts"
 
 export interface FollowLists {
-  /** Returns a list for each account, which callers must not change. Followers may be in any order. Unknown accounts have empty lists. */
+  /**
+   * Returns a list for each account, which callers must not change. Followers may be in any order. Unknown accounts
+   * have empty lists.
+   */
   readonly read: (kind: GraphListKind, nos: ArrayLike<number>) => Effect.Effect<ReadonlyArray<Uint32Array>, StoreError>
   /** Returns the facts of these accounts (domain/graph/FollowVisibility.ts), in their order. */
   readonly facts: (nos: ArrayLike<number>) => Effect.Effect<ReadonlyArray<number>, StoreError>
@@ -29,13 +34,22 @@ export interface FollowLists {
   readonly bytes: () => number
 }
 
-const kinds: Readonly<Record<GraphListKind, number>> = { followees: 0, followers: 1, dismissed: 2, facts: 3, community: 4 }
+const kinds: Readonly<Record<GraphListKind, number>> = {
+  followees: 0,
+  followers: 1,
+  dismissed: 2,
+  facts: 3,
+  community: 4
+}
 const kindCount = 5
 
 const listsPerQuery = 512
 const queriesMax = 2
 
-/** Questions to other datacenters at the same time. Further ones are left out, and asked when the lists are loaded again. */
+/**
+ * Questions to other datacenters at the same time. Further ones are left out, and asked when the lists are loaded
+ * again.
+ */
 const questionsMax = 16
 
 const nothing = new Uint32Array(0)
@@ -75,7 +89,12 @@ export const make = (bytesMax: number, actors: ActorLists.ActorLists, elsewhere?
         Effect.asVoid
       )
 
-    const put = (load: Load, kind: GraphListKind, nos: ReadonlyArray<number>, found: ReadonlyMap<number, Uint32Array>): void => {
+    const put = (
+      load: Load,
+      kind: GraphListKind,
+      nos: ReadonlyArray<number>,
+      found: ReadonlyMap<number, Uint32Array>
+    ): void => {
       graphListsLoaded.value += nos.length
       for (const no of nos) {
         if (!load.changed.has(no)) memory.put(kinds[kind], no, found.get(no) ?? (kind === "facts" ? gone : nothing))
@@ -117,12 +136,18 @@ export const make = (bytesMax: number, actors: ActorLists.ActorLists, elsewhere?
           if (other === undefined) fresh.push(no)
           else joined.add(other)
         }
-        for (let at = 0; at < fresh.length; at += listsPerQuery) joined.add(start(kind, fresh.slice(at, at + listsPerQuery)))
+        for (let at = 0; at < fresh.length; at += listsPerQuery) {
+          joined.add(start(kind, fresh.slice(at, at + listsPerQuery)))
+        }
         return Effect.forEach(joined, ({ result }) => Deferred.await(result), { concurrency: "unbounded" })
       })
 
     /** `shared` has the lists that came from actors. */
-    const readOrLoad = (kind: GraphListKind, nos: ArrayLike<number>, shared: ReadonlyArray<Uint32Array | undefined> = []) =>
+    const readOrLoad = (
+      kind: GraphListKind,
+      nos: ArrayLike<number>,
+      shared: ReadonlyArray<Uint32Array | undefined> = []
+    ) =>
       Effect.suspend(() => {
         const missing: Array<number> = []
         const lists: Array<Uint32Array | undefined> = []
@@ -140,7 +165,10 @@ export const make = (bytesMax: number, actors: ActorLists.ActorLists, elsewhere?
 
     const read: FollowLists["read"] = (kind, nos) =>
       kind === "followees" || kind === "followers"
-        ? Effect.flatMap(readOrLoad("facts", nos), (all) => readOrLoad(kind, nos, all.map((own, i) => ActorLists.find(actors, kind, nos[i]!, own))))
+        ? Effect.flatMap(
+          readOrLoad("facts", nos),
+          (all) => readOrLoad(kind, nos, all.map((own, i) => ActorLists.find(actors, kind, nos[i]!, own)))
+        )
         : readOrLoad(kind, nos)
 
     const factsOf: FollowLists["facts"] = (nos) =>

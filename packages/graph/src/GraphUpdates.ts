@@ -1,6 +1,7 @@
 /**
- * Drops lists of the follow graph when other processes announce a change: a follow, a block, a profile, or a change from another datacenter. Fronts
- * get the same messages. If messages may have been lost, all lists are dropped. While the bus is away, this happens again and again.
+ * Drops lists of the follow graph when other processes announce a change: a follow, a block, a profile, or a change
+ * from another datacenter. Fronts get the same messages. If messages may have been lost, all lists are dropped. While
+ * the bus is away, this happens again and again.
  */
 import { Bus } from "@rookery/bus/Bus"
 import { AccountId } from "@rookery/domain/ids/Ids"
@@ -27,9 +28,12 @@ const apply = ({ lists }: FollowGraph, data: Uint8Array) => {
     Effect.flatMap((message) =>
       message._tag === "RelationChanged" || message._tag === "AccountChanged"
         ? lists.dropIds(message.accountIds.map((id) => AccountId.make(BigInt(id))))
-        : Effect.void),
+        : Effect.void
+    ),
     // Without the account's number, nobody knows which lists are stale.
-    Effect.catch((error) => Effect.andThen(Effect.sync(lists.clear), Effect.logWarning(Logs.names.busMessageBroken, error)))
+    Effect.catch((error) =>
+      Effect.andThen(Effect.sync(lists.clear), Effect.logWarning(Logs.names.busMessageBroken, error))
+    )
   )
 }
 
@@ -37,7 +41,10 @@ const listenOnce = (bus: Bus["Service"], graph: FollowGraph) =>
   Effect.scoped(Effect.gen(function*() {
     const deliveries = yield* bus.subscribe(invalidationSubject, { bufferMax: waitingMax })
     graph.lists.clear()
-    yield* Stream.runForEach(deliveries, (delivery) => delivery._tag === "Message" ? apply(graph, delivery.data) : Effect.sync(graph.lists.clear))
+    yield* Stream.runForEach(
+      deliveries,
+      (delivery) => delivery._tag === "Message" ? apply(graph, delivery.data) : Effect.sync(graph.lists.clear)
+    )
   }))
 
 /** Runs until the scope closes. */

@@ -1,17 +1,21 @@
 /**
- * Keeps lists of numbers in large arrays (segments), up to a size limit. An array for each list would cost about 200 bytes besides its content, and
- * most lists are shorter than that.
+ * Keeps lists of numbers in large arrays (segments), up to a size limit. An array for each list would cost about 200
+ * bytes besides its content, and most lists are shorter than that.
  *
- * New lists go to the end of the newest segment. When the memory is full, the oldest segment is replaced. Its lists that were read since they were
- * written are copied to the new one, and the others are forgotten. This is the CLOCK algorithm, and it leaves no gaps.
- * A segment is never written again once it was replaced, so lists that callers still hold stay valid.
+ * New lists go to the end of the newest segment. When the memory is full, the oldest segment is replaced. Its lists
+ * that were read since they were written are copied to the new one, and the others are forgotten. This is the CLOCK
+ * algorithm, and it leaves no gaps. A segment is never written again once it was replaced, so lists that callers still
+ * hold stay valid.
  */
 import * as IdIndex from "@rookery/domain/structures/IdIndex"
 
 export interface ListMemory {
   /** Returns a list and marks it as read. Callers must not change it. */
   readonly get: (kind: number, no: number) => Uint32Array | undefined
-  /** Returns the first number of a list that is not empty. This is faster than `get`. Undefined if the list is not in memory, or is empty. */
+  /**
+   * Returns the first number of a list that is not empty. This is faster than `get`. Undefined if the list is not in
+   * memory, or is empty.
+   */
   readonly first: (kind: number, no: number) => number | undefined
   /** Adds or replaces a list of at most {@link lengthMax} numbers. `kind` is below 8. */
   readonly put: (kind: number, no: number, numbers: Uint32Array) => void
@@ -67,8 +71,9 @@ export const make = (bytesMax: number): ListMemory => {
       length = header & lengthMask
       if (index.get(no, kind) !== oldSlot * segmentWords + at) continue
       const wasRead = (header & readBit) !== 0
-      if (wasRead && end + headerWords + length <= survivingWordsMax) append(kind, no, old.subarray(at + headerWords, at + headerWords + length))
-      else index.delete(no, kind)
+      if (wasRead && end + headerWords + length <= survivingWordsMax) {
+        append(kind, no, old.subarray(at + headerWords, at + headerWords + length))
+      } else index.delete(no, kind)
     }
   }
 
@@ -107,7 +112,9 @@ export const make = (bytesMax: number): ListMemory => {
       return markRead(words, at) === 0 ? undefined : words[at + headerWords]
     },
     put: (kind, no, numbers) => {
-      if (numbers.length > lengthMax) throw new RangeError(`a list has ${numbers.length} numbers; the limit is ${lengthMax}`)
+      if (numbers.length > lengthMax) {
+        throw new RangeError(`a list has ${numbers.length} numbers; the limit is ${lengthMax}`)
+      }
       if (end + headerWords + numbers.length > segmentWords) openSegment()
       append(kind, no, numbers)
     },

@@ -1,4 +1,7 @@
-/** Sums scores by account number, for one question at a time. Its arrays are reused, since a new `Map` of 30,000 entries takes longer than the search. */
+/**
+ * Sums scores by account number, for one question at a time. Its arrays are reused, since a new `Map` of 30,000 entries
+ * takes longer than the search.
+ */
 
 /** Must be larger than the number of accounts that one question can touch. */
 const places = 2 ** 16

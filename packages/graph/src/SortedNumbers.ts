@@ -1,6 +1,9 @@
 /** Operations on ascending numbers without duplicates. */
 
-/** The first index from `from` on whose number is at least `no`. Doubles its steps first, so that near numbers are found fast. */
+/**
+ * The first index from `from` on whose number is at least `no`. Doubles its steps first, so that near numbers are found
+ * fast.
+ */
 const lowerBound = (numbers: Uint32Array, no: number, from: number): number => {
   let step = 1
   let low = from
@@ -38,13 +41,16 @@ export const intersectionWithUnsorted = (sorted: Uint32Array, other: Uint32Array
   const mask = filter.length - 1
   const common: Array<number> = []
   for (let i = 0; i < sorted.length; i++) filter[sorted[i]! & mask] = 1
-  for (let i = 0; i < other.length; i++) if (filter[other[i]! & mask] === 1 && includes(sorted, other[i]!)) common.push(other[i]!)
+  for (let i = 0; i < other.length; i++) {
+    if (filter[other[i]! & mask] === 1 && includes(sorted, other[i]!)) common.push(other[i]!)
+  }
   filter.fill(0)
   return new Uint32Array(common).sort()
 }
 
 /** Returns the numbers that are in at least one of them. */
-export const union = (one: Uint32Array, other: Uint32Array): Uint32Array => Uint32Array.from(new Set([...one, ...other])).sort()
+export const union = (one: Uint32Array, other: Uint32Array): Uint32Array =>
+  Uint32Array.from(new Set([...one, ...other])).sort()
 
 /** Returns at most `max` numbers, evenly spread over the list. */
 export const sample = (numbers: Uint32Array, max: number): Uint32Array => {

@@ -1,8 +1,10 @@
 /**
  * Suggests people to follow. Three things give a person points:
- * - People whom the viewer follows follow them. A followee who follows few people gives more points to each (as in Adamic and Adar, 2003).
- * - People with the same taste follow them. A random walk goes from the viewer to a followee, back to one of the followee's followers, and on to somebody
- *   whom this follower follows (as in SALSA; Gupta et al., "WTF: The Who to Follow Service at Twitter", 2013).
+ * - People whom the viewer follows follow them. A followee who follows few people gives more points to each (as in
+ *   Adamic and Adar, 2003).
+ * - People with the same taste follow them. A random walk goes from the viewer to a followee, back to one of the
+ *   followee's followers, and on to somebody whom this follower follows (as in SALSA; Gupta et al., "WTF: The Who to
+ *   Follow Service at Twitter", 2013).
  * - Many people follow them. This matters only as long as the first two say little.
  *
  * Only follows that the viewer may learn about count. docs/benchmarks.md has the measured quality.
@@ -27,7 +29,10 @@ export const bounds = {
   followedBySimilar: 50
 } as const
 
-/** Points of the first kind compared with those of the second, and of popularity. The benchmark `relations` measures them. */
+/**
+ * Points of the first kind compared with those of the second, and of popularity. The benchmark `relations` measures
+ * them.
+ */
 const friendWeight = 0.3
 const popularWeight = 5
 
@@ -40,7 +45,9 @@ const popularityAlone = 1e-9
 /** More people than asked for are ranked, since some may not be suggested. */
 const sparePeople = 20
 
-/** People in the viewer's community get this many times as many points, if the whole-graph job has found communities. */
+/**
+ * People in the viewer's community get this many times as many points, if the whole-graph job has found communities.
+ */
 const communityFactor = 2
 
 /** Points of people who write about hashtags that the viewer follows. */
@@ -86,7 +93,12 @@ const addAll = (scores: ScoreTable, nos: Uint32Array, max: number, points: numbe
 
 /** Points for everybody whom a friend follows. If the list is sampled, each gets more. */
 const addFriend = (scores: ScoreTable, followed: Uint32Array): void =>
-  addAll(scores, followed, bounds.followedByEach, friendWeight / Math.sqrt(followed.length + 1) * Math.max(1, followed.length / bounds.followedByEach))
+  addAll(
+    scores,
+    followed,
+    bounds.followedByEach,
+    friendWeight / Math.sqrt(followed.length + 1) * Math.max(1, followed.length / bounds.followedByEach)
+  )
 
 /** Reads the lists that give points. */
 const readNeighbours = (lists: FollowLists, viewer: Viewer.Viewer) =>
@@ -100,14 +112,27 @@ const readNeighbours = (lists: FollowLists, viewer: Viewer.Viewer) =>
   })
 
 /** Sorts people by their points again, with more points for those in the viewer's community. */
-const byCommunity = (lists: FollowLists, viewer: number, people: ReadonlyArray<{ readonly no: number; readonly points: number }>): Effect.Effect<ReadonlyArray<number>, StoreError> =>
+const byCommunity = (
+  lists: FollowLists,
+  viewer: number,
+  people: ReadonlyArray<{ readonly no: number; readonly points: number }>
+): Effect.Effect<ReadonlyArray<number>, StoreError> =>
   Effect.map(lists.read("community", [viewer, ...people.map(({ no }) => no)]), ([[own = 0] = [], ...communities]) => {
-    const pointsOf = people.map(({ no, points }, i) => ({ no, points: own > 0 && communities[i]![0] === own ? communityFactor * points : points }))
+    const pointsOf = people.map(({ no, points }, i) => ({
+      no,
+      points: own > 0 && communities[i]![0] === own ? communityFactor * points : points
+    }))
     return pointsOf.sort((a, b) => b.points - a.points).map(({ no }) => no)
   })
 
 /** Adds all points and returns the best people. Runs without a pause, since all questions share the table. */
-const rank = (scores: ScoreTable, viewer: Viewer.Viewer, neighbours: Effect.Success<ReturnType<typeof readNeighbours>>, sources: Sources, count: number) => {
+const rank = (
+  scores: ScoreTable,
+  viewer: Viewer.Viewer,
+  neighbours: Effect.Success<ReturnType<typeof readNeighbours>>,
+  sources: Sources,
+  count: number
+) => {
   const { byFriends, bySimilar, chances, followers, similar } = neighbours
   for (const list of byFriends) addFriend(scores, list)
   similar.forEach((no, i) => addAll(scores, bySimilar[i]!, bounds.followedBySimilar, chances.get(no)!))
@@ -123,16 +148,25 @@ const rank = (scores: ScoreTable, viewer: Viewer.Viewer, neighbours: Effect.Succ
   return { best, known }
 }
 
-const isAmong = (accounts: ReadonlyArray<PopularAccount>, no: number): boolean => accounts.some((account) => account.no === no)
+const isAmong = (accounts: ReadonlyArray<PopularAccount>, no: number): boolean =>
+  accounts.some((account) => account.no === no)
 
 /** Returns the best suggestions, at most `limit`. `scores` must be empty, and is empty afterwards. */
-export const find = (lists: FollowLists, scores: ScoreTable, viewer: Viewer.Viewer, sources: Sources, limit: number): Effect.Effect<ReadonlyArray<Suggestion>, StoreError> =>
+export const find = (
+  lists: FollowLists,
+  scores: ScoreTable,
+  viewer: Viewer.Viewer,
+  sources: Sources,
+  limit: number
+): Effect.Effect<ReadonlyArray<Suggestion>, StoreError> =>
   Effect.gen(function*() {
     const { best, known } = rank(scores, viewer, yield* readNeighbours(lists, viewer), sources, 2 * limit + sparePeople)
     const candidates = yield* byCommunity(lists, viewer.no, best)
     const tagAuthors = new Set(sources.tagAuthors)
     const found = yield* Viewer.factsOf(lists, viewer, candidates)
-    const chosen = candidates.filter((no, i) => mayBeSuggested(found[i]!, isAmong(sources.popular, no) || tagAuthors.has(no))).slice(0, limit)
+    const chosen = candidates.filter((no, i) =>
+      mayBeSuggested(found[i]!, isAmong(sources.popular, no) || tagAuthors.has(no))
+    ).slice(0, limit)
     const reasonOf = (no: number, followedBy: Uint32Array): Reason => {
       if (followedBy.length > 0) return "friends"
       if (tagAuthors.has(no)) return "tags"
@@ -142,7 +176,10 @@ export const find = (lists: FollowLists, scores: ScoreTable, viewer: Viewer.View
     return chosen.map((no, i): Suggestion => ({ no, followedBy: followedBy[i]!, reason: reasonOf(no, followedBy[i]!) }))
   })
 
-/** Accounts that hide their follows are suggested only for reasons that have nothing to do with follows of single people. */
+/**
+ * Accounts that hide their follows are suggested only for reasons that have nothing to do with follows of single
+ * people.
+ */
 const mayBeSuggested = (candidate: number, isPublicKnowledge: boolean): boolean =>
   (candidate & facts.discoverable) !== 0 && (candidate & (facts.suspended | facts.hiddenFromViewer)) === 0 &&
   ((candidate & facts.hidesFollows) === 0 || isPublicKnowledge)

@@ -16,7 +16,11 @@ export const make = (lists: FollowLists, no: number, hidden: ReadonlySet<number>
   Effect.map(lists.read("followees", [no]), ([followees]) => ({ no, followees: followees!, hidden }))
 
 /** Returns the facts of accounts for this viewer, as {@link isFollowVisible} needs them. */
-export const factsOf = (lists: FollowLists, viewer: Viewer, nos: ArrayLike<number>): Effect.Effect<ReadonlyArray<number>, StoreError> =>
+export const factsOf = (
+  lists: FollowLists,
+  viewer: Viewer,
+  nos: ArrayLike<number>
+): Effect.Effect<ReadonlyArray<number>, StoreError> =>
   Effect.map(lists.facts(nos), (found) =>
     found.map((sum, i) => {
       const no = nos[i]!
@@ -27,8 +31,16 @@ export const factsOf = (lists: FollowLists, viewer: Viewer, nos: ArrayLike<numbe
     }))
 
 /** Returns those of `followers` whose follow of `followee` the viewer may learn about. */
-export const visibleFollowers = (lists: FollowLists, viewer: Viewer, followers: Uint32Array, followee: number): Effect.Effect<Uint32Array, StoreError> =>
+export const visibleFollowers = (
+  lists: FollowLists,
+  viewer: Viewer,
+  followers: Uint32Array,
+  followee: number
+): Effect.Effect<Uint32Array, StoreError> =>
   followers.length === 0
     ? Effect.succeed(followers)
-    : Effect.zipWith(factsOf(lists, viewer, followers), factsOf(lists, viewer, [followee]), (parties, [target]) =>
-      followers.filter((_, i) => isFollowVisible(parties[i]!, target!)))
+    : Effect.zipWith(
+      factsOf(lists, viewer, followers),
+      factsOf(lists, viewer, [followee]),
+      (parties, [target]) => followers.filter((_, i) => isFollowVisible(parties[i]!, target!))
+    )

@@ -14,7 +14,9 @@ const seedOf = (): number => Number(process.env["ROOKERY_SEED"] ?? 1)
 /** Walks some steps from an account, so that it is related to where the walk ends. */
 const walk = (model: Model.Model, random: Seeded.Seeded, from: number): number => {
   let at = from
-  for (let steps = 1 + random.int(3); steps > 0 && model.follows[at]!.size > 0; steps--) at = random.pick([...model.follows[at]!])
+  for (let steps = 1 + random.int(3); steps > 0 && model.follows[at]!.size > 0; steps--) {
+    at = random.pick([...model.follows[at]!])
+  }
   return at
 }
 
@@ -32,7 +34,9 @@ const pairs = (model: Model.Model, random: Seeded.Seeded, count: number) => {
   }).filter(({ one, other, viewer }) => one !== other && one !== viewer && other !== viewer)
 }
 
-/** Compares common follows, familiar followers and chains for random people. Returns how many answers were not empty. */
+/**
+ * Compares common follows, familiar followers and chains for random people. Returns how many answers were not empty.
+ */
 const compare = (graph: FollowGraph.FollowGraph, model: Model.Model, random: Seeded.Seeded, questions: number) =>
   Effect.gen(function*() {
     let answers = 0
@@ -43,14 +47,28 @@ const compare = (graph: FollowGraph.FollowGraph, model: Model.Model, random: See
       const what = `viewer ${viewer}, ${one} and ${other}, hidden ${[...hidden].join(" ")}`
 
       const [familiar] = yield* graph.familiar(asker, [one])
-      assert.deepStrictEqual([...familiar!], accounts.filter((no) => model.follows[viewer]!.has(no) && knows(no, one)), `familiar: ${what}`)
+      assert.deepStrictEqual(
+        [...familiar!],
+        accounts.filter((no) => model.follows[viewer]!.has(no) && knows(no, one)),
+        `familiar: ${what}`
+      )
       const common = yield* graph.common(asker, one, other)
-      assert.deepStrictEqual([...common], accounts.filter((no) => knows(one, no) && knows(other, no)), `common: ${what}`)
+      assert.deepStrictEqual(
+        [...common],
+        accounts.filter((no) => knows(one, no) && knows(other, no)),
+        `common: ${what}`
+      )
       const chain = yield* graph.path(asker, one, other)
-      assert.strictEqual(chain && chain.length - 1, Model.distance(model, viewer, hidden, one, other), `distance: ${what}`)
+      assert.strictEqual(
+        chain && chain.length - 1,
+        Model.distance(model, viewer, hidden, one, other),
+        `distance: ${what}`
+      )
       if (chain !== undefined) {
         assert.deepStrictEqual([chain[0], chain.at(-1)], [one, other])
-        for (let i = 1; i < chain.length; i++) assert.isTrue(knows(chain[i - 1]!, chain[i]!), `chain ${chain.join(" ")}: ${what}`)
+        for (let i = 1; i < chain.length; i++) {
+          assert.isTrue(knows(chain[i - 1]!, chain[i]!), `chain ${chain.join(" ")}: ${what}`)
+        }
       }
       answers += [familiar!.length > 0, common.length > 0, chain !== undefined].filter(Boolean).length
     }
@@ -82,7 +100,12 @@ const isSampled = (model: Model.Model, viewer: number): boolean => {
 }
 
 /** Checks that the best people are suggested, in order, and that nobody else is. */
-const compareSuggestions = (graph: FollowGraph.FollowGraph, model: Model.Model, random: Seeded.Seeded, questions: number) =>
+const compareSuggestions = (
+  graph: FollowGraph.FollowGraph,
+  model: Model.Model,
+  random: Seeded.Seeded,
+  questions: number
+) =>
   Effect.gen(function*() {
     for (const { hidden, viewer } of pairs(model, random, questions)) {
       if (isSampled(model, viewer)) continue
@@ -97,7 +120,8 @@ const compareSuggestions = (graph: FollowGraph.FollowGraph, model: Model.Model, 
       found.forEach(({ followedBy, no, reason }, i) => {
         assert.isTrue(mayBe(no), `${what}: ${no}`)
         assert.closeTo(points.get(no)!, best[i]!, 1e-9, what)
-        const friends = [...model.follows[viewer]!].filter((friend) => Model.isKnown(model, viewer, hidden, friend, no)).sort((a, b) => a - b)
+        const friends = [...model.follows[viewer]!].filter((friend) => Model.isKnown(model, viewer, hidden, friend, no))
+          .sort((a, b) => a - b)
         assert.deepStrictEqual([...followedBy], friends, what)
         assert.strictEqual(reason, friends.length > 0 ? "friends" : "similar")
       })
@@ -111,7 +135,10 @@ describe("the follow graph equals the model", () => {
         const random = Seeded.make(seedOf() + round)
         const model = Model.generate(random, 120, 600)
         yield* Effect.scoped(Effect.gen(function*() {
-          const graph = yield* FollowGraph.make(bytesMax, Model.actorsOf(model, Model.accountsOf(model).filter(() => random.chance(0.5))))
+          const graph = yield* FollowGraph.make(
+            bytesMax,
+            Model.actorsOf(model, Model.accountsOf(model).filter(() => random.chance(0.5)))
+          )
           let answers = yield* compare(graph, model, random, 60)
           yield* compareSuggestions(graph, model, random, 40)
           for (let change = 0; change < 100; change++) {
@@ -128,20 +155,27 @@ describe("the follow graph equals the model", () => {
       }
     }))
 
-  // Parts of two data sets: who reposted whom on Twitter (SNAP, higgs-twitter), and friends at a college (Network Repository, socfb-Reed98).
+  // Parts of two data sets: who reposted whom on Twitter (SNAP, higgs-twitter), and friends at a college (Network
+  // Repository, socfb-Reed98).
   for (const file of ["higgs-sample.edges.gz", "reed98.edges.gz"]) {
     it.effect(`on ${file}`, () =>
       Effect.scoped(Effect.gen(function*() {
         const random = Seeded.make(seedOf())
         const model = Model.read(random, file)
-        const answers = yield* Effect.provide(Effect.flatMap(FollowGraph.make(bytesMax), (graph) => compare(graph, model, random, 150)), Model.layerOf(model))
+        const answers = yield* Effect.provide(
+          Effect.flatMap(FollowGraph.make(bytesMax), (graph) => compare(graph, model, random, 150)),
+          Model.layerOf(model)
+        )
         assert.isAbove(answers, 20, "the questions are too easy")
       })))
   }
 
   it.effect("a dismissed person is not suggested again", () =>
     Effect.scoped(Effect.gen(function*() {
-      const model: Model.Model = { follows: [[], [2], [3, 4], [], []].map((list) => new Set(list)), facts: [0, 8, 8, 8, 8] }
+      const model: Model.Model = {
+        follows: [[], [2], [3, 4], [], []].map((list) => new Set(list)),
+        facts: [0, 8, 8, 8, 8]
+      }
       const graph = yield* Effect.provide(FollowGraph.make(bytesMax), Model.layerOf(model, new Map([[1, [3]]])))
       assert.deepStrictEqual((yield* graph.suggest({ no: 1, hidden: new Set() }, [], 10)).map(({ no }) => no), [4])
     })))

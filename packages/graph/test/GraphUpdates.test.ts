@@ -9,18 +9,26 @@ import * as FollowGraph from "../src/FollowGraph.ts"
 import * as GraphUpdates from "../src/GraphUpdates.ts"
 import * as Model from "./Model.ts"
 
-const model = (): Model.Model => ({ follows: [[], [2], [3], [], []].map((list) => new Set(list)), facts: [0, 8, 8, 8, 8] })
+const model = (): Model.Model => ({
+  follows: [[], [2], [3], [], []].map((list) => new Set(list)),
+  facts: [0, 8, 8, 8, 8]
+})
 
 /** In these tests, the id of an account equals its number. Account 4 does not exist any more. */
 const numbersOf: GraphStore["Service"]["numbersOf"] = (ids) =>
   Effect.succeed(ids.filter((id) => id !== 4n).map((id) => ({ id, no: Number(id) })))
 
 const announce = (tag: string, ids: ReadonlyArray<string>) =>
-  Effect.flatMap(Bus, (bus) => bus.publish(invalidationSubject, new TextEncoder().encode(JSON.stringify({ _tag: tag, accountIds: ids }))))
+  Effect.flatMap(
+    Bus,
+    (bus) => bus.publish(invalidationSubject, new TextEncoder().encode(JSON.stringify({ _tag: tag, accountIds: ids })))
+  )
 
 const soon = <E, R>(read: Effect.Effect<unknown, E, R>, expected: unknown) =>
   read.pipe(
-    Effect.flatMap((value) => Effect.try({ try: () => assert.deepStrictEqual(value, expected), catch: (error) => error })),
+    Effect.flatMap((value) =>
+      Effect.try({ try: () => assert.deepStrictEqual(value, expected), catch: (error) => error })
+    ),
     Effect.retry({ schedule: Schedule.spaced("10 millis"), times: 500 })
   )
 

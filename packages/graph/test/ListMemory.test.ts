@@ -4,9 +4,11 @@ import * as ListMemory from "../src/ListMemory.ts"
 
 const mebibyte = 1024 * 1024
 
-const listOf = (no: number, version: number, length: number): Uint32Array => Uint32Array.from({ length }, (_, i) => no * 1_000 + version + i)
+const listOf = (no: number, version: number, length: number): Uint32Array =>
+  Uint32Array.from({ length }, (_, i) => no * 1_000 + version + i)
 
-const isEqual = (one: Uint32Array, other: Uint32Array): boolean => one.length === other.length && one.every((no, i) => no === other[i])
+const isEqual = (one: Uint32Array, other: Uint32Array): boolean =>
+  one.length === other.length && one.every((no, i) => no === other[i])
 
 describe("ListMemory", () => {
   it("returns what was put last, and stays within its limit", () => {

@@ -1,4 +1,7 @@
-/** A simple model of the follow graph. It answers by trying everything, and uses the same rule for who may learn about a follow. */
+/**
+ * A simple model of the follow graph. It answers by trying everything, and uses the same rule for who may learn about a
+ * follow.
+ */
 import { facts, isFollowVisible } from "@rookery/domain/graph/FollowVisibility"
 import { type GraphListKind, GraphStore } from "@rookery/store/graph/GraphStore"
 import type * as Seeded from "@rookery/testkit/Seeded"
@@ -23,7 +26,8 @@ const withFacts = (random: Seeded.Seeded, follows: ReadonlyArray<Set<number>>): 
   versions: follows.map(() => 0),
   facts: follows.map(() => {
     const draw = (share: number, bit: number) => random.chance(share) ? bit : 0
-    return draw(0.1, facts.hidesFollows) | draw(0.15, facts.locked) | draw(0.05, facts.suspended) | draw(0.9, facts.discoverable)
+    return draw(0.1, facts.hidesFollows) | draw(0.15, facts.locked) | draw(0.05, facts.suspended) |
+      draw(0.9, facts.discoverable)
   })
 })
 
@@ -45,7 +49,11 @@ export const read = (random: Seeded.Seeded, file: string): Model => {
     while (sets.length <= no) sets.push(new Set())
     return sets[no]!
   }
-  for (const line of gunzipSync(readFileSync(new URL(`jobs/graphs/${file}`, import.meta.url))).toString().trim().split("\n")) {
+  for (
+    const line of gunzipSync(readFileSync(new URL(`jobs/graphs/${file}`, import.meta.url))).toString().trim().split(
+      "\n"
+    )
+  ) {
     const [follower, followee] = line.split(" ").map((word) => Number(word) + 1) as [number, number]
     setOf(followee)
     if (follower !== followee) setOf(follower).add(followee)
@@ -60,7 +68,8 @@ const versionOf = (model: Model, no: number): number => model.versions?.[no] ?? 
 
 /** Actors that hold the lists of some accounts as they are now. They miss all later changes. */
 export const actorsOf = (model: Model, accounts: ReadonlyArray<number>): ActorLists => {
-  const hold = (numbersOf: (no: number) => Uint32Array) => new Map(accounts.map((no) => [no, { version: versionOf(model, no), numbers: numbersOf(no) }]))
+  const hold = (numbersOf: (no: number) => Uint32Array) =>
+    new Map(accounts.map((no) => [no, { version: versionOf(model, no), numbers: numbersOf(no) }]))
   const followees = hold((no) => Uint32Array.of(no, ...model.follows[no]!).sort())
   const followers = hold((no) => Uint32Array.from(followersOf(model, no)).reverse())
   return { followees: (_, reader) => followees.get(reader), followers: (author) => followers.get(Number(author)) }
@@ -92,18 +101,33 @@ export const layerOf = (model: Model, dismissed: ReadonlyMap<number, ReadonlyArr
 }
 
 /** Whether the viewer may learn that one account follows another, and it is true. */
-export const isKnown = (model: Model, viewer: number, hidden: ReadonlySet<number>, follower: number, followee: number): boolean => {
+export const isKnown = (
+  model: Model,
+  viewer: number,
+  hidden: ReadonlySet<number>,
+  follower: number,
+  followee: number
+): boolean => {
   const factsOf = (no: number) =>
-    model.facts[no]! | (no === viewer ? facts.isViewer : 0) | (model.follows[viewer]!.has(no) ? facts.followedByViewer : 0) |
+    model.facts[no]! | (no === viewer ? facts.isViewer : 0) |
+    (model.follows[viewer]!.has(no) ? facts.followedByViewer : 0) |
     (hidden.has(no) ? facts.hiddenFromViewer : 0)
   return model.follows[follower]!.has(followee) && isFollowVisible(factsOf(follower), factsOf(followee))
 }
 
 /** The length of the shortest chain that the viewer may know, up to three. Undefined if there is none. */
-export const distance = (model: Model, viewer: number, hidden: ReadonlySet<number>, from: number, to: number): number | undefined => {
+export const distance = (
+  model: Model,
+  viewer: number,
+  hidden: ReadonlySet<number>,
+  from: number,
+  to: number
+): number | undefined => {
   let reached = new Set([from])
   for (let steps = 1; steps <= 3; steps++) {
-    reached = new Set([...reached].flatMap((no) => [...model.follows[no]!].filter((next) => isKnown(model, viewer, hidden, no, next))))
+    reached = new Set(
+      [...reached].flatMap((no) => [...model.follows[no]!].filter((next) => isKnown(model, viewer, hidden, no, next)))
+    )
     if (reached.has(to)) return steps
   }
   return undefined

@@ -1,6 +1,6 @@
 /**
- * A circuit breaker. While it is open, calls of a dependency fail at once instead of waiting for their timeout. Decision 153 says why we do not
- * use Effect's breaker.
+ * A circuit breaker. While it is open, calls of a dependency fail at once instead of waiting for their timeout.
+ * Decision 153 says why we do not use Effect's breaker.
  */
 import { Cause, Data, Effect, Exit } from "effect"
 import * as Metrics from "./Metrics.ts"
@@ -19,15 +19,21 @@ export interface Breaker {
   /** Counts a call that is not sent, and returns its error. */
   readonly refuse: () => BreakerOpen
   /**
-   * Runs a call, unless the breaker refuses it. An open breaker lets trial calls through, and the first success closes it. `isFailure` says
-   * whether an error counts towards opening it. Other errors and interruptions change nothing.
+   * Runs a call, unless the breaker refuses it. An open breaker lets trial calls through, and the first success closes
+   * it. `isFailure` says whether an error counts towards opening it. Other errors and interruptions change nothing.
    */
-  readonly guard: <A, E, R>(call: Effect.Effect<A, E, R>, isFailure: (error: E) => boolean) => Effect.Effect<A, E | BreakerOpen, R>
+  readonly guard: <A, E, R>(
+    call: Effect.Effect<A, E, R>,
+    isFailure: (error: E) => boolean
+  ) => Effect.Effect<A, E | BreakerOpen, R>
 }
 
 /** Failures in a row that open a breaker. */
 const failuresMin = 5
-/** Time after which the next trial starts although the last one has not ended, in milliseconds. A trial that hangs must not delay recovery. */
+/**
+ * Time after which the next trial starts although the last one has not ended, in milliseconds. A trial that hangs must
+ * not delay recovery.
+ */
 const trialMillis = 250
 
 /** `dependency` is the label in the metrics; several breakers may share it. `now` returns milliseconds. */
@@ -57,7 +63,8 @@ export const make = (dependency: string, now: () => number = () => performance.n
       if (isOpen && trial !== undefined && now() - trial.since < trialMillis) return Effect.fail(refuse())
       const ownTrial = isOpen ? { since: now() } : undefined
       trial = ownTrial
-      // After a pause of this process, all calls under way time out together. So only a call that began after a failure opens the breaker.
+      // After a pause of this process, all calls under way time out together. So only a call that began after a failure
+      // opens the breaker.
       const mayOpen = failures > 0
       return Effect.onExit(call, (exit) => {
         if (trial === ownTrial) trial = undefined

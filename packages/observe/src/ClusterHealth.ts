@@ -1,8 +1,14 @@
-/** What this process has noticed about the cluster. Layers in `cluster` write it; fronts and actors read it. Like `Outages`, it is global. */
+/**
+ * What this process has noticed about the cluster. Layers in `cluster` write it; fronts and actors read it. Like
+ * `Outages`, it is global.
+ */
 import * as Outages from "./Outages.ts"
 
 interface State {
-  /** Since when this runner keeps its shards without their locks (`ReadOnlyShards` in `cluster`), by `performance.now()`. */
+  /**
+   * Since when this runner keeps its shards without their locks (`ReadOnlyShards` in `cluster`), by
+   * `performance.now()`.
+   */
   locksLostAt: number | undefined
   /** Runners at which the messages of this front wait too long (`RunnerBreaker` in `cluster`). */
   overloadedRunners: number

@@ -1,6 +1,6 @@
 /**
- * Counters, gauges and histograms of this process. They are plain mutable objects, so counting on a hot path costs one addition.
- * Each is registered once, by name. `Prometheus.ts` renders them.
+ * Counters, gauges and histograms of this process. They are plain mutable objects, so counting on a hot path costs one
+ * addition. Each is registered once, by name. `Prometheus.ts` renders them.
  */
 
 /** A number that only rises: `value++` or `value += n`. */
@@ -15,7 +15,9 @@ export interface Gauge {
   readonly readers: Set<() => number>
 }
 
-/** Counts values in buckets. `bounds` are the upper bounds, inclusive and rising. A last bucket has all larger values. */
+/**
+ * Counts values in buckets. `bounds` are the upper bounds, inclusive and rising. A last bucket has all larger values.
+ */
 export interface Histogram {
   readonly bounds: ReadonlyArray<number>
   readonly buckets: Float64Array
@@ -23,13 +25,19 @@ export interface Histogram {
   readonly observe: (value: number) => void
 }
 
-/** A metric with labels. `at` returns the counter for a combination of label values. Call it once if the labels are fixed. */
+/**
+ * A metric with labels. `at` returns the counter for a combination of label values. Call it once if the labels are
+ * fixed.
+ */
 export interface Family<M> {
   readonly at: (...values: ReadonlyArray<string>) => M
   readonly all: () => ReadonlyArray<M>
 }
 
-/** Most combinations of label values in one family. Later ones are counted as `other`. All routes with all their statuses must fit. */
+/**
+ * Most combinations of label values in one family. Later ones are counted as `other`. All routes with all their
+ * statuses must fit.
+ */
 export const labelSetsMax = 5_000
 
 export type Kind = "counter" | "gauge" | "histogram"
@@ -40,7 +48,10 @@ export interface Registered {
   readonly help: string
   readonly kind: Kind
   readonly labels: ReadonlyArray<string>
-  readonly members: Map<string, { readonly values: ReadonlyArray<string>; readonly metric: Counter | Gauge | Histogram }>
+  readonly members: Map<
+    string,
+    { readonly values: ReadonlyArray<string>; readonly metric: Counter | Gauge | Histogram }
+  >
 }
 
 const registry = new Map<string, Registered>()
@@ -98,8 +109,12 @@ const makeHistogram = (bounds: ReadonlyArray<number>): Histogram => {
   return histogram
 }
 
-/** Registers a counter, whose name must end in `_total`. This and the following functions throw if the name is invalid or taken. */
-export const counter = (name: string, help: string): Counter => single(register("counter", name, help, []), makeCounter())
+/**
+ * Registers a counter, whose name must end in `_total`. This and the following functions throw if the name is invalid
+ * or taken.
+ */
+export const counter = (name: string, help: string): Counter =>
+  single(register("counter", name, help, []), makeCounter())
 
 export const gauge = (name: string, help: string): Gauge => single(register("gauge", name, help, []), makeGauge())
 

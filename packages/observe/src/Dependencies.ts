@@ -1,10 +1,14 @@
 /**
- * The state that `/ready` shows. Load balancers read it all the time, so it comes from memory: `Outages` knows which servers respond.
+ * The state that `/ready` shows. Load balancers read it all the time, so it comes from memory: `Outages` knows which
+ * servers respond.
  */
 import * as Outages from "./Outages.ts"
 
 export interface State {
-  /** Why this process should get no requests: it is stopping, or reaches none of its dependencies. Empty if it can serve. */
+  /**
+   * Why this process should get no requests: it is stopping, or reaches none of its dependencies. Empty if it can
+   * serve.
+   */
   readonly missing: ReadonlyArray<string>
   /** Dependencies that do not respond, while the process can still serve some requests. */
   readonly degraded: ReadonlyArray<string>
@@ -23,9 +27,10 @@ const servers: ReadonlyArray<Part> = [
 ]
 
 /**
- * Returns the state of the servers and `others`. One unreachable server does not make the process unready: it is probably unreachable
- * for all processes. If all fronts then answered 503, the load balancer would refuse even requests that they can still serve.
- * A process that reaches none of the servers has probably lost its own network. Other processes work better, so it is not ready.
+ * Returns the state of the servers and `others`. One unreachable server does not make the process unready: it is
+ * probably unreachable for all processes. If all fronts then answered 503, the load balancer would refuse even requests
+ * that they can still serve. A process that reaches none of the servers has probably lost its own network. Other
+ * processes work better, so it is not ready.
  */
 export const stateOf = (others: ReadonlyArray<Part> = []): State => {
   const parts = [...servers, ...others]

@@ -1,4 +1,7 @@
-/** Formats each log event as one line. An expected failure gets its reason. Only a defect, which is a mistake in the code, gets a stack trace. */
+/**
+ * Formats each log event as one line. An expected failure gets its reason. Only a defect, which is a mistake in the
+ * code, gets a stack trace.
+ */
 import { Array as Arr, Cause, Formatter, type Logger, References } from "effect"
 import { styleText } from "node:util"
 import * as Outages from "./Outages.ts"
@@ -26,7 +29,9 @@ const eventOf = ({ cause, date, fiber, logLevel, message }: Logger.Options<unkno
   const parts = Arr.ensure(message)
   const errors = [
     ...parts.filter((part) => part instanceof Error),
-    ...cause.reasons.map((reason) => reason._tag === "Fail" ? reason.error : reason._tag === "Die" ? reason.defect : "interrupted")
+    ...cause.reasons.map((reason) =>
+      reason._tag === "Fail" ? reason.error : reason._tag === "Die" ? reason.defect : "interrupted"
+    )
   ]
   const annotations: Record<string, unknown> = { traceId: Tracing.current()?.traceId }
   for (const [name, value] of Object.entries(fiber.getRef(References.CurrentLogAnnotations))) {
@@ -57,6 +62,8 @@ export const pretty = (hasColors: boolean) => (options: Logger.Options<unknown>)
   const { annotations, cause, level, message, stack, timestamp } = eventOf(options)
   const paint = (style: Parameters<typeof styleText>[0], text: string) => hasColors ? styleText(style, text) : text
   const details = [...Object.entries(annotations), ...Object.entries({ cause, stack })].flatMap(([name, value]) =>
-    value === undefined ? [] : paint("dim", `${name}=`) + quoted(printable(textOf(value))))
-  return [paint("dim", timestamp), paint(colors[level] ?? "green", level.padEnd(5)), printable(message), ...details].join(" ")
+    value === undefined ? [] : paint("dim", `${name}=`) + quoted(printable(textOf(value)))
+  )
+  return [paint("dim", timestamp), paint(colors[level] ?? "green", level.padEnd(5)), printable(message), ...details]
+    .join(" ")
 }

@@ -36,7 +36,9 @@ const unlessHeldBack = (logger: Logger.Logger<unknown, void>): Logger.Logger<unk
 export const layer = (options: LogOptions): Layer.Layer<never> =>
   Layer.mergeAll(
     Logger.layer([
-      unlessHeldBack(Logger.withConsoleLog(Logger.make(isPretty(options) ? LogLines.pretty(options.isTerminal) : LogLines.json)))
+      unlessHeldBack(
+        Logger.withConsoleLog(Logger.make(isPretty(options) ? LogLines.pretty(options.isTerminal) : LogLines.json))
+      )
     ]),
     Layer.succeed(References.MinimumLogLevel, options.level)
   )

@@ -10,56 +10,130 @@ export const processStart = gauge("rookery_process_start_time_seconds", "When th
 export const cpuSeconds = counter("rookery_process_cpu_seconds_total", "CPU time of all threads")
 export const memoryBytes = gauge("rookery_process_memory_bytes", "Resident memory")
 export const heapBytes = gauge("rookery_process_heap_bytes", "Used part of the JavaScript heap")
-export const heapBytesMax = gauge("rookery_process_heap_limit_bytes", "Size of the JavaScript heap at which the process crashes")
+export const heapBytesMax = gauge(
+  "rookery_process_heap_limit_bytes",
+  "Size of the JavaScript heap at which the process crashes"
+)
 export const busySeconds = counter("rookery_event_loop_busy_seconds_total", "Time in which the event loop did not wait")
-export const eventLoopDelay = histogram("rookery_event_loop_delay_seconds", "How late a timer runs; new requests wait as long", seconds)
+export const eventLoopDelay = histogram(
+  "rookery_event_loop_delay_seconds",
+  "How late a timer runs; new requests wait as long",
+  seconds
+)
 export const gcSeconds = histogram("rookery_gc_pause_seconds", "Pauses for garbage collection", seconds)
-export const traceExports = counters("rookery_trace_exports_total", "Attempts to send spans to the collector", ["result"])
-export const frontsNeeded = gauge("rookery_fronts_needed", "Fronts that the load of this process needs; add up all processes")
-export const runnersNeeded = gauge("rookery_runners_needed", "Runners that the load of this process needs; add up all processes")
+export const traceExports = counters("rookery_trace_exports_total", "Attempts to send spans to the collector", [
+  "result"
+])
+export const frontsNeeded = gauge(
+  "rookery_fronts_needed",
+  "Fronts that the load of this process needs; add up all processes"
+)
+export const runnersNeeded = gauge(
+  "rookery_runners_needed",
+  "Runners that the load of this process needs; add up all processes"
+)
 
 // Postgres
-export const postgresOperations = counters("rookery_postgres_operations_total", "Operations on Postgres that ended", ["operation"])
-export const postgresSeconds = counters("rookery_postgres_seconds_total", "Time of these operations, with waits for a connection", ["operation"])
-export const postgresActive = gauge("rookery_postgres_operations_active", "Operations that run or wait for a connection")
+export const postgresOperations = counters("rookery_postgres_operations_total", "Operations on Postgres that ended", [
+  "operation"
+])
+export const postgresSeconds = counters(
+  "rookery_postgres_seconds_total",
+  "Time of these operations, with waits for a connection",
+  ["operation"]
+)
+export const postgresActive = gauge(
+  "rookery_postgres_operations_active",
+  "Operations that run or wait for a connection"
+)
 export const poolConnectionsMax = gauge("rookery_postgres_pool_size", "Most connections in the pool of this process")
-export const poolWaitSeconds = counter("rookery_postgres_pool_wait_seconds_total", "Estimated time that operations waited for a connection")
+export const poolWaitSeconds = counter(
+  "rookery_postgres_pool_wait_seconds_total",
+  "Estimated time that operations waited for a connection"
+)
 
 // Fan-out
 export const deliveries = counter("rookery_deliveries_total", "Posts added to home timelines in memory")
 export const deliveryBatches = counter("rookery_delivery_batches_total", "Messages sent to timeline shards by fan-out")
 export const batchRecords = histogram("rookery_delivery_batch_records", "Posts in one fan-out message", sizes)
-export const deliveryFailures = counter("rookery_delivery_failures_total", "Posts in fan-out messages that failed and are sent again")
+export const deliveryFailures = counter(
+  "rookery_delivery_failures_total",
+  "Posts in fan-out messages that failed and are sent again"
+)
 export const outboxRows = gauge("rookery_outbox_rows", "Outbox rows not yet done, at the last check")
 export const outboxOldestSeconds = gauge("rookery_outbox_oldest_seconds", "Age of the oldest outbox row not yet done")
-export const outboxSwept = counter("rookery_outbox_swept_total", "Outbox rows that were processed again after their process ended")
-export const fanoutSeconds = histogram("rookery_fanout_seconds", "Time from the acknowledgement of a post until the last timeline shard has it", seconds)
-export const fanoutModeChanges = counters("rookery_fanout_mode_changes_total", "Changes of an author's fan-out mode", ["to"])
+export const outboxSwept = counter(
+  "rookery_outbox_swept_total",
+  "Outbox rows that were processed again after their process ended"
+)
+export const fanoutSeconds = histogram(
+  "rookery_fanout_seconds",
+  "Time from the acknowledgement of a post until the last timeline shard has it",
+  seconds
+)
+export const fanoutModeChanges = counters("rookery_fanout_mode_changes_total", "Changes of an author's fan-out mode", [
+  "to"
+])
 
 // Publishing
-export const searchIndexed = counter("rookery_search_indexed_total", "Posts added to the search index, or updated in it")
+export const searchIndexed = counter(
+  "rookery_search_indexed_total",
+  "Posts added to the search index, or updated in it"
+)
 export const published = counter("rookery_published_total", "Posts acknowledged")
-export const scheduledPosts = counters("rookery_scheduled_posts_total", "Attempts to publish scheduled posts", ["result"])
+export const scheduledPosts = counters("rookery_scheduled_posts_total", "Attempts to publish scheduled posts", [
+  "result"
+])
 export const publishGroupSize = histogram("rookery_publish_group_size", "Posts in one group commit", sizes)
-export const followerCacheLoads = counter("rookery_follower_cache_loads_total", "Follower lists loaded from Postgres to deliver a post")
-export const followerCacheHits = counter("rookery_follower_cache_hits_total", "Posts whose follower list was still cached after the author's actor had ended")
+export const followerCacheLoads = counter(
+  "rookery_follower_cache_loads_total",
+  "Follower lists loaded from Postgres to deliver a post"
+)
+export const followerCacheHits = counter(
+  "rookery_follower_cache_hits_total",
+  "Posts whose follower list was still cached after the author's actor had ended"
+)
 export const graphLists = gauge("rookery_graph_lists", "Lists of the follow graph in memory")
 export const graphMemory = gauge("rookery_graph_bytes", "Memory of these lists, in bytes")
-export const graphListsLoaded = counter("rookery_graph_lists_loaded_total", "Lists of the follow graph loaded from Postgres")
-export const idMintRefusals = counter("rookery_id_mint_refusals_total", "Ids refused because the process had no valid machine lease")
+export const graphListsLoaded = counter(
+  "rookery_graph_lists_loaded_total",
+  "Lists of the follow graph loaded from Postgres"
+)
+export const idMintRefusals = counter(
+  "rookery_id_mint_refusals_total",
+  "Ids refused because the process had no valid machine lease"
+)
 
 // Timelines
 export const residentTimelines = gauge("rookery_resident_timelines", "Home timelines held in memory")
 export const windowLoads = counter("rookery_window_loads_total", "Home timelines loaded into memory")
-export const windowExtensions = counter("rookery_window_extensions_total", "Home timelines whose older entries were loaded after their first page")
+export const windowExtensions = counter(
+  "rookery_window_extensions_total",
+  "Home timelines whose older entries were loaded after their first page"
+)
 export const windowHits = counter("rookery_window_hits_total", "Reads that found their home timeline in memory")
 export const windowEvictions = counter("rookery_window_evictions_total", "Home timelines dropped from memory")
-export const windowsOfAwayPeople = counter("rookery_away_windows_dropped_total", "Home timelines that an overloaded runner dropped because their readers are away")
-export const pagesFromMemory = counter("rookery_pages_from_memory_total", "Pages of home timelines answered from memory alone")
-export const pagesFromDatabase = counter("rookery_pages_from_database_total", "Pages of home timelines that needed Postgres")
+export const windowsOfAwayPeople = counter(
+  "rookery_away_windows_dropped_total",
+  "Home timelines that an overloaded runner dropped because their readers are away"
+)
+export const pagesFromMemory = counter(
+  "rookery_pages_from_memory_total",
+  "Pages of home timelines answered from memory alone"
+)
+export const pagesFromDatabase = counter(
+  "rookery_pages_from_database_total",
+  "Pages of home timelines that needed Postgres"
+)
 export const feedCacheLoads = counter("rookery_feed_cache_loads_total", "Feed caches of pulled authors loaded")
-export const feedCacheHits = counter("rookery_feed_cache_hits_total", "Reads that found a pulled author's feed cache in memory")
-export const snapshotFailures = counter("rookery_snapshot_failures_total", "Timeline snapshots that could not be read or written")
+export const feedCacheHits = counter(
+  "rookery_feed_cache_hits_total",
+  "Reads that found a pulled author's feed cache in memory"
+)
+export const snapshotFailures = counter(
+  "rookery_snapshot_failures_total",
+  "Timeline snapshots that could not be read or written"
+)
 export const pauses = counter("rookery_pauses_total", "Pauses of this process that were longer than its locks allow")
 
 // Live
@@ -73,70 +147,209 @@ export const streamsDropped = counters("rookery_streams_dropped_total", "Streams
 // Front
 export const httpRequests = counters("rookery_http_requests_total", "HTTP requests answered", ["route", "status"])
 export const httpSeconds = histograms("rookery_http_seconds", "Time to answer an HTTP request", ["route"], seconds)
-export const httpActive = gauge("rookery_http_requests_active", "HTTP requests that have arrived and have no answer yet")
-export const httpWaiting = gauge("rookery_http_requests_waiting", "Active HTTP requests that wait for the start of their batch")
-export const httpQueued = gauge("rookery_http_reads_queued", "Reads that wait for earlier reads of the same client, or for the end of its pause")
+export const httpActive = gauge(
+  "rookery_http_requests_active",
+  "HTTP requests that have arrived and have no answer yet"
+)
+export const httpWaiting = gauge(
+  "rookery_http_requests_waiting",
+  "Active HTTP requests that wait for the start of their batch"
+)
+export const httpQueued = gauge(
+  "rookery_http_reads_queued",
+  "Reads that wait for earlier reads of the same client, or for the end of its pause"
+)
 export const rateLimited = counters("rookery_rate_limited_total", "Requests refused by rate limits", ["class", "limit"])
-export const overloadLevel = gauge("rookery_overload_level", "Level of overload of this front: 0 normal, 1 saving, 2 reduced, 3 core")
-export const overloadRefused = counters("rookery_overload_refused_total", "Requests refused because the front was overloaded", ["priority"])
-export const sharedResults = counters("rookery_shared_results_total", "Expensive results that were not fresh in this front", ["cache", "source"])
+export const overloadLevel = gauge(
+  "rookery_overload_level",
+  "Level of overload of this front: 0 normal, 1 saving, 2 reduced, 3 core"
+)
+export const overloadRefused = counters(
+  "rookery_overload_refused_total",
+  "Requests refused because the front was overloaded",
+  ["priority"]
+)
+export const sharedResults = counters(
+  "rookery_shared_results_total",
+  "Expensive results that were not fresh in this front",
+  ["cache", "source"]
+)
 export const homeChecks = counters("rookery_home_checks_total", "Home timelines compared with the database", ["result"])
 export const authorPageHits = counter("rookery_author_page_hits_total", "Pages of profiles' posts answered from memory")
-export const authorPageMisses = counter("rookery_author_page_misses_total", "Pages of profiles' posts read from the database")
+export const authorPageMisses = counter(
+  "rookery_author_page_misses_total",
+  "Pages of profiles' posts read from the database"
+)
 export const listFeedHits = counter("rookery_list_feed_hits_total", "Reads of list timelines whose list was in memory")
-export const listFeedMisses = counter("rookery_list_feed_misses_total", "Reads of list timelines whose list was loaded from the database")
+export const listFeedMisses = counter(
+  "rookery_list_feed_misses_total",
+  "Reads of list timelines whose list was loaded from the database"
+)
 export const renderCacheHits = counter("rookery_render_cache_hits_total", "Rendered posts found in the cache")
-export const renderCacheMisses = counter("rookery_render_cache_misses_total", "Posts that had to be loaded and rendered")
+export const renderCacheMisses = counter(
+  "rookery_render_cache_misses_total",
+  "Posts that had to be loaded and rendered"
+)
 export const readBatchSize = histogram("rookery_read_batch_size", "Reads of home timelines in one message", sizes)
 export const retries = counters("rookery_retries_total", "Messages to actors sent again", ["reason"])
 
 // Between datacenters
-export const linkUp = gauges("rookery_link_up", "1 while another datacenter's NATS server answers, 0 while it does not", ["datacenter"])
-export const linkPending = gauges("rookery_link_pending", "Messages of another datacenter that this one has not read yet", ["datacenter"])
+export const linkUp = gauges(
+  "rookery_link_up",
+  "1 while another datacenter's NATS server answers, 0 while it does not",
+  ["datacenter"]
+)
+export const linkPending = gauges(
+  "rookery_link_pending",
+  "Messages of another datacenter that this one has not read yet",
+  ["datacenter"]
+)
 export const linkMessages = counters("rookery_link_messages_total", "Messages between datacenters", ["direction"])
-export const linkRefused = counters("rookery_link_refused_total", "Messages of another datacenter that cannot be used", ["datacenter"])
-export const forwardedRequests = counters("rookery_forwarded_requests_total", "Requests forwarded to the datacenter that owns their account", ["datacenter", "result"])
-export const linkRequests = counters("rookery_link_requests_total", "Requests over NATS to another datacenter", ["datacenter", "result"])
+export const linkRefused = counters(
+  "rookery_link_refused_total",
+  "Messages of another datacenter that cannot be used",
+  ["datacenter"]
+)
+export const forwardedRequests = counters(
+  "rookery_forwarded_requests_total",
+  "Requests forwarded to the datacenter that owns their account",
+  ["datacenter", "result"]
+)
+export const linkRequests = counters("rookery_link_requests_total", "Requests over NATS to another datacenter", [
+  "datacenter",
+  "result"
+])
 
 // Gossip
-export const gossipRows = gauge("rookery_gossip_outbox_rows", "Changes not yet sent to other datacenters, at the last check")
-export const gossipOldestSeconds = gauge("rookery_gossip_outbox_oldest_seconds", "Age of the oldest change not yet sent to other datacenters")
+export const gossipRows = gauge(
+  "rookery_gossip_outbox_rows",
+  "Changes not yet sent to other datacenters, at the last check"
+)
+export const gossipOldestSeconds = gauge(
+  "rookery_gossip_outbox_oldest_seconds",
+  "Age of the oldest change not yet sent to other datacenters"
+)
 export const gossipShipped = counters("rookery_gossip_shipped_total", "Changes sent to other datacenters", ["to"])
-export const gossipShippedBatch = histogram("rookery_gossip_shipped_batch", "Changes in one message to other datacenters", sizes)
-export const gossipShippedBytes = counter("rookery_gossip_shipped_bytes_total", "Bytes of messages to other datacenters; each message counts once")
-export const gossipApplied = counters("rookery_gossip_applied_total", "Changes of another datacenter that were applied", ["datacenter"])
+export const gossipShippedBatch = histogram(
+  "rookery_gossip_shipped_batch",
+  "Changes in one message to other datacenters",
+  sizes
+)
+export const gossipShippedBytes = counter(
+  "rookery_gossip_shipped_bytes_total",
+  "Bytes of messages to other datacenters; each message counts once"
+)
+export const gossipApplied = counters(
+  "rookery_gossip_applied_total",
+  "Changes of another datacenter that were applied",
+  ["datacenter"]
+)
 export const gossipAppliedBatch = histogram("rookery_gossip_applied_batch", "Changes in one transaction", sizes)
-export const gossipDelaySeconds = histograms("rookery_gossip_delay_seconds", "Time from the creation of a remote post until it is applied here", ["datacenter"], [...seconds, 30, 60, 300])
-export const gossipRefused = counters("rookery_gossip_refused_total", "Refused messages of another datacenter; the table gossip_refused has them", ["datacenter", "reason"])
-export const gossipFailures = counters("rookery_gossip_failures_total", "Failed attempts to apply messages; they are repeated", ["datacenter"])
-export const gossipCompared = counters("rookery_gossip_compared_total", "Ranges compared with another datacenter", ["datacenter", "result"])
-export const gossipRepaired = counters("rookery_gossip_repaired_total", "Changes requested from another datacenter because a range differed", ["datacenter", "kind"])
+export const gossipDelaySeconds = histograms(
+  "rookery_gossip_delay_seconds",
+  "Time from the creation of a remote post until it is applied here",
+  ["datacenter"],
+  [...seconds, 30, 60, 300]
+)
+export const gossipRefused = counters(
+  "rookery_gossip_refused_total",
+  "Refused messages of another datacenter; the table gossip_refused has them",
+  ["datacenter", "reason"]
+)
+export const gossipFailures = counters(
+  "rookery_gossip_failures_total",
+  "Failed attempts to apply messages; they are repeated",
+  ["datacenter"]
+)
+export const gossipCompared = counters("rookery_gossip_compared_total", "Ranges compared with another datacenter", [
+  "datacenter",
+  "result"
+])
+export const gossipRepaired = counters(
+  "rookery_gossip_repaired_total",
+  "Changes requested from another datacenter because a range differed",
+  ["datacenter", "kind"]
+)
 
 // Content of remote posts
-export const remoteContentCacheHits = counter("rookery_remote_content_cache_hits_total", "Contents of remote posts found in the cache")
-export const remoteContentCacheMisses = counter("rookery_remote_content_cache_misses_total", "Contents of remote posts missing in the cache")
-export const remoteContentFetches = counters("rookery_remote_content_fetches_total", "Contents of remote posts fetched from their owner", ["datacenter", "result"])
-export const remoteContentPrefetches = counter("rookery_remote_content_prefetches_total", "Contents of remote posts fetched before anybody read them")
-export const remoteSearchTextFetches = counters("rookery_remote_search_text_fetches_total", "Remote posts whose text was fetched for search", ["datacenter"])
-export const remoteContentUnavailable = counter("rookery_remote_content_unavailable_total", "Posts left out of an answer because their content did not arrive in time")
+export const remoteContentCacheHits = counter(
+  "rookery_remote_content_cache_hits_total",
+  "Contents of remote posts found in the cache"
+)
+export const remoteContentCacheMisses = counter(
+  "rookery_remote_content_cache_misses_total",
+  "Contents of remote posts missing in the cache"
+)
+export const remoteContentFetches = counters(
+  "rookery_remote_content_fetches_total",
+  "Contents of remote posts fetched from their owner",
+  ["datacenter", "result"]
+)
+export const remoteContentPrefetches = counter(
+  "rookery_remote_content_prefetches_total",
+  "Contents of remote posts fetched before anybody read them"
+)
+export const remoteSearchTextFetches = counters(
+  "rookery_remote_search_text_fetches_total",
+  "Remote posts whose text was fetched for search",
+  ["datacenter"]
+)
+export const remoteContentUnavailable = counter(
+  "rookery_remote_content_unavailable_total",
+  "Posts left out of an answer because their content did not arrive in time"
+)
 
 // Archive
-export const archiveBytesBefore = gauge("rookery_archive_bytes_before", "Bytes of the archived months before compression, at the last check")
+export const archiveBytesBefore = gauge(
+  "rookery_archive_bytes_before",
+  "Bytes of the archived months before compression, at the last check"
+)
 export const archiveBytesAfter = gauge("rookery_archive_bytes_after", "Bytes of the archived months now")
 export const archivedPosts = gauge("rookery_archive_posts", "Posts in the archived months")
-export const archiveMonthsWaiting = gauge("rookery_archive_months_waiting", "Months that are old enough to be archived, but are not archived yet")
+export const archiveMonthsWaiting = gauge(
+  "rookery_archive_months_waiting",
+  "Months that are old enough to be archived, but are not archived yet"
+)
 export const archiveSteps = counters("rookery_archive_steps_total", "Steps done to archive old posts", ["step"])
-export const archiveFailures = counter("rookery_archive_failures_total", "Failed steps to archive old posts; they are repeated")
+export const archiveFailures = counter(
+  "rookery_archive_failures_total",
+  "Failed steps to archive old posts; they are repeated"
+)
 export const archiveChunkHits = counter("rookery_archive_chunk_hits_total", "Chunks of archived posts found in memory")
-export const archiveChunkLoads = counter("rookery_archive_chunk_loads_total", "Chunks of archived posts read from the database")
-export const archiveLost = counter("rookery_archive_lost_total", "Reads of archived posts whose text is lost: should be 0")
+export const archiveChunkLoads = counter(
+  "rookery_archive_chunk_loads_total",
+  "Chunks of archived posts read from the database"
+)
+export const archiveLost = counter(
+  "rookery_archive_lost_total",
+  "Reads of archived posts whose text is lost: should be 0"
+)
 
 // Bus and dependencies
 export const busMessages = counters("rookery_bus_messages_total", "Messages on the bus", ["direction"])
-export const busMaybeLost = counters("rookery_bus_maybe_lost_total", "Times that bus messages may have been lost for a subscriber", ["reason"])
+export const busMaybeLost = counters(
+  "rookery_bus_maybe_lost_total",
+  "Times that bus messages may have been lost for a subscriber",
+  ["reason"]
+)
 export const breakersOpen = gauges("rookery_breakers_open", "Circuit breakers that are open", ["dependency"])
-export const breakerOpenings = counters("rookery_breaker_openings_total", "Times that a circuit breaker opened", ["dependency"])
-export const breakerRefused = counters("rookery_breaker_refused_total", "Calls that failed at once because a circuit breaker was open", ["dependency"])
-export const throttled = counters("rookery_throttled_total", "Messages that this front did not send because the runner refuses most of them", ["actor"])
-export const runnersOverloaded = gauge("rookery_runners_overloaded", "Runners at which the messages of this front wait too long")
-export const dependencyUp = gauges("rookery_dependency_up", "1 while a dependency answers, 0 while it does not", ["name"])
+export const breakerOpenings = counters("rookery_breaker_openings_total", "Times that a circuit breaker opened", [
+  "dependency"
+])
+export const breakerRefused = counters(
+  "rookery_breaker_refused_total",
+  "Calls that failed at once because a circuit breaker was open",
+  ["dependency"]
+)
+export const throttled = counters(
+  "rookery_throttled_total",
+  "Messages that this front did not send because the runner refuses most of them",
+  ["actor"]
+)
+export const runnersOverloaded = gauge(
+  "rookery_runners_overloaded",
+  "Runners at which the messages of this front wait too long"
+)
+export const dependencyUp = gauges("rookery_dependency_up", "1 while a dependency answers, 0 while it does not", [
+  "name"
+])

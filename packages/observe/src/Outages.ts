@@ -1,6 +1,7 @@
 /**
- * Knows whether the servers that this process needs respond. One loop for each server checks it (`DependencyWatch` in `cluster`),
- * and logs each outage once. All other code reads the result here. Like metrics, this state is global to the process.
+ * Knows whether the servers that this process needs respond. One loop for each server checks it (`DependencyWatch` in
+ * `cluster`), and logs each outage once. All other code reads the result here. Like metrics, this state is global to
+ * the process.
  */
 import { type Cause, Latch } from "effect"
 import * as Breaker from "./Breaker.ts"
@@ -72,7 +73,10 @@ const chainMax = 8
 /** Tags and codes of errors that mean that a server is down. They may also be in an error's cause. */
 const outageTags: ReadonlySet<unknown> = new Set(["ConnectionError", "TimeoutError", "BusError", "BreakerOpen"])
 const outageCodes: ReadonlySet<unknown> = new Set(["ECONNREFUSED", "ECONNRESET", "EPIPE", "ETIMEDOUT", "ENOENT"])
-/** Texts of errors that mean an outage but have no code: errors of the Redis client, and of Postgres while it starts or stops. */
+/**
+ * Texts of errors that mean an outage but have no code: errors of the Redis client, and of Postgres while it starts or
+ * stops.
+ */
 const outageMessage =
   /^(Connection is closed|Command timed out|Stream isn't writeable|the database system is |terminating connection due to )/
 
@@ -81,7 +85,10 @@ const isOutageError = (error: object): boolean =>
   "code" in error && outageCodes.has(error.code) ||
   error instanceof Error && outageMessage.test(error.message)
 
-/** Postgres may run and still refuse connections, for example when its disk is full. The driver's error then has this `operation`. */
+/**
+ * Postgres may run and still refuse connections, for example when its disk is full. The driver's error then has this
+ * `operation`.
+ */
 const isRefusedConnection = (error: object): boolean => "operation" in error && error.operation === "connect"
 
 /** Makes a check of an error and its causes. */
@@ -89,7 +96,11 @@ const anyCause = (holds: (error: object) => boolean) => (error: unknown): boolea
   let current = error
   for (let depth = 0; depth < chainMax && typeof current === "object" && current !== null; depth++) {
     if (holds(current)) return true
-    current = "reason" in current && typeof current.reason === "object" ? current.reason : "cause" in current ? current.cause : undefined
+    current = "reason" in current && typeof current.reason === "object"
+      ? current.reason
+      : "cause" in current
+      ? current.cause
+      : undefined
   }
   return false
 }
@@ -100,16 +111,22 @@ export const isCausedByOutage: (error: unknown) => boolean = anyCause(isOutageEr
 const isCausedByPostgresOutage = anyCause((error) => isOutageError(error) || isRefusedConnection(error))
 
 const errorsOf = (cause: Cause.Cause<unknown>, message: unknown): ReadonlyArray<unknown> => [
-  ...cause.reasons.map((reason) => reason._tag === "Fail" ? reason.error : reason._tag === "Die" ? reason.defect : undefined),
+  ...cause.reasons.map((reason) =>
+    reason._tag === "Fail" ? reason.error : reason._tag === "Die" ? reason.defect : undefined
+  ),
   ...(Array.isArray(message) ? message : [message])
 ]
 
-const mayBeDown = ({ checkRequested, goneSince, isSlow, isWatched }: State): boolean => isWatched && (checkRequested || isSlow || goneSince !== undefined)
+const mayBeDown = ({ checkRequested, goneSince, isSlow, isWatched }: State): boolean =>
+  isWatched && (checkRequested || isSlow || goneSince !== undefined)
 
 /** Whether to leave out a log line, since it only repeats that a server is down. Counts the line then. */
 export const holdsBack = (cause: Cause.Cause<unknown>, message: unknown): boolean => {
   const state = Object.values(states).find(mayBeDown)
-  if (state === undefined || !errorsOf(cause, message).some(state === states.Postgres ? isCausedByPostgresOutage : isCausedByOutage)) return false
+  if (
+    state === undefined ||
+    !errorsOf(cause, message).some(state === states.Postgres ? isCausedByPostgresOutage : isCausedByOutage)
+  ) return false
   state.heldBack++
   return true
 }

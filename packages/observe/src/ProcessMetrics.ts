@@ -4,7 +4,10 @@ import { PerformanceObserver } from "node:perf_hooks"
 import { getHeapStatistics } from "node:v8"
 import * as Metrics from "./Metrics.ts"
 
-/** Time between two measurements of the event loop's delay, in milliseconds. Node's own monitor has no histogram that only rises. */
+/**
+ * Time between two measurements of the event loop's delay, in milliseconds. Node's own monitor has no histogram that
+ * only rises.
+ */
 const delayMillis = 100
 
 /** Updates the numbers that Node keeps anyway. Call it before the metrics are rendered. */
@@ -35,5 +38,6 @@ export const watchPauses: Effect.Effect<void, never, Scope.Scope> = Effect.suspe
     Effect.sync(() => {
       clearInterval(timer)
       collections.disconnect()
-    }))
+    })
+  )
 })

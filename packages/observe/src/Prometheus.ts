@@ -9,7 +9,7 @@ import * as ProcessMetrics from "./ProcessMetrics.ts"
 export const contentType = "text/plain; version=0.0.4; charset=utf-8"
 
 const escapeLabel = (value: string): string =>
-  value.replaceAll("\\", "\\\\").replaceAll("\"", "\\\"").replaceAll("\n", "\\n")
+  value.replaceAll("\\", "\\\\").replaceAll('"', '\\"').replaceAll("\n", "\\n")
 
 const number = (value: number): string =>
   value === Number.POSITIVE_INFINITY ? "+Inf" : value === Number.NEGATIVE_INFINITY ? "-Inf" : String(value)

@@ -1,4 +1,6 @@
-/** Finds the original reason of an error. An outer error often says only "failed to connect", and its cause says why. */
+/**
+ * Finds the original reason of an error. An outer error often says only "failed to connect", and its cause says why.
+ */
 import { inspect } from "node:util"
 
 const chainMax = 8

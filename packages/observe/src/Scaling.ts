@@ -1,6 +1,6 @@
 /**
- * Computes how many processes the load of this one needs. The sum over all fronts is the number of fronts to run, and likewise for runners.
- * So no process must know the others (docs/decisions/0164).
+ * Computes how many processes the load of this one needs. The sum over all fronts is the number of fronts to run, and
+ * likewise for runners. So no process must know the others (docs/decisions/0164).
  */
 import { Effect, Schedule, type Scope } from "effect"
 import * as Counters from "./Counters.ts"
@@ -10,13 +10,18 @@ import * as Metrics from "./Metrics.ts"
 const targetShare = 0.6
 const sampleMillis = 1_000
 const windowMillis = 30_000
-/** Refusals multiply the need by this at most. Clients repeat refused requests, so their number overstates the demand. */
+/**
+ * Refusals multiply the need by this at most. Clients repeat refused requests, so their number overstates the demand.
+ */
 const demandMax = 4
 
 /** What a process did during `millis`. */
 export interface Work {
   readonly millis: number
-  /** Time in which the event loop did not wait. Unlike CPU time, it leaves out other threads, which do not limit the process. */
+  /**
+   * Time in which the event loop did not wait. Unlike CPU time, it leaves out other threads, which do not limit the
+   * process.
+   */
   readonly busyMillis: number
   /** All HTTP requests, and those of them that were refused because of overload. */
   readonly requests: number
@@ -32,8 +37,12 @@ export const frontsFor = (work: Work, streamShare: number): number => {
   return Math.max(busyShare(work) * demand, streamShare) / targetShare
 }
 
-/** Runners needed for this work. `onlineShare` is the number of connected people divided by the limit of timelines in memory. */
-export const runnersFor = (work: Work, onlineShare: number): number => Math.max(busyShare(work), onlineShare) / targetShare
+/**
+ * Runners needed for this work. `onlineShare` is the number of connected people divided by the limit of timelines in
+ * memory.
+ */
+export const runnersFor = (work: Work, onlineShare: number): number =>
+  Math.max(busyShare(work), onlineShare) / targetShare
 
 const workSinceStart = (): Work => ({
   millis: performance.now(),

@@ -1,6 +1,7 @@
 /**
- * Traces a sample of requests. Programs run with Effect's tracing off, and this module turns it on only for fibers that work for a sampled
- * request. So all others create no spans (docs/decisions/0165). Like metrics, the state is global to the process.
+ * Traces a sample of requests. Programs run with Effect's tracing off, and this module turns it on only for fibers that
+ * work for a sampled request. So all others create no spans (docs/decisions/0165). Like metrics, the state is global to
+ * the process.
  */
 import { Clock, Context, Effect, type Exit, Fiber, Option, References, type Scope, Tracer } from "effect"
 import * as Headers from "effect/http/Headers"
@@ -38,7 +39,9 @@ export const isOn = (): boolean => state !== undefined
 /** The value of W3C's header `traceparent`, which makes another process continue the trace. */
 export const headerOf = ({ spanId, traceId }: Parent): string => `00-${traceId}-${spanId}-01`
 
-/** Reads the header `traceparent`. Undefined if it is missing or malformed, or if its sender does not record the trace. */
+/**
+ * Reads the header `traceparent`. Undefined if it is missing or malformed, or if its sender does not record the trace.
+ */
 export const parentOf = (traceparent: unknown): Parent | undefined => {
   if (typeof traceparent !== "string") return undefined
   const parent = Option.getOrUndefined(HttpTraceContext.w3c(Headers.fromInput({ traceparent })))
@@ -78,10 +81,15 @@ export const beginRequest = (name: string, parent: Parent | undefined): RequestS
 /** The span of the running fiber. Undefined unless it works for a sampled request. */
 export const current = (): Parent | undefined => {
   const fiber = state && Fiber.getCurrent()
-  return fiber?.getRef(References.TracerEnabled) === true ? Context.getOrUndefined(fiber.context, Tracer.ParentSpan) : undefined
+  return fiber?.getRef(References.TracerEnabled) === true
+    ? Context.getOrUndefined(fiber.context, Tracer.ParentSpan)
+    : undefined
 }
 
-/** Runs `effect` as a part of `parent`, with its SQL statements and its messages to actors. Without a parent, returns it unchanged. */
+/**
+ * Runs `effect` as a part of `parent`, with its SQL statements and its messages to actors. Without a parent, returns it
+ * unchanged.
+ */
 export const under = <A, E, R>(parent: Parent | undefined, effect: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
   parent === undefined || state === undefined ? effect : Effect.provideContext(
     effect,
@@ -93,12 +101,18 @@ export const under = <A, E, R>(parent: Parent | undefined, effect: Effect.Effect
   )
 
 /** Gives an effect its own span, if it runs for a sampled request. */
-export const span = (name: string, options: Tracer.SpanOptionsNoTrace = {}) => <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
-  state === undefined ? effect : Effect.suspend(() => current() === undefined ? effect : Effect.useSpan(name, options, (own) => under(own, effect)))
+export const span =
+  (name: string, options: Tracer.SpanOptionsNoTrace = {}) =>
+  <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
+    state === undefined
+      ? effect
+      : Effect.suspend(() =>
+        current() === undefined ? effect : Effect.useSpan(name, options, (own) => under(own, effect))
+      )
 
 /**
- * Traces work that many requests share. A span has only one parent, so the first sampled request gets the details. Each other one gets a
- * span of the same length with a link to them.
+ * Traces work that many requests share. A span has only one parent, so the first sampled request gets the details. Each
+ * other one gets a span of the same length with a link to them.
  */
 export const batch = <A, E, R>(
   name: string,
@@ -109,8 +123,14 @@ export const batch = <A, E, R>(
   const [first, ...others] = new Set(items.flatMap(({ trace }) => trace ?? []))
   if (first === undefined) return effect
   const attributes = { "batch.size": items.length }
-  return under(first, Effect.useSpan(name, { attributes }, (shared) => {
-    const links = [{ span: shared, attributes: {} }]
-    return others.reduce((inner, parent) => Effect.useSpan(name, { parent, attributes, links }, () => inner), under(shared, effect))
-  }))
+  return under(
+    first,
+    Effect.useSpan(name, { attributes }, (shared) => {
+      const links = [{ span: shared, attributes: {} }]
+      return others.reduce(
+        (inner, parent) => Effect.useSpan(name, { parent, attributes, links }, () => inner),
+        under(shared, effect)
+      )
+    })
+  )
 }

@@ -6,8 +6,16 @@ const setUp = () => {
   const clock = { now: 0 }
   const breaker = Breaker.make("test", () => clock.now)
   const call = (effect: Effect.Effect<unknown, string>) =>
-    Effect.match(breaker.guard(effect, (error) => error === "timeout"), { onSuccess: () => "ok", onFailure: (error) => typeof error === "string" ? error : "refused" })
-  return { breaker, call, clock, fail: (times: number, error = "timeout") => Effect.replicateEffect(call(Effect.fail(error)), times) }
+    Effect.match(breaker.guard(effect, (error) => error === "timeout"), {
+      onSuccess: () => "ok",
+      onFailure: (error) => typeof error === "string" ? error : "refused"
+    })
+  return {
+    breaker,
+    call,
+    clock,
+    fail: (times: number, error = "timeout") => Effect.replicateEffect(call(Effect.fail(error)), times)
+  }
 }
 
 describe("a circuit breaker", () => {
@@ -24,7 +32,10 @@ describe("a circuit breaker", () => {
     Effect.gen(function*() {
       const { breaker, call } = setUp()
       const pause = yield* Deferred.make<void, string>()
-      const calls = yield* Effect.replicateEffect(Effect.forkChild(call(Deferred.await(pause)), { startImmediately: true }), 50)
+      const calls = yield* Effect.replicateEffect(
+        Effect.forkChild(call(Deferred.await(pause)), { startImmediately: true }),
+        50
+      )
       yield* Deferred.fail(pause, "timeout")
       yield* Fiber.joinAll(calls)
       assert.isFalse(breaker.isOpen())

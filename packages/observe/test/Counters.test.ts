@@ -1,8 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Counters from "@rookery/observe/Counters"
+import * as Metrics from "@rookery/observe/Metrics"
 import * as Prometheus from "@rookery/observe/Prometheus"
 import { Effect, Metric } from "effect"
-import * as Metrics from "@rookery/observe/Metrics"
 
 const linesOf = (name: string): Array<string> =>
   Prometheus.renderOwn().split("\n").filter((line) => line.startsWith(name))
@@ -32,9 +32,9 @@ describe("Counters", () => {
     const histogram = Counters.histogram("test_sizes", "Sizes", [1, 5])
     for (const value of [1, 5, 5, 6]) histogram.observe(value)
     assert.deepStrictEqual(linesOf("test_sizes"), [
-      "test_sizes_bucket{le=\"1\"} 1",
-      "test_sizes_bucket{le=\"5\"} 3",
-      "test_sizes_bucket{le=\"+Inf\"} 4",
+      'test_sizes_bucket{le="1"} 1',
+      'test_sizes_bucket{le="5"} 3',
+      'test_sizes_bucket{le="+Inf"} 4',
       "test_sizes_sum 17",
       "test_sizes_count 4"
     ])
@@ -44,10 +44,10 @@ describe("Counters", () => {
     const family = Counters.counters("test_requests_total", "Requests", ["route", "status"])
     family.at("/a", "200").value++
     family.at("/a", "200").value++
-    family.at("/\"b\"\\\n", "500").value++
+    family.at('/"b"\\\n', "500").value++
     assert.deepStrictEqual(linesOf("test_requests"), [
-      "test_requests_total{route=\"/a\",status=\"200\"} 2",
-      "test_requests_total{route=\"/\\\"b\\\"\\\\\\n\",status=\"500\"} 1"
+      'test_requests_total{route="/a",status="200"} 2',
+      'test_requests_total{route="/\\"b\\"\\\\\\n",status="500"} 1'
     ])
     assert.throws(() => family.at("/a"), /2 labels/)
   })
@@ -72,7 +72,7 @@ describe("Prometheus", () => {
       Metrics.httpRequests.at("/only/in/this/test", "200").value++
       yield* Metric.update(Metric.counter("test_of_effect"), 7)
       const text = yield* Prometheus.render
-      assert.include(text, "rookery_http_requests_total{route=\"/only/in/this/test\",status=\"200\"} 1\n")
+      assert.include(text, 'rookery_http_requests_total{route="/only/in/this/test",status="200"} 1\n')
       assert.include(text, "\ntest_of_effect 7\n")
     }))
 })

@@ -12,9 +12,15 @@ afterEach(() => setDown())
 
 describe("the state that /ready shows", () => {
   it("is ready while any dependency responds, and names those that do not", () => {
-    assert.deepStrictEqual(Dependencies.answerOf(Dependencies.stateOf()), { status: 200, body: { ready: true, missing: [], degraded: [] } })
+    assert.deepStrictEqual(Dependencies.answerOf(Dependencies.stateOf()), {
+      status: 200,
+      body: { ready: true, missing: [], degraded: [] }
+    })
     setDown("NATS")
-    assert.deepStrictEqual(Dependencies.answerOf(Dependencies.stateOf()), { status: 200, body: { ready: true, missing: [], degraded: ["bus"] } })
+    assert.deepStrictEqual(Dependencies.answerOf(Dependencies.stateOf()), {
+      status: 200,
+      body: { ready: true, missing: [], degraded: ["bus"] }
+    })
     setDown("Postgres", "Redis")
     assert.deepStrictEqual(Dependencies.stateOf(), { missing: [], degraded: ["postgres", "snapshots"] })
   })
@@ -23,7 +29,12 @@ describe("the state that /ready shows", () => {
     setDown(...all)
     assert.deepStrictEqual(Dependencies.answerOf(Dependencies.stateOf()), {
       status: 503,
-      body: { error: "Not ready: postgres, snapshots, bus", ready: false, missing: ["postgres", "snapshots", "bus"], degraded: [] }
+      body: {
+        error: "Not ready: postgres, snapshots, bus",
+        ready: false,
+        missing: ["postgres", "snapshots", "bus"],
+        degraded: []
+      }
     })
     const runners = { name: "runners", isAway: () => false }
     assert.deepStrictEqual(Dependencies.stateOf([runners]).missing, [], "runners still serve what is in their memory")

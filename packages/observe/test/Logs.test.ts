@@ -29,20 +29,25 @@ describe("Logs", () => {
       assert.throws(() => JSON.parse(lines[0]!))
     }))
 
-  it.effect.each(["json", "pretty"] as const)("writes one line for each event, with a stack trace only for defects: %s", (format) =>
-    Effect.gen(function*() {
-      const lost = new Error("cannot read", { cause: Object.assign(new Error("reset by peer"), { code: "ECONNRESET" }) })
-      yield* Effect.logWarning("as an argument", lost)
-      yield* Effect.logWarning("as a failure", Cause.fail(new Refused({ shard: 77 })))
-      yield* Effect.logWarning("as a library's defect", Cause.die(lost))
-      yield* Effect.logInfo("forged\nline").pipe(Effect.annotateLogs({ agent: "\u001b[2J\r\nERROR", id: 5n }))
-      yield* Effect.logError("a mistake", Cause.die(new TypeError("undefined is no function")))
-      const lines = (yield* TestConsole.logLines).map(String)
-      assert.deepStrictEqual(lines.map((line) => line.includes("Logs.test.ts")), [false, false, false, false, true])
-      assert.notMatch(lines.join(""), /\p{Cc}/u)
-      assert.include(lines[0], "cannot read: reset by peer")
-      assert.match(lines[1]!, /Refused.*shard.*77/)
-    }).pipe(Effect.provide(Logs.layer({ format, level: "Info", isTerminal: false }))))
+  it.effect.each(["json", "pretty"] as const)(
+    "writes one line for each event, with a stack trace only for defects: %s",
+    (format) =>
+      Effect.gen(function*() {
+        const lost = new Error("cannot read", {
+          cause: Object.assign(new Error("reset by peer"), { code: "ECONNRESET" })
+        })
+        yield* Effect.logWarning("as an argument", lost)
+        yield* Effect.logWarning("as a failure", Cause.fail(new Refused({ shard: 77 })))
+        yield* Effect.logWarning("as a library's defect", Cause.die(lost))
+        yield* Effect.logInfo("forged\nline").pipe(Effect.annotateLogs({ agent: "\u001b[2J\r\nERROR", id: 5n }))
+        yield* Effect.logError("a mistake", Cause.die(new TypeError("undefined is no function")))
+        const lines = (yield* TestConsole.logLines).map(String)
+        assert.deepStrictEqual(lines.map((line) => line.includes("Logs.test.ts")), [false, false, false, false, true])
+        assert.notMatch(lines.join(""), /\p{Cc}/u)
+        assert.include(lines[0], "cannot read: reset by peer")
+        assert.match(lines[1]!, /Refused.*shard.*77/)
+      }).pipe(Effect.provide(Logs.layer({ format, level: "Info", isTerminal: false })))
+  )
 
   it("uses the format that was set", () => {
     assert.isTrue(Logs.isPretty({ format: "pretty", level: "Info", isTerminal: false }))

@@ -1,7 +1,13 @@
 import { assert, describe, it } from "@effect/vitest"
 import { frontsFor, runnersFor, type Work } from "@rookery/observe/Scaling"
 
-const busy = (share: number, more: Partial<Work> = {}): Work => ({ millis: 30_000, busyMillis: share * 30_000, requests: 900, refused: 0, ...more })
+const busy = (share: number, more: Partial<Work> = {}): Work => ({
+  millis: 30_000,
+  busyMillis: share * 30_000,
+  requests: 900,
+  refused: 0,
+  ...more
+})
 
 describe("the signals for scaling", () => {
   it("have the same sum however many processes share the load", () => {

@@ -15,7 +15,10 @@ describe("tracing", () => {
     Effect.gen(function*() {
       yield* Tracing.start(Tracer.nativeTracer, 1)
       for (let second = 0; second < 2; second++) {
-        assert.lengthOf(Array.from({ length: 1_000 }).filter(() => Tracing.isSampled(undefined)), Tracing.tracesPerSecondMax)
+        assert.lengthOf(
+          Array.from({ length: 1_000 }).filter(() => Tracing.isSampled(undefined)),
+          Tracing.tracesPerSecondMax
+        )
         yield* TestClock.adjust(1_000)
       }
     }))
@@ -23,13 +26,21 @@ describe("tracing", () => {
   it.live("shows a batch in its first sampled request, and links the other sampled ones to it", () =>
     Effect.gen(function*() {
       const spans: Array<Tracer.Span> = []
-      yield* Tracing.start(Tracer.make({ span: (options) => spans[spans.push(new Tracer.NativeSpan(options)) - 1]! }), 1)
-      const { request } = yield* Batcher.make({ batchMax: 9, send: (items: ReadonlyArray<number>) => Tracing.span("query")(Effect.succeed(items)) })
+      yield* Tracing.start(
+        Tracer.make({ span: (options) => spans[spans.push(new Tracer.NativeSpan(options)) - 1]! }),
+        1
+      )
+      const { request } = yield* Batcher.make({
+        batchMax: 9,
+        send: (items: ReadonlyArray<number>) => Tracing.span("query")(Effect.succeed(items))
+      })
       const parents = [undefined, ...["a", "b"].map((traceId) => Tracer.externalSpan({ traceId, spanId: "1" }))]
       yield* Effect.forEach(parents, (parent, i) => Tracing.under(parent, request(i)), { concurrency: "unbounded" })
       yield* request(3)
       assert.deepStrictEqual(
-        spans.map(({ attributes, links, name, traceId }) => [traceId, name, attributes.get("batch.size"), links[0]?.span.spanId]),
+        spans.map((
+          { attributes, links, name, traceId }
+        ) => [traceId, name, attributes.get("batch.size"), links[0]?.span.spanId]),
         [["a", "batch", 3, undefined], ["b", "batch", 3, spans[0]!.spanId], ["a", "query", undefined, undefined]]
       )
     }).pipe(Effect.withTracerEnabled(false)))

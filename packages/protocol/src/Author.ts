@@ -1,6 +1,6 @@
 /**
- * Messages of the Author actor. It publishes one account's posts, holds its followers in this datacenter, and runs the fan-out.
- * Its entity id is the account's id in decimal.
+ * Messages of the Author actor. It publishes one account's posts, holds its followers in this datacenter, and runs the
+ * fan-out. Its entity id is the account's id in decimal.
  */
 import { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import { Post, PostDraft } from "@rookery/domain/posts/Post"
@@ -15,8 +15,8 @@ export const requestKeyMax = 200
 export const RequestKey = Schema.String.check(Schema.isBetweenLength(1, requestKeyMax))
 
 /**
- * Publishes a post. A second call with the same key returns the first result. If the draft is a repost (`repostOf`) that exists
- * already, returns the existing one.
+ * Publishes a post. A second call with the same key returns the first result. If the draft is a repost (`repostOf`)
+ * that exists already, returns the existing one.
  */
 export const Publish = Rpc.make("Publish", {
   payload: { requestKey: RequestKey, draft: PostDraft },
@@ -29,7 +29,10 @@ export const Edge = Schema.Struct({
   follower: AccountId,
   followerNo: LocalNo,
   followerShard: Schema.Int,
-  /** The number of this change among all changes of the author's followers. After a gap, the actor reloads the followers. */
+  /**
+   * The number of this change among all changes of the author's followers. After a gap, the actor reloads the
+   * followers.
+   */
   sequence: Schema.Int,
   active: Schema.Boolean
 })
@@ -45,17 +48,26 @@ export const ModeRow = Schema.Struct({
 })
 export type ModeRow = typeof ModeRow.Type
 
-/** Applies a change to the follower set. Calls may be repeated or arrive out of order. Returns the author's current mode. */
+/**
+ * Applies a change to the follower set. Calls may be repeated or arrive out of order. Returns the author's current
+ * mode.
+ */
 export const ApplyEdge = Rpc.make("ApplyEdge", { payload: { edge: Edge }, success: ModeRow, error: Unavailable })
 
-/** Sets an operator's override of the mode. Starts the transition to the new mode, and returns the current row without waiting for its end. */
+/**
+ * Sets an operator's override of the mode. Starts the transition to the new mode, and returns the current row without
+ * waiting for its end.
+ */
 export const SetOverride = Rpc.make("SetOverride", {
   payload: { override: Schema.Literals(["auto", "push", "pull"]) },
   success: ModeRow,
   error: Unavailable
 })
 
-/** Processes an outbox row of this author again, after the process that worked on it ended. Returns when the work is done. */
+/**
+ * Processes an outbox row of this author again, after the process that worked on it ended. Returns when the work is
+ * done.
+ */
 export const Resume = Rpc.make("Resume", {
   payload: { outboxId: Schema.BigInt },
   error: Unavailable

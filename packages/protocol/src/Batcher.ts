@@ -1,10 +1,12 @@
 /**
- * Combines the items of many callers into few queries, transactions or messages. Each caller gets the result of its own item.
+ * Combines the items of many callers into few queries, transactions or messages. Each caller gets the result of its own
+ * item.
  *
- * The first item of a batch waits for others: until the end of the event loop's turn, or for `waitMillis`. At most `inFlightMax` batches are
- * in flight. Items that arrive meanwhile go into the next one, in order.
+ * The first item of a batch waits for others: until the end of the event loop's turn, or for `waitMillis`. At most
+ * `inFlightMax` batches are in flight. Items that arrive meanwhile go into the next one, in order.
  *
- * If a caller is interrupted before its item is sent, the item is dropped. So memory grows only with the number of callers that still wait.
+ * If a caller is interrupted before its item is sent, the item is dropped. So memory grows only with the number of
+ * callers that still wait.
  */
 import * as Tracing from "@rookery/observe/Tracing"
 import { Effect, Exit, FiberSet, type Scope } from "effect"
@@ -16,7 +18,9 @@ export interface KeyedOptions<K, A, B, E> {
   readonly batchMax: number
   /** Maximum batches in flight for one key. The default is 1. */
   readonly inFlightMax?: number
-  /** How long a batch waits for more items, in milliseconds. The default, 0, is until the end of the event loop's turn. */
+  /**
+   * How long a batch waits for more items, in milliseconds. The default, 0, is until the end of the event loop's turn.
+   */
   readonly waitMillis?: number
   /** Items fail with `full` while `waitingMax` others wait for the same key. */
   readonly limit?: { readonly waitingMax: number; readonly full: (key: K) => E }
@@ -72,7 +76,10 @@ const take = <A, B, E>(queue: Queue<A, B, E>, max: number): ReadonlyArray<Caller
   return isAll ? waiting : waiting.slice(0, max)
 }
 
-/** Makes a batcher with a queue for each key. When the scope closes, batches in flight are interrupted, and so are all waiting callers. */
+/**
+ * Makes a batcher with a queue for each key. When the scope closes, batches in flight are interrupted, and so are all
+ * waiting callers.
+ */
 export const makeKeyed = <K, A, B, E>(
   { batchMax, inFlightMax = 1, limit, send, waitMillis = 0 }: KeyedOptions<K, A, B, E>
 ): Effect.Effect<KeyedBatcher<K, A, B, E>, never, Scope.Scope> =>
@@ -101,7 +108,9 @@ export const makeKeyed = <K, A, B, E>(
     }
     /** Sends a batch for each free place in flight. The remaining items join the next batch. */
     const sendCollected = (key: K, queue: Queue<A, B, E>): void => {
-      for (let free = inFlightMax - queue.inFlight; free > 0 && queue.waiting.length > queue.left; free--) sendBatch(key, queue)
+      for (let free = inFlightMax - queue.inFlight; free > 0 && queue.waiting.length > queue.left; free--) {
+        sendBatch(key, queue)
+      }
       queue.isCollecting = false
       collect(key, queue)
     }

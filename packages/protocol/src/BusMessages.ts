@@ -1,11 +1,14 @@
-/** Messages between processes over the bus. Some may get lost. Then a process uses stale data until it checks its cache again. */
+/**
+ * Messages between processes over the bus. Some may get lost. Then a process uses stale data until it checks its cache
+ * again.
+ */
 import { Effect, Option, Schema } from "effect"
 import { kinds } from "./EventBatch.ts"
 import * as Tolerant from "./Tolerant.ts"
 
 /**
- * Posts were edited or deleted, or their counters changed. Cached renderings of them are stale. If `event` is set, it happened to the first
- * post, and open streams of lists must show it.
+ * Posts were edited or deleted, or their counters changed. Cached renderings of them are stale. If `event` is set, it
+ * happened to the first post, and open streams of lists must show it.
  */
 export const PostChanged = Schema.Struct({
   _tag: Schema.tag("PostChanged"),
@@ -16,8 +19,8 @@ export const PostChanged = Schema.Struct({
 })
 
 /**
- * These accounts have a new post, written here or in another datacenter. Cached pages of their profiles and of lists lack it. `postIds` has
- * one post for each account. Processes of older versions leave it out.
+ * These accounts have a new post, written here or in another datacenter. Cached pages of their profiles and of lists
+ * lack it. `postIds` has one post for each account. Processes of older versions leave it out.
  */
 export const AuthorsPosted = Schema.Struct({
   _tag: Schema.tag("AuthorsPosted"),
@@ -35,8 +38,8 @@ export const AccountChanged = Schema.Struct({
 })
 
 /**
- * The relations of these accounts to others changed: blocks, mutes, follows or lists. If `listId` is set, this list of the first account
- * changed.
+ * The relations of these accounts to others changed: blocks, mutes, follows or lists. If `listId` is set, this list of
+ * the first account changed.
  */
 export const RelationChanged = Schema.Struct({
   _tag: Schema.tag("RelationChanged"),
@@ -53,21 +56,35 @@ export const FiltersChanged = Schema.Struct({
 /** A token was revoked. The hash is in hexadecimal. */
 export const TokenRevoked = Schema.Struct({ _tag: Schema.tag("TokenRevoked"), tokenHash: Schema.String })
 
-export const Invalidation = Schema.Union([PostChanged, AuthorsPosted, Imported, AccountChanged, RelationChanged, FiltersChanged, TokenRevoked])
+export const Invalidation = Schema.Union([
+  PostChanged,
+  AuthorsPosted,
+  Imported,
+  AccountChanged,
+  RelationChanged,
+  FiltersChanged,
+  TokenRevoked
+])
 export type Invalidation = typeof Invalidation.Type
 
-const invalidationTags: ReadonlySet<string> = new Set(Invalidation.members.map(({ fields }) => fields._tag.schema.literal))
+const invalidationTags: ReadonlySet<string> = new Set(
+  Invalidation.members.map(({ fields }) => fields._tag.schema.literal)
+)
 const decodeKnown = Schema.decodeUnknownEffect(Schema.fromJsonString(Invalidation))
 const decodeTag = Schema.decodeUnknownOption(Schema.fromJsonString(Schema.Struct({ _tag: Schema.String })))
 
 /** Decodes JSON. Undefined for a kind of a later version, which is about something that this one does not cache. */
 export const decodeInvalidation = (json: string): Effect.Effect<Invalidation | undefined, Schema.SchemaError> =>
-  Effect.catch(decodeKnown(json), (error) =>
-    Option.exists(decodeTag(json), ({ _tag }) => !invalidationTags.has(_tag)) ? Effect.undefined : Effect.fail(error))
+  Effect.catch(
+    decodeKnown(json),
+    (error) =>
+      Option.exists(decodeTag(json), ({ _tag }) => !invalidationTags.has(_tag)) ? Effect.undefined : Effect.fail(error)
+  )
 
 /**
- * A post was published, edited or deleted, and open streams must show it. `topics` names the public and hashtag timelines that
- * contain it (domain/timelines/PublicTimelines.ts). For a direct post, `people` has the account ids of its author and its recipients.
+ * A post was published, edited or deleted, and open streams must show it. `topics` names the public and hashtag
+ * timelines that contain it (domain/timelines/PublicTimelines.ts). For a direct post, `people` has the account ids of
+ * its author and its recipients.
  */
 export const PublicTimelineEvent = Schema.Struct({
   kind: Schema.Literals(["update", "edit", "delete"]),
@@ -101,8 +118,13 @@ const ClosedStream = Schema.Struct({
 })
 export type ClosedStream = typeof ClosedStream.Type
 
-/** A front that stops sends `closed`. A front that continues such streams sends the people's numbers in `resumed`, so that no other does it again. */
-export const StreamMoves = Schema.fromJsonString(Schema.Struct({ closed: Schema.Array(ClosedStream), resumed: Schema.Array(Schema.Int) }))
+/**
+ * A front that stops sends `closed`. A front that continues such streams sends the people's numbers in `resumed`, so
+ * that no other does it again.
+ */
+export const StreamMoves = Schema.fromJsonString(
+  Schema.Struct({ closed: Schema.Array(ClosedStream), resumed: Schema.Array(Schema.Int) })
+)
 
 /** Subject of `StreamMoves`, under the bus's prefix. */
 export const streamMovesSubject = "streams"

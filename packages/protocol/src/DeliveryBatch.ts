@@ -6,8 +6,8 @@
 import * as WordCodec from "./WordCodec.ts"
 
 /**
- * `push`: add the post to the readers' windows. `refresh`: add it to the author feed cache, since the author is pulled. `remove`: the post
- * was deleted. `edit`: it changed; only people who are online get an event.
+ * `push`: add the post to the readers' windows. `refresh`: add it to the author feed cache, since the author is pulled.
+ * `remove`: the post was deleted. `edit`: it changed; only people who are online get an event.
  */
 export const kinds = { push: 1, refresh: 2, remove: 3, edit: 4 } as const
 export type Kind = (typeof kinds)[keyof typeof kinds]
@@ -23,9 +23,8 @@ export interface RecordHeader {
 }
 
 /**
- * A record inside a message. Its readers are `words[from…to)`, as local numbers. There are none in a `refresh`, nor in a `remove` or
- * `edit` of a pulled author.
- * `decode` reuses one view for all records, so copy what you need later.
+ * A record inside a message. Its readers are `words[from…to)`, as local numbers. There are none in a `refresh`, nor in
+ * a `remove` or `edit` of a pulled author. `decode` reuses one view for all records, so copy what you need later.
  */
 export interface RecordView extends RecordHeader {
   readonly words: Uint32Array
@@ -84,8 +83,8 @@ const moveTo = (view: Mutable<RecordView>, at: number, end: number): void => {
 }
 
 /**
- * Sees the records before they are decoded, one group at a time: `visit` gets each record, then `end` is called, and then `decode`
- * visits the group. A group ends when it has `readersMax` readers.
+ * Sees the records before they are decoded, one group at a time: `visit` gets each record, then `end` is called, and
+ * then `decode` visits the group. A group ends when it has `readersMax` readers.
  */
 export interface Lookahead {
   readonly readersMax: number

@@ -2,7 +2,10 @@
 import { Schema } from "effect"
 import { ClusterError } from "effect/cluster"
 
-/** The actor could not do the work now. The caller may send the same request again, with the same request key if it has one. */
+/**
+ * The actor could not do the work now. The caller may send the same request again, with the same request key if it has
+ * one.
+ */
 export class Unavailable extends Schema.TaggedError<Unavailable>()("Unavailable", {
   reason: Schema.String
 }) {}
@@ -18,7 +21,7 @@ export class Refused extends Schema.TaggedError<Refused>()("Refused", {
 }) {}
 
 /**
- * The caller's own circuit breaker or throttle refused the message. Do not repeat it. It is a `MailboxFull`, since the cluster passes only its
- * own errors to callers.
+ * The caller's own circuit breaker or throttle refused the message. Do not repeat it. It is a `MailboxFull`, since the
+ * cluster passes only its own errors to callers.
  */
 export class NotSent extends ClusterError.MailboxFull {}

@@ -1,13 +1,13 @@
 /**
- * A message with live events for one front. An event is `kind | lo | hi | author | count | count × person`, all 32-bit words.
- * It contains only the post's id; the front loads and renders the post. Events of higher kinds are skipped. A later
- * version adds fields to an event by letting such an event follow it, with `count` words of its own.
+ * A message with live events for one front. An event is `kind | lo | hi | author | count | count × person`, all 32-bit
+ * words. It contains only the post's id; the front loads and renders the post. Events of higher kinds are skipped. A
+ * later version adds fields to an event by letting such an event follow it, with `count` words of its own.
  */
 import * as WordCodec from "./WordCodec.ts"
 
 /**
- * `update`: a new post is in the home timeline. `delete`: a post was deleted. `edit`: a post changed. `notification`: there is a new
- * notification; then `postId` is the notification's id, and `authorNo` is 0.
+ * `update`: a new post is in the home timeline. `delete`: a post was deleted. `edit`: a post changed. `notification`:
+ * there is a new notification; then `postId` is the notification's id, and `authorNo` is 0.
  */
 export const kinds = { update: 1, delete: 2, edit: 3, notification: 4 } as const
 export type EventKind = (typeof kinds)[keyof typeof kinds]

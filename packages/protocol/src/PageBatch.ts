@@ -1,7 +1,7 @@
 /**
- * A message with many reads of home timelines, and its answer. A request has ten 32-bit words: reader number, reader id,
- * `maxId`, `sinceId`, `minId` (each `lo`, `hi`; 0 means none) and the limit. An answer is `status | count |
- * count × (lo, hi, author)`, newest entry first. Answers are in the order of the requests.
+ * A message with many reads of home timelines, and its answer. A request has ten 32-bit words: reader number, reader
+ * id, `maxId`, `sinceId`, `minId` (each `lo`, `hi`; 0 means none) and the limit. An answer is `status | count | count ×
+ * (lo, hi, author)`, newest entry first. Answers are in the order of the requests.
  *
  * A later version adds fields to requests in another key of the actor's message, as `ReadMemory.shards` does. It adds
  * fields to an answer in a record after it, which has the same form and a status from `firstExtension` on.
@@ -15,8 +15,8 @@ export interface PageRequest extends PageQuery {
 }
 
 /**
- * `unavailable`: the window could not be read now, so try again. Only `ReadMemory` returns the last two. `wrongRunner`: this runner
- * does not have the reader's shard. `notInMemory`: a part of the page is not in memory.
+ * `unavailable`: the window could not be read now, so try again. Only `ReadMemory` returns the last two. `wrongRunner`:
+ * this runner does not have the reader's shard. `notInMemory`: a part of the page is not in memory.
  */
 export const statuses = { ok: 0, unavailable: 1, notFound: 2, wrongRunner: 3, notInMemory: 4 } as const
 export type PageStatus = (typeof statuses)[keyof typeof statuses]

@@ -1,6 +1,7 @@
 /**
- * Messages of the PostOwner actor. It is the only writer of one post: it edits and deletes the post, and counts its likes
- * and votes. A like and the new count are committed in one transaction. Its entity id is the post's id in decimal.
+ * Messages of the PostOwner actor. It is the only writer of one post: it edits and deletes the post, and counts its
+ * likes and votes. A like and the new count are committed in one transaction. Its entity id is the post's id in
+ * decimal.
  */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { MediaEdit } from "@rookery/domain/media/Media"
@@ -17,8 +18,8 @@ const PostError = Schema.Union([Unavailable, NotFound, Refused])
 export const editedMeanwhile = "The post was edited meanwhile"
 
 /**
- * Replaces the post's text, content warning, sensitivity, language, pictures and poll. Fails with `NotFound` if `by` is not the author.
- * Repeating the same edit adds nothing to the history.
+ * Replaces the post's text, content warning, sensitivity, language, pictures and poll. Fails with `NotFound` if `by` is
+ * not the author. Repeating the same edit adds nothing to the history.
  */
 export const Edit = Rpc.make("Edit", {
   payload: {
@@ -43,7 +44,10 @@ export const Edit = Rpc.make("Edit", {
 /** Whether this repeats a call whose answer was lost. Then a post that is deleted already counts as success. */
 const again = Schema.optionalKey(Schema.Boolean)
 
-/** Deletes the post for ever. Returns its last state. Fails with `NotFound` if it is deleted already, unless `again` is set. */
+/**
+ * Deletes the post for ever. Returns its last state. Fails with `NotFound` if it is deleted already, unless `again` is
+ * set.
+ */
 export const Delete = Rpc.make("Delete", { payload: { by: AccountId, again }, success: Post, error: PostError })
 
 /** Deletes the post for a moderator, or for an operator if `by` is null. Writes the reason to the moderation log. */
@@ -61,10 +65,14 @@ export const SetLike = Rpc.make("SetLike", {
 })
 
 /**
- * Counts a vote of `by` in the post's poll. `choices` comes from Poll.choicesSum. Returns the post with its new totals. Fails with `Refused`
- * if the vote does not count. With `again`, a vote that was counted before is a success.
+ * Counts a vote of `by` in the post's poll. `choices` comes from Poll.choicesSum. Returns the post with its new totals.
+ * Fails with `Refused` if the vote does not count. With `again`, a vote that was counted before is a success.
  */
-export const Vote = Rpc.make("Vote", { payload: { by: AccountId, choices: Schema.Int, again }, success: Post, error: PostError })
+export const Vote = Rpc.make("Vote", {
+  payload: { by: AccountId, choices: Schema.Int, again },
+  success: Post,
+  error: PostError
+})
 
 export const PostOwner = Entity.make("PostOwner", [Edit, Delete, Moderate, SetLike, Vote])
   .annotate(ClusterSchema.ClientTracingEnabled, false)

@@ -1,8 +1,9 @@
 /**
- * Questions about the follow graph, as one person may see it. The entity id is that of the person's timeline shard (ShardDirectory.ts), so the
- * runner that writes their follows answers.
+ * Questions about the follow graph, as one person may see it. The entity id is that of the person's timeline shard
+ * (ShardDirectory.ts), so the runner that writes their follows answers.
  *
- * People are local numbers. `hidden` has the people whom the viewer blocks or mutes, or who block the viewer, as 32-bit words.
+ * People are local numbers. `hidden` has the people whom the viewer blocks or mutes, or who block the viewer, as 32-bit
+ * words.
  */
 import { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import { Schema } from "effect"
@@ -31,12 +32,21 @@ export const Common = Rpc.make("Common", {
   error: Unavailable
 })
 
-/** Returns the shortest chain of follows from `from` to `to`, with both ends. Empty if there is none of up to three steps. */
-export const Path = Rpc.make("Path", { payload: { ...viewer, from: LocalNo, to: LocalNo }, success: Schema.Array(LocalNo), error: Unavailable })
+/**
+ * Returns the shortest chain of follows from `from` to `to`, with both ends. Empty if there is none of up to three
+ * steps.
+ */
+export const Path = Rpc.make("Path", {
+  payload: { ...viewer, from: LocalNo, to: LocalNo },
+  success: Schema.Array(LocalNo),
+  error: Unavailable
+})
 
 const Suggestion = Schema.Struct({
   no: LocalNo,
-  /** Why: friends follow this person, similar people do, they write about followed hashtags, or many people follow them. */
+  /**
+   * Why: friends follow this person, similar people do, they write about followed hashtags, or many people follow them.
+   */
   reason: Tolerant.literals(["friends", "similar", "tags", "popular"], "popular"),
   /** The viewer's followees who follow this person. */
   followedBy: People
@@ -51,7 +61,10 @@ export const Suggest = Rpc.make("Suggest", {
 })
 
 /** Never suggests `target` to the viewer again. */
-export const Dismiss = Rpc.make("Dismiss", { payload: { viewer: LocalNo, account: AccountId, target: AccountId }, error: Unavailable })
+export const Dismiss = Rpc.make("Dismiss", {
+  payload: { viewer: LocalNo, account: AccountId, target: AccountId },
+  error: Unavailable
+})
 
 export const Relationships = Entity.make("Relationships", [Familiar, Common, Path, Suggest, Dismiss])
   .annotate(ClusterSchema.ClientTracingEnabled, false)

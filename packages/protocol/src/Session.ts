@@ -1,8 +1,10 @@
 /**
- * Messages of the Session actor, which knows the fronts where one person has open streams. Its entity id is the account's id in decimal.
+ * Messages of the Session actor, which knows the fronts where one person has open streams. Its entity id is the
+ * account's id in decimal.
  *
- * The connections are in a table in the runner's memory, one for each shard. Events do not go through this actor: each front has one
- * stream to each shard (`TimelineShard.Events`). So a connected person costs only a table row, and no actor in memory.
+ * The connections are in a table in the runner's memory, one for each shard. Events do not go through this actor: each
+ * front has one stream to each shard (`TimelineShard.Events`). So a connected person costs only a table row, and no
+ * actor in memory.
  */
 import { LocalNo } from "@rookery/domain/ids/Ids"
 import { Schema } from "effect"
@@ -11,10 +13,13 @@ import { Rpc } from "effect/rpc"
 import { Unavailable } from "./Errors.ts"
 
 /**
- * Says that a person has at least one connection on `front`. After the answer, the front receives the person's events. Idempotent.
- * The connection is forgotten when the front's event stream ends.
+ * Says that a person has at least one connection on `front`. After the answer, the front receives the person's events.
+ * Idempotent. The connection is forgotten when the front's event stream ends.
  */
-export const Connect = Rpc.make("Connect", { payload: { accountNo: LocalNo, front: Schema.String }, error: Unavailable })
+export const Connect = Rpc.make("Connect", {
+  payload: { accountNo: LocalNo, front: Schema.String },
+  error: Unavailable
+})
 
 /** Says that the person's last connection on `front` closed. Idempotent. */
 export const Disconnect = Rpc.make("Disconnect", {

@@ -14,7 +14,10 @@ export interface ShardDirectory {
 
 const searchMax = 100_000
 
-/** Tries the ids `s0`, `s1`, … and gives each shard the first one that hashes to it. Dies if a shard has none after `searchMax` ids. */
+/**
+ * Tries the ids `s0`, `s1`, … and gives each shard the first one that hashes to it. Dies if a shard has none after
+ * `searchMax` ids.
+ */
 export const make: Effect.Effect<ShardDirectory, never, Sharding.Sharding | ShardingConfig.ShardingConfig> = Effect.gen(
   function*() {
     const sharding = yield* Sharding.Sharding

@@ -1,6 +1,6 @@
 /**
- * Messages of the TimelineShard actor. It holds the home timelines (windows) of all people on one cluster shard, and never ends
- * while the shard is here. `ShardDirectory` finds its entity id, which must hash to the shard.
+ * Messages of the TimelineShard actor. It holds the home timelines (windows) of all people on one cluster shard, and
+ * never ends while the shard is here. `ShardDirectory` finds its entity id, which must hash to the shard.
  *
  * Frequent messages are binary: `DeliveryBatch`, `PageBatch` and `EventBatch`.
  */
@@ -11,7 +11,9 @@ import { Rpc } from "effect/rpc"
 import { ModeRow } from "./Author.ts"
 import { Unavailable } from "./Errors.ts"
 
-/** Puts the posts of a `DeliveryBatch` into the windows, and then returns. Calls may be repeated or arrive out of order. */
+/**
+ * Puts the posts of a `DeliveryBatch` into the windows, and then returns. Calls may be repeated or arrive out of order.
+ */
 export const Deliver = Rpc.make("Deliver", { payload: { batch: Schema.Uint8Array }, error: Unavailable })
 
 /** Reads pages of home timelines. Request and answer are a `PageBatch`. */
@@ -35,7 +37,9 @@ export const ReadMemory = Rpc.make("ReadMemory", {
 /** Sets the fan-out modes of authors. Returns when every window of the shard is ready to be read by them. */
 export const ApplyModes = Rpc.make("ApplyModes", { payload: { modes: Schema.Array(ModeRow) }, error: Unavailable })
 
-/** Updates the reader's window after a follow or unfollow. `followVersion` is the new version of the reader's follows. */
+/**
+ * Updates the reader's window after a follow or unfollow. `followVersion` is the new version of the reader's follows.
+ */
 export const ChangeFollow = Rpc.make("ChangeFollow", {
   payload: {
     readerNo: LocalNo,
@@ -47,7 +51,9 @@ export const ChangeFollow = Rpc.make("ChangeFollow", {
   error: Unavailable
 })
 
-/** Updates the reader's window after a block, a mute or another change of a relation. Returns when the window shows it. */
+/**
+ * Updates the reader's window after a block, a mute or another change of a relation. Returns when the window shows it.
+ */
 export const ChangeRelation = Rpc.make("ChangeRelation", {
   payload: {
     readerNo: LocalNo,
@@ -62,7 +68,10 @@ export const ChangeRelation = Rpc.make("ChangeRelation", {
   error: Unavailable
 })
 
-/** Adds the followee's recent posts to the window. Called when the Author actor knows the new follower, so that no post is missed. */
+/**
+ * Adds the followee's recent posts to the window. Called when the Author actor knows the new follower, so that no post
+ * is missed.
+ */
 export const Backfill = Rpc.make("Backfill", {
   payload: { readerNo: LocalNo, followeeNo: LocalNo, followee: AccountId, mode: ModeRow },
   error: Unavailable
@@ -71,7 +80,10 @@ export const Backfill = Rpc.make("Backfill", {
 /** Sends an `EventBatch` to the people who are connected. An event that arrives twice is sent once. */
 export const Notify = Rpc.make("Notify", { payload: { events: Schema.Uint8Array }, error: Unavailable })
 
-/** Returns those of the given people who are connected to any front of this datacenter. People are local numbers, as 32-bit words. */
+/**
+ * Returns those of the given people who are connected to any front of this datacenter. People are local numbers, as
+ * 32-bit words.
+ */
 export const Online = Rpc.make("Online", {
   payload: { people: Schema.Uint8Array },
   success: Schema.Uint8Array,
@@ -79,9 +91,9 @@ export const Online = Rpc.make("Online", {
 })
 
 /**
- * Streams live events (`EventBatch`) for the people connected to this front. The stream ends when the shard moves to another runner;
- * then the front subscribes again. The first chunk is empty. After it, the front must call `Session.Connect` for all its people,
- * also for those who were connected before.
+ * Streams live events (`EventBatch`) for the people connected to this front. The stream ends when the shard moves to
+ * another runner; then the front subscribes again. The first chunk is empty. After it, the front must call
+ * `Session.Connect` for all its people, also for those who were connected before.
  */
 export const Events = Rpc.make("Events", {
   payload: { front: Schema.String },
@@ -90,7 +102,10 @@ export const Events = Rpc.make("Events", {
   stream: true
 }).annotate(ClusterSchema.InterruptOnTermination, true)
 
-/** Adds posts to the public and hashtag timelines (`topics`) that this shard holds. Calls may be repeated or arrive out of order. */
+/**
+ * Adds posts to the public and hashtag timelines (`topics`) that this shard holds. Calls may be repeated or arrive out
+ * of order.
+ */
 export const PublicTimelinePosts = Rpc.make("PublicTimelinePosts", {
   payload: { posts: Schema.Array(Schema.Struct({ postId: Schema.BigInt, topics: Schema.Array(Schema.String) })) },
   error: Unavailable

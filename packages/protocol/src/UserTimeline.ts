@@ -1,6 +1,6 @@
 /**
- * Messages of the UserTimeline actor. It is the only writer of one account's relations to others: follows, blocks, mutes and answers
- * to follow requests. Its entity id is the account's id in decimal.
+ * Messages of the UserTimeline actor. It is the only writer of one account's relations to others: follows, blocks,
+ * mutes and answers to follow requests. Its entity id is the account's id in decimal.
  *
  * The account's home timeline is in the `TimelineShard` actor of the same shard, which also serves its pages.
  */
@@ -22,9 +22,10 @@ export const FollowFlags = Schema.Struct({
 export type FollowFlags = typeof FollowFlags.Type
 
 /**
- * Sets whether this account follows `followee`. Idempotent. Returns when the change is committed and this account's window shows it.
- * The outbox then updates the followee's Author actor and adds recent posts to the window. If the followee approves followers,
- * this sends a follow request instead. Fails with `Refused` if one of the two blocks the other.
+ * Sets whether this account follows `followee`. Idempotent. Returns when the change is committed and this account's
+ * window shows it. The outbox then updates the followee's Author actor and adds recent posts to the window. If the
+ * followee approves followers, this sends a follow request instead. Fails with `Refused` if one of the two blocks the
+ * other.
  */
 export const SetFollow = Rpc.make("SetFollow", {
   payload: { followee: AccountId, following: Schema.Boolean, flags: Schema.optionalKey(FollowFlags) },
@@ -33,15 +34,18 @@ export const SetFollow = Rpc.make("SetFollow", {
 
 const RelationError = Schema.Union([Unavailable, NotFound, Refused])
 
-/** Sets whether this account blocks `other`. Idempotent. A block ends the follows between the two. Returns when both windows show it. */
+/**
+ * Sets whether this account blocks `other`. Idempotent. A block ends the follows between the two. Returns when both
+ * windows show it.
+ */
 export const SetBlock = Rpc.make("SetBlock", {
   payload: { other: AccountId, blocked: Schema.Boolean },
   error: RelationError
 })
 
 /**
- * Sets whether this account mutes `other`. `notifications` mutes their notifications too. The mute ends after `millis`, or never if
- * it is null. An existing mute takes the new options.
+ * Sets whether this account mutes `other`. `notifications` mutes their notifications too. The mute ends after `millis`,
+ * or never if it is null. An existing mute takes the new options.
  */
 export const SetMute = Rpc.make("SetMute", {
   payload: {
@@ -53,7 +57,10 @@ export const SetMute = Rpc.make("SetMute", {
   error: RelationError
 })
 
-/** Accepts or rejects a follow request. Fails with `NotFound` if there is none. Returns when the follower's window shows an accepted follow. */
+/**
+ * Accepts or rejects a follow request. Fails with `NotFound` if there is none. Returns when the follower's window shows
+ * an accepted follow.
+ */
 export const AnswerFollow = Rpc.make("AnswerFollow", {
   payload: { follower: AccountId, accepted: Schema.Boolean },
   error: RelationError

@@ -1,4 +1,6 @@
-/** Reads and writes messages of little-endian 32-bit words. Frequent messages use them, since they are fast to decode. */
+/**
+ * Reads and writes messages of little-endian 32-bit words. Frequent messages use them, since they are fast to decode.
+ */
 
 /** A growable array of words. */
 export interface WordWriter {
@@ -30,7 +32,10 @@ export const putId = (out: WordWriter, id: bigint): void => {
 /** Returns the bytes written so far. They share memory with the writer. */
 export const bytes = (out: WordWriter): Uint8Array => new Uint8Array(out.words.buffer, 0, out.length * 4)
 
-/** Returns the words of a message. Copies them only if the bytes are not aligned. Throws `RangeError` if the length is not a multiple of 4. */
+/**
+ * Returns the words of a message. Copies them only if the bytes are not aligned. Throws `RangeError` if the length is
+ * not a multiple of 4.
+ */
 export const words = (data: Uint8Array): Uint32Array => {
   if (data.byteLength % 4 !== 0) throw new RangeError(`a word message has ${data.byteLength} bytes`)
   return data.byteOffset % 4 === 0

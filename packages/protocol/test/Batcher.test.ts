@@ -158,7 +158,10 @@ describe("Batcher", () => {
         const scope = yield* Scope.make()
         let interrupted = 0
         const send = () => Effect.onInterrupt(Effect.never, () => Effect.sync(() => void interrupted++))
-        const { request } = yield* Scope.provide(Batcher.make<number, number, never>({ batchMax: 1, waitMillis, send }), scope)
+        const { request } = yield* Scope.provide(
+          Batcher.make<number, number, never>({ batchMax: 1, waitMillis, send }),
+          scope
+        )
         const callers = yield* Effect.forEach([1, 2, 3], (item) => Effect.forkChild(request(item)))
         yield* TestClock.adjust("10 millis")
         yield* endTurn
@@ -171,7 +174,9 @@ describe("Batcher", () => {
 
 /** Collects messages. Each waits until the test completes `go`, and then answers its items doubled. */
 const makeReceiver = () => {
-  const messages: Array<{ readonly key: string; readonly items: ReadonlyArray<number>; readonly go: Deferred.Deferred<void, string> }> = []
+  const messages: Array<
+    { readonly key: string; readonly items: ReadonlyArray<number>; readonly go: Deferred.Deferred<void, string> }
+  > = []
   const send = (key: string, items: ReadonlyArray<number>) =>
     Effect.suspend(() => {
       const go = Deferred.makeUnsafe<void, string>()
@@ -188,7 +193,8 @@ const makeKeyed = (receiver: ReturnType<typeof makeReceiver>, { batchMax = 100, 
     send: receiver.send
   })
 
-const sent = (receiver: ReturnType<typeof makeReceiver>) => receiver.messages.map(({ items, key }) => `${key}: ${items.join(" ")}`)
+const sent = (receiver: ReturnType<typeof makeReceiver>) =>
+  receiver.messages.map(({ items, key }) => `${key}: ${items.join(" ")}`)
 
 describe("Batcher with keys", () => {
   it.effect("sends a single request without delay, and waiting ones together, in order, in batches of limited size", () =>

@@ -1,9 +1,9 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
 import * as EventBatch from "@rookery/protocol/EventBatch"
-import * as WordCodec from "../src/WordCodec.ts"
 import * as PageBatch from "@rookery/protocol/PageBatch"
 import { Schema } from "effect"
+import * as WordCodec from "../src/WordCodec.ts"
 
 const between = (minimum: number, maximum: number) => Schema.Int.check(Schema.isBetween({ minimum, maximum }))
 const Word = Schema.Union([between(0, 3), between(0, 0xffff_ffff)])
@@ -46,11 +46,16 @@ const unaligned = (bytes: Uint8Array): Uint8Array => {
 
 const decodeDeliveries = (bytes: Uint8Array): ReadonlyArray<unknown> => {
   const records: Array<unknown> = []
-  DeliveryBatch.decode(bytes, ({ from, to, words, ...header }) => records.push({ ...header, readers: [...words.subarray(from, to)] }))
+  DeliveryBatch.decode(
+    bytes,
+    ({ from, to, words, ...header }) => records.push({ ...header, readers: [...words.subarray(from, to)] })
+  )
   return records
 }
 
-const encodeDeliveries = (records: ReadonlyArray<DeliveryBatch.RecordHeader & { readonly readers: ReadonlyArray<number> }>) => {
+const encodeDeliveries = (
+  records: ReadonlyArray<DeliveryBatch.RecordHeader & { readonly readers: ReadonlyArray<number> }>
+) => {
   const out = WordCodec.writer()
   for (const { readers, ...header } of records) {
     DeliveryBatch.append(out, header, Uint32Array.from([99, ...readers, 99]), 1, 1 + readers.length)
@@ -65,7 +70,11 @@ const decoders: ReadonlyArray<readonly [string, (bytes: Uint8Array) => unknown, 
     decodeDeliveries,
     encodeDeliveries([{ kind: 1, lo: 1, hi: 1, authorNo: 1, epoch: 1, readers: [7, 8] }])
   ],
-  ["page answers", PageBatch.decodeAnswers, PageBatch.encodeAnswers([{ status: 0, entries: [{ id: 9n, authorNo: 1 }] }])],
+  [
+    "page answers",
+    PageBatch.decodeAnswers,
+    PageBatch.encodeAnswers([{ status: 0, entries: [{ id: 9n, authorNo: 1 }] }])
+  ],
   [
     "page requests",
     PageBatch.decodeRequests,
@@ -82,7 +91,8 @@ describe("Batches", () => {
   })
 
   it.prop("pass each whole group of deliveries to the lookahead before they visit it", {
-    records: Schema.Array(Record), readersMax: between(1, 12)
+    records: Schema.Array(Record),
+    readersMax: between(1, 12)
   }, ({ readersMax, records }) => {
     const groups: Array<{ readers: number; seen: number; visited: number; isClosed: boolean }> = []
     const open = () => groups.at(-1)
@@ -91,7 +101,10 @@ describe("Batches", () => {
       const group = last === undefined || last.isClosed ? { readers: 0, seen: 0, visited: 0, isClosed: false } : last
       if (group !== last) groups.push(group)
       assert.isBelow(group.readers, readersMax, "no record is added to a full group")
-      assert.isTrue(groups.slice(0, -1).every(({ seen, visited }) => seen === visited), "the previous group was visited")
+      assert.isTrue(
+        groups.slice(0, -1).every(({ seen, visited }) => seen === visited),
+        "the previous group was visited"
+      )
       group.seen++
       group.readers += to - from
     }
@@ -105,12 +118,16 @@ describe("Batches", () => {
     assert.isTrue(groups.every(({ seen, visited }) => seen === visited))
   })
 
-  it.prop("encode and decode page requests without loss, also missing bounds", { requests: Schema.Array(Request) }, ({ requests }) => {
-    const given = requests.map((request) => ({ ...request, maxId: request.maxId === 0n ? undefined : request.maxId }))
-    const bytes = PageBatch.encodeRequests(given)
-    assert.deepStrictEqual(PageBatch.decodeRequests(bytes), given)
-    assert.deepStrictEqual(PageBatch.decodeRequests(unaligned(bytes)), given)
-  })
+  it.prop(
+    "encode and decode page requests without loss, also missing bounds",
+    { requests: Schema.Array(Request) },
+    ({ requests }) => {
+      const given = requests.map((request) => ({ ...request, maxId: request.maxId === 0n ? undefined : request.maxId }))
+      const bytes = PageBatch.encodeRequests(given)
+      assert.deepStrictEqual(PageBatch.decodeRequests(bytes), given)
+      assert.deepStrictEqual(PageBatch.decodeRequests(unaligned(bytes)), given)
+    }
+  )
 
   it.prop("encode and decode page answers without loss", { answers: Schema.Array(Answer) }, ({ answers }) => {
     const bytes = PageBatch.encodeAnswers(answers)

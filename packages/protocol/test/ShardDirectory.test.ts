@@ -17,13 +17,17 @@ const withDirectory = <A, E>(use: (directory: ShardDirectory.ShardDirectory) => 
 
 /** Ids as a running cluster generates them: a few in some milliseconds, by several machines. */
 const liveIds = (count: number): Array<string> =>
-  Array.from({ length: count }, (_, i) =>
-    String(Snowflake.make(Snowflake.epochMillis + 1_000_000 + Math.floor(i / 3) * 7, (i % 5) * 200, i % 3)))
+  Array.from(
+    { length: count },
+    (_, i) => String(Snowflake.make(Snowflake.epochMillis + 1_000_000 + Math.floor(i / 3) * 7, (i % 5) * 200, i % 3))
+  )
 
 /** Ids as an import generates them: all possible ids of each millisecond, on one machine. */
 const importedIds = (count: number): Array<string> =>
-  Array.from({ length: count }, (_, i) =>
-    String(Snowflake.make(Snowflake.epochMillis + 1_000_000 + Math.floor(i / 4_096), 3, i % 4_096)))
+  Array.from(
+    { length: count },
+    (_, i) => String(Snowflake.make(Snowflake.epochMillis + 1_000_000 + Math.floor(i / 4_096), 3, i % 4_096))
+  )
 
 describe("ShardDirectory", () => {
   it.effect("finds an entity id for each shard", () =>
@@ -33,7 +37,8 @@ describe("ShardDirectory", () => {
         for (let shard = 1; shard <= shardsPerGroup; shard++) {
           assert.strictEqual(directory.shardOf(directory.timelineShardId(shard)), shard)
         }
-      })))
+      })
+    ))
 
   for (const [name, ids] of [["live", liveIds(100_000)], ["imported", importedIds(100_000)]] as const) {
     it.effect(`puts at most 1.3 times the mean of 100,000 ${name} ids on a shard`, () =>
@@ -45,6 +50,7 @@ describe("ShardDirectory", () => {
           assert.strictEqual(counts[0], 0)
           assert.isAtMost(Math.max(...counts), mean * 1.3)
           assert.isAtLeast(Math.min(...counts.subarray(1)), mean * 0.7)
-        })))
+        })
+      ))
   }
 })

@@ -7,7 +7,12 @@ describe("trackRetries", () => {
   it.effect("marks a call as a repeat once an earlier attempt may have had an effect", () =>
     Effect.gen(function*() {
       const seen: Array<boolean> = []
-      const ends = [Effect.fail({ _tag: "MailboxFull" }), Effect.fail({ _tag: "Unavailable" }), Effect.fail({ _tag: "MailboxFull" }), Effect.succeed("done")]
+      const ends = [
+        Effect.fail({ _tag: "MailboxFull" }),
+        Effect.fail({ _tag: "Unavailable" }),
+        Effect.fail({ _tag: "MailboxFull" }),
+        Effect.succeed("done")
+      ]
       const call = trackRetries((again) => Effect.suspend(() => ends[seen.push(again) - 1]!))
       assert.strictEqual(yield* Effect.retry(call, { times: 5 }), "done")
       assert.deepStrictEqual(seen, [false, false, true, true])

@@ -1,7 +1,10 @@
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Schema } from "effect"
 
-/** The store did not answer in time, or failed. The write may have happened; only a repeat with the same request key can tell. */
+/**
+ * The store did not answer in time, or failed. The write may have happened; only a repeat with the same request key can
+ * tell.
+ */
 export class StoreError extends Schema.TaggedError<StoreError>()("StoreError", {
   operation: Schema.String,
   cause: Schema.Defect()

@@ -6,12 +6,12 @@ import { Effect, Layer, Redacted } from "effect"
 import { inject } from "vitest"
 import { type AccountRow, AccountStore } from "../src/accounts/AccountStore.ts"
 import { AuthorStore } from "../src/author/AuthorStore.ts"
-import { FollowStore } from "../src/relations/FollowStore.ts"
-import { ModerationStore } from "../src/moderation/ModerationStore.ts"
-import * as Client from "../src/db/Client.ts"
 import * as Stores from "../src/db/AllStores.ts"
+import * as Client from "../src/db/Client.ts"
 import { migrate } from "../src/db/Migrate.ts"
-import { type PublishResult, type PublishRow, PostStore } from "../src/posts/PostStore.ts"
+import { ModerationStore } from "../src/moderation/ModerationStore.ts"
+import { PostStore, type PublishResult, type PublishRow } from "../src/posts/PostStore.ts"
+import { FollowStore } from "../src/relations/FollowStore.ts"
 
 const url = () =>
   TestDatabase.make({
@@ -32,8 +32,16 @@ export const makeLayer = () =>
 
 /** The same with the connections of an operator's command, which have no time limits. */
 export const makeOperatorLayer = () =>
-  Layer.unwrap(Effect.map(url(), (address) =>
-    Layer.provideMerge(Stores.layer, Client.operatorLayer({ url: Redacted.make(address), applicationName: "store tests" }))))
+  Layer.unwrap(
+    Effect.map(
+      url(),
+      (address) =>
+        Layer.provideMerge(
+          Stores.layer,
+          Client.operatorLayer({ url: Redacted.make(address), applicationName: "store tests" })
+        )
+    )
+  )
 
 export const layer = makeLayer()
 
@@ -56,7 +64,10 @@ export const account = (username = `user${lastId + 1n}`) =>
 
 /** Suspends an account as an operator. */
 export const suspend = (whom: AccountRow, suspended = true) =>
-  Effect.flatMap(ModerationStore, (moderation) => moderation.setSuspended(whom.id, suspended, { by: null, reason: "a test" }))
+  Effect.flatMap(
+    ModerationStore,
+    (moderation) => moderation.setSuspended(whom.id, suspended, { by: null, reason: "a test" })
+  )
 
 /** Creates `count` accounts. */
 export const people = (count: number) => Effect.forEach(Array.from({ length: count }), () => account())
@@ -71,7 +82,12 @@ const emptyDraft: PostDraft = {
   repostOf: null
 }
 
-export const row = (author: AccountRow, version: number | undefined, draft: Partial<PostDraft> = {}, key?: string): PublishRow => {
+export const row = (
+  author: AccountRow,
+  version: number | undefined,
+  draft: Partial<PostDraft> = {},
+  key?: string
+): PublishRow => {
   const id = newId() as PostId
   return {
     id,

@@ -10,7 +10,10 @@ export interface Page {
 }
 
 const decoded = (text: string): string =>
-  text.replaceAll("&lt;", "<").replaceAll("&gt;", ">").replaceAll("&quot;", "\"").replaceAll("&#39;", "'").replaceAll("&amp;", "&")
+  text.replaceAll("&lt;", "<").replaceAll("&gt;", ">").replaceAll("&quot;", '"').replaceAll("&#39;", "'").replaceAll(
+    "&amp;",
+    "&"
+  )
 
 const formWith = (page: Page, part: string): string => {
   const form = page.text.match(/<form.*?<\/form>/gs)?.find((one) => one.includes(part))
@@ -19,7 +22,11 @@ const formWith = (page: Page, part: string): string => {
 }
 
 const hiddenFieldsOf = (form: string): URLSearchParams =>
-  new URLSearchParams([...form.matchAll(/<input type="hidden" name="([^"]*)" value="([^"]*)">/g)].map(([, name, value]): [string, string] => [decoded(name!), decoded(value!)]))
+  new URLSearchParams(
+    [...form.matchAll(/<input type="hidden" name="([^"]*)" value="([^"]*)">/g)].map((
+      [, name, value]
+    ): [string, string] => [decoded(name!), decoded(value!)])
+  )
 
 /** Returns the hidden fields of the form with the button `step`, and the button's own field. */
 export const formOf = (page: Page, step: string): URLSearchParams => {
@@ -53,7 +60,7 @@ export const makeBrowser = (base: string, headers: Record<string, string> = {}) 
   }
   /** Fills in the page's first form and sends it. */
   const submit = (page: Page, typed: Record<string, string>) => {
-    const form = formWith(page, "method=\"post\"")
+    const form = formWith(page, 'method="post"')
     const fields = hiddenFieldsOf(form)
     for (const [name, value] of Object.entries(typed)) fields.set(name, value)
     return visit(decoded(/action="([^"]*)"/.exec(form)![1]!), fields)

@@ -1,6 +1,6 @@
 /**
- * Calls the actors as a front does. Every attempt has a timeout. Calls that fail for a time are repeated with the same request key,
- * until `patienceMillis` have passed. Home timelines are hydrated, filtered and filled up, as in a front.
+ * Calls the actors as a front does. Every attempt has a timeout. Calls that fail for a time are repeated with the same
+ * request key, until `patienceMillis` have passed. Home timelines are hydrated, filtered and filled up, as in a front.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Post, PostDraft } from "@rookery/domain/posts/Post"
@@ -10,9 +10,9 @@ import type { Entry, PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Author } from "@rookery/protocol/Author"
 import * as PageBatch from "@rookery/protocol/PageBatch"
 import { PostOwner } from "@rookery/protocol/PostOwner"
-import { trackRetries } from "@rookery/protocol/TrackRetries"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { TimelineShard } from "@rookery/protocol/TimelineShard"
+import { trackRetries } from "@rookery/protocol/TrackRetries"
 import { UserTimeline } from "@rookery/protocol/UserTimeline"
 import { FollowedTagStore } from "@rookery/store/hashtags/FollowedTagStore"
 import { ListStore } from "@rookery/store/lists/ListStore"
@@ -34,7 +34,9 @@ export interface EditText {
 }
 
 /** A call that failed until time ran out. `cause` is the last attempt's error. */
-export class RetriesExhausted extends Data.TaggedError("RetriesExhausted")<{ readonly what: string; readonly cause: unknown }> {
+export class RetriesExhausted
+  extends Data.TaggedError("RetriesExhausted")<{ readonly what: string; readonly cause: unknown }>
+{
   override get message(): string {
     return `${this.what}: ${this.cause instanceof Error ? this.cause.message : String(this.cause)}`
   }
@@ -60,10 +62,16 @@ const retryable = new Set([
   "Interrupted"
 ])
 
-/** Turns remote interruptions into errors. A runner interrupts its requests when it loses its shards, for example when it stops. */
+/**
+ * Turns remote interruptions into errors. A runner interrupts its requests when it loses its shards, for example when
+ * it stops.
+ */
 const failOnRemoteInterrupt = <A, E, R>(call: Effect.Effect<A, E, R>) =>
-  Effect.catchCause(call, (cause): Effect.Effect<never, E | { readonly _tag: "Interrupted" }> =>
-    Cause.hasInterruptsOnly(cause) ? Effect.fail({ _tag: "Interrupted" } as const) : Effect.failCause(cause))
+  Effect.catchCause(
+    call,
+    (cause): Effect.Effect<never, E | { readonly _tag: "Interrupted" }> =>
+      Cause.hasInterruptsOnly(cause) ? Effect.fail({ _tag: "Interrupted" } as const) : Effect.failCause(cause)
+  )
 
 const tagOf = (error: unknown): string =>
   Cause.isTimeoutError(error) ? "TimeoutError" : String((error as { readonly _tag?: unknown } | null)?._tag)
@@ -80,13 +88,18 @@ export const make = Effect.fnUntraced(function*(options: Options) {
   /** The number of failed attempts for each error tag. */
   const retries = new Map<string, number>()
 
-  const withRetries = <A, E>(what: string, attempt: Effect.Effect<A, E>): Effect.Effect<A, RetriesExhausted | Exclude<E, { readonly _tag: "Unavailable" }>> =>
+  const withRetries = <A, E>(
+    what: string,
+    attempt: Effect.Effect<A, E>
+  ): Effect.Effect<A, RetriesExhausted | Exclude<E, { readonly _tag: "Unavailable" }>> =>
     failOnRemoteInterrupt(attempt).pipe(
       Effect.timeout(options.attemptMillis),
       Effect.tapError((error) => Effect.sync(() => retries.set(tagOf(error), (retries.get(tagOf(error)) ?? 0) + 1))),
       Effect.retry({
         while: (error) => retryable.has(tagOf(error)),
-        schedule: Schedule.jittered(Schedule.spaced("100 millis")).pipe(Schedule.upTo({ duration: options.patienceMillis }))
+        schedule: Schedule.jittered(Schedule.spaced("100 millis")).pipe(
+          Schedule.upTo({ duration: options.patienceMillis })
+        )
       }),
       Effect.mapError((error) => retryable.has(tagOf(error)) ? new RetriesExhausted({ what, cause: error }) : error)
     ) as Effect.Effect<A, RetriesExhausted | Exclude<E, { readonly _tag: "Unavailable" }>>
@@ -112,7 +125,10 @@ export const make = Effect.fnUntraced(function*(options: Options) {
     )
 
   const edit = (by: AccountId, post: PostId, change: EditText) =>
-    withRetries(`edit of ${post}`, postOwner(String(post)).Edit({ by, ...change, mentions: PostParts.namesOf(change.text, "") }))
+    withRetries(
+      `edit of ${post}`,
+      postOwner(String(post)).Edit({ by, ...change, mentions: PostParts.namesOf(change.text, "") })
+    )
 
   const remove = (by: AccountId, post: PostId) =>
     withRetries(`delete of ${post}`, trackRetries((again) => postOwner(String(post)).Delete({ by, again })))
@@ -131,46 +147,71 @@ export const make = Effect.fnUntraced(function*(options: Options) {
         (bytes) => {
           const answer = PageBatch.decodeAnswers(bytes)[0]!
           if (answer.status === PageBatch.statuses.ok) return Effect.succeed(answer.entries)
-          return Effect.fail({ _tag: answer.status === PageBatch.statuses.unavailable ? "Unavailable" : "NotFound" } as const)
+          return Effect.fail(
+            { _tag: answer.status === PageBatch.statuses.unavailable ? "Unavailable" : "NotFound" } as const
+          )
         }
       )
     ) as Effect.Effect<ReadonlyArray<Entry>, RetriesExhausted>
 
   /** Loads the posts of `entries`, in order. Leaves out deleted posts, and reposts of deleted posts. */
   const hydrate = (entries: ReadonlyArray<Entry>): Effect.Effect<ReadonlyArray<Post>, RetriesExhausted> =>
-    withRetries("hydration", Effect.gen(function*() {
-      const found = yield* posts.byIds(entries.map((entry) => entry.id as PostId))
-      const originals = yield* posts.byIds([...new Set(found.flatMap((post) => post.repostOf ?? []))])
-      const existing = new Set(originals.map((post) => post.id))
-      const byId = new Map(found.map((post) => [post.id as bigint, post]))
-      return entries.flatMap((entry) => byId.get(entry.id) ?? [])
-        .filter((post) => post.repostOf === null || existing.has(post.repostOf))
-    })) as Effect.Effect<ReadonlyArray<Post>, RetriesExhausted>
+    withRetries(
+      "hydration",
+      Effect.gen(function*() {
+        const found = yield* posts.byIds(entries.map((entry) => entry.id as PostId))
+        const originals = yield* posts.byIds([...new Set(found.flatMap((post) => post.repostOf ?? []))])
+        const existing = new Set(originals.map((post) => post.id))
+        const byId = new Map(found.map((post) => [post.id as bigint, post]))
+        return entries.flatMap((entry) => byId.get(entry.id) ?? [])
+          .filter((post) => post.repostOf === null || existing.has(post.repostOf))
+      })
+    ) as Effect.Effect<ReadonlyArray<Post>, RetriesExhausted>
 
   const reader = yield* HomeReader.make(skeleton)
 
   /** Reads one page as a front does. */
   const home = (person: Person, query: PageQuery): Effect.Effect<ReadonlyArray<Post>, RetriesExhausted> =>
-    withRetries(`home of ${person.id}`, reader.home(person, query)) as Effect.Effect<ReadonlyArray<Post>, RetriesExhausted>
+    withRetries(`home of ${person.id}`, reader.home(person, query)) as Effect.Effect<
+      ReadonlyArray<Post>,
+      RetriesExhausted
+    >
 
   const list = (owner: Person, id: bigint, query: PageQuery): Effect.Effect<ReadonlyArray<Post>, RetriesExhausted> =>
-    withRetries(`list of ${owner.id}`, reader.list(owner, id, query)) as Effect.Effect<ReadonlyArray<Post>, RetriesExhausted>
+    withRetries(`list of ${owner.id}`, reader.list(owner, id, query)) as Effect.Effect<
+      ReadonlyArray<Post>,
+      RetriesExhausted
+    >
 
   /** Adds an account to a list, or removes it. */
-  const setListed = (owner: AccountId, id: bigint, other: AccountId, listed: boolean): Effect.Effect<void, RetriesExhausted> =>
+  const setListed = (
+    owner: AccountId,
+    id: bigint,
+    other: AccountId,
+    listed: boolean
+  ): Effect.Effect<void, RetriesExhausted> =>
     Effect.flatMap(
-      withRetries(`list of ${owner}`, listed ? lists.addMembers(owner, id, [other]) : lists.removeMembers(owner, id, [other])),
+      withRetries(
+        `list of ${owner}`,
+        listed ? lists.addMembers(owner, id, [other]) : lists.removeMembers(owner, id, [other])
+      ),
       (written) =>
         typeof written !== "object" || written.outboxId === undefined
           ? Effect.void
-          : withRetries(`home of ${owner} after a change of a list`, userTimeline(String(owner)).ResumeEdge({ outboxId: written.outboxId }))
+          : withRetries(
+            `home of ${owner} after a change of a list`,
+            userTimeline(String(owner)).ResumeEdge({ outboxId: written.outboxId })
+          )
     ) as Effect.Effect<void, RetriesExhausted>
 
   const followTag = (by: AccountId, tag: string, following: boolean): Effect.Effect<void, RetriesExhausted> =>
-    withRetries(`follow of #${tag} by ${by}`, Effect.gen(function*() {
-      const result = yield* followedTags.set(by, tag, following)
-      if (result._tag === "Changed") yield* userTimeline(String(by)).ResumeEdge({ outboxId: result.outboxId })
-    })) as Effect.Effect<void, RetriesExhausted>
+    withRetries(
+      `follow of #${tag} by ${by}`,
+      Effect.gen(function*() {
+        const result = yield* followedTags.set(by, tag, following)
+        if (result._tag === "Changed") yield* userTimeline(String(by)).ResumeEdge({ outboxId: result.outboxId })
+      })
+    ) as Effect.Effect<void, RetriesExhausted>
 
   return {
     describe,

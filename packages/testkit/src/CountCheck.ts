@@ -10,8 +10,10 @@ export interface Difference {
   readonly there: number
 }
 
-const ofPosts = (count: string, set: string) =>
-  `SELECT 'post ${count}' AS what, c.post_id::text AS id, c.${count} AS counted, (${set})::integer AS there
+const ofPosts = (
+  count: string,
+  set: string
+) => `SELECT 'post ${count}' AS what, c.post_id::text AS id, c.${count} AS counted, (${set})::integer AS there
    FROM post_counts c JOIN posts p ON p.id = c.post_id WHERE p.deleted_at IS NULL`
 
 const ofAuthors = (count: string, set: string) =>
@@ -21,10 +23,16 @@ const all = [
   ofPosts("likes", "SELECT count(*) FROM likes l WHERE l.post_id = c.post_id"),
   ofPosts("reposts", "SELECT count(*) FROM reposts r WHERE r.post_id = c.post_id AND NOT r.private"),
   ofPosts("private_reposts", "SELECT count(*) FROM reposts r WHERE r.post_id = c.post_id AND r.private"),
-  ofPosts("replies", "SELECT count(*) FROM posts q WHERE q.reply_to = c.post_id AND q.deleted_at IS NULL AND q.visibility <= 1"),
+  ofPosts(
+    "replies",
+    "SELECT count(*) FROM posts q WHERE q.reply_to = c.post_id AND q.deleted_at IS NULL AND q.visibility <= 1"
+  ),
   ofPosts("bookmarks", "SELECT count(*) FROM bookmarks b WHERE b.post_id = c.post_id"),
   ofAuthors("followers", "SELECT count(*) FROM follows f WHERE f.followee = a.account AND f.active"),
-  ofAuthors("statuses", "SELECT count(*) FROM posts p WHERE p.author = a.account AND p.deleted_at IS NULL AND p.visibility <= 1")
+  ofAuthors(
+    "statuses",
+    "SELECT count(*) FROM posts p WHERE p.author = a.account AND p.deleted_at IS NULL AND p.visibility <= 1"
+  )
 ].join(" UNION ALL ")
 
 /** Returns all wrong counters. Reads every row, so use it only on test databases. */

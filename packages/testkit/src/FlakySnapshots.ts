@@ -1,10 +1,10 @@
 /**
- * A snapshot store with random faults. Some calls fail, some snapshots are lost, and some loads return an older snapshot.
- * Readers must see correct timelines all the same.
+ * A snapshot store with random faults. Some calls fail, some snapshots are lost, and some loads return an older
+ * snapshot. Readers must see correct timelines all the same.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import { SnapshotStore, type WindowSnapshot } from "@rookery/store/timelines/SnapshotStore"
 import { StoreError } from "@rookery/store/StoreError"
+import { SnapshotStore, type WindowSnapshot } from "@rookery/store/timelines/SnapshotStore"
 import { Effect, Layer } from "effect"
 import type { Seeded } from "./Seeded.ts"
 

@@ -1,6 +1,6 @@
 /**
- * Generates follow graphs for benches. The same seed gives the same graph. Accounts are numbered from 0, the most followed first.
- * Account `i` follows `followees[starts[i]…starts[i + 1])` (compressed sparse rows).
+ * Generates follow graphs for benches. The same seed gives the same graph. Accounts are numbered from 0, the most
+ * followed first. Account `i` follows `followees[starts[i]…starts[i + 1])` (compressed sparse rows).
  */
 import { higgsFollowerCounts, higgsFollowers } from "./GraphShape.ts"
 import * as Seeded from "./Seeded.ts"
@@ -20,8 +20,8 @@ export interface SocialGraphOptions {
 }
 
 /**
- * Flattens the Higgs curve. Otherwise everybody would follow the top accounts, if each person follows 100 to 400 accounts.
- * With this exponent, six of 20,000 accounts have more than 10,000 followers.
+ * Flattens the Higgs curve. Otherwise everybody would follow the top accounts, if each person follows 100 to 400
+ * accounts. With this exponent, six of 20,000 accounts have more than 10,000 followers.
  */
 const headPower = 0.75
 
@@ -48,7 +48,10 @@ const indexAt = (sums: Float64Array, at: number): number => {
   return from
 }
 
-/** Generates people who follow each other. A few accounts have most followers, as in the Higgs graph. Nobody follows themselves, or the same account twice. */
+/**
+ * Generates people who follow each other. A few accounts have most followers, as in the Higgs graph. Nobody follows
+ * themselves, or the same account twice.
+ */
 export const socialGraph = (options: SocialGraphOptions): FollowGraph => {
   const { accounts, followsMax, followsMin, seed } = options
   if (followsMax >= accounts / 2) throw new RangeError(`${accounts} accounts are too few to follow ${followsMax} each`)
@@ -75,8 +78,8 @@ export const socialGraph = (options: SocialGraphOptions): FollowGraph => {
 }
 
 /**
- * Generates authors (numbered first) and readers, who follow only authors. The follower counts are those of the top accounts of the
- * Higgs graph, with `mean` on average. They repeat if there are more authors than counts.
+ * Generates authors (numbered first) and readers, who follow only authors. The follower counts are those of the top
+ * accounts of the Higgs graph, with `mean` on average. They repeat if there are more authors than counts.
  */
 export const authorsWithReaders = (
   options: { readonly authors: number; readonly readers: number; readonly mean: number; readonly seed: number }
@@ -85,7 +88,10 @@ export const authorsWithReaders = (
   const random = Seeded.make(seed)
   const shape = higgsFollowerCounts(mean)
   const offset = random.int(shape.length)
-  const counts = Array.from({ length: authors }, (_, i) => Math.min(shape[(i * 97 + offset) % shape.length]!, readers >> 1))
+  const counts = Array.from(
+    { length: authors },
+    (_, i) => Math.min(shape[(i * 97 + offset) % shape.length]!, readers >> 1)
+  )
   return invert(authors, readers, counts.map((count) => distinct(random, readers, count)))
 }
 
@@ -97,7 +103,10 @@ export const nested = (sizes: ReadonlyArray<number>, readers: number): FollowGra
 export const disjointUnion = (first: FollowGraph, second: FollowGraph): FollowGraph => {
   const follows = first.followees.length
   const starts = Uint32Array.from([...first.starts, ...second.starts.subarray(1).map((start) => start + follows)])
-  const followees = Uint32Array.from([...first.followees, ...second.followees.map((followee) => followee + first.accounts)])
+  const followees = Uint32Array.from([
+    ...first.followees,
+    ...second.followees.map((followee) => followee + first.accounts)
+  ])
   return { accounts: first.accounts + second.accounts, starts, followees }
 }
 

@@ -1,19 +1,22 @@
-/** Reads home timelines and lists with the front's code, but without HTTP. So random tests also check its rules and paging. */
+/**
+ * Reads home timelines and lists with the front's code, but without HTTP. So random tests also check its rules and
+ * paging.
+ */
 import type { LocalNo } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
 import type { Entry, PageQuery } from "@rookery/domain/timelines/TimelinePage"
-import * as BlocksAndMutes from "@rookery/front/read/ViewerContext"
-import * as Hydration from "@rookery/front/read/Hydration"
 import * as ListFeeds from "@rookery/front/features/lists/ListFeeds"
 import * as ListTimeline from "@rookery/front/features/lists/ListTimeline"
-import * as RemotePosts from "@rookery/front/read/RemotePosts"
+import * as Hydration from "@rookery/front/read/Hydration"
 import * as Reader from "@rookery/front/read/Reader"
+import * as RemotePosts from "@rookery/front/read/RemotePosts"
+import * as BlocksAndMutes from "@rookery/front/read/ViewerContext"
 import { defaultLimits } from "@rookery/front/Settings"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { FilterStore } from "@rookery/store/filters/FilterStore"
-import { FollowStore } from "@rookery/store/relations/FollowStore"
 import { ListStore } from "@rookery/store/lists/ListStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
+import { FollowStore } from "@rookery/store/relations/FollowStore"
 import { RelationStore } from "@rookery/store/relations/RelationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
@@ -33,7 +36,11 @@ export const make = <E>(skeleton: (reader: Person, query: PageQuery) => Effect.E
   Effect.gen(function*() {
     const follows = yield* FollowStore
     const { homePage } = yield* TimelineStore
-    const blocksAndMutes = yield* BlocksAndMutes.make({ relations: yield* RelationStore, filters: yield* FilterStore, follows })
+    const blocksAndMutes = yield* BlocksAndMutes.make({
+      relations: yield* RelationStore,
+      filters: yield* FilterStore,
+      follows
+    })
     const stores = { posts: yield* PostStore, accounts: yield* AccountStore }
     const hydration = yield* Hydration.make(stores, { publicUrl: "http://localhost" }, limits, RemotePosts.none)
     const listFeeds = yield* ListFeeds.make(yield* ListStore, limits.listFeedBytes, limits.authorPageMillis)
@@ -42,7 +49,10 @@ export const make = <E>(skeleton: (reader: Person, query: PageQuery) => Effect.E
     const idsOf = (me: Person): Reader.SkeletonRead<E | StoreError> => (query) => {
       const entries: Effect.Effect<ReadonlyArray<Entry>, E | StoreError> = query.shownTo === undefined
         ? skeleton(me, query)
-        : Effect.flatMap(blocksAndMutes.of(accountOf(me), () => []), ({ tags = [] }) => homePage(me.id, { ...query, tags: [...tags] }))
+        : Effect.flatMap(
+          blocksAndMutes.of(accountOf(me), () => []),
+          ({ tags = [] }) => homePage(me.id, { ...query, tags: [...tags] })
+        )
       return Effect.map(entries, (found) => found.map(({ id }) => id))
     }
 
@@ -56,7 +66,10 @@ export const make = <E>(skeleton: (reader: Person, query: PageQuery) => Effect.E
       })
 
     const readList = (me: Person, list: bigint, query: PageQuery) =>
-      Effect.flatMap(listFeeds.of(me.id, list), (feed) => ListTimeline.page({ listFeeds, reader }, accountOf(me), feed!, query))
+      Effect.flatMap(
+        listFeeds.of(me.id, list),
+        (feed) => ListTimeline.page({ listFeeds, reader }, accountOf(me), feed!, query)
+      )
 
     const made: HomeReader<E> = {
       home: (me, query) => withoutCaches(reader.page(accountOf(me), query, idsOf(me), "home")),

@@ -1,7 +1,7 @@
 /**
- * The reference model: computes what Rookery should answer, in the simplest way. It stores accounts, posts and relations as sets,
- * filters all posts for each timeline, and counts the sets for each counter. It is slow but obviously right.
- * Tests compare the real system with it.
+ * The reference model: computes what Rookery should answer, in the simplest way. It stores accounts, posts and
+ * relations as sets, filters all posts for each timeline, and counts the sets for each counter. It is slow but
+ * obviously right. Tests compare the real system with it.
  */
 import type { RepliesPolicy } from "@rookery/domain/lists/Lists"
 import { isVisibleToAnyone, reachesFollowers, type Visibility } from "@rookery/domain/posts/Post"
@@ -124,12 +124,14 @@ export const setBlock = (oracle: Oracle, account: bigint, other: bigint, blocked
 export const setMute = (oracle: Oracle, account: bigint, other: bigint, muted: boolean): void =>
   put(oracle.mutes.get(account)!, other, muted)
 
-export const setTag = (oracle: Oracle, account: bigint, tag: string, following: boolean): void => put(oracle.tags.get(account)!, tag, following)
+export const setTag = (oracle: Oracle, account: bigint, tag: string, following: boolean): void =>
+  put(oracle.tags.get(account)!, tag, following)
 
 export const addList = (oracle: Oracle, id: bigint, list: Omit<OracleList, "members">): void =>
   void oracle.lists.set(id, { ...list, members: new Set() })
 
-export const setListed = (oracle: Oracle, list: bigint, account: bigint, listed: boolean): void => put(oracle.lists.get(list)!.members, account, listed)
+export const setListed = (oracle: Oracle, list: bigint, account: bigint, listed: boolean): void =>
+  put(oracle.lists.get(list)!.members, account, listed)
 
 /** Whether one of the two blocks the other. */
 export const isBlocked = (oracle: Oracle, one: bigint, other: bigint): boolean =>
@@ -165,7 +167,8 @@ const isFiltered = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =
 const mentionedIn = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigint> =>
   PostParts.namesOf((originalOf(oracle, post) ?? post).text, "").flatMap((name) => oracle.names.get(name) ?? [])
 
-const answeredBy = (oracle: Oracle, post: OraclePost): bigint | undefined => post.replyTo === null ? undefined : oracle.posts.get(post.replyTo)?.author
+const answeredBy = (oracle: Oracle, post: OraclePost): bigint | undefined =>
+  post.replyTo === null ? undefined : oracle.posts.get(post.replyTo)?.author
 
 /** All people whose relation to a reader decides whether the post is in the reader's home timeline. */
 export const peopleIn = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigint> => {
@@ -173,7 +176,10 @@ export const peopleIn = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigint
   return [...authorsOf(oracle, post), ...mentionedIn(oracle, post), ...(answered === undefined ? [] : [answered])]
 }
 
-/** Whether a timeline shows the post. False only for some replies. `reads` has the people to whom the reader wants to see replies. */
+/**
+ * Whether a timeline shows the post. False only for some replies. `reads` has the people to whom the reader wants to
+ * see replies.
+ */
 const isReplyWanted = (oracle: Oracle, reader: bigint, post: OraclePost, reads: ReadonlySet<bigint>): boolean => {
   const answered = answeredBy(oracle, post)
   return answered === undefined || answered === post.author || answered === reader || reads.has(answered)
@@ -186,15 +192,20 @@ const comesFromFollowee = (oracle: Oracle, reader: bigint, post: OraclePost): bo
 }
 
 const comesFromTag = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
-  post.visibility === "public" && post.repostOf === null && PostParts.tagsOf(post.text).some((tag) => oracle.tags.get(reader)!.has(tag))
+  post.visibility === "public" && post.repostOf === null &&
+  PostParts.tagsOf(post.text).some((tag) => oracle.tags.get(reader)!.has(tag))
 
 /** Whether an exclusive list of the reader keeps the author's posts out of the home timeline. */
 export const isInExclusiveList = (oracle: Oracle, reader: bigint, author: bigint): boolean =>
-  author !== reader && [...oracle.lists.values()].some((list) => list.exclusive && list.owner === reader && list.members.has(author))
+  author !== reader &&
+  [...oracle.lists.values()].some((list) => list.exclusive && list.owner === reader && list.members.has(author))
 
 /** Whether the post or somebody in it is hidden from the reader. */
 const isUnwanted = (oracle: Oracle, reader: bigint, post: OraclePost): boolean => {
-  if (post.deleted || isFiltered(oracle, reader, post) || authorsOf(oracle, post).some((author) => isHidden(oracle, reader, author))) return true
+  if (
+    post.deleted || isFiltered(oracle, reader, post) ||
+    authorsOf(oracle, post).some((author) => isHidden(oracle, reader, author))
+  ) return true
   const [blocks, mutes] = [oracle.blocks.get(reader)!, oracle.mutes.get(reader)!]
   return post.author !== reader && mentionedIn(oracle, post).some((person) => blocks.has(person) || mutes.has(person))
 }
@@ -203,10 +214,13 @@ const isUnwanted = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =
 export const isEntitled = (oracle: Oracle, reader: bigint, post: OraclePost): boolean => {
   if (isUnwanted(oracle, reader, post)) return false
   if (post.author === reader) return true
-  return !isInExclusiveList(oracle, reader, post.author) && (comesFromFollowee(oracle, reader, post) || comesFromTag(oracle, reader, post))
+  return !isInExclusiveList(oracle, reader, post.author) &&
+    (comesFromFollowee(oracle, reader, post) || comesFromTag(oracle, reader, post))
 }
 
-/** Whether the post belongs in the list. Followers-only posts are there if the owner follows the author or is mentioned. */
+/**
+ * Whether the post belongs in the list. Followers-only posts are there if the owner follows the author or is mentioned.
+ */
 const isListed = (oracle: Oracle, { members, owner, repliesPolicy }: OracleList, post: OraclePost): boolean => {
   if (!members.has(post.author) || !reachesFollowers(post.visibility) || isUnwanted(oracle, owner, post)) return false
   if (post.author === owner) return true
@@ -214,7 +228,12 @@ const isListed = (oracle: Oracle, { members, owner, repliesPolicy }: OracleList,
   // A mention in the original gives no access to a followers-only repost.
   const isMentioned = post.repostOf === null && mentionedIn(oracle, post).includes(owner)
   if (post.visibility === "private" && !follows.has(post.author) && !isMentioned) return false
-  return isReplyWanted(oracle, owner, post, { list: members, followed: follows, none: new Set<bigint>() }[repliesPolicy])
+  return isReplyWanted(
+    oracle,
+    owner,
+    post,
+    { list: members, followed: follows, none: new Set<bigint>() }[repliesPolicy]
+  )
 }
 
 const descending = (a: bigint, b: bigint): number => (a > b ? -1 : a < b ? 1 : 0)
@@ -234,7 +253,9 @@ export const listTimeline = (oracle: Oracle, list: bigint): Array<bigint> =>
 const withoutRepeats = (oracle: Oracle, entries: ReadonlyArray<bigint>): Array<bigint> => {
   const shownBy = (id: bigint): bigint => oracle.posts.get(id)!.repostOf ?? id
   return entries.filter((id, i) =>
-    oracle.posts.get(id)!.repostOf === null || !entries.slice(i + 1, i + 41).some((older) => shownBy(older) === shownBy(id)))
+    oracle.posts.get(id)!.repostOf === null ||
+    !entries.slice(i + 1, i + 41).some((older) => shownBy(older) === shownBy(id))
+  )
 }
 
 /** Whether the post answers another person. A reply to one's own post does not count. */
@@ -262,7 +283,9 @@ export const page = (timeline: ReadonlyArray<bigint>, query: PageQuery): Readonl
 /** Counts posts. Only public and unlisted ones count. */
 const countPosts = (oracle: Oracle, holds: (post: OraclePost) => boolean): number => {
   let count = 0
-  for (const post of oracle.posts.values()) if (!post.deleted && isVisibleToAnyone(post.visibility) && holds(post)) count++
+  for (const post of oracle.posts.values()) {
+    if (!post.deleted && isVisibleToAnyone(post.visibility) && holds(post)) count++
+  }
   return count
 }
 

@@ -8,7 +8,9 @@ export interface Replay {
   readonly again: string
 }
 
-/** For a test that takes its seed from the environment. `base` is the seed of the whole test, if this run has its own. */
+/**
+ * For a test that takes its seed from the environment. `base` is the seed of the whole test, if this run has its own.
+ */
 export const fromSeed = (seed: number, base = seed): Replay => ({ seed, again: `ROOKERY_SEED=${base}` })
 
 /** Adds to any failure of `run`: its seed, how to repeat it, how far it came, and the text of `details`. */
@@ -18,5 +20,8 @@ export const nameSeedOnFailure = <A, E, R>(
   howFar: () => string,
   details: () => string = () => ""
 ): Effect.Effect<A, never, R> =>
-  Effect.catchCause(run, (cause) =>
-    Effect.die(new Error(`seed ${seed}, ${howFar()}: run again with ${again}\n${Cause.pretty(cause)}${details()}`)))
+  Effect.catchCause(
+    run,
+    (cause) =>
+      Effect.die(new Error(`seed ${seed}, ${howFar()}: run again with ${again}\n${Cause.pretty(cause)}${details()}`))
+  )

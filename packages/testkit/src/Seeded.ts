@@ -1,5 +1,6 @@
 /**
- * A random number generator with a seed (mulberry32). Tests draw all random choices from it, so the seed is enough to repeat a failure.
+ * A random number generator with a seed (mulberry32). Tests draw all random choices from it, so the seed is enough to
+ * repeat a failure.
  */
 
 export interface Seeded {

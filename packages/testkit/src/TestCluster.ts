@@ -1,22 +1,22 @@
 /**
- * A runner inside the test process, with the real actors, the real Postgres stores and the real clock. It uses no sockets and stores
- * no cluster messages, but it serializes messages as between processes.
+ * A runner inside the test process, with the real actors, the real Postgres stores and the real clock. It uses no
+ * sockets and stores no cluster messages, but it serializes messages as between processes.
  */
 import type { Bus } from "@rookery/bus/Bus"
 import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import * as Entities from "@rookery/entities/Entities"
 import * as Replication from "@rookery/entities/Replication"
 import type { Settings } from "@rookery/entities/Settings"
-import type { AuthorStore } from "@rookery/store/author/AuthorStore"
-import * as MediaStoreFolder from "@rookery/store/media/MediaStoreFolder"
-import * as LocalIds from "@rookery/store/ids/LocalIds"
 import * as RateLimitsMemory from "@rookery/store/admission/RateLimitsMemory"
+import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import * as SharedResultsAlone from "@rookery/store/cache/SharedResultsAlone"
+import * as PostgresStores from "@rookery/store/db/AllStores"
 import * as Postgres from "@rookery/store/db/Client"
 import * as Migrate from "@rookery/store/db/Migrate"
-import * as PostgresStores from "@rookery/store/db/AllStores"
 import type { GraphStore } from "@rookery/store/graph/GraphStore"
 import type { IdSource } from "@rookery/store/ids/IdSource"
+import * as LocalIds from "@rookery/store/ids/LocalIds"
+import * as MediaStoreFolder from "@rookery/store/media/MediaStoreFolder"
 import type { PollStore } from "@rookery/store/polls/PollStore"
 import type { PostStore } from "@rookery/store/posts/PostStore"
 import type { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
@@ -33,7 +33,16 @@ import * as TestDatabase from "./TestDatabase.ts"
 export const shardsPerGroup = 127
 
 type ReplicationServices =
-  | AuthorStore | Bus | GraphStore | IdSource | PollStore | PostStore | Scope.Scope | Sharding.Sharding | ShardingConfig.ShardingConfig | SqlClient.SqlClient
+  | AuthorStore
+  | Bus
+  | GraphStore
+  | IdSource
+  | PollStore
+  | PostStore
+  | Scope.Scope
+  | Sharding.Sharding
+  | ShardingConfig.ShardingConfig
+  | SqlClient.SqlClient
 
 export interface Options<E> {
   /** A migrated database, from {@link database}. */
@@ -95,7 +104,10 @@ const media = Layer.unwrap(Effect.map(mediaFolder, MediaStoreFolder.layer))
 /** The actors, and the services that their callers need: sharding, stores, ids and bus. */
 export const layer = <E>(options: Options<E>) =>
   Layer.unwrap(
-    Effect.map(Effect.orDie(options.replication ?? Effect.succeed(Replication.none)), (replication) => Entities.layer(options.settings ?? {}, replication, options.mustSave))
+    Effect.map(
+      Effect.orDie(options.replication ?? Effect.succeed(Replication.none)),
+      (replication) => Entities.layer(options.settings ?? {}, replication, options.mustSave)
+    )
   ).pipe(
     Layer.updateService(TimelineStore, options.timelines ?? identity),
     Layer.provideMerge(sharding(options.entityIdleMillis ?? 60_000)),

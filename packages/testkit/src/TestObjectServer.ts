@@ -1,6 +1,7 @@
 /**
- * A small S3 server for tests, with the requests that Rookery uses. It checks the signature (AWS Signature Version 4) and the body hash
- * of every request. It implements the published rules itself, so it also finds errors in the client's library.
+ * A small S3 server for tests, with the requests that Rookery uses. It checks the signature (AWS Signature Version 4)
+ * and the body hash of every request. It implements the published rules itself, so it also finds errors in the client's
+ * library.
  */
 import { Effect, type Scope } from "effect"
 import { createHash, createHmac } from "node:crypto"
@@ -33,13 +34,17 @@ export interface TestObjectServer {
 const sha256 = (data: string | Buffer): string => createHash("sha256").update(data).digest("hex")
 const hmac = (key: string | Buffer, data: string): Buffer => createHmac("sha256", key).update(data).digest()
 
-const credential = /^AWS4-HMAC-SHA256 Credential=([^/]+)\/(\d{8})\/([^/]+)\/s3\/aws4_request, ?SignedHeaders=([^,]+), ?Signature=([0-9a-f]{64})$/
+const credential =
+  /^AWS4-HMAC-SHA256 Credential=([^/]+)\/(\d{8})\/([^/]+)\/s3\/aws4_request, ?SignedHeaders=([^,]+), ?Signature=([0-9a-f]{64})$/
 
 /** Computes the correct signature of a request. */
 const signatureOf = (request: IncomingMessage, body: Buffer, day: string, signed: string, options: Options): string => {
   const url = new URL(request.url!, "http://host")
-  const query = [...url.searchParams].map(([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(value)}`).sort().join("&")
-  const headers = signed.split(";").map((name) => `${name}:${String(request.headers[name] ?? "").trim().replaceAll(/ +/g, " ")}\n`).join("")
+  const query = [...url.searchParams].map(([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(value)}`)
+    .sort().join("&")
+  const headers = signed.split(";").map((name) =>
+    `${name}:${String(request.headers[name] ?? "").trim().replaceAll(/ +/g, " ")}\n`
+  ).join("")
   const canonical = [request.method, url.pathname, query, headers, signed, sha256(body)].join("\n")
   const scope = `${day}/${options.region}/s3/aws4_request`
   const toSign = ["AWS4-HMAC-SHA256", request.headers["x-amz-date"], scope, sha256(canonical)].join("\n")
@@ -51,7 +56,9 @@ const signatureOf = (request: IncomingMessage, body: Buffer, day: string, signed
 const refusalOf = (request: IncomingMessage, body: Buffer, options: Options): string | undefined => {
   const [, id, day, region, signed, signature] = credential.exec(request.headers.authorization ?? "") ?? []
   if (id !== options.accessKeyId || region !== options.region) return "InvalidAccessKeyId"
-  if (!["host", "x-amz-content-sha256", "x-amz-date"].every((name) => signed!.split(";").includes(name))) return "AccessDenied"
+  if (!["host", "x-amz-content-sha256", "x-amz-date"].every((name) => signed!.split(";").includes(name))) {
+    return "AccessDenied"
+  }
   if (request.headers["x-amz-content-sha256"] !== sha256(body)) return "XAmzContentSHA256Mismatch"
   return signatureOf(request, body, day!, signed!, options) === signature ? undefined : "SignatureDoesNotMatch"
 }
@@ -81,12 +88,22 @@ const send = (request: IncomingMessage, response: ServerResponse, { bytes, heade
 /** Small, so that tests need several pages. */
 const pageSize = 2
 
-const sendList = (request: IncomingMessage, response: ServerResponse, objects: ReadonlyMap<string, StoredObject>): void => {
+const sendList = (
+  request: IncomingMessage,
+  response: ServerResponse,
+  objects: ReadonlyMap<string, StoredObject>
+): void => {
   const after = atob(new URL(request.url!, "http://host").searchParams.get("continuation-token") ?? "")
   const keys = [...objects.keys()].filter((key) => key > after).sort()
-  const contents = keys.slice(0, pageSize).map((key) => `<Contents><Key>${key}</Key><Size>${objects.get(key)!.bytes.length}</Size></Contents>`)
-  const next = keys.length > pageSize ? `<NextContinuationToken>${btoa(keys[pageSize - 1]!)}</NextContinuationToken>` : ""
-  response.writeHead(200, { "content-type": "application/xml" }).end(`<ListBucketResult>${next}${contents.join("")}</ListBucketResult>`)
+  const contents = keys.slice(0, pageSize).map((key) =>
+    `<Contents><Key>${key}</Key><Size>${objects.get(key)!.bytes.length}</Size></Contents>`
+  )
+  const next = keys.length > pageSize
+    ? `<NextContinuationToken>${btoa(keys[pageSize - 1]!)}</NextContinuationToken>`
+    : ""
+  response.writeHead(200, { "content-type": "application/xml" }).end(
+    `<ListBucketResult>${next}${contents.join("")}</ListBucketResult>`
+  )
 }
 
 const bodyOf = async (request: IncomingMessage): Promise<Buffer> => {
@@ -97,7 +114,8 @@ const bodyOf = async (request: IncomingMessage): Promise<Buffer> => {
 
 const storedHeaders = ["content-type", "cache-control"] as const
 
-const makeHandler = (options: Options, objects: Map<string, StoredObject>, failing: { count: number }) =>
+const makeHandler =
+  (options: Options, objects: Map<string, StoredObject>, failing: { count: number }) =>
   async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const body = await bodyOf(request)
     if (failing.count > 0) {
@@ -122,7 +140,8 @@ const makeHandler = (options: Options, objects: Map<string, StoredObject>, faili
     return found === undefined ? refuse(response, 404, "NoSuchKey") : send(request, response, found)
   }
 
-const listen = (server: Server, port = 0) => Effect.callback<void>((resume) => void server.listen(port, "127.0.0.1", () => resume(Effect.void)))
+const listen = (server: Server, port = 0) =>
+  Effect.callback<void>((resume) => void server.listen(port, "127.0.0.1", () => resume(Effect.void)))
 
 const close = (server: Server) =>
   Effect.callback<void>((resume) => {
@@ -139,5 +158,11 @@ export const make = (options: Options): Effect.Effect<TestObjectServer, never, S
     const server = createServer((request, response) => void handle(request, response))
     yield* Effect.acquireRelease(listen(server), () => close(server))
     const { port } = server.address() as AddressInfo
-    return { endpoint: `http://127.0.0.1:${port}`, objects, failNext: (count) => void (failing.count = count), stop: close(server), start: listen(server, port) }
+    return {
+      endpoint: `http://127.0.0.1:${port}`,
+      objects,
+      failNext: (count) => void (failing.count = count),
+      stop: close(server),
+      start: listen(server, port)
+    }
   })

@@ -24,7 +24,9 @@ describe("TestDatabase", () => {
       const options = { serverUrl: inject("postgresUrl"), template: "greetings", migrate }
       const count = "SELECT count(*)::int AS n FROM greeting"
       const urls = yield* Effect.scoped(Effect.gen(function*() {
-        const [one, two] = yield* Effect.all([TestDatabase.make(options), TestDatabase.make(options)], { concurrency: 2 })
+        const [one, two] = yield* Effect.all([TestDatabase.make(options), TestDatabase.make(options)], {
+          concurrency: 2
+        })
         yield* query(one, "INSERT INTO greeting VALUES ('hello')")
         assert.deepStrictEqual(yield* query(one, count), [{ n: 1 }])
         assert.deepStrictEqual(yield* query(two, count), [{ n: 0 }])
@@ -40,7 +42,8 @@ describe("TestDatabase", () => {
       const options = { serverUrl: inject("postgresUrl"), template: "failing" }
       const failing = TestDatabase.make({ ...options, migrate: () => Effect.fail("broken migration") })
       assert.strictEqual(yield* Effect.flip(Effect.scoped(failing)), "broken migration")
-      yield* Effect.scoped(Effect.flatMap(TestDatabase.make({ ...options, migrate }), (url) =>
-        query(url, "SELECT * FROM greeting")))
+      yield* Effect.scoped(
+        Effect.flatMap(TestDatabase.make({ ...options, migrate }), (url) => query(url, "SELECT * FROM greeting"))
+      )
     }))
 })

@@ -1,6 +1,6 @@
 /**
- * How the app looks in this browser. Unless somebody chooses, it follows the system. Attributes of the page's root have the choices, and
- * `tokens.css` applies them; `boot.ts` sets them before the first paint.
+ * How the app looks in this browser. Unless somebody chooses, it follows the system. Attributes of the page's root have
+ * the choices, and `tokens.css` applies them; `boot.ts` sets them before the first paint.
  */
 import { isServer } from "./Platform.ts"
 import { motionKey, textSizeKey, themeKey } from "./StorageKeys.ts"
@@ -19,7 +19,8 @@ interface Choices {
   readonly motion: "less"
 }
 
-export const chosen = <Name extends keyof Choices>(name: Name): Choices[Name] | undefined => (localStorage.getItem(keys[name]) as Choices[Name] | null) ?? undefined
+export const chosen = <Name extends keyof Choices>(name: Name): Choices[Name] | undefined =>
+  (localStorage.getItem(keys[name]) as Choices[Name] | null) ?? undefined
 
 /** Applies a choice and remembers it. Undefined follows the system again. */
 export const choose = <Name extends keyof Choices>(name: Name, value: Choices[Name] | undefined): void => {
@@ -33,6 +34,9 @@ export const choose = <Name extends keyof Choices>(name: Name, value: Choices[Na
   }
 }
 
-/** Whether pictures must not move by themselves. The server does not know it, so its pages contain the pictures as they are. */
+/**
+ * Whether pictures must not move by themselves. The server does not know it, so its pages contain the pictures as they
+ * are.
+ */
 export const wantsStillPictures = (): boolean =>
   isStill ??= !isServer && (chosen("motion") === "less" || matchMedia("(prefers-reduced-motion: reduce)").matches)

@@ -39,12 +39,18 @@ export class BuildError extends Error {
 const runVite = (args: ReadonlyArray<string>): Promise<void> =>
   new Promise((resolve, reject) => {
     const vite = fileURLToPath(new URL("../../bin/vite.js", import.meta.resolve("vite")))
-    const child = spawn(process.execPath, [vite, "build", "--bypass-lock", "--logLevel", "warn", ...args], { cwd: root, stdio: ["ignore", "pipe", "pipe"] })
+    const child = spawn(process.execPath, [vite, "build", "--bypass-lock", "--logLevel", "warn", ...args], {
+      cwd: root,
+      stdio: ["ignore", "pipe", "pipe"]
+    })
     const output: Array<Buffer> = []
     child.stdout.on("data", (bytes: Buffer) => output.push(bytes))
     child.stderr.on("data", (bytes: Buffer) => output.push(bytes))
     child.once("error", reject)
-    child.once("close", (code) => code === 0 ? resolve() : reject(new BuildError(Buffer.concat(output).toString("utf8"))))
+    child.once(
+      "close",
+      (code) => code === 0 ? resolve() : reject(new BuildError(Buffer.concat(output).toString("utf8")))
+    )
   })
 
 const compressible = /\.(?:js|css|svg|json|webmanifest|txt)$/
@@ -60,13 +66,17 @@ const compressFiles = async (folder: string): Promise<void> => {
 }
 
 const removeOthers = async (digest: string): Promise<void> => {
-  // Running servers have their build in memory. Another process may still be making the same build, in a folder of its own.
-  for (const name of await readdir(builds)) if (!name.startsWith(digest)) await rm(join(builds, name), { recursive: true, force: true })
+  // Running servers have their build in memory. Another process may still be making the same build, in a folder of its
+  // own.
+  for (const name of await readdir(builds)) {
+    if (!name.startsWith(digest)) await rm(join(builds, name), { recursive: true, force: true })
+  }
 }
 
 /**
- * Returns the folder of the current build: `client/` has the files for browsers, `server/` the renderer. If there is none, calls `onStart` and
- * builds it, which takes some seconds. Several processes may call this at the same time. Throws `BuildError`.
+ * Returns the folder of the current build: `client/` has the files for browsers, `server/` the renderer. If there is
+ * none, calls `onStart` and builds it, which takes some seconds. Several processes may call this at the same time.
+ * Throws `BuildError`.
  */
 export const ensureBuilt = async (onStart: () => void): Promise<string> => {
   const digest = await digestOf()

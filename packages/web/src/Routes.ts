@@ -23,7 +23,12 @@ export interface Route {
 }
 
 const open = (name: string, pattern: string, load: Route["load"]): Route => ({ name, pattern, isPersonal: false, load })
-const personal = (name: string, pattern: string, load: Route["load"]): Route => ({ name, pattern, isPersonal: true, load })
+const personal = (name: string, pattern: string, load: Route["load"]): Route => ({
+  name,
+  pattern,
+  isPersonal: true,
+  load
+})
 
 /** The first route that matches a path wins. */
 const routes: ReadonlyArray<Route> = [
@@ -58,7 +63,11 @@ const routes: ReadonlyArray<Route> = [
   personal("report", "/moderation/reports/:id", () => import("./moderation/ReportPage.tsx")),
   personal("moderated-person", "/moderation/people/:id", () => import("./moderation/ModeratedPersonPage.tsx")),
   personal("notifications", "/notifications", () => import("./notifications/NotificationsPage.tsx")),
-  personal("notification-requests", "/notifications/requests", () => import("./notifications/NotificationRequestsPage.tsx")),
+  personal(
+    "notification-requests",
+    "/notifications/requests",
+    () => import("./notifications/NotificationRequestsPage.tsx")
+  ),
   personal("operations", "/operations", () => import("./operations/OperationsPage.tsx")),
   personal("settings", "/settings", () => import("./settings/SettingsPage.tsx")),
   personal("settings-section", "/settings/:section", () => import("./settings/SettingsPage.tsx")),
@@ -94,7 +103,10 @@ const decoded = (text: string): string => {
   }
 }
 
-/** Parameters become parts of API paths. A value such as `../statuses` would let a link choose what the app calls with the reader's token. */
+/**
+ * Parameters become parts of API paths. A value such as `../statuses` would let a link choose what the app calls with
+ * the reader's token.
+ */
 const isSafe = (name: string, value: string): boolean => name === "id" ? isId(value) : !/^\.|[\s/\\?#%]/.test(value)
 
 const paramsOf = (segments: ReadonlyArray<Segment>, parts: ReadonlyArray<string>): Match["params"] | undefined => {

@@ -16,7 +16,12 @@ const types: Readonly<Record<string, string>> = {
 }
 
 /** Vite's list of the files that it made, by source file. */
-type Manifest = Readonly<Record<string, { readonly file: string; readonly css?: ReadonlyArray<string>; readonly imports?: ReadonlyArray<string> }>>
+type Manifest = Readonly<
+  Record<
+    string,
+    { readonly file: string; readonly css?: ReadonlyArray<string>; readonly imports?: ReadonlyArray<string> }
+  >
+>
 
 interface WebFile {
   readonly type: string
@@ -29,7 +34,11 @@ interface WebFile {
 const readFiles = async (folder: string): Promise<ReadonlyMap<string, Uint8Array>> => {
   const entries = (await readdir(folder, { withFileTypes: true, recursive: true })).filter((entry) => entry.isFile())
   const files = entries.map((entry) => join(entry.parentPath, entry.name))
-  return new Map(await Promise.all(files.map(async (file) => [`/${relative(folder, file).split(sep).join("/")}`, await readFile(file)] as const)))
+  return new Map(
+    await Promise.all(
+      files.map(async (file) => [`/${relative(folder, file).split(sep).join("/")}`, await readFile(file)] as const)
+    )
+  )
 }
 
 const makeFind = (files: ReadonlyMap<string, Uint8Array>) => (path: string, accepted: string): WebFile | undefined => {
@@ -48,7 +57,12 @@ const makeFind = (files: ReadonlyMap<string, Uint8Array>) => (path: string, acce
 const entriesOf = (manifest: Manifest) => {
   const browser = manifest["src/browser.tsx"]!
   const preloads = (browser.imports ?? []).map((name) => `/${manifest[name]!.file}`)
-  return { boot: `/${manifest["src/boot.ts"]!.file}`, script: `/${browser.file}`, styles: (browser.css ?? []).map((file) => `/${file}`), preloads }
+  return {
+    boot: `/${manifest["src/boot.ts"]!.file}`,
+    script: `/${browser.file}`,
+    styles: (browser.css ?? []).map((file) => `/${file}`),
+    preloads
+  }
 }
 
 /** Loads a build from the folder that `ensureBuilt` returned. All files stay in memory, some 2 MB. */
@@ -58,8 +72,16 @@ export const load = async (folder: string) => {
   const entries = entriesOf(JSON.parse(Buffer.from(files.get("/manifest.json")!).toString("utf8")) as Manifest)
   const fonts = [...files.keys()].filter((path) => path.includes("-latin-wght-normal") && path.endsWith(".woff2"))
   return {
-    page: RenderThread.make({ renderer: pathToFileURL(join(folder, "server", "server.js")).href, assets: { ...entries, fonts } }),
-    files: ["/assets/:name", ...[...files.keys()].filter((path) => !path.startsWith("/assets/") && path !== "/manifest.json" && !/\.(?:br|gz)$/.test(path))],
+    page: RenderThread.make({
+      renderer: pathToFileURL(join(folder, "server", "server.js")).href,
+      assets: { ...entries, fonts }
+    }),
+    files: [
+      "/assets/:name",
+      ...[...files.keys()].filter((path) =>
+        !path.startsWith("/assets/") && path !== "/manifest.json" && !/\.(?:br|gz)$/.test(path)
+      )
+    ],
     file: makeFind(files)
   }
 }

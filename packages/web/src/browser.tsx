@@ -1,4 +1,6 @@
-/** Starts the app in the browser. It replaces the page from the server with the same content, and takes over from there. */
+/**
+ * Starts the app in the browser. It replaces the page from the server with the same content, and takes over from there.
+ */
 import "./styles/tokens.css"
 import "./styles/base.css"
 import "./styles/shell.css"
@@ -8,26 +10,34 @@ import "./styles/pages.css"
 import "./styles/people.css"
 import "./styles/write.css"
 import "./styles/timelines.css"
-import { type DehydratedState, hydrate, onlineManager, QueryCache, QueryClient, QueryClientProvider, useQueryClient } from "@tanstack/react-query"
+import {
+  type DehydratedState,
+  hydrate,
+  onlineManager,
+  QueryCache,
+  QueryClient,
+  QueryClientProvider,
+  useQueryClient
+} from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
 import { type ReactNode, StrictMode, useEffect, useLayoutEffect, useMemo, useState } from "react"
 import { createRoot } from "react-dom/client"
-import { isSignedIn, remove, type SignedIn, useMe } from "./auth/Accounts.ts"
-import { useFreshProfiles } from "./auth/useFreshProfiles.ts"
 import { ApiContext, makeApi, useApi } from "./api/ApiContext.ts"
 import { shareFreshCopies } from "./api/Freshness.ts"
-import { useLive } from "./streaming/useLive.ts"
+import { isSignedIn, remove, type SignedIn, useMe } from "./auth/Accounts.ts"
+import { useFreshProfiles } from "./auth/useFreshProfiles.ts"
 import { useEntry } from "./navigation/History.ts"
+import { handleKeys } from "./navigation/Keys.ts"
 import { handleLinks } from "./navigation/Links.ts"
+import { Missing } from "./navigation/MissingPage.tsx"
 import { Pages } from "./navigation/Pages.tsx"
 import { keepCopies } from "./offline/Copies.ts"
-import { Missing } from "./navigation/MissingPage.tsx"
-import { handleKeys } from "./navigation/Keys.ts"
 import { OfflineNote } from "./offline/OfflineNote.tsx"
 import { Dialogs } from "./parts/Dialogs.tsx"
 import { Messages, say } from "./parts/Messages.tsx"
 import { findRoute, loadPage } from "./Routes.ts"
 import { Shell } from "./shell/Shell.tsx"
+import { useLive } from "./streaming/useLive.ts"
 import { loadLocale, LocaleProvider } from "./words/Locale.tsx"
 import { type Locale, useWords } from "./words/Words.ts"
 
@@ -35,12 +45,15 @@ import { type Locale, useWords } from "./words/Words.ts"
 const unusedMillis = 3_600_000
 
 /** Whether another attempt would get the same answer. */
-const isFinal = (error: Error): boolean => !navigator.onLine || (error instanceof MastoHttpError && error.statusCode === 404)
+const isFinal = (error: Error): boolean =>
+  !navigator.onLine || (error instanceof MastoHttpError && error.statusCode === 404)
 
 /** `onLoggedOut` runs when the server refuses the token, for example after a new password. */
 const makeQueries = (onLoggedOut: () => void): QueryClient =>
   new QueryClient({
-    queryCache: new QueryCache({ onError: (error) => error instanceof MastoHttpError && error.statusCode === 401 ? onLoggedOut() : undefined }),
+    queryCache: new QueryCache({
+      onError: (error) => error instanceof MastoHttpError && error.statusCode === 401 ? onLoggedOut() : undefined
+    }),
     defaultOptions: {
       queries: {
         // Without a network, the service worker answers with what was loaded before.
@@ -55,9 +68,13 @@ const makeQueries = (onLoggedOut: () => void): QueryClient =>
   })
 
 /** Returns what the server has read for this page. Visitors see the same, so nothing needs to load again. */
-const fromServer = (): Partial<DehydratedState> => JSON.parse(document.getElementById("state")?.textContent || "{}") as Partial<DehydratedState>
+const fromServer = (): Partial<DehydratedState> =>
+  JSON.parse(document.getElementById("state")?.textContent || "{}") as Partial<DehydratedState>
 
-/** The form for posts, their menu, their page and the search load this long after the start. Then they open at once, also without a network. */
+/**
+ * The form for posts, their menu, their page and the search load this long after the start. Then they open at once,
+ * also without a network.
+ */
 const formMillis = 2_000
 
 const Live = ({ token }: { readonly token: string }): ReactNode => {
@@ -97,7 +114,9 @@ const Session = ({ me }: { readonly me: SignedIn | undefined }): ReactNode => {
     <QueryClientProvider client={queries}>
       <ApiContext value={api}>
         {token !== undefined && <Live token={token} />}
-        <Shell path={useEntry().path}><Pages missing={<Missing />} /></Shell>
+        <Shell path={useEntry().path}>
+          <Pages missing={<Missing />} />
+        </Shell>
         <Dialogs />
         <OfflineNote />
         <Messages />
@@ -112,7 +131,11 @@ const App = ({ locale }: { readonly locale: Locale }): ReactNode => {
   // `boot.ts` has hidden the server's page, which the app has replaced now.
   useLayoutEffect(() => void delete document.documentElement.dataset["member"], [])
   useEffect(handleKeys, [])
-  return <LocaleProvider locale={locale}><Session key={me?.token} me={me} /></LocaleProvider>
+  return (
+    <LocaleProvider locale={locale}>
+      <Session key={me?.token} me={me} />
+    </LocaleProvider>
+  )
 }
 
 const start = async (): Promise<void> => {
@@ -121,7 +144,11 @@ const start = async (): Promise<void> => {
   const match = findRoute(location.pathname)
   // Otherwise the content would disappear until the page's code has loaded.
   const [locale] = await Promise.all([loadLocale(), match && loadPage(match.route).catch(() => undefined)])
-  createRoot(document.getElementById("app")!).render(<StrictMode><App locale={locale} /></StrictMode>)
+  createRoot(document.getElementById("app")!).render(
+    <StrictMode>
+      <App locale={locale} />
+    </StrictMode>
+  )
   await keepCopies()
 }
 

@@ -1,10 +1,13 @@
-/** Renders the pages that everybody may see, for browsers without scripts, search engines, chat programs and the first paint. */
+/**
+ * Renders the pages that everybody may see, for browsers without scripts, search engines, chat programs and the first
+ * paint.
+ */
 import { dehydrate, QueryClient, QueryClientProvider } from "@tanstack/react-query"
 import { renderToString } from "react-dom/server"
+import type { Api } from "./api/Api.ts"
 import { ApiContext } from "./api/ApiContext.ts"
 import { Missing } from "./navigation/MissingPage.tsx"
 import { findRoute, loadPage, type Match } from "./Routes.ts"
-import type { Api } from "./api/Api.ts"
 import { documentOf } from "./server/Document.ts"
 import { feedOf } from "./server/Feed.ts"
 import { prepare, type Prepared } from "./server/Prepare.ts"
@@ -43,7 +46,9 @@ export const makeRenderer = (assets: Assets): RenderPage => async (path, search,
   const api = makePublicApi(read)
   const feed = await feedOf(path, server, api)
   if (feed !== undefined) return feed
-  const queries = new QueryClient({ defaultOptions: { queries: { retry: false, gcTime: Infinity, staleTime: Infinity } } })
+  const queries = new QueryClient({
+    defaultOptions: { queries: { retry: false, gcTime: Infinity, staleTime: Infinity } }
+  })
   const match = findRoute(path)
   const query = new URLSearchParams(search)
   const prepared = await prepare(match, query, server, queries, api)

@@ -9,9 +9,16 @@ const read = (language: string) => readEmoji(fileURLToPath(import.meta.resolve(`
 const english = await read("en")
 
 it.each([
-  ["en", "thumbs up", "👍"], ["en", ":red_heart:", "❤️"],
-  ["en", "Fire", "🔥"], ["en", "+1", "👍"], ["en", "germany", "🇩🇪"],
-  ["de", "kase", "🧀"], ["de", "rocket", "🚀"], ["es", "cohete", "🚀"], ["ja", "ロケット", "🚀"], ["zh", "火箭", "🚀"]
+  ["en", "thumbs up", "👍"],
+  ["en", ":red_heart:", "❤️"],
+  ["en", "Fire", "🔥"],
+  ["en", "+1", "👍"],
+  ["en", "germany", "🇩🇪"],
+  ["de", "kase", "🧀"],
+  ["de", "rocket", "🚀"],
+  ["es", "cohete", "🚀"],
+  ["ja", "ロケット", "🚀"],
+  ["zh", "火箭", "🚀"]
 ])("in %s, %j finds %s first", async (language, typed, expected) => {
   const search = makeSearch(withWordsOf(await read(language), english))
   assert.strictEqual(search(typed)[0]?.text, expected)

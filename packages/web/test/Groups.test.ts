@@ -3,11 +3,25 @@ import { isNewer } from "../src/api/Ids.ts"
 import type { Page } from "../src/api/Pages.ts"
 import { freshCount, type Group, type GroupPages, withNewest } from "../src/notifications/Groups.ts"
 
-const group = (id: string, newestId: string): Group => ({ id, kind: "favourite", count: 1, people: [], postId: undefined, newestId, at: "" })
-const page = (groups: ReadonlyArray<readonly [id: string, newestId: string]>, next?: string): Page<Group> =>
-  ({ items: groups.map(([id, newestId]) => group(id, newestId)), next: next === undefined ? undefined : { max_id: next } })
-const list = (...pages: ReadonlyArray<Page<Group>>): GroupPages => ({ pages: [...pages], pageParams: pages.map(() => undefined) })
-const idsOf = ({ pages }: GroupPages): ReadonlyArray<ReadonlyArray<string>> => pages.map(({ items }) => items.map(({ id }) => id))
+const group = (id: string, newestId: string): Group => ({
+  id,
+  kind: "favourite",
+  count: 1,
+  people: [],
+  postId: undefined,
+  newestId,
+  at: ""
+})
+const page = (groups: ReadonlyArray<readonly [id: string, newestId: string]>, next?: string): Page<Group> => ({
+  items: groups.map(([id, newestId]) => group(id, newestId)),
+  next: next === undefined ? undefined : { max_id: next }
+})
+const list = (...pages: ReadonlyArray<Page<Group>>): GroupPages => ({
+  pages: [...pages],
+  pageParams: pages.map(() => undefined)
+})
+const idsOf = ({ pages }: GroupPages): ReadonlyArray<ReadonlyArray<string>> =>
+  pages.map(({ items }) => items.map(({ id }) => id))
 
 test("ids are compared as numbers", () => {
   expect(isNewer("100", "99")).toBe(true)

@@ -11,7 +11,9 @@ const makeTab = () => {
   const open: Array<string> = []
   let at = 0
   const history = {
-    get state() { return entries[at]!.state },
+    get state() {
+      return entries[at]!.state
+    },
     go: (by = 0) => void moves.push(by),
     pushState: (state: unknown, _: string, address?: string | URL | null) => {
       entries.splice(at + 1, Infinity, { address: String(address ?? entries[at]!.address), state })

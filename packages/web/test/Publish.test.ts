@@ -3,16 +3,20 @@ import { assert, describe, it } from "@effect/vitest"
 import { MastoHttpError } from "masto"
 import { expect } from "vitest"
 import type { Account, Api } from "../src/api/Api.ts"
+import { slotsOf, withPicture } from "../src/media/PictureOrder.ts"
 import { checkRecipients, including, leavingOut } from "../src/write/DirectPosts.ts"
 import { type Draft, type DraftPicture, empty, fieldsOf, isChanged } from "../src/write/drafts/Draft.ts"
-import { acceptedFiles, isReady, limitsOf, mayBePicture } from "../src/write/Limits.ts"
 import { addPart, changePart, partsOf } from "../src/write/drafts/ThreadParts.ts"
-import { slotsOf, withPicture } from "../src/media/PictureOrder.ts"
+import { acceptedFiles, isReady, limitsOf, mayBePicture } from "../src/write/Limits.ts"
 import { type Progress, publishAll, PublishedEarlier, ThreadGone } from "../src/write/Publish.ts"
 import { stillFitting } from "../src/write/useSuggestions.ts"
 
-const thread = (text: string, ...more: ReadonlyArray<string>): Draft =>
-  ({ ...empty, text, visibility: "public", more: more.map((one, i) => ({ id: `p${i}`, text: one, pictures: [] })) })
+const thread = (text: string, ...more: ReadonlyArray<string>): Draft => ({
+  ...empty,
+  text,
+  visibility: "public",
+  more: more.map((one, i) => ({ id: `p${i}`, text: one, pictures: [] }))
+})
 
 const missing = () => new MastoHttpError({ statusCode: 404, message: "Record not found" })
 
@@ -126,8 +130,11 @@ describe("a thread", () => {
 describe("a direct post", () => {
   const lookup = async ({ acct }: { acct: string }) => acct === "typo" ? Promise.reject(missing()) : { id: acct, acct }
   const api = { v1: { accounts: { lookup } } } as unknown as Api
-  const direct = (text: string, ...more: ReadonlyArray<string>): Draft =>
-    ({ ...thread(text, ...more), visibility: "direct", recipients: ["ada"] })
+  const direct = (text: string, ...more: ReadonlyArray<string>): Draft => ({
+    ...thread(text, ...more),
+    visibility: "direct",
+    recipients: ["ada"]
+  })
   const check = (draft: Draft) => checkRecipients(api, draft, "me", "here.example")
   const carol = { id: "carol", acct: "carol" } as Account
 

@@ -3,18 +3,19 @@ import type { Api } from "../src/api/Api.ts"
 import { readRelationship } from "../src/api/Relationships.ts"
 
 /** An API that knows everybody except `missing`, and notes which ids each request names. */
-const makeApi = (requests: Array<ReadonlyArray<string>>): Api => ({
-  v1: {
-    accounts: {
-      relationships: {
-        fetch: ({ id }: { readonly id: ReadonlyArray<string> }) => {
-          requests.push(id)
-          return Promise.resolve(id.filter((one) => one !== "missing").map((one) => ({ id: one })))
+const makeApi = (requests: Array<ReadonlyArray<string>>): Api =>
+  ({
+    v1: {
+      accounts: {
+        relationships: {
+          fetch: ({ id }: { readonly id: ReadonlyArray<string> }) => {
+            requests.push(id)
+            return Promise.resolve(id.filter((one) => one !== "missing").map((one) => ({ id: one })))
+          }
         }
       }
     }
-  }
-}) as unknown as Api
+  }) as unknown as Api
 
 test("relations that are asked for at the same time share requests of at most 40", async () => {
   const requests: Array<ReadonlyArray<string>> = []

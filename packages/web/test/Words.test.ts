@@ -6,14 +6,20 @@ type Text = string | ((...values: ReadonlyArray<unknown>) => string)
 
 const textsOf = (words: object, path = ""): ReadonlyArray<readonly [path: string, text: Text]> =>
   Object.entries(words).flatMap(([key, value]: [string, object | Text]) =>
-    typeof value === "object" ? textsOf(value, `${path}${key}.`) : [[`${path}${key}`, value] as const])
+    typeof value === "object" ? textsOf(value, `${path}${key}.`) : [[`${path}${key}`, value] as const]
+  )
 
 /** Texts take a name or a number, and then perhaps a number. Two take a list of names. */
 const fill = (path: string, text: Text, value: string | number, count: number): string =>
-  typeof text === "string" ? text : text(["relations.familiar", "relations.connectedThrough"].includes(path) ? [String(value)] : value, count)
+  typeof text === "string"
+    ? text
+    : text(["relations.familiar", "relations.connectedThrough"].includes(path) ? [String(value)] : value, count)
 
-/** Whether a text shows its name or number. Some languages format numbers, which would turn a name into "not a number". */
-const showsValue = (path: string, text: Text): boolean => fill(path, text, "Ada", 2).includes("Ada") || fill(path, text, 5, 2) !== fill(path, text, 7, 2)
+/**
+ * Whether a text shows its name or number. Some languages format numbers, which would turn a name into "not a number".
+ */
+const showsValue = (path: string, text: Text): boolean =>
+  fill(path, text, "Ada", 2).includes("Ada") || fill(path, text, 5, 2) !== fill(path, text, 7, 2)
 
 const texts = new Map(textsOf(english.words))
 

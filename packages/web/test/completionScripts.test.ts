@@ -5,8 +5,17 @@ import { complete, typedAt } from "../src/write/Completion.ts"
 describe("completion in many scripts", () => {
   it("begins where a mention or hashtag may begin", () => {
     const cases: ReadonlyArray<readonly [before: string, found: string | undefined]> = [
-      ["多谢@b", "b"], ["同意//@b", "b"], ["こんにちは＠b", "b"], ["今晚#中", "中"], ["#20", "20"], ["#col·", "col·"], ["#ශ්\u200d", "ශ්\u200d"],
-      ["今晚#中秋#赏", undefined], ["邮箱ada@b", undefined], ["#ada's", undefined], ["https://site.example/東京#章", undefined]
+      ["多谢@b", "b"],
+      ["同意//@b", "b"],
+      ["こんにちは＠b", "b"],
+      ["今晚#中", "中"],
+      ["#20", "20"],
+      ["#col·", "col·"],
+      ["#ශ්\u200d", "ශ්\u200d"],
+      ["今晚#中秋#赏", undefined],
+      ["邮箱ada@b", undefined],
+      ["#ada's", undefined],
+      ["https://site.example/東京#章", undefined]
     ]
     assert.deepStrictEqual(cases.map(([before]) => [before, typedAt(before, before.length)?.text]), cases)
   })

@@ -37,7 +37,8 @@ test("changes reach the server one by one, and an early answer does not undo a l
   const answers = [Promise.withResolvers<object>(), Promise.withResolvers<object>()]
   const sends = answers.map(({ promise }) => vi.fn<() => Promise<object>>(() => promise))
   const [first, second] = [true, false].map((following, i) =>
-    saveQuery(queries, ["relation"], { following }, sends[i]!))
+    saveQuery(queries, ["relation"], { following }, sends[i]!)
+  )
   await vi.waitFor(() => expect(sends[0]).toHaveBeenCalled())
   expect(sends[1]).not.toHaveBeenCalled()
   answers[0]!.resolve({ following: true })
@@ -96,8 +97,10 @@ test("a post that was opened renews its copies, and keeps the like that its answ
   void queries.prefetchQuery({ queryKey: ["posts", "one", "5"], queryFn: () => answer.promise })
   changePost(queries, "5", like, true)
   answer.resolve(post("5", { content: "edited", pinned: false }))
-  await vi.waitFor(() => expect(queries.getQueryData(["posts", "pinned", "7"]))
-    .toEqual([post("5", { content: "edited", favourited: true, pinned: true })]))
+  await vi.waitFor(() =>
+    expect(queries.getQueryData(["posts", "pinned", "7"]))
+      .toEqual([post("5", { content: "edited", favourited: true, pinned: true })])
+  )
 })
 
 test("a profile that was read renews name and picture in all lists, and nothing else", async () => {

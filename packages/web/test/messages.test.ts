@@ -44,8 +44,9 @@ test("threads with the same people are one chat, which is unread if one of them 
     conversation("2", true, "Ada", "bob"),
     conversation("1", false, "Ada", "bob")
   ])
-  const rows = chats.map(({ conversations, isUnread, last, people }) =>
-    [pathOfChat(people), last.id, conversations.length, isUnread])
+  const rows = chats.map((
+    { conversations, isUnread, last, people }
+  ) => [pathOfChat(people), last.id, conversations.length, isUnread])
   expect(rows).toEqual([
     ["/conversations/@ada,bob", "4", 3, true],
     ["/conversations/@ada", "3", 1, false]

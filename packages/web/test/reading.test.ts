@@ -15,16 +15,25 @@ const posts = (names: string) => names.split(" ").map((name) => post(name))
 
 describe("the direction of a text", () => {
   it.each([
-    ["@ada مرحبا", "rtl"], ["@ada @bob@example.org، שלום", "rtl"], ["#birds https://example.org/a 12 👍 مرحبا", "rtl"],
-    ["@ada،مرحبا", "rtl"], ["#قهوة is coffee", "ltr"],
-    ["@ada thanks عمر", "ltr"], ["@ada #قهوة", "rtl"], ["@ada", "ltr"],
-    ["\u200fRookery خادم", "rtl"], ["١٢ birds", "ltr"], ["@ada 𞤀𞤣𞤤𞤢𞤥", "rtl"], ["多谢@bob", "ltr"], ["", "ltr"]
+    ["@ada مرحبا", "rtl"],
+    ["@ada @bob@example.org، שלום", "rtl"],
+    ["#birds https://example.org/a 12 👍 مرحبا", "rtl"],
+    ["@ada،مرحبا", "rtl"],
+    ["#قهوة is coffee", "ltr"],
+    ["@ada thanks عمر", "ltr"],
+    ["@ada #قهوة", "rtl"],
+    ["@ada", "ltr"],
+    ["\u200fRookery خادم", "rtl"],
+    ["١٢ birds", "ltr"],
+    ["@ada 𞤀𞤣𞤤𞤢𞤥", "rtl"],
+    ["多谢@bob", "ltr"],
+    ["", "ltr"]
   ])("of %j is %s", (text, direction) => assert.strictEqual(directionOf(text), direction))
 
   it("is found for each paragraph with words", () => {
-    const html = "<p><a href=\"/@ada\">@<span>ada</span></a> &quot;مرحبا</p><p>Hello</p><p><a>#<span>birds</span></a></p>"
+    const html = '<p><a href="/@ada">@<span>ada</span></a> &quot;مرحبا</p><p>Hello</p><p><a>#<span>birds</span></a></p>'
     assert.strictEqual(directionOfHtml(html), "rtl")
-    assert.deepStrictEqual([...withDirections(html).match(/<p[^>]*>/g)!], ["<p dir=\"rtl\">", "<p dir=\"ltr\">", "<p>"])
+    assert.deepStrictEqual([...withDirections(html).match(/<p[^>]*>/g)!], ['<p dir="rtl">', '<p dir="ltr">', "<p>"])
   })
 
   it("is left to the browser in a field, unless a name would mislead it", () => {

@@ -16,7 +16,7 @@ describe("a file to import", () => {
   it.each([
     follows,
     Buffer.from(`\uFEFF${follows.replaceAll(";", "\t")}`, "utf16le"),
-    "My follows\nAccount,ada\n\nlanguages,NOTIFY ON NEW POSTS,Note,account address ,show boosts\nde,WAHR,\"a, b\",@bob@HERE.example,FALSCH\n,,,,\n",
+    'My follows\nAccount,ada\n\nlanguages,NOTIFY ON NEW POSTS,Note,account address ,show boosts\nde,WAHR,"a, b",@bob@HERE.example,FALSCH\n,,,,\n',
     "bob@here.example,false,true,de"
   ])("has follows with their settings, whatever its name is (%#)", async (content) => {
     expect(await planOf("blocked_accounts.csv", content)).toEqual({
@@ -72,7 +72,7 @@ describe("a file to import", () => {
   })
 
   it("has lists with any title, as Rookery and Mastodon write them", async () => {
-    const titles = ["Account", "=cmd|' /C calc'!A0", "#art", "Family, close; \"old\"", "@team", "同事"]
+    const titles = ["Account", "=cmd|' /C calc'!A0", "#art", 'Family, close; "old"', "@team", "同事"]
     const { entries, suggested } = await planOf(
       "lists.csv",
       titles.map((title) => lineOf([title, "bob@here.example"])).join("")
@@ -105,10 +105,10 @@ describe("a file to import", () => {
 
   it.each([
     ["a.zip", "PK\x03\x04", { reason: "spreadsheet" }],
-    ["a.csv", "bob@here.example\n\"cyd@here.example\ndan@here.example", { reason: "quote", line: 2 }],
+    ["a.csv", 'bob@here.example\n"cyd@here.example\ndan@here.example', { reason: "quote", line: 2 }],
     ["a.csv", "Account address,Show boosts\n", { reason: "nothing" }],
-    ["posts.json", "[{\"id\":\"1\"}]", { reason: "json" }],
-    ["notes.json", "[{\"account\":", { reason: "json" }]
+    ["posts.json", '[{"id":"1"}]', { reason: "json" }],
+    ["notes.json", '[{"account":', { reason: "json" }]
   ])("%s with %j is refused", async (name, content, error) => {
     await expect(planOf(name, content)).rejects.toMatchObject(error)
   })

@@ -30,7 +30,14 @@ const makeStore = (max = Infinity) => {
 
 describe("the counter", () => {
   it("agrees with the server about links, mentions, emoji and content warnings", () => {
-    const samples = ["", "a", "👩‍👩‍👧‍👦 🇩🇪", "https://example.org/a/very/long/path?with=parameters", "@ann@example.org said #birds", "朝の鴨川\r\nعمر"]
+    const samples = [
+      "",
+      "a",
+      "👩‍👩‍👧‍👦 🇩🇪",
+      "https://example.org/a/very/long/path?with=parameters",
+      "@ann@example.org said #birds",
+      "朝の鴨川\r\nعمر"
+    ]
     for (const sample of samples) {
       for (const warning of ["", "films"]) {
         const text = `${sample} `
@@ -47,22 +54,37 @@ describe("the counter", () => {
     const picture = { id: "1", url: "", description: "", focus: { x: 0, y: 0 } }
     const poll = (...options: ReadonlyArray<string>) => ({ ...newPoll, options })
     const cases: ReadonlyArray<readonly [Partial<Draft>, boolean]> = [
-      [{}, false], [{ text: " \n" }, false], [{ text: "x" }, true], [{ pictures: [picture] }, true], [{ warning: "x" }, true],
+      [{}, false],
+      [{ text: " \n" }, false],
+      [{ text: "x" }, true],
+      [{ pictures: [picture] }, true],
+      [{ warning: "x" }, true],
       [{ text: "x".repeat(501) }, false],
-      [{ text: "x", poll: poll("a", "") }, false], [{ text: "x", poll: poll("a", "a ") }, false], [{ text: "x", poll: poll("a", "", "b") }, true],
-      [{ text: "x", scheduledAt: "2026-12-18T00:00" }, false], [{ text: "x", scheduledAt: "2026-12-20T00:00" }, true], [{ text: "x", scheduledAt: "" }, false]
+      [{ text: "x", poll: poll("a", "") }, false],
+      [{ text: "x", poll: poll("a", "a ") }, false],
+      [{ text: "x", poll: poll("a", "", "b") }, true],
+      [{ text: "x", scheduledAt: "2026-12-18T00:00" }, false],
+      [{ text: "x", scheduledAt: "2026-12-20T00:00" }, true],
+      [{ text: "x", scheduledAt: "" }, false]
     ]
-    for (const [changes, expected] of cases) assert.strictEqual(isReady(draft(changes), limits, now), expected, JSON.stringify(changes))
+    for (const [changes, expected] of cases) {
+      assert.strictEqual(isReady(draft(changes), limits, now), expected, JSON.stringify(changes))
+    }
   })
 })
 
 describe("drafts", () => {
   it("are kept apart by account and target, and the oldest go first", () => {
     const store = makeStore()
-    for (let i = 0; i <= Drafts.draftsMax; i++) Drafts.save(store, Drafts.keyOf("1", `reply=${i}`), { draft: draft({ text: String(i) }), at: i })
+    for (let i = 0; i <= Drafts.draftsMax; i++) {
+      Drafts.save(store, Drafts.keyOf("1", `reply=${i}`), { draft: draft({ text: String(i) }), at: i })
+    }
     Drafts.save(store, Drafts.keyOf("2", ""), { draft: draft({ text: "other" }), at: 1_000 })
     const own = Drafts.list(store, "1")
-    assert.deepStrictEqual([own.length, own[0]?.target, own.at(-1)?.target], [Drafts.draftsMax, `reply=${Drafts.draftsMax}`, "reply=1"])
+    assert.deepStrictEqual(
+      [own.length, own[0]?.target, own.at(-1)?.target],
+      [Drafts.draftsMax, `reply=${Drafts.draftsMax}`, "reply=1"]
+    )
     Drafts.removeAll(store, "1")
     assert.isEmpty(Drafts.list(store, "1"))
     assert.strictEqual(Drafts.load(store, Drafts.keyOf("2", ""))?.draft.text, "other")
@@ -107,8 +129,17 @@ describe("sending", () => {
 describe("completion", () => {
   it("finds the name or hashtag before the cursor", () => {
     const cases: ReadonlyArray<readonly [before: string, found: string | undefined]> = [
-      ["@ad", "mention:ad"], ["hello @ad", "mention:ad"], ["(#bir", "tag:bir"], ["#東京", "tag:東京"], ["＃قهوة", "tag:قهوة"],
-      ["@", undefined], ["@ada ", undefined], ["me@ada", undefined], ["https://example.org/@ada", undefined], ["##a", undefined], ["", undefined]
+      ["@ad", "mention:ad"],
+      ["hello @ad", "mention:ad"],
+      ["(#bir", "tag:bir"],
+      ["#東京", "tag:東京"],
+      ["＃قهوة", "tag:قهوة"],
+      ["@", undefined],
+      ["@ada ", undefined],
+      ["me@ada", undefined],
+      ["https://example.org/@ada", undefined],
+      ["##a", undefined],
+      ["", undefined]
     ]
     for (const [before, expected] of cases) {
       const typed = typedAt(`${before} and more`, before.length)

@@ -1,11 +1,20 @@
 /** Turns lists of queries into Grafana's JSON. */
 import { VizLegendOptionsBuilder } from "@grafana/grafana-foundation-sdk/common"
-import { DashboardBuilder, DashboardCursorSync, DatasourceVariableBuilder, RowBuilder } from "@grafana/grafana-foundation-sdk/dashboard"
+import {
+  DashboardBuilder,
+  DashboardCursorSync,
+  DatasourceVariableBuilder,
+  RowBuilder
+} from "@grafana/grafana-foundation-sdk/dashboard"
 import { DataqueryBuilder } from "@grafana/grafana-foundation-sdk/prometheus"
 import { PanelBuilder } from "@grafana/grafana-foundation-sdk/timeseries"
 
 /** A graph over time. `queries` has PromQL by legend; `{{label}}` in a legend stands for the label's value. */
-export type Panel = readonly [title: string, unit: "short" | "ops" | "s" | "bytes" | "Bps" | "percentunit", queries: Readonly<Record<string, string>>]
+export type Panel = readonly [
+  title: string,
+  unit: "short" | "ops" | "s" | "bytes" | "Bps" | "percentunit",
+  queries: Readonly<Record<string, string>>
+]
 
 export interface Dashboard {
   /** Names the file, and the dashboard's address in Grafana. */
@@ -31,7 +40,11 @@ const datasource = { type: "prometheus", uid: "${prometheus}" }
 const panelOf = ([title, unit, queries]: Panel) =>
   new PanelBuilder().title(title).unit(unit).min(0).span(8).height(8).datasource(datasource)
     .legend(new VizLegendOptionsBuilder().showLegend(true))
-    .targets(Object.entries(queries).map(([legend, query], i) => new DataqueryBuilder().refId(`Q${i + 1}`).expr(query).legendFormat(legend)))
+    .targets(
+      Object.entries(queries).map(([legend, query], i) =>
+        new DataqueryBuilder().refId(`Q${i + 1}`).expr(query).legendFormat(legend)
+      )
+    )
 
 /** The file of a dashboard. */
 export const fileOf = ({ name }: Dashboard): URL => new URL(`../../../config/dashboards/${name}.json`, import.meta.url)

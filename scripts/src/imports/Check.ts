@@ -2,7 +2,7 @@
 import { readdir, readFile } from "node:fs/promises"
 import { dirname, join, posix, relative, sep } from "node:path"
 import { datacenterProblems } from "./Datacenters.ts"
-import { importProblem, mayReadEnvironment, type Place, relativeProblem, PACKAGES } from "./Rules.ts"
+import { importProblem, mayReadEnvironment, PACKAGES, type Place, relativeProblem } from "./Rules.ts"
 import { readFacts } from "./SourceFile.ts"
 
 const SOURCE = /\.[cm]?[jt]sx?$/
@@ -28,7 +28,11 @@ export const checkSource = (path: string, text: string): Array<string> => {
   })
   const reads = mayReadEnvironment(place) ? [] : facts.environmentReads
   const datacenters = place.isTest ? [] : datacenterProblems(path, facts)
-  return [...wrongImports, ...datacenters, ...reads.map(({ line, text: what }) => `${path}:${line}: packages never read the environment (${what})`)]
+  return [
+    ...wrongImports,
+    ...datacenters,
+    ...reads.map(({ line, text: what }) => `${path}:${line}: packages never read the environment (${what})`)
+  ]
 }
 
 /** Returns the problems of a package.json. Its dependencies follow the same rules as imports. */
@@ -46,7 +50,9 @@ export const checkManifest = (path: string, text: string): Array<string> => {
 /** Returns all problems of the project under `root`, and the number of checked files. */
 export const checkProject = async (root: string): Promise<{ files: number; problems: Array<string> }> => {
   const files = await readProject(root)
-  const problems = files.map(({ path, text }) => posix.basename(path) === "package.json" ? checkManifest(path, text) : checkSource(path, text))
+  const problems = files.map(({ path, text }) =>
+    posix.basename(path) === "package.json" ? checkManifest(path, text) : checkSource(path, text)
+  )
   return { files: files.length, problems: problems.flat() }
 }
 
@@ -54,7 +60,9 @@ export const checkProject = async (root: string): Promise<{ files: number; probl
 export const readProject = async (root: string): Promise<Array<{ readonly path: string; readonly text: string }>> => {
   const folders = ["packages", "cluster", "config", "scripts", "test"].map((name) => join(root, name))
   const files = (await Promise.all(folders.map(listFiles))).flat().sort()
-  return Promise.all(files.map(async (file) => ({ path: relative(root, file).split(sep).join("/"), text: await readFile(file, "utf8") })))
+  return Promise.all(
+    files.map(async (file) => ({ path: relative(root, file).split(sep).join("/"), text: await readFile(file, "utf8") }))
+  )
 }
 
 const listFiles = async (folder: string): Promise<Array<string>> => {

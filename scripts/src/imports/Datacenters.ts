@@ -1,6 +1,6 @@
 /**
- * Keeps the code for several datacenters in one place. The rest of the project works the same with one or with many: it calls ports, and never
- * asks how many there are.
+ * Keeps the code for several datacenters in one place. The rest of the project works the same with one or with many: it
+ * calls ports, and never asks how many there are.
  */
 import type { SourceFacts } from "./SourceFile.ts"
 
@@ -32,5 +32,6 @@ export const datacenterProblems = (path: string, { imports, usesOf }: SourceFact
   if (MAY_KNOW.some((allowed) => path.startsWith(allowed))) return []
   const wrongImports = imports.filter(({ text }) => text.startsWith("@rookery/datacenters/"))
   return [...wrongImports, ...usesOf(TELLING_NAMES)].map(({ line, text }) =>
-    `${path}:${line}: only a few files know of other datacenters; use a port (${text})`)
+    `${path}:${line}: only a few files know of other datacenters; use a port (${text})`
+  )
 }

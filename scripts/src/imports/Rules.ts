@@ -1,9 +1,15 @@
 /** Rules for imports between packages. */
 
-/** Packages that every package with decisions may import. It may use the ports of `store` and `bus`, but not their implementations. */
+/**
+ * Packages that every package with decisions may import. It may use the ports of `store` and `bus`, but not their
+ * implementations.
+ */
 const ports = ["domain", "protocol", "store", "bus", "observe"]
 
-/** Every package, with the packages that it may import. A package without an entry is an error, so a new one needs a decision. */
+/**
+ * Every package, with the packages that it may import. A package without an entry is an error, so a new one needs a
+ * decision.
+ */
 export const PACKAGES: Readonly<Record<string, ReadonlyArray<string>>> = {
   domain: [],
   observe: [],
@@ -22,12 +28,25 @@ export const PACKAGES: Readonly<Record<string, ReadonlyArray<string>>> = {
   config: ["domain", "observe"],
   cluster: [...ports, "fanout", "graph", "front", "entities", "datacenters", "web", "config"],
   scripts: [...ports, "fanout", "graph", "front", "entities", "web", "config", "cluster", "testkit"],
-  test: [...ports, "fanout", "graph", "front", "entities", "datacenters", "web", "config", "cluster", "testkit", "scripts"]
+  test: [
+    ...ports,
+    "fanout",
+    "graph",
+    "front",
+    "entities",
+    "datacenters",
+    "web",
+    "config",
+    "cluster",
+    "testkit",
+    "scripts"
+  ]
 }
 
 /**
- * Packages that may import implementations of the ports: `store` and `bus` themselves, programs and tests. `datacenters` has its own SQL and NATS
- * code, which applies the writes of other datacenters in the same way as `store` does with ours.
+ * Packages that may import implementations of the ports: `store` and `bus` themselves, programs and tests.
+ * `datacenters` has its own SQL and NATS code, which applies the writes of other datacenters in the same way as `store`
+ * does with ours.
  */
 const SEES_IMPLEMENTATIONS = new Set(["store", "bus", "datacenters", "testkit", "cluster", "scripts", "test"])
 
@@ -62,7 +81,9 @@ export interface Place {
   readonly isTest: boolean
 }
 
-/** Returns why `place` may not import `specifier`. Undefined if it may. {@link relativeProblem} checks relative paths. */
+/**
+ * Returns why `place` may not import `specifier`. Undefined if it may. {@link relativeProblem} checks relative paths.
+ */
 export const importProblem = (place: Place, specifier: string): string | undefined => {
   const target = /^@rookery\/([^/]+)/.exec(specifier)?.[1]
   if (target === undefined || target === place.packageName) return undefined

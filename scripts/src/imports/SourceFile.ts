@@ -54,7 +54,8 @@ const staticImports = ({ module }: ParseResult): Array<Found> => [
 /** `import("x")` as an expression and as a type. */
 const nestedImports = ({ program }: ParseResult): Array<Found> => {
   const found: Array<Found> = []
-  const note = ({ start, value }: { start: number; value: unknown }) => found.push({ text: String(value), offset: start })
+  const note = ({ start, value }: { start: number; value: unknown }) =>
+    found.push({ text: String(value), offset: start })
   new Visitor({
     ImportExpression: ({ source }) => {
       if (source.type === "Literal") note(source)
@@ -93,7 +94,8 @@ const environmentMembers = ({ program }: ParseResult): Array<Found> => {
     MemberExpression: ({ object, property, start }) => {
       const owner = object.type === "Identifier" ? object.name : object.type === "MetaProperty" ? "import.meta" : ""
       const name = property.type === "Identifier" ? property.name : property.type === "Literal" ? property.value : ""
-      const isRead = (owner === "process" && (name === "env" || name === "argv")) || (owner === "import.meta" && name === "env")
+      const isRead = (owner === "process" && (name === "env" || name === "argv")) ||
+        (owner === "import.meta" && name === "env")
       if (isRead) found.push({ text: `${owner}.${name}`, offset: start })
     }
   }).visit(program)

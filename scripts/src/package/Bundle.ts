@@ -91,7 +91,7 @@ export const bundle = async (root: string, facts: Facts): Promise<ReadonlyArray<
     output: {
       format: "cjs",
       dynamicImportInCjs: false,
-      postBanner: "(function (require, importMeta) { \"use strict\"",
+      postBanner: '(function (require, importMeta) { "use strict"',
       postFooter: "})"
     }
   })

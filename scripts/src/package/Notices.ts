@@ -11,8 +11,7 @@ interface Manifest {
   readonly dependencies?: Readonly<Record<string, string>>
 }
 
-const HEAD =
-  `Rookery's programs and its web app contain code, fonts, icons and data of the libraries below.
+const HEAD = `Rookery's programs and its web app contain code, fonts, icons and data of the libraries below.
 Each keeps its own licence. Dependencies that npm installs beside Rookery bring their licences with them.`
 
 const LICENCE_FILE = /^(?:licen[cs]e|copying|notice|unlicense|ofl)/i

@@ -7,7 +7,8 @@ interface Place {
   readonly line: number
 }
 
-const isTest = (path: string): boolean => path.startsWith("test/") || path.startsWith("packages/testkit/") || path.includes("/test/")
+const isTest = (path: string): boolean =>
+  path.startsWith("test/") || path.startsWith("packages/testkit/") || path.includes("/test/")
 
 interface SourceText {
   /** Path from the project's root, with `/`. */
@@ -16,16 +17,23 @@ interface SourceText {
 }
 
 /** Returns problems as `path:line: /pattern/ reason`, and the number of patterns. */
-export const checkRegexes = async (files: ReadonlyArray<SourceText>): Promise<{ readonly patterns: number; readonly problems: ReadonlyArray<string> }> => {
+export const checkRegexes = async (
+  files: ReadonlyArray<SourceText>
+): Promise<{ readonly patterns: number; readonly problems: ReadonlyArray<string> }> => {
   const problems: Array<string> = []
-  const patterns = new Map<string, { readonly source: string; readonly flags: string; readonly kind: Kind; readonly places: Array<Place> }>()
+  const patterns = new Map<
+    string,
+    { readonly source: string; readonly flags: string; readonly kind: Kind; readonly places: Array<Place> }
+  >()
   const texts = new Map(files.map(({ path, text }) => [path, text]))
   for (const { path, text } of files) {
     if (path.endsWith(".json")) continue
     const kind = isTest(path) ? "test" : "code"
     for (const { flags, line, source } of findRegexes(path, text, kind === "test", (other) => texts.get(other))) {
       if (source === undefined) {
-        problems.push(`${path}:${line}: cannot check a pattern that is built at run time: build it from constants in the same file`)
+        problems.push(
+          `${path}:${line}: cannot check a pattern that is built at run time: build it from constants in the same file`
+        )
         continue
       }
       const key = `${kind} /${source}/${flags}`
@@ -36,7 +44,9 @@ export const checkRegexes = async (files: ReadonlyArray<SourceText>): Promise<{ 
   }
   for (const { flags, kind, places, source } of patterns.values()) {
     const problem = await problemOf(source, flags, kind)
-    if (problem !== undefined) problems.push(...places.map(({ line, path }) => `${path}:${line}: /${source}/${flags} ${problem}`))
+    if (problem !== undefined) {
+      problems.push(...places.map(({ line, path }) => `${path}:${line}: /${source}/${flags} ${problem}`))
+    }
   }
   return { patterns: patterns.size, problems }
 }

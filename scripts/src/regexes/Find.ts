@@ -65,8 +65,12 @@ const textOf = (expression: Argument, module: Module, unknown: string | undefine
     return value === undefined ? unknown : again(value)
   }
   if (expression.type === "TemplateLiteral") {
-    const parts = expression.quasis.map(({ value }, i) => [value.cooked ?? "", i === 0 ? "" : again(expression.expressions[i - 1]!)] as const)
-    return parts.some(([, inner]) => inner === undefined) ? undefined : parts.map(([text, inner]) => inner + text).join("")
+    const parts = expression.quasis.map(({ value }, i) =>
+      [value.cooked ?? "", i === 0 ? "" : again(expression.expressions[i - 1]!)] as const
+    )
+    return parts.some(([, inner]) => inner === undefined)
+      ? undefined
+      : parts.map(([text, inner]) => inner + text).join("")
   }
   if (expression.type === "MemberExpression" && expression.object.type === "Identifier") {
     // `other.source`, where `other` is a literal.
@@ -80,7 +84,10 @@ const textOf = (expression: Argument, module: Module, unknown: string | undefine
   return unknown
 }
 
-/** Returns all regular expressions, in order. In tests, patterns may contain values from run time. Throws on a syntax error. */
+/**
+ * Returns all regular expressions, in order. In tests, patterns may contain values from run time. Throws on a syntax
+ * error.
+ */
 export const findRegexes = (
   path: string,
   text: string,
@@ -90,7 +97,9 @@ export const findRegexes = (
   const module = moduleOf(path, text, read)
   const found: Array<Regex> = []
   const lineOf = (offset: number) => text.slice(0, offset).split("\n").length
-  const noteMade = ({ arguments: args, callee, start }: { arguments: ReadonlyArray<Argument>; callee: Expression; start: number }) => {
+  const noteMade = (
+    { arguments: args, callee, start }: { arguments: ReadonlyArray<Argument>; callee: Expression; start: number }
+  ) => {
     if (callee.type !== "Identifier" || callee.name !== "RegExp" || args[0] === undefined) return
     const flags = args[1] === undefined ? "" : textOf(args[1], module, undefined)
     const source = textOf(args[0], module, isTest ? SOME_TEXT : undefined)
@@ -98,7 +107,9 @@ export const findRegexes = (
   }
   new Visitor({
     Literal: (literal) => {
-      if ("regex" in literal) found.push({ line: lineOf(literal.start), source: literal.regex.pattern, flags: literal.regex.flags })
+      if ("regex" in literal) {
+        found.push({ line: lineOf(literal.start), source: literal.regex.pattern, flags: literal.regex.flags })
+      }
     },
     NewExpression: noteMade,
     CallExpression: noteMade

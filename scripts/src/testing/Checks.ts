@@ -1,4 +1,7 @@
-/** The checks that need no server: types, lint, imports between packages, regular expressions, import cycles, unused code. */
+/**
+ * The checks that need no server: types, lint, imports between packages, regular expressions, import cycles, unused
+ * code.
+ */
 import { Effect } from "effect"
 import { run } from "./ChildProgram.ts"
 
@@ -18,13 +21,17 @@ const KNIP = "node_modules/knip/bin/knip.js"
 const KNIP_OPTIONS = ["--no-progress", "--no-config-hints"]
 
 /**
- * Paths of scripts start at the project's root. The slowest check comes first. Types are checked in source only; the linter and editors use
- * `tsconfig.json`, which has the tests too.
+ * Paths of scripts start at the project's root. The slowest check comes first. Types are checked in source only; the
+ * linter and editors use `tsconfig.json`, which has the tests too.
  */
 const CHECKS: ReadonlyArray<Check> = [
   { name: "regular expressions", script: "scripts/src/checkRegexes.ts", args: [] },
   { name: "type check", script: "node_modules/typescript/bin/tsc", args: ["--noEmit", "-p", "tsconfig.source.json"] },
-  { name: "type check of the web app", script: "node_modules/typescript/bin/tsc", args: ["--noEmit", "-p", "packages/web/tsconfig.source.json"] },
+  {
+    name: "type check of the web app",
+    script: "node_modules/typescript/bin/tsc",
+    args: ["--noEmit", "-p", "packages/web/tsconfig.source.json"]
+  },
   { name: "lint", script: "node_modules/oxlint/bin/oxlint", args: ["--type-aware", "--deny-warnings"] },
   { name: "imports", script: "scripts/src/checkImports.ts", args: [] },
   { name: "cycles", script: KNIP, args: [...KNIP_OPTIONS, "--cycles"] },

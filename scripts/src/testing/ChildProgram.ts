@@ -22,8 +22,8 @@ const OUTPUT_LIMIT = 1 << 20
 const STOP_LIMIT_MS = 15_000
 
 /**
- * Runs a program until it ends. If interrupted, it asks the program to stop, and after a time limit kills it with all its children. Each program
- * leads its own process group for this.
+ * Runs a program until it ends. If interrupted, it asks the program to stop, and after a time limit kills it with all
+ * its children. Each program leads its own process group for this.
  */
 export const run = (program: Program): Effect.Effect<Outcome> =>
   Effect.acquireUseRelease(

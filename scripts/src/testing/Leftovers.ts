@@ -21,7 +21,10 @@ const findLeftovers = (id: string): Array<Leftover> => {
     .map((pid) => ({ pid, command: readOf(pid, "cmdline").replaceAll("\0", " ").trim() }))
 }
 
-/** Kills the remaining processes of run `id` and returns them. First waits up to `graceMs`, so that processes which are already ending can finish. */
+/**
+ * Kills the remaining processes of run `id` and returns them. First waits up to `graceMs`, so that processes which are
+ * already ending can finish.
+ */
 export const killLeftovers = async (id: string, graceMs: number): Promise<Array<Leftover>> => {
   const deadline = performance.now() + graceMs
   while (findLeftovers(id).length > 0 && performance.now() < deadline) await delay(POLL_MS)

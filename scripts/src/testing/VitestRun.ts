@@ -1,6 +1,7 @@
 /**
- * Runs all vitest tests and counts the results. Test files that fail run a second time, alone. Tests that start processes may miss a time
- * limit when the machine is busy; a file that passes alone is reported as flaky, not as failed.
+ * Runs all vitest tests and counts the results. Test files that fail run a second time, alone. Tests that start
+ * processes may miss a time limit when the machine is busy; a file that passes alone is reported as flaky, not as
+ * failed.
  */
 import { Effect, Schema } from "effect"
 import { randomInt } from "node:crypto"
@@ -68,7 +69,9 @@ export const runVitest = Effect.fnUntraced(function*(
   const again = yield* runOnce("again", [...failed, "--maxWorkers=1", "--isolate"])
   const both = result(again.code, again.report === undefined ? [first] : [withoutFailed(first), again.report])
   if (both.isGood) {
-    console.error(`\nFlaky: these files failed, and passed when they ran alone with the same seed (${seed}). Find out why:`)
+    console.error(
+      `\nFlaky: these files failed, and passed when they ran alone with the same seed (${seed}). Find out why:`
+    )
     for (const name of failed) console.error(`  ${name}`)
   }
   return both
@@ -97,8 +100,10 @@ const countOf = (reports: ReadonlyArray<Pick<Report, "testResults">>): TestCount
     files.reduce((sum, { assertionResults }) => sum + assertionResults.filter(({ status }) => wanted(status)).length, 0)
   const passed = count((status) => status === "passed")
   const failed = count((status) => status === "failed")
-  const broken = files.filter(({ assertionResults, status }) =>
-    status === "failed" && assertionResults.every((test) => test.status !== "failed")).length
+  const broken =
+    files.filter(({ assertionResults, status }) =>
+      status === "failed" && assertionResults.every((test) => test.status !== "failed")
+    ).length
   return { passed, failed: failed + broken, skipped: count((status) => status !== "passed" && status !== "failed") }
 }
 

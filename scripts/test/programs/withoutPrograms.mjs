@@ -1,4 +1,5 @@
-// Loaded before a program with `--import`. Hides the programs in HIDDEN_PROGRAMS, so that `findBinary` does not find them.
+// Loaded before a program with `--import`. Hides the programs in HIDDEN_PROGRAMS, so that `findBinary` does not find
+// them.
 import fs from "node:fs"
 import { syncBuiltinESMExports } from "node:module"
 import { basename } from "node:path"

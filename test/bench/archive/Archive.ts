@@ -1,10 +1,10 @@
 /** Measures how much space the archive saves for a month of posts, and how long it takes to read them. */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Stores from "@rookery/store/db/AllStores"
 import { step } from "@rookery/store/archive/Archive"
 import { readerOf } from "@rookery/store/archive/Reader"
 import { status } from "@rookery/store/archive/Status"
+import * as Stores from "@rookery/store/db/AllStores"
 import { int8s, texts } from "@rookery/store/db/Statement"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import * as Seeded from "@rookery/testkit/Seeded"
@@ -45,7 +45,10 @@ const publish = (count: number, random: Seeded.Seeded) =>
     return bytes / count
   })
 
-/** Size of the same rows in a table without indexes, where Postgres compresses the texts. The embedded server has no lz4. */
+/**
+ * Size of the same rows in a table without indexes, where Postgres compresses the texts. The embedded server has no
+ * lz4.
+ */
 const toasted = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   yield* sql.unsafe("CREATE TABLE toasted (LIKE posts INCLUDING DEFAULTS) WITH (toast_tuple_target = 128)")
@@ -85,10 +88,16 @@ const latency = (how: string, pages: ReadonlyArray<ReadonlyArray<PostId>>, isCol
       const start = performance.now()
       const found = yield* posts.byIds(ids)
       millis.push(performance.now() - start)
-      if (found.length !== ids.length || found.some((post) => post.text === "")) return yield* Effect.fail(new Error("a post was not read"))
+      if (found.length !== ids.length || found.some((post) => post.text === "")) {
+        return yield* Effect.fail(new Error("a post was not read"))
+      }
     }
     const sorted = millis.toSorted((a, b) => a - b)
-    return { how, p50: sorted[Math.floor(sorted.length * 0.5)]!, p99: sorted[Math.floor(sorted.length * 0.99)]! } satisfies Latency
+    return {
+      how,
+      p50: sorted[Math.floor(sorted.length * 0.5)]!,
+      p99: sorted[Math.floor(sorted.length * 0.99)]!
+    } satisfies Latency
   })
 
 const pack = Effect.gen(function*() {

@@ -1,7 +1,11 @@
-/** Makes posts of about 140 bytes that look like real ones. Words follow their real frequency, in sentences, with some hashtags, names and links. */
+/**
+ * Makes posts of about 140 bytes that look like real ones. Words follow their real frequency, in sentences, with some
+ * hashtags, names and links.
+ */
 import type * as Seeded from "@rookery/testkit/Seeded"
 
-const common = `the be to of and a in that have I it for not on with he as you do at this but his by from they we say her she or an will my one all
+const common =
+  `the be to of and a in that have I it for not on with he as you do at this but his by from they we say her she or an will my one all
 would there their what so up out if about who get which go me when make can like time no just him know take people into year your good some could them see
 other than then now look only come its over think also back after use two how our work first well way even new want because any these give day most us is
 are was were been has had did said does going got more really still here why where today never always much very thing things something someone everyone
@@ -10,9 +14,30 @@ able home morning night week life world school house coffee train book music gam
 bird crow nest tree garden river train window kitchen table phone computer code server release test bug meeting team office weekend holiday dinner lunch
 bread cheese soup tomato potato apple love hate hope miss feel found left made took went came saw heard told asked tried started finished broke fixed
 wrote read bought sold lost won played watched waited walked drove flew slept woke laughed cried finally actually probably maybe almost already yet soon`
-  .split(/\s+/)
+    .split(/\s+/)
 
-const syllables = ["ba", "ker", "lin", "to", "mar", "ren", "sti", "vo", "pel", "dan", "gri", "mo", "sha", "ter", "ulo", "fen", "wick", "ham", "ost", "ry"]
+const syllables = [
+  "ba",
+  "ker",
+  "lin",
+  "to",
+  "mar",
+  "ren",
+  "sti",
+  "vo",
+  "pel",
+  "dan",
+  "gri",
+  "mo",
+  "sha",
+  "ter",
+  "ulo",
+  "fen",
+  "wick",
+  "ham",
+  "ost",
+  "ry"
+]
 
 /** Number of rare words, such as names, places and typing errors. */
 const rareMax = 20_000

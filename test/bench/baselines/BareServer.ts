@@ -1,7 +1,7 @@
 /**
- * A streaming server without Rookery, built like Mastodon's: `ws` on Node's HTTP server, and one Redis channel for each stream. It parses each
- * message and passes it on.
- * It has no tokens, no rules and no viewer state, so it shows the least that streaming can cost. It runs in a separate process.
+ * A streaming server without Rookery, built like Mastodon's: `ws` on Node's HTTP server, and one Redis channel for each
+ * stream. It parses each message and passes it on. It has no tokens, no rules and no viewer state, so it shows the
+ * least that streaming can cost. It runs in a separate process.
  */
 import { Effect } from "effect"
 import { fork } from "node:child_process"
@@ -43,7 +43,10 @@ const serve = (redisPort: number, onListening: (port: number) => void): void => 
       webSocket.on("message", () => {})
       listen((request.url ?? "/").slice(1), webSocket)
     }))
-  server.listen({ host: "127.0.0.1", port: 0, backlog: 1_024 }, () => onListening((server.address() as AddressInfo).port))
+  server.listen(
+    { host: "127.0.0.1", port: 0, backlog: 1_024 },
+    () => onListening((server.address() as AddressInfo).port)
+  )
 }
 
 /** Runs until the parent process ends. */
@@ -66,11 +69,14 @@ const main = fileURLToPath(new URL("../main.ts", import.meta.url))
 /** Starts the server until the scope ends. */
 export const start = (redisPort: number, env: Readonly<Record<string, string>>) =>
   Effect.acquireRelease(
-    Effect.sync(() => fork(main, [bareChild], { env: { ...process.env, ...env }, stdio: ["ignore", "inherit", "inherit", "ipc"] })),
+    Effect.sync(() =>
+      fork(main, [bareChild], { env: { ...process.env, ...env }, stdio: ["ignore", "inherit", "inherit", "ipc"] })
+    ),
     (child) => Effect.sync(() => child.kill("SIGKILL"))
   ).pipe(Effect.flatMap((child) =>
     Effect.callback<BareServer, Error>((resume) => {
       child.once("exit", (code) => resume(Effect.fail(new Error(`the bare server ended with code ${code}`))))
       child.once("message", (port) => resume(Effect.succeed({ port: Number(port), pid: child.pid! })))
       child.send(redisPort)
-    })))
+    })
+  ))

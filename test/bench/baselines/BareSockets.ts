@@ -5,7 +5,10 @@ import * as Probing from "../memory/Probing.ts"
 import type { BareServer } from "./BareServer.ts"
 
 export interface Wanted {
-  /** Returns the path of the socket with this index, which names the channel. The sockets for warming up are counted too. */
+  /**
+   * Returns the path of the socket with this index, which names the channel. The sockets for warming up are counted
+   * too.
+   */
   readonly path: (index: number) => string
   readonly onText: Sockets.Target["onText"]
   /** Sockets opened before the first measurement, so that code and caches do not count. */
@@ -18,12 +21,19 @@ export interface Wanted {
 export const timelinePath = (index: number): string => `/timeline:${index}`
 
 /** Opens all sockets until the scope ends. Returns the bytes that each measured socket added to the server. */
-export const open = Effect.fnUntraced(function*(server: BareServer, probeFolder: string, { count, onText, path, warm }: Wanted) {
-  const look = Probing.memoryOf(probeFolder, server.pid)
-  const openFrom = (from: number, sockets: number) =>
-    Sockets.open({ port: server.port, onText, path: (i) => path(from + i), tokens: Array.from({ length: sockets }, () => "") })
-  yield* openFrom(0, warm)
-  const before = yield* look
-  yield* openFrom(warm, count)
-  return Probing.addedBy(before, yield* look, count)
-})
+export const open = Effect.fnUntraced(
+  function*(server: BareServer, probeFolder: string, { count, onText, path, warm }: Wanted) {
+    const look = Probing.memoryOf(probeFolder, server.pid)
+    const openFrom = (from: number, sockets: number) =>
+      Sockets.open({
+        port: server.port,
+        onText,
+        path: (i) => path(from + i),
+        tokens: Array.from({ length: sockets }, () => "")
+      })
+    yield* openFrom(0, warm)
+    const before = yield* look
+    yield* openFrom(warm, count)
+    return Probing.addedBy(before, yield* look, count)
+  }
+)

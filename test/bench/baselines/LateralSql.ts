@@ -1,7 +1,7 @@
 /**
- * Measures the reads of the `feed` bench without Rookery: a lateral join on the same Postgres.
- * It reads everything that a page shows of each post and author, but renders nothing and uses no HTTP. There are enough clients to keep the server
- * busy.
+ * Measures the reads of the `feed` bench without Rookery: a lateral join on the same Postgres. It reads everything that
+ * a page shows of each post and author, but renders nothing and uses no HTTP. There are enough clients to keep the
+ * server busy.
  */
 import { PgClient } from "@effect/sql-pg"
 import * as Seeded from "@rookery/testkit/Seeded"

@@ -17,8 +17,8 @@ export interface RedisFigure {
 }
 
 /**
- * Number of full timelines. The fan-out bench has more, but 100,000 sorted sets of 800 entries would take 10 GB. Fewer timelines fit the CPU caches
- * better, which favours Redis.
+ * Number of full timelines. The fan-out bench has more, but 100,000 sorted sets of 800 entries would take 10 GB. Fewer
+ * timelines fit the CPU caches better, which favours Redis.
  */
 const timelinesAtFull = 20_000
 const postsInFlight = 8

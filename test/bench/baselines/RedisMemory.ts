@@ -13,7 +13,9 @@ const usedMemory = (port: number) =>
     const client = yield* OwnRedis.connect(port)
     const info = yield* Effect.promise(() => client.ask(Resp.command("INFO", "memory")))
     const used = /^used_memory:(\d+)/m.exec(info)?.[1]
-    return used === undefined ? yield* Effect.fail(new Error(`Redis does not say what memory it uses: ${info}`)) : Number(used)
+    return used === undefined
+      ? yield* Effect.fail(new Error(`Redis does not say what memory it uses: ${info}`))
+      : Number(used)
   }).pipe(Effect.scoped)
 
 /** Returns the bytes that `work` adds. Its connection is closed before the second measurement. */

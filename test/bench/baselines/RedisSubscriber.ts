@@ -1,4 +1,7 @@
-/** Subscribes to Redis channels with as little CPU as possible. It passes on messages as strings and ignores the replies to its own commands. */
+/**
+ * Subscribes to Redis channels with as little CPU as possible. It passes on messages as strings and ignores the replies
+ * to its own commands.
+ */
 import { connect } from "node:net"
 import { command } from "./RespClient.ts"
 
@@ -29,7 +32,9 @@ const pushAt = (data: Buffer, at: number) => {
   const kind = head && partAt(data, head.next)
   const channel = kind && partAt(data, kind.next)
   const last = channel && partAt(data, channel.next)
-  return last === undefined ? undefined : { kind: kind!.value, channel: String(channel!.value), text: String(last.value), next: last.next }
+  return last === undefined
+    ? undefined
+    : { kind: kind!.value, channel: String(channel!.value), text: String(last.value), next: last.next }
 }
 
 export const open = (port: number, onMessage: (channel: string, text: string) => void): RedisSubscriber => {

@@ -1,6 +1,6 @@
 /**
- * Speaks Redis's protocol with as little CPU as possible. Commands are prepared bytes, and replies are only counted. A client library would use more
- * CPU than the server under test.
+ * Speaks Redis's protocol with as little CPU as possible. Commands are prepared bytes, and replies are only counted. A
+ * client library would use more CPU than the server under test.
  */
 import { connect, type Socket } from "node:net"
 

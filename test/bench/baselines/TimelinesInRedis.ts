@@ -1,10 +1,16 @@
-/** Delivers a post to its followers' timelines as feed servers on Redis do: each reader has one sorted set or list with a maximum length. */
+/**
+ * Delivers a post to its followers' timelines as feed servers on Redis do: each reader has one sorted set or list with
+ * a maximum length.
+ */
 /** One way to deliver a post. Ids are 19 digits, as Rookery's are. */
 export interface Way {
   readonly name: string
   /** Maximum length of a timeline. */
   readonly entries: number
-  /** Returns the command that makes a timeline with these ids, oldest first. The part that is equal for all timelines is built once. */
+  /**
+   * Returns the command that makes a timeline with these ids, oldest first. The part that is equal for all timelines is
+   * built once.
+   */
   readonly fill: (ids: ReadonlyArray<string>) => (key: string) => string
   /** Returns the bytes that deliver `id` to `readers`, and the number of replies to expect. */
   readonly deliver: (id: string, readers: ReadonlyArray<string>) => { readonly bytes: Buffer; readonly replies: number }
@@ -56,17 +62,19 @@ const scripted = (name: string, entries: number, fill: Way["fill"], body: string
 }
 
 /** One call for all readers. */
-export const zaddScript = (entries: number): Way => scripted(
-  "ZADD + trim, Lua script",
-  entries,
-  fillSortedSet,
-  `redis.call('ZADD', key, id, id) redis.call('ZREMRANGEBYRANK', key, 0, ${lowestRank(entries)})`
-)
+export const zaddScript = (entries: number): Way =>
+  scripted(
+    "ZADD + trim, Lua script",
+    entries,
+    fillSortedSet,
+    `redis.call('ZADD', key, id, id) redis.call('ZREMRANGEBYRANK', key, 0, ${lowestRank(entries)})`
+  )
 
 /** The same with lists, which neither sort nor remove duplicates. */
-export const listScript = (entries: number): Way => scripted(
-  "LPUSH + LTRIM, Lua script",
-  entries,
-  (ids) => keyed("LPUSH", ids),
-  `redis.call('LPUSH', key, id) redis.call('LTRIM', key, 0, ${entries - 1})`
-)
+export const listScript = (entries: number): Way =>
+  scripted(
+    "LPUSH + LTRIM, Lua script",
+    entries,
+    (ids) => keyed("LPUSH", ids),
+    `redis.call('LPUSH', key, id) redis.call('LTRIM', key, 0, ${entries - 1})`
+  )

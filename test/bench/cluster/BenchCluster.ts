@@ -1,4 +1,7 @@
-/** Runs a cluster for one bench in its own folder. Data is durable as in a real cluster, and every process contains the probe. */
+/**
+ * Runs a cluster for one bench in its own folder. Data is durable as in a real cluster, and every process contains the
+ * probe.
+ */
 import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
 import { Effect } from "effect"
 import { appendFileSync } from "node:fs"
@@ -35,10 +38,13 @@ const settings: Readonly<Record<string, string>> = {
 export const openLog = ({ out }: BenchOptions) =>
   Effect.as(
     Effect.promise(() => mkdir(out, { recursive: true })),
-    (member: string, line: string) => appendFileSync(join(out, logName), `${new Date().toISOString()} ${member}: ${line}\n`)
+    (member: string, line: string) =>
+      appendFileSync(join(out, logName), `${new Date().toISOString()} ${member}: ${line}\n`)
   )
 
-/** Prepares the cluster without members, so that the bench can load its data first. `env` has settings for all members. */
+/**
+ * Prepares the cluster without members, so that the bench can load its data first. `env` has settings for all members.
+ */
 export const make = Effect.fnUntraced(function*(options: BenchOptions, env: Readonly<Record<string, string>> = {}) {
   const path = yield* temporaryFolder
   const probeFolder = join(path, "probe")
@@ -50,8 +56,11 @@ export const make = Effect.fnUntraced(function*(options: BenchOptions, env: Read
   return { ...cluster, probeFolder } satisfies BenchCluster
 })
 
-export const startRunners = (cluster: LocalCluster.LocalCluster, count: number, env: Readonly<Record<string, string>> = {}) =>
-  Effect.forEach(Array.from({ length: count }), () => cluster.startRunner({ env }), { concurrency: "unbounded" })
+export const startRunners = (
+  cluster: LocalCluster.LocalCluster,
+  count: number,
+  env: Readonly<Record<string, string>> = {}
+) => Effect.forEach(Array.from({ length: count }), () => cluster.startRunner({ env }), { concurrency: "unbounded" })
 
 /** All processes whose CPU time counts: the given members and the servers. */
 export const watched = (cluster: LocalCluster.LocalCluster, members: ReadonlyArray<Watched>): Array<Watched> => [

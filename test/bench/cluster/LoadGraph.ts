@@ -1,14 +1,14 @@
 /**
- * Loads a generated graph into an empty database in bulk: accounts, follows, counters, old posts and access tokens. The result equals what the actors
- * would write in hours.
+ * Loads a generated graph into an empty database in bulk: accounts, follows, counters, old posts and access tokens. The
+ * result equals what the actors would write in hours.
  */
 import { PgClient } from "@effect/sql-pg"
-import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
 import { AccountId, type LocalNo, type PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
 import * as Client from "@rookery/store/db/Client"
-import * as Import from "@rookery/store/graph/BulkImport"
 import { int8s, texts } from "@rookery/store/db/Statement"
+import * as Import from "@rookery/store/graph/BulkImport"
 import type { FollowGraph } from "@rookery/testkit/GraphGenerator"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Hash, Redacted } from "effect"
@@ -38,7 +38,10 @@ const historyMillis = 5 * 86_400_000
 const hourMillis = 3_600_000
 const textBytes = 140
 
-/** Maps an id to a shard as `effect/cluster` does. A wrong result would leave readers without deliveries, and the benches would fail. */
+/**
+ * Maps an id to a shard as `effect/cluster` does. A wrong result would leave readers without deliveries, and the
+ * benches would fail.
+ */
 const shardOf = (id: bigint): number => Math.abs(Hash.string(String(id)) % shardsPerGroup) + 1
 
 const idAt = (millis: number, counter: number): bigint =>
@@ -57,11 +60,13 @@ export const usernameOf = (index: number): string => `b${index}`
 
 const insertAccounts = (ids: BigInt64Array) =>
   chunked(ids.length, (from, to) =>
-    Import.importAccounts(range(from, to).map((i) => ({
-      id: AccountId.make(ids[i]!),
-      shard: shardOf(ids[i]!),
-      username: usernameOf(i)
-    })))).pipe(Effect.map((chunks) => {
+    Import.importAccounts(
+      range(from, to).map((i) => ({
+        id: AccountId.make(ids[i]!),
+        shard: shardOf(ids[i]!),
+        username: usernameOf(i)
+      }))
+    )).pipe(Effect.map((chunks) => {
       const nos = new Uint32Array(ids.length)
       for (const { no, username } of chunks.flat()) nos[Number(username.slice(1))] = no
       return nos
@@ -70,10 +75,12 @@ const insertAccounts = (ids: BigInt64Array) =>
 const insertFollows = (ids: BigInt64Array, graph: FollowGraph) => {
   let follower = 0
   return chunked(graph.followees.length, (from, to) =>
-    Import.importEdges(range(from, to).map((edge) => {
-      while (graph.starts[follower + 1]! <= edge) follower++
-      return { follower: ids[follower] as AccountId, followee: ids[graph.followees[edge]!] as AccountId }
-    })))
+    Import.importEdges(
+      range(from, to).map((edge) => {
+        while (graph.starts[follower + 1]! <= edge) follower++
+        return { follower: ids[follower] as AccountId, followee: ids[graph.followees[edge]!] as AccountId }
+      })
+    ))
 }
 
 /** Inserts posts in the order of their times, so that tables and indexes look like those of a real server. */
@@ -88,12 +95,14 @@ const insertPosts = ({ ids, nos }: LoadedGraph, options: LoadOptions) => {
   const start = Date.now() - historyMillis
   const step = (historyMillis - hourMillis) / Math.max(1, authors.length)
   return chunked(authors.length, (from, to) =>
-    Import.importPosts(range(from, to).map((i) => ({
-      id: idAt(start + Math.floor(i * step), i) as PostId,
-      author: ids[authors[i]!] as AccountId,
-      authorNo: nos[authors[i]!] as LocalNo,
-      text: `old post ${i} `.padEnd(textBytes, "the quick brown fox jumps over the lazy dog ")
-    }))))
+    Import.importPosts(
+      range(from, to).map((i) => ({
+        id: idAt(start + Math.floor(i * step), i) as PostId,
+        author: ids[authors[i]!] as AccountId,
+        authorNo: nos[authors[i]!] as LocalNo,
+        text: `old post ${i} `.padEnd(textBytes, "the quick brown fox jumps over the lazy dog ")
+      }))
+    ))
 }
 
 const insertTokens = (sql: PgClient.PgClient, ids: BigInt64Array, token: (index: number) => string | undefined) =>

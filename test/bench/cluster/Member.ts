@@ -1,8 +1,10 @@
-/** Makes this process a member of the cluster without shards, like a front. Benches use it to send messages to actors. */
+/**
+ * Makes this process a member of the cluster without shards, like a front. Benches use it to send messages to actors.
+ */
 import { PgClient } from "@effect/sql-pg"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
-import * as ClusterSockets from "@rookery/cluster/sharding/ClusterSockets"
 import * as derive from "@rookery/cluster/programs/Derive"
+import * as ClusterSockets from "@rookery/cluster/sharding/ClusterSockets"
 import { load } from "@rookery/config/Load"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { Entry } from "@rookery/domain/timelines/TimelinePage"
@@ -11,8 +13,8 @@ import * as PageBatch from "@rookery/protocol/PageBatch"
 import { PostOwner } from "@rookery/protocol/PostOwner"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { TimelineShard } from "@rookery/protocol/TimelineShard"
-import { lockMillis } from "./BenchCluster.ts"
 import { Effect, Latch, Layer, Redacted, Schedule } from "effect"
+import { lockMillis } from "./BenchCluster.ts"
 
 /** Limit for one attempt, which may load hundreds of timelines. */
 const readLimit = "60 seconds"
@@ -49,7 +51,15 @@ export const join = Effect.fnUntraced(function*(postgresUrl: string) {
   const publish = (by: bigint, requestKey: string, text: string) =>
     author(String(by)).Publish({
       requestKey,
-      draft: { text, spoiler: "", sensitive: false, visibility: "public", language: "en", replyTo: null, repostOf: null }
+      draft: {
+        text,
+        spoiler: "",
+        sensitive: false,
+        visibility: "public",
+        language: "en",
+        replyTo: null,
+        repostOf: null
+      }
     }).pipe(Effect.timeout(writeLimit), Effect.retry({ times: attemptsMax, schedule: again }))
 
   const setOverride = (of: bigint, override: "auto" | "push" | "pull") =>
@@ -70,7 +80,12 @@ export const join = Effect.fnUntraced(function*(postgresUrl: string) {
   /** Reads the newest entries of several readers on one shard. */
   const readShard = (shardNo: number, readers: ReadonlyArray<Reader>, limit: number, maxId?: bigint) => {
     const requests = readers.map(({ id, no }) => ({
-      reader: id as AccountId, readerNo: no, maxId, sinceId: 0n, minId: 0n, limit
+      reader: id as AccountId,
+      readerNo: no,
+      maxId,
+      sinceId: 0n,
+      minId: 0n,
+      limit
     }))
     return shard(directory.timelineShardId(shardNo)).Read({ requests: PageBatch.encodeRequests(requests) }).pipe(
       Effect.map(PageBatch.decodeAnswers),
@@ -103,8 +118,11 @@ export const join = Effect.fnUntraced(function*(postgresUrl: string) {
           { length: Math.ceil(group.length / residentBatch) },
           (_, i) => group.slice(i * residentBatch, (i + 1) * residentBatch)
         )
-        return Effect.forEach(batches, (batch) =>
-          Effect.map(readShard(shardNo, batch, 1, 1n), () => onRead(batch.length)), { discard: true })
+        return Effect.forEach(
+          batches,
+          (batch) => Effect.map(readShard(shardNo, batch, 1, 1n), () => onRead(batch.length)),
+          { discard: true }
+        )
       },
       { concurrency: shardsAtOnce, discard: true }
     )

@@ -1,7 +1,9 @@
 /** Reads the metrics of processes from `/metrics`. */
 import { Effect, Schedule } from "effect"
 
-/** Values by name and labels, in the format of the endpoint: `rookery_http_requests_total{route="home",status="200"}`. */
+/**
+ * Values by name and labels, in the format of the endpoint: `rookery_http_requests_total{route="home",status="200"}`.
+ */
 export type Metrics = ReadonlyMap<string, number>
 
 const limit = "10 seconds"
@@ -24,7 +26,10 @@ export const read = (url: string): Effect.Effect<Metrics, Error> =>
   }).pipe(Effect.timeout(limit))
 
 /** Returns the sum of one metric over several processes. Fails if none has it, since the name must be wrong then. */
-export const total = (members: ReadonlyArray<{ readonly opsUrl: string }>, name: string): Effect.Effect<number, Error> =>
+export const total = (
+  members: ReadonlyArray<{ readonly opsUrl: string }>,
+  name: string
+): Effect.Effect<number, Error> =>
   Effect.flatMap(
     Effect.forEach(members, (member) => read(member.opsUrl), { concurrency: "unbounded" }),
     (all) => {
@@ -52,7 +57,12 @@ export const until = <E>(
 
 /** Waits until all idle actors of a type have closed. Their data in tables stays. */
 export const noActors = (type: "Author" | "Session", runners: ReadonlyArray<{ readonly opsUrl: string }>) =>
-  until(`no idle ${type} actor`, 180, 1_000, Effect.map(
-    total(runners, `effect_cluster_entities{type="${type}"}`),
-    (actors) => actors === 0
-  ))
+  until(
+    `no idle ${type} actor`,
+    180,
+    1_000,
+    Effect.map(
+      total(runners, `effect_cluster_entities{type="${type}"}`),
+      (actors) => actors === 0
+    )
+  )

@@ -6,15 +6,15 @@ import { join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { say } from "../cluster/BenchCluster.ts"
 import { type Bench, type BenchOptions, type Costs, whole } from "../harness/Bench.ts"
-import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 import { format } from "../harness/Table.ts"
+import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 import { compareReport, type Pair, totalOf } from "./Report.ts"
 
 const own = fileURLToPath(new URL("../../..", import.meta.url))
 
 /**
- * Benches to compare, with options that skip baselines and keep a run short. `feed` warms up for a minute: only then do cache entries expire,
- * and rate limits report to Redis, as often as in a running server.
+ * Benches to compare, with options that skip baselines and keep a run short. `feed` warms up for a minute: only then do
+ * cache entries expire, and rate limits report to Redis, as often as in a running server.
  */
 const compared: Readonly<Record<string, ReadonlyArray<string>>> = {
   feed: ["--rate", "800", "--accounts", "3000", "--warm", "60"],
@@ -33,9 +33,13 @@ const costsOf = (checkout: string, bench: string, args: ReadonlyArray<string>): 
       cwd: checkout,
       isShown: false
     })
-    if (code !== 0) return yield* Effect.fail(new Error(`${bench} of ${checkout} ended with code ${code}:\n${output.trimEnd()}`))
+    if (code !== 0) {
+      return yield* Effect.fail(new Error(`${bench} of ${checkout} ended with code ${code}:\n${output.trimEnd()}`))
+    }
     const file = (yield* Effect.promise(() => readdir(out))).find((name) => name.endsWith(".json"))!
-    const { costs } = JSON.parse(yield* Effect.promise(() => readFile(join(out, file), "utf8"))) as { readonly costs?: Costs }
+    const { costs } = JSON.parse(yield* Effect.promise(() => readFile(join(out, file), "utf8"))) as {
+      readonly costs?: Costs
+    }
     return costs ?? (yield* Effect.fail(new Error(`${bench} of ${checkout} reports no costs`)))
   }))
 
@@ -56,7 +60,11 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
       ? yield* Effect.all({ before, now })
       : yield* Effect.all({ now, before })
     pairs.push(pair)
-    yield* say(`pair ${i + 1}: ${format(totalOf(pair.before))} µs there, ${format(totalOf(pair.now))} µs here, a ${pair.now.unit}`)
+    yield* say(
+      `pair ${i + 1}: ${format(totalOf(pair.before))} µs there, ${
+        format(totalOf(pair.now))
+      } µs here, a ${pair.now.unit}`
+    )
   }
   return compareReport(bench, pairs)
 })
@@ -69,7 +77,9 @@ export const compare: Bench = {
     bench: `the bench to run (${Object.keys(compared).join(", ")}; feed)`,
     pairs: `runs of each (${pairsAtFull})`,
     here: `options for this checkout only, such as "--limits on"`,
-    with: `further options of the bench, in quotes (${Object.entries(compared).map(([name, args]) => `${name}: "${args.join(" ")}"`).join(", ")})`
+    with: `further options of the bench, in quotes (${
+      Object.entries(compared).map(([name, args]) => `${name}: "${args.join(" ")}"`).join(", ")
+    })`
   },
   run: (options) => measure(options)
 }

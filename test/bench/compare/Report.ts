@@ -24,10 +24,16 @@ const signed = (value: number): string => `${value < 0 ? "−" : "+"}${Math.abs(
 
 /** Makes a table with a row for each pair, and then the median, minimum and maximum. */
 const pairsTable = (bench: string, unit: string, pairs: ReadonlyArray<Pair>, of: (costs: Costs) => number): Table => {
-  const rows = pairs.map((pair, i) => [`${i + 1}`, of(pair.before), of(pair.now), percent(of(pair.before), of(pair.now))] as const)
+  const rows = pairs.map((pair, i) =>
+    [`${i + 1}`, of(pair.before), of(pair.now), percent(of(pair.before), of(pair.now))] as const
+  )
   const column = (at: 1 | 2 | 3) => rows.map((row) => row[at])
-  const last = (name: string, pick: (values: ReadonlyArray<number>) => number) =>
-    [name, pick(column(1)), pick(column(2)), signed(pick(column(3)))]
+  const last = (name: string, pick: (values: ReadonlyArray<number>) => number) => [
+    name,
+    pick(column(1)),
+    pick(column(2)),
+    signed(pick(column(3)))
+  ]
   return {
     title: `${bench}: CPU time of all processes, µs per ${unit}`,
     columns: ["pair", "other checkout", "this one", "more"],

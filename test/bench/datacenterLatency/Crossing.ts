@@ -1,9 +1,12 @@
-/** Measures the messages between datacenters for each post, and the time until a post is visible in the other datacenter. */
+/**
+ * Measures the messages between datacenters for each post, and the time until a post is visible in the other
+ * datacenter.
+ */
 import { toOne } from "@rookery/datacenters/links/Links"
 import * as GossipMessage from "@rookery/datacenters/messages/GossipMessage"
-import { newest } from "../../oracle/Perform.ts"
 import { Effect, Fiber } from "effect"
 import { SqlClient } from "effect/sql"
+import { newest } from "../../oracle/Perform.ts"
 import * as Histogram from "../harness/Histogram.ts"
 import * as Fixture from "./Fixture.ts"
 
@@ -19,18 +22,36 @@ export interface Crossing {
 const rate = 50
 /** Retries after a timeout, with the same key. Timeouts happen while a backlog is applied. */
 const publishRetries = 5
-const draft = (text: string) => ({ text, spoiler: "", sensitive: false, visibility: "public", language: null, replyTo: null, repostOf: null }) as const
+const draft = (text: string) =>
+  ({
+    text,
+    spoiler: "",
+    sensitive: false,
+    visibility: "public",
+    language: null,
+    replyTo: null,
+    repostOf: null
+  }) as const
 
 let keys = 0
 
 /** Publishes at a fixed rate. Calls `done` for each acknowledged post. */
-const publishing = ({ authors, east }: Fixture.Fixture, by: ReadonlyArray<number>, count: number, done: (id: bigint, at: number) => void) =>
+const publishing = (
+  { authors, east }: Fixture.Fixture,
+  by: ReadonlyArray<number>,
+  count: number,
+  done: (id: bigint, at: number) => void
+) =>
   Effect.gen(function*() {
     const start = performance.now()
     yield* Effect.forEach(Array.from({ length: count }, (_, i) => i), (i) =>
       Effect.gen(function*() {
         yield* Effect.sleep(Math.max(0, start + (i * 1_000) / rate - performance.now()))
-        const publish = east.running()!.client.publish(authors[by[i % by.length]!]!.id, `latency:${keys++}`, draft(`post ${i}`))
+        const publish = east.running()!.client.publish(
+          authors[by[i % by.length]!]!.id,
+          `latency:${keys++}`,
+          draft(`post ${i}`)
+        )
         const { id } = yield* Effect.retry(publish, { times: publishRetries })
         done(id, performance.now())
       }), { concurrency: count, discard: true })
@@ -41,11 +62,19 @@ const relay = (fixture: Fixture.Fixture, author: number, followers: number) =>
   Effect.gen(function*() {
     const { east, authors } = fixture
     const { gossip, links } = east.running()!.replication
-    const [last] = yield* east.run(Effect.flatMap(SqlClient.SqlClient, (sql) =>
-      sql<{ id: bigint }>`SELECT max(id) AS id FROM posts WHERE author = ${authors[author]!.id}`))
+    const [last] = yield* east.run(
+      Effect.flatMap(
+        SqlClient.SqlClient,
+        (sql) => sql<{ id: bigint }>`SELECT max(id) AS id FROM posts WHERE author = ${authors[author]!.id}`
+      )
+    )
     const [data] = GossipMessage.pack(east.name, yield* gossip.postsOf([last!.id as never], 1))
     const before = { ...east.sent }
-    const parcels = Array.from({ length: followers }, (_, i) => ({ id: `relay-${author}-${i}`, to: toOne(fixture.west.name), data: data! }))
+    const parcels = Array.from({ length: followers }, (_, i) => ({
+      id: `relay-${author}-${i}`,
+      to: toOne(fixture.west.name),
+      data: data!
+    }))
     for (let from = 0; from < followers; from += 100) yield* links.send(parcels.slice(from, from + 100))
     return { relayMessages: east.sent.messages - before.messages, relayBytes: east.sent.bytes - before.bytes }
   })
@@ -60,7 +89,11 @@ export const crossing = (fixture: Fixture.Fixture, author: number, followers: nu
     const ids: Array<bigint> = []
     yield* publishing(fixture, [author], posts, (id) => ids.push(id))
     yield* Fixture.awaitSent(fixture)
-    yield* Fixture.awaitCount(west, posts, (sql) => sql<{ n: bigint }>`SELECT count(*) AS n FROM posts WHERE author = ${authors[author]!.id}`)
+    yield* Fixture.awaitCount(
+      west,
+      posts,
+      (sql) => sql<{ n: bigint }>`SELECT count(*) AS n FROM posts WHERE author = ${authors[author]!.id}`
+    )
     const [messages, bytes] = [(east.sent.messages - before.messages) / posts, (east.sent.bytes - before.bytes) / posts]
     const figure: Crossing = { followers, messages, bytes, ...yield* relay(fixture, author, followers) }
     return figure
@@ -82,7 +115,10 @@ export const visible = (fixture: Fixture.Fixture, seconds: number) =>
     const { reader, west } = fixture
     const acknowledged = new Map<bigint, number>()
     const seen = new Map<bigint, number>()
-    /** Reads pages down to the oldest missing post. After a delay many posts arrive at once, and these reads must not slow them down further. */
+    /**
+     * Reads pages down to the oldest missing post. After a delay many posts arrive at once, and these reads must not
+     * slow them down further.
+     */
     const look = Effect.gen(function*() {
       let maxId: bigint | undefined
       let pages = 0
@@ -100,10 +136,17 @@ export const visible = (fixture: Fixture.Fixture, seconds: number) =>
     const all = Array.from({ length: 4 }, (_, i) => i)
     yield* publishing(fixture, all, rate, () => {})
     yield* publishing(fixture, all, rate * seconds, (id, at) => acknowledged.set(id, at))
-    yield* Effect.sleep("20 millis").pipe(Effect.repeat({ until: () => [...acknowledged.keys()].every((id) => seen.has(id)) }), Effect.timeout("480 seconds"))
+    yield* Effect.sleep("20 millis").pipe(
+      Effect.repeat({ until: () => [...acknowledged.keys()].every((id) => seen.has(id)) }),
+      Effect.timeout("480 seconds")
+    )
     yield* Fiber.interrupt(looking)
     const histogram = Histogram.make()
     for (const [id, at] of acknowledged) Histogram.record(histogram, Math.max(0, seen.get(id)! - at))
-    const figure: Visible = { posts: acknowledged.size, p50: Histogram.percentile(histogram, 0.5), p99: Histogram.percentile(histogram, 0.99) }
+    const figure: Visible = {
+      posts: acknowledged.size,
+      p50: Histogram.percentile(histogram, 0.5),
+      p99: Histogram.percentile(histogram, 0.99)
+    }
     return figure
   })

@@ -2,9 +2,9 @@
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, References } from "effect"
 import { type Bench, type BenchOptions, type Goal, whole } from "../harness/Bench.ts"
+import { UsageError } from "../harness/Options.ts"
 import type { Chart } from "../harness/Svg.ts"
 import type { Table } from "../harness/Table.ts"
-import { UsageError } from "../harness/Options.ts"
 import * as Crossing from "./Crossing.ts"
 import * as Fixture from "./Fixture.ts"
 import * as Repair from "./Repair.ts"
@@ -16,9 +16,17 @@ const lateMillis = 150
 const anHour = 180_000
 const round = (value: number, digits = 2): number => Number(value.toFixed(digits))
 
-const goalsOf = (crossings: ReadonlyArray<Crossing.Crossing>, visibles: ReadonlyArray<Visible>): ReadonlyArray<Goal> => {
+const goalsOf = (
+  crossings: ReadonlyArray<Crossing.Crossing>,
+  visibles: ReadonlyArray<Visible>
+): ReadonlyArray<Goal> => {
   const messages = crossings.map((crossing) => crossing.messages)
-  const crossed = { what: "messages between datacenters per post, for any number of followers", goal: "≤ 1.2, flat", measured: messages.map((each) => round(each)).join(", "), isMet: Math.max(...messages) <= 1.2 }
+  const crossed = {
+    what: "messages between datacenters per post, for any number of followers",
+    goal: "≤ 1.2, flat",
+    measured: messages.map((each) => round(each)).join(", "),
+    isMet: Math.max(...messages) <= 1.2
+  }
   return [
     ...(crossings.length > 0 ? [crossed] : []),
     ...visibles.map(({ latency, p99 }) => ({
@@ -66,10 +74,22 @@ const measure = (options: BenchOptions, wanted: ReadonlyArray<Part>) =>
     const visibles = yield* some("visible", latencies, (latency) => visibleAt(fixture, latency, seconds))
     fixture.deployment.network.setLatency(latencies[0]!)
     const posts = Math.max(30, Math.round(150 * scale))
-    const crossings = yield* some("crossing", followerCounts, (followers, i) => Crossing.crossing(fixture, i + 2, followers, posts))
-    const repairs = yield* some("repair", [Repair.backlog, Repair.trickle, Repair.lost], (recover) => recover(fixture, behind, seconds))
+    const crossings = yield* some(
+      "crossing",
+      followerCounts,
+      (followers, i) => Crossing.crossing(fixture, i + 2, followers, posts)
+    )
+    const repairs = yield* some(
+      "repair",
+      [Repair.backlog, Repair.trickle, Repair.lost],
+      (recover) => recover(fixture, behind, seconds)
+    )
     const pages = Math.round(600 * scale) + 100
-    const copies = yield* some("copies", [copiesMax], (max) => Repair.copies(fixture, max * 5, max, pages, Seeded.make(seed)))
+    const copies = yield* some(
+      "copies",
+      [copiesMax],
+      (max) => Repair.copies(fixture, max * 5, max, pages, Seeded.make(seed))
+    )
     const figures: Figures = { visibles, crossings, repairs, copies }
     return figures
   })
@@ -77,8 +97,16 @@ const measure = (options: BenchOptions, wanted: ReadonlyArray<Part>) =>
 const tablesOf = ({ copies, crossings, repairs, visibles }: Figures): ReadonlyArray<Table> => [
   {
     title: "Messages between datacenters for a post, by its followers in the other one",
-    columns: ["followers there", "messages", "bytes", "messages with a copy per follower", "bytes with a copy per follower"],
-    rows: crossings.map((each) => [each.followers, round(each.messages), round(each.bytes, 0), each.relayMessages, each.relayBytes])
+    columns: [
+      "followers there",
+      "messages",
+      "bytes",
+      "messages with a copy per follower",
+      "bytes with a copy per follower"
+    ],
+    rows: crossings.map((
+      each
+    ) => [each.followers, round(each.messages), round(each.bytes, 0), each.relayMessages, each.relayBytes])
   },
   {
     title: "From acknowledgement to visible in the other datacenter, 50 posts/s, ms",
@@ -87,7 +115,16 @@ const tablesOf = ({ copies, crossings, repairs, visibles }: Figures): ReadonlyAr
   },
   {
     title: `Recovery after an outage, at ${latencies[0]} ms latency and 50 posts/s of live traffic`,
-    columns: ["missing posts", "posts", "seconds until stored", "posts/s", "seconds until in timelines", "additional MB", "live p50, ms", "live p99, ms"],
+    columns: [
+      "missing posts",
+      "posts",
+      "seconds until stored",
+      "posts/s",
+      "seconds until in timelines",
+      "additional MB",
+      "live p50, ms",
+      "live p99, ms"
+    ],
     rows: repairs.map((each) => [
       each.what,
       each.posts,

@@ -5,10 +5,10 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { join } from "node:path"
-import { temporaryFolder } from "../../datacenters/inProcess/OverNats.ts"
 import * as Deployment from "../../datacenters/inProcess/Deployment.ts"
-import * as Scenario from "../../datacenters/inProcess/Scenario.ts"
 import * as Network from "../../datacenters/inProcess/Network.ts"
+import { temporaryFolder } from "../../datacenters/inProcess/OverNats.ts"
+import * as Scenario from "../../datacenters/inProcess/Scenario.ts"
 
 export interface Fixture {
   readonly deployment: Deployment.Deployment
@@ -35,7 +35,13 @@ export const make = (seed: number, copiesMax: number) =>
     })
     const { people } = yield* Scenario.make(deployment, 2 * authorsMax)
     const [east, west] = deployment.all as [Deployment.Datacenter, Deployment.Datacenter]
-    const fixture: Fixture = { deployment, east, west, authors: people.filter(({ datacenter }) => datacenter === east), reader: people.find(({ datacenter }) => datacenter === west)! }
+    const fixture: Fixture = {
+      deployment,
+      east,
+      west,
+      authors: people.filter(({ datacenter }) => datacenter === east),
+      reader: people.find(({ datacenter }) => datacenter === west)!
+    }
     yield* awaitSent(fixture)
     yield* awaitCount(west, 2 * authorsMax, (sql) => sql`SELECT count(*) AS n FROM accounts`)
     yield* Effect.forEach(fixture.authors, ({ id }) => west.running()!.client.setFollow(fixture.reader.id, id, true))
@@ -62,11 +68,12 @@ export const awaitSent = ({ east }: Fixture) =>
   )
 
 export const postsHere = ({ from, mark, to }: Added): Count => (sql) =>
-  sql<{ n: bigint }>`SELECT count(*) AS n FROM posts WHERE id BETWEEN ${from} AND ${to} AND id & 4095 = ${mark}::int AND deleted_at IS NULL`
+  sql<
+    { n: bigint }
+  >`SELECT count(*) AS n FROM posts WHERE id BETWEEN ${from} AND ${to} AND id & 4095 = ${mark}::int AND deleted_at IS NULL`
 
 /** Counts the added posts whose fan-out has finished. */
-export const fannedOut = ({ count, from, mark, to }: Added): Count => (sql) =>
-  sql<{ n: bigint }>`
+export const fannedOut = ({ count, from, mark, to }: Added): Count => (sql) => sql<{ n: bigint }>`
     SELECT ${count}::int - count(*) AS n FROM outbox WHERE post_id BETWEEN ${from} AND ${to} AND post_id & 4095 = ${mark}::int`
 
 let followersMade = 1_000_000
@@ -106,8 +113,8 @@ const insertedAtOnce = 10_000
 const apartMillis = 20
 
 /**
- * Inserts posts of all authors directly into the database, with times 20 ms apart. Each call uses an earlier period than the last one. With `quietly`
- * they are never sent to the west.
+ * Inserts posts of all authors directly into the database, with times 20 ms apart. Each call uses an earlier period
+ * than the last one. With `quietly` they are never sent to the west.
  */
 export const addPosts = ({ authors, east }: Fixture, count: number, quietly: boolean) =>
   east.run(Effect.gen(function*() {
@@ -125,6 +132,11 @@ export const addPosts = ({ authors, east }: Fixture, count: number, quietly: boo
           JOIN unnest(${ids}::bigint[]) WITH ORDINALITY AS w (id, n) ON w.n = 1 + i % ${ids.length}::int JOIN accounts a ON a.id = w.id`
       }))
     }
-    const added: Added = { from: (first << 22n) as PostId, to: ((first + BigInt((count + 1) * apartMillis)) << 22n) as PostId, mark, count }
+    const added: Added = {
+      from: (first << 22n) as PostId,
+      to: ((first + BigInt((count + 1) * apartMillis)) << 22n) as PostId,
+      mark,
+      count
+    }
     return added
   }))

@@ -1,10 +1,10 @@
 /** Measures how fast a datacenter catches up after a cut link or a lost stream, and how often cached posts are used. */
-import { RemoteContentFetcher, fetcherIdOf } from "@rookery/datacenters/posts/RemoteContentFetcher"
-import * as PostContentCodec from "@rookery/datacenters/messages/PostContentCodec"
-import type { PostId } from "@rookery/domain/ids/Ids"
-import type { ReplicatedPost } from "@rookery/datacenters/messages/ReplicatedChange"
 import { toAll } from "@rookery/datacenters/links/Links"
 import * as GossipMessage from "@rookery/datacenters/messages/GossipMessage"
+import * as PostContentCodec from "@rookery/datacenters/messages/PostContentCodec"
+import type { ReplicatedPost } from "@rookery/datacenters/messages/ReplicatedChange"
+import { fetcherIdOf, RemoteContentFetcher } from "@rookery/datacenters/posts/RemoteContentFetcher"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect, Fiber, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
@@ -45,16 +45,22 @@ const recovery = (fixture: Fixture.Fixture, what: string, added: Fixture.Added, 
       yield* Fixture.awaitCount(west, added.count, Fixture.fannedOut(added), lookMillis)
       return [seconds, yield* since] as const
     })
-    const [[seconds, fannedOutSeconds], live] = yield* Effect.all([there, Crossing.visible(fixture, liveSeconds)], { concurrency: 2 })
+    const [[seconds, fannedOutSeconds], live] = yield* Effect.all([there, Crossing.visible(fixture, liveSeconds)], {
+      concurrency: 2
+    })
     yield* Fiber.interrupt(watching)
     const megabytes = (reached.bytes - before) / 1_048_576
     const figure: Repair = { what, posts: added.count, seconds, fannedOutSeconds, megabytes, live }
     return figure
   })
 
-const cut = ({ east, deployment, west }: Fixture.Fixture) => Effect.sync(() => deployment.network.cut(east.name, west.name))
+const cut = ({ east, deployment, west }: Fixture.Fixture) =>
+  Effect.sync(() => deployment.network.cut(east.name, west.name))
 
-/** Posts that wait in the database and then fill the stream with full messages, after the datacenter's own NATS server was away. */
+/**
+ * Posts that wait in the database and then fill the stream with full messages, after the datacenter's own NATS server
+ * was away.
+ */
 export const backlog = (fixture: Fixture.Fixture, posts: number, liveSeconds: number) =>
   Effect.gen(function*() {
     yield* cut(fixture)
@@ -73,7 +79,13 @@ export const trickle = (fixture: Fixture.Fixture, posts: number, liveSeconds: nu
     yield* cut(fixture)
     const added = yield* Fixture.addPosts(fixture, posts, true)
     const { gossip, links } = fixture.east.running()!.replication
-    const range = { kind: "posts", origin: fixture.east.number, asker: fixture.west.number, deletedAfter: 0, to: added.to } as const
+    const range = {
+      kind: "posts",
+      origin: fixture.east.number,
+      asker: fixture.west.number,
+      deletedAfter: 0,
+      to: added.to
+    } as const
     let from: bigint = added.from
     for (let sent = 0; sent < posts;) {
       const facts = yield* gossip.changes({ ...range, from }, changesPerMessage * parcelsAtOnce)
@@ -95,7 +107,9 @@ export const lost = (fixture: Fixture.Fixture, posts: number, liveSeconds: numbe
     yield* cut(fixture)
     // Wait until the link is seen as down. Comparison speeds up only when a link comes back.
     yield* Effect.retry(
-      Effect.suspend(() => fixture.west.running()!.replication.links.state(fixture.east.name).connected ? Effect.fail("up") : Effect.void),
+      Effect.suspend(() =>
+        fixture.west.running()!.replication.links.state(fixture.east.name).connected ? Effect.fail("up") : Effect.void
+      ),
       Schedule.spaced(lookMillis)
     )
     const added = yield* Fixture.addPosts(fixture, posts, true)
@@ -136,8 +150,15 @@ const zipf = (count: number, random: Seeded) => {
 export const copies = (fixture: Fixture.Fixture, count: number, copiesMax: number, pages: number, random: Seeded) =>
   Effect.gen(function*() {
     const { east, west } = fixture
-    const rows = yield* west.run(Effect.flatMap(SqlClient.SqlClient, (sql) =>
-      sql<{ id: PostId }>`SELECT id FROM posts WHERE content = 1 AND deleted_at IS NULL ORDER BY hashint8(id) LIMIT ${count}`))
+    const rows = yield* west.run(
+      Effect.flatMap(
+        SqlClient.SqlClient,
+        (sql) =>
+          sql<
+            { id: PostId }
+          >`SELECT id FROM posts WHERE content = 1 AND deleted_at IS NULL ORDER BY hashint8(id) LIMIT ${count}`
+      )
+    )
     const { draw, share } = zipf(rows.length, random)
     const copyStore = west.running()!.replication.copies
     const desk = yield* west.run(RemoteContentFetcher.client)
@@ -150,10 +171,22 @@ export const copies = (fixture: Fixture.Fixture, count: number, copiesMax: numbe
           hits += (yield* copyStore.get(ids)).size
         }
         const byDesk = Map.groupBy(ids, (id) => fetcherIdOf(east.number, id))
-        yield* Effect.forEach(byDesk, ([at, own]) =>
-          desk(at).Fetch({ wants: PostContentCodec.encodeWants(own.map((id) => ({ id, version: 1 }))) }), { concurrency: "unbounded", discard: true })
+        yield* Effect.forEach(
+          byDesk,
+          ([at, own]) => desk(at).Fetch({ wants: PostContentCodec.encodeWants(own.map((id) => ({ id, version: 1 }))) }),
+          { concurrency: "unbounded", discard: true }
+        )
       })
-    yield* Effect.forEach(Array.from({ length: pages }, (_, n) => n), page, { concurrency: readersAtOnce, discard: true })
-    const figure: Copies = { posts: rows.length, copies: copiesMax, reads, hitRate: hits / reads, bestRate: share(copiesMax) }
+    yield* Effect.forEach(Array.from({ length: pages }, (_, n) => n), page, {
+      concurrency: readersAtOnce,
+      discard: true
+    })
+    const figure: Copies = {
+      posts: rows.length,
+      copies: copiesMax,
+      reads,
+      hitRate: hits / reads,
+      bestRate: share(copiesMax)
+    }
     return figure
   })

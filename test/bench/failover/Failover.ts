@@ -1,4 +1,7 @@
-/** Measures what clients behind HAProxy notice while runners and fronts are added, drained, frozen and killed. Locks have their default times. */
+/**
+ * Measures what clients behind HAProxy notice while runners and fronts are added, drained, frozen and killed. Locks
+ * have their default times.
+ */
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
 import * as Logs from "@rookery/observe/Logs"
@@ -24,31 +27,35 @@ const lateMillis = 5_000
 const env = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1", SHUTDOWN_DELAY_MILLIS: "2000", WEB_APP: "false" }
 
 /** Makes all changes to members of one kind. Each `add` makes three of them out of two. */
-const changeMembers = Effect.fnUntraced(function*(cluster: LocalCluster.LocalCluster, kind: LocalCluster.Kind, add: Effect.Effect<unknown, Error>) {
-  const steps: Array<Step> = []
-  const oldest = () => cluster.members().find((member) => member.kind === kind)!
-  const step = Effect.fnUntraced(function*(change: Change, effect: Effect.Effect<unknown, Error>) {
-    yield* say(`${kind}: ${change}`)
-    const from = performance.now()
-    yield* Effect.andThen(effect, Effect.sleep(afterMillis))
-    steps.push({ kind, change, from, to: performance.now() })
-  })
-  yield* step("no change", Effect.void)
-  yield* step("added", add)
-  yield* step("drained", oldest().stop)
-  yield* step("added", add)
-  yield* step("killed", oldest().kill("SIGKILL"))
-  yield* step("frozen", Effect.andThen(oldest().kill("SIGSTOP"), Effect.sleep(frozenMillis - afterMillis)))
-  yield* step("continued", Effect.andThen(oldest().kill("SIGCONT"), Effect.sleep(afterMillis)))
-  return steps
-})
+const changeMembers = Effect.fnUntraced(
+  function*(cluster: LocalCluster.LocalCluster, kind: LocalCluster.Kind, add: Effect.Effect<unknown, Error>) {
+    const steps: Array<Step> = []
+    const oldest = () => cluster.members().find((member) => member.kind === kind)!
+    const step = Effect.fnUntraced(function*(change: Change, effect: Effect.Effect<unknown, Error>) {
+      yield* say(`${kind}: ${change}`)
+      const from = performance.now()
+      yield* Effect.andThen(effect, Effect.sleep(afterMillis))
+      steps.push({ kind, change, from, to: performance.now() })
+    })
+    yield* step("no change", Effect.void)
+    yield* step("added", add)
+    yield* step("drained", oldest().stop)
+    yield* step("added", add)
+    yield* step("killed", oldest().kill("SIGKILL"))
+    yield* step("frozen", Effect.andThen(oldest().kill("SIGSTOP"), Effect.sleep(frozenMillis - afterMillis)))
+    yield* step("continued", Effect.andThen(oldest().kill("SIGCONT"), Effect.sleep(afterMillis)))
+    return steps
+  }
+)
 
 const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const option = (name: keyof typeof defaults) => whole(options, name, defaults[name])
   const scaled = (name: keyof typeof defaults) => Math.ceil(option(name) * options.scale)
   const plan = { people: scaled("people"), streams: scaled("streams"), rate: scaled("rate"), seed: options.seed }
   const only = options.more.get("only")
-  if (only !== undefined && only !== "runner" && only !== "front") throw new RangeError(`--only must be runner or front, not "${only}"`)
+  if (only !== undefined && only !== "runner" && only !== "front") {
+    throw new RangeError(`--only must be runner or front, not "${only}"`)
+  }
 
   const log = yield* openLog(options)
   const warnedAt: Array<number> = []
@@ -64,9 +71,15 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const graph = yield* Traffic.populate(cluster.postgresUrl, plan)
   const ports = yield* Effect.all([findFreePort, findFreePort, findFreePort])
   let fronts = 0
-  const add = { runner: cluster.startRunner(), front: Effect.suspend(() => cluster.startFront({ port: ports[fronts++ % ports.length] })) }
+  const add = {
+    runner: cluster.startRunner(),
+    front: Effect.suspend(() => cluster.startFront({ port: ports[fronts++ % ports.length] }))
+  }
   yield* Effect.all([Effect.andThen(add.runner, add.runner), Effect.andThen(add.front, add.front)], { concurrency: 2 })
-  const url = yield* Balancer.start(ports.map((port) => `http://127.0.0.1:${port}`), plan.streams + plan.rate * frozenMillis / 1_000)
+  const url = yield* Balancer.start(
+    ports.map((port) => `http://127.0.0.1:${port}`),
+    plan.streams + plan.rate * frozenMillis / 1_000
+  )
   const traffic = yield* Traffic.start(url, graph, plan)
   yield* Effect.sleep(warmUpMillis)
 

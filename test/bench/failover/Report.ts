@@ -19,7 +19,8 @@ export interface Step {
 const pointMillis = 250
 const pauseMillisMax = 200
 
-const slowestOf = (requests: ReadonlyArray<Sample>): number => Math.ceil(requests.reduce((most, { millis }) => Math.max(most, millis), 0))
+const slowestOf = (requests: ReadonlyArray<Sample>): number =>
+  Math.ceil(requests.reduce((most, { millis }) => Math.max(most, millis), 0))
 
 const resultOf = (traffic: Traffic, { change, from, kind, to }: Step) => {
   const { errors, events, lost, repeated, requests } = traffic.between(from, to)
@@ -27,7 +28,18 @@ const resultOf = (traffic: Traffic, { change, from, kind, to }: Step) => {
     .map(([n, group]) => [n * pointMillis / 1_000, slowestOf(group)] as const)
     .sort(([a], [b]) => a - b)
   const slow = requests.filter(({ millis }) => millis >= pauseMillisMax).length
-  return { kind, change, requests: requests.length, errors, slow, slowest: slowestOf(requests), events, lost: lost.length, repeated: repeated.length, points }
+  return {
+    kind,
+    change,
+    requests: requests.length,
+    errors,
+    slow,
+    slowest: slowestOf(requests),
+    events,
+    lost: lost.length,
+    repeated: repeated.length,
+    points
+  }
 }
 
 type Result = ReturnType<typeof resultOf>
@@ -38,12 +50,18 @@ const chartOf = (kind: Kind, results: ReadonlyArray<Result>): Chart => ({
   title: `What clients notice when a ${kind} changes`,
   x: { label: "seconds after the change began" },
   y: { label: "slowest request, ms", isLog: true },
-  series: [...Map.groupBy(results, ({ change }) => change)].map(([label, same]) =>
-    ({ label, points: same.toSorted((a, b) => b.slowest - a.slowest)[0]!.points }))
+  series: [...Map.groupBy(results, ({ change }) => change)].map(([label, same]) => ({
+    label,
+    points: same.toSorted((a, b) => b.slowest - a.slowest)[0]!.points
+  }))
 })
 
-const below = (what: string, millis: number, limit: number): Goal =>
-  ({ what, goal: `< ${format(limit)} ms`, measured: millis === Infinity ? "never" : `${format(Math.ceil(millis))} ms`, isMet: millis < limit })
+const below = (what: string, millis: number, limit: number): Goal => ({
+  what,
+  goal: `< ${format(limit)} ms`,
+  measured: millis === Infinity ? "never" : `${format(Math.ceil(millis))} ms`,
+  isMet: millis < limit
+})
 
 const none = (what: string, counts: ReadonlyArray<number>): Goal => {
   const sum = counts.reduce((all, count) => all + count, 0)
@@ -54,28 +72,67 @@ const goalsOf = (kind: Kind, results: ReadonlyArray<Result>, noticedMillis: numb
   const planned = results.filter(({ change }) => change === "added" || change === "drained")
   const common = [
     none(`errors while ${kind}s are added and drained`, planned.map(({ errors }) => errors.length)),
-    below(`slowest request while ${kind}s are added and drained`, Math.max(...planned.map(({ slowest }) => slowest)), pauseMillisMax)
+    below(
+      `slowest request while ${kind}s are added and drained`,
+      Math.max(...planned.map(({ slowest }) => slowest)),
+      pauseMillisMax
+    )
   ]
-  if (kind === "front") return [...common, none("live events lost while fronts are added and drained", planned.map(({ lost }) => lost))]
+  if (kind === "front") {
+    return [...common, none("live events lost while fronts are added and drained", planned.map(({ lost }) => lost))]
+  }
   return [
     ...common,
-    below("slowest request after a runner is killed", results.find(({ change }) => change === "killed")!.slowest, 1_500),
+    below(
+      "slowest request after a runner is killed",
+      results.find(({ change }) => change === "killed")!.slowest,
+      1_500
+    ),
     below("a frozen runner is logged after", noticedMillis, 2_000),
     none("live events lost in all changes of runners", results.map(({ lost }) => lost))
   ]
 }
 
 /** `warnedAt` has the times at which a member logged that a runner does not answer. */
-export const failoverReport = (plan: Plan, steps: ReadonlyArray<Step>, traffic: Traffic, warnedAt: ReadonlyArray<number>): Report => {
+export const failoverReport = (
+  plan: Plan,
+  steps: ReadonlyArray<Step>,
+  traffic: Traffic,
+  warnedAt: ReadonlyArray<number>
+): Report => {
   const results = steps.map((step) => resultOf(traffic, step))
   const frozenAt = steps.find(({ change }) => change === "frozen")!.from
   const noticedMillis = (warnedAt.find((at) => at > frozenAt) ?? Infinity) - frozenAt
   const byKind = [...Map.groupBy(results, ({ kind }) => kind)]
   return {
     tables: [{
-      title: `${format(plan.rate)} requests/s of ${format(plan.people)} people, with ${format(plan.streams)} open streams`,
-      columns: ["member", "change", "requests", "errors", `over ${pauseMillisMax} ms`, "slowest, ms", "live events", "lost", "repeated"],
-      rows: results.map((one) => [one.kind, one.change, one.requests, one.errors.length, one.slow, one.slowest, one.events, one.lost, one.repeated])
+      title: `${format(plan.rate)} requests/s of ${format(plan.people)} people, with ${
+        format(plan.streams)
+      } open streams`,
+      columns: [
+        "member",
+        "change",
+        "requests",
+        "errors",
+        `over ${pauseMillisMax} ms`,
+        "slowest, ms",
+        "live events",
+        "lost",
+        "repeated"
+      ],
+      rows: results.map((
+        one
+      ) => [
+        one.kind,
+        one.change,
+        one.requests,
+        one.errors.length,
+        one.slow,
+        one.slowest,
+        one.events,
+        one.lost,
+        one.repeated
+      ])
     }],
     charts: byKind.map(([kind, own]) => chartOf(kind, own)),
     goals: byKind.flatMap(([kind, own]) => goalsOf(kind, own, noticedMillis)),

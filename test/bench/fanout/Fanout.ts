@@ -20,14 +20,19 @@ const prepare = Effect.fnUntraced(function*(options: BenchOptions) {
   const graph = Graph.authorsWithReaders({ authors, readers, mean: full.mean, seed: options.seed })
   const cluster = yield* BenchCluster.make(options)
   const postsPerAuthor = whole(options, "history", full.postsPerAuthor)
-  yield* BenchCluster.say(`${authors} authors, ${readers} readers, ${graph.followees.length} follows, ${postsPerAuthor} posts each`)
+  yield* BenchCluster.say(
+    `${authors} authors, ${readers} readers, ${graph.followees.length} follows, ${postsPerAuthor} posts each`
+  )
   const loaded = yield* loadGraph(cluster.postgresUrl, graph, {
     postsPerAccount: (i) => (i < authors ? postsPerAuthor : 0),
     seed: options.seed
   })
   const runners = yield* BenchCluster.startRunners(cluster, whole(options, "runners", full.runners))
   const member = yield* Member.join(cluster.postgresUrl)
-  const people = Array.from({ length: readers }, (_, i) => ({ id: loaded.ids[authors + i]!, no: loaded.nos[authors + i]! }))
+  const people = Array.from({ length: readers }, (_, i) => ({
+    id: loaded.ids[authors + i]!,
+    no: loaded.nos[authors + i]!
+  }))
   let read = 0
   const started = performance.now()
   yield* member.makeResident(people, (count) => {
@@ -54,7 +59,13 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   })
   yield* publishing(whole(options, "warm", Math.min(full.warm, 2 * options.seconds)), "warm")
   const figure: PublishFigure = yield* options.isProfiled
-    ? profiled(runners.map(({ pid }) => pid), cluster.probeFolder, "fanout", options.out, publishing(options.seconds, "run"))
+    ? profiled(
+      runners.map(({ pid }) => pid),
+      cluster.probeFolder,
+      "fanout",
+      options.out,
+      publishing(options.seconds, "run")
+    )
     : publishing(options.seconds, "run")
   yield* BenchCluster.say(`comparing ${sampleSize} timelines with the join`)
   const checked = yield* checkSample(cluster.postgresUrl, member, people, sampleSize, options.seed)

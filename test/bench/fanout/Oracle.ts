@@ -14,8 +14,10 @@ const onDatabase = <A, E>(postgresUrl: string, use: (sql: PgClient.PgClient) => 
   )
 
 export const outboxRows = (postgresUrl: string) =>
-  onDatabase(postgresUrl, (sql) =>
-    Effect.map(sql<{ rows: number }>`SELECT count(*)::int AS rows FROM outbox`, (found) => found[0]!.rows))
+  onDatabase(
+    postgresUrl,
+    (sql) => Effect.map(sql<{ rows: number }>`SELECT count(*)::int AS rows FROM outbox`, (found) => found[0]!.rows)
+  )
 
 const joined = (sql: PgClient.PgClient, reader: bigint) =>
   Effect.map(
@@ -27,7 +29,13 @@ const joined = (sql: PgClient.PgClient, reader: bigint) =>
   )
 
 /** Fails at the first timeline that differs. Returns the number of compared timelines. */
-export const checkSample = (postgresUrl: string, member: Member, people: ReadonlyArray<Reader>, size: number, seed: number) =>
+export const checkSample = (
+  postgresUrl: string,
+  member: Member,
+  people: ReadonlyArray<Reader>,
+  size: number,
+  seed: number
+) =>
   onDatabase(postgresUrl, (sql) => {
     const random = Seeded.make(seed)
     const sample = Array.from({ length: Math.min(size, people.length) }, () => random.pick(people))
@@ -37,7 +45,11 @@ export const checkSample = (postgresUrl: string, member: Member, people: Readonl
       if (found.length === expected.length && found.every((id, i) => id === expected[i])) return
       const first = expected.findIndex((id, i) => id !== found[i])
       return yield* Effect.fail(
-        new Error(`the timeline of ${reader.id} differs from the join at ${first}: ${found[first]} instead of ${expected[first]}`)
+        new Error(
+          `the timeline of ${reader.id} differs from the join at ${first}: ${found[first]} instead of ${
+            expected[first]
+          }`
+        )
       )
     })
     return Effect.as(Effect.forEach(sample, checkOne, { discard: true }), sample.length)

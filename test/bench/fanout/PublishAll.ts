@@ -1,8 +1,8 @@
 /** Publishes as fast as the cluster accepts posts, and waits until the last timeline has the last post. */
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
-import * as Metrics from "../cluster/Metrics.ts"
 import type { Member } from "../cluster/Member.ts"
+import * as Metrics from "../cluster/Metrics.ts"
 import * as Histogram from "../harness/Histogram.ts"
 import { processCpu, type Watched } from "../harness/ProcessCpu.ts"
 import { outboxRows } from "./Oracle.ts"
@@ -57,33 +57,41 @@ const publish = (options: PublishOptions, seconds: number, run: string) =>
       )
     })
     const loop = Effect.repeat(one, { while: () => performance.now() < end })
-    yield* Effect.forEach(Array.from({ length: options.inFlight }), () => loop, { concurrency: "unbounded", discard: true })
+    yield* Effect.forEach(Array.from({ length: options.inFlight }), () => loop, {
+      concurrency: "unbounded",
+      discard: true
+    })
     return { posts, expected, started, publishSeconds: (performance.now() - started) / 1000, latency }
   })
 
 /** `run` makes the request keys of this run unique. */
-export const publishAll = (options: PublishOptions) => (seconds: number, run: string): Effect.Effect<PublishFigure, unknown> =>
-  Effect.gen(function*() {
-    const { runners } = options
-    const deliveries = Metrics.total(runners, "rookery_deliveries_total")
-    const batches = Metrics.total(runners, "rookery_delivery_batches_total")
-    const [deliveredBefore, batchesBefore] = yield* Effect.all([deliveries, batches])
-    const cpuBefore = yield* processCpu(options.watched)
-    const { expected, latency, posts, publishSeconds, started } = yield* publish(options, seconds, run)
-    const isDelivered = Effect.map(deliveries, (now) => now - deliveredBefore >= expected)
-    yield* Metrics.until(`${expected} deliveries`, drainSecondsMax, pollMillis, isDelivered)
-    const totalSeconds = (performance.now() - started) / 1000
-    const cpuAfter = yield* processCpu(options.watched)
-    yield* Metrics.until("an empty outbox", drainSecondsMax, 100,
-      Effect.map(outboxRows(options.postgresUrl), (rows) => rows === 0))
-    return {
-      posts,
-      expected,
-      deliveries: (yield* deliveries) - deliveredBefore,
-      batches: (yield* batches) - batchesBefore,
-      publishSeconds,
-      totalSeconds,
-      acknowledged: Histogram.summary(latency),
-      cpu: Object.fromEntries(Object.entries(cpuAfter).map(([name, now]) => [name, now - (cpuBefore[name] ?? 0)]))
-    }
-  })
+export const publishAll =
+  (options: PublishOptions) => (seconds: number, run: string): Effect.Effect<PublishFigure, unknown> =>
+    Effect.gen(function*() {
+      const { runners } = options
+      const deliveries = Metrics.total(runners, "rookery_deliveries_total")
+      const batches = Metrics.total(runners, "rookery_delivery_batches_total")
+      const [deliveredBefore, batchesBefore] = yield* Effect.all([deliveries, batches])
+      const cpuBefore = yield* processCpu(options.watched)
+      const { expected, latency, posts, publishSeconds, started } = yield* publish(options, seconds, run)
+      const isDelivered = Effect.map(deliveries, (now) => now - deliveredBefore >= expected)
+      yield* Metrics.until(`${expected} deliveries`, drainSecondsMax, pollMillis, isDelivered)
+      const totalSeconds = (performance.now() - started) / 1000
+      const cpuAfter = yield* processCpu(options.watched)
+      yield* Metrics.until(
+        "an empty outbox",
+        drainSecondsMax,
+        100,
+        Effect.map(outboxRows(options.postgresUrl), (rows) => rows === 0)
+      )
+      return {
+        posts,
+        expected,
+        deliveries: (yield* deliveries) - deliveredBefore,
+        batches: (yield* batches) - batchesBefore,
+        publishSeconds,
+        totalSeconds,
+        acknowledged: Histogram.summary(latency),
+        cpu: Object.fromEntries(Object.entries(cpuAfter).map(([name, now]) => [name, now - (cpuBefore[name] ?? 0)]))
+      }
+    })

@@ -18,7 +18,9 @@ const goalPerSecond = 500_000
 const thousands = (value: number): string => Math.round(value).toLocaleString("en-GB")
 
 const rookeryTable = ({ authors, checked, figure, readers, runners }: FanoutResult): Table => ({
-  title: `Rookery: ${runners} runner processes, ${thousands(readers)} resident timelines, ${thousands(authors)} authors`,
+  title: `Rookery: ${runners} runner processes, ${thousands(readers)} resident timelines, ${
+    thousands(authors)
+  } authors`,
   columns: ["measured", "value"],
   rows: [
     ["posts acknowledged", figure.posts],
@@ -31,13 +33,19 @@ const rookeryTable = ({ authors, checked, figure, readers, runners }: FanoutResu
     ["acknowledged p99 ms", figure.acknowledged.p99],
     ["messages a post", figure.batches / figure.posts],
     ["timelines equal to the join", checked],
-    ...Object.entries(figure.cpu).map(([name, seconds]) => [`CPU ${name}, cores`, seconds / figure.totalSeconds] as const)
+    ...Object.entries(figure.cpu).map(([name, seconds]) =>
+      [`CPU ${name}, cores`, seconds / figure.totalSeconds] as const
+    )
   ]
 })
 
 const costsOf = ({ cpu, deliveries }: PublishFigure): Costs => ({
   unit: "delivery",
-  micros: Object.fromEntries(Object.entries(cpu).filter(([name]) => name !== "client").map(([name, seconds]) => [name, seconds * 1e6 / deliveries]))
+  micros: Object.fromEntries(
+    Object.entries(cpu).filter(([name]) => name !== "client").map((
+      [name, seconds]
+    ) => [name, seconds * 1e6 / deliveries])
+  )
 })
 
 interface RedisBaseline {

@@ -19,12 +19,18 @@ export const measureCost = Effect.fnUntraced(function*({ watched }: TestBed, pla
   const after = yield* processCpu(watched)
   const answered = kinds.reduce((sum, kind) => sum + result.kinds[kind].good, 0)
   const { rate, seconds } = plan
-  return { plan: { rate, seconds }, result, costs: { unit: "request", micros: microsOf(before, after, answered) } } satisfies CostResult
+  return {
+    plan: { rate, seconds },
+    result,
+    costs: { unit: "request", micros: microsOf(before, after, answered) }
+  } satisfies CostResult
 })
 
 export const costReport = ({ costs, plan, result }: CostResult): Report => ({
   tables: [{
-    title: `CPU time of a request, µs: ${plan.rate} requests/s planned, ${Math.round(result.goodPerSecond)} answered, ${result.unsent} unsent`,
+    title: `CPU time of a request, µs: ${plan.rate} requests/s planned, ${
+      Math.round(result.goodPerSecond)
+    } answered, ${result.unsent} unsent`,
     columns: ["process", "µs"],
     rows: Object.entries(costs.micros)
   }],

@@ -14,25 +14,35 @@ import { feedReport } from "./Report.ts"
 import { runStep, type Step, steps } from "./Steps.ts"
 
 /**
- * The number of connections limits the requests in flight. With 64 connections and 30 ms each, the generator sent at most 2,130 a second, however
- * fast the server was. Real users have one connection each.
+ * The number of connections limits the requests in flight. With 64 connections and 30 ms each, the generator sent at
+ * most 2,130 a second, however fast the server was. Real users have one connection each.
  */
-const full = { accounts: 20_000, followsMin: 100, followsMax: 400, history: 20, runners: 1, fronts: 1, connections: 512, warm: 180, half: 30 }
+const full = {
+  accounts: 20_000,
+  followsMin: 100,
+  followsMax: 400,
+  history: 20,
+  runners: 1,
+  fronts: 1,
+  connections: 512,
+  warm: 180,
+  half: 30
+}
 export const mixed: LoadPlan["mix"] = { home: 0.6, user: 0.3, post: 0.1, list: 0 }
 const writesOnly: LoadPlan["mix"] = { home: 0, user: 0, post: 1, list: 0 }
 const mixedRates = [500, 1_000, 1_500, 2_000, 2_500, 3_000, 3_500, 4_000, 5_000, 6_000, 8_000]
 const writeRates = [250, 500, 750, 1_000, 1_250, 1_500, 2_000, 3_000]
 
 /**
- * Requests/s while warming up. V8 compiles code, and caches fill as in a running server. At the end most users have read their timelines and most
- * authors have posted once. The table shows what is still missing from the caches.
+ * Requests/s while warming up. V8 compiles code, and caches fill as in a running server. At the end most users have
+ * read their timelines and most authors have posted once. The table shows what is still missing from the caches.
  */
 const warmRate = 1_000
 
 /**
- * Seconds before the measurement at half of saturation. The overloaded server finishes its remaining work in this time, such as fan-outs and
- * abandoned requests.
- * This step is longer than the others, so that it includes collections of a whole heap. A step of 5 s may or may not have one.
+ * Seconds before the measurement at half of saturation. The overloaded server finishes its remaining work in this time,
+ * such as fan-outs and abandoned requests. This step is longer than the others, so that it includes collections of a
+ * whole heap. A step of 5 s may or may not have one.
  */
 const settleSeconds = 10
 
@@ -51,36 +61,50 @@ const measureAlone = (postgresUrl: string, accounts: ReadonlyArray<bigint>, { se
   )
 
 /** Starts a cluster with people, follows and old posts, and with every home timeline in memory. */
-export const prepare = Effect.fnUntraced(function*(options: BenchOptions, withBaseline: boolean, runnerEnv: Readonly<Record<string, string>> = {}) {
-  const accounts = whole(options, "accounts", Math.round(full.accounts * options.scale))
-  const { followsMax, followsMin } = full
-  const graph = Graph.socialGraph({ accounts, followsMin, followsMax, seed: options.seed })
-  const followers = Graph.followerCounts(graph)
-  const pulled = followers.filter((count) => count >= 10_000).length
-  const cluster = yield* BenchCluster.make(options)
-  yield* BenchCluster.say(`${accounts} accounts, ${graph.followees.length} follows, ${pulled} authors past the threshold`)
-  const loaded = yield* loadGraph(cluster.postgresUrl, graph, {
-    postsPerAccount: () => full.history,
-    token: tokenOf,
-    seed: options.seed
-  })
-  const ids = Array.from(loaded.ids)
-  const lateral = withBaseline ? yield* measureAlone(cluster.postgresUrl, ids, options) : []
-  const runners = yield* BenchCluster.startRunners(cluster, whole(options, "runners", full.runners), runnerEnv)
-  const fronts = yield* Effect.forEach(Array.from({ length: full.fronts }), () => cluster.startFront({ env: options.more.get("limits") === "on" ? limitsOn : {} }))
-  const member = yield* Member.join(cluster.postgresUrl)
-  yield* member.makeResident(ids.map((id, i) => ({ id, no: loaded.nos[i]! })), () => {})
-  yield* BenchCluster.say("every timeline is resident")
-  const people = ids.map((id, i) => ({ accountId: String(id), token: tokenOf(i) }))
-  const members = [...runners, ...fronts]
-  const target = {
-    port: Number(new URL(fronts[0]!.url).port),
-    people,
-    connections: whole(options, "connections", full.connections),
-    seconds: options.seconds
+export const prepare = Effect.fnUntraced(
+  function*(options: BenchOptions, withBaseline: boolean, runnerEnv: Readonly<Record<string, string>> = {}) {
+    const accounts = whole(options, "accounts", Math.round(full.accounts * options.scale))
+    const { followsMax, followsMin } = full
+    const graph = Graph.socialGraph({ accounts, followsMin, followsMax, seed: options.seed })
+    const followers = Graph.followerCounts(graph)
+    const pulled = followers.filter((count) => count >= 10_000).length
+    const cluster = yield* BenchCluster.make(options)
+    yield* BenchCluster.say(
+      `${accounts} accounts, ${graph.followees.length} follows, ${pulled} authors past the threshold`
+    )
+    const loaded = yield* loadGraph(cluster.postgresUrl, graph, {
+      postsPerAccount: () => full.history,
+      token: tokenOf,
+      seed: options.seed
+    })
+    const ids = Array.from(loaded.ids)
+    const lateral = withBaseline ? yield* measureAlone(cluster.postgresUrl, ids, options) : []
+    const runners = yield* BenchCluster.startRunners(cluster, whole(options, "runners", full.runners), runnerEnv)
+    const fronts = yield* Effect.forEach(
+      Array.from({ length: full.fronts }),
+      () => cluster.startFront({ env: options.more.get("limits") === "on" ? limitsOn : {} })
+    )
+    const member = yield* Member.join(cluster.postgresUrl)
+    yield* member.makeResident(ids.map((id, i) => ({ id, no: loaded.nos[i]! })), () => {})
+    yield* BenchCluster.say("every timeline is resident")
+    const people = ids.map((id, i) => ({ accountId: String(id), token: tokenOf(i) }))
+    const members = [...runners, ...fronts]
+    const target = {
+      port: Number(new URL(fronts[0]!.url).port),
+      people,
+      connections: whole(options, "connections", full.connections),
+      seconds: options.seconds
+    }
+    return {
+      accounts,
+      bed: { members, watched: BenchCluster.watched(cluster, members) },
+      cluster,
+      lateral,
+      pulled,
+      target
+    }
   }
-  return { accounts, bed: { members, watched: BenchCluster.watched(cluster, members) }, cluster, lateral, pulled, target }
-})
+)
 
 const ratesOf = (options: BenchOptions, name: string, otherwise: ReadonlyArray<number>): ReadonlyArray<number> => {
   const rates = options.more.get(name)?.split(",").map(Number) ?? otherwise
@@ -127,7 +151,9 @@ const measureAtRate = Effect.fnUntraced(function*(options: BenchOptions) {
   yield* BenchCluster.say("warming up")
   yield* runLoad({ ...plan, seconds: whole(options, "warm", fixedWarm), seed: options.seed + 1 })
   const cost = measureCost(bed, { ...plan, seed: options.seed })
-  return yield* options.isProfiled ? profiled(bed.members.map(({ pid }) => pid), cluster.probeFolder, "feed-rate", options.out, cost) : cost
+  return yield* options.isProfiled
+    ? profiled(bed.members.map(({ pid }) => pid), cluster.probeFolder, "feed-rate", options.out, cost)
+    : cost
 })
 
 export const feed: Bench = {
@@ -144,7 +170,8 @@ export const feed: Bench = {
     connections: `connections of the load generator (${full.connections})`,
     runners: `runner processes (${full.runners})`
   },
-  run: (options) => options.more.has("rate")
-    ? Effect.map(Effect.scoped(measureAtRate(options)), costReport)
-    : Effect.map(Effect.scoped(measure(options)), feedReport)
+  run: (options) =>
+    options.more.has("rate")
+      ? Effect.map(Effect.scoped(measureAtRate(options)), costReport)
+      : Effect.map(Effect.scoped(measure(options)), feedReport)
 }

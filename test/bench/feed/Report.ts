@@ -13,7 +13,8 @@ const homeGoal = 2_000
 const p99Goal = 50
 const writeGoal = 1_000
 
-const cpuOf = (step: Step): string => Object.entries(step.cpu).map(([name, cores]) => `${name} ${cores.toFixed(2)}`).join(", ")
+const cpuOf = (step: Step): string =>
+  Object.entries(step.cpu).map(([name, cores]) => `${name} ${cores.toFixed(2)}`).join(", ")
 
 const badOf = (step: Step): number => kinds.reduce((sum, kind) => sum + step.result.kinds[kind].bad, 0)
 
@@ -23,7 +24,23 @@ const homePerSecond = (step: Step): number => step.result.goodPerSecond * 0.6
 
 const mixedTable = (title: string, steps: ReadonlyArray<Step>): Table => ({
   title,
-  columns: ["planned/s", "answered/s", "home/s", "home p50", "home p99", "user p50", "user p99", "post p50", "post p99", "failed", "unsent", "cold/s: windows", "renderings", "followers", "cores"],
+  columns: [
+    "planned/s",
+    "answered/s",
+    "home/s",
+    "home p50",
+    "home p99",
+    "user p50",
+    "user p99",
+    "post p50",
+    "post p99",
+    "failed",
+    "unsent",
+    "cold/s: windows",
+    "renderings",
+    "followers",
+    "cores"
+  ],
   rows: steps.map((step) => [
     Math.round(step.rate),
     step.result.goodPerSecond,
@@ -41,7 +58,16 @@ const writeTable = (steps: ReadonlyArray<Step>): Table => ({
   columns: ["planned/s", "acknowledged/s", "p50", "p99", "failed", "unsent", "cold/s: followers", "cores"],
   rows: steps.map((step) => {
     const { latency } = step.result.kinds.post
-    return [step.rate, step.result.goodPerSecond, latency.p50, latency.p99, badOf(step), step.result.unsent, step.cold.followers, cpuOf(step)]
+    return [
+      step.rate,
+      step.result.goodPerSecond,
+      latency.p50,
+      latency.p99,
+      badOf(step),
+      step.result.unsent,
+      step.cold.followers,
+      cpuOf(step)
+    ]
   })
 })
 
@@ -54,7 +80,8 @@ const latencyChart = (name: string, title: string, steps: ReadonlyArray<Step>, s
     (["p50", "p99"] as const).map((at) => ({
       label: `${kind} ${at}`,
       points: steps.map((step) => [step.rate, step.result.kinds[kind].latency[at]] as const)
-    })))
+    }))
+  )
 })
 
 const best = (steps: ReadonlyArray<Step>): number => Math.max(...steps.map((step) => step.result.goodPerSecond))
@@ -64,14 +91,24 @@ const goalsOf = (result: FeedResult): Array<Goal> => {
   const writes = best(result.writes)
   const { p99 } = result.half.result.kinds.home.latency
   return [
-    { what: "home reads/s", goal: `≥ ${format(homeGoal)}`, measured: format(Math.round(home)), isMet: home >= homeGoal },
+    {
+      what: "home reads/s",
+      goal: `≥ ${format(homeGoal)}`,
+      measured: format(Math.round(home)),
+      isMet: home >= homeGoal
+    },
     {
       what: `home p99 at ${format(Math.round(result.half.rate))} requests/s, half of saturation`,
       goal: `< ${p99Goal} ms`,
       measured: `${format(p99)} ms`,
       isMet: p99 < p99Goal
     },
-    { what: "acknowledged posts/s", goal: `≥ ${format(writeGoal)}`, measured: format(Math.round(writes)), isMet: writes >= writeGoal }
+    {
+      what: "acknowledged posts/s",
+      goal: `≥ ${format(writeGoal)}`,
+      measured: format(Math.round(writes)),
+      isMet: writes >= writeGoal
+    }
   ]
 }
 
@@ -87,7 +124,9 @@ export const feedReport = (result: FeedResult): Report => {
       mixedTable("At half of saturation", [result.half]),
       writeTable(result.writes),
       lateralTable(result.lateral),
-      ...(faults.length === 0 ? [] : [{ title: "Wrong answers", columns: ["what"], rows: faults.map((fault) => [fault]) }])
+      ...(faults.length === 0
+        ? []
+        : [{ title: "Wrong answers", columns: ["what"], rows: faults.map((fault) => [fault]) }])
     ],
     charts: [
       latencyChart("mixed", "60 % home, 30 % user timeline, 10 % posts", result.mixed, kinds),

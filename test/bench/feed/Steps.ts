@@ -43,11 +43,21 @@ const coldTotals = (bed: TestBed) =>
   })
 
 /** Returns the growth of each value per second. */
-const growth = <K extends string>(before: Readonly<Record<K, number>>, after: Readonly<Record<K, number>>, seconds: number) =>
-  Object.fromEntries(Object.entries<number>(after).map(([name, now]) =>
-    [name, (now - (before[name as K] ?? 0)) / seconds])) as Record<K, number>
+const growth = <K extends string>(
+  before: Readonly<Record<K, number>>,
+  after: Readonly<Record<K, number>>,
+  seconds: number
+) =>
+  Object.fromEntries(
+    Object.entries<number>(after).map(([name, now]) => [name, (now - (before[name as K] ?? 0)) / seconds])
+  ) as Record<K, number>
 
-export const runStep = (bed: TestBed, target: Target, rate: number, warmSeconds = defaultWarmSeconds): Effect.Effect<Step, Error> =>
+export const runStep = (
+  bed: TestBed,
+  target: Target,
+  rate: number,
+  warmSeconds = defaultWarmSeconds
+): Effect.Effect<Step, Error> =>
   Effect.gen(function*() {
     const coldBefore = yield* coldTotals(bed)
     const before = yield* processCpu(bed.watched)
@@ -57,9 +67,11 @@ export const runStep = (bed: TestBed, target: Target, rate: number, warmSeconds 
     const { client: _, ...used } = growth(before, yield* processCpu(bed.watched), seconds)
     const cold = growth(coldBefore, yield* coldTotals(bed), seconds)
     const { p50, p99 } = result.kinds[target.mix.home > 0 ? "home" : "post"].latency
-    yield* say(`${Math.round(rate)}/s: ${Math.round(result.goodPerSecond)}/s answered, p50 ${p50.toFixed(1)} ms, ` +
-      `p99 ${p99.toFixed(1)} ms, ${result.unsent} left unsent` +
-      (result.faults.length === 0 ? "" : `, FAULTS: ${result.faults.join("; ")}`))
+    yield* say(
+      `${Math.round(rate)}/s: ${Math.round(result.goodPerSecond)}/s answered, p50 ${p50.toFixed(1)} ms, ` +
+        `p99 ${p99.toFixed(1)} ms, ${result.unsent} left unsent` +
+        (result.faults.length === 0 ? "" : `, FAULTS: ${result.faults.join("; ")}`)
+    )
     return { rate, result, cpu: { ...used, generator: result.generatorCpu }, cold }
   })
 

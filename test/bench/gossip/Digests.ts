@@ -1,7 +1,9 @@
-/** Measures digests of a day with millions of posts: of the whole day, of a limited number of rows, and part by part. */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as ReplicationRequests from "@rookery/datacenters/messages/ReplicationRequests"
+/**
+ * Measures digests of a day with millions of posts: of the whole day, of a limited number of rows, and part by part.
+ */
 import { type GossipKind, type GossipRange, GossipStore } from "@rookery/datacenters/gossip/GossipStore"
+import * as ReplicationRequests from "@rookery/datacenters/messages/ReplicationRequests"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
@@ -43,10 +45,16 @@ const makePosts = (sql: SqlClient.SqlClient, from: number, places: number, step:
         sql`SELECT set_config('rookery.quiet', 'on', true)`,
         sql`
           INSERT INTO posts (id, author, author_no, visibility, text, mentions)
-          SELECT ((${BigInt(from)}::bigint + n * ${day}::bigint / ${places}::int) << 22) | ${sql.literal(machineOf)} | (n % 4096),
-            (1::bigint << 22) | ${sql.literal(machineOf)}, 1, CASE WHEN n % ${directEach}::int = 0 THEN 3 ELSE 0 END, ${sql.literal(words)},
+          SELECT ((${BigInt(from)}::bigint + n * ${day}::bigint / ${places}::int) << 22) | ${
+            sql.literal(machineOf)
+          } | (n % 4096),
+            (1::bigint << 22) | ${sql.literal(machineOf)}, 1, CASE WHEN n % ${directEach}::int = 0 THEN 3 ELSE 0 END, ${
+              sql.literal(words)
+            },
             CASE WHEN n % ${directEach}::int = 0 THEN jsonb_build_array(jsonb_build_object('id', ((1::bigint << 22) | (1 << 12))::text)) END
-          FROM generate_series(${at + offset}::bigint, ${Math.min(places, at + insertedAtOnce * step) - 1}::bigint, ${step}::bigint) n`
+          FROM generate_series(${at + offset}::bigint, ${
+            Math.min(places, at + insertedAtOnce * step) - 1
+          }::bigint, ${step}::bigint) n`
       ))
     }
   })
@@ -60,9 +68,20 @@ const timed = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
 const compared = (posts: number, kind: GossipKind, from: number) =>
   Effect.gen(function*() {
     const gossip = yield* GossipStore
-    const range: GossipRange = { kind, origin: 1, asker: 0, from: BigInt(from) << 22n, to: BigInt(from + day) << 22n, deletedAfter: 0 }
+    const range: GossipRange = {
+      kind,
+      origin: 1,
+      asker: 0,
+      from: BigInt(from) << 22n,
+      to: BigInt(from + day) << 22n,
+      deletedAfter: 0
+    }
     const step = (range.to - range.from) / BigInt(partsMax)
-    const partOf = (i: number) => ({ ...range, from: range.from + BigInt(i) * step, to: range.from + BigInt(i + 1) * step })
+    const partOf = (i: number) => ({
+      ...range,
+      from: range.from + BigInt(i) * step,
+      to: range.from + BigInt(i + 1) * step
+    })
     const whole = yield* Effect.catch(timed(gossip.digest(range, 1_000_000_000)), () => Effect.succeed(undefined))
     const bounded = yield* timed(gossip.digest(range, ReplicationRequests.digestRowsMax))
     let count = 0
@@ -70,8 +89,19 @@ const compared = (posts: number, kind: GossipKind, from: number) =>
       Effect.map(gossip.digest(part, ReplicationRequests.digestRowsMax), (digest) => {
         count += digest.count
       })
-    const parts = yield* Effect.forEach(Array.from({ length: partsMax }, (_, i) => partOf(i)), (part) => timed(digestPart(part)))
-    const figure: DigestFigure = { posts, kind, count, whole, bounded, parts: parts.reduce((sum, millis) => sum + millis, 0), partMax: Math.max(...parts) }
+    const parts = yield* Effect.forEach(
+      Array.from({ length: partsMax }, (_, i) => partOf(i)),
+      (part) => timed(digestPart(part))
+    )
+    const figure: DigestFigure = {
+      posts,
+      kind,
+      count,
+      whole,
+      bounded,
+      parts: parts.reduce((sum, millis) => sum + millis, 0),
+      partMax: Math.max(...parts)
+    }
     return figure
   })
 

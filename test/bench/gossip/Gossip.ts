@@ -1,8 +1,8 @@
 /** Measures how many announcements per second a datacenter applies, from received bytes to the commit. */
 import * as Datacenters from "@rookery/datacenters/Datacenters"
 import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
-import * as Gossip from "@rookery/datacenters/postgres/GossipStorePostgres"
 import * as GossipMessage from "@rookery/datacenters/messages/GossipMessage"
+import * as Gossip from "@rookery/datacenters/postgres/GossipStorePostgres"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
@@ -33,7 +33,11 @@ const tombstoneMillis = 90 * 86_400_000
 
 const database = Effect.gen(function*() {
   const client = yield* Embedded.database
-  const gossip = Gossip.layer({ datacenters: topology, shardOf: (id) => 1 + Number(BigInt(id) % 127n), tombstoneMillis })
+  const gossip = Gossip.layer({
+    datacenters: topology,
+    shardOf: (id) => 1 + Number(BigInt(id) % 127n),
+    tombstoneMillis
+  })
   return yield* Layer.build(Layer.provideMerge(gossip, client))
 })
 
@@ -56,15 +60,25 @@ const applyAll = (gossip: GossipStore["Service"], origin: number, messages: Read
     return count
   })
 
-const measureOnce = (origins: number, each: number, posts: number, random: Seeded.Seeded): Effect.Effect<GossipFigure, unknown, GossipStore | SqlClient.SqlClient> =>
+const measureOnce = (
+  origins: number,
+  each: number,
+  posts: number,
+  random: Seeded.Seeded
+): Effect.Effect<GossipFigure, unknown, GossipStore | SqlClient.SqlClient> =>
   Effect.gen(function*() {
     const sql = yield* SqlClient.SqlClient
     const gossip = yield* GossipStore
     yield* sql`TRUNCATE outbox`
-    const batches = Array.from({ length: origins }, (_, i) => RemoteChanges.announcements(topology, i + 1, posts / origins, random))
+    const batches = Array.from(
+      { length: origins },
+      (_, i) => RemoteChanges.announcements(topology, i + 1, posts / origins, random)
+    )
     const bytes = batches.flat().reduce((sum, message) => sum + message.length, 0)
     const start = performance.now()
-    const counts = yield* Effect.all(batches.map((messages, i) => applyAll(gossip, i + 1, messages, each)), { concurrency: origins })
+    const counts = yield* Effect.all(batches.map((messages, i) => applyAll(gossip, i + 1, messages, each)), {
+      concurrency: origins
+    })
     const seconds = (performance.now() - start) / 1_000
     const count = counts.reduce((sum, of) => sum + of, 0)
     const [left] = yield* sql<{ n: bigint }>`SELECT count(*) AS n FROM outbox`
@@ -83,7 +97,15 @@ const measureBare = (posts: number, random: Seeded.Seeded) =>
 
 const comparing = (figures: ReadonlyArray<Digests.DigestFigure>): Table => ({
   title: "Digests of a day, ms",
-  columns: ["posts of the day", "kind", "compared posts", "whole day", "maximum number of rows", "64 parts", "slowest part"],
+  columns: [
+    "posts of the day",
+    "kind",
+    "compared posts",
+    "whole day",
+    "maximum number of rows",
+    "64 parts",
+    "slowest part"
+  ],
   rows: figures.map(({ bounded, count, kind, partMax, parts, posts, whole }) => [
     posts,
     kind,
@@ -116,11 +138,30 @@ const run = (options: BenchOptions) =>
     return {
       tables: [comparing(digests), {
         title: "Announcements applied by one datacenter, from bytes to the commit",
-        columns: ["origins", "messages a transaction, 500 posts each", "announcements/s", "bytes each", "rows of fan-out"],
-        rows: figures.map((figure) => [figure.origins, figure.messages, figure.announcementsPerSecond, Math.round(figure.bytesPerAnnouncement * 10) / 10, figure.fanouts])
+        columns: [
+          "origins",
+          "messages a transaction, 500 posts each",
+          "announcements/s",
+          "bytes each",
+          "rows of fan-out"
+        ],
+        rows: figures.map((
+          figure
+        ) => [
+          figure.origins,
+          figure.messages,
+          figure.announcementsPerSecond,
+          Math.round(figure.bytesPerAnnouncement * 10) / 10,
+          figure.fanouts
+        ])
       }, Bare.bareTable(bare)],
       charts: [],
-      goals: [{ what: "announcements applied and committed per second", goal: `≥ ${goal}`, measured: `${best}`, isMet: best >= goal }],
+      goals: [{
+        what: "announcements applied and committed per second",
+        goal: `≥ ${goal}`,
+        measured: `${best}`,
+        isMet: best >= goal
+      }],
       data: { figures, bare, digests }
     }
   })

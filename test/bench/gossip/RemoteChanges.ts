@@ -1,10 +1,10 @@
 /** Makes the accounts of other datacenters, and announcements as a busy network sends them. */
 import type { Datacenters } from "@rookery/datacenters/Datacenters"
+import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
+import * as GossipMessage from "@rookery/datacenters/messages/GossipMessage"
 import type { ReplicatedChange } from "@rookery/datacenters/messages/ReplicatedChange"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as GossipMessage from "@rookery/datacenters/messages/GossipMessage"
-import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
 import type * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -17,7 +17,8 @@ const followedShare = 0.3
 const replyShare = 0.3
 const repostShare = 0.15
 
-const authorId = (origin: number, n: number) => Snowflake.make(Date.UTC(2026, 0, 1) + n, 100 * origin + 1, 0) as AccountId
+const authorId = (origin: number, n: number) =>
+  Snowflake.make(Date.UTC(2026, 0, 1) + n, 100 * origin + 1, 0) as AccountId
 
 const profile = (origin: number, n: number): ReplicatedChange => ({
   _tag: "Account",
@@ -36,8 +37,7 @@ const profile = (origin: number, n: number): ReplicatedChange => ({
   gone: false
 })
 
-const makeReaders = (sql: SqlClient.SqlClient) =>
-  sql`
+const makeReaders = (sql: SqlClient.SqlClient) => sql`
     WITH made AS (
       INSERT INTO accounts (id, shard, username, username_key)
       SELECT ((i::bigint + 1000000) << 22) | (1 << 12), 1 + i % 127, 'own' || i, 'own' || i FROM generate_series(1, ${readers}) i
@@ -46,10 +46,11 @@ const makeReaders = (sql: SqlClient.SqlClient) =>
     INSERT INTO readers (account) SELECT id FROM made`
 
 /** Adds one local follower to each followed author. The number of followers does not affect an announcement. */
-const makeFollowers = (sql: SqlClient.SqlClient, share: number) =>
-  sql`
+const makeFollowers = (sql: SqlClient.SqlClient, share: number) => sql`
     WITH chosen AS MATERIALIZED (
-      SELECT w.account, w.no FROM authors w WHERE is_remote(w.account) AND (hashint8(w.account) & 1023) < ${Math.round(share * 1024)}
+      SELECT w.account, w.no FROM authors w WHERE is_remote(w.account) AND (hashint8(w.account) & 1023) < ${
+        Math.round(share * 1024)
+      }
     ), own AS MATERIALIZED (SELECT id, no, shard, row_number() OVER () - 1 AS n FROM accounts WHERE NOT remote), edges AS (
       INSERT INTO follows (follower, followee, follower_no, followee_no, follower_shard, active)
       SELECT own.id, c.account, own.no, c.no, own.shard, true FROM chosen c JOIN own ON own.n = c.no % ${readers}
@@ -73,7 +74,12 @@ export const insertPeople = (datacenters: Datacenters) =>
 let minted = 0
 
 /** Returns messages with `count` announcements. Each call makes new posts. */
-export const announcements = (datacenters: Datacenters, origin: number, count: number, random: Seeded.Seeded): ReadonlyArray<Uint8Array> => {
+export const announcements = (
+  datacenters: Datacenters,
+  origin: number,
+  count: number,
+  random: Seeded.Seeded
+): ReadonlyArray<Uint8Array> => {
   const now = Date.now() - 60_000
   const facts = Array.from({ length: count }, (): ReplicatedChange => {
     minted++

@@ -1,11 +1,14 @@
-/** Measures how long influence and communities of a whole follow graph take, how much memory they need, and how long an export takes. */
+/**
+ * Measures how long influence and communities of a whole follow graph take, how much memory they need, and how long an
+ * export takes.
+ */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { work } from "@rookery/graph/jobs/GraphJob"
-import { GraphRunStore } from "@rookery/store/graph/GraphRunStore"
-import { exportFollows } from "@rookery/store/graph/FollowExport"
-import * as Client from "@rookery/store/db/Client"
 import * as Stores from "@rookery/store/db/AllStores"
+import * as Client from "@rookery/store/db/Client"
 import { int4s } from "@rookery/store/db/Statement"
+import { exportFollows } from "@rookery/store/graph/FollowExport"
+import { GraphRunStore } from "@rookery/store/graph/GraphRunStore"
 import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect, Layer, Redacted, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
@@ -23,7 +26,12 @@ const megabytesMax = 1_000
 const fill = (follows: number, seed: number) =>
   Effect.gen(function*() {
     const sql = yield* SqlClient.SqlClient
-    const graph = GraphGenerator.socialGraph({ accounts: Math.max(500, Math.round(follows / 50)), followsMin: 10, followsMax: 90, seed })
+    const graph = GraphGenerator.socialGraph({
+      accounts: Math.max(500, Math.round(follows / 50)),
+      followsMin: 10,
+      followsMax: 90,
+      seed
+    })
     yield* sql`INSERT INTO accounts (id, shard, username, username_key) SELECT ${idsFrom}::bigint + n, 1, 'b' || n, 'b' || n FROM generate_series(1, ${graph.accounts}::int) n`
     // The job reads only the table.
     yield* sql`DROP INDEX follows_of_followee, follows_of_follower`
@@ -36,7 +44,9 @@ const fill = (follows: number, seed: number) =>
       })
       yield* sql`
         INSERT INTO follows (follower, followee, follower_no, followee_no, follower_shard, active)
-        SELECT ${idsFrom}::bigint + a, ${idsFrom}::bigint + b, a, b, 1, true FROM unnest(${int4s(followers)}, ${int4s(followees.map((followee) => followee + 1))}) AS f (a, b)`
+        SELECT ${idsFrom}::bigint + a, ${idsFrom}::bigint + b, a, b, 1, true FROM unnest(${int4s(followers)}, ${
+          int4s(followees.map((followee) => followee + 1))
+        }) AS f (a, b)`
     }
     yield* sql.unsafe("VACUUM (ANALYZE) follows")
   })
@@ -47,7 +57,10 @@ const grownBy = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
     const before = process.memoryUsage.rss()
     let most = before
     const look = Effect.sync(() => void (most = Math.max(most, process.memoryUsage.rss())))
-    return Effect.map(Effect.raceFirst(effect, Effect.andThen(Effect.repeat(look, Schedule.spaced("50 millis")), Effect.never)), () => (most - before) / 1_000_000)
+    return Effect.map(
+      Effect.raceFirst(effect, Effect.andThen(Effect.repeat(look, Schedule.spaced("50 millis")), Effect.never)),
+      () => (most - before) / 1_000_000
+    )
   })
 
 const measure = (follows: number): Effect.Effect<Report, unknown, GraphRunStore | SqlClient.SqlClient> =>
@@ -69,7 +82,9 @@ const measure = (follows: number): Effect.Effect<Report, unknown, GraphRunStore 
     const row = (what: string, value: number, unit: string) => [what, value, value / millions, unit]
     return {
       tables: [{
-        title: `${result.edges} follows of ${result.accounts} accounts; ${result.communities} communities, modularity ${result.modularity.toFixed(3)}`,
+        title: `${result.edges} follows of ${result.accounts} accounts; ${result.communities} communities, modularity ${
+          result.modularity.toFixed(3)
+        }`,
         columns: ["what", "all", "for each million follows", "unit"],
         rows: [
           row("influence and communities, from the database and back", result.seconds, "s"),
@@ -81,8 +96,18 @@ const measure = (follows: number): Effect.Effect<Report, unknown, GraphRunStore 
       }],
       charts: [],
       goals: [
-        { what: "influence and communities of 5 million follows", goal: `< ${secondsMax} s`, measured: `${result.seconds.toFixed(1)} s`, isMet: result.seconds < secondsMax },
-        { what: "memory for it", goal: `< ${megabytesMax} MB`, measured: `${Math.round(grown)} MB`, isMet: grown < megabytesMax }
+        {
+          what: "influence and communities of 5 million follows",
+          goal: `< ${secondsMax} s`,
+          measured: `${result.seconds.toFixed(1)} s`,
+          isMet: result.seconds < secondsMax
+        },
+        {
+          what: "memory for it",
+          goal: `< ${megabytesMax} MB`,
+          measured: `${Math.round(grown)} MB`,
+          isMet: grown < megabytesMax
+        }
       ],
       data: { result, grown, exportSeconds, bytes }
     }
@@ -99,6 +124,9 @@ export const graphJobs: Bench = {
       yield* say(`writing ${follows} follows`)
       // The pool of a runner ends transactions after 10 s.
       yield* Effect.provide(fill(follows, options.seed), Client.operatorLayer(server))
-      return yield* Effect.provide(measure(follows), Layer.provideMerge(Stores.layer, Client.layer({ ...server, maxConnections: 4 })))
+      return yield* Effect.provide(
+        measure(follows),
+        Layer.provideMerge(Stores.layer, Client.layer({ ...server, maxConnections: 4 }))
+      )
     })
 }

@@ -61,7 +61,9 @@ export const whole = (options: BenchOptions, name: string, otherwise: number): n
   return value
 }
 
-/** Returns rates per second from the bench's own options, separated by commas. Throws `RangeError` if they are invalid. */
+/**
+ * Returns rates per second from the bench's own options, separated by commas. Throws `RangeError` if they are invalid.
+ */
 export const rates = (options: BenchOptions, name: string, otherwise: ReadonlyArray<number>): ReadonlyArray<number> => {
   const chosen = options.more.get(name)?.split(",").map(Number) ?? otherwise
   if (chosen.length > 0 && chosen.every((rate) => rate > 0)) return chosen

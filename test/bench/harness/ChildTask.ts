@@ -1,4 +1,6 @@
-/** Runs a task in a child process. The child gets a plan over IPC, sends back a result, and ends. Both are plain data. */
+/**
+ * Runs a task in a child process. The child gets a plan over IPC, sends back a result, and ends. Both are plain data.
+ */
 import { Effect, type Scope } from "effect"
 import { type ChildProcess, fork } from "node:child_process"
 import { fileURLToPath } from "node:url"
@@ -6,7 +8,10 @@ import { fileURLToPath } from "node:url"
 const main = fileURLToPath(new URL("../main.ts", import.meta.url))
 const started = "started"
 
-/** Runs in the child: receives the plan and sends the result of `execute`. `main.ts` calls it for the name that `start` got. */
+/**
+ * Runs in the child: receives the plan and sends the result of `execute`. `main.ts` calls it for the name that `start`
+ * got.
+ */
 export const serve = async (execute: (plan: never) => Promise<unknown>): Promise<number> => {
   const plan = await new Promise<never>((resolve) => process.once("message", (message) => resolve(message as never)))
   process.send!(started)
@@ -23,10 +28,13 @@ const untilStarted = (child: ChildProcess, name: string): Effect.Effect<void, Er
   })
 
 /**
- * Starts the child `name` and waits until it has the plan. The returned effect waits for the result, and fails if the child ends without
- * one. The child is killed when the scope closes.
+ * Starts the child `name` and waits until it has the plan. The returned effect waits for the result, and fails if the
+ * child ends without one. The child is killed when the scope closes.
  */
-export const start = <Result>(name: string, plan: unknown): Effect.Effect<Effect.Effect<Result, Error>, Error, Scope.Scope> =>
+export const start = <Result>(
+  name: string,
+  plan: unknown
+): Effect.Effect<Effect.Effect<Result, Error>, Error, Scope.Scope> =>
   Effect.gen(function*() {
     const child = yield* Effect.acquireRelease(
       Effect.sync(() => fork(main, [name], { stdio: ["ignore", "inherit", "inherit", "ipc"] })),

@@ -1,6 +1,7 @@
 /**
- * Records latencies in buckets that grow with the value. Each doubling has 64 buckets, so a percentile is accurate to 1.6 %.
- * Values are milliseconds. The buckets cover 1 µs to 18 minutes, and values outside count in the first or last one.
+ * Records latencies in buckets that grow with the value. Each doubling has 64 buckets, so a percentile is accurate to
+ * 1.6 %. Values are milliseconds. The buckets cover 1 µs to 18 minutes, and values outside count in the first or last
+ * one.
  */
 
 const perDoubling = 64
@@ -24,7 +25,10 @@ export const record = (histogram: Histogram, millis: number): void => {
   if (millis > histogram.max) histogram.max = millis
 }
 
-/** Returns the value that a share `at` (0…1) of the recorded values does not exceed, in milliseconds. 0 if there are none. */
+/**
+ * Returns the value that a share `at` (0…1) of the recorded values does not exceed, in milliseconds. 0 if there are
+ * none.
+ */
 export const percentile = (histogram: Histogram, at: number): number => {
   if (histogram.count === 0) return 0
   let left = Math.ceil(histogram.count * at)

@@ -16,5 +16,8 @@ const limit = async (): Promise<number> => {
 export const requireOpenFiles = (sockets: number): Effect.Effect<void, Error> =>
   Effect.flatMap(Effect.promise(limit), (allowed) =>
     allowed >= sockets + others ? Effect.void : Effect.fail(new Error(
-      `${sockets} sockets need ${sockets + others} open files, and this shell allows ${allowed}: run \`ulimit -n ${sockets + others}\` ` +
-        "first (as root, or after raising nofile in /etc/security/limits.conf), or use fewer sockets")))
+      `${sockets} sockets need ${sockets + others} open files, and this shell allows ${allowed}: run \`ulimit -n ${
+        sockets + others
+      }\` ` +
+        "first (as root, or after raising nofile in /etc/security/limits.conf), or use fewer sockets"
+    )))

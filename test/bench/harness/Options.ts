@@ -19,8 +19,15 @@ export const help = (benches: ReadonlyArray<Bench>): string => {
     row([bench.name, bench.about]),
     ...Object.entries(bench.options).map(([name, meaning]) => row([`  --${name}`, meaning]))
   ])
-  return ["npm run bench -- NAME [options]", "", "Benches:", ...own, "", "Options of all benches:",
-    ...Object.entries(common).map(row)].join("\n")
+  return [
+    "npm run bench -- NAME [options]",
+    "",
+    "Benches:",
+    ...own,
+    "",
+    "Options of all benches:",
+    ...Object.entries(common).map(row)
+  ].join("\n")
 }
 
 const number = (name: string, text: string, isWhole: boolean): number => {

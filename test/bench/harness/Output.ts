@@ -9,7 +9,9 @@ import * as Table from "./Table.ts"
 const goalTable = (report: Report): Table.Table => ({
   title: "Goals",
   columns: ["what", "goal", "measured", ""],
-  rows: report.goals.map((goal) => [goal.what, goal.goal, goal.measured, goal.isMet === undefined ? "UNDECIDED" : goal.isMet ? "met" : "MISSED"])
+  rows: report.goals.map((
+    goal
+  ) => [goal.what, goal.goal, goal.measured, goal.isMet === undefined ? "UNDECIDED" : goal.isMet ? "met" : "MISSED"])
 })
 
 /** Returns the names of the written files. */
@@ -25,7 +27,14 @@ export const publish = async (
   await mkdir(options.out, { recursive: true })
   const stamp = machine.measuredAt.replaceAll(/[:.]/g, "-")
   const { more, ...known } = options
-  const json = { bench: name, machine, options: { ...known, ...Object.fromEntries(more) }, tables, costs: report.costs, data: report.data }
+  const json = {
+    bench: name,
+    machine,
+    options: { ...known, ...Object.fromEntries(more) },
+    tables,
+    costs: report.costs,
+    data: report.data
+  }
   const files = [join(options.out, `${name}-${stamp}.json`)]
   await writeFile(files[0]!, JSON.stringify(json, (_, value) => typeof value === "bigint" ? String(value) : value, 2))
   for (const chart of report.charts) {

@@ -1,4 +1,6 @@
-/** Reads the CPU seconds that processes and their children have used. Works on Linux; the result is 0 on other systems. */
+/**
+ * Reads the CPU seconds that processes and their children have used. Works on Linux; the result is 0 on other systems.
+ */
 import { Effect } from "effect"
 import { readdir, readFile } from "node:fs/promises"
 
@@ -16,7 +18,10 @@ interface Usage {
   readonly seconds: number
 }
 
-/** Reads fields of `/proc/PID/stat` after the name: the parent, user and system time, and the times of children that have ended. */
+/**
+ * Reads fields of `/proc/PID/stat` after the name: the parent, user and system time, and the times of children that
+ * have ended.
+ */
 const usageOf = async (pid: string): Promise<Usage | undefined> => {
   const stat = await readFile(`/proc/${pid}/stat`, "utf8").catch(() => undefined)
   if (stat === undefined) return undefined
@@ -43,20 +48,25 @@ export const coresOf = (
   after: Readonly<Record<string, number>>,
   seconds: number
 ): Record<string, number> =>
-  Object.fromEntries(Object.entries(after).map(([name, now]) =>
-    [name === "client" ? "generator" : name, (now - (before[name] ?? 0)) / seconds]))
+  Object.fromEntries(
+    Object.entries(after).map((
+      [name, now]
+    ) => [name === "client" ? "generator" : name, (now - (before[name] ?? 0)) / seconds])
+  )
 
 /**
- * Returns the CPU time of each of `count` units of work between two measurements, in microseconds by process. Leaves out this process, which makes
- * the load.
+ * Returns the CPU time of each of `count` units of work between two measurements, in microseconds by process. Leaves
+ * out this process, which makes the load.
  */
 export const microsOf = (
   before: Readonly<Record<string, number>>,
   after: Readonly<Record<string, number>>,
   count: number
 ): Record<string, number> =>
-  Object.fromEntries(Object.entries(after).filter(([name]) => name !== "client")
-    .map(([name, now]) => [name, (now - (before[name] ?? 0)) * 1e6 / count]))
+  Object.fromEntries(
+    Object.entries(after).filter(([name]) => name !== "client")
+      .map(([name, now]) => [name, (now - (before[name] ?? 0)) * 1e6 / count])
+  )
 
 /** Formats the number of used cores for a table. */
 export const coresText = (cores: Readonly<Record<string, number>>): string =>

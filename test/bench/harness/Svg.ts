@@ -26,7 +26,7 @@ const colours = ["#1b6ca8", "#d1495b", "#2e8b57", "#edae49", "#6a4c93", "#444444
 const grey = "#b8b8b8"
 
 const escape = (text: string): string =>
-  text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll("\"", "&quot;")
+  text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;")
 
 const text = (x: number, y: number, content: string, anchor = "middle", extra = ""): string =>
   `<text x="${x.toFixed(1)}" y="${y.toFixed(1)}" text-anchor="${anchor}" ${extra}>${escape(content)}</text>`
@@ -37,7 +37,7 @@ const line = (x1: number, y1: number, x2: number, y2: number, colour: string): s
 const frame = (chart: Chart, x: Axis.Axis | undefined, y: Axis.Axis): Array<string> => {
   const middle = (box.left + width - box.right) / 2
   const parts = [
-    text(middle, 28, chart.title, "middle", "font-size=\"16\" font-weight=\"bold\""),
+    text(middle, 28, chart.title, "middle", 'font-size="16" font-weight="bold"'),
     text(middle, height - 14, chart.x.label),
     text(22, height / 2, chart.y.label, "middle", `transform="rotate(-90 22 ${height / 2})"`)
   ]
@@ -56,7 +56,9 @@ const drawLine = (series: Series, i: number, x: Axis.Axis, y: Axis.Axis): string
   const colour = colours[i % colours.length]!
   const at = series.points.map(([px, py]) => [x.at(px).toFixed(1), y.at(py).toFixed(1)] as const)
   const dots = at.map(([cx, cy]) => `<circle cx="${cx}" cy="${cy}" r="3" fill="${colour}"/>`).join("")
-  const path = `<polyline fill="none" stroke="${colour}" stroke-width="2" points="${at.map((p) => p.join(",")).join(" ")}"/>`
+  const path = `<polyline fill="none" stroke="${colour}" stroke-width="2" points="${
+    at.map((p) => p.join(",")).join(" ")
+  }"/>`
   const key = box.top + 10 + i * 20
   return path + dots + line(width - box.right + 14, key, width - box.right + 34, key, colour) +
     text(width - box.right + 40, key + 4, series.label, "start")
@@ -87,7 +89,7 @@ export const render = (chart: Chart): string => {
   )
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" font-family="sans-serif" font-size="12">`,
-    "<rect width=\"100%\" height=\"100%\" fill=\"white\"/>",
+    '<rect width="100%" height="100%" fill="white"/>',
     ...frame(chart, x, y),
     ...drawn,
     "</svg>"

@@ -1,4 +1,7 @@
-/** Writes each like as one transaction on the same Postgres, without a PostOwner. All transactions wait for the same row. */
+/**
+ * Writes each like as one transaction on the same Postgres, without a PostOwner. All transactions wait for the same
+ * row.
+ */
 import { PgClient } from "@effect/sql-pg"
 import { Effect, Redacted } from "effect"
 import { Reactivity } from "effect/reactivity"
@@ -46,17 +49,34 @@ const measureWay = Effect.fnUntraced(function*(sql: PgClient.PgClient, way: (typ
     const at = performance.now()
     return Effect.map(way.like(sql, ++account), () => Histogram.record(latency, performance.now() - at))
   }).pipe(Effect.repeat({ while: () => performance.now() < end }))
-  yield* Effect.forEach(Array.from({ length: connectionsMax }), () => one, { concurrency: connectionsMax, discard: true })
+  yield* Effect.forEach(Array.from({ length: connectionsMax }), () => one, {
+    concurrency: connectionsMax,
+    discard: true
+  })
   const likesPerSecond = latency.count / ((performance.now() - started) / 1000)
   const [row] = yield* sql.unsafe<{ likes: number; set: bigint }>(
-    "SELECT likes, (SELECT count(*) FROM bare_likes) AS set FROM bare_posts")
+    "SELECT likes, (SELECT count(*) FROM bare_likes) AS set FROM bare_posts"
+  )
   const isExact = row!.likes === latency.count && Number(row!.set) === latency.count
-  return { way: way.name, likes: latency.count, likesPerSecond, latency: Histogram.summary(latency), isExact } satisfies BareFigure
+  return {
+    way: way.name,
+    likes: latency.count,
+    likesPerSecond,
+    latency: Histogram.summary(latency),
+    isExact
+  } satisfies BareFigure
 })
 
-/** Measures how many likes one row accepts at most. There is no HTTP, no accounts, blocks or notifications, and every connection is busy. */
+/**
+ * Measures how many likes one row accepts at most. There is no HTTP, no accounts, blocks or notifications, and every
+ * connection is busy.
+ */
 export const measureBare = (postgresUrl: string, seconds: number): Effect.Effect<Array<BareFigure>, unknown> =>
   Effect.scoped(Effect.gen(function*() {
-    const sql = yield* PgClient.make({ url: Redacted.make(postgresUrl), maxConnections: connectionsMax, startupParameters: { jit: "off" } })
+    const sql = yield* PgClient.make({
+      url: Redacted.make(postgresUrl),
+      maxConnections: connectionsMax,
+      startupParameters: { jit: "off" }
+    })
     return yield* Effect.forEach(ways, (way) => measureWay(sql, way, seconds))
   })).pipe(Effect.provide(Reactivity.layer))

@@ -1,8 +1,11 @@
-/** Simulates many people who like one post, each once. Some of them take the like back. At the end it compares the results. */
-import { SqlClient } from "effect/sql"
+/**
+ * Simulates many people who like one post, each once. Some of them take the like back. At the end it compares the
+ * results.
+ */
 import * as Client from "@rookery/store/db/Client"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Redacted } from "effect"
+import { SqlClient } from "effect/sql"
 
 export interface Act {
   readonly person: number

@@ -1,4 +1,7 @@
-/** Measures likes of one post by many people, some of whom take them back: likes per second, latency, and whether the final count is exact. */
+/**
+ * Measures likes of one post by many people, some of whom take them back: likes per second, latency, and whether the
+ * final count is exact.
+ */
 import { Effect } from "effect"
 import * as BenchCluster from "../cluster/BenchCluster.ts"
 import { loadGraph } from "../cluster/LoadGraph.ts"
@@ -30,7 +33,8 @@ const prepare = Effect.fnUntraced(function*(options: BenchOptions) {
   const asked = rates(options, "rates", likeRates)
   const cluster = yield* BenchCluster.make(options)
   yield* BenchCluster.say(`${people} people`)
-  // The last account is the author. Each step needs its own post; two more are for warming up and for the actor without HTTP.
+  // The last account is the author. Each step needs its own post; two more are for warming up and for the actor without
+  // HTTP.
   const loaded = yield* loadGraph(cluster.postgresUrl, graphWithoutFollows(people + 1), {
     postsPerAccount: (i) => (i < people ? 0 : asked.length + 2),
     token: tokenOf,
@@ -51,10 +55,15 @@ export type Setup = Effect.Success<ReturnType<typeof prepare>>
 const truthOf = Effect.fnUntraced(function*({ cluster, http, loaded }: Setup, post: bigint, crowd: Crowd) {
   const { accounts, counter } = yield* countsOf(cluster.postgresUrl, post)
   let api = -1
-  yield* Effect.ignore(Metrics.until("the count in the API", 10, 100, Effect.map(statusOf(http, post), (status) => {
-    api = status.favourites_count
-    return api === counter
-  })))
+  yield* Effect.ignore(Metrics.until(
+    "the count in the API",
+    10,
+    100,
+    Effect.map(statusOf(http, post), (status) => {
+      api = status.favourites_count
+      return api === counter
+    })
+  ))
   const liking = [...crowd.liking()].map((person) => loaded.ids[person]!)
   return {
     counter,

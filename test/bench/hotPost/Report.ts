@@ -12,7 +12,20 @@ const perSecond = (step: LikeStep): number => step.inTime / step.seconds
 
 const table = (title: string, steps: ReadonlyArray<LikeStep>): Table => ({
   title,
-  columns: ["planned/s", "answered/s", "p50", "p99", "failed", "unsent", "counter", "set", "API", "acknowledged", "exact", "cores"],
+  columns: [
+    "planned/s",
+    "answered/s",
+    "p50",
+    "p99",
+    "failed",
+    "unsent",
+    "counter",
+    "set",
+    "API",
+    "acknowledged",
+    "exact",
+    "cores"
+  ],
   rows: steps.map((step) => [
     step.rate ?? "all",
     perSecond(step),
@@ -42,8 +55,9 @@ export const hotPostReport = (result: HotPostResult): Report => {
       {
         title: "Postgres alone: one transaction for each like, as fast as it answers",
         columns: ["way", "likes/s", "p50 ms", "p99 ms", "exact"],
-        rows: result.bare.map(({ isExact: exact, latency, likesPerSecond, way }) =>
-          [way, likesPerSecond, latency.p50, latency.p99, exact ? "yes" : "NO"])
+        rows: result.bare.map((
+          { isExact: exact, latency, likesPerSecond, way }
+        ) => [way, likesPerSecond, latency.p50, latency.p99, exact ? "yes" : "NO"])
       }
     ],
     charts: [{
@@ -63,7 +77,12 @@ export const hotPostReport = (result: HotPostResult): Report => {
         measured: `${format(Math.round(best))}; Postgres alone ${format(Math.round(bare))}`,
         isMet: best >= likesGoal
       },
-      { what: "counter, set, API and acknowledgements agree at the end", goal: "always", measured: allExact ? "always" : "NOT always", isMet: allExact }
+      {
+        what: "counter, set, API and acknowledgements agree at the end",
+        goal: "always",
+        measured: allExact ? "always" : "NOT always",
+        isMet: allExact
+      }
     ],
     data: result
   }

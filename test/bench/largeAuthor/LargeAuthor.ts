@@ -22,11 +22,13 @@ export interface LargeAuthorFigure {
   readonly followers: number
   /** `push`, `pull`, or a method of Redis. */
   readonly mode: string
-  /** Entries in a timeline. In Rookery only this bench wrote them, so there are few. In Redis it is the maximum length. */
+  /**
+   * Entries in a timeline. In Rookery only this bench wrote them, so there are few. In Redis it is the maximum length.
+   */
   readonly entries: number
   /**
-   * Median of all repeats. In Rookery, the time from the acknowledgement to the last timeline shard, by the runner's clock. In Redis, the time from
-   * the first command to the last answer.
+   * Median of all repeats. In Rookery, the time from the acknowledgement to the last timeline shard, by the runner's
+   * clock. In Redis, the time from the first command to the last answer.
    */
   readonly seconds: number
   /** Messages between processes. Undefined for Redis. */
@@ -71,7 +73,12 @@ const prepare = Effect.fnUntraced(function*(options: BenchOptions) {
 })
 
 const awaitMode = (bed: TestBed, author: bigint, mode: Mode) =>
-  Metrics.until(`mode ${mode}`, settleSeconds, 50, Effect.map(bed.member.describe(author), (known) => known.mode.mode === mode))
+  Metrics.until(
+    `mode ${mode}`,
+    settleSeconds,
+    50,
+    Effect.map(bed.member.describe(author), (known) => known.mode.mode === mode)
+  )
 
 /** Checks that the post is the newest entry of a sample of followers, and of nobody else. */
 const check = Effect.fnUntraced(function*(bed: TestBed, followers: number, post: bigint) {
@@ -86,22 +93,24 @@ const check = Effect.fnUntraced(function*(bed: TestBed, followers: number, post:
   }
 })
 
-const publishOnce = Effect.fnUntraced(function*(bed: TestBed, author: { readonly id: bigint; readonly followers: number }, key: string) {
-  const count = Metrics.total(bed.runners, "rookery_fanout_seconds_count")
-  const sum = Metrics.total(bed.runners, "rookery_fanout_seconds_sum")
-  const batches = Metrics.total(bed.runners, "rookery_delivery_batches_total")
-  const [countBefore, sumBefore, batchesBefore] = yield* Effect.all([count, sum, batches])
-  const cpuBefore = yield* processCpu(bed.watched)
-  const post = yield* bed.member.publish(author.id, key, `post ${key}`)
-  yield* Metrics.until("the fan-out", settleSeconds, 10, Effect.map(count, (now) => now > countBefore))
-  const cpuAfter = yield* processCpu(bed.watched)
-  yield* check(bed, author.followers, post.id)
-  return {
-    seconds: (yield* sum) - sumBefore,
-    messages: (yield* batches) - batchesBefore,
-    cpuSeconds: bed.watched.reduce((used, { name }) => used + cpuAfter[name]! - cpuBefore[name]!, 0)
+const publishOnce = Effect.fnUntraced(
+  function*(bed: TestBed, author: { readonly id: bigint; readonly followers: number }, key: string) {
+    const count = Metrics.total(bed.runners, "rookery_fanout_seconds_count")
+    const sum = Metrics.total(bed.runners, "rookery_fanout_seconds_sum")
+    const batches = Metrics.total(bed.runners, "rookery_delivery_batches_total")
+    const [countBefore, sumBefore, batchesBefore] = yield* Effect.all([count, sum, batches])
+    const cpuBefore = yield* processCpu(bed.watched)
+    const post = yield* bed.member.publish(author.id, key, `post ${key}`)
+    yield* Metrics.until("the fan-out", settleSeconds, 10, Effect.map(count, (now) => now > countBefore))
+    const cpuAfter = yield* processCpu(bed.watched)
+    yield* check(bed, author.followers, post.id)
+    return {
+      seconds: (yield* sum) - sumBefore,
+      messages: (yield* batches) - batchesBefore,
+      cpuSeconds: bed.watched.reduce((used, { name }) => used + cpuAfter[name]! - cpuBefore[name]!, 0)
+    }
   }
-})
+)
 
 const measureAuthor = Effect.fnUntraced(function*(
   bed: TestBed,
@@ -113,10 +122,14 @@ const measureAuthor = Effect.fnUntraced(function*(
   yield* awaitMode(bed, author.id, mode)
   // The first post fills the follower cache and warms up the code.
   yield* publishOnce(bed, author, `${mode}-${author.followers}-warm`)
-  const runs = yield* Effect.forEach(Array.from({ length: repeats }, (_, i) => i), (i) =>
-    publishOnce(bed, author, `${mode}-${author.followers}-${i}`))
+  const runs = yield* Effect.forEach(
+    Array.from({ length: repeats }, (_, i) => i),
+    (i) => publishOnce(bed, author, `${mode}-${author.followers}-${i}`)
+  )
   const middle = runs.sort((a, b) => a.seconds - b.seconds)[repeats >> 1]!
-  yield* BenchCluster.say(`${mode} to ${author.followers}: ${(middle.seconds * 1000).toFixed(1)} ms, ${middle.messages} messages`)
+  yield* BenchCluster.say(
+    `${mode} to ${author.followers}: ${(middle.seconds * 1000).toFixed(1)} ms, ${middle.messages} messages`
+  )
   // The first reader follows every author.
   const entries = (yield* bed.member.readOne(bed.readers[0]!, windowEntriesMax)).length
   return { followers: author.followers, mode, entries, ...middle } satisfies LargeAuthorFigure

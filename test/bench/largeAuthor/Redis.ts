@@ -21,7 +21,10 @@ const entriesMin = 10
 /** Time limit for one method and size. No further post starts after it. */
 const secondsMax = 5
 
-/** Timelines in one command or script, and the number of these in flight. Redis is never idle, and no command blocks it for long. */
+/**
+ * Timelines in one command or script, and the number of these in flight. Redis is never idle, and no command blocks it
+ * for long.
+ */
 const timelinesAtOnce = 1_000
 const inFlight = 8
 
@@ -48,7 +51,11 @@ const check = async (client: Resp.RespClient, way: Way, id: string, followers: n
   const length = await client.ask(Resp.command("ZCARD", key))
   const newest = await client.ask(Resp.command("ZRANGE", key, "-1", "-1"))
   if (length === `:${way.entries}\r\n` && newest.includes(id)) return
-  throw new Error(`${way.name}: the last timeline has ${length.trim()} entries, and its newest is ${JSON.stringify(newest)} instead of ${id}`)
+  throw new Error(
+    `${way.name}: the last timeline has ${length.trim()} entries, and its newest is ${
+      JSON.stringify(newest)
+    } instead of ${id}`
+  )
 }
 
 let posts = 0
@@ -67,19 +74,21 @@ const pushOnce = (client: Resp.RespClient, pid: number, way: Way, followers: num
   })
 
 /** Returns the median of as many posts as the time allows. The first one only warms up, if there are several. */
-const measureWay = Effect.fnUntraced(function*(client: Resp.RespClient, pid: number, way: Way, followers: number, repeats: number) {
-  const runs = [yield* pushOnce(client, pid, way, followers)]
-  let spent = runs[0]!.seconds
-  while (runs.length <= repeats && spent < secondsMax) {
-    const run = yield* pushOnce(client, pid, way, followers)
-    spent += run.seconds
-    runs.push(run)
+const measureWay = Effect.fnUntraced(
+  function*(client: Resp.RespClient, pid: number, way: Way, followers: number, repeats: number) {
+    const runs = [yield* pushOnce(client, pid, way, followers)]
+    let spent = runs[0]!.seconds
+    while (runs.length <= repeats && spent < secondsMax) {
+      const run = yield* pushOnce(client, pid, way, followers)
+      spent += run.seconds
+      runs.push(run)
+    }
+    const counted = runs.length > 1 ? runs.slice(1) : runs
+    const middle = counted.sort((a, b) => a.seconds - b.seconds)[counted.length >> 1]!
+    yield* BenchCluster.say(`${way.name} to ${followers} of ${way.entries}: ${(middle.seconds * 1_000).toFixed(1)} ms`)
+    return { followers, mode: `Redis, ${way.name}`, entries: way.entries, ...middle } satisfies LargeAuthorFigure
   }
-  const counted = runs.length > 1 ? runs.slice(1) : runs
-  const middle = counted.sort((a, b) => a.seconds - b.seconds)[counted.length >> 1]!
-  yield* BenchCluster.say(`${way.name} to ${followers} of ${way.entries}: ${(middle.seconds * 1_000).toFixed(1)} ms`)
-  return { followers, mode: `Redis, ${way.name}`, entries: way.entries, ...middle } satisfies LargeAuthorFigure
-})
+)
 
 /** Uses a new server for each size, since stopping one is faster than emptying it. */
 const measureSize = Effect.fnUntraced(function*(followers: number, repeats: number) {
@@ -93,6 +102,9 @@ const measureSize = Effect.fnUntraced(function*(followers: number, repeats: numb
 /** Measures each method for each number of followers that memory allows, in the order of the methods. */
 export const measureRedis = (sizes: ReadonlyArray<number>, repeats: number) =>
   Effect.map(
-    Effect.forEach(sizes.filter((followers) => entriesOf(followers) >= entriesMin), (followers) => Effect.scoped(measureSize(followers, repeats))),
+    Effect.forEach(
+      sizes.filter((followers) => entriesOf(followers) >= entriesMin),
+      (followers) => Effect.scoped(measureSize(followers, repeats))
+    ),
     (figures) => ways.flatMap((_, i) => figures.map((ofSize) => ofSize[i]!))
   )

@@ -11,7 +11,13 @@ const pointsOf = (figures: ReadonlyArray<LargeAuthorFigure>, of: Of) =>
     return value === undefined ? [] : [[figure.followers, value] as const]
   })
 
-const chart = (name: string, title: string, label: string, figures: ReadonlyArray<LargeAuthorFigure>, of: Of): Chart => ({
+const chart = (
+  name: string,
+  title: string,
+  label: string,
+  figures: ReadonlyArray<LargeAuthorFigure>,
+  of: Of
+): Chart => ({
   name,
   title,
   x: { label: "resident followers", isLog: true },
@@ -24,7 +30,8 @@ const chart = (name: string, title: string, label: string, figures: ReadonlyArra
 
 export const largeAuthorReport = (figures: ReadonlyArray<LargeAuthorFigure>): Report => ({
   tables: [{
-    title: "One post, from its acknowledgement to the last resident timeline; in Redis from the first command to the last answer",
+    title:
+      "One post, from its acknowledgement to the last resident timeline; in Redis from the first command to the last answer",
     columns: ["mode", "followers", "entries in a timeline", "ms", "messages", "CPU ms of runners or Redis"],
     rows: figures.map((figure) => [
       figure.mode,

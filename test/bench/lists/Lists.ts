@@ -8,7 +8,7 @@ import { Effect, Redacted } from "effect"
 import { say } from "../cluster/BenchCluster.ts"
 import { prepare } from "../feed/Feed.ts"
 import { runStep, type Step } from "../feed/Steps.ts"
-import { type Bench, type BenchOptions, type Report, rates, whole } from "../harness/Bench.ts"
+import { type Bench, type BenchOptions, rates, type Report, whole } from "../harness/Bench.ts"
 import { format } from "../harness/Table.ts"
 import type { LoadPlan, OwnedList, Person } from "../load/Plan.ts"
 
@@ -29,7 +29,9 @@ const makeLists = (postgresUrl: string, people: ReadonlyArray<Person>, count: nu
       Effect.gen(function*() {
         const owner = AccountId.make(BigInt(accountId))
         const list = (yield* store.create(owner, { title: "bench", repliesPolicy: "list", exclusive: false }))!
-        const chosen = Seeded.shuffled(random, people).slice(0, members).map((person) => AccountId.make(BigInt(person.accountId)))
+        const chosen = Seeded.shuffled(random, people).slice(0, members).map((person) =>
+          AccountId.make(BigInt(person.accountId))
+        )
         yield* store.addMembers(owner, list.id, chosen)
         return { id: String(list.id), token } satisfies OwnedList
       }))
@@ -40,10 +42,28 @@ const ratioOf = ({ result: { kinds } }: Step): number => kinds.list.latency.p50 
 const report = (steps: ReadonlyArray<Step>, lists: number, members: number): Report => ({
   tables: [{
     title: `${lists} lists of ${members} people; 45 % home, 45 % lists, 10 % posts; times in ms`,
-    columns: ["planned/s", "answered/s", "home p50", "home p99", "list p50", "list p99", "list p50 / home p50", "failed"],
+    columns: [
+      "planned/s",
+      "answered/s",
+      "home p50",
+      "home p99",
+      "list p50",
+      "list p99",
+      "list p50 / home p50",
+      "failed"
+    ],
     rows: steps.map((step) => {
       const { home, list } = step.result.kinds
-      return [step.rate, step.result.goodPerSecond, home.latency.p50, home.latency.p99, list.latency.p50, list.latency.p99, ratioOf(step), home.bad + list.bad]
+      return [
+        step.rate,
+        step.result.goodPerSecond,
+        home.latency.p50,
+        home.latency.p99,
+        list.latency.p50,
+        list.latency.p99,
+        ratioOf(step),
+        home.bad + list.bad
+      ]
     })
   }],
   charts: [],
@@ -63,7 +83,8 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   yield* say(`making ${count} lists of ${members} people`)
   const lists = yield* makeLists(cluster.postgresUrl, target.people, count, members, options.seed)
   let { seed } = options
-  const step = (rate: number, seconds = options.seconds) => runStep(bed, { ...target, lists, mix, seconds, seed: seed++ }, rate)
+  const step = (rate: number, seconds = options.seconds) =>
+    runStep(bed, { ...target, lists, mix, seconds, seed: seed++ }, rate)
   yield* say("warming up")
   yield* step(warmRate, whole(options, "warm", full.warm))
   return report(yield* Effect.forEach(rates(options, "rates", defaultRates), (rate) => step(rate)), count, members)

@@ -1,6 +1,6 @@
 /**
- * Opens thousands of WebSockets with as little CPU as possible, since this process shares two cores with the server under test. It does the handshake
- * itself, parses the frames and answers pings.
+ * Opens thousands of WebSockets with as little CPU as possible, since this process shares two cores with the server
+ * under test. It does the handshake itself, parses the frames and answers pings.
  */
 import { Effect, Schedule } from "effect"
 import { randomBytes } from "node:crypto"
@@ -29,7 +29,10 @@ const openingMax = 64
 const openLimit = "60 seconds"
 const openTries = 5
 
-/** Sockets from one local address to one server, below the number of free ports. Further sockets use 127.0.0.2 and so on. */
+/**
+ * Sockets from one local address to one server, below the number of free ports. Further sockets use 127.0.0.2 and so
+ * on.
+ */
 const portsOfAddress = 20_000
 
 const opcodes = { text: 1, ping: 9 } as const
@@ -81,7 +84,9 @@ const openOne = (target: Target, index: number, onLost: () => void): Effect.Effe
     socket.on("error", (error) => fail(String(error)))
     socket.once("data", (chunk) => {
       const end = chunk.indexOf("\r\n\r\n")
-      if (end === -1 || !chunk.toString("latin1", 0, 12).startsWith("HTTP/1.1 101")) return fail(chunk.toString("latin1", 0, 200))
+      if (end === -1 || !chunk.toString("latin1", 0, 12).startsWith("HTTP/1.1 101")) {
+        return fail(chunk.toString("latin1", 0, 200))
+      }
       const read = reader(socket, target.onText)
       socket.on("data", read).once("close", onLost)
       if (end + 4 < chunk.length) read(chunk.subarray(end + 4))

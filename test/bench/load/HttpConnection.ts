@@ -1,7 +1,6 @@
 /**
- * A keep-alive HTTP/1.1 connection with one request at a time.
- * It uses as little CPU as possible, since the load generator shares two cores with the server under test. It reads bodies with a length and chunked
- * bodies.
+ * A keep-alive HTTP/1.1 connection with one request at a time. It uses as little CPU as possible, since the load
+ * generator shares two cores with the server under test. It reads bodies with a length and chunked bodies.
  */
 import { connect, type Socket } from "node:net"
 
@@ -13,7 +12,10 @@ export interface HttpAnswer {
 }
 
 export interface HttpConnection {
-  /** Sends a complete request as bytes. Only one request may be in flight. `onAnswer` receives undefined if the connection breaks. */
+  /**
+   * Sends a complete request as bytes. Only one request may be in flight. `onAnswer` receives undefined if the
+   * connection breaks.
+   */
   readonly send: (request: Buffer, onAnswer: (answer: HttpAnswer | undefined) => void) => void
   /** Closes the connection. `onAnswer` is not called for a pending request. */
   readonly close: () => void
@@ -23,7 +25,9 @@ export interface HttpConnection {
 export const request = (method: string, path: string, host: string, token: string, json = ""): Buffer =>
   Buffer.from(
     `${method} ${path} HTTP/1.1\r\nHost: ${host}\r\nAuthorization: Bearer ${token}\r\n` +
-      (json === "" ? "\r\n" : `Content-Type: application/json\r\nContent-Length: ${Buffer.byteLength(json)}\r\n\r\n${json}`)
+      (json === ""
+        ? "\r\n"
+        : `Content-Type: application/json\r\nContent-Length: ${Buffer.byteLength(json)}\r\n\r\n${json}`)
   )
 
 const headEnd = Buffer.from("\r\n\r\n")
@@ -37,7 +41,9 @@ const parse = (data: Buffer): HttpAnswer | undefined => {
   const isLast = /\r\nconnection: *close/i.test(head)
   const bodyAt = end + headEnd.length
   const length = /\r\ncontent-length: *(\d+)/i.exec(head)?.[1]
-  if (length === undefined && /\r\ntransfer-encoding: *chunked/i.test(head)) return parseChunks(data, bodyAt, { status, isLast })
+  if (length === undefined && /\r\ntransfer-encoding: *chunked/i.test(head)) {
+    return parseChunks(data, bodyAt, { status, isLast })
+  }
   const bodyEnd = bodyAt + Number(length ?? 0)
   return data.length < bodyEnd ? undefined : { status, isLast, body: data.subarray(bodyAt, bodyEnd) }
 }
@@ -61,9 +67,9 @@ const parseChunks = (data: Buffer, from: number, head: Omit<HttpAnswer, "body">)
 const readBytes = 64 * 1024
 
 /**
- * Connects at once; requests wait in the socket until it is connected. After a broken connection, the next request connects again.
- * It reads into a single buffer, so the body of an answer is valid only until the next request. `localAddress` is the client address that the server
- * sees.
+ * Connects at once; requests wait in the socket until it is connected. After a broken connection, the next request
+ * connects again. It reads into a single buffer, so the body of an answer is valid only until the next request.
+ * `localAddress` is the client address that the server sees.
  */
 export const open = (port: number, localAddress = "127.0.0.1"): HttpConnection => {
   const buffer = Buffer.allocUnsafe(readBytes)

@@ -1,7 +1,7 @@
 /**
- * Sends requests at times that are planned in advance.
- * If the server is too slow, requests wait here and their waiting time counts. A generator that waits for answers would send fewer requests and
- * report good latencies (coordinated omission).
+ * Sends requests at times that are planned in advance. If the server is too slow, requests wait here and their waiting
+ * time counts. A generator that waits for answers would send fewer requests and report good latencies (coordinated
+ * omission).
  */
 import * as Seeded from "@rookery/testkit/Seeded"
 import * as Histogram from "../harness/Histogram.ts"

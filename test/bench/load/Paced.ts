@@ -1,8 +1,8 @@
 /**
- * Starts work at random times (Poisson) that are planned in advance.
- * Work without a free slot waits here, and its waiting time counts. Otherwise less work would start and the latencies would look good (coordinated
- * omission). `OpenLoop.ts` does the same for HTTP requests in a separate process. Here the caller runs in the same process, since it also receives
- * the results.
+ * Starts work at random times (Poisson) that are planned in advance. Work without a free slot waits here, and its
+ * waiting time counts. Otherwise less work would start and the latencies would look good (coordinated omission).
+ * `OpenLoop.ts` does the same for HTTP requests in a separate process. Here the caller runs in the same process, since
+ * it also receives the results.
  */
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
@@ -17,8 +17,8 @@ export interface Pace {
   readonly slots: number
   readonly seed: number
   /**
-   * Starts the work that was due at `at` (`performance.now()`). `done` frees the slot and must be called once. Returns false if there is no more
-   * work.
+   * Starts the work that was due at `at` (`performance.now()`). `done` frees the slot and must be called once. Returns
+   * false if there is no more work.
    */
   readonly begin: (slot: number, at: number, done: () => void) => boolean
 }

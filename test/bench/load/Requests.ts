@@ -18,11 +18,17 @@ export const makeRequests = (plan: LoadPlan, random: Seeded): () => { readonly k
         return { kind, bytes: Http.request("GET", `/api/v1/timelines/home?limit=${pageLength}`, host, token) }
       case "user": {
         const { accountId } = random.pick(plan.people)
-        return { kind, bytes: Http.request("GET", `/api/v1/accounts/${accountId}/statuses?limit=${pageLength}`, host, token) }
+        return {
+          kind,
+          bytes: Http.request("GET", `/api/v1/accounts/${accountId}/statuses?limit=${pageLength}`, host, token)
+        }
       }
       case "list": {
         const list = random.pick(plan.lists!)
-        return { kind, bytes: Http.request("GET", `/api/v1/timelines/list/${list.id}?limit=${pageLength}`, host, list.token) }
+        return {
+          kind,
+          bytes: Http.request("GET", `/api/v1/timelines/list/${list.id}?limit=${pageLength}`, host, list.token)
+        }
       }
       case "post": {
         const status = `${plan.seed} ${posts++} `.padEnd(textBytes, "the quick brown fox jumps over the lazy dog ")

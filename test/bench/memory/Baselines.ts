@@ -1,4 +1,7 @@
-/** Measures the same memory without Rookery: timelines and follower sets in Redis, and idle sockets on a plain `ws` server. */
+/**
+ * Measures the same memory without Rookery: timelines and follower sets in Redis, and idle sockets on a plain `ws`
+ * server.
+ */
 import { Effect } from "effect"
 import * as BareServer from "../baselines/BareServer.ts"
 import * as BareSockets from "../baselines/BareSockets.ts"
@@ -31,7 +34,8 @@ const timelinesIn = (port: number, { name, way }: (typeof kinds)[number], { entr
   const count = Math.min(timelinesMax, timelines)
   return Effect.map(
     addedBytes(port, (client) => fillTimelines(client, way(entries), count)),
-    (bytes) => reported(`timeline of ${entries}, Redis ${name} of post ids`, `timeline: Redis ${name}`, count, bytes / count)
+    (bytes) =>
+      reported(`timeline of ${entries}, Redis ${name} of post ids`, `timeline: Redis ${name}`, count, bytes / count)
   )
 }
 
@@ -42,11 +46,18 @@ const followersIn = Effect.fnUntraced(function*(port: number, followers: Readonl
   const count = followers.reduce((sum, number) => sum + number, 0)
   const bytes = yield* addedBytes(port, async (client) => {
     for (const [author, number] of followers.entries()) {
-      if (number > 0) await client.send(Resp.command("SADD", `followers:${idAt(start, author)}`, ...ids.slice(0, number)), 1)
+      if (number > 0) {
+        await client.send(Resp.command("SADD", `followers:${idAt(start, author)}`, ...ids.slice(0, number)), 1)
+      }
     }
   })
   const mean = Math.round(count / followers.length)
-  return reported(`follower in a Redis set (${followers.length} of ${mean} each)`, "follower: Redis set", count, bytes / count)
+  return reported(
+    `follower in a Redis set (${followers.length} of ${mean} each)`,
+    "follower: Redis set",
+    count,
+    bytes / count
+  )
 })
 
 const socketsOn = Effect.fnUntraced(function*(redisPort: number, { sockets, warmSockets }: Wanted) {
@@ -58,13 +69,24 @@ const socketsOn = Effect.fnUntraced(function*(redisPort: number, { sockets, warm
     warm: warmSockets,
     count: sockets
   })
-  return { what: "idle WebSocket on a bare ws server", label: "WebSocket: bare ws", count: sockets, goal: undefined, ...added } satisfies Unit
+  return {
+    what: "idle WebSocket on a bare ws server",
+    label: "WebSocket: bare ws",
+    count: sockets,
+    goal: undefined,
+    ...added
+  } satisfies Unit
 })
 
 /** Runs each baseline on a new server, one after the other. */
 export const measureBaselines = Effect.fnUntraced(function*(wanted: Wanted) {
   const baseline = <E, R>(measure: (port: number) => Effect.Effect<Unit, E, R>) =>
-    Effect.scoped(Effect.flatMap(OwnRedis.start(), ({ port }) => Effect.map(measure(port), (unit): Unit => ({ ...unit, isBaseline: true }))))
+    Effect.scoped(
+      Effect.flatMap(
+        OwnRedis.start(),
+        ({ port }) => Effect.map(measure(port), (unit): Unit => ({ ...unit, isBaseline: true }))
+      )
+    )
   return {
     timelines: yield* Effect.forEach(kinds, (kind) => baseline((port) => timelinesIn(port, kind, wanted))),
     socket: yield* baseline((port) => socketsOn(port, wanted)),

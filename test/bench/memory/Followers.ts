@@ -1,7 +1,7 @@
 /**
- * Measures the memory of a follower in a runner.
- * An author's actor closes seconds after its last message, but the runner keeps the follower set. So this measures the sets when no actor is left,
- * and the actors when all sets are loaded.
+ * Measures the memory of a follower in a runner. An author's actor closes seconds after its last message, but the
+ * runner keeps the follower set. So this measures the sets when no actor is left, and the actors when all sets are
+ * loaded.
  */
 import { Effect } from "effect"
 import type { BenchCluster } from "../cluster/BenchCluster.ts"
@@ -21,8 +21,8 @@ interface TestBed {
   /** Authors for warming up, so that code and tables do not count. */
   readonly authors: ReadonlyArray<Author>
   /**
-   * Authors whose followers are measured. There are enough followers that other changes of the process's memory (1 or 2 MB) add at most one byte to
-   * each.
+   * Authors whose followers are measured. There are enough followers that other changes of the process's memory (1 or 2
+   * MB) add at most one byte to each.
    */
   readonly crowd: ReadonlyArray<Author>
 }
@@ -57,6 +57,11 @@ export const followers = (bed: TestBed) =>
       count: bed.authors.length
     }, describe(bed, bed.authors))
     const sets = yield* describe(bed, bed.crowd)
-    const counted = reported("follower, as counted by the sets", "follower, sets' count", count, sum(sets.map((set) => set.followerBytes)) / count)
+    const counted = reported(
+      "follower, as counted by the sets",
+      "follower, sets' count",
+      count,
+      sum(sets.map((set) => set.followerBytes)) / count
+    )
     return { follower: { ...follower, hasNoRss: true }, more: [counted, actor] }
   })

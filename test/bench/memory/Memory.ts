@@ -1,6 +1,6 @@
 /**
- * Measures the bytes of a resident timeline, a connection and a follower, from the memory of real processes before and after. Compares them with
- * other software.
+ * Measures the bytes of a resident timeline, a connection and a follower, from the memory of real processes before and
+ * after. Compares them with other software.
  */
 import { windowEntriesMax } from "@rookery/domain/Limits"
 import * as Graph from "@rookery/testkit/GraphGenerator"
@@ -29,11 +29,17 @@ const prepare = Effect.fnUntraced(function*(options: BenchOptions) {
   const authors = Math.round(readers / 25)
   const mean = full.meanFollowers
   const read = Graph.authorsWithReaders({ authors, readers, mean, seed: options.seed })
-  // Other people follow the `crowd` authors, so that the measured readers follow only enough authors to fill their timelines.
+  // Other people follow the `crowd` authors, so that the measured readers follow only enough authors to fill their
+  // timelines.
   const crowd = Math.round(full.crowdAuthors * options.scale)
-  const graph = Graph.disjointUnion(read, Graph.authorsWithReaders({ authors: crowd, readers, mean, seed: options.seed + 1 }))
+  const graph = Graph.disjointUnion(
+    read,
+    Graph.authorsWithReaders({ authors: crowd, readers, mean, seed: options.seed + 1 })
+  )
   const cluster = yield* BenchCluster.make(options)
-  yield* BenchCluster.say(`${authors} authors, ${readers} readers, ${read.followees.length} follows; ${crowd} more authors, ${graph.followees.length} in all`)
+  yield* BenchCluster.say(
+    `${authors} authors, ${readers} readers, ${read.followees.length} follows; ${crowd} more authors, ${graph.followees.length} in all`
+  )
   const loaded = yield* loadGraph(cluster.postgresUrl, graph, {
     postsPerAccount: (i) => (i < authors ? full.postsPerAuthor : 0),
     token: (i) => (i < authors || i >= read.accounts ? undefined : tokenOf(i)),
@@ -70,27 +76,46 @@ const timelines = Effect.fnUntraced(function*(bed: TestBed) {
     count: rest.length
   }, bed.member.makeResident(rest, () => {}))
   const sample = bed.people.filter((_, i) => i % Math.ceil(bed.people.length / 100) === 0)
-  const lengths = yield* Effect.forEach(sample, (reader) =>
-    Effect.map(bed.member.readOne(reader, windowEntriesMax), (entries) => entries.length))
+  const lengths = yield* Effect.forEach(
+    sample,
+    (reader) => Effect.map(bed.member.readOne(reader, windowEntriesMax), (entries) => entries.length)
+  )
   return { unit, entries: lengths.reduce((sum, length) => sum + length, 0) / lengths.length }
 })
 
 const connections = Effect.fnUntraced(function*(bed: TestBed, options: BenchOptions) {
   const target = { ...Sockets.streamOf(bed.front.url, "user"), onText: () => {} }
-  const wanted = Math.min(whole(options, "sockets", Math.round(full.sockets * options.scale)), bed.people.length - warmSockets)
+  const wanted = Math.min(
+    whole(options, "sockets", Math.round(full.sockets * options.scale)),
+    bed.people.length - warmSockets
+  )
   const tokens = bed.people.map((person) => person.token)
   yield* Sockets.open({ ...target, tokens: tokens.slice(0, warmSockets) })
   yield* Metrics.noActors("Session", [bed.runner])
   const before = yield* Probing.memoryOf(bed.cluster.probeFolder, bed.runner.pid)
-  const wanting = { pid: bed.front.pid, what: "idle WebSocket on the front", label: "WebSocket on the front", goal: 16_000, count: wanted }
-  const socket = yield* added(bed.cluster.probeFolder, wanting,
+  const wanting = {
+    pid: bed.front.pid,
+    what: "idle WebSocket on the front",
+    label: "WebSocket on the front",
+    goal: 16_000,
+    count: wanted
+  }
+  const socket = yield* added(
+    bed.cluster.probeFolder,
+    wanting,
     Effect.andThen(
       Sockets.open({ ...target, tokens: tokens.slice(warmSockets, warmSockets + wanted) }),
-      Metrics.until("every session", 60, 100, Effect.map(
-        Metrics.total([bed.runner], "rookery_sessions"),
-        (sessions) => sessions >= warmSockets + wanted
-      ))
-    ))
+      Metrics.until(
+        "every session",
+        60,
+        100,
+        Effect.map(
+          Metrics.total([bed.runner], "rookery_sessions"),
+          (sessions) => sessions >= warmSockets + wanted
+        )
+      )
+    )
+  )
   yield* Metrics.noActors("Session", [bed.runner])
   const left = yield* Metrics.total([bed.runner], "rookery_sessions")
   if (left < warmSockets + wanted) return yield* Effect.fail(new Error(`only ${left} sessions remain to measure`))
@@ -122,7 +147,8 @@ const measureRookery = Effect.fnUntraced(function*(options: BenchOptions) {
 
 export const memory: Bench = {
   name: "memory",
-  about: "bytes of a resident timeline, a WebSocket, a connected person, a follower, compared with Redis and a plain ws server",
+  about:
+    "bytes of a resident timeline, a WebSocket, a connected person, a follower, compared with Redis and a plain ws server",
   options: {
     readers: `resident timelines (${full.readers} × scale)`,
     sockets: `WebSockets (${full.sockets} × scale)`
@@ -130,9 +156,14 @@ export const memory: Bench = {
   run: (options) =>
     Effect.gen(function*() {
       // Stop the cluster before the baselines, so that they do not share open files and the machine.
-      const { entries, follower, more, session, socket, timeline, wanted } = yield* Effect.scoped(measureRookery(options))
+      const { entries, follower, more, session, socket, timeline, wanted } = yield* Effect.scoped(
+        measureRookery(options)
+      )
       yield* BenchCluster.say("measuring Redis and a plain ws server")
       const bare = yield* measureBaselines(wanted)
-      return memoryReport([timeline, ...bare.timelines, socket, bare.socket, session, follower, bare.follower, ...more], entries)
+      return memoryReport(
+        [timeline, ...bare.timelines, socket, bare.socket, session, follower, bare.follower, ...more],
+        entries
+      )
     })
 }

@@ -1,4 +1,6 @@
-/** Controls the probe in other processes. It reads their memory after a garbage collection, and records CPU profiles. */
+/**
+ * Controls the probe in other processes. It reads their memory after a garbage collection, and records CPU profiles.
+ */
 import { Effect } from "effect"
 import { existsSync } from "node:fs"
 import { copyFile, readFile, rm } from "node:fs/promises"
@@ -14,7 +16,10 @@ export interface Memory {
   readonly rss: number
   /** Before V8 has returned its free pages. */
   readonly rssWithFree: number
-  /** Parts of `rss`: malloc's first arena, its other arenas, the program's files, and the rest (V8's heap and large blocks). */
+  /**
+   * Parts of `rss`: malloc's first arena, its other arenas, the program's files, and the rest (V8's heap and large
+   * blocks).
+   */
   readonly malloc: number
   readonly arenas: number
   readonly files: number

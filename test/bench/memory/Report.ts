@@ -3,8 +3,8 @@ import type { Report } from "../harness/Bench.ts"
 import type { Unit } from "./Unit.ts"
 
 /**
- * The goals apply to RSS without V8's free pages, since all items share those. "held" leaves out native memory and what malloc cannot use. A follower
- * is too small to measure by RSS.
+ * The goals apply to RSS without V8's free pages, since all items share those. "held" leaves out native memory and what
+ * malloc cannot use. A follower is too small to measure by RSS.
  */
 const judged = ({ hasNoRss, held, rss }: Unit): number => hasNoRss === true ? held : rss
 
@@ -14,12 +14,13 @@ const row = (unit: Unit) => {
   return [isBaseline === true ? `baseline: ${what}` : what, Math.round(count), held, ...resident, goal]
 }
 
-const goalOf = (unit: Unit) => unit.goal === undefined ? [] : [{
-  what: unit.what,
-  goal: `≤ ${unit.goal} B`,
-  measured: `${Math.round(judged(unit) * 10) / 10} B`,
-  isMet: judged(unit) > 0 ? judged(unit) <= unit.goal : undefined
-}]
+const goalOf = (unit: Unit) =>
+  unit.goal === undefined ? [] : [{
+    what: unit.what,
+    goal: `≤ ${unit.goal} B`,
+    measured: `${Math.round(judged(unit) * 10) / 10} B`,
+    isMet: judged(unit) > 0 ? judged(unit) <= unit.goal : undefined
+  }]
 
 export const memoryReport = (units: ReadonlyArray<Unit>, entries: number): Report => ({
   tables: [{
@@ -33,7 +34,11 @@ export const memoryReport = (units: ReadonlyArray<Unit>, entries: number): Repor
     kind: "bars",
     x: { label: "" },
     y: { label: "bytes", isLog: true },
-    series: units.map((unit) => ({ label: unit.label, points: [[0, judged(unit)]], isBaseline: unit.isBaseline === true }))
+    series: units.map((unit) => ({
+      label: unit.label,
+      points: [[0, judged(unit)]],
+      isBaseline: unit.isBaseline === true
+    }))
   }],
   goals: units.flatMap(goalOf),
   data: { units, entries }

@@ -25,7 +25,11 @@ interface Wanted {
 }
 
 /** Measures how much `work` adds to a process for each of `count` items. */
-export const added = <A, E, R>(probeFolder: string, { count, goal, label, pid, what }: Wanted, work: Effect.Effect<A, E, R>) =>
+export const added = <A, E, R>(
+  probeFolder: string,
+  { count, goal, label, pid, what }: Wanted,
+  work: Effect.Effect<A, E, R>
+) =>
   Effect.gen(function*() {
     const before = yield* Probing.memoryOf(probeFolder, pid)
     yield* work
@@ -37,5 +41,12 @@ export const added = <A, E, R>(probeFolder: string, { count, goal, label, pid, w
 
 /** Makes a row without RSS and without a goal. */
 export const reported = (what: string, label: string, count: number, held: number): Unit => ({
-  what, label, count, goal: undefined, held, rss: 0, rssWithFree: 0, hasNoRss: true
+  what,
+  label,
+  count,
+  goal: undefined,
+  held,
+  rss: 0,
+  rssWithFree: 0,
+  hasNoRss: true
 })

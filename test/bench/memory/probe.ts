@@ -1,7 +1,7 @@
 /**
- * Runs inside every measured process, so that the memory of the real process is measured. `--import` loads it before the program.
- * On SIGUSR2 it collects garbage and writes the remaining memory to a file. If profiling is on, the first SIGWINCH starts a CPU profile and the next
- * one writes it.
+ * Runs inside every measured process, so that the memory of the real process is measured. `--import` loads it before
+ * the program. On SIGUSR2 it collects garbage and writes the remaining memory to a file. If profiling is on, the first
+ * SIGWINCH starts a CPU profile and the next one writes it.
  */
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs"
 import { Session } from "node:inspector"

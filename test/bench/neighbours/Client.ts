@@ -1,9 +1,11 @@
-/** The process of the other client. It abuses the server. For the baseline it uses the same CPU time, but sends nothing. */
+/**
+ * The process of the other client. It abuses the server. For the baseline it uses the same CPU time, but sends nothing.
+ */
 import { setTimeout as wait } from "node:timers/promises"
 import * as childTask from "../harness/ChildTask.ts"
+import { type AbuserAccess, makeTally, type Outcome } from "./abuse/AbuserAccess.ts"
 import { crowds } from "./abuse/Crowd.ts"
 import { floods } from "./abuse/Flood.ts"
-import { makeTally, type AbuserAccess, type Outcome } from "./abuse/AbuserAccess.ts"
 
 const abuses = { ...crowds, ...floods }
 
@@ -11,8 +13,22 @@ export type Kind = keyof typeof abuses
 
 /** In the order of the table. */
 export const kinds: ReadonlyArray<Kind> = [
-  "slow-bodies", "slow-bodies-careful", "unread-answers", "unread-answers-careful", "hostile-texts", "passwords", "connections", "sign-ups",
-  "posts", "deletions", "follows", "searches", "uploads", "streams", "large-answers", "pages"
+  "slow-bodies",
+  "slow-bodies-careful",
+  "unread-answers",
+  "unread-answers-careful",
+  "hostile-texts",
+  "passwords",
+  "connections",
+  "sign-ups",
+  "posts",
+  "deletions",
+  "follows",
+  "searches",
+  "uploads",
+  "streams",
+  "large-answers",
+  "pages"
 ]
 
 export type ClientPlan =
@@ -29,7 +45,9 @@ export interface ClientResult extends Outcome {
 /** The name under which `main.ts` becomes the client. */
 export const clientChild = "child:client"
 
-/** Length of a work period. It is short, so that the baseline disturbs others as a client with many small tasks does. */
+/**
+ * Length of a work period. It is short, so that the baseline disturbs others as a client with many small tasks does.
+ */
 const turnMillis = 10
 
 const cpuMillis = (): number => {

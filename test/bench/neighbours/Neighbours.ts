@@ -1,4 +1,7 @@
-/** Measures how abuse by one client slows down another person's reads. The baseline is a client that only uses the same CPU time. */
+/**
+ * Measures how abuse by one client slows down another person's reads. The baseline is a client that only uses the same
+ * CPU time.
+ */
 import { Effect } from "effect"
 import { mkdir } from "node:fs/promises"
 import { say } from "../cluster/BenchCluster.ts"
@@ -7,11 +10,11 @@ import { requireOpenFiles } from "../harness/OpenFiles.ts"
 import * as Http from "../load/HttpConnection.ts"
 import type { AbuserAccess } from "./abuse/AbuserAccess.ts"
 import { type Kind, kinds } from "./Client.ts"
-import * as TestData from "./TestData.ts"
 import * as Phase from "./Phase.ts"
 import { neighboursReport, type Row } from "./Report.ts"
 import type { Server } from "./Server.ts"
 import * as Servers from "./Servers.ts"
+import * as TestData from "./TestData.ts"
 
 /** Maximum number of connections of an abuser. */
 const socketsMax = 10_200
@@ -29,7 +32,11 @@ const ask = <A>(port: number, path: string, body: unknown, token = "", method = 
     connection.send(Http.request(method, path, "127.0.0.1", token, JSON.stringify(body)), (answer) => {
       connection.close()
       const text = answer?.body.toString() ?? ""
-      resume(answer?.status === 200 ? Effect.succeed(JSON.parse(text) as A) : Effect.fail(new Error(`${path}: ${answer?.status} ${text}`)))
+      resume(
+        answer?.status === 200
+          ? Effect.succeed(JSON.parse(text) as A)
+          : Effect.fail(new Error(`${path}: ${answer?.status} ${text}`))
+      )
     })
   })
 
@@ -37,14 +44,22 @@ const threadLength = 200
 
 /** Gives the abuser a profile and a thread that are about as large as the server allows. */
 const writeThread = Effect.fnUntraced(function*(port: number, token: string) {
-  const quotes = (count: number): string => "\"".repeat(count)
+  const quotes = (count: number): string => '"'.repeat(count)
   const link = (length: number): string => `https://example.org/?${"&".repeat(length)}x`
   const fields = Array.from({ length: 4 }, () => ({ name: quotes(255), value: link(190) }))
-  const profile = { note: link(350), avatar_description: "\u0001".repeat(1_500), header_description: "\u0001".repeat(1_500), fields_attributes: fields }
+  const profile = {
+    note: link(350),
+    avatar_description: "\u0001".repeat(1_500),
+    header_description: "\u0001".repeat(1_500),
+    fields_attributes: fields
+  }
   yield* ask(port, "/api/v1/accounts/update_credentials", profile, token, "PATCH")
   const thread: Array<string> = []
   while (thread.length < threadLength) {
-    thread.push((yield* ask<{ id: string }>(port, "/api/v1/statuses", { status: link(1_300), in_reply_to_id: thread[0] }, token)).id)
+    thread.push(
+      (yield* ask<{ id: string }>(port, "/api/v1/statuses", { status: link(1_300), in_reply_to_id: thread[0] }, token))
+        .id
+    )
   }
   return thread
 })
@@ -53,11 +68,15 @@ const writeThread = Effect.fnUntraced(function*(port: number, token: string) {
 const accessOf = Effect.fnUntraced(function*(testData: TestData.TestData, { port }: Server, kind: Kind) {
   const scopes = "read write follow"
   const app = yield* ask<{ client_id: string; client_secret: string }>(port, "/api/v1/apps", {
-    client_name: "abuser", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes
+    client_name: "abuser",
+    redirect_uris: "urn:ietf:wg:oauth:2.0:oob",
+    scopes
   })
   const known = { client_id: app.client_id, client_secret: app.client_secret }
   const { access_token: appToken } = yield* ask<{ access_token: string }>(port, "/oauth/token", {
-    ...known, grant_type: "client_credentials", scope: scopes
+    ...known,
+    grant_type: "client_credentials",
+    scope: scopes
   })
   return {
     port,
@@ -87,12 +106,18 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
     const access = yield* accessOf(testData, server, kind)
     const abused = yield* Phase.run(testData, server, options.seconds, { _tag: "Abuse", kind, seconds: 0, access })
     const quiet = yield* servers.quiet
-    const baseline = yield* Phase.run(testData, quiet, options.seconds, { _tag: "Burn", cores: abused.client.cores, seconds: 0 })
+    const baseline = yield* Phase.run(testData, quiet, options.seconds, {
+      _tag: "Burn",
+      cores: abused.client.cores,
+      seconds: 0
+    })
     rows.push({ kind, restBytes: server.restBytes, abused, baseline })
     const [during, beside] = [abused.reading.latency, baseline.reading.latency]
-    yield* say(`  p99 ${during.p99.toFixed(1)} ms, baseline ${beside.p99.toFixed(1)} ms; ` +
-      `errors ${JSON.stringify(abused.reading.errors)}; ${Math.round(abused.bytes / 2 ** 20)} MiB; ` +
-      `${abused.client.count} by the abuser ${JSON.stringify(abused.client.ends)}`)
+    yield* say(
+      `  p99 ${during.p99.toFixed(1)} ms, baseline ${beside.p99.toFixed(1)} ms; ` +
+        `errors ${JSON.stringify(abused.reading.errors)}; ${Math.round(abused.bytes / 2 ** 20)} MiB; ` +
+        `${abused.client.count} by the abuser ${JSON.stringify(abused.client.ends)}`
+    )
   }
   return rows
 })

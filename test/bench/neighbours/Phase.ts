@@ -3,9 +3,9 @@ import { Effect } from "effect"
 import * as childTask from "../harness/ChildTask.ts"
 import { coresOf, processCpu } from "../harness/ProcessCpu.ts"
 import { clientChild, type ClientPlan, type ClientResult } from "./Client.ts"
-import type { TestData } from "./TestData.ts"
-import { type Reading, read } from "./Reader.ts"
+import { read, type Reading } from "./Reader.ts"
 import type { Server } from "./Server.ts"
+import type { TestData } from "./TestData.ts"
 import { withPeakMemory } from "./Watch.ts"
 
 export interface Phase {
@@ -29,7 +29,10 @@ export const run = (testData: TestData, server: Server, seconds: number, plan: C
   const measure = Effect.gen(function*() {
     const before = yield* processCpu(watched)
     const started = performance.now()
-    const result = yield* childTask.start<ClientResult>(clientChild, { ...plan, seconds: seconds + leadSeconds } satisfies ClientPlan)
+    const result = yield* childTask.start<ClientResult>(
+      clientChild,
+      { ...plan, seconds: seconds + leadSeconds } satisfies ClientPlan
+    )
     yield* Effect.sleep(leadSeconds * 1_000)
     const reading = yield* read({ port: server.port, token: testData.people[0]!.token, seconds })
     const client = yield* result

@@ -10,7 +10,10 @@ export interface ReadOptions {
 }
 
 export interface Reading {
-  /** Milliseconds from the planned time of a request to the end of its answer. A failed request counts as the longest wait. */
+  /**
+   * Milliseconds from the planned time of a request to the end of its answer. A failed request counts as the longest
+   * wait.
+   */
   readonly latency: Histogram.Summary
   /** Number of failed requests by error. */
   readonly errors: Readonly<Record<string, number>>
@@ -32,20 +35,23 @@ const checkPage = (status: number | undefined, body: string): void => {
 const readOne = ({ port, token }: ReadOptions, agent: Agent | false, signal: AbortSignal): Promise<void> =>
   new Promise((resolve, reject) => {
     const path = `/api/v1/timelines/home?limit=${pageLength}`
-    const request = get({ host: "127.0.0.1", port, path, agent, signal, headers: { authorization: `Bearer ${token}` } }, (response) => {
-      let body = ""
-      response.setEncoding("utf8").on("data", (text: string) => {
-        body += text
-      })
-      response.once("error", reject)
-      response.once("end", () => {
-        try {
-          resolve(checkPage(response.statusCode, body))
-        } catch (error) {
-          reject(error)
-        }
-      })
-    })
+    const request = get(
+      { host: "127.0.0.1", port, path, agent, signal, headers: { authorization: `Bearer ${token}` } },
+      (response) => {
+        let body = ""
+        response.setEncoding("utf8").on("data", (text: string) => {
+          body += text
+        })
+        response.once("error", reject)
+        response.once("end", () => {
+          try {
+            resolve(checkPage(response.statusCode, body))
+          } catch (error) {
+            reject(error)
+          }
+        })
+      }
+    )
     request.once("error", reject)
   })
 
@@ -64,7 +70,10 @@ const run = async (options: ReadOptions, stop: AbortSignal): Promise<Reading> =>
     const due = start + number * everyMillis
     await new Promise((resolve) => setTimeout(resolve, Math.max(0, due - performance.now())))
     if (stop.aborted) return
-    const signal = AbortSignal.any([stop, AbortSignal.timeout(Math.max(0, Math.ceil(due + longestMillis - performance.now())))])
+    const signal = AbortSignal.any([
+      stop,
+      AbortSignal.timeout(Math.max(0, Math.ceil(due + longestMillis - performance.now())))
+    ])
     try {
       await readOne(options, number % newConnectionEvery === 0 ? false : agent, signal)
       Histogram.record(latency, performance.now() - due)
@@ -74,7 +83,9 @@ const run = async (options: ReadOptions, stop: AbortSignal): Promise<Reading> =>
       Histogram.record(latency, longestMillis)
     }
   }
-  await Promise.all(Array.from({ length: Math.floor(options.seconds * 1_000 / everyMillis) }, (_, number) => one(number)))
+  await Promise.all(
+    Array.from({ length: Math.floor(options.seconds * 1_000 / everyMillis) }, (_, number) => one(number))
+  )
   agent.destroy()
   return { latency: Histogram.summary(latency), errors }
 }

@@ -1,6 +1,6 @@
 /** Runs the one-process program as `npm start` does, but with a separate Postgres that outlives it. */
-import * as MemberProcess from "@rookery/cluster/local/MemberProcess"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as MemberProcess from "@rookery/cluster/local/MemberProcess"
 import { Effect } from "effect"
 import { appendFileSync } from "node:fs"
 import { join, resolve } from "node:path"
@@ -16,10 +16,12 @@ const own = fileURLToPath(new URL("../../..", import.meta.url))
 const logName = "server.log"
 
 /**
- * Settings that exempt the reader from rate limits. The abuser has the normal limits. Other settings are the defaults, or come from the
- * environment of this process.
+ * Settings that exempt the reader from rate limits. The abuser has the normal limits. Other settings are the defaults,
+ * or come from the environment of this process.
  */
-const settingsFor = (reader: { readonly address: string; readonly accountId: string }): Readonly<Record<string, string>> => ({
+const settingsFor = (
+  reader: { readonly address: string; readonly accountId: string }
+): Readonly<Record<string, string>> => ({
   RATE_LIMIT_EXEMPT: `${reader.address},${reader.accountId}`
 })
 
@@ -37,7 +39,8 @@ export interface Server {
 }
 
 /** Returns the absolute path of `--checkout`, if that option is given. */
-export const otherCheckout = ({ more }: BenchOptions): string | undefined => more.has("checkout") ? resolve(more.get("checkout")!) : undefined
+export const otherCheckout = ({ more }: BenchOptions): string | undefined =>
+  more.has("checkout") ? resolve(more.get("checkout")!) : undefined
 
 /** Starts the program of `checkout` with these settings. It stops when the scope closes. */
 export const launch = (
@@ -50,19 +53,48 @@ export const launch = (
     name: "server",
     program: join(checkout, "cluster/src/singleProcess.ts"),
     args: [],
-    env: { ...settings, DATABASE_URL: postgresUrl, REDIS_URL: undefined, NATS_URL: undefined, DATA_DIR: dataDir, HOST: "127.0.0.1", PORT: `${port}` },
+    env: {
+      ...settings,
+      DATABASE_URL: postgresUrl,
+      REDIS_URL: undefined,
+      NATS_URL: undefined,
+      DATA_DIR: dataDir,
+      HOST: "127.0.0.1",
+      PORT: `${port}`
+    },
     onLine: (line) => appendFileSync(join(options.out, logName), `${new Date().toISOString()} ${line}\n`)
   })
 
 /** Starts and warms up a server, with the code of `checkout`. It ends when the scope closes. */
-export const start = Effect.fnUntraced(function*({ people, postgres }: TestData, options: BenchOptions, checkout = own) {
-  const port = yield* findFreePort
-  const place = { postgresUrl: postgres.socketUrl, dataDir: yield* temporaryFolder, port }
-  const running = yield* launch(place, options, settingsFor({ address: "127.0.0.1", accountId: people[0]!.accountId }), checkout)
-  // Kill it at once: it may hang, and its state is not needed.
-  yield* Effect.addFinalizer(() => running.kill("SIGKILL"))
-  const mix = { home: 0.6, user: 0.3, post: 0.1, list: 0 }
-  const warm = yield* runLoad({ ...warmUp, mix, port, people: people.slice(0, peopleMax), warmSeconds: 0, seed: options.seed })
-  if (warm.goodPerSecond < warmUp.rate / 2) yield* say(`the warm-up was slow: ${Math.round(warm.goodPerSecond)} requests/s`)
-  return { port, pid: running.pid, restBytes: yield* memoryOf(running.pid), isRunning: running.isRunning } satisfies Server
-})
+export const start = Effect.fnUntraced(
+  function*({ people, postgres }: TestData, options: BenchOptions, checkout = own) {
+    const port = yield* findFreePort
+    const place = { postgresUrl: postgres.socketUrl, dataDir: yield* temporaryFolder, port }
+    const running = yield* launch(
+      place,
+      options,
+      settingsFor({ address: "127.0.0.1", accountId: people[0]!.accountId }),
+      checkout
+    )
+    // Kill it at once: it may hang, and its state is not needed.
+    yield* Effect.addFinalizer(() => running.kill("SIGKILL"))
+    const mix = { home: 0.6, user: 0.3, post: 0.1, list: 0 }
+    const warm = yield* runLoad({
+      ...warmUp,
+      mix,
+      port,
+      people: people.slice(0, peopleMax),
+      warmSeconds: 0,
+      seed: options.seed
+    })
+    if (warm.goodPerSecond < warmUp.rate / 2) {
+      yield* say(`the warm-up was slow: ${Math.round(warm.goodPerSecond)} requests/s`)
+    }
+    return {
+      port,
+      pid: running.pid,
+      restBytes: yield* memoryOf(running.pid),
+      isRunning: running.isRunning
+    } satisfies Server
+  }
+)

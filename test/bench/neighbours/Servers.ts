@@ -1,10 +1,13 @@
-/** Provides a healthy server for each measurement. After abuse a server may have crashed, be busy, or use too much memory. */
+/**
+ * Provides a healthy server for each measurement. After abuse a server may have crashed, be busy, or use too much
+ * memory.
+ */
 import { Effect, Exit, Schedule, Scope } from "effect"
 import type { BenchOptions } from "../harness/Bench.ts"
 import { processCpu } from "../harness/ProcessCpu.ts"
-import type { TestData } from "./TestData.ts"
 import { read } from "./Reader.ts"
 import * as Server from "./Server.ts"
+import type { TestData } from "./TestData.ts"
 
 /** An idle server and its Postgres together use fewer cores than this. */
 const quietCores = 0.2
@@ -40,8 +43,10 @@ export const make = Effect.fnUntraced(function*(testData: TestData, options: Ben
     if (current !== undefined) yield* Scope.close(current.scope, Exit.void)
     current = undefined
     const scope = yield* Scope.fork(outer, "sequential")
-    const server = yield* Effect.onError(Scope.provide(Server.start(testData, options), scope), (cause) =>
-      Scope.close(scope, Exit.failCause(cause)))
+    const server = yield* Effect.onError(
+      Scope.provide(Server.start(testData, options), scope),
+      (cause) => Scope.close(scope, Exit.failCause(cause))
+    )
     current = { server, scope }
     return server
   }).pipe(Effect.retry({ times: startsMax - 1 }))

@@ -1,6 +1,6 @@
 /** The database at the start of the bench: a reader, an abuser, and other people. */
-import * as Graph from "@rookery/testkit/GraphGenerator"
 import * as Client from "@rookery/store/db/Client"
+import * as Graph from "@rookery/testkit/GraphGenerator"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { loadGraph, usernameOf } from "../cluster/LoadGraph.ts"
@@ -27,12 +27,18 @@ export interface TestData {
 }
 
 const postsOf = (postgresUrl: string, author: bigint) =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) => sql<{ id: bigint }>`SELECT id FROM posts WHERE author = ${author} ORDER BY id DESC`).pipe(
+  Effect.flatMap(
+    SqlClient.SqlClient,
+    (sql) => sql<{ id: bigint }>`SELECT id FROM posts WHERE author = ${author} ORDER BY id DESC`
+  ).pipe(
     Effect.map((rows) => rows.map(({ id }) => String(id))),
     Effect.provide(Client.operatorLayer({ url: Redacted.make(postgresUrl), applicationName: "rookery bench" }))
   )
 
-/** Prepares the database. The reader and the abuser have few followers and do not follow each other, so they share only the server. */
+/**
+ * Prepares the database. The reader and the abuser have few followers and do not follow each other, so they share only
+ * the server.
+ */
 export const prepare = Effect.fnUntraced(function*({ seed }: BenchOptions, checkout?: string) {
   const postgres = yield* Embedded.postgresFor(checkout)
   const graph = Graph.socialGraph({ accounts, followsMin, followsMax, seed })

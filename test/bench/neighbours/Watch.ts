@@ -14,8 +14,8 @@ const residentOf = async (pid: number): Promise<number> => {
 export const memoryOf = (pid: number): Effect.Effect<number> => Effect.promise(() => residentOf(pid))
 
 /**
- * Runs `effect` and returns the peak memory of the process during that time. Kills the process if it uses more than `bytesMax`, to protect
- * the machine.
+ * Runs `effect` and returns the peak memory of the process during that time. Kills the process if it uses more than
+ * `bytesMax`, to protect the machine.
  */
 export const withPeakMemory = <A, E, R>(pid: number, bytesMax: number, effect: Effect.Effect<A, E, R>) =>
   Effect.gen(function*() {

@@ -1,7 +1,7 @@
 /**
- * The same likes without Rookery. One transaction on the same Postgres writes like, counter and notification. Then PUBLISH sends the notification
- * through Redis to a plain `ws` server.
- * This favours the baseline: the transaction is a single statement, and no HTTP request comes before it.
+ * The same likes without Rookery. One transaction on the same Postgres writes like, counter and notification. Then
+ * PUBLISH sends the notification through Redis to a plain `ws` server. This favours the baseline: the transaction is a
+ * single statement, and no HTTP request comes before it.
  */
 import { PgClient } from "@effect/sql-pg"
 import { Effect, Redacted } from "effect"
@@ -55,7 +55,11 @@ const template = (sample: string) => {
 }
 
 const connectPostgres = Effect.fnUntraced(function*(url: string) {
-  const sql = yield* PgClient.make({ url: Redacted.make(url), maxConnections: connectionsMax, startupParameters: { jit: "off" } })
+  const sql = yield* PgClient.make({
+    url: Redacted.make(url),
+    maxConnections: connectionsMax,
+    startupParameters: { jit: "off" }
+  })
   for (const statement of schema) yield* sql.unsafe(statement)
   yield* sql.unsafe("VACUUM ANALYZE bare_posts")
   return sql

@@ -1,6 +1,6 @@
 /**
- * Chooses who likes which post, without repeats, and tracks each like: whether it was acknowledged, and whether its notification arrived at the
- * recipient's socket.
+ * Chooses who likes which post, without repeats, and tracks each like: whether it was acknowledged, and whether its
+ * notification arrived at the recipient's socket.
  */
 import * as Histogram from "../harness/Histogram.ts"
 

@@ -1,6 +1,6 @@
 /** Measures likes over HTTP until the notification arrives at the recipient's socket: events per second and latency. */
-import type { FollowGraph } from "@rookery/testkit/GraphGenerator"
 import * as Client from "@rookery/store/db/Client"
+import type { FollowGraph } from "@rookery/testkit/GraphGenerator"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import * as BenchCluster from "../cluster/BenchCluster.ts"
@@ -55,7 +55,12 @@ const prepare = Effect.fnUntraced(function*(options: BenchOptions) {
 })
 export type Setup = Effect.Success<ReturnType<typeof prepare>>
 
-const rookerySide = (options: BenchOptions, setup: Setup, front: { readonly url: string }, watched: Side["watched"]): Side => {
+const rookerySide = (
+  options: BenchOptions,
+  setup: Setup,
+  front: { readonly url: string },
+  watched: Side["watched"]
+): Side => {
   const { host, port } = new URL(front.url)
   const slots = whole(options, "connections", full.connections)
   const connections = Array.from({ length: slots }, () => HttpConnection.open(Number(port)))
@@ -104,7 +109,13 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const collector = makeFrameCollector()
   const side = yield* bareSide(setup, sample, collector)
   const redis = yield* steps(side, collector, rates(options, "rates", likeRates), options.seconds, options.seed)
-  return { likers: setup.likers.length, recipients: setup.recipients.length, rookery: done, redis, strange } satisfies NotifyResult
+  return {
+    likers: setup.likers.length,
+    recipients: setup.recipients.length,
+    rookery: done,
+    redis,
+    strange
+  } satisfies NotifyResult
 })
 
 export const notify: Bench = {

@@ -1,14 +1,27 @@
 /** Makes the tables, charts and goals of `notify`. */
 import type { Report } from "../harness/Bench.ts"
-import type { Chart } from "../harness/Svg.ts"
 import { coresText } from "../harness/ProcessCpu.ts"
+import type { Chart } from "../harness/Svg.ts"
 import { format, type Table } from "../harness/Table.ts"
 import type { NotifyResult } from "./Notify.ts"
 import { keepsUp, type Step } from "./Steps.ts"
 
 const table = (title: string, steps: ReadonlyArray<Step>): Table => ({
   title,
-  columns: ["planned/s", "events/s", "due→frame p50", "p99", "durable→frame p50", "p99", "ack p50", "p99", "refused", "missing", "unsent", "cores"],
+  columns: [
+    "planned/s",
+    "events/s",
+    "due→frame p50",
+    "p99",
+    "durable→frame p50",
+    "p99",
+    "ack p50",
+    "p99",
+    "refused",
+    "missing",
+    "unsent",
+    "cores"
+  ],
   rows: steps.map((step) => [
     step.rate,
     step.framesInTime / step.seconds,
@@ -29,7 +42,8 @@ const chart = (result: NotifyResult): Chart => ({
     (["p50", "p99"] as const).map((at) => ({
       label: `${name} ${at}`,
       points: steps.map((step) => [step.rate, step.fromDue[at]] as const)
-    })))
+    }))
+  )
 })
 
 const best = (steps: ReadonlyArray<Step>): number => Math.max(...steps.map((step) => step.framesInTime / step.seconds))
@@ -39,7 +53,12 @@ export const notifyReport = (result: NotifyResult): Report => {
   const saturated = result.rookery.some((step) => !keepsUp(step))
   return {
     tables: [
-      table(`Rookery: ${format(result.recipients)} people with a socket each, ${format(result.likers)} people who send likes; times in ms`, result.rookery),
+      table(
+        `Rookery: ${format(result.recipients)} people with a socket each, ${
+          format(result.likers)
+        } people who send likes; times in ms`,
+        result.rookery
+      ),
       ...(saturated ? [] : [{ title: "The last rate did not saturate the server", columns: [], rows: [] }]),
       table("One transaction each, PUBLISH to Redis, plain ws server; times in ms", result.redis)
     ],

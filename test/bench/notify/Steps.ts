@@ -4,7 +4,7 @@ import { say } from "../cluster/BenchCluster.ts"
 import * as Histogram from "../harness/Histogram.ts"
 import { coresOf, processCpu, type Watched } from "../harness/ProcessCpu.ts"
 import { waitForCount } from "../live/Sockets.ts"
-import { keepsUpShare, type Pace, paced, type Paced } from "../load/Paced.ts"
+import { keepsUpShare, type Pace, type Paced, paced } from "../load/Paced.ts"
 import { type Ledger, nothingSeen, type Pair, type Seen } from "./Likes.ts"
 
 export interface Step extends Paced {
@@ -60,34 +60,40 @@ const begin = (side: Side, collector: FrameCollector): Pace["begin"] => (slot, a
   return true
 }
 
-const runStep = Effect.fnUntraced(function*(side: Side, collector: FrameCollector, rate: number, seconds: number, seed: number) {
-  const started = performance.now()
-  collector.seen = nothingSeen()
-  collector.from = started + warmSeconds * 1000
-  collector.to = collector.from + seconds * 1000
-  const before = yield* processCpu(side.watched)
-  const run = yield* paced({ rate, warmSeconds, seconds, slots: side.slots, seed, begin: begin(side, collector) })
-  const after = yield* processCpu(side.watched)
-  const cpu = coresOf(before, after, (performance.now() - started) / 1000)
-  yield* waitForCount(() => -side.ledger.missing(), () => 0, quietSeconds)
-  const { seen } = collector
-  const step: Step = {
-    ...run,
-    rate,
-    seconds,
-    acknowledged: Histogram.summary(seen.acknowledged),
-    fromDue: Histogram.summary(seen.fromDue),
-    fromDurable: Histogram.summary(seen.fromDurable),
-    failed: seen.failed,
-    frames: seen.frames,
-    framesInTime: seen.framesInTime,
-    missing: side.ledger.missing(),
-    cpu
+const runStep = Effect.fnUntraced(
+  function*(side: Side, collector: FrameCollector, rate: number, seconds: number, seed: number) {
+    const started = performance.now()
+    collector.seen = nothingSeen()
+    collector.from = started + warmSeconds * 1000
+    collector.to = collector.from + seconds * 1000
+    const before = yield* processCpu(side.watched)
+    const run = yield* paced({ rate, warmSeconds, seconds, slots: side.slots, seed, begin: begin(side, collector) })
+    const after = yield* processCpu(side.watched)
+    const cpu = coresOf(before, after, (performance.now() - started) / 1000)
+    yield* waitForCount(() => -side.ledger.missing(), () => 0, quietSeconds)
+    const { seen } = collector
+    const step: Step = {
+      ...run,
+      rate,
+      seconds,
+      acknowledged: Histogram.summary(seen.acknowledged),
+      fromDue: Histogram.summary(seen.fromDue),
+      fromDurable: Histogram.summary(seen.fromDurable),
+      failed: seen.failed,
+      frames: seen.frames,
+      framesInTime: seen.framesInTime,
+      missing: side.ledger.missing(),
+      cpu
+    }
+    yield* say(
+      `${rate}/s: ${Math.round(seen.framesInTime / seconds)}/s on their sockets, ` +
+        `p50 ${step.fromDue.p50.toFixed(1)} ms, p99 ${
+          step.fromDue.p99.toFixed(1)
+        } ms, ${step.missing} missing, ${seen.failed} refused`
+    )
+    return step
   }
-  yield* say(`${rate}/s: ${Math.round(seen.framesInTime / seconds)}/s on their sockets, ` +
-    `p50 ${step.fromDue.p50.toFixed(1)} ms, p99 ${step.fromDue.p99.toFixed(1)} ms, ${step.missing} missing, ${seen.failed} refused`)
-  return step
-})
+)
 
 export const keepsUp = (step: Step): boolean => step.framesInTime >= step.due * keepsUpShare && step.unsent === 0
 

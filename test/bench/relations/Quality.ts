@@ -1,6 +1,9 @@
-/** Counts how many hidden follows are among the first suggestions, and does the same for two simple ways to suggest people. */
+/**
+ * Counts how many hidden follows are among the first suggestions, and does the same for two simple ways to suggest
+ * people.
+ */
 import type * as RunnerGraph from "@rookery/graph/FollowGraph"
-import { type FollowGraph, followerCounts } from "@rookery/testkit/GraphGenerator"
+import { followerCounts, type FollowGraph } from "@rookery/testkit/GraphGenerator"
 import { Effect } from "effect"
 import type { LoadedGraph } from "../cluster/LoadGraph.ts"
 import { followeesOf, type Hidden } from "./Edges.ts"
@@ -34,18 +37,28 @@ const commonNeighbours = (graph: FollowGraph, person: number): ReadonlyArray<num
 }
 
 /** Asks for people who have a hidden follow and at least one other. */
-export const measure = (runner: RunnerGraph.FollowGraph, { graph, hidden }: Hidden, { nos }: LoadedGraph, peopleMax: number) =>
+export const measure = (
+  runner: RunnerGraph.FollowGraph,
+  { graph, hidden }: Hidden,
+  { nos }: LoadedGraph,
+  peopleMax: number
+) =>
   Effect.gen(function*() {
     const indexOf = new Map(Array.from(nos, (no, i) => [no, i]))
     const people = [...hidden.keys()].filter((person) => followeesOf(graph, person).length > 0).slice(0, peopleMax)
     const popular = byPoints(followerCounts(graph).entries())
     const found = { suggestions: 0, popularity: 0, "common neighbours": 0 }
     for (const person of people) {
-      const hits = (accounts: ReadonlyArray<number | undefined>) => accounts.filter((account) => hidden.get(person)!.has(account ?? -1)).length
+      const hits = (accounts: ReadonlyArray<number | undefined>) =>
+        accounts.filter((account) => hidden.get(person)!.has(account ?? -1)).length
       const suggested = yield* runner.suggest({ no: nos[person]!, hidden: new Set() }, [], shown)
       found.suggestions += hits(suggested.map(({ no }) => indexOf.get(no)))
       found.popularity += hits(strangers(graph, person, popular))
       found["common neighbours"] += hits(commonNeighbours(graph, person))
     }
-    return { people: people.length, hidden: people.reduce((sum, person) => sum + hidden.get(person)!.size, 0), found } satisfies Quality
+    return {
+      people: people.length,
+      hidden: people.reduce((sum, person) => sum + hidden.get(person)!.size, 0),
+      found
+    } satisfies Quality
   })

@@ -32,8 +32,7 @@ const suggestionsShown = 20
 
 /** The followees of `viewer` who follow `other`, without those who hide it. */
 const commonInSql = (viewer: bigint, other: bigint) =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    sql`
+  Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
       SELECT mine.followee_no FROM follows mine
       JOIN follows theirs ON theirs.follower = mine.followee AND theirs.followee = ${other} AND theirs.active
       JOIN accounts a ON a.id = mine.followee AND a.disabled_at IS NULL AND NOT a.hide_collections
@@ -83,7 +82,12 @@ export interface Answers {
 }
 
 /** Measures both ways after a first round, in which both get their data into memory. */
-export const measure = (runner: RunnerGraph.FollowGraph, { ids, nos }: LoadedGraph, questions: ReadonlyArray<Question>, sqlQuestions: number) =>
+export const measure = (
+  runner: RunnerGraph.FollowGraph,
+  { ids, nos }: LoadedGraph,
+  questions: ReadonlyArray<Question>,
+  sqlQuestions: number
+) =>
   Effect.gen(function*() {
     const askerOf = ({ viewer }: Question) => ({ no: nos[viewer]!, hidden: new Set<number>() })
     const ways = [

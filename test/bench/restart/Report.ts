@@ -18,16 +18,29 @@ interface Restart {
   readonly seconds: ReadonlyArray<Tally>
 }
 
-/** The server is normal again when its p99 stays within this multiple of the earlier one, for this many seconds in a row. */
+/**
+ * The server is normal again when its p99 stays within this multiple of the earlier one, for this many seconds in a
+ * row.
+ */
 const normal = { times: 2, seconds: 3 }
 
 const underLoad = ({ before, rate, seconds }: Restart) => {
   const stoppedAt = seconds.findIndex(({ failed }) => failed > 0)
   const backAt = seconds.findIndex(({ good }, at) => at > stoppedAt && good > 0)
-  const isNormal = seconds.map(({ failed, latency, refused }) => failed + refused === 0 && latency.p99 <= normal.times * before.latency.p99)
-  const normalAt = seconds.findIndex((_, at) => at >= backAt && isNormal.slice(at, at + normal.seconds).filter(Boolean).length === normal.seconds)
+  const isNormal = seconds.map(({ failed, latency, refused }) =>
+    failed + refused === 0 && latency.p99 <= normal.times * before.latency.p99
+  )
+  const normalAt = seconds.findIndex((_, at) =>
+    at >= backAt && isNormal.slice(at, at + normal.seconds).filter(Boolean).length === normal.seconds
+  )
   const worst = Math.max(...seconds.slice(backAt).map(({ latency }) => latency.p99))
-  return [rate, before.latency.p99, backAt - stoppedAt, normalAt === -1 ? `over ${seconds.length - backAt}` : normalAt - backAt, worst]
+  return [
+    rate,
+    before.latency.p99,
+    backAt - stoppedAt,
+    normalAt === -1 ? `over ${seconds.length - backAt}` : normalAt - backAt,
+    worst
+  ]
 }
 
 export const restartReport = (restart: Restart): Report => ({
@@ -35,11 +48,19 @@ export const restartReport = (restart: Restart): Report => ({
     {
       title: "Everybody reads their first page once",
       columns: ["", "reads/s", "server, µs a read", "Postgres, µs a read"],
-      rows: restart.reads.map(({ micros, name, perSecond }) => [name, perSecond, micros["server"]!, micros["postgres"]!])
+      rows: restart.reads.map((
+        { micros, name, perSecond }
+      ) => [name, perSecond, micros["server"]!, micros["postgres"]!])
     },
     {
       title: "A restart while people read home and post",
-      columns: ["requests/s", "p99 before, ms", "seconds without a server", "further seconds until p99 is normal", "worst p99 of a second, ms"],
+      columns: [
+        "requests/s",
+        "p99 before, ms",
+        "seconds without a server",
+        "further seconds until p99 is normal",
+        "worst p99 of a second, ms"
+      ],
       rows: [underLoad(restart)]
     }
   ],
@@ -48,7 +69,10 @@ export const restartReport = (restart: Restart): Report => ({
     title: "p99 of answers in each second",
     x: { label: "seconds" },
     y: { label: "ms", isLog: true },
-    series: [{ label: "core", points: restart.seconds.flatMap(({ good, latency }, at) => good === 0 ? [] : [[at, latency.p99] as const]) }]
+    series: [{
+      label: "core",
+      points: restart.seconds.flatMap(({ good, latency }, at) => good === 0 ? [] : [[at, latency.p99] as const])
+    }]
   }],
   goals: [],
   data: restart

@@ -20,7 +20,10 @@ const assign = (runners: ReadonlyArray<number>, shardCount: number): Uint16Array
   const ring = HashRing.addMany(HashRing.make<RunnerAddress.RunnerAddress>(), runners.map(address))
   const numbers = new Map(runners.map((n) => [address(n).toString(), n]))
   // The cluster counts shards from 1, and its ring from 0.
-  return Uint16Array.from([0, ...HashRing.getShards(ring, shardCount)!.map((runner) => numbers.get(runner.toString())!)])
+  return Uint16Array.from([
+    0,
+    ...HashRing.getShards(ring, shardCount)!.map((runner) => numbers.get(runner.toString())!)
+  ])
 }
 
 /** `people` are the shards of a sample of accounts. */
@@ -39,4 +42,7 @@ export const place = (runners: number, shardCount: number, people: Uint16Array):
 
 /** Returns the shards of `count` accounts that signed up a minute apart. */
 export const shardsOfPeople = ({ shardOf }: ShardDirectory, count: number): Uint16Array =>
-  Uint16Array.from({ length: count }, (_, i) => shardOf(String(Snowflake.make(Snowflake.epochMillis + 1_000_000 + i * 60_000, i % 1_024, i % 7))))
+  Uint16Array.from(
+    { length: count },
+    (_, i) => shardOf(String(Snowflake.make(Snowflake.epochMillis + 1_000_000 + i * 60_000, i % 1_024, i % 7)))
+  )

@@ -1,6 +1,6 @@
 /**
- * Simulates clusters of up to 1,000 runners: how evenly people are spread, and how many messages fan-out sends. The placement and the fan-out are
- * the real code. Each runner is the same, so only one runs.
+ * Simulates clusters of up to 1,000 runners: how evenly people are spread, and how many messages fan-out sends. The
+ * placement and the fan-out are the real code. Each runner is the same, so only one runs.
  */
 import * as LocalSharding from "@rookery/cluster/sharding/LocalSharding"
 import { defaultKnobs } from "@rookery/cluster/sharding/ShardingSettings"
@@ -26,7 +26,8 @@ const postsDefault = 30
 const followersDefault = 200
 const accountsDefault = 1_000_000
 
-const directoryOf = (shards: number) => Effect.provide(ShardDirectory.make, LocalSharding.layer({ ...defaultKnobs, shardsPerGroup: shards }))
+const directoryOf = (shards: number) =>
+  Effect.provide(ShardDirectory.make, LocalSharding.layer({ ...defaultKnobs, shardsPerGroup: shards }))
 
 const simulate = Effect.fnUntraced(function*(options: BenchOptions, { runners, shards }: (typeof sizes)[number]) {
   const people = shardsOfPeople(yield* directoryOf(shards), whole(options, "accounts", accountsDefault))
@@ -46,9 +47,25 @@ const simulate = Effect.fnUntraced(function*(options: BenchOptions, { runners, s
 const reportOf = (figures: ReadonlyArray<Effect.Success<ReturnType<typeof simulate>>>): Report => ({
   tables: [{
     title: "One runner of each cluster, in a second",
-    columns: ["runners", "shards", "busiest runner / mean", "% of shards that move if a runner ends", "deliveries", "messages", "deliveries in a message", "kB sent"],
+    columns: [
+      "runners",
+      "shards",
+      "busiest runner / mean",
+      "% of shards that move if a runner ends",
+      "deliveries",
+      "messages",
+      "deliveries in a message",
+      "kB sent"
+    ],
     rows: figures.map(({ bytes, deliveries, imbalance, messages, moved, runners, shards }) => [
-      runners, shards, imbalance, 100 * moved, Math.round(deliveries), Math.round(messages), deliveries / Math.max(1, messages), Math.round(bytes / 1_000)
+      runners,
+      shards,
+      imbalance,
+      100 * moved,
+      Math.round(deliveries),
+      Math.round(messages),
+      deliveries / Math.max(1, messages),
+      Math.round(bytes / 1_000)
     ])
   }],
   charts: [{

@@ -50,10 +50,14 @@ export const measure = (options: TrafficOptions): Effect.Effect<Traffic> =>
       queueBytesMax: 8 * 1024 * 1024,
       runFork: (effect) => void Effect.runForkWith(services)(effect),
       deliverLocally: (shard) => runnerOf[shard] === 0,
-      send: (_, batch) => Effect.andThen(Effect.sync(() => {
-        sent.messages++
-        sent.bytes += batch.byteLength
-      }), Effect.sleep(answerMillis))
+      send: (_, batch) =>
+        Effect.andThen(
+          Effect.sync(() => {
+            sent.messages++
+            sent.bytes += batch.byteLength
+          }),
+          Effect.sleep(answerMillis)
+        )
     })
     const publish = (n: number) => {
       const author = random.int(authors.length)

@@ -1,4 +1,7 @@
-/** The same sockets and payloads on a plain `ws` server behind Redis. There is only one PUBLISH for each post, which favours the baseline. */
+/**
+ * The same sockets and payloads on a plain `ws` server behind Redis. There is only one PUBLISH for each post, which
+ * favours the baseline.
+ */
 import { Effect } from "effect"
 import * as Bare from "../baselines/BareServer.ts"
 import * as BareSockets from "../baselines/BareSockets.ts"
@@ -6,7 +9,7 @@ import * as Resp from "../baselines/RespClient.ts"
 import type { BenchOptions } from "../harness/Bench.ts"
 import * as Probing from "../memory/Probing.ts"
 import { makeClock, postSteps, retimed } from "./Posts.ts"
-import { warmSockets, type Setup } from "./Setup.ts"
+import { type Setup, warmSockets } from "./Setup.ts"
 
 /** Every post goes to this channel. */
 const activeChannel = "active"

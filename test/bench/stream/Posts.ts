@@ -1,4 +1,7 @@
-/** Publishes posts at fixed rates. The text of each post has its planned time, so that the received frame shows the latency. */
+/**
+ * Publishes posts at fixed rates. The text of each post has its planned time, so that the received frame shows the
+ * latency.
+ */
 import { Effect } from "effect"
 import { say } from "../cluster/BenchCluster.ts"
 import type { BenchOptions } from "../harness/Bench.ts"
@@ -66,45 +69,54 @@ const toleranceMillis = 2_000
 const warmPosts = 5
 
 /** Starts each post at its planned time, even if the one before has not finished. */
-const postStep = Effect.fnUntraced(function*({ active, clock, publish, watched }: Publishing, rate: number, posts: number) {
-  const started = performance.now()
-  clock.begin(started + (posts * 1000) / rate + toleranceMillis)
-  const before = yield* processCpu(watched)
-  const inTime = (i: number) => {
-    const due = started + (i * 1000) / rate
-    return Effect.andThen(
-      Effect.suspend(() => Effect.sleep(Math.max(0, due - performance.now()))),
-      publish(textAt(due))
+const postStep = Effect.fnUntraced(
+  function*({ active, clock, publish, watched }: Publishing, rate: number, posts: number) {
+    const started = performance.now()
+    clock.begin(started + (posts * 1000) / rate + toleranceMillis)
+    const before = yield* processCpu(watched)
+    const inTime = (i: number) => {
+      const due = started + (i * 1000) / rate
+      return Effect.andThen(
+        Effect.suspend(() => Effect.sleep(Math.max(0, due - performance.now()))),
+        publish(textAt(due))
+      )
+    }
+    yield* Effect.forEach(Array.from({ length: posts }, (_, i) => i), inTime, {
+      concurrency: "unbounded",
+      discard: true
+    })
+    yield* waitForCount(clock.frames, () => posts * active, quietSeconds)
+    const seconds = (performance.now() - started) / 1000
+    const step: PostStep = {
+      rate,
+      posts,
+      seconds,
+      frames: clock.frames(),
+      expected: posts * active,
+      inTime: clock.inTime(),
+      late: clock.late(),
+      cpu: coresOf(before, yield* processCpu(watched), seconds)
+    }
+    yield* say(
+      `${rate} posts/s to ${active}: p50 ${step.late.p50.toFixed(1)} ms, p99 ${step.late.p99.toFixed(1)} ms, ` +
+        `${step.expected - step.frames} frames missing`
     )
+    return step
   }
-  yield* Effect.forEach(Array.from({ length: posts }, (_, i) => i), inTime, { concurrency: "unbounded", discard: true })
-  yield* waitForCount(clock.frames, () => posts * active, quietSeconds)
-  const seconds = (performance.now() - started) / 1000
-  const step: PostStep = {
-    rate,
-    posts,
-    seconds,
-    frames: clock.frames(),
-    expected: posts * active,
-    inTime: clock.inTime(),
-    late: clock.late(),
-    cpu: coresOf(before, yield* processCpu(watched), seconds)
-  }
-  yield* say(`${rate} posts/s to ${active}: p50 ${step.late.p50.toFixed(1)} ms, p99 ${step.late.p99.toFixed(1)} ms, ` +
-    `${step.expected - step.frames} frames missing`)
-  return step
-})
+)
 
 export const keepsUp = (step: PostStep): boolean => step.inTime >= step.expected * keepsUpShare
 
 /** Stops after the first rate that the server cannot keep up with. */
-export const postSteps = Effect.fnUntraced(function*(publishing: Publishing, rates: ReadonlyArray<number>, options: BenchOptions) {
-  yield* postStep(publishing, warmPosts, warmPosts)
-  const done: Array<PostStep> = []
-  for (const rate of rates) {
-    const step = yield* postStep(publishing, rate, Math.max(5, Math.round(rate * options.seconds)))
-    done.push(step)
-    if (!keepsUp(step)) break
+export const postSteps = Effect.fnUntraced(
+  function*(publishing: Publishing, rates: ReadonlyArray<number>, options: BenchOptions) {
+    yield* postStep(publishing, warmPosts, warmPosts)
+    const done: Array<PostStep> = []
+    for (const rate of rates) {
+      const step = yield* postStep(publishing, rate, Math.max(5, Math.round(rate * options.seconds)))
+      done.push(step)
+      if (!keepsUp(step)) break
+    }
+    return done
   }
-  return done
-})
+)

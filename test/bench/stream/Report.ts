@@ -37,7 +37,9 @@ export const streamReport = (result: StreamResult): Report => {
   return {
     tables: [
       {
-        title: `One front, ${format(result.idle)} idle and ${format(result.active)} active sockets: bytes each, after a garbage collection`,
+        title: `One front, ${format(result.idle)} idle and ${
+          format(result.active)
+        } active sockets: bytes each, after a garbage collection`,
         columns: ["what", "held", "RSS", "RSS with V8's free pages"],
         rows: ([
           ["socket on the front", result.socket],
@@ -45,7 +47,10 @@ export const streamReport = (result: StreamResult): Report => {
           ["socket on a plain ws server", result.bareSocket]
         ] as const).map(([what, { held, rss, rssWithFree }]) => [what, held, rss, rssWithFree])
       },
-      stepTable(`Rookery: from the planned post to the frame, ${format(result.active)} frames a post; times in ms`, result.steps),
+      stepTable(
+        `Rookery: from the planned post to the frame, ${format(result.active)} frames a post; times in ms`,
+        result.steps
+      ),
       stepTable("PUBLISH to Redis, plain ws server, the same payloads; times in ms", result.bareSteps)
     ],
     charts: [{
@@ -57,7 +62,8 @@ export const streamReport = (result: StreamResult): Report => {
         (["p50", "p99"] as const).map((at) => ({
           label: `${name} ${at}`,
           points: steps.map((step) => [step.rate, step.late[at]] as const)
-        })))
+        }))
+      )
     }],
     goals: [
       goal("memory of a socket on the front", goals.socket, result.socket),

@@ -21,12 +21,19 @@ export const prepare = Effect.fnUntraced(function*(options: BenchOptions) {
   // The active people follow every author, and nobody else does.
   const graph = Graph.nested(Array.from({ length: authors }, () => active), idle + active)
   const cluster = yield* BenchCluster.make(options)
-  const loaded = yield* loadGraph(cluster.postgresUrl, graph, { postsPerAccount: () => 0, token: tokenOf, seed: options.seed })
+  const loaded = yield* loadGraph(cluster.postgresUrl, graph, {
+    postsPerAccount: () => 0,
+    token: tokenOf,
+    seed: options.seed
+  })
   const [runner] = yield* BenchCluster.startRunners(cluster, 1)
   const front = yield* cluster.startFront()
   const member = yield* Member.join(cluster.postgresUrl)
   // Load the timelines first, so that a connection only adds a session to the runner.
-  const people = Array.from({ length: idle + active }, (_, i) => ({ id: loaded.ids[authors + i]!, no: loaded.nos[authors + i]! }))
+  const people = Array.from({ length: idle + active }, (_, i) => ({
+    id: loaded.ids[authors + i]!,
+    no: loaded.nos[authors + i]!
+  }))
   yield* member.makeResident(people, () => {})
   return { active, authors, cluster, front, idle, loaded, member, runner: runner! }
 })

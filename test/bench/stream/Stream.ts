@@ -1,4 +1,7 @@
-/** Measures many open WebSockets on one front, most of them idle: memory of each socket and person, and latency of posts. */
+/**
+ * Measures many open WebSockets on one front, most of them idle: memory of each socket and person, and latency of
+ * posts.
+ */
 import { Effect } from "effect"
 import * as BenchCluster from "../cluster/BenchCluster.ts"
 import * as Metrics from "../cluster/Metrics.ts"
@@ -9,7 +12,7 @@ import * as Probing from "../memory/Probing.ts"
 import { measureBare } from "./Bare.ts"
 import { makeClock, type PostStep, postSteps } from "./Posts.ts"
 import { streamReport } from "./Report.ts"
-import { full, prepare, warmSockets, type Setup } from "./Setup.ts"
+import { full, prepare, type Setup, warmSockets } from "./Setup.ts"
 
 const postRates = [1, 2, 5, 10, 15, 20, 30, 40]
 
@@ -24,26 +27,32 @@ export interface StreamResult {
   readonly bareSteps: ReadonlyArray<PostStep>
 }
 
-/** Opens all sockets. Returns the bytes that each socket added to the front and each person to the runner, without those for warming up. */
-const connect = Effect.fnUntraced(function*({ active, authors, cluster, front, idle, runner }: Setup, onText: (payload: Buffer) => void) {
-  // The active people come first in the graph. Their sockets open last, since the first sockets only warm up the processes.
-  const tokens = Array.from({ length: idle + active }, (_, i) => tokenOf(authors + i)).toReversed()
-  const target = { ...Sockets.streamOf(front.url, "user"), onText }
-  const look = (pid: number) => Probing.memoryOf(cluster.probeFolder, pid)
-  yield* Sockets.open({ ...target, tokens: tokens.slice(0, warmSockets) })
-  yield* Metrics.noActors("Session", [runner])
-  const before = [yield* look(front.pid), yield* look(runner.pid)] as const
-  yield* BenchCluster.say(`opening ${idle + active} sockets`)
-  const rest = yield* Sockets.open({ ...target, tokens: tokens.slice(warmSockets) })
-  yield* BenchCluster.say("waiting until the actors that accepted the connections have closed")
-  yield* Metrics.noActors("Session", [runner])
-  const after = [yield* look(front.pid), yield* look(runner.pid)] as const
-  return {
-    lost: rest.lost,
-    socket: Probing.addedBy(before[0], after[0], rest.count),
-    person: Probing.addedBy(before[1], after[1], rest.count)
+/**
+ * Opens all sockets. Returns the bytes that each socket added to the front and each person to the runner, without those
+ * for warming up.
+ */
+const connect = Effect.fnUntraced(
+  function*({ active, authors, cluster, front, idle, runner }: Setup, onText: (payload: Buffer) => void) {
+    // The active people come first in the graph. Their sockets open last, since the first sockets only warm up the
+    // processes.
+    const tokens = Array.from({ length: idle + active }, (_, i) => tokenOf(authors + i)).toReversed()
+    const target = { ...Sockets.streamOf(front.url, "user"), onText }
+    const look = (pid: number) => Probing.memoryOf(cluster.probeFolder, pid)
+    yield* Sockets.open({ ...target, tokens: tokens.slice(0, warmSockets) })
+    yield* Metrics.noActors("Session", [runner])
+    const before = [yield* look(front.pid), yield* look(runner.pid)] as const
+    yield* BenchCluster.say(`opening ${idle + active} sockets`)
+    const rest = yield* Sockets.open({ ...target, tokens: tokens.slice(warmSockets) })
+    yield* BenchCluster.say("waiting until the actors that accepted the connections have closed")
+    yield* Metrics.noActors("Session", [runner])
+    const after = [yield* look(front.pid), yield* look(runner.pid)] as const
+    return {
+      lost: rest.lost,
+      socket: Probing.addedBy(before[0], after[0], rest.count),
+      person: Probing.addedBy(before[1], after[1], rest.count)
+    }
   }
-})
+)
 
 const measureRookery = Effect.fnUntraced(function*(options: BenchOptions, setup: Setup) {
   const { active, authors, cluster, front, loaded, member, runner } = setup

@@ -1,4 +1,7 @@
-/** Sends requests of all priorities at planned times. If no connection is free, a request waits here, and its waiting time counts. */
+/**
+ * Sends requests of all priorities at planned times. If no connection is free, a request waits here, and its waiting
+ * time counts.
+ */
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import * as childTask from "../harness/ChildTask.ts"
@@ -12,7 +15,13 @@ export const surgeChild = "child:surge"
 const mix = { home: 0.55, post: 0.05, user: 0.15, notifications: 0.1, trends: 0.05, search: 0.05, directory: 0.05 }
 type Name = keyof typeof mix
 const kindOf: Readonly<Record<Name, Kind>> = {
-  home: "core", post: "core", user: "normal", notifications: "normal", trends: "extra", search: "extra", directory: "extra"
+  home: "core",
+  post: "core",
+  user: "normal",
+  notifications: "normal",
+  trends: "extra",
+  search: "extra",
+  directory: "extra"
 }
 
 /** Longest queue. Later requests count as failed, as if people had given up. */
@@ -37,10 +46,15 @@ interface Due {
   readonly bytes: Buffer
 }
 
-const newCounts = () => Object.fromEntries(kinds.map((kind) => [kind, { good: 0, refused: 0, failed: 0, latency: Histogram.make() }])) as Record<Kind, Counts>
+const newCounts = () =>
+  Object.fromEntries(
+    kinds.map((kind) => [kind, { good: 0, refused: 0, failed: 0, latency: Histogram.make() }])
+  ) as Record<Kind, Counts>
 
 const talliesOf = (counts: Readonly<Record<Kind, Counts>>): Tallies =>
-  Object.fromEntries(kinds.map((kind) => [kind, { ...counts[kind], latency: Histogram.summary(counts[kind].latency) }])) as Record<Kind, Tallies[Kind]>
+  Object.fromEntries(
+    kinds.map((kind) => [kind, { ...counts[kind], latency: Histogram.summary(counts[kind].latency) }])
+  ) as Record<Kind, Tallies[Kind]>
 
 const makeRequests = ({ only, people, port, seed }: SurgePlan) => {
   const random = Seeded.make(seed)
@@ -54,11 +68,19 @@ const makeRequests = ({ only, people, port, seed }: SurgePlan) => {
     search: () => `/api/v2/search?type=accounts&q=${String.fromCharCode(97 + Math.floor(random.next() * 26))}`,
     directory: () => "/api/v1/directory?limit=20"
   }
-  const weights = Object.fromEntries(Object.entries(mix).filter(([name]) => only === undefined || kindOf[name as Name] === only)) as typeof mix
+  const weights = Object.fromEntries(
+    Object.entries(mix).filter(([name]) => only === undefined || kindOf[name as Name] === only)
+  ) as typeof mix
   return (name: Name = random.weighted(weights)): Omit<Due, "at"> => {
     const { token } = random.pick(people)
     const bytes = name === "post"
-      ? Http.request("POST", "/api/v1/statuses", host, token, JSON.stringify({ status: `${seed} ${posts++} the quick brown fox` }))
+      ? Http.request(
+        "POST",
+        "/api/v1/statuses",
+        host,
+        token,
+        JSON.stringify({ status: `${seed} ${posts++} the quick brown fox` })
+      )
       : Http.request("GET", paths[name](), host, token)
     return { kind: kindOf[name], bytes }
   }

@@ -2,7 +2,10 @@
 import type { Summary } from "../harness/Histogram.ts"
 import type { Person } from "../load/Plan.ts"
 
-/** The first three are the priorities of requests (`packages/front/src/admission/Admission.ts`). `new` is a home timeline over a new connection. */
+/**
+ * The first three are the priorities of requests (`packages/front/src/admission/Admission.ts`). `new` is a home
+ * timeline over a new connection.
+ */
 export const kinds = ["core", "normal", "extra", "new"] as const
 export type Kind = (typeof kinds)[number]
 

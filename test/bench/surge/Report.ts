@@ -9,29 +9,51 @@ const coreShareMin = 0.8
 const p99TimesMax = 10
 const recoverySecondsMax = 5
 const memoryTimesMax = 1.5
-/** Core requests are normal again when their p99 in one second is at most this many times that of the time before the surge. */
+/**
+ * Core requests are normal again when their p99 in one second is at most this many times that of the time before the
+ * surge.
+ */
 const recoveredTimes = 2
 /** It must stay so for this many seconds in a row. */
 const recoveredSeconds = 5
 
 const [before, surging] = [0, 1]
 const sent = ({ failed, good, refused }: Tally): number => failed + good + refused
-const share = (tally: Tally, count: number): string => `${format(Math.round(1_000 * count / Math.max(1, sent(tally))) / 10)} %`
+const share = (tally: Tally, count: number): string =>
+  `${format(Math.round(1_000 * count / Math.max(1, sent(tally))) / 10)} %`
 
 const rowsOf = ({ phases, result }: Surge) =>
   phases.flatMap((phase, i) =>
     kinds.map((kind) => {
       const tally = result.phases[i]![kind]
       const { max, p50, p99 } = tally.latency
-      return [phase.name, kind, sent(tally) / phase.seconds, tally.good / phase.seconds, share(tally, tally.refused), share(tally, tally.failed), p50, p99, max]
-    }))
+      return [
+        phase.name,
+        kind,
+        sent(tally) / phase.seconds,
+        tally.good / phase.seconds,
+        share(tally, tally.refused),
+        share(tally, tally.failed),
+        p50,
+        p99,
+        max
+      ]
+    })
+  )
 
-/** Seconds after the surge until no more requests fail, and the p99 is normal. Single slow seconds after that also occur without a surge. */
+/**
+ * Seconds after the surge until no more requests fail, and the p99 is normal. Single slow seconds after that also occur
+ * without a surge.
+ */
 const recoverySeconds = ({ phases, result }: Surge): number => {
   const after = result.seconds.slice(phases[before]!.seconds + phases[surging]!.seconds)
   const p99Max = recoveredTimes * result.phases[before]!.core.latency.p99
-  const lastFailure = after.findLastIndex(({ core, extra, normal }) => [core, normal, extra].some(({ failed, refused }) => failed + refused > 0))
-  const normalAt = after.findIndex((_, at) => at > lastFailure && after.slice(at, at + recoveredSeconds).every(({ core }) => core.latency.p99 <= p99Max))
+  const lastFailure = after.findLastIndex(({ core, extra, normal }) =>
+    [core, normal, extra].some(({ failed, refused }) => failed + refused > 0)
+  )
+  const normalAt = after.findIndex((_, at) =>
+    at > lastFailure && after.slice(at, at + recoveredSeconds).every(({ core }) => core.latency.p99 <= p99Max)
+  )
   return normalAt === -1 ? after.length : normalAt
 }
 
@@ -40,21 +62,43 @@ const goalsOf = (surge: Surge): ReadonlyArray<Goal> => {
   const [quiet, during] = [result.phases[before]!, result.phases[surging]!]
   const coreShare = during.core.good / phases[surging]!.seconds / peak.core
   const times = during.core.latency.p99 / quiet.core.latency.p99
-  // In whole percent. If both lower classes are refused entirely, chance decides which had more answers in the first moment.
+  // In whole percent. If both lower classes are refused entirely, chance decides which had more answers in the first
+  // moment.
   const answered = (kind: Kind): number => Math.round(100 * during[kind].good / Math.max(1, sent(during[kind])))
-  const grown = Math.max(...memory.slice(phases[before]!.seconds)) / Math.max(...memory.slice(0, phases[before]!.seconds))
+  const grown = Math.max(...memory.slice(phases[before]!.seconds)) /
+    Math.max(...memory.slice(0, phases[before]!.seconds))
   const recovery = recoverySeconds(surge)
   return [
-    { what: "core answers/s in the surge, compared with a full server", goal: `≥ ${100 * coreShareMin} %`, measured: `${format(100 * coreShare)} %`, isMet: coreShare >= coreShareMin },
-    { what: "core p99 in the surge, compared with before", goal: `< ${p99TimesMax} times`, measured: `${format(times)} times`, isMet: times < p99TimesMax },
+    {
+      what: "core answers/s in the surge, compared with a full server",
+      goal: `≥ ${100 * coreShareMin} %`,
+      measured: `${format(100 * coreShare)} %`,
+      isMet: coreShare >= coreShareMin
+    },
+    {
+      what: "core p99 in the surge, compared with before",
+      goal: `< ${p99TimesMax} times`,
+      measured: `${format(times)} times`,
+      isMet: times < p99TimesMax
+    },
     {
       what: "answered shares of core, normal and extra",
       goal: "in this order",
       measured: kinds.slice(0, 3).map((kind) => share(during[kind], during[kind].good)).join(", "),
       isMet: answered("core") > answered("normal") && answered("normal") >= answered("extra")
     },
-    { what: "normal again after the surge", goal: `≤ ${recoverySecondsMax} s`, measured: `${recovery} s`, isMet: recovery <= recoverySecondsMax },
-    { what: "memory in the surge and after, compared with before", goal: `< ${memoryTimesMax} times`, measured: `${format(grown)} times`, isMet: grown < memoryTimesMax }
+    {
+      what: "normal again after the surge",
+      goal: `≤ ${recoverySecondsMax} s`,
+      measured: `${recovery} s`,
+      isMet: recovery <= recoverySecondsMax
+    },
+    {
+      what: "memory in the surge and after, compared with before",
+      goal: `< ${memoryTimesMax} times`,
+      measured: `${format(grown)} times`,
+      isMet: grown < memoryTimesMax
+    }
   ]
 }
 
@@ -64,7 +108,10 @@ const chartsOf = ({ result: { seconds } }: Surge): ReadonlyArray<Chart> => [
     title: "Good answers in each second",
     x: { label: "seconds" },
     y: { label: "answers/s" },
-    series: kinds.slice(0, 3).map((kind) => ({ label: kind, points: seconds.map((second, at) => [at, second[kind].good] as const) }))
+    series: kinds.slice(0, 3).map((kind) => ({
+      label: kind,
+      points: seconds.map((second, at) => [at, second[kind].good] as const)
+    }))
   },
   {
     name: "p99",
@@ -75,14 +122,18 @@ const chartsOf = ({ result: { seconds } }: Surge): ReadonlyArray<Chart> => [
   }
 ]
 
-/** Returns how many times its capacity may come while a front still gives 80 % of its CPU time to answers. The rest goes to refusals. */
+/**
+ * Returns how many times its capacity may come while a front still gives 80 % of its CPU time to answers. The rest goes
+ * to refusals.
+ */
 const withstands = ({ answer, refusal }: Refusal): number => coreShareMin + (1 - coreShareMin) * answer / refusal
 
 /** `refusal` is missing for code that refuses nothing. */
 export const surgeReport = (surge: Surge, refusal?: Refusal): Report => ({
   tables: [
     {
-      title: "Requests/s, and ms from the planned time of a request to its answer. `new`: home over a new connection, ten times a second",
+      title:
+        "Requests/s, and ms from the planned time of a request to its answer. `new`: home over a new connection, ten times a second",
       columns: ["phase", "requests", "sent/s", "answered/s", "refused", "failed", "p50", "p99", "most"],
       rows: rowsOf(surge)
     },

@@ -1,6 +1,6 @@
 /**
- * Measures what people notice when three times as many requests come as the server can answer. Also measures the CPU time of a refusal, which
- * decides how large a surge one front withstands.
+ * Measures what people notice when three times as many requests come as the server can answer. Also measures the CPU
+ * time of a refusal, which decides how large a surge one front withstands.
  */
 import * as OverloadLevel from "@rookery/cluster/jobs/OverloadLevel"
 import * as Client from "@rookery/store/db/Client"
@@ -46,7 +46,8 @@ export interface Refusal {
   readonly refusal: number
 }
 
-const goodOf = (tallies: SurgeResult["phases"][number]): number => tallies.core.good + tallies.normal.good + tallies.extra.good
+const goodOf = (tallies: SurgeResult["phases"][number]): number =>
+  tallies.core.good + tallies.normal.good + tallies.extra.good
 
 /** Records the memory of the server each second while `effect` runs. */
 const withMemory = <A, E, R>(pid: number, effect: Effect.Effect<A, E, R>) => {
@@ -56,23 +57,36 @@ const withMemory = <A, E, R>(pid: number, effect: Effect.Effect<A, E, R>) => {
 }
 
 /** Starts the server, finds out how much it answers, and runs the surge. */
-const measureSurge = Effect.fnUntraced(function*(options: BenchOptions, testData: TestData.TestData, checkout?: string) {
-  const server = yield* Server.start(testData, options, checkout)
-  const plan = { port: server.port, people: testData.people, seed: options.seed }
-  const full = { rate: peakRate, seconds: peakSeconds }
-  const busy = yield* runPlan({ ...plan, connections: peakConnections, phases: [{ ...full, name: "warm-up" }, { ...full, name: "peak" }] })
-  const all = goodOf(busy.phases[1]!) / peakSeconds
-  const peak = { all, core: busy.phases[1]!.core.good / peakSeconds }
-  yield* say(`a full server answers ${Math.round(all)} requests/s`)
-  const phases: ReadonlyArray<Phase> = [
-    { name: "before", rate: all * quietShare, seconds: quietSeconds },
-    { name: "surge", rate: all * whole(options, "times", defaults.times), seconds: whole(options, "surge", defaults.surge) },
-    { name: "after", rate: all * quietShare, seconds: quietSeconds }
-  ]
-  const connections = whole(options, "connections", defaults.connections)
-  const { memory, result } = yield* withMemory(server.pid, runPlan({ ...plan, connections, phases, seed: options.seed + 1 }))
-  return { peak, phases, result, memory } satisfies Surge
-})
+const measureSurge = Effect.fnUntraced(
+  function*(options: BenchOptions, testData: TestData.TestData, checkout?: string) {
+    const server = yield* Server.start(testData, options, checkout)
+    const plan = { port: server.port, people: testData.people, seed: options.seed }
+    const full = { rate: peakRate, seconds: peakSeconds }
+    const busy = yield* runPlan({
+      ...plan,
+      connections: peakConnections,
+      phases: [{ ...full, name: "warm-up" }, { ...full, name: "peak" }]
+    })
+    const all = goodOf(busy.phases[1]!) / peakSeconds
+    const peak = { all, core: busy.phases[1]!.core.good / peakSeconds }
+    yield* say(`a full server answers ${Math.round(all)} requests/s`)
+    const phases: ReadonlyArray<Phase> = [
+      { name: "before", rate: all * quietShare, seconds: quietSeconds },
+      {
+        name: "surge",
+        rate: all * whole(options, "times", defaults.times),
+        seconds: whole(options, "surge", defaults.surge)
+      },
+      { name: "after", rate: all * quietShare, seconds: quietSeconds }
+    ]
+    const connections = whole(options, "connections", defaults.connections)
+    const { memory, result } = yield* withMemory(
+      server.pid,
+      runPlan({ ...plan, connections, phases, seed: options.seed + 1 })
+    )
+    return { peak, phases, result, memory } satisfies Surge
+  }
+)
 
 /** Measures the CPU time of answers and of refusals on a new server. */
 const measureRefusal = Effect.fnUntraced(function*(options: BenchOptions, testData: TestData.TestData) {
@@ -90,7 +104,9 @@ const measureRefusal = Effect.fnUntraced(function*(options: BenchOptions, testDa
   yield* cost(costRate)
   const answer = yield* cost(costRate)
   const level = OverloadLevel.write("core").pipe(
-    Effect.provide(Client.operatorLayer({ url: Redacted.make(testData.postgres.url), applicationName: "rookery bench" }))
+    Effect.provide(
+      Client.operatorLayer({ url: Redacted.make(testData.postgres.url), applicationName: "rookery bench" })
+    )
   )
   yield* level
   yield* Effect.sleep(levelMillis)

@@ -1,4 +1,7 @@
-/** Measures the CPU time that the access log, traces and the check of home timelines add. Fronts with different settings take turns on one runner. */
+/**
+ * Measures the CPU time that the access log, traces and the check of home timelines add. Fronts with different settings
+ * take turns on one runner.
+ */
 import { defaultLimits } from "@rookery/front/Settings"
 import { Effect, Number as Num, Record } from "effect"
 import { startCollector } from "../../monitoring/Collector.ts"
@@ -29,7 +32,8 @@ interface Turn {
 
 type Turns = Readonly<Record<keyof ReturnType<typeof settingsOf>, ReadonlyArray<Turn>>>
 
-const mean = (turns: ReadonlyArray<Turn>, of: keyof Turn): number => Num.sumAll(turns.map((turn) => turn[of])) / turns.length
+const mean = (turns: ReadonlyArray<Turn>, of: keyof Turn): number =>
+  Num.sumAll(turns.map((turn) => turn[of])) / turns.length
 
 const report = (turns: Turns, rate: number): Report => {
   const request = mean(turns.defaults, "micros")
@@ -40,7 +44,9 @@ const report = (turns: Turns, rate: number): Report => {
     tables: [{
       title: `CPU time of a request in all processes, at ${rate} requests/s`,
       columns: ["front", "µs", "µs in each turn"],
-      rows: Object.entries(turns).map(([name, own]) => [name, mean(own, "micros"), own.map(({ micros }) => Math.round(micros)).join(" ")])
+      rows: Object.entries(turns).map((
+        [name, own]
+      ) => [name, mean(own, "micros"), own.map(({ micros }) => Math.round(micros)).join(" ")])
     }],
     charts: [],
     goals: [{
@@ -61,22 +67,47 @@ const run = Effect.fnUntraced(function*(options: BenchOptions) {
   const { cluster, target } = yield* prepare({ ...options, more }, false, traces)
   const runners = cluster.members().filter(({ kind }) => kind === "runner")
   yield* Effect.forEach(cluster.members().filter(({ kind }) => kind === "front"), ({ stop }) => stop)
-  const variants = yield* Effect.all(Record.map(settingsOf(traces), (env) =>
-    Effect.map(cluster.startFront({ env: { ...env, REQUEST_WAIT_MILLIS_MAX: "0" } }), (front) => ({ front, turns: new Array<Turn>() }))))
+  const variants = yield* Effect.all(
+    Record.map(
+      settingsOf(traces),
+      (env) =>
+        Effect.map(cluster.startFront({ env: { ...env, REQUEST_WAIT_MILLIS_MAX: "0" } }), (front) => ({
+          front,
+          turns: new Array<Turn>()
+        }))
+    )
+  )
   const all = Object.values(variants)
   let { seed } = options
-  const plan = (url: string) => ({ ...target, port: Number(new URL(url).port), connections: 64, mix: mixed, warmSeconds: 0, seed: seed++ })
+  const plan = (url: string) => ({
+    ...target,
+    port: Number(new URL(url).port),
+    connections: 64,
+    mix: mixed,
+    warmSeconds: 0,
+    seed: seed++
+  })
 
   yield* BenchCluster.say("warming up")
-  yield* Effect.forEach(all, ({ front }) => runLoad({ ...plan(front.url), rate: rate / 2, seconds: whole(options, "warm", full.warm) }), { concurrency: all.length })
+  yield* Effect.forEach(
+    all,
+    ({ front }) => runLoad({ ...plan(front.url), rate: rate / 2, seconds: whole(options, "warm", full.warm) }),
+    { concurrency: all.length }
+  )
   for (let round = 0; round < whole(options, "rounds", full.rounds); round++) {
     yield* BenchCluster.say(`round ${round + 1}`)
     for (const { front, turns } of round % 2 === 0 ? all : all.toReversed()) {
       const members = [front, ...runners]
       const before = yield* Metrics.total([front], equalChecks)
-      const { costs, result } = yield* measureCost({ members, watched: BenchCluster.watched(cluster, members) }, { ...plan(front.url), rate, seconds: turnSeconds })
+      const { costs, result } = yield* measureCost(
+        { members, watched: BenchCluster.watched(cluster, members) },
+        { ...plan(front.url), rate, seconds: turnSeconds }
+      )
       const checks = (yield* Metrics.total([front], equalChecks)) - before
-      turns.push({ micros: Num.sumAll(Object.values(costs.micros)), checks: checks / (result.goodPerSecond * turnSeconds) })
+      turns.push({
+        micros: Num.sumAll(Object.values(costs.micros)),
+        checks: checks / (result.goodPerSecond * turnSeconds)
+      })
     }
   }
   yield* BenchCluster.say(`the collector got ${collector.spans.length} spans`)

@@ -1,4 +1,7 @@
-/** Measures the web app in a real browser: Lighthouse's scores of a public post, and the memory of a tab after a long scroll. */
+/**
+ * Measures the web app in a real browser: Lighthouse's scores of a public post, and the memory of a tab after a long
+ * scroll.
+ */
 import { requireServer } from "@rookery/cluster/servers/Debian"
 import { Effect } from "effect"
 import type { Browser, CDPSession } from "playwright-core"
@@ -22,8 +25,13 @@ const addPosts = async (url: string, { people }: Seeded, count: number): Promise
   let next = 0
   const write = async (): Promise<void> => {
     while (next < count) {
-      const status = `Note ${++next} from the planning office: the trees along the tram line are doing well, and somebody counted ${next} benches. #stadtplanung`
-      const answer = await fetch(`${url}/api/v1/statuses`, { method: "POST", headers: { authorization: `Bearer ${token}` }, body: new URLSearchParams({ status }) })
+      const status =
+        `Note ${++next} from the planning office: the trees along the tram line are doing well, and somebody counted ${next} benches. #stadtplanung`
+      const answer = await fetch(`${url}/api/v1/statuses`, {
+        method: "POST",
+        headers: { authorization: `Bearer ${token}` },
+        body: new URLSearchParams({ status })
+      })
       if (!answer.ok) throw new Error(`a post failed: ${answer.status}`)
     }
   }
@@ -62,14 +70,37 @@ const measureMemory = async (browser: Browser, url: string) => {
 
 const report = ({ failed, scores, scriptBytes }: Audit, heap: Awaited<ReturnType<typeof measureMemory>>): Report => ({
   tables: [
-    { title: "Lighthouse, a public post", columns: ["category", "score"], rows: categories.map((name) => [name, scores[name]]) },
-    { title: `JavaScript heap of the tab, in MB, before and after ${heap.posts} posts`, columns: ["before", "after", "growth"], rows: [[heap.before, heap.after, heap.after - heap.before]] }
+    {
+      title: "Lighthouse, a public post",
+      columns: ["category", "score"],
+      rows: categories.map((name) => [name, scores[name]])
+    },
+    {
+      title: `JavaScript heap of the tab, in MB, before and after ${heap.posts} posts`,
+      columns: ["before", "after", "growth"],
+      rows: [[heap.before, heap.after, heap.after - heap.before]]
+    }
   ],
   charts: [],
   goals: [
-    { what: "compressed JavaScript of the first load", goal: `≤ ${scriptBytesMax / 1_000} kB`, measured: `${Math.round(scriptBytes / 1_000)} kB`, isMet: scriptBytes <= scriptBytesMax },
-    ...categories.map((name) => ({ what: `Lighthouse: ${name}`, goal: `≥ ${goals[name]}`, measured: String(scores[name]), isMet: scores[name] >= goals[name] })),
-    { what: "growth of the heap", goal: `< ${heapGrowthMax} MB`, measured: `${(heap.after - heap.before).toFixed(1)} MB`, isMet: heap.after - heap.before < heapGrowthMax }
+    {
+      what: "compressed JavaScript of the first load",
+      goal: `≤ ${scriptBytesMax / 1_000} kB`,
+      measured: `${Math.round(scriptBytes / 1_000)} kB`,
+      isMet: scriptBytes <= scriptBytesMax
+    },
+    ...categories.map((name) => ({
+      what: `Lighthouse: ${name}`,
+      goal: `≥ ${goals[name]}`,
+      measured: String(scores[name]),
+      isMet: scores[name] >= goals[name]
+    })),
+    {
+      what: "growth of the heap",
+      goal: `< ${heapGrowthMax} MB`,
+      measured: `${(heap.after - heap.before).toFixed(1)} MB`,
+      isMet: heap.after - heap.before < heapGrowthMax
+    }
   ],
   data: { scores, failed, scriptBytes, heap }
 })

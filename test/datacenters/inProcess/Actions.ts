@@ -17,11 +17,20 @@ export const until = <E>(what: string, holds: Effect.Effect<boolean, E>): Effect
 const clientOf = ({ datacenter }: Person) => datacenter.running()!.client
 
 export const publish = (by: Person, key: string, repostOf: PostId | null = null) =>
-  clientOf(by).publish(by.id, key, { text: repostOf === null ? key : "", spoiler: "", sensitive: false, visibility: "public", language: null, replyTo: null, repostOf })
+  clientOf(by).publish(by.id, key, {
+    text: repostOf === null ? key : "",
+    spoiler: "",
+    sensitive: false,
+    visibility: "public",
+    language: null,
+    replyTo: null,
+    repostOf
+  })
 
 export const remove = (by: Person, post: PostId) => clientOf(by).remove(by.id, post)
 
-export const follow = (by: Person, followee: Person, following = true) => clientOf(by).setFollow(by.id, followee.id, following)
+export const follow = (by: Person, followee: Person, following = true) =>
+  clientOf(by).setFollow(by.id, followee.id, following)
 
 export const homeOf = (reader: Person) =>
   Effect.map(clientOf(reader).home(reader, newest(40)), (page) => page.map((post) => post.id))
@@ -29,6 +38,8 @@ export const homeOf = (reader: Person) =>
 export const waitForPost = (reader: Person, post: PostId) =>
   until(`${reader.id} reads ${post}`, Effect.map(homeOf(reader), (ids) => ids.includes(post)))
 
-export const cutLink = ({ network }: Deployment, one: Datacenter, other: Datacenter): void => network.cut(one.name, other.name)
+export const cutLink = ({ network }: Deployment, one: Datacenter, other: Datacenter): void =>
+  network.cut(one.name, other.name)
 
-export const healLink = ({ network }: Deployment, one: Datacenter, other: Datacenter): void => network.heal(one.name, other.name)
+export const healLink = ({ network }: Deployment, one: Datacenter, other: Datacenter): void =>
+  network.heal(one.name, other.name)

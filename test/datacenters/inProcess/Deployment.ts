@@ -1,18 +1,18 @@
 /**
- * Runs complete datacenters in this process. Each has the real actors and its own database. Their links are in memory, unreliable, and can be cut.
- * A datacenter can stop and start again with its database, and its clock can be wrong.
+ * Runs complete datacenters in this process. Each has the real actors and its own database. Their links are in memory,
+ * unreliable, and can be cut. A datacenter can stop and start again with its database, and its clock can be wrong.
  */
-import { Links } from "@rookery/datacenters/links/Links"
 import * as Datacenters from "@rookery/datacenters/Datacenters"
 import * as Gossip from "@rookery/datacenters/gossip/Gossip"
 import * as GossipContext from "@rookery/datacenters/gossip/GossipContext"
+import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
+import { Links } from "@rookery/datacenters/links/Links"
+import * as RemotePostCacheMemory from "@rookery/datacenters/memory/RemotePostCacheMemory"
+import * as GossipStorePostgres from "@rookery/datacenters/postgres/GossipStorePostgres"
+import * as RemotePostCache from "@rookery/datacenters/posts/RemotePostCache"
 import type { Settings } from "@rookery/entities/Settings"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
-import * as RemotePostCache from "@rookery/datacenters/posts/RemotePostCache"
-import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
-import * as RemotePostCacheMemory from "@rookery/datacenters/memory/RemotePostCacheMemory"
 import * as SnapshotStoreMemory from "@rookery/store/timelines/SnapshotStoreMemory"
-import * as GossipStorePostgres from "@rookery/datacenters/postgres/GossipStorePostgres"
 import * as Client from "@rookery/testkit/Client"
 import * as Seeded from "@rookery/testkit/Seeded"
 import * as TestCluster from "@rookery/testkit/TestCluster"
@@ -62,10 +62,14 @@ export interface Datacenter {
   readonly running: () => RunningDatacenter | undefined
   readonly start: Effect.Effect<void, unknown>
   readonly stop: Effect.Effect<void>
-  /** Copies the database, with a short stop. Returns an effect that stops the datacenter, and leaves it only this copy. */
+  /**
+   * Copies the database, with a short stop. Returns an effect that stops the datacenter, and leaves it only this copy.
+   */
   readonly backUp: Effect.Effect<Effect.Effect<void, unknown>, unknown>
   /** Runs an operator's command with its own connections, also while the datacenter is stopped. */
-  readonly command: <A>(run: (context: GossipContext.GossipContext) => Effect.Effect<A, unknown, CommandServices>) => Effect.Effect<A, unknown>
+  readonly command: <A>(
+    run: (context: GossipContext.GossipContext) => Effect.Effect<A, unknown, CommandServices>
+  ) => Effect.Effect<A, unknown>
   /** Fails while the datacenter is stopped. */
   readonly run: <A, E>(effect: Effect.Effect<A, E, Cluster | GossipStore>) => Effect.Effect<A, E>
 }
@@ -117,11 +121,23 @@ const contextOf = (plan: Plan, { linkFaults, name, sent }: Known) =>
   Effect.gen(function*() {
     const datacenters = topology(plan.names, name)
     const { shardOf } = yield* ShardDirectory.make
-    const stores = Layer.merge(GossipStorePostgres.layer({ datacenters, shardOf, tombstoneMillis }), RemotePostCacheMemory.layer({ ...RemotePostCache.defaults, copiesMax: plan.options.copiesMax ?? RemotePostCache.defaults.copiesMax }))
+    const stores = Layer.merge(
+      GossipStorePostgres.layer({ datacenters, shardOf, tombstoneMillis }),
+      RemotePostCacheMemory.layer({
+        ...RemotePostCache.defaults,
+        copiesMax: plan.options.copiesMax ?? RemotePostCache.defaults.copiesMax
+      })
+    )
     const context = yield* Layer.build(Layer.merge(stores, plan.network.links(name)))
     const gossip = Context.get(context, GossipStore)
     const links = FaultyLinks.make(Context.get(context, Links), linkFaults, plan.random.fork(), sent)
-    return { datacenters, links, gossip, copies: Context.get(context, RemotePostCache.RemotePostCache), settings: { ...gossipSettings, ...plan.options.gossip } }
+    return {
+      datacenters,
+      links,
+      gossip,
+      copies: Context.get(context, RemotePostCache.RemotePostCache),
+      settings: { ...gossipSettings, ...plan.options.gossip }
+    }
   })
 
 const begin = (plan: Plan, databaseUrl: string, of: Known, machine: number) =>
@@ -137,7 +153,12 @@ const begin = (plan: Plan, databaseUrl: string, of: Known, machine: number) =>
       scope
     )
     const client = yield* Effect.provideContext(Client.make(patience), cluster)
-    const running: RunningDatacenter = { context: Context.add(cluster, GossipStore, context!.gossip), client, replication: context!, scope }
+    const running: RunningDatacenter = {
+      context: Context.add(cluster, GossipStore, context!.gossip),
+      client,
+      replication: context!,
+      scope
+    }
     return running
   })
 
@@ -146,7 +167,12 @@ const makeOne = (plan: Plan, name: string, number: number) =>
   Effect.gen(function*() {
     let databaseUrl = yield* TestCluster.database(plan.options.postgresUrl)
     const { delayMillisMax = 0, duplicateShare = 0, lostAnswerShare = 0 } = plan.options
-    const of = { number, name, linkFaults: { away: false, delayMillisMax, duplicateShare, lostAnswerShare }, sent: { messages: 0, bytes: 0 } }
+    const of = {
+      number,
+      name,
+      linkFaults: { away: false, delayMillisMax, duplicateShare, lostAnswerShare },
+      sent: { messages: 0, bytes: 0 }
+    }
     const scope = yield* Effect.scope
     const clock = shifted(yield* Clock.Clock, plan.options.clocks?.[number] ?? 0)
     let running: RunningDatacenter | undefined
@@ -174,9 +200,18 @@ const makeOne = (plan: Plan, name: string, number: number) =>
         return Effect.map(Effect.andThen(datacenter.stop, plan.network.wipe(name)), () => void (databaseUrl = copy))
       }),
       command: (run) =>
-        Effect.suspend(() => Effect.flatMap(contextOf(plan, of), run).pipe(Effect.scoped, Effect.provide(TestCluster.withoutActors(databaseUrl), { local: true }))),
+        Effect.suspend(() =>
+          Effect.flatMap(contextOf(plan, of), run).pipe(
+            Effect.scoped,
+            Effect.provide(TestCluster.withoutActors(databaseUrl), { local: true })
+          )
+        ),
       run: (effect) =>
-        Effect.suspend(() => running === undefined ? Effect.die(new Error(`${name} is stopped`)) : Effect.provideContext(effect, running.context))
+        Effect.suspend(() =>
+          running === undefined
+            ? Effect.die(new Error(`${name} is stopped`))
+            : Effect.provideContext(effect, running.context)
+        )
     }
     yield* datacenter.start
     return datacenter

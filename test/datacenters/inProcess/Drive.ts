@@ -1,10 +1,13 @@
-/** Runs a plan on datacenters with faults. Sometimes it repairs everything and checks that all datacenters agree with the oracle. */
+/**
+ * Runs a plan on datacenters with faults. Sometimes it repairs everything and checks that all datacenters agree with
+ * the oracle.
+ */
 import * as Replay from "@rookery/testkit/Replay"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import * as Plan from "../../oracle/Plan.ts"
-import { healAll } from "./Faults.ts"
 import type { Deployment } from "./Deployment.ts"
+import { healAll } from "./Faults.ts"
 import { changeFollowers, perform, type Scenario } from "./Scenario.ts"
 import { agreement, verify } from "./Verify.ts"
 
@@ -53,7 +56,10 @@ export const drive = (scenario: Scenario, options: Drive): Effect.Effect<Report>
     }
     const operations = Plan.nextBatch(plan)
     report.operations += operations.length
-    yield* Effect.forEach(operations, (operation) => perform(scenario, operation), { concurrency: "unbounded", discard: true })
+    yield* Effect.forEach(operations, (operation) => perform(scenario, operation), {
+      concurrency: "unbounded",
+      discard: true
+    })
     if (answers.chance(0.3)) yield* changeFollowers(scenario, answers)
     if (checks.chance(checkShare)) yield* check
   })
@@ -63,6 +69,10 @@ export const drive = (scenario: Scenario, options: Drive): Effect.Effect<Report>
     return Effect.whileLoop({ while: isGoing, body: () => batch, step: () => {} })
   })
   // All datacenters must know all accounts before the first fault.
-  const run = agreement(scenario, options.agreeMillis).pipe(Effect.andThen(goOn), Effect.andThen(check), Effect.as(report))
+  const run = agreement(scenario, options.agreeMillis).pipe(
+    Effect.andThen(goOn),
+    Effect.andThen(check),
+    Effect.as(report)
+  )
   return Replay.nameSeedOnFailure(options.replay, run, () => JSON.stringify(report))
 }

@@ -42,10 +42,17 @@ export const injectRandom = (deployment: Deployment, random: Seeded): Effect.Eff
   })
 
 const flap = (cut: () => void, heal: () => void) =>
-  Effect.forEach(Array.from({ length: 6 }), () =>
-    Effect.andThen(Effect.sync(cut), Effect.andThen(Effect.sleep("40 millis"), Effect.andThen(Effect.sync(heal), Effect.sleep("20 millis")))), {
-    discard: true
-  })
+  Effect.forEach(
+    Array.from({ length: 6 }),
+    () =>
+      Effect.andThen(
+        Effect.sync(cut),
+        Effect.andThen(Effect.sleep("40 millis"), Effect.andThen(Effect.sync(heal), Effect.sleep("20 millis")))
+      ),
+    {
+      discard: true
+    }
+  )
 
 export const healAll = ({ all, network }: Deployment): Effect.Effect<void, unknown> =>
   Effect.suspend(() => {

@@ -1,4 +1,7 @@
-/** Makes links unreliable: messages arrive twice and out of order, and the datacenter's own NATS server is sometimes away. */
+/**
+ * Makes links unreliable: messages arrive twice and out of order, and the datacenter's own NATS server is sometimes
+ * away.
+ */
 import { type IncomingMessage, LinkError, type Links } from "@rookery/datacenters/links/Links"
 import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect, Stream } from "effect"
@@ -25,7 +28,8 @@ export interface Sent {
 
 export const make = (links: Links["Service"], faults: LinkFaults, random: Seeded, sent: Sent): Links["Service"] => {
   const noAnswer = (reason: string) => new LinkError({ reason, cause: undefined })
-  const again = (arrival: IncomingMessage): ReadonlyArray<IncomingMessage> => random.chance(faults.duplicateShare) ? [arrival, arrival] : [arrival]
+  const again = (arrival: IncomingMessage): ReadonlyArray<IncomingMessage> =>
+    random.chance(faults.duplicateShare) ? [arrival, arrival] : [arrival]
   const hold = (arrival: IncomingMessage) => Effect.as(Effect.sleep(random.next() * faults.delayMillisMax), arrival)
   return {
     ...links,

@@ -5,11 +5,11 @@ import { Effect } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import * as Faults from "./Faults.ts"
-import { drive } from "./Drive.ts"
 import * as Deployment from "./Deployment.ts"
-import * as Scenario from "./Scenario.ts"
+import { drive } from "./Drive.ts"
+import * as Faults from "./Faults.ts"
 import * as Network from "./Network.ts"
+import * as Scenario from "./Scenario.ts"
 
 export interface Round {
   readonly postgresUrl: string
@@ -27,7 +27,9 @@ const people = 12
 const agreeMillis = 120_000
 const tenMinutes = 600_000
 
-/** Restarts servers, deletes their data and cuts links. Returns the faults and the time until all datacenters agreed. */
+/**
+ * Restarts servers, deletes their data and cuts links. Returns the faults and the time until all datacenters agreed.
+ */
 export const round = ({ datacenters, millis, postgresUrl, replay }: Round) =>
   Effect.scoped(Effect.gen(function*() {
     const { seed } = replay

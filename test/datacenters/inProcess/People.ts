@@ -1,18 +1,18 @@
 /** People and operators who act in datacenters of this process, for tests that tell a fixed story. */
-import * as Registry from "@rookery/datacenters/identity/Registry"
 import type { GossipContext } from "@rookery/datacenters/gossip/GossipContext"
 import { buckets, gossipKinds } from "@rookery/datacenters/gossip/GossipStore"
 import { isPaged } from "@rookery/datacenters/gossip/RangePages"
+import * as Registry from "@rookery/datacenters/identity/Registry"
 import * as Rejoin from "@rookery/datacenters/rejoin/Rejoin"
 import { others } from "@rookery/datacenters/Topology"
 import { AccountId, type PostId } from "@rookery/domain/ids/Ids"
-import type { PostDraft } from "@rookery/domain/posts/Post"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { PostDraft } from "@rookery/domain/posts/Post"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { type AccountRow, AccountStore, type ProfileChange } from "@rookery/store/accounts/AccountStore"
-import { FollowStore } from "@rookery/store/relations/FollowStore"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { PostStore } from "@rookery/store/posts/PostStore"
+import { FollowStore } from "@rookery/store/relations/FollowStore"
 import { type RelationChange, RelationStore } from "@rookery/store/relations/RelationStore"
 import * as Drafts from "@rookery/testkit/Drafts"
 import { Effect, Scope } from "effect"
@@ -25,25 +25,44 @@ import { type Datacenter, type Deployment, make } from "./Deployment.ts"
 type Other = Pick<AccountRow, "id">
 
 /** Answers questions about usernames until the datacenter stops, as its fronts would. */
-export const serveUsernames = (at: Datacenter) => at.run(Scope.provide(Registry.serve(at.running()!.replication), at.running()!.scope))
+export const serveUsernames = (at: Datacenter) =>
+  at.run(Scope.provide(Registry.serve(at.running()!.replication), at.running()!.scope))
 
 /** Starts three datacenters. They scan no old records and fetch no texts for search, which would only cost time. */
 export const threeDatacenters = Effect.fnUntraced(function*(postgresUrl: string, repairMillis: number) {
-  const deployment = yield* make({ postgresUrl, seed: 1, datacenters: 3, gossip: { searchAgeMillis: 0, fastFullScanMillis: 60_000, repairMillis } })
+  const deployment = yield* make({
+    postgresUrl,
+    seed: 1,
+    datacenters: 3,
+    gossip: { searchAgeMillis: 0, fastFullScanMillis: 60_000, repairMillis }
+  })
   yield* Effect.forEach(deployment.all, serveUsernames)
   return { deployment, east: deployment.all[0]!, west: deployment.all[1]!, south: deployment.all[2]! }
 })
 
 /** The command `datacenters rejoin`, for `Datacenter.command`. */
 export const rejoin = (context: GossipContext, more: Partial<Rejoin.Options> = {}) =>
-  Effect.flatMap(ShardDirectory.make, ({ shardOf }) =>
-    Rejoin.run(context, { others: others(context), waitMillis: 20_000, acceptOldBackup: false, shardOf, report: () => Effect.void, ...more }))
+  Effect.flatMap(
+    ShardDirectory.make,
+    ({ shardOf }) =>
+      Rejoin.run(context, {
+        others: others(context),
+        waitMillis: 20_000,
+        acceptOldBackup: false,
+        shardOf,
+        report: () => Effect.void,
+        ...more
+      })
+  )
 
-export const named = (at: Datacenter, username: string) => at.run(Effect.flatMap(AccountStore, (accounts) => accounts.byUsername(username)))
+export const named = (at: Datacenter, username: string) =>
+  at.run(Effect.flatMap(AccountStore, (accounts) => accounts.byUsername(username)))
 
-export const postAt = (at: Datacenter, id: PostId) => Effect.map(at.run(Effect.flatMap(PostStore, (posts) => posts.byIds([id]))), ([post]) => post)
+export const postAt = (at: Datacenter, id: PostId) =>
+  Effect.map(at.run(Effect.flatMap(PostStore, (posts) => posts.byIds([id]))), ([post]) => post)
 
-export const query = (at: Datacenter, text: string) => at.run(Effect.flatMap(SqlClient.SqlClient, (sql) => sql.unsafe<Record<string, unknown>>(text)))
+export const query = (at: Datacenter, text: string) =>
+  at.run(Effect.flatMap(SqlClient.SqlClient, (sql) => sql.unsafe<Record<string, unknown>>(text)))
 
 /** The actions of an account in the datacenter that owns it. */
 export const person = (at: Datacenter, { id, no }: AccountRow) => {
@@ -51,8 +70,10 @@ export const person = (at: Datacenter, { id, no }: AccountRow) => {
   return {
     id,
     at,
-    post: (text: string, more: Partial<PostDraft> = {}) => Effect.map(client().publish(id, randomUUID(), Drafts.draft(text, more)), (post) => post.id),
-    edit: (post: PostId, text: string) => client().edit(id, post, { text, spoiler: "", sensitive: false, language: null }),
+    post: (text: string, more: Partial<PostDraft> = {}) =>
+      Effect.map(client().publish(id, randomUUID(), Drafts.draft(text, more)), (post) => post.id),
+    edit: (post: PostId, text: string) =>
+      client().edit(id, post, { text, spoiler: "", sensitive: false, language: null }),
     remove: (post: PostId) => client().remove(id, post),
     like: (post: PostId, liked = true) => client().setLike(id, post, liked),
     follow: (other: Other, following = true) => client().setFollow(id, other.id, following),
@@ -65,8 +86,17 @@ export const person = (at: Datacenter, { id, no }: AccountRow) => {
       })),
     update: (change: ProfileChange) => at.run(Effect.flatMap(AccountStore, (accounts) => accounts.update(id, change))),
     leave: at.run(Effect.flatMap(AccountStore, (accounts) => accounts.remove(id))),
-    relation: (other: Other) => Effect.map(at.run(Effect.flatMap(RelationStore, (relations) => relations.between(id, [other.id]))), ([row]) => row!),
-    home: Effect.suspend(() => Effect.map(client().skeleton({ id, no }, { limit: 40, maxId: 0n, sinceId: 0n, minId: 0n }), (entries) => entries.map((entry) => String(entry.id))))
+    relation: (other: Other) =>
+      Effect.map(
+        at.run(Effect.flatMap(RelationStore, (relations) => relations.between(id, [other.id]))),
+        ([row]) => row!
+      ),
+    home: Effect.suspend(() =>
+      Effect.map(
+        client().skeleton({ id, no }, { limit: 40, maxId: 0n, sinceId: 0n, minId: 0n }),
+        (entries) => entries.map((entry) => String(entry.id))
+      )
+    )
   }
 }
 
@@ -75,7 +105,14 @@ export const signUp = (at: Datacenter, username: string, email = `${username}@ex
   at.run(Effect.gen(function*() {
     const { client, replication } = at.running()!
     const id = AccountId.make(yield* (yield* IdSource).mint)
-    const account = { id, shard: client.directory.shardOf(String(id)), username, email, passwordHash: `hash of ${username}`, admin: false }
+    const account = {
+      id,
+      shard: client.directory.shardOf(String(id)),
+      username,
+      email,
+      passwordHash: `hash of ${username}`,
+      admin: false
+    }
     const made = yield* (yield* Registry.make(replication)).createAccount(account)
     return typeof made === "string" ? yield* Effect.fail(made) : person(at, made)
   }))
@@ -85,8 +122,13 @@ const sameDigests = Effect.fnUntraced(function*(origin: Datacenter, asker: Datac
   for (const kind of gossipKinds) {
     const byId = { kind, origin: origin.number, asker: asker.number, from: 0n, to: Snowflake.idMax, deletedAfter: 0 }
     const range = isPaged(byId) ? byId : { ...byId, to: buckets }
-    const [own, copy] = yield* Effect.forEach([origin, asker], (at) => at.running()!.replication.gossip.digest(range, 100_000))
-    if (own!.hash !== copy!.hash) return yield* Effect.fail(new Error(`${asker.name} has other ${kind} of ${origin.name}`))
+    const [own, copy] = yield* Effect.forEach(
+      [origin, asker],
+      (at) => at.running()!.replication.gossip.digest(range, 100_000)
+    )
+    if (own!.hash !== copy!.hash) {
+      return yield* Effect.fail(new Error(`${asker.name} has other ${kind} of ${origin.name}`))
+    }
   }
 })
 
@@ -99,10 +141,13 @@ const hasSentAll = (at: Datacenter) =>
 
 /** Waits until the datacenters have sent everything, and have the same data and versions. */
 export const agreed = (deployment: Deployment) =>
-  soon("the datacenters agree", Effect.gen(function*() {
-    yield* Effect.forEach(deployment.all, hasSentAll)
-    yield* Agree.check(deployment)
-    for (const origin of deployment.all) {
-      for (const asker of deployment.all) if (asker !== origin) yield* sameDigests(origin, asker)
-    }
-  }))
+  soon(
+    "the datacenters agree",
+    Effect.gen(function*() {
+      yield* Effect.forEach(deployment.all, hasSentAll)
+      yield* Agree.check(deployment)
+      for (const origin of deployment.all) {
+        for (const asker of deployment.all) if (asker !== origin) yield* sameDigests(origin, asker)
+      }
+    })
+  )

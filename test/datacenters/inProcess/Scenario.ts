@@ -1,13 +1,14 @@
 /**
- * People of all datacenters and their actions, together with the oracle. Each person acts in their own datacenter, on posts that have arrived there.
- * If two datacenters change related records at the same time, the result can depend on the order of arrival. The test then reads the final record
- * from the datacenter that writes it, and checks that against the rules.
+ * People of all datacenters and their actions, together with the oracle. Each person acts in their own datacenter, on
+ * posts that have arrived there. If two datacenters change related records at the same time, the result can depend on
+ * the order of arrival. The test then reads the final record from the datacenter that writes it, and checks that
+ * against the rules.
  */
 import { AccountId, type PostId } from "@rookery/domain/ids/Ids"
+import { UserTimeline } from "@rookery/protocol/UserTimeline"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { PostStore } from "@rookery/store/posts/PostStore"
-import { UserTimeline } from "@rookery/protocol/UserTimeline"
 import * as Oracle from "@rookery/testkit/Oracle"
 import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
@@ -29,7 +30,10 @@ export interface Scenario {
   readonly people: ReadonlyArray<Person>
   /** Id of each planned post. Undefined if it was not created. */
   readonly posts: Array<PostId | undefined>
-  /** Pairs with a block between them at any time. Only the datacenter that writes a follow or a like between them knows its result. */
+  /**
+   * Pairs with a block between them at any time. Only the datacenter that writes a follow or a like between them knows
+   * its result.
+   */
   readonly contested: Set<string>
   /** Accounts that were locked at any time. Only the database knows the result of a follow request. */
   readonly locked: Set<bigint>
@@ -39,22 +43,44 @@ export interface Scenario {
 export const pairOf = (one: bigint, other: bigint): string => one < other ? `${one} ${other}` : `${other} ${one}`
 
 const createPerson = (datacenter: Datacenter, name: string) =>
-  Effect.flatMap(datacenter.run(Effect.gen(function*() {
-    const id = AccountId.make(yield* (yield* IdSource).mint)
-    const shard = datacenter.running()!.client.directory.shardOf(String(id))
-    const row = yield* (yield* AccountStore).create({ id, shard, username: name, email: null, passwordHash: null, admin: false })
-    return row
-  })), (row): Effect.Effect<Person, Error> =>
-    typeof row === "string" ? violated("an unused name is free", { name }) : Effect.succeed({ id: row.id, no: row.no, datacenter }))
+  Effect.flatMap(
+    datacenter.run(Effect.gen(function*() {
+      const id = AccountId.make(yield* (yield* IdSource).mint)
+      const shard = datacenter.running()!.client.directory.shardOf(String(id))
+      const row = yield* (yield* AccountStore).create({
+        id,
+        shard,
+        username: name,
+        email: null,
+        passwordHash: null,
+        admin: false
+      })
+      return row
+    })),
+    (row): Effect.Effect<Person, Error> =>
+      typeof row === "string"
+        ? violated("an unused name is free", { name })
+        : Effect.succeed({ id: row.id, no: row.no, datacenter })
+  )
 
 /** Creates people, spread evenly over the datacenters. */
 export const make = (deployment: Deployment, people: number) =>
   Effect.gen(function*() {
     const oracle = Oracle.make()
-    const everyone = yield* Effect.forEach(Array.from({ length: people }, (_, n) => n), (n) =>
-      createPerson(deployment.all[n % deployment.all.length]!, `person_${n}`))
+    const everyone = yield* Effect.forEach(
+      Array.from({ length: people }, (_, n) => n),
+      (n) => createPerson(deployment.all[n % deployment.all.length]!, `person_${n}`)
+    )
     for (const { id } of everyone) Oracle.addAccount(oracle, id)
-    const scenario: Scenario = { deployment, oracle, people: everyone, posts: [], contested: new Set(), locked: new Set(), done: {} }
+    const scenario: Scenario = {
+      deployment,
+      oracle,
+      people: everyone,
+      posts: [],
+      contested: new Set(),
+      locked: new Set(),
+      done: {}
+    }
     return scenario
   })
 
@@ -62,12 +88,20 @@ type Of<Tag extends Operation["_tag"]> = Extract<Operation, { readonly _tag: Tag
 
 /** True if all posts have arrived in the person's datacenter and are not deleted there. */
 const areHere = (datacenter: Datacenter, ids: ReadonlyArray<PostId>) =>
-  datacenter.run(Effect.map(Effect.flatMap(PostStore, (posts) => posts.byIds(ids)), (found) => found.length === ids.length))
+  datacenter.run(
+    Effect.map(Effect.flatMap(PostStore, (posts) => posts.byIds(ids)), (found) => found.length === ids.length)
+  )
 
 const isKnown = (datacenter: Datacenter, id: AccountId) =>
-  datacenter.run(Effect.map(Effect.flatMap(AccountStore, (accounts) => accounts.byIds([id])), ([row]) => row !== undefined && !row.username.startsWith("#")))
+  datacenter.run(
+    Effect.map(
+      Effect.flatMap(AccountStore, (accounts) => accounts.byIds([id])),
+      ([row]) => row !== undefined && !row.username.startsWith("#")
+    )
+  )
 
-const idOf = (scenario: Scenario, post: number | null): PostId | null | undefined => post === null ? null : scenario.posts[post]
+const idOf = (scenario: Scenario, post: number | null): PostId | null | undefined =>
+  post === null ? null : scenario.posts[post]
 
 const publish = (scenario: Scenario, { by, post: number, replyTo, repostOf, visibility }: Of<"Publish">) =>
   Effect.gen(function*() {
@@ -75,13 +109,30 @@ const publish = (scenario: Scenario, { by, post: number, replyTo, repostOf, visi
     const about = [idOf(scenario, replyTo), idOf(scenario, repostOf)] as const
     if (about.includes(undefined)) return
     if (!(yield* areHere(datacenter, about.filter((id): id is PostId => typeof id === "bigint")))) return
-    const draft = { text: repostOf === null ? `post ${number}` : "", spoiler: "", sensitive: false, visibility, language: null }
-    const made = yield* datacenter.running()!.client.publish(author, `union:${number}`, { ...draft, replyTo: about[0]!, repostOf: about[1]! })
-    if (!scenario.oracle.posts.has(made.id)) Oracle.publish(scenario.oracle, { ...made, replyTo: about[0]!, repostOf: about[1]! })
+    const draft = {
+      text: repostOf === null ? `post ${number}` : "",
+      spoiler: "",
+      sensitive: false,
+      visibility,
+      language: null
+    }
+    const made = yield* datacenter.running()!.client.publish(author, `union:${number}`, {
+      ...draft,
+      replyTo: about[0]!,
+      repostOf: about[1]!
+    })
+    if (!scenario.oracle.posts.has(made.id)) {
+      Oracle.publish(scenario.oracle, { ...made, replyTo: about[0]!, repostOf: about[1]! })
+    }
     scenario.posts[number] = made.id
-    const [first] = yield* datacenter.running()!.client.home(scenario.people[by]!, { ...newest(1), maxId: made.id + 1n })
+    const [first] = yield* datacenter.running()!.client.home(scenario.people[by]!, {
+      ...newest(1),
+      maxId: made.id + 1n
+    })
     const isShown = repostOf === null
-    if (isShown && first?.id !== made.id) return yield* violated("an author's post is in their own timeline at once (I6)", { author, post: made.id })
+    if (isShown && first?.id !== made.id) {
+      return yield* violated("an author's post is in their own timeline at once (I6)", { author, post: made.id })
+    }
   })
 
 const follow = (scenario: Scenario, { by, followee, following }: Of<"Follow">) =>
@@ -123,7 +174,12 @@ const edit = (scenario: Scenario, { by, post, text }: Of<"Edit">) =>
     const id = scenario.posts[post]
     if (id === undefined) return
     const author = scenario.people[by]!
-    yield* author.datacenter.running()!.client.edit(author.id, id, { text, spoiler: "", sensitive: false, language: null })
+    yield* author.datacenter.running()!.client.edit(author.id, id, {
+      text,
+      spoiler: "",
+      sensitive: false,
+      language: null
+    })
     Oracle.edit(scenario.oracle, id, text)
   })
 
@@ -152,7 +208,8 @@ const performTagged = (scenario: Scenario, operation: Operation): Effect.Effect<
       return edit(scenario, operation)
     case "Like":
       return like(scenario, operation)
-    // Only fronts fetch the text of remote posts, which has the hashtags. So the test over HTTP covers followed hashtags.
+    // Only fronts fetch the text of remote posts, which has the hashtags. So the test over HTTP covers followed
+    // hashtags.
     case "FollowTag":
     // Lists stay in their owner's datacenter.
     case "List":
@@ -168,7 +225,8 @@ const performTagged = (scenario: Scenario, operation: Operation): Effect.Effect<
   }
 }
 
-const isNothing = (error: unknown): boolean => ["NotFound", "Refused"].includes(String((error as { readonly _tag?: unknown })?._tag))
+const isNothing = (error: unknown): boolean =>
+  ["NotFound", "Refused"].includes(String((error as { readonly _tag?: unknown })?._tag))
 
 /** An operation does nothing if the datacenter does not know the post or refuses the action, or if it is stopped. */
 export const perform = (scenario: Scenario, operation: Operation): Effect.Effect<void, unknown> =>
@@ -181,7 +239,10 @@ export const perform = (scenario: Scenario, operation: Operation): Effect.Effect
     )
   })
 
-/** Locks or unlocks an account, answers its follow requests, or removes a follower. The test reads the result from the datacenters later. */
+/**
+ * Locks or unlocks an account, answers its follow requests, or removes a follower. The test reads the result from the
+ * datacenters later.
+ */
 export const changeFollowers = (scenario: Scenario, random: Seeded): Effect.Effect<void, unknown> =>
   Effect.gen(function*() {
     const { datacenter, id } = random.pick(scenario.people)
@@ -191,13 +252,21 @@ export const changeFollowers = (scenario: Scenario, random: Seeded): Effect.Effe
     if (datacenter.running() === undefined) return
     if (how === "lock") {
       scenario.locked.add(id)
-      return void (yield* datacenter.run(Effect.flatMap(AccountStore, (accounts) => accounts.update(id, { locked: accepted }))))
+      return void (yield* datacenter.run(
+        Effect.flatMap(AccountStore, (accounts) => accounts.update(id, { locked: accepted }))
+      ))
     }
-    const requests = yield* datacenter.run(Effect.flatMap(SqlClient.SqlClient, (sql) =>
-      sql<{ account: AccountId }>`SELECT account FROM follow_requests WHERE target = ${id} ORDER BY 1`))
+    const requests = yield* datacenter.run(
+      Effect.flatMap(
+        SqlClient.SqlClient,
+        (sql) => sql<{ account: AccountId }>`SELECT account FROM follow_requests WHERE target = ${id} ORDER BY 1`
+      )
+    )
     const asker = how === "drop" ? dropped.id : requests[Math.floor(chosen * requests.length)]?.account
     if (asker === undefined || asker === id || (how === "drop" && !(yield* isKnown(datacenter, asker)))) return
     scenario.contested.add(pairOf(id, asker))
     const timeline = (yield* datacenter.run(UserTimeline.client))(String(id))
-    yield* how === "drop" ? timeline.RemoveFollower({ follower: asker }) : timeline.AnswerFollow({ follower: asker, accepted })
+    yield* how === "drop"
+      ? timeline.RemoveFollower({ follower: asker })
+      : timeline.AnswerFollow({ follower: asker, accepted })
   }).pipe(Effect.catchIf(isNothing, () => Effect.void))

@@ -1,10 +1,13 @@
-/** Checks that all datacenters agree within a time limit after a repair, and that every timeline and counter equals the oracle's. */
-import { RemoteContentFetcher, fetcherIdOf } from "@rookery/datacenters/posts/RemoteContentFetcher"
+/**
+ * Checks that all datacenters agree within a time limit after a repair, and that every timeline and counter equals the
+ * oracle's.
+ */
+import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
 import * as PostContentCodec from "@rookery/datacenters/messages/PostContentCodec"
-import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import { fetcherIdOf, RemoteContentFetcher } from "@rookery/datacenters/posts/RemoteContentFetcher"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
-import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
+import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import * as Oracle from "@rookery/testkit/Oracle"
 import type { Seeded } from "@rookery/testkit/Seeded"
@@ -20,25 +23,39 @@ const contentsMax = 200
 /** After a cut, requests over the link pause for a moment. */
 const contentMillis = 20_000
 
-const ownerOf = (scenario: Scenario, account: bigint): Datacenter => scenario.people.find(({ id }) => id === account)!.datacenter
+const ownerOf = (scenario: Scenario, account: bigint): Datacenter =>
+  scenario.people.find(({ id }) => id === account)!.datacenter
 
 const isQuiet = (at: Datacenter) =>
   at.run(Effect.gen(function*() {
     const unsent = yield* (yield* GossipStore).backlog
     const undone = yield* (yield* OutboxStore).backlog
     const [pendingChanges] = yield* (yield* SqlClient.SqlClient)<{ n: bigint }>`SELECT count(*) AS n FROM gossip_marks`
-    if (unsent.rows + undone.rows + Number(pendingChanges!.n) > 0) yield* violated("committed changes are sent and processed in time", { at: at.name, unsent, undone, pendingChanges: pendingChanges!.n })
+    if (unsent.rows + undone.rows + Number(pendingChanges!.n) > 0) {
+      yield* violated("committed changes are sent and processed in time", {
+        at: at.name,
+        unsent,
+        undone,
+        pendingChanges: pendingChanges!.n
+      })
+    }
   }))
 
 /**
- * Waits until all datacenters agree, and returns the time in milliseconds. Tables are read one after the other, so a repair meanwhile can appear in
- * only some of them. So all must agree twice in a row.
+ * Waits until all datacenters agree, and returns the time in milliseconds. Tables are read one after the other, so a
+ * repair meanwhile can appear in only some of them. So all must agree twice in a row.
  */
 export const agreement = (scenario: Scenario, withinMillis: number) =>
   Effect.gen(function*() {
     const start = performance.now()
-    const once = Effect.andThen(Effect.forEach(scenario.deployment.all, isQuiet, { discard: true }), Agree.check(scenario.deployment))
-    yield* Effect.retry(Effect.andThen(once, once), Schedule.upTo(Schedule.spaced("50 millis"), { duration: withinMillis }))
+    const once = Effect.andThen(
+      Effect.forEach(scenario.deployment.all, isQuiet, { discard: true }),
+      Agree.check(scenario.deployment)
+    )
+    yield* Effect.retry(
+      Effect.andThen(once, once),
+      Schedule.upTo(Schedule.spaced("50 millis"), { duration: withinMillis })
+    )
     return performance.now() - start
   })
 
@@ -52,13 +69,23 @@ const resolveContested = (scenario: Scenario) =>
     for (const one of people) {
       for (const other of people) {
         if (one === other || !(contested.has(pairOf(one.id, other.id)) || locked.has(other.id))) continue
-        const follows = yield* has(one.datacenter, (sql) => sql`SELECT FROM follows WHERE follower = ${one.id} AND followee = ${other.id} AND active`)
-        if (follows && Oracle.isBlocked(oracle, one.id, other.id)) yield* violated("a block ends follows both ways (I4)", { one: one.id, other: other.id })
+        const follows = yield* has(
+          one.datacenter,
+          (sql) => sql`SELECT FROM follows WHERE follower = ${one.id} AND followee = ${other.id} AND active`
+        )
+        if (follows && Oracle.isBlocked(oracle, one.id, other.id)) {
+          yield* violated("a block ends follows both ways (I4)", { one: one.id, other: other.id })
+        }
         Oracle.setFollow(oracle, one.id, other.id, follows)
       }
       for (const [id, post] of oracle.posts) {
         if (!contested.has(pairOf(one.id, post.author))) continue
-        Oracle.setLike(oracle, one.id, id, yield* has(one.datacenter, (sql) => sql`SELECT FROM likes WHERE account = ${one.id} AND post_id = ${id}`))
+        Oracle.setLike(
+          oracle,
+          one.id,
+          id,
+          yield* has(one.datacenter, (sql) => sql`SELECT FROM likes WHERE account = ${one.id} AND post_id = ${id}`)
+        )
       }
     }
   })
@@ -78,7 +105,14 @@ const walk = (scenario: Scenario, reader: Person, random: Seeded) =>
     const missing = expected.filter((id) => !actual.includes(id)).map((id) => describe(scenario, id))
     const tooMuch = actual.filter((id) => !expected.includes(id)).map((id) => describe(scenario, id))
     if (missing.length + tooMuch.length > 0 || String(expected) !== String(actual)) {
-      yield* violated("a home timeline equals the oracle's (I2, I7, I8)", { reader: reader.id, at: reader.datacenter.name, missing, tooMuch, expected, actual })
+      yield* violated("a home timeline equals the oracle's (I2, I7, I8)", {
+        reader: reader.id,
+        at: reader.datacenter.name,
+        missing,
+        tooMuch,
+        expected,
+        actual
+      })
     }
   })
 
@@ -90,26 +124,49 @@ const edgesOf = (at: Datacenter, id: bigint) =>
       at: at.name,
       author: yield* sql`SELECT followers, followers_elsewhere, statuses, disabled FROM authors WHERE account = ${id}`,
       follows: yield* sql`SELECT follower, active, version FROM follows WHERE followee = ${id} ORDER BY follower`,
-      records: yield* sql`SELECT follower, version, active, asked, answer_version, verdict FROM remote_follows WHERE followee = ${id} ORDER BY follower`
+      records:
+        yield* sql`SELECT follower, version, active, asked, answer_version, verdict FROM remote_follows WHERE followee = ${id} ORDER BY follower`
     }
   }))
 
 const counters = (scenario: Scenario, at: Datacenter) =>
   at.run(Effect.gen(function*() {
     const { oracle, people } = scenario
-    const ids = [...oracle.posts.values()].filter((post) => !post.deleted && post.visibility !== "direct").map((post) => post.id as PostId)
+    const ids = [...oracle.posts.values()].filter((post) => !post.deleted && post.visibility !== "direct").map((post) =>
+      post.id as PostId
+    )
     const posts = yield* (yield* PostStore).byIds(ids.slice(-1_000))
-    if (posts.length !== Math.min(ids.length, 1_000)) yield* violated("every datacenter has every post (I5)", { at: at.name, expected: ids.length, actual: posts.length })
+    if (posts.length !== Math.min(ids.length, 1_000)) {
+      yield* violated("every datacenter has every post (I5)", {
+        at: at.name,
+        expected: ids.length,
+        actual: posts.length
+      })
+    }
     for (const { id, likes, replies, reposts } of posts) {
       const [expected, actual] = [Oracle.postCounts(oracle, id), { likes, reposts, replies }]
-      if (JSON.stringify(expected) !== JSON.stringify(actual)) yield* violated("a post's counters equal its sets (I10)", { at: at.name, id, expected, actual })
+      if (JSON.stringify(expected) !== JSON.stringify(actual)) {
+        yield* violated("a post's counters equal its sets (I10)", { at: at.name, id, expected, actual })
+      }
     }
-    for (const { followers, following, id, statuses } of yield* (yield* AccountStore).byIds(people.map((person) => person.id))) {
+    for (
+      const { followers, following, id, statuses } of yield* (yield* AccountStore).byIds(
+        people.map((person) => person.id)
+      )
+    ) {
       const [expected, actual] = [Oracle.accountCounts(oracle, id), { followers, following, statuses }]
       if (JSON.stringify(expected) === JSON.stringify(actual)) continue
       const edges = yield* Effect.forEach(scenario.deployment.all, (where) => edgesOf(where, id))
       const planned = [...oracle.follows].filter(([, followees]) => followees.has(id)).map(([follower]) => follower)
-      yield* violated("an account's counters equal its sets (I10)", { at: at.name, id, home: ownerOf(scenario, id).name, expected, actual, planned, edges })
+      yield* violated("an account's counters equal its sets (I10)", {
+        at: at.name,
+        id,
+        home: ownerOf(scenario, id).name,
+        expected,
+        actual,
+        planned,
+        edges
+      })
     }
   }))
 
@@ -120,22 +177,38 @@ const contents = (scenario: Scenario, at: Datacenter) =>
   at.run(Effect.gen(function*() {
     const desk = yield* RemoteContentFetcher.client
     const ids = [...scenario.oracle.posts.values()]
-      .filter((post) => !post.deleted && post.visibility !== "direct" && post.repostOf === null && ownerOf(scenario, post.author) !== at)
+      .filter((post) =>
+        !post.deleted && post.visibility !== "direct" && post.repostOf === null && ownerOf(scenario, post.author) !== at
+      )
       .map((post) => post.id as PostId)
     const posts = yield* (yield* PostStore).byIds(ids.slice(-contentsMax))
     yield* Effect.forEach(posts, ({ author, id, version }) =>
       Effect.gen(function*() {
-        const answer = yield* desk(fetcherIdOf(ownerOf(scenario, author).number, id)).Fetch({ wants: PostContentCodec.encodeWants([{ id, version }]) })
+        const answer = yield* desk(fetcherIdOf(ownerOf(scenario, author).number, id)).Fetch({
+          wants: PostContentCodec.encodeWants([{ id, version }])
+        })
         const [content] = PostContentCodec.decodeAnswer(answer).contents
         const expected = scenario.oracle.posts.get(id)!.text
-        if (content?.text !== expected) yield* violated(`${later}, as last edited`, { at: at.name, id, version, expected, content: content ?? null })
-      }).pipe(Effect.retry(Schedule.upTo(Schedule.spaced("200 millis"), { duration: contentMillis }))), { concurrency: 16, discard: true })
+        if (content?.text !== expected) {
+          yield* violated(`${later}, as last edited`, { at: at.name, id, version, expected, content: content ?? null })
+        }
+      }).pipe(Effect.retry(Schedule.upTo(Schedule.spaced("200 millis"), { duration: contentMillis }))), {
+      concurrency: 16,
+      discard: true
+    })
   }))
 
 /** Checks everything, once all datacenters agree. */
 export const verify = (scenario: Scenario, random: Seeded) =>
   Effect.gen(function*() {
     yield* resolveContested(scenario)
-    yield* Effect.forEach(scenario.people, (reader) => walk(scenario, reader, random.fork()), { concurrency: 4, discard: true })
-    yield* Effect.forEach(scenario.deployment.all, (at) => Effect.andThen(counters(scenario, at), contents(scenario, at)), { discard: true })
+    yield* Effect.forEach(scenario.people, (reader) => walk(scenario, reader, random.fork()), {
+      concurrency: 4,
+      discard: true
+    })
+    yield* Effect.forEach(
+      scenario.deployment.all,
+      (at) => Effect.andThen(counters(scenario, at), contents(scenario, at)),
+      { discard: true }
+    )
   })

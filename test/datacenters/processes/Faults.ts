@@ -1,9 +1,19 @@
 /** Random faults of whole datacenters, drawn from the seed, and their repair. */
 import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
-import { type Fixture, disrupting, replace } from "./Fixture.ts"
+import { disrupting, type Fixture, replace } from "./Fixture.ts"
 
-export const kinds = ["cut", "oneWay", "flap", "slow", "killRunner", "killFront", "stop", "restartNats", "wipeNats"] as const
+export const kinds = [
+  "cut",
+  "oneWay",
+  "flap",
+  "slow",
+  "killRunner",
+  "killFront",
+  "stop",
+  "restartNats",
+  "wipeNats"
+] as const
 export type Kind = (typeof kinds)[number]
 
 const flaps = 8
@@ -33,7 +43,11 @@ const awayMillis = 1_500
 /** Stops a whole datacenter with its servers, and starts it again with its data. */
 const stop = (fixture: Fixture, name: string) => {
   const datacenter = fixture.datacenter(name)
-  return disrupting(fixture, name, Effect.andThen(datacenter.stop, Effect.andThen(Effect.sleep(awayMillis), datacenter.start())))
+  return disrupting(
+    fixture,
+    name,
+    Effect.andThen(datacenter.stop, Effect.andThen(Effect.sleep(awayMillis), datacenter.start()))
+  )
 }
 
 const restartNats = (fixture: Fixture, name: string, isWiped: boolean) =>

@@ -1,7 +1,10 @@
-/** Runs complete datacenters as processes for fault tests. It records the time of each fault, since a front may leave requests unanswered then. */
-import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
+/**
+ * Runs complete datacenters as processes for fault tests. It records the time of each fault, since a front may leave
+ * requests unanswered then.
+ */
 import type { Kind, Member } from "@rookery/cluster/local/LocalCluster"
 import type { LocalDatacenter } from "@rookery/cluster/local/LocalDatacenter"
+import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
 import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
@@ -10,7 +13,10 @@ export interface Fixture extends LocalDatacenters.LocalDatacenters {
   readonly names: ReadonlyArray<string>
   /** The usual delay of links, one way. */
   readonly latencyMillis: number
-  /** The last time when a front or the whole datacenter was stopped, by `performance.now()`. Infinity while the fault lasts. */
+  /**
+   * The last time when a front or the whole datacenter was stopped, by `performance.now()`. Infinity while the fault
+   * lasts.
+   */
   readonly disruptedAt: Map<string, number>
   /** The latest output of all members, for the error message of a failed test. */
   readonly recentLogs: () => string
@@ -22,7 +28,10 @@ export interface Size {
   readonly fronts: number
 }
 
-/** A few followers are enough for pull mode, so that authors change their mode during the test. Locks expire soon, so that tests are short. */
+/**
+ * A few followers are enough for pull mode, so that authors change their mode during the test. Locks expire soon, so
+ * that tests are short.
+ */
 const settingsFrom = (random: Seeded): Readonly<Record<string, string>> => ({
   LOG_LEVEL: "Warn",
   // All requests come from one address.
@@ -54,12 +63,24 @@ export const make = (folder: string, size: Size, random: Seeded) =>
       loss: random.pick([0, 0, 0.005]),
       env: settingsFrom(random),
       onLine: (datacenter, member, line) => {
-        if (lines.push(`${new Date().toISOString()} ${datacenter} ${member}: ${line.slice(0, lineCharactersMax)}`) > linesKept) lines.shift()
+        if (
+          lines.push(`${new Date().toISOString()} ${datacenter} ${member}: ${line.slice(0, lineCharactersMax)}`) >
+          linesKept
+        ) lines.shift()
       }
     })
     const members = { runners: size.runners, fronts: size.fronts }
-    yield* Effect.forEach(names, (name) => datacenters.datacenter(name).start(members), { concurrency: "unbounded", discard: true })
-    const fixture: Fixture = { ...datacenters, names, latencyMillis, disruptedAt: new Map(), recentLogs: () => lines.join("\n") }
+    yield* Effect.forEach(names, (name) => datacenters.datacenter(name).start(members), {
+      concurrency: "unbounded",
+      discard: true
+    })
+    const fixture: Fixture = {
+      ...datacenters,
+      names,
+      latencyMillis,
+      disruptedAt: new Map(),
+      recentLogs: () => lines.join("\n")
+    }
     return fixture
   })
 

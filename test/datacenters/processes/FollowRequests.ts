@@ -1,4 +1,6 @@
-/** Locks accounts, answers follow requests and removes followers. The test reads the results from the datacenters later. */
+/**
+ * Locks accounts, answers follow requests and removes followers. The test reads the results from the datacenters later.
+ */
 import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { type Answer, type Outcome, outcomeOf, type Request } from "./Http.ts"
@@ -17,7 +19,9 @@ const answerOne = (scenario: Scenario, id: bigint, accepted: boolean, share: num
     const asker = asking[Math.floor(share * asking.length)]
     if (asker === undefined) return "refused"
     scenario.contested.add(pairOf(id, BigInt(asker.id)))
-    return yield* outcome(send({ path: `/api/v1/follow_requests/${asker.id}/${accepted ? "authorize" : "reject"}`, method: "POST" }))
+    return yield* outcome(
+      send({ path: `/api/v1/follow_requests/${asker.id}/${accepted ? "authorize" : "reject"}`, method: "POST" })
+    )
   })
 
 export const changeFollowers = (scenario: Scenario, random: Seeded): Effect.Effect<void, Error> =>
@@ -26,13 +30,24 @@ export const changeFollowers = (scenario: Scenario, random: Seeded): Effect.Effe
     const how = random.weighted({ lock: 1, answer: 3, drop: 1 })
     const [accepted, share, dropped] = [random.chance(0.7), random.next(), random.pick(scenario.people)]
     if (how === "answer") {
-      return whenIdle(scenario, person, "Answer", (send) => answerOne(scenario, person.id, accepted, share, send), random)
+      return whenIdle(
+        scenario,
+        person,
+        "Answer",
+        (send) => answerOne(scenario, person.id, accepted, share, send),
+        random
+      )
     }
     if (how === "lock") {
       scenario.locked.add(person.id)
       const body = { locked: accepted }
-      return whenIdle(scenario, person, "Lock", (send) =>
-        outcome(send({ path: "/api/v1/accounts/update_credentials", method: "PATCH", body })), random)
+      return whenIdle(
+        scenario,
+        person,
+        "Lock",
+        (send) => outcome(send({ path: "/api/v1/accounts/update_credentials", method: "PATCH", body })),
+        random
+      )
     }
     if (dropped === person) return Effect.void
     scenario.contested.add(pairOf(person.id, dropped.id))

@@ -23,7 +23,10 @@ export interface Answer {
   readonly millis: number
 }
 
-/** Limit for an answer during any fault. It covers two connections, the head of an answer, the time limit of an actor, and a slow machine. */
+/**
+ * Limit for an answer during any fault. It covers two connections, the head of an answer, the time limit of an actor,
+ * and a slow machine.
+ */
 const answerMillisMax = 45_000
 
 const exchange = (url: string, { body, headers = {}, method = body === undefined ? "GET" : "POST", token }: Request) =>
@@ -41,7 +44,12 @@ const exchange = (url: string, { body, headers = {}, method = body === undefined
         ...(body === undefined ? {} : { body: JSON.stringify(body) })
       })
       const json: unknown = JSON.parse(await response.text())
-      return { status: response.status, json, isPublicView: response.headers.has("x-rookery-owning-datacenter"), millis: performance.now() - start }
+      return {
+        status: response.status,
+        json,
+        isPublicView: response.headers.has("x-rookery-owning-datacenter"),
+        millis: performance.now() - start
+      }
     } catch (cause) {
       return cause instanceof Error ? cause : new Error(String(cause))
     }
@@ -59,15 +67,21 @@ export const ask = (fixture: Fixture, via: string, request: Request) =>
     if (answer instanceof Error) {
       const isOver = performance.now() - sentAt > answerMillisMax - 1_000
       // If another datacenter's front stops, it interrupts the answer that it is forwarding.
-      const isDue = !mayLeaveUnanswered(fixture, via, sentAt) && !mayLeaveUnanswered(fixture, request.datacenter ?? via, sentAt)
-      if (isOver || isDue) return yield* violated("every request gets an answer in time", { ...details, cause: String(answer) })
+      const isDue = !mayLeaveUnanswered(fixture, via, sentAt) &&
+        !mayLeaveUnanswered(fixture, request.datacenter ?? via, sentAt)
+      if (isOver || isDue) {
+        return yield* violated("every request gets an answer in time", { ...details, cause: String(answer) })
+      }
       return { status: 0, json: undefined, isPublicView: false, millis: details.millis } satisfies Answer
     }
-    if (!isClear(answer)) return yield* violated("a temporary failure has status 503 and a reason", { ...details, answer })
+    if (!isClear(answer)) {
+      return yield* violated("a temporary failure has status 503 and a reason", { ...details, answer })
+    }
     return answer
   })
 
 export type Outcome = "done" | "refused" | "unknown"
 
 /** Any answer except 503 comes from the owning datacenter and is final. */
-export const outcomeOf = ({ status }: Answer): Outcome => status === 200 ? "done" : status === 503 || status === 0 ? "unknown" : "refused"
+export const outcomeOf = ({ status }: Answer): Outcome =>
+  status === 200 ? "done" : status === 503 || status === 0 ? "unknown" : "refused"

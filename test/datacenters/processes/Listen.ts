@@ -56,11 +56,15 @@ export const start = (scenario: Scenario, person: Person, random: Seeded) =>
   Effect.gen(function*() {
     const listener: Listener = { person, updates: [], deletes: new Set(), notifications: [], cursor: undefined }
     const next = Effect.suspend(() => {
-      const via = listener.cursor === undefined || random.chance(0.5) ? person.datacenter : random.pick(scenario.fixture.names)
+      const via = listener.cursor === undefined || random.chance(0.5)
+        ? person.datacenter
+        : random.pick(scenario.fixture.names)
       return stay(scenario, listener, via, stayMillisMin + random.int(stayMillisMax - stayMillisMin))
     })
     yield* Effect.forkScoped(Effect.forever(Effect.andThen(next, Effect.sleep(pauseMillis))))
-    const begun = Effect.suspend(() => listener.cursor === undefined ? violated("a stream starts", { person: person.name }) : Effect.void)
+    const begun = Effect.suspend(() =>
+      listener.cursor === undefined ? violated("a stream starts", { person: person.name }) : Effect.void
+    )
     yield* Effect.retry(begun, Schedule.upTo(Schedule.spaced("50 millis"), { duration: beginMillisMax }))
     return listener
   })
@@ -76,11 +80,17 @@ export const verify = (scenario: Scenario, { deletes, notifications, person, upd
       .filter((id) => scenario.oracle.posts.get(id)!.repostOf === null)
       .map(String).filter((id) => !updates.includes(id))
     if (missing.length > 0) {
-      yield* violated("a resumed stream has no gap (I9)", { ...details, came: updates.length, missing: missing.map((id) => scenario.oracle.posts.get(BigInt(id))) })
+      yield* violated("a resumed stream has no gap (I9)", {
+        ...details,
+        came: updates.length,
+        missing: missing.map((id) => scenario.oracle.posts.get(BigInt(id)))
+      })
     }
     const unended = updates.filter((id) => {
       const post = scenario.oracle.posts.get(BigInt(id))
       return post?.deleted === true && post.repostOf === null && !deletes.has(id)
     })
-    if (unended.length > 0) yield* violated("a stream reports the deletion of posts that it delivered (I3)", { ...details, unended })
+    if (unended.length > 0) {
+      yield* violated("a stream reports the deletion of posts that it delivered (I3)", { ...details, unended })
+    }
   })

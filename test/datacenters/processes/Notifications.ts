@@ -1,4 +1,6 @@
-/** Checks that there is one notification for each actor, verb and object, across datacenters, and that none is missing. */
+/**
+ * Checks that there is one notification for each actor, verb and object, across datacenters, and that none is missing.
+ */
 import { Effect } from "effect"
 import { violated } from "../../oracle/Scenario.ts"
 import { pairOf, type Person, readAll, type Scenario } from "./Scenario.ts"
@@ -15,12 +17,14 @@ const pageMax = 80
 const keyOf = (verb: string, by: bigint | string, object: bigint | string): string => `${verb} ${by} ${object}`
 
 /**
- * Returns the notifications that must exist. Leaves out people who blocked or muted each other at any time, since their notifications depend on the
- * order of events.
+ * Returns the notifications that must exist. Leaves out people who blocked or muted each other at any time, since their
+ * notifications depend on the order of events.
  */
 const due = (scenario: Scenario, person: Person): Array<string> => {
   const { contested, unknownOutcomes, locked, oracle, people, quiet } = scenario
-  const plain = people.filter(({ id }) => id !== person.id && !contested.has(pairOf(id, person.id)) && !quiet.has(pairOf(id, person.id)))
+  const plain = people.filter(({ id }) =>
+    id !== person.id && !contested.has(pairOf(id, person.id)) && !quiet.has(pairOf(id, person.id))
+  )
   const found: Array<string> = []
   for (const { id } of plain) {
     const isSure = !locked.has(person.id) && !unknownOutcomes.relations.has(`${id} ${person.id}`)
@@ -33,7 +37,9 @@ const due = (scenario: Scenario, person: Person): Array<string> => {
       continue
     }
     if (!plain.some(({ id }) => id === post.author)) continue
-    if (post.text.endsWith(`@${person.name}`) && post.visibility !== "direct") found.push(keyOf("mention", post.author, post.id))
+    if (post.text.endsWith(`@${person.name}`) && post.visibility !== "direct") {
+      found.push(keyOf("mention", post.author, post.id))
+    }
     const original = post.repostOf === null ? undefined : oracle.posts.get(post.repostOf)
     if (original?.author === person.id) found.push(keyOf("reblog", post.author, original.id))
   }
@@ -45,7 +51,20 @@ export const verify = (scenario: Scenario, person: Person, via: string) =>
     const notifications = yield* readAll<Notification>(scenario, person, via, "/notifications", () => pageMax)
     const received = notifications.map(({ account, status, type }) => keyOf(type, account.id, status?.id ?? ""))
     const twice = received.filter((key, n) => received.indexOf(key) !== n)
-    if (twice.length > 0) yield* violated("one notification for each actor, verb and object (I9)", { person: person.id, datacenter: person.datacenter, twice })
+    if (twice.length > 0) {
+      yield* violated("one notification for each actor, verb and object (I9)", {
+        person: person.id,
+        datacenter: person.datacenter,
+        twice
+      })
+    }
     const missing = due(scenario, person).filter((key) => !received.includes(key))
-    if (missing.length > 0) yield* violated("every notification arrived (I9)", { person: person.id, datacenter: person.datacenter, missing, received: received.length })
+    if (missing.length > 0) {
+      yield* violated("every notification arrived (I9)", {
+        person: person.id,
+        datacenter: person.datacenter,
+        missing,
+        received: received.length
+      })
+    }
   })

@@ -17,14 +17,18 @@ const refusals: ReadonlyArray<number> = [403, 404, 422]
 
 /** Sends a request and returns its outcome. Fails if the request is refused with any other status. */
 const decide = (send: Send, request: Request) =>
-  Effect.flatMap(send(request), (answer): Effect.Effect<{ readonly answer: Answer; readonly outcome: Outcome }, Error> => {
-    const outcome = outcomeOf(answer)
-    return outcome === "refused" && !refusals.includes(answer.status)
-      ? violated("a valid request is not rejected as invalid", { request, status: answer.status, json: answer.json })
-      : Effect.succeed({ answer, outcome })
-  })
+  Effect.flatMap(
+    send(request),
+    (answer): Effect.Effect<{ readonly answer: Answer; readonly outcome: Outcome }, Error> => {
+      const outcome = outcomeOf(answer)
+      return outcome === "refused" && !refusals.includes(answer.status)
+        ? violated("a valid request is not rejected as invalid", { request, status: answer.status, json: answer.json })
+        : Effect.succeed({ answer, outcome })
+    }
+  )
 
-const idOf = (scenario: Scenario, post: number | null): PostId | null | undefined => post === null ? null : scenario.posts[post]
+const idOf = (scenario: Scenario, post: number | null): PostId | null | undefined =>
+  post === null ? null : scenario.posts[post]
 
 /** A reply also mentions the author of the original, who gets a notification. */
 const textOf = (scenario: Scenario, operation: Of<"Publish">, replyTo: PostId | null): string => {
@@ -67,8 +71,8 @@ const publish = (scenario: Scenario, operation: Of<"Publish">, send: Send) =>
   })
 
 /**
- * Sends a request again, as a client does that received no answer. A repost has no idempotency key, so an unanswered repeat may take effect after the
- * first repost was deleted.
+ * Sends a request again, as a client does that received no answer. A repost has no idempotency key, so an unanswered
+ * repeat may take effect after the first repost was deleted.
  */
 const again = (scenario: Scenario, number: number, drafted: Drafted, first: PostId, send: Send) =>
   Effect.gen(function*() {
@@ -76,11 +80,18 @@ const again = (scenario: Scenario, number: number, drafted: Drafted, first: Post
     const { answer, outcome } = yield* decide(send, request)
     if (outcome === "unknown" && post.repostOf !== null) scenario.unknownOutcomes.posts.set(number, drafted)
     if (outcome === "done" && postIdOf(answer.json) !== first) {
-      yield* violated("a request with the same key is carried out once", { request, first, second: postIdOf(answer.json) })
+      yield* violated("a request with the same key is carried out once", {
+        request,
+        first,
+        second: postIdOf(answer.json)
+      })
     }
   })
 
-/** Checks that an author's post is in their own timeline at once, at any front. Reposts are skipped, since the original may be hidden. */
+/**
+ * Checks that an author's post is in their own timeline at once, at any front. Reposts are skipped, since the original
+ * may be hidden.
+ */
 const checkOwnTimeline = (send: Send, id: PostId, { by, repostOf }: Of<"Publish">) =>
   Effect.gen(function*() {
     if (repostOf !== null) return
@@ -104,14 +115,23 @@ const relate = (scenario: Scenario, by: Person, other: Person, verb: string, sen
 
 const follow = (scenario: Scenario, { by, followee, following }: Of<"Follow">, send: Send) => {
   const [one, other] = [scenario.people[by]!, scenario.people[followee]!]
-  return relate(scenario, one, other, following ? "follow" : "unfollow", send, () =>
-    Oracle.setFollow(scenario.oracle, one.id, other.id, following))
+  return relate(
+    scenario,
+    one,
+    other,
+    following ? "follow" : "unfollow",
+    send,
+    () => Oracle.setFollow(scenario.oracle, one.id, other.id, following)
+  )
 }
 
 const followTag = (scenario: Scenario, { by, following, tag }: Of<"FollowTag">, send: Send) =>
   Effect.gen(function*() {
     const { id } = scenario.people[by]!
-    const { outcome } = yield* decide(send, { path: `/api/v1/tags/${tag}/${following ? "follow" : "unfollow"}`, method: "POST" })
+    const { outcome } = yield* decide(send, {
+      path: `/api/v1/tags/${tag}/${following ? "follow" : "unfollow"}`,
+      method: "POST"
+    })
     if (outcome === "unknown") scenario.unknownOutcomes.tags.add(id)
     if (outcome === "done") Oracle.setTag(scenario.oracle, id, tag, following)
     return outcome
@@ -120,13 +140,27 @@ const followTag = (scenario: Scenario, { by, following, tag }: Of<"FollowTag">, 
 const block = (scenario: Scenario, { blocked, by, other }: Of<"Block">, send: Send) => {
   const [one, two] = [scenario.people[by]!, scenario.people[other]!]
   scenario.contested.add(pairOf(one.id, two.id))
-  return relate(scenario, one, two, blocked ? "block" : "unblock", send, () => Oracle.setBlock(scenario.oracle, one.id, two.id, blocked))
+  return relate(
+    scenario,
+    one,
+    two,
+    blocked ? "block" : "unblock",
+    send,
+    () => Oracle.setBlock(scenario.oracle, one.id, two.id, blocked)
+  )
 }
 
 const mute = (scenario: Scenario, { by, muted, other }: Of<"Mute">, send: Send) => {
   const [one, two] = [scenario.people[by]!, scenario.people[other]!]
   scenario.quiet.add(pairOf(one.id, two.id))
-  return relate(scenario, one, two, muted ? "mute" : "unmute", send, () => Oracle.setMute(scenario.oracle, one.id, two.id, muted))
+  return relate(
+    scenario,
+    one,
+    two,
+    muted ? "mute" : "unmute",
+    send,
+    () => Oracle.setMute(scenario.oracle, one.id, two.id, muted)
+  )
 }
 
 const remove = (scenario: Scenario, id: PostId, send: Send) =>
@@ -142,7 +176,9 @@ const edit = (scenario: Scenario, id: PostId, text: string, send: Send) =>
     const { unknownOutcomes, oracle } = scenario
     const { outcome } = yield* decide(send, { path: `/api/v1/statuses/${id}`, method: "PUT", body: { status: text } })
     if (outcome === "refused") return outcome
-    if (outcome === "unknown" && !unknownOutcomes.texts.has(id)) unknownOutcomes.texts.set(id, new Set([oracle.posts.get(id)!.text]))
+    if (outcome === "unknown" && !unknownOutcomes.texts.has(id)) {
+      unknownOutcomes.texts.set(id, new Set([oracle.posts.get(id)!.text]))
+    }
     // An earlier edit with an unknown outcome may still take effect after this one.
     unknownOutcomes.texts.get(id)?.add(text)
     if (outcome === "done") Oracle.edit(oracle, id, text)
@@ -151,15 +187,22 @@ const edit = (scenario: Scenario, id: PostId, text: string, send: Send) =>
 
 const like = (scenario: Scenario, by: Person, id: PostId, liked: boolean, send: Send) =>
   Effect.gen(function*() {
-    const { outcome } = yield* decide(send, { path: `/api/v1/statuses/${id}/${liked ? "favourite" : "unfavourite"}`, method: "POST" })
+    const { outcome } = yield* decide(send, {
+      path: `/api/v1/statuses/${id}/${liked ? "favourite" : "unfavourite"}`,
+      method: "POST"
+    })
     if (outcome === "unknown") scenario.unknownOutcomes.likes.add(key(by, id))
     if (outcome === "done") Oracle.setLike(scenario.oracle, by.id, id, liked)
     return outcome
   })
 
-const readHome = (limit: number, send: Send) => Effect.map(decide(send, { path: `/api/v1/timelines/home?limit=${limit}` }), ({ outcome }) => outcome)
+const readHome = (limit: number, send: Send) =>
+  Effect.map(decide(send, { path: `/api/v1/timelines/home?limit=${limit}` }), ({ outcome }) => outcome)
 
-/** Ignores changes of the fan-out mode, since only operators can make them, and lists, which stay in their owner's datacenter. */
+/**
+ * Ignores changes of the fan-out mode, since only operators can make them, and lists, which stay in their owner's
+ * datacenter.
+ */
 const performTagged = (scenario: Scenario, operation: Operation, send: Send): Effect.Effect<Outcome, Error> => {
   if (operation._tag === "Publish") return publish(scenario, operation, send)
   if (operation._tag === "Follow") return follow(scenario, operation, send)
@@ -178,7 +221,13 @@ const performTagged = (scenario: Scenario, operation: Operation, send: Send): Ef
 const count = (scenario: Scenario, what: string): void => void (scenario.done[what] = (scenario.done[what] ?? 0) + 1)
 
 /** Acts as one person, who does one thing at a time. Does nothing while the person waits for an answer. */
-export const whenIdle = (scenario: Scenario, person: Person, what: string, act: (send: Send) => Effect.Effect<Outcome, Error>, random: Seeded) =>
+export const whenIdle = (
+  scenario: Scenario,
+  person: Person,
+  what: string,
+  act: (send: Send) => Effect.Effect<Outcome, Error>,
+  random: Seeded
+) =>
   Effect.suspend(() => {
     const own = random.fork()
     if (scenario.busy.has(person)) return Effect.void
@@ -192,4 +241,10 @@ export const whenIdle = (scenario: Scenario, person: Person, what: string, act: 
   })
 
 export const perform = (scenario: Scenario, operation: Operation, random: Seeded): Effect.Effect<void, Error> =>
-  whenIdle(scenario, scenario.people[operation.by]!, operation._tag, (send) => performTagged(scenario, operation, send), random)
+  whenIdle(
+    scenario,
+    scenario.people[operation.by]!,
+    operation._tag,
+    (send) => performTagged(scenario, operation, send),
+    random
+  )

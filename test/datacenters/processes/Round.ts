@@ -1,18 +1,19 @@
 /**
- * One round of the test: people act in all datacenters during faults, then everything is repaired, and all datacenters must agree with the oracle.
+ * One round of the test: people act in all datacenters during faults, then everything is repaired, and all datacenters
+ * must agree with the oracle.
  */
 import * as Replay from "@rookery/testkit/Replay"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, FiberSet } from "effect"
 import * as Plan from "../../oracle/Plan.ts"
-import { changeFollowers } from "./FollowRequests.ts"
 import * as Faults from "./Faults.ts"
-import * as UnknownOutcomes from "./UnknownOutcomes.ts"
 import type { Fixture } from "./Fixture.ts"
+import { changeFollowers } from "./FollowRequests.ts"
 import * as Listen from "./Listen.ts"
-import * as UsernameContest from "./UsernameContest.ts"
 import { perform } from "./Perform.ts"
 import * as Scenario from "./Scenario.ts"
+import * as UnknownOutcomes from "./UnknownOutcomes.ts"
+import * as UsernameContest from "./UsernameContest.ts"
 import { verify } from "./Verify.ts"
 
 export interface Round {
@@ -54,8 +55,8 @@ interface Playing {
 }
 
 /**
- * Starts one batch after another until `isOver`. People who still wait for an answer are skipped. Ends when all requests have ended, or at the first
- * violated promise.
+ * Starts one batch after another until `isOver`. People who still wait for an answer are skipped. Ends when all
+ * requests have ended, or at the first violated promise.
  */
 const load = ({ contest, scenario }: Playing, random: Seeded.Seeded, isOver: () => boolean) =>
   Effect.gen(function*() {
@@ -114,21 +115,39 @@ const play = (fixture: Fixture, tokens: ReadonlyMap<string, string>, round: Roun
     const scenario = yield* Scenario.make(fixture, tokens, round.run, people)
     const contest: UsernameContest.Contest = { fixture, tokens, run: round.run, asked: [], held: 0 }
     const [hearing, loading, harm, looking] = [random.fork(), random.fork(), random.fork(), random.fork()]
-    const listeners = yield* Effect.forEach(scenario.watchers, (watcher) => Listen.start(scenario, watcher, hearing.fork()))
+    const listeners = yield* Effect.forEach(
+      scenario.watchers,
+      (watcher) => Listen.start(scenario, watcher, hearing.fork())
+    )
     yield* UsernameContest.hold(contest, looking)
     let healedAt: number | undefined
     const healed = Effect.sync(() => void (healedAt = performance.now()))
     const playing = { scenario, contest, listeners }
-    yield* Effect.all([load(playing, loading, () => healedAt !== undefined), Effect.ensuring(disturb(fixture, round, harm), healed)], { concurrency: 2 })
+    yield* Effect.all([
+      load(playing, loading, () => healedAt !== undefined),
+      Effect.ensuring(disturb(fixture, round, harm), healed)
+    ], { concurrency: 2 })
     const { posts, deletes, texts, likes, relations } = scenario.unknownOutcomes
     const unknownOutcomes = posts.size + deletes.size + texts.size + likes.size + relations.size
     round.say?.(`repaired, ${unknownOutcomes} unknown outcomes`)
     const agreedMillis = yield* agreement(playing, looking, { at: healedAt!, agreeMillis: round.agreeMillis })
     const operations = Object.values(scenario.done).reduce((sum, count) => sum + count, 0)
-    const report: Report = { operations, faults: round.faults, agreedMillis, unknownOutcomes, slowestMillis: scenario.slowestMillis, done: scenario.done }
+    const report: Report = {
+      operations,
+      faults: round.faults,
+      agreedMillis,
+      unknownOutcomes,
+      slowestMillis: scenario.slowestMillis,
+      done: scenario.done
+    }
     return report
   })
 
 /** Fails with the seed, the violated promise, and the members' output. */
 export const run = (fixture: Fixture, tokens: ReadonlyMap<string, string>, round: Round): Effect.Effect<Report> =>
-  Replay.nameSeedOnFailure(round.replay, Effect.scoped(play(fixture, tokens, round)), () => round.faults.join(" "), () => `\n${fixture.recentLogs()}`)
+  Replay.nameSeedOnFailure(
+    round.replay,
+    Effect.scoped(play(fixture, tokens, round)),
+    () => round.faults.join(" "),
+    () => `\n${fixture.recentLogs()}`
+  )

@@ -1,6 +1,6 @@
 /**
- * People who signed up over HTTP, the oracle, and all unknown outcomes.
- * A request without an answer or with status 503 may have taken effect or not. The test finds out at the owning datacenter after the repair.
+ * People who signed up over HTTP, the oracle, and all unknown outcomes. A request without an answer or with status 503
+ * may have taken effect or not. The test finds out at the owning datacenter after the repair.
  */
 import { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Oracle from "@rookery/testkit/Oracle"
@@ -50,8 +50,8 @@ export interface Scenario {
   readonly posts: Array<PostId | undefined>
   readonly unknownOutcomes: UnknownOutcomes
   /**
-   * Pairs with a block or an answered follow request between them at any time. Only the owning datacenter knows the result of their follows and
-   * likes.
+   * Pairs with a block or an answered follow request between them at any time. Only the owning datacenter knows the
+   * result of their follows and likes.
    */
   readonly contested: Set<string>
   /** Accounts that were locked at any time. */
@@ -71,22 +71,30 @@ export const pairOf = (one: bigint, other: bigint): string => one < other ? `${o
 /** Registers an app in each datacenter and returns its token, which can sign people up. */
 export const programs = (fixture: Fixture) =>
   Effect.map(
-    Effect.forEach(fixture.names, (name) =>
-      Effect.map(People.program(fixture.datacenter(name).frontsUrl), (token) => [name, token] as const), { concurrency: 3 }),
+    Effect.forEach(
+      fixture.names,
+      (name) => Effect.map(People.program(fixture.datacenter(name).frontsUrl), (token) => [name, token] as const),
+      { concurrency: 3 }
+    ),
     (tokens) => new Map(tokens)
   )
 
 const join = (fixture: Fixture, tokens: ReadonlyMap<string, string>, datacenter: string, name: string) =>
-  Effect.map(People.createAccount(fixture.datacenter(datacenter).frontsUrl, name, tokens.get(datacenter)!), ({ id, token }): Person =>
-    ({ id: AccountId.make(BigInt(id)), name, token, datacenter }))
+  Effect.map(
+    People.createAccount(fixture.datacenter(datacenter).frontsUrl, name, tokens.get(datacenter)!),
+    ({ id, token }): Person => ({ id: AccountId.make(BigInt(id)), name, token, datacenter })
+  )
 
 /** Creates people, spread evenly over the datacenters. `run` is the prefix of their names. */
 export const make = (fixture: Fixture, tokens: ReadonlyMap<string, string>, run: string, people: number) =>
   Effect.gen(function*() {
     const { names } = fixture
     const joining = (datacenter: string, name: string) => join(fixture, tokens, datacenter, name)
-    const everyone = yield* Effect.forEach(Array.from({ length: people }, (_, n) => n), (n) =>
-      joining(names[n % names.length]!, `${run}_${n}`), { concurrency: 3 })
+    const everyone = yield* Effect.forEach(
+      Array.from({ length: people }, (_, n) => n),
+      (n) => joining(names[n % names.length]!, `${run}_${n}`),
+      { concurrency: 3 }
+    )
     const watchers = yield* Effect.forEach(names, (name) => joining(name, `${run}_in_${name}`), { concurrency: 3 })
     const oracle = Oracle.make()
     for (const { id, name } of [...everyone, ...watchers]) Oracle.addAccount(oracle, id, name.toLowerCase())
@@ -96,7 +104,14 @@ export const make = (fixture: Fixture, tokens: ReadonlyMap<string, string>, run:
       people: everyone,
       watchers,
       posts: [],
-      unknownOutcomes: { posts: new Map(), deletes: new Set(), texts: new Map(), likes: new Set(), relations: new Set(), tags: new Set() },
+      unknownOutcomes: {
+        posts: new Map(),
+        deletes: new Set(),
+        texts: new Map(),
+        likes: new Set(),
+        relations: new Set(),
+        tags: new Set()
+      },
       contested: new Set(),
       locked: new Set(),
       quiet: new Set(),
@@ -113,10 +128,18 @@ const followEverybody = (scenario: Scenario) =>
   Effect.forEach(scenario.watchers, (watcher) =>
     Effect.forEach(scenario.people, (person) =>
       Effect.gen(function*() {
-        yield* People.soon(`${watcher.datacenter} knows ${person.name}`, Effect.flatMap(
-          ask(scenario.fixture, watcher.datacenter, { path: `/api/v1/accounts/${person.id}/follow`, method: "POST", token: watcher.token }),
-          ({ json, status }) => status === 200 ? Effect.void : Effect.fail(new Error(`${status} ${JSON.stringify(json)}`))
-        ))
+        yield* People.soon(
+          `${watcher.datacenter} knows ${person.name}`,
+          Effect.flatMap(
+            ask(scenario.fixture, watcher.datacenter, {
+              path: `/api/v1/accounts/${person.id}/follow`,
+              method: "POST",
+              token: watcher.token
+            }),
+            ({ json, status }) =>
+              status === 200 ? Effect.void : Effect.fail(new Error(`${status} ${JSON.stringify(json)}`))
+          )
+        )
         Oracle.setFollow(scenario.oracle, watcher.id, person.id, true)
       }), { concurrency: 4, discard: true }), { concurrency: 3, discard: true })
 
@@ -129,25 +152,52 @@ export const asPerson = (scenario: Scenario, person: Person, via: string, reques
   Effect.gen(function*() {
     const answer = yield* ask(scenario.fixture, via, { ...request, datacenter: person.datacenter, token: person.token })
     scenario.slowestMillis = Math.max(scenario.slowestMillis, Math.round(answer.millis))
-    if (answer.status === 401) yield* violated("every front accepts a valid token", { person: person.name, datacenter: person.datacenter, via, answer })
+    if (answer.status === 401) {
+      yield* violated("every front accepts a valid token", {
+        person: person.name,
+        datacenter: person.datacenter,
+        via,
+        answer
+      })
+    }
     return answer
   })
 
 /** Reads data as one person. Fails if the complete data is unavailable. */
 export const read = <A>(scenario: Scenario, person: Person, via: string, path: string) =>
-  Effect.flatMap(asPerson(scenario, person, via, { path: `/api/v1${path}` }), (answer): Effect.Effect<A, Error> =>
-    answer.status === 200 && !answer.isPublicView
-      ? Effect.succeed(answer.json as A)
-      : violated("all data is available after the repair", { person: person.name, via, path, status: answer.status, json: answer.json }))
+  Effect.flatMap(
+    asPerson(scenario, person, via, { path: `/api/v1${path}` }),
+    (answer): Effect.Effect<A, Error> =>
+      answer.status === 200 && !answer.isPublicView
+        ? Effect.succeed(answer.json as A)
+        : violated("all data is available after the repair", {
+          person: person.name,
+          via,
+          path,
+          status: answer.status,
+          json: answer.json
+        })
+  )
 
 /** Reads a whole list page by page, newest first. */
-export const readAll = <A extends { readonly id: string }>(scenario: Scenario, person: Person, via: string, path: string, limitOf: () => number) =>
+export const readAll = <A extends { readonly id: string }>(
+  scenario: Scenario,
+  person: Person,
+  via: string,
+  path: string,
+  limitOf: () => number
+) =>
   Effect.gen(function*() {
     const all: Array<A> = []
     for (;;) {
       const limit = limitOf()
       const below = all.length === 0 ? "" : `&max_id=${all.at(-1)!.id}`
-      const page = yield* read<ReadonlyArray<A>>(scenario, person, via, `${path}${path.includes("?") ? "&" : "?"}limit=${limit}${below}`)
+      const page = yield* read<ReadonlyArray<A>>(
+        scenario,
+        person,
+        via,
+        `${path}${path.includes("?") ? "&" : "?"}limit=${limit}${below}`
+      )
       all.push(...page)
       if (page.length < limit) return all
     }

@@ -26,7 +26,9 @@ const runOf = (n: number): string => `r${n}`
 const faultsFrom = (random: Seeded.Seeded): ReadonlyArray<Faults.Kind> =>
   Array.from({ length: 3 + random.int(faultsMax - 2) }, () => random.pick(Faults.kinds))
 
-export const soak = ({ commandOf, datacenters, folder, millis, say, seed }: Soak): Effect.Effect<void, unknown, Scope.Scope> =>
+export const soak = (
+  { commandOf, datacenters, folder, millis, say, seed }: Soak
+): Effect.Effect<void, unknown, Scope.Scope> =>
   Effect.gen(function*() {
     const until = Date.now() + millis
     const fixture = yield* Fixture.make(folder, { datacenters, runners: 2, fronts: 2 }, Seeded.make(seed))
@@ -34,9 +36,19 @@ export const soak = ({ commandOf, datacenters, folder, millis, say, seed }: Soak
     let n = 0
     for (; Date.now() < until; n++) {
       const faults = faultsFrom(Seeded.make(seed + n))
-      const report = yield* Round.run(fixture, tokens, { run: runOf(n), replay: { seed: seed + n, again: commandOf(seed + n) }, faults, agreeMillis, say })
+      const report = yield* Round.run(fixture, tokens, {
+        run: runOf(n),
+        replay: { seed: seed + n, again: commandOf(seed + n) },
+        faults,
+        agreeMillis,
+        say
+      })
       const { agreedMillis, unknownOutcomes, operations, slowestMillis } = report
-      say(`round ${n}: ${faults.join(" ")}; ${operations} operations, ${unknownOutcomes} unknown outcomes, answered within ${slowestMillis} ms; all agreed ${agreedMillis} ms after the repair`)
+      say(
+        `round ${n}: ${
+          faults.join(" ")
+        }; ${operations} operations, ${unknownOutcomes} unknown outcomes, answered within ${slowestMillis} ms; all agreed ${agreedMillis} ms after the repair`
+      )
     }
     say(`${n} rounds, no promise violated`)
   })

@@ -1,4 +1,7 @@
-/** Several people ask for the same username in different datacenters at the same time. Only one may get it, even if links are cut. */
+/**
+ * Several people ask for the same username in different datacenters at the same time. Only one may get it, even if
+ * links are cut.
+ */
 import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { violated } from "../../oracle/Scenario.ts"
@@ -33,28 +36,42 @@ export const hold = (contest: Contest, random: Seeded) =>
   Effect.suspend(() => {
     const { asked, fixture, run, tokens } = contest
     const name = `${run}_name_${contest.held++}`
-    const ways = fixture.names.map((datacenter) => ({ datacenter, via: random.chance(0.7) ? datacenter : random.pick(fixture.names) }))
+    const ways = fixture.names.map((datacenter) => ({
+      datacenter,
+      via: random.chance(0.7) ? datacenter : random.pick(fixture.names)
+    }))
     return Effect.forEach(ways, ({ datacenter, via }) =>
-      Effect.flatMap(ask(fixture, via, {
-        datacenter,
-        path: "/api/v1/accounts",
-        token: tokens.get(datacenter)!,
-        body: People.registration(name, datacenter)
-      }), (answer) => known(name, answer)), { concurrency: "unbounded" }).pipe(
-      Effect.map((outcomes) => void asked.push({ name, outcomes }))
-    )
+      Effect.flatMap(
+        ask(fixture, via, {
+          datacenter,
+          path: "/api/v1/accounts",
+          token: tokens.get(datacenter)!,
+          body: People.registration(name, datacenter)
+        }),
+        (answer) => known(name, answer)
+      ), { concurrency: "unbounded" }).pipe(
+        Effect.map((outcomes) => void asked.push({ name, outcomes }))
+      )
   })
 
 const lookUp = (fixture: Fixture, name: string) =>
-  Effect.forEach(fixture.names, (via) =>
-    Effect.flatMap(ask(fixture, via, { path: `/api/v1/accounts/lookup?acct=${name}` }), ({ json, status }) =>
-      status === 200 ? Effect.succeed((json as { readonly id: string }).id)
-        : status === 404 ? Effect.succeed(null)
-        : violated("a name can be looked up", { via, name, status, json })))
+  Effect.forEach(
+    fixture.names,
+    (via) =>
+      Effect.flatMap(
+        ask(fixture, via, { path: `/api/v1/accounts/lookup?acct=${name}` }),
+        ({ json, status }) =>
+          status === 200 ?
+            Effect.succeed((json as { readonly id: string }).id)
+            : status === 404 ?
+            Effect.succeed(null)
+            : violated("a name can be looked up", { via, name, status, json })
+      )
+  )
 
 /**
- * Checks the results after the repair. At most one person has each name, and exactly one if all outcomes are known. All datacenters must name the
- * same person.
+ * Checks the results after the repair. At most one person has each name, and exactly one if all outcomes are known. All
+ * datacenters must name the same person.
  */
 export const verify = ({ asked, fixture }: Contest) =>
   Effect.forEach(asked, ({ name, outcomes }) =>

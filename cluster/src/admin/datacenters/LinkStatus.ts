@@ -12,7 +12,10 @@ export interface LinkStatus {
   /** Messages from the other datacenter that we have not read yet. */
   readonly pending: number
   readonly applied: number
-  /** Seconds from the creation of a post until its announcement is applied here, as bucket bounds. Undefined without samples. */
+  /**
+   * Seconds from the creation of a post until its announcement is applied here, as bucket bounds. Undefined without
+   * samples.
+   */
   readonly delay: { readonly p50: number; readonly p99: number } | undefined
   /** Ranges that differed since the members started. */
   readonly differed: number
@@ -37,7 +40,11 @@ const delayOf = (samples: ReadonlyArray<scrape.Sample>, datacenter: string): Lin
   return p50 === undefined || p99 === undefined ? undefined : { p50, p99 }
 }
 
-const linkOf = (samples: ReadonlyArray<scrape.Sample>, refused: ReadonlyArray<database.Refusals>, name: string): LinkStatus => {
+const linkOf = (
+  samples: ReadonlyArray<scrape.Sample>,
+  refused: ReadonlyArray<database.Refusals>,
+  name: string
+): LinkStatus => {
   const labels = { datacenter: name }
   const up = scrape.valuesOf(samples, "rookery_link_up", labels)
   const refusals = refused.find((row) => row.origin === name)
@@ -60,9 +67,10 @@ export const read = Effect.gen(function*() {
   const { others, own, refusals, waiting } = yield* database.read
   if (others.length === 0) return undefined
   const members = yield* status.members
-  const samples = (yield* Effect.forEach(members, ({ opsUrl }) => opsUrl === undefined ? Effect.succeed([]) : scrape.member(opsUrl), {
-    concurrency: 8
-  })).flat()
+  const samples =
+    (yield* Effect.forEach(members, ({ opsUrl }) => opsUrl === undefined ? Effect.succeed([]) : scrape.member(opsUrl), {
+      concurrency: 8
+    })).flat()
   const hits = scrape.sumOf(samples, "rookery_remote_content_cache_hits_total")
   const requests = hits + scrape.sumOf(samples, "rookery_remote_content_cache_misses_total")
   const found: DatacentersStatus = {

@@ -7,15 +7,17 @@ import type { Linked } from "@rookery/datacenters/Topology"
 import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import * as FrontPorts from "@rookery/front/OtherDatacenters"
 import { reasonOf } from "@rookery/observe/ReasonOf"
-import { AdminError } from "../AdminError.ts"
-import { importHere } from "../graph/ImportPeople.ts"
 import { Effect } from "effect"
 import * as OtherDatacenters from "../../dependencies/OtherDatacenters.ts"
 import * as derive from "../../programs/Derive.ts"
+import { AdminError } from "../AdminError.ts"
+import { importHere } from "../graph/ImportPeople.ts"
 import * as importReserved from "../graph/ImportReserved.ts"
 
-const link = Effect.flatMap(load, (configuration) =>
-  OtherDatacenters.link(configuration, "rookery cli", derive.retryPolicy(configuration)))
+const link = Effect.flatMap(
+  load,
+  (configuration) => OtherDatacenters.link(configuration, "rookery cli", derive.retryPolicy(configuration))
+)
 
 /** For single accounts. The links stay open until the scope closes. */
 export const registry = Effect.gen(function*() {
@@ -31,14 +33,19 @@ export const importAccounts = Effect.gen(function*() {
 
 /** For commands that need other datacenters. The links stay open until the scope closes. */
 export const requireLinks = Effect.gen(function*() {
-  return (yield* link) ?? (yield* new AdminError({ message: "there is only one datacenter: set TOPOLOGY, DATACENTER and LINK_CREDENTIALS as for its servers" }))
+  return (yield* link) ??
+    (yield* new AdminError({
+      message: "there is only one datacenter: set TOPOLOGY, DATACENTER and LINK_CREDENTIALS as for its servers"
+    }))
 })
 
 /** Returns the number of another datacenter. */
 export const numberOf = ({ datacenters, links }: Linked, name: string): Effect.Effect<number, AdminError> =>
   links.datacenters.includes(name)
     ? Effect.succeed(datacenters.names.indexOf(name))
-    : Effect.fail(new AdminError({ message: `"${name}" is not one of the other datacenters: ${links.datacenters.join(", ")}` }))
+    : Effect.fail(
+      new AdminError({ message: `"${name}" is not one of the other datacenters: ${links.datacenters.join(", ")}` })
+    )
 
 /** Describes the failure of a command that is safe to repeat. */
 export const explainFailure = (error: unknown): AdminError => {

@@ -12,12 +12,17 @@ import * as otherDatacenters from "./OtherDatacenters.ts"
 /** New NATS servers need some seconds to find each other. */
 const waitMillis = 15_000
 
-const inUse = new AdminError({ message: "a server uses this database: stop all runners and fronts of this datacenter first" })
+const inUse = new AdminError({
+  message: "a server uses this database: stop all runners and fronts of this datacenter first"
+})
 
 /** Keeps servers off the database while `effect` runs. */
 const withoutServers = Effect.fnUntraced(function*<A, E, R>(effect: Effect.Effect<A, E, R>) {
   const lost = yield* Deferred.make<never, AdminError>()
-  yield* Effect.mapError(Layer.build(DatabaseLock.layer("alone", () => Effect.asVoid(Deferred.fail(lost, inUse)))), () => inUse)
+  yield* Effect.mapError(
+    Layer.build(DatabaseLock.layer("alone", () => Effect.asVoid(Deferred.fail(lost, inUse)))),
+    () => inUse
+  )
   return yield* Effect.raceFirst(effect, Deferred.await(lost))
 })
 
@@ -27,7 +32,11 @@ export const rejoin = Effect.fnUntraced(function*(without: ReadonlyArray<string>
   const lost = yield* Effect.forEach(without, (name) => otherDatacenters.numberOf(linked, name))
   const others = Topology.others(linked).filter((other) => !lost.includes(other))
   const configuration = yield* load
-  const context = yield* OtherDatacenters.gossipContext(configuration, linked, yield* OtherDatacenters.remotePostCache(configuration))
+  const context = yield* OtherDatacenters.gossipContext(
+    configuration,
+    linked,
+    yield* OtherDatacenters.remotePostCache(configuration)
+  )
   const { shardOf } = yield* ShardDirectory.make
   return yield* Rejoin.run(context, { others, waitMillis, acceptOldBackup, shardOf, report: Console.log }).pipe(
     Effect.mapError(otherDatacenters.explainFailure),

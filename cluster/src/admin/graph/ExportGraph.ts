@@ -1,8 +1,8 @@
 /** Writes accounts and follows as CSV for other programs. */
 import * as Paths from "@rookery/config/Paths"
 import { lineOf } from "@rookery/domain/tables/CsvWriter"
-import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { exportFollows } from "@rookery/store/graph/FollowExport"
+import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Effect } from "effect"
 import { once } from "node:events"
 import { createWriteStream } from "node:fs"
@@ -27,9 +27,15 @@ export interface Options {
 }
 
 const trying = <A>(what: string, run: () => Promise<A>): Effect.Effect<A, AdminError> =>
-  Effect.tryPromise({ try: run, catch: (cause) => new AdminError({ message: `cannot write ${what}: ${Paths.failureOf(what, cause)}` }) })
+  Effect.tryPromise({
+    try: run,
+    catch: (cause) => new AdminError({ message: `cannot write ${what}: ${Paths.failureOf(what, cause)}` })
+  })
 
-/** Opens `path` with a temporary name. `finish` gives it its own name, so an interrupted export leaves no half file that looks whole. */
+/**
+ * Opens `path` with a temporary name. `finish` gives it its own name, so an interrupted export leaves no half file that
+ * looks whole.
+ */
 const openFile = (path: string, gzip: boolean) =>
   Effect.map(
     Effect.acquireRelease(
@@ -78,7 +84,10 @@ const accountLines = (lines: string): string =>
 export const exportGraph = ({ folder, format, gzip }: Options) =>
   Effect.scoped(Effect.gen(function*() {
     yield* trying(folder, () => makeFolder(folder))
-    const paths = { nodes: join(folder, `nodes.csv${gzip ? ".gz" : ""}`), edges: join(folder, `edges.csv${gzip ? ".gz" : ""}`) }
+    const paths = {
+      nodes: join(folder, `nodes.csv${gzip ? ".gz" : ""}`),
+      edges: join(folder, `edges.csv${gzip ? ".gz" : ""}`)
+    }
     yield* Effect.forEach([paths.nodes, paths.edges], requireReplaceable)
     const nodes = yield* openFile(paths.nodes, gzip)
     const edges = yield* openFile(paths.edges, gzip)

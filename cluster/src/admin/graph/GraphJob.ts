@@ -46,10 +46,14 @@ const follow = Effect.gen(function*() {
     const { open } = yield* store.status
     if (open === undefined) return false
     bars.at(open)
-    if (open.problem !== undefined) return yield* new AdminError({ message: `influence and communities were not computed: ${open.problem}` })
+    if (open.problem !== undefined) {
+      return yield* new AdminError({ message: `influence and communities were not computed: ${open.problem}` })
+    }
     return true
   })
-  yield* Effect.repeat(look, { while: (isOpen) => isOpen, schedule: Schedule.spaced(LOOK_INTERVAL) }).pipe(Effect.ensuring(Effect.sync(bars.end)))
+  yield* Effect.repeat(look, { while: (isOpen) => isOpen, schedule: Schedule.spaced(LOOK_INTERVAL) }).pipe(
+    Effect.ensuring(Effect.sync(bars.end))
+  )
 })
 
 /** A runner does the work. If nobody serves the database, this process does. */

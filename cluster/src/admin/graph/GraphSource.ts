@@ -11,9 +11,9 @@ import { readdir, stat } from "node:fs/promises"
 import { join } from "node:path"
 import { AdminError } from "../AdminError.ts"
 import * as brokenLines from "../tables/BrokenLines.ts"
+import * as tableFile from "../tables/TableFile.ts"
 import { accountColumns, type Layout, layoutOf, shape, usernameIn } from "./GraphLayout.ts"
 import { type Follow, makeReadRow, NAME_RULE, type ReadRow } from "./GraphRows.ts"
-import * as tableFile from "../tables/TableFile.ts"
 
 export interface Options {
   /** The columns of the follower and the followee, by name or by position from 1, with a comma between them. */

@@ -2,25 +2,24 @@
  * Imports a follow graph in bulk, without the actors: accounts, their follows, and posts if wanted.
  * It changes only accounts that an import has created.
  *
- * An interrupted import can be run again. Its progress is committed with every batch, so the next run continues there. Existing rows stay as they
- * are.
- * Posts are written in rounds, one post for each account, as if all accounts wrote at the same time. Running servers watch the same progress and
- * reload what changed.
+ * An interrupted import can be run again. Its progress is committed with every batch, so the next run continues there.
+ * Existing rows stay as they are. Posts are written in rounds, one post for each account, as if all accounts wrote at
+ * the same time. Running servers watch the same progress and reload what changed.
  */
 import { type AccountId, type LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import type { Threshold } from "@rookery/domain/timelines/FanoutMode"
-import { IdSource } from "@rookery/store/ids/IdSource"
 import * as bulk from "@rookery/store/graph/BulkImport"
+import { IdSource } from "@rookery/store/ids/IdSource"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../AdminError.ts"
 import * as authorMode from "../AuthorMode.ts"
+import * as progressBar from "../ProgressBar.ts"
 import * as brokenLines from "../tables/BrokenLines.ts"
+import { attempt, forEachBatch } from "../tables/TableFile.ts"
 import * as graphSource from "./GraphSource.ts"
 import * as importPeople from "./ImportPeople.ts"
 import { makeText } from "./ImportText.ts"
-import * as progressBar from "../ProgressBar.ts"
-import { attempt, forEachBatch } from "../tables/TableFile.ts"
 
 export interface Options extends graphSource.Options {
   /** A table of follows, or the folder of an export. */
@@ -84,7 +83,13 @@ export const importGraph = Effect.fnUntraced(function*(
   const newEdges = yield* importEdges(run)
   yield* promoteCrowded(run)
   const posts = yield* importPosts(run)
-  return { accounts: accounts.size, edges: source.edges, newEdges, posts, skippedLines: source.broken } satisfies Imported
+  return {
+    accounts: accounts.size,
+    edges: source.edges,
+    newEdges,
+    posts,
+    skippedLines: source.broken
+  } satisfies Imported
 })
 
 /** Creates the missing accounts, and returns all. */
@@ -113,13 +118,20 @@ const importEdges = Effect.fnUntraced(function*({ accounts, source, sql }: Run) 
   const bar = progressBar.start("edges", lines, Math.min(lines, firstNew - 1))
   const idOf = (account: string): AccountId => accounts.get(graphSource.keyOf(account))!.id
   let changed = 0
-  yield* forEachBatch(source.path, source.follows(firstNew, BATCH), Effect.fnUntraced(function*(batch) {
-    const nextLine = batch.at(-1)!.line + 1
-    const edges = batch.map(({ followee, follower }) => ({ follower: idOf(follower), followee: idOf(followee) }))
-    const write = Effect.tap(bulk.importEdges(edges), () => bulk.saveImportProgress(hash, { nextLine, finished: false }))
-    changed += yield* sql.withTransaction(write)
-    bar.at(nextLine - 1)
-  }))
+  yield* forEachBatch(
+    source.path,
+    source.follows(firstNew, BATCH),
+    Effect.fnUntraced(function*(batch) {
+      const nextLine = batch.at(-1)!.line + 1
+      const edges = batch.map(({ followee, follower }) => ({ follower: idOf(follower), followee: idOf(followee) }))
+      const write = Effect.tap(
+        bulk.importEdges(edges),
+        () => bulk.saveImportProgress(hash, { nextLine, finished: false })
+      )
+      changed += yield* sql.withTransaction(write)
+      bar.at(nextLine - 1)
+    })
+  )
   yield* bulk.saveImportProgress(hash, { nextLine: lines + 1, finished: true })
   bar.at(lines)
   bar.end()
@@ -127,8 +139,8 @@ const importEdges = Effect.fnUntraced(function*({ accounts, source, sql }: Run) 
 })
 
 /**
- * Promotes authors with many followers. Usually the author's actor does that on a follow, but an import bypasses it. Servers find the change in the
- * outbox.
+ * Promotes authors with many followers. Usually the author's actor does that on a follow, but an import bypasses it.
+ * Servers find the change in the outbox.
  */
 const promoteCrowded = Effect.fnUntraced(function*({ options: { threshold }, sql }: Run) {
   const rows = yield* sql<{ username: string }>`

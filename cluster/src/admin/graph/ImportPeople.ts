@@ -1,8 +1,8 @@
 /** Finds or creates the accounts of an import. */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
-import { IdSource } from "@rookery/store/ids/IdSource"
 import * as bulk from "@rookery/store/graph/BulkImport"
+import { IdSource } from "@rookery/store/ids/IdSource"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"

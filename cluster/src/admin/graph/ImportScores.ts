@@ -8,10 +8,10 @@ import { addScores, type ImportedScore, newRun, publishImported } from "@rookery
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../AdminError.ts"
-import * as brokenLines from "../tables/BrokenLines.ts"
 import * as progressBar from "../ProgressBar.ts"
-import * as scoresFile from "./ScoresFile.ts"
+import * as brokenLines from "../tables/BrokenLines.ts"
 import { attempt, forEachBatch } from "../tables/TableFile.ts"
+import * as scoresFile from "./ScoresFile.ts"
 
 /** Rows in one statement. */
 const BATCH = 10_000

@@ -1,7 +1,8 @@
 /** Makes text for imported posts: different words in each post, and an exact length. */
 
 const WORDS =
-  "rook nest crow feather caw branch elm dusk flock perch twig glide field furrow rain wing roost chatter murmur spire dawn meadow stone cloud".split(" ")
+  "rook nest crow feather caw branch elm dusk flock perch twig glide field furrow rain wing roost chatter murmur spire dawn meadow stone cloud"
+    .split(" ")
 
 /** Returns `bytes` of ASCII. The same account and round always give the same text. */
 export const makeText = (account: number, round: number, bytes: number, username: string = `u${account}`): string => {

@@ -17,7 +17,7 @@ export interface BrokenLines {
 const LINES_SHOWN = 10
 const SHOWN_MAX = 80
 
-export const WRONG_QUOTES = "its quotes (\") are not closed, or text follows them"
+export const WRONG_QUOTES = 'its quotes (") are not closed, or text follows them'
 export const TOO_MANY_CELLS = "more cells than the header has; put quotes around values that contain the separator"
 export const KEEP_IDS_AS_TEXT = "start again from the original file, and open the ids as text"
 

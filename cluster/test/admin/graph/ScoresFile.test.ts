@@ -1,8 +1,8 @@
 import type { DecimalMark } from "@rookery/domain/tables/Cells"
 import { describe, expect, it } from "vitest"
-import * as brokenLines from "../../../src/admin/tables/BrokenLines.ts"
 import { parser } from "../../../src/admin/graph/ImportScores.ts"
 import * as scoresFile from "../../../src/admin/graph/ScoresFile.ts"
+import * as brokenLines from "../../../src/admin/tables/BrokenLines.ts"
 import { useFiles } from "../Files.ts"
 
 const { fileWith } = useFiles()
@@ -21,7 +21,7 @@ const head = "id,influence,community\n"
 
 describe("a file of scores", () => {
   it.each([
-    "\uFEFFId,Influence,Name,Community\r\n1,\"1,250.75\",\"Birk, Ada\",7\r\n2,0.5,\"Lund, Bob\",7\r\n",
+    '\uFEFFId,Influence,Name,Community\r\n1,"1,250.75","Birk, Ada",7\r\n2,0.5,"Lund, Bob",7\r\n',
     "Scores of May\n\nID;Influence;Community\n1;1.250,75;a\n2;0,5;a\n;;\n",
     "id\tinfluence\tcommunity\n1\t1\u00a0250,75\té\n2\t5E-01\te\u0301\n",
     "community,id,influence\n#art,1,1250.75\n# a comment\n#art,2,.5\n",
@@ -60,7 +60,7 @@ describe("a file of scores", () => {
 
   it("is still read by the function of earlier releases", () => {
     const parse = parser("community,id,influence")
-    expect(typeof parse === "function" && parse(2, "\"a\",1,3e-5")).toEqual({
+    expect(typeof parse === "function" && parse(2, '"a",1,3e-5')).toEqual({
       line: 2,
       id: 1n,
       influence: 3e-5,

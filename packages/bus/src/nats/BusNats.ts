@@ -1,6 +1,6 @@
 /**
- * The bus over NATS core publish and subscribe. NATS may lose messages when either side reconnects, or when a reader is slow. Each message
- * has a sequence number of its sender, so a reader notices gaps and gets `MaybeLost`.
+ * The bus over NATS core publish and subscribe. NATS may lose messages when either side reconnects, or when a reader is
+ * slow. Each message has a sequence number of its sender, so a reader notices gaps and gets `MaybeLost`.
  */
 import type { Msg, NatsConnection, Status } from "@nats-io/transport-node"
 import * as Logs from "@rookery/observe/Logs"
@@ -93,8 +93,7 @@ const receiver = (subject: string, inbox: Inbox.Inbox) => {
   }
 }
 
-const makeSubscribe = (state: State, prefix: string) =>
-(subject: string, options?: { readonly bufferMax?: number }) =>
+const makeSubscribe = (state: State, prefix: string) => (subject: string, options?: { readonly bufferMax?: number }) =>
   Effect.gen(function*() {
     yield* Subject.checkSubject(subject)
     const inbox = yield* Inbox.make(options?.bufferMax ?? Inbox.bufferMaxDefault)
@@ -116,8 +115,9 @@ const makeSubscribe = (state: State, prefix: string) =>
   })
 
 /**
- * Recovers after a reconnect, when messages in both directions may have been lost. Subscribers in this process get `MaybeLost` once the
- * server has their subscriptions again. Subscribers in other processes notice a gap by the sequence number of a heartbeat.
+ * Recovers after a reconnect, when messages in both directions may have been lost. Subscribers in this process get
+ * `MaybeLost` once the server has their subscriptions again. Subscribers in other processes notice a gap by the
+ * sequence number of a heartbeat.
  */
 const recover = (state: State) =>
   Effect.gen(function*() {

@@ -13,7 +13,11 @@ export interface ConnectionOptions {
   readonly user?: string | undefined
   readonly password?: string | undefined
   /** Paths of PEM files. */
-  readonly tls?: { readonly ca?: string | undefined; readonly cert?: string | undefined; readonly key?: string | undefined } | undefined
+  readonly tls?: {
+    readonly ca?: string | undefined
+    readonly cert?: string | undefined
+    readonly key?: string | undefined
+  } | undefined
   readonly inboxPrefix?: string | undefined
 }
 
@@ -75,6 +79,8 @@ export const make = <E>(
 ): Effect.Effect<NatsConnection, E, Scope.Scope> =>
   Effect.acquireRelease(Effect.tryPromise({ try: () => open(options), catch: fail }), close).pipe(
     Effect.tap((connection) =>
-      EndedSockets.guard(connection) ? Effect.void : Effect.logWarning("this version of the NATS client is not supported; late writes may crash the process")
+      EndedSockets.guard(connection)
+        ? Effect.void
+        : Effect.logWarning("this version of the NATS client is not supported; late writes may crash the process")
     )
   )

@@ -1,6 +1,6 @@
 /**
- * Works around a bug in the NATS client (3.4.0). When the server closes the connection, the client ends the socket but may still write
- * pending data. The write fails with an error event that nobody handles, which would end the process.
+ * Works around a bug in the NATS client (3.4.0). When the server closes the connection, the client ends the socket but
+ * may still write pending data. The write fails with an error event that nobody handles, which would end the process.
  */
 import type { NatsConnection } from "@nats-io/transport-node"
 
@@ -16,8 +16,8 @@ export const transportOf = (connection: NatsConnection): Transport | undefined =
   (connection as unknown as { readonly protocol?: { readonly transport?: Transport } }).protocol?.transport
 
 /**
- * Makes the client drop writes to a socket that has ended. This also covers later reconnects. Readers learn from the reconnect that
- * messages may be lost.
+ * Makes the client drop writes to a socket that has ended. This also covers later reconnects. Readers learn from the
+ * reconnect that messages may be lost.
  *
  * Returns false, and changes nothing, if the client has another structure.
  */

@@ -1,6 +1,9 @@
 /** Detects gaps in the sequence numbers of received messages. */
 
-/** Maximum senders that are remembered. The one that was silent longest is forgotten, and its next message counts as a gap. */
+/**
+ * Maximum senders that are remembered. The one that was silent longest is forgotten, and its next message counts as a
+ * gap.
+ */
 export const sendersMax = 10_000
 
 export interface SequenceNumbers {
@@ -13,8 +16,8 @@ export const make = (): SequenceNumbers => ({ last: new Map() })
 /**
  * Records a sender's number. Returns true if earlier messages may be missing.
  *
- * The first message of a new sender must have number 1. With a higher number, it may have sent messages after we subscribed that we did not
- * get.
+ * The first message of a new sender must have number 1. With a higher number, it may have sent messages after we
+ * subscribed that we did not get.
  */
 export const hasGap = (self: SequenceNumbers, sender: bigint, number: number): boolean => {
   const last = self.last.get(sender) ?? 0

@@ -1,21 +1,24 @@
 /**
- * Applies the changes that another datacenter sends. Waiting messages go into one transaction and are acknowledged after it. A message that
- * cannot be decoded is saved for inspection and skipped. Changes of unknown kinds do not hold up the others in their
- * message. Their owner keeps them, and repair fetches them after the upgrade.
+ * Applies the changes that another datacenter sends. Waiting messages go into one transaction and are acknowledged
+ * after it. A message that cannot be decoded is saved for inspection and skipped. Changes of unknown kinds do not hold
+ * up the others in their message. Their owner keeps them, and repair fetches them after the upgrade.
  */
-import type { IncomingMessage } from "../links/Links.ts"
-import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Metrics from "@rookery/observe/Metrics"
-import * as GossipMessage from "../messages/GossipMessage.ts"
 import { Effect, Queue, Semaphore, Stream } from "effect"
-import type { ApplyListener } from "./ApplyListener.ts"
-import * as Supervised from "./Supervised.ts"
+import type { IncomingMessage } from "../links/Links.ts"
+import * as GossipMessage from "../messages/GossipMessage.ts"
+import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import { nameOf } from "../Topology.ts"
+import type { ApplyListener } from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
+import * as Supervised from "./Supervised.ts"
 
-/** Maximum changes in one transaction, and maximum messages read for it. In quiet times, a message has one or two changes. */
+/**
+ * Maximum changes in one transaction, and maximum messages read for it. In quiet times, a message has one or two
+ * changes.
+ */
 const changesMax = 5_000
 const messagesMax = 1_000
 /** Maximum bytes read ahead. A message that waits longer than `ackMillis` of the links is delivered again. */
@@ -47,7 +50,11 @@ const report = (context: GossipContext, origin: number, { data }: IncomingMessag
 const refuse = (context: GossipContext, origin: number, arrival: IncomingMessage, reason: string) =>
   Effect.andThen(report(context, origin, arrival, reason), () => arrival.refuse(reason))
 
-const read = (context: GossipContext, origin: number, arrivals: ReadonlyArray<IncomingMessage>): Effect.Effect<ReadonlyArray<Message>, unknown> =>
+const read = (
+  context: GossipContext,
+  origin: number,
+  arrivals: ReadonlyArray<IncomingMessage>
+): Effect.Effect<ReadonlyArray<Message>, unknown> =>
   Effect.gen(function*() {
     const messages: Array<Message> = []
     for (const arrival of arrivals) {
@@ -67,22 +74,33 @@ const measure = (origin: string, changes: ReadonlyArray<ReplicatedChange>): void
   const delay = Metrics.gossipDelaySeconds.at(origin)
   const now = Date.now()
   for (const change of changes) {
-    if (change._tag === "Post" && change.editedAt === 0) delay.observe(Math.max(0, now - Snowflake.millisOf(change.id)) / 1_000)
+    if (change._tag === "Post" && change.editedAt === 0) {
+      delay.observe(Math.max(0, now - Snowflake.millisOf(change.id)) / 1_000)
+    }
   }
 }
 
-const applyBatch = (context: GossipContext, origin: number, { listener, askPosts }: ApplierDeps, messages: ReadonlyArray<Message>) =>
+const applyBatch = (
+  context: GossipContext,
+  origin: number,
+  { listener, askPosts }: ApplierDeps,
+  messages: ReadonlyArray<Message>
+) =>
   Effect.gen(function*() {
     const changes = messages.flatMap((message) => message.changes)
     const applied = yield* context.gossip.apply(origin, changes)
     measure(nameOf(context, origin), changes)
     if (applied.unknownOldPosts.length > 0) askPosts(origin, applied.unknownOldPosts)
     yield* listener.onApplied(changes, applied)
-    // Acknowledge last. If the runner dies before it has invalidated the fronts' caches, the next one gets the messages again and does it.
+    // Acknowledge last. If the runner dies before it has invalidated the fronts' caches, the next one gets the messages
+    // again and does it.
     yield* Effect.forEach(messages, ({ arrival }) => arrival.ack, { discard: true })
   })
 
-/** Applies one message. A failed one comes again until it is refused, without delaying others. While the database is unavailable, none is refused. */
+/**
+ * Applies one message. A failed one comes again until it is refused, without delaying others. While the database is
+ * unavailable, none is refused.
+ */
 const applyAlone = (context: GossipContext, origin: number, deps: ApplierDeps, message: Message) =>
   applyBatch(context, origin, deps, [message]).pipe(
     Effect.catch((error) =>
@@ -90,16 +108,25 @@ const applyAlone = (context: GossipContext, origin: number, deps: ApplierDeps, m
         Metrics.gossipFailures.at(nameOf(context, origin)).value++
         yield* context.gossip.backlog
         yield* Effect.logWarning("a message from another datacenter could not be applied", error)
-        if (message.arrival.deliveries >= attemptsMax) yield* refuse(context, origin, message.arrival, `failed: ${String(error)}`)
-      }))
+        if (message.arrival.deliveries >= attemptsMax) {
+          yield* refuse(context, origin, message.arrival, `failed: ${String(error)}`)
+        }
+      })
+    )
   )
 
-const applySome = (context: GossipContext, origin: number, deps: ApplierDeps, messages: ReadonlyArray<Message>): Effect.Effect<void, unknown> =>
+const applySome = (
+  context: GossipContext,
+  origin: number,
+  deps: ApplierDeps,
+  messages: ReadonlyArray<Message>
+): Effect.Effect<void, unknown> =>
   applyBatch(context, origin, deps, messages).pipe(
     Effect.catch(() =>
       Effect.forEach(messages, (message) => applyAlone(context, origin, deps, message), { discard: true }).pipe(
         Effect.andThen(Effect.sleep(failedPauseMillis))
-      ))
+      )
+    )
   )
 
 /** Splits messages into transactions, in order. */
@@ -118,15 +145,24 @@ const transactions = (messages: ReadonlyArray<Message>): ReadonlyArray<ReadonlyA
 }
 
 /** Applies all messages that can be applied. The others are not acknowledged, and come again. */
-export const applyAll = (context: GossipContext, origin: number, deps: ApplierDeps, arrivals: ReadonlyArray<IncomingMessage>): Effect.Effect<void, unknown> =>
-  Effect.flatMap(read(context, origin, arrivals), (messages) =>
-    Effect.forEach(transactions(messages), (some) => applySome(context, origin, deps, some), { discard: true }))
+export const applyAll = (
+  context: GossipContext,
+  origin: number,
+  deps: ApplierDeps,
+  arrivals: ReadonlyArray<IncomingMessage>
+): Effect.Effect<void, unknown> =>
+  Effect.flatMap(
+    read(context, origin, arrivals),
+    (messages) =>
+      Effect.forEach(transactions(messages), (some) => applySome(context, origin, deps, some), { discard: true })
+  )
 
 const applying = (context: GossipContext, origin: number, deps: ApplierDeps) =>
   Effect.scoped(Effect.gen(function*() {
     const waiting = yield* Queue.bounded<IncomingMessage>(messagesMax)
     const readAheadBytes = Semaphore.makeUnsafe(waitingBytesMax)
-    const readAhead = (arrival: IncomingMessage) => Effect.andThen(readAheadBytes.take(arrival.data.length), Queue.offer(waiting, arrival))
+    const readAhead = (arrival: IncomingMessage) =>
+      Effect.andThen(readAheadBytes.take(arrival.data.length), Queue.offer(waiting, arrival))
     yield* Effect.forkScoped(Stream.runForEach(context.links.receive(nameOf(context, origin)), readAhead))
     const round = Effect.flatMap(Queue.takeBetween(waiting, 1, messagesMax), (arrivals) => {
       const bytes = arrivals.reduce((sum, { data }) => sum + data.length, 0)

@@ -1,11 +1,14 @@
-/** Reacts to applied changes: wakes the outbox, invalidates the fronts' caches, and asks for accounts that are only known by id. */
+/**
+ * Reacts to applied changes: wakes the outbox, invalidates the fronts' caches, and asks for accounts that are only
+ * known by id.
+ */
 import type { Bus } from "@rookery/bus/Bus"
-import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type { AppliedChanges, RemotePostEvent } from "./GossipStore.ts"
-import { Effect } from "effect"
 import * as Invalidations from "@rookery/entities/Invalidations"
+import { Effect } from "effect"
+import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
+import type { AppliedChanges, RemotePostEvent } from "./GossipStore.ts"
 
 export interface ApplyListener {
   /** Never fails. All of it is best effort. */
@@ -25,7 +28,9 @@ export interface ApplyListenerDeps {
 
 export type PostUpdate = Extract<ReplicatedChange, { readonly _tag: "Post" | "Tombstone" }>
 
-/** A front may have looked for a post older than this, and remember that it was missing (`Hydration.ts`). Milliseconds. */
+/**
+ * A front may have looked for a post older than this, and remember that it was missing (`Hydration.ts`). Milliseconds.
+ */
 const rememberedMillis = 55_000
 
 /** Maximum accounts that are invalidated one by one. If more changed, their copies expire within half a minute. */
@@ -34,7 +39,10 @@ const accountsMax = 50
 const invalidationIdsMax = 500
 
 /** Returns the posts of which a front may have an outdated copy. */
-const changedOf = (changes: ReadonlyArray<ReplicatedChange>, { changedPosts }: AppliedChanges): ReadonlyArray<PostId> => {
+const changedOf = (
+  changes: ReadonlyArray<ReplicatedChange>,
+  { changedPosts }: AppliedChanges
+): ReadonlyArray<PostId> => {
   const ids = new Set(changedPosts)
   const remembered = Date.now() - rememberedMillis
   for (const change of changes) {
@@ -55,12 +63,19 @@ const accountsOf = (changes: ReadonlyArray<ReplicatedChange>): ReadonlyArray<Acc
 const newPostsIn = (posts: ReadonlyArray<PostUpdate>): ReadonlyArray<Invalidations.NewPost> =>
   posts.flatMap(({ _tag, author, id }) => _tag === "Post" ? [{ id, author }] : [])
 
-const inBatches = <A>(ids: ReadonlyArray<A>, send: (part: ReadonlyArray<A>) => Effect.Effect<void>): Effect.Effect<void> =>
+const inBatches = <A>(
+  ids: ReadonlyArray<A>,
+  send: (part: ReadonlyArray<A>) => Effect.Effect<void>
+): Effect.Effect<void> =>
   Effect.gen(function*() {
-    for (let from = 0; from < ids.length; from += invalidationIdsMax) yield* send(ids.slice(from, from + invalidationIdsMax))
+    for (let from = 0; from < ids.length; from += invalidationIdsMax) {
+      yield* send(ids.slice(from, from + invalidationIdsMax))
+    }
   })
 
-export const make = ({ askAccounts, bus, timelinePostsReceived, postsReceived, wake }: ApplyListenerDeps): ApplyListener => ({
+export const make = (
+  { askAccounts, bus, timelinePostsReceived, postsReceived, wake }: ApplyListenerDeps
+): ApplyListener => ({
   onApplied: (changes, applied) =>
     Effect.gen(function*() {
       if (applied.hasOutboxRows) wake()

@@ -1,8 +1,7 @@
 /** Implements the port `Replication` of runners: starts the gossip loops. */
 import { Bus } from "@rookery/bus/Bus"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import { RemoteContentFetcher, fetcherIdOf } from "../posts/RemoteContentFetcher.ts"
-import { encodeWants, wantsMax } from "../messages/PostContentCodec.ts"
+import type { Replication, ReplicationRunner } from "@rookery/entities/Replication"
 import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { GraphStore } from "@rookery/store/graph/GraphStore"
 import type { IdSource } from "@rookery/store/ids/IdSource"
@@ -11,25 +10,26 @@ import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Latch, Queue } from "effect"
 import type { ShardingConfig } from "effect/cluster"
 import type { SqlClient } from "effect/sql"
-import type { Replication, ReplicationRunner } from "@rookery/entities/Replication"
-import * as ApplyListener from "./ApplyListener.ts"
-import * as ContentPrefetch from "../posts/ContentPrefetch.ts"
-import * as OwnerAnswers from "./OwnerAnswers.ts"
-import * as Applier from "./Applier.ts"
-import * as OwnerRequests from "./OwnerRequests.ts"
+import { encodeWants, wantsMax } from "../messages/PostContentCodec.ts"
+import * as Moves from "../moves/Moves.ts"
 import * as ContentAnswers from "../posts/ContentAnswers.ts"
+import * as ContentPrefetch from "../posts/ContentPrefetch.ts"
+import { fetcherIdOf, RemoteContentFetcher } from "../posts/RemoteContentFetcher.ts"
 import { RemoteContentFetcherLive } from "../posts/RemoteContentFetcherLive.ts"
 import * as RemoteContents from "../posts/RemoteContents.ts"
 import * as RemoteSearchText from "../posts/RemoteSearchText.ts"
-import * as RemotePostDelivery from "./RemotePostDelivery.ts"
+import * as Votes from "../posts/Votes.ts"
+import * as RemoteFollowees from "../profiles/RemoteFollowees.ts"
 import * as CopyAnswers from "../rejoin/CopyAnswers.ts"
-import * as Moves from "../moves/Moves.ts"
+import { others, remoteOwnerOf } from "../Topology.ts"
+import * as Applier from "./Applier.ts"
+import * as ApplyListener from "./ApplyListener.ts"
+import type { GossipContext } from "./GossipContext.ts"
+import * as OwnerAnswers from "./OwnerAnswers.ts"
+import * as OwnerRequests from "./OwnerRequests.ts"
+import * as RemotePostDelivery from "./RemotePostDelivery.ts"
 import * as RepairLoop from "./RepairLoop.ts"
 import * as Shipper from "./Shipper.ts"
-import * as RemoteFollowees from "../profiles/RemoteFollowees.ts"
-import * as Votes from "../posts/Votes.ts"
-import { others, remoteOwnerOf } from "../Topology.ts"
-import type { GossipContext } from "./GossipContext.ts"
 
 /** Maximum waiting requests for accounts and old posts. Repair finds the data of dropped requests. */
 const questionsMax = 256
@@ -39,7 +39,9 @@ const asker = Effect.gen(function*() {
   const waiting = yield* Queue.dropping<Effect.Effect<void, unknown>>(questionsMax)
   yield* Queue.take(waiting).pipe(
     Effect.flatten,
-    Effect.catchCause((cause) => Effect.logDebug("a request to another datacenter failed; repair will find the data", cause)),
+    Effect.catchCause((cause) =>
+      Effect.logDebug("a request to another datacenter failed; repair will find the data", cause)
+    ),
     Effect.forever,
     Effect.forkScoped
   )
@@ -47,10 +49,20 @@ const asker = Effect.gen(function*() {
 })
 
 /** Fetches contents through the same actors as fronts do, so that parallel requests for a post are sent once. */
-const throughFetchers = Effect.map(RemoteContentFetcher.client, (fetcher): ContentPrefetch.Fetch => (owner, wants) =>
-  Effect.forEach(Map.groupBy(wants, ({ id }) => fetcherIdOf(owner, id)), ([id, own]) =>
-    Effect.forEach(own.flatMap((_, i) => i % wantsMax === 0 ? [own.slice(i, i + wantsMax)] : []), (part) =>
-      fetcher(id).Fetch({ wants: encodeWants(part) }), { discard: true }), { concurrency: "unbounded", discard: true }))
+const throughFetchers = Effect.map(
+  RemoteContentFetcher.client,
+  (fetcher): ContentPrefetch.Fetch => (owner, wants) =>
+    Effect.forEach(
+      Map.groupBy(wants, ({ id }) => fetcherIdOf(owner, id)),
+      ([id, own]) =>
+        Effect.forEach(
+          own.flatMap((_, i) => i % wantsMax === 0 ? [own.slice(i, i + wantsMax)] : []),
+          (part) => fetcher(id).Fetch({ wants: encodeWants(part) }),
+          { discard: true }
+        ),
+      { concurrency: "unbounded", discard: true }
+    )
+)
 
 /** Starts the loops for as long as the scope is open. Returns the layer of the actors that belong to them. */
 const start = ({ publicTimelines, wake }: ReplicationRunner, context: GossipContext, due: Latch.Latch) =>
@@ -63,10 +75,12 @@ const start = ({ publicTimelines, wake }: ReplicationRunner, context: GossipCont
       wake,
       postsReceived: yield* ContentPrefetch.make(context, yield* AuthorStore, yield* throughFetchers),
       timelinePostsReceived: yield* RemotePostDelivery.make(bus, publicTimelines),
-      askAccounts: (ids: ReadonlyArray<AccountId>) => askLater(Effect.suspend(() => OwnerRequests.accounts(context, listener, ids)))
+      askAccounts: (ids: ReadonlyArray<AccountId>) =>
+        askLater(Effect.suspend(() => OwnerRequests.accounts(context, listener, ids)))
     })
     const contents = yield* RemoteContents.make(context, listener)
-    const askPosts = (origin: number, ids: ReadonlyArray<PostId>) => askLater(OwnerRequests.posts(context, listener, origin, ids))
+    const askPosts = (origin: number, ids: ReadonlyArray<PostId>) =>
+      askLater(OwnerRequests.posts(context, listener, origin, ids))
     yield* OwnerAnswers.start(context)
     yield* ContentAnswers.start(context, yield* PostStore)
     yield* Votes.answer(context, yield* PollStore, bus)
@@ -74,21 +88,37 @@ const start = ({ publicTimelines, wake }: ReplicationRunner, context: GossipCont
     yield* CopyAnswers.start(context)
     yield* Moves.serve(context)
     yield* Shipper.start(context, due)
-    yield* Effect.forEach(others(context), (origin) => Applier.start(context, origin, { listener, askPosts }), { discard: true })
-    yield* Effect.forEach(others(context), (origin) => RemoteSearchText.start(context, listener, origin), { discard: true })
+    yield* Effect.forEach(others(context), (origin) => Applier.start(context, origin, { listener, askPosts }), {
+      discard: true
+    })
+    yield* Effect.forEach(others(context), (origin) => RemoteSearchText.start(context, listener, origin), {
+      discard: true
+    })
     yield* RepairLoop.start(context, listener)
     return RemoteContentFetcherLive(contents)
   })
 
 /** The loops use the services of the current context. */
 export const make = (context: GossipContext) =>
-  Effect.map(Effect.context<AuthorStore | Bus | GraphStore | IdSource | PollStore | PostStore | ShardingConfig.ShardingConfig | SqlClient.SqlClient>(), (services): Replication => {
-    const due = Latch.makeUnsafe(false)
-    return {
-      committed: () => due.openUnsafe(),
-      ownerOf: (id) => remoteOwnerOf(context, id),
-      vote: (owner, votes) => Votes.send(context, owner, votes),
-      followeesElsewhere: RemoteFollowees.make(context),
-      start: (runner) => Effect.provideContext(start(runner, context, due), services)
+  Effect.map(
+    Effect.context<
+      | AuthorStore
+      | Bus
+      | GraphStore
+      | IdSource
+      | PollStore
+      | PostStore
+      | ShardingConfig.ShardingConfig
+      | SqlClient.SqlClient
+    >(),
+    (services): Replication => {
+      const due = Latch.makeUnsafe(false)
+      return {
+        committed: () => due.openUnsafe(),
+        ownerOf: (id) => remoteOwnerOf(context, id),
+        vote: (owner, votes) => Votes.send(context, owner, votes),
+        followeesElsewhere: RemoteFollowees.make(context),
+        start: (runner) => Effect.provideContext(start(runner, context, due), services)
+      }
     }
-  })
+  )

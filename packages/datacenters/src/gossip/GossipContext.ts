@@ -5,8 +5,9 @@ import type { GossipStore } from "./GossipStore.ts"
 /** Times are milliseconds. */
 export interface GossipSettings {
   /**
-   * `batchMillis` is the pause after each read of new changes, so that they form batches. `idleMillis` is how long an idle loop waits for a
-   * commit on this runner. Then it reads anyway, since other runners do not announce their commits.
+   * `batchMillis` is the pause after each read of new changes, so that they form batches. `idleMillis` is how long an
+   * idle loop waits for a commit on this runner. Then it reads anyway, since other runners do not announce their
+   * commits.
    */
   readonly batchMillis: number
   readonly idleMillis: number
@@ -18,7 +19,10 @@ export interface GossipSettings {
   readonly tombstoneMillis: number
   /** Pause between two comparisons of recent records, for each origin. */
   readonly repairMillis: number
-  /** Pause between two steps of the full scan, for each origin. The fast one is for the scan after a start, or after a link was down. */
+  /**
+   * Pause between two steps of the full scan, for each origin. The fast one is for the scan after a start, or after a
+   * link was down.
+   */
   readonly fullScanMillis: number
   readonly fastFullScanMillis: number
   /** Records younger than this are not compared, since their messages may still be on the way. */
@@ -28,8 +32,8 @@ export interface GossipSettings {
   /** Authors with at least this many local followers get their posts prefetched. */
   readonly prefetchFollowers: number
   /**
-   * Posts older than `searchAgeMillis` are not added to the search index; 0 turns this off for all remote posts. `searchTextMillis` is the
-   * time between two checks for posts without text.
+   * Posts older than `searchAgeMillis` are not added to the search index; 0 turns this off for all remote posts.
+   * `searchTextMillis` is the time between two checks for posts without text.
    */
   readonly searchAgeMillis: number
   readonly searchTextMillis: number

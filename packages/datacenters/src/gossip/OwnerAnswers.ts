@@ -1,14 +1,21 @@
-/** Answers requests from other datacenters for records that this datacenter owns. Every runner answers. The size of each answer is limited. */
+/**
+ * Answers requests from other datacenters for records that this datacenter owns. Every runner answers. The size of each
+ * answer is limited.
+ */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { Effect, Semaphore } from "effect"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
-import { type GossipDigest, gossipKinds, type GossipRange } from "./GossipStore.ts"
-import { Effect, Semaphore } from "effect"
 import { nameOf } from "../Topology.ts"
 import type { GossipContext } from "./GossipContext.ts"
+import { type GossipDigest, gossipKinds, type GossipRange } from "./GossipStore.ts"
 
 /** Returns the range of this datacenter's records that a request names. */
-export const ownRange = ({ datacenters: { own } }: GossipContext, asker: number, { deletedAfter, from, kind, to }: ReplicationRequests.Range): GossipRange => ({
+export const ownRange = (
+  { datacenters: { own } }: GossipContext,
+  asker: number,
+  { deletedAfter, from, kind, to }: ReplicationRequests.Range
+): GossipRange => ({
   kind: gossipKinds[kind]!,
   origin: own,
   asker,
@@ -22,7 +29,12 @@ const isKnown = ({ kind }: ReplicationRequests.Range): boolean => kind < gossipK
 const emptyDigest: GossipDigest = { count: 0, hash: 0n, isWhole: true }
 
 /** Returns the first records of a requested range. */
-export const changesIn = (context: GossipContext, asker: number, range: ReplicationRequests.Range, rangeOf = ownRange) =>
+export const changesIn = (
+  context: GossipContext,
+  asker: number,
+  range: ReplicationRequests.Range,
+  rangeOf = ownRange
+) =>
   isKnown(range)
     ? context.gossip.changes(rangeOf(context, asker, range), ReplicationRequests.changesMax)
     : Effect.succeed([])
@@ -30,7 +42,10 @@ export const changesIn = (context: GossipContext, asker: number, range: Replicat
 /** Digests that one request computes in parallel. Each may scan a table. */
 const digestsAtOnce = 2
 
-/** Answers with records that are built in parallel. Each contains thousands. A request that waits too long times out and is repeated. */
+/**
+ * Answers with records that are built in parallel. Each contains thousands. A request that waits too long times out and
+ * is repeated.
+ */
 const recordAnswersAtOnce = 4
 
 /** Answers a request for digests. */
@@ -42,7 +57,9 @@ export const digests = (context: GossipContext, asker: number, data: Uint8Array,
         ? context.gossip.digest(rangeOf(context, asker, range), ReplicationRequests.digestRowsMax)
         : Effect.succeed(emptyDigest)
     const found = yield* Effect.forEach(ranges, digest, { concurrency: digestsAtOnce })
-    return JsonMessage.encode(ReplicationRequests.DigestAnswer, { digests: found.map(({ count, hash, isWhole }) => ({ count, hash: String(hash), isWhole })) })
+    return JsonMessage.encode(ReplicationRequests.DigestAnswer, {
+      digests: found.map(({ count, hash, isWhole }) => ({ count, hash: String(hash), isWhole }))
+    })
   })
 
 const changes = (context: GossipContext, asker: number, data: Uint8Array) =>
@@ -56,17 +73,29 @@ const changes = (context: GossipContext, asker: number, data: Uint8Array) =>
     return ReplicationRequests.encodeChanges(nameOf(context, context.datacenters.own), found)
   })
 
-const reason = (failure: unknown): string => typeof failure === "string" ? failure : `not available now (${String(failure)})`
+const reason = (failure: unknown): string =>
+  typeof failure === "string" ? failure : `not available now (${String(failure)})`
 
 /** Answers requests with this name until the scope closes. `asker` is the number of the datacenter that asks. */
-export const answer = (context: GossipContext, name: string, handle: (asker: number, data: Uint8Array) => Effect.Effect<Uint8Array, unknown>) =>
-  context.links.answer(name, (data, from) => Effect.mapError(handle(context.datacenters.names.indexOf(from), data), reason))
+export const answer = (
+  context: GossipContext,
+  name: string,
+  handle: (asker: number, data: Uint8Array) => Effect.Effect<Uint8Array, unknown>
+) =>
+  context.links.answer(
+    name,
+    (data, from) => Effect.mapError(handle(context.datacenters.names.indexOf(from), data), reason)
+  )
 
 /** Answers requests until the scope closes. */
 export const start = (context: GossipContext) => {
   const permits = Semaphore.makeUnsafe(recordAnswersAtOnce)
   return Effect.all([
     answer(context, ReplicationRequests.names.digest, (asker, data) => digests(context, asker, data)),
-    answer(context, ReplicationRequests.names.facts, (asker, data) => permits.withPermits(1)(changes(context, asker, data)))
+    answer(
+      context,
+      ReplicationRequests.names.facts,
+      (asker, data) => permits.withPermits(1)(changes(context, asker, data))
+    )
   ], { discard: true })
 }

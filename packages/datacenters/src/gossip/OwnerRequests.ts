@@ -1,19 +1,24 @@
-/** Requests records from the datacenter that owns them, and applies them in the same way as changes that arrive by themselves. */
+/**
+ * Requests records from the datacenter that owns them, and applies them in the same way as changes that arrive by
+ * themselves.
+ */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import * as Datacenters from "../Datacenters.ts"
-import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
-import * as JsonMessage from "../messages/JsonMessage.ts"
-import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
-import { gossipKinds, type GossipRange } from "./GossipStore.ts"
 import { Effect, Schema } from "effect"
-import type { ApplyListener } from "./ApplyListener.ts"
+import * as Datacenters from "../Datacenters.ts"
+import * as JsonMessage from "../messages/JsonMessage.ts"
+import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
+import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
 import { nameOf } from "../Topology.ts"
+import type { ApplyListener } from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
+import { gossipKinds, type GossipRange } from "./GossipStore.ts"
 
 const askMillis = 10_000
 
 /** The answer is invalid, or contains records that the owner may not send. */
-class WrongAnswer extends Schema.TaggedError<WrongAnswer>()("WrongAnswer", { datacenter: Schema.String, reason: Schema.String }) {}
+class WrongAnswer
+  extends Schema.TaggedError<WrongAnswer>()("WrongAnswer", { datacenter: Schema.String, reason: Schema.String })
+{}
 
 const request = <T>(context: GossipContext, owner: number, kind: string, codec: Schema.Codec<T, string>, value: T) =>
   context.links.ask(nameOf(context, owner), kind, JsonMessage.encode(codec, value), askMillis)
@@ -26,30 +31,61 @@ export const rangeOf = ({ deletedAfter, from, kind, to }: GossipRange): Replicat
 })
 
 /** Requests the origin's digests of its records, in the order of the ranges. */
-export const digests = (context: GossipContext, origin: number, ranges: ReadonlyArray<GossipRange>, name: string = ReplicationRequests.names.digest) =>
+export const digests = (
+  context: GossipContext,
+  origin: number,
+  ranges: ReadonlyArray<GossipRange>,
+  name: string = ReplicationRequests.names.digest
+) =>
   Effect.gen(function*() {
-    const data = yield* request(context, origin, name, ReplicationRequests.DigestRequest, { ranges: ranges.map(rangeOf) })
+    const data = yield* request(context, origin, name, ReplicationRequests.DigestRequest, {
+      ranges: ranges.map(rangeOf)
+    })
     const reason = (problem: string) => new WrongAnswer({ datacenter: nameOf(context, origin), reason: problem })
-    const { digests: answered } = yield* Effect.mapError(JsonMessage.decode(ReplicationRequests.DigestAnswer, data), reason)
-    if (answered.length !== ranges.length) return yield* reason("the number of digests differs from the number of ranges")
+    const { digests: answered } = yield* Effect.mapError(
+      JsonMessage.decode(ReplicationRequests.DigestAnswer, data),
+      reason
+    )
+    if (answered.length !== ranges.length) {
+      return yield* reason("the number of digests differs from the number of ranges")
+    }
     return answered.map(({ count, hash, isWhole }) => ({ count, hash: BigInt(hash), isWhole }))
   })
 
-const requestChanges = (context: GossipContext, origin: number, wanted: typeof ReplicationRequests.ChangesRequest.Type) =>
+const requestChanges = (
+  context: GossipContext,
+  origin: number,
+  wanted: typeof ReplicationRequests.ChangesRequest.Type
+) =>
   Effect.gen(function*() {
-    const decoded = ReplicationRequests.decodeChanges(context.datacenters, origin, yield* request(context, origin, ReplicationRequests.names.facts, ReplicationRequests.ChangesRequest, wanted))
+    const decoded = ReplicationRequests.decodeChanges(
+      context.datacenters,
+      origin,
+      yield* request(context, origin, ReplicationRequests.names.facts, ReplicationRequests.ChangesRequest, wanted)
+    )
     if (decoded._tag === "Changes") return decoded.changes
     return yield* new WrongAnswer({ datacenter: nameOf(context, origin), reason: decoded.reason })
   })
 
-export const changesOfRange = (context: GossipContext, range: GossipRange): Effect.Effect<ReadonlyArray<ReplicatedChange>, unknown> =>
+export const changesOfRange = (
+  context: GossipContext,
+  range: GossipRange
+): Effect.Effect<ReadonlyArray<ReplicatedChange>, unknown> =>
   requestChanges(context, range.origin, { _tag: "Range", range: rangeOf(range) })
 
 /** Maximum changes in one transaction. It takes some 60 ms, and changes that arrive by themselves wait for it. */
 const appliedMax = 2_500
 
-/** Applies an answer of the owner, and runs the listener. Old announcements are accepted too, since the owner has just confirmed them. */
-export const applyAnswer = (context: GossipContext, listener: ApplyListener, origin: number, changes: ReadonlyArray<ReplicatedChange>): Effect.Effect<void, unknown> =>
+/**
+ * Applies an answer of the owner, and runs the listener. Old announcements are accepted too, since the owner has just
+ * confirmed them.
+ */
+export const applyAnswer = (
+  context: GossipContext,
+  listener: ApplyListener,
+  origin: number,
+  changes: ReadonlyArray<ReplicatedChange>
+): Effect.Effect<void, unknown> =>
   Effect.gen(function*() {
     for (let from = 0; from < changes.length; from += appliedMax) {
       const some = changes.slice(from, from + appliedMax)
@@ -58,22 +94,54 @@ export const applyAnswer = (context: GossipContext, listener: ApplyListener, ori
     }
   })
 
-const inParts = <A>(ids: ReadonlyArray<A>, run: (part: ReadonlyArray<A>) => Effect.Effect<void, unknown>): Effect.Effect<void, unknown> =>
+const inParts = <A>(
+  ids: ReadonlyArray<A>,
+  run: (part: ReadonlyArray<A>) => Effect.Effect<void, unknown>
+): Effect.Effect<void, unknown> =>
   Effect.gen(function*() {
-    for (let from = 0; from < ids.length; from += ReplicationRequests.idsMax) yield* run(ids.slice(from, from + ReplicationRequests.idsMax))
+    for (let from = 0; from < ids.length; from += ReplicationRequests.idsMax) {
+      yield* run(ids.slice(from, from + ReplicationRequests.idsMax))
+    }
   })
 
 /** Requests posts or their tombstones from the owner, and applies the answer. */
-export const posts = (context: GossipContext, listener: ApplyListener, origin: number, ids: ReadonlyArray<PostId>): Effect.Effect<void, unknown> =>
-  inParts(ids, (part) =>
-    Effect.flatMap(requestChanges(context, origin, { _tag: "Posts", ids: part.map(String) }), (changes) => applyAnswer(context, listener, origin, changes)))
+export const posts = (
+  context: GossipContext,
+  listener: ApplyListener,
+  origin: number,
+  ids: ReadonlyArray<PostId>
+): Effect.Effect<void, unknown> =>
+  inParts(
+    ids,
+    (part) =>
+      Effect.flatMap(
+        requestChanges(context, origin, { _tag: "Posts", ids: part.map(String) }),
+        (changes) => applyAnswer(context, listener, origin, changes)
+      )
+  )
 
 /** Requests the profiles and counters of accounts from their owners. Skips accounts that no datacenter owns. */
-export const accounts = (context: GossipContext, listener: ApplyListener, ids: ReadonlyArray<AccountId>): Effect.Effect<void, unknown> => {
+export const accounts = (
+  context: GossipContext,
+  listener: ApplyListener,
+  ids: ReadonlyArray<AccountId>
+): Effect.Effect<void, unknown> => {
   const byOwner = Map.groupBy(ids, (id) => Datacenters.ownerOf(context.datacenters, id))
-  return Effect.forEach(byOwner, ([owner, own]) =>
-    owner === undefined || owner === context.datacenters.own ? Effect.void : inParts(own, (part) =>
-      Effect.flatMap(requestChanges(context, owner, { _tag: "Accounts", ids: part.map(String) }), (changes) => applyAnswer(context, listener, owner, changes))), {
-    discard: true
-  })
+  return Effect.forEach(
+    byOwner,
+    ([owner, own]) =>
+      owner === undefined || owner === context.datacenters.own ?
+        Effect.void :
+        inParts(
+          own,
+          (part) =>
+            Effect.flatMap(
+              requestChanges(context, owner, { _tag: "Accounts", ids: part.map(String) }),
+              (changes) => applyAnswer(context, listener, owner, changes)
+            )
+        ),
+    {
+      discard: true
+    }
+  )
 }

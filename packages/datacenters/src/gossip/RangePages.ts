@@ -1,9 +1,12 @@
-/** Reads the records of a range page by page. Each answer is limited. The next request starts after the last record of the previous page. */
-import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
+/**
+ * Reads the records of a range page by page. Each answer is limited. The next request starts after the last record of
+ * the previous page.
+ */
 import type { PostId } from "@rookery/domain/ids/Ids"
+import { Effect } from "effect"
+import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
 import type { GossipRange, GossipStore } from "./GossipStore.ts"
-import { Effect } from "effect"
 
 export interface Page {
   /** The part of the range that `changes` cover completely. */
@@ -16,11 +19,12 @@ export interface Page {
 }
 
 /**
- * Whether a range can be read in pages. Records with an id arrive in its order. Relations are grouped by bucket, and their ranges are split
- * until they fit into one answer.
+ * Whether a range can be read in pages. Records with an id arrive in its order. Relations are grouped by bucket, and
+ * their ranges are split until they fit into one answer.
  */
 export const isPaged = ({ kind }: GossipRange): boolean =>
-  kind === "posts" || kind === "direct" || kind === "accounts" || kind === "counts" || kind === "accountCounts" || kind === "polls"
+  kind === "posts" || kind === "direct" || kind === "accounts" || kind === "counts" || kind === "accountCounts" ||
+  kind === "polls"
 
 const keyOf = (change: ReplicatedChange): bigint | undefined => {
   if (change._tag === "Counts") return change.post
@@ -35,8 +39,12 @@ const page = (range: GossipRange, counted: number, changes: ReadonlyArray<Replic
   return { range: { ...range, to: key + 1n }, changes, rest: { ...range, from: key + 1n }, left }
 }
 
-/** Returns the first page. `counted` is the number of records in the whole range, by its digest. The next comparison finds newer records. */
-export const first = (range: GossipRange, counted: number, changes: ReadonlyArray<ReplicatedChange>): Page => page(range, counted, changes)
+/**
+ * Returns the first page. `counted` is the number of records in the whole range, by its digest. The next comparison
+ * finds newer records.
+ */
+export const first = (range: GossipRange, counted: number, changes: ReadonlyArray<ReplicatedChange>): Page =>
+  page(range, counted, changes)
 
 export const next = ({ left, rest }: Page, changes: ReadonlyArray<ReplicatedChange>): Page => page(rest!, left, changes)
 
@@ -44,7 +52,9 @@ export const next = ({ left, rest }: Page, changes: ReadonlyArray<ReplicatedChan
 export const missingAtOrigin = (gossip: GossipStore["Service"], { changes, range }: Page) =>
   Effect.gen(function*() {
     if (range.kind !== "posts" && range.kind !== "direct") return []
-    const sent = new Set<bigint>(changes.flatMap((change) => change._tag === "Post" || change._tag === "Tombstone" ? [change.id] : []))
+    const sent = new Set<bigint>(
+      changes.flatMap((change) => change._tag === "Post" || change._tag === "Tombstone" ? [change.id] : [])
+    )
     const keys = yield* gossip.keys(range, ReplicationRequests.changesMax)
     return keys.filter(({ key }) => !sent.has(key)).map(({ key }) => key as PostId)
   })

@@ -1,21 +1,24 @@
 /**
- * Delivers remote posts to public and hashtag timelines, as fan-out does with local posts. They go to the cached timelines and to the open
- * streams.
+ * Delivers remote posts to public and hashtag timelines, as fan-out does with local posts. They go to the cached
+ * timelines and to the open streams.
  *
- * All of this is best effort, since the database has the posts. Cached timelines are reloaded when they are old, and the next read of a
- * timeline shows what a stream missed.
+ * All of this is best effort, since the database has the posts. Cached timelines are reloaded when they are old, and
+ * the next read of a timeline shows what a stream missed.
  */
 import type { Bus } from "@rookery/bus/Bus"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type { RemotePostEvent } from "./GossipStore.ts"
-import { Effect, Queue } from "effect"
 import * as Invalidations from "@rookery/entities/Invalidations"
 import type { PublicTimelineDelivery } from "@rookery/entities/timelines/PublicTimelineDelivery"
+import { Effect, Queue } from "effect"
+import type { RemotePostEvent } from "./GossipStore.ts"
 
 /** Maximum waiting batches. Later ones are dropped. */
 const waitingMax = 64
 
-/** Maximum posts of one batch that are delivered, those with hashtags first. After an outage, a batch may have ten thousand. */
+/**
+ * Maximum posts of one batch that are delivered, those with hashtags first. After an outage, a batch may have ten
+ * thousand.
+ */
 const postsMax = 500
 
 /** Older posts come from an outage, and send no live event. Milliseconds. */
@@ -23,14 +26,25 @@ const liveMillis = 60_000
 
 const postsAtOnce = 64
 
-/** Selects the posts to deliver. Posts in many timelines come first, so hashtag timelines lose fewer than the busy public timeline. */
+/**
+ * Selects the posts to deliver. Posts in many timelines come first, so hashtag timelines lose fewer than the busy
+ * public timeline.
+ */
 const chosen = (posts: ReadonlyArray<RemotePostEvent>): ReadonlyArray<RemotePostEvent> =>
-  posts.length <= postsMax ? posts : posts.toSorted((a, b) => b.timelines.length - a.timelines.length).slice(0, postsMax)
+  posts.length <= postsMax
+    ? posts
+    : posts.toSorted((a, b) => b.timelines.length - a.timelines.length).slice(0, postsMax)
 
 const toStreams = (bus: Bus["Service"], { id, kind, recipients: people, timelines, ...author }: RemotePostEvent) =>
   kind === "update" && Snowflake.millisOf(id) < Date.now() - liveMillis
     ? Effect.void
-    : Invalidations.sendStreamEvent(bus, { kind, postId: String(id), ...author, topics: timelines, people: people.map(String) })
+    : Invalidations.sendStreamEvent(bus, {
+      kind,
+      postId: String(id),
+      ...author,
+      topics: timelines,
+      people: people.map(String)
+    })
 
 /** Starts the delivery, until the scope closes. Returns a function that queues posts and does not wait. */
 export const make = (bus: Bus["Service"], publicTimelines: Pick<PublicTimelineDelivery, "toCaches">) =>
@@ -40,7 +54,10 @@ export const make = (bus: Bus["Service"], publicTimelines: Pick<PublicTimelineDe
       Effect.gen(function*() {
         const selected = chosen(posts)
         const cacheable = selected.filter((one) => one.kind !== "delete" && one.timelines.length > 0)
-        yield* Effect.forEach(cacheable, (one) => publicTimelines.toCaches(one.id, one.timelines), { concurrency: postsAtOnce, discard: true })
+        yield* Effect.forEach(cacheable, (one) => publicTimelines.toCaches(one.id, one.timelines), {
+          concurrency: postsAtOnce,
+          discard: true
+        })
         yield* Effect.forEach(selected, (one) => toStreams(bus, one), { discard: true })
       })
     yield* Queue.take(waiting).pipe(

@@ -1,25 +1,29 @@
 /**
- * Finds and repairs differences to another datacenter, for example after lost messages. It compares digests of ranges. It splits different
- * ranges until they are small, or until nearly all of their records are missing here. Then it requests their records page by page.
+ * Finds and repairs differences to another datacenter, for example after lost messages. It compares digests of ranges.
+ * It splits different ranges until they are small, or until nearly all of their records are missing here. Then it
+ * requests their records page by page.
  */
-import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import * as Metrics from "@rookery/observe/Metrics"
-import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
-import type { GossipDigest, GossipRange } from "./GossipStore.ts"
 import { Effect, Semaphore } from "effect"
+import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
+import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
+import { nameOf } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
+import type { GossipContext } from "./GossipContext.ts"
+import type { GossipDigest, GossipRange } from "./GossipStore.ts"
 import * as OwnerRequests from "./OwnerRequests.ts"
 import * as RangePages from "./RangePages.ts"
-import { nameOf } from "../Topology.ts"
-import type { GossipContext } from "./GossipContext.ts"
 
 /** Ranges with at most this many records are requested without splitting. That is some 50 kB. */
 const leafMax = 2_000
-/** If this datacenter has at most one in this many records of a range, the range is not split, since nearly all of its parts would differ. */
+/**
+ * If this datacenter has at most one in this many records of a range, the range is not split, since nearly all of its
+ * parts would differ.
+ */
 const lackingShare = 4
 /**
- * Number of parts that a range is split into. Fewer parts need more rounds where records are dense. More parts make tiny requests where
- * they are sparse.
+ * Number of parts that a range is split into. Fewer parts need more rounds where records are dense. More parts make
+ * tiny requests where they are sparse.
  */
 const splitsMin = 8
 const splitsMax = 64
@@ -43,14 +47,19 @@ export interface Source {
   readonly onPage: (page: RangePages.Page, ours: GossipDigest) => Effect.Effect<void, unknown>
 }
 
-/** Applies each page. Then it requests by id the posts that this datacenter has in the same part, but the origin did not send. */
+/**
+ * Applies each page. Then it requests by id the posts that this datacenter has in the same part, but the origin did not
+ * send.
+ */
 const ownerAsSource = (context: GossipContext, listener: ApplyListener, origin: number): Source => ({
   digests: (ranges) => OwnerRequests.digests(context, origin, ranges),
   changes: (range) => OwnerRequests.changesOfRange(context, range),
   onPage: Effect.fnUntraced(function*(page, ours) {
     Metrics.gossipRepaired.at(nameOf(context, origin), page.range.kind).value += page.changes.length
     yield* OwnerRequests.applyAnswer(context, listener, origin, page.changes)
-    if (ours.count > 0) yield* OwnerRequests.posts(context, listener, origin, yield* RangePages.missingAtOrigin(context.gossip, page))
+    if (ours.count > 0) {
+      yield* OwnerRequests.posts(context, listener, origin, yield* RangePages.missingAtOrigin(context.gossip, page))
+    }
   })
 })
 
@@ -65,7 +74,10 @@ export interface Pass {
   repaired: number
   readonly questions: Semaphore.Semaphore
   readonly fetches: Semaphore.Semaphore
-  /** Allows one page at a time to be applied. It is applied in parts, so that arriving changes wait for one part at most. */
+  /**
+   * Allows one page at a time to be applied. It is applied in parts, so that arriving changes wait for one part at
+   * most.
+   */
   readonly applying: Semaphore.Semaphore
 }
 
@@ -102,7 +114,10 @@ const split = ({ ours, range, theirs }: Differing): ReadonlyArray<GossipRange> =
   return ranges
 }
 
-/** Whether both sides have the same records. A range that was not scanned to its end counts as different, so its parts are compared. */
+/**
+ * Whether both sides have the same records. A range that was not scanned to its end counts as different, so its parts
+ * are compared.
+ */
 const isSame = ({ ours, theirs }: Differing): boolean =>
   theirs.isWhole && ours.isWhole && theirs.count === ours.count && theirs.hash === ours.hash
 

@@ -1,19 +1,19 @@
 /**
- * Schedules the comparisons with each other datacenter. Records of the last day are compared often, the newest most often. A full scan runs
- * through all records and never ends.
+ * Schedules the comparisons with each other datacenter. Records of the last day are compared often, the newest most
+ * often. A full scan runs through all records and never ends.
  *
- * After a link was down, the full scan runs fast for one round, since messages may have been lost. It does so too when another runner takes
- * over, since the progress of the last one is not stored.
+ * After a link was down, the full scan runs fast for one round, since messages may have been lost. It does so too when
+ * another runner takes over, since the progress of the last one is not stored.
  */
-import { LinkDown } from "../links/Links.ts"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import { buckets, type GossipKind, type GossipRange } from "./GossipStore.ts"
 import { Effect, Semaphore } from "effect"
+import { LinkDown } from "../links/Links.ts"
+import { nameOf, others } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
+import type { GossipContext } from "./GossipContext.ts"
+import { buckets, type GossipKind, type GossipRange } from "./GossipStore.ts"
 import * as Repair from "./Repair.ts"
 import * as Supervised from "./Supervised.ts"
-import { nameOf, others } from "../Topology.ts"
-import type { GossipContext } from "./GossipContext.ts"
 
 const hour = 3_600_000
 const day = 24 * hour
@@ -26,7 +26,13 @@ const bucketParts = 64n
 /** Margin for clock differences, and for tombstones that one datacenter deletes before the other. */
 const tombstoneMarginMillis = day
 
-const ranges = ({ datacenters: { own }, settings }: GossipContext, origin: number, kinds: ReadonlyArray<GossipKind>, from: bigint, to: bigint) =>
+const ranges = (
+  { datacenters: { own }, settings }: GossipContext,
+  origin: number,
+  kinds: ReadonlyArray<GossipKind>,
+  from: bigint,
+  to: bigint
+) =>
   from >= to ? [] : kinds.map((kind): GossipRange => ({
     kind,
     origin,
@@ -37,18 +43,38 @@ const ranges = ({ datacenters: { own }, settings }: GossipContext, origin: numbe
   }))
 
 /**
- * Ranges of ids created between `oldest` and `newest` milliseconds ago. Records younger than `graceMillis` are left out, since their
- * messages may still be on the way.
+ * Ranges of ids created between `oldest` and `newest` milliseconds ago. Records younger than `graceMillis` are left
+ * out, since their messages may still be on the way.
  */
-const between = (context: GossipContext, origin: number, oldest: number, newest: number): ReadonlyArray<GossipRange> => {
+const between = (
+  context: GossipContext,
+  origin: number,
+  oldest: number,
+  newest: number
+): ReadonlyArray<GossipRange> => {
   const now = Date.now()
-  return ranges(context, origin, byId, Snowflake.floorAt(now - oldest), Snowflake.floorAt(now - Math.max(newest, context.settings.graceMillis)))
+  return ranges(
+    context,
+    origin,
+    byId,
+    Snowflake.floorAt(now - oldest),
+    Snowflake.floorAt(now - Math.max(newest, context.settings.graceMillis))
+  )
 }
 
-/** Ranges of ids from a clock that is ahead of ours by more than `graceMillis`. Otherwise they would not be compared until our clock reaches them. */
+/**
+ * Ranges of ids from a clock that is ahead of ours by more than `graceMillis`. Otherwise they would not be compared
+ * until our clock reaches them.
+ */
 const ahead = (context: GossipContext, origin: number): ReadonlyArray<GossipRange> => {
   const now = Date.now()
-  return ranges(context, origin, byId, Snowflake.floorAt(now + context.settings.graceMillis), Snowflake.floorAt(now + day))
+  return ranges(
+    context,
+    origin,
+    byId,
+    Snowflake.floorAt(now + context.settings.graceMillis),
+    Snowflake.floorAt(now + day)
+  )
 }
 
 const stepsOfDays = (): number => Math.ceil((Date.now() - Snowflake.epochMillis) / day) + 1
@@ -58,7 +84,10 @@ const scanStep = (context: GossipContext, origin: number, step: number): Readonl
   const ago = (step % stepsOfDays()) * day
   const part = BigInt(step) % bucketParts
   const width = buckets / bucketParts
-  return [...between(context, origin, ago + day, ago), ...ranges(context, origin, byBucket, part * width, (part + 1n) * width)]
+  return [
+    ...between(context, origin, ago + day, ago),
+    ...ranges(context, origin, byBucket, part * width, (part + 1n) * width)
+  ]
 }
 
 /** Normal number of unacknowledged messages. More is a backlog. */
@@ -80,14 +109,17 @@ const quietChecksMax = 40
 /** Runs one comparison at a time for each origin, so that two loops do not fetch the same records. */
 type Compare = (pass: Repair.Pass, ranges: ReadonlyArray<GossipRange>) => Effect.Effect<void, unknown>
 
-const inTurn = (turn: Semaphore.Semaphore): Compare => (pass, ranges) => turn.withPermits(1)(Repair.compare(pass, ranges))
+const inTurn = (turn: Semaphore.Semaphore): Compare => (pass, ranges) =>
+  turn.withPermits(1)(Repair.compare(pass, ranges))
 
 const recent = (context: GossipContext, listener: ApplyListener, origin: number, compare: Compare) => {
   const name = nameOf(context, origin)
   let rounds = 0
   let waited = 0
   const round = Effect.gen(function*() {
-    if (!isQuiet(context, name) && (waited++ < quietChecksMax || !context.links.state(name).connected)) return context.settings.repairMillis
+    if (!isQuiet(context, name) && (waited++ < quietChecksMax || !context.links.state(name).connected)) {
+      return context.settings.repairMillis
+    }
     waited = 0
     const pass = Repair.pass(context, listener, origin)
     yield* compare(pass, [...between(context, origin, hour / 6, 0), ...ahead(context, origin)])
@@ -97,7 +129,10 @@ const recent = (context: GossipContext, listener: ApplyListener, origin: number,
     rounds++
     return context.settings.repairMillis
   })
-  return Supervised.forever(`comparing recent records with ${name}`, retryWhenDown(round, context.settings.repairMillis))
+  return Supervised.forever(
+    `comparing recent records with ${name}`,
+    retryWhenDown(round, context.settings.repairMillis)
+  )
 }
 
 const fullScan = (context: GossipContext, listener: ApplyListener, origin: number, compare: Compare) => {
@@ -133,7 +168,10 @@ export const start = (context: GossipContext, listener: ApplyListener) =>
     // Start with new state each time this runner gets the singleton.
     const loops = Effect.suspend(() => {
       const compare = inTurn(Semaphore.makeUnsafe(1))
-      return Effect.all([recent(context, listener, origin, compare), fullScan(context, listener, origin, compare)], { concurrency: "unbounded", discard: true })
+      return Effect.all([recent(context, listener, origin, compare), fullScan(context, listener, origin, compare)], {
+        concurrency: "unbounded",
+        discard: true
+      })
     })
     return Supervised.singleton(`repair-${nameOf(context, origin)}`, loops)
   }, { discard: true })

@@ -1,15 +1,16 @@
 /**
- * Sends local changes to the NATS stream of this datacenter. Rows are grouped into numbered batches, so a repeated message has the same id.
- * Rows are deleted when the stream has them. While NATS is unavailable, they wait in the database.
+ * Sends local changes to the NATS stream of this datacenter. Rows are grouped into numbered batches, so a repeated
+ * message has the same id. Rows are deleted when the stream has them. While NATS is unavailable, they wait in the
+ * database.
  */
-import { type OutgoingMessage, toAll, toOne } from "../links/Links.ts"
 import * as Metrics from "@rookery/observe/Metrics"
-import * as GossipMessage from "../messages/GossipMessage.ts"
-import type { GossipBatch } from "./GossipStore.ts"
 import { Effect, type Latch } from "effect"
-import * as Supervised from "./Supervised.ts"
+import { type OutgoingMessage, toAll, toOne } from "../links/Links.ts"
+import * as GossipMessage from "../messages/GossipMessage.ts"
 import { nameOf } from "../Topology.ts"
 import type { GossipContext } from "./GossipContext.ts"
+import type { GossipBatch } from "./GossipStore.ts"
+import * as Supervised from "./Supervised.ts"
 
 /** Maximum rows and batches that one read returns. */
 const rowsMax = 5_000
@@ -18,17 +19,30 @@ const batchesMax = 50
 /** Messages in one send. */
 const messagesMax = 100
 
-/** After a send, new rows are read at the shorter interval for this time, in milliseconds. Other runners do not announce their rows. */
+/**
+ * After a send, new rows are read at the shorter interval for this time, in milliseconds. Other runners do not announce
+ * their rows.
+ */
 const busyMillis = 2_000
 
-/** Splits a batch into messages. Most batches fit into one. The split depends only on the changes, so that a repeat has the same ids. */
-const messagesOf = (context: GossipContext, { destination, changes, id }: GossipBatch): ReadonlyArray<OutgoingMessage> => {
+/**
+ * Splits a batch into messages. Most batches fit into one. The split depends only on the changes, so that a repeat has
+ * the same ids.
+ */
+const messagesOf = (
+  context: GossipContext,
+  { destination, changes, id }: GossipBatch
+): ReadonlyArray<OutgoingMessage> => {
   const to = destination === -1 ? toAll : toOne(nameOf(context, destination))
   const messages = GossipMessage.pack(nameOf(context, context.datacenters.own), changes)
   return messages.map((data, part) => ({ id: `gossip-${id}-${part}`, to, data }))
 }
 
-const measure = (context: GossipContext, batches: ReadonlyArray<GossipBatch>, messages: ReadonlyArray<OutgoingMessage>): void => {
+const measure = (
+  context: GossipContext,
+  batches: ReadonlyArray<GossipBatch>,
+  messages: ReadonlyArray<OutgoingMessage>
+): void => {
   for (const { destination, changes } of batches) {
     Metrics.gossipShipped.at(destination === -1 ? "all" : nameOf(context, destination)).value += changes.length
     Metrics.gossipShippedBatch.observe(changes.length)
@@ -76,7 +90,10 @@ const sendingCounts = ({ gossip, settings }: GossipContext) =>
   )
 
 const sweeping = ({ gossip, settings }: GossipContext) =>
-  Supervised.forever("deleting expired tombstones", Effect.as(Effect.repeat(gossip.sweep, { while: (swept) => swept > 0 }), settings.sweepMillis))
+  Supervised.forever(
+    "deleting expired tombstones",
+    Effect.as(Effect.repeat(gossip.sweep, { while: (swept) => swept > 0 }), settings.sweepMillis)
+  )
 
 const measureMillis = 5_000
 
@@ -100,5 +117,8 @@ const measuring = ({ gossip }: GossipContext) =>
 export const start = (context: GossipContext, due: Latch.Latch) =>
   Supervised.singleton(
     "shipper",
-    Effect.all([shipping(context, due), sendingCounts(context), sweeping(context), measuring(context)], { concurrency: "unbounded", discard: true })
+    Effect.all([shipping(context, due), sendingCounts(context), sweeping(context), measuring(context)], {
+      concurrency: "unbounded",
+      discard: true
+    })
   )

@@ -3,11 +3,12 @@ import { Duration, Effect } from "effect"
 import { Sharding } from "effect/cluster"
 
 /** Returns the pause after a failure: 200, 400 … ms, at most 5 s, with jitter. A success resets it. */
-const pauses = (failures: number): Duration.Duration => Duration.millis(Math.min(5_000, 100 * 2 ** Math.min(failures, 10)) * (0.75 + Math.random() / 2))
+const pauses = (failures: number): Duration.Duration =>
+  Duration.millis(Math.min(5_000, 100 * 2 ** Math.min(failures, 10)) * (0.75 + Math.random() / 2))
 
 /**
- * Repeats `round` forever. `round` returns the pause until the next one, in milliseconds. Of several failures in a row, only the first is a
- * warning. The recovery is logged too.
+ * Repeats `round` forever. `round` returns the pause until the next one, in milliseconds. Of several failures in a row,
+ * only the first is a warning. The recovery is logged too.
  */
 export const forever = <E, R>(what: string, round: Effect.Effect<number, E, R>): Effect.Effect<never, never, R> => {
   let failures = 0
@@ -20,13 +21,18 @@ export const forever = <E, R>(what: string, round: Effect.Effect<number, E, R>):
     Effect.flatMap(succeeded),
     Effect.catchCause((cause) => {
       failures++
-      const log = failures === 1 ? Effect.logWarning(`${what} failed; retrying`, cause) : Effect.logDebug(`${what} failed again`, cause)
+      const log = failures === 1
+        ? Effect.logWarning(`${what} failed; retrying`, cause)
+        : Effect.logDebug(`${what} failed again`, cause)
       return Effect.andThen(log, Effect.sleep(pauses(failures)))
     }),
     Effect.forever
   )
 }
 
-/** Runs an effect on one runner at a time, as far as shard locks can ensure that. It must tolerate a second one for a moment. */
+/**
+ * Runs an effect on one runner at a time, as far as shard locks can ensure that. It must tolerate a second one for a
+ * moment.
+ */
 export const singleton = <E, R>(name: string, run: Effect.Effect<void, E, R>) =>
   Effect.flatMap(Sharding.Sharding, (sharding) => sharding.registerSingleton(`gossip-${name}`, run))

@@ -1,51 +1,67 @@
 /**
- * Finds the datacenter that must answer a request. It is the one that stores the request's token or other secret (SecretOwner.ts). For a
- * log-in, it is the one that owns the account.
+ * Finds the datacenter that must answer a request. It is the one that stores the request's token or other secret
+ * (SecretOwner.ts). For a log-in, it is the one that owns the account.
  */
-import * as Datacenters from "../Datacenters.ts"
 import * as Media from "@rookery/domain/media/Media"
-import * as IdentityRequests from "../messages/IdentityRequests.ts"
-import type { AccountStore } from "@rookery/store/accounts/AccountStore"
-import type { StoreError } from "@rookery/store/StoreError"
-import { Effect } from "effect"
-import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
+import { logInPath } from "@rookery/front/features/auth/AccountPages"
+import * as Pages from "@rookery/front/features/auth/AuthorizePages"
+import * as BrowserSession from "@rookery/front/features/auth/BrowserSession"
+import * as ResetLink from "@rookery/front/features/auth/passwords/ResetLink"
+import { tokenPath } from "@rookery/front/features/auth/WebLogInRoutes"
+import * as SetupLink from "@rookery/front/features/instance/SetupLink"
+import * as Pictures from "@rookery/front/features/media/MediaJson"
+import { downloadPath } from "@rookery/front/features/transfer/DownloadRoutes"
 import { tokenOf } from "@rookery/front/http/Authorize"
 import { type ApiError, unavailable } from "@rookery/front/http/Errors"
 import * as Fields from "@rookery/front/http/input/Fields"
 import type { Route } from "@rookery/front/http/Route"
-import * as SetupLink from "@rookery/front/features/instance/SetupLink"
-import * as BrowserSession from "@rookery/front/features/auth/BrowserSession"
-import { logInPath } from "@rookery/front/features/auth/AccountPages"
-import * as Pages from "@rookery/front/features/auth/AuthorizePages"
-import * as ResetLink from "@rookery/front/features/auth/passwords/ResetLink"
-import * as Pictures from "@rookery/front/features/media/MediaJson"
-import { downloadPath } from "@rookery/front/features/transfer/DownloadRoutes"
-import { tokenPath } from "@rookery/front/features/auth/WebLogInRoutes"
+import type { AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
+import * as Datacenters from "../Datacenters.ts"
 import { ask } from "../links/DatacenterCalls.ts"
-import { type Destination, onlyRemote, ofSecret } from "./SecretOwner.ts"
+import * as IdentityRequests from "../messages/IdentityRequests.ts"
 import * as Topology from "../Topology.ts"
+import { type Destination, ofSecret, onlyRemote } from "./SecretOwner.ts"
 
 /**
- * Returns the datacenter that stores the token in the headers or the query. `protocol` is the first subprotocol of a WebSocket, which may
- * be a token.
+ * Returns the datacenter that stores the token in the headers or the query. `protocol` is the first subprotocol of a
+ * WebSocket, which may be a token.
  */
-export const ofHead = (topology: Topology.Topology, headers: IncomingHttpHeaders, rawQuery: string, protocol?: string): Destination =>
-  ofSecret(topology, tokenOf(headers, rawQuery.includes("access_token") ? Fields.ofQuery(rawQuery) : Fields.empty) ?? protocol)
+export const ofHead = (
+  topology: Topology.Topology,
+  headers: IncomingHttpHeaders,
+  rawQuery: string,
+  protocol?: string
+): Destination =>
+  ofSecret(
+    topology,
+    tokenOf(headers, rawQuery.includes("access_token") ? Fields.ofQuery(rawQuery) : Fields.empty) ?? protocol
+  )
 
 /** Returns the datacenter that owns the picture. This datacenter refuses malformed keys. */
 const ofPicture = (topology: Topology.Topology, url: string): Destination => {
   const [, key] = /^\/media\/([^?]*)/.exec(url) ?? []
-  return key === undefined || !Media.isKey(key) ? undefined : onlyRemote(topology, Datacenters.ownerOf(topology.datacenters, Media.idOf(key)))
+  return key === undefined || !Media.isKey(key)
+    ? undefined
+    : onlyRemote(topology, Datacenters.ownerOf(topology.datacenters, Media.idOf(key)))
 }
 
 /** Pages that a link with a `key` opens. */
 const keyPaths = new Set([ResetLink.path, SetupLink.path])
 
 /** Returns the datacenter that made a link. */
-const ofKey = (topology: Topology.Topology, { key }: Fields.Fields): Destination => typeof key === "string" ? ofSecret(topology, key) : undefined
+const ofKey = (topology: Topology.Topology, { key }: Fields.Fields): Destination =>
+  typeof key === "string" ? ofSecret(topology, key) : undefined
 
 /** Returns the datacenter for a request to this route, from the headers and the URL. */
-export const ofRoute = (topology: Topology.Topology, route: Route, { headers, url }: IncomingMessage, rawQuery: string): Destination => {
+export const ofRoute = (
+  topology: Topology.Topology,
+  route: Route,
+  { headers, url }: IncomingMessage,
+  rawQuery: string
+): Destination => {
   if (route.pattern === Pictures.path) return ofPicture(topology, url ?? "")
   if (route.access.kind !== "open") return ofHead(topology, headers, rawQuery)
   if (keyPaths.has(route.pattern)) return ofKey(topology, Fields.ofQuery(rawQuery))
@@ -61,17 +77,27 @@ interface NameDeps {
   readonly admit: Effect.Effect<void, ApiError>
 }
 
-const maybeElsewhere = unavailable("A datacenter cannot be reached, and this address may be known there: log in with the username, or try again later", 5)
+const maybeElsewhere = unavailable(
+  "A datacenter cannot be reached, and this address may be known there: log in with the username, or try again later",
+  5
+)
 
-/** Asks all other datacenters at the same time who has an account with this e-mail address. Datacenters do not share addresses in advance. */
+/**
+ * Asks all other datacenters at the same time who has an account with this e-mail address. Datacenters do not share
+ * addresses in advance.
+ */
 const ofAddress = ({ admit, topology }: NameDeps, email: string): Effect.Effect<Destination, ApiError> =>
   Effect.gen(function*() {
     yield* admit
-    const answers = yield* Effect.forEach(Topology.others(topology), (datacenter) =>
-      ask(topology, datacenter, IdentityRequests.emailAddress, { email }).pipe(
-        Effect.map(({ known }) => ({ datacenter, known })),
-        Effect.catch(() => Effect.succeed({ datacenter, known: undefined }))
-      ), { concurrency: "unbounded" })
+    const answers = yield* Effect.forEach(
+      Topology.others(topology),
+      (datacenter) =>
+        ask(topology, datacenter, IdentityRequests.emailAddress, { email }).pipe(
+          Effect.map(({ known }) => ({ datacenter, known })),
+          Effect.catch(() => Effect.succeed({ datacenter, known: undefined }))
+        ),
+      { concurrency: "unbounded" }
+    )
     const found = answers.find(({ known }) => known === true)
     if (found !== undefined) return found.datacenter
     return answers.some(({ known }) => known === undefined) ? yield* Effect.fail(maybeElsewhere) : undefined
@@ -92,7 +118,9 @@ export const ofLogin = (deps: NameDeps, login: unknown): Effect.Effect<Destinati
 
 const ofTokenRequest = (deps: NameDeps, fields: Fields.Fields): Effect.Effect<Destination, ApiError | StoreError> => {
   if (fields["grant_type"] === "password") return ofLogin(deps, fields["username"])
-  return Effect.succeed(fields["grant_type"] === "authorization_code" ? ofSecret(deps.topology, fields["code"]) : undefined)
+  return Effect.succeed(
+    fields["grant_type"] === "authorization_code" ? ofSecret(deps.topology, fields["code"]) : undefined
+  )
 }
 
 /** Returns the datacenter for a request from the fields of its body, if headers and URL do not tell. */
@@ -109,7 +137,9 @@ export const ofFields = (
   if (route.pattern === logInPath) return ofLogin(deps, fields["username"])
   if (route.pattern === Pages.path) {
     // The cookie may still belong to an account in another datacenter. Only the new name counts.
-    return fields["step"] === "log_in" ? ofLogin(deps, fields["username"]) : Effect.succeed(ofSecret(topology, BrowserSession.secretIn(headers)))
+    return fields["step"] === "log_in"
+      ? ofLogin(deps, fields["username"])
+      : Effect.succeed(ofSecret(topology, BrowserSession.secretIn(headers)))
   }
   return Effect.succeed(route.access.kind === "open" ? undefined : ofSecret(topology, tokenOf(headers, fields)))
 }

@@ -16,7 +16,10 @@ const hopByHop = new Set([
   "upgrade"
 ])
 
-/** Returns a function that tells whether a header belongs to a single connection: those above, and those that `Connection` names. */
+/**
+ * Returns a function that tells whether a header belongs to a single connection: those above, and those that
+ * `Connection` names.
+ */
 const isHopByHop = (connection: string | undefined): (name: string) => boolean => {
   if (connection === undefined) return (name) => hopByHop.has(name)
   const named = new Set(connection.toLowerCase().split(",").map((name) => name.trim()))
@@ -25,7 +28,10 @@ const isHopByHop = (connection: string | undefined): (name: string) => boolean =
 
 const skipped = new Set(["host", "expect", "x-forwarded-for", forwardedBy])
 
-/** Returns the headers of the forwarded request. `address` is the client's address. The other front uses it if it trusts us as a proxy. */
+/**
+ * Returns the headers of the forwarded request. `address` is the client's address. The other front uses it if it trusts
+ * us as a proxy.
+ */
 export const ofRequest = (headers: IncomingHttpHeaders, address: string, by: string): OutgoingHttpHeaders => {
   const isOfConnection = isHopByHop(headers.connection)
   const forwarded: OutgoingHttpHeaders = {}
@@ -33,7 +39,9 @@ export const ofRequest = (headers: IncomingHttpHeaders, address: string, by: str
     if (!isOfConnection(name) && !skipped.has(name)) forwarded[name] = value
   }
   // A body of unknown length must be sent in chunks, whatever the method.
-  if (headers["transfer-encoding"] !== undefined && headers["content-length"] === undefined) forwarded["transfer-encoding"] = "chunked"
+  if (headers["transfer-encoding"] !== undefined && headers["content-length"] === undefined) {
+    forwarded["transfer-encoding"] = "chunked"
+  }
   return { ...forwarded, "x-forwarded-for": address, [forwardedBy]: by }
 }
 

@@ -1,11 +1,11 @@
 /** Implements the port `RequestForwarder` of fronts: decides which requests to forward, and to which datacenter. */
-import * as Body from "@rookery/front/http/input/Body"
+import * as Pictures from "@rookery/front/features/media/MediaJson"
+import * as EventStreams from "@rookery/front/features/streaming/EventStreams"
 import { networkOf } from "@rookery/front/http/ClientAddress"
 import { tooMany } from "@rookery/front/http/Errors"
+import * as Body from "@rookery/front/http/input/Body"
 import type { RequestForwarder } from "@rookery/front/http/RequestForwarder"
 import type { Route } from "@rookery/front/http/Route"
-import * as EventStreams from "@rookery/front/features/streaming/EventStreams"
-import * as Pictures from "@rookery/front/features/media/MediaJson"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { RateLimits } from "@rookery/store/admission/RateLimits"
 import { Effect } from "effect"
@@ -28,20 +28,29 @@ const queryOf = (request: IncomingMessage): string => {
 
 /** Returns the datacenter that stores the stream's token. The subprotocol may be the token. */
 const streamOwner = (topology: Topology.Topology, request: IncomingMessage): SecretOwner.Destination =>
-  Destination.ofHead(topology, request.headers, queryOf(request), request.headers["sec-websocket-protocol"]?.split(",")[0]?.trim())
+  Destination.ofHead(
+    topology,
+    request.headers,
+    queryOf(request),
+    request.headers["sec-websocket-protocol"]?.split(",")[0]?.trim()
+  )
 
 /**
- * Whether this datacenter can answer without knowing the caller: public content, and the log-in page. Not if the token is in the query,
- * since this datacenter would check it.
+ * Whether this datacenter can answer without knowing the caller: public content, and the log-in page. Not if the token
+ * is in the query, since this datacenter would check it.
  */
 const isForAnybody = (route: Route, request: IncomingMessage): boolean =>
-  (request.method === "GET" || request.method === "HEAD") && route.pattern !== Pictures.path && !Body.hasBody(request) &&
+  (request.method === "GET" || request.method === "HEAD") && route.pattern !== Pictures.path &&
+  !Body.hasBody(request) &&
   (route.access.kind === "open" || (route.access.kind === "optional" && request.headers.authorization !== undefined))
 
 export interface ForwarderOptions {
   readonly limits: ForwardingLimits
   readonly addressOf: (request: IncomingMessage) => string
-  /** Maximum unknown e-mail addresses from one network that we look up in other datacenters. The limits are those for wrong passwords. */
+  /**
+   * Maximum unknown e-mail addresses from one network that we look up in other datacenters. The limits are those for
+   * wrong passwords.
+   */
   readonly addressesMax: number
   readonly addressesSeconds: number
 }
@@ -50,8 +59,10 @@ const makeAdmit = ({ addressesMax: limit, addressesSeconds: windowSeconds }: For
   Effect.map(RateLimits, (rateLimits) => {
     const limiter = rateLimits.limiter({ name: "e-mail addresses elsewhere", limit, windowSeconds })
     return (address: string) =>
-      Effect.flatMap(limiter.take(networkOf(address)), (usage) =>
-        usage.isAllowed ? Effect.void : Effect.fail(tooMany(usage.limit, usage.resetAt)))
+      Effect.flatMap(
+        limiter.take(networkOf(address)),
+        (usage) => usage.isAllowed ? Effect.void : Effect.fail(tooMany(usage.limit, usage.resetAt))
+      )
   })
 
 export const make = (topology: Topology.Topology, options: ForwarderOptions) =>
@@ -60,8 +71,17 @@ export const make = (topology: Topology.Topology, options: ForwarderOptions) =>
     const accounts = yield* AccountStore
     const admit = yield* makeAdmit(options)
     const run = Effect.runCallbackWith(yield* Effect.context<never>())
-    const forwarding = RequestForwarding.make({ topology, limits, addressOf, run: (effect, runOptions) => run(effect, runOptions) })
-    const webSockets = WebSocketForwarding.make({ limits, addressOf, by: Topology.nameOf(topology, topology.datacenters.own) })
+    const forwarding = RequestForwarding.make({
+      topology,
+      limits,
+      addressOf,
+      run: (effect, runOptions) => run(effect, runOptions)
+    })
+    const webSockets = WebSocketForwarding.make({
+      limits,
+      addressOf,
+      by: Topology.nameOf(topology, topology.datacenters.own)
+    })
     yield* Effect.addFinalizer(() => Effect.sync(() => {
       webSockets.close()
       forwarding.close()
@@ -69,10 +89,21 @@ export const make = (topology: Topology.Topology, options: ForwarderOptions) =>
     const forwarder: RequestForwarder = {
       ownerOf: (route, request, rawQuery) => Destination.ofRoute(topology, route, request, rawQuery),
       forward: (owner, route, request, response, { answerAnonymously, done }) =>
-        forwarding.forward(owner, request, response, { isStream: false, done, onUnreachable: isForAnybody(route, request) ? answerAnonymously : undefined }),
+        forwarding.forward(owner, request, response, {
+          isStream: false,
+          done,
+          onUnreachable: isForAnybody(route, request) ? answerAnonymously : undefined
+        }),
       forwardByFields: (route, request, fields, body) =>
-        Effect.flatMap(Destination.ofFields({ accounts, topology, admit: admit(addressOf(request)) }, route, request.headers, fields), (owner) =>
-          owner === undefined ? Effect.succeed(undefined) : forwarding.forwardBuffered(owner, request, body)),
+        Effect.flatMap(
+          Destination.ofFields(
+            { accounts, topology, admit: admit(addressOf(request)) },
+            route,
+            request.headers,
+            fields
+          ),
+          (owner) => owner === undefined ? Effect.succeed(undefined) : forwarding.forwardBuffered(owner, request, body)
+        ),
       tryForwardStream: (request, response) => {
         const owner = streamOwner(topology, request)
         if (owner === undefined) return false

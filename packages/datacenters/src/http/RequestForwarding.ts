@@ -1,18 +1,21 @@
-/** Forwards requests to another datacenter. Bodies and answers are streamed. If one side disconnects, the other connection closes too. */
+/**
+ * Forwards requests to another datacenter. Bodies and answers are streamed. If one side disconnects, the other
+ * connection closes too.
+ */
+import type { Answer } from "@rookery/front/http/Answer"
+import { ApiError, unavailable } from "@rookery/front/http/Errors"
+import * as Body from "@rookery/front/http/input/Body"
+import * as Upload from "@rookery/front/http/input/Upload"
+import * as Writer from "@rookery/front/http/Writer"
 import * as Counters from "@rookery/observe/Counters"
 import * as Metrics from "@rookery/observe/Metrics"
 import { Effect, Exit } from "effect"
 import { type IncomingMessage, type ServerResponse } from "node:http"
-import type { Answer } from "@rookery/front/http/Answer"
-import * as Body from "@rookery/front/http/input/Body"
-import { ApiError, unavailable } from "@rookery/front/http/Errors"
-import * as Upload from "@rookery/front/http/input/Upload"
-import * as Writer from "@rookery/front/http/Writer"
-import type { ForwardingLimits } from "./ForwardingLimits.ts"
+import * as Topology from "../Topology.ts"
 import * as ForwardedHeaders from "./ForwardedHeaders.ts"
+import type { ForwardingLimits } from "./ForwardingLimits.ts"
 import * as UpstreamClient from "./UpstreamClient.ts"
 import * as Upstreams from "./Upstreams.ts"
-import * as Topology from "../Topology.ts"
 
 export interface ForwardOptions {
   readonly isStream: boolean
@@ -47,14 +50,20 @@ const answerBytesMax = 1024 * 1024
 const pingsMissed = 3
 
 /** A request was forwarded twice. This happens if the topologies of two datacenters differ. */
-export const forwardingLoop = new ApiError({ status: 508, error: "This request was forwarded to a datacenter that does not own it" })
+export const forwardingLoop = new ApiError({
+  status: 508,
+  error: "This request was forwarded to a datacenter that does not own it"
+})
 
 const failureOf = (exit: Exit.Failure<IncomingMessage, ApiError>): ApiError => {
   const found = Exit.findErrorOption(exit)
   return found._tag === "Some" ? found.value : unavailable()
 }
 
-/** Closes an answer that sends nothing for `millis`, unless the client reads too slowly. A broken connection may give no other sign. */
+/**
+ * Closes an answer that sends nothing for `millis`, unless the client reads too slowly. A broken connection may give no
+ * other sign.
+ */
 const endWhenSilent = (from: IncomingMessage, response: ServerResponse, millis: number): void => {
   const timer = setTimeout(() => response.writableNeedDrain ? timer.refresh() : from.destroy(), millis)
   from.on("data", () => timer.refresh())
@@ -92,7 +101,14 @@ const collect = (from: IncomingMessage): Effect.Effect<Buffer, ApiError> =>
   })
 
 /** Headers that our own writer adds to each answer. */
-const ownHeaders = new Set(["content-length", "date", "x-request-id", "x-content-type-options", "access-control-allow-origin", "access-control-expose-headers"])
+const ownHeaders = new Set([
+  "content-length",
+  "date",
+  "x-request-id",
+  "x-content-type-options",
+  "access-control-allow-origin",
+  "access-control-expose-headers"
+])
 
 const answerOf = (from: IncomingMessage, body: Buffer): Answer => {
   const headers: Array<string> = []
@@ -119,7 +135,10 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
     bodyMillis: limits.uploadMillisMax,
     connectionsMax: limits.requestsMax
   })
-  const targets = topology.fronts.map((urls) => ({ upstreams: Upstreams.make(urls, limits.connectMillis), inFlight: 0 }))
+  const targets = topology.fronts.map((urls) => ({
+    upstreams: Upstreams.make(urls, limits.connectMillis),
+    inFlight: 0
+  }))
   const streams = new Set<ServerResponse>()
 
   /** Returns a 503 if the datacenter has too many active requests, or this front too many streams. */
@@ -127,8 +146,13 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
     const isFull = isStream ? streams.size >= limits.socketsMax : targets[owner]!.inFlight >= limits.requestsMax
     return isFull ? unavailable() : undefined
   }
-  const upstreamRequestOf = (request: IncomingMessage, isStream: boolean, body: Buffer | undefined): UpstreamClient.UpstreamRequest => {
-    const hasBody = body !== undefined || request.headers["content-length"] !== undefined || request.headers["transfer-encoding"] !== undefined
+  const upstreamRequestOf = (
+    request: IncomingMessage,
+    isStream: boolean,
+    body: Buffer | undefined
+  ): UpstreamClient.UpstreamRequest => {
+    const hasBody = body !== undefined || request.headers["content-length"] !== undefined ||
+      request.headers["transfer-encoding"] !== undefined
     const headers = ForwardedHeaders.ofRequest(request.headers, addressOf(request), by)
     if (body !== undefined) {
       delete headers["transfer-encoding"]
@@ -147,7 +171,8 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
       }
     }
   }
-  const count = (owner: number, result: string): void => void Metrics.forwardedRequests.at(Topology.nameOf(topology, owner), result).value++
+  const count = (owner: number, result: string): void =>
+    void Metrics.forwardedRequests.at(Topology.nameOf(topology, owner), result).value++
 
   const forward: RequestForwarding["forward"] = (owner, request, response, { done, isStream, onUnreachable }) => {
     const refuse = (failure: ApiError) => {
@@ -156,7 +181,9 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
       done(failure.status)
     }
     const target = targets[owner]!
-    const refusal = request.headers[ForwardedHeaders.forwardedBy] !== undefined ? forwardingLoop : refusalFor(owner, isStream)
+    const refusal = request.headers[ForwardedHeaders.forwardedBy] !== undefined
+      ? forwardingLoop
+      : refusalFor(owner, isStream)
     if (refusal !== undefined) return refuse(refusal)
     if (isStream) streams.add(response)
     else target.inFlight++
@@ -164,7 +191,9 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
     const interrupt = run(sender.send(target.upstreams, upstreamRequestOf(request, isStream, undefined)), {
       onExit: (exit) => {
         count(owner, Exit.isSuccess(exit) ? "answered" : "failed")
-        if (Exit.isFailure(exit)) return onUnreachable === undefined || response.destroyed ? refuse(failureOf(exit)) : onUnreachable()
+        if (Exit.isFailure(exit)) {
+          return onUnreachable === undefined || response.destroyed ? refuse(failureOf(exit)) : onUnreachable()
+        }
         if (response.destroyed) return void exit.value.destroy()
         pipeResponse(exit.value, response, isStream ? pingsMissed * limits.pingMillis : limits.headMillis)
         done(exit.value.statusCode!)
@@ -179,7 +208,9 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
   const forwardBuffered: RequestForwarding["forwardBuffered"] = (owner, request, body) =>
     Effect.suspend(() => {
       const target = targets[owner]!
-      const refusal = request.headers[ForwardedHeaders.forwardedBy] !== undefined ? forwardingLoop : refusalFor(owner, false)
+      const refusal = request.headers[ForwardedHeaders.forwardedBy] !== undefined
+        ? forwardingLoop
+        : refusalFor(owner, false)
       if (refusal !== undefined) return Effect.fail(refusal)
       target.inFlight++
       return sender.send(target.upstreams, upstreamRequestOf(request, false, body)).pipe(
@@ -188,7 +219,8 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
           Effect.sync(() => {
             target.inFlight--
             count(owner, Exit.isSuccess(exit) ? "answered" : "failed")
-          }))
+          })
+        )
       )
     })
 

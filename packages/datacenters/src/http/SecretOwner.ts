@@ -1,21 +1,28 @@
-/** Finds the datacenter that stores a secret. Tokens, codes, client ids and log-ins of browsers begin with its number. */
+/**
+ * Finds the datacenter that stores a secret. Tokens, codes, client ids and log-ins of browsers begin with its number.
+ */
 import * as Secrets from "@rookery/front/features/auth/Secrets"
 import type { Datacenters } from "../Datacenters.ts"
 import type { Topology } from "../Topology.ts"
 
 /**
- * Number of the other datacenter that must answer a request. Undefined if this one answers, which it also does if the topology lacks the
- * number.
+ * Number of the other datacenter that must answer a request. Undefined if this one answers, which it also does if the
+ * topology lacks the number.
  */
 export type Destination = number | undefined
 
-export const onlyRemote = ({ datacenters: { names, own } }: Pick<Topology, "datacenters">, owner: number | undefined): Destination =>
-  owner === undefined || owner === own || owner >= names.length ? undefined : owner
+export const onlyRemote = (
+  { datacenters: { names, own } }: Pick<Topology, "datacenters">,
+  owner: number | undefined
+): Destination => owner === undefined || owner === own || owner >= names.length ? undefined : owner
 
 /** The setting `secretPrefix` for this datacenter. */
 export const prefixOf = ({ own }: Datacenters): string => `${own}.`
 
-/** Returns the datacenter's number at the start of a secret; undefined if there is none. It only says where to check the secret. */
+/**
+ * Returns the datacenter's number at the start of a secret; undefined if there is none. It only says where to check the
+ * secret.
+ */
 export const numberOf = (secret: string): number | undefined => {
   const dot = secret.indexOf(".")
   return dot > 0 && dot <= 2 && Secrets.isSecret(secret) ? Number(secret.slice(0, dot)) : undefined

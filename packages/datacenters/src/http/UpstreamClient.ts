@@ -1,8 +1,17 @@
-/** Sends a request to a front of another datacenter, and waits for the headers of the answer. Every phase has a time limit. */
-import { Data, Effect } from "effect"
-import { type ClientRequest, Agent as HttpAgent, type IncomingMessage, type OutgoingHttpHeaders, request as httpRequest } from "node:http"
-import { Agent as HttpsAgent, request as httpsRequest } from "node:https"
+/**
+ * Sends a request to a front of another datacenter, and waits for the headers of the answer. Every phase has a time
+ * limit.
+ */
 import { type ApiError, requestTooSlow, unavailable } from "@rookery/front/http/Errors"
+import { Data, Effect } from "effect"
+import {
+  Agent as HttpAgent,
+  type ClientRequest,
+  type IncomingMessage,
+  type OutgoingHttpHeaders,
+  request as httpRequest
+} from "node:http"
+import { Agent as HttpsAgent, request as httpsRequest } from "node:https"
 import type { Upstream, Upstreams } from "./Upstreams.ts"
 
 export interface UpstreamRequest {
@@ -12,7 +21,10 @@ export interface UpstreamRequest {
   readonly headers: OutgoingHttpHeaders
   /** Writes the body, if any, and ends the request. Called once, after the connection is made. */
   readonly write: (to: ClientRequest) => void
-  /** Whether the request may be sent again if a reused connection turns out to be closed. Only for requests without a body. */
+  /**
+   * Whether the request may be sent again if a reused connection turns out to be closed. Only for requests without a
+   * body.
+   */
   readonly isRepeatable: boolean
   /** Maximum time from the last byte of the request to the headers of the answer, in milliseconds. */
   readonly headMillis: number
@@ -33,9 +45,13 @@ export interface UpstreamClientLimits {
   readonly connectionsMax: number
 }
 
-class Failed extends Data.TaggedError("Failed")<{ readonly kind: "connect" | "broken" | "stale" | "slow" | "unsent" }> {}
+class Failed
+  extends Data.TaggedError("Failed")<{ readonly kind: "connect" | "broken" | "stale" | "slow" | "unsent" }>
+{}
 
-/** How long an idle connection stays open, in milliseconds. Servers close them later, so we rarely find a closed one. */
+/**
+ * How long an idle connection stays open, in milliseconds. Servers close them later, so we rarely find a closed one.
+ */
 const idleMillis = 10_000
 const idleMax = 64
 
@@ -43,7 +59,12 @@ export const unreachable = (retryAfter: number): ApiError =>
   unavailable("The datacenter that owns this account cannot be reached, try again later", retryAfter)
 
 /** Sends a request to one front. Fails if the connection breaks, or if a time limit passes. */
-const sendOnce = (limits: UpstreamClientLimits, agents: { readonly http: HttpAgent; readonly https: HttpsAgent }, upstream: Upstream, sent: UpstreamRequest) =>
+const sendOnce = (
+  limits: UpstreamClientLimits,
+  agents: { readonly http: HttpAgent; readonly https: HttpsAgent },
+  upstream: Upstream,
+  sent: UpstreamRequest
+) =>
   Effect.callback<IncomingMessage, Failed>((resume) => {
     const url = new URL(sent.target, upstream.url)
     const { headers, isStream, method } = sent
@@ -74,7 +95,10 @@ const sendOnce = (limits: UpstreamClientLimits, agents: { readonly http: HttpAge
       if (!socket.connecting) begin()
       else socket.once(url.protocol === "https:" ? "secureConnect" : "connect", begin)
     })
-    request.on("error", () => fail(!isConnected ? "connect" : request.reusedSocket && sent.isRepeatable ? "stale" : "broken"))
+    request.on(
+      "error",
+      () => fail(!isConnected ? "connect" : request.reusedSocket && sent.isRepeatable ? "stale" : "broken")
+    )
     request.on("response", (response) => {
       isDecided = true
       clearTimeout(timer)
@@ -90,26 +114,28 @@ const sendOnce = (limits: UpstreamClientLimits, agents: { readonly http: HttpAge
 const triesMax = 4
 
 /** Tries the next front if one is unreachable. Does not repeat a request that a front may have received. */
-const sendWithRetries = (start: (upstream: Upstream, sent: UpstreamRequest) => Effect.Effect<IncomingMessage, Failed>) => (to: Upstreams, sent: UpstreamRequest) => {
-  const tried = new Set<Upstream>()
-  const attempt = (left: number): Effect.Effect<IncomingMessage, ApiError> =>
-    Effect.suspend(() => {
-      const upstream = left === 0 ? undefined : to.pick(tried)
-      if (upstream === undefined) return Effect.fail(unreachable(to.retryAfter()))
-      return start(upstream, sent).pipe(
-        Effect.tap(() => Effect.sync(() => to.answered(upstream))),
-        Effect.catch(({ kind }) => {
-          if (kind === "stale") return attempt(left - 1)
-          if (kind === "unsent") return Effect.fail(requestTooSlow)
-          tried.add(upstream)
-          if (kind === "slow") to.timedOut(upstream)
-          else to.failed(upstream)
-          return kind === "connect" ? attempt(left - 1) : Effect.fail(unreachable(to.retryAfter()))
-        })
-      )
-    })
-  return attempt(triesMax)
-}
+const sendWithRetries =
+  (start: (upstream: Upstream, sent: UpstreamRequest) => Effect.Effect<IncomingMessage, Failed>) =>
+  (to: Upstreams, sent: UpstreamRequest) => {
+    const tried = new Set<Upstream>()
+    const attempt = (left: number): Effect.Effect<IncomingMessage, ApiError> =>
+      Effect.suspend(() => {
+        const upstream = left === 0 ? undefined : to.pick(tried)
+        if (upstream === undefined) return Effect.fail(unreachable(to.retryAfter()))
+        return start(upstream, sent).pipe(
+          Effect.tap(() => Effect.sync(() => to.answered(upstream))),
+          Effect.catch(({ kind }) => {
+            if (kind === "stale") return attempt(left - 1)
+            if (kind === "unsent") return Effect.fail(requestTooSlow)
+            tried.add(upstream)
+            if (kind === "slow") to.timedOut(upstream)
+            else to.failed(upstream)
+            return kind === "connect" ? attempt(left - 1) : Effect.fail(unreachable(to.retryAfter()))
+          })
+        )
+      })
+    return attempt(triesMax)
+  }
 
 export const make = (limits: UpstreamClientLimits): UpstreamClient => {
   const options = { keepAlive: true, maxSockets: limits.connectionsMax, maxFreeSockets: idleMax, timeout: idleMillis }

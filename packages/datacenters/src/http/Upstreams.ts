@@ -12,12 +12,18 @@ export interface Upstream {
 }
 
 export interface Upstreams {
-  /** Returns the next front that is not in `tried`; undefined if all are paused. After its pause, a front gets a single request first. */
+  /**
+   * Returns the next front that is not in `tried`; undefined if all are paused. After its pause, a front gets a single
+   * request first.
+   */
   readonly pick: (tried: ReadonlySet<Upstream>) => Upstream | undefined
   readonly answered: (upstream: Upstream) => void
   /** It could not be reached, or its connection broke. */
   readonly failed: (upstream: Upstream) => void
-  /** It was reached, but did not answer in time. Several times in a row mean that it is down. A single time means that one request is slow. */
+  /**
+   * It was reached, but did not answer in time. Several times in a row mean that it is down. A single time means that
+   * one request is slow.
+   */
   readonly timedOut: (upstream: Upstream) => void
   /** Seconds until a front is tried again, rounded up; at least 1. */
   readonly retryAfter: () => number
@@ -27,7 +33,11 @@ const pauseMillis = 250
 const pauseMillisMax = 8_000
 const slowMax = 3
 
-export const make = (urls: ReadonlyArray<string>, trialMillis: number, now: () => number = () => performance.now()): Upstreams => {
+export const make = (
+  urls: ReadonlyArray<string>,
+  trialMillis: number,
+  now: () => number = () => performance.now()
+): Upstreams => {
   const all = urls.map((url): Upstream => ({ url, failures: 0, slow: 0, pausedUntil: 0 }))
   /** Shows in the metrics that all fronts have failed. The pauses decide which requests are sent. */
   const breaker = Breaker.make("forwarding")

@@ -1,15 +1,15 @@
 /** Forwards WebSockets to another datacenter, message by message, so that each side learns why the other one closes. */
+import * as Client from "@rookery/front/features/streaming/Client"
+import * as WebSockets from "@rookery/front/features/streaming/WebSockets"
+import { badRequest, unavailable } from "@rookery/front/http/Errors"
 import * as RequestLog from "@rookery/front/http/telemetry/RequestLog"
 import * as Counters from "@rookery/observe/Counters"
 import * as Metrics from "@rookery/observe/Metrics"
-import { STATUS_CODES, type IncomingMessage } from "node:http"
+import { type IncomingMessage, STATUS_CODES } from "node:http"
 import type { Duplex } from "node:stream"
 import { WebSocket, WebSocketServer } from "ws"
-import { badRequest, unavailable } from "@rookery/front/http/Errors"
-import * as Client from "@rookery/front/features/streaming/Client"
-import * as WebSockets from "@rookery/front/features/streaming/WebSockets"
-import type { ForwardingLimits } from "./ForwardingLimits.ts"
 import * as ForwardedHeaders from "./ForwardedHeaders.ts"
+import type { ForwardingLimits } from "./ForwardingLimits.ts"
 import { forwardingLoop } from "./RequestForwarding.ts"
 import { unreachable } from "./UpstreamClient.ts"
 import type { Upstream, Upstreams } from "./Upstreams.ts"
@@ -37,7 +37,10 @@ interface Pair {
   readonly alive: Set<WebSocket>
 }
 
-/** Maximum size of a message, in bytes. Clients have the same limit as without forwarding. No event of the other datacenter reaches its limit. */
+/**
+ * Maximum size of a message, in bytes. Clients have the same limit as without forwarding. No event of the other
+ * datacenter reaches its limit.
+ */
 const clientMessageMax = 4_096
 const upstreamMessageMax = 1024 * 1024
 
@@ -56,7 +59,9 @@ const refusalOf = (from: IncomingMessage, body: Buffer): string => {
   for (let i = 0; i + 1 < headers.length; i += 2) {
     if (headers[i] !== "content-length") lines.push(`${headers[i]}: ${headers[i + 1]}`)
   }
-  return `${[...lines, `content-length: ${body.length}`, "connection: close"].join("\r\n")}\r\n\r\n${body.toString("utf8")}`
+  return `${[...lines, `content-length: ${body.length}`, "connection: close"].join("\r\n")}\r\n\r\n${
+    body.toString("utf8")
+  }`
 }
 
 const refusalBytesMax = 64 * 1024
@@ -87,8 +92,11 @@ export const make = ({ addressOf, by, limits }: WebSocketForwardingOptions): Web
     handleProtocols: (protocols) => protocols.values().next().value ?? false
   })
   RequestLog.watchUpgrades(server)
-  server.on("wsClientError", (error: Error, socket: Duplex, request: IncomingMessage) =>
-    WebSockets.refuse(request, socket, badRequest(error.message)))
+  server.on(
+    "wsClientError",
+    (error: Error, socket: Duplex, request: IncomingMessage) =>
+      WebSockets.refuse(request, socket, badRequest(error.message))
+  )
   const pairs = new Set<Pair>()
   let entering = 0
 
@@ -143,7 +151,13 @@ export const make = ({ addressOf, by, limits }: WebSocketForwardingOptions): Web
     }
   }
 
-  const connect = (to: Upstreams, tried: Set<Upstream>, request: IncomingMessage, socket: Duplex, head: Buffer): void => {
+  const connect = (
+    to: Upstreams,
+    tried: Set<Upstream>,
+    request: IncomingMessage,
+    socket: Duplex,
+    head: Buffer
+  ): void => {
     const target = to.pick(tried)
     if (target === undefined) {
       entering--
@@ -191,7 +205,9 @@ export const make = ({ addressOf, by, limits }: WebSocketForwardingOptions): Web
   return {
     forward: (to, request, socket, head) => {
       socket.on("error", () => socket.destroy())
-      if (request.headers[ForwardedHeaders.forwardedBy] !== undefined) return WebSockets.refuse(request, socket, forwardingLoop)
+      if (request.headers[ForwardedHeaders.forwardedBy] !== undefined) {
+        return WebSockets.refuse(request, socket, forwardingLoop)
+      }
       if (pairs.size + entering >= limits.socketsMax) return WebSockets.refuse(request, socket, unavailable())
       entering++
       connect(to, new Set(), request, socket, head)

@@ -1,14 +1,17 @@
 /** Gives mails to the datacenter that has their account. Only that one knows the e-mail address. */
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import type { AccountStore } from "@rookery/store/accounts/AccountStore"
 import type { MailStore, NewMail } from "@rookery/store/mail/MailStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Result } from "effect"
-import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import * as IdentityRequests from "../messages/IdentityRequests.ts"
 import * as Topology from "../Topology.ts"
 
-/** Returns the datacenters that may have the account. All of them know all usernames, but not the e-mail addresses of the others. */
+/**
+ * Returns the datacenters that may have the account. All of them know all usernames, but not the e-mail addresses of
+ * the others.
+ */
 const candidates = (accounts: AccountStore["Service"], topology: Topology.Linked, login: string) =>
   Effect.map(accounts.byUsername(login), (row) => {
     if (row === undefined) return login.includes("@") ? Topology.others(topology) : []
@@ -17,16 +20,27 @@ const candidates = (accounts: AccountStore["Service"], topology: Topology.Linked
   })
 
 /** Fails if a datacenter that may have the account cannot be reached. The caller then tries again later. */
-export const pass = (accounts: AccountStore["Service"], topology: Topology.Linked, { kind, language, login }: NewMail): Effect.Effect<void, DatacenterUnreachable | StoreError> =>
+export const pass = (
+  accounts: AccountStore["Service"],
+  topology: Topology.Linked,
+  { kind, language, login }: NewMail
+): Effect.Effect<void, DatacenterUnreachable | StoreError> =>
   Effect.gen(function*() {
     const owners = yield* candidates(accounts, topology, login)
-    const answers = yield* Effect.forEach(owners, (owner) => Effect.result(ask(topology, owner, IdentityRequests.accountMail, { kind, language, login })), { concurrency: "unbounded" })
+    const answers = yield* Effect.forEach(
+      owners,
+      (owner) => Effect.result(ask(topology, owner, IdentityRequests.accountMail, { kind, language, login })),
+      { concurrency: "unbounded" }
+    )
     if (answers.some((one) => Result.isSuccess(one) && one.success.known)) return
     yield* Effect.forEach(answers, Effect.fromResult, { discard: true })
   })
 
 /** Accepts mails from other datacenters until the scope closes. */
-export const serve = ({ accounts, mails }: { readonly accounts: AccountStore["Service"]; readonly mails: MailStore["Service"] }, topology: Topology.Linked) =>
+export const serve = (
+  { accounts, mails }: { readonly accounts: AccountStore["Service"]; readonly mails: MailStore["Service"] },
+  topology: Topology.Linked
+) =>
   answer(topology, IdentityRequests.accountMail, (mail) =>
     Effect.gen(function*() {
       const found = yield* accounts.credentials(mail.login)

@@ -21,6 +21,12 @@ export const make = (topology: Topology.Linked): OtherInstances => ({
 
 /** Answers other datacenters until the scope closes. */
 export const serve = (topology: Topology.Linked) =>
-  Effect.flatMap(InstanceStore, ({ hasOwner, settings }) =>
-    answer(topology, IdentityRequests.instance, () =>
-      Effect.all({ hasOwner, settings: Effect.map(settings, (saved) => saved ?? null) })))
+  Effect.flatMap(
+    InstanceStore,
+    ({ hasOwner, settings }) =>
+      answer(
+        topology,
+        IdentityRequests.instance,
+        () => Effect.all({ hasOwner, settings: Effect.map(settings, (saved) => saved ?? null) })
+      )
+  )

@@ -1,8 +1,8 @@
 /** Implements the port `Registry` of fronts. */
 import type { Registry } from "@rookery/front/features/auth/Registry"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
-import { MailStore } from "@rookery/store/mail/MailStore"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import { MailStore } from "@rookery/store/mail/MailStore"
 import { Effect } from "effect"
 import * as UsernameReservationStorePostgres from "../postgres/UsernameReservationStorePostgres.ts"
 import type { Linked } from "../Topology.ts"

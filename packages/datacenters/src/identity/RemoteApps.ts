@@ -1,17 +1,17 @@
 /**
- * Finds client programs that other datacenters registered, and stores a copy of each. Also answers other datacenters' questions about
- * programs and e-mail addresses.
+ * Finds client programs that other datacenters registered, and stores a copy of each. Also answers other datacenters'
+ * questions about programs and e-mail addresses.
  */
-import * as IdentityRequests from "../messages/IdentityRequests.ts"
-import { shortened } from "../messages/Shortened.ts"
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import * as Secrets from "@rookery/front/features/auth/Secrets"
 import type { AccountStore } from "@rookery/store/accounts/AccountStore"
 import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import * as Secrets from "@rookery/front/features/auth/Secrets"
-import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
-import { answer, ask } from "../links/DatacenterCalls.ts"
 import { ofSecret } from "../http/SecretOwner.ts"
+import { answer, ask } from "../links/DatacenterCalls.ts"
+import * as IdentityRequests from "../messages/IdentityRequests.ts"
+import { shortened } from "../messages/Shortened.ts"
 import type * as Topology from "../Topology.ts"
 
 type OAuth = OAuthStore["Service"]
@@ -20,7 +20,12 @@ type OAuth = OAuthStore["Service"]
 const nameLengthMax = 200
 
 /** Loads a program from the datacenter that registered it. Undefined if it does not exist there. */
-const fetch = (oauth: OAuth, topology: Topology.Linked, owner: number, clientId: string): Effect.Effect<OAuthApp | undefined, DatacenterUnreachable | StoreError> =>
+const fetch = (
+  oauth: OAuth,
+  topology: Topology.Linked,
+  owner: number,
+  clientId: string
+): Effect.Effect<OAuthApp | undefined, DatacenterUnreachable | StoreError> =>
   Effect.gen(function*() {
     const found = yield* ask(topology, owner, IdentityRequests.oauthApp, { clientId })
     if (found === null || found.clientId !== clientId) return undefined
@@ -29,14 +34,24 @@ const fetch = (oauth: OAuth, topology: Topology.Linked, owner: number, clientId:
   })
 
 /** Finds a program by its id, in any datacenter. Asks no other datacenter about malformed ids. */
-export const find = (oauth: OAuth, topology: Topology.Linked, clientId: string): Effect.Effect<OAuthApp | undefined, DatacenterUnreachable | StoreError> =>
-  Effect.flatMap(oauth.appByClientId(clientId), (known): Effect.Effect<OAuthApp | undefined, DatacenterUnreachable | StoreError> => {
-    const owner = known === undefined && Secrets.isSecret(clientId) ? ofSecret(topology, clientId) : undefined
-    return owner === undefined ? Effect.succeed(known) : fetch(oauth, topology, owner, clientId)
-  })
+export const find = (
+  oauth: OAuth,
+  topology: Topology.Linked,
+  clientId: string
+): Effect.Effect<OAuthApp | undefined, DatacenterUnreachable | StoreError> =>
+  Effect.flatMap(
+    oauth.appByClientId(clientId),
+    (known): Effect.Effect<OAuthApp | undefined, DatacenterUnreachable | StoreError> => {
+      const owner = known === undefined && Secrets.isSecret(clientId) ? ofSecret(topology, clientId) : undefined
+      return owner === undefined ? Effect.succeed(known) : fetch(oauth, topology, owner, clientId)
+    }
+  )
 
 /** Answers other datacenters' questions about programs and e-mail addresses, until the scope closes. */
-export const serve = ({ accounts, oauth }: { readonly accounts: AccountStore["Service"]; readonly oauth: OAuth }, topology: Topology.Linked) =>
+export const serve = (
+  { accounts, oauth }: { readonly accounts: AccountStore["Service"]; readonly oauth: OAuth },
+  topology: Topology.Linked
+) =>
   Effect.andThen(
     answer(topology, IdentityRequests.oauthApp, ({ clientId }) =>
       Effect.map(oauth.appByClientId(clientId), (app) => {
@@ -44,6 +59,9 @@ export const serve = ({ accounts, oauth }: { readonly accounts: AccountStore["Se
         const { id: _, ...shared } = app
         return { ...shared, name: shortened(app.name, nameLengthMax, (text) => text.length) }
       })),
-    answer(topology, IdentityRequests.emailAddress, ({ email }) =>
-      Effect.map(accounts.credentials(email), (found) => ({ known: found !== undefined })))
+    answer(
+      topology,
+      IdentityRequests.emailAddress,
+      ({ email }) => Effect.map(accounts.credentials(email), (found) => ({ known: found !== undefined }))
+    )
   )

@@ -1,53 +1,77 @@
 /**
- * Creates accounts with usernames that are unique in all datacenters. The new account's datacenter records that the creation begins, reserves
- * the name in the datacenter that decides about it, creates the account, and confirms the reservation.
- * A crash between these steps can leave a reservation. After a minute, the next request for the name makes the deciding datacenter ask the
- * account's datacenter whether the account exists. If it does not, the name becomes free. Without an answer, the name stays reserved. For a
- * deleted account, the answer is yes until an operator frees its name.
+ * Creates accounts with usernames that are unique in all datacenters. The new account's datacenter records that the
+ * creation begins, reserves the name in the datacenter that decides about it, creates the account, and confirms the
+ * reservation. A crash between these steps can leave a reservation. After a minute, the next request for the name makes
+ * the deciding datacenter ask the account's datacenter whether the account exists. If it does not, the name becomes
+ * free. Without an answer, the name stays reserved. For a deleted account, the answer is yes until an operator frees
+ * its name.
  */
-import * as Datacenters from "../Datacenters.ts"
 import { AccountId } from "@rookery/domain/ids/Ids"
-import * as IdentityRequests from "../messages/IdentityRequests.ts"
+import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import type { AccountRow, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
-import type { UsernameReservation } from "./UsernameReservationStore.ts"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import * as Datacenters from "../Datacenters.ts"
 import { answer } from "../links/DatacenterCalls.ts"
-import { type Deps, type Step, runStep, runStepHere } from "./ReservationSteps.ts"
+import * as IdentityRequests from "../messages/IdentityRequests.ts"
 import * as Topology from "../Topology.ts"
+import { type Deps, runStep, runStepHere, type Step } from "./ReservationSteps.ts"
+import type { UsernameReservation } from "./UsernameReservationStore.ts"
 
 type Person = Pick<NewAccount, "id" | "username">
 
-const begin = ({ usernameReservations, topology: { datacenters } }: Deps, people: ReadonlyArray<Person>): Effect.Effect<ReadonlyArray<UsernameReservation>, StoreError> =>
-  Effect.map(usernameReservations.beginCreation(people), (keys) => people.map(({ id }, i) => ({ key: keys[i]!, account: id, datacenter: datacenters.own })))
+const begin = (
+  { usernameReservations, topology: { datacenters } }: Deps,
+  people: ReadonlyArray<Person>
+): Effect.Effect<ReadonlyArray<UsernameReservation>, StoreError> =>
+  Effect.map(
+    usernameReservations.beginCreation(people),
+    (keys) => people.map(({ id }, i) => ({ key: keys[i]!, account: id, datacenter: datacenters.own }))
+  )
 
 /** Runs a step, and only logs if it fails. The next request for the names then completes it. */
 const attempt = (deps: Deps, step: Step, reservations: ReadonlyArray<UsernameReservation>) =>
-  Effect.catch(runStep(deps, step, reservations), (error) =>
-    Effect.annotateLogs(Effect.logWarning("could not complete username reservations; the next request for these names does it", error), {
-      step,
-      names: reservations.length,
-      first: reservations[0]?.key
-    }))
+  Effect.catch(
+    runStep(deps, step, reservations),
+    (error) =>
+      Effect.annotateLogs(
+        Effect.logWarning("could not complete username reservations; the next request for these names does it", error),
+        {
+          step,
+          names: reservations.length,
+          first: reservations[0]?.key
+        }
+      )
+  )
 
 /** Notes that these accounts will not be created. */
-const abandon = (deps: Deps, reservations: ReadonlyArray<UsernameReservation>) => Effect.ignore(deps.usernameReservations.existsOrAbandon(reservations))
+const abandon = (deps: Deps, reservations: ReadonlyArray<UsernameReservation>) =>
+  Effect.ignore(deps.usernameReservations.existsOrAbandon(reservations))
 
-const giveUp = (deps: Deps, reservations: ReadonlyArray<UsernameReservation>) => Effect.andThen(abandon(deps, reservations), attempt(deps, "release", reservations))
+const giveUp = (deps: Deps, reservations: ReadonlyArray<UsernameReservation>) =>
+  Effect.andThen(abandon(deps, reservations), attempt(deps, "release", reservations))
 
 const createReserved = (deps: Deps, account: NewAccount, reservations: ReadonlyArray<UsernameReservation>) =>
   Effect.gen(function*() {
     const created = yield* deps.usernameReservations.create(account)
     if (created === "Abandoned") {
-      return yield* new DatacenterUnreachable({ datacenter: Topology.nameOf(deps.topology, deps.topology.datacenters.own), reason: "it took too long" })
+      return yield* new DatacenterUnreachable({
+        datacenter: Topology.nameOf(deps.topology, deps.topology.datacenters.own),
+        reason: "it took too long"
+      })
     }
     yield* typeof created === "string" ? giveUp(deps, reservations) : attempt(deps, "confirm", reservations)
     return created
   })
 
-/** Creates an account, like the store's `create`. Fails with `DatacenterUnreachable` if the datacenter that decides about the name is unreachable. */
-export const createAccount = (deps: Deps, account: NewAccount): Effect.Effect<AccountRow | TakenField, DatacenterUnreachable | StoreError> =>
+/**
+ * Creates an account, like the store's `create`. Fails with `DatacenterUnreachable` if the datacenter that decides
+ * about the name is unreachable.
+ */
+export const createAccount = (
+  deps: Deps,
+  account: NewAccount
+): Effect.Effect<AccountRow | TakenField, DatacenterUnreachable | StoreError> =>
   Effect.gen(function*() {
     const reservations = yield* begin(deps, [account])
     const reserved = yield* Effect.tapError(runStep(deps, "reserve", reservations), () => abandon(deps, reservations))
@@ -63,8 +87,9 @@ export interface TakenNames {
 }
 
 /**
- * Creates up to 10,000 accounts, or none. Reserves all their names first. `create` must then create the accounts and complete what `begin`
- * noted, in one transaction. Fails with `DatacenterUnreachable` if a datacenter that decides about some of the names is unreachable.
+ * Creates up to 10,000 accounts, or none. Reserves all their names first. `create` must then create the accounts and
+ * complete what `begin` noted, in one transaction. Fails with `DatacenterUnreachable` if a datacenter that decides
+ * about some of the names is unreachable.
  */
 export const createAccounts = <A, E, R>(
   deps: Deps,
@@ -84,18 +109,28 @@ export const createAccounts = <A, E, R>(
     return created
   })
 
-const reservationOf = (owner: number) => ({ account, key }: IdentityRequests.UsernameReservation): UsernameReservation => ({ key, account: AccountId.make(BigInt(account)), datacenter: owner })
+const reservationOf =
+  (owner: number) => ({ account, key }: IdentityRequests.UsernameReservation): UsernameReservation => ({
+    key,
+    account: AccountId.make(BigInt(account)),
+    datacenter: owner
+  })
 
 /**
- * Returns why a request of another datacenter is invalid. A datacenter may reserve names only for its own accounts. Each name must be one
- * that we decide about, and appear once.
+ * Returns why a request of another datacenter is invalid. A datacenter may reserve names only for its own accounts.
+ * Each name must be one that we decide about, and appear once.
  */
-const violationOf = ({ topology: { datacenters } }: Deps, reservations: ReadonlyArray<UsernameReservation>): string | undefined => {
+const violationOf = (
+  { topology: { datacenters } }: Deps,
+  reservations: ReadonlyArray<UsernameReservation>
+): string | undefined => {
   if (reservations.some(({ account, datacenter }) => Datacenters.ownerOf(datacenters, account) !== datacenter)) {
     return "the account does not belong to the datacenter that asks"
   }
   if (new Set(reservations.map(({ key }) => key)).size < reservations.length) return "a name appears twice"
-  return reservations.every(({ key }) => Datacenters.usernameOwnerOf(datacenters, key) === datacenters.own) ? undefined : "another datacenter decides about the name"
+  return reservations.every(({ key }) => Datacenters.usernameOwnerOf(datacenters, key) === datacenters.own)
+    ? undefined
+    : "another datacenter decides about the name"
 }
 
 /** Answers other datacenters' questions about names, until the scope closes. */
@@ -104,7 +139,9 @@ export const serve = (deps: Deps) =>
     answer(deps.topology, IdentityRequests.usernameReservation, ({ claims, step }, from) => {
       const reservations = claims.map(reservationOf(from))
       const problem = violationOf(deps, reservations)
-      return problem === undefined ? Effect.map(runStepHere(deps, step, reservations), (yes) => ({ yes })) : Effect.fail(problem)
+      return problem === undefined
+        ? Effect.map(runStepHere(deps, step, reservations), (yes) => ({ yes }))
+        : Effect.fail(problem)
     }),
     answer(deps.topology, IdentityRequests.reservedAccounts, ({ claims }) => {
       const reservations = claims.map(reservationOf(deps.topology.datacenters.own))

@@ -1,14 +1,20 @@
 /** Typed questions to other datacenters, and their answers. */
-import * as JsonMessage from "../messages/JsonMessage.ts"
 import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import { Effect, type Scope } from "effect"
-import type { LinkError } from "./Links.ts"
+import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as Topology from "../Topology.ts"
+import type { LinkError } from "./Links.ts"
 
 /** Maximum time for an answer, in milliseconds. It is short, since a client's request waits for it. */
 const askMillis = 3_000
 
-export const ask = <Q, A>(topology: Topology.Linked, to: number, kind: JsonMessage.RequestKind<Q, A>, question: Q, millis = askMillis): Effect.Effect<A, DatacenterUnreachable> => {
+export const ask = <Q, A>(
+  topology: Topology.Linked,
+  to: number,
+  kind: JsonMessage.RequestKind<Q, A>,
+  question: Q,
+  millis = askMillis
+): Effect.Effect<A, DatacenterUnreachable> => {
   const datacenter = Topology.nameOf(topology, to)
   const unanswered = (reason: string) => new DatacenterUnreachable({ datacenter, reason })
   return topology.links.ask(datacenter, kind.name, JsonMessage.encode(kind.request, question), millis).pipe(
@@ -20,8 +26,12 @@ export const ask = <Q, A>(topology: Topology.Linked, to: number, kind: JsonMessa
 const commandMillis = 30_000
 
 /** Asks for an operator's command, which can wait longer than a client. */
-export const askPatiently = <Q, A>(topology: Topology.Linked, to: number, kind: JsonMessage.RequestKind<Q, A>, question: Q) =>
-  ask(topology, to, kind, question, commandMillis)
+export const askPatiently = <Q, A>(
+  topology: Topology.Linked,
+  to: number,
+  kind: JsonMessage.RequestKind<Q, A>,
+  question: Q
+) => ask(topology, to, kind, question, commandMillis)
 
 /** Answers questions of one kind until the scope closes. `from` is the number of the datacenter that asks. */
 export const answer = <Q, A>(
@@ -36,4 +46,5 @@ export const answer = <Q, A>(
       return JsonMessage.encode(kind.answer, answered)
     }))
 
-const asReason = (failure: unknown): string => typeof failure === "string" ? failure : `it cannot be answered now (${String(failure)})`
+const asReason = (failure: unknown): string =>
+  typeof failure === "string" ? failure : `it cannot be answered now (${String(failure)})`

@@ -22,11 +22,17 @@ export const checkMessages = (
   messages: ReadonlyArray<OutgoingMessage>,
   datacenters: ReadonlyArray<string>
 ): Effect.Effect<void, LinkError> => {
-  if (messages.length > messagesPerSendMax) return refuse(`${messages.length} messages at once; ${messagesPerSendMax} are allowed`)
+  if (messages.length > messagesPerSendMax) {
+    return refuse(`${messages.length} messages at once; ${messagesPerSendMax} are allowed`)
+  }
   for (const { data, id, to } of messages) {
     if (!/^[\w-]{1,100}$/.test(id)) return refuse(`${JSON.stringify(id)} is no message id`)
-    if (data.length > messageBytesMax) return refuse(`a message of ${data.length} bytes; ${messageBytesMax} are allowed`)
-    if (to._tag === "One" && !datacenters.includes(to.datacenter)) return refuse(`there is no other datacenter ${to.datacenter}`)
+    if (data.length > messageBytesMax) {
+      return refuse(`a message of ${data.length} bytes; ${messageBytesMax} are allowed`)
+    }
+    if (to._tag === "One" && !datacenters.includes(to.datacenter)) {
+      return refuse(`there is no other datacenter ${to.datacenter}`)
+    }
   }
   return Effect.void
 }
@@ -42,7 +48,9 @@ export const checkQuestion = (
   const no = (reason: string) => Effect.fail(new AskRefused({ datacenter, reason }))
   if (!datacenters.includes(datacenter)) return no("there is no such other datacenter")
   if (!isKind(kind)) return no(`${JSON.stringify(kind)} is no kind of question`)
-  return data.length > questionBytesMax ? no(`a question of ${data.length} bytes; ${questionBytesMax} are allowed`) : Effect.void
+  return data.length > questionBytesMax
+    ? no(`a question of ${data.length} bytes; ${questionBytesMax} are allowed`)
+    : Effect.void
 }
 
 export const checkKind = (kind: string): Effect.Effect<void, LinkError> =>

@@ -1,17 +1,29 @@
 /**
- * Simulates links between datacenters in one process, for tests. Links can be cut. It behaves like the links over NATS, but without network
- * delays and losses. Times follow Effect's `Clock`.
+ * Simulates links between datacenters in one process, for tests. Links can be cut. It behaves like the links over NATS,
+ * but without network delays and losses. Times follow Effect's `Clock`.
  */
 import { Clock, Effect, Layer, type Scope, Stream } from "effect"
 import * as Answering from "../links/Answering.ts"
-import { type AskError, type AskHandler, AskRefused, type IncomingMessage, LinkDown, type LinkError, Links, type OutgoingMessage } from "../links/Links.ts"
 import { ackMillisDefault, checkKind, checkMessages, checkQuestion, noSuchOrigin } from "../links/LinkBounds.ts"
+import {
+  type AskError,
+  type AskHandler,
+  AskRefused,
+  type IncomingMessage,
+  LinkDown,
+  type LinkError,
+  Links,
+  type OutgoingMessage
+} from "../links/Links.ts"
 import * as Mailbox from "./Mailbox.ts"
 
 export interface Network {
   /** The links of one datacenter. Several simulated processes may build this layer. */
   readonly layer: (own: string) => Layer.Layer<Links>
-  /** Cuts one direction of a link. This stops all messages and requests between the two, since acknowledgements and answers need both directions. */
+  /**
+   * Cuts one direction of a link. This stops all messages and requests between the two, since acknowledgements and
+   * answers need both directions.
+   */
   readonly cut: (from: string, to: string) => void
   readonly heal: (from: string, to: string) => void
   /** Deletes all stored messages of the origin's server. */
@@ -42,19 +54,31 @@ const isDown = (state: State, one: string, other: string): boolean =>
 const readersOf = (state: State, own: string, { to }: OutgoingMessage): ReadonlyArray<string> =>
   to._tag === "One" ? [to.datacenter] : state.datacenters.filter((name) => name !== own)
 
-const send = (state: State, own: string) => (messages: ReadonlyArray<OutgoingMessage>): Effect.Effect<void, LinkError> => {
-  const others = state.datacenters.filter((name) => name !== own)
-  return Effect.andThen(checkMessages(messages, others), Effect.sync(() => {
-    const sentIds = state.sentIds.get(own)!
-    for (const message of messages.filter(({ id }) => !sentIds.has(id))) {
-      sentIds.add(message.id)
-      for (const reader of readersOf(state, own, message)) Mailbox.put(state.mailboxes.get(pair(own, reader))!, message.data.slice())
-    }
-  }))
-}
+const send =
+  (state: State, own: string) => (messages: ReadonlyArray<OutgoingMessage>): Effect.Effect<void, LinkError> => {
+    const others = state.datacenters.filter((name) => name !== own)
+    return Effect.andThen(
+      checkMessages(messages, others),
+      Effect.sync(() => {
+        const sentIds = state.sentIds.get(own)!
+        for (const message of messages.filter(({ id }) => !sentIds.has(id))) {
+          sentIds.add(message.id)
+          for (const reader of readersOf(state, own, message)) {
+            Mailbox.put(state.mailboxes.get(pair(own, reader))!, message.data.slice())
+          }
+        }
+      })
+    )
+  }
 
 /** Acknowledgements are lost too while the link is cut. */
-const toIncomingMessage = (state: State, origin: string, own: string, mailbox: Mailbox.Mailbox, item: Mailbox.Item): IncomingMessage => {
+const toIncomingMessage = (
+  state: State,
+  origin: string,
+  own: string,
+  mailbox: Mailbox.Mailbox,
+  item: Mailbox.Item
+): IncomingMessage => {
   const finish = Effect.sync(() => {
     if (!isDown(state, origin, own)) Mailbox.finish(mailbox, item)
   })
@@ -72,34 +96,36 @@ const next = (state: State, origin: string, own: string, mailbox: Mailbox.Mailbo
     }
   })
 
-const ask = (state: State, own: string) =>
-(datacenter: string, kind: string, data: Uint8Array, timeoutMillis: number): Effect.Effect<Uint8Array, AskError> =>
-  Effect.gen(function*() {
-    yield* checkQuestion(datacenter, kind, data, state.datacenters.filter((name) => name !== own))
-    if (isDown(state, own, datacenter)) return yield* new LinkDown({ datacenter, reason: "down" })
-    const handlers = state.handlers.get(`${datacenter}/${kind}`) ?? []
-    const handler = handlers.shift()
-    if (handler === undefined) return yield* new LinkDown({ datacenter, reason: "nobody" })
-    handlers.push(handler)
-    const answer = yield* handler(data.slice(), own).pipe(Effect.timeoutOrElse({
-      duration: timeoutMillis,
-      orElse: () => Effect.fail(new LinkDown({ datacenter, reason: "timeout" }))
-    }))
-    if (isDown(state, own, datacenter)) return yield* new LinkDown({ datacenter, reason: "timeout" })
-    return answer._tag === "Ok" ? answer.data.slice() : yield* new AskRefused({ datacenter, reason: answer.reason })
-  })
+const ask =
+  (state: State, own: string) =>
+  (datacenter: string, kind: string, data: Uint8Array, timeoutMillis: number): Effect.Effect<Uint8Array, AskError> =>
+    Effect.gen(function*() {
+      yield* checkQuestion(datacenter, kind, data, state.datacenters.filter((name) => name !== own))
+      if (isDown(state, own, datacenter)) return yield* new LinkDown({ datacenter, reason: "down" })
+      const handlers = state.handlers.get(`${datacenter}/${kind}`) ?? []
+      const handler = handlers.shift()
+      if (handler === undefined) return yield* new LinkDown({ datacenter, reason: "nobody" })
+      handlers.push(handler)
+      const answer = yield* handler(data.slice(), own).pipe(Effect.timeoutOrElse({
+        duration: timeoutMillis,
+        orElse: () => Effect.fail(new LinkDown({ datacenter, reason: "timeout" }))
+      }))
+      if (isDown(state, own, datacenter)) return yield* new LinkDown({ datacenter, reason: "timeout" })
+      return answer._tag === "Ok" ? answer.data.slice() : yield* new AskRefused({ datacenter, reason: answer.reason })
+    })
 
-const answer = (state: State, own: string) => (kind: string, handler: AskHandler): Effect.Effect<void, LinkError, Scope.Scope> => {
-  const key = `${own}/${kind}`
-  const bounded = Answering.bounded(handler)
-  const handlers = state.handlers.get(key) ?? []
-  const join = Effect.sync(() => {
-    handlers.push(bounded)
-    state.handlers.set(key, handlers)
-  })
-  const leave = Effect.sync(() => void handlers.splice(handlers.indexOf(bounded), 1))
-  return Effect.andThen(checkKind(kind), Effect.acquireRelease(join, () => leave))
-}
+const answer =
+  (state: State, own: string) => (kind: string, handler: AskHandler): Effect.Effect<void, LinkError, Scope.Scope> => {
+    const key = `${own}/${kind}`
+    const bounded = Answering.bounded(handler)
+    const handlers = state.handlers.get(key) ?? []
+    const join = Effect.sync(() => {
+      handlers.push(bounded)
+      state.handlers.set(key, handlers)
+    })
+    const leave = Effect.sync(() => void handlers.splice(handlers.indexOf(bounded), 1))
+    return Effect.andThen(checkKind(kind), Effect.acquireRelease(join, () => leave))
+  }
 
 const linksOf = (state: State, own: string): Links["Service"] => {
   const others = state.datacenters.filter((name) => name !== own)

@@ -1,4 +1,7 @@
-/** Messages from one datacenter to another that are not acknowledged yet. A message can be taken again if it is not acknowledged in time. */
+/**
+ * Messages from one datacenter to another that are not acknowledged yet. A message can be taken again if it is not
+ * acknowledged in time.
+ */
 import { Effect, Latch } from "effect"
 import { inFlightMax } from "../links/LinkBounds.ts"
 
@@ -45,7 +48,10 @@ export const finish = (mailbox: Mailbox, item: Item): void => {
   wake(mailbox)
 }
 
-/** Waits until a message arrives or is acknowledged, or until the next held one is free again. Changes before this call do not count. */
+/**
+ * Waits until a message arrives or is acknowledged, or until the next held one is free again. Changes before this call
+ * do not count.
+ */
 export const awaitChange = (mailbox: Mailbox, now: number): Effect.Effect<void> => {
   mailbox.changed.closeUnsafe()
   const frees = [...mailbox.items].map(({ heldUntil }) => heldUntil).filter((until) => until > now)

@@ -1,8 +1,8 @@
 /** Remote post cache in this process. It behaves like the one in Redis. Times come from Effect's clock. */
-import type { PostContent } from "../posts/PostContent.ts"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import { Clock, Effect, Layer } from "effect"
-import { type CachedContent, type RemotePostCacheSettings, RemotePostCache } from "../posts/RemotePostCache.ts"
+import type { PostContent } from "../posts/PostContent.ts"
+import { type CachedContent, RemotePostCache, type RemotePostCacheSettings } from "../posts/RemotePostCache.ts"
 
 interface CacheEntry {
   readonly content: PostContent
@@ -72,4 +72,5 @@ const make = (settings: RemotePostCacheSettings): RemotePostCache["Service"] => 
   }
 }
 
-export const layer = (settings: RemotePostCacheSettings): Layer.Layer<RemotePostCache> => Layer.sync(RemotePostCache, () => make(settings))
+export const layer = (settings: RemotePostCacheSettings): Layer.Layer<RemotePostCache> =>
+  Layer.sync(RemotePostCache, () => make(settings))

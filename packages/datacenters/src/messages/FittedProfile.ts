@@ -8,7 +8,9 @@ import { shortened } from "./Shortened.ts"
 /** Bytes of all texts together. The rest of a message's 64 kB is for names, keys and numbers. */
 const bytesMax = 62 * 1024
 
-/** Bytes of one text. Version `cfd37728` refuses a message with a longer one, and can then repair no profile near it. */
+/**
+ * Bytes of one text. Version `cfd37728` refuses a message with a longer one, and can then repair no profile near it.
+ */
 const textBytesMax = 8 * 1024
 
 /** Returns the largest size to which the texts must be limited, so that they fit. Undefined if they do. */

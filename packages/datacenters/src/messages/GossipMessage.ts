@@ -1,11 +1,11 @@
 /**
- * A gossip message, with which a datacenter sends replicated changes to others: `version | origin | count | changes`.
- * A change takes some tens of bytes. If one change is invalid, the whole message is refused, since its sender may have a fault.
- * Changes of unknown kinds are skipped and counted. Whatever follows the last change is ignored (Extensions.ts).
+ * A gossip message, with which a datacenter sends replicated changes to others: `version | origin | count | changes`. A
+ * change takes some tens of bytes. If one change is invalid, the whole message is refused, since its sender may have a
+ * fault. Changes of unknown kinds are skipped and counted. Whatever follows the last change is ignored (Extensions.ts).
  */
 import type { Datacenters } from "../Datacenters.ts"
-import { type ReplicatedChange, ownershipViolation } from "./ReplicatedChange.ts"
 import * as Bytes from "./ByteCodec.ts"
+import { ownershipViolation, type ReplicatedChange } from "./ReplicatedChange.ts"
 import * as ReplicatedChangeCodec from "./ReplicatedChangeCodec.ts"
 
 /** The first byte of every message. Receivers refuse unknown versions, so update all receivers before you raise it. */
@@ -46,7 +46,10 @@ export const encode = (origin: string, changes: ReadonlyArray<ReplicatedChange>)
   return Bytes.bytesOf(out)
 }
 
-/** Splits changes into as few messages as possible, in order. The same changes always give the same messages. A single change always fits. */
+/**
+ * Splits changes into as few messages as possible, in order. The same changes always give the same messages. A single
+ * change always fits.
+ */
 export const pack = (origin: string, changes: ReadonlyArray<ReplicatedChange>): ReadonlyArray<Uint8Array> => {
   const messages: Array<Uint8Array> = []
   const room = bytesMax - headerOf(origin, changesMax).length

@@ -1,4 +1,7 @@
-/** Requests between the fronts of two datacenters, about usernames, client apps, e-mail addresses and profiles. Requests and answers are JSON. */
+/**
+ * Requests between the fronts of two datacenters, about usernames, client apps, e-mail addresses and profiles. Requests
+ * and answers are JSON.
+ */
 import { Schema } from "effect"
 import { Id } from "./JsonMessage.ts"
 
@@ -15,23 +18,31 @@ export type UsernameReservation = typeof UsernameReservation.Type
 const Reservations = Schema.Array(UsernameReservation).check(Schema.isMaxLength(reservationsMax))
 
 /** One boolean for each reservation, in order. */
-const Answers = Schema.fromJsonString(Schema.Struct({ yes: Schema.Array(Schema.Boolean).check(Schema.isMaxLength(reservationsMax)) }))
+const Answers = Schema.fromJsonString(
+  Schema.Struct({ yes: Schema.Array(Schema.Boolean).check(Schema.isMaxLength(reservationsMax)) })
+)
 
 /**
- * Reserves usernames, or confirms or releases reservations. Goes to the datacenter that decides who gets the names; only the owner
- * of the accounts may send it. The answer is false if another account has the name.
+ * Reserves usernames, or confirms or releases reservations. Goes to the datacenter that decides who gets the names;
+ * only the owner of the accounts may send it. The answer is false if another account has the name.
  */
 export const usernameReservation = {
   name: "claim",
-  request: Schema.fromJsonString(Schema.Struct({ step: Schema.Literals(["reserve", "confirm", "release"]), claims: Reservations })),
+  request: Schema.fromJsonString(
+    Schema.Struct({ step: Schema.Literals(["reserve", "confirm", "release"]), claims: Reservations })
+  ),
   answer: Answers
 }
 
 /**
- * Asks the owner of accounts whether they exist, after their username reservations expired. If an account does not exist then,
- * it never will.
+ * Asks the owner of accounts whether they exist, after their username reservations expired. If an account does not
+ * exist then, it never will.
  */
-export const reservedAccounts = { name: "claimed", request: Schema.fromJsonString(Schema.Struct({ claims: Reservations })), answer: Answers }
+export const reservedAccounts = {
+  name: "claimed",
+  request: Schema.fromJsonString(Schema.Struct({ claims: Reservations })),
+  answer: Answers
+}
 
 /** Fetches a client app from the datacenter where it was registered. Apps never change. */
 export const oauthApp = {
@@ -54,10 +65,15 @@ export const emailAddress = {
   answer: Schema.fromJsonString(Schema.Struct({ known: Schema.Boolean }))
 }
 
-/** Gives a mail about an account to another datacenter, which sends it if it has the account. `login` is a username or an e-mail address. */
+/**
+ * Gives a mail about an account to another datacenter, which sends it if it has the account. `login` is a username or
+ * an e-mail address.
+ */
 export const accountMail = {
   name: "mail",
-  request: Schema.fromJsonString(Schema.Struct({ kind: Schema.Literals(["recovery", "password-changed"]), login: Text(320), language: Text(20) })),
+  request: Schema.fromJsonString(
+    Schema.Struct({ kind: Schema.Literals(["recovery", "password-changed"]), login: Text(320), language: Text(20) })
+  ),
   answer: Schema.fromJsonString(Schema.Struct({ known: Schema.Boolean }))
 }
 
@@ -69,7 +85,9 @@ export const instance = {
   request: Schema.fromJsonString(Schema.Struct({})),
   answer: Schema.fromJsonString(Schema.Struct({
     hasOwner: Schema.Boolean,
-    settings: Schema.NullOr(Schema.Struct({ title: Saved, description: Saved, contactEmail: Saved, changedAt: Schema.Int }))
+    settings: Schema.NullOr(
+      Schema.Struct({ title: Saved, description: Saved, contactEmail: Saved, changedAt: Schema.Int })
+    )
   }))
 }
 
@@ -81,7 +99,9 @@ export const featured = {
   name: "featured",
   request: Schema.fromJsonString(Schema.Struct({ account: Id })),
   answer: Schema.fromJsonString(Schema.Struct({
-    tags: Schema.Array(Schema.Struct({ id: Id, tag: Text(200), posts: Schema.Int, lastPostAt: Schema.NullOr(Schema.Number) })).check(Schema.isMaxLength(100)),
+    tags: Schema.Array(
+      Schema.Struct({ id: Id, tag: Text(200), posts: Schema.Int, lastPostAt: Schema.NullOr(Schema.Number) })
+    ).check(Schema.isMaxLength(100)),
     people: Schema.Array(Id).check(Schema.isMaxLength(featuredPeopleMax)),
     pins: Schema.Array(Id).check(Schema.isMaxLength(100))
   }))

@@ -17,13 +17,21 @@ export interface RequestKind<Q, A> {
 }
 
 /** Describes a kind of request by the fields of request and answer. */
-export const kind = <Q extends Schema.Struct.Fields, A extends Schema.Struct.Fields>(name: string, request: Q, answer: A) =>
-  ({ name, request: Schema.fromJsonString(Schema.Struct(request)), answer: Schema.fromJsonString(Schema.Struct(answer)) })
+export const kind = <Q extends Schema.Struct.Fields, A extends Schema.Struct.Fields>(
+  name: string,
+  request: Q,
+  answer: A
+) => ({
+  name,
+  request: Schema.fromJsonString(Schema.Struct(request)),
+  answer: Schema.fromJsonString(Schema.Struct(answer))
+})
 
 const utf8 = { encode: new TextEncoder(), decode: new TextDecoder() }
 
 /** Encodes our own request or answer. It must match the schema. */
-export const encode = <T>(codec: Schema.Codec<T, string>, value: T): Uint8Array => utf8.encode.encode(Schema.encodeSync(codec)(value))
+export const encode = <T>(codec: Schema.Codec<T, string>, value: T): Uint8Array =>
+  utf8.encode.encode(Schema.encodeSync(codec)(value))
 
 /** Decodes a request or answer. Fails with a readable reason. */
 export const decode = <T>(codec: Schema.Codec<T, string>, data: Uint8Array): Effect.Effect<T, string> =>

@@ -1,4 +1,7 @@
-/** Encodes the pictures of posts. Contains the keys of their files but no URLs: each datacenter makes the URLs from the keys. */
+/**
+ * Encodes the pictures of posts. Contains the keys of their files but no URLs: each datacenter makes the URLs from the
+ * keys.
+ */
 import type { MediaId } from "@rookery/domain/ids/Ids"
 import * as Media from "@rookery/domain/media/Media"
 import * as Bytes from "./ByteCodec.ts"

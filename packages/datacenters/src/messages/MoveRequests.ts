@@ -20,19 +20,38 @@ export const create = kind("move-create", { ...move, username: Username, email: 
 export const username = kind("move-username", { ...move, username: Username }, {})
 
 /** Sends a part of a page of the person's own data (moves/OwnData.ts). The whole page is JSON. */
-export const data = kind("move-data", { ...move, table: Schema.String, offset: Schema.Int, bytes: Schema.Uint8ArrayFromBase64, isLast: Schema.Boolean }, {})
+export const data = kind(
+  "move-data",
+  { ...move, table: Schema.String, offset: Schema.Int, bytes: Schema.Uint8ArrayFromBase64, isLast: Schema.Boolean },
+  {}
+)
 
-/** Applies what other people have set for the former account to the successor (moves/References.ts). `next` is null at the end. */
-export const references = kind("move-references", { ...move, table: Schema.String, after: Schema.NullOr(Account) }, { next: Schema.NullOr(Account) })
+/**
+ * Applies what other people have set for the former account to the successor (moves/References.ts). `next` is null at
+ * the end.
+ */
+export const references = kind(
+  "move-references",
+  { ...move, table: Schema.String, after: Schema.NullOr(Account) },
+  { next: Schema.NullOr(Account) }
+)
 
 export const open = kind("move-open", move, {})
 
 /** Accept follows in advance: those of the successor by `people`, and those of `people` by the successor. */
 export const acceptFollowers = kind("move-accept-followers", { ...move, people: pageOf(Account) }, {})
-export const acceptSuccessor = kind("move-accept-successor", { ...move, people: pageOf(Account) }, { accepted: pageOf(Account) })
+export const acceptSuccessor = kind(
+  "move-accept-successor",
+  { ...move, people: pageOf(Account) },
+  { accepted: pageOf(Account) }
+)
 
 /** Lets `people` follow the successor instead of the former account. Without `isAccepted`, they may have to ask. */
-export const switchFollowers = kind("move-switch-followers", { ...move, people: pageOf(Account), isAccepted: Schema.Boolean }, {})
+export const switchFollowers = kind(
+  "move-switch-followers",
+  { ...move, people: pageOf(Account), isAccepted: Schema.Boolean },
+  {}
+)
 
 const Followee = Schema.Struct({
   id: Account,

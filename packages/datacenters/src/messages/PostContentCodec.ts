@@ -2,15 +2,15 @@
  * Encodes requests for the content of remote posts, and the owner's answers. An answer also has the replicated changes
  * that we lack. Both may end with extensions (Extensions.ts); their items are the wants and the contents.
  */
-import type { PostContent } from "../posts/PostContent.ts"
-import type { Datacenters } from "../Datacenters.ts"
-import type { ReplicatedChange } from "./ReplicatedChange.ts"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import * as ReplicationRequests from "./ReplicationRequests.ts"
+import type { Datacenters } from "../Datacenters.ts"
+import type { PostContent } from "../posts/PostContent.ts"
 import * as Bytes from "./ByteCodec.ts"
 import * as Extensions from "./Extensions.ts"
 import type * as GossipMessage from "./GossipMessage.ts"
 import * as MediaCodec from "./MediaCodec.ts"
+import type { ReplicatedChange } from "./ReplicatedChange.ts"
+import * as ReplicationRequests from "./ReplicationRequests.ts"
 import { shortened } from "./Shortened.ts"
 
 /** A requested post, and the version that the requesting datacenter has, or 0 if it does not know the post. */
@@ -20,8 +20,8 @@ export interface Want {
 }
 
 /**
- * Contents of the requested posts. `later` has the posts that did not fit. A post in neither list does not exist, or the requesting
- * datacenter may not have it.
+ * Contents of the requested posts. `later` has the posts that did not fit. A post in neither list does not exist, or
+ * the requesting datacenter may not have it.
  */
 export interface Answer {
   readonly contents: ReadonlyArray<PostContent>
@@ -74,7 +74,10 @@ export const decodeRequest = (bytes: Uint8Array): Request => {
 /** @public */
 export const decodeWants = (bytes: Uint8Array): ReadonlyArray<Want> => decodeRequest(bytes).wants
 
-export const putContent = (out: Bytes.ByteWriter, { id, language, media, mentions, spoiler, text, version }: PostContent): void => {
+export const putContent = (
+  out: Bytes.ByteWriter,
+  { id, language, media, mentions, spoiler, text, version }: PostContent
+): void => {
   Bytes.putId(out, id)
   Bytes.putNumber(out, version)
   Bytes.putText(out, text)
@@ -98,7 +101,15 @@ export const takeContent = (from: Bytes.ByteReader): PostContent => {
     id: Bytes.takeId(from) as AccountId,
     username: Bytes.takeText(from, textBytesMax)
   }))
-  return { id, version, text, spoiler, language: language === "" ? null : language, mentions, media: MediaCodec.takeAll(from) }
+  return {
+    id,
+    version,
+    text,
+    spoiler,
+    language: language === "" ? null : language,
+    mentions,
+    media: MediaCodec.takeAll(from)
+  }
 }
 
 const withShortTexts = (content: PostContent): PostContent => ({
@@ -107,7 +118,9 @@ const withShortTexts = (content: PostContent): PostContent => ({
   spoiler: shortened(content.spoiler, shortTextBytesMax)
 })
 
-/** Encodes an answer. If a content does not fit, only its id is sent, in `later`. `readsLongTexts` is from the request. */
+/**
+ * Encodes an answer. If a content does not fit, only its id is sent, in `later`. `readsLongTexts` is from the request.
+ */
 export const encodeAnswer = ({ contents, later }: Answer, readsLongTexts = false): Uint8Array => {
   const out = Bytes.writer(8 * 1024)
   const notSent: Array<PostId> = [...later]

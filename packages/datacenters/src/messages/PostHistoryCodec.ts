@@ -2,8 +2,8 @@
  * Encodes requests for the edit history of a remote post, and the owner's answers. Each view fetches the history anew;
  * there is no cache. Both may end with extensions (Extensions.ts); the items of an answer are the versions.
  */
-import type { PostEdit } from "@rookery/store/posts/PostStore"
 import type { PostId } from "@rookery/domain/ids/Ids"
+import type { PostEdit } from "@rookery/store/posts/PostStore"
 import * as Bytes from "./ByteCodec.ts"
 import * as MediaCodec from "./MediaCodec.ts"
 import { shortened } from "./Shortened.ts"
@@ -45,8 +45,8 @@ const encodeRevision = ({ at, media, poll, sensitive, spoiler, text }: PostEdit)
 }
 
 /**
- * Encodes the versions of a post, oldest first. If they do not all fit, the oldest are left out. An empty answer means that the post
- * does not exist, or that the requesting datacenter may not see it.
+ * Encodes the versions of a post, oldest first. If they do not all fit, the oldest are left out. An empty answer means
+ * that the post does not exist, or that the requesting datacenter may not see it.
  */
 export const encodeAnswer = (revisions: ReadonlyArray<PostEdit>): Uint8Array => {
   const parts: Array<Uint8Array> = []

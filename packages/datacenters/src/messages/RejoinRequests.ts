@@ -18,19 +18,28 @@ const VoteKey = Schema.Struct({ postId: Post, account: Account })
 export type VoteKey = typeof VoteKey.Type
 
 /** Fetches votes between the two datacenters. `next` is the `after` of the next request, or null at the end. */
-export const votes = kind("copy-votes", { after: Schema.NullOr(VoteKey) }, {
-  rows: Schema.Array(Schema.Struct({ ...VoteKey.fields, ballot: Schema.Int, choices: Schema.Int })),
-  next: Schema.NullOr(VoteKey)
-})
+export const votes = kind(
+  "copy-votes",
+  { after: Schema.NullOr(VoteKey) },
+  {
+    rows: Schema.Array(Schema.Struct({ ...VoteKey.fields, ballot: Schema.Int, choices: Schema.Int })),
+    next: Schema.NullOr(VoteKey)
+  }
+)
 
 /** Fetches the names of existing and deleted accounts, if the asker decides about these names. */
-export const usernames = kind("copy-usernames", { after: Schema.NullOr(Schema.String) }, {
-  rows: Schema.Array(Schema.Struct({ key: Schema.String, account: Account })),
-  next: Schema.NullOr(Schema.String)
-})
+export const usernames = kind(
+  "copy-usernames",
+  { after: Schema.NullOr(Schema.String) },
+  { rows: Schema.Array(Schema.Struct({ key: Schema.String, account: Account })), next: Schema.NullOr(Schema.String) }
+)
 
 /** Fetches the moves of accounts between the two datacenters. */
-export const moves = kind("copy-moves", { after: Schema.NullOr(Account) }, {
-  rows: Schema.Array(Schema.Struct({ former: Account, successor: Account, username: Schema.String })),
-  next: Schema.NullOr(Account)
-})
+export const moves = kind(
+  "copy-moves",
+  { after: Schema.NullOr(Account) },
+  {
+    rows: Schema.Array(Schema.Struct({ former: Account, successor: Account, username: Schema.String })),
+    next: Schema.NullOr(Account)
+  }
+)

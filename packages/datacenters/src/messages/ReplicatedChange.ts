@@ -1,10 +1,11 @@
 /**
- * Changes that datacenters replicate to each other. One datacenter owns each record; only it writes the record and raises its version.
- * A change holds the whole record, and the newest version wins. So changes may arrive in any order, and more than once.
+ * Changes that datacenters replicate to each other. One datacenter owns each record; only it writes the record and
+ * raises its version. A change holds the whole record, and the newest version wins. So changes may arrive in any order,
+ * and more than once.
  */
-import * as Datacenters from "../Datacenters.ts"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { ProfileSettings } from "@rookery/store/accounts/AccountStore"
+import * as Datacenters from "../Datacenters.ts"
 
 /** A profile. If `gone` is set, the account was deleted for ever, and only the id is left. */
 export interface ReplicatedAccount {
@@ -38,7 +39,10 @@ export interface ReplicatedAccountCounts {
   readonly lastStatusAt: number
 }
 
-/** A post without its content. `visibility` is the database's number. `editedAt` is in milliseconds since 1970, or 0 for never. */
+/**
+ * A post without its content. `visibility` is the database's number. `editedAt` is in milliseconds since 1970, or 0 for
+ * never.
+ */
 export interface ReplicatedPost {
   readonly _tag: "Post"
   readonly id: PostId
@@ -67,7 +71,10 @@ export interface ReplicatedTombstone {
   readonly deletedAt: number
 }
 
-/** Whether one account follows another; sent by the follower's owner. `asked`: the followee approves followers, and must accept first. */
+/**
+ * Whether one account follows another; sent by the follower's owner. `asked`: the followee approves followers, and must
+ * accept first.
+ */
 export interface ReplicatedFollow {
   readonly _tag: "Follow"
   readonly follower: AccountId
@@ -77,7 +84,10 @@ export interface ReplicatedFollow {
   readonly asked: boolean
 }
 
-/** The followee's answers to a follow. If there are several for one version of it, the highest number wins. The database stores the numbers. */
+/**
+ * The followee's answers to a follow. If there are several for one version of it, the highest number wins. The database
+ * stores the numbers.
+ */
 export const verdicts = { pending: 1, accepted: 2, removed: 3 } as const
 export type Verdict = (typeof verdicts)[keyof typeof verdicts]
 
@@ -107,7 +117,10 @@ export interface ReplicatedLike {
   readonly active: boolean
 }
 
-/** How often the accounts of one datacenter liked, reposted and answered a post of any datacenter. These are totals, not differences. */
+/**
+ * How often the accounts of one datacenter liked, reposted and answered a post of any datacenter. These are totals, not
+ * differences.
+ */
 export interface ReplicatedPostCounts {
   readonly _tag: "Counts"
   readonly post: PostId
@@ -148,8 +161,13 @@ export type ReplicatedChange =
   | ReplicatedPostCounts
   | ReplicatedPoll
 
-/** The ids that the sender of a change must own. If the change is for one datacenter only, `recipient` is an id that this datacenter owns. */
-const ownersOf = (change: ReplicatedChange): { readonly owned: ReadonlyArray<bigint>; readonly recipient: bigint | undefined } => {
+/**
+ * The ids that the sender of a change must own. If the change is for one datacenter only, `recipient` is an id that
+ * this datacenter owns.
+ */
+const ownersOf = (
+  change: ReplicatedChange
+): { readonly owned: ReadonlyArray<bigint>; readonly recipient: bigint | undefined } => {
   switch (change._tag) {
     case "Account":
     case "AccountCounts":
@@ -174,8 +192,15 @@ const ownersOf = (change: ReplicatedChange): { readonly owned: ReadonlyArray<big
 /** `foreign`: the sender does not own the record. `stray`: the change is for another datacenter. */
 export type OwnershipViolation = "foreign" | "stray"
 
-/** Checks whether `origin` may send this change to us; undefined if it may. Counts may be about a post of any known datacenter. */
-export const ownershipViolation = (datacenters: Datacenters.Datacenters, origin: number, change: ReplicatedChange): OwnershipViolation | undefined => {
+/**
+ * Checks whether `origin` may send this change to us; undefined if it may. Counts may be about a post of any known
+ * datacenter.
+ */
+export const ownershipViolation = (
+  datacenters: Datacenters.Datacenters,
+  origin: number,
+  change: ReplicatedChange
+): OwnershipViolation | undefined => {
   const { owned, recipient } = ownersOf(change)
   if (owned.some((id) => Datacenters.ownerOf(datacenters, id) !== origin)) return "foreign"
   if (change._tag === "Counts" && Datacenters.ownerOf(datacenters, change.post) === undefined) return "foreign"

@@ -1,13 +1,22 @@
 /** Encodes replicated changes: a byte for the kind, then the fields. A flag says whether an optional field follows. */
-import { type ReplicatedAccount, type ReplicatedChange, type ReplicatedPoll, type Verdict, verdicts } from "./ReplicatedChange.ts"
-import type { ProfileSettings } from "@rookery/store/accounts/AccountStore"
 import * as Media from "@rookery/domain/media/Media"
-import { fitted } from "./FittedProfile.ts"
+import type { ProfileSettings } from "@rookery/store/accounts/AccountStore"
 import * as Bytes from "./ByteCodec.ts"
+import { fitted } from "./FittedProfile.ts"
 import { flagsOf, takeFlags } from "./FlagCodec.ts"
+import {
+  type ReplicatedAccount,
+  type ReplicatedChange,
+  type ReplicatedPoll,
+  type Verdict,
+  verdicts
+} from "./ReplicatedChange.ts"
 import * as ReplicatedPostCodec from "./ReplicatedPostCodec.ts"
 
-/** Numbers in the messages; never reuse one. Posts with tags or pictures have their own kind, which saves a byte in all other posts. */
+/**
+ * Numbers in the messages; never reuse one. Posts with tags or pictures have their own kind, which saves a byte in all
+ * other posts.
+ */
 const kinds = {
   Account: 1,
   AccountCounts: 2,
@@ -33,11 +42,22 @@ const fieldsMax = 16
 /** Maximum options of a poll. A vote is a 32-bit number with one bit for each option. */
 const optionsMax = 31
 
-
 const putReplicatedAccount = (out: Bytes.ByteWriter, change: ReplicatedAccount): void => {
   Bytes.putId(out, change.id)
   Bytes.putNumber(out, change.version)
-  Bytes.putByte(out, flagsOf(change.locked, change.bot, change.discoverable, change.suspended, change.gone, change.avatar !== null, change.header !== null, change.settings !== undefined))
+  Bytes.putByte(
+    out,
+    flagsOf(
+      change.locked,
+      change.bot,
+      change.discoverable,
+      change.suspended,
+      change.gone,
+      change.avatar !== null,
+      change.header !== null,
+      change.settings !== undefined
+    )
+  )
   Bytes.putText(out, change.username)
   Bytes.putText(out, change.displayName)
   Bytes.putText(out, change.note)
@@ -59,8 +79,17 @@ const putSettings = (out: Bytes.ByteWriter, settings: ProfileSettings): void => 
 }
 
 const takeSettings = (from: Bytes.ByteReader): ProfileSettings => {
-  const [indexable, hideCollections, showMedia, showMediaReplies, showFeatured] = takeFlags(from, 5) as [boolean, boolean, boolean, boolean, boolean]
-  const [avatarDescription, headerDescription] = [Bytes.takeText(from, textBytesMax), Bytes.takeText(from, textBytesMax)]
+  const [indexable, hideCollections, showMedia, showMediaReplies, showFeatured] = takeFlags(from, 5) as [
+    boolean,
+    boolean,
+    boolean,
+    boolean,
+    boolean
+  ]
+  const [avatarDescription, headerDescription] = [
+    Bytes.takeText(from, textBytesMax),
+    Bytes.takeText(from, textBytesMax)
+  ]
   return { indexable, hideCollections, showMedia, showMediaReplies, showFeatured, avatarDescription, headerDescription }
 }
 
@@ -82,8 +111,16 @@ const takeKey = (from: Bytes.ByteReader): string => {
 const takeReplicatedAccount = (from: Bytes.ByteReader): ReplicatedAccount => {
   const id = Bytes.takeAccount(from)
   const version = Bytes.takeNumber(from)
-  const [locked, bot, discoverable, suspended, gone, hasAvatar, hasHeader, hasSettings] = takeFlags(from, 8) as
-    [boolean, boolean, boolean, boolean, boolean, boolean, boolean, boolean]
+  const [locked, bot, discoverable, suspended, gone, hasAvatar, hasHeader, hasSettings] = takeFlags(from, 8) as [
+    boolean,
+    boolean,
+    boolean,
+    boolean,
+    boolean,
+    boolean,
+    boolean,
+    boolean
+  ]
   return {
     _tag: "Account",
     id,
@@ -117,12 +154,28 @@ const putPoll = (out: Bytes.ByteWriter, change: ReplicatedPoll): void => {
 
 const takePoll = (from: Bytes.ByteReader): ReplicatedPoll => {
   const ids = { id: Bytes.takePost(from), author: Bytes.takeAccount(from) }
-  const numbers = { version: Bytes.takeNumber(from), expiresAt: Bytes.takeNumber(from), ballot: Bytes.takeCount(from), voters: Bytes.takeCount(from) }
+  const numbers = {
+    version: Bytes.takeNumber(from),
+    expiresAt: Bytes.takeNumber(from),
+    ballot: Bytes.takeCount(from),
+    voters: Bytes.takeCount(from)
+  }
   const [multiple, hideTotals] = takeFlags(from, 2) as [boolean, boolean]
   const count = Bytes.takeNumber(from)
   if (count > optionsMax) throw new RangeError("too many options")
-  const options = Array.from({ length: count }, () => [Bytes.takeText(from, textBytesMax), Bytes.takeCount(from)] as const)
-  return { _tag: "Poll", ...ids, ...numbers, multiple, hideTotals, options: options.map(([option]) => option), votes: options.map(([, votes]) => votes) }
+  const options = Array.from(
+    { length: count },
+    () => [Bytes.takeText(from, textBytesMax), Bytes.takeCount(from)] as const
+  )
+  return {
+    _tag: "Poll",
+    ...ids,
+    ...numbers,
+    multiple,
+    hideTotals,
+    options: options.map(([option]) => option),
+    votes: options.map(([, votes]) => votes)
+  }
 }
 
 /** A verdict of a later version outranks all of ours. It counts as `removed`, which lets the follower see nothing. */
@@ -142,7 +195,10 @@ const putNumbers = (out: Bytes.ByteWriter, ...numbers: ReadonlyArray<number>): v
 }
 
 export const put = (out: Bytes.ByteWriter, change: ReplicatedChange): void => {
-  Bytes.putByte(out, change._tag === "Post" && ReplicatedPostCodec.hasParts(change) ? kinds.PostWithParts : kinds[change._tag])
+  Bytes.putByte(
+    out,
+    change._tag === "Post" && ReplicatedPostCodec.hasParts(change) ? kinds.PostWithParts : kinds[change._tag]
+  )
   switch (change._tag) {
     case "Account":
       return putReplicatedAccount(out, fitted(change))
@@ -208,7 +264,11 @@ const takers: Readonly<Record<number, (from: Bytes.ByteReader) => ReplicatedChan
     deletedAt: Bytes.takeNumber(from)
   }),
   [kinds.Follow]: (from) => {
-    const pair = { follower: Bytes.takeAccount(from), followee: Bytes.takeAccount(from), version: Bytes.takeNumber(from) }
+    const pair = {
+      follower: Bytes.takeAccount(from),
+      followee: Bytes.takeAccount(from),
+      version: Bytes.takeNumber(from)
+    }
     const [active, asked] = takeFlags(from, 2) as [boolean, boolean]
     return { _tag: "Follow", ...pair, active, asked }
   },

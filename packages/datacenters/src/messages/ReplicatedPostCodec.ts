@@ -1,15 +1,17 @@
 /**
- * Encodes replicated posts, which have no content: ids, and a byte of flags that says which optional fields follow. Posts with tags
- * or pictures have a second part with these.
+ * Encodes replicated posts, which have no content: ids, and a byte of flags that says which optional fields follow.
+ * Posts with tags or pictures have a second part with these.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { ReplicatedPost } from "./ReplicatedChange.ts"
 import { visibilityNumber } from "@rookery/domain/posts/Post"
 import { mentionsMax, tagBytesMax, tagsMax } from "@rookery/domain/text/TextTokens"
 import * as Bytes from "./ByteCodec.ts"
 import { flagsOf, takeFlags } from "./FlagCodec.ts"
+import type { ReplicatedPost } from "./ReplicatedChange.ts"
 
-/** Stands for any visibility that a later version has stored. A higher number would overflow its two bits into `public`. */
+/**
+ * Stands for any visibility that a later version has stored. A higher number would overflow its two bits into `public`.
+ */
 const narrowest = visibilityNumber("direct")
 
 /** Whether the post needs the second part (`putParts`). */
@@ -24,7 +26,14 @@ export const put = (out: Bytes.ByteWriter, post: ReplicatedPost): void => {
   Bytes.putByte(
     out,
     Math.min(post.visibility, narrowest) << 6 |
-      flagsOf(replyTo !== null, repostOf !== null, conversation !== null, editedAt > 0, mentions.length > 0, post.sensitive)
+      flagsOf(
+        replyTo !== null,
+        repostOf !== null,
+        conversation !== null,
+        editedAt > 0,
+        mentions.length > 0,
+        post.sensitive
+      )
   )
   if (replyTo !== null) {
     Bytes.putId(out, replyTo)

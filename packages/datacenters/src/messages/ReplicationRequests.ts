@@ -1,12 +1,12 @@
 /**
- * Requests of a datacenter's runners to the owner of the data, in another datacenter. There are four kinds: digests (to compare
- * ranges of records), changes, contents (PostContentCodec.ts) and edit histories (PostHistoryCodec.ts).
+ * Requests of a datacenter's runners to the owner of the data, in another datacenter. There are four kinds: digests (to
+ * compare ranges of records), changes, contents (PostContentCodec.ts) and edit histories (PostHistoryCodec.ts).
  */
-import type { Datacenters } from "../Datacenters.ts"
-import type { ReplicatedChange } from "./ReplicatedChange.ts"
 import { Schema } from "effect"
+import type { Datacenters } from "../Datacenters.ts"
 import * as GossipMessage from "./GossipMessage.ts"
 import { Id } from "./JsonMessage.ts"
+import type { ReplicatedChange } from "./ReplicatedChange.ts"
 
 /** Names of the requests in their NATS subjects. */
 export const names = { digest: "digest", facts: "facts", content: "content", history: "history" } as const
@@ -20,8 +20,9 @@ export const changesMax = 5_000
 export const digestRowsMax = 100_000
 
 /**
- * A range of the owner's records that the requesting datacenter should have. `kind` is an index into `gossipKinds` (gossip/GossipStore.ts).
- * A later version may ask for a kind that is unknown here; its range is empty. `to` is exclusive.
+ * A range of the owner's records that the requesting datacenter should have. `kind` is an index into `gossipKinds`
+ * (gossip/GossipStore.ts). A later version may ask for a kind that is unknown here; its range is empty. `to` is
+ * exclusive.
  */
 export const Range = Schema.Struct({
   kind: Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 255 })),
@@ -32,12 +33,20 @@ export const Range = Schema.Struct({
 })
 export type Range = typeof Range.Type
 
-export const DigestRequest = Schema.fromJsonString(Schema.Struct({ ranges: Schema.Array(Range).check(Schema.isMaxLength(rangesMax)) }))
+export const DigestRequest = Schema.fromJsonString(
+  Schema.Struct({ ranges: Schema.Array(Range).check(Schema.isMaxLength(rangesMax)) })
+)
 /** The hash has 64 bits, as a decimal number. `isWhole` is false if the range has more rows than a digest reads. */
-const Digest = Schema.Struct({ count: Schema.Int, hash: Schema.String.check(Schema.isPattern(/^\d{1,20}$/)), isWhole: Schema.Boolean })
+const Digest = Schema.Struct({
+  count: Schema.Int,
+  hash: Schema.String.check(Schema.isPattern(/^\d{1,20}$/)),
+  isWhole: Schema.Boolean
+})
 
 /** One digest for each range, in order. */
-export const DigestAnswer = Schema.fromJsonString(Schema.Struct({ digests: Schema.Array(Digest).check(Schema.isMaxLength(rangesMax)) }))
+export const DigestAnswer = Schema.fromJsonString(
+  Schema.Struct({ digests: Schema.Array(Digest).check(Schema.isMaxLength(rangesMax)) })
+)
 
 const Ids = Schema.Array(Id).check(Schema.isMaxLength(idsMax))
 export const ChangesRequest = Schema.fromJsonString(Schema.Union([

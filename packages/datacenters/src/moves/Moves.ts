@@ -1,14 +1,15 @@
 /**
- * Moves an account to another datacenter (decision 178). An id tells its owner, so the person gets a new account there: the successor. It takes
- * over name, password, settings and relations. The former account keeps the posts, under another name.
+ * Moves an account to another datacenter (decision 178). An id tells its owner, so the person gets a new account there:
+ * the successor. It takes over name, password, settings and relations. The former account keeps the posts, under
+ * another name.
  */
 import { Bus } from "@rookery/bus/Bus"
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Invalidations from "@rookery/entities/Invalidations"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { type AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
-import { IdSource } from "@rookery/store/ids/IdSource"
 import { usernameKey } from "@rookery/store/accounts/AccountStorePostgres"
+import { IdSource } from "@rookery/store/ids/IdSource"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
@@ -39,7 +40,9 @@ const reportEvery = 1_000
 
 const refuse = (message: string) => new Refused({ message })
 
-/** Finds the account to move, and its successor if a move is under way. After the rename, both names lead to that move. */
+/**
+ * Finds the account to move, and its successor if a move is under way. After the rename, both names lead to that move.
+ */
 const find = Effect.fnUntraced(function*({ sql }: MoveContext, username: string) {
   const accounts = yield* AccountStore
   const named = yield* accounts.byUsername(username)
@@ -61,16 +64,26 @@ const reserveName = Effect.fnUntraced(function*(context: MoveContext, { id, user
 })
 
 /** Checks that a new move can succeed, and returns an id for the successor. Changes nothing. */
-const prepare = Effect.fnUntraced(function*(context: MoveContext, { id, username }: AccountRow, email: string | null, to: number) {
-  const { sql } = context
-  if ((yield* sql`SELECT FROM account_moves WHERE former = ${id}`).length > 0) return yield* refuse(`${username} is what an earlier move left behind, and cannot move`)
-  if ((yield* sql`SELECT FROM scheduled_posts WHERE account = ${id} AND attempt_at IS NOT NULL LIMIT 1`).length > 0) {
-    return yield* refuse(`${username} has scheduled posts, which cannot move: wait until they are published or deleted`)
+const prepare = Effect.fnUntraced(
+  function*(context: MoveContext, { id, username }: AccountRow, email: string | null, to: number) {
+    const { sql } = context
+    if ((yield* sql`SELECT FROM account_moves WHERE former = ${id}`).length > 0) {
+      return yield* refuse(`${username} is what an earlier move left behind, and cannot move`)
+    }
+    if ((yield* sql`SELECT FROM scheduled_posts WHERE account = ${id} AND attempt_at IS NOT NULL LIMIT 1`).length > 0) {
+      return yield* refuse(
+        `${username} has scheduled posts, which cannot move: wait until they are published or deleted`
+      )
+    }
+    for (const other of others(context)) {
+      if (other !== to) yield* DatacenterCalls.askPatiently(context, other, MoveRequests.prepare, { email: null })
+    }
+    const answer = yield* DatacenterCalls.askPatiently(context, to, MoveRequests.prepare, { email })
+    return answer.isEmailTaken
+      ? yield* refuse(`another account in ${nameOf(context, to)} has the e-mail address of ${username}`)
+      : answer.id
   }
-  for (const other of others(context)) if (other !== to) yield* DatacenterCalls.askPatiently(context, other, MoveRequests.prepare, { email: null })
-  const answer = yield* DatacenterCalls.askPatiently(context, to, MoveRequests.prepare, { email })
-  return answer.isEmailTaken ? yield* refuse(`another account in ${nameOf(context, to)} has the e-mail address of ${username}`) : answer.id
-})
+)
 
 /** Gives the successor everything that it needs before the person may use it. */
 const fill = Effect.fnUntraced(function*(context: MoveContext, move: Move, { report, to }: Options) {
@@ -86,8 +99,8 @@ const fill = Effect.fnUntraced(function*(context: MoveContext, move: Move, { rep
 })
 
 /**
- * Moves an account of this datacenter, or continues an interrupted move. Returns the name of the former account, or undefined if the account
- * is in the other datacenter already.
+ * Moves an account of this datacenter, or continues an interrupted move. Returns the name of the former account, or
+ * undefined if the account is in the other datacenter already.
  */
 export const run = Effect.fnUntraced(function*(context: MoveContext, options: Options) {
   const { datacenters, sql } = context
@@ -95,8 +108,14 @@ export const run = Effect.fnUntraced(function*(context: MoveContext, options: Op
   const { account, begun } = yield* find(context, options.username)
   const { username } = begun ?? account
   const owner = Datacenters.ownerOf(datacenters, begun?.successor ?? account.id)!
-  if (account.remote) return owner === to ? undefined : yield* refuse(`${username} belongs to ${nameOf(context, owner)}: run the command there`)
-  if (begun !== undefined && owner !== to) return yield* refuse(`${username} is moving to ${nameOf(context, owner)}: finish that move first`)
+  if (account.remote) {
+    return owner === to
+      ? undefined
+      : yield* refuse(`${username} belongs to ${nameOf(context, owner)}: run the command there`)
+  }
+  if (begun !== undefined && owner !== to) {
+    return yield* refuse(`${username} is moving to ${nameOf(context, owner)}: finish that move first`)
+  }
   if (account.disabledAt !== null) return yield* refuse(`${account.username} is suspended`)
 
   const email = (yield* (yield* AccountStore).credentials(account.username))?.email ?? null
@@ -105,18 +124,28 @@ export const run = Effect.fnUntraced(function*(context: MoveContext, options: Op
   const formerName = isRenamed ? account.username : options.formerName
   if (!isRenamed) yield* reserveName(context, account, formerName)
   // If two operators begin at once, the second fails here.
-  if (begun === undefined) yield* sql`INSERT INTO account_moves (former, successor, username) VALUES (${move.former}, ${move.successor}, ${username})`
+  if (begun === undefined) {
+    yield* sql`INSERT INTO account_moves (former, successor, username) VALUES (${move.former}, ${move.successor}, ${username})`
+  }
 
   yield* report(`creating the account in ${nameOf(context, to)}`)
   const { isOpen } = yield* Accounts.create.at(context, to, { ...move, username, email })
-  yield* Accounts.passUsername.at(context, Datacenters.usernameOwnerOf(datacenters, usernameKey(username)), { ...move, username })
+  yield* Accounts.passUsername.at(context, Datacenters.usernameOwnerOf(datacenters, usernameKey(username)), {
+    ...move,
+    username
+  })
   yield* Accounts.renameFormer(context, move, formerName)
   if (!isOpen) yield* fill(context, move, options)
   yield* Accounts.closeFormer(context, move, username)
 
   yield* report(`${username} can log in again; moving followers: ${account.followers}`)
   let moved = 0
-  yield* Follows.moveFollowers(context, move, to, (count) => (moved += count) % reportEvery < count ? report(`  ${moved} of ${account.followers}`) : Effect.void)
+  yield* Follows.moveFollowers(
+    context,
+    move,
+    to,
+    (count) => (moved += count) % reportEvery < count ? report(`  ${moved} of ${account.followers}`) : Effect.void
+  )
   yield* sql`UPDATE account_moves SET finished = true WHERE former = ${move.former}`
   return formerName
 })
@@ -124,10 +153,27 @@ export const run = Effect.fnUntraced(function*(context: MoveContext, options: Op
 /** Runs the steps that other datacenters ask for, until the scope closes. */
 export const serve = Effect.fnUntraced(function*({ datacenters, links }: Linked) {
   const [sql, bus, ids, { shardOf }] = yield* Effect.all([SqlClient.SqlClient, Bus, IdSource, ShardDirectory.make])
-  const context: MoveContext = { datacenters, links, sql, shardOf, announce: (message) => Invalidations.send(bus, message) }
-  for (const step of [Accounts.create, Accounts.passUsername, Accounts.open, OwnData.receive, References.step, ...Follows.steps]) yield* step.serve(context)
-  yield* DatacenterCalls.answer(context, MoveRequests.prepare, Effect.fnUntraced(function*({ email }) {
-    const holders = yield* sql`SELECT FROM accounts WHERE email = ${email}::text`
-    return { id: AccountId.make(yield* ids.mint), isEmailTaken: holders.length > 0 }
-  }))
+  const context: MoveContext = {
+    datacenters,
+    links,
+    sql,
+    shardOf,
+    announce: (message) => Invalidations.send(bus, message)
+  }
+  for (const step of [
+    Accounts.create,
+    Accounts.passUsername,
+    Accounts.open,
+    OwnData.receive,
+    References.step,
+    ...Follows.steps
+  ]) yield* step.serve(context)
+  yield* DatacenterCalls.answer(
+    context,
+    MoveRequests.prepare,
+    Effect.fnUntraced(function*({ email }) {
+      const holders = yield* sql`SELECT FROM accounts WHERE email = ${email}::text`
+      return { id: AccountId.make(yield* ids.mint), isEmailTaken: holders.length > 0 }
+    })
+  )
 })

@@ -1,4 +1,7 @@
-/** Copies a person's profile, settings and private data to the successor. Rows travel as JSON that Postgres writes and reads. */
+/**
+ * Copies a person's profile, settings and private data to the successor. Rows travel as JSON that Postgres writes and
+ * reads.
+ */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import * as MoveRequests from "../messages/MoveRequests.ts"
@@ -6,32 +9,46 @@ import * as RemoteAccounts from "../postgres/ApplyAccounts.ts"
 import * as Step from "./Step.ts"
 
 interface Table {
-  /** Selects the rows of the account `$1`. `place` is a positive number that orders them. A field `target` names another account. */
+  /**
+   * Selects the rows of the account `$1`. `place` is a positive number that orders them. A field `target` names another
+   * account.
+   */
   readonly read: string
   /** Writes the rows in the JSON text `$2` for the account `$1`. Must be safe to repeat. */
   readonly write: string
 }
 
 const rowsOf = (table: string): string => `jsonb_populate_recordset(NULL::${table}, $2::text::jsonb) WITH ORDINALITY i`
-const listed = (columns: ReadonlyArray<string>, prefix = ""): string => columns.map((column) => `, ${prefix}${column}`).join("")
+const listed = (columns: ReadonlyArray<string>, prefix = ""): string =>
+  columns.map((column) => `, ${prefix}${column}`).join("")
 
 const plain = (table: string, place: string, columns: ReadonlyArray<string>): Table => ({
   read: `SELECT ${place} AS place ${listed(columns)} FROM ${table} WHERE account = $1`,
-  write: `INSERT INTO ${table} (account ${listed(columns)}) SELECT $1 ${listed(columns)} FROM ${rowsOf(table)} ON CONFLICT DO NOTHING`
+  write: `INSERT INTO ${table} (account ${listed(columns)}) SELECT $1 ${listed(columns)} FROM ${
+    rowsOf(table)
+  } ON CONFLICT DO NOTHING`
 })
 
 const bothNumbers = { account_no: "a.no", target_no: "t.no" }
 
 /** Rows about other accounts. `numbers` has the columns with local numbers, which differ in each datacenter. */
-const aboutOthers = (table: string, place: string, columns: ReadonlyArray<string>, numbers: Readonly<Record<string, string>>): Table => ({
+const aboutOthers = (
+  table: string,
+  place: string,
+  columns: ReadonlyArray<string>,
+  numbers: Readonly<Record<string, string>>
+): Table => ({
   read: plain(table, place, ["target", ...columns]).read,
   write: `
     INSERT INTO ${table} (account, target ${listed([...Object.keys(numbers), ...columns])})
     SELECT a.id, t.id ${listed(Object.values(numbers))} ${listed(columns, "i.")}
-    FROM ${rowsOf(table)} JOIN accounts t ON t.id = i.target JOIN accounts a ON a.id = $1 ORDER BY i.ordinality ON CONFLICT DO NOTHING`
+    FROM ${
+      rowsOf(table)
+    } JOIN accounts t ON t.id = i.target JOIN accounts a ON a.id = $1 ORDER BY i.ordinality ON CONFLICT DO NOTHING`
 })
 
-const profileColumns = `password_hash, display_name, note, locked, bot, discoverable, fields, default_privacy, default_sensitive, default_language,
+const profileColumns =
+  `password_hash, display_name, note, locked, bot, discoverable, fields, default_privacy, default_sensitive, default_language,
   avatar, header, indexable, hide_collections, show_media, show_media_replies, show_featured, avatar_description, header_description, attribution_domains`
 
 const profile: Table = {
@@ -77,7 +94,13 @@ export const tables: ReadonlyMap<string, Table> = new Map(Object.entries({
   followed_tags: plain("followed_tags", "id", ["tag"]),
   featured_tags: plain("featured_tags", "id", ["tag"]),
   conversation_mutes: plain("conversation_mutes", "thread", ["thread", "created_at"]),
-  notification_policies: plain("notification_policies", "1", ["not_following", "not_followers", "new_accounts", "private_mentions", "limited_accounts"]),
+  notification_policies: plain("notification_policies", "1", [
+    "not_following",
+    "not_followers",
+    "new_accounts",
+    "private_mentions",
+    "limited_accounts"
+  ]),
   presence_hidden: plain("presence_hidden", "1", []),
   bookmarks,
   lists
@@ -91,7 +114,9 @@ const write = Effect.fnUntraced(function*(context: Step.StepContext, successor: 
   const { invalidations, sql } = context
   const table = tables.get(name)
   if (table === undefined) return yield* Effect.fail(`its version cannot store ${name}`)
-  const rows = yield* sql<{ id: AccountId }>`SELECT DISTINCT id::bigint FROM jsonb_path_query(${json}::text::jsonb, '$.**.target') id`
+  const rows = yield* sql<
+    { id: AccountId }
+  >`SELECT DISTINCT id::bigint FROM jsonb_path_query(${json}::text::jsonb, '$.**.target') id`
   const targets = rows.map(({ id }) => id)
   yield* RemoteAccounts.ensure(sql, context, targets)
   yield* sql.unsafe(table.write, [successor, json])
@@ -101,29 +126,41 @@ const write = Effect.fnUntraced(function*(context: Step.StepContext, successor: 
 })
 
 /** Collects the parts of a page, and writes it with the last one. */
-export const receive = Step.make(MoveRequests.data, Effect.fnUntraced(function*(context, part) {
-  const { sql } = context
-  if ((yield* Step.lockArrival(sql, part)).isOpen) return yield* Effect.fail("the new account is in use already")
-  if (part.offset > pageBytesMax) return yield* Effect.fail(`a page of ${part.table} is too large`)
-  const [page] = yield* sql<{ json: string | null }>`
+export const receive = Step.make(
+  MoveRequests.data,
+  Effect.fnUntraced(function*(context, part) {
+    const { sql } = context
+    if ((yield* Step.lockArrival(sql, part)).isOpen) return yield* Effect.fail("the new account is in use already")
+    if (part.offset > pageBytesMax) return yield* Effect.fail(`a page of ${part.table} is too large`)
+    const [page] = yield* sql<{ json: string | null }>`
     UPDATE account_moves SET received = substr(received, 1, ${part.offset}::int) || ${part.bytes}::bytea WHERE former = ${part.former}
     RETURNING CASE WHEN ${part.isLast} THEN convert_from(received, 'UTF8') END AS json`
-  if (page!.json !== null) yield* write(context, part.successor, part.table, page!.json)
-  return {}
-}))
+    if (page!.json !== null) yield* write(context, part.successor, part.table, page!.json)
+    return {}
+  })
+)
 
 /** Sends all tables to the datacenter `to`. */
 export const copy = Effect.fnUntraced(function*(context: Step.MoveContext, move: Step.Move, to: number) {
   for (const [table, { read }] of tables) {
     for (let after = 0n;;) {
-      const [page] = yield* context.sql.unsafe<{ json: string; last: bigint }>(`
+      const [page] = yield* context.sql.unsafe<{ json: string; last: bigint }>(
+        `
         SELECT jsonb_agg(r ORDER BY place)::text AS json, max(place)::bigint AS last
-        FROM (SELECT * FROM (${read}) r WHERE place > $2 ORDER BY place LIMIT ${MoveRequests.pageMax}) r HAVING count(*) > 0`, [move.former, after])
+        FROM (SELECT * FROM (${read}) r WHERE place > $2 ORDER BY place LIMIT ${MoveRequests.pageMax}) r HAVING count(*) > 0`,
+        [move.former, after]
+      )
       if (page === undefined) break
       const bytes = new TextEncoder().encode(page.json)
       for (let offset = 0; offset < bytes.length; offset += partBytesMax) {
         const end = offset + partBytesMax
-        yield* receive.at(context, to, { ...move, table, offset, bytes: bytes.subarray(offset, end), isLast: end >= bytes.length })
+        yield* receive.at(context, to, {
+          ...move,
+          table,
+          offset,
+          bytes: bytes.subarray(offset, end),
+          isLast: end >= bytes.length
+        })
       }
       after = page.last
     }

@@ -1,4 +1,7 @@
-/** Applies what other people have set for the former account to its successor. Nobody escapes a block or a mute by moving. */
+/**
+ * Applies what other people have set for the former account to its successor. Nobody escapes a block or a mute by
+ * moving.
+ */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { int8s } from "@rookery/store/db/Statement"
 import { reloadWindow } from "@rookery/store/timelines/WindowReload"
@@ -9,29 +12,38 @@ import * as Step from "./Step.ts"
 interface Table {
   /** The columns of the person who wrote the row, and of the account that it is about. */
   readonly columns: readonly [owner: string, target: string]
-  readonly write: (context: Step.StepContext, move: Step.Move, owners: ReadonlyArray<AccountId>) => Effect.Effect<unknown, unknown>
+  readonly write: (
+    context: Step.StepContext,
+    move: Step.Move,
+    owners: ReadonlyArray<AccountId>
+  ) => Effect.Effect<unknown, unknown>
 }
 
 /** The old row stays, since the posts of the former account do. */
 const copied = (table: string, columns: string, values: string): Table => ({
   columns: ["account", "target"],
-  write: ({ sql }, { former, successor }, owners) =>
-    sql`
-      INSERT INTO ${sql(table)} (account, target, ${sql.literal(columns)}) SELECT r.account, s.id, ${sql.literal(values)}
-      FROM ${sql(table)} r JOIN accounts s ON s.id = ${successor} WHERE r.target = ${former} AND r.account = ANY(${int8s(owners)}) ON CONFLICT DO NOTHING`
+  write: ({ sql }, { former, successor }, owners) => sql`
+      INSERT INTO ${sql(table)} (account, target, ${sql.literal(columns)}) SELECT r.account, s.id, ${
+        sql.literal(values)
+      }
+      FROM ${sql(table)} r JOIN accounts s ON s.id = ${successor} WHERE r.target = ${former} AND r.account = ANY(${
+        int8s(owners)
+      }) ON CONFLICT DO NOTHING`
 })
 
 /** Home timelines in memory must learn of the new row. */
 const hiding = ({ columns, write }: Table): Table => ({
   columns,
   write: (context, move, owners) =>
-    Effect.andThen(write(context, move, owners), context.sql`SELECT count(gossip_tell_window(id, ${move.successor}, true)) FROM unnest(${int8s(owners)}) id`)
+    Effect.andThen(
+      write(context, move, owners),
+      context.sql`SELECT count(gossip_tell_window(id, ${move.successor}, true)) FROM unnest(${int8s(owners)}) id`
+    )
 })
 
 const endorsements: Table = {
   columns: ["account", "target"],
-  write: ({ sql }, { former, successor }, owners) =>
-    sql`
+  write: ({ sql }, { former, successor }, owners) => sql`
       UPDATE endorsements r SET target = s.id, target_no = s.no FROM accounts s
       WHERE s.id = ${successor} AND r.target = ${former} AND r.account = ANY(${int8s(owners)})
         AND NOT EXISTS (SELECT FROM endorsements o WHERE o.account = r.account AND o.target = s.id)`
@@ -53,7 +65,13 @@ const listMembers: Table = {
 
 const tables: ReadonlyMap<string, Table> = new Map(Object.entries({
   blocks: hiding(copied("blocks", "account_no, target_no", "r.account_no, s.no")),
-  mutes: hiding(copied("mutes", "account_no, target_no, notifications, expires_at", "r.account_no, s.no, r.notifications, r.expires_at")),
+  mutes: hiding(
+    copied(
+      "mutes",
+      "account_no, target_no, notifications, expires_at",
+      "r.account_no, s.no, r.notifications, r.expires_at"
+    )
+  ),
   account_notes: copied("account_notes", "note", "r.note"),
   dismissed_suggestions: copied("dismissed_suggestions", "target_no", "s.no"),
   endorsements,
@@ -61,22 +79,25 @@ const tables: ReadonlyMap<string, Table> = new Map(Object.entries({
 }))
 
 /** Handles the rows of the next people of this datacenter. */
-export const step = Step.make(MoveRequests.references, Effect.fnUntraced(function*(context, request) {
-  const { invalidations, sql } = context
-  const table = tables.get(request.table)
-  if (table === undefined) return yield* Effect.fail(`its version cannot move ${request.table}`)
-  const [owner, target] = table.columns
-  const rows = yield* sql<{ account: AccountId }>`
+export const step = Step.make(
+  MoveRequests.references,
+  Effect.fnUntraced(function*(context, request) {
+    const { invalidations, sql } = context
+    const table = tables.get(request.table)
+    if (table === undefined) return yield* Effect.fail(`its version cannot move ${request.table}`)
+    const [owner, target] = table.columns
+    const rows = yield* sql<{ account: AccountId }>`
     SELECT account FROM readers WHERE account > ${request.after ?? 0n}
       AND account IN (SELECT r.${sql(owner)} FROM ${sql(request.table)} r WHERE r.${sql(target)} = ${request.former})
     ORDER BY account LIMIT ${MoveRequests.pageMax} FOR UPDATE`
-  const owners = rows.map(({ account }) => account)
-  if (owners.length > 0) {
-    yield* table.write(context, request, owners)
-    invalidations.push(Step.relationsChanged(owners))
-  }
-  return { next: owners[MoveRequests.pageMax - 1] ?? null }
-}))
+    const owners = rows.map(({ account }) => account)
+    if (owners.length > 0) {
+      yield* table.write(context, request, owners)
+      invalidations.push(Step.relationsChanged(owners))
+    }
+    return { next: owners[MoveRequests.pageMax - 1] ?? null }
+  })
+)
 
 /** Runs the step for all tables and people of one datacenter. */
 export const carryOver = Effect.fnUntraced(function*(context: Step.MoveContext, move: Step.Move, datacenter: number) {

@@ -32,7 +32,10 @@ const retriesMax = 5
 const isDeadlock = (error: unknown): boolean => SqlError.isSqlError(error) && error.reason._tag === "DeadlockError"
 
 /** Runs a transaction here, and again after a deadlock with the writes of people. */
-export const here = <A>(context: MoveContext, run: (context: StepContext) => Effect.Effect<A, unknown>): Effect.Effect<A, unknown> =>
+export const here = <A>(
+  context: MoveContext,
+  run: (context: StepContext) => Effect.Effect<A, unknown>
+): Effect.Effect<A, unknown> =>
   Effect.gen(function*() {
     const invalidations: Array<Invalidation> = []
     const result = yield* context.sql.withTransaction(run({ ...context, invalidations }))
@@ -41,20 +44,37 @@ export const here = <A>(context: MoveContext, run: (context: StepContext) => Eff
   }).pipe(Effect.retry({ while: isDeadlock, times: retriesMax }))
 
 /** Makes a step that any datacenter can run. Only the owner of the former account may ask for it. */
-export const make = <Q extends Move, A>(kind: RequestKind<Q, A>, handle: (context: StepContext, request: Q) => Effect.Effect<NoInfer<A>, unknown>) => {
+export const make = <Q extends Move, A>(
+  kind: RequestKind<Q, A>,
+  handle: (context: StepContext, request: Q) => Effect.Effect<NoInfer<A>, unknown>
+) => {
   // The successor may not be replicated yet.
   const run = (context: MoveContext, request: Q) =>
-    here(context, (step) => Effect.andThen(RemoteAccounts.ensure(step.sql, step, [request.successor]), handle(step, request)))
+    here(
+      context,
+      (step) => Effect.andThen(RemoteAccounts.ensure(step.sql, step, [request.successor]), handle(step, request))
+    )
   return {
     at: (context: MoveContext, datacenter: number, request: Q): Effect.Effect<A, unknown> =>
-      datacenter === context.datacenters.own ? run(context, request) : DatacenterCalls.askPatiently(context, datacenter, kind, request),
+      datacenter === context.datacenters.own
+        ? run(context, request)
+        : DatacenterCalls.askPatiently(context, datacenter, kind, request),
     serve: (context: MoveContext) =>
-      DatacenterCalls.answer(context, kind, (request, from) =>
-        Datacenters.ownerOf(context.datacenters, request.former) === from ? run(context, request) : Effect.fail("the account does not belong to the datacenter that asks"))
+      DatacenterCalls.answer(
+        context,
+        kind,
+        (request, from) =>
+          Datacenters.ownerOf(context.datacenters, request.former) === from
+            ? run(context, request)
+            : Effect.fail("the account does not belong to the datacenter that asks")
+      )
   }
 }
 
-/** Locks the move in the new datacenter. Fails unless this move has created the successor, so that nobody can write to another account. */
+/**
+ * Locks the move in the new datacenter. Fails unless this move has created the successor, so that nobody can write to
+ * another account.
+ */
 export const lockArrival = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, { former, successor }: Move) {
   const [row] = yield* sql<{ isOpen: boolean }>`
     SELECT m.finished AS "isOpen" FROM account_moves m JOIN accounts a ON a.id = m.successor AND NOT a.remote
@@ -62,6 +82,12 @@ export const lockArrival = Effect.fnUntraced(function*(sql: SqlClient.SqlClient,
   return row ?? (yield* Effect.fail("the new account was deleted, or does not belong to this move"))
 })
 
-export const relationsChanged = (accounts: ReadonlyArray<AccountId>): Invalidation => ({ _tag: "RelationChanged", accountIds: accounts.map(String) })
+export const relationsChanged = (accounts: ReadonlyArray<AccountId>): Invalidation => ({
+  _tag: "RelationChanged",
+  accountIds: accounts.map(String)
+})
 
-export const accountsChanged = ({ former, successor }: Move): Invalidation => ({ _tag: "AccountChanged", accountIds: [former, successor].map(String) })
+export const accountsChanged = ({ former, successor }: Move): Invalidation => ({
+  _tag: "AccountChanged",
+  accountIds: [former, successor].map(String)
+})

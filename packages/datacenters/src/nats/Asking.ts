@@ -1,14 +1,14 @@
 /**
- * Sends requests to other datacenters and answers theirs, with NATS request and reply. Requests run in the NATS account of the datacenter
- * that answers.
+ * Sends requests to other datacenters and answers theirs, with NATS request and reply. Requests run in the NATS account
+ * of the datacenter that answers.
  */
 import { type Msg, type NatsConnection, RequestError, TimeoutError } from "@nats-io/transport-node"
 import * as Breaker from "@rookery/observe/Breaker"
 import { linkRequests } from "@rookery/observe/Metrics"
 import { Effect, Option, type Scope, Semaphore } from "effect"
 import * as Answering from "../links/Answering.ts"
-import { type AskError, type AskHandler, AskRefused, LinkDown, LinkError, type LinkState } from "../links/Links.ts"
 import { asksUnderWayMax, checkKind } from "../links/LinkBounds.ts"
+import { type AskError, type AskHandler, AskRefused, LinkDown, LinkError, type LinkState } from "../links/Links.ts"
 import * as linkNames from "./LinkNames.ts"
 
 /** The first byte of an answer. After a refusal, the rest is its reason in UTF-8. */
@@ -25,7 +25,9 @@ const encode = (answer: Answering.Answer): Uint8Array => {
 
 const decode = (datacenter: string, bytes: Uint8Array): Effect.Effect<Uint8Array, AskRefused> => {
   if (bytes[0] === okByte) return Effect.succeed(bytes.slice(1))
-  const reason = bytes[0] === refusedByte ? new TextDecoder().decode(bytes.subarray(1)) : "the answer has an unknown format"
+  const reason = bytes[0] === refusedByte
+    ? new TextDecoder().decode(bytes.subarray(1))
+    : "the answer has an unknown format"
   return Effect.fail(new AskRefused({ datacenter, reason }))
 }
 
@@ -78,41 +80,43 @@ export const asker = (connection: NatsConnection, datacenter: string, state: () 
 /**
  * Answers requests from other datacenters. `connection` is in the account of this datacenter.
  *
- * It replies only to inboxes of known datacenters. Otherwise an asker could make this datacenter publish to any subject.
+ * It replies only to inboxes of known datacenters. Otherwise an asker could make this datacenter publish to any
+ * subject.
  */
-export const answering = (connection: NatsConnection, own: string, others: ReadonlyArray<string>) =>
-(kind: string, handler: AskHandler): Effect.Effect<void, LinkError, Scope.Scope> =>
-  Effect.gen(function*() {
-    yield* checkKind(kind)
-    const context = yield* Effect.context<never>()
-    const answer = Answering.bounded(handler)
-    const reply = (message: Msg): void => {
-      const from = linkNames.asker(message.reply)
-      if (from === undefined || !others.includes(from)) return
-      const send = Effect.map(answer(message.data.slice(), from), (outcome) => {
-        if (!connection.isClosed()) message.respond(encode(outcome))
+export const answering =
+  (connection: NatsConnection, own: string, others: ReadonlyArray<string>) =>
+  (kind: string, handler: AskHandler): Effect.Effect<void, LinkError, Scope.Scope> =>
+    Effect.gen(function*() {
+      yield* checkKind(kind)
+      const context = yield* Effect.context<never>()
+      const answer = Answering.bounded(handler)
+      const reply = (message: Msg): void => {
+        const from = linkNames.asker(message.reply)
+        if (from === undefined || !others.includes(from)) return
+        const send = Effect.map(answer(message.data.slice(), from), (outcome) => {
+          if (!connection.isClosed()) message.respond(encode(outcome))
+        })
+        Effect.runForkWith(context)(send)
+      }
+      const subscribe = Effect.try({
+        try: () =>
+          connection.subscribe(linkNames.question(own, kind), {
+            queue: "answering",
+            callback: (error, message) => {
+              if (error === null) reply(message)
+            }
+          }),
+        catch: (cause) => new LinkError({ reason: "questions cannot be heard", cause })
       })
-      Effect.runForkWith(context)(send)
-    }
-    const subscribe = Effect.try({
-      try: () =>
-        connection.subscribe(linkNames.question(own, kind), {
-          queue: "answering",
-          callback: (error, message) => {
-            if (error === null) reply(message)
-          }
-        }),
-      catch: (cause) => new LinkError({ reason: "questions cannot be heard", cause })
-    })
-    yield* Effect.acquireRelease(subscribe, (subscription) =>
-      Effect.sync(() => {
-        if (!connection.isClosed()) subscription.unsubscribe()
+      yield* Effect.acquireRelease(subscribe, (subscription) =>
+        Effect.sync(() => {
+          if (!connection.isClosed()) subscription.unsubscribe()
+        }))
+      yield* Effect.tryPromise({
+        try: () => connection.flush(),
+        catch: (cause) => new LinkError({ reason: "questions cannot be heard", cause })
+      }).pipe(Effect.timeoutOrElse({
+        duration: "5 seconds",
+        orElse: () => Effect.fail(new LinkError({ reason: "NATS does not answer", cause: undefined }))
       }))
-    yield* Effect.tryPromise({
-      try: () => connection.flush(),
-      catch: (cause) => new LinkError({ reason: "questions cannot be heard", cause })
-    }).pipe(Effect.timeoutOrElse({
-      duration: "5 seconds",
-      orElse: () => Effect.fail(new LinkError({ reason: "NATS does not answer", cause: undefined }))
-    }))
-  })
+    })

@@ -1,6 +1,6 @@
 /**
- * Names and permissions on the NATS servers. Each datacenter owns one account. Every server has all accounts, and leaf connections join
- * them. Only the owner's server stores the stream.
+ * Names and permissions on the NATS servers. Each datacenter owns one account. Every server has all accounts, and leaf
+ * connections join them. Only the owner's server stores the stream.
  *
  * The clients and the generator of the servers' configuration share these names.
  */
@@ -19,9 +19,12 @@ export const user = (origin: string, datacenter: string): string => `${origin}.$
 export const inboxPrefix = (datacenter: string): string => `_INBOX_${datacenter}`
 
 /** Returns the datacenter that owns this reply subject. Undefined if it is no inbox. */
-export const asker = (reply: string | undefined): string | undefined => /^_INBOX_([\w-]+)\.[\w.-]+$/.exec(reply ?? "")?.[1]
+export const asker = (reply: string | undefined): string | undefined =>
+  /^_INBOX_([\w-]+)\.[\w.-]+$/.exec(reply ?? "")?.[1]
 
-/** The consumers of one reader. There are two, since a durable consumer on NATS server 2.9 can filter only one subject. */
+/**
+ * The consumers of one reader. There are two, since a durable consumer on NATS server 2.9 can filter only one subject.
+ */
 export const consumers = (reader: string): ReadonlyArray<{ readonly name: string; readonly filter: string }> => [
   { name: `${reader}_all`, filter: toAll },
   { name: `${reader}_to`, filter: toOne(reader) }
@@ -30,7 +33,8 @@ export const consumers = (reader: string): ReadonlyArray<{ readonly name: string
 export const question = (datacenter: string, kind: string): string => `ask.${datacenter}.${kind}`
 
 /** Subject of a JetStream API call to the origin's server. It works from every datacenter. */
-export const api = (origin: string, call: string, consumer: string): string => `$JS.${origin}.API.CONSUMER.${call}.${stream}.${consumer}`
+export const api = (origin: string, call: string, consumer: string): string =>
+  `$JS.${origin}.API.CONSUMER.${call}.${stream}.${consumer}`
 
 export interface Permissions {
   readonly publish: ReadonlyArray<string>
@@ -38,8 +42,8 @@ export interface Permissions {
 }
 
 /**
- * Permissions of another datacenter in the origin's account: it may read from its own two consumers, and send requests. It cannot write to
- * the stream, create or change consumers, answer for the origin, or read answers to others.
+ * Permissions of another datacenter in the origin's account: it may read from its own two consumers, and send requests.
+ * It cannot write to the stream, create or change consumers, answer for the origin, or read answers to others.
  */
 export const readerPermissions = (origin: string, reader: string): Permissions => ({
   publish: [

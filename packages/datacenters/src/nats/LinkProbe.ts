@@ -15,7 +15,10 @@ interface ConsumerInfo {
   readonly num_ack_pending?: number
 }
 
-/** Returns the number of waiting messages. A missing consumer counts as empty, since its origin will create it again soon. */
+/**
+ * Returns the number of waiting messages. A missing consumer counts as empty, since its origin will create it again
+ * soon.
+ */
 const pendingOf = (info: ConsumerInfo): number => (info.num_pending ?? 0) + (info.num_ack_pending ?? 0)
 
 /** Starts the checks. Returns a function that returns the latest state. */
@@ -33,7 +36,9 @@ export const run = (
         linkUp.at(origin).value = connected ? 1 : 0
         linkPending.at(origin).value = pending
         if (!changed) return Effect.void
-        return Effect.logInfo(connected ? Logs.names.linkBack : Logs.names.linkLost).pipe(Effect.annotateLogs({ datacenter: origin }))
+        return Effect.logInfo(connected ? Logs.names.linkBack : Logs.names.linkLost).pipe(
+          Effect.annotateLogs({ datacenter: origin })
+        )
       })
     const ask = (consumer: string) =>
       Effect.tryPromise(async () => {

@@ -1,12 +1,12 @@
 /**
- * The links between datacenters over NATS. There is one connection to the local server for each datacenter's account, including our own.
- * Leaf connections join the servers, so this code does not know the addresses of other datacenters.
+ * The links between datacenters over NATS. There is one connection to the local server for each datacenter's account,
+ * including our own. Leaf connections join the servers, so this code does not know the addresses of other datacenters.
  */
-import { Effect, Layer, Queue, type Scope, Stream } from "effect"
-import { type IncomingMessage, LinkError, Links } from "../links/Links.ts"
-import { ackMillisDefault, checkMessages, checkQuestion, noSuchOrigin } from "../links/LinkBounds.ts"
-import * as Asking from "./Asking.ts"
 import * as Connection from "@rookery/bus/nats/Connection"
+import { Effect, Layer, Queue, type Scope, Stream } from "effect"
+import { ackMillisDefault, checkMessages, checkQuestion, noSuchOrigin } from "../links/LinkBounds.ts"
+import { type IncomingMessage, LinkError, Links } from "../links/Links.ts"
+import * as Asking from "./Asking.ts"
 import * as linkNames from "./LinkNames.ts"
 import * as LinkProbe from "./LinkProbe.ts"
 import * as OwnStream from "./OwnStream.ts"
@@ -72,9 +72,13 @@ const make = (options: LinksNatsOptions): Effect.Effect<Links["Service"], LinkEr
       ...options.stream
     })
     const peers = new Map(
-      yield* Effect.forEach(others, (origin) => Effect.map(makePeer(options, origin), (peer) => [origin, peer] as const), {
-        concurrency: "unbounded"
-      })
+      yield* Effect.forEach(
+        others,
+        (origin) => Effect.map(makePeer(options, origin), (peer) => [origin, peer] as const),
+        {
+          concurrency: "unbounded"
+        }
+      )
     )
     return {
       own,

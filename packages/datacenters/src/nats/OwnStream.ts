@@ -1,6 +1,6 @@
 /**
- * Writes to the JetStream stream of this datacenter. It creates the stream and the readers' consumers, and creates them again if they were
- * deleted.
+ * Writes to the JetStream stream of this datacenter. It creates the stream and the readers' consumers, and creates them
+ * again if they were deleted.
  */
 import {
   AckPolicy,
@@ -17,8 +17,8 @@ import { nanos, type NatsConnection, TimeoutError } from "@nats-io/transport-nod
 import * as Logs from "@rookery/observe/Logs"
 import { linkMessages } from "@rookery/observe/Metrics"
 import { Effect, Schedule, type Scope } from "effect"
-import { LinkError, type OutgoingMessage } from "../links/Links.ts"
 import { inFlightMax } from "../links/LinkBounds.ts"
+import { LinkError, type OutgoingMessage } from "../links/Links.ts"
 import * as linkNames from "./LinkNames.ts"
 
 export interface StreamOptions {
@@ -60,7 +60,10 @@ const makeStream = async (manager: JetStreamManager, options: StreamOptions): Pr
   }
 }
 
-/** Creates the consumers of one reader. Readers have no permission to create them, so none can take messages for another reader. */
+/**
+ * Creates the consumers of one reader. Readers have no permission to create them, so none can take messages for another
+ * reader.
+ */
 const makeConsumers = async (manager: JetStreamManager, reader: string, options: StreamOptions): Promise<void> => {
   for (const { filter, name } of linkNames.consumers(reader)) {
     await manager.consumers.add(linkNames.stream, {
@@ -79,8 +82,8 @@ export interface OwnStream {
 }
 
 /**
- * Creates the stream and its consumers as soon as the server allows it, and checks them regularly. `connection` is in the account of this
- * datacenter.
+ * Creates the stream and its consumers as soon as the server allows it, and checks them regularly. `connection` is in
+ * the account of this datacenter.
  */
 export const make = (
   connection: NatsConnection,

@@ -1,8 +1,10 @@
 /**
- * Decides how many messages to request from another datacenter, and when. Enough requests must be open, so that no time is lost on round
- * trips. But the reader must be able to process all messages in transit before their acknowledgement times out.
+ * Decides how many messages to request from another datacenter, and when. Enough requests must be open, so that no time
+ * is lost on round trips. But the reader must be able to process all messages in transit before their acknowledgement
+ * times out.
  *
- * Messages are small in quiet times and large after outages, so the window follows their size. Times are milliseconds of a monotonic clock.
+ * Messages are small in quiet times and large after outages, so the window follows their size. Times are milliseconds
+ * of a monotonic clock.
  */
 import { inFlightMax } from "../links/LinkBounds.ts"
 
@@ -11,7 +13,10 @@ export const holdMillis = 3_000
 /** Requests older than this no longer count as fresh, so that a new one is sent before they expire. */
 const renewMillis = holdMillis / 2
 
-/** Maximum bytes in transit, some 20,000 announcements. The window never falls below `windowMin` messages, however large they are. */
+/**
+ * Maximum bytes in transit, some 20,000 announcements. The window never falls below `windowMin` messages, however large
+ * they are.
+ */
 const inFlightBytes = 512 * 1_024
 const windowMin = 32
 
@@ -36,8 +41,8 @@ const sizeOf = ({ meanBytes }: PullWindow): number =>
   Math.min(inFlightMax, Math.max(windowMin, Math.floor(inFlightBytes / Math.max(1, meanBytes))))
 
 /**
- * Returns how many messages to request now, 0 for none. `waiting` is the number of received messages that nobody has taken. The caller must
- * send the request.
+ * Returns how many messages to request now, 0 for none. `waiting` is the number of received messages that nobody has
+ * taken. The caller must send the request.
  */
 export const nextBatchSize = (window: PullWindow, now: number, waiting: number): number => {
   window.requests = window.requests.filter(({ at, left }) => left > 0 && at + holdMillis > now)
@@ -60,7 +65,9 @@ export const arrived = (window: PullWindow, bytes: number): void => {
   if (oldest !== undefined && --oldest.left <= 0) window.requests.shift()
 }
 
-/** Records the end of requests. `isOver` means that the oldest one expired. Otherwise an error has ended all of them. */
+/**
+ * Records the end of requests. `isOver` means that the oldest one expired. Otherwise an error has ended all of them.
+ */
 export const ended = (window: PullWindow, isOver: boolean): void => {
   window.requests = isOver ? window.requests.slice(1) : []
 }

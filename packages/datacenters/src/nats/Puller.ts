@@ -1,8 +1,8 @@
 /**
  * Receives messages from one consumer of another datacenter's stream.
  *
- * It repeats requests for messages by count and by time, without knowing whether the earlier ones are still open. They may be lost with the
- * link, the server or the stream. So it continues by itself, seconds after a fault is over.
+ * It repeats requests for messages by count and by time, without knowing whether the earlier ones are still open. They
+ * may be lost with the link, the server or the stream. So it continues by itself, seconds after a fault is over.
  */
 import { createInbox, type Msg, type NatsConnection } from "@nats-io/transport-node"
 import * as Logs from "@rookery/observe/Logs"
@@ -63,7 +63,8 @@ const toIncomingMessage = (state: State, message: Msg): IncomingMessage => ({
 /** Handles a message. One without a reply subject is a status: a request ended, or cannot be answered. */
 const receive = (state: State, message: Msg): void => {
   if (message.reply === undefined || message.reply === "") {
-    // 408 means that a request expired. Otherwise the consumer, the stream or the link is missing, and the next tick asks again.
+    // 408 means that a request expired. Otherwise the consumer, the stream or the link is missing, and the next tick
+    // asks again.
     PullWindow.ended(state.window, message.headers?.code === 408)
     return
   }
@@ -73,7 +74,10 @@ const receive = (state: State, message: Msg): void => {
   request(state)
 }
 
-/** Adds messages to `arrivals` until the scope closes. The queue stays bounded, since it requests no more than the reader can take. */
+/**
+ * Adds messages to `arrivals` until the scope closes. The queue stays bounded, since it requests no more than the
+ * reader can take.
+ */
 export const run = (
   connection: NatsConnection,
   origin: string,

@@ -1,24 +1,30 @@
 /**
- * Configures a NATS server that is linked to the servers of other datacenters.
- * There is one account for the stream of each datacenter. Every other server connects to its owner with a leaf connection. Another account is for the
- * bus within the datacenter.
+ * Configures a NATS server that is linked to the servers of other datacenters. There is one account for the stream of
+ * each datacenter. Every other server connects to its owner with a leaf connection. Another account is for the bus
+ * within the datacenter.
  */
 import * as linkNames from "./LinkNames.ts"
 
-/** Passwords for the account of one datacenter, by the datacenter that logs in. Its own entry is the owner's password. */
+/**
+ * Passwords for the account of one datacenter, by the datacenter that logs in. Its own entry is the owner's password.
+ */
 export type AccountPasswords = Readonly<Record<string, string>>
 
 export interface NatsLinks {
   readonly own: string
   /** All datacenters, including its own. */
   readonly datacenters: ReadonlyArray<string>
-  /** By the datacenter that owns the account. A server gets all passwords of its own account, and only its own password for the others. */
+  /**
+   * By the datacenter that owns the account. A server gets all passwords of its own account, and only its own password
+   * for the others.
+   */
   readonly passwords: Readonly<Record<string, AccountPasswords>>
   /** Host and port where the servers of other datacenters connect. */
   readonly leafListen: string
   /**
-   * Host and port that NATS advertises to the servers of other datacenters, which try it in addition to their configured address. Use the address at
-   * which they reach this server. If each needs a different one, use an address that refuses connections.
+   * Host and port that NATS advertises to the servers of other datacenters, which try it in addition to their
+   * configured address. Use the address at which they reach this server. If each needs a different one, use an address
+   * that refuses connections.
    */
   readonly leafAdvertise: string
   /** Host and port of the leaf connection to each other datacenter. */
@@ -83,14 +89,14 @@ export const make = (links: NatsLinks, storeFolder: string): string => {
     "}",
     ...(busUser === undefined ? [] : [`no_auth_user: ${quote(busUser.user)}`]),
     // A silent connection counts as lost after two pings.
-    "ping_interval: \"5s\"",
+    'ping_interval: "5s"',
     "ping_max: 2",
     ...(tls === undefined ? [] : [tlsBlock(tls)]),
     "leafnodes {",
     `  listen: ${quote(links.leafListen)}`,
     "  reconnect: 1",
-    // Without `advertise`, the server announces `listen`, even with `no_advertise` (until 2.15). Then every second reconnect would bypass the proxy
-    // or load balancer that the others have configured.
+    // Without `advertise`, the server announces `listen`, even with `no_advertise` (until 2.15). Then every second
+    // reconnect would bypass the proxy or load balancer that the others have configured.
     `  advertise: ${quote(links.leafAdvertise)}`,
     ...(tls === undefined ? [] : [`  ${tlsBlock(tls)}`]),
     "  remotes: [",

@@ -1,18 +1,24 @@
-/** Applies changes from one datacenter in one transaction. Locks rows in the usual order: readers, authors, posts, counters. */
-import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
+/**
+ * Applies changes from one datacenter in one transaction. Locks rows in the usual order: readers, authors, posts,
+ * counters.
+ */
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { AppliedChanges } from "../gossip/GossipStore.ts"
+import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import * as Accounts from "./ApplyAccounts.ts"
 import { counts } from "./ApplyCounts.ts"
 import { edges } from "./ApplyEdges.ts"
 import { polls } from "./ApplyPolls.ts"
 import { posts } from "./ApplyPosts.ts"
-import * as LocalNotifications from "./LocalNotifications.ts"
 import * as ChangeSet from "./ChangeSet.ts"
+import * as LocalNotifications from "./LocalNotifications.ts"
 import type { Settings } from "./Settings.ts"
 
-/** First part of an advisory lock; the second is the number of the origin. Only one transaction at a time may apply changes from the same origin. */
+/**
+ * First part of an advisory lock; the second is the number of the origin. Only one transaction at a time may apply
+ * changes from the same origin.
+ */
 const applyLock = 721_503_020
 
 /** Turns the replication triggers off, since these changes must not be replicated again. */
@@ -39,7 +45,9 @@ const within = (
     // Accounts that are new here have no earlier actions to notify about.
     const fresh = new Set(missing)
     const known = reappeared.filter((id) => !fresh.has(id))
-    yield* LocalNotifications.create(sql, posted.notifiable, relations, [...new Set([...known, ...relations.unblocking])])
+    yield* LocalNotifications.create(sql, posted.notifiable, relations, [
+      ...new Set([...known, ...relations.unblocking])
+    ])
     const named = new Set(set.Account.map((change) => change.id))
     return {
       unknownOldPosts: posted.unknownOldPosts,
@@ -47,7 +55,8 @@ const within = (
       changedPosts: posted.changedPosts,
       liveEvents: posted.liveEvents,
       relationsChanged: relations.related,
-      hasOutboxRows: posted.hasOutboxRows || relations.related.length + relations.liked.length + reappeared.length + posted.notifiable.length > 0
+      hasOutboxRows: posted.hasOutboxRows ||
+        relations.related.length + relations.liked.length + reappeared.length + posted.notifiable.length > 0
     }
   })
 
@@ -57,4 +66,5 @@ export const apply = (
   origin: number,
   changes: ReadonlyArray<ReplicatedChange>,
   confirmed: boolean
-): Effect.Effect<AppliedChanges, SqlError.SqlError> => sql.withTransaction(within(sql, settings, origin, changes, confirmed))
+): Effect.Effect<AppliedChanges, SqlError.SqlError> =>
+  sql.withTransaction(within(sql, settings, origin, changes, confirmed))

@@ -1,11 +1,14 @@
-/** Copies of remote accounts. They start as nameless placeholders until the profile arrives from the datacenter that owns them. */
+/**
+ * Copies of remote accounts. They start as nameless placeholders until the profile arrives from the datacenter that
+ * owns them.
+ */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { usualSettings } from "@rookery/store/accounts/AccountStore"
-import type { ReplicatedAccountCounts, ReplicatedAccount } from "../messages/ReplicatedChange.ts"
-import { Effect } from "effect"
-import type { SqlClient, SqlError } from "effect/sql"
 import { usernameKey } from "@rookery/store/accounts/AccountStorePostgres"
 import { bools, int2s, int4s, int8s, storable, texts } from "@rookery/store/db/Statement"
+import { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import type { ReplicatedAccount, ReplicatedAccountCounts } from "../messages/ReplicatedChange.ts"
 import { fieldsOf, type Settings } from "./Settings.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
@@ -13,7 +16,10 @@ type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 /** A key that no username can have, unique for each account. */
 const placeholderKey = (id: bigint): string => `#${id}`
 
-/** Creates placeholders for unknown remote accounts and returns their ids. Unknown ids of this datacenter belong to deleted accounts. */
+/**
+ * Creates placeholders for unknown remote accounts and returns their ids. Unknown ids of this datacenter belong to
+ * deleted accounts.
+ */
 export const ensure = (
   sql: SqlClient.SqlClient,
   { shardOf }: Pick<Settings, "shardOf">,
@@ -37,8 +43,14 @@ export const ensure = (
     return made.map((row) => row.id)
   })
 
-/** Returns the username keys for the changes. If another account here has the name, the key is a placeholder, and the name is tried again later. */
-const keysOf = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Pick<ReplicatedAccount, "id" | "username" | "gone">>) =>
+/**
+ * Returns the username keys for the changes. If another account here has the name, the key is a placeholder, and the
+ * name is tried again later.
+ */
+const keysOf = (
+  sql: SqlClient.SqlClient,
+  changes: ReadonlyArray<Pick<ReplicatedAccount, "id" | "username" | "gone">>
+) =>
   Effect.map(
     sql<{ key: string; id: AccountId }>`
       SELECT username_key AS key, id FROM accounts
@@ -48,24 +60,36 @@ const keysOf = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Pick<Replicated
       return changes.map((change) => {
         const key = usernameKey(change.username)
         const holder = holders.get(key)
-        if (change.gone || key === "" || (holder !== undefined && holder !== change.id)) return placeholderKey(change.id)
+        if (change.gone || key === "" || (holder !== undefined && holder !== change.id)) {
+          return placeholderKey(change.id)
+        }
         holders.set(key, change.id)
         return key
       })
     }
   )
 
-/** Updates the copies. Returns accounts that are visible again: people must now be notified of what these did before. */
+/**
+ * Updates the copies. Returns accounts that are visible again: people must now be notified of what these did before.
+ */
 const fill = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedAccount>, keys: ReadonlyArray<string>) =>
   Effect.map(
     sql<{ id: AccountId }>`
       WITH input AS MATERIALIZED (
-        SELECT * FROM unnest(${int8s(changes.map((change) => change.id))}, ${int8s(changes.map((change) => BigInt(change.version)))},
+        SELECT * FROM unnest(${int8s(changes.map((change) => change.id))}, ${
+          int8s(changes.map((change) => BigInt(change.version)))
+        },
           ${texts(keys)}, ${texts(changes.map((change) => storable(change.username)))},
-          ${texts(changes.map((change) => storable(change.displayName)))}, ${texts(changes.map((change) => storable(change.note)))},
-          ${texts(changes.map((change) => storable(fieldsOf(change))))}, ${bools(changes.map((change) => change.locked))},
+          ${texts(changes.map((change) => storable(change.displayName)))}, ${
+            texts(changes.map((change) => storable(change.note)))
+          },
+          ${texts(changes.map((change) => storable(fieldsOf(change))))}, ${
+            bools(changes.map((change) => change.locked))
+          },
           ${bools(changes.map((change) => change.bot))}, ${bools(changes.map((change) => change.discoverable))},
-          ${bools(changes.map((change) => change.suspended || change.gone))}, ${bools(changes.map((change) => change.gone))},
+          ${bools(changes.map((change) => change.suspended || change.gone))}, ${
+            bools(changes.map((change) => change.gone))
+          },
           ${texts(changes.map((change) => change.avatar))}, ${texts(changes.map((change) => change.header))},
           ${texts(changes.map((change) => storable(JSON.stringify(change.settings ?? usualSettings))))})
         AS i (id, version, key, username, display_name, note, fields, locked, bot, discoverable, disabled, gone, avatar, header, settings)
@@ -91,7 +115,10 @@ const fill = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedAccount
 
 const unnamedMax = 100
 
-/** Assigns names that were taken when their account arrived and may be free now. This is rare, since names are reserved across datacenters. */
+/**
+ * Assigns names that were taken when their account arrived and may be free now. This is rare, since names are reserved
+ * across datacenters.
+ */
 export const assignFreeNames = (sql: SqlClient.SqlClient) =>
   Effect.gen(function*() {
     const waiting = yield* sql<{ id: AccountId; username: string }>`
@@ -101,10 +128,15 @@ export const assignFreeNames = (sql: SqlClient.SqlClient) =>
     const keys = yield* keysOf(sql, waiting.map((row) => ({ ...row, gone: false })))
     yield* sql`
       UPDATE accounts a SET username_key = i.key
-      FROM unnest(${int8s(waiting.map((row) => row.id))}, ${texts(keys)}) AS i (id, key) WHERE a.id = i.id AND a.username_key <> i.key`
+      FROM unnest(${int8s(waiting.map((row) => row.id))}, ${
+        texts(keys)
+      }) AS i (id, key) WHERE a.id = i.id AND a.username_key <> i.key`
   })
 
-export const profiles = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedAccount>): Sql<ReadonlyArray<AccountId>> =>
+export const profiles = (
+  sql: SqlClient.SqlClient,
+  changes: ReadonlyArray<ReplicatedAccount>
+): Sql<ReadonlyArray<AccountId>> =>
   Effect.gen(function*() {
     if (changes.length === 0) return []
     const reappeared = yield* fill(sql, changes, yield* keysOf(sql, changes))
@@ -116,9 +148,13 @@ export const numbers = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Replica
   changes.length === 0 ? Effect.void : Effect.asVoid(sql`
     WITH fresh AS (
       INSERT INTO account_counts AS c (account, version, followers, following, statuses, last_status_at)
-      SELECT * FROM unnest(${int8s(changes.map((change) => change.id))}, ${int8s(changes.map((change) => BigInt(change.version)))},
+      SELECT * FROM unnest(${int8s(changes.map((change) => change.id))}, ${
+        int8s(changes.map((change) => BigInt(change.version)))
+      },
         ${int4s(changes.map((change) => change.followers))}, ${int4s(changes.map((change) => change.following))},
-        ${int4s(changes.map((change) => change.statuses))}, ${int8s(changes.map((change) => BigInt(change.lastStatusAt)))}) ORDER BY 1
+        ${int4s(changes.map((change) => change.statuses))}, ${
+          int8s(changes.map((change) => BigInt(change.lastStatusAt)))
+        }) ORDER BY 1
       ON CONFLICT (account) DO UPDATE SET version = excluded.version, followers = excluded.followers,
         following = excluded.following, statuses = excluded.statuses, last_status_at = excluded.last_status_at
       WHERE c.version < excluded.version RETURNING c.*

@@ -1,8 +1,8 @@
 /** Counters of posts as another datacenter reports them. */
-import type { ReplicatedPostCounts } from "../messages/ReplicatedChange.ts"
+import { int4s, int8s } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import { int4s, int8s } from "@rookery/store/db/Statement"
+import type { ReplicatedPostCounts } from "../messages/ReplicatedChange.ts"
 
 /** Changes the total of each post by the difference from that datacenter's previous report. */
 export const counts = (
@@ -19,7 +19,9 @@ export const counts = (
         SELECT post_id FROM post_counts WHERE post_id = ANY(${ids}) ORDER BY post_id FOR NO KEY UPDATE
       ), fresh AS MATERIALIZED (
         SELECT i.*, coalesce(e.likes, 0) AS old_likes, coalesce(e.reposts, 0) AS old_reposts, coalesce(e.replies, 0) AS old_replies
-        FROM unnest(${ids}, ${int8s(changes.map((change) => BigInt(change.version)))}, ${int4s(changes.map((change) => change.likes))},
+        FROM unnest(${ids}, ${int8s(changes.map((change) => BigInt(change.version)))}, ${
+          int4s(changes.map((change) => change.likes))
+        },
           ${int4s(changes.map((change) => change.reposts))}, ${int4s(changes.map((change) => change.replies))})
           AS i (post_id, version, likes, reposts, replies)
         JOIN locked ON locked.post_id = i.post_id

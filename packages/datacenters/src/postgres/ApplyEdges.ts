@@ -1,22 +1,29 @@
 /**
- * Applies follows, follow answers, blocks and likes from other datacenters. Stores the newest record of each kind, and derives the
- * relation of each pair from them.
+ * Applies follows, follow answers, blocks and likes from other datacenters. Stores the newest record of each kind, and
+ * derives the relation of each pair from them.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { ReplicatedFollowAnswer, ReplicatedBlock, ReplicatedFollow, ReplicatedLike } from "../messages/ReplicatedChange.ts"
+import { bools, int2s, int8s } from "@rookery/store/db/Statement"
+import { notificationKind, withdrawNotifications } from "@rookery/store/notifications/NotificationWrites"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import { notificationKind, withdrawNotifications } from "@rookery/store/notifications/NotificationWrites"
-import { bools, int2s, int8s } from "@rookery/store/db/Statement"
+import type {
+  ReplicatedBlock,
+  ReplicatedFollow,
+  ReplicatedFollowAnswer,
+  ReplicatedLike
+} from "../messages/ReplicatedChange.ts"
 import type { ChangeSet } from "./ChangeSet.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
 type Pair = readonly [one: bigint, other: bigint]
 
-const pairColumns = (pairs: ReadonlyArray<Pair>) => [int8s(pairs.map(([one]) => one)), int8s(pairs.map(([, other]) => other))] as const
+const pairColumns = (pairs: ReadonlyArray<Pair>) =>
+  [int8s(pairs.map(([one]) => one)), int8s(pairs.map(([, other]) => other))] as const
 
-const versionsOf = (changes: ReadonlyArray<{ readonly version: number }>) => int8s(changes.map((change) => BigInt(change.version)))
+const versionsOf = (changes: ReadonlyArray<{ readonly version: number }>) =>
+  int8s(changes.map((change) => BigInt(change.version)))
 
 const activeOf = (changes: ReadonlyArray<{ readonly active: boolean }>) => bools(changes.map((change) => change.active))
 
@@ -34,13 +41,18 @@ const answers = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedFoll
   const [followers, followees] = pairColumns(changes.map((change) => [change.follower, change.followee]))
   return sql`
     INSERT INTO remote_follows AS r (follower, followee, answer_version, verdict)
-    SELECT * FROM unnest(${followers}, ${followees}, ${versionsOf(changes)}, ${int2s(changes.map((change) => change.verdict))}) ORDER BY 1, 2
+    SELECT * FROM unnest(${followers}, ${followees}, ${versionsOf(changes)}, ${
+      int2s(changes.map((change) => change.verdict))
+    }) ORDER BY 1, 2
     ON CONFLICT (follower, followee) DO UPDATE SET answer_version = excluded.answer_version, verdict = excluded.verdict
     WHERE (r.answer_version, r.verdict) < (excluded.answer_version, excluded.verdict)`
 }
 
 /** Stores remote blocks. Returns those that started or ended here. */
-const blocks = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedBlock>): Sql<ReadonlyArray<ReplicatedBlock>> =>
+const blocks = (
+  sql: SqlClient.SqlClient,
+  changes: ReadonlyArray<ReplicatedBlock>
+): Sql<ReadonlyArray<ReplicatedBlock>> =>
   Effect.gen(function*() {
     const [accounts, targets] = pairColumns(changes.map((change) => [change.account, change.target]))
     yield* sql`
@@ -67,8 +79,13 @@ const likes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedLike>)
         SELECT * FROM unnest(${accounts}, ${posts}, ${versionsOf(changes)}, ${activeOf(changes)}) ORDER BY 1, 2
         ON CONFLICT (account, post_id) DO UPDATE SET version = excluded.version, active = excluded.active
         WHERE r.version < excluded.version RETURNING r.account, r.post_id, r.active
-      ), ${withdrawNotifications(sql, sql`SELECT p.author, ${notificationKind.favourite}::int, c.account, c.post_id FROM changed c
-        JOIN posts p ON p.id = c.post_id WHERE NOT c.active`)}
+      ), ${
+        withdrawNotifications(
+          sql,
+          sql`SELECT p.author, ${notificationKind.favourite}::int, c.account, c.post_id FROM changed c
+        JOIN posts p ON p.id = c.post_id WHERE NOT c.active`
+        )
+      }
       SELECT account, post_id AS post FROM changed WHERE active`,
     (rows) => rows.map((row) => [row.account, row.post] as const)
   )
@@ -89,8 +106,13 @@ export interface AppliedRelations {
 const withdraw = (sql: SqlClient.SqlClient, pairs: ReadonlyArray<Pair>, what: number) => {
   const [followers, followees] = pairColumns(pairs)
   return pairs.length === 0 ? Effect.void : sql`
-    WITH ${withdrawNotifications(sql, sql`SELECT i.followee, ${what}::int, i.follower, 0::bigint
-      FROM unnest(${followers}, ${followees}) AS i (follower, followee)`)} SELECT`
+    WITH ${
+      withdrawNotifications(
+        sql,
+        sql`SELECT i.followee, ${what}::int, i.follower, 0::bigint
+      FROM unnest(${followers}, ${followees}) AS i (follower, followee)`
+      )
+    } SELECT`
 }
 
 /** Updates the relation of each pair from its records, one after the other. */
@@ -130,8 +152,11 @@ const pairsOf = (set: ChangeSet): ReadonlyArray<Pair> => {
 export const edges = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<AppliedRelations> =>
   Effect.gen(function*() {
     const pairs = pairsOf(set)
-    let settled: { followed: ReadonlyArray<Pair>; requested: ReadonlyArray<Pair>; changed: ReadonlyArray<{ follower: bigint; followee: bigint }> } =
-      { followed: [], requested: [], changed: [] }
+    let settled: {
+      followed: ReadonlyArray<Pair>
+      requested: ReadonlyArray<Pair>
+      changed: ReadonlyArray<{ follower: bigint; followee: bigint }>
+    } = { followed: [], requested: [], changed: [] }
     let changedBlocks: ReadonlyArray<ReplicatedBlock> = []
     if (pairs.length > 0) {
       yield* lock(sql, [...new Set(pairs.flat())])
@@ -141,7 +166,10 @@ export const edges = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<AppliedRela
       settled = yield* applyPairs(sql, pairs)
     }
     const liked = set.Like.length > 0 ? yield* likes(sql, set.Like) : []
-    const touched = [...settled.changed.flatMap((row) => [row.follower, row.followee]), ...changedBlocks.flatMap((change) => [change.account, change.target])]
+    const touched = [
+      ...settled.changed.flatMap((row) => [row.follower, row.followee]),
+      ...changedBlocks.flatMap((change) => [change.account, change.target])
+    ]
     return {
       followed: settled.followed,
       requested: settled.requested,

@@ -1,15 +1,22 @@
 /** Polls of other datacenters, which count the votes. Votes of this datacenter's people are stored here too. */
-import type { ReplicatedPoll } from "../messages/ReplicatedChange.ts"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { int4s, int8s, storable } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { CountedVote } from "../gossip/GossipStore.ts"
+import type { ReplicatedPoll } from "../messages/ReplicatedChange.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
 const textOf = (polls: ReadonlyArray<ReplicatedPoll>): string =>
-  JSON.stringify(polls.map((poll) => ({ ...poll, id: String(poll.id), author: String(poll.author), options: poll.options.map(storable) })))
+  JSON.stringify(
+    polls.map((poll) => ({
+      ...poll,
+      id: String(poll.id),
+      author: String(poll.author),
+      options: poll.options.map(storable)
+    }))
+  )
 
 /** Stores polls that are newer than their copies. An empty poll was removed by an edit. */
 export const polls = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPoll>): Sql<void> =>
@@ -18,7 +25,9 @@ export const polls = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Replicate
       INSERT INTO polls AS q (post_id, author, options, multiple, hide_totals, expires_at, ballot, votes, voters, version)
       SELECT i.id, i.author, i.options, i.multiple, i."hideTotals", timestamptz 'epoch' + i."expiresAt" * interval '1 millisecond', i.ballot,
         i.votes, i.voters, i.version
-      FROM jsonb_to_recordset(${textOf(changes)}::text::jsonb) AS i (id bigint, author bigint, version bigint, options text[], multiple boolean,
+      FROM jsonb_to_recordset(${
+        textOf(changes)
+      }::text::jsonb) AS i (id bigint, author bigint, version bigint, options text[], multiple boolean,
         "hideTotals" boolean, "expiresAt" float8, ballot integer, votes integer[], voters integer) ORDER BY i.id
       ON CONFLICT (post_id) DO UPDATE SET options = excluded.options, multiple = excluded.multiple, hide_totals = excluded.hide_totals,
         expires_at = excluded.expires_at, ballot = excluded.ballot, votes = excluded.votes, voters = excluded.voters, version = excluded.version,
@@ -29,9 +38,13 @@ export const polls = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Replicate
     ON CONFLICT (post_id) DO UPDATE SET polled = excluded.polled`)
 
 /** Gives the polls new versions, so that all datacenters get these totals, and returns them. */
-export const renewPolls = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) =>
-  sql<{ payload: Readonly<Record<string, unknown>> }>`
-    WITH locked AS MATERIALIZED (SELECT post_id FROM polls WHERE post_id = ANY(${int8s(ids)}) AND NOT is_remote(post_id) ORDER BY post_id FOR UPDATE)
+export const renewPolls = (
+  sql: SqlClient.SqlClient,
+  ids: ReadonlyArray<PostId>
+) => sql<{ payload: Readonly<Record<string, unknown>> }>`
+    WITH locked AS MATERIALIZED (SELECT post_id FROM polls WHERE post_id = ANY(${
+      int8s(ids)
+    }) AND NOT is_remote(post_id) ORDER BY post_id FOR UPDATE)
     UPDATE polls q SET version = nextval('gossip_versions') FROM locked WHERE q.post_id = locked.post_id RETURNING gossip_poll(q) AS payload`
 
 /** Returns for each vote whether it is new here. */

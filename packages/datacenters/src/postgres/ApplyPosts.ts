@@ -1,19 +1,22 @@
-/** Applies posts from other datacenters. New posts become rows without text, edits raise the version, and tombstones delete for good. */
-import * as Datacenters from "../Datacenters.ts"
+/**
+ * Applies posts from other datacenters. New posts become rows without text, edits raise the version, and tombstones
+ * delete for good.
+ */
 import type { PostId } from "@rookery/domain/ids/Ids"
-import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
-import * as Limits from "@rookery/domain/Limits"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import { Effect } from "effect"
-import type { SqlClient, SqlError } from "effect/sql"
+import * as Limits from "@rookery/domain/Limits"
+import { bools, int2s, int4s, int8s, texts } from "@rookery/store/db/Statement"
 import { notificationKind, withdrawNotifications } from "@rookery/store/notifications/NotificationWrites"
 import { taskKinds } from "@rookery/store/outbox/OutboxTask"
-import { deleteReferences, deleteFromConversations } from "@rookery/store/posts/PostReferences"
-import type { RemotePostEvent } from "../gossip/GossipStore.ts"
-import * as Tags from "./ApplyTags.ts"
 import { changeKinds, tagsOfChanged } from "@rookery/store/posts/PostChanges"
+import { deleteFromConversations, deleteReferences } from "@rookery/store/posts/PostReferences"
 import { unprunedMatch } from "@rookery/store/posts/PostRows"
-import { bools, int2s, int4s, int8s, texts } from "@rookery/store/db/Statement"
+import { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import * as Datacenters from "../Datacenters.ts"
+import type { RemotePostEvent } from "../gossip/GossipStore.ts"
+import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
+import * as Tags from "./ApplyTags.ts"
 import type { ChangeSet } from "./ChangeSet.ts"
 import { ageMarginMillis, type Settings } from "./Settings.ts"
 
@@ -44,18 +47,25 @@ const classify = (set: ChangeSet, standing: ReadonlyMap<PostId, number>, oldBelo
   return {
     fresh: unknownPosts.filter((change) => change.id >= oldBelow),
     unknownOld: unknownPosts.filter((change) => change.id < oldBelow).map((change) => change.id),
-    edited: set.Post.filter((change) => (standing.get(change.id) ?? 0) > 0 && change.version > standing.get(change.id)!),
+    edited: set.Post.filter((change) =>
+      (standing.get(change.id) ?? 0) > 0 && change.version > standing.get(change.id)!
+    ),
     ended: set.Tombstone.filter(isLive),
     early: set.Tombstone.filter((change) => !standing.has(change.id))
   }
 }
 
-/** Returns the version of each existing post, or 0 for a tombstone. No other transaction writes posts of this origin at the same time. */
+/**
+ * Returns the version of each existing post, or 0 for a tombstone. No other transaction writes posts of this origin at
+ * the same time.
+ */
 export const standingOf = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<ReadonlyMap<PostId, number>> => {
   const ids = [...set.Post, ...set.Tombstone].map((change) => change.id)
   return Effect.map(
     sql<{ id: PostId; version: number }>`
-      SELECT id, CASE WHEN deleted_at IS NULL THEN version ELSE 0 END AS version FROM posts WHERE id = ANY(${int8s(ids)})`,
+      SELECT id, CASE WHEN deleted_at IS NULL THEN version ELSE 0 END AS version FROM posts WHERE id = ANY(${
+        int8s(ids)
+      })`,
     (rows) => new Map(rows.map((row) => [row.id, row.version]))
   )
 }
@@ -63,27 +73,32 @@ export const standingOf = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<Readon
 /** A CTE `input` with the changes as columns. The usernames of mentioned people arrive later with the text. */
 const inputOf = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => {
   const mentions = changes.map(({ mentions }) =>
-    mentions.length === 0 ? null : JSON.stringify(mentions.map((id) => ({ id: String(id), username: "" }))))
+    mentions.length === 0 ? null : JSON.stringify(mentions.map((id) => ({ id: String(id), username: "" })))
+  )
   return sql`input AS MATERIALIZED (
     SELECT * FROM unnest(${int8s(changes.map((change) => change.id))}, ${int8s(changes.map((change) => change.author))},
       ${int4s(changes.map((change) => change.version))}, ${int2s(changes.map((change) => change.visibility))},
       ${bools(changes.map((change) => change.sensitive))}, ${int8s(changes.map((change) => change.replyTo))},
       ${int8s(changes.map((change) => change.replyToAuthor))}, ${int8s(changes.map((change) => change.repostOf))},
-      ${int8s(changes.map((change) => change.conversation))}, ${int8s(changes.map((change) => BigInt(change.editedAt)))}, ${texts(mentions)},
+      ${int8s(changes.map((change) => change.conversation))}, ${
+        int8s(changes.map((change) => BigInt(change.editedAt)))
+      }, ${texts(mentions)},
       ${bools(changes.map((change) => change.pictures))})
     AS i (id, author, version, visibility, sensitive, reply_to, reply_to_author, repost_of, conversation, edited_at, mentions, pictures)
   )`
 }
 
-/** Posts with pictures get an empty list, for the partial indexes. The pictures themselves arrive later with the text. */
+/**
+ * Posts with pictures get an empty list, for the partial indexes. The pictures themselves arrive later with the text.
+ */
 const media = "CASE WHEN i.pictures THEN '[]'::jsonb END"
 
 const editedAt = "CASE WHEN i.edited_at > 0 THEN timestamptz 'epoch' + i.edited_at * interval '1 millisecond' END"
 
 /**
- * Posts with ids below this one arrive late, and get a row in `post_changes`. Streams and the search index look for new posts only
- * `overlapMillis` back, so they might miss them.
- * Younger posts are committed in time: the overlap exceeds `clockSkewMillisMax` by more than a transaction can take.
+ * Posts with ids below this one arrive late, and get a row in `post_changes`. Streams and the search index look for new
+ * posts only `overlapMillis` back, so they might miss them. Younger posts are committed in time: the overlap exceeds
+ * `clockSkewMillisMax` by more than a transaction can take.
  */
 const lateBelow = (): bigint => Snowflake.floorAt(Date.now() - Limits.clockSkewMillisMax)
 
@@ -121,7 +136,10 @@ const insert = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>
     (rows) => rows.map((row) => row.id)
   )
 
-/** Removes direct posts from their conversations if the mentioned people changed. Creating the notifications adds them to the right ones. */
+/**
+ * Removes direct posts from their conversations if the mentioned people changed. Creating the notifications adds them
+ * to the right ones.
+ */
 const leaveConversations = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => {
   const direct = changes.filter((change) => change.visibility === 3)
   const idsIn = (column: string) => sql.literal(`jsonb_path_query_array(${column}, '$[*].id')`)
@@ -132,10 +150,11 @@ const leaveConversations = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Rep
     ), ${deleteFromConversations(sql)} SELECT`
 }
 
-const update = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) =>
-  sql`
+const update = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => sql`
     WITH ${inputOf(sql, changes)}, changed AS (
-      UPDATE posts p SET version = i.version, sensitive = i.sensitive, edited_at = ${sql.literal(editedAt)}, mentions = i.mentions::jsonb,
+      UPDATE posts p SET version = i.version, sensitive = i.sensitive, edited_at = ${
+        sql.literal(editedAt)
+      }, mentions = i.mentions::jsonb,
         media = ${sql.literal(media)}
       FROM input i WHERE ${sql.literal(unprunedMatch("p.id", "i.id"))} RETURNING p.id, p.author
     ), logged AS (
@@ -145,32 +164,50 @@ const update = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>
     SELECT author, ${taskKinds.Edited}, id, '{}', clock_timestamp() FROM changed`
 
 /** Stores mentions of this datacenter's people. If an edit removes a mention, withdraws its notification too. */
-const updateMentions = (sql: SqlClient.SqlClient, { datacenters }: Settings, changes: ReadonlyArray<ReplicatedPost>, edited: ReadonlyArray<ReplicatedPost>) =>
+const updateMentions = (
+  sql: SqlClient.SqlClient,
+  { datacenters }: Settings,
+  changes: ReadonlyArray<ReplicatedPost>,
+  edited: ReadonlyArray<ReplicatedPost>
+) =>
   Effect.gen(function*() {
     const pairs = changes.flatMap(({ id, mentions }) =>
-      mentions.filter((account) => Datacenters.isOwn(datacenters, account)).map((account) => ({ id, account })))
+      mentions.filter((account) => Datacenters.isOwn(datacenters, account)).map((account) => ({ id, account }))
+    )
     if (edited.length > 0) {
       yield* sql`
         WITH gone AS (
-          DELETE FROM post_mentions m USING unnest(${int8s(edited.map((change) => change.id))}, ${int8s(edited.map((change) => change.author))})
+          DELETE FROM post_mentions m USING unnest(${int8s(edited.map((change) => change.id))}, ${
+            int8s(edited.map((change) => change.author))
+          })
             AS i (id, author)
           WHERE m.post_id = i.id AND NOT EXISTS (
-            SELECT FROM unnest(${int8s(pairs.map((pair) => pair.account))}, ${int8s(pairs.map((pair) => pair.id))}) AS s (account, id)
+            SELECT FROM unnest(${int8s(pairs.map((pair) => pair.account))}, ${
+              int8s(pairs.map((pair) => pair.id))
+            }) AS s (account, id)
             WHERE s.id = m.post_id AND s.account = m.account)
           RETURNING m.account, m.post_id, i.author
-        ), ${withdrawNotifications(sql, sql`SELECT account, ${notificationKind.mention}::int, author, post_id FROM gone`)} SELECT`
+        ), ${
+          withdrawNotifications(sql, sql`SELECT account, ${notificationKind.mention}::int, author, post_id FROM gone`)
+        } SELECT`
     }
     if (pairs.length > 0) {
       yield* sql`
         INSERT INTO post_mentions (account, post_id)
-        SELECT * FROM unnest(${int8s(pairs.map((pair) => pair.account))}, ${int8s(pairs.map((pair) => pair.id))}) ORDER BY 1, 2
+        SELECT * FROM unnest(${int8s(pairs.map((pair) => pair.account))}, ${
+          int8s(pairs.map((pair) => pair.id))
+        }) ORDER BY 1, 2
         ON CONFLICT DO NOTHING`
     }
     return new Set(pairs.map((pair) => pair.id))
   })
 
 const columnsOf = (changes: ReadonlyArray<ReplicatedTombstone>) =>
-  [int8s(changes.map((change) => change.id)), int8s(changes.map((change) => change.author)), int8s(changes.map((change) => BigInt(change.deletedAt)))] as const
+  [
+    int8s(changes.map((change) => change.id)),
+    int8s(changes.map((change) => change.author)),
+    int8s(changes.map((change) => BigInt(change.deletedAt)))
+  ] as const
 
 /** Inserts tombstones even for unknown posts, so that an announcement that arrives later has no effect. */
 export const insertTombstones = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedTombstone>) => {
@@ -207,9 +244,16 @@ const markDeleted = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Replicated
 const oldBelowOf = (settings: Settings, confirmed: boolean): bigint =>
   confirmed ? 0n : Snowflake.floorAt(Date.now() - settings.tombstoneMillis + ageMarginMillis)
 
-export const posts = (sql: SqlClient.SqlClient, settings: Settings, set: ChangeSet, confirmed: boolean): Sql<AppliedPosts> =>
+export const posts = (
+  sql: SqlClient.SqlClient,
+  settings: Settings,
+  set: ChangeSet,
+  confirmed: boolean
+): Sql<AppliedPosts> =>
   Effect.gen(function*() {
-    if (set.Post.length + set.Tombstone.length === 0) return { unknownOldPosts: [], changedPosts: [], liveEvents: [], notifiable: [], hasOutboxRows: false }
+    if (set.Post.length + set.Tombstone.length === 0) {
+      return { unknownOldPosts: [], changedPosts: [], liveEvents: [], notifiable: [], hasOutboxRows: false }
+    }
     const sorted = classify(set, yield* standingOf(sql, set), oldBelowOf(settings, confirmed))
     const { early, edited, ended, fresh, unknownOld } = sorted
     if (early.length > 0) yield* insertTombstones(sql, early)
@@ -225,6 +269,16 @@ export const posts = (sql: SqlClient.SqlClient, settings: Settings, set: ChangeS
     const changed = [...edited, ...ended].map((change) => change.id)
     const notifiable = [...new Set([...fanned, ...mentioning, ...reposting])]
     const authors = yield* Tags.taggedAuthors(sql, [...fresh, ...edited])
-    const liveEvents = [...fresh.flatMap(Tags.eventsOf("update", isOwn, authors)), ...edited.flatMap(Tags.eventsOf("edit", isOwn, authors)), ...goneFrom]
-    return { unknownOldPosts: unknownOld, changedPosts: changed, liveEvents, notifiable, hasOutboxRows: changed.length + fanned.length > 0 }
+    const liveEvents = [
+      ...fresh.flatMap(Tags.eventsOf("update", isOwn, authors)),
+      ...edited.flatMap(Tags.eventsOf("edit", isOwn, authors)),
+      ...goneFrom
+    ]
+    return {
+      unknownOldPosts: unknownOld,
+      changedPosts: changed,
+      liveEvents,
+      notifiable,
+      hasOutboxRows: changed.length + fanned.length > 0
+    }
   })

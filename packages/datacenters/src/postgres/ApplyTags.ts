@@ -1,21 +1,26 @@
 /** Hashtags of remote posts, and the events for streams of public and hashtag timelines. */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
-import { tagKey } from "@rookery/domain/text/Letters"
 import { visibilities } from "@rookery/domain/posts/Post"
+import { tagKey } from "@rookery/domain/text/Letters"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import { int2s, int8s, storable, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { RemotePostEvent } from "../gossip/GossipStore.ts"
-import { int2s, int8s, storable, texts } from "@rookery/store/db/Statement"
+import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
 /** Deletes hashtags that an edit removed, and inserts new ones. Runs no statement if there is nothing to do. */
-export const updateTags = (sql: SqlClient.SqlClient, fresh: ReadonlyArray<ReplicatedPost>, edited: ReadonlyArray<ReplicatedPost>): Sql<void> =>
+export const updateTags = (
+  sql: SqlClient.SqlClient,
+  fresh: ReadonlyArray<ReplicatedPost>,
+  edited: ReadonlyArray<ReplicatedPost>
+): Sql<void> =>
   Effect.gen(function*() {
     const pairs = [...fresh, ...edited].flatMap(({ author, id, tags, visibility }) =>
-      tags.map((name) => ({ id, author, visibility, name: storable(name) })))
+      tags.map((name) => ({ id, author, visibility, name: storable(name) }))
+    )
     const [ids, names] = [int8s(pairs.map((pair) => pair.id)), texts(pairs.map((pair) => pair.name))]
     if (edited.length > 0) {
       yield* sql`
@@ -31,27 +36,36 @@ export const updateTags = (sql: SqlClient.SqlClient, fresh: ReadonlyArray<Replic
   })
 
 /** Returns the local numbers of the authors of posts with hashtags. Runs no statement if there are none. */
-export const taggedAuthors = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>): Sql<ReadonlyMap<AccountId, number>> => {
+export const taggedAuthors = (
+  sql: SqlClient.SqlClient,
+  changes: ReadonlyArray<ReplicatedPost>
+): Sql<ReadonlyMap<AccountId, number>> => {
   const authors = new Set(changes.filter(({ tags }) => tags.length > 0).map(({ author }) => author))
   return authors.size === 0 ? Effect.succeed(new Map()) : Effect.map(
-    sql<{ account: AccountId; no: number }>`SELECT account, no FROM authors WHERE account = ANY(${int8s([...authors])})`,
+    sql<{ account: AccountId; no: number }>`SELECT account, no FROM authors WHERE account = ANY(${
+      int8s([...authors])
+    })`,
     (rows) => new Map(rows.map((row) => [row.account, row.no]))
   )
 }
 
 /** Returns the event for open streams. Empty if the post is in no public timeline and mentions nobody here directly. */
-export const eventsOf = (
-  kind: RemotePostEvent["kind"],
-  isOwn: (id: bigint) => boolean,
-  authors: ReadonlyMap<AccountId, number>
-) => (change: ReplicatedPost): ReadonlyArray<RemotePostEvent> => {
-  const visibility = visibilities[change.visibility]!
-  // A datacenter with an earlier version may normalize hashtags in another way. For the table, a trigger does this.
-  const timelines = PublicTimelines.forPostWithTags({ ...change, visibility }, change.tags.map(tagKey))
-  const recipients = visibility === "direct" ? change.mentions.filter(isOwn) : []
-  const authorNo = change.tags.length === 0 ? undefined : authors.get(change.author)
-  return timelines.length + recipients.length === 0 ? [] : [{ id: change.id, kind, timelines, recipients, ...(authorNo === undefined ? {} : { authorNo }) }]
-}
+export const eventsOf =
+  (
+    kind: RemotePostEvent["kind"],
+    isOwn: (id: bigint) => boolean,
+    authors: ReadonlyMap<AccountId, number>
+  ) =>
+  (change: ReplicatedPost): ReadonlyArray<RemotePostEvent> => {
+    const visibility = visibilities[change.visibility]!
+    // A datacenter with an earlier version may normalize hashtags in another way. For the table, a trigger does this.
+    const timelines = PublicTimelines.forPostWithTags({ ...change, visibility }, change.tags.map(tagKey))
+    const recipients = visibility === "direct" ? change.mentions.filter(isOwn) : []
+    const authorNo = change.tags.length === 0 ? undefined : authors.get(change.author)
+    return timelines.length + recipients.length === 0
+      ? []
+      : [{ id: change.id, kind, timelines, recipients, ...(authorNo === undefined ? {} : { authorNo }) }]
+  }
 
 interface Standing {
   readonly id: PostId
@@ -65,7 +79,10 @@ interface Standing {
 }
 
 /** Returns the events for posts that are about to be deleted. */
-export const deletionEventsOf = (sql: SqlClient.SqlClient, ended: ReadonlyArray<ReplicatedTombstone>): Sql<ReadonlyArray<RemotePostEvent>> =>
+export const deletionEventsOf = (
+  sql: SqlClient.SqlClient,
+  ended: ReadonlyArray<ReplicatedTombstone>
+): Sql<ReadonlyArray<RemotePostEvent>> =>
   ended.length === 0 ? Effect.succeed([]) : Effect.map(
     sql<Standing>`
       SELECT id, author, author_no AS "authorNo", visibility, reply_to AS "replyTo", reply_to_author AS "replyToAuthor", repost_of AS "repostOf",
@@ -73,7 +90,18 @@ export const deletionEventsOf = (sql: SqlClient.SqlClient, ended: ReadonlyArray<
       FROM posts p WHERE id = ANY(${int8s(ended.map((change) => change.id))}) AND visibility = 0`,
     (rows) =>
       rows.flatMap((row) => {
-        const timelines = PublicTimelines.forPostWithTags({ ...row, visibility: visibilities[row.visibility]! }, row.tags ?? [])
-        return timelines.length === 0 ? [] : [{ id: row.id, kind: "delete" as const, timelines, recipients: [], ...(row.tags === null ? {} : { authorNo: row.authorNo }) }]
+        const timelines = PublicTimelines.forPostWithTags(
+          { ...row, visibility: visibilities[row.visibility]! },
+          row.tags ?? []
+        )
+        return timelines.length === 0
+          ? []
+          : [{
+            id: row.id,
+            kind: "delete" as const,
+            timelines,
+            recipients: [],
+            ...(row.tags === null ? {} : { authorNo: row.authorNo })
+          }]
       })
   )

@@ -1,15 +1,18 @@
-/** Groups the changes of a message by kind. Keeps only the newest change of each record, since statements accept each record once. */
+/**
+ * Groups the changes of a message by kind. Keeps only the newest change of each record, since statements accept each
+ * record once.
+ */
 import type {
-  ReplicatedAccountCounts,
   ReplicatedAccount,
-  ReplicatedFollowAnswer,
+  ReplicatedAccountCounts,
   ReplicatedBlock,
-  ReplicatedPostCounts,
-  ReplicatedFollow,
   ReplicatedChange,
+  ReplicatedFollow,
+  ReplicatedFollowAnswer,
   ReplicatedLike,
   ReplicatedPoll,
   ReplicatedPost,
+  ReplicatedPostCounts,
   ReplicatedTombstone
 } from "../messages/ReplicatedChange.ts"
 
@@ -28,7 +31,11 @@ export interface ChangeSet {
 
 type OfTag<T extends ReplicatedChange["_tag"]> = Extract<ReplicatedChange, { readonly _tag: T }>
 
-const newestOf = <A>(changes: ReadonlyArray<A>, keyOf: (change: A) => unknown, rankOf: (change: A) => number): ReadonlyArray<A> => {
+const newestOf = <A>(
+  changes: ReadonlyArray<A>,
+  keyOf: (change: A) => unknown,
+  rankOf: (change: A) => number
+): ReadonlyArray<A> => {
   const newest = new Map<unknown, A>()
   for (const change of changes) {
     const key = keyOf(change)
@@ -45,7 +52,8 @@ const answerRank = (change: ReplicatedFollowAnswer): number => change.version * 
 
 export const make = (changes: ReadonlyArray<ReplicatedChange>): ChangeSet => {
   const groups = Map.groupBy(changes, (change) => change._tag)
-  const of = <T extends ReplicatedChange["_tag"]>(tag: T): ReadonlyArray<OfTag<T>> => (groups.get(tag) ?? []) as Array<OfTag<T>>
+  const of = <T extends ReplicatedChange["_tag"]>(tag: T): ReadonlyArray<OfTag<T>> =>
+    (groups.get(tag) ?? []) as Array<OfTag<T>>
   const tombstones = newestOf(of("Tombstone"), (change) => change.id, (change) => -change.deletedAt)
   const ended = new Set(tombstones.map((change) => change.id))
   const pair = (change: ReplicatedFollow | ReplicatedFollowAnswer): string => `${change.follower} ${change.followee}`

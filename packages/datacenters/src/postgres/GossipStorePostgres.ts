@@ -1,18 +1,18 @@
 /** Replication between datacenters in Postgres. */
-import type { Datacenters } from "../Datacenters.ts"
-import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { removeVotes } from "@rookery/store/accounts/AccountRemoval"
+import { int2s, int8s, operation, storable, texts } from "@rookery/store/db/Statement"
+import { removeReposts } from "@rookery/store/posts/PostChanges"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
-import { GossipStore, type RefusedMessage, refusedBytesMax } from "../gossip/GossipStore.ts"
-import { removeVotes } from "@rookery/store/accounts/AccountRemoval"
-import { removeReposts } from "@rookery/store/posts/PostChanges"
-import { int2s, int8s, operation, storable, texts } from "@rookery/store/db/Statement"
+import type { Datacenters } from "../Datacenters.ts"
+import { GossipStore, refusedBytesMax, type RefusedMessage } from "../gossip/GossipStore.ts"
+import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import { apply } from "./Apply.ts"
+import { renewPolls, saveVotes } from "./ApplyPolls.ts"
 import * as Outgoing from "./Outgoing.ts"
 import * as Repair from "./Repair.ts"
 import { addTexts, postsWithoutText } from "./SearchRemoteText.ts"
-import { renewPolls, saveVotes } from "./ApplyPolls.ts"
 import { changeOf, pollKind, type Settings } from "./Settings.ts"
 
 /** Maximum number of saved refused messages. */
@@ -65,32 +65,47 @@ const sweep = (sql: SqlClient.SqlClient, { tombstoneMillis }: Settings) =>
   }))
 
 const enableOn = (sql: SqlClient.SqlClient, { machineOwners, names, own }: Datacenters) =>
-  operation("GossipStore.enable", Effect.asVoid(sql`SELECT gossip_enable(${texts(names)}, ${own}::smallint, ${int2s([...machineOwners])})`))
+  operation(
+    "GossipStore.enable",
+    Effect.asVoid(sql`SELECT gossip_enable(${texts(names)}, ${own}::smallint, ${int2s([...machineOwners])})`)
+  )
 
 /** Same as `GossipStore.enable`, for the migration command. */
-export const enable = (datacenters: Datacenters) => Effect.flatMap(SqlClient.SqlClient, (sql) => enableOn(sql, datacenters))
+export const enable = (datacenters: Datacenters) =>
+  Effect.flatMap(SqlClient.SqlClient, (sql) => enableOn(sql, datacenters))
 
 const repostsPerStep = 1_000
 
 /**
- * Deletes this datacenter's reposts of posts that were deleted in another one. These deletions must be replicated, so they run
- * outside the transaction that turns replication off. If a crash prevents them, the repeated message or the sweep makes up for it.
+ * Deletes this datacenter's reposts of posts that were deleted in another one. These deletions must be replicated, so
+ * they run outside the transaction that turns replication off. If a crash prevents them, the repeated message or the
+ * sweep makes up for it.
  */
 const removeRepostsOfDeleted = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedChange>) =>
   Effect.gen(function*() {
     const ended = changes.flatMap((change) => change._tag === "Tombstone" ? [change.id] : [])
     if (ended.length === 0) return
     const reposted = yield* sql<{ id: PostId }>`
-      SELECT DISTINCT post_id AS id FROM reposts WHERE post_id = ANY(${int8s(ended)}) AND NOT is_remote(account) ORDER BY 1`
+      SELECT DISTINCT post_id AS id FROM reposts WHERE post_id = ANY(${
+        int8s(ended)
+      }) AND NOT is_remote(account) ORDER BY 1`
     for (const { id } of reposted) {
-      yield* Effect.repeat(sql.withTransaction(removeReposts(sql, id, repostsPerStep)), { while: (removed) => removed === repostsPerStep })
+      yield* Effect.repeat(sql.withTransaction(removeReposts(sql, id, repostsPerStep)), {
+        while: (removed) => removed === repostsPerStep
+      })
     }
   })
 
-/** Removes the votes of accounts that another datacenter deleted. Replication must be on, as above, to send the new totals of our polls. */
+/**
+ * Removes the votes of accounts that another datacenter deleted. Replication must be on, as above, to send the new
+ * totals of our polls.
+ */
 const removeVotesOfGone = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedChange>) =>
-  Effect.forEach(changes.filter((change) => change._tag === "Account").filter(({ gone }) => gone), ({ id }) =>
-    Effect.repeat(removeVotes(sql, id), { while: (removed) => removed > 0 }), { discard: true })
+  Effect.forEach(
+    changes.filter((change) => change._tag === "Account").filter(({ gone }) => gone),
+    ({ id }) => Effect.repeat(removeVotes(sql, id), { while: (removed) => removed > 0 }),
+    { discard: true }
+  )
 
 const make = (settings: Settings) =>
   Effect.map(SqlClient.SqlClient, (sql): GossipStore["Service"] => {
@@ -98,13 +113,21 @@ const make = (settings: Settings) =>
     const refused = makeRefused(sql)
     return {
       enable: enableOn(sql, datacenters),
-      replicateCounts: (limit) => operation("GossipStore.replicateCounts", Outgoing.replicateCounts(sql, settings, limit)),
-      nextBatches: (limit, batchesMax) => operation("GossipStore.nextBatches", Outgoing.nextBatches(sql, limit, batchesMax)),
-      acknowledgeBatches: (batches) => operation("GossipStore.acknowledgeBatches", Outgoing.acknowledgeBatches(sql, batches)),
+      replicateCounts: (limit) =>
+        operation("GossipStore.replicateCounts", Outgoing.replicateCounts(sql, settings, limit)),
+      nextBatches: (limit, batchesMax) =>
+        operation("GossipStore.nextBatches", Outgoing.nextBatches(sql, limit, batchesMax)),
+      acknowledgeBatches: (batches) =>
+        operation("GossipStore.acknowledgeBatches", Outgoing.acknowledgeBatches(sql, batches)),
       backlog: operation("GossipStore.backlog", Outgoing.backlog(sql)),
       apply: (origin, changes, confirmed = false) =>
-        operation("GossipStore.apply", Effect.tap(apply(sql, settings, origin, changes, confirmed), () =>
-          Effect.andThen(removeRepostsOfDeleted(sql, changes), removeVotesOfGone(sql, changes)))),
+        operation(
+          "GossipStore.apply",
+          Effect.tap(
+            apply(sql, settings, origin, changes, confirmed),
+            () => Effect.andThen(removeRepostsOfDeleted(sql, changes), removeVotesOfGone(sql, changes))
+          )
+        ),
       placeholders: (after, limit) => operation("GossipStore.placeholders", placeholders(sql, after, limit)),
       saveRefused: (origin, reason, data) => operation("GossipStore.saveRefused", refused.keep(origin, reason, data)),
       refusedMessages: (limit) => operation("GossipStore.refusedMessages", refused.list(limit)),
@@ -114,9 +137,13 @@ const make = (settings: Settings) =>
       postsOf: (ids, asker) => operation("GossipStore.postsOf", Repair.postsOf(sql, ids, asker)),
       accountsOf: (ids) => operation("GossipStore.accountsOf", Repair.accountsOf(sql, ids)),
       renewPolls: (ids) =>
-        operation("GossipStore.renewPolls", Effect.map(renewPolls(sql, ids), (rows) => rows.map(({ payload }) => changeOf({ kind: pollKind, payload })))),
+        operation(
+          "GossipStore.renewPolls",
+          Effect.map(renewPolls(sql, ids), (rows) => rows.map(({ payload }) => changeOf({ kind: pollKind, payload })))
+        ),
       saveVotes: (votes) => operation("GossipStore.saveVotes", saveVotes(sql, votes)),
-      postsWithoutText: (datacenter, since, limit) => operation("GossipStore.postsWithoutText", postsWithoutText(sql, datacenter, since, limit)),
+      postsWithoutText: (datacenter, since, limit) =>
+        operation("GossipStore.postsWithoutText", postsWithoutText(sql, datacenter, since, limit)),
       addTexts: (contents, unknown) => operation("GossipStore.addTexts", addTexts(sql, contents, unknown)),
       sweep: operation("GossipStore.sweep", sweep(sql, settings))
     }

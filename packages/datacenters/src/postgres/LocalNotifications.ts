@@ -1,15 +1,15 @@
 /**
- * Notifies people here of what remote accounts did, in the transaction that applies it. The rules are the same as for local
- * accounts.
- * Unknown, suspended and blocked accounts cause no notifications. When that ends, their earlier actions are checked again.
+ * Notifies people here of what remote accounts did, in the transaction that applies it. The rules are the same as for
+ * local accounts. Unknown, suspended and blocked accounts cause no notifications. When that ends, their earlier actions
+ * are checked again.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import { Effect } from "effect"
-import type { SqlClient, SqlError, Statement } from "effect/sql"
-import { notificationKind, insertNotifications } from "@rookery/store/notifications/NotificationWrites"
+import { int8s } from "@rookery/store/db/Statement"
+import { insertNotifications, notificationKind } from "@rookery/store/notifications/NotificationWrites"
 import { notifyNamedPeople, notifySubscribers } from "@rookery/store/posts/PostPublish"
 import { insertConversations } from "@rookery/store/posts/PublishMentionsAndTags"
-import { int8s } from "@rookery/store/db/Statement"
+import { Effect } from "effect"
+import type { SqlClient, SqlError, Statement } from "effect/sql"
 import type { AppliedRelations } from "./ApplyEdges.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
@@ -18,8 +18,7 @@ const pairs = (list: ReadonlyArray<readonly [bigint, bigint]>) =>
   [int8s(list.map(([one]) => one)), int8s(list.map(([, other]) => other))] as const
 
 /** The CTEs of the publishing statement, for posts that exist already. */
-const acceptedOf = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>): Statement.Fragment =>
-  sql`
+const acceptedOf = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>): Statement.Fragment => sql`
     accepted AS MATERIALIZED (
       SELECT p.id, p.author, p.visibility, p.mentions, p.repost_of AS wrapped, p.reply_to AS answered,
         p.reply_to_author AS answered_author, p.conversation AS thread
@@ -28,10 +27,14 @@ const acceptedOf = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>): Sta
       SELECT a.id AS post_id, (m->>'id')::bigint AS account FROM accepted a, jsonb_array_elements(a.mentions) m
     ), ${insertConversations(sql)}`
 
-/** Notifies the people that the posts concern. With `fresh`, also notifies those who subscribed to the author's posts. */
+/**
+ * Notifies the people that the posts concern. With `fresh`, also notifies those who subscribed to the author's posts.
+ */
 const ofPosts = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>, fresh: boolean) => {
   const notified = fresh ? sql`${notifyNamedPeople(sql)} UNION ALL ${notifySubscribers(sql)}` : notifyNamedPeople(sql)
-  return posts.length === 0 ? Effect.void : sql`WITH ${acceptedOf(sql, posts)}, ${insertNotifications(sql, notified)} SELECT`
+  return posts.length === 0
+    ? Effect.void
+    : sql`WITH ${acceptedOf(sql, posts)}, ${insertNotifications(sql, notified)} SELECT`
 }
 
 const favourites = (sql: SqlClient.SqlClient) =>
@@ -43,14 +46,21 @@ const ofPairs = (sql: SqlClient.SqlClient, { followed, liked, requested }: Appli
   const [likers, posts] = pairs(liked)
   if (followed.length + requested.length + liked.length === 0) return Effect.void
   return sql`
-    WITH i AS MATERIALIZED (SELECT * FROM unnest(${likers}, ${posts}) AS l (account, post_id)), ${insertNotifications(sql, sql`
+    WITH i AS MATERIALIZED (SELECT * FROM unnest(${likers}, ${posts}) AS l (account, post_id)), ${
+      insertNotifications(
+        sql,
+        sql`
       SELECT followee, ${notificationKind.follow}::int, follower, 0::bigint, false FROM unnest(${followers}, ${followees}) AS f (follower, followee)
       UNION ALL
       SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint, false FROM unnest(${askers}, ${asked}) AS q (account, target)
-      UNION ALL ${favourites(sql)}`)} SELECT`
+      UNION ALL ${favourites(sql)}`
+      )
+    } SELECT`
 }
 
-/** Maximum number of an account's posts, and of its relations and likes, that are checked again. The latest come first. */
+/**
+ * Maximum number of an account's posts, and of its relations and likes, that are checked again. The latest come first.
+ */
 const againMax = 1_000
 
 const notifyAgain = (sql: SqlClient.SqlClient, account: AccountId): Sql<void> =>
@@ -62,13 +72,18 @@ const notifyAgain = (sql: SqlClient.SqlClient, account: AccountId): Sql<void> =>
     yield* sql`
       WITH i AS MATERIALIZED (
         SELECT account, post_id FROM remote_likes WHERE account = ${account} AND active ORDER BY post_id DESC LIMIT ${againMax}
-      ), ${insertNotifications(sql, sql`
+      ), ${
+        insertNotifications(
+          sql,
+          sql`
         (SELECT followee, ${notificationKind.follow}::int, follower, 0::bigint, false FROM follows
           WHERE follower = ${account} AND active ORDER BY follows.id DESC LIMIT ${againMax})
         UNION ALL
         (SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint, false FROM follow_requests
           WHERE account = ${account} LIMIT ${againMax})
-        UNION ALL ${favourites(sql)}`)} SELECT`
+        UNION ALL ${favourites(sql)}`
+        )
+      } SELECT`
   })
 
 export const create = (

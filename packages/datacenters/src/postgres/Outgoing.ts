@@ -1,20 +1,21 @@
-/** Outgoing changes in numbered batches. Changed counters are collected and become outgoing changes from time to time. */
+/**
+ * Outgoing changes in numbered batches. Changed counters are collected and become outgoing changes from time to time.
+ */
 import type { PostId } from "@rookery/domain/ids/Ids"
+import { int8s } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { batchChangesMax, type GossipBatch } from "../gossip/GossipStore.ts"
-import { int8s } from "@rookery/store/db/Statement"
 import { renewPolls } from "./ApplyPolls.ts"
 import { changeOf, lastKind, type Settings, type StoredChange } from "./Settings.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
 /**
- * Puts free rows into batches, separately for each destination and in id order. Rows are selected by state, since transactions
- * commit late: a lower id that appears later belongs to a later batch.
+ * Puts free rows into batches, separately for each destination and in id order. Rows are selected by state, since
+ * transactions commit late: a lower id that appears later belongs to a later batch.
  */
-const fill = (sql: SqlClient.SqlClient, limit: number) =>
-  sql`
+const fill = (sql: SqlClient.SqlClient, limit: number) => sql`
     WITH free AS MATERIALIZED (
       SELECT id, destination FROM gossip_outbox WHERE batch IS NULL AND kind <= ${lastKind}::int
       ORDER BY id LIMIT ${limit} FOR UPDATE SKIP LOCKED
@@ -45,11 +46,18 @@ const unshipped = (sql: SqlClient.SqlClient, batchesMax: number): Sql<ReadonlyAr
       SELECT w.id AS batch, w.destination, o.kind, o.payload FROM waiting w JOIN gossip_outbox o ON o.batch = w.id
       ORDER BY o.batch, o.id`,
     (rows) =>
-      Array.from(Map.groupBy(rows, (row) => row.batch), ([id, own]) => ({ id, destination: own[0]!.destination, changes: own.map(changeOf) }))
+      Array.from(Map.groupBy(rows, (row) => row.batch), ([id, own]) => ({
+        id,
+        destination: own[0]!.destination,
+        changes: own.map(changeOf)
+      }))
   )
 
-export const nextBatches = (sql: SqlClient.SqlClient, limit: number, batchesMax: number): Sql<ReadonlyArray<GossipBatch>> =>
-  Effect.andThen(fill(sql, limit), unshipped(sql, batchesMax))
+export const nextBatches = (
+  sql: SqlClient.SqlClient,
+  limit: number,
+  batchesMax: number
+): Sql<ReadonlyArray<GossipBatch>> => Effect.andThen(fill(sql, limit), unshipped(sql, batchesMax))
 
 export const acknowledgeBatches = (sql: SqlClient.SqlClient, batches: ReadonlyArray<bigint>): Sql<void> =>
   batches.length === 0 ? Effect.void : Effect.asVoid(sql`
@@ -65,7 +73,9 @@ export const backlog = (sql: SqlClient.SqlClient) =>
     ([row]) => ({ rows: Number(row!.rows), oldestMillis: row!.oldestMillis })
   )
 
-/** Locks the rows before it deletes their marks. A concurrent change waits for the lock and then marks the row again. */
+/**
+ * Locks the rows before it deletes their marks. A concurrent change waits for the lock and then marks the row again.
+ */
 const postCounts = (sql: SqlClient.SqlClient, own: number, limit: number): Sql<number> =>
   sql.withTransaction(Effect.gen(function*() {
     const marks = yield* sql<{ key: bigint }>`

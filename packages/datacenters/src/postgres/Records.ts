@@ -1,6 +1,6 @@
 /** Records that can be compared with another datacenter. Each has a key and a number for its state. */
-import type { SqlClient, Statement } from "effect/sql"
 import { partsOf } from "@rookery/store/db/migrations/gossip/facts"
+import type { SqlClient, Statement } from "effect/sql"
 import type { GossipKind, GossipRange } from "../gossip/GossipStore.ts"
 
 /** How to find the records of a kind, and how to turn them into changes. */
@@ -9,62 +9,94 @@ interface Source {
   readonly kind: string
   readonly payload: string
   /**
-   * Selects all rows of the range, so that a limit bounds the work. Each has `key`, `other`, `state`, and `asked`: whether the
-   * comparison includes it. The row `r` has the columns for the change.
+   * Selects all rows of the range, so that a limit bounds the work. Each has `key`, `other`, `state`, and `asked`:
+   * whether the comparison includes it. The row `r` has the columns for the change.
    */
   readonly rows: (sql: SqlClient.SqlClient, range: GossipRange) => Statement.Fragment
 }
 
-const postPayload = `CASE WHEN r.deleted_at IS NULL THEN gossip_post(r.id, r.author, r.version, r.visibility, r.sensitive, r.reply_to,
-  r.reply_to_author, r.repost_of, r.conversation, r.edited_at, r.mentions, ${partsOf("r")}) ELSE gossip_tombstone(r.id, r.author, r.deleted_at) END`
+const postPayload =
+  `CASE WHEN r.deleted_at IS NULL THEN gossip_post(r.id, r.author, r.version, r.visibility, r.sensitive, r.reply_to,
+  r.reply_to_author, r.repost_of, r.conversation, r.edited_at, r.mentions, ${
+    partsOf("r")
+  }) ELSE gossip_tombstone(r.id, r.author, r.deleted_at) END`
 
 /** Live direct posts are compared only with datacenters of mentioned people, their tombstones with all. */
-const posts = (sql: SqlClient.SqlClient, { deletedAfter, from, origin, to }: GossipRange) =>
-  sql`SELECT id AS key, 0::bigint AS other, CASE WHEN deleted_at IS NULL THEN version ELSE -1 END::bigint AS state,
+const posts = (
+  sql: SqlClient.SqlClient,
+  { deletedAfter, from, origin, to }: GossipRange
+) => sql`SELECT id AS key, 0::bigint AS other, CASE WHEN deleted_at IS NULL THEN version ELSE -1 END::bigint AS state,
         home_of(id) = ${origin}::smallint AND CASE WHEN deleted_at IS NULL THEN visibility < 3
           ELSE millis_of(deleted_at) >= ${BigInt(Math.floor(deletedAfter))} END AS asked, r
       FROM posts r WHERE id >= ${from} AND id < ${to}`
 
-const direct = (sql: SqlClient.SqlClient, { asker, from, origin, to, withAllDirect = false }: GossipRange) =>
-  sql`SELECT id AS key, 0::bigint AS other, version::bigint AS state, home_of(id) = ${origin}::smallint AND (${withAllDirect} OR EXISTS (
+const direct = (
+  sql: SqlClient.SqlClient,
+  { asker, from, origin, to, withAllDirect = false }: GossipRange
+) => sql`SELECT id AS key, 0::bigint AS other, version::bigint AS state, home_of(id) = ${origin}::smallint AND (${withAllDirect} OR EXISTS (
         SELECT FROM jsonb_array_elements(mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint)) AS asked, r
       FROM posts r WHERE id >= ${from} AND id < ${to} AND visibility = 3 AND deleted_at IS NULL`
 
 /** The datacenter that owns an account keeps a record of its deletion in `accounts_gone`. */
-const accounts = (sql: SqlClient.SqlClient, { from, origin, to }: GossipRange) =>
-  sql`SELECT id AS key, 0::bigint AS other, gossip_version AS state, home_of(id) = ${origin}::smallint AND gossip_version > 0 AS asked,
+const accounts = (
+  sql: SqlClient.SqlClient,
+  { from, origin, to }: GossipRange
+) => sql`SELECT id AS key, 0::bigint AS other, gossip_version AS state, home_of(id) = ${origin}::smallint AND gossip_version > 0 AS asked,
         CASE WHEN r.gone THEN gossip_gone(id, gossip_version) ELSE gossip_account(r) END AS made
       FROM accounts r WHERE id >= ${from} AND id < ${to}
       UNION ALL
       SELECT id, 0, version, home_of(id) = ${origin}::smallint, gossip_gone(id, version) FROM accounts_gone
       WHERE id >= ${from} AND id < ${to}`
 
-const numbersOf = (table: string, key: string, whose: string) => (sql: SqlClient.SqlClient, { from, origin, to }: GossipRange) =>
-  sql`SELECT ${sql.literal(key)} AS key, 0::bigint AS other, version AS state, ${sql.literal(whose)} = ${origin}::smallint AS asked, r
+const numbersOf =
+  (table: string, key: string, whose: string) =>
+  (sql: SqlClient.SqlClient, { from, origin, to }: GossipRange) => sql`SELECT ${
+    sql.literal(key)
+  } AS key, 0::bigint AS other, version AS state, ${sql.literal(whose)} = ${origin}::smallint AS asked, r
       FROM ${sql.literal(table)} r WHERE ${sql.literal(key)} >= ${from} AND ${sql.literal(key)} < ${to}`
 
 /** Polls of direct posts are not compared, since they are rare and end soon. */
-const polls = (sql: SqlClient.SqlClient, { from, origin, to, withAllDirect = false }: GossipRange) =>
-  sql`SELECT post_id AS key, 0::bigint AS other, version AS state, home_of(post_id) = ${origin}::smallint AND EXISTS (
+const polls = (
+  sql: SqlClient.SqlClient,
+  { from, origin, to, withAllDirect = false }: GossipRange
+) => sql`SELECT post_id AS key, 0::bigint AS other, version AS state, home_of(post_id) = ${origin}::smallint AND EXISTS (
         SELECT FROM posts p WHERE p.id = r.post_id AND (${withAllDirect} OR p.visibility < 3) AND p.deleted_at IS NULL) AS asked, r
       FROM polls r WHERE post_id >= ${from} AND post_id < ${to}`
 
 /** Selects pairs whose first side belongs to the origin and whose second side belongs to the asker. */
-const pairs = (table: string, [writer, other]: readonly [string, string], [one, two]: readonly [string, string], state: string, stands: string) =>
-(sql: SqlClient.SqlClient, { asker, from, origin, to }: GossipRange) =>
-  sql`SELECT ${sql.literal(one)} AS key, ${sql.literal(two)} AS other, ${sql.literal(state)} AS state, ${sql.literal(stands)}
-        AND home_of(${sql.literal(writer)}) = ${origin}::smallint AND home_of(${sql.literal(other)}) = ${asker}::smallint AS asked, r
+const pairs =
+  (
+    table: string,
+    [writer, other]: readonly [string, string],
+    [one, two]: readonly [string, string],
+    state: string,
+    stands: string
+  ) =>
+  (sql: SqlClient.SqlClient, { asker, from, origin, to }: GossipRange) => sql`SELECT ${sql.literal(one)} AS key, ${
+    sql.literal(two)
+  } AS other, ${sql.literal(state)} AS state, ${sql.literal(stands)}
+        AND home_of(${sql.literal(writer)}) = ${origin}::smallint AND home_of(${
+          sql.literal(other)
+        }) = ${asker}::smallint AS asked, r
       FROM ${sql.literal(table)} r WHERE bucket >= ${Number(from)} AND bucket < ${Number(to)}`
 
 const edge = ["follower", "followee"] as const
 const active = "version * 2 + active::int"
 
 export const sources: Readonly<Record<GossipKind, Source>> = {
-  posts: { kind: "CASE WHEN (r).deleted_at IS NULL THEN 3 ELSE 4 END", payload: postPayload.replaceAll("r.", "(r)."), rows: posts },
+  posts: {
+    kind: "CASE WHEN (r).deleted_at IS NULL THEN 3 ELSE 4 END",
+    payload: postPayload.replaceAll("r.", "(r)."),
+    rows: posts
+  },
   direct: { kind: "3", payload: postPayload.replaceAll("r.", "(r)."), rows: direct },
   accounts: { kind: "1", payload: "made", rows: accounts },
   counts: { kind: "9", payload: "gossip_counts(r)", rows: numbersOf("post_counts_elsewhere", "post_id", "datacenter") },
-  accountCounts: { kind: "2", payload: "gossip_account_counts(r)", rows: numbersOf("account_counts", "account", "home_of(account)") },
+  accountCounts: {
+    kind: "2",
+    payload: "gossip_account_counts(r)",
+    rows: numbersOf("account_counts", "account", "home_of(account)")
+  },
   polls: { kind: "11", payload: "gossip_poll(r)", rows: polls },
   follows: {
     kind: "5",

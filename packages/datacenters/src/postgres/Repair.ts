@@ -1,19 +1,19 @@
 /** Compares records with another datacenter, and returns those that it lacks. */
-import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { partsOf } from "@rookery/store/db/migrations/gossip/facts"
+import { int8s } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { GossipDigest, GossipKey, GossipRange } from "../gossip/GossipStore.ts"
-import { partsOf } from "@rookery/store/db/migrations/gossip/facts"
-import { int8s } from "@rookery/store/db/Statement"
+import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import { sources } from "./Records.ts"
 import { changeOf, type StoredChange } from "./Settings.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
 /**
- * Reads a range in index order and stops at the limit. Generic plans prefer a bitmap scan, which collects all rows of the range
- * first and loses their order.
+ * Reads a range in index order and stops at the limit. Generic plans prefer a bitmap scan, which collects all rows of
+ * the range first and loses their order.
  */
 const alongIndex = <A>(sql: SqlClient.SqlClient, read: Sql<A>): Sql<A> =>
   sql.withTransaction(Effect.andThen(sql`SELECT set_config('enable_bitmapscan', 'off', true)`, read))
@@ -21,35 +21,59 @@ const alongIndex = <A>(sql: SqlClient.SqlClient, read: Sql<A>): Sql<A> =>
 /** Reads at most `rowsMax` rows, however many the range has. */
 export const digest = (sql: SqlClient.SqlClient, range: GossipRange, rowsMax: number): Sql<GossipDigest> =>
   Effect.map(
-    alongIndex(sql, sql<{ looked: bigint; count: bigint; hash: string }>`
+    alongIndex(
+      sql,
+      sql<{ looked: bigint; count: bigint; hash: string }>`
       SELECT count(*) AS looked, count(*) FILTER (WHERE asked) AS count,
         coalesce(sum(hashint8extended(key, hashint8extended(other, state))) FILTER (WHERE asked), 0)::text AS hash
-      FROM (${sources[range.kind].rows(sql, range)} LIMIT ${rowsMax + 1}::int) found`),
-    ([row]) => ({ count: Number(row!.count), hash: BigInt.asUintN(64, BigInt(row!.hash)), isWhole: Number(row!.looked) <= rowsMax })
+      FROM (${sources[range.kind].rows(sql, range)} LIMIT ${rowsMax + 1}::int) found`
+    ),
+    ([row]) => ({
+      count: Number(row!.count),
+      hash: BigInt.asUintN(64, BigInt(row!.hash)),
+      isWhole: Number(row!.looked) <= rowsMax
+    })
   )
 
-export const changes = (sql: SqlClient.SqlClient, range: GossipRange, limit: number): Sql<ReadonlyArray<ReplicatedChange>> => {
+export const changes = (
+  sql: SqlClient.SqlClient,
+  range: GossipRange,
+  limit: number
+): Sql<ReadonlyArray<ReplicatedChange>> => {
   const { kind, payload, rows: found } = sources[range.kind]
   return Effect.map(
-    alongIndex(sql, sql<StoredChange>`
+    alongIndex(
+      sql,
+      sql<StoredChange>`
       SELECT ${sql.literal(kind)} AS kind, ${sql.literal(payload)} AS payload
-      FROM (${found(sql, range)}) found WHERE asked ORDER BY key, other LIMIT ${limit}`),
+      FROM (${found(sql, range)}) found WHERE asked ORDER BY key, other LIMIT ${limit}`
+    ),
     (rows) => rows.map(changeOf)
   )
 }
 
 export const keys = (sql: SqlClient.SqlClient, range: GossipRange, limit: number): Sql<ReadonlyArray<GossipKey>> =>
-  alongIndex(sql, sql<GossipKey>`
-    SELECT key, other FROM (${sources[range.kind].rows(sql, range)}) found WHERE asked ORDER BY key, other LIMIT ${limit}`)
+  alongIndex(
+    sql,
+    sql<GossipKey>`
+    SELECT key, other FROM (${
+      sources[range.kind].rows(sql, range)
+    }) found WHERE asked ORDER BY key, other LIMIT ${limit}`
+  )
 
 /** SQL for the id of the first account that this database has owned. */
 const firstAccount = "least((SELECT min(account) FROM readers), (SELECT min(id) FROM accounts_gone))"
 
 /**
- * An id of this datacenter without a row belongs to a post that was deleted long ago or never existed. The answer is a tombstone without an author.
- * Ids from before the first account get no answer. Otherwise a runner that starts on an empty database would delete all its posts everywhere.
+ * An id of this datacenter without a row belongs to a post that was deleted long ago or never existed. The answer is a
+ * tombstone without an author. Ids from before the first account get no answer. Otherwise a runner that starts on an
+ * empty database would delete all its posts everywhere.
  */
-export const postsOf = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>, asker: number): Sql<ReadonlyArray<ReplicatedChange>> =>
+export const postsOf = (
+  sql: SqlClient.SqlClient,
+  ids: ReadonlyArray<PostId>,
+  asker: number
+): Sql<ReadonlyArray<ReplicatedChange>> =>
   Effect.map(
     sql<StoredChange>`
       SELECT CASE WHEN p.deleted_at IS NULL AND p.id IS NOT NULL THEN 3 ELSE 4 END AS kind,
@@ -58,12 +82,17 @@ export const postsOf = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>, as
           ELSE gossip_post(p.id, p.author, p.version, p.visibility, p.sensitive, p.reply_to, p.reply_to_author, p.repost_of,
             p.conversation, p.edited_at, p.mentions, ${sql.literal(partsOf("p"))}) END AS payload
       FROM unnest(${int8s(ids)}) AS i (id) LEFT JOIN posts p ON p.id = i.id
-      WHERE NOT is_remote(i.id) AND (p.id IS NULL AND i.id > ${sql.literal(firstAccount)} OR p.deleted_at IS NOT NULL OR p.visibility < 3 OR EXISTS (
+      WHERE NOT is_remote(i.id) AND (p.id IS NULL AND i.id > ${
+        sql.literal(firstAccount)
+      } OR p.deleted_at IS NOT NULL OR p.visibility < 3 OR EXISTS (
         SELECT FROM jsonb_array_elements(p.mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint))`,
     (rows) => rows.map(changeOf)
   )
 
-export const accountsOf = (sql: SqlClient.SqlClient, ids: ReadonlyArray<AccountId>): Sql<ReadonlyArray<ReplicatedChange>> =>
+export const accountsOf = (
+  sql: SqlClient.SqlClient,
+  ids: ReadonlyArray<AccountId>
+): Sql<ReadonlyArray<ReplicatedChange>> =>
   Effect.map(
     sql<StoredChange>`
       SELECT 1 AS kind, gossip_account(a) AS payload FROM accounts a WHERE a.id = ANY(${int8s(ids)}) AND NOT a.remote

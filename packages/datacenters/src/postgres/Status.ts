@@ -12,7 +12,9 @@ export interface Refusals {
 /** `waiting` are changes that are not sent yet. `others` is empty if there is only one datacenter. */
 export const read = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  const datacenters = yield* sql<{ name: string; own: boolean }>`SELECT name, own FROM gossip_datacenters ORDER BY number`
+  const datacenters = yield* sql<
+    { name: string; own: boolean }
+  >`SELECT name, own FROM gossip_datacenters ORDER BY number`
   const refusals = yield* sql<Refusals>`
     SELECT origin, count(*) AS count, (array_agg(reason ORDER BY id DESC))[1] AS reason FROM gossip_refused GROUP BY origin`
   const [waiting] = yield* sql<{ rows: bigint; oldest: number }>`

@@ -1,22 +1,30 @@
 /** Username reservations in Postgres. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import { Data, Effect } from "effect"
-import { SqlClient, type SqlError } from "effect/sql"
 import type { AccountRow, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
-import type { UsernameReservation, UsernameReservationStore, ReservationResult } from "../identity/UsernameReservationStore.ts"
-import { StoreError } from "@rookery/store/StoreError"
 import * as Accounts from "@rookery/store/accounts/AccountStorePostgres"
 import { int2s, int8s, operation, texts } from "@rookery/store/db/Statement"
+import { StoreError } from "@rookery/store/StoreError"
+import { Data, Effect } from "effect"
+import { SqlClient, type SqlError } from "effect/sql"
+import type {
+  ReservationResult,
+  UsernameReservation,
+  UsernameReservationStore
+} from "../identity/UsernameReservationStore.ts"
 
 /** Rolls back the transaction, so that the row of the attempt stays. */
 class NotMade extends Data.TaggedError("NotMade")<{ readonly taken: TakenField }> {}
 
 const columnsOf = (reservations: ReadonlyArray<UsernameReservation>) =>
-  [texts(reservations.map(({ key }) => key)), int2s(reservations.map(({ datacenter }) => datacenter)), int8s(reservations.map(({ account }) => account))] as const
+  [
+    texts(reservations.map(({ key }) => key)),
+    int2s(reservations.map(({ datacenter }) => datacenter)),
+    int8s(reservations.map(({ account }) => account))
+  ] as const
 
 /**
- * Reserves names that are free or already reserved for the same account. A name that another account here uses is never free, even
- * with a reservation.
+ * Reserves names that are free or already reserved for the same account. A name that another account here uses is never
+ * free, even with a reservation.
  */
 const insert = (sql: SqlClient.SqlClient, reservations: ReadonlyArray<UsernameReservation>, millis: number) => {
   const [keys, datacenters, accounts] = columnsOf(reservations)
@@ -30,9 +38,10 @@ const insert = (sql: SqlClient.SqlClient, reservations: ReadonlyArray<UsernameRe
     RETURNING key`
 }
 
-/** Returns reservations that have expired, and names whose accounts are unknown here: deleted, or not replicated yet. */
-const overdueReservations = (sql: SqlClient.SqlClient, keys: ReadonlyArray<string>) =>
-  sql<UsernameReservation>`
+/**
+ * Returns reservations that have expired, and names whose accounts are unknown here: deleted, or not replicated yet.
+ */
+const overdueReservations = (sql: SqlClient.SqlClient, keys: ReadonlyArray<string>) => sql<UsernameReservation>`
     SELECT c.key, c.account, c.home AS datacenter
     FROM username_claims c LEFT JOIN accounts a ON a.id = c.account AND NOT a.gone
     WHERE c.key = ANY(${texts(keys)}) AND CASE WHEN c.state = 0 THEN c.expires_at < now() ELSE a.id IS NULL END`
@@ -45,7 +54,11 @@ const reserve = (
   Effect.gen(function*() {
     const reserved = new Set((yield* insert(sql, reservations, millis)).map(({ key }) => key))
     const others = reservations.flatMap(({ key }) => reserved.has(key) ? [] : [key])
-    const holders = new Map(others.length === 0 ? [] : (yield* overdueReservations(sql, others)).map((reservation) => [reservation.key, reservation]))
+    const holders = new Map(
+      others.length === 0
+        ? []
+        : (yield* overdueReservations(sql, others)).map((reservation) => [reservation.key, reservation])
+    )
     return reservations.map(({ key }): ReservationResult => {
       const by = holders.get(key)
       if (reserved.has(key)) return { _tag: "Reserved" }
@@ -72,17 +85,19 @@ const release = (sql: SqlClient.SqlClient, reservations: ReadonlyArray<UsernameR
 }
 
 /**
- * Deletes the records of started creations and returns those that existed. A concurrent caller waits for the row lock, so only one
- * of them gets the record.
+ * Deletes the records of started creations and returns those that existed. A concurrent caller waits for the row lock,
+ * so only one of them gets the record.
  */
-const takeAttempts = (sql: SqlClient.SqlClient, accounts: ReadonlyArray<AccountId>) =>
-  sql`
+const takeAttempts = (sql: SqlClient.SqlClient, accounts: ReadonlyArray<AccountId>) => sql`
     WITH locked AS MATERIALIZED (
       SELECT account FROM username_attempts WHERE account = ANY(${int8s(accounts)}) ORDER BY account FOR UPDATE
     )
     DELETE FROM username_attempts a USING locked WHERE a.account = locked.account RETURNING 1`
 
-const existsOrAbandon = (sql: SqlClient.SqlClient, reservations: ReadonlyArray<Pick<UsernameReservation, "account" | "key">>) =>
+const existsOrAbandon = (
+  sql: SqlClient.SqlClient,
+  reservations: ReadonlyArray<Pick<UsernameReservation, "account" | "key">>
+) =>
   sql.withTransaction(Effect.gen(function*() {
     const accounts = reservations.map(({ account }) => account)
     yield* takeAttempts(sql, accounts)
@@ -105,7 +120,9 @@ export const make = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const accounts = yield* Accounts.make
 
-  const createReserved = (account: NewAccount): Effect.Effect<AccountRow | "Abandoned", SqlError.SqlError | StoreError | NotMade> =>
+  const createReserved = (
+    account: NewAccount
+  ): Effect.Effect<AccountRow | "Abandoned", SqlError.SqlError | StoreError | NotMade> =>
     Effect.gen(function*() {
       if ((yield* takeAttempts(sql, [account.id])).length === 0) return "Abandoned"
       const made = yield* accounts.create(account)
@@ -115,19 +132,27 @@ export const make = Effect.gen(function*() {
   const create: UsernameReservationStore["create"] = (account) =>
     sql.withTransaction(createReserved(account)).pipe(
       Effect.catchTag("NotMade", ({ taken }) => Effect.succeed(taken)),
-      Effect.catchTag("SqlError", (cause) => Effect.fail(new StoreError({ operation: "UsernameReservationStore.create", cause })))
+      Effect.catchTag(
+        "SqlError",
+        (cause) => Effect.fail(new StoreError({ operation: "UsernameReservationStore.create", cause }))
+      )
     )
 
   const service: UsernameReservationStore = {
-    reserve: (reservations, millis) => operation("UsernameReservationStore.reserve", reserve(sql, reservations, millis)),
+    reserve: (reservations, millis) =>
+      operation("UsernameReservationStore.reserve", reserve(sql, reservations, millis)),
     confirm: (reservations) => operation("UsernameReservationStore.confirm", confirm(sql, reservations)),
     release: (reservations) => operation("UsernameReservationStore.release", release(sql, reservations)),
     beginCreation: (people) => {
       const keys = people.map(({ username }) => Accounts.usernameKey(username))
-      return operation("UsernameReservationStore.beginCreation", Effect.as(beginCreation(sql, people.map(({ id }) => id)), keys))
+      return operation(
+        "UsernameReservationStore.beginCreation",
+        Effect.as(beginCreation(sql, people.map(({ id }) => id)), keys)
+      )
     },
     create,
-    existsOrAbandon: (reservations) => operation("UsernameReservationStore.existsOrAbandon", existsOrAbandon(sql, reservations))
+    existsOrAbandon: (reservations) =>
+      operation("UsernameReservationStore.existsOrAbandon", existsOrAbandon(sql, reservations))
   }
   return service
 })

@@ -1,30 +1,35 @@
 /**
- * Answers requests from other datacenters for the contents and edit histories of posts that this datacenter owns. The asker may not even
- * have the announcement of the post.
+ * Answers requests from other datacenters for the contents and edit histories of posts that this datacenter owns. The
+ * asker may not even have the announcement of the post.
  */
-import * as PostContent from "./PostContent.ts"
 import { PostId } from "@rookery/domain/ids/Ids"
-import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
-import * as PostContentCodec from "../messages/PostContentCodec.ts"
-import * as PostHistoryCodec from "../messages/PostHistoryCodec.ts"
 import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
-import { nameOf } from "../Topology.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import * as OwnerAnswers from "../gossip/OwnerAnswers.ts"
+import * as PostContentCodec from "../messages/PostContentCodec.ts"
+import * as PostHistoryCodec from "../messages/PostHistoryCodec.ts"
+import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
+import { nameOf } from "../Topology.ts"
+import * as PostContent from "./PostContent.ts"
 
 /**
- * Returns contents, and changes that the asker does not know. A post counts as missing if it was deleted, never existed, or is a direct
- * post to nobody in the asker's datacenter. The asker decides who there may see the others.
+ * Returns contents, and changes that the asker does not know. A post counts as missing if it was deleted, never
+ * existed, or is a direct post to nobody in the asker's datacenter. The asker decides who there may see the others.
  */
 const contents = (context: GossipContext, posts: PostStore["Service"], asker: number, data: Uint8Array) =>
   Effect.gen(function*() {
-    const { readsLongTexts, wants } = yield* Effect.try({ try: () => PostContentCodec.decodeRequest(data), catch: String })
+    const { readsLongTexts, wants } = yield* Effect.try({
+      try: () => PostContentCodec.decodeRequest(data),
+      catch: String
+    })
     const changes = yield* context.gossip.postsOf(wants.map(({ id }) => id), asker)
     const live = changes.flatMap((change) => change._tag === "Post" ? [change.id] : [])
     const found = yield* posts.byIds(live.map((id) => PostId.make(id)))
     const known = new Map(wants.map(({ id, version }) => [id, version]))
-    const newer = changes.filter((change) => change._tag === "Tombstone" || change._tag === "Post" && change.version !== known.get(change.id))
+    const newer = changes.filter((change) =>
+      change._tag === "Tombstone" || change._tag === "Post" && change.version !== known.get(change.id)
+    )
     return PostContentCodec.encodeOwnerAnswer(nameOf(context, context.datacenters.own), newer, {
       contents: found.map(PostContent.ofPost),
       later: []
@@ -42,6 +47,14 @@ const history = (context: GossipContext, posts: PostStore["Service"], asker: num
 /** Answers requests until the scope closes. */
 export const start = (context: GossipContext, posts: PostStore["Service"]) =>
   Effect.all([
-    OwnerAnswers.answer(context, ReplicationRequests.names.content, (asker, data) => contents(context, posts, asker, data)),
-    OwnerAnswers.answer(context, ReplicationRequests.names.history, (asker, data) => history(context, posts, asker, data))
+    OwnerAnswers.answer(
+      context,
+      ReplicationRequests.names.content,
+      (asker, data) => contents(context, posts, asker, data)
+    ),
+    OwnerAnswers.answer(
+      context,
+      ReplicationRequests.names.history,
+      (asker, data) => history(context, posts, asker, data)
+    )
   ], { discard: true })

@@ -1,20 +1,21 @@
 /**
- * Keeps cached contents of remote posts up to date. It drops copies of changed posts. It also fetches new posts of authors with many
- * readers here, before anybody asks. Each datacenter knows its own readers, so the owner keeps no lists.
+ * Keeps cached contents of remote posts up to date. It drops copies of changed posts. It also fetches new posts of
+ * authors with many readers here, before anybody asks. Each datacenter knows its own readers, so the owner keeps no
+ * lists.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { ReplicatedPost } from "../messages/ReplicatedChange.ts"
-import * as Datacenters from "../Datacenters.ts"
 import * as Metrics from "@rookery/observe/Metrics"
-import type { Want } from "../messages/PostContentCodec.ts"
 import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { type Cause, Effect, Queue } from "effect"
+import * as Datacenters from "../Datacenters.ts"
 import type { PostUpdate } from "../gossip/ApplyListener.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
+import type { Want } from "../messages/PostContentCodec.ts"
+import type { ReplicatedPost } from "../messages/ReplicatedChange.ts"
 
 /**
- * How many authors are remembered as having many or few readers, and for how long in milliseconds. Authors with few readers are checked
- * more often.
+ * How many authors are remembered as having many or few readers, and for how long in milliseconds. Authors with few
+ * readers are checked more often.
  */
 const authorsMax = 20_000
 const manyMillis = 60_000
@@ -43,7 +44,9 @@ const makeReaders = (authors: AuthorStore["Service"], least: number) => {
   return (author: AccountId) =>
     Effect.suspend(() => {
       const remembered = known.get(author)
-      return remembered !== undefined && remembered.until > performance.now() ? Effect.succeed(remembered.many) : load(author)
+      return remembered !== undefined && remembered.until > performance.now()
+        ? Effect.succeed(remembered.many)
+        : load(author)
     })
 }
 
@@ -65,7 +68,9 @@ export const make = (context: GossipContext, authors: AuthorStore["Service"], fe
     const fetchFew = (changes: ReadonlyArray<ReplicatedPost>) =>
       Effect.gen(function*() {
         const many = new Set<AccountId>()
-        for (const author of new Set(changes.map((change) => change.author))) if (yield* hasMany(author)) many.add(author)
+        for (const author of new Set(changes.map((change) => change.author))) {
+          if (yield* hasMany(author)) many.add(author)
+        }
         const wanted = changes.filter((change) => many.has(change.author) && change.repostOf === null)
         const byOwner = Map.groupBy(wanted, (change) => Datacenters.ownerOf(context.datacenters, change.id))
         for (const [owner, own] of byOwner) {
@@ -82,7 +87,10 @@ export const make = (context: GossipContext, authors: AuthorStore["Service"], fe
     /** Drops copies of edited and deleted posts, and the memory that a post was missing. */
     return (updates: ReadonlyArray<PostUpdate>): Effect.Effect<void> =>
       Effect.gen(function*() {
-        yield* Effect.catch(context.copies.drop(updates.map((change) => change.id)), (error) => Effect.logDebug("copies were not dropped", error))
+        yield* Effect.catch(
+          context.copies.drop(updates.map((change) => change.id)),
+          (error) => Effect.logDebug("copies were not dropped", error)
+        )
         const posts = updates.filter((change) => change._tag === "Post")
         if (posts.length > 0) Queue.offerUnsafe(waiting, posts)
       })

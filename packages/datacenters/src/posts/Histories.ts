@@ -1,11 +1,11 @@
 /** Earlier versions of remote posts. The owner is asked when somebody opens the history. */
-import { names } from "../messages/ReplicationRequests.ts"
-import * as PostHistoryCodec from "../messages/PostHistoryCodec.ts"
-import type { Post } from "@rookery/domain/posts/Post"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { Post } from "@rookery/domain/posts/Post"
+import { type ApiError, notFound, unavailable } from "@rookery/front/http/Errors"
 import type { PostEdit } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
-import { type ApiError, notFound, unavailable } from "@rookery/front/http/Errors"
+import * as PostHistoryCodec from "../messages/PostHistoryCodec.ts"
+import { names } from "../messages/ReplicationRequests.ts"
 import * as Topology from "../Topology.ts"
 
 /** How long a page waits for the owner, in milliseconds. */
@@ -14,21 +14,39 @@ const askMillis = 3_000
 /** Suggested wait before a retry, in seconds. By then the link or the owner may be back. */
 const retrySeconds = 5
 
-const unreachable = unavailable("The datacenter that has the earlier versions of this post cannot be reached: try again later", retrySeconds)
+const unreachable = unavailable(
+  "The datacenter that has the earlier versions of this post cannot be reached: try again later",
+  retrySeconds
+)
 
 /** Asks the owner for the versions. An empty answer means that the post was deleted after it was read here. */
-const ask = (topology: Topology.Topology, owner: number, { id }: Post): Effect.Effect<ReadonlyArray<PostEdit>, ApiError> =>
-  topology.links.ask(Topology.nameOf(topology, owner), names.history, PostHistoryCodec.encodeRequest(id), askMillis).pipe(
-    Effect.flatMap((bytes) => Effect.try({ try: () => PostHistoryCodec.decodeAnswer(bytes), catch: (error) => error })),
-    Effect.tapError((error) => Effect.logDebug("the history of a remote post is unavailable", error)),
-    Effect.mapError(() => unreachable),
-    Effect.flatMap((versions) => versions.length > 0 ? Effect.succeed(versions) : Effect.fail(notFound()))
-  )
+const ask = (
+  topology: Topology.Topology,
+  owner: number,
+  { id }: Post
+): Effect.Effect<ReadonlyArray<PostEdit>, ApiError> =>
+  topology.links.ask(Topology.nameOf(topology, owner), names.history, PostHistoryCodec.encodeRequest(id), askMillis)
+    .pipe(
+      Effect.flatMap((bytes) =>
+        Effect.try({ try: () => PostHistoryCodec.decodeAnswer(bytes), catch: (error) => error })
+      ),
+      Effect.tapError((error) => Effect.logDebug("the history of a remote post is unavailable", error)),
+      Effect.mapError(() => unreachable),
+      Effect.flatMap((versions) => versions.length > 0 ? Effect.succeed(versions) : Effect.fail(notFound()))
+    )
 
-/** Returns all versions, oldest first; the last is the current text. Undefined for local posts. Fails with 503 if the owner is unreachable. */
-export const of = (topology: Topology.Topology, post: Post): Effect.Effect<ReadonlyArray<PostEdit>, ApiError> | undefined => {
+/**
+ * Returns all versions, oldest first; the last is the current text. Undefined for local posts. Fails with 503 if the
+ * owner is unreachable.
+ */
+export const of = (
+  topology: Topology.Topology,
+  post: Post
+): Effect.Effect<ReadonlyArray<PostEdit>, ApiError> | undefined => {
   const owner = Topology.remoteOwnerOf(topology, post.id)
   if (owner === undefined) return undefined
   const { editedAt, id, media, poll, sensitive, spoiler, text } = post
-  return editedAt === null ? Effect.succeed([{ text, spoiler, sensitive, media, poll: poll?.options ?? null, at: Snowflake.millisOf(id) }]) : ask(topology, owner, post)
+  return editedAt === null
+    ? Effect.succeed([{ text, spoiler, sensitive, media, poll: poll?.options ?? null, at: Snowflake.millisOf(id) }])
+    : ask(topology, owner, post)
 }

@@ -14,5 +14,12 @@ export interface PostContent {
   readonly media: ReadonlyArray<Media>
 }
 
-export const ofPost = ({ id, language, media, mentions, spoiler, text, version }: Post): PostContent =>
-  ({ id, version, text, spoiler, language, mentions, media })
+export const ofPost = ({ id, language, media, mentions, spoiler, text, version }: Post): PostContent => ({
+  id,
+  version,
+  text,
+  spoiler,
+  language,
+  mentions,
+  media
+})

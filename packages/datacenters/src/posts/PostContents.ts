@@ -1,18 +1,19 @@
 /**
- * Loads contents of posts that another datacenter owns. They come from copies in this datacenter, or from a fetcher that asks the owner once
- * for all readers. Contents that do not arrive in time stay absent and are requested again soon.
+ * Loads contents of posts that another datacenter owns. They come from copies in this datacenter, or from a fetcher
+ * that asks the owner once for all readers. Contents that do not arrive in time stay absent and are requested again
+ * soon.
  */
-import type { PostContent } from "./PostContent.ts"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
-import * as Metrics from "@rookery/observe/Metrics"
-import { RemoteContentFetcher, fetcherIdOf } from "./RemoteContentFetcher.ts"
-import * as PostContentCodec from "../messages/PostContentCodec.ts"
-import type { CachedContent } from "./RemotePostCache.ts"
 import type { PostSource } from "@rookery/front/read/RemotePosts"
+import * as Metrics from "@rookery/observe/Metrics"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
+import * as PostContentCodec from "../messages/PostContentCodec.ts"
 import { remoteOwnerOf, type Topology } from "../Topology.ts"
+import type { PostContent } from "./PostContent.ts"
+import { fetcherIdOf, RemoteContentFetcher } from "./RemoteContentFetcher.ts"
+import type { CachedContent } from "./RemotePostCache.ts"
 
 export interface PostContents {
   /** Returns posts with their contents. `later` lists posts whose content is not available yet. */
@@ -22,7 +23,10 @@ export interface PostContents {
 }
 
 /** Adds the content to a post that was announced without it. Returns any other post unchanged. */
-export const withContent = (announced: Post, { language, media, mentions, spoiler, text, version }: Omit<PostContent, "id">): Post => {
+export const withContent = (
+  announced: Post,
+  { language, media, mentions, spoiler, text, version }: Omit<PostContent, "id">
+): Post => {
   const { absent, ...post } = announced
   return absent === true ? { ...post, language, media, mentions, spoiler, text, version } : announced
 }
@@ -33,7 +37,10 @@ const none: Found = new Map()
 const isEnough = (copy: CachedContent | undefined, { version }: PostContentCodec.Want): copy is CachedContent =>
   copy !== undefined && (copy === "missing" || copy.version >= version)
 
-const fetchersOf = (topology: Topology, wants: ReadonlyArray<PostContentCodec.Want>): ReadonlyMap<string, ReadonlyArray<PostContentCodec.Want>> => {
+const fetchersOf = (
+  topology: Topology,
+  wants: ReadonlyArray<PostContentCodec.Want>
+): ReadonlyMap<string, ReadonlyArray<PostContentCodec.Want>> => {
   const fetchers = Map.groupBy(wants, ({ id }) => {
     const owner = remoteOwnerOf(topology, id)
     return owner === undefined ? "" : fetcherIdOf(owner, id)
@@ -49,12 +56,17 @@ export const make = (topology: Topology, waitMillis: number) =>
     const posts = yield* PostStore
     const fetcher = yield* RemoteContentFetcher.client
 
-    const askFetcher = (id: string, wants: ReadonlyArray<PostContentCodec.Want>): Effect.Effect<ReadonlyArray<readonly [PostId, CachedContent]>> =>
+    const askFetcher = (
+      id: string,
+      wants: ReadonlyArray<PostContentCodec.Want>
+    ): Effect.Effect<ReadonlyArray<readonly [PostId, CachedContent]>> =>
       fetcher(id).Fetch({ wants: PostContentCodec.encodeWants(wants) }).pipe(
         Effect.map((bytes) => {
           const { contents, later } = PostContentCodec.decodeAnswer(bytes)
           const answers = new Map<PostId, CachedContent>(contents.map((content) => [content.id, content]))
-          for (const want of wants) if (!answers.has(want.id) && !later.includes(want.id)) answers.set(want.id, "missing")
+          for (const want of wants) {
+            if (!answers.has(want.id) && !later.includes(want.id)) answers.set(want.id, "missing")
+          }
           return [...answers]
         }),
         Effect.timeout(waitMillis),
@@ -64,8 +76,11 @@ export const make = (topology: Topology, waitMillis: number) =>
     /** Asks all fetchers at once. Each has `waitMillis` to answer. */
     const askFetchers = (wants: ReadonlyArray<PostContentCodec.Want>) => {
       const parts = [...fetchersOf(topology, wants)].flatMap(([id, own]) =>
-        Array.from({ length: Math.ceil(own.length / PostContentCodec.wantsMax) }, (_, i) =>
-          [id, own.slice(i * PostContentCodec.wantsMax, (i + 1) * PostContentCodec.wantsMax)] as const))
+        Array.from(
+          { length: Math.ceil(own.length / PostContentCodec.wantsMax) },
+          (_, i) => [id, own.slice(i * PostContentCodec.wantsMax, (i + 1) * PostContentCodec.wantsMax)] as const
+        )
+      )
       return Effect.map(
         Effect.forEach(parts, ([id, own]) => askFetcher(id, own), { concurrency: "unbounded" }),
         (answers): Found => new Map(answers.flat())
@@ -112,14 +127,18 @@ export const make = (topology: Topology, waitMillis: number) =>
         // The fetcher has stored rows for the posts that the owner returned.
         const arrived = unknown.filter((id) => typeof contents.get(id) === "object")
         const all = merge(arrived.length === 0 ? found : [...found, ...(yield* posts.byIds(arrived))], contents)
-        const available = new Set<bigint>(all.filter((post) => post.absent !== true || post.repostOf !== null).map((post) => post.id))
+        const available = new Set<bigint>(
+          all.filter((post) => post.absent !== true || post.repostOf !== null).map((post) => post.id)
+        )
         const later = wants.map(({ id }) => id).filter((id) => !available.has(id) && contents.get(id) !== "missing")
         Metrics.remoteContentUnavailable.value += later.length
         return { posts: all.filter((post) => available.has(post.id)), later }
       })
 
     const fill: PostContents["fill"] = (post) =>
-      post.absent !== true ? Effect.succeed(post) : Effect.map(find(wantsOf([post])), (contents) => merge([post], contents)[0]!)
+      post.absent !== true
+        ? Effect.succeed(post)
+        : Effect.map(find(wantsOf([post])), (contents) => merge([post], contents)[0]!)
 
     const contents: PostContents = { byIds, fill }
     return contents

@@ -1,22 +1,25 @@
 /**
- * Messages of the RemoteContentFetcher actor. It fetches the content of remote posts for all processes of this datacenter.
- * If many processes need a post at the same time, its owner gets only one request.
- * Its entity id is the number of the owning datacenter, `-`, and a part number. Each part handles some of the posts.
+ * Messages of the RemoteContentFetcher actor. It fetches the content of remote posts for all processes of this
+ * datacenter. If many processes need a post at the same time, its owner gets only one request. Its entity id is the
+ * number of the owning datacenter, `-`, and a part number. Each part handles some of the posts.
  */
 import type { PostId } from "@rookery/domain/ids/Ids"
+import { Unavailable } from "@rookery/protocol/Errors"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"
-import { Unavailable } from "@rookery/protocol/Errors"
-
-/** Actors for each owner. This is enough to spread the work over runners, and few enough that requests share messages. */
-const partsMax = 16
-
-export const fetcherIdOf = (owner: number, post: PostId): string => `${owner}-${Number((post ^ (post >> 22n)) % BigInt(partsMax))}`
 
 /**
- * Fetches contents. PostContentCodec.ts describes `wants` and the answer. If the owner does not answer in time, the actor returns
- * all posts as `later`.
+ * Actors for each owner. This is enough to spread the work over runners, and few enough that requests share messages.
+ */
+const partsMax = 16
+
+export const fetcherIdOf = (owner: number, post: PostId): string =>
+  `${owner}-${Number((post ^ (post >> 22n)) % BigInt(partsMax))}`
+
+/**
+ * Fetches contents. PostContentCodec.ts describes `wants` and the answer. If the owner does not answer in time, the
+ * actor returns all posts as `later`.
  */
 export const Fetch = Rpc.make("Fetch", {
   payload: { wants: Schema.Uint8Array },
@@ -24,4 +27,7 @@ export const Fetch = Rpc.make("Fetch", {
   error: Unavailable
 })
 
-export const RemoteContentFetcher = Entity.make("RemoteContentFetcher", [Fetch]).annotate(ClusterSchema.ClientTracingEnabled, false)
+export const RemoteContentFetcher = Entity.make("RemoteContentFetcher", [Fetch]).annotate(
+  ClusterSchema.ClientTracingEnabled,
+  false
+)

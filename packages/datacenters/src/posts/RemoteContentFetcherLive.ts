@@ -1,9 +1,9 @@
 /** Implements the `RemoteContentFetcher` actor. All such actors of one runner share their requests to the owner. */
-import { RemoteContentFetcher } from "./RemoteContentFetcher.ts"
-import * as PostContentCodec from "../messages/PostContentCodec.ts"
 import { Unavailable } from "@rookery/protocol/Errors"
 import { Effect } from "effect"
 import { Entity } from "effect/cluster"
+import * as PostContentCodec from "../messages/PostContentCodec.ts"
+import { RemoteContentFetcher } from "./RemoteContentFetcher.ts"
 import type { Fetched, Fetcher } from "./RemoteContents.ts"
 
 const answerOf = ({ readsLongTexts, wants }: PostContentCodec.Request, fetched: ReadonlyArray<Fetched>): Uint8Array =>
@@ -21,7 +21,10 @@ export const RemoteContentFetcherLive = (fetcher: Fetcher) =>
       return RemoteContentFetcher.of({
         Fetch: ({ payload }) =>
           Effect.gen(function*() {
-            const request = yield* Effect.try({ try: () => PostContentCodec.decodeRequest(payload.wants), catch: unreadable })
+            const request = yield* Effect.try({
+              try: () => PostContentCodec.decodeRequest(payload.wants),
+              catch: unreadable
+            })
             return answerOf(request, yield* fetcher.fetch(origin, request.wants))
           })
       })

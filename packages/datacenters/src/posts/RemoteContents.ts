@@ -1,21 +1,22 @@
 /**
- * Loads the contents of remote posts, from the local cache or from their owner. Parallel requests for the same post reach the owner once.
+ * Loads the contents of remote posts, from the local cache or from their owner. Parallel requests for the same post
+ * reach the owner once.
  *
  * If the owner cannot answer now, the result is `later`. If it is known to be unreachable, that comes at once.
  */
-import type { PostContent } from "./PostContent.ts"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Metrics from "@rookery/observe/Metrics"
 import * as Batcher from "@rookery/protocol/Batcher"
-import * as PostContentCodec from "../messages/PostContentCodec.ts"
-import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
-import type { CachedContent } from "./RemotePostCache.ts"
 import { type Cause, Deferred, Effect, type Scope } from "effect"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"
-import * as OwnerRequests from "../gossip/OwnerRequests.ts"
-import { nameOf } from "../Topology.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
+import * as OwnerRequests from "../gossip/OwnerRequests.ts"
+import * as PostContentCodec from "../messages/PostContentCodec.ts"
+import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
+import { nameOf } from "../Topology.ts"
+import type { PostContent } from "./PostContent.ts"
+import type { CachedContent } from "./RemotePostCache.ts"
 
 export type Fetched = CachedContent | "later"
 
@@ -26,8 +27,8 @@ export interface Fetcher {
 
 const askMillis = 3_000
 /**
- * After a request without an answer, the owner gets no new ones for this time, in milliseconds. The link may be down without being reported
- * as down.
+ * After a request without an answer, the owner gets no new ones for this time, in milliseconds. The link may be down
+ * without being reported as down.
  */
 const backoffMillis = 2_000
 const questionsAtOnce = 4
@@ -38,23 +39,49 @@ const isEnough = (copy: CachedContent | undefined, want: PostContentCodec.Want):
   copy !== undefined && (copy === "missing" || copy.version >= want.version)
 
 const ask = (context: GossipContext, origin: number, wants: ReadonlyArray<PostContentCodec.Want>) =>
-  context.links.ask(nameOf(context, origin), ReplicationRequests.names.content, PostContentCodec.encodeWants(wants), askMillis).pipe(
+  context.links.ask(
+    nameOf(context, origin),
+    ReplicationRequests.names.content,
+    PostContentCodec.encodeWants(wants),
+    askMillis
+  ).pipe(
     Effect.flatMap((data) =>
-      Effect.try({ try: () => PostContentCodec.decodeOwnerAnswer(context.datacenters, origin, data), catch: (error) => error }))
+      Effect.try({
+        try: () => PostContentCodec.decodeOwnerAnswer(context.datacenters, origin, data),
+        catch: (error) => error
+      })
+    )
   )
 
-/** Applies the changes in an owner's answer: missed announcements, and edits and deletions that have not arrived yet. */
-const applyOwnerChanges = (context: GossipContext, listener: ApplyListener, origin: number, answered: ReturnType<typeof PostContentCodec.decodeOwnerAnswer>["changes"]) =>
+/**
+ * Applies the changes in an owner's answer: missed announcements, and edits and deletions that have not arrived yet.
+ */
+const applyOwnerChanges = (
+  context: GossipContext,
+  listener: ApplyListener,
+  origin: number,
+  answered: ReturnType<typeof PostContentCodec.decodeOwnerAnswer>["changes"]
+) =>
   Effect.gen(function*() {
-    if (answered._tag === "Refused") return yield* Effect.logWarning(`${nameOf(context, origin)} sent records that it may not send: ${answered.reason}`)
+    if (answered._tag === "Refused") {
+      return yield* Effect.logWarning(
+        `${nameOf(context, origin)} sent records that it may not send: ${answered.reason}`
+      )
+    }
     if (answered.changes.length === 0) return
     const applied = yield* context.gossip.apply(origin, answered.changes, true)
     // A post is shown only if the profile of its author is known.
-    if (applied.unknownAccounts.length > 0) yield* Effect.ignore(OwnerRequests.accounts(context, listener, applied.unknownAccounts))
+    if (applied.unknownAccounts.length > 0) {
+      yield* Effect.ignore(OwnerRequests.accounts(context, listener, applied.unknownAccounts))
+    }
     yield* listener.onApplied(answered.changes, applied)
   })
 
-const saveCopies = ({ copies, settings }: GossipContext, contents: ReadonlyArray<PostContent>, missing: ReadonlyArray<PostId>) => {
+const saveCopies = (
+  { copies, settings }: GossipContext,
+  contents: ReadonlyArray<PostContent>,
+  missing: ReadonlyArray<PostId>
+) => {
   const oldest = Date.now() - settings.copyAgeMillis
   const young = contents.filter(({ id }) => Snowflake.millisOf(id) >= oldest)
   return Effect.andThen(copies.put(young), missing.length > 0 ? copies.putMissing(missing) : Effect.void)
@@ -68,35 +95,57 @@ interface OwnerAnswer {
   readonly later: ReadonlySet<PostId>
 }
 
-/** Requests the posts from their owner, at most `PostContentCodec.wantsMax` at a time. It applies unknown changes before it returns. */
-export const askOwner = (context: GossipContext, listener: ApplyListener, origin: number, wants: ReadonlyArray<PostContentCodec.Want>): Effect.Effect<OwnerAnswer, unknown> =>
+/**
+ * Requests the posts from their owner, at most `PostContentCodec.wantsMax` at a time. It applies unknown changes before
+ * it returns.
+ */
+export const askOwner = (
+  context: GossipContext,
+  listener: ApplyListener,
+  origin: number,
+  wants: ReadonlyArray<PostContentCodec.Want>
+): Effect.Effect<OwnerAnswer, unknown> =>
   Effect.gen(function*() {
     const { answer, changes } = yield* ask(context, origin, wants)
     const later = new Set(answer.later)
     // Ignore posts that were not requested. Another datacenter may own them.
     const wanted = new Set(wants.map(({ id }) => id))
-    const contents = new Map(answer.contents.flatMap((content) => wanted.has(content.id) ? [[content.id, content] as const] : []))
+    const contents = new Map(
+      answer.contents.flatMap((content) => wanted.has(content.id) ? [[content.id, content] as const] : [])
+    )
     const missing = [...wanted].filter((id) => !contents.has(id) && !later.has(id))
     yield* applyOwnerChanges(context, listener, origin, changes)
-    const count = (result: string, n: number) => void (Metrics.remoteContentFetches.at(nameOf(context, origin), result).value += n)
+    const count = (result: string, n: number) =>
+      void (Metrics.remoteContentFetches.at(nameOf(context, origin), result).value += n)
     count("told", contents.size)
     count("missing", missing.length)
     return { contents, missing, later }
   })
 
 /** Requests the posts from their owner, and caches the answer. */
-const askAll = (context: GossipContext, listener: ApplyListener, origin: number, wants: ReadonlyArray<PostContentCodec.Want>) =>
+const askAll = (
+  context: GossipContext,
+  listener: ApplyListener,
+  origin: number,
+  wants: ReadonlyArray<PostContentCodec.Want>
+) =>
   Effect.gen(function*() {
     const { contents, later, missing } = yield* askOwner(context, listener, origin, wants)
     // If caching fails, the contents are simply requested again next time.
-    yield* Effect.catch(saveCopies(context, [...contents.values()], missing), (error) => Effect.logDebug("contents could not be cached", error))
+    yield* Effect.catch(
+      saveCopies(context, [...contents.values()], missing),
+      (error) => Effect.logDebug("contents could not be cached", error)
+    )
     return wants.map(({ id }): Fetched => contents.get(id) ?? (later.has(id) ? "later" : "missing"))
   })
 
 const makeSend = (context: GossipContext, listener: ApplyListener) => {
   const backoffUntil = new Map<number, number>()
   const allLater = (wants: ReadonlyArray<PostContentCodec.Want>): ReadonlyArray<Fetched> => wants.map(() => "later")
-  const askUnlessBackingOff = (origin: number, wants: ReadonlyArray<PostContentCodec.Want>): Effect.Effect<ReadonlyArray<Fetched>> => {
+  const askUnlessBackingOff = (
+    origin: number,
+    wants: ReadonlyArray<PostContentCodec.Want>
+  ): Effect.Effect<ReadonlyArray<Fetched>> => {
     if ((backoffUntil.get(origin) ?? 0) > performance.now()) return Effect.succeed(allLater(wants))
     return Effect.catch(askAll(context, listener, origin, wants), (error) =>
       Effect.sync(() => {
@@ -107,7 +156,10 @@ const makeSend = (context: GossipContext, listener: ApplyListener) => {
   }
   return (origin: number, wants: ReadonlyArray<PostContentCodec.Want>): Effect.Effect<ReadonlyArray<Fetched>> =>
     Effect.gen(function*() {
-      const known = yield* Effect.catch(context.copies.get(wants.map(({ id }) => id)), () => Effect.succeed(new Map<PostId, CachedContent>()))
+      const known = yield* Effect.catch(
+        context.copies.get(wants.map(({ id }) => id)),
+        () => Effect.succeed(new Map<PostId, CachedContent>())
+      )
       const rest = wants.filter((want) => !isEnough(known.get(want.id), want))
       const answered = rest.length === 0 ? [] : yield* askUnlessBackingOff(origin, rest)
       const byId = new Map(rest.map(({ id }, i) => [id, answered[i]!]))
@@ -129,7 +181,8 @@ export const make = (context: GossipContext, listener: ApplyListener): Effect.Ef
       send: makeSend(context, listener)
     })
     // Also after a defect, or at the end of the scope. Otherwise callers would wait forever.
-    const later = (cause: Cause.Cause<"full">) => Effect.as(Effect.logDebug("contents cannot be fetched now", cause), "later" as const)
+    const later = (cause: Cause.Cause<"full">) =>
+      Effect.as(Effect.logDebug("contents cannot be fetched now", cause), "later" as const)
     const pending = new Map<PostId, Pending>()
     const begin = (origin: number, want: PostContentCodec.Want): Effect.Effect<Fetched> => {
       const own: Pending = { version: want.version, result: Deferred.makeUnsafe() }

@@ -1,11 +1,11 @@
 /**
- * Cache of posts that other datacenters own, shared by this datacenter and limited in size. Each read moves the time stamp of a
- * copy forward. The copy with the earliest time stamp is evicted first, so rarely read copies go early.
+ * Cache of posts that other datacenters own, shared by this datacenter and limited in size. Each read moves the time
+ * stamp of a copy forward. The copy with the earliest time stamp is evicted first, so rarely read copies go early.
  */
-import type { PostContent } from "./PostContent.ts"
 import type { PostId } from "@rookery/domain/ids/Ids"
-import { Context, type Effect } from "effect"
 import type { StoreError } from "@rookery/store/StoreError"
+import { Context, type Effect } from "effect"
+import type { PostContent } from "./PostContent.ts"
 
 /** `missing`: the owner has no such post, or does not show it to this datacenter. */
 export type CachedContent = PostContent | "missing"

@@ -17,10 +17,13 @@ const combine = (own: PostCache, remote: PostCache, isRemote: (id: bigint) => bo
     const remoteIds = ids.filter(isRemote)
     if (remoteIds.length === 0) return own.all(ids)
     const ownIds = ids.filter((id) => !isRemote(id))
-    return Effect.map(Effect.all([own.all(ownIds), remote.all(remoteIds)], { concurrency: 2 }), ([ownPosts, remotePosts]) => {
-      let [nextOwn, nextRemote] = [0, 0]
-      return ids.map((id) => isRemote(id) ? remotePosts[nextRemote++] : ownPosts[nextOwn++])
-    })
+    return Effect.map(
+      Effect.all([own.all(ownIds), remote.all(remoteIds)], { concurrency: 2 }),
+      ([ownPosts, remotePosts]) => {
+        let [nextOwn, nextRemote] = [0, 0]
+        return ids.map((id) => isRemote(id) ? remotePosts[nextRemote++] : ownPosts[nextOwn++])
+      }
+    )
   },
   unavailablePosts: remote.unavailablePosts,
   invalidate: (id) => isRemote(id) ? remote.invalidate(id) : own.invalidate(id),
@@ -40,10 +43,12 @@ export const of = (topology: Topology, { byIds, fill }: PostContents.PostContent
   return {
     isRemote,
     addTo: (own, makeCache) => Effect.map(makeCache({ byIds, loadsMax }), (remote) => combine(own, remote, isRemote)),
-    fill: (post, before) => Effect.map(fill(post), (filled) => before?.id === post.id ? PostContents.withContent(filled, before) : filled),
+    fill: (post, before) =>
+      Effect.map(fill(post), (filled) => before?.id === post.id ? PostContents.withContent(filled, before) : filled),
     history: (post) => Histories.of(topology, post),
     filterFor: (origin) => origin
   }
 }
 
-export const make = (topology: Topology) => Effect.map(PostContents.make(topology, waitMillis), (contents) => of(topology, contents))
+export const make = (topology: Topology) =>
+  Effect.map(PostContents.make(topology, waitMillis), (contents) => of(topology, contents))

@@ -1,28 +1,37 @@
 /**
- * Fetches the text of remote posts for the search index of this datacenter. One loop for each owner requests the newest missing texts, one
- * request at a time. The texts go only into the index. The post cache is for posts that people read.
+ * Fetches the text of remote posts for the search index of this datacenter. One loop for each owner requests the newest
+ * missing texts, one request at a time. The texts go only into the index. The post cache is for posts that people read.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Metrics from "@rookery/observe/Metrics"
-import { wantsMax } from "../messages/PostContentCodec.ts"
 import { Effect } from "effect"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"
-import * as RemoteContents from "./RemoteContents.ts"
-import * as Supervised from "../gossip/Supervised.ts"
-import { nameOf } from "../Topology.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
+import * as Supervised from "../gossip/Supervised.ts"
+import { wantsMax } from "../messages/PostContentCodec.ts"
+import { nameOf } from "../Topology.ts"
+import * as RemoteContents from "./RemoteContents.ts"
 
 /** Requests missing texts once, if there are any. Returns the time until the next check, in milliseconds. */
-export const fetch = (context: GossipContext, listener: ApplyListener, origin: number): Effect.Effect<number, unknown> =>
+export const fetch = (
+  context: GossipContext,
+  listener: ApplyListener,
+  origin: number
+): Effect.Effect<number, unknown> =>
   Effect.gen(function*() {
     const { searchAgeMillis, searchTextMillis } = context.settings
     if (!context.links.state(nameOf(context, origin)).connected) return searchTextMillis
-    const wants = yield* context.gossip.postsWithoutText(origin, Snowflake.floorAt(Date.now() - searchAgeMillis), wantsMax)
+    const wants = yield* context.gossip.postsWithoutText(
+      origin,
+      Snowflake.floorAt(Date.now() - searchAgeMillis),
+      wantsMax
+    )
     if (wants.length === 0) return searchTextMillis
     const { contents, missing } = yield* RemoteContents.askOwner(context, listener, origin, wants)
     const indexed = yield* context.gossip.addTexts([...contents.values()], missing)
     Metrics.remoteSearchTextFetches.at(nameOf(context, origin)).value += indexed
-    // Texts of another version than the row are skipped. They are requested again when the row of that version has arrived.
+    // Texts of another version than the row are skipped. They are requested again when the row of that version has
+    // arrived.
     return wants.length === wantsMax && indexed > 0 ? 0 : searchTextMillis
   })
 

@@ -1,24 +1,26 @@
 /**
- * Votes across datacenters. The owner of a poll counts the votes of all people, so the totals are exact and the same everywhere. The
- * datacenter of the voter remembers what they chose, and notifies them of the end.
+ * Votes across datacenters. The owner of a poll counts the votes of all people, so the totals are exact and the same
+ * everywhere. The datacenter of the voter remembers what they chose, and notifies them of the end.
  */
-import * as Datacenters from "../Datacenters.ts"
 import type { Bus } from "@rookery/bus/Bus"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Invalidations from "@rookery/entities/Invalidations"
-import type { PollStore, VoteResult, Vote } from "@rookery/store/polls/PollStore"
+import type { PollStore, Vote, VoteResult } from "@rookery/store/polls/PollStore"
 import { Effect } from "effect"
+import * as Datacenters from "../Datacenters.ts"
+import type { GossipContext } from "../gossip/GossipContext.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
 import * as VoteRequests from "../messages/VoteRequests.ts"
 import { nameOf } from "../Topology.ts"
-import type { GossipContext } from "../gossip/GossipContext.ts"
 
 const keyOf = ({ account, postId }: Pick<Vote, "account" | "postId">): string => `${postId} ${account}`
 
 const ask = (context: GossipContext, owner: number, votes: ReadonlyArray<Vote>) =>
   Effect.gen(function*() {
-    const question = { votes: votes.map(({ account, choices, postId }) => ({ post: String(postId), account: String(account), choices })) }
+    const question = {
+      votes: votes.map(({ account, choices, postId }) => ({ post: String(postId), account: String(account), choices }))
+    }
     const { polls, votes: answers } = yield* DatacenterCalls.ask(context, owner, VoteRequests.votes, question)
     const decoded = ReplicationRequests.decodeChanges(context.datacenters, owner, polls)
     return decoded._tag === "Refused" || answers.length !== votes.length
@@ -26,8 +28,15 @@ const ask = (context: GossipContext, owner: number, votes: ReadonlyArray<Vote>) 
       : { answers, changes: decoded.changes }
   })
 
-/** Sends votes to the owner of their polls, which counts them. Stores the new totals here, and returns the results in order. */
-export const send = (context: GossipContext, owner: number, votes: ReadonlyArray<Vote>): Effect.Effect<ReadonlyArray<VoteResult>, unknown> =>
+/**
+ * Sends votes to the owner of their polls, which counts them. Stores the new totals here, and returns the results in
+ * order.
+ */
+export const send = (
+  context: GossipContext,
+  owner: number,
+  votes: ReadonlyArray<Vote>
+): Effect.Effect<ReadonlyArray<VoteResult>, unknown> =>
   Effect.gen(function*() {
     const { answers, changes } = yield* ask(context, owner, votes)
     yield* context.gossip.apply(owner, changes, true)
@@ -41,7 +50,9 @@ export const send = (context: GossipContext, owner: number, votes: ReadonlyArray
     // If the owner has counted a vote that is new here, its first answer was lost. So the repeated request succeeds.
     return votes.map((vote, i) => {
       const { choices, result } = answers[i]!
-      return result === "Voted" && lost.has(keyOf(vote)) && (choices & vote.choices) === vote.choices ? "Counted" : result
+      return result === "Voted" && lost.has(keyOf(vote)) && (choices & vote.choices) === vote.choices
+        ? "Counted"
+        : result
     })
   })
 
@@ -49,16 +60,28 @@ export const send = (context: GossipContext, owner: number, votes: ReadonlyArray
 export const answer = (context: GossipContext, polls: PollStore["Service"], bus: Bus["Service"]) =>
   DatacenterCalls.answer(context, VoteRequests.votes, ({ votes }, from) =>
     Effect.gen(function*() {
-      const given = votes.map(({ account, choices, post }): Vote => ({ account: BigInt(account) as AccountId, postId: BigInt(post) as PostId, choices }))
-      if (given.some(({ account }) => Datacenters.ownerOf(context.datacenters, account) !== from)) return yield* Effect.fail("a vote is by an account of another datacenter")
+      const given = votes.map(({ account, choices, post }): Vote => ({
+        account: BigInt(account) as AccountId,
+        postId: BigInt(post) as PostId,
+        choices
+      }))
+      if (given.some(({ account }) => Datacenters.ownerOf(context.datacenters, account) !== from)) {
+        return yield* Effect.fail("a vote is by an account of another datacenter")
+      }
       const results = yield* polls.vote(given)
       const ids = [...new Set(given.map(({ postId }) => postId))]
       const known = new Map((yield* polls.votes(given)).map((vote) => [keyOf(vote), vote.choices]))
       const changes = yield* context.gossip.renewPolls(ids)
       yield* Invalidations.postsChanged(bus, ids)
-      const ballots = new Map(changes.flatMap((change) => change._tag === "Poll" ? [[change.id, change.ballot] as const] : []))
+      const ballots = new Map(
+        changes.flatMap((change) => change._tag === "Poll" ? [[change.id, change.ballot] as const] : [])
+      )
       return {
-        votes: given.map((vote, i) => ({ result: results[i]!, ballot: ballots.get(vote.postId) ?? 0, choices: known.get(keyOf(vote)) ?? 0 })),
+        votes: given.map((vote, i) => ({
+          result: results[i]!,
+          ballot: ballots.get(vote.postId) ?? 0,
+          choices: known.get(keyOf(vote)) ?? 0
+        })),
         polls: ReplicationRequests.encodeChanges(nameOf(context, context.datacenters.own), changes)
       }
     }))

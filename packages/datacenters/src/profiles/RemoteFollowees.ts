@@ -1,4 +1,7 @@
-/** Asks other datacenters whom their accounts follow, and answers the same question. Suggestions and chains of follows need it. */
+/**
+ * Asks other datacenters whom their accounts follow, and answers the same question. Suggestions and chains of follows
+ * need it.
+ */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import type { FolloweesElsewhere } from "@rookery/graph/RemoteFollowees"
 import type { GraphStore } from "@rookery/store/graph/GraphStore"
@@ -10,25 +13,41 @@ import * as Topology from "../Topology.ts"
 const idOf = (text: string): AccountId => AccountId.make(BigInt(text))
 
 const ask = (topology: Topology.Linked, owner: number, accounts: ReadonlyArray<AccountId>) =>
-  Effect.map(DatacenterCalls.ask(topology, owner, FollowRequests.followees, { accounts: accounts.map(String) }), (answer) => {
-    const asked = new Set(accounts)
-    return answer.accounts.map(({ followees, id }) => ({ id: idOf(id), followees: followees.map(idOf) })).filter(({ id }) => asked.has(id))
-  })
+  Effect.map(
+    DatacenterCalls.ask(topology, owner, FollowRequests.followees, { accounts: accounts.map(String) }),
+    (answer) => {
+      const asked = new Set(accounts)
+      return answer.accounts.map(({ followees, id }) => ({ id: idOf(id), followees: followees.map(idOf) })).filter((
+        { id }
+      ) => asked.has(id))
+    }
+  )
 
 /** Asks all owners at the same time. Owners that do not answer are left out. */
 export const make = (topology: Topology.Linked): FolloweesElsewhere => (accounts) => {
   const byOwner = Map.groupBy(accounts, (account) => Topology.remoteOwnerOf(topology, account))
   const questions = [...byOwner].flatMap(([owner, own]) =>
-    owner === undefined ? [] : own.flatMap((_, i) => i % FollowRequests.accountsMax === 0 ? [{ owner, part: own.slice(i, i + FollowRequests.accountsMax) }] : []))
+    owner === undefined
+      ? []
+      : own.flatMap((_, i) =>
+        i % FollowRequests.accountsMax === 0 ? [{ owner, part: own.slice(i, i + FollowRequests.accountsMax) }] : []
+      )
+  )
   return Effect.map(
-    Effect.forEach(questions, ({ owner, part }) => Effect.catch(ask(topology, owner, part), () => Effect.succeed([])), { concurrency: 4 }),
+    Effect.forEach(questions, ({ owner, part }) => Effect.catch(ask(topology, owner, part), () => Effect.succeed([])), {
+      concurrency: 4
+    }),
     (answers) => answers.flat()
   )
 }
 
 /** Answers other datacenters until the scope closes. */
 export const answer = (topology: Topology.Linked, { latestFollowees }: GraphStore["Service"]) =>
-  DatacenterCalls.answer(topology, FollowRequests.followees, ({ accounts }) =>
-    Effect.map(latestFollowees(accounts.map(idOf), FollowRequests.followeesMax), (found) => ({
-      accounts: found.map(({ followees, id }) => ({ id: String(id), followees: followees.map(String) }))
-    })))
+  DatacenterCalls.answer(
+    topology,
+    FollowRequests.followees,
+    ({ accounts }) =>
+      Effect.map(latestFollowees(accounts.map(idOf), FollowRequests.followeesMax), (found) => ({
+        accounts: found.map(({ followees, id }) => ({ id: String(id), followees: followees.map(String) }))
+      }))
+  )

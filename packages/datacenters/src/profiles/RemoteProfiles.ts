@@ -1,10 +1,10 @@
 /** Implements the port `RemoteProfiles` of fronts: asks the owner of an account what it features. */
 import { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import { unavailable } from "@rookery/front/http/Errors"
 import type { RemoteProfiles } from "@rookery/front/features/accounts/FeaturedProfiles"
+import { unavailable } from "@rookery/front/http/Errors"
 import { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
-import { RelationStore } from "@rookery/store/relations/RelationStore"
 import { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
+import { RelationStore } from "@rookery/store/relations/RelationStore"
 import { Effect } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import * as IdentityRequests from "../messages/IdentityRequests.ts"
@@ -23,23 +23,36 @@ const serve = (topology: Topology.Linked) =>
       Effect.gen(function*() {
         const id = AccountId.make(BigInt(account))
         const tags = yield* featuredTags.list(id)
-        const { accounts } = yield* relations.list("endorsements", id, { before: undefined, after: undefined, limit: IdentityRequests.featuredPeopleMax })
+        const { accounts } = yield* relations.list("endorsements", id, {
+          before: undefined,
+          after: undefined,
+          limit: IdentityRequests.featuredPeopleMax
+        })
         const pins = yield* savedPosts.pins(id)
-        return { tags: tags.map((tag) => ({ ...tag, id: String(tag.id) })), people: accounts.map((row) => String(row.id)), pins: pins.map(String) }
+        return {
+          tags: tags.map((tag) => ({ ...tag, id: String(tag.id) })),
+          people: accounts.map((row) => String(row.id)),
+          pins: pins.map(String)
+        }
       }))
   })
 
 export const make = (topology: Topology.Linked) =>
-  Effect.as(serve(topology), {
-    featured: (account) => {
-      const owner = Topology.remoteOwnerOf(topology, account)
-      return owner === undefined ? undefined : Effect.mapBoth(ask(topology, owner, IdentityRequests.featured, { account: String(account) }), {
-        onFailure: () => unreachable,
-        onSuccess: ({ people, pins, tags }) => ({
-          tags: tags.map((tag) => ({ ...tag, id: BigInt(tag.id) })),
-          people: people.map((id) => AccountId.make(BigInt(id))),
-          pins: pins.map((id) => PostId.make(BigInt(id)))
-        })
-      })
-    }
-  } satisfies RemoteProfiles)
+  Effect.as(
+    serve(topology),
+    {
+      featured: (account) => {
+        const owner = Topology.remoteOwnerOf(topology, account)
+        return owner === undefined ?
+          undefined :
+          Effect.mapBoth(ask(topology, owner, IdentityRequests.featured, { account: String(account) }), {
+            onFailure: () => unreachable,
+            onSuccess: ({ people, pins, tags }) => ({
+              tags: tags.map((tag) => ({ ...tag, id: BigInt(tag.id) })),
+              people: people.map((id) => AccountId.make(BigInt(id))),
+              pins: pins.map((id) => PostId.make(BigInt(id)))
+            })
+          })
+      }
+    } satisfies RemoteProfiles
+  )

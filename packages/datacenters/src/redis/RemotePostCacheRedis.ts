@@ -1,14 +1,15 @@
 /**
  * Remote post cache in Redis. Each copy is a hash with its version. One sorted set has all copies by their time stamps.
- * If Redis evicts a copy by itself, the cache treats it as missing. Its entry in the set is removed when its turn comes.
+ * If Redis evicts a copy by itself, the cache treats it as missing. Its entry in the set is removed when its turn
+ * comes.
  */
-import type { PostContent } from "../posts/PostContent.ts"
 import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
 import type { Media } from "@rookery/domain/media/Media"
+import { acquire, attempt, attemptAlways, type Connection, settled } from "@rookery/store/redis/Connection"
 import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
-import { type CachedContent, type RemotePostCacheSettings, RemotePostCache } from "../posts/RemotePostCache.ts"
-import { acquire, attempt, attemptAlways, type Connection, settled } from "@rookery/store/redis/Connection"
+import type { PostContent } from "../posts/PostContent.ts"
+import { type CachedContent, RemotePostCache, type RemotePostCacheSettings } from "../posts/RemotePostCache.ts"
 
 export interface Settings extends Connection, RemotePostCacheSettings {
   /** Prefix of every key; each cluster has its own. */
@@ -40,13 +41,15 @@ type StoredContent = [
 ]
 
 const textOf = ({ language, media, mentions, spoiler, text }: PostContent): string =>
-  JSON.stringify([
-    text,
-    spoiler,
-    language,
-    mentions.map(({ id, username }) => [String(id), username]),
-    media.map((one) => ({ ...one, id: String(one.id) }))
-  ] satisfies StoredContent)
+  JSON.stringify(
+    [
+      text,
+      spoiler,
+      language,
+      mentions.map(({ id, username }) => [String(id), username]),
+      media.map((one) => ({ ...one, id: String(one.id) }))
+    ] satisfies StoredContent
+  )
 
 const contentOf = (id: PostId, version: number, stored: string): PostContent => {
   const [text, spoiler, language, mentions, media]: StoredContent = JSON.parse(stored)
@@ -89,7 +92,8 @@ const make = (redis: Redis, settings: Settings): RemotePostCache["Service"] => {
 
   const evict = async (now: number): Promise<void> => {
     const [count, idle] = settled(
-      await redis.pipeline().zcard(allKey).zrangebyscore(allKey, "-inf", now - idleMillis, "LIMIT", 0, evictedMax).exec()
+      await redis.pipeline().zcard(allKey).zrangebyscore(allKey, "-inf", now - idleMillis, "LIMIT", 0, evictedMax)
+        .exec()
     ) as [number, ReadonlyArray<string>]
     const tooMany = Math.min(evictedMax, count - copiesMax)
     const gone = tooMany > idle.length ? await redis.zrange(allKey, 0, String(tooMany - 1)) : idle
@@ -103,7 +107,16 @@ const make = (redis: Redis, settings: Settings): RemotePostCache["Service"] => {
     const writing = redis.pipeline()
     for (const content of contents) {
       const keys = [copyKey(content.id), allKey, missingKey(content.id)]
-      writing.eval(putScript, keys.length, ...keys, content.version, textOf(content), keyMillisMax, now, String(content.id))
+      writing.eval(
+        putScript,
+        keys.length,
+        ...keys,
+        content.version,
+        textOf(content),
+        keyMillisMax,
+        now,
+        String(content.id)
+      )
     }
     settled(await writing.exec())
     await evict(now)
@@ -117,7 +130,9 @@ const make = (redis: Redis, settings: Settings): RemotePostCache["Service"] => {
 
   const drop = async (ids: ReadonlyArray<PostId>): Promise<void> => {
     if (ids.length === 0) return
-    settled(await redis.pipeline().unlink(...ids.map(copyKey), ...ids.map(missingKey)).zrem(allKey, ...ids.map(String)).exec())
+    settled(
+      await redis.pipeline().unlink(...ids.map(copyKey), ...ids.map(missingKey)).zrem(allKey, ...ids.map(String)).exec()
+    )
   }
 
   return {

@@ -1,9 +1,9 @@
 /** Brings this datacenter's accounts to the state that the others know. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { AccountStore, usualSettings } from "@rookery/store/accounts/AccountStore"
-import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { usernameKey } from "@rookery/store/accounts/AccountStorePostgres"
 import { int2s, int8s, texts } from "@rookery/store/db/Statement"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { ReplicatedAccount } from "../messages/ReplicatedChange.ts"
@@ -11,14 +11,15 @@ import type { Move } from "../moves/Step.ts"
 import type { Settings } from "../postgres/Settings.ts"
 
 /**
- * Creates hidden placeholders for own accounts that the backup lacks. Each is queued for deletion until it gets a profile. If nobody has its
- * profile, the deletion ends its follows and likes everywhere. Replication must be off.
+ * Creates hidden placeholders for own accounts that the backup lacks. Each is queued for deletion until it gets a
+ * profile. If nobody has its profile, the deletion ends its follows and likes everywhere. Replication must be off.
  */
-export const ensure = (sql: SqlClient.SqlClient, { shardOf }: Settings, ids: ReadonlyArray<bigint>) =>
-  sql`
+export const ensure = (sql: SqlClient.SqlClient, { shardOf }: Settings, ids: ReadonlyArray<bigint>) => sql`
     WITH made AS (
       INSERT INTO accounts (id, shard, username, username_key, disabled_at, gossip_version)
-      SELECT id, shard, '', '#' || id, now(), 0 FROM unnest(${int8s(ids)}, ${int2s(ids.map((id) => shardOf(String(id))))}) AS i (id, shard)
+      SELECT id, shard, '', '#' || id, now(), 0 FROM unnest(${int8s(ids)}, ${
+        int2s(ids.map((id) => shardOf(String(id))))
+      }) AS i (id, shard)
       WHERE NOT is_remote(id) AND NOT EXISTS (SELECT FROM accounts a WHERE a.id = i.id) AND NOT EXISTS (SELECT FROM accounts_gone g WHERE g.id = i.id)
       RETURNING id, no
     ), author AS (
@@ -37,10 +38,11 @@ const takeName = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, { id, use
 })
 
 /** A picture that the person has replaced must not return, and the new one is lost. */
-const dropReplacedPicture = (sql: SqlClient.SqlClient, copy: ReplicatedAccount, picture: "avatar" | "header") =>
-  sql`
+const dropReplacedPicture = (sql: SqlClient.SqlClient, copy: ReplicatedAccount, picture: "avatar" | "header") => sql`
     WITH replaced AS MATERIALIZED (
-      SELECT id, ${sql(picture)} AS key FROM accounts WHERE id = ${copy.id} AND ${sql(picture)} IS DISTINCT FROM ${copy[picture]}::text
+      SELECT id, ${sql(picture)} AS key FROM accounts WHERE id = ${copy.id} AND ${sql(picture)} IS DISTINCT FROM ${
+        copy[picture]
+      }::text
     ), expired AS (
       UPDATE media m SET expires_at = now() FROM replaced r WHERE m.account = r.id AND r.key = ANY(m.objects)
     )
@@ -51,38 +53,51 @@ const adoptProfile = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, copy:
   if (isNew) yield* sql`DELETE FROM account_removals WHERE account = ${id}`
   yield* takeName(sql, copy)
   yield* (yield* AccountStore).update(id, { bot, discoverable, displayName, fields, locked, note, ...settings })
-  yield* (yield* ModerationStore).setSuspended(id, copy.suspended, { by: null, reason: "recovered from other datacenters" })
+  yield* (yield* ModerationStore).setSuspended(id, copy.suspended, {
+    by: null,
+    reason: "recovered from other datacenters"
+  })
   yield* dropReplacedPicture(sql, copy, "avatar")
   yield* dropReplacedPicture(sql, copy, "header")
 })
 
-/** Adopts the profiles that are newer than those here, and queues deletions. Returns the accounts that were created since the backup. */
-export const profiles = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, copies: ReadonlyArray<ReplicatedAccount>) {
-  const rows = yield* sql<{ id: AccountId; version: bigint }>`
+/**
+ * Adopts the profiles that are newer than those here, and queues deletions. Returns the accounts that were created
+ * since the backup.
+ */
+export const profiles = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, copies: ReadonlyArray<ReplicatedAccount>) {
+    const rows = yield* sql<{ id: AccountId; version: bigint }>`
     SELECT id, gossip_version AS version FROM accounts WHERE id = ANY(${int8s(copies.map(({ id }) => id))})`
-  const versions = new Map(rows.map(({ id, version }) => [id, Number(version)]))
-  const created: Array<ReplicatedAccount> = []
-  for (const copy of copies) {
-    const version = versions.get(copy.id) ?? Infinity
-    if (copy.gone) yield* (yield* AccountStore).requestRemoval(copy.id)
-    else if (version < copy.version) {
-      yield* adoptProfile(sql, copy, version === 0)
-      if (version === 0) created.push(copy)
+    const versions = new Map(rows.map(({ id, version }) => [id, Number(version)]))
+    const created: Array<ReplicatedAccount> = []
+    for (const copy of copies) {
+      const version = versions.get(copy.id) ?? Infinity
+      if (copy.gone) yield* (yield* AccountStore).requestRemoval(copy.id)
+      else if (version < copy.version) {
+        yield* adoptProfile(sql, copy, version === 0)
+        if (version === 0) created.push(copy)
+      }
     }
+    return created
   }
-  return created
-})
+)
 
 /**
- * Stores moves that began after the backup, so that they can be finished. A move to this datacenter is done here if its account is open.
- * A move away must run again, since local followers are back with the former account. Returns the usernames of those.
+ * Stores moves that began after the backup, so that they can be finished. A move to this datacenter is done here if its
+ * account is open. A move away must run again, since local followers are back with the former account. Returns the
+ * usernames of those.
  */
-export const moves = (sql: SqlClient.SqlClient, known: ReadonlyArray<Move & { readonly username: string }>) =>
-  sql<{ username: string }>`
+export const moves = (
+  sql: SqlClient.SqlClient,
+  known: ReadonlyArray<Move & { readonly username: string }>
+) => sql<{ username: string }>`
     WITH stored AS (
       INSERT INTO account_moves AS m (former, successor, username, finished)
       SELECT i.*, a.id = i.successor AND a.disabled_at IS NULL
-      FROM unnest(${int8s(known.map(({ former }) => former))}, ${int8s(known.map(({ successor }) => successor))}, ${texts(known.map(({ username }) => username))})
+      FROM unnest(${int8s(known.map(({ former }) => former))}, ${int8s(known.map(({ successor }) => successor))}, ${
+        texts(known.map(({ username }) => username))
+      })
         AS i (former, successor, username)
       JOIN accounts a ON a.id IN (i.former, i.successor) AND NOT a.remote
       ON CONFLICT (former) DO UPDATE SET finished = excluded.finished WHERE NOT m.finished RETURNING former, username

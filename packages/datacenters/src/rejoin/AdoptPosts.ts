@@ -1,14 +1,14 @@
 /**
- * Repeats what happened to this datacenter's posts since the backup. Others know each post, but have its text only if it is in their cache.
- * Replication must be on, so that they learn the result.
+ * Repeats what happened to this datacenter's posts since the backup. Others know each post, but have its text only if
+ * it is in their cache. Replication must be on, so that they learn the result.
  */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import { visibilities } from "@rookery/domain/posts/Post"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { usernameKey } from "@rookery/store/accounts/AccountStorePostgres"
+import { int8s } from "@rookery/store/db/Statement"
 import { removeReposts } from "@rookery/store/posts/PostChanges"
 import { republish } from "@rookery/store/posts/PostPublish"
-import { int8s } from "@rookery/store/db/Statement"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
@@ -31,9 +31,12 @@ const remove = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, id: PostId)
 
 /** Stores and sends tombstones of posts that have no row here. The triggers send none for new rows. */
 const addTombstones = (sql: SqlClient.SqlClient, tombstones: ReadonlyArray<ReplicatedTombstone>) =>
-  Effect.andThen(insertTombstones(sql, tombstones), sql`
+  Effect.andThen(
+    insertTombstones(sql, tombstones),
+    sql`
     SELECT count(gossip_put(-1::smallint, 4::smallint, id, gossip_tombstone(id, author, deleted_at)))
-    FROM posts WHERE id = ANY(${int8s(tombstones.map(({ id }) => id))})`)
+    FROM posts WHERE id = ANY(${int8s(tombstones.map(({ id }) => id))})`
+  )
 
 /** Finds mentioned people by id, since a name in the text may belong to another account by now. */
 const textOf = Effect.fnUntraced(function*({ mentions, sensitive }: ReplicatedPost, content: PostContent | undefined) {
@@ -44,56 +47,65 @@ const textOf = Effect.fnUntraced(function*({ mentions, sensitive }: ReplicatedPo
 
 /** Makes the post here newer than every copy, so that the others drop the texts in their caches. */
 const supersede = (sql: SqlClient.SqlClient, { editedAt, id, version }: ReplicatedPost) =>
-  sql`UPDATE posts SET version = ${version + 1}, edited_at = ${editedAt === 0 ? null : new Date(editedAt)} WHERE id = ${id}`
+  sql`UPDATE posts SET version = ${version + 1}, edited_at = ${
+    editedAt === 0 ? null : new Date(editedAt)
+  } WHERE id = ${id}`
 
 /** Publishes a post again under its id, without pictures. Returns false if that is impossible. */
-const publishAgain = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, copy: ReplicatedPost, content: PostContent | undefined) {
-  const { author, id, replyTo, repostOf } = copy
-  const draft = { ...(yield* textOf(copy, content)), replyTo, repostOf, visibility: visibilities[copy.visibility]! }
-  if (draft.text === "" && repostOf === null) return false
-  const row = { id, author, draft, version: undefined, requestKey: `recovered ${id}`, claimMillis: 0 }
-  if (!(yield* republish(sql, row, copy))) return false
-  if (copy.version > 1 || copy.pictures) yield* supersede(sql, copy)
-  return true
-})
+const publishAgain = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, copy: ReplicatedPost, content: PostContent | undefined) {
+    const { author, id, replyTo, repostOf } = copy
+    const draft = { ...(yield* textOf(copy, content)), replyTo, repostOf, visibility: visibilities[copy.visibility]! }
+    if (draft.text === "" && repostOf === null) return false
+    const row = { id, author, draft, version: undefined, requestKey: `recovered ${id}`, claimMillis: 0 }
+    if (!(yield* republish(sql, row, copy))) return false
+    if (copy.version > 1 || copy.pictures) yield* supersede(sql, copy)
+    return true
+  }
+)
 
 const editAgain = Effect.fnUntraced(function*(copy: ReplicatedPost, content: PostContent) {
   const posts = yield* PostStore
   const [post] = yield* posts.byIds([copy.id])
-  const media = content.media.filter(({ id }) => post!.media.some((known) => known.id === id)).map(({ description, id }) => ({ id, description }))
+  const media = content.media.filter(({ id }) => post!.media.some((known) => known.id === id)).map((
+    { description, id }
+  ) => ({ id, description }))
   yield* posts.edit(copy.id, post!.version, { ...(yield* textOf(copy, content)), media })
 })
 
 /** Adopts a page of posts and tombstones. Pages must come in the order of ids, so that a repost finds its original. */
-export const adoptPosts = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, copies: ChangeSet, fetchContents: FetchContents) {
-  const versions = yield* standingOf(sql, copies)
-  const outcomes: Array<Outcome> = []
-  for (const { id } of copies.Tombstone.filter(({ id }) => (versions.get(id) ?? 0) > 0)) {
-    yield* remove(sql, id)
-    outcomes.push("postsDeleted")
+export const adoptPosts = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, copies: ChangeSet, fetchContents: FetchContents) {
+    const versions = yield* standingOf(sql, copies)
+    const outcomes: Array<Outcome> = []
+    for (const { id } of copies.Tombstone.filter(({ id }) => (versions.get(id) ?? 0) > 0)) {
+      yield* remove(sql, id)
+      outcomes.push("postsDeleted")
+    }
+    const tombstones = copies.Tombstone.filter(({ id }) => !versions.has(id))
+    const newer = copies.Post.filter(({ id, version }) => versions.get(id) !== 0 && version > (versions.get(id) ?? 0))
+    const contents = yield* fetchContents(newer)
+    const adopt = Effect.fnUntraced(function*(copy: ReplicatedPost) {
+      const content = contents.get(copy.id)
+      if (!versions.has(copy.id)) return (yield* publishAgain(sql, copy, content)) ? "postsRecovered" : "postsLost"
+      if (content !== undefined) yield* editAgain(copy, content)
+      yield* supersede(sql, copy)
+      return content === undefined ? "editsLost" : "editsRecovered"
+    })
+    for (const copy of newer) {
+      const outcome = yield* sql.withTransaction(adopt(copy))
+      if (outcome === "postsLost") {
+        tombstones.push({ _tag: "Tombstone", id: copy.id, author: copy.author, deletedAt: Date.now() })
+      }
+      outcomes.push(outcome)
+    }
+    yield* sql.withTransaction(addTombstones(sql, tombstones))
+    return outcomes
   }
-  const tombstones = copies.Tombstone.filter(({ id }) => !versions.has(id))
-  const newer = copies.Post.filter(({ id, version }) => versions.get(id) !== 0 && version > (versions.get(id) ?? 0))
-  const contents = yield* fetchContents(newer)
-  const adopt = Effect.fnUntraced(function*(copy: ReplicatedPost) {
-    const content = contents.get(copy.id)
-    if (!versions.has(copy.id)) return (yield* publishAgain(sql, copy, content)) ? "postsRecovered" : "postsLost"
-    if (content !== undefined) yield* editAgain(copy, content)
-    yield* supersede(sql, copy)
-    return content === undefined ? "editsLost" : "editsRecovered"
-  })
-  for (const copy of newer) {
-    const outcome = yield* sql.withTransaction(adopt(copy))
-    if (outcome === "postsLost") tombstones.push({ _tag: "Tombstone", id: copy.id, author: copy.author, deletedAt: Date.now() })
-    outcomes.push(outcome)
-  }
-  yield* sql.withTransaction(addTombstones(sql, tombstones))
-  return outcomes
-})
+)
 
 /** Sets the totals of this datacenter's polls to the votes that exist. */
-export const recountPolls = (sql: SqlClient.SqlClient) =>
-  sql`
+export const recountPolls = (sql: SqlClient.SqlClient) => sql`
     WITH counted AS MATERIALIZED (
       SELECT q.post_id, (SELECT count(*)::int FROM poll_votes v WHERE v.post_id = q.post_id AND v.ballot = q.ballot) AS voters, ARRAY(
         SELECT (SELECT count(*)::int FROM poll_votes v WHERE v.post_id = q.post_id AND v.ballot = q.ballot AND (v.choices >> (place - 1)) & 1 = 1)

@@ -1,4 +1,6 @@
-/** Adopts follows, blocks, likes, counters and polls with the versions that the others know. Replication must be off. */
+/**
+ * Adopts follows, blocks, likes, counters and polls with the versions that the others know. Replication must be off.
+ */
 import { bools, int4s, int8s } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
@@ -6,13 +8,15 @@ import { edges } from "../postgres/ApplyEdges.ts"
 import { polls } from "../postgres/ApplyPolls.ts"
 import type { ChangeSet } from "../postgres/ChangeSet.ts"
 
-const versionsOf = (copies: ReadonlyArray<{ readonly version: number }>) => int8s(copies.map(({ version }) => BigInt(version)))
+const versionsOf = (copies: ReadonlyArray<{ readonly version: number }>) =>
+  int8s(copies.map(({ version }) => BigInt(version)))
 
-const likes = (sql: SqlClient.SqlClient, copies: ChangeSet["Like"]) =>
-  sql`
+const likes = (sql: SqlClient.SqlClient, copies: ChangeSet["Like"]) => sql`
     WITH newer AS (
       INSERT INTO remote_likes AS r (account, post_id, version, active)
-      SELECT * FROM unnest(${int8s(copies.map(({ account }) => account))}, ${int8s(copies.map(({ post }) => post))}, ${versionsOf(copies)},
+      SELECT * FROM unnest(${int8s(copies.map(({ account }) => account))}, ${int8s(copies.map(({ post }) => post))}, ${
+        versionsOf(copies)
+      },
         ${bools(copies.map(({ active }) => active))})
       ON CONFLICT (account, post_id) DO UPDATE SET version = excluded.version, active = excluded.active
       WHERE r.version < excluded.version RETURNING account, post_id, active
@@ -26,12 +30,16 @@ const likes = (sql: SqlClient.SqlClient, copies: ChangeSet["Like"]) =>
     )
     INSERT INTO gossip_marks (kind, key) SELECT 0, post_id FROM counted ON CONFLICT DO NOTHING`
 
-/** The copies may count lost actions. So they become only the last report, and a mark makes the runner report the real counters. */
-const postCounts = (sql: SqlClient.SqlClient, own: number, copies: ChangeSet["Counts"]) =>
-  sql`
+/**
+ * The copies may count lost actions. So they become only the last report, and a mark makes the runner report the real
+ * counters.
+ */
+const postCounts = (sql: SqlClient.SqlClient, own: number, copies: ChangeSet["Counts"]) => sql`
     WITH newer AS (
       INSERT INTO post_counts_elsewhere AS k (datacenter, post_id, version, likes, reposts, replies)
-      SELECT ${own}::smallint, * FROM unnest(${int8s(copies.map(({ post }) => post))}, ${versionsOf(copies)}, ${int4s(copies.map(({ likes }) => likes))},
+      SELECT ${own}::smallint, * FROM unnest(${int8s(copies.map(({ post }) => post))}, ${versionsOf(copies)}, ${
+        int4s(copies.map(({ likes }) => likes))
+      },
         ${int4s(copies.map(({ reposts }) => reposts))}, ${int4s(copies.map(({ replies }) => replies))})
       ON CONFLICT (post_id, datacenter) DO UPDATE SET (version, likes, reposts, replies) = (excluded.version, excluded.likes, excluded.reposts, excluded.replies)
       WHERE k.version < excluded.version RETURNING post_id
@@ -40,9 +48,11 @@ const postCounts = (sql: SqlClient.SqlClient, own: number, copies: ChangeSet["Co
     )
     INSERT INTO gossip_marks (kind, key) SELECT 0, post_id FROM newer ON CONFLICT DO NOTHING`
 
-/** Marked accounts are always reported again, so only the version matters. It keeps the digests of deleted accounts equal. */
-const accountCounts = (sql: SqlClient.SqlClient, copies: ChangeSet["AccountCounts"]) =>
-  sql`
+/**
+ * Marked accounts are always reported again, so only the version matters. It keeps the digests of deleted accounts
+ * equal.
+ */
+const accountCounts = (sql: SqlClient.SqlClient, copies: ChangeSet["AccountCounts"]) => sql`
     WITH newer AS (
       INSERT INTO account_counts AS k (account, version, followers, following, statuses, last_status_at)
       SELECT *, 0, 0, 0, 0 FROM unnest(${int8s(copies.map(({ id }) => id))}, ${versionsOf(copies)})

@@ -15,8 +15,12 @@ import { nameOf } from "../Topology.ts"
 
 const { names, rowsMax } = RejoinRequests
 
-const copiedRange: typeof OwnerAnswers.ownRange = (context, owner, range) =>
-  ({ ...OwnerAnswers.ownRange(context, owner, range), origin: owner, asker: context.datacenters.own, withAllDirect: true })
+const copiedRange: typeof OwnerAnswers.ownRange = (context, owner, range) => ({
+  ...OwnerAnswers.ownRange(context, owner, range),
+  origin: owner,
+  asker: context.datacenters.own,
+  withAllDirect: true
+})
 
 const changes = Effect.fnUntraced(function*(context: GossipContext, owner: number, data: Uint8Array) {
   const range = yield* JsonMessage.decode(RejoinRequests.ChangesRequest, data)
@@ -25,8 +29,13 @@ const changes = Effect.fnUntraced(function*(context: GossipContext, owner: numbe
 })
 
 const contents = Effect.fnUntraced(function*({ copies, datacenters }: GossipContext, owner: number, data: Uint8Array) {
-  const { readsLongTexts, wants } = yield* Effect.try({ try: () => PostContentCodec.decodeRequest(data), catch: String })
-  const cached = yield* copies.get(wants.map(({ id }) => id).filter((id) => Datacenters.ownerOf(datacenters, id) === owner))
+  const { readsLongTexts, wants } = yield* Effect.try({
+    try: () => PostContentCodec.decodeRequest(data),
+    catch: String
+  })
+  const cached = yield* copies.get(
+    wants.map(({ id }) => id).filter((id) => Datacenters.ownerOf(datacenters, id) === owner)
+  )
   const found = wants.flatMap(({ id, version }) => {
     const copy = cached.get(id)
     return typeof copy === "object" && copy.version === version ? [copy] : []
@@ -45,18 +54,27 @@ const votes = (sql: SqlClient.SqlClient, asker: number, after: RejoinRequests.Vo
   Effect.map(
     sql<CountedVote & { readonly isWanted: boolean }>`
       SELECT post_id AS "postId", account, ballot, choices, ${asker}::smallint IN (home_of(post_id), home_of(account)) AS "isWanted"
-      FROM poll_votes WHERE (post_id, account) > (${after?.postId ?? 0n}, ${after?.account ?? 0n}) ORDER BY post_id, account LIMIT ${rowsMax}`,
+      FROM poll_votes WHERE (post_id, account) > (${after?.postId ?? 0n}, ${
+        after?.account ?? 0n
+      }) ORDER BY post_id, account LIMIT ${rowsMax}`,
     (rows) => ({ rows: rows.filter((row) => row.isWanted), next: rows[rowsMax - 1] ?? null })
   )
 
 /** Returns a page of this datacenter's usernames that `asker` decides about. */
-export const usernames = (sql: SqlClient.SqlClient, datacenters: Datacenters.Datacenters, asker: number, after: string | null) =>
+export const usernames = (
+  sql: SqlClient.SqlClient,
+  datacenters: Datacenters.Datacenters,
+  asker: number,
+  after: string | null
+) =>
   Effect.map(
     sql<{ key: string; account: AccountId }>`
       SELECT * FROM (SELECT username_key AS key, id AS account FROM accounts UNION ALL SELECT key, account FROM retired_usernames) n
       WHERE key > ${after ?? ""} ORDER BY key LIMIT ${rowsMax}`,
     (rows) => ({
-      rows: rows.filter(({ account, key }) => Datacenters.isOwn(datacenters, account) && Datacenters.usernameOwnerOf(datacenters, key) === asker),
+      rows: rows.filter(({ account, key }) =>
+        Datacenters.isOwn(datacenters, account) && Datacenters.usernameOwnerOf(datacenters, key) === asker
+      ),
       next: rows[rowsMax - 1]?.key ?? null
     })
   )
@@ -65,7 +83,9 @@ const moves = (sql: SqlClient.SqlClient, asker: number, after: AccountId | null)
   Effect.map(
     sql<{ former: AccountId; successor: AccountId; username: string }>`
       SELECT former, successor, username FROM account_moves
-      WHERE former > ${after ?? 0n} AND ${asker}::smallint IN (home_of(former), home_of(successor)) ORDER BY former LIMIT ${rowsMax}`,
+      WHERE former > ${
+        after ?? 0n
+      } AND ${asker}::smallint IN (home_of(former), home_of(successor)) ORDER BY former LIMIT ${rowsMax}`,
     (rows) => ({ rows, next: rows[rowsMax - 1]?.former ?? null })
   )
 
@@ -73,11 +93,19 @@ const moves = (sql: SqlClient.SqlClient, asker: number, after: AccountId | null)
 export const start = (context: GossipContext) =>
   Effect.flatMap(SqlClient.SqlClient, (sql) =>
     Effect.all([
-      OwnerAnswers.answer(context, names.digest, (asker, data) => OwnerAnswers.digests(context, asker, data, copiedRange)),
+      OwnerAnswers.answer(
+        context,
+        names.digest,
+        (asker, data) => OwnerAnswers.digests(context, asker, data, copiedRange)
+      ),
       OwnerAnswers.answer(context, names.changes, (asker, data) => changes(context, asker, data)),
       OwnerAnswers.answer(context, names.content, (asker, data) => contents(context, asker, data)),
       DatacenterCalls.answer(context, RejoinRequests.ready, (_, asker) => ready(context, asker)),
       DatacenterCalls.answer(context, RejoinRequests.votes, ({ after }, asker) => votes(sql, asker, after)),
       DatacenterCalls.answer(context, RejoinRequests.moves, ({ after }, asker) => moves(sql, asker, after)),
-      DatacenterCalls.answer(context, RejoinRequests.usernames, ({ after }, asker) => usernames(sql, context.datacenters, asker, after))
+      DatacenterCalls.answer(
+        context,
+        RejoinRequests.usernames,
+        ({ after }, asker) => usernames(sql, context.datacenters, asker, after)
+      )
     ], { discard: true }))

@@ -23,10 +23,15 @@ const wholeRange = (kind: GossipKind, origin: number, asker: number): GossipRang
 }
 
 /** A pass that ends only when it has compared everything. No server runs, so nobody listens. */
-const fullPass = (context: GossipContext, other: number): Repair.Pass =>
-  ({ ...Repair.pass(context, { onApplied: () => Effect.void }, other), asksMax: Infinity })
+const fullPass = (context: GossipContext, other: number): Repair.Pass => ({
+  ...Repair.pass(context, { onApplied: () => Effect.void }, other),
+  asksMax: Infinity
+})
 
-/** Applies the records of `other` that differ here. Its stream does not repeat the messages that the lost database acknowledged. */
+/**
+ * Applies the records of `other` that differ here. Its stream does not repeat the messages that the lost database
+ * acknowledged.
+ */
 export const catchUp = (context: GossipContext, other: number, kind: GossipKind) =>
   Repair.compare(fullPass(context, other), [wholeRange(kind, other, context.datacenters.own)])
 
@@ -39,10 +44,15 @@ const copiesOfRange = Effect.fnUntraced(function*(context: GossipContext, range:
   // Nobody would send a skipped record again, since this datacenter is its owner.
   if (decoded._tag === "Changes" && decoded.unknown === undefined) return decoded.changes
   const reason = decoded._tag === "Refused" ? decoded.reason : "unknown"
-  return yield* new Refused({ message: `${name} sent records that cannot be used (${reason}): check that versions and topologies are the same` })
+  return yield* new Refused({
+    message: `${name} sent records that cannot be used (${reason}): check that versions and topologies are the same`
+  })
 })
 
-/** Compares this datacenter's records with the copies in `other`. Calls `onPage` with the copies of each range that differs. */
+/**
+ * Compares this datacenter's records with the copies in `other`. Calls `onPage` with the copies of each range that
+ * differs.
+ */
 export const copies = (context: GossipContext, other: number, kind: GossipKind, onPage: Repair.Source["onPage"]) => {
   const source: Repair.Source = {
     digests: (ranges) => OwnerRequests.digests(context, other, ranges, RejoinRequests.names.digest),
@@ -52,20 +62,30 @@ export const copies = (context: GossipContext, other: number, kind: GossipKind, 
   return Repair.compare({ ...fullPass(context, other), source }, [wholeRange(kind, context.datacenters.own, other)])
 }
 
-/** Returns the texts of these versions of posts that any of `others` has in its cache. At most `PostContentCodec.wantsMax`. */
-export const contents = Effect.fnUntraced(function*(context: GossipContext, others: ReadonlyArray<number>, wants: ReadonlyArray<PostContentCodec.Want>) {
-  const found = new Map<PostId, PostContent>()
-  for (const other of others) {
-    let rest = wants.filter(({ id }) => !found.has(id))
-    while (rest.length > 0) {
-      const bytes = yield* context.links.ask(nameOf(context, other), RejoinRequests.names.content, PostContentCodec.encodeWants(rest), askMillis)
-      const answer = yield* Effect.try(() => PostContentCodec.decodeAnswer(bytes))
-      for (const content of answer.contents) found.set(content.id, content)
-      rest = answer.contents.length === 0 ? [] : rest.filter(({ id }) => answer.later.includes(id))
+/**
+ * Returns the texts of these versions of posts that any of `others` has in its cache. At most
+ * `PostContentCodec.wantsMax`.
+ */
+export const contents = Effect.fnUntraced(
+  function*(context: GossipContext, others: ReadonlyArray<number>, wants: ReadonlyArray<PostContentCodec.Want>) {
+    const found = new Map<PostId, PostContent>()
+    for (const other of others) {
+      let rest = wants.filter(({ id }) => !found.has(id))
+      while (rest.length > 0) {
+        const bytes = yield* context.links.ask(
+          nameOf(context, other),
+          RejoinRequests.names.content,
+          PostContentCodec.encodeWants(rest),
+          askMillis
+        )
+        const answer = yield* Effect.try(() => PostContentCodec.decodeAnswer(bytes))
+        for (const content of answer.contents) found.set(content.id, content)
+        rest = answer.contents.length === 0 ? [] : rest.filter(({ id }) => answer.later.includes(id))
+      }
     }
+    return found
   }
-  return found
-})
+)
 
 /** Reads all pages of votes, usernames or moves. */
 export const forEachPage = Effect.fnUntraced(function*<Key, Row>(

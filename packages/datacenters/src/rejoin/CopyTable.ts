@@ -1,4 +1,7 @@
-/** Collects the copies of all other datacenters in a table, and keeps the newest of each record. They may not fit into memory. */
+/**
+ * Collects the copies of all other datacenters in a table, and keeps the newest of each record. They may not fit into
+ * memory.
+ */
 import { byteas, int8s, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -14,7 +17,8 @@ export type Kind = Exclude<ReplicatedChange["_tag"], "Tombstone">
 const kindOf = ({ _tag }: ReplicatedChange): Kind => _tag === "Tombstone" ? "Post" : _tag
 
 /** Only one datacenter has a copy of each answer to a follow, so its verdict need not be compared. */
-const versionOf = (change: ReplicatedChange): bigint => BigInt(change._tag === "Tombstone" ? Number.MAX_SAFE_INTEGER : change.version)
+const versionOf = (change: ReplicatedChange): bigint =>
+  BigInt(change._tag === "Tombstone" ? Number.MAX_SAFE_INTEGER : change.version)
 
 const keyOf = (change: ReplicatedChange): readonly [bigint, bigint] => {
   if ("id" in change) return [change.id, 0n]
@@ -40,26 +44,32 @@ export const make = Effect.gen(function*() {
     const keys = changes.map(keyOf)
     return Effect.asVoid(sql`
       INSERT INTO rejoin_copies AS c
-      SELECT * FROM unnest(${texts(changes.map(kindOf))}, ${int8s(keys.map(([key]) => key))}, ${int8s(keys.map(([, other]) => other))},
+      SELECT * FROM unnest(${texts(changes.map(kindOf))}, ${int8s(keys.map(([key]) => key))}, ${
+        int8s(keys.map(([, other]) => other))
+      },
         ${int8s(changes.map(versionOf))}, ${byteas(changes.map(bytesOf))})
       ON CONFLICT (kind, key, other) DO UPDATE SET version = excluded.version, data = excluded.data WHERE c.version < excluded.version`)
   }
 
   /** Reads the copies of one kind in pages, oldest id first. Many of them are not newer than the backup. */
-  const forEachPage = Effect.fnUntraced(function*<R>(kind: Kind, use: (page: ChangeSet.ChangeSet) => Effect.Effect<unknown, unknown, R>) {
-    for (let after = { key: 0n, other: 0n };;) {
-      const rows = yield* sql<{ key: bigint; other: bigint; data: Uint8Array }>`
+  const forEachPage = Effect.fnUntraced(
+    function*<R>(kind: Kind, use: (page: ChangeSet.ChangeSet) => Effect.Effect<unknown, unknown, R>) {
+      for (let after = { key: 0n, other: 0n };;) {
+        const rows = yield* sql<{ key: bigint; other: bigint; data: Uint8Array }>`
         SELECT key, other, data FROM rejoin_copies WHERE kind = ${kind} AND (key, other) > (${after.key}, ${after.other})
         ORDER BY key, other LIMIT ${wantsMax}`
-      if (rows.length === 0) return
-      yield* use(ChangeSet.make(rows.map(({ data }) => Codec.take(Bytes.reader(data)))))
-      after = rows.at(-1)!
+        if (rows.length === 0) return
+        yield* use(ChangeSet.make(rows.map(({ data }) => Codec.take(Bytes.reader(data)))))
+        after = rows.at(-1)!
+      }
     }
-  })
+  )
 
   /** The newest id of an account or post, for each machine. */
   const newestIds = Effect.map(
-    sql<{ id: bigint }>`SELECT max(key) AS id FROM rejoin_copies WHERE kind IN ('Account', 'Post') GROUP BY (key >> 12) & 1023`,
+    sql<
+      { id: bigint }
+    >`SELECT max(key) AS id FROM rejoin_copies WHERE kind IN ('Account', 'Post') GROUP BY (key >> 12) & 1023`,
     (rows) => rows.map(({ id }) => id)
   )
 

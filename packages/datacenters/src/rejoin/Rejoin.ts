@@ -1,6 +1,7 @@
 /**
- * Brings a datacenter back whose database comes from a backup (decision 177). The others have heard later changes of it, and it has forgotten
- * changes of theirs. Every step compares before it writes, so an interrupted rejoin can run again.
+ * Brings a datacenter back whose database comes from a backup (decision 177). The others have heard later changes of
+ * it, and it has forgotten changes of theirs. Every step compares before it writes, so an interrupted rejoin can run
+ * again.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { markRestored } from "@rookery/store/backup/Restored"
@@ -40,38 +41,63 @@ export interface Options {
 /** What this run did with the changes since the backup. */
 export type Summary = Record<Outcome | "accountsRecovered" | "accountsDeleted", number>
 
-const check = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, context: GossipContext, { acceptOldBackup, others, waitMillis }: Options) {
-  if (!acceptOldBackup && (yield* Restored.ageMillis(sql)) > context.settings.tombstoneMillis - ageMarginMillis) {
-    return yield* new Refused({
-      message: "the backup is older than TOMBSTONE_DAYS, so deleted posts may come back: restore a newer one, or add --accept-old-backup"
-    })
+const check = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, context: GossipContext, { acceptOldBackup, others, waitMillis }: Options) {
+    if (!acceptOldBackup && (yield* Restored.ageMillis(sql)) > context.settings.tombstoneMillis - ageMarginMillis) {
+      return yield* new Refused({
+        message:
+          "the backup is older than TOMBSTONE_DAYS, so deleted posts may come back: restore a newer one, or add --accept-old-backup"
+      })
+    }
+    const schedule = Schedule.spaced("250 millis").pipe(Schedule.upTo({ duration: waitMillis }))
+    for (const other of others) {
+      yield* ask(context, other, RejoinRequests.ready, {}).pipe(
+        Effect.retry({ schedule }),
+        Effect.mapError(({ datacenter, reason }) =>
+          new Refused({
+            message:
+              `${datacenter} is not ready (${reason}): try again when it is. Only if it is lost too, add --without ${datacenter}`
+          })
+        )
+      )
+    }
   }
-  const schedule = Schedule.spaced("250 millis").pipe(Schedule.upTo({ duration: waitMillis }))
-  for (const other of others) {
-    yield* ask(context, other, RejoinRequests.ready, {}).pipe(
-      Effect.retry({ schedule }),
-      Effect.mapError(({ datacenter, reason }) =>
-        new Refused({ message: `${datacenter} is not ready (${reason}): try again when it is. Only if it is lost too, add --without ${datacenter}` }))
-    )
-  }
-})
+)
 
-const fetchVotesAndUsernames = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, context: GossipContext, others: ReadonlyArray<number>) {
-  const { datacenters } = context
-  yield* CopyRequests.forEachPage((after: string | null) => CopyAnswers.usernames(sql, datacenters, datacenters.own, after), (rows) => assignUsernames(sql, rows))
-  for (const other of others) {
-    yield* CopyRequests.forEachPage((after: string | null) => askPatiently(context, other, RejoinRequests.usernames, { after }), (rows) => assignUsernames(sql, rows))
-    yield* CopyRequests.forEachPage((after: RejoinRequests.VoteKey | null) => askPatiently(context, other, RejoinRequests.votes, { after }), (rows) => saveVotes(sql, rows))
+const fetchVotesAndUsernames = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, context: GossipContext, others: ReadonlyArray<number>) {
+    const { datacenters } = context
+    yield* CopyRequests.forEachPage(
+      (after: string | null) => CopyAnswers.usernames(sql, datacenters, datacenters.own, after),
+      (rows) => assignUsernames(sql, rows)
+    )
+    for (const other of others) {
+      yield* CopyRequests.forEachPage(
+        (after: string | null) => askPatiently(context, other, RejoinRequests.usernames, { after }),
+        (rows) => assignUsernames(sql, rows)
+      )
+      yield* CopyRequests.forEachPage(
+        (after: RejoinRequests.VoteKey | null) => askPatiently(context, other, RejoinRequests.votes, { after }),
+        (rows) => saveVotes(sql, rows)
+      )
+    }
+    yield* recountPolls(sql)
   }
-  yield* recountPolls(sql)
-})
+)
 
 const fetchMoves = (sql: SqlClient.SqlClient, context: GossipContext, other: number, report: Options["report"]) =>
-  CopyRequests.forEachPage((after: AccountId | null) => askPatiently(context, other, RejoinRequests.moves, { after }), Effect.fnUntraced(function*(rows) {
-    for (const { username } of yield* OwnAccounts.moves(sql, rows)) {
-      yield* report(`  ${username} has moved since the backup. When the servers run, repeat: rookery datacenters move ${username} ${nameOf(context, other)}`)
-    }
-  }))
+  CopyRequests.forEachPage(
+    (after: AccountId | null) => askPatiently(context, other, RejoinRequests.moves, { after }),
+    Effect.fnUntraced(function*(rows) {
+      for (const { username } of yield* OwnAccounts.moves(sql, rows)) {
+        yield* report(
+          `  ${username} has moved since the backup. When the servers run, repeat: rookery datacenters move ${username} ${
+            nameOf(context, other)
+          }`
+        )
+      }
+    })
+  )
 
 /** Creates the accounts that the copies name, and adopts all copies except profiles and posts. */
 const adoptQuietly = (sql: SqlClient.SqlClient, settings: Settings, copies: ChangeSet.ChangeSet) =>
@@ -83,19 +109,32 @@ const adoptQuietly = (sql: SqlClient.SqlClient, settings: Settings, copies: Chan
     yield* adoptRecords(sql, settings.datacenters.own, copies)
   }))
 
-/** Runs all steps. No server of this datacenter may run meanwhile. Nothing changes until all others have sent their copies. */
+/**
+ * Runs all steps. No server of this datacenter may run meanwhile. Nothing changes until all others have sent their
+ * copies.
+ */
 export const run = Effect.fnUntraced(function*(context: GossipContext, options: Options) {
   const sql = yield* SqlClient.SqlClient
   const { others, report, shardOf } = options
   const settings = { datacenters: context.datacenters, shardOf, tombstoneMillis: context.settings.tombstoneMillis }
-  const summary: Summary = { accountsRecovered: 0, accountsDeleted: 0, postsRecovered: 0, postsLost: 0, postsDeleted: 0, editsRecovered: 0, editsLost: 0 }
+  const summary: Summary = {
+    accountsRecovered: 0,
+    accountsDeleted: 0,
+    postsRecovered: 0,
+    postsLost: 0,
+    postsDeleted: 0,
+    editsRecovered: 0,
+    editsLost: 0
+  }
   yield* check(sql, context, options)
   yield* context.gossip.enable
 
   const table = yield* CopyTable.make
   for (const other of others) {
     yield* report(`comparing the backup with the copies in ${nameOf(context, other)}`)
-    for (const kind of gossipKinds) yield* CopyRequests.copies(context, other, kind, ({ changes }) => table.add(changes))
+    for (const kind of gossipKinds) {
+      yield* CopyRequests.copies(context, other, kind, ({ changes }) => table.add(changes))
+    }
   }
   const newestIds = yield* table.newestIds
   // This raises the versions of new changes above all copies. A restore by other tools has not done it.
@@ -104,12 +143,17 @@ export const run = Effect.fnUntraced(function*(context: GossipContext, options: 
   yield* Restored.holdScheduledPosts(sql, newestIds)
 
   yield* report("recovering accounts, blocks, follows and likes")
-  yield* table.forEachPage("Account", Effect.fnUntraced(function*(copies) {
-    yield* adoptQuietly(sql, settings, copies)
-    const created = yield* sql.withTransaction(OwnAccounts.profiles(sql, copies.Account))
-    for (const { username } of created) yield* report(`  ${username} is newer than the backup, and has no password now`)
-    summary.accountsRecovered += created.length
-  }))
+  yield* table.forEachPage(
+    "Account",
+    Effect.fnUntraced(function*(copies) {
+      yield* adoptQuietly(sql, settings, copies)
+      const created = yield* sql.withTransaction(OwnAccounts.profiles(sql, copies.Account))
+      for (const { username } of created) {
+        yield* report(`  ${username} is newer than the backup, and has no password now`)
+      }
+      summary.accountsRecovered += created.length
+    })
+  )
   for (const kind of ["Block", "Follow", "Answer", "Like", "Counts", "AccountCounts"] as const) {
     yield* table.forEachPage(kind, (copies) => adoptQuietly(sql, settings, copies))
   }
@@ -122,10 +166,15 @@ export const run = Effect.fnUntraced(function*(context: GossipContext, options: 
 
   // Reposts need the posts of the others.
   yield* report("recovering posts")
-  yield* table.forEachPage("Post", Effect.fnUntraced(function*(copies) {
-    yield* adoptQuietly(sql, settings, copies)
-    for (const outcome of yield* adoptPosts(sql, copies, (posts) => CopyRequests.contents(context, others, posts))) summary[outcome]++
-  }))
+  yield* table.forEachPage(
+    "Post",
+    Effect.fnUntraced(function*(copies) {
+      yield* adoptQuietly(sql, settings, copies)
+      for (const outcome of yield* adoptPosts(sql, copies, (posts) => CopyRequests.contents(context, others, posts))) {
+        summary[outcome]++
+      }
+    })
+  )
 
   yield* report("recovering polls and usernames")
   yield* table.forEachPage("Poll", (copies) => adoptQuietly(sql, settings, copies))

@@ -7,12 +7,21 @@ import { SqlClient } from "effect/sql"
 import { Refused } from "../Refused.ts"
 
 /** Lets servers start again. */
-export const unmark = Effect.flatMap(SqlClient.SqlClient, (sql) => sql`DELETE FROM cluster_settings WHERE name = ${mustRejoinSetting}`)
+export const unmark = Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => sql`DELETE FROM cluster_settings WHERE name = ${mustRejoinSetting}`
+)
 
-/** Fails if the database has not rejoined. A server on it would show deleted posts, and the others would ignore its changes. */
+/**
+ * Fails if the database has not rejoined. A server on it would show deleted posts, and the others would ignore its
+ * changes.
+ */
 export const requireRejoined = Effect.gen(function*() {
   if (!(yield* mustRejoin)) return
-  return yield* new Refused({ message: 'this database comes from a backup, and other datacenters may know later changes: run "rookery datacenters rejoin" first' })
+  return yield* new Refused({
+    message:
+      'this database comes from a backup, and other datacenters may know later changes: run "rookery datacenters rejoin" first'
+  })
 })
 
 /** Returns the age of the backup in milliseconds, by its newest post or account. 0 if it has none. */
@@ -23,12 +32,15 @@ export const ageMillis = (sql: SqlClient.SqlClient) =>
   )
 
 /** Lets each machine continue above its newest known id, also if the clock of the new database is behind. */
-export const skipUsedIds = (sql: SqlClient.SqlClient, newestIds: ReadonlyArray<bigint>) =>
-  sql`
+export const skipUsedIds = (sql: SqlClient.SqlClient, newestIds: ReadonlyArray<bigint>) => sql`
     INSERT INTO machine_leases AS l (machine, high_water)
-    SELECT * FROM unnest(${int2s(newestIds.map(Snowflake.machineOf))}, ${int8s(newestIds.map((id) => BigInt(Snowflake.millisOf(id))))})
+    SELECT * FROM unnest(${int2s(newestIds.map(Snowflake.machineOf))}, ${
+      int8s(newestIds.map((id) => BigInt(Snowflake.millisOf(id))))
+    })
     ON CONFLICT (machine) DO UPDATE SET high_water = greatest(l.high_water, excluded.high_water)`
 
 /** Holds back scheduled posts that were due before the loss. They were published already, and may have been deleted. */
 export const holdScheduledPosts = (sql: SqlClient.SqlClient, newestIds: ReadonlyArray<bigint>) =>
-  sql`UPDATE scheduled_posts SET attempt_at = NULL, begun = false WHERE scheduled_at <= ${new Date(Math.max(0, ...newestIds.map(Snowflake.millisOf)))}`
+  sql`UPDATE scheduled_posts SET attempt_at = NULL, begun = false WHERE scheduled_at <= ${new Date(
+    Math.max(0, ...newestIds.map(Snowflake.millisOf))
+  )}`

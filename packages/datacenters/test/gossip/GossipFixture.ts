@@ -1,16 +1,19 @@
-/** Two datacenters for tests of the gossip loops. Links and copies are in memory, and each test defines what the stores return. */
-import { type IncomingMessage, Links } from "../../src/links/Links.ts"
-import type * as LinksMemory from "../../src/memory/LinksMemory.ts"
-import * as Datacenters from "../../src/Datacenters.ts"
-import type { ReplicatedChange, ReplicatedPost } from "../../src/messages/ReplicatedChange.ts"
+/**
+ * Two datacenters for tests of the gossip loops. Links and copies are in memory, and each test defines what the stores
+ * return.
+ */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Copies from "../../src/posts/RemotePostCache.ts"
-import type { GossipStore } from "../../src/gossip/GossipStore.ts"
-import * as RemotePostCacheMemory from "../../src/memory/RemotePostCacheMemory.ts"
 import { Context, Effect, Layer } from "effect"
+import * as Datacenters from "../../src/Datacenters.ts"
 import type { ApplyListener } from "../../src/gossip/ApplyListener.ts"
 import { defaults, type GossipContext } from "../../src/gossip/GossipContext.ts"
+import type { GossipStore } from "../../src/gossip/GossipStore.ts"
+import { type IncomingMessage, Links } from "../../src/links/Links.ts"
+import type * as LinksMemory from "../../src/memory/LinksMemory.ts"
+import * as RemotePostCacheMemory from "../../src/memory/RemotePostCacheMemory.ts"
+import type { ReplicatedChange, ReplicatedPost } from "../../src/messages/ReplicatedChange.ts"
+import * as Copies from "../../src/posts/RemotePostCache.ts"
 
 export const names = ["east", "west"] as const
 
@@ -19,7 +22,8 @@ export const topology = (own: number): Datacenters.Datacenters =>
 
 let sequence = 0
 /** Returns an id owned by the east (0) or the west (1). */
-export const idOf = (owner: number, millis = Date.now()): bigint => Snowflake.make(millis, owner * 10, sequence++ % 4096)
+export const idOf = (owner: number, millis = Date.now()): bigint =>
+  Snowflake.make(millis, owner * 10, sequence++ % 4096)
 
 export const post = (owner: number, more: Partial<ReplicatedPost> = {}): ReplicatedPost => ({
   _tag: "Post",
@@ -39,13 +43,21 @@ export const post = (owner: number, more: Partial<ReplicatedPost> = {}): Replica
   ...more
 })
 
-export const nothingApplied = { unknownOldPosts: [], unknownAccounts: [], changedPosts: [], liveEvents: [], relationsChanged: [], hasOutboxRows: false }
+export const nothingApplied = {
+  unknownOldPosts: [],
+  unknownAccounts: [],
+  changedPosts: [],
+  liveEvents: [],
+  relationsChanged: [],
+  hasOutboxRows: false
+}
 
 /** A store with the methods that a test passes. All others fail. */
 export const store = (methods: Partial<GossipStore["Service"]>): GossipStore["Service"] => {
   const applied: GossipStore["Service"]["apply"] = () => Effect.succeed(nothingApplied)
   return new Proxy({ apply: applied, ...methods } as GossipStore["Service"], {
-    get: (target, name) => Reflect.get(target, name) ?? (() => Effect.die(new Error(`${String(name)} was called unexpectedly`)))
+    get: (target, name) =>
+      Reflect.get(target, name) ?? (() => Effect.die(new Error(`${String(name)} was called unexpectedly`)))
   })
 }
 
@@ -57,7 +69,10 @@ export const make = (links: LinksMemory.Network, own: number, gossip: Partial<Go
       datacenters: topology(own),
       links: Context.get(yield* Layer.build(Layer.fresh(links.layer(names[own]!))), Links),
       gossip: store(gossip),
-      copies: Context.get(yield* Layer.build(Layer.fresh(RemotePostCacheMemory.layer(Copies.defaults))), Copies.RemotePostCache),
+      copies: Context.get(
+        yield* Layer.build(Layer.fresh(RemotePostCacheMemory.layer(Copies.defaults))),
+        Copies.RemotePostCache
+      ),
       settings: defaults
     }
     return context

@@ -1,13 +1,13 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as LinksMemory from "../../src/memory/LinksMemory.ts"
-import type { ReplicatedPost } from "../../src/messages/ReplicatedChange.ts"
 import type { LocalNo, MediaId, PostId } from "@rookery/domain/ids/Ids"
 import { type Media, stemOf } from "@rookery/domain/media/Media"
 import type { Post } from "@rookery/domain/posts/Post"
-import * as PostContentCodec from "../../src/messages/PostContentCodec.ts"
-import * as PostHistoryCodec from "../../src/messages/PostHistoryCodec.ts"
 import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Deferred, Effect, Fiber, Schedule } from "effect"
+import * as LinksMemory from "../../src/memory/LinksMemory.ts"
+import * as PostContentCodec from "../../src/messages/PostContentCodec.ts"
+import * as PostHistoryCodec from "../../src/messages/PostHistoryCodec.ts"
+import type { ReplicatedPost } from "../../src/messages/ReplicatedChange.ts"
 import * as ContentAnswers from "../../src/posts/ContentAnswers.ts"
 import * as RemoteContents from "../../src/posts/RemoteContents.ts"
 import * as Fixture from "./GossipFixture.ts"
@@ -48,7 +48,11 @@ const stored = (change: ReplicatedPost, text: string): Post => ({
 })
 
 /** The east owns `changes`, and answers each request after `gate`. The west fetches them. */
-const setup = (changes: ReadonlyArray<ReplicatedPost>, gate: Effect.Effect<void> = Effect.void, copyAgeMillis?: number) =>
+const setup = (
+  changes: ReadonlyArray<ReplicatedPost>,
+  gate: Effect.Effect<void> = Effect.void,
+  copyAgeMillis?: number
+) =>
   Effect.gen(function*() {
     const links = LinksMemory.make(Fixture.names)
     const questions: Array<number> = []
@@ -56,12 +60,17 @@ const setup = (changes: ReadonlyArray<ReplicatedPost>, gate: Effect.Effect<void>
       postsOf: (ids) =>
         Effect.as(
           Effect.andThen(Effect.sync(() => void questions.push(ids.length)), gate),
-          ids.map((id) => changes.find((change) => change.id === id) ?? { _tag: "Tombstone", id, author: id as never, deletedAt: Date.now() })
+          ids.map((id) =>
+            changes.find((change) => change.id === id) ??
+              { _tag: "Tombstone", id, author: id as never, deletedAt: Date.now() }
+          )
         )
     })
     const posts = {
       byIds: (ids: ReadonlyArray<PostId>) =>
-        Effect.succeed(changes.filter((change) => ids.includes(change.id)).map((change) => stored(change, `text ${change.version}`)))
+        Effect.succeed(
+          changes.filter((change) => ids.includes(change.id)).map((change) => stored(change, `text ${change.version}`))
+        )
     } as unknown as PostStore["Service"]
     yield* ContentAnswers.start(east, posts)
     const { apply, calls } = Fixture.applied()
@@ -78,12 +87,22 @@ describe("contents of remote posts", () => {
       const changes = [Fixture.post(0), Fixture.post(0)]
       const gate = yield* Deferred.make<void>()
       const { calls, fetcher, questions } = yield* setup(changes, Deferred.await(gate))
-      const waiting = yield* Effect.forEach(Array.from({ length: 50 }), () => Effect.forkChild(fetcher.fetch(0, changes.map(want))))
-      yield* Effect.repeat(Effect.sync(() => questions.length), { until: (n) => n > 0, schedule: Schedule.spaced("10 millis"), times: 2_000 })
+      const waiting = yield* Effect.forEach(
+        Array.from({ length: 50 }),
+        () => Effect.forkChild(fetcher.fetch(0, changes.map(want)))
+      )
+      yield* Effect.repeat(Effect.sync(() => questions.length), {
+        until: (n) => n > 0,
+        schedule: Schedule.spaced("10 millis"),
+        times: 2_000
+      })
       const late = yield* Effect.forkChild(fetcher.fetch(0, [want(changes[1]!)]))
       yield* Deferred.succeed(gate, undefined)
       for (const fiber of waiting) {
-        assert.deepStrictEqual((yield* Fiber.join(fiber)).map((copy) => typeof copy === "object" ? copy.text : copy), ["text 1", "text 1"])
+        assert.deepStrictEqual((yield* Fiber.join(fiber)).map((copy) => typeof copy === "object" ? copy.text : copy), [
+          "text 1",
+          "text 1"
+        ])
       }
       yield* Fiber.join(late)
       yield* fetcher.fetch(0, changes.map(want))
@@ -100,7 +119,7 @@ describe("contents of remote posts", () => {
       assert.deepInclude(fetched[0], { id: change.id, version: 3, text: "text 3", language: "en", media: [picture] })
       assert.strictEqual(fetched[1], "missing")
       assert.deepStrictEqual(calls.map((changes) => changes.map(({ _tag }) => _tag)), [["Post", "Tombstone"]])
-      assert.deepStrictEqual((yield* fetcher.fetch(0, [want(deleted)])), ["missing"])
+      assert.deepStrictEqual(yield* fetcher.fetch(0, [want(deleted)]), ["missing"])
       assert.strictEqual(questions.length, 1)
     })))
 
@@ -113,7 +132,11 @@ describe("contents of remote posts", () => {
       assert.deepStrictEqual(yield* fetcher.fetch(0, [want(change)]), ["later"])
       assert.isBelow(performance.now() - started, 2_900)
       links.heal("east", "west")
-      const fetched = yield* Effect.repeat(fetcher.fetch(0, [want(change)]), { until: ([copy]) => typeof copy === "object", schedule: Schedule.spaced("50 millis"), times: 400 })
+      const fetched = yield* Effect.repeat(fetcher.fetch(0, [want(change)]), {
+        until: ([copy]) => typeof copy === "object",
+        schedule: Schedule.spaced("50 millis"),
+        times: 400
+      })
       assert.deepInclude(fetched[0], { text: "text 1" })
       assert.strictEqual(yield* west.copies.size, 1)
     })))
@@ -123,8 +146,19 @@ describe("contents of remote posts", () => {
       const links = LinksMemory.make(Fixture.names)
       const [own, others] = [Fixture.post(0), Fixture.post(1)]
       const east = yield* Fixture.make(links, 0)
-      const contents = [own, others].map(({ id }) => ({ id, version: 1, text: "said", spoiler: "", language: null, mentions: [], media: [] }))
-      yield* east.links.answer("content", () => Effect.succeed(PostContentCodec.encodeOwnerAnswer("east", [], { contents, later: [] })))
+      const contents = [own, others].map(({ id }) => ({
+        id,
+        version: 1,
+        text: "said",
+        spoiler: "",
+        language: null,
+        mentions: [],
+        media: []
+      }))
+      yield* east.links.answer(
+        "content",
+        () => Effect.succeed(PostContentCodec.encodeOwnerAnswer("east", [], { contents, later: [] }))
+      )
       const west = yield* Fixture.make(links, 1)
       const fetcher = yield* RemoteContents.make(west, Fixture.noListener)
       assert.deepStrictEqual(yield* fetcher.fetch(0, [want(own)]), [contents[0]!])
@@ -135,7 +169,15 @@ describe("contents of remote posts", () => {
     Effect.scoped(Effect.gen(function*() {
       const change = Fixture.post(0, { version: 2 })
       const { fetcher, west } = yield* setup([change])
-      yield* west.copies.put([{ id: change.id, version: 1, text: "old", spoiler: "", language: null, mentions: [], media: [] }])
+      yield* west.copies.put([{
+        id: change.id,
+        version: 1,
+        text: "old",
+        spoiler: "",
+        language: null,
+        mentions: [],
+        media: []
+      }])
       assert.deepInclude((yield* fetcher.fetch(0, [{ id: change.id, version: 1 }]))[0], { text: "old" })
       assert.deepInclude((yield* fetcher.fetch(0, [want(change)]))[0], { text: "text 2" })
 
@@ -149,13 +191,31 @@ describe("contents of remote posts", () => {
     Effect.scoped(Effect.gen(function*() {
       const links = LinksMemory.make(Fixture.names)
       const [edited, deleted, hidden] = [Fixture.post(0), Fixture.post(0), Fixture.post(0)]
-      const versions = Array.from({ length: 500 }, (_, n) => ({ text: `text ${n} ${"x".repeat(1_000)}`, spoiler: "", sensitive: n === 1, at: 1_000 + n, media: n === 499 ? [picture] : [], poll: n === 498 ? ["yes", "no"] : null }))
+      const versions = Array.from({ length: 500 }, (_, n) => ({
+        text: `text ${n} ${"x".repeat(1_000)}`,
+        spoiler: "",
+        sensitive: n === 1,
+        at: 1_000 + n,
+        media: n === 499 ? [picture] : [],
+        poll: n === 498 ? ["yes", "no"] : null
+      }))
       const east = yield* Fixture.make(links, 0, {
-        postsOf: ([id]) => Effect.succeed(id === edited.id ? [edited] : id === deleted.id ? [{ _tag: "Tombstone", id: deleted.id, author: deleted.author, deletedAt: 1 }] : [])
+        postsOf: ([id]) =>
+          Effect.succeed(
+            id === edited.id
+              ? [edited]
+              : id === deleted.id
+              ? [{ _tag: "Tombstone", id: deleted.id, author: deleted.author, deletedAt: 1 }]
+              : []
+          )
       })
       yield* ContentAnswers.start(east, { history: () => Effect.succeed(versions) } as unknown as PostStore["Service"])
       const west = yield* Fixture.make(links, 1)
-      const ask = (id: PostId) => Effect.map(west.links.ask("east", "history", PostHistoryCodec.encodeRequest(id), 3_000), PostHistoryCodec.decodeAnswer)
+      const ask = (id: PostId) =>
+        Effect.map(
+          west.links.ask("east", "history", PostHistoryCodec.encodeRequest(id), 3_000),
+          PostHistoryCodec.decodeAnswer
+        )
       const history = yield* ask(edited.id)
       // The answer has as many versions as fit, up to the current one.
       assert.isAbove(history.length, 250)

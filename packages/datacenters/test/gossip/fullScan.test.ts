@@ -1,11 +1,11 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as LinksMemory from "../../src/memory/LinksMemory.ts"
-import type { GossipRange } from "../../src/gossip/GossipStore.ts"
 import { Effect, Fiber } from "effect"
 import { Sharding } from "effect/cluster"
 import { TestClock } from "effect/testing"
+import type { GossipRange } from "../../src/gossip/GossipStore.ts"
 import * as OwnerAnswers from "../../src/gossip/OwnerAnswers.ts"
 import * as RepairLoop from "../../src/gossip/RepairLoop.ts"
+import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as Fixture from "./GossipFixture.ts"
 
 /** Records singletons, so that a test can start them as a runner does that gets their shard. */
@@ -35,12 +35,18 @@ describe("the full scan", () => {
       const { runs, sharding } = registry()
       yield* Effect.provideService(RepairLoop.start(west, Fixture.noListener), Sharding.Sharding, sharding)
       const seconds = (count: number) =>
-        Effect.repeat(TestClock.adjust(west.settings.fastFullScanMillis), { times: count * 1_000 / west.settings.fastFullScanMillis - 1 })
+        Effect.repeat(TestClock.adjust(west.settings.fastFullScanMillis), {
+          times: count * 1_000 / west.settings.fastFullScanMillis - 1
+        })
       for (let time = 0; time < 2; time++) {
         compared.length = 0
         const fiber = yield* Effect.forkScoped(Effect.all(runs, { concurrency: "unbounded" }))
         yield* seconds(5)
-        assert.strictEqual(new Set(compared.map(({ from }) => from)).size, 64, `every part of the buckets, time ${time}`)
+        assert.strictEqual(
+          new Set(compared.map(({ from }) => from)).size,
+          64,
+          `every part of the buckets, time ${time}`
+        )
         // A round has one step for each day, and there are more days than parts of buckets.
         yield* seconds(120)
         compared.length = 0

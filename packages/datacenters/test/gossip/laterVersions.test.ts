@@ -27,7 +27,12 @@ describe("beside a later version", () => {
       const context = yield* Loops.make(LinksMemory.make(Loops.names), 1, { apply, saveRefused })
       const post = Loops.post(0)
       const arrivals = [[post], []].map((known) => Loops.arrival(withNewKind(known)))
-      yield* Applier.applyAll(context, 0, { listener: Loops.noListener, askPosts: () => {} }, arrivals.map(({ message }) => message))
+      yield* Applier.applyAll(
+        context,
+        0,
+        { listener: Loops.noListener, askPosts: () => {} },
+        arrivals.map(({ message }) => message)
+      )
       assert.deepStrictEqual(calls, [[post]])
       assert.deepStrictEqual(saved, arrivals.map(({ message }) => ["east", "unknown", message.data]))
       for (const { fate } of arrivals) assert.deepStrictEqual(fate, { acked: 1, refused: [] })
@@ -36,10 +41,15 @@ describe("beside a later version", () => {
   it.effect("a comparison of a new kind of records finds none, and does not stop the others", () =>
     Effect.gen(function*() {
       const network = LinksMemory.make(Loops.names)
-      yield* OwnerAnswers.start(yield* Loops.make(network, 0, { digest: () => Effect.succeed({ count: 7, hash: 8n, isWhole: true }) }))
+      yield* OwnerAnswers.start(
+        yield* Loops.make(network, 0, { digest: () => Effect.succeed({ count: 7, hash: 8n, isWhole: true }) })
+      )
       const { links } = yield* Loops.make(network, 1)
       const ask = (name: string, request: object) =>
-        Effect.map(links.ask("east", name, Buffer.from(JSON.stringify(request)), 10_000), (data) => Buffer.from(data).toString())
+        Effect.map(
+          links.ask("east", name, Buffer.from(JSON.stringify(request)), 10_000),
+          (data) => Buffer.from(data).toString()
+        )
       const rangeOf = (kind: number) => ({ kind, from: "0", to: "9", deletedAfter: 0, later: true })
       assert.deepStrictEqual(JSON.parse(yield* ask("digest", { ranges: [rangeOf(99), rangeOf(0)], later: 1 })), {
         digests: [{ count: 0, hash: "0", isWhole: true }, { count: 7, hash: "8", isWhole: true }]

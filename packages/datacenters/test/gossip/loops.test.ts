@@ -1,14 +1,14 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as LinksMemory from "../../src/memory/LinksMemory.ts"
-import { LinkError } from "../../src/links/Links.ts"
-import * as GossipMessage from "../../src/messages/GossipMessage.ts"
 import { StoreError } from "@rookery/store/StoreError"
-import type { GossipBatch, GossipRange } from "../../src/gossip/GossipStore.ts"
 import { Effect } from "effect"
-import * as OwnerAnswers from "../../src/gossip/OwnerAnswers.ts"
 import * as Applier from "../../src/gossip/Applier.ts"
+import type { GossipBatch, GossipRange } from "../../src/gossip/GossipStore.ts"
+import * as OwnerAnswers from "../../src/gossip/OwnerAnswers.ts"
 import * as Repair from "../../src/gossip/Repair.ts"
 import * as Shipper from "../../src/gossip/Shipper.ts"
+import { LinkError } from "../../src/links/Links.ts"
+import * as LinksMemory from "../../src/memory/LinksMemory.ts"
+import * as GossipMessage from "../../src/messages/GossipMessage.ts"
 import * as Fixture from "./GossipFixture.ts"
 
 const deps: Applier.ApplierDeps = { listener: Fixture.noListener, askPosts: () => {} }
@@ -35,7 +35,12 @@ describe("the applier", () => {
       assert.deepStrictEqual(calls, [[one, two]])
       assert.deepStrictEqual(good.map(({ fate }) => fate), [{ acked: 1, refused: [] }, { acked: 1, refused: [] }])
       assert.deepStrictEqual(saved, ["east version", "east malformed", "east datacenter", "east foreign"])
-      assert.deepStrictEqual(bad.map(({ fate }) => fate.refused), [["version"], ["malformed"], ["datacenter"], ["foreign"]])
+      assert.deepStrictEqual(bad.map(({ fate }) => fate.refused), [
+        ["version"],
+        ["malformed"],
+        ["datacenter"],
+        ["foreign"]
+      ])
     })))
 
   it.effect("applies many small messages in one transaction, and splits large ones into several", () =>
@@ -43,7 +48,12 @@ describe("the applier", () => {
       const { apply, calls } = Fixture.applied()
       const context = yield* Fixture.make(LinksMemory.make(Fixture.names), 1, { apply })
       const messagesOf = (count: number, changes: number) =>
-        Array.from({ length: count }, () => Fixture.arrival(GossipMessage.encode("east", Array.from({ length: changes }, () => Fixture.post(0)))).message)
+        Array.from(
+          { length: count },
+          () =>
+            Fixture.arrival(GossipMessage.encode("east", Array.from({ length: changes }, () => Fixture.post(0))))
+              .message
+        )
       yield* Applier.applyAll(context, 0, deps, messagesOf(300, 2))
       assert.deepStrictEqual(calls.map((changes) => changes.length), [600])
       yield* Applier.applyAll(context, 0, deps, messagesOf(23, 500))
@@ -57,12 +67,18 @@ describe("the applier", () => {
       const saved: Array<string> = []
       let isAway = false
       const context = yield* Fixture.make(LinksMemory.make(Fixture.names), 1, {
-        apply: (_, changes) => isAway || changes.includes(poison) ||
-            changes.some((change) => change._tag === "Post" && change.id === poison.id) ? Effect.fail(broken) : Effect.succeed(Fixture.nothingApplied),
+        apply: (_, changes) =>
+          isAway || changes.includes(poison) ||
+            changes.some((change) => change._tag === "Post" && change.id === poison.id) ?
+            Effect.fail(broken) :
+            Effect.succeed(Fixture.nothingApplied),
         backlog: Effect.suspend(() => isAway ? Effect.fail(broken) : Effect.succeed({ rows: 0, oldestMillis: 0 })),
         saveRefused: (_, reason) => Effect.sync(() => void saved.push(reason.split(":")[0]!))
       })
-      const first = [Fixture.arrival(GossipMessage.encode("east", [poison])), Fixture.arrival(GossipMessage.encode("east", [good]))]
+      const first = [
+        Fixture.arrival(GossipMessage.encode("east", [poison])),
+        Fixture.arrival(GossipMessage.encode("east", [good]))
+      ]
       yield* Applier.applyAll(context, 0, deps, first.map(({ message }) => message))
       assert.deepStrictEqual(first.map(({ fate }) => fate.acked), [0, 1])
       isAway = true
@@ -115,7 +131,10 @@ describe("repair", () => {
   it.effect("splits different ranges until they are small, and requests only those", () =>
     Effect.scoped(Effect.gen(function*() {
       const links = LinksMemory.make(Fixture.names)
-      const posts = Array.from({ length: 3_000 }, (_, i) => Fixture.post(0, { id: Fixture.idOf(0, 1_760_000_000_000 + i * 60_000) as never }))
+      const posts = Array.from(
+        { length: 3_000 },
+        (_, i) => Fixture.post(0, { id: Fixture.idOf(0, 1_760_000_000_000 + i * 60_000) as never })
+      )
       const there = new Set(posts.map((change) => change.id as bigint))
       const here = new Set(there)
       const lost = [posts[17]!, posts[2_500]!]
@@ -123,16 +142,22 @@ describe("repair", () => {
       const digestOf = (ids: ReadonlySet<bigint>) => ({ from, to }: GossipRange) =>
         Effect.sync(() => {
           const found = [...ids].filter((id) => id >= from && id < to)
-          return { count: found.length, hash: BigInt.asUintN(64, found.reduce((sum, id) => sum + id * 31n, 0n)), isWhole: true }
+          return {
+            count: found.length,
+            hash: BigInt.asUintN(64, found.reduce((sum, id) => sum + id * 31n, 0n)),
+            isWhole: true
+          }
         })
       const east = yield* Fixture.make(links, 0, {
         digest: digestOf(there),
-        changes: ({ from, to }, limit) => Effect.sync(() => posts.filter(({ id }) => id >= from && id < to).slice(0, limit))
+        changes: ({ from, to }, limit) =>
+          Effect.sync(() => posts.filter(({ id }) => id >= from && id < to).slice(0, limit))
       })
       const requested: Array<number> = []
       const west = yield* Fixture.make(links, 1, {
         digest: digestOf(here),
-        keys: ({ from, to }) => Effect.sync(() => [...here].filter((id) => id >= from && id < to).map((key) => ({ key, other: 0n }))),
+        keys: ({ from, to }) =>
+          Effect.sync(() => [...here].filter((id) => id >= from && id < to).map((key) => ({ key, other: 0n }))),
         apply: (_, changes) => Effect.sync(() => {
           requested.push(changes.length)
           for (const change of changes) if (change._tag === "Post") here.add(change.id)
@@ -140,7 +165,14 @@ describe("repair", () => {
         })
       })
       yield* OwnerAnswers.start(east)
-      const range = { kind: "posts" as const, origin: 0, asker: 1, from: 0n, to: posts.at(-1)!.id + 1n, deletedAfter: 0 }
+      const range = {
+        kind: "posts" as const,
+        origin: 0,
+        asker: 1,
+        from: 0n,
+        to: posts.at(-1)!.id + 1n,
+        deletedAfter: 0
+      }
       const pass = Repair.pass(west, Fixture.noListener, 0)
       yield* Repair.compare(pass, [range])
       assert.deepStrictEqual(here, there)
@@ -154,27 +186,42 @@ describe("repair", () => {
   it.effect("requests a range page by page if nearly all of it is missing here, and the tombstones of posts that only this datacenter has", () =>
     Effect.scoped(Effect.gen(function*() {
       const links = LinksMemory.make(Fixture.names)
-      const posts = Array.from({ length: 12_000 }, (_, i) => Fixture.post(0, { id: Fixture.idOf(0, 1_760_000_000_000 + i * 1_000) as never }))
+      const posts = Array.from(
+        { length: 12_000 },
+        (_, i) => Fixture.post(0, { id: Fixture.idOf(0, 1_760_000_000_000 + i * 1_000) as never })
+      )
       const stray = Fixture.idOf(0, 1_760_000_000_000 + 7_000_500)
       const here = new Map<bigint, string>([[stray, "Post"], [posts[3]!.id, "Post"]])
       const east = yield* Fixture.make(links, 0, {
         digest: () => Effect.succeed({ count: posts.length, hash: 1n, isWhole: true }),
-        changes: ({ from, to }, limit) => Effect.sync(() => posts.filter(({ id }) => id >= from && id < to).slice(0, limit)),
-        postsOf: (ids) => Effect.succeed(ids.map((id) => ({ _tag: "Tombstone", id, author: id as never, deletedAt: 1 }) as const))
+        changes: ({ from, to }, limit) =>
+          Effect.sync(() => posts.filter(({ id }) => id >= from && id < to).slice(0, limit)),
+        postsOf: (ids) =>
+          Effect.succeed(ids.map((id) => ({ _tag: "Tombstone", id, author: id as never, deletedAt: 1 }) as const))
       })
       const pages: Array<number> = []
       const west = yield* Fixture.make(links, 1, {
         digest: () => Effect.sync(() => ({ count: here.size, hash: 2n, isWhole: true })),
-        keys: ({ from, to }) => Effect.sync(() => [...here.keys()].filter((id) => id >= from && id < to).map((key) => ({ key, other: 0n }))),
+        keys: ({ from, to }) =>
+          Effect.sync(() => [...here.keys()].filter((id) => id >= from && id < to).map((key) => ({ key, other: 0n }))),
         apply: (_, changes) => Effect.sync(() => {
           pages.push(changes.length)
-          for (const change of changes) if (change._tag === "Post" || change._tag === "Tombstone") here.set(change.id, change._tag)
+          for (const change of changes) {
+            if (change._tag === "Post" || change._tag === "Tombstone") here.set(change.id, change._tag)
+          }
           return Fixture.nothingApplied
         })
       })
       yield* OwnerAnswers.start(east)
       const pass = Repair.pass(west, Fixture.noListener, 0)
-      yield* Repair.compare(pass, [{ kind: "posts", origin: 0, asker: 1, from: 0n, to: posts.at(-1)!.id + 1n, deletedAfter: 0 }])
+      yield* Repair.compare(pass, [{
+        kind: "posts",
+        origin: 0,
+        asker: 1,
+        from: 0n,
+        to: posts.at(-1)!.id + 1n,
+        deletedAfter: 0
+      }])
       assert.strictEqual(here.size, posts.length + 1)
       assert.strictEqual(here.get(stray), "Tombstone")
       assert.deepStrictEqual([pass.asks, pass.repaired], [4, 1], "one request for digests, and three for pages")
@@ -204,6 +251,8 @@ describe("repair", () => {
         { kind: "posts", origin: 0, asker: 1, from: 0n, to: 4_000n, deletedAfter: 0 }
       ])
       assert.strictEqual(requested.length, 1)
-      assert.isTrue(requested[0]!.from <= 1_234n && requested[0]!.to > 1_234n && requested[0]!.to - requested[0]!.from < 100n)
+      assert.isTrue(
+        requested[0]!.from <= 1_234n && requested[0]!.to > 1_234n && requested[0]!.to - requested[0]!.from < 100n
+      )
     })))
 })

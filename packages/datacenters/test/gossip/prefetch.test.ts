@@ -1,9 +1,9 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Effect, Schedule } from "effect"
 import { TestClock } from "effect/testing"
+import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as ContentPrefetch from "../../src/posts/ContentPrefetch.ts"
 import * as Fixture from "./GossipFixture.ts"
 
@@ -20,11 +20,23 @@ describe("changes of remote posts", () => {
       const fetch: ContentPrefetch.Fetch = (owner, wants) =>
         Effect.sync(() => void fetched.push(...wants.map(({ id, version }) => `${owner} ${id} ${version}`)))
       const posted = yield* ContentPrefetch.make(context, authors, fetch)
-      yield* context.copies.put([{ id: deleted, version: 1, text: "gone soon", spoiler: "", language: null, mentions: [], media: [] }])
+      yield* context.copies.put([{
+        id: deleted,
+        version: 1,
+        text: "gone soon",
+        spoiler: "",
+        language: null,
+        mentions: [],
+        media: []
+      }])
       yield* context.copies.putMissing([unread.id])
       yield* posted([unread, read, { _tag: "Tombstone", id: deleted, author: read.author, deletedAt: 1 }])
       assert.strictEqual((yield* context.copies.get([deleted, unread.id])).size, 0)
-      yield* Effect.repeat(Effect.sync(() => fetched.length), { until: (n) => n > 0, schedule: Schedule.spaced("10 millis"), times: 2_000 })
+      yield* Effect.repeat(Effect.sync(() => fetched.length), {
+        until: (n) => n > 0,
+        schedule: Schedule.spaced("10 millis"),
+        times: 2_000
+      })
       assert.deepStrictEqual(fetched, [`0 ${read.id} 1`])
     })))
 

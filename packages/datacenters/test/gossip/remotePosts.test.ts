@@ -2,16 +2,24 @@ import { assert, describe, it } from "@effect/vitest"
 import { Bus } from "@rookery/bus/Bus"
 import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import { PublicTimelineEvent, publicTimelineSubject } from "@rookery/protocol/BusMessages"
-import type { RemotePostEvent } from "../../src/gossip/GossipStore.ts"
 import { Effect, Queue, Schema, Stream } from "effect"
+import type { RemotePostEvent } from "../../src/gossip/GossipStore.ts"
 import * as RemotePostDelivery from "../../src/gossip/RemotePostDelivery.ts"
 import * as Fixture from "./GossipFixture.ts"
 
 const decode = Schema.decodeSync(Schema.fromJsonString(PublicTimelineEvent))
 const utf8 = new TextDecoder()
 
-const postOf = (kind: RemotePostEvent["kind"], topics: ReadonlyArray<string>, millis = Date.now()): RemotePostEvent =>
-  ({ id: Fixture.idOf(0, millis) as RemotePostEvent["id"], kind, timelines: topics, recipients: [] })
+const postOf = (
+  kind: RemotePostEvent["kind"],
+  topics: ReadonlyArray<string>,
+  millis = Date.now()
+): RemotePostEvent => ({
+  id: Fixture.idOf(0, millis) as RemotePostEvent["id"],
+  kind,
+  timelines: topics,
+  recipients: []
+})
 
 /** Records what cached timelines and streams receive. */
 const listening = Effect.gen(function*() {
@@ -19,9 +27,15 @@ const listening = Effect.gen(function*() {
   const caches: Array<readonly [bigint, ReadonlyArray<string>]> = []
   const events = yield* Queue.unbounded<PublicTimelineEvent>()
   const deliveries = yield* bus.subscribe(publicTimelineSubject, { bufferMax: 2_000 })
-  yield* Effect.forkScoped(Stream.runForEach(deliveries, (delivery) =>
-    delivery._tag === "Message" ? Queue.offer(events, decode(utf8.decode(delivery.data))) : Effect.void))
-  const deliver = yield* RemotePostDelivery.make(bus, { toCaches: (id, topics) => Effect.sync(() => void caches.push([id, topics])) })
+  yield* Effect.forkScoped(
+    Stream.runForEach(
+      deliveries,
+      (delivery) => delivery._tag === "Message" ? Queue.offer(events, decode(utf8.decode(delivery.data))) : Effect.void
+    )
+  )
+  const deliver = yield* RemotePostDelivery.make(bus, {
+    toCaches: (id, topics) => Effect.sync(() => void caches.push([id, topics]))
+  })
   return { events, caches, deliver }
 })
 
@@ -29,10 +43,17 @@ describe("live events of remote posts", () => {
   it.live("reach the caches and streams of their timelines", () =>
     Effect.scoped(Effect.gen(function*() {
       const { events, caches, deliver } = yield* listening
-      const [made, edited, ended] = [postOf("update", ["*", "#rook"]), postOf("edit", ["*"]), postOf("delete", ["*", "#crow"])]
+      const [made, edited, ended] = [
+        postOf("update", ["*", "#rook"]),
+        postOf("edit", ["*"]),
+        postOf("delete", ["*", "#crow"])
+      ]
       deliver([made, edited, ended])
       const received = yield* Queue.takeN(events, 3)
-      assert.deepStrictEqual(received.map(({ kind, postId, topics }) => [kind, postId, topics]), [made, edited, ended].map(({ id, kind, timelines: topics }) => [kind, String(id), topics]))
+      assert.deepStrictEqual(
+        received.map(({ kind, postId, topics }) => [kind, postId, topics]),
+        [made, edited, ended].map(({ id, kind, timelines: topics }) => [kind, String(id), topics])
+      )
       assert.deepStrictEqual(caches, [[made.id, ["*", "#rook"]], [edited.id, ["*"]]])
     })).pipe(Effect.provide(BusMemory.layer)))
 

@@ -1,9 +1,9 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as LinksMemory from "../../src/memory/LinksMemory.ts"
-import type { PostContent } from "../../src/posts/PostContent.ts"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as PostContentCodec from "../../src/messages/PostContentCodec.ts"
 import { Effect } from "effect"
+import * as LinksMemory from "../../src/memory/LinksMemory.ts"
+import * as PostContentCodec from "../../src/messages/PostContentCodec.ts"
+import type { PostContent } from "../../src/posts/PostContent.ts"
 import * as RemoteSearchText from "../../src/posts/RemoteSearchText.ts"
 import * as Fixture from "./GossipFixture.ts"
 
@@ -12,12 +12,25 @@ describe("texts of remote posts", () => {
     Effect.scoped(Effect.gen(function*() {
       const links = LinksMemory.make(Fixture.names)
       const [live, deleted] = [Fixture.post(0), Fixture.post(0)]
-      const content: PostContent = { id: live.id, version: 1, text: "rook", spoiler: "", language: null, mentions: [], media: [] }
+      const content: PostContent = {
+        id: live.id,
+        version: 1,
+        text: "rook",
+        spoiler: "",
+        language: null,
+        mentions: [],
+        media: []
+      }
       const east = yield* Fixture.make(links, 0)
       let requests = 0
       yield* east.links.answer("content", () => Effect.sync(() => {
         requests++
-        return PostContentCodec.encodeOwnerAnswer("east", [{ _tag: "Tombstone", id: deleted.id, author: deleted.author, deletedAt: 1 }], { contents: [content], later: [] })
+        return PostContentCodec.encodeOwnerAnswer("east", [{
+          _tag: "Tombstone",
+          id: deleted.id,
+          author: deleted.author,
+          deletedAt: 1
+        }], { contents: [content], later: [] })
       }))
       const { apply, calls } = Fixture.applied()
       const indexed: Array<unknown> = []

@@ -55,18 +55,22 @@ describe("the fronts of another datacenter", () => {
 
 describe("the headers of a forwarded request", () => {
   it("name the client and the datacenter that forwarded it, and not those of the connection", () => {
-    const forwarded = ForwardedHeaders.ofRequest({
-      host: "west.example",
-      connection: "keep-alive, X-Hop",
-      "x-hop": "1",
-      te: "trailers",
-      upgrade: "h2c",
-      expect: "100-continue",
-      "x-forwarded-for": "6.6.6.6",
-      "x-rookery-forwarded-by": "nobody",
-      authorization: "Bearer 0.x",
-      "idempotency-key": "k"
-    }, "192.0.2.1", "west")
+    const forwarded = ForwardedHeaders.ofRequest(
+      {
+        host: "west.example",
+        connection: "keep-alive, X-Hop",
+        "x-hop": "1",
+        te: "trailers",
+        upgrade: "h2c",
+        expect: "100-continue",
+        "x-forwarded-for": "6.6.6.6",
+        "x-rookery-forwarded-by": "nobody",
+        authorization: "Bearer 0.x",
+        "idempotency-key": "k"
+      },
+      "192.0.2.1",
+      "west"
+    )
     assert.deepStrictEqual(forwarded, {
       authorization: "Bearer 0.x",
       "idempotency-key": "k",
@@ -99,7 +103,14 @@ describe("a front of another datacenter that waits for a request", () => {
         Effect.sync(() => UpstreamClient.make({ connectMillis: 5_000, bodyMillis: 200, connectionsMax: 10 })),
         ({ close }) => Effect.sync(close)
       )
-      const request = { method: "POST", target: "/", headers: {}, isRepeatable: false, headMillis: 5_000, isStream: false }
+      const request = {
+        method: "POST",
+        target: "/",
+        headers: {},
+        isRepeatable: false,
+        headMillis: 5_000,
+        isStream: false
+      }
       const slow = Effect.flip(client.send(upstreams, { ...request, write: (to) => void to.write("half of it") }))
       const refusals = yield* Effect.all([slow, slow, slow], { concurrency: "unbounded" })
       assert.deepStrictEqual(refusals.map(({ status }) => status), [408, 408, 408])

@@ -1,9 +1,9 @@
 import { assert } from "@effect/vitest"
-import { toOne } from "../../src/links/Links.ts"
-import { inFlightMax } from "../../src/links/LinkBounds.ts"
 import { Effect, Exit, Scope } from "effect"
+import { inFlightMax } from "../../src/links/LinkBounds.ts"
+import { toOne } from "../../src/links/Links.ts"
 import { until } from "./LinksSetup.ts"
-import { bytes, connected, has, describeWithEach, outgoing, reading, textOf } from "./LinksSuite.ts"
+import { bytes, connected, describeWithEach, has, outgoing, reading, textOf } from "./LinksSuite.ts"
 
 describeWithEach("Links", (test) => {
   test("deliver messages to all other datacenters or to one", (setup) =>
@@ -76,7 +76,10 @@ describeWithEach("Links", (test) => {
   test("distribute messages among the processes of a datacenter", (setup) =>
     Effect.gen(function*() {
       const east = yield* setup.open("east")
-      const seen = [yield* reading(yield* setup.open("west"), "east"), yield* reading(yield* setup.open("west"), "east")]
+      const seen = [
+        yield* reading(yield* setup.open("west"), "east"),
+        yield* reading(yield* setup.open("west"), "east")
+      ]
       const texts = Array.from({ length: 200 }, (_, i) => `6-${i}`)
       for (const text of texts) yield* east.send([outgoing(text)])
       yield* until("each came", () => texts.every((text) => seen.some((some) => some.includes(text))))
@@ -122,13 +125,15 @@ describeWithEach("Links", (test) => {
   test("reject invalid or too large messages before sending anything", (setup) =>
     Effect.gen(function*() {
       const [east] = [yield* setup.open("east")]
-      const refusal = (messages: ReadonlyArray<ReturnType<typeof outgoing>>) => Effect.map(Effect.flip(east.send(messages)), ({ reason }) => reason)
+      const refusal = (messages: ReadonlyArray<ReturnType<typeof outgoing>>) =>
+        Effect.map(Effect.flip(east.send(messages)), ({ reason }) => reason)
       assert.include(yield* refusal([{ ...outgoing("x"), data: new Uint8Array(64 * 1_024 + 1) }]), "65536 are allowed")
       assert.include(yield* refusal([{ ...outgoing("x"), id: "a b" }]), "no message id")
       assert.include(yield* refusal([{ ...outgoing("x"), to: toOne("atlantis") }]), "no other datacenter atlantis")
       assert.include(yield* refusal([{ ...outgoing("x"), to: toOne("east") }]), "no other datacenter east")
       assert.include(yield* refusal(Array.from({ length: 501 }, () => outgoing("x"))), "500 are allowed")
-      const asked = (datacenter: string, kind: string, size: number) => Effect.flip(east.ask(datacenter, kind, new Uint8Array(size), 1_000))
+      const asked = (datacenter: string, kind: string, size: number) =>
+        Effect.flip(east.ask(datacenter, kind, new Uint8Array(size), 1_000))
       assert.strictEqual((yield* asked("atlantis", "x", 1))._tag, "AskRefused")
       assert.strictEqual((yield* asked("west", "no.kind", 1))._tag, "AskRefused")
       assert.strictEqual((yield* asked("west", "x", 64 * 1_024 + 1))._tag, "AskRefused")

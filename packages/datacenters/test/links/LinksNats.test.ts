@@ -1,11 +1,11 @@
 import { assert, describe, it } from "@effect/vitest"
+import { jetstreamManager } from "@nats-io/jetstream"
+import { connect, type NatsConnection } from "@nats-io/transport-node"
+import { Effect, Layer, Schedule } from "effect"
+import { connect as connectSocket } from "node:net"
 import { toAll, toOne } from "../../src/links/Links.ts"
 import * as linkNames from "../../src/nats/LinkNames.ts"
 import * as LinksNats from "../../src/nats/LinksNats.ts"
-import { connect, type NatsConnection } from "@nats-io/transport-node"
-import { jetstreamManager } from "@nats-io/jetstream"
-import { Effect, Layer, Schedule } from "effect"
-import { connect as connectSocket } from "node:net"
 import { type Name, names, overNats, until } from "./LinksSetup.ts"
 import { bytes, connected, describeWith, reading } from "./LinksSuite.ts"
 
@@ -43,8 +43,13 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
   const streamState = (owner: NatsConnection) =>
     Effect.tryPromise(async () => {
       const manager = await jetstreamManager(owner, { checkAPI: false })
-      const [info, consumer] = [await manager.streams.info(linkNames.stream), await manager.consumers.info(linkNames.stream, "south_all")]
-      if (info.state.consumer_count < consumersOfEast) throw new Error(`${info.state.consumer_count} consumers of ${consumersOfEast}`)
+      const [info, consumer] = [
+        await manager.streams.info(linkNames.stream),
+        await manager.consumers.info(linkNames.stream, "south_all")
+      ]
+      if (info.state.consumer_count < consumersOfEast) {
+        throw new Error(`${info.state.consumer_count} consumers of ${consumersOfEast}`)
+      }
       return { messages: info.state.last_seq, consumers: info.state.consumer_count, pending: consumer.num_pending }
     }).pipe(Effect.retry({ schedule: Schedule.spaced("50 millis"), times: 600 }))
 
@@ -85,7 +90,11 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
       for (const at of ["east", "west"] as const) {
         const west = yield* intruder(at, "east", "west")
         for (const subject of attempts) {
-          assert.match(yield* violation(west, () => west.publish(subject, bytes("forged"))), /permissions violation/i, `${subject} at ${at}`)
+          assert.match(
+            yield* violation(west, () => west.publish(subject, bytes("forged"))),
+            /permissions violation/i,
+            `${subject} at ${at}`
+          )
         }
       }
       assert.deepStrictEqual(yield* streamState(owner), before)
@@ -94,7 +103,13 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
   test("prevent readers from reading messages to others, and from logging in as others", () =>
     Effect.gen(function*() {
       const west = yield* intruder("east", "east", "west")
-      for (const subject of [linkNames.toAll, linkNames.toOne("south"), ">", `${linkNames.inboxPrefix("south")}.>`, linkNames.question("east", "content")]) {
+      for (const subject of [
+        linkNames.toAll,
+        linkNames.toOne("south"),
+        ">",
+        `${linkNames.inboxPrefix("south")}.>`,
+        linkNames.question("east", "content")
+      ]) {
         assert.match(yield* violation(west, () => void west.subscribe(subject)), /permissions violation/i, subject)
       }
       const { credentials, url } = setup().servers.get("west")!
@@ -135,7 +150,9 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
       const [east, west] = [yield* setup().open("east"), yield* setup().open("west")]
       const atWest = yield* reading(west, "east")
       const send = (text: string, ...more: ReadonlyArray<string>) =>
-        Effect.eventually(east.send([text, ...more].map((each) => ({ id: `restart-${each}`, to: toOne("west"), data: bytes(each) }))))
+        Effect.eventually(
+          east.send([text, ...more].map((each) => ({ id: `restart-${each}`, to: toOne("west"), data: bytes(each) })))
+        )
       yield* send("first")
       yield* until("the first came", () => atWest.includes("first"))
       yield* setup().stop("west")
@@ -144,7 +161,10 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
       yield* until("both came", () => ["reader-away-1", "reader-away-2"].every((text) => atWest.includes(text)))
       yield* send("kept")
       yield* setup().stop("east")
-      assert.strictEqual((yield* Effect.flip(east.send([{ id: "restart-lost", to: toAll, data: bytes("lost") }])))._tag, "LinkError")
+      assert.strictEqual(
+        (yield* Effect.flip(east.send([{ id: "restart-lost", to: toAll, data: bytes("lost") }])))._tag,
+        "LinkError"
+      )
       yield* until("west knows", () => !west.state("east").connected)
       yield* setup().start("east")
       yield* send("after")
@@ -157,7 +177,9 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
       const [east, west] = [yield* setup().open("east"), yield* setup().open("west")]
       const atWest = yield* reading(west, "east")
       const owner = yield* intruder("east", "east", "east")
-      yield* Effect.promise(async () => (await jetstreamManager(owner, { checkAPI: false })).streams.delete(linkNames.stream))
+      yield* Effect.promise(async () =>
+        (await jetstreamManager(owner, { checkAPI: false })).streams.delete(linkNames.stream)
+      )
       yield* Effect.eventually(east.send([{ id: "deleted", to: toAll, data: bytes("again") }]))
       yield* until("it came", () => atWest.includes("again"))
     }))
@@ -166,7 +188,10 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
     Effect.gen(function*() {
       const { leafPort } = setup().servers.get("east")!
       const greeting = yield* Effect.tryPromise(async () => {
-        const socket = connectSocket(leafPort, "127.0.0.1").setTimeout(20_000, () => socket.destroy(new Error("no greeting")))
+        const socket = connectSocket(leafPort, "127.0.0.1").setTimeout(
+          20_000,
+          () => socket.destroy(new Error("no greeting"))
+        )
         try {
           for await (const chunk of socket) return String(chunk)
           return "closed"
@@ -200,7 +225,9 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
 
 describe("linkNames", () => {
   it("finds the datacenter that owns a reply subject", () => {
-    for (const name of [...names, "eu-1", "a_b"]) assert.strictEqual(linkNames.asker(`${linkNames.inboxPrefix(name)}.XYZ.1`), name)
+    for (const name of [...names, "eu-1", "a_b"]) {
+      assert.strictEqual(linkNames.asker(`${linkNames.inboxPrefix(name)}.XYZ.1`), name)
+    }
     for (const reply of [undefined, "", "_INBOX.XYZ", "gossip.all", "x_INBOX_east.1", "_INBOX_east", "_INBOX_east.>"]) {
       assert.isUndefined(linkNames.asker(reply))
     }

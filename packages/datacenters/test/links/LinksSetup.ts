@@ -1,13 +1,13 @@
 /** Three datacenters for tests of the links: in memory, and on real NATS servers that are linked through proxies. */
-import { Links } from "../../src/links/Links.ts"
-import * as LinksMemory from "../../src/memory/LinksMemory.ts"
-import * as LinksNats from "../../src/nats/LinksNats.ts"
 import * as LinkedNats from "@rookery/cluster/local/LinkedNats"
 import * as LinkNetwork from "@rookery/cluster/local/LinkNetwork"
 import { Context, Effect, Exit, Layer, Schedule, Scope } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { Links } from "../../src/links/Links.ts"
+import * as LinksMemory from "../../src/memory/LinksMemory.ts"
+import * as LinksNats from "../../src/nats/LinksNats.ts"
 
 export type LinksService = Links["Service"]
 

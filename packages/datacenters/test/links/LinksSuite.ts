@@ -1,9 +1,9 @@
 /** Helpers for tests of links, in memory and over NATS. */
 import { it } from "@effect/vitest"
-import { type IncomingMessage, toAll, toOne } from "../../src/links/Links.ts"
 import { Effect, Exit, Scope, Stream } from "effect"
 import { afterAll, beforeAll, describe } from "vitest"
-import { type LinksSetup, inMemory, type LinksService, type Name, overNats, until } from "./LinksSetup.ts"
+import { type IncomingMessage, toAll, toOne } from "../../src/links/Links.ts"
+import { inMemory, type LinksService, type LinksSetup, type Name, overNats, until } from "./LinksSetup.ts"
 
 export const bytes = (text: string) => new TextEncoder().encode(text)
 export const textOf = (data: Uint8Array) => new TextDecoder().decode(data)
@@ -17,10 +17,14 @@ export const outgoing = (text: string, to: Name | "all" = "all") => ({
 })
 
 /**
- * Reads messages until the scope closes, and returns the list of their texts. Repeated messages appear again. They are acknowledged unless
- * `finish` does something else.
+ * Reads messages until the scope closes, and returns the list of their texts. Repeated messages appear again. They are
+ * acknowledged unless `finish` does something else.
  */
-export const reading = (links: LinksService, origin: Name, finish: (arrival: IncomingMessage) => Effect.Effect<void> = ({ ack }) => ack) =>
+export const reading = (
+  links: LinksService,
+  origin: Name,
+  finish: (arrival: IncomingMessage) => Effect.Effect<void> = ({ ack }) => ack
+) =>
   Effect.gen(function*() {
     const texts: Array<string> = []
     yield* links.receive(origin).pipe(
@@ -44,7 +48,10 @@ const suites: ReadonlyArray<readonly [string, Effect.Effect<LinksSetup, unknown,
   ["over NATS", overNats]
 ]
 
-export type Test<G extends LinksSetup = LinksSetup> = (name: string, body: (setup: G) => Effect.Effect<void, unknown, Scope.Scope>) => void
+export type Test<G extends LinksSetup = LinksSetup> = (
+  name: string,
+  body: (setup: G) => Effect.Effect<void, unknown, Scope.Scope>
+) => void
 
 /** Runs tests on one shared setup. */
 export const describeWith = <G extends LinksSetup>(

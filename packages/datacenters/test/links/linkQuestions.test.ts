@@ -17,7 +17,9 @@ describeWithEach("Requests over links", (test) => {
       yield* connected(west, "east")
       yield* Effect.eventually(west.ask("east", "greeting", bytes("first"), 5_000))
       answered = 0
-      const replies = yield* Effect.forEach([1, 2, 3, 4], (i) => west.ask("east", "greeting", bytes(`${i}`), 20_000), { concurrency: 4 })
+      const replies = yield* Effect.forEach([1, 2, 3, 4], (i) => west.ask("east", "greeting", bytes(`${i}`), 20_000), {
+        concurrency: 4
+      })
       assert.deepStrictEqual(replies.map(textOf), ["1 for west", "2 for west", "3 for west", "4 for west"])
       assert.strictEqual(answered, 4)
     }))
@@ -32,7 +34,10 @@ describeWithEach("Requests over links", (test) => {
       yield* east.answer("full", () => Effect.succeed(new Uint8Array(512 * 1_024)))
       yield* connected(west, "east")
       yield* Effect.eventually(west.ask("east", "full", bytes(""), 10_000))
-      const why = (kind: string, timeout = 20_000): Effect.Effect<{ readonly _tag: string; readonly reason: string }, unknown> =>
+      const why = (
+        kind: string,
+        timeout = 20_000
+      ): Effect.Effect<{ readonly _tag: string; readonly reason: string }, unknown> =>
         Effect.flip(west.ask("east", kind, bytes("x"), timeout))
       assert.deepInclude(yield* why("unheard-of"), { _tag: "LinkDown", reason: "nobody" })
       assert.deepInclude(yield* why("slow", 200), { _tag: "LinkDown", reason: "timeout" })

@@ -1,8 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
-import type { PostContent } from "../../src/posts/PostContent.ts"
 import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
 import * as Media from "@rookery/domain/media/Media"
 import * as PostContentCodec from "../../src/messages/PostContentCodec.ts"
+import type { PostContent } from "../../src/posts/PostContent.ts"
 
 const picture = (id: bigint, more: Partial<Media.Media> = {}): Media.Media => ({
   id: id as MediaId,
@@ -28,14 +28,27 @@ const content = (media: ReadonlyArray<Media.Media>): PostContent => ({
 
 describe("PostContentCodec", () => {
   it("encodes and decodes contents with pictures without loss", () => {
-    const contents = [content([]), content([picture(7n, { description: "", focus: { x: -0.123456789, y: 1 } }), picture(8n, { extension: "jpg", description: "a rook" })])]
+    const contents = [
+      content([]),
+      content([
+        picture(7n, { description: "", focus: { x: -0.123456789, y: 1 } }),
+        picture(8n, { extension: "jpg", description: "a rook" })
+      ])
+    ]
     const bytes = PostContentCodec.encodeAnswer({ contents, later: [9n as PostId] })
     assert.deepStrictEqual(PostContentCodec.decodeAnswer(bytes), { contents, later: [9n as PostId] })
-    for (let length = 0; length < bytes.length; length++) assert.throws(() => PostContentCodec.decodeAnswer(bytes.subarray(0, length)), RangeError)
+    for (let length = 0; length < bytes.length; length++) {
+      assert.throws(() => PostContentCodec.decodeAnswer(bytes.subarray(0, length)), RangeError)
+    }
   })
 
   it("refuses a picture with an invalid key, size or focus", () => {
-    for (const wrong of [{ stem: "../../etc/passwd" }, { stem: "https://elsewhere.example/a" }, { original: { width: 0, height: 1 } }, { focus: { x: Number.NaN, y: 0 } }]) {
+    for (const wrong of [
+      { stem: "../../etc/passwd" },
+      { stem: "https://elsewhere.example/a" },
+      { original: { width: 0, height: 1 } },
+      { focus: { x: Number.NaN, y: 0 } }
+    ]) {
       const bytes = PostContentCodec.encodeAnswer({ contents: [content([picture(7n, wrong)])], later: [] })
       assert.throws(() => PostContentCodec.decodeAnswer(bytes), RangeError, undefined, JSON.stringify(wrong))
     }

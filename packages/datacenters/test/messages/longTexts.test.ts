@@ -11,7 +11,10 @@ import * as PostContentCodec from "../../src/messages/PostContentCodec.ts"
 import * as PostHistoryCodec from "../../src/messages/PostHistoryCodec.ts"
 import type { ReplicatedAccount } from "../../src/messages/ReplicatedChange.ts"
 
-const south = Datacenters.make([{ name: "north", machines: { first: 10, last: 19 } }, { name: "south", machines: { first: 20, last: 29 } }], "south")
+const south = Datacenters.make([
+  { name: "north", machines: { first: 10, last: 19 } },
+  { name: "south", machines: { first: 20, last: 29 } }
+], "south")
 const emoji = (count: number) => longestEmoji.repeat(count)
 
 const profile: ReplicatedAccount = {
@@ -41,13 +44,26 @@ describe("texts of the longest emoji", () => {
   it("reach other datacenters in a profile, shortened only if they do not fit", () => {
     assert.deepStrictEqual(received(profile), profile)
     const settings = { ...usualSettings, avatarDescription: emoji(1_500), headerDescription: emoji(1_500) }
-    const { displayName, note } = received({ ...profile, note: emoji(500), fields: Array.from({ length: 4 }, () => profile.fields[0]!), settings })
+    const { displayName, note } = received({
+      ...profile,
+      note: emoji(500),
+      fields: Array.from({ length: 4 }, () => profile.fields[0]!),
+      settings
+    })
     assert.strictEqual(displayName, profile.displayName)
     assert.strictEqual(note.replaceAll(longestEmoji, ""), "…")
   })
 
   it("reach them in posts at the highest limit, and in their history up to 64 kB", () => {
-    const content = (id: bigint, count: number) => ({ id: id as PostId, version: 1, text: emoji(count), spoiler: "", language: null, mentions: [], media: [] })
+    const content = (id: bigint, count: number) => ({
+      id: id as PostId,
+      version: 1,
+      text: emoji(count),
+      spoiler: "",
+      language: null,
+      mentions: [],
+      media: []
+    })
     for (const first of [content(5n, 8_000), content(5n, 10_000)]) {
       const bytes = PostContentCodec.encodeAnswer({ contents: [first, content(6n, 10_000)], later: [] }, true)
       assert.isBelow(bytes.length, answerBytesMax)

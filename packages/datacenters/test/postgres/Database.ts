@@ -2,8 +2,8 @@
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { PostDraft } from "@rookery/domain/posts/Post"
 import { type AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
-import { FollowStore } from "@rookery/store/relations/FollowStore"
 import type { PublishRow } from "@rookery/store/posts/PostStore"
+import { FollowStore } from "@rookery/store/relations/FollowStore"
 import * as Drafts from "@rookery/testkit/Drafts"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Layer } from "effect"
@@ -11,7 +11,9 @@ import { inject } from "vitest"
 
 /** Returns the stores and their `SqlClient` on a new database. Each call creates another one. */
 export const makeLayer = () =>
-  Layer.unwrap(Effect.map(TestCluster.database(inject("postgresUrl")), (url) => TestCluster.stores(url, "datacenter tests")))
+  Layer.unwrap(
+    Effect.map(TestCluster.database(inject("postgresUrl")), (url) => TestCluster.stores(url, "datacenter tests"))
+  )
 
 let lastId = 1_000n
 export const newId = (): bigint => ++lastId
@@ -37,5 +39,11 @@ export const follow = (follower: AccountRow, followee: AccountRow, following = t
   Effect.gen(function*() {
     const follows = yield* FollowStore
     const { followVersion } = (yield* follows.reader(follower.id))!
-    return yield* follows.set({ follower: follower.id, followee: followee.id, following, followVersion, claimMillis: 60_000 })
+    return yield* follows.set({
+      follower: follower.id,
+      followee: followee.id,
+      following,
+      followVersion,
+      claimMillis: 60_000
+    })
   })

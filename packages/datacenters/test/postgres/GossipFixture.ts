@@ -1,18 +1,21 @@
-/** Datacenters for replication tests: each has its own database on one server, and the tests carry the changes between them. */
-import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import * as Datacenters from "../../src/Datacenters.ts"
-import { type ReplicatedChange, ownershipViolation } from "../../src/messages/ReplicatedChange.ts"
-import type { PostDraft } from "@rookery/domain/posts/Post"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+/**
+ * Datacenters for replication tests: each has its own database on one server, and the tests carry the changes between
+ * them.
+ */
 import { assert } from "@effect/vitest"
-import { Effect, Layer } from "effect"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { PostDraft } from "@rookery/domain/posts/Post"
 import { type AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
 import { AuthorStore } from "@rookery/store/author/AuthorStore"
-import { FollowStore } from "@rookery/store/relations/FollowStore"
-import { type AppliedChanges, GossipStore } from "../../src/gossip/GossipStore.ts"
-import * as Gossip from "../../src/postgres/GossipStorePostgres.ts"
 import { PostStore } from "@rookery/store/posts/PostStore"
+import { FollowStore } from "@rookery/store/relations/FollowStore"
 import { type RelationChange, RelationStore } from "@rookery/store/relations/RelationStore"
+import { Effect, Layer } from "effect"
+import * as Datacenters from "../../src/Datacenters.ts"
+import { type AppliedChanges, GossipStore } from "../../src/gossip/GossipStore.ts"
+import { ownershipViolation, type ReplicatedChange } from "../../src/messages/ReplicatedChange.ts"
+import * as Gossip from "../../src/postgres/GossipStorePostgres.ts"
 import * as Database from "./Database.ts"
 
 const names = ["north", "south", "west"] as const
@@ -57,7 +60,12 @@ export const makeDatacenters = (count: 2 | 3) => Effect.forEach(Array.from({ len
 export const account = ({ number, run }: Datacenter, username: string, id = idOf(number) as AccountId) =>
   run(Database.account(username, id))
 
-export const post = ({ number, run }: Datacenter, author: AccountRow, draft: Partial<PostDraft> = {}, id = idOf(number) as PostId) =>
+export const post = (
+  { number, run }: Datacenter,
+  author: AccountRow,
+  draft: Partial<PostDraft> = {},
+  id = idOf(number) as PostId
+) =>
   run(Effect.gen(function*() {
     const posts = yield* PostStore
     const { version } = (yield* (yield* AuthorStore).load(author.id))!
@@ -84,11 +92,19 @@ export const follow = ({ run }: Datacenter, follower: AccountRow, followee: Acco
 export const changeRelation = ({ run }: Datacenter, own: AccountRow, other: AccountRow, change: RelationChange) =>
   run(Effect.gen(function*() {
     const { followVersion } = (yield* (yield* FollowStore).reader(own.id))!
-    return yield* (yield* RelationStore).change({ account: own.id, other: other.id, change, followVersion, claimMillis: 1_000 })
+    return yield* (yield* RelationStore).change({
+      account: own.id,
+      other: other.id,
+      change,
+      followVersion,
+      claimMillis: 1_000
+    })
   }))
 
 /** Returns all outgoing changes of a datacenter with their destinations, and marks them as sent. */
-export const takeOutgoing = ({ run }: Datacenter): Effect.Effect<ReadonlyArray<{ readonly destination: number; readonly change: ReplicatedChange }>, unknown> =>
+export const takeOutgoing = (
+  { run }: Datacenter
+): Effect.Effect<ReadonlyArray<{ readonly destination: number; readonly change: ReplicatedChange }>, unknown> =>
   run(Effect.gen(function*() {
     const gossip = yield* GossipStore
     yield* gossip.replicateCounts(1_000)
@@ -98,7 +114,12 @@ export const takeOutgoing = ({ run }: Datacenter): Effect.Effect<ReadonlyArray<{
   }))
 
 /** Applies changes like a link between datacenters. The test fails if the origin may not send one of them. */
-export const apply = (to: Datacenter, origin: number, changes: ReadonlyArray<ReplicatedChange>, confirmed = false): Effect.Effect<AppliedChanges, unknown> => {
+export const apply = (
+  to: Datacenter,
+  origin: number,
+  changes: ReadonlyArray<ReplicatedChange>,
+  confirmed = false
+): Effect.Effect<AppliedChanges, unknown> => {
   for (const change of changes) assert.isUndefined(ownershipViolation(topology(to.number), origin, change))
   return to.run(Effect.flatMap(GossipStore, (gossip) => gossip.apply(origin, changes, confirmed)))
 }
@@ -127,4 +148,6 @@ export const accountAt = ({ run }: Datacenter, account: { readonly id: AccountId
   run(Effect.map(Effect.flatMap(AccountStore, (accounts) => accounts.byIds([account.id])), ([row]) => row!))
 
 export const relation = ({ run }: Datacenter, viewer: AccountRow, other: AccountRow) =>
-  run(Effect.map(Effect.flatMap(RelationStore, (relations) => relations.between(viewer.id, [other.id])), ([row]) => row!))
+  run(
+    Effect.map(Effect.flatMap(RelationStore, (relations) => relations.between(viewer.id, [other.id])), ([row]) => row!)
+  )

@@ -1,15 +1,19 @@
 /** Each name belongs to only one account, even after crashes between the steps. Clocks never decide who gets it. */
 import { assert, layer } from "@effect/vitest"
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import { Effect } from "effect"
 import { AccountStore, type NewAccount } from "@rookery/store/accounts/AccountStore"
+import { Effect } from "effect"
 import type { UsernameReservation } from "../../src/identity/UsernameReservationStore.ts"
 import * as UsernameReservationStorePostgres from "../../src/postgres/UsernameReservationStorePostgres.ts"
 import * as Database from "./Database.ts"
 
 const minute = 60_000
 
-const reservationOf = (key: string, datacenter = 0): UsernameReservation => ({ key, account: Database.newId() as AccountId, datacenter })
+const reservationOf = (key: string, datacenter = 0): UsernameReservation => ({
+  key,
+  account: Database.newId() as AccountId,
+  datacenter
+})
 
 const accountOf = (reservation: UsernameReservation, email: string | null = null): NewAccount => ({
   id: reservation.account,
@@ -25,8 +29,15 @@ layer(Database.makeLayer(), { excludeTestServices: true })("UsernameReservationS
     Effect.gen(function*() {
       const store = yield* UsernameReservationStorePostgres.make
       const wanting = Array.from({ length: 8 }, (_, datacenter) => reservationOf("wanted", datacenter))
-      const answers = yield* Effect.forEach(wanting, (reservation) => Effect.map(store.reserve([reservation], minute), ([answer]) => answer!), { concurrency: "unbounded" })
-      assert.deepStrictEqual(answers.map(({ _tag }) => _tag).sort(), ["Reserved", ...Array.from({ length: 7 }, () => "Taken")])
+      const answers = yield* Effect.forEach(
+        wanting,
+        (reservation) => Effect.map(store.reserve([reservation], minute), ([answer]) => answer!),
+        { concurrency: "unbounded" }
+      )
+      assert.deepStrictEqual(answers.map(({ _tag }) => _tag).sort(), [
+        "Reserved",
+        ...Array.from({ length: 7 }, () => "Taken")
+      ])
       const winner = wanting[answers.findIndex(({ _tag }) => _tag === "Reserved")]!
       assert.deepStrictEqual(yield* store.reserve([winner], minute), [{ _tag: "Reserved" }])
     }))
@@ -67,7 +78,9 @@ layer(Database.makeLayer(), { excludeTestServices: true })("UsernameReservationS
     Effect.gen(function*() {
       const store = yield* UsernameReservationStorePostgres.make
       const reservation = reservationOf("given_up")
-      assert.deepStrictEqual(yield* store.beginCreation([{ id: reservation.account, username: "Given_Up" }]), ["given_up"])
+      assert.deepStrictEqual(yield* store.beginCreation([{ id: reservation.account, username: "Given_Up" }]), [
+        "given_up"
+      ])
       assert.deepStrictEqual(yield* store.existsOrAbandon([reservation]), [false])
       assert.strictEqual(yield* store.create(accountOf(reservation)), "Abandoned")
       assert.isUndefined(yield* (yield* AccountStore).byUsername("given_up"))
@@ -88,7 +101,9 @@ layer(Database.makeLayer(), { excludeTestServices: true })("UsernameReservationS
     Effect.gen(function*() {
       const store = yield* UsernameReservationStorePostgres.make
       const [one, other] = [reservationOf("first"), reservationOf("second")]
-      for (const reservation of [one, other]) yield* store.beginCreation([{ id: reservation.account, username: reservation.key }])
+      for (const reservation of [one, other]) {
+        yield* store.beginCreation([{ id: reservation.account, username: reservation.key }])
+      }
       yield* store.create(accountOf(one, "same@example.org"))
       assert.strictEqual(yield* store.create(accountOf(other, "same@example.org")), "email")
       assert.deepStrictEqual(yield* store.existsOrAbandon([other]), [false])

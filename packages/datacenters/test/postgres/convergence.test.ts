@@ -1,11 +1,11 @@
 import { assert, describe, it } from "@effect/vitest"
-import type { ReplicatedChange } from "../../src/messages/ReplicatedChange.ts"
+import { type AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { RelationChange } from "@rookery/store/relations/RelationStore"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
-import { AccountStore, type AccountRow } from "@rookery/store/accounts/AccountStore"
-import type { RelationChange } from "@rookery/store/relations/RelationStore"
+import type { ReplicatedChange } from "../../src/messages/ReplicatedChange.ts"
 import * as GossipFixture from "./GossipFixture.ts"
 
 const changes: ReadonlyArray<RelationChange> = [
@@ -28,19 +28,27 @@ const deliver = (way: Way, random: Seeded.Seeded, share: number) => {
   const chosen = way.held.filter(() => random.chance(share))
   const taken = new Set(chosen)
   way.held = way.held.filter((change) => !taken.has(change) || random.chance(0.1))
-  const mixed = chosen.map((change) => [random.next(), change] as const).sort(([a], [b]) => a - b).map(([, change]) => change)
+  const mixed = chosen.map((change) => [random.next(), change] as const).sort(([a], [b]) => a - b).map(([, change]) =>
+    change
+  )
   return mixed.length === 0 ? Effect.void : GossipFixture.apply(way.to, way.from, mixed)
 }
 
 /** A person of one datacenter changes the relation to a person of the other. */
-const act = (sides: ReadonlyArray<GossipFixture.Datacenter>, people: ReadonlyArray<ReadonlyArray<AccountRow>>, random: Seeded.Seeded) =>
+const act = (
+  sides: ReadonlyArray<GossipFixture.Datacenter>,
+  people: ReadonlyArray<ReadonlyArray<AccountRow>>,
+  random: Seeded.Seeded
+) =>
   Effect.gen(function*() {
     const side = random.int(2)
     const [own, other] = [random.pick(people[side]!), random.pick(people[1 - side]!)]
     const here = sides[side]!
     if (random.chance(0.5)) return yield* GossipFixture.follow(here, own, other, random.chance(0.7))
     if (random.chance(0.15)) {
-      return yield* here.run(Effect.flatMap(AccountStore, (accounts) => accounts.update(own.id, { locked: random.chance(0.5) })))
+      return yield* here.run(
+        Effect.flatMap(AccountStore, (accounts) => accounts.update(own.id, { locked: random.chance(0.5) }))
+      )
     }
     return yield* GossipFixture.changeRelation(here, own, other, random.pick(changes))
   })
@@ -64,27 +72,35 @@ const edgesOf = ({ run }: GossipFixture.Datacenter) =>
 
 describe("datacenters that change the same pairs at the same time", () => {
   for (const seed of [0, 1].map((n) => inject("oracleSeed") + n)) {
-    it.live(`agree on every edge, request, block and counter after all changes have arrived (seed ${seed})`, () =>
-      Effect.scoped(Effect.gen(function*() {
-        const random = Seeded.make(seed)
-        const sides = yield* GossipFixture.makeDatacenters(2)
-        const people = yield* Effect.forEach(sides, (side) =>
-          Effect.forEach([0, 1, 2], (n) => GossipFixture.account(side, `p${side.number}${n}`)))
-        yield* GossipFixture.replicateAll(sides)
-        const ways = sides.map((_, i): Way => ({ to: sides[1 - i]!, from: i, held: [] }))
-        for (let step = 0; step < 60; step++) {
-          yield* Effect.all(Array.from({ length: 3 }, () => act(sides, people, random)), { concurrency: 3 })
-          for (const [i, way] of ways.entries()) {
-            if (random.chance(0.4)) way.held.push(...(yield* GossipFixture.takeOutgoing(sides[i]!)).map(({ change }) => change))
+    it.live(
+      `agree on every edge, request, block and counter after all changes have arrived (seed ${seed})`,
+      () =>
+        Effect.scoped(Effect.gen(function*() {
+          const random = Seeded.make(seed)
+          const sides = yield* GossipFixture.makeDatacenters(2)
+          const people = yield* Effect.forEach(
+            sides,
+            (side) => Effect.forEach([0, 1, 2], (n) => GossipFixture.account(side, `p${side.number}${n}`))
+          )
+          yield* GossipFixture.replicateAll(sides)
+          const ways = sides.map((_, i): Way => ({ to: sides[1 - i]!, from: i, held: [] }))
+          for (let step = 0; step < 60; step++) {
+            yield* Effect.all(Array.from({ length: 3 }, () => act(sides, people, random)), { concurrency: 3 })
+            for (const [i, way] of ways.entries()) {
+              if (random.chance(0.4)) {
+                way.held.push(...(yield* GossipFixture.takeOutgoing(sides[i]!)).map(({ change }) => change))
+              }
+            }
+            yield* Effect.all(ways.map((way) => deliver(way, random, 0.3)), { concurrency: 2 })
           }
-          yield* Effect.all(ways.map((way) => deliver(way, random, 0.3)), { concurrency: 2 })
-        }
-        for (const way of ways) yield* deliver(way, random, 1)
-        yield* GossipFixture.replicateAll(sides)
-        const [north, south] = yield* Effect.forEach(sides, edgesOf)
-        assert.deepStrictEqual(south, north)
-        assert.deepStrictEqual(north!.wrong, [])
-        assert.isAbove(north!.follows.length + north!.blocks.length, 0)
-      })), 120_000)
+          for (const way of ways) yield* deliver(way, random, 1)
+          yield* GossipFixture.replicateAll(sides)
+          const [north, south] = yield* Effect.forEach(sides, edgesOf)
+          assert.deepStrictEqual(south, north)
+          assert.deepStrictEqual(north!.wrong, [])
+          assert.isAbove(north!.follows.length + north!.blocks.length, 0)
+        })),
+      120_000
+    )
   }
 })

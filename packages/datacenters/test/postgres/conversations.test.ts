@@ -1,8 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
-import type { ReplicatedBlock, ReplicatedPost, ReplicatedTombstone } from "../../src/messages/ReplicatedChange.ts"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import { Effect } from "effect"
 import { ConversationStore } from "@rookery/store/conversations/ConversationStore"
+import { Effect } from "effect"
+import type { ReplicatedBlock, ReplicatedPost, ReplicatedTombstone } from "../../src/messages/ReplicatedChange.ts"
 import * as GossipFixture from "./GossipFixture.ts"
 
 const { account, apply, replicateAll, makeDatacenters } = GossipFixture
@@ -13,15 +13,42 @@ interface Person {
 
 const newId = () => GossipFixture.idOf(0) as PostId
 
-const direct = (id: PostId, author: Person, mentions: ReadonlyArray<Person>, thread: PostId | null = null): ReplicatedPost => ({
-  _tag: "Post", id, author: author.id, version: 1, visibility: 3, sensitive: false, replyTo: thread, replyToAuthor: null, repostOf: null,
-  conversation: thread, editedAt: 0, mentions: mentions.map((person) => person.id), tags: [], pictures: false
+const direct = (
+  id: PostId,
+  author: Person,
+  mentions: ReadonlyArray<Person>,
+  thread: PostId | null = null
+): ReplicatedPost => ({
+  _tag: "Post",
+  id,
+  author: author.id,
+  version: 1,
+  visibility: 3,
+  sensitive: false,
+  replyTo: thread,
+  replyToAuthor: null,
+  repostOf: null,
+  conversation: thread,
+  editedAt: 0,
+  mentions: mentions.map((person) => person.id),
+  tags: [],
+  pictures: false
 })
 
-const block = (account: Person, target: Person, version: number): ReplicatedBlock =>
-  ({ _tag: "Block", account: account.id, target: target.id, version, active: version % 2 === 1 })
+const block = (account: Person, target: Person, version: number): ReplicatedBlock => ({
+  _tag: "Block",
+  account: account.id,
+  target: target.id,
+  version,
+  active: version % 2 === 1
+})
 
-const tombstone = (id: PostId, author: Person): ReplicatedTombstone => ({ _tag: "Tombstone", id, author: author.id, deletedAt: Date.now() })
+const tombstone = (id: PostId, author: Person): ReplicatedTombstone => ({
+  _tag: "Tombstone",
+  id,
+  author: author.id,
+  deletedAt: Date.now()
+})
 
 /** Returns the last post of each conversation of a person, and all their direct posts, newest first. */
 const talksOf = ({ run }: GossipFixture.Datacenter, who: Person) =>
@@ -68,7 +95,11 @@ describe("replication of direct posts", () => {
     Effect.scoped(Effect.gen(function*() {
       const { ann, bob, here } = yield* people
       const [first, second, third] = [newId(), newId(), newId()]
-      yield* apply(here, 0, [direct(first, ann, [bob]), direct(second, ann, [bob], first), direct(third, ann, [bob], first)])
+      yield* apply(here, 0, [
+        direct(first, ann, [bob]),
+        direct(second, ann, [bob], first),
+        direct(third, ann, [bob], first)
+      ])
       yield* apply(here, 0, [tombstone(second, ann), tombstone(third, ann)])
       assert.deepStrictEqual(yield* talksOf(here, bob), { last: [first], posts: [first] })
     })))
@@ -77,7 +108,11 @@ describe("replication of direct posts", () => {
     Effect.scoped(Effect.gen(function*() {
       const { ann, bob, dan, here } = yield* people
       const [first, second, third] = [newId(), newId(), newId()]
-      yield* apply(here, 0, [direct(first, ann, [bob]), direct(second, ann, [bob], first), direct(third, ann, [bob], first)])
+      yield* apply(here, 0, [
+        direct(first, ann, [bob]),
+        direct(second, ann, [bob], first),
+        direct(third, ann, [bob], first)
+      ])
       yield* apply(here, 0, [second, third].map((id) => ({ ...direct(id, ann, [dan], first), version: 2 })))
       assert.deepStrictEqual(yield* talksOf(here, bob), { last: [first], posts: [first] })
       assert.deepStrictEqual(yield* talksOf(here, dan), { last: [third], posts: [third, second] })

@@ -1,19 +1,30 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import { kinds } from "@rookery/domain/notifications/Notification"
-import { Effect } from "effect"
-import { SqlClient } from "effect/sql"
-import { AccountStore, type AccountRow } from "@rookery/store/accounts/AccountStore"
+import { type AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
 import { AuthorStore } from "@rookery/store/author/AuthorStore"
-import { GossipStore } from "../../src/gossip/GossipStore.ts"
+import ends from "@rookery/store/db/migrations/0030_ends"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
-import ends from "@rookery/store/db/migrations/0030_ends"
 import { PostStore } from "@rookery/store/posts/PostStore"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { GossipStore } from "../../src/gossip/GossipStore.ts"
 import * as GossipFixture from "./GossipFixture.ts"
 
-const { account, apply, replicateAll, follow, post, changeRelation, relation, accountAt, takeOutgoing, makeDatacenters } = GossipFixture
+const {
+  account,
+  apply,
+  replicateAll,
+  follow,
+  post,
+  changeRelation,
+  relation,
+  accountAt,
+  takeOutgoing,
+  makeDatacenters
+} = GossipFixture
 
 /** Creates Ann in the north and Bob in the south, and returns both accounts as each datacenter knows them. */
 const pair = (locked = false) =>
@@ -59,14 +70,20 @@ describe("replication of follows, blocks and likes", () => {
       assert.isTrue((yield* relation(north, ann, remoteBob)).followedBy)
       assert.deepStrictEqual(yield* notificationsOf(north, ann), ["follow"])
       for (const at of [north, south]) {
-        assert.deepStrictEqual([numbers(yield* accountAt(at, ann)), numbers(yield* accountAt(at, bob))], [[1, 0], [0, 1]])
+        assert.deepStrictEqual(
+          [numbers(yield* accountAt(at, ann)), numbers(yield* accountAt(at, bob))],
+          [[1, 0], [0, 1]]
+        )
       }
       yield* follow(south, bob, remoteAnn, false)
       yield* replicateAll([north, south])
       assert.isFalse((yield* relation(north, ann, remoteBob)).followedBy)
       assert.deepStrictEqual(yield* notificationsOf(north, ann), [])
       for (const at of [north, south]) {
-        assert.deepStrictEqual([numbers(yield* accountAt(at, ann)), numbers(yield* accountAt(at, bob))], [[0, 0], [0, 0]])
+        assert.deepStrictEqual(
+          [numbers(yield* accountAt(at, ann)), numbers(yield* accountAt(at, bob))],
+          [[0, 0], [0, 0]]
+        )
       }
     })))
 
@@ -77,20 +94,28 @@ describe("replication of follows, blocks and likes", () => {
       yield* replicateAll([north, south])
       assert.deepInclude(yield* relation(north, ann, remoteBob), { requestedBy: true, followedBy: false })
       assert.deepStrictEqual(yield* notificationsOf(north, ann), ["follow_request"])
-      assert.strictEqual((yield* changeRelation(north, ann, remoteBob, { _tag: "Answer", accepted: false }))._tag, "Changed")
+      assert.strictEqual(
+        (yield* changeRelation(north, ann, remoteBob, { _tag: "Answer", accepted: false }))._tag,
+        "Changed"
+      )
       yield* replicateAll([north, south])
       assert.deepInclude(yield* relation(south, bob, remoteAnn), { requested: false, following: false })
       yield* follow(south, bob, remoteAnn)
       yield* replicateAll([north, south])
       yield* south.run(Effect.flatMap(OutboxStore, (outbox) => outbox.claim(500, 60_000)))
-      assert.strictEqual((yield* changeRelation(north, ann, remoteBob, { _tag: "Answer", accepted: true }))._tag, "Changed")
+      assert.strictEqual(
+        (yield* changeRelation(north, ann, remoteBob, { _tag: "Answer", accepted: true }))._tag,
+        "Changed"
+      )
       yield* replicateAll([north, south])
       assert.deepInclude(yield* relation(south, bob, remoteAnn), { requested: false, following: true })
       assert.deepInclude(yield* relation(north, ann, remoteBob), { requestedBy: false, followedBy: true })
       const tasks = yield* south.run(Effect.flatMap(OutboxStore, (outbox) => outbox.claim(500, 60_000)))
       const [edge, windows] = ["Edge", "Relation"].map((tag) => tasks.find(({ task }) => task._tag === tag)?.task)
       assert.isTrue(edge?._tag === "Edge" && edge.edge.active && edge.edge.followee === ann.id)
-      assert.isTrue(windows?._tag === "Relation" && windows.windows[0]!.reader === bob.id && windows.windows[0]!.following)
+      assert.isTrue(
+        windows?._tag === "Relation" && windows.windows[0]!.reader === bob.id && windows.windows[0]!.following
+      )
       yield* changeRelation(north, ann, remoteBob, { _tag: "RemoveFollower" })
       yield* replicateAll([north, south])
       assert.deepInclude(yield* relation(south, bob, remoteAnn), { requested: false, following: false })
@@ -119,11 +144,19 @@ describe("replication of follows, blocks and likes", () => {
       yield* replicateAll([north, south])
       yield* changeRelation(north, ann, remoteBob, { _tag: "Block", blocked: true })
       yield* replicateAll([north, south])
-      assert.deepInclude(yield* relation(south, bob, remoteAnn), { blockedBy: true, following: false, followedBy: false })
+      assert.deepInclude(yield* relation(south, bob, remoteAnn), {
+        blockedBy: true,
+        following: false,
+        followedBy: false
+      })
       assert.strictEqual((yield* follow(south, bob, remoteAnn))._tag, "Blocked")
       yield* changeRelation(north, ann, remoteBob, { _tag: "Block", blocked: false })
       yield* replicateAll([north, south])
-      assert.deepInclude(yield* relation(south, bob, remoteAnn), { blockedBy: false, following: false, followedBy: false })
+      assert.deepInclude(yield* relation(south, bob, remoteAnn), {
+        blockedBy: false,
+        following: false,
+        followedBy: false
+      })
       yield* follow(south, bob, remoteAnn)
       yield* changeRelation(north, ann, remoteBob, { _tag: "Block", blocked: true })
       yield* replicateAll([south, north])
@@ -132,7 +165,10 @@ describe("replication of follows, blocks and likes", () => {
       assert.deepInclude(yield* relation(south, bob, remoteAnn), { blockedBy: false, following: false })
       assert.deepInclude(yield* relation(north, ann, remoteBob), { blocking: false, followedBy: false })
       for (const at of [north, south]) {
-        assert.deepStrictEqual([numbers(yield* accountAt(at, ann)), numbers(yield* accountAt(at, bob))], [[0, 0], [0, 0]])
+        assert.deepStrictEqual(
+          [numbers(yield* accountAt(at, ann)), numbers(yield* accountAt(at, bob))],
+          [[0, 0], [0, 0]]
+        )
       }
     })))
 
@@ -211,7 +247,9 @@ describe("replication of follows, blocks and likes", () => {
       assert.isTrue(yield* north.run(Effect.flatMap(AccountStore, (accounts) => accounts.freeUsername("ann"))))
       const again = yield* account(north, "ann")
       yield* apply(south, 0, (yield* takeOutgoing(north)).map(({ change }) => change))
-      const named = south.run(Effect.map(Effect.flatMap(AccountStore, (accounts) => accounts.byUsername("Ann")), (row) => row?.id))
+      const named = south.run(
+        Effect.map(Effect.flatMap(AccountStore, (accounts) => accounts.byUsername("Ann")), (row) => row?.id)
+      )
       assert.strictEqual(yield* named, ann.id)
       yield* apply(south, 0, deletion)
       assert.strictEqual(yield* named, again.id)
@@ -233,7 +271,8 @@ describe("replication of follows, blocks and likes", () => {
       yield* follow(north, dan, ann)
       yield* follow(north, ann, remoteBob)
       yield* replicateAll([north, south])
-      const local = (at: GossipFixture.Datacenter) => at.run(Effect.flatMap(AuthorStore, (authors) => authors.load(ann.id)))
+      const local = (at: GossipFixture.Datacenter) =>
+        at.run(Effect.flatMap(AuthorStore, (authors) => authors.load(ann.id)))
       assert.deepStrictEqual([(yield* local(north))?.followers, (yield* local(south))?.followers], [1, 2])
       for (const at of [north, south]) assert.deepStrictEqual(numbers(yield* accountAt(at, ann)), [3, 1])
       const totals = yield* south.run(Effect.flatMap(AccountStore, (accounts) => accounts.totals))

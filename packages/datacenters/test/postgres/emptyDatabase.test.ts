@@ -9,7 +9,8 @@ describe("a datacenter with a new database", () => {
   it.live("does not tell others that its earlier posts are deleted", () =>
     Effect.gen(function*() {
       const north = yield* Fixture.datacenter(0)
-      const answerFor = (id: bigint) => north.run(Effect.flatMap(GossipStore, (gossip) => gossip.postsOf([id as PostId], 1)))
+      const answerFor = (id: bigint) =>
+        north.run(Effect.flatMap(GossipStore, (gossip) => gossip.postsOf([id as PostId], 1)))
       const earlier = Fixture.idOf(0, Date.now() - 60_000)
       assert.isEmpty(yield* answerFor(earlier))
       yield* Fixture.account(north, "first")

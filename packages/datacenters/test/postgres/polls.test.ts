@@ -26,17 +26,30 @@ const pollAt = ({ run }: GossipFixture.Datacenter, id: PostId) =>
   run(Effect.map(Effect.flatMap(PostStore, (posts) => posts.byIds([id])), ([found]) => found?.poll))
 
 const choicesAt = ({ run }: GossipFixture.Datacenter, who: AccountRow, id: PostId) =>
-  run(Effect.map(Effect.flatMap(PollStore, (polls) => polls.votes([{ account: who.id, postId: id }])), ([vote]) => vote?.choices))
+  run(
+    Effect.map(
+      Effect.flatMap(PollStore, (polls) => polls.votes([{ account: who.id, postId: id }])),
+      ([vote]) => vote?.choices
+    )
+  )
 
 /** Answers votes in one datacenter, and returns how another one sends them there. */
-const linked = ([north, south]: ReadonlyArray<GossipFixture.Datacenter>): Effect.Effect<LinksMemory.Network & { readonly context: GossipContext }, unknown, Scope.Scope> =>
+const linked = (
+  [north, south]: ReadonlyArray<GossipFixture.Datacenter>
+): Effect.Effect<LinksMemory.Network & { readonly context: GossipContext }, unknown, Scope.Scope> =>
   Effect.gen(function*() {
     const network = LinksMemory.make(["north", "south", "west"])
     const contextOf = ({ number, run }: GossipFixture.Datacenter) =>
       Effect.gen(function*() {
         const datacenters = topology(number)
         const links = Context.get(yield* Layer.build(Layer.fresh(network.layer(datacenters.names[number]!))), Links)
-        const context: GossipContext = { datacenters, links, gossip: yield* run(GossipStore), copies: undefined as unknown as RemotePostCache["Service"], settings: defaults }
+        const context: GossipContext = {
+          datacenters,
+          links,
+          gossip: yield* run(GossipStore),
+          copies: undefined as unknown as RemotePostCache["Service"],
+          settings: defaults
+        }
         return context
       })
     const bus = Context.get(yield* Layer.build(BusMemory.layer), Bus)
@@ -49,17 +62,35 @@ describe("a poll of another datacenter", () => {
     Effect.scoped(Effect.gen(function*() {
       const all = yield* makeDatacenters(3)
       const [north, south, west] = all as [GossipFixture.Datacenter, GossipFixture.Datacenter, GossipFixture.Datacenter]
-      const [ann, bob, cat, dan] = [yield* account(north, "ann"), yield* account(south, "bob"), yield* account(south, "cat"), yield* account(north, "dan")]
+      const [ann, bob, cat, dan] = [
+        yield* account(north, "ann"),
+        yield* account(south, "bob"),
+        yield* account(south, "cat"),
+        yield* account(north, "dan")
+      ]
       const { id } = yield* post(north, ann, { poll: draft })
       yield* replicateAll(all)
       const { context, cut, heal } = yield* linked(all)
       const vote = (...votes: ReadonlyArray<readonly [AccountRow, number]>) =>
-        Votes.send(context, north.number, votes.map(([{ id: voter }, choices]) => ({ account: voter, postId: id, choices })))
+        Votes.send(
+          context,
+          north.number,
+          votes.map(([{ id: voter }, choices]) => ({ account: voter, postId: id, choices }))
+        )
       const totals = Effect.forEach(all, (at) => Effect.map(pollAt(at, id), (poll) => [poll?.votes, poll?.voters]))
       assert.deepStrictEqual(yield* totals, all.map(() => [[0, 0], 0]))
 
-      assert.deepStrictEqual(yield* vote([bob, 2], [cat, 1], [bob, 1], [cat, 4]), ["Counted", "Counted", "Voted", "NoChoice"])
-      assert.deepStrictEqual((yield* totals).slice(0, 2), [[[1, 1], 2], [[1, 1], 2]], "the voter's datacenter knows the new totals at once")
+      assert.deepStrictEqual(yield* vote([bob, 2], [cat, 1], [bob, 1], [cat, 4]), [
+        "Counted",
+        "Counted",
+        "Voted",
+        "NoChoice"
+      ])
+      assert.deepStrictEqual(
+        (yield* totals).slice(0, 2),
+        [[[1, 1], 2], [[1, 1], 2]],
+        "the voter's datacenter knows the new totals at once"
+      )
       assert.deepStrictEqual([yield* choicesAt(north, bob, id), yield* choicesAt(south, bob, id)], [2, 2])
       yield* north.run(Effect.flatMap(PollStore, (polls) => polls.vote([{ account: dan.id, postId: id, choices: 2 }])))
       yield* replicateAll(all)
@@ -67,7 +98,9 @@ describe("a poll of another datacenter", () => {
       assert.deepStrictEqual(yield* takeOutgoing(north), [], "votes that are replicated are not sent again")
 
       // The answer to a vote was lost. A repeated vote gets it; after that, the person has voted.
-      yield* south.run(Effect.flatMap(SqlClient.SqlClient, (sql) => sql`DELETE FROM poll_votes WHERE account = ${bob.id}`))
+      yield* south.run(
+        Effect.flatMap(SqlClient.SqlClient, (sql) => sql`DELETE FROM poll_votes WHERE account = ${bob.id}`)
+      )
       assert.deepStrictEqual([yield* vote([bob, 2]), yield* vote([bob, 2])], [["Counted"], ["Voted"]])
       const foreign = yield* Effect.exit(vote([dan, 1]))
       assert.strictEqual(foreign._tag, "Failure", "a datacenter votes only for its own people")
@@ -75,16 +108,29 @@ describe("a poll of another datacenter", () => {
       assert.strictEqual((yield* Effect.exit(vote([bob, 1])))._tag, "Failure")
       heal("south", "north")
 
-      for (const { run } of all) yield* run(Effect.flatMap(SqlClient.SqlClient, (sql) => sql`UPDATE polls SET expires_at = now() WHERE post_id = ${id}`))
+      for (const { run } of all) {
+        yield* run(
+          Effect.flatMap(SqlClient.SqlClient, (sql) => sql`UPDATE polls SET expires_at = now() WHERE post_id = ${id}`)
+        )
+      }
       const hears = ({ run }: GossipFixture.Datacenter, { id: who }: AccountRow) =>
         run(Effect.gen(function*() {
           yield* Effect.repeat((yield* PollStore).notifyEnded, { while: (count) => count > 0 })
-          const rows = yield* (yield* NotificationStore).page(who, { kinds, from: undefined, includeFiltered: false }, { before: undefined, after: undefined, limit: 9 })
+          const rows = yield* (yield* NotificationStore).page(
+            who,
+            { kinds, from: undefined, includeFiltered: false },
+            { before: undefined, after: undefined, limit: 9 }
+          )
           return rows.map((row) => `${row.kind} ${row.object}`)
         }))
       const ended = [`poll ${id}`]
-      assert.deepStrictEqual([yield* hears(north, ann), yield* hears(north, dan), yield* hears(south, bob), yield* hears(south, cat)], [ended, ended, ended, ended])
-      const [row] = yield* west.run(Effect.flatMap(SqlClient.SqlClient, (sql) => sql<{ n: bigint }>`SELECT count(*) AS n FROM notifications`))
+      assert.deepStrictEqual(
+        [yield* hears(north, ann), yield* hears(north, dan), yield* hears(south, bob), yield* hears(south, cat)],
+        [ended, ended, ended, ended]
+      )
+      const [row] = yield* west.run(
+        Effect.flatMap(SqlClient.SqlClient, (sql) => sql<{ n: bigint }>`SELECT count(*) AS n FROM notifications`)
+      )
       assert.strictEqual(row!.n, 0n)
     })))
 
@@ -99,7 +145,12 @@ describe("a poll of another datacenter", () => {
       const vote = Votes.send(context, north.number, [{ account: bob.id, postId: id, choices: 1 }])
       yield* vote
       const edit = (from: number, poll: PollDraft | null) =>
-        north.run(Effect.flatMap(PostStore, (posts) => posts.edit(id, from, { text: "new", spoiler: "", sensitive: false, language: null, poll })))
+        north.run(
+          Effect.flatMap(
+            PostStore,
+            (posts) => posts.edit(id, from, { text: "new", spoiler: "", sensitive: false, language: null, poll })
+          )
+        )
       yield* edit(version, { ...draft, options: ["yes", "no", "maybe"] })
       yield* replicateAll(all)
       assert.deepInclude(yield* pollAt(south, id), { options: ["yes", "no", "maybe"], votes: [0, 0, 0], voters: 0 })

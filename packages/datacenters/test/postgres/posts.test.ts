@@ -1,32 +1,44 @@
 import { assert, describe, it } from "@effect/vitest"
-import type { ReplicatedPost } from "../../src/messages/ReplicatedChange.ts"
-import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import type { PostId } from "@rookery/domain/ids/Ids"
-import { Effect, Schedule } from "effect"
-import { SqlClient } from "effect/sql"
-import { streamEventKinds, StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
+import { kinds } from "@rookery/domain/notifications/Notification"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { ConversationStore } from "@rookery/store/conversations/ConversationStore"
-import { GossipStore } from "../../src/gossip/GossipStore.ts"
 import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
-import { kinds } from "@rookery/domain/notifications/Notification"
 import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
+import { streamEventKinds, StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
 import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
+import { Effect, Schedule } from "effect"
+import { SqlClient } from "effect/sql"
+import { GossipStore } from "../../src/gossip/GossipStore.ts"
+import type { ReplicatedPost } from "../../src/messages/ReplicatedChange.ts"
 import * as GossipFixture from "./GossipFixture.ts"
 
 const { account, apply, replicateAll, follow, post, takeOutgoing, makeDatacenters } = GossipFixture
 
 const tasksOf = ({ run }: GossipFixture.Datacenter) =>
-  run(Effect.map(Effect.flatMap(OutboxStore, (outbox) => outbox.claim(500, 60_000)), (rows) => rows.map((row) => row.task)))
+  run(
+    Effect.map(
+      Effect.flatMap(OutboxStore, (outbox) => outbox.claim(500, 60_000)),
+      (rows) => rows.map((row) => row.task)
+    )
+  )
 
 const postOf = ({ run }: GossipFixture.Datacenter, id: PostId) =>
   run(Effect.map(Effect.flatMap(PostStore, (posts) => posts.byIds([id])), ([found]) => found))
 
-const notificationsOf = ({ run }: GossipFixture.Datacenter, who: { readonly id: Parameters<typeof GossipFixture.accountAt>[1]["id"] }) =>
+const notificationsOf = (
+  { run }: GossipFixture.Datacenter,
+  who: { readonly id: Parameters<typeof GossipFixture.accountAt>[1]["id"] }
+) =>
   run(Effect.gen(function*() {
     const notifications = yield* NotificationStore
-    const rows = yield* notifications.page(who.id, { kinds, from: undefined, includeFiltered: true }, { before: undefined, after: undefined, limit: 40 })
+    const rows = yield* notifications.page(
+      who.id,
+      { kinds, from: undefined, includeFiltered: true },
+      { before: undefined, after: undefined, limit: 40 }
+    )
     return rows.map((row) => `${row.kind} ${row.object ?? ""}`.trim())
   }))
 
@@ -42,7 +54,12 @@ describe("replication of posts", () => {
       const hour = 3_600_000
       const from = yield* south!.run(Effect.flatMap(StreamEventStore, (events) => events.currentPosition))
       const late = yield* post(north!, ann, {}, GossipFixture.idOf(0, Date.now() - hour) as PostId)
-      const hidden = yield* post(north!, ann, { visibility: "direct" }, GossipFixture.idOf(0, Date.now() - hour) as PostId)
+      const hidden = yield* post(
+        north!,
+        ann,
+        { visibility: "direct" },
+        GossipFixture.idOf(0, Date.now() - hour) as PostId
+      )
       const young = yield* post(north!, ann)
       yield* replicateAll([north!, south!])
       const afterSnapshot = [{ reader: bob.id, since: GossipFixture.idOf(0, Date.now() - hour / 2) }]
@@ -53,7 +70,10 @@ describe("replication of posts", () => {
           const page = yield* (yield* StreamEventStore).after(bob.id, since, 100)
           return page!.events.filter(({ kind }) => kind === streamEventKinds.update).map(({ id }) => id)
         }))
-      const both = yield* Effect.repeat(heard(from), { until: (ids) => ids.length >= 2, schedule: Schedule.upTo(Schedule.spaced(20), { duration: 20_000 }) })
+      const both = yield* Effect.repeat(heard(from), {
+        until: (ids) => ids.length >= 2,
+        schedule: Schedule.upTo(Schedule.spaced(20), { duration: 20_000 })
+      })
       assert.sameMembers(both, [late.id, young.id])
       // A stream that resumes from before the post was written also finds it once.
       assert.sameMembers(yield* heard({ ...from, millis: from.millis - 2 * hour }), [late.id, young.id])
@@ -75,15 +95,26 @@ describe("replication of posts", () => {
       const root = yield* post(north!, ann, { text: "far" })
       const reply = yield* post(north!, cat, { text: "answer", replyTo: root.id })
       yield* replicateAll([north!, south!])
-      assert.deepInclude(yield* postOf(south!, root.id), { absent: true, text: "", version: 1, author: ann.id, authorNo: remoteAnn.no })
+      assert.deepInclude(yield* postOf(south!, root.id), {
+        absent: true,
+        text: "",
+        version: 1,
+        author: ann.id,
+        authorNo: remoteAnn.no
+      })
       assert.deepInclude(yield* postOf(south!, reply.id), { replyTo: root.id, replyToAuthor: ann.id })
       const tasks = yield* tasksOf(south!)
       assert.deepStrictEqual(tasks, [{ _tag: "Fanout", postId: root.id, replyTo: null, repostOf: null, visibility: 0 }])
-      const page = yield* south!.run(Effect.flatMap(TimelineStore, (timelines) =>
-        timelines.homePage(bob.id, { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 })))
+      const page = yield* south!.run(
+        Effect.flatMap(
+          TimelineStore,
+          (timelines) => timelines.homePage(bob.id, { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 })
+        )
+      )
       assert.deepStrictEqual(page.map((entry) => entry.id), [root.id])
-      const [northSide, southSide] = yield* Effect.all([north!, south!].map(({ run }) =>
-        run(Effect.flatMap(AuthorStore, (authors) => authors.load(ann.id)))))
+      const [northSide, southSide] = yield* Effect.all(
+        [north!, south!].map(({ run }) => run(Effect.flatMap(AuthorStore, (authors) => authors.load(ann.id))))
+      )
       assert.deepStrictEqual([northSide!.followers, southSide!.followers], [0, 1])
       const [own] = yield* north!.run(Effect.flatMap(AuthorStore, (authors) => authors.followersOf([ann.id])))
       assert.strictEqual(own!.numbers.length, 0)
@@ -109,7 +140,14 @@ describe("replication of posts", () => {
       yield* replicateAll([north!, south!])
       assert.isUndefined(yield* postOf(south!, id))
       const late = yield* apply(south!, 0, changes)
-      assert.deepStrictEqual(late, { unknownOldPosts: [], unknownAccounts: [], changedPosts: [], liveEvents: [], relationsChanged: [], hasOutboxRows: false })
+      assert.deepStrictEqual(late, {
+        unknownOldPosts: [],
+        unknownAccounts: [],
+        changedPosts: [],
+        liveEvents: [],
+        relationsChanged: [],
+        hasOutboxRows: false
+      })
       assert.isUndefined(yield* postOf(south!, id))
       assert.deepStrictEqual((yield* tasksOf(south!)).map((task) => task._tag), ["Edited", "Removed"])
     })))
@@ -141,14 +179,20 @@ describe("replication of posts", () => {
       const posts = sent.filter((change) => change._tag === "Post")
       const first = yield* apply(south!, 0, posts)
       assert.deepStrictEqual(first.unknownAccounts, [cat.id])
-      assert.deepStrictEqual(yield* notificationsOf(south!, bob), [`mention ${posts.find((change) => change.author === ann.id)!.id}`])
+      assert.deepStrictEqual(yield* notificationsOf(south!, bob), [
+        `mention ${posts.find((change) => change.author === ann.id)!.id}`
+      ])
       yield* apply(south!, 0, sent)
       yield* apply(south!, 0, sent)
       const notifications = yield* notificationsOf(south!, bob)
       assert.sameMembers(notifications.slice(0, 2), [`mention ${reply.id}`, `reblog ${own.id}`])
       assert.strictEqual(notifications.length, 3)
-      const [conversation, ...others] = yield* south!.run(Effect.flatMap(ConversationStore, (conversations) =>
-        conversations.list(bob.id, { before: undefined, after: undefined, limit: 10 })))
+      const [conversation, ...others] = yield* south!.run(
+        Effect.flatMap(
+          ConversationStore,
+          (conversations) => conversations.list(bob.id, { before: undefined, after: undefined, limit: 10 })
+        )
+      )
       assert.deepStrictEqual([conversation?.people, others], [[ann.id], []])
       yield* replicateAll([north!, south!])
       assert.deepInclude(yield* postOf(south!, own.id), { replies: 1, reposts: 1 })
@@ -164,7 +208,10 @@ describe("replication of posts", () => {
       const secret = yield* post(north!, ann, { text: "@bob", mentions: ["bob"], visibility: "direct" })
       yield* post(north!, ann, { text: "to myself", visibility: "direct" })
       const sent = (yield* takeOutgoing(north!)).filter(({ change }) => change._tag === "Post")
-      assert.deepStrictEqual(sent.map(({ destination, change }) => [destination, (change as ReplicatedPost).id]), [[1, secret.id]])
+      assert.deepStrictEqual(sent.map(({ destination, change }) => [destination, (change as ReplicatedPost).id]), [[
+        1,
+        secret.id
+      ]])
       const asked = (asker: number) =>
         north!.run(Effect.flatMap(GossipStore, (gossip) => gossip.postsOf([secret.id], asker)))
       assert.strictEqual((yield* asked(south!.number)).length, 1)

@@ -1,14 +1,14 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
 import * as Media from "@rookery/domain/media/Media"
-import type { ReplicatedChange } from "../../src/messages/ReplicatedChange.ts"
-import { Effect } from "effect"
 import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
-import { GossipStore } from "../../src/gossip/GossipStore.ts"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import { TrendStore } from "@rookery/store/trends/TrendStore"
+import { Effect } from "effect"
+import { GossipStore } from "../../src/gossip/GossipStore.ts"
+import type { ReplicatedChange } from "../../src/messages/ReplicatedChange.ts"
 import * as GossipFixture from "./GossipFixture.ts"
 
 const { account, apply, replicateAll, post, takeOutgoing, makeDatacenters } = GossipFixture
@@ -19,13 +19,29 @@ const timeline = ({ run }: GossipFixture.Datacenter, name: string, onlyMedia = f
   run(Effect.flatMap(PublicTimelineStore, (publicTimelines) => publicTimelines.page(name, { ...newest, onlyMedia })))
 
 const taggedBy = ({ run }: GossipFixture.Datacenter, author: AccountId, tag: string) =>
-  run(Effect.flatMap(PublicTimelineStore, (publicTimelines) =>
-    publicTimelines.authorTagPage(author, tag, { ...newest, excludeReplies: false, excludeReposts: false, includePrivate: true })))
+  run(
+    Effect.flatMap(
+      PublicTimelineStore,
+      (publicTimelines) =>
+        publicTimelines.authorTagPage(author, tag, {
+          ...newest,
+          excludeReplies: false,
+          excludeReposts: false,
+          includePrivate: true
+        })
+    )
+  )
 
 const edit = ({ run }: GossipFixture.Datacenter, id: PostId, version: number, text: string) =>
-  run(Effect.flatMap(PostStore, (posts) => posts.edit(id, version, { text, spoiler: "", sensitive: false, language: null })))
+  run(
+    Effect.flatMap(
+      PostStore,
+      (posts) => posts.edit(id, version, { text, spoiler: "", sensitive: false, language: null })
+    )
+  )
 
-const remove = ({ run }: GossipFixture.Datacenter, id: PostId) => run(Effect.flatMap(PostStore, (posts) => posts.remove(id)))
+const remove = ({ run }: GossipFixture.Datacenter, id: PostId) =>
+  run(Effect.flatMap(PostStore, (posts) => posts.remove(id)))
 
 const trending = ({ run }: GossipFixture.Datacenter) =>
   run(Effect.gen(function*() {
@@ -42,8 +58,23 @@ const picture = ({ number, run }: GossipFixture.Datacenter, owner: AccountId) =>
     const attachments = yield* AttachmentStore
     const id = GossipFixture.idOf(number) as MediaId
     const size = { width: 30, height: 20 }
-    const shown: Media.Media = { id, stem: stemOf(id), extension: "webp", original: size, small: size, blurhash: "L", description: null, focus: null }
-    yield* attachments.reserve({ id, account: owner, purpose: "post", objects: [Media.keyOf(shown.stem, "original", "webp")], media: shown })
+    const shown: Media.Media = {
+      id,
+      stem: stemOf(id),
+      extension: "webp",
+      original: size,
+      small: size,
+      blurhash: "L",
+      description: null,
+      focus: null
+    }
+    yield* attachments.reserve({
+      id,
+      account: owner,
+      purpose: "post",
+      objects: [Media.keyOf(shown.stem, "original", "webp")],
+      media: shown
+    })
     yield* attachments.markStored(id)
     return id
   }))
@@ -53,7 +84,10 @@ describe("hashtags of remote posts", () => {
     Effect.scoped(Effect.gen(function*() {
       const [north, south] = yield* makeDatacenters(2)
       const ann = yield* account(north!, "ann")
-      const [first, second] = [yield* post(north!, ann, { text: "#Rook and #crow" }), yield* post(north!, ann, { text: "a #rook" })]
+      const [first, second] = [
+        yield* post(north!, ann, { text: "#Rook and #crow" }),
+        yield* post(north!, ann, { text: "a #rook" })
+      ]
       const hidden = yield* post(north!, ann, { text: "#rook for few", visibility: "private" })
       yield* post(north!, ann, { text: "nothing" })
       yield* replicateAll([north!, south!])
@@ -62,7 +96,10 @@ describe("hashtags of remote posts", () => {
       assert.deepStrictEqual(yield* taggedBy(south!, ann.id, "rook"), [hidden.id, second.id, first.id])
       yield* edit(north!, first.id, 1, "a #jay")
       yield* replicateAll([north!, south!])
-      assert.deepStrictEqual([yield* timeline(south!, "#rook"), yield* timeline(south!, "#crow"), yield* timeline(south!, "#jay")], [[second.id], [], [first.id]])
+      assert.deepStrictEqual(
+        [yield* timeline(south!, "#rook"), yield* timeline(south!, "#crow"), yield* timeline(south!, "#jay")],
+        [[second.id], [], [first.id]]
+      )
       yield* remove(north!, second.id)
       yield* replicateAll([north!, south!])
       assert.deepStrictEqual(yield* timeline(south!, "#rook"), [])
@@ -79,7 +116,12 @@ describe("hashtags of remote posts", () => {
       yield* remove(north!, posts[1]!.id)
       yield* replicateAll([north!, south!])
       assert.deepStrictEqual(yield* trending(south!), ["crow"])
-      yield* north!.run(Effect.flatMap(ModerationStore, (moderation) => moderation.setSuspended(people[2]!.id, true, { by: null, reason: "" })))
+      yield* north!.run(
+        Effect.flatMap(
+          ModerationStore,
+          (moderation) => moderation.setSuspended(people[2]!.id, true, { by: null, reason: "" })
+        )
+      )
       yield* replicateAll([north!, south!])
       assert.deepStrictEqual(yield* trending(south!), [])
     })))
@@ -90,7 +132,10 @@ describe("hashtags of remote posts", () => {
       const ann = yield* account(north!, "ann")
       yield* replicateAll([north!, south!])
       const media = yield* picture(north!, ann.id)
-      const [drawn, ended] = [yield* post(north!, ann, { text: "look #rook", media: [media] }), yield* post(north!, ann, { text: "#rook" })]
+      const [drawn, ended] = [
+        yield* post(north!, ann, { text: "look #rook", media: [media] }),
+        yield* post(north!, ann, { text: "#rook" })
+      ]
       yield* remove(north!, ended.id)
       yield* takeOutgoing(north!)
       const range = { kind: "posts", origin: 0, asker: 1, from: 0n, to: drawn.id + 2n ** 40n, deletedAfter: 0 } as const
@@ -119,7 +164,12 @@ describe("hashtags of remote posts", () => {
       const carry = Effect.flatMap(takeOutgoing(north!), (sent) => eventsOf(sent.map(({ change }) => change)))
       const { id } = yield* post(north!, ann, { text: "#rook" })
       const changes = (yield* takeOutgoing(north!)).map(({ change }) => change)
-      assert.deepStrictEqual(yield* eventsOf(changes), [{ id, kind: "update", timelines: ["*", "#rook"], recipients: [] }])
+      assert.deepStrictEqual(yield* eventsOf(changes), [{
+        id,
+        kind: "update",
+        timelines: ["*", "#rook"],
+        recipients: []
+      }])
       assert.deepStrictEqual(yield* eventsOf(changes), [])
       yield* edit(north!, id, 1, "#crow")
       assert.deepStrictEqual(yield* carry, [{ id, kind: "edit", timelines: ["*", "#crow"], recipients: [] }])
@@ -140,13 +190,21 @@ describe("profile pictures of remote accounts", () => {
       const key = Media.keyOf(stemOf(id), "avatar", "webp")
       yield* north!.run(Effect.gen(function*() {
         const attachments = yield* AttachmentStore
-        yield* attachments.reserve({ id: id as MediaId, account: ann.id, purpose: "avatar", objects: [key], media: null })
+        yield* attachments.reserve({
+          id: id as MediaId,
+          account: ann.id,
+          purpose: "avatar",
+          objects: [key],
+          media: null
+        })
         yield* attachments.markStored(id as MediaId)
         yield* attachments.setProfilePicture(ann.id, "avatar", { id: id as MediaId, key })
       }))
       yield* replicateAll([north!, south!])
       assert.deepInclude(yield* GossipFixture.accountAt(south!, ann), { avatar: key, header: null })
-      yield* north!.run(Effect.flatMap(AttachmentStore, (attachments) => attachments.setProfilePicture(ann.id, "avatar", null)))
+      yield* north!.run(
+        Effect.flatMap(AttachmentStore, (attachments) => attachments.setProfilePicture(ann.id, "avatar", null))
+      )
       yield* replicateAll([north!, south!])
       assert.deepInclude(yield* GossipFixture.accountAt(south!, ann), { avatar: null, header: null })
     })))

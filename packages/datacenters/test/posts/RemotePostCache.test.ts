@@ -1,11 +1,11 @@
-import type { PostContent } from "../../src/posts/PostContent.ts"
 import { assert, describe, it } from "@effect/vitest"
 import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
 import { Effect, type Layer, Redacted, Schedule } from "effect"
 import { randomBytes } from "node:crypto"
 import { inject } from "vitest"
-import { type RemotePostCacheSettings, RemotePostCache, defaults } from "../../src/posts/RemotePostCache.ts"
 import * as Memory from "../../src/memory/RemotePostCacheMemory.ts"
+import type { PostContent } from "../../src/posts/PostContent.ts"
+import { defaults, RemotePostCache, type RemotePostCacheSettings } from "../../src/posts/RemotePostCache.ts"
 import * as InRedis from "../../src/redis/RemotePostCacheRedis.ts"
 
 const inRedis = (settings: Partial<RemotePostCacheSettings> = {}) =>
@@ -37,27 +37,35 @@ const content = (n: number, version = 1, text = `text ${n} of version ${version}
   }]
 })
 
-const kinds: ReadonlyArray<readonly [string, (settings?: Partial<RemotePostCacheSettings>) => Layer.Layer<RemotePostCache>]> = [
+const kinds: ReadonlyArray<
+  readonly [string, (settings?: Partial<RemotePostCacheSettings>) => Layer.Layer<RemotePostCache>]
+> = [
   ["in memory", inMemory],
   ["in Redis", inRedis]
 ]
 
 describe.each(kinds)("copies %s", (_, layerOf) => {
-  const withCopies = <A, E>(use: (copies: RemotePostCache["Service"]) => Effect.Effect<A, E>, settings?: Partial<RemotePostCacheSettings>) =>
-    Effect.flatMap(RemotePostCache, use).pipe(Effect.provide(layerOf(settings)))
+  const withCopies = <A, E>(
+    use: (copies: RemotePostCache["Service"]) => Effect.Effect<A, E>,
+    settings?: Partial<RemotePostCacheSettings>
+  ) => Effect.flatMap(RemotePostCache, use).pipe(Effect.provide(layerOf(settings)))
 
   it.live("return the newest version of each post until they are dropped", () =>
     withCopies((copies) =>
       Effect.gen(function*() {
         yield* copies.put([content(1), content(2)])
-        assert.deepStrictEqual(yield* copies.get([idOf(3), idOf(2), idOf(1)]), new Map([[idOf(2), content(2)], [idOf(1), content(1)]]))
+        assert.deepStrictEqual(
+          yield* copies.get([idOf(3), idOf(2), idOf(1)]),
+          new Map([[idOf(2), content(2)], [idOf(1), content(1)]])
+        )
         yield* copies.put([content(1, 3)])
         yield* copies.put([content(1, 2)])
         assert.deepStrictEqual((yield* copies.get([idOf(1)])).get(idOf(1)), content(1, 3))
         yield* copies.drop([idOf(1)])
         assert.deepStrictEqual([...(yield* copies.get([idOf(1), idOf(2)])).keys()], [idOf(2)])
         assert.strictEqual(yield* copies.size, 1)
-      })))
+      })
+    ))
 
   it.live("are evicted when there are too many, starting with those that are read least", () =>
     withCopies((copies) =>
@@ -76,7 +84,10 @@ describe.each(kinds)("copies %s", (_, layerOf) => {
       Effect.gen(function*() {
         yield* copies.put([content(1)])
         yield* copies.putMissing([idOf(1), idOf(2)])
-        assert.deepStrictEqual(yield* copies.get([idOf(1), idOf(2)]), new Map([[idOf(1), "missing"], [idOf(2), "missing"]]))
+        assert.deepStrictEqual(
+          yield* copies.get([idOf(1), idOf(2)]),
+          new Map([[idOf(1), "missing"], [idOf(2), "missing"]])
+        )
         yield* copies.drop([idOf(2)])
         assert.deepStrictEqual([...(yield* copies.get([idOf(1), idOf(2)])).keys()], [idOf(1)])
         yield* copies.get([idOf(1)]).pipe(Effect.repeat({

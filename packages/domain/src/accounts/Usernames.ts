@@ -1,4 +1,6 @@
-/** Usernames that nobody may choose, because the account would look like one of the staff, or like a page of the server. */
+/**
+ * Usernames that nobody may choose, because the account would look like one of the staff, or like a page of the server.
+ */
 
 /** Names that staff often use. */
 export const reservedByDefault: ReadonlyArray<string> = (
@@ -22,8 +24,9 @@ const consistsOf = (text: string, words: ReadonlySet<string>): boolean => {
 }
 
 /**
- * Makes a function that returns whether a name is reserved in some form: in the plural, with underscores or digits, or joined with other
- * reserved names. So `mod` also reserves `Mods`, `_mod_`, `mod2` and `ModTeam`. Give it names of at most 30 characters.
+ * Makes a function that returns whether a name is reserved in some form: in the plural, with underscores or digits, or
+ * joined with other reserved names. So `mod` also reserves `Mods`, `_mod_`, `mod2` and `ModTeam`. Give it names of at
+ * most 30 characters.
  */
 export const makeIsReserved = (reserved: ReadonlyArray<string>) => {
   const singular = reserved.map((word) => word.toLowerCase().replaceAll("_", ""))

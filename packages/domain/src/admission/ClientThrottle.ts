@@ -1,6 +1,7 @@
 /**
- * Client-side throttling (Beyer et al., Site Reliability Engineering, chapter 21). A client sends about twice as many requests as the server
- * accepts, and refuses the others itself. So an overloaded server spends little time on refusals.
+ * Client-side throttling (Beyer et al., Site Reliability Engineering, chapter 21). A client sends about twice as many
+ * requests as the server accepts, and refuses the others itself. So an overloaded server spends little time on
+ * refusals.
  */
 
 /** Times are milliseconds of one clock. */

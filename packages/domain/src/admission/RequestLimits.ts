@@ -47,7 +47,17 @@ export type LimitName = keyof typeof defaults
 export const addressClasses = ["sign-up", "log-in", "new-app"] as const
 
 /** Classes that are limited for each account. Requests without a person's token count as `anonymous` instead. */
-export const accountClasses = ["read", "write", "search", "stream", "post", "delete", "follow", "report", "upload"] as const
+export const accountClasses = [
+  "read",
+  "write",
+  "search",
+  "stream",
+  "post",
+  "delete",
+  "follow",
+  "report",
+  "upload"
+] as const
 
 /** `file` counts only towards the limit `address`. `probe` (health checks) never counts. */
 export type RouteClass = (typeof addressClasses)[number] | (typeof accountClasses)[number] | "file" | "probe"
@@ -75,8 +85,8 @@ const readAllowance = (text: string): { readonly allowance: Allowance | undefine
 const isName = (name: string): name is LimitName => Object.hasOwn(defaults, name)
 
 /**
- * Parses limits such as `read=3000/300,write=off`: 3,000 reads in 300 seconds, any number of writes. Other limits keep their defaults.
- * `off` alone turns all limits off. Returns undefined for an invalid text.
+ * Parses limits such as `read=3000/300,write=off`: 3,000 reads in 300 seconds, any number of writes. Other limits keep
+ * their defaults. `off` alone turns all limits off. Returns undefined for an invalid text.
  */
 export const parse = (text: string): RequestLimits | undefined => {
   if (text === "off") return none

@@ -1,13 +1,13 @@
 /**
  * Filters: words and single posts that a person does not want to see. Decides which filters match a post.
  *
- * Upper case, accents and different forms of a character do not matter, as in hashtags (Letters.ts). A keyword that must be a whole word
- * does not match if a letter or digit precedes or follows it. This does not apply to scripts without spaces, such as Chinese, Japanese and
- * Thai, nor to Korean, which adds endings to words.
+ * Upper case, accents and different forms of a character do not matter, as in hashtags (Letters.ts). A keyword that
+ * must be a whole word does not match if a letter or digit precedes or follows it. This does not apply to scripts
+ * without spaces, such as Chinese, Japanese and Thai, nor to Korean, which adds endings to words.
  */
+import * as SearchText from "../search/SearchText.ts"
 import * as Letters from "../text/Letters.ts"
 import * as Scripts from "../text/Scripts.ts"
-import * as SearchText from "../search/SearchText.ts"
 import * as WordFinder from "../text/WordFinder.ts"
 
 /** The kinds of pages on which a filter can apply. `home` includes lists; `public` includes hashtags and trends. */
@@ -46,8 +46,8 @@ export const titleMax = 256
 export const keywordMax = 512
 
 /**
- * Maximum filters, keywords and single posts of one account, and maximum characters of all its keywords as `sizeOf` counts them. More would
- * not make matching slower, but the filters of every active person take memory.
+ * Maximum filters, keywords and single posts of one account, and maximum characters of all its keywords as `sizeOf`
+ * counts them. More would not make matching slower, but the filters of every active person take memory.
  */
 export const filtersMax = 200
 export const keywordsMax = 1_000
@@ -68,7 +68,10 @@ const apostrophes = /[\u2018\u2019\u02bc]/g
 
 const kinds = { letter: 1, space: 2, invisible: 3, other: 4 } as const
 
-/** The kind of each code unit; 0 if it is not known yet. Regular expressions for each character would take most of the time. */
+/**
+ * The kind of each code unit; 0 if it is not known yet. Regular expressions for each character would take most of the
+ * time.
+ */
 const kindOfUnit = new Uint8Array(0x1_00_00)
 
 /** Only characters of words with borders count as letters. */
@@ -108,7 +111,10 @@ const patternOf = ({ keyword, wholeWord }: FilterKeyword): string => {
 /** Whether a keyword has no visible character. It would match nothing, or everything. */
 export const isBlank = (keyword: string): boolean => searchable(keyword).trim() === ""
 
-/** The length of a keyword, before or after folding, whichever is more. Folding drops invisible characters, and makes some others longer. */
+/**
+ * The length of a keyword, before or after folding, whichever is more. Folding drops invisible characters, and makes
+ * some others longer.
+ */
 export const sizeOf = ({ keyword }: FilterKeyword): number => Math.max(keyword.length, searchable(keyword).length)
 
 /** The filters of one account, ready to match many posts. */
@@ -152,7 +158,8 @@ export const compile = (filters: ReadonlyArray<Filter>): FilterMatcher => {
 }
 
 /** The texts of a post as `matchesOf` needs them. One result serves any number of viewers. */
-export const textOf = (texts: ReadonlyArray<string>): string => Scripts.withLetterEnds(searchable(texts.join(separator)))
+export const textOf = (texts: ReadonlyArray<string>): string =>
+  Scripts.withLetterEnds(searchable(texts.join(separator)))
 
 /** A filter that matches a post, and why. */
 export interface FilterMatch {
@@ -164,8 +171,15 @@ export interface FilterMatch {
 
 const noMatches: ReadonlyArray<FilterMatch> = []
 
-/** Returns the filters that match a post. `text` comes from `textOf`, and `now` is the time in milliseconds since 1970. */
-export const matchesOf = ({ byPost, finder, owners }: FilterMatcher, postId: string, text: string, now: number): ReadonlyArray<FilterMatch> => {
+/**
+ * Returns the filters that match a post. `text` comes from `textOf`, and `now` is the time in milliseconds since 1970.
+ */
+export const matchesOf = (
+  { byPost, finder, owners }: FilterMatcher,
+  postId: string,
+  text: string,
+  now: number
+): ReadonlyArray<FilterMatch> => {
   const named = byPost.get(postId) ?? []
   const found = WordFinder.find(finder, text)
   if (named.length === 0 && found.size === 0) return noMatches
@@ -174,15 +188,21 @@ export const matchesOf = ({ byPost, finder, owners }: FilterMatcher, postId: str
     for (const [filter, keyword] of owners[pattern]!) append(keywords, filter, keyword)
   }
   return [...keywords].flatMap(([filter, own]) =>
-    filter.expiresAt !== null && filter.expiresAt <= now ? [] : [{ filter, keywords: own, isNamed: named.includes(filter) }])
+    filter.expiresAt !== null && filter.expiresAt <= now
+      ? []
+      : [{ filter, keywords: own, isNamed: named.includes(filter) }]
+  )
 }
 
-/** A post always reports its first `filters` matches. All its reported keywords together have at most `keywordCharacters`. */
+/**
+ * A post always reports its first `filters` matches. All its reported keywords together have at most
+ * `keywordCharacters`.
+ */
 const reportedMax = { filters: 4, keywordCharacters: keywordMax }
 
 /**
- * Returns the matches that a client needs to know. Each post repeats them, so a thousand keywords would make a page huge. After the first few
- * filters it takes only those that add an action in some context.
+ * Returns the matches that a client needs to know. Each post repeats them, so a thousand keywords would make a page
+ * huge. After the first few filters it takes only those that add an action in some context.
  */
 export const toReport = (matches: ReadonlyArray<FilterMatch>): ReadonlyArray<FilterMatch> => {
   const effects = new Set<string>()
@@ -192,7 +212,10 @@ export const toReport = (matches: ReadonlyArray<FilterMatch>): ReadonlyArray<Fil
     return i < reportedMax.filters || effects.size > before
   })
   let characters = 0
-  return needed.map((match) => ({ ...match, keywords: match.keywords.filter(({ length }) => (characters += length) <= reportedMax.keywordCharacters) }))
+  return needed.map((match) => ({
+    ...match,
+    keywords: match.keywords.filter(({ length }) => (characters += length) <= reportedMax.keywordCharacters)
+  }))
 }
 
 /** Whether a match removes the post from pages of this kind. */

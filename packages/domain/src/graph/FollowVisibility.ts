@@ -1,9 +1,11 @@
 /**
- * Decides who may learn that one account follows another, from common follows, suggestions and chains between people. The graph of the runners,
- * the fronts and the model in tests all ask this module.
+ * Decides who may learn that one account follows another, from common follows, suggestions and chains between people.
+ * The graph of the runners, the fronts and the model in tests all ask this module.
  */
 
-/** What the decision needs to know about an account. A sum of these bits, since searches check many thousand accounts. */
+/**
+ * What the decision needs to know about an account. A sum of these bits, since searches check many thousand accounts.
+ */
 export const facts = {
   /** The account hides whom it follows, and who follows it. */
   hidesFollows: 1,

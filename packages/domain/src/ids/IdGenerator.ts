@@ -37,8 +37,8 @@ export type Refusal =
   | { readonly _tag: "LeaseOver" }
 
 /**
- * The longest wait that `next` asks for, in milliseconds. If the clock is further behind the newest id, somebody set it back.
- * Then ids continue from the newest one, ahead of the clock, so that callers need not wait.
+ * The longest wait that `next` asks for, in milliseconds. If the clock is further behind the newest id, somebody set it
+ * back. Then ids continue from the newest one, ahead of the clock, so that callers need not wait.
  */
 export const waitMillisMax = 50
 

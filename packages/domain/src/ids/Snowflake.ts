@@ -41,7 +41,10 @@ export const parse = (text: string): bigint | undefined => {
   return id > 0n && id <= idMax ? id : undefined
 }
 
-/** A shared buffer to split ids: writes a `bigint`, reads two words. Shifts and masks would allocate another `bigint` each time. */
+/**
+ * A shared buffer to split ids: writes a `bigint`, reads two words. Shifts and masks would allocate another `bigint`
+ * each time.
+ */
 const written = new BigUint64Array(1)
 const words = new Uint32Array(written.buffer)
 // The position of the upper word, 0 or 1, depends on the machine's byte order.

@@ -6,7 +6,9 @@ import { MediaId } from "../ids/Ids.ts"
 export const Size = Schema.Struct({ width: Schema.Int, height: Schema.Int })
 export type Size = typeof Size.Type
 
-/** The most important point of a picture, from -1 to 1 in both directions. (0, 0) is the centre, (-1, 1) is top left. */
+/**
+ * The most important point of a picture, from -1 to 1 in both directions. (0, 0) is the centre, (-1, 1) is top left.
+ */
 export const Focus = Schema.Struct({ x: Schema.Number, y: Schema.Number })
 export type Focus = typeof Focus.Type
 
@@ -45,15 +47,18 @@ export const isUnchanged = (media: ReadonlyArray<Media>, edits: ReadonlyArray<Me
   })
 
 /**
- * Stored forms of a picture: `original` and `small` (a preview) for posts, `avatar` and `header` for profiles. If a profile picture is
- * animated, `original` is the animation, and `avatar` or `header` shows its first frame.
+ * Stored forms of a picture: `original` and `small` (a preview) for posts, `avatar` and `header` for profiles. If a
+ * profile picture is animated, `original` is the animation, and `avatar` or `header` shows its first frame.
  */
 export type Form = "original" | "small" | "avatar" | "header"
 
 const secret = /^[0-9a-f]{32}$/
 const key = /^[0-9a-f]{2}\/[0-9]{1,19}-[0-9a-f]{32}-(?:original|small|avatar|header)\.(jpg|webp)$/
 
-/** Makes a stem. `random` has 32 hexadecimal digits; the first two are the folder, which spreads the files over 256 folders. */
+/**
+ * Makes a stem. `random` has 32 hexadecimal digits; the first two are the folder, which spreads the files over 256
+ * folders.
+ */
 export const stemOf = (id: bigint, random: string): string => {
   if (!secret.test(random)) throw new Error("the random part of a key is 32 hexadecimal digits")
   return `${random.slice(0, 2)}/${id}-${random}`
@@ -63,7 +68,8 @@ export const stemOf = (id: bigint, random: string): string => {
 export const keyOf = (stem: string, form: Form, extension: Media["extension"]): string => `${stem}-${form}.${extension}`
 
 /** Returns the key of the still version of a profile picture. */
-export const stillKeyOf = (objectKey: string, which: "avatar" | "header"): string => objectKey.replace("-original.", `-${which}.`)
+export const stillKeyOf = (objectKey: string, which: "avatar" | "header"): string =>
+  objectKey.replace("-original.", `-${which}.`)
 
 /** Whether a text is a key in the format of {@link keyOf}. Check this before using a key that comes from outside. */
 export const isKey = (text: string): boolean => key.test(text)

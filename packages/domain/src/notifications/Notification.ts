@@ -12,7 +12,10 @@ export const groupable: ReadonlyArray<NotificationKind> = ["favourite", "reblog"
 /** Length of a period, in hours. */
 export const groupHours = 12
 
-/** What a notification policy does with notifications from strangers. The database stores the index, so never reorder these. */
+/**
+ * What a notification policy does with notifications from strangers. The database stores the index, so never reorder
+ * these.
+ */
 export const policyActions = ["accept", "filter", "drop"] as const
 export type PolicyAction = (typeof policyActions)[number]
 

@@ -10,8 +10,8 @@ const question = {
 }
 
 /**
- * A poll that a person wants to publish. `seconds` is how long it runs after the post appears or is edited. An edit that
- * keeps the end also names it exactly, as `endsAt` in milliseconds since 1970.
+ * A poll that a person wants to publish. `seconds` is how long it runs after the post appears or is edited. An edit
+ * that keeps the end also names it exactly, as `endsAt` in milliseconds since 1970.
  */
 export const PollDraft = Schema.Struct({ ...question, seconds: Schema.Int, endsAt: Schema.optionalKey(Schema.Number) })
 export type PollDraft = typeof PollDraft.Type
@@ -28,8 +28,12 @@ export const Poll = Schema.Struct({
 export type Poll = typeof Poll.Type
 
 /** A new poll, without votes. `now` is in milliseconds since 1970. */
-export const ofDraft = ({ endsAt, seconds, ...question }: PollDraft, now: number): Poll =>
-  ({ ...question, expiresAt: endsAt ?? now + seconds * 1_000, votes: question.options.map(() => 0), voters: 0 })
+export const ofDraft = ({ endsAt, seconds, ...question }: PollDraft, now: number): Poll => ({
+  ...question,
+  expiresAt: endsAt ?? now + seconds * 1_000,
+  votes: question.options.map(() => 0),
+  voters: 0
+})
 
 /** If an edit moves the end by less than this, the client may have sent the same request twice. Milliseconds. */
 const repeatMillis = 10_000
@@ -43,8 +47,11 @@ export const isSame = (poll: Poll | undefined, draft: PollDraft | null, now: num
       poll.options.length === draft.options.length && poll.options.every((option, i) => option === draft.options[i])
 
 /** Choices are stored as a sum of `2 ** position`, so an account has one row for each poll. */
-export const choicesSum = (positions: ReadonlyArray<number>): number => positions.reduce((sum, position) => sum | (1 << position), 0)
+export const choicesSum = (positions: ReadonlyArray<number>): number =>
+  positions.reduce((sum, position) => sum | (1 << position), 0)
 
 /** Reverses {@link choicesSum}. */
 export const positionsOf = (sum: number): ReadonlyArray<number> =>
-  Array.from({ length: 32 - Math.clz32(sum) }, (_, position) => position).filter((position) => (sum & (1 << position)) !== 0)
+  Array.from({ length: 32 - Math.clz32(sum) }, (_, position) => position).filter((position) =>
+    (sum & (1 << position)) !== 0
+  )

@@ -63,15 +63,22 @@ export const Post = Schema.Struct({
   mentions: Schema.Array(Mention),
   media: Schema.Array(Media),
   poll: Schema.optionalKey(Poll),
-  /** The app that sent the post, if this datacenter owns it. Only the author sees it. Processes of earlier versions leave it out. */
+  /**
+   * The app that sent the post, if this datacenter owns it. Only the author sees it. Processes of earlier versions
+   * leave it out.
+   */
   app: Schema.NullOr(AppId).pipe(Schema.withDecodingDefaultKey(Effect.succeed(null))),
-  /** Set if this datacenter has the post without its content. Then all texts are empty, usernames in `mentions` too; the owner has them. */
+  /**
+   * Set if this datacenter has the post without its content. Then all texts are empty, usernames in `mentions` too; the
+   * owner has them.
+   */
   absent: Schema.optionalKey(Schema.Literal(true))
 })
 export type Post = typeof Post.Type
 
 /** Whether everybody may see the post. Counters and the time of an account's last post include only such posts. */
-export const isVisibleToAnyone = (visibility: Visibility): boolean => visibility === "public" || visibility === "unlisted"
+export const isVisibleToAnyone = (visibility: Visibility): boolean =>
+  visibility === "public" || visibility === "unlisted"
 
 /** Whether followers find the post in their home timelines. A direct post reaches its author only. */
 export const reachesFollowers = (visibility: Visibility): boolean => visibility !== "direct"

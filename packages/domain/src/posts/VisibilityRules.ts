@@ -1,7 +1,7 @@
 /**
- * Decides who may see a post, and in which context. All other code asks this module, except some SQL
- * statements. They decide inside their transaction (publish, like, vote, notify), or leave hidden posts out of long pages (ShownToSql.ts).
- * Tests check that both agree.
+ * Decides who may see a post, and in which context. All other code asks this module, except some SQL statements. They
+ * decide inside their transaction (publish, like, vote, notify), or leave hidden posts out of long pages
+ * (ShownToSql.ts). Tests check that both agree.
  */
 import { isVisibleToAnyone, type Visibility } from "./Post.ts"
 
@@ -39,7 +39,10 @@ export const self: Relationship = { ...nothing, self: true }
 export const displayContexts = ["named", "profile", "offered", "home", "list"] as const
 export type DisplayContext = (typeof displayContexts)[number]
 
-/** The facts about a post that the decision needs. `disabled`: its author is suspended. `mentioned`: it mentions the viewer. */
+/**
+ * The facts about a post that the decision needs. `disabled`: its author is suspended. `mentioned`: it mentions the
+ * viewer.
+ */
 export interface ViewedPost {
   readonly visibility: Visibility
   /** The language without its region, such as `en`. Null or missing if the post names none. */
@@ -47,11 +50,16 @@ export interface ViewedPost {
   readonly disabled: boolean
   readonly mentioned: boolean
   readonly relationship: Relationship
-  /** It mentions somebody whom the viewer blocks or mutes. This and the following facts matter only in the viewer's own timelines. */
+  /**
+   * It mentions somebody whom the viewer blocks or mutes. This and the following facts matter only in the viewer's own
+   * timelines.
+   */
   readonly mentionsHidden?: boolean
   /** It is a reply that does not belong in the viewer's timeline (TimelineRules.isReplyWanted). */
   readonly unwantedReply?: boolean
-  /** It has a hashtag that the viewer follows. Then it is in their home timeline even if they do not follow the author. */
+  /**
+   * It has a hashtag that the viewer follows. Then it is in their home timeline even if they do not follow the author.
+   */
   readonly inFollowedTag?: boolean
 }
 
@@ -79,7 +87,10 @@ const forbiddenBy = ({ disabled, mentioned, relationship, visibility }: ViewedPo
   return visibility === "private" && relationship.follows ? undefined : "visibility"
 }
 
-/** Whether the viewer follows the author, but not for posts in this language. Posts without a language are always wanted. */
+/**
+ * Whether the viewer follows the author, but not for posts in this language. Posts without a language are always
+ * wanted.
+ */
 const isUnwantedLanguage = ({ languages }: Relationship, { language }: ViewedPost): boolean =>
   languages !== undefined && typeof language === "string" && !languages.has(language)
 
@@ -87,7 +98,11 @@ const isUnwantedLanguage = ({ languages }: Relationship, { language }: ViewedPos
 export const isOwnTimeline = (context: DisplayContext): boolean => context === "home" || context === "list"
 
 /** Undefined for the viewer's own posts. People always see these in their own timelines. */
-const unwantedInOwnBy = (context: DisplayContext, post: ViewedPost, reposted: ViewedPost | undefined): HidingRule | undefined => {
+const unwantedInOwnBy = (
+  context: DisplayContext,
+  post: ViewedPost,
+  reposted: ViewedPost | undefined
+): HidingRule | undefined => {
   const { relationship } = post
   if (relationship.self) return undefined
   if (context === "home" && relationship.inExclusiveList === true) return "exclusive_list"
@@ -99,7 +114,11 @@ const unwantedInOwnBy = (context: DisplayContext, post: ViewedPost, reposted: Vi
 }
 
 /** Returns the rule by which the viewer does not want the post in this context, although they may see it. */
-const unwantedBy = (context: DisplayContext, post: ViewedPost, reposted: ViewedPost | undefined): HidingRule | undefined => {
+const unwantedBy = (
+  context: DisplayContext,
+  post: ViewedPost,
+  reposted: ViewedPost | undefined
+): HidingRule | undefined => {
   if (context === "named") return undefined
   if (reposted !== undefined && reposted.relationship.mutes) return "muted"
   if (context === "profile") return undefined
@@ -107,17 +126,25 @@ const unwantedBy = (context: DisplayContext, post: ViewedPost, reposted: ViewedP
   return isOwnTimeline(context) ? unwantedInOwnBy(context, post, reposted) : undefined
 }
 
-/** Returns the first rule that hides the post. Undefined if it is shown. For a repost, the viewer must be allowed to see the reposted post too. */
-export const hiddenBy = (context: DisplayContext, post: ViewedPost, reposted: ViewedPost | undefined): HidingRule | undefined =>
-  forbiddenBy(post) ?? (reposted === undefined ? undefined : forbiddenBy(reposted)) ?? unwantedBy(context, post, reposted)
+/**
+ * Returns the first rule that hides the post. Undefined if it is shown. For a repost, the viewer must be allowed to see
+ * the reposted post too.
+ */
+export const hiddenBy = (
+  context: DisplayContext,
+  post: ViewedPost,
+  reposted: ViewedPost | undefined
+): HidingRule | undefined =>
+  forbiddenBy(post) ?? (reposted === undefined ? undefined : forbiddenBy(reposted)) ??
+    unwantedBy(context, post, reposted)
 
 /** Whether to show the post. */
 export const isShown = (context: DisplayContext, post: ViewedPost, reposted: ViewedPost | undefined): boolean =>
   hiddenBy(context, post, reposted) === undefined
 
 /**
- * Whether {@link isShown} is true in every context for the author, for strangers, and for followers without special options.
- * This is a fast check for most posts, since it needs no relationship.
+ * Whether {@link isShown} is true in every context for the author, for strangers, and for followers without special
+ * options. This is a fast check for most posts, since it needs no relationship.
  */
 export const isForAll = (visibility: Visibility, disabled: boolean): boolean =>
   !disabled && isVisibleToAnyone(visibility)

@@ -1,8 +1,8 @@
 /**
- * Search terms of a post besides its words, such as its author and its tags. They are stored among the words of its search row
- * and begin with a character that no word contains.
- * Time terms give a post's rough age, in three sizes. The index itself has no order. With time terms, a search reads it
- * in slices from the newest to the oldest post, so it stays fast for common words.
+ * Search terms of a post besides its words, such as its author and its tags. They are stored among the words of its
+ * search row and begin with a character that no word contains. Time terms give a post's rough age, in three sizes. The
+ * index itself has no order. With time terms, a search reads it in slices from the newest to the oldest post, so it
+ * stays fast for common words.
  */
 
 export const author = (id: bigint): string => `:u${id}`
@@ -17,8 +17,8 @@ export const sensitive = ":sensitive"
 export const current = "=2"
 
 /**
- * The three sizes of time terms: 4.4 minutes, 4.7 hours and 12.4 days. Each is 64 times the one before. They are shifts of an id,
- * which has its milliseconds above bit 22 (Snowflake.ts).
+ * The three sizes of time terms: 4.4 minutes, 4.7 hours and 12.4 days. Each is 64 times the one before. They are shifts
+ * of an id, which has its milliseconds above bit 22 (Snowflake.ts).
  */
 const sizes = [
   { sign: ":a", shift: 40n },
@@ -29,7 +29,9 @@ const sizes = [
 /** The time terms of a post, one of each size. */
 export const timesOf = (id: bigint): ReadonlyArray<string> => sizes.map(({ shift, sign }) => `${sign}${id >> shift}`)
 
-/** A slice of time: the posts between `above` and `below`, both exclusive. Each of them has one of the terms `times`. */
+/**
+ * A slice of time: the posts between `above` and `below`, both exclusive. Each of them has one of the terms `times`.
+ */
 export interface Slice {
   readonly above: bigint
   readonly below: bigint
@@ -38,7 +40,8 @@ export interface Slice {
 
 /** How many time terms of which size each slice has. The last step is repeated. */
 const steps = sizes.flatMap(({ shift, sign }, i) =>
-  (i < sizes.length - 1 ? [1n, 4n, 16n] : [1n, 4n, 16n, 64n]).map((count) => ({ shift, sign, count })))
+  (i < sizes.length - 1 ? [1n, 4n, 16n] : [1n, 4n, 16n, 64n]).map((count) => ({ shift, sign, count }))
+)
 
 const range = (sign: string, first: bigint, last: bigint): ReadonlyArray<string> =>
   Array.from({ length: Number(last - first) + 1 }, (_, i) => `${sign}${first + BigInt(i)}`)

@@ -15,7 +15,8 @@ const split = (text: string): ReadonlyArray<Word> =>
     .flatMap(([found, unspaced]) =>
       unspaced === undefined
         ? [{ word: found.slice(0, lengthMax), isTail: false }]
-        : [...unspaced].map((one, i, all) => ({ word: one + (all[i + 1] ?? ""), isTail: i === all.length - 1 })))
+        : [...unspaced].map((one, i, all) => ({ word: one + (all[i + 1] ?? ""), isTail: i === all.length - 1 }))
+    )
     .map(({ isTail, word }, i) => ({ word, place: i + 1, isTail }))
 
 /** Returns the words of a query, each also in its form before migration 0042. */

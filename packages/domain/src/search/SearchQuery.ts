@@ -1,13 +1,13 @@
 /**
- * Parses search queries with Mastodon's syntax: words, "exact phrases", -excluded, #tag, @name, and the operators `from:`, `has:`,
- * `is:`, `language:`, `before:`, `after:` and `during:`. Everything else counts as words.
+ * Parses search queries with Mastodon's syntax: words, "exact phrases", -excluded, #tag, @name, and the operators
+ * `from:`, `has:`, `is:`, `language:`, `before:`, `after:` and `during:`. Everything else counts as words.
  */
+import * as Snowflake from "../ids/Snowflake.ts"
 import * as HashtagScanner from "../text/HashtagScanner.ts"
-import * as IndexTerms from "./IndexTerms.ts"
 import * as Letters from "../text/Letters.ts"
+import * as IndexTerms from "./IndexTerms.ts"
 import * as OutdatedText from "./OutdatedText.ts"
 import * as SearchText from "./SearchText.ts"
-import * as Snowflake from "../ids/Snowflake.ts"
 
 /**
  * A condition on a post. With `isNot`, the post must not meet it. `outdated` is its form for rows without
@@ -73,7 +73,11 @@ const narrow = (bounds: Bounds, name: string, value: string): boolean => {
   const from = name === "after" ? day + dayMillis : name === "during" ? day : undefined
   const to = name === "before" ? day : name === "during" ? day + dayMillis : undefined
   if (from !== undefined && Snowflake.floorAt(from) - 1n > bounds.above) bounds.above = Snowflake.floorAt(from) - 1n
-  if (to !== undefined) bounds.below = bounds.below === undefined || Snowflake.floorAt(to) < bounds.below ? Snowflake.floorAt(to) : bounds.below
+  if (to !== undefined) {
+    bounds.below = bounds.below === undefined || Snowflake.floorAt(to) < bounds.below
+      ? Snowflake.floorAt(to)
+      : bounds.below
+  }
   return true
 }
 
@@ -144,11 +148,13 @@ export const parse = (text: string): SearchQuery => {
     if (["before", "after", "during"].includes(key) && !isNot && narrow(bounds, key, value)) continue
     const term = quoted !== undefined
       ? wordsTerm(quoted, isNot)
-      : (name === undefined ? undefined : operator(key, value, isNot)) ?? plain(bare ?? whole.slice(minus!.length), isNot)
+      : (name === undefined ? undefined : operator(key, value, isNot)) ??
+        plain(bare ?? whole.slice(minus!.length), isNot)
     if (term !== undefined) terms.push(term)
   }
   return { terms, ...bounds }
 }
 
 /** Whether the query has neither conditions nor dates. */
-export const isEmpty = ({ above, below, terms }: SearchQuery): boolean => terms.length === 0 && above === 0n && below === undefined
+export const isEmpty = ({ above, below, terms }: SearchQuery): boolean =>
+  terms.length === 0 && above === 0n && below === undefined

@@ -1,13 +1,16 @@
 /**
- * A cache with a size limit in bytes, whose entries expire. It evicts by the CLOCK algorithm: first the entries that were not
- * used since the clock's hand last passed them.
- * Entries are in slots that are reused, so eviction takes a few steps. A plain `Map` is slower: a walk from its oldest key
- * first skips all deleted keys. That once made a full cache the most expensive part of the front.
+ * A cache with a size limit in bytes, whose entries expire. It evicts by the CLOCK algorithm: first the entries that
+ * were not used since the clock's hand last passed them. Entries are in slots that are reused, so eviction takes a few
+ * steps. A plain `Map` is slower: a walk from its oldest key first skips all deleted keys. That once made a full cache
+ * the most expensive part of the front.
  */
 import * as SlotAllocator from "./SlotAllocator.ts"
 
 export interface ClockCache<K, V> {
-  /** Returns the slot of a key and marks it as used, or -1 (since `undefined` may be a value). The slot is valid until the cache changes. */
+  /**
+   * Returns the slot of a key and marks it as used, or -1 (since `undefined` may be a value). The slot is valid until
+   * the cache changes.
+   */
   readonly find: (key: K, now: number) => number
   readonly valueAt: (slot: number) => V
   readonly untilAt: (slot: number) => number
@@ -26,10 +29,13 @@ const states = { free: 0, unused: 1, used: 2 } as const
 const slotsMin = 16
 
 /**
- * Makes a cache. `slots` numbers its keys; no other cache may use it. There is one array for each field instead of an object
- * for each entry, since the garbage collector would have to scan the objects.
+ * Makes a cache. `slots` numbers its keys; no other cache may use it. There is one array for each field instead of an
+ * object for each entry, since the garbage collector would have to scan the objects.
  */
-export const make = <K, V>(bytesMax: number, slots: SlotAllocator.SlotAllocator<K> = SlotAllocator.ofAny()): ClockCache<K, V> => {
+export const make = <K, V>(
+  bytesMax: number,
+  slots: SlotAllocator.SlotAllocator<K> = SlotAllocator.ofAny()
+): ClockCache<K, V> => {
   let values: Array<V | undefined> = []
   let state = new Uint8Array(slotsMin)
   let until = new Float64Array(slotsMin)
@@ -52,7 +58,9 @@ export const make = <K, V>(bytesMax: number, slots: SlotAllocator.SlotAllocator<
     state[slot] = states.free
     bytes -= size[slot]!
   }
-  /** Evicts entries until `needed` bytes fit. Ends within two turns, since the first turn marks all entries as unused. */
+  /**
+   * Evicts entries until `needed` bytes fit. Ends within two turns, since the first turn marks all entries as unused.
+   */
   const makeRoom = (needed: number): void => {
     const isFull = () => bytes + needed > bytesMax && slots.size() > 0
     while (isFull()) {

@@ -1,6 +1,7 @@
 /**
- * A map from ids, or from pairs of 32-bit words, to numbers in one typed array. In a `Map` of bigints, a look-up reads a bucket, an entry and the key's object,
- * which usually costs three cache misses. The garbage collector scans all of them; it does not scan a typed array.
+ * A map from ids, or from pairs of 32-bit words, to numbers in one typed array. In a `Map` of bigints, a look-up reads
+ * a bucket, an entry and the key's object, which usually costs three cache misses. The garbage collector scans all of
+ * them; it does not scan a typed array.
  *
  * Uses open addressing with linear probing, and deletion without tombstones: Knuth, The Art of Computer Programming,
  * volume 3, section 6.4, algorithms L and R.
@@ -30,7 +31,10 @@ export interface PairIndex {
 
 export const valueMax = 0x7fff_fffe
 
-/** A place is `low | high | value + 1`, or all 0 if it is free. The words are adjacent, so a look-up rarely needs a second cache line. */
+/**
+ * A place is `low | high | value + 1`, or all 0 if it is free. The words are adjacent, so a look-up rarely needs a
+ * second cache line.
+ */
 const placeWords = 3
 
 /**
@@ -39,7 +43,10 @@ const placeWords = 3
  */
 const placesMin = 16
 
-/** Hashes both words with the finalizer of MurmurHash3 (Appleby, 2011). Ids of one machine differ in few bits, and rarely in the lowest. */
+/**
+ * Hashes both words with the finalizer of MurmurHash3 (Appleby, 2011). Ids of one machine differ in few bits, and
+ * rarely in the lowest.
+ */
 export const hash = (lo: number, hi: number): number => {
   let mixed = lo ^ Math.imul(hi, 0x9e37_79b1)
   mixed = Math.imul(mixed ^ (mixed >>> 16), 0x85eb_ca6b)
@@ -77,7 +84,10 @@ export const makePairs = (): PairIndex => {
       if (old[at + 2] !== 0) fill(find(lo, hi), lo, hi, old[at + 2]!)
     }
   }
-  /** Empties a place. Look-ups stop at a free place, so this moves later entries back where they could no longer be found. */
+  /**
+   * Empties a place. Look-ups stop at a free place, so this moves later entries back where they could no longer be
+   * found.
+   */
   const close = (gap: number): void => {
     let hole = gap
     for (let place = (gap + 1) & mask; words[place * placeWords + 2] !== 0; place = (place + 1) & mask) {

@@ -20,7 +20,9 @@ export interface RateWindows {
   readonly size: () => number
 }
 
-/** Holds at most `keysMax` keys, and then forgets those whose windows end first. `now` is in milliseconds since 1970. */
+/**
+ * Holds at most `keysMax` keys, and then forgets those whose windows end first. `now` is in milliseconds since 1970.
+ */
 export const make = (windowMillis: number, keysMax: number, now: () => number = Date.now): RateWindows => {
   const windows = new Map<string, RateWindow>()
 

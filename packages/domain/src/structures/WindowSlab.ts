@@ -1,14 +1,14 @@
 /**
- * Allocates memory for many timeline windows out of large arrays (chunks). Each window gets a cell of a chunk.
- * A separate array for each window would cost about 200 bytes of V8's heap and 600 bytes of native memory besides its entries,
- * and would fragment malloc's heap.
+ * Allocates memory for many timeline windows out of large arrays (chunks). Each window gets a cell of a chunk. A
+ * separate array for each window would cost about 200 bytes of V8's heap and 600 bytes of native memory besides its
+ * entries, and would fragment malloc's heap.
  *
  * The owner of a cell must free it exactly once. Cells are not cleared, so a new owner must write before it reads.
  */
 
 /**
- * The number of cells in a chunk, and its smallest and largest size in words (16 to 256 kB). Larger chunks would save little
- * and waste more: for each cell size, one unused chunk may remain.
+ * The number of cells in a chunk, and its smallest and largest size in words (16 to 256 kB). Larger chunks would save
+ * little and waste more: for each cell size, one unused chunk may remain.
  */
 const chunkCells = 16
 const chunkWordsMin = 4_096

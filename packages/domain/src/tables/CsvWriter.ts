@@ -28,8 +28,8 @@ const needsQuotes = /[",;|\t\r\n]|^[\s#%]|\s$/
 const cellOf = (cell: Cell): string => {
   if (typeof cell !== "string") return String(cell)
   const text = escapeFormula(cell)
-  return needsQuotes.test(text) ? `"${text.replaceAll("\"", "\"\"")}"` : text
+  return needsQuotes.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }
 
 /** Returns one row with its line end. A single empty cell is quoted, because readers skip empty lines. */
-export const lineOf = (cells: ReadonlyArray<Cell>): string => `${cells.map(cellOf).join(",") || "\"\""}\n`
+export const lineOf = (cells: ReadonlyArray<Cell>): string => `${cells.map(cellOf).join(",") || '""'}\n`

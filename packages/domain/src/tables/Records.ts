@@ -18,7 +18,7 @@ export interface Row {
   readonly isComment: boolean
 }
 
-const problems = { quote: "a quote (\") opens here and is not closed properly", length: "the line is too long" }
+const problems = { quote: 'a quote (") opens here and is not closed properly', length: "the line is too long" }
 
 /** Text that cannot be split into rows from `line` on. */
 export class TableError extends Error {
@@ -42,12 +42,12 @@ const isComment = (text: string): boolean => /^\s*[#%]/.test(text) && !isSpreads
 /** Whether a line ends inside a quoted cell. A quote in the middle of a cell, as in `5" disk`, opens none. */
 const endsInQuotes = (text: string, separator: Separator, startsInQuotes: boolean): boolean => {
   let isInside = startsInQuotes
-  for (let at = text.indexOf("\""); at !== -1; at = text.indexOf("\"", at + 1)) {
+  for (let at = text.indexOf('"'); at !== -1; at = text.indexOf('"', at + 1)) {
     if (!isInside) {
       let before = at - 1
       while (before >= 0 && text[before] !== separator && text[before]!.trim() === "") before--
       isInside = before < 0 || text[before] === separator
-    } else if (text[at + 1] === "\"") at++
+    } else if (text[at + 1] === '"') at++
     else isInside = false
   }
   return isInside
@@ -79,7 +79,7 @@ interface Text {
 
 /** Only rows with quotes need the parser. It takes them together, since one call costs as much as twenty rows. */
 const rowsOf = (texts: ReadonlyArray<Text>, separator: Separator): Array<Row> => {
-  const quoted = texts.filter(({ text }) => text.includes("\""))
+  const quoted = texts.filter(({ text }) => text.includes('"'))
   const alone = ({ line, text }: Text): Array<string> => {
     const cells = splitQuoted([text], separator)?.[0]
     // It may have swallowed any number of rows, so it cannot be left out like one bad row.

@@ -11,8 +11,25 @@ const ownLetters: ReadonlyMap<string, RegExp> = new Map([
  * Languages in which other marks make another letter or word too, but whose writers often leave them out. In their
  * posts, "ban" finds "bàn", but "bán" does not.
  */
-export const markedLanguages: ReadonlyArray<string> =
-  ["az", "bs", "cs", "et", "hr", "hu", "is", "lt", "lv", "pl", "ro", "sk", "sl", "sq", "sr", "tr", "vi"]
+export const markedLanguages: ReadonlyArray<string> = [
+  "az",
+  "bs",
+  "cs",
+  "et",
+  "hr",
+  "hu",
+  "is",
+  "lt",
+  "lv",
+  "pl",
+  "ro",
+  "sk",
+  "sl",
+  "sq",
+  "sr",
+  "tr",
+  "vi"
+]
 
 /** Returns the forms by which a search finds a word. `marked` is its `Letters.markedForm`; `language` has no region. */
 export const formsOf = (marked: string, language: string): ReadonlySet<string> => {

@@ -5,7 +5,19 @@
 
 /** Letters that Unicode does not split into a letter and an accent, and the letters that people type instead. */
 const replacements: Readonly<Record<string, string>> = {
-  ß: "ss", æ: "ae", œ: "oe", þ: "th", ø: "o", đ: "d", ð: "d", ł: "l", ħ: "h", ı: "i", ŋ: "n", ŧ: "t", ς: "σ"
+  ß: "ss",
+  æ: "ae",
+  œ: "oe",
+  þ: "th",
+  ø: "o",
+  đ: "d",
+  ð: "d",
+  ł: "l",
+  ħ: "h",
+  ı: "i",
+  ŋ: "n",
+  ŧ: "t",
+  ς: "σ"
 }
 const replaced = /[ßæœþøđðłħıŋŧς]/g
 const replacedExceptOwn = /[ßæœþđðłħıŋŧς]/g
@@ -41,7 +53,10 @@ const points = /[\u0591-\u05bd\u05bf\u05c1\u05c2\u05c4\u05c5\u05c7\u0610-\u061a\
 /** Soft hyphens, lengthening strokes, word joiners and variation selectors. They change only how a word looks. */
 const ignorable = /[\u00ad\u0640\u2060]|[\ufe00-\ufe0f]|[\u{e0100}-\u{e01ef}]/gu
 
-/** Maximum combining marks in a row, as in Unicode's stream-safe format. Further ones are removed, since normalization takes quadratic time. */
+/**
+ * Maximum combining marks in a row, as in Unicode's stream-safe format. Further ones are removed, since normalization
+ * takes quadratic time.
+ */
 const marksMax = 30
 const marks = /\p{M}+/gu
 
@@ -73,8 +88,12 @@ export const letterForm = form((text) => replace(keepOwnLetters(text).replaceAll
 /** Like `searchForm`, but keeps all marks on Latin letters: "malmö, łódź". */
 export const markedForm = form((text) => replace(text.replaceAll(accentsExceptLatin, ""), caseVariants))
 
-/** The form of search and hashtags before migration 0042. Rows of the search index keep it until the sweep has converted them. */
-export const earlierSearchForm = (text: string): string => decomposed(text).replaceAll(/[\u0300-\u036f]/g, "").toLowerCase()
+/**
+ * The form of search and hashtags before migration 0042. Rows of the search index keep it until the sweep has converted
+ * them.
+ */
+export const earlierSearchForm = (text: string): string =>
+  decomposed(text).replaceAll(/[\u0300-\u036f]/g, "").toLowerCase()
 export const earlierTagKey = (tag: string): string => tag.normalize("NFKC").toLowerCase().normalize("NFKC")
 
 /**
@@ -83,7 +102,10 @@ export const earlierTagKey = (tag: string): string => tag.normalize("NFKC").toLo
 export const outdatedSearchForm = (text: string): string =>
   replace(earlierSearchForm(text).replaceAll(points, ""), replaced)
 
-/** Accents of Latin and Greek letters, and the dots of the Russian ё. In other scripts, a letter with an accent is another letter, such as й. */
+/**
+ * Accents of Latin and Greek letters, and the dots of the Russian ё. In other scripts, a letter with an accent is
+ * another letter, such as й.
+ */
 const accentsOfTags = /([a-zñäåöøα-ωе])[\u0300-\u036f]+/g
 
 /**
@@ -95,7 +117,9 @@ const withProperSigns = (tag: string): string =>
     .replaceAll(/(?<=\p{Script=Hebrew})["\u201d]/gu, "\u05f4")
     .replaceAll("\uff5e", "\u301c")
 
-/** Normalizes a hashtag, to store and compare it. People see this form in lists, so it stays readable in every script. */
+/**
+ * Normalizes a hashtag, to store and compare it. People see this form in lists, so it stays readable in every script.
+ */
 export const tagKey = (tag: string): string => {
   if (isAscii(tag)) return tag.toLowerCase()
   const letters = keepOwnLetters(withProperSigns(tag).normalize("NFKD").toLowerCase())

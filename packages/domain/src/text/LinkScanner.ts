@@ -1,21 +1,26 @@
 /**
- * Finds where a link in a text ends. Punctuation and brackets inside a link belong to it; those around it belong to the sentence. No rule
- * separates them in every case, so this is a guess. It takes linear time.
+ * Finds where a link in a text ends. Punctuation and brackets inside a link belong to it; those around it belong to the
+ * sentence. No rule separates them in every case, so this is a guess. It takes linear time.
  */
 import { isAscii } from "./Letters.ts"
 import * as Scripts from "./Scripts.ts"
 
-/** The host, and perhaps a port. No two parts can match the same characters, so a long text without a match takes linear time. */
+/**
+ * The host, and perhaps a port. No two parts can match the same characters, so a long text without a match takes linear
+ * time.
+ */
 const host = /(?:\[[0-9a-f:.]+\]|[\p{L}\p{N}_](?:[\p{L}\p{M}\p{N}_.-]*[\p{L}\p{M}\p{N}])?)(?::[0-9]+)?/iuy
 
 /** A username and password before the host. Browsers read any text before an `@` in this way. */
 const credentials = /[\p{L}\p{M}\p{N}_.:%~+-]*@/uy
 
 /**
- * Everything after the host: ASCII without quotes, angle brackets and backslashes; letters, digits and emoji of all scripts; and the few
- * other characters that titles of pages contain. So the link ends at white space, direction marks and punctuation of other scripts.
+ * Everything after the host: ASCII without quotes, angle brackets and backslashes; letters, digits and emoji of all
+ * scripts; and the few other characters that titles of pages contain. So the link ends at white space, direction marks
+ * and punctuation of other scripts.
  */
-const rest = /[/?#][!#-;=?-[\]-_a-~\p{L}\p{M}\p{N}\p{So}\u{1f3fb}-\u{1f3ff}\u{b7}\u{2010}\u{2011}\u{2013}\u{2019}\u{30fb}\u{200c}\u{200d}]*/uy
+const rest =
+  /[/?#][!#-;=?-[\]-_a-~\p{L}\p{M}\p{N}\p{So}\u{1f3fb}-\u{1f3ff}\u{b7}\u{2010}\u{2011}\u{2013}\u{2019}\u{30fb}\u{200c}\u{200d}]*/uy
 
 const matchAt = (pattern: RegExp, text: string, at: number): number => {
   pattern.lastIndex = at
@@ -23,7 +28,9 @@ const matchAt = (pattern: RegExp, text: string, at: number): number => {
 }
 
 /** Each closing bracket with its opening one, as character codes. */
-const partners: ReadonlyMap<number, number> = new Map([")(", "][", "}{"].map((pair) => [pair.charCodeAt(0), pair.charCodeAt(1)]))
+const partners: ReadonlyMap<number, number> = new Map(
+  [")(", "][", "}{"].map((pair) => [pair.charCodeAt(0), pair.charCodeAt(1)])
+)
 const opening: ReadonlySet<number> = new Set(partners.values())
 
 /** Returns the first bracket without a partner between `from` and `to`, or `to` if there is none. */

@@ -1,4 +1,7 @@
-/** Counts the characters of a text as people do, and as Mastodon does. The API checks the limits with it, and the web app shows how many are left. */
+/**
+ * Counts the characters of a text as people do, and as Mastodon does. The API checks the limits with it, and the web
+ * app shows how many are left.
+ */
 import * as PostParts from "./TextTokens.ts"
 
 const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" })
@@ -7,8 +10,9 @@ const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" })
 export const charactersPerUrl = 23
 
 /**
- * Limits in bytes of HTML, derived from the limits in characters. One character can have any number of combining marks, and a URL can have any length.
- * Profiles get less than posts, since each post in an answer repeats its author's profile. Emoji do not count here.
+ * Limits in bytes of HTML, derived from the limits in characters. One character can have any number of combining marks,
+ * and a URL can have any length. Profiles get less than posts, since each post in an answer repeats its author's
+ * profile. Emoji do not count here.
  */
 const bytesMaxOfPost = (charactersMax: number): number => 32 * charactersMax
 const bytesMaxWithLinks = (charactersMax: number): number => 16 * charactersMax
@@ -24,7 +28,9 @@ const emojiParts = /\p{Extended_Pictographic}|[\u{1F3FB}-\u{1F3FF}]|\p{RI}|\u200
 const [escapeBytes, linkBytes] = [6, 100]
 
 const unitBytes = (unit: number): number => {
-  if (unit < 0x20 || unit === 0x22 || unit === 0x26 || unit === 0x27 || unit === 0x3c || unit === 0x3e) return escapeBytes
+  if (unit < 0x20 || unit === 0x22 || unit === 0x26 || unit === 0x27 || unit === 0x3c || unit === 0x3e) {
+    return escapeBytes
+  }
   if (unit < 0x80) return 1
   return unit < 0x8_00 || (unit >= 0xd8_00 && unit < 0xe0_00) ? 2 : 3
 }
@@ -66,7 +72,10 @@ const countCharacters = (text: string): number => {
 
 const urlPlaceholder = "x".repeat(charactersPerUrl)
 
-/** Returns a text of the length that counts, as in Mastodon: a URL has {@link charactersPerUrl} characters, and a mention has no host. */
+/**
+ * Returns a text of the length that counts, as in Mastodon: a URL has {@link charactersPerUrl} characters, and a
+ * mention has no host.
+ */
 const countedPartsOf = (text: string, parts = PostParts.parse(text)): string => {
   let counted = ""
   let at = 0
@@ -90,7 +99,8 @@ const fitsLinked = (text: string, warning: string, max: number, bytesMax: number
 export const fitsWithLinks = (text: string, max: number): boolean => fitsLinked(text, "", max, bytesMaxWithLinks(max))
 
 /** Like `fitsWithLinks`, for a post. `warning` has no links, but its characters count too. */
-export const fitsInPost = (text: string, max: number, warning = ""): boolean => fitsLinked(text, warning, max, bytesMaxOfPost(max))
+export const fitsInPost = (text: string, max: number, warning = ""): boolean =>
+  fitsLinked(text, warning, max, bytesMaxOfPost(max))
 
 /** For a text that does not fit: whether it has few enough characters, so that only its size is the problem. */
 export const isOnlyTooLarge = (text: string, max: number, warning = ""): boolean =>

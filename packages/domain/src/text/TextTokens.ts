@@ -10,7 +10,13 @@ import * as Scripts from "./Scripts.ts"
 export type Part =
   | { readonly kind: "link"; readonly start: number; readonly end: number }
   /** `domain` is lower-case. It is undefined for a name without one. */
-  | { readonly kind: "mention"; readonly start: number; readonly end: number; readonly name: string; readonly domain: string | undefined }
+  | {
+    readonly kind: "mention"
+    readonly start: number
+    readonly end: number
+    readonly name: string
+    readonly domain: string | undefined
+  }
   | ({ readonly kind: "tag"; readonly start: number } & HashtagScanner.ScannedTag)
 
 /** Most mentions and most hashtags of one post. Further ones are plain text. */
@@ -24,7 +30,10 @@ export const tagBytesMax = 3 * HashtagScanner.lengthMax
 /** Finds the beginning of a link, a mention or a hashtag. */
 const beginning = /https?:\/\/|[@#\uff20\uff03]/gi
 
-/** Matches a username. Its parts never compete for the same characters: otherwise a long text without a match takes quadratic time. */
+/**
+ * Matches a username. Its parts never compete for the same characters: otherwise a long text without a match takes
+ * quadratic time.
+ */
 const names = "[a-z0-9_](?:[a-z0-9_.-]*[a-z0-9_])?"
 const domains = "[\\p{L}\\p{N}](?:[\\p{L}\\p{N}.-]*[\\p{L}\\p{N}])?(?::[0-9]{1,5})?"
 

@@ -1,11 +1,14 @@
 /**
- * Finds which words of a list a text contains, in one pass. The time depends on the length of the text, not on the number of words.
- * Source: Aho and Corasick, Efficient String Matching: An Aid to Bibliographic Search, 1975.
+ * Finds which words of a list a text contains, in one pass. The time depends on the length of the text, not on the
+ * number of words. Source: Aho and Corasick, Efficient String Matching: An Aid to Bibliographic Search, 1975.
  */
 
 /** Each state is a prefix of one or more words. State 0 is the empty prefix. */
 export interface WordFinder {
-  /** A hash table with open addressing: `edges` has the keys (`edgeKey`) or -1, and `targets` the state to which each edge leads. */
+  /**
+   * A hash table with open addressing: `edges` has the keys (`edgeKey`) or -1, and `targets` the state to which each
+   * edge leads.
+   */
   readonly edges: Int32Array
   readonly targets: Int32Array
   /** For each state: its longest proper suffix that is also a state. The search continues there if no edge fits. */
@@ -21,7 +24,10 @@ export const unitsMax = 32_767
 
 const edgeKey = (state: number, unit: number): number => state * 0x1_00_00 + unit
 
-/** Returns the slot of an edge in the hash table, or the free slot for it. The factor spreads keys evenly (Knuth, TAOCP 3, 6.4). */
+/**
+ * Returns the slot of an edge in the hash table, or the free slot for it. The factor spreads keys evenly (Knuth, TAOCP
+ * 3, 6.4).
+ */
 const placeOf = (edges: Int32Array, key: number): number => {
   const mask = edges.length - 1
   let place = (Math.imul(key, 0x9e_37_79_b1) >>> 12) & mask
@@ -30,14 +36,17 @@ const placeOf = (edges: Int32Array, key: number): number => {
 }
 
 const stateAfter = ({ edges, fallbacks, targets }: WordFinder, state: number, unit: number): number => {
-  for (let from = state; ; from = fallbacks[from]!) {
+  for (let from = state;; from = fallbacks[from]!) {
     const place = placeOf(edges, edgeKey(from, unit))
     if (edges[place] !== -1) return targets[place]!
     if (from === 0) return 0
   }
 }
 
-/** Makes a finder for different words that are not empty, with at most `unitsMax` code units. It takes about 40 bytes for each code unit. */
+/**
+ * Makes a finder for different words that are not empty, with at most `unitsMax` code units. It takes about 40 bytes
+ * for each code unit.
+ */
 export const make = (words: ReadonlyArray<string>): WordFinder => {
   const units = words.reduce((sum, { length }) => sum + length, 0)
   if (units > unitsMax) throw new RangeError(`${units} code units in all words`)
@@ -86,8 +95,12 @@ export const find = (finder: WordFinder, text: string): ReadonlySet<number> => {
   for (let at = 0; at < text.length; at++) {
     state = stateAfter(finder, state, text.charCodeAt(at))
     // If a word was found before, all words that are suffixes of it were found too.
-    for (let end = words[state] === -1 ? shorter[state]! : state; end !== 0 && found?.has(words[end]!) !== true; end = shorter[end]!) {
-      (found ??= new Set()).add(words[end]!)
+    for (
+      let end = words[state] === -1 ? shorter[state]! : state;
+      end !== 0 && found?.has(words[end]!) !== true;
+      end = shorter[end]!
+    ) {
+      ;(found ??= new Set()).add(words[end]!)
     }
   }
   return found ?? nothing

@@ -1,7 +1,7 @@
 /**
- * Timeline entries as bytes, to store a window and to load it again. Entries are sorted newest first and take 12 bytes: the id in 8,
- * the author's number in 4. They are big-endian, so comparing bytes compares ids.
- * The hot paths make no object for an entry: a window has hundreds of entries, and thousands of windows are loaded and stored.
+ * Timeline entries as bytes, to store a window and to load it again. Entries are sorted newest first and take 12 bytes:
+ * the id in 8, the author's number in 4. They are big-endian, so comparing bytes compares ids. The hot paths make no
+ * object for an entry: a window has hundreds of entries, and thousands of windows are loaded and stored.
  */
 import type { Entry } from "./TimelinePage.ts"
 import * as Window from "./TimelineWindow.ts"

@@ -15,7 +15,10 @@ export type Override = (typeof overrides)[number]
 export interface Threshold {
   /** From this number of local followers on, an author switches to pull. */
   readonly promoteAt: number
-  /** Below this share of `promoteAt`, an author switches back to push. The gap prevents frequent switching near the threshold. */
+  /**
+   * Below this share of `promoteAt`, an author switches back to push. The gap prevents frequent switching near the
+   * threshold.
+   */
   readonly demoteShare: number
 }
 

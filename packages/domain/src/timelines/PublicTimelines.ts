@@ -7,7 +7,8 @@ export const publicTimeline = "*"
 export const ofTag = (tag: string): string => `#${tag}`
 
 /** The tag of a hashtag timeline; undefined for the public timeline. */
-export const tagOf = (timeline: string): string | undefined => timeline === publicTimeline ? undefined : timeline.slice(1)
+export const tagOf = (timeline: string): string | undefined =>
+  timeline === publicTimeline ? undefined : timeline.slice(1)
 
 /** The fields of a post that decide, together with its tags, in which timelines it appears. */
 export interface TimelinePost {
@@ -20,9 +21,13 @@ export interface TimelinePost {
 
 /** Whether the public timeline shows the post. It shows neither reposts nor replies to other people. */
 export const isInPublicTimeline = (post: TimelinePost): boolean =>
-  post.visibility === "public" && post.repostOf === null && (post.replyTo === null || post.replyToAuthor === post.author)
+  post.visibility === "public" && post.repostOf === null &&
+  (post.replyTo === null || post.replyToAuthor === post.author)
 
-/** The public and hashtag timelines that show a post with these tags. Only public posts appear in any. An edit may change the list. */
+/**
+ * The public and hashtag timelines that show a post with these tags. Only public posts appear in any. An edit may
+ * change the list.
+ */
 export const forPostWithTags = (post: TimelinePost, tags: ReadonlyArray<string>): ReadonlyArray<string> => {
   if (post.visibility !== "public" || post.repostOf !== null) return []
   const timelines = tags.map(ofTag)

@@ -1,6 +1,7 @@
 /**
- * Reads one page of a timeline from memory. It merges the reader's window with the newest posts of the pulled
- * authors and hashtags that they follow. Memory is only complete from the highest floor of these sources up; older entries come from the database.
+ * Reads one page of a timeline from memory. It merges the reader's window with the newest posts of the pulled authors
+ * and hashtags that they follow. Memory is only complete from the highest floor of these sources up; older entries come
+ * from the database.
  */
 import * as Window from "./TimelineWindow.ts"
 
@@ -105,7 +106,10 @@ const rightAbove = (
   return entries.reverse()
 }
 
-/** Reads the part of a page that is in memory. Source 0 is the reader's window, the others are author feed caches and followed hashtags. */
+/**
+ * Reads the part of a page that is in memory. Source 0 is the reader's window, the others are author feed caches and
+ * followed hashtags.
+ */
 export const read = (sources: ReadonlyArray<Window.TimelineWindow>, query: PageQuery): MemoryPage => {
   const floor = highestFloor(sources)
   if (query.minId > 0n) {

@@ -1,5 +1,6 @@
 /**
- * Decides which replies and reposts home timelines and lists leave out. VisibilityRules.ts decides who may see a post at all.
+ * Decides which replies and reposts home timelines and lists leave out. VisibilityRules.ts decides who may see a post
+ * at all.
  */
 import type { AccountId } from "../ids/Ids.ts"
 
@@ -10,12 +11,17 @@ export interface ReplyFacts {
 }
 
 /**
- * Whether a reader's timeline shows the post. False only for some replies. Replies to the reader, replies to oneself and the reader's own
- * replies always appear. For all others, `reads` says whether the reader wants replies to this person. In a home timeline, these are the
- * people whom the reader follows.
+ * Whether a reader's timeline shows the post. False only for some replies. Replies to the reader, replies to oneself
+ * and the reader's own replies always appear. For all others, `reads` says whether the reader wants replies to this
+ * person. In a home timeline, these are the people whom the reader follows.
  */
-export const isReplyWanted = ({ author, replyToAuthor }: ReplyFacts, reader: AccountId, reads: (account: AccountId) => boolean): boolean =>
-  replyToAuthor === null || replyToAuthor === author || replyToAuthor === reader || author === reader || reads(replyToAuthor)
+export const isReplyWanted = (
+  { author, replyToAuthor }: ReplyFacts,
+  reader: AccountId,
+  reads: (account: AccountId) => boolean
+): boolean =>
+  replyToAuthor === null || replyToAuthor === author || replyToAuthor === reader || author === reader ||
+  reads(replyToAuthor)
 
 /** A repost is hidden if the same post is among this many next older entries. */
 export const repostDistance = 40
@@ -27,13 +33,18 @@ export interface TimelineEntry {
 }
 
 /**
- * Returns those of the first `count` entries that do not repeat a post. A repost does if one of the `repostDistance` next older entries is
- * the same post, or another repost of it. Hidden reposts count too, so the result does not depend on the order in which posts arrived.
+ * Returns those of the first `count` entries that do not repeat a post. A repost does if one of the `repostDistance`
+ * next older entries is the same post, or another repost of it. Hidden reposts count too, so the result does not depend
+ * on the order in which posts arrived.
  *
- * `entries` are the newest first, without posts that other rules hide. After the first `count`, there must be `repostDistance` more, or all
- * entries to the end of the timeline.
+ * `entries` are the newest first, without posts that other rules hide. After the first `count`, there must be
+ * `repostDistance` more, or all entries to the end of the timeline.
  */
-export const withoutRepeats = <A>(entries: ReadonlyArray<A>, count: number, entryOf: (item: A) => TimelineEntry): Array<A> => {
+export const withoutRepeats = <A>(
+  entries: ReadonlyArray<A>,
+  count: number,
+  entryOf: (item: A) => TimelineEntry
+): Array<A> => {
   /** Index of the newest entry so far for each post. */
   const nearest = new Map<bigint, number>()
   const kept: Array<A> = []

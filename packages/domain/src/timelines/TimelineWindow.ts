@@ -1,9 +1,10 @@
 /**
- * The newest entries of one timeline, or of one pulled author (then it is an author feed cache). Entries are unique and sorted
- * by id. At most `capacityMax` of them are in a circular buffer, with 12 bytes for each.
+ * The newest entries of one timeline, or of one pulled author (then it is an author feed cache). Entries are unique and
+ * sorted by id. At most `capacityMax` of them are in a circular buffer, with 12 bytes for each.
  *
  * The **floor** is an id. From the floor up, the window is complete: it has every post that belongs in the timeline.
- * Eviction raises the floor. Removing an entry does not. Nothing is inserted below it. With floor 0 the window has the whole timeline.
+ * Eviction raises the floor. Removing an entry does not. Nothing is inserted below it. With floor 0 the window has the
+ * whole timeline.
  *
  * Mutable, synchronous and owned by one actor. Ids are pairs of 32-bit words (`hi`, `lo`).
  */
@@ -17,14 +18,20 @@ const entriesStep = 32
 
 /** The fields that an insertion reads come first, so that they share one or two cache lines. */
 export interface TimelineWindow {
-  /** Has `lo`, `hi` and author of each slot, from `base` up. The entry of rank r (0 is the oldest) is in slot `(head + r) % slots`. */
+  /**
+   * Has `lo`, `hi` and author of each slot, from `base` up. The entry of rank r (0 is the oldest) is in slot `(head +
+   * r) % slots`.
+   */
   words: Uint32Array
   base: number
   slots: number
   head: number
   length: number
   floorHi: number
-  /** The lower word of the floor as a signed number (see `floorLo`). V8 would allocate an object for a number from 2³¹ up. */
+  /**
+   * The lower word of the floor as a signed number (see `floorLo`). V8 would allocate an object for a number from 2³¹
+   * up.
+   */
   floorLoSigned: number
   readonly capacityMax: number
   chunk: WindowSlab.Chunk | undefined
@@ -132,7 +139,10 @@ export const reserve = (window: TimelineWindow, entries: number): void => {
 /** The floor of a released window, which has no entries at all. It is the largest id that fits into Postgres. */
 const floorMax = { hi: 0x7fff_ffff, lo: 0xffff_ffff }
 
-/** Frees the window's memory. Code that still holds the window finds it empty, with the highest floor, and reads from the database. */
+/**
+ * Frees the window's memory. Code that still holds the window finds it empty, with the highest floor, and reads from
+ * the database.
+ */
 export const release = (window: TimelineWindow): void => {
   freeMemory(window)
   window.chunk = undefined
@@ -194,7 +204,10 @@ export const insert = (window: TimelineWindow, hi: number, lo: number, author: n
   return true
 }
 
-/** Closes the gap with block copies. Moving entries one by one would take hundreds of steps for an old post in a full window. */
+/**
+ * Closes the gap with block copies. Moving entries one by one would take hundreds of steps for an old post in a full
+ * window.
+ */
 const removeAt = (window: TimelineWindow, rank: number): void => {
   const { base, slots, words } = window
   const gap = offset(window, rank)
@@ -219,7 +232,10 @@ export const remove = (window: TimelineWindow, hi: number, lo: number): boolean 
   return true
 }
 
-/** Removes the entries of all authors except those for whom `isKept` is true. Returns how many it removed. The floor stays. */
+/**
+ * Removes the entries of all authors except those for whom `isKept` is true. Returns how many it removed. The floor
+ * stays.
+ */
 export const keepAuthors = (window: TimelineWindow, isKept: (author: number) => boolean): number => {
   let kept = 0
   for (let rank = 0; rank < window.length; rank++) {

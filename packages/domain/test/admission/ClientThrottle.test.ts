@@ -1,7 +1,10 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as ClientThrottle from "../../src/admission/ClientThrottle.ts"
 
-/** Offers 1,000 requests in each second to a server that accepts `capacities[second]`. Returns how many were sent in each second. */
+/**
+ * Offers 1,000 requests in each second to a server that accepts `capacities[second]`. Returns how many were sent in
+ * each second.
+ */
 const sentTo = (capacities: ReadonlyArray<number>): ReadonlyArray<number> => {
   let draws = 0
   // Multiples of the golden ratio are spread evenly.
@@ -21,7 +24,9 @@ const sentTo = (capacities: ReadonlyArray<number>): ReadonlyArray<number> => {
 }
 
 describe("client-side throttling", () => {
-  it("sends everything while the server accepts more than half", () => assert.deepStrictEqual(sentTo([600, 600]), [1_000, 1_000]))
-  it("sends twice as much as an overloaded server accepts", () => assert.closeTo(sentTo([100, 100, 100]).at(-1)!, 200, 30))
+  it("sends everything while the server accepts more than half", () =>
+    assert.deepStrictEqual(sentTo([600, 600]), [1_000, 1_000]))
+  it("sends twice as much as an overloaded server accepts", () =>
+    assert.closeTo(sentTo([100, 100, 100]).at(-1)!, 200, 30))
   it("ends a second after the last refusal", () => assert.strictEqual(sentTo([0, 0, 0, 1_000, 1_000]).at(-1), 1_000))
 })

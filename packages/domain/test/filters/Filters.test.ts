@@ -4,7 +4,11 @@ import * as Seeded from "@rookery/testkit/Seeded"
 import * as Filters from "../../src/filters/Filters.ts"
 import * as WordFinder from "../../src/text/WordFinder.ts"
 
-const filterOf = (id: string, keywords: ReadonlyArray<readonly [keyword: string, wholeWord: boolean]>, more: Partial<Filters.Filter> = {}): Filters.Filter => ({
+const filterOf = (
+  id: string,
+  keywords: ReadonlyArray<readonly [keyword: string, wholeWord: boolean]>,
+  more: Partial<Filters.Filter> = {}
+): Filters.Filter => ({
   id,
   title: id,
   contexts: ["home"],
@@ -57,9 +61,16 @@ describe("a filter", () => {
 
   it("names all its keywords and posts that match, until it expires", () => {
     const named = filterOf("2", [["nothing", true]], { posts: [{ id: "9", postId: "5" }], expiresAt: 1_000 })
-    const matcher = Filters.compile([filterOf("1", [["one", true], ["two", true], ["ONE", false]]), named, filterOf("3", [["wo", true]])])
+    const matcher = Filters.compile([
+      filterOf("1", [["one", true], ["two", true], ["ONE", false]]),
+      named,
+      filterOf("3", [["wo", true]])
+    ])
     const text = Filters.textOf(["one", "two"])
-    const found = (now: number) => Filters.matchesOf(matcher, "5", text, now).map(({ filter, isNamed, keywords }) => [filter.id, isNamed, keywords.toSorted()])
+    const found = (now: number) =>
+      Filters.matchesOf(matcher, "5", text, now).map((
+        { filter, isNamed, keywords }
+      ) => [filter.id, isNamed, keywords.toSorted()])
     assert.deepStrictEqual(found(999), [["2", true, []], ["1", false, ["ONE", "one", "two"]]])
     assert.deepStrictEqual(found(1_000), [["1", false, ["ONE", "one", "two"]]])
     assert.isFalse(isMatch("one two", false, "one\u0001two"), "a phrase does not match across two texts")
@@ -69,12 +80,17 @@ describe("a filter", () => {
   const seed = inject("oracleSeed")
   it(`finds the same words as a search for each of them (seed ${seed})`, () => {
     const random = Seeded.make(seed)
-    const textOf = (lengthMax: number) => Array.from({ length: 1 + random.int(lengthMax) }, () => random.pick(["a", "b", "c"])).join("")
+    const textOf = (lengthMax: number) =>
+      Array.from({ length: 1 + random.int(lengthMax) }, () => random.pick(["a", "b", "c"])).join("")
     for (let run = 0; run < 2_000; run++) {
       const words = [...new Set(Array.from({ length: random.int(8) }, () => textOf(5)))]
       const text = textOf(30)
       const expected = words.flatMap((word, i) => text.includes(word) ? [i] : [])
-      assert.deepStrictEqual([...WordFinder.find(WordFinder.make(words), text)].toSorted((a, b) => a - b), expected, `run ${run}: ${words.join()} in ${text}`)
+      assert.deepStrictEqual(
+        [...WordFinder.find(WordFinder.make(words), text)].toSorted((a, b) => a - b),
+        expected,
+        `run ${run}: ${words.join()} in ${text}`
+      )
     }
   })
 })

@@ -104,7 +104,12 @@ describe("IdGenerator", () => {
         IdGenerator.grant(generator, { ...generator.lease, highWater: now + 2_000, expiresAt: now + 5_000 })
       }
       if (step.event === "otherMachine") {
-        IdGenerator.grant(generator, { machine: step.machine, startAbove: now - 1_000, highWater: now + 2_000, expiresAt: now + 5_000 })
+        IdGenerator.grant(generator, {
+          machine: step.machine,
+          startAbove: now - 1_000,
+          highWater: now + 2_000,
+          expiresAt: now + 5_000
+        })
       }
       for (let i = 0; i < step.burst; i++) {
         const id = IdGenerator.next(generator, now)
@@ -125,7 +130,11 @@ describe("IdGenerator", () => {
     let highWater = 0
     for (const holder of holders) {
       let now = start + holder.skew
-      const generator = granted({ startAbove: highWater, highWater: Math.max(highWater, now + 5), expiresAt: now + 5_000 })
+      const generator = granted({
+        startAbove: highWater,
+        highWater: Math.max(highWater, now + 5),
+        expiresAt: now + 5_000
+      })
       highWater = generator.lease!.highWater
       for (const step of holder.steps) {
         now += step

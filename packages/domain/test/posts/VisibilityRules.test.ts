@@ -14,7 +14,9 @@ const relations = {
 } as const
 type Relation = keyof typeof relations
 
-/** For each visibility, one letter for each context (named, profile, offered, home, list) that shows the post, or `-`. */
+/**
+ * For each visibility, one letter for each context (named, profile, offered, home, list) that shows the post, or `-`.
+ */
 const table: Readonly<Record<Relation, Readonly<Record<Visibility, string>>>> = {
   self: { public: "npohl", unlisted: "npohl", private: "npohl", direct: "npohl" },
   follower: { public: "npohl", unlisted: "npohl", private: "npohl", direct: "-----" },
@@ -35,7 +37,11 @@ describe("who sees a post", () => {
     it(`follows the table for: ${relation}`, () => {
       for (const visibility of visibilities) {
         const subject = { ...relations[relation], visibility }
-        assert.strictEqual(shown((context) => VisibilityRules.isShown(context, subject, undefined)), table[relation][visibility], visibility)
+        assert.strictEqual(
+          shown((context) => VisibilityRules.isShown(context, subject, undefined)),
+          table[relation][visibility],
+          visibility
+        )
       }
     })
   }
@@ -43,9 +49,14 @@ describe("who sees a post", () => {
   it("isForAll is true exactly for posts that every context shows, reposted or not, to author, followers and strangers", () => {
     for (const visibility of visibilities) {
       for (const disabled of [false, true]) {
-        const subjects = [VisibilityRules.self, VisibilityRules.follower, VisibilityRules.stranger].map((relationship) => ({ relationship, mentioned: false, disabled, visibility }))
+        const subjects = [VisibilityRules.self, VisibilityRules.follower, VisibilityRules.stranger].map((
+          relationship
+        ) => ({ relationship, mentioned: false, disabled, visibility }))
         const isShown = subjects.every((post) =>
-          [undefined, ...subjects].every((reposted) => VisibilityRules.displayContexts.every((context) => VisibilityRules.isShown(context, post, reposted))))
+          [undefined, ...subjects].every((reposted) =>
+            VisibilityRules.displayContexts.every((context) => VisibilityRules.isShown(context, post, reposted))
+          )
+        )
         assert.strictEqual(VisibilityRules.isForAll(visibility, disabled), isShown, `${visibility}, ${disabled}`)
       }
     }
@@ -62,7 +73,11 @@ describe("who sees a post", () => {
   })
 
   it("a follow without reposts hides them in the home timeline only", () => {
-    const repost = { ...relations.follower, relationship: { ...VisibilityRules.follower, withoutReposts: true }, visibility: "public" } as const
+    const repost = {
+      ...relations.follower,
+      relationship: { ...VisibilityRules.follower, withoutReposts: true },
+      visibility: "public"
+    } as const
     const reposted = { ...relations.stranger, visibility: "public" } as const
     assert.strictEqual(shown((context) => VisibilityRules.isShown(context, repost, reposted)), "npo--")
     assert.strictEqual(shown((context) => VisibilityRules.isShown(context, repost, undefined)), "npohl")
@@ -70,21 +85,44 @@ describe("who sees a post", () => {
 
   it("a follow for some languages hides others in the home timeline only, also in reposts", () => {
     const languages = new Set(["de"])
-    const by = (language: string | null) => ({ ...relations.follower, relationship: { ...VisibilityRules.follower, languages }, visibility: "public", language }) as const
+    const by = (language: string | null) =>
+      ({
+        ...relations.follower,
+        relationship: { ...VisibilityRules.follower, languages },
+        visibility: "public",
+        language
+      }) as const
     const of = (language: string | null) => ({ ...relations.stranger, visibility: "public", language }) as const
-    assert.deepStrictEqual(["de", "en", null].map((language) => shown((context) => VisibilityRules.isShown(context, by(language), undefined))), ["npohl", "npo--", "npohl"])
-    assert.deepStrictEqual(["de", "en", null].map((language) => shown((context) => VisibilityRules.isShown(context, by(null), of(language)))), ["npohl", "npo--", "npohl"])
+    assert.deepStrictEqual(
+      ["de", "en", null].map((language) =>
+        shown((context) => VisibilityRules.isShown(context, by(language), undefined))
+      ),
+      ["npohl", "npo--", "npohl"]
+    )
+    assert.deepStrictEqual(
+      ["de", "en", null].map((language) =>
+        shown((context) => VisibilityRules.isShown(context, by(null), of(language)))
+      ),
+      ["npohl", "npo--", "npohl"]
+    )
   })
 
   it("home timelines and lists leave out replies to strangers and posts that mention hidden people, but never the viewer's own posts", () => {
-    const by = (relation: Relation, facts: Partial<VisibilityRules.ViewedPost>) => ({ ...relations[relation], visibility: "public", ...facts }) as const
+    const by = (relation: Relation, facts: Partial<VisibilityRules.ViewedPost>) =>
+      ({ ...relations[relation], visibility: "public", ...facts }) as const
     for (const facts of [{ unwantedReply: true }, { mentionsHidden: true }]) {
-      assert.strictEqual(shown((context) => VisibilityRules.isShown(context, by("follower", facts), undefined)), "npo--")
+      assert.strictEqual(
+        shown((context) => VisibilityRules.isShown(context, by("follower", facts), undefined)),
+        "npo--"
+      )
       assert.strictEqual(shown((context) => VisibilityRules.isShown(context, by("self", facts), undefined)), "npohl")
     }
     const inFollowedTag = (facts: Partial<VisibilityRules.ViewedPost>) =>
       shown((context) => VisibilityRules.isShown(context, by("follower", { ...facts, inFollowedTag: true }), undefined))
-    assert.deepStrictEqual([inFollowedTag({ unwantedReply: true }), inFollowedTag({ mentionsHidden: true })], ["npoh-", "npo--"])
+    assert.deepStrictEqual(
+      [inFollowedTag({ unwantedReply: true }), inFollowedTag({ mentionsHidden: true })],
+      ["npoh-", "npo--"]
+    )
     const reposted = (facts: Partial<VisibilityRules.ViewedPost>) =>
       shown((context) => VisibilityRules.isShown(context, by("follower", {}), by("stranger", facts)))
     assert.deepStrictEqual([reposted({ mentionsHidden: true }), reposted({ unwantedReply: true })], ["npo--", "npohl"])
@@ -92,6 +130,9 @@ describe("who sees a post", () => {
 
   it("lists of people leave out blocked and muted accounts", () => {
     const listed = (relation: Relation) => VisibilityRules.isListed(relations[relation].relationship)
-    assert.deepStrictEqual([listed("self"), listed("stranger"), listed("blocked"), listed("muted")], [true, true, false, false])
+    assert.deepStrictEqual(
+      [listed("self"), listed("stranger"), listed("blocked"), listed("muted")],
+      [true, true, false, false]
+    )
   })
 })

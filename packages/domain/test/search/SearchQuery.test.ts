@@ -1,9 +1,9 @@
 /** Tests how search queries and texts are split into terms. */
 import { assert, describe, it } from "@effect/vitest"
+import * as Snowflake from "../../src/ids/Snowflake.ts"
 import * as IndexTerms from "../../src/search/IndexTerms.ts"
 import * as SearchQuery from "../../src/search/SearchQuery.ts"
 import * as SearchText from "../../src/search/SearchText.ts"
-import * as Snowflake from "../../src/ids/Snowflake.ts"
 
 const words = (text: string) => SearchText.wordsOf(text).map(({ word }) => word)
 
@@ -16,7 +16,15 @@ const shown = (text: string) =>
 
 describe("words of a text", () => {
   it("have no upper case, accents or punctuation, and keep their order", () => {
-    assert.deepStrictEqual(words("Crème brûlée, ÅNGSTRÖM! don't\u00a0ﬁx №5"), ["creme", "brulee", "angstrom", "don", "t", "fix", "no5"])
+    assert.deepStrictEqual(words("Crème brûlée, ÅNGSTRÖM! don't\u00a0ﬁx №5"), [
+      "creme",
+      "brulee",
+      "angstrom",
+      "don",
+      "t",
+      "fix",
+      "no5"
+    ])
     assert.deepStrictEqual(words("Москва Ё हिन्दी"), ["москва", "е", "हिन्दी"])
     assert.deepStrictEqual(words("!!! … 🎉"), ["🎉"])
   })
@@ -32,22 +40,44 @@ describe("words of a text", () => {
 
 describe("a query", () => {
   it("has words, phrases, exclusions, tags, people and flags", () => {
-    assert.deepStrictEqual(shown("Tea  \"green Tea\" -milk -\"no sugar\""), ["tea@1", "green@1 tea@2", "-milk@1", "-no@1 sugar@2"])
+    assert.deepStrictEqual(shown('Tea  "green Tea" -milk -"no sugar"'), [
+      "tea@1",
+      "green@1 tea@2",
+      "-milk@1",
+      "-no@1 sugar@2"
+    ])
     assert.deepStrictEqual(shown("#Tea -#milk @Ann@rookery.example -@bob"), ["#tea", "-#milk", "@ann", "-@bob"])
     assert.deepStrictEqual(shown("from:Ann from:@bob@here -from:me from:@me has:link is:reply language:DE"), [
-      "from ann", "from bob", "-from oneself", "from me", ":link", ":reply", ":lde"
+      "from ann",
+      "from bob",
+      "-from oneself",
+      "from me",
+      ":link",
+      ":reply",
+      ":lde"
     ])
-    assert.deepStrictEqual(shown("has:wings a:b e-mail example.org"), ["has@1 wings@2", "a@1 b@2", "e@1 mail@2", "example@1 org@2"])
-    assert.deepStrictEqual(shown("\"not closed"), ["not@1 closed@2"])
-    assert.deepStrictEqual(shown("- \"\" !! '"), [])
+    assert.deepStrictEqual(shown("has:wings a:b e-mail example.org"), [
+      "has@1 wings@2",
+      "a@1 b@2",
+      "e@1 mail@2",
+      "example@1 org@2"
+    ])
+    assert.deepStrictEqual(shown('"not closed'), ["not@1 closed@2"])
+    assert.deepStrictEqual(shown('- "" !! \''), [])
   })
 
   it("has bounds from its dates, and can be empty", () => {
     const at = (day: string) => Snowflake.floorAt(Date.parse(`${day}T00:00:00Z`))
     assert.deepStrictEqual(SearchQuery.parse("before:2026-02-03 after:2026-01-31"), {
-      terms: [], above: at("2026-02-01") - 1n, below: at("2026-02-03")
+      terms: [],
+      above: at("2026-02-01") - 1n,
+      below: at("2026-02-03")
     })
-    assert.deepStrictEqual(SearchQuery.parse("during:2026-01-31"), { terms: [], above: at("2026-01-31") - 1n, below: at("2026-02-01") })
+    assert.deepStrictEqual(SearchQuery.parse("during:2026-01-31"), {
+      terms: [],
+      above: at("2026-01-31") - 1n,
+      below: at("2026-02-01")
+    })
     assert.isFalse(SearchQuery.isEmpty(SearchQuery.parse("during:2026-01-31")))
     assert.isTrue(SearchQuery.isEmpty(SearchQuery.parse(" - ")))
     assert.deepStrictEqual(shown("before:noon"), ["before@1 noon@2"])
@@ -63,7 +93,11 @@ describe("slices of time", () => {
   it("contain each id between the bounds exactly once, in both directions, and have few time terms each", () => {
     const above = Snowflake.make(Date.UTC(2025, 2, 1), 0, 0)
     const all = [[...IndexTerms.downwards(above, now)], [...IndexTerms.upwards(above, now)]] as const
-    const ids = [above + 1n, now - 1n, ...Array.from({ length: 500 }, (_, i) => above + (now - above) * BigInt(i + 1) / 501n)]
+    const ids = [
+      above + 1n,
+      now - 1n,
+      ...Array.from({ length: 500 }, (_, i) => above + (now - above) * BigInt(i + 1) / 501n)
+    ]
     for (const slices of all) {
       assert.isBelow(slices.length, 30)
       for (const slice of slices) assert.isAtMost(slice.times.length, 65)

@@ -1,6 +1,6 @@
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as IdIndex from "@rookery/domain/structures/IdIndex"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as IdIndex from "@rookery/domain/structures/IdIndex"
 import * as Seeded from "@rookery/testkit/Seeded"
 
 const seed = inject("oracleSeed")
@@ -39,8 +39,12 @@ describe("IdIndex", () => {
   it(`answers like a Map after random changes (seed ${seed})`, () => {
     const random = Seeded.make(seed)
     const edges = [0n, 1n, 0xffff_ffffn, 1n << 32n, 1n << 62n, Snowflake.idMax, ...minted(random, 8)]
-    for (let round = 0; round < 20; round++) assert.isUndefined(firstDifference(random, edges, 500), `few ids, round ${round}`)
-    for (let round = 0; round < 5; round++) assert.isUndefined(firstDifference(random, minted(random, 300), 2_000), `minted ids, round ${round}`)
+    for (let round = 0; round < 20; round++) {
+      assert.isUndefined(firstDifference(random, edges, 500), `few ids, round ${round}`)
+    }
+    for (let round = 0; round < 5; round++) {
+      assert.isUndefined(firstDifference(random, minted(random, 300), 2_000), `minted ids, round ${round}`)
+    }
   })
 
   it(`answers like a Map if ids collide, also at the end of the table (seed ${seed})`, () => {
@@ -48,9 +52,15 @@ describe("IdIndex", () => {
     const some = (count: number) => colliding(random.int(2 ** 32), count)
     // With eight ids the table keeps its sixteen places. So collisions often meet, and often wrap around at the end.
     for (let round = 0; round < 300; round++) {
-      assert.isUndefined(firstDifference(random, [...some(4), ...some(2), ...some(2)], 100), `eight ids, round ${round}`)
+      assert.isUndefined(
+        firstDifference(random, [...some(4), ...some(2), ...some(2)], 100),
+        `eight ids, round ${round}`
+      )
     }
-    assert.isUndefined(firstDifference(random, Array.from({ length: 40 }, () => some(5)).flat(), 4_000), "two hundred ids")
+    assert.isUndefined(
+      firstDifference(random, Array.from({ length: 40 }, () => some(5)).flat(), 4_000),
+      "two hundred ids"
+    )
   })
 
   it("grows with its ids, and forgets all of them when cleared", () => {

@@ -1,7 +1,7 @@
 import * as Seeded from "@rookery/testkit/Seeded"
 import { describe, expect, it } from "vitest"
-import { lineOf } from "../../src/tables/CsvWriter.ts"
 import { booleanIn, decimalMarkOf, idIn, isRoundedId, numberIn } from "../../src/tables/Cells.ts"
+import { lineOf } from "../../src/tables/CsvWriter.ts"
 import { NotText, unicodeText } from "../../src/tables/Encoding.ts"
 import { type Row, ROW_LENGTH_MAX, TableError } from "../../src/tables/Records.ts"
 import * as Table from "../../src/tables/Table.ts"
@@ -21,8 +21,8 @@ const pieces = [
   "|",
   " ",
   "\u00a0",
-  "\"",
-  "\"\"",
+  '"',
+  '""',
   "'",
   "\n",
   "#",
@@ -72,13 +72,13 @@ describe("a table", () => {
       const [quotesAll, padding] = [random.chance(0.3), random.pick(["", "", " "])]
       const written = (cell: string): string =>
         quotesAll || cell.includes(separator) || /\n|^["#%\s]|\s$/.test(cell)
-          ? `"${cell.replaceAll("\"", "\"\"")}"`
+          ? `"${cell.replaceAll('"', '""')}"`
           : cell
       let text = random.chance(0.2) ? `sep=${separator}\n` : ""
       let line = text === "" ? 1 : 2
       const expected = table.map((cells) => {
         const gap = random.chance(0.2)
-          ? `${random.pick(["", "  ", separator.repeat(3), "# it's 5\", or \"so"])}\n`
+          ? `${random.pick(["", "  ", separator.repeat(3), '# it\'s 5", or "so'])}\n`
           : ""
         const row = `${gap}${cells.map(written).join(separator + padding)}\n`
         const start = line + (gap === "" ? 0 : 1)
@@ -119,7 +119,7 @@ describe("a table", () => {
   })
 
   it("may have runs of spaces between its cells, and a code fence around it", () => {
-    expect(cellsOf("```text\nfirst second\n  1 \t 2 \n\"a b\"  \"c\"\n```\n")).toEqual([
+    expect(cellsOf('```text\nfirst second\n  1 \t 2 \n"a b"  "c"\n```\n')).toEqual([
       ["first", "second"],
       ["1", "2"],
       ["a b", "c"]
@@ -127,17 +127,17 @@ describe("a table", () => {
   })
 
   it("keeps a row with wrong quotes apart from its neighbours", () => {
-    expect(cellsOf("first,second\n\"a\",b\n\"c\"d,e\n5\" disk,\"f\"\n")).toEqual([
+    expect(cellsOf('first,second\n"a",b\n"c"d,e\n5" disk,"f"\n')).toEqual([
       ["first", "second"],
       ["a", "b"],
       [],
-      ["5\" disk", "f"]
+      ['5" disk', "f"]
     ])
   })
 
   it("names the line of a quote that swallows other rows, and of a line without an end", () => {
-    expect(() => cellsOf("first,second\n1,2\n3,\"4\n5,6\n")).toThrow(/^line 3: a quote/)
-    expect(() => cellsOf("first,second\n1,\"2\n3,\"4\n5,6\n")).toThrow(/^line 2: a quote/)
+    expect(() => cellsOf('first,second\n1,2\n3,"4\n5,6\n')).toThrow(/^line 3: a quote/)
+    expect(() => cellsOf('first,second\n1,"2\n3,"4\n5,6\n')).toThrow(/^line 2: a quote/)
     expect(() => Table.makeReader(shape)(`a\n${"b".repeat(ROW_LENGTH_MAX + 1)}`, false)).toThrow(
       "line 2: the line is too long"
     )
@@ -190,7 +190,7 @@ describe("a cell", () => {
   })
 
   it("has an id only if all its digits are there", () => {
-    expect(["007", "0", "'12", "=\"1234567890123456789\"", "12.0"].map(idIn)).toEqual([
+    expect(["007", "0", "'12", '="1234567890123456789"', "12.0"].map(idIn)).toEqual([
       "7",
       "0",
       "12",

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import { Schema } from "effect"
 

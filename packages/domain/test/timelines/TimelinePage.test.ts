@@ -31,7 +31,13 @@ const windowOf = (source: typeof Source.Type): Window.TimelineWindow => {
 const everything = (sources: ReadonlyArray<typeof Source.Type>): Array<bigint> =>
   [...new Set(sources.flatMap((source) => source.posts))].map(idOf).sort((a, b) => (a < b ? 1 : -1))
 
-const query = (part: Partial<Page.PageQuery>): Page.PageQuery => ({ maxId: undefined, sinceId: 0n, minId: 0n, limit: 20, ...part })
+const query = (part: Partial<Page.PageQuery>): Page.PageQuery => ({
+  maxId: undefined,
+  sinceId: 0n,
+  minId: 0n,
+  limit: 20,
+  ...part
+})
 
 /** The expected page, by a simple filter over all posts. */
 const naive = (ids: Array<bigint>, { limit, maxId, minId, sinceId }: Page.PageQuery): Array<bigint> => {
@@ -49,18 +55,23 @@ const queryOf = (parts: typeof Query.Type): Page.PageQuery => ({
 })
 
 describe("TimelinePage", () => {
-  it.prop("equals the expected page if it is complete, or else its newest part, and never goes below the highest floor", {
-    sources: Sources,
-    query: Query
-  }, ({ query: parts, sources }) => {
-    const page = Page.read(sources.map(windowOf), queryOf(parts))
-    const ids = page.entries.map((entry) => entry.id)
-    const expected = naive(everything(sources), queryOf(parts))
-    for (const id of ids) assert.isTrue(id >= page.floor, `${id} below the floor ${page.floor}`)
-    if (page.complete) assert.deepStrictEqual(ids, expected)
-    else assert.deepStrictEqual(ids, expected.filter((id) => queryOf(parts).minId === 0n && id >= page.floor))
-    for (const { authorNo, id } of page.entries) assert.strictEqual(idOf(authorNo), id)
-  }, { arbitrary: { runs: 600 } })
+  it.prop(
+    "equals the expected page if it is complete, or else its newest part, and never goes below the highest floor",
+    {
+      sources: Sources,
+      query: Query
+    },
+    ({ query: parts, sources }) => {
+      const page = Page.read(sources.map(windowOf), queryOf(parts))
+      const ids = page.entries.map((entry) => entry.id)
+      const expected = naive(everything(sources), queryOf(parts))
+      for (const id of ids) assert.isTrue(id >= page.floor, `${id} below the floor ${page.floor}`)
+      if (page.complete) assert.deepStrictEqual(ids, expected)
+      else assert.deepStrictEqual(ids, expected.filter((id) => queryOf(parts).minId === 0n && id >= page.floor))
+      for (const { authorNo, id } of page.entries) assert.strictEqual(idOf(authorNo), id)
+    },
+    { arbitrary: { runs: 600 } }
+  )
 
   it.prop("paging down visits every post once, if the database answers below the floor", {
     sources: Sources,

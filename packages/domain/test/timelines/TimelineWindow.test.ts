@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import * as WindowSlab from "@rookery/domain/structures/WindowSlab"
+import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import { Schema } from "effect"
 
 const between = (minimum: number, maximum: number) => Schema.Int.check(Schema.isBetween({ minimum, maximum }))
@@ -60,8 +60,11 @@ const apply = (window: Window.TimelineWindow, model: Model, step: typeof Step.Ty
 }
 
 const entriesOf = (window: Window.TimelineWindow) =>
-  Array.from({ length: window.length }, (_, rank) =>
-    [numberOf(Window.hiAt(window, rank), Window.loAt(window, rank)), Window.authorAt(window, rank)] as const)
+  Array.from(
+    { length: window.length },
+    (_, rank) =>
+      [numberOf(Window.hiAt(window, rank), Window.loAt(window, rank)), Window.authorAt(window, rank)] as const
+  )
 
 const floorOf = (window: Window.TimelineWindow) =>
   window.floorHi === 0 ? 0 : Math.max(0, numberOf(window.floorHi, Window.floorLo(window)))
@@ -134,7 +137,11 @@ describe("TimelineWindow", () => {
       Window.release(window)
     }
     for (const chunks of slab.open.values()) {
-      assert.deepStrictEqual(chunks.map(({ everUsed, free }) => everUsed - free.length), [0], "one unused chunk of each size remains")
+      assert.deepStrictEqual(
+        chunks.map(({ everUsed, free }) => everUsed - free.length),
+        [0],
+        "one unused chunk of each size remains"
+      )
     }
   })
 

@@ -24,7 +24,10 @@ describe("trends", () => {
   })
 
   it("are sorted by score, with few of each group and none without a score", () => {
-    const items = [["a", 3], ["a", 5], ["a", 4], ["b", 1], ["c", 0]].map(([group, score]) => ({ group, score: score as number }))
+    const items = [["a", 3], ["a", 5], ["a", 4], ["b", 1], ["c", 0]].map(([group, score]) => ({
+      group,
+      score: score as number
+    }))
     assert.deepStrictEqual(Trends.rank(items, ({ group }) => group, 2, 10).map(({ score }) => score), [5, 4, 1])
     assert.lengthOf(Trends.rank(items, ({ group }) => group, 2, 2), 2)
   })

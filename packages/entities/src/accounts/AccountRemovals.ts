@@ -1,6 +1,6 @@
 /**
- * Deletes the accounts of people who asked for it. Others no longer see such an account, since it is suspended at once. One runner at a time does
- * this; after a crash, the next one continues.
+ * Deletes the accounts of people who asked for it. Others no longer see such an account, since it is suspended at once.
+ * One runner at a time does this; after a crash, the next one continues.
  */
 import { Bus } from "@rookery/bus/Bus"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"

@@ -1,4 +1,7 @@
-/** Implements the `Author` actor. It answers as soon as a post is committed and in its author's own window. Fan-out continues afterwards. */
+/**
+ * Implements the `Author` actor. It answers as soon as a post is committed and in its author's own window. Fan-out
+ * continues afterwards.
+ */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { visibilityNumber } from "@rookery/domain/posts/Post"
 import * as FollowerSet from "@rookery/fanout/FollowerSet"
@@ -8,12 +11,12 @@ import { kinds } from "@rookery/protocol/DeliveryBatch"
 import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Effect } from "effect"
 import { Entity } from "effect/cluster"
+import type { Runner } from "../Runner.ts"
+import { orUnavailable } from "../Unavailability.ts"
 import * as AuthorState from "./AuthorState.ts"
 import * as FanoutDriver from "./FanoutDriver.ts"
-import type { Committed, Publishing } from "./Publishing.ts"
-import type { Runner } from "../Runner.ts"
 import * as Transitions from "./ModeTransitions.ts"
-import { orUnavailable } from "../Unavailability.ts"
+import type { Committed, Publishing } from "./Publishing.ts"
 
 export const AuthorLive = (runner: Runner, publishing: Publishing) =>
   Author.toLayer(
@@ -25,20 +28,24 @@ export const AuthorLive = (runner: Runner, publishing: Publishing) =>
       const driveLater = (row: Parameters<typeof FanoutDriver.drive>[3]) =>
         Effect.sync(() =>
           runner.runFork(
-            Effect.catch(FanoutDriver.drive(runner, state, authors, row).pipe(Tracing.span("fan-out")), (error) =>
-              Effect.logDebug("a fan-out failed; the outbox will retry it", error))
+            Effect.catch(
+              FanoutDriver.drive(runner, state, authors, row).pipe(Tracing.span("fan-out")),
+              (error) => Effect.logDebug("a fan-out failed; the outbox will retry it", error)
+            )
           )
         )
 
       const reconsiderLater = Effect.sync(() =>
         runner.runFork(
-          Effect.catch(Transitions.reconsider(runner, state, authors), (error) =>
-            Effect.logDebug("a fan-out mode change failed; the outbox will retry it", error))
+          Effect.catch(
+            Transitions.reconsider(runner, state, authors),
+            (error) => Effect.logDebug("a fan-out mode change failed; the outbox will retry it", error)
+          )
         )
       )
 
-      // Puts a post into its author's own window before the answer. If the shard does not accept it now, the fan-out tries again. A repeated
-      // request delivers again, since the first answer and the window may have been lost.
+      // Puts a post into its author's own window before the answer. If the shard does not accept it now, the fan-out
+      // tries again. A repeated request delivers again, since the first answer and the window may have been lost.
       const afterCommit = (committed: Committed) => {
         const { post } = committed
         const inOwnWindow = FanoutDriver.startOwnDelivery(runner, kinds.push, state.account, post.authorNo, post.id)
@@ -83,10 +90,15 @@ export const AuthorLive = (runner: Runner, publishing: Publishing) =>
         SetOverride: ({ payload }) =>
           orUnavailable(Effect.gen(function*() {
             const { outboxId, row } = yield* Transitions.setOverride(state, authors, payload.override)
-            // An override set during a transition writes its own outbox row. Drive it now, or it waits for the next sweep.
+            // An override set during a transition writes its own outbox row. Drive it now, or it waits for the next
+            // sweep.
             yield* outboxId === undefined
               ? reconsiderLater
-              : driveLater({ id: outboxId, task: { _tag: "Transition", epoch: row.epoch }, progress: new Uint8Array(0) })
+              : driveLater({
+                id: outboxId,
+                task: { _tag: "Transition", epoch: row.epoch },
+                progress: new Uint8Array(0)
+              })
             return AuthorState.modeRow(row)
           })),
         Resume: ({ payload }) => orUnavailable(resume(payload.outboxId)),

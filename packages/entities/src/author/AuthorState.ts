@@ -1,4 +1,6 @@
-/** State of one Author actor: its row and its followers. Both are loaded again from the database when they may be stale. */
+/**
+ * State of one Author actor: its row and its followers. Both are loaded again from the database when they may be stale.
+ */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as FollowerSet from "@rookery/fanout/FollowerSet"
 import type { Edge, ModeRow } from "@rookery/protocol/Author"
@@ -52,7 +54,8 @@ export const versionOf = (state: AuthorState): number | undefined => {
 }
 
 /**
- * Records the row that a commit returned. If a row is known already, only its version changes, since edges keep its other fields current.
+ * Records the row that a commit returned. If a row is known already, only its version changes, since edges keep its
+ * other fields current.
  *
  * Read `generation` before the commit. If it has changed since, the row may be stale and is ignored.
  */
@@ -89,7 +92,9 @@ export const row = (state: AuthorState): Effect.Effect<AuthorRow, unknown> =>
 export const followers = (state: AuthorState): Effect.Effect<FollowerSet.FollowerSet, unknown> =>
   Effect.suspend(() => {
     forgetOutdated(state)
-    return state.cachedFollowers !== undefined ? Effect.succeed(state.cachedFollowers.followers) : state.loading.withPermits(1)(readFollowers(state))
+    return state.cachedFollowers !== undefined
+      ? Effect.succeed(state.cachedFollowers.followers)
+      : state.loading.withPermits(1)(readFollowers(state))
   })
 
 /** Applies an edge if it is the next in sequence. After a gap, the next use loads the whole set again. */

@@ -1,8 +1,8 @@
 /** Processes the outbox rows of an author: fan-out of posts, edits and deletions, and fan-out mode changes. */
 import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { parentsOf, type Post, reachesFollowers, visibilities } from "@rookery/domain/posts/Post"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Fanout from "@rookery/fanout/Fanout"
 import * as FollowerSet from "@rookery/fanout/FollowerSet"
 import * as ShardBitmap from "@rookery/fanout/ShardBitmap"
@@ -11,9 +11,9 @@ import { type Kind, kinds, type RecordHeader } from "@rookery/protocol/DeliveryB
 import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import type { OutboxRow } from "@rookery/store/outbox/OutboxStore"
 import { Deferred, Effect } from "effect"
-import * as AuthorState from "./AuthorState.ts"
 import type { Runner } from "../Runner.ts"
 import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
+import * as AuthorState from "./AuthorState.ts"
 import * as Transitions from "./ModeTransitions.ts"
 
 /** `progress` is updated while the row is processed. */
@@ -27,11 +27,17 @@ type Task = Pick<OutboxRow, "id" | "task" | "progress"> & {
 const allFollowers = (followers: FollowerSet.FollowerSet): Fanout.Recipients => (visit) =>
   FollowerSet.forEachShard(followers, visit)
 
-/** Visits the shards that have followers, without listing the followers. This is enough for changes of a pulled author's posts. */
+/**
+ * Visits the shards that have followers, without listing the followers. This is enough for changes of a pulled author's
+ * posts.
+ */
 const shardsWithoutReaders = (followers: FollowerSet.FollowerSet): Fanout.Recipients => (visit) =>
   FollowerSet.forEachShard(followers, (shard, numbers, from) => visit(shard, numbers, from, from))
 
-/** Delivers a post, or a change of one, to the followers. A change goes to the same followers as a new post of the author would. */
+/**
+ * Delivers a post, or a change of one, to the followers. A change goes to the same followers as a new post of the
+ * author would.
+ */
 const deliverToFollowers = (
   runner: Runner,
   state: AuthorState.AuthorState,
@@ -65,23 +71,37 @@ const toPublicTimelines = (runner: Runner, row: Task, postId: PostId) =>
     if (row.task._tag === "Fanout") yield* runner.publicTimelines.toStreams(post)
   })
 
-/** Tells the fronts that the counters of the replied or reposted post changed. Only the front that took the new post knows it already. */
+/**
+ * Tells the fronts that the counters of the replied or reposted post changed. Only the front that took the new post
+ * knows it already.
+ */
 const invalidateParents = (runner: Runner, task: Extract<Task["task"], { readonly _tag: "Fanout" }>) => {
   const parents = parentsOf(task)
   return parents.length === 0 ? Effect.void : runner.postsChanged(parents)
 }
 
-/** Tells the fronts about the new post, if the row comes from the outbox. The runner that committed it may have died before it did so. */
+/**
+ * Tells the fronts about the new post, if the row comes from the outbox. The runner that committed it may have died
+ * before it did so.
+ */
 const invalidateAuthor = (runner: Runner, { account: author }: AuthorState.AuthorState, row: Task, id: PostId) =>
   row.post === undefined ? runner.authorsPosted([{ id, author }]) : Effect.void
 
 /**
- * Starts to deliver a post, or a change of one, to the author's own home timeline. This timeline gets all their posts, also direct posts and
- * posts of pulled authors. The returned effect only waits for the result: false if the author's shard did not accept the delivery.
+ * Starts to deliver a post, or a change of one, to the author's own home timeline. This timeline gets all their posts,
+ * also direct posts and posts of pulled authors. The returned effect only waits for the result: false if the author's
+ * shard did not accept the delivery.
  *
- * The shard is usually on this runner and needs no message. If it is not (it is moving, or its lock is uncertain), a delivery queue finds it.
+ * The shard is usually on this runner and needs no message. If it is not (it is moving, or its lock is uncertain), a
+ * delivery queue finds it.
  */
-export const startOwnDelivery = (runner: Runner, kind: Kind, author: bigint, authorNo: number, postId: bigint): Effect.Effect<boolean> => {
+export const startOwnDelivery = (
+  runner: Runner,
+  kind: Kind,
+  author: bigint,
+  authorNo: number,
+  postId: bigint
+): Effect.Effect<boolean> => {
   const header: RecordHeader = { kind, lo: Snowflake.low(postId), hi: Snowflake.high(postId), authorNo, epoch: 0 }
   const self = Uint32Array.of(authorNo)
   const shardNo = runner.directory.shardOf(String(author))
@@ -106,12 +126,14 @@ const toOwnWindow = (runner: Runner, state: AuthorState.AuthorState, kind: Kind,
   })
 
 /**
- * Makes sure that a new post is in its author's own window. Writes there only if the first delivery failed, or if the row comes from the
- * outbox: the runner that committed the post may have died before it wrote there.
+ * Makes sure that a new post is in its author's own window. Writes there only if the first delivery failed, or if the
+ * row comes from the outbox: the runner that committed the post may have died before it wrote there.
  */
 const ensureInOwnWindow = (runner: Runner, state: AuthorState.AuthorState, row: Task, postId: PostId) =>
-  Effect.flatMap(row.inOwnWindow ?? Effect.succeed(false), (isThere) =>
-    isThere ? Effect.void : toOwnWindow(runner, state, kinds.push, postId))
+  Effect.flatMap(
+    row.inOwnWindow ?? Effect.succeed(false),
+    (isThere) => isThere ? Effect.void : toOwnWindow(runner, state, kinds.push, postId)
+  )
 
 /** Runs all effects at the same time and waits for all of them. Fails if one has failed. */
 const runAll = (effects: ReadonlyArray<Effect.Effect<unknown, unknown>>) =>
@@ -127,7 +149,11 @@ const deliverPost = (
   task: Extract<Task["task"], { readonly _tag: "Fanout" }>
 ) => {
   const others = [ensureInOwnWindow(runner, state, row, task.postId), toPublicTimelines(runner, row, task.postId)]
-  return runAll(reachesFollowers(visibilities[task.visibility]!) ? [deliverToFollowers(runner, state, row, task.postId), ...others] : others)
+  return runAll(
+    reachesFollowers(visibilities[task.visibility]!)
+      ? [deliverToFollowers(runner, state, row, task.postId), ...others]
+      : others
+  )
 }
 
 /** Delivers an edit or a deletion to the windows that got the post. */
@@ -150,8 +176,8 @@ const perform = (
   authors: AuthorStore["Service"],
   row: Task
 ) => {
-  // Edits and deletions invalidate the fronts' caches again. The runner that committed may have died before it did so, and a cached copy
-  // must not outlive its post.
+  // Edits and deletions invalidate the fronts' caches again. The runner that committed may have died before it did so,
+  // and a cached copy must not outlive its post.
   const author = state.account
   switch (row.task._tag) {
     case "Fanout":
@@ -160,12 +186,18 @@ const perform = (
         Effect.andThen(deliverPost(runner, state, row, row.task))
       )
     case "Removed":
-      return Effect.andThen(runner.postEvent("delete", { id: row.task.postId, author }, parentsOf(row.task)), deliverChange(runner, state, row, "remove", row.task))
+      return Effect.andThen(
+        runner.postEvent("delete", { id: row.task.postId, author }, parentsOf(row.task)),
+        deliverChange(runner, state, row, "remove", row.task)
+      )
     case "Transition":
       return Transitions.resume(runner, state, authors)
     case "Edited":
       return Effect.andThen(
-        Effect.andThen(runner.postEvent("edit", { id: row.task.postId, author }), toPublicTimelines(runner, row, row.task.postId)),
+        Effect.andThen(
+          runner.postEvent("edit", { id: row.task.postId, author }),
+          toPublicTimelines(runner, row, row.task.postId)
+        ),
         deliverChange(runner, state, row, "edit", row.task)
       )
     case "Edge":
@@ -177,7 +209,10 @@ const perform = (
   }
 }
 
-/** Processes one outbox row, and deletes it at the end. After a failure it releases the row with its progress, for the next runner that claims it. */
+/**
+ * Processes one outbox row, and deletes it at the end. After a failure it releases the row with its progress, for the
+ * next runner that claims it.
+ */
 export const drive = (
   runner: Runner,
   state: AuthorState.AuthorState,

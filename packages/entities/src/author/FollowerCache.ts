@@ -1,8 +1,10 @@
 /**
- * Loads rows and follower sets for Author actors, many in one query. It keeps the follower sets of recent authors in memory.
+ * Loads rows and follower sets for Author actors, many in one query. It keeps the follower sets of recent authors in
+ * memory.
  *
- * An Author actor stops some seconds after its last message. Its follower set takes only a few bytes for each follower, while loading it
- * again costs more than the post. A cached set is used only if its sequence equals that of the author's row.
+ * An Author actor stops some seconds after its last message. Its follower set takes only a few bytes for each follower,
+ * while loading it again costs more than the post. A cached set is used only if its sequence equals that of the
+ * author's row.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as ClockCache from "@rookery/domain/structures/ClockCache"
@@ -28,7 +30,10 @@ export interface FollowerCache {
   readonly peek: (author: AccountId) => CachedFollowers | undefined
   /** Stores a follower set again after a change, with its new size. */
   readonly put: (author: AccountId, cached: CachedFollowers) => void
-  /** Rises when a bulk import changes rows without the actors. Actors must reload what they read under an older generation. */
+  /**
+   * Rises when a bulk import changes rows without the actors. Actors must reload what they read under an older
+   * generation.
+   */
   readonly generation: () => number
   readonly raiseGeneration: () => void
 }
@@ -37,7 +42,10 @@ const rowsMax = 256
 /** Follower sets in one query, and parallel queries. With two queries, a large set does not delay all others. */
 const setsMax = 16
 const queriesMax = 2
-/** How long the first request of a query waits for others, in milliseconds. Nobody notices, since the post is acknowledged by then. */
+/**
+ * How long the first request of a query waits for others, in milliseconds. Nobody notices, since the post is
+ * acknowledged by then.
+ */
 const waitMillis = 4
 
 /** Memory for the objects around a set, in bytes. */

@@ -1,16 +1,19 @@
 /**
- * Writes pushed posts directly into the windows of shards on this runner. This needs no message, no queue and no fiber. Only live events
- * wait, so that they can be sent in batches.
+ * Writes pushed posts directly into the windows of shards on this runner. This needs no message, no queue and no fiber.
+ * Only live events wait, so that they can be sent in batches.
  */
 import type { PrefetchWindows } from "@rookery/fanout/DeliveryQueues"
 import { kinds, type RecordHeader, type RecordView } from "@rookery/protocol/DeliveryBatch"
 import { Effect } from "effect"
-import * as Prefetch from "../timelines/memory/Prefetch.ts"
 import type { PauseGuard } from "../PauseGuard.ts"
 import * as SessionTable from "../streaming/SessionTable.ts"
+import * as Prefetch from "../timelines/memory/Prefetch.ts"
 import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
 
-/** Maximum readers of one shard in one synchronous write. Larger records go through the delivery queues, which yield to the event loop. */
+/**
+ * Maximum readers of one shard in one synchronous write. Larger records go through the delivery queues, which yield to
+ * the event loop.
+ */
 const readersMax = 64
 
 /** After a quiet time, the first event waits `lingerMillis` divided by this. */
@@ -24,7 +27,10 @@ export interface LocalDeliveriesOptions {
   readonly runFork: (effect: Effect.Effect<void>) => void
 }
 
-/** Delivers a post to the readers `numbers[from…to)` of a shard. Returns false if the post must be sent to the shard as a message. */
+/**
+ * Delivers a post to the readers `numbers[from…to)` of a shard. Returns false if the post must be sent to the shard as
+ * a message.
+ */
 export type Deliver = (shard: number, header: RecordHeader, numbers: Uint32Array, from: number, to: number) => boolean
 
 /** Loads the windows of the next readers into the CPU cache, for a whole group at once. */
@@ -42,7 +48,16 @@ type Mutable<A> = { -readonly [K in keyof A]: A[K] }
 export const make = ({ guard, lingerMillis, runFork, shards }: LocalDeliveriesOptions): Deliver => {
   const unflushed = new Set<ShardWindows.ShardWindows>()
   let busy = false
-  const view: Mutable<RecordView> = { kind: kinds.push, lo: 0, hi: 0, authorNo: 0, epoch: 0, words: new Uint32Array(0), from: 0, to: 0 }
+  const view: Mutable<RecordView> = {
+    kind: kinds.push,
+    lo: 0,
+    hi: 0,
+    authorNo: 0,
+    epoch: 0,
+    words: new Uint32Array(0),
+    from: 0,
+    to: 0
+  }
 
   const flush = Effect.sync(() => {
     for (const shard of unflushed) SessionTable.flush(shard.sessions)

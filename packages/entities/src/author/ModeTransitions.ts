@@ -1,27 +1,30 @@
 /**
- * Moves an author between push and pull. First it writes mode `both`. When every shard with followers has acknowledged that, it writes the
- * target mode. All steps can be repeated safely, so another runner can continue after a crash.
+ * Moves an author between push and pull. First it writes mode `both`. When every shard with followers has acknowledged
+ * that, it writes the target mode. All steps can be repeated safely, so another runner can continue after a crash.
  */
 import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
-import { fanoutModeChanges } from "@rookery/observe/Metrics"
 import * as FollowerSet from "@rookery/fanout/FollowerSet"
-import type { AuthorStore } from "@rookery/store/author/AuthorStore";
+import { fanoutModeChanges } from "@rookery/observe/Metrics"
+import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { type AuthorRow } from "@rookery/store/author/AuthorStore"
 import { Effect, Schedule } from "effect"
-import * as AuthorState from "./AuthorState.ts"
 import type { Runner } from "../Runner.ts"
+import * as AuthorState from "./AuthorState.ts"
 
 const staleMax = 5
 /** Shards that get the mode in parallel. */
 const shardsAtOnce = 16
-/** How often a message to a shard is retried, for example while the shard moves. After that, the outbox repeats the transition. */
+/**
+ * How often a message to a shard is retried, for example while the shard moves. After that, the outbox repeats the
+ * transition.
+ */
 const sendTries = 6
 
 type Change = Parameters<AuthorStore["Service"]["setMode"]>[2]
 
 /**
- * Writes the mode if the row version is current. After a stale write, `change` is called again with the reloaded row. It returns undefined
- * if there is nothing to do.
+ * Writes the mode if the row version is current. After a stale write, `change` is called again with the reloaded row.
+ * It returns undefined if there is nothing to do.
  */
 const write = (
   state: AuthorState.AuthorState,
@@ -66,8 +69,11 @@ const finish = (runner: Runner, state: AuthorState.AuthorState, authors: AuthorS
     const both = yield* AuthorState.row(state)
     if (both.mode === "both") {
       yield* sendMode(runner, state, both)
-      yield* write(state, authors, (row) =>
-        row.mode === "both" ? { mode: row.heading, heading: row.heading, override: row.override } : undefined)
+      yield* write(
+        state,
+        authors,
+        (row) => row.mode === "both" ? { mode: row.heading, heading: row.heading, override: row.override } : undefined
+      )
     }
     const settled = yield* AuthorState.row(state)
     yield* sendMode(runner, state, settled)
@@ -78,10 +84,14 @@ const move = (runner: Runner, state: AuthorState.AuthorState, authors: AuthorSto
   Effect.gen(function*() {
     const row = yield* AuthorState.row(state)
     if (row.mode === goalOf(runner, row)) return
-    const started = yield* write(state, authors, (current) =>
-      current.mode === "both" || current.mode === goalOf(runner, current)
-        ? undefined
-        : { mode: "both", heading: goalOf(runner, current), override: current.override })
+    const started = yield* write(
+      state,
+      authors,
+      (current) =>
+        current.mode === "both" || current.mode === goalOf(runner, current)
+          ? undefined
+          : { mode: "both", heading: goalOf(runner, current), override: current.override }
+    )
     yield* finish(runner, state, authors)
     if (started.outboxId !== undefined) yield* runner.finishOutboxRow(started.outboxId)
   })

@@ -2,16 +2,20 @@
 import type { ModeRow } from "@rookery/store/author/AuthorStore"
 import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Effect, Schedule } from "effect"
-import * as PulledAuthors from "../timelines/PulledAuthors.ts"
 import type { Runner } from "../Runner.ts"
 import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
+import * as PulledAuthors from "../timelines/PulledAuthors.ts"
 
-/** If the database no longer lists an author as pulled, and no message says so, pulling stops after this time. Milliseconds. */
+/**
+ * If the database no longer lists an author as pulled, and no message says so, pulling stops after this time.
+ * Milliseconds.
+ */
 const absentMax = 60_000
 
 /**
- * Stops pulling an author. It refreshes the author's feed cache, copies it into the windows of all followers, and removes the author from
- * the table in the same step. Newer posts are already pushed, since the author was in mode `both` before.
+ * Stops pulling an author. It refreshes the author's feed cache, copies it into the windows of all followers, and
+ * removes the author from the table in the same step. Newer posts are already pushed, since the author was in mode
+ * `both` before.
  */
 const stopPulling = (runner: Runner, authorNo: number, epoch: number): Effect.Effect<void, unknown> =>
   Effect.gen(function*() {

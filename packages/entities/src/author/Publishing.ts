@@ -1,15 +1,15 @@
 /**
- * Commits posts. Posts of the runner's authors that arrive together are one transaction. Post ids are created when it starts, so that an id
- * is never much older than its commit.
+ * Commits posts. Posts of the runner's authors that arrive together are one transaction. Post ids are created when it
+ * starts, so that an id is never much older than its commit.
  */
 import { PostId } from "@rookery/domain/ids/Ids"
 import * as Media from "@rookery/domain/media/Media"
 import type { Post, PostDraft } from "@rookery/domain/posts/Post"
 import { published, publishGroupSize } from "@rookery/observe/Metrics"
-import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
 import * as Batcher from "@rookery/protocol/Batcher"
+import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
 import { IdSource } from "@rookery/store/ids/IdSource"
-import { type PublishResult, PostStore } from "@rookery/store/posts/PostStore"
+import { PostStore, type PublishResult } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import * as AuthorState from "./AuthorState.ts"
 
@@ -37,8 +37,8 @@ export interface Publishing {
   /**
    * Commits the draft once for its request key, and only if the expected row version is current.
    *
-   * An actor that has just started knows no version. Then the commit reads the row itself. This saves a query for nearly every post, since
-   * most people post rarely.
+   * An actor that has just started knows no version. Then the commit reads the row itself. This saves a query for
+   * nearly every post, since most people post rarely.
    */
   readonly commit: (
     state: AuthorState.AuthorState,
@@ -100,7 +100,11 @@ export const make = (claimMillis: number, hooks: PublishHooks) =>
           claimMillis
         })))
         hooks.onCommit()
-        if (results.some((result) => result._tag === "Repeated" || (result._tag === "Published" && result.mayHaveNotified))) hooks.onNotified()
+        if (
+          results.some((result) =>
+            result._tag === "Repeated" || (result._tag === "Published" && result.mayHaveNotified)
+          )
+        ) hooks.onNotified()
         const published = results.flatMap((result) => result._tag === "Published" ? [result.post] : [])
         if (published.length > 0) yield* hooks.onPosted(published)
         learnResults(submissions, results)
@@ -110,7 +114,9 @@ export const make = (claimMillis: number, hooks: PublishHooks) =>
     const group = yield* Batcher.make({ batchMax: groupMax, waitMillis, send: write })
 
     const commit: Publishing["commit"] = (state, requestKey, draft) => {
-      const attempt = Effect.suspend(() => group.request({ state, generation: state.source.generation(), requestKey, draft }))
+      const attempt = Effect.suspend(() =>
+        group.request({ state, generation: state.source.generation(), requestKey, draft })
+      )
       const reload = Effect.sync(() => {
         state.row = undefined
       })

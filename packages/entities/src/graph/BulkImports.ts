@@ -1,14 +1,14 @@
 /**
- * Notices bulk imports, which write to the database without the actors. When the import version rises, the runner drops its caches and
- * reloads them on demand, and tells the fronts.
+ * Notices bulk imports, which write to the database without the actors. When the import version rises, the runner drops
+ * its caches and reloads them on demand, and tells the fronts.
  */
-import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import * as Logs from "@rookery/observe/Logs"
+import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Effect, Schedule } from "effect"
-import * as PulledAuthors from "../timelines/PulledAuthors.ts"
-import * as Residency from "../timelines/memory/Residency.ts"
 import type { Runner } from "../Runner.ts"
+import * as Residency from "../timelines/memory/Residency.ts"
 import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
+import * as PulledAuthors from "../timelines/PulledAuthors.ts"
 
 /** The import version rises with every batch. During a long import, caches are dropped this often, in milliseconds. */
 const ongoingMillis = 10_000

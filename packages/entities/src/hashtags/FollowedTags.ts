@@ -1,22 +1,26 @@
 /**
- * Followed hashtags. Each runner keeps the newest posts of the hashtags that its readers follow. Home timelines merge them in, as they do with
- * the posts of pulled authors.
+ * Followed hashtags. Each runner keeps the newest posts of the hashtags that its readers follow. Home timelines merge
+ * them in, as they do with the posts of pulled authors.
  *
- * New posts come over the bus, in the messages for streams of hashtags. If one is lost, the next reads find the post in Postgres. A runner
- * without such readers does not listen.
+ * New posts come over the bus, in the messages for streams of hashtags. If one is lost, the next reads find the post in
+ * Postgres. A runner without such readers does not listen.
  */
 import { Bus } from "@rookery/bus/Bus"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
 import type { TimelineWindow } from "@rookery/domain/timelines/TimelineWindow"
-import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import * as Logs from "@rookery/observe/Logs"
-import { decodePublicTimelineEvent, type PublicTimelineEvent, publicTimelineSubject } from "@rookery/protocol/BusMessages"
+import {
+  decodePublicTimelineEvent,
+  type PublicTimelineEvent,
+  publicTimelineSubject
+} from "@rookery/protocol/BusMessages"
 import { kinds } from "@rookery/protocol/EventBatch"
 import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import { Effect, Latch, Schedule, Stream } from "effect"
-import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
 import type { Runner } from "../Runner.ts"
 import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
+import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
 
 /** Maximum hashtags in memory, with up to 5 kB each. The least recently read are dropped first. */
 const tagsMax = 5_000
@@ -42,7 +46,11 @@ export const make = (options: Omit<PublicTimelineCache.CacheOptions, "page">) =>
   }))
 
 /** Adds the newest posts of the tags to `sources`. Returns false if some must be loaded first. */
-export const addSources = ({ cache, options }: FollowedTags, tags: ReadonlyArray<string>, sources: Array<TimelineWindow>): boolean => {
+export const addSources = (
+  { cache, options }: FollowedTags,
+  tags: ReadonlyArray<string>,
+  sources: Array<TimelineWindow>
+): boolean => {
   let isComplete = true
   for (const tag of tags) {
     const window = PublicTimelineCache.windowOf(cache, options, PublicTimelines.ofTag(tag))
@@ -55,13 +63,23 @@ export const addSources = ({ cache, options }: FollowedTags, tags: ReadonlyArray
 /** Parallel loads for one reader. */
 const loadsMax = 16
 
-export const ensureLoaded = ({ cache, options }: FollowedTags, tags: ReadonlyArray<string>): Effect.Effect<void, unknown> =>
-  Effect.forEach(tags, (tag) => PublicTimelineCache.ensureLoaded(cache, options, PublicTimelines.ofTag(tag)), { concurrency: loadsMax, discard: true })
+export const ensureLoaded = (
+  { cache, options }: FollowedTags,
+  tags: ReadonlyArray<string>
+): Effect.Effect<void, unknown> =>
+  Effect.forEach(tags, (tag) => PublicTimelineCache.ensureLoaded(cache, options, PublicTimelines.ofTag(tag)), {
+    concurrency: loadsMax,
+    discard: true
+  })
 
 /** Whether the message names a hashtag timeline. Most posts have no hashtag, and this is much cheaper than decoding. */
 const namesTag = (data: Buffer): boolean => data.includes(`"${PublicTimelines.ofTag("")}`)
 
-const apply = (runner: Runner, recent: Set<bigint>, { authorNo, kind, postId, topics: timelines }: PublicTimelineEvent): void => {
+const apply = (
+  runner: Runner,
+  recent: Set<bigint>,
+  { authorNo, kind, postId, topics: timelines }: PublicTimelineEvent
+): void => {
   const id = BigInt(postId)
   const { cache } = runner.followedTags
   if (kind === "delete") PublicTimelineCache.remove(cache, timelines, id)
@@ -71,7 +89,9 @@ const apply = (runner: Runner, recent: Set<bigint>, { authorNo, kind, postId, to
   const isRepeat = RecentKeys.isRepeat(recent, id, recentMax)
   if (isRepeat && kind === "update") return
   const tags = timelines.flatMap((timeline) => PublicTimelines.tagOf(timeline) ?? [])
-  for (const shard of runner.shards.values()) ShardWindows.announceToTagReaders(shard, tags, { kind: kinds[kind], id, authorNo })
+  for (const shard of runner.shards.values()) {
+    ShardWindows.announceToTagReaders(shard, tags, { kind: kinds[kind], id, authorNo })
+  }
 }
 
 /** Clears the cache whenever messages may have been lost. */

@@ -1,11 +1,11 @@
 /**
- * Delivers notifications from their outbox rows to the session tables of shards. One round claims all rows that are due, sends one message
- * to each shard, and deletes the rows.
+ * Delivers notifications from their outbox rows to the session tables of shards. One round claims all rows that are
+ * due, sends one message to each shard, and deletes the rows.
  *
  * Code that commits something with notifications calls `wake`. The outbox sweeper delivers what is missed or fails.
  */
-import * as EventBatch from "@rookery/protocol/EventBatch"
 import { notificationsDelivered } from "@rookery/observe/Metrics"
+import * as EventBatch from "@rookery/protocol/EventBatch"
 import { type OutboxRow, OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { Effect } from "effect"
 import type { Runner } from "../Runner.ts"
@@ -39,29 +39,45 @@ const byShard = (rows: ReadonlyArray<OutboxRow>): Map<number, ForShard> => {
     shards.set(task.shard, shard)
     shard.rows.push(id)
     for (const notification of task.ids) {
-      shard.events.push({ kind: EventBatch.kinds.notification, postId: notification, authorNo: 0, people: [task.accountNo] })
+      shard.events.push({
+        kind: EventBatch.kinds.notification,
+        postId: notification,
+        authorNo: 0,
+        people: [task.accountNo]
+      })
     }
   }
   return shards
 }
 
 /** Sends notifications to one shard: directly if the shard is on this runner, otherwise as a message. */
-const sendToShard = (runner: Runner, shard: number, events: ReadonlyArray<EventBatch.LiveEvent>): Effect.Effect<void, unknown> =>
+const sendToShard = (
+  runner: Runner,
+  shard: number,
+  events: ReadonlyArray<EventBatch.LiveEvent>
+): Effect.Effect<void, unknown> =>
   Effect.suspend((): Effect.Effect<void, unknown> => {
     const own = runner.shards.get(shard)
     if (own !== undefined && runner.guard.trusted()) return Effect.try(() => SessionTable.notify(own.sessions, events))
-    return runner.actors.timelineShard(runner.directory.timelineShardId(shard)).Notify({ events: EventBatch.encode(events) }).pipe(
+    return runner.actors.timelineShard(runner.directory.timelineShardId(shard)).Notify({
+      events: EventBatch.encode(events)
+    }).pipe(
       Effect.timeout(runner.settings.messageTimeoutMillis)
     )
   })
 
-/** Delivers the notifications of these rows, and deletes the rows. If a shard does not accept them, their rows stay in the outbox. */
+/**
+ * Delivers the notifications of these rows, and deletes the rows. If a shard does not accept them, their rows stay in
+ * the outbox.
+ */
 export const deliver = (runner: Runner, rows: ReadonlyArray<OutboxRow>): Effect.Effect<void> => {
   const deliverToShard = ([shard, { events, rows: ids }]: readonly [number, ForShard]) =>
     sendToShard(runner, shard, events).pipe(
       Effect.tap(() => Effect.sync(() => void (notificationsDelivered.value += events.length))),
       Effect.andThen(Effect.forEach(ids, runner.finishOutboxRow, { concurrency: "unbounded", discard: true })),
-      Effect.catch((error) => Effect.logDebug("notifications could not be delivered; the outbox will retry them", error))
+      Effect.catch((error) =>
+        Effect.logDebug("notifications could not be delivered; the outbox will retry them", error)
+      )
     )
   return Effect.forEach(byShard(rows), deliverToShard, { concurrency: shardsAtOnce, discard: true })
 }
@@ -88,7 +104,8 @@ export const start = (runner: Runner) =>
     })
     yield* round.pipe(
       Effect.catchCause((cause) =>
-        Effect.andThen(Effect.logWarning("notifications could not be claimed", cause), Effect.sleep(failedPauseMillis))),
+        Effect.andThen(Effect.logWarning("notifications could not be claimed", cause), Effect.sleep(failedPauseMillis))
+      ),
       Effect.forever,
       Effect.forkScoped
     )

@@ -1,14 +1,14 @@
 /**
- * Finds outbox rows that no runner processes, and sends each to the actor that should. It also renews the claims of long fan-outs, with
- * their progress.
+ * Finds outbox rows that no runner processes, and sends each to the actor that should. It also renews the claims of
+ * long fan-outs, with their progress.
  *
- * Rows are processed on the runner that holds their owner's shard. When a runner gains a shard, it releases the claims of the previous
- * runner. Other claims expire.
+ * Rows are processed on the runner that holds their owner's shard. When a runner gains a shard, it releases the claims
+ * of the previous runner. Other claims expire.
  */
 import { Bus } from "@rookery/bus/Bus"
 import { outboxOldestSeconds, outboxRows, outboxSwept } from "@rookery/observe/Metrics"
-import { type OutboxRow, OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { type OutboxRow, OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { Effect, Schedule } from "effect"
 import { ShardId, Sharding } from "effect/cluster"
 import * as Invalidations from "../Invalidations.ts"
@@ -48,7 +48,10 @@ const invalidateAccount = (
     Effect.catch((error) => Effect.logDebug("an outbox row is left for another try", error))
   )
 
-/** Claims rows and sends them to actors in parallel, so that a stuck row does not delay others. It claims only as many rows as it may send. */
+/**
+ * Claims rows and sends them to actors in parallel, so that a stuck row does not delay others. It claims only as many
+ * rows as it may send.
+ */
 const makeSweep = (runner: Runner, bus: Bus["Service"]) => {
   let dispatched = 0
   let isFull = false
@@ -90,7 +93,10 @@ const makeGained = ({ directory: { shardCount } }: Runner, sharding: Sharding.Sh
   }
 }
 
-/** Releases the claims on rows of gained shards. If this runner already processes such a row, the next claim notices it and does nothing. */
+/**
+ * Releases the claims on rows of gained shards. If this runner already processes such a row, the next claim notices it
+ * and does nothing.
+ */
 const makeTakeover = (runner: Runner, sharding: Sharding.Sharding["Service"]) => {
   const gained = makeGained(runner, sharding)
   let pending: ReadonlyArray<number> = []

@@ -1,4 +1,7 @@
-/** Notifies people when a poll ends. One runner at a time looks for such polls; the store remembers who has been notified. */
+/**
+ * Notifies people when a poll ends. One runner at a time looks for such polls; the store remembers who has been
+ * notified.
+ */
 import { PollStore } from "@rookery/store/polls/PollStore"
 import { Effect, Schedule } from "effect"
 import { Sharding } from "effect/cluster"

@@ -1,6 +1,7 @@
 /**
- * Commits likes and votes in batches. A batch is one transaction with the likes of all posts, or the votes in all polls, that arrive together.
- * A batch for each post would be cheap for one popular post, but expensive for thousands of others.
+ * Commits likes and votes in batches. A batch is one transaction with the likes of all posts, or the votes in all
+ * polls, that arrive together. A batch for each post would be cheap for one popular post, but expensive for thousands
+ * of others.
  */
 import { Bus } from "@rookery/bus/Bus"
 import type { PostId } from "@rookery/domain/ids/Ids"
@@ -28,11 +29,16 @@ export interface Committed<R> {
 type Committer = number | undefined
 
 /** `write` commits the changes, and returns one result for each, in order. Each datacenter has its own batches. */
-const makeBatches = <A extends { readonly postId: PostId }, R>(write: (committer: Committer, changes: ReadonlyArray<A>) => Effect.Effect<ReadonlyArray<R>, unknown>) =>
+const makeBatches = <A extends { readonly postId: PostId }, R>(
+  write: (committer: Committer, changes: ReadonlyArray<A>) => Effect.Effect<ReadonlyArray<R>, unknown>
+) =>
   Effect.gen(function*() {
     const posts = yield* PostStore
     const bus = yield* Bus
-    const send = (committer: Committer, changes: ReadonlyArray<A>): Effect.Effect<ReadonlyArray<Committed<R>>, unknown> =>
+    const send = (
+      committer: Committer,
+      changes: ReadonlyArray<A>
+    ): Effect.Effect<ReadonlyArray<Committed<R>>, unknown> =>
       Effect.gen(function*() {
         const results = yield* write(committer, changes)
         const ids = [...new Set(changes.map(({ postId }) => postId))]
@@ -49,8 +55,8 @@ export interface InteractionBatches {
 }
 
 /**
- * This datacenter commits likes, and sends them to the others later. The owner of a poll counts the votes. `onLikes` runs after every commit
- * of likes.
+ * This datacenter commits likes, and sends them to the others later. The owner of a poll counts the votes. `onLikes`
+ * runs after every commit of likes.
  */
 export const make = (replication: Pick<Replication, "ownerOf" | "vote">, onLikes: () => void) =>
   Effect.gen(function*() {
@@ -60,8 +66,11 @@ export const make = (replication: Pick<Replication, "ownerOf" | "vote">, onLikes
       Effect.map(posts.setLikes(changes), () => {
         onLikes()
         return changes.map(() => undefined)
-      }))
-    const votes = yield* makeBatches((owner, all: ReadonlyArray<Vote>) => owner === undefined ? polls.vote(all) : replication.vote(owner, all))
+      })
+    )
+    const votes = yield* makeBatches((owner, all: ReadonlyArray<Vote>) =>
+      owner === undefined ? polls.vote(all) : replication.vote(owner, all)
+    )
     return {
       setLike: (change) => likes.request(undefined, change),
       vote: (vote) => votes.request(replication.ownerOf(vote.postId), vote)

@@ -1,4 +1,7 @@
-/** Implements the `PostOwner` actor, the only writer of its post. Likes and votes that arrive together are one transaction. */
+/**
+ * Implements the `PostOwner` actor, the only writer of its post. Likes and votes that arrive together are one
+ * transaction.
+ */
 import { Bus } from "@rookery/bus/Bus"
 import { type AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
@@ -12,15 +15,17 @@ import { type EditChange, PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Semaphore } from "effect"
 import { Entity } from "effect/cluster"
 import * as Invalidations from "../Invalidations.ts"
-import type { InteractionBatches } from "./InteractionBatches.ts"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
 import * as OutboxSweeper from "../outbox/OutboxSweeper.ts"
 import type { Runner } from "../Runner.ts"
+import type { InteractionBatches } from "./InteractionBatches.ts"
 
 const staleMax = 5
 
 const asAnswer = (error: unknown): NotFound | Refused | Unavailable =>
-  error instanceof NotFound || error instanceof Refused || error instanceof Unavailable ? error : new Unavailable({ reason: String(error) })
+  error instanceof NotFound || error instanceof Refused || error instanceof Unavailable
+    ? error
+    : new Unavailable({ reason: String(error) })
 
 const gone = new NotFound({ what: "post" })
 
@@ -44,8 +49,10 @@ export const PostOwnerLive = (runner: Runner, interactions: InteractionBatches) 
       const bus = yield* Bus
       const turn = Semaphore.makeUnsafe(1)
 
-      const load = Effect.flatMap(posts.byIds([id]), ([post]) =>
-        post === undefined ? Effect.fail(gone) : Effect.succeed(post))
+      const load = Effect.flatMap(
+        posts.byIds([id]),
+        ([post]) => post === undefined ? Effect.fail(gone) : Effect.succeed(post)
+      )
 
       const owned = (by: AccountId) =>
         Effect.flatMap(load, (post) => (post.author === by ? Effect.succeed(post) : Effect.fail(gone)))
@@ -56,12 +63,16 @@ export const PostOwnerLive = (runner: Runner, interactions: InteractionBatches) 
           runner.runFork(
             runner.actors.author(String(author)).Resume({ outboxId }).pipe(
               Effect.timeout(runner.settings.claimMillis),
-              Effect.catch((error) => Effect.logDebug("the change of a post could not be delivered; the outbox will retry it", error))
+              Effect.catch((error) =>
+                Effect.logDebug("the change of a post could not be delivered; the outbox will retry it", error)
+              )
             )
           )
         )
 
-      /** Returns the posts that a change affects. A deletion also lowers the counters of the replied or reposted post. */
+      /**
+       * Returns the posts that a change affects. A deletion also lowers the counters of the replied or reposted post.
+       */
       const changedBy = (kind: "edit" | "delete", post: Post): ReadonlyArray<PostId> =>
         kind === "edit" ? [id] : [id, ...parentsOf(post)]
 
@@ -73,7 +84,8 @@ export const PostOwnerLive = (runner: Runner, interactions: InteractionBatches) 
 
       const isSame = (post: Post, change: EditChange): boolean =>
         post.text === change.text && post.spoiler === change.spoiler && post.sensitive === change.sensitive &&
-        post.language === change.language && (change.media === undefined || Media.isUnchanged(post.media, change.media)) &&
+        post.language === change.language &&
+        (change.media === undefined || Media.isUnchanged(post.media, change.media)) &&
         (change.poll === undefined || Poll.isSame(post.poll, change.poll, Date.now()))
 
       const editOnce = (by: AccountId, change: EditChange, basedOn: number | undefined) =>
@@ -82,8 +94,11 @@ export const PostOwnerLive = (runner: Runner, interactions: InteractionBatches) 
           if (isSame(post, change)) return post
           if (basedOn !== undefined && basedOn !== post.version) return yield* Effect.fail(staleEdit)
           if (post.version > Limits.editsMax) return yield* Effect.fail(tooManyEdits)
-          const written = yield* Effect.catchTag(posts.edit(id, post.version, change), "NoMedia", () =>
-            Effect.fail(new Refused({ reason: Media.unusable })))
+          const written = yield* Effect.catchTag(
+            posts.edit(id, post.version, change),
+            "NoMedia",
+            () => Effect.fail(new Refused({ reason: Media.unusable }))
+          )
           if (written === undefined) return undefined
           NotificationDelivery.wake(runner)
           yield* afterWrite("edit", written)
@@ -94,7 +109,9 @@ export const PostOwnerLive = (runner: Runner, interactions: InteractionBatches) 
         editOnce(by, change, basedOn).pipe(
           Effect.repeat({ while: (post) => post === undefined, times: staleMax }),
           Effect.flatMap((post) =>
-            post === undefined ? Effect.fail(new Unavailable({ reason: "another owner is writing" })) : Effect.succeed(post)
+            post === undefined
+              ? Effect.fail(new Unavailable({ reason: "another owner is writing" }))
+              : Effect.succeed(post)
           )
         )
 
@@ -108,34 +125,54 @@ export const PostOwnerLive = (runner: Runner, interactions: InteractionBatches) 
           return written.post
         })
 
-      /** Answers a repeated deletion like the first one: with the deleted post as it was. `author` limits this to posts of that author. */
+      /**
+       * Answers a repeated deletion like the first one: with the deleted post as it was. `author` limits this to posts
+       * of that author.
+       */
       const orAsBefore = (again = false, author?: AccountId) =>
-        Effect.catchIf((error: unknown) => again && error === gone, () =>
-          Effect.flatMap(posts.deleted(id), (post) =>
-            post === undefined || (author !== undefined && post.author !== author) ? Effect.fail(gone) : Effect.succeed(post)))
+        Effect.catchIf(
+          (error: unknown) => again && error === gone,
+          () =>
+            Effect.flatMap(
+              posts.deleted(id),
+              (post) =>
+                post === undefined || (author !== undefined && post.author !== author)
+                  ? Effect.fail(gone)
+                  : Effect.succeed(post)
+            )
+        )
 
       const remove = ({ again, by }: { readonly by: AccountId; readonly again?: boolean }) =>
         Effect.andThen(owned(by), removeNow()).pipe(orAsBefore(again, by))
 
-      const moderate = ({ again, ...act }: AuditInfo & { readonly again?: boolean }) => removeNow(act).pipe(orAsBefore(again))
+      const moderate = ({ again, ...act }: AuditInfo & { readonly again?: boolean }) =>
+        removeNow(act).pipe(orAsBefore(again))
 
       const setLike = (account: AccountId, liked: boolean) =>
-        Effect.flatMap(interactions.setLike({ postId: id, account, liked }), ({ post }) =>
-          post === undefined ? Effect.fail(gone) : Effect.succeed(post))
+        Effect.flatMap(
+          interactions.setLike({ postId: id, account, liked }),
+          ({ post }) => post === undefined ? Effect.fail(gone) : Effect.succeed(post)
+        )
 
-      const vote = ({ again = false, by, choices }: { readonly by: AccountId; readonly choices: number; readonly again?: boolean }) =>
-        Effect.flatMap(interactions.vote({ postId: id, account: by, choices }), ({ post, result }): Effect.Effect<Post, NotFound | Refused> => {
-          if (post === undefined || result === "NotFound") return Effect.fail(gone)
-          return result === "Counted" || (again && result === "Voted") ? Effect.succeed(post) : Effect.fail(new Refused({ reason: voteRefusals[result] }))
-        })
+      const vote = (
+        { again = false, by, choices }: { readonly by: AccountId; readonly choices: number; readonly again?: boolean }
+      ) =>
+        Effect.flatMap(
+          interactions.vote({ postId: id, account: by, choices }),
+          ({ post, result }): Effect.Effect<Post, NotFound | Refused> => {
+            if (post === undefined || result === "NotFound") return Effect.fail(gone)
+            return result === "Counted" || (again && result === "Voted")
+              ? Effect.succeed(post)
+              : Effect.fail(new Refused({ reason: voteRefusals[result] }))
+          }
+        )
 
       return PostOwner.of({
         Edit: ({ payload: { basedOn, by, ...change } }) =>
           Effect.mapError(turn.withPermits(1)(edit(by, change, basedOn)), asAnswer),
         Delete: ({ payload }) => Effect.mapError(turn.withPermits(1)(remove(payload)), asAnswer),
         Moderate: ({ payload }) => Effect.mapError(turn.withPermits(1)(moderate(payload)), asAnswer),
-        SetLike: ({ payload }) =>
-          Effect.mapError(setLike(payload.by, payload.liked), asAnswer),
+        SetLike: ({ payload }) => Effect.mapError(setLike(payload.by, payload.liked), asAnswer),
         Vote: ({ payload }) => Effect.mapError(vote(payload), asAnswer)
       })
     }),

@@ -1,9 +1,10 @@
 /**
- * Publishes scheduled posts when their time comes. Every runner does this, so a crash delays only the posts that this runner had claimed. Each
- * post is claimed in Postgres by one runner, and has a request key. So it is published once, even if the runner dies before it stores the result.
+ * Publishes scheduled posts when their time comes. Every runner does this, so a crash delays only the posts that this
+ * runner had claimed. Each post is claimed in Postgres by one runner, and has a request key. So it is published once,
+ * even if the runner dies before it stores the result.
  */
-import type { Refused, NotFound } from "@rookery/protocol/Errors"
 import { scheduledPosts } from "@rookery/observe/Metrics"
+import type { NotFound, Refused } from "@rookery/protocol/Errors"
 import { type DuePost, ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect } from "effect"
 import type { Runner } from "../Runner.ts"
@@ -12,34 +13,38 @@ import type { Runner } from "../Runner.ts"
 const inFlightMax = 512
 
 /**
- * Longest and shortest pause between two queries for due posts, in milliseconds. A new post is due in five minutes at the earliest, but a post
- * that another runner had claimed may be due at any time.
+ * Longest and shortest pause between two queries for due posts, in milliseconds. A new post is due in five minutes at
+ * the earliest, but a post that another runner had claimed may be due at any time.
  */
 const pauseMillisMax = 1_000
 const pauseMillisMin = 20
 
 /**
- * How long a claim lasts, in milliseconds. If a runner dies, others publish its posts after this time. If a runner is slow, two try the same post,
- * which does no harm.
+ * How long a claim lasts, in milliseconds. If a runner dies, others publish its posts after this time. If a runner is
+ * slow, two try the same post, which does no harm.
  */
 const claimMillis = 2_000
 /** Pause before a post is tried again, in milliseconds. */
 const retryMillis = 500
 
 const isFinal = (error: unknown): error is NotFound | Refused =>
-  typeof error === "object" && error !== null && "_tag" in error && (error._tag === "NotFound" || error._tag === "Refused")
+  typeof error === "object" && error !== null && "_tag" in error &&
+  (error._tag === "NotFound" || error._tag === "Refused")
 
 const publish = (runner: Runner, store: ScheduledPostStore["Service"], { account, draft, id }: DuePost) =>
   runner.actors.author(String(account)).Publish({ requestKey: `s:${id}`, draft }).pipe(
     Effect.timeout(runner.settings.messageTimeoutMillis),
     Effect.matchEffect({
       onSuccess: () => Effect.as(store.complete(id), "published"),
-      onFailure: (error) => isFinal(error) ? Effect.as(store.refuse(id), "refused") : Effect.as(store.retry(id, retryMillis), "retried")
+      onFailure: (error) =>
+        isFinal(error) ? Effect.as(store.refuse(id), "refused") : Effect.as(store.retry(id, retryMillis), "retried")
     }),
     Effect.map((result) => void scheduledPosts.at(result).value++),
     // The runner is stopping. Another one continues at once.
     Effect.onInterrupt(() => Effect.ignore(store.retry(id, 0))),
-    Effect.catch((error) => Effect.logDebug("storing the result of a scheduled post failed; trying again when its claim expires", error))
+    Effect.catch((error) =>
+      Effect.logDebug("storing the result of a scheduled post failed; trying again when its claim expires", error)
+    )
   )
 
 /** Publishes posts until the scope closes. */
@@ -60,7 +65,9 @@ export const start = (runner: Runner) =>
       return Math.min(pauseMillisMax, Math.max(pauseMillisMin, due ?? pauseMillisMax))
     })
     yield* publishDue.pipe(
-      Effect.catchCause((cause) => Effect.as(Effect.logWarning("looking for scheduled posts failed; trying again", cause), pauseMillisMax)),
+      Effect.catchCause((cause) =>
+        Effect.as(Effect.logWarning("looking for scheduled posts failed; trying again", cause), pauseMillisMax)
+      ),
       Effect.flatMap(Effect.sleep),
       Effect.forever,
       Effect.forkScoped

@@ -6,13 +6,13 @@ import type { ModeRow } from "@rookery/store/author/AuthorStore"
 import type { EdgeRow } from "@rookery/store/relations/FollowStore"
 import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
-import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+import type { Runner } from "../Runner.ts"
+import * as PendingLiveEvents from "../streaming/PendingLiveEvents.ts"
+import * as SessionTable from "../streaming/SessionTable.ts"
 import * as Residency from "../timelines/memory/Residency.ts"
 import * as Resident from "../timelines/memory/ResidentWindow.ts"
-import type { Runner } from "../Runner.ts"
-import * as SessionTable from "../streaming/SessionTable.ts"
 import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
-import * as PendingLiveEvents from "../streaming/PendingLiveEvents.ts"
+import * as PulledAuthors from "../timelines/PulledAuthors.ts"
 
 export interface FollowChange {
   readonly readerNo: number
@@ -24,7 +24,10 @@ export interface FollowChange {
 
 type NewestOf = TimelineStore["Service"]["newestOf"]
 
-/** Adds a followee's posts to a window. If the list was cut off at `limit`, the window's floor rises to the oldest post in it. */
+/**
+ * Adds a followee's posts to a window. If the list was cut off at `limit`, the window's floor rises to the oldest post
+ * in it.
+ */
 const fill = (
   runner: Runner,
   shard: ShardWindows.ShardWindows,
@@ -35,7 +38,9 @@ const fill = (
 ): void => {
   if (resident.followees === undefined || !Resident.accepts(resident, authorNo)) return
   const taken = ids.filter((id) => Resident.deliver(resident, Snowflake.high(id), Snowflake.low(id), authorNo))
-  if (SessionTable.isOnline(shard.sessions, resident.readerNo)) PendingLiveEvents.add(shard.pendingEvents, resident.readerNo, taken, runner.now())
+  if (SessionTable.isOnline(shard.sessions, resident.readerNo)) {
+    PendingLiveEvents.add(shard.pendingEvents, resident.readerNo, taken, runner.now())
+  }
   const oldest = ids.at(-1)
   if (ids.length === limit && oldest !== undefined) {
     Window.raiseFloor(resident.window, Snowflake.high(oldest), Snowflake.low(oldest))
@@ -56,7 +61,8 @@ export const backfill = (
     const resident = shard.byNo.get(readerNo)
     if (resident === undefined) return
     yield* Residency.ready(resident)
-    // The feed cache may have been read before the Author knew of a follower on this runner. Then it may have missed new posts.
+    // The feed cache may have been read before the Author knew of a follower on this runner. Then it may have missed
+    // new posts.
     if (pulled?.feedCache !== undefined) yield* PulledAuthors.refresh(runner.pulled, pulled)
     const author = AccountId.make(followee.id)
     const limit = runner.settings.windowEntriesMax
@@ -70,7 +76,10 @@ const enterMode = (runner: Runner, mode: ModeRow | undefined): PulledAuthors.Pul
   return runner.pulled.byNo.get(mode.authorNo)
 }
 
-/** Returns the window if this change is the next one for it. After a gap, the window is dropped and loads again with the whole follow set. */
+/**
+ * Returns the window if this change is the next one for it. After a gap, the window is dropped and loads again with the
+ * whole follow set.
+ */
 const inOrder = (
   runner: Runner,
   shard: ShardWindows.ShardWindows,
@@ -91,7 +100,10 @@ const inOrder = (
   return resident
 }
 
-/** Loads the reader's window again if it lacks a committed change. That happens when Postgres commits, but its answer is lost. */
+/**
+ * Loads the reader's window again if it lacks a committed change. That happens when Postgres commits, but its answer is
+ * lost.
+ */
 export const reloadIfBehind = (runner: Runner, { followerNo, followerShard, followVersion }: EdgeRow): void => {
   const shard = runner.shards.get(followerShard)
   const resident = shard?.byNo.get(followerNo)
@@ -110,7 +122,9 @@ export interface RelationChange {
   readonly hiddenMillis: number | null
 }
 
-/** Applies the reader's current relation to another account: whether they follow it, and whether its posts are hidden. */
+/**
+ * Applies the reader's current relation to another account: whether they follow it, and whether its posts are hidden.
+ */
 export const applyRelation = (
   runner: Runner,
   shard: ShardWindows.ShardWindows,

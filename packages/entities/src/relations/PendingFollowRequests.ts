@@ -16,8 +16,8 @@ export interface AcceptAllDeps {
 }
 
 /**
- * Accepts requests, newest first, until none is left or the account is locked again. It skips requests that were answered meanwhile, and
- * people who follow too many accounts. Any other error stops it, and the outbox retries later.
+ * Accepts requests, newest first, until none is left or the account is locked again. It skips requests that were
+ * answered meanwhile, and people who follow too many accounts. Any other error stops it, and the outbox retries later.
  */
 export const acceptAll = (
   account: AccountId,

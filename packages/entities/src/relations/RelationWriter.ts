@@ -1,12 +1,17 @@
 /**
- * Commits blocks, mutes, removals of followers and answers to follow requests of one account. Then it updates both accounts' windows and
- * invalidates the fronts' caches.
+ * Commits blocks, mutes, removals of followers and answers to follow requests of one account. Then it updates both
+ * accounts' windows and invalidates the fronts' caches.
  */
 import type { Bus } from "@rookery/bus/Bus"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
 import type { EdgeRow } from "@rookery/store/relations/FollowStore"
-import type { RelationChange, RelationResult, RelationStore, WindowChange } from "@rookery/store/relations/RelationStore"
+import type {
+  RelationChange,
+  RelationResult,
+  RelationStore,
+  WindowChange
+} from "@rookery/store/relations/RelationStore"
 import { Effect } from "effect"
 import * as Invalidations from "../Invalidations.ts"
 import type { Runner } from "../Runner.ts"
@@ -16,8 +21,8 @@ const staleMax = 5
 
 export interface RelationWriter {
   /**
-   * Ends when this account's window shows the change. The other account's window follows at once, or later from the outbox. Returns this
-   * account's new follow version, if the change touched its window.
+   * Ends when this account's window shows the change. The other account's window follows at once, or later from the
+   * outbox. Returns this account's new follow version, if the change touched its window.
    */
   readonly change: (other: AccountId, change: RelationChange) => Effect.Effect<number | undefined, unknown>
 }
@@ -75,7 +80,8 @@ export const make = (runner: Runner, deps: RelationWriterDeps): RelationWriter =
       Effect.repeat({ while: (result: RelationResult) => result._tag === "Stale", times: staleMax })
     )
 
-  // The caller waits only for their own window. If the other account's window cannot be updated now, the outbox does it later.
+  // The caller waits only for their own window. If the other account's window cannot be updated now, the outbox does it
+  // later.
   const updateWindows = (windows: ReadonlyArray<WindowChange>, outboxId: bigint | undefined) => {
     const own = windows.filter((window) => window.reader === reader)
     const others = windows.filter((window) => window.reader !== reader)
@@ -85,7 +91,10 @@ export const make = (runner: Runner, deps: RelationWriterDeps): RelationWriter =
     )
     return Effect.andThen(
       Effect.forEach(own, (window) => updateWindow(runner, window), { discard: true }),
-      Effect.catch(toOthers, (error) => Effect.logDebug("a window could not be updated; the outbox will retry it", error))
+      Effect.catch(
+        toOthers,
+        (error) => Effect.logDebug("a window could not be updated; the outbox will retry it", error)
+      )
     )
   }
 

@@ -1,6 +1,6 @@
 /**
- * Implements the `UserTimeline` actor. It writes the follows, blocks and mutes of one account, one change at a time. Then it updates the
- * followee's Author actor and the windows.
+ * Implements the `UserTimeline` actor. It writes the follows, blocks and mutes of one account, one change at a time.
+ * Then it updates the followee's Author actor and the windows.
  */
 import { Bus } from "@rookery/bus/Bus"
 import { AccountId, type LocalNo } from "@rookery/domain/ids/Ids"
@@ -11,24 +11,33 @@ import { type EdgeRow, type FollowResult, FollowStore } from "@rookery/store/rel
 import { type RelationChange, RelationStore } from "@rookery/store/relations/RelationStore"
 import { Effect, Latch, Semaphore } from "effect"
 import { Entity } from "effect/cluster"
-import * as FollowChanges from "./FollowChanges.ts"
 import * as Invalidations from "../Invalidations.ts"
-import * as RelationWriter from "./RelationWriter.ts"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
 import type { Runner } from "../Runner.ts"
-import * as PendingFollowRequests from "./PendingFollowRequests.ts"
 import { orUnavailable } from "../Unavailability.ts"
+import * as FollowChanges from "./FollowChanges.ts"
+import * as PendingFollowRequests from "./PendingFollowRequests.ts"
+import * as RelationWriter from "./RelationWriter.ts"
 
 const staleMax = 5
 
 /**
- * How long an answer waits until the followee's Author knows the new follower, in milliseconds. From then on, the followee's posts are sent
- * as live events. If the Author takes longer, the backfill adds the next post without a live event.
+ * How long an answer waits until the followee's Author knows the new follower, in milliseconds. From then on, the
+ * followee's posts are sent as live events. If the Author takes longer, the backfill adds the next post without a live
+ * event.
  */
 const applyMillisMax = 250
 
-/** Updates the followee's Author, adds the followee's posts to the follower's window, and deletes the outbox row. Repeats are harmless. */
-const deliverEdge = (runner: Runner, edge: EdgeRow, outboxId: bigint, onApplied = () => {}): Effect.Effect<void, unknown> =>
+/**
+ * Updates the followee's Author, adds the followee's posts to the follower's window, and deletes the outbox row.
+ * Repeats are harmless.
+ */
+const deliverEdge = (
+  runner: Runner,
+  edge: EdgeRow,
+  outboxId: bigint,
+  onApplied = () => {}
+): Effect.Effect<void, unknown> =>
   Effect.gen(function*() {
     const mode = yield* runner.actors.author(String(edge.followee)).ApplyEdge({
       edge: {
@@ -98,8 +107,10 @@ export const UserTimelineLive = (runner: Runner) =>
           runner.graph.lists.drop([edge.followerNo, edge.followeeNo])
           const applied = Latch.makeUnsafe()
           runner.runFork(
-            Effect.catch(deliverEdge(runner, edge, outboxId, () => applied.openUnsafe()), (error) =>
-              Effect.logDebug("a follow could not be delivered; the outbox will retry it", error))
+            Effect.catch(
+              deliverEdge(runner, edge, outboxId, () => applied.openUnsafe()),
+              (error) => Effect.logDebug("a follow could not be delivered; the outbox will retry it", error)
+            )
           )
           return Effect.asVoid(Effect.timeoutOption(applied.await, applyMillisMax))
         })
@@ -115,8 +126,14 @@ export const UserTimelineLive = (runner: Runner) =>
         switch (result._tag) {
           case "Changed":
             NotificationDelivery.wake(runner)
-            return Effect.flatMap(deliverEdgeLater(result.edge, result.outboxId), (applied) =>
-              Effect.andThen(updateOwnWindow(result.edge.followVersion, followee, result.edge.followeeNo, following), applied))
+            return Effect.flatMap(
+              deliverEdgeLater(result.edge, result.outboxId),
+              (applied) =>
+                Effect.andThen(
+                  updateOwnWindow(result.edge.followVersion, followee, result.edge.followeeNo, following),
+                  applied
+                )
+            )
           case "Same":
             return finishUnchanged(result.followVersion, followee, following)
           case "NotFound":
@@ -138,7 +155,8 @@ export const UserTimelineLive = (runner: Runner) =>
           ? Effect.fail(new Refused({ reason: "accounts cannot follow themselves" }))
           : commit(followee, following, flags).pipe(
             Effect.flatMap((result) => finish(result, followee, following)),
-            // Fronts cache whom the reader follows, and whose reposts they have turned off. Runners cache the follows of both.
+            // Fronts cache whom the reader follows, and whose reposts they have turned off. Runners cache the follows
+            // of both.
             Effect.andThen(Invalidations.relationsChanged(bus, [reader, followee]))
           )
 
@@ -180,7 +198,10 @@ export const UserTimelineLive = (runner: Runner) =>
           if (row?.task._tag === "Relation") yield* RelationWriter.deliver(runner, row.task.windows, row.id)
           if (row?.task._tag === "Unlocked") {
             const accept = (follower: AccountId) => inTurn(changeRelation(follower, { _tag: "Answer", accepted: true }))
-            yield* Effect.andThen(PendingFollowRequests.acceptAll(reader, { accounts, relations, accept }), runner.finishOutboxRow(row.id))
+            yield* Effect.andThen(
+              PendingFollowRequests.acceptAll(reader, { accounts, relations, accept }),
+              runner.finishOutboxRow(row.id)
+            )
           }
         })
 

@@ -1,9 +1,9 @@
 /**
- * Posts loaded from Postgres before their fan-out arrived. Online readers still need a live event for them. Plain code, owned by the
- * shard's windows.
+ * Posts loaded from Postgres before their fan-out arrived. Online readers still need a live event for them. Plain code,
+ * owned by the shard's windows.
  */
-import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import * as Window from "@rookery/domain/timelines/TimelineWindow"
 
 interface PendingPosts {
@@ -17,7 +17,10 @@ export type PendingLiveEvents = Map<number, PendingPosts>
 
 export const make = (): PendingLiveEvents => new Map()
 
-/** Fan-out may still arrive for posts younger than this, by the time in their ids. Clocks of other datacenters may be minutes off. Milliseconds. */
+/**
+ * Fan-out may still arrive for posts younger than this, by the time in their ids. Clocks of other datacenters may be
+ * minutes off. Milliseconds.
+ */
 const youngMillis = 900_000
 
 /** If the fan-out does not arrive within this time, it came earlier or will never come. Milliseconds. */
@@ -32,11 +35,15 @@ export const add = (events: PendingLiveEvents, readerNo: number, ids: ReadonlyAr
   const young = ids.slice(0, idsMax).filter((id) => id >= since)
   if (young.length === 0) return
   const before = [...events.get(readerNo)?.ids ?? []].slice(young.length - idsMax)
-  events.set(readerNo, { ids: new Set([...(young.length < idsMax ? before : []), ...young]), until: now + pendingMillis })
+  events.set(readerNo, {
+    ids: new Set([...(young.length < idsMax ? before : []), ...young]),
+    until: now + pendingMillis
+  })
 }
 
 /** Removes a post that fan-out delivers, and returns whether it was pending. */
-export const take = (events: PendingLiveEvents, readerNo: number, id: bigint): boolean => events.get(readerNo)?.ids.delete(id) ?? false
+export const take = (events: PendingLiveEvents, readerNo: number, id: bigint): boolean =>
+  events.get(readerNo)?.ids.delete(id) ?? false
 
 /** Drops expired posts, and all posts of readers who are offline. */
 export const prune = (events: PendingLiveEvents, isOnline: (readerNo: number) => boolean, now: number): void => {

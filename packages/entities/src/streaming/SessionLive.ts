@@ -3,10 +3,10 @@ import { Unavailable } from "@rookery/protocol/Errors"
 import { Session } from "@rookery/protocol/Session"
 import { Effect } from "effect"
 import { Entity } from "effect/cluster"
-import * as Residency from "../timelines/memory/Residency.ts"
 import type { Runner } from "../Runner.ts"
-import * as SessionTable from "./SessionTable.ts"
+import * as Residency from "../timelines/memory/Residency.ts"
 import { orUnavailable } from "../Unavailability.ts"
+import * as SessionTable from "./SessionTable.ts"
 
 const noFeed = new Unavailable({ reason: "the front has no event feed from this shard yet" })
 
@@ -25,13 +25,12 @@ export const SessionLive = (runner: Runner) =>
         Connect: ({ payload }) =>
           Effect.flatMap(withShard, (shard) => {
             if (!SessionTable.connect(shard.sessions, payload.accountNo, payload.front)) return Effect.fail(noFeed)
-            // The window decides which live events a person gets. Wait for its load: if the load finds a post first, its delivery is not
-            // new, and there would be no live event.
+            // The window decides which live events a person gets. Wait for its load: if the load finds a post first,
+            // its delivery is not new, and there would be no live event.
             return orUnavailable(Residency.ready(Residency.touch(runner, shard, payload.accountNo, BigInt(entityId))))
           }),
         Disconnect: ({ payload }) =>
-          Effect.map(withShard, (shard) =>
-            SessionTable.disconnect(shard.sessions, payload.accountNo, payload.front)),
+          Effect.map(withShard, (shard) => SessionTable.disconnect(shard.sessions, payload.accountNo, payload.front)),
         Presence: ({ payload }) =>
           Effect.sync(() => {
             const shard = runner.shards.get(shardNo)

@@ -1,11 +1,11 @@
 /**
- * Lists the connected people of one shard, and the fronts that they are connected to. Each front has one bounded event feed. Owned by the
- * shard's TimelineShard actor.
+ * Lists the connected people of one shard, and the fronts that they are connected to. Each front has one bounded event
+ * feed. Owned by the shard's TimelineShard actor.
  */
-import * as EventBatch from "@rookery/protocol/EventBatch"
 import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
-import { Unavailable } from "@rookery/protocol/Errors"
 import { liveEvents, sessions } from "@rookery/observe/Metrics"
+import { Unavailable } from "@rookery/protocol/Errors"
+import * as EventBatch from "@rookery/protocol/EventBatch"
 import { Cause, Effect, Queue } from "effect"
 
 /** Maximum chunks that wait in one feed. If a front falls further behind, its feed ends and it must subscribe again. */
@@ -34,7 +34,9 @@ const frontsAt = (table: SessionTable, person: number): ReadonlyArray<string> =>
   return fronts === undefined ? [] : typeof fronts === "string" ? [fronts] : fronts
 }
 
-/** Connects a person through a front. Returns false if the front has no open feed, since the person would get no events. */
+/**
+ * Connects a person through a front. Returns false if the front has no open feed, since the person would get no events.
+ */
 export const connect = (table: SessionTable, person: number, front: string): boolean => {
   if (!table.feeds.has(front)) return false
   const fronts = frontsAt(table, person)
@@ -90,7 +92,10 @@ const dropFront = (table: SessionTable, front: string): void => {
   for (const person of [...table.frontsOf.keys()]) disconnect(table, person, front)
 }
 
-/** Sends all queued events. A full feed ends, since its front is too slow. The front reads the missed posts when it subscribes again. */
+/**
+ * Sends all queued events. A full feed ends, since its front is too slow. The front reads the missed posts when it
+ * subscribes again.
+ */
 export const flush = (table: SessionTable): void => {
   for (const [front, feed] of table.feeds) {
     if (feed.pending.length === 0) continue
@@ -107,7 +112,10 @@ export const open = (table: SessionTable, front: string): Effect.Effect<Queue.De
   Effect.gen(function*() {
     const older = table.feeds.get(front)
     if (older !== undefined) {
-      Queue.failCauseUnsafe(older.queue, Cause.fail(new Unavailable({ reason: "another feed of this front was opened" })))
+      Queue.failCauseUnsafe(
+        older.queue,
+        Cause.fail(new Unavailable({ reason: "another feed of this front was opened" }))
+      )
       dropFront(table, front)
     }
     const queue = yield* Queue.dropping<Uint8Array, Unavailable>(feedChunksMax)

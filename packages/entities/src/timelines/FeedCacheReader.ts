@@ -1,7 +1,9 @@
-/** Loads the feed caches of pulled authors from Postgres. They have no snapshots, since one scan of an index is enough. */
+/**
+ * Loads the feed caches of pulled authors from Postgres. They have no snapshots, since one scan of an index is enough.
+ */
 import { AccountId } from "@rookery/domain/ids/Ids"
-import * as Limits from "@rookery/domain/Limits"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
 import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 
@@ -14,7 +16,10 @@ export interface FeedCacheIds {
 /** Reads the ids at or above `since`. Without `since`, it reads as many as a feed cache holds. */
 export type ReadFeedCache = (author: bigint, since: bigint | undefined) => Effect.Effect<FeedCacheIds, unknown>
 
-/** Returns the id below which no post can be committed any more at `now`, since no transaction lasts longer than the overlap. */
+/**
+ * Returns the id below which no post can be committed any more at `now`, since no transaction lasts longer than the
+ * overlap.
+ */
 export const committedBelow = (now: number): bigint => Snowflake.floorAt(now - Limits.overlapMillis)
 
 /** A read returns at most `entriesMax` ids. */

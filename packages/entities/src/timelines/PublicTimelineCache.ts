@@ -1,9 +1,10 @@
 /**
- * Caches the newest posts of public and hashtag timelines (`domain/timelines/PublicTimelines.ts`). Each timeline is cached on the shard that its name
- * hashes to. Each runner has another cache for the hashtags that its readers follow (FollowedTags.ts).
+ * Caches the newest posts of public and hashtag timelines (`domain/timelines/PublicTimelines.ts`). Each timeline is
+ * cached on the shard that its name hashes to. Each runner has another cache for the hashtags that its readers follow
+ * (FollowedTags.ts).
  *
- * A cached timeline is a window with a floor. It is loaded once, however many readers wait. Fan-out adds new posts, and newer posts are read
- * from Postgres when it is old. Pages below its floor come from Postgres.
+ * A cached timeline is a window with a floor. It is loaded once, however many readers wait. Fan-out adds new posts, and
+ * newer posts are read from Postgres when it is old. Pages below its floor come from Postgres.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as TimelinePage from "@rookery/domain/timelines/TimelinePage"
@@ -17,7 +18,10 @@ import { committedBelow } from "./FeedCacheReader.ts"
 export const entriesMax = 400
 export const timelinesMax = 100
 
-/** How often to read the whole timeline again, in milliseconds. This removes posts that were deleted or lost their hashtag. */
+/**
+ * How often to read the whole timeline again, in milliseconds. This removes posts that were deleted or lost their
+ * hashtag.
+ */
 const wholeMillis = 15_000
 
 interface CachedTimeline {
@@ -75,7 +79,8 @@ export const remove = (cache: PublicTimelineCache, timelines: ReadonlyArray<stri
 /** Returns the cached timeline, creates it if needed, and marks it as the most recently read. */
 const touch = (cache: PublicTimelineCache, timeline: string): CachedTimeline => {
   const known = cache.byTimeline.get(timeline)
-  const cached: CachedTimeline = known ?? { window: undefined, arriving: undefined, loading: undefined, readAt: 0, wholeAt: 0 }
+  const cached: CachedTimeline = known ??
+    { window: undefined, arriving: undefined, loading: undefined, readAt: 0, wholeAt: 0 }
   cache.byTimeline.delete(timeline)
   cache.byTimeline.set(timeline, cached)
   if (cache.byTimeline.size > cache.timelinesMax) cache.byTimeline.delete(cache.byTimeline.keys().next().value!)
@@ -98,10 +103,20 @@ const load = (options: CacheOptions, timeline: string, cached: CachedTimeline) =
   })
 
 /** Adds the posts since the last read. If there are more than the cache holds, it reads the whole timeline. */
-const renew = (options: CacheOptions, timeline: string, cached: CachedTimeline, window: Window.TimelineWindow): Effect.Effect<void, unknown> =>
+const renew = (
+  options: CacheOptions,
+  timeline: string,
+  cached: CachedTimeline,
+  window: Window.TimelineWindow
+): Effect.Effect<void, unknown> =>
   Effect.gen(function*() {
     const startedAt = options.now()
-    const ids = yield* options.page(timeline, { maxId: undefined, sinceId: committedBelow(cached.readAt), minId: 0n, limit: entriesMax })
+    const ids = yield* options.page(timeline, {
+      maxId: undefined,
+      sinceId: committedBelow(cached.readAt),
+      minId: 0n,
+      limit: entriesMax
+    })
     if (ids.length === entriesMax) return yield* load(options, timeline, cached)
     for (const id of ids) insert(window, id)
     cached.readAt = startedAt
@@ -120,32 +135,52 @@ const refresh = (options: CacheOptions, timeline: string, cached: CachedTimeline
         Deferred.doneUnsafe(loading, exit)
       })
     const { window } = cached
-    const read = window === undefined || options.now() - cached.wholeAt > wholeMillis ? load(options, timeline, cached) : renew(options, timeline, cached, window)
+    const read = window === undefined || options.now() - cached.wholeAt > wholeMillis
+      ? load(options, timeline, cached)
+      : renew(options, timeline, cached, window)
     options.runFork(Effect.ignore(Effect.onExit(read, finish)))
     return Deferred.await(loading)
   })
 
 /** Returns a page: the part in the cache, and the rest from the database. */
-const complete = (options: CacheOptions, timeline: string, window: Window.TimelineWindow, query: TimelinePage.PageQuery) => {
+const complete = (
+  options: CacheOptions,
+  timeline: string,
+  window: Window.TimelineWindow,
+  query: TimelinePage.PageQuery
+) => {
   const { complete: isWhole, entries, floor } = TimelinePage.read([window], query)
   const ids = entries.map((entry) => entry.id)
   if (isWhole) return Effect.succeed(ids)
   if (query.minId > 0n) return options.page(timeline, query)
   const below = query.maxId === undefined || floor < query.maxId ? floor : query.maxId
-  return Effect.map(options.page(timeline, { ...query, maxId: below, limit: query.limit - ids.length }), (rest) => [...ids, ...rest])
+  return Effect.map(
+    options.page(timeline, { ...query, maxId: below, limit: query.limit - ids.length }),
+    (rest) => [...ids, ...rest]
+  )
 }
 
 /** Returns the newest posts, if they are in memory. If they are old, an update starts in the background. */
-export const windowOf = (cache: PublicTimelineCache, options: CacheOptions, timeline: string): Window.TimelineWindow | undefined => {
+export const windowOf = (
+  cache: PublicTimelineCache,
+  options: CacheOptions,
+  timeline: string
+): Window.TimelineWindow | undefined => {
   const cached = touch(cache, timeline)
   if (cached.window === undefined) return undefined
   feedCacheHits.value++
-  if (cached.loading === undefined && options.now() - cached.readAt > options.maxAgeMillis) options.runFork(Effect.ignore(refresh(options, timeline, cached)))
+  if (cached.loading === undefined && options.now() - cached.readAt > options.maxAgeMillis) {
+    options.runFork(Effect.ignore(refresh(options, timeline, cached)))
+  }
   return cached.window
 }
 
 /** Loads a timeline that is not in memory. */
-export const ensureLoaded = (cache: PublicTimelineCache, options: CacheOptions, timeline: string): Effect.Effect<void, unknown> =>
+export const ensureLoaded = (
+  cache: PublicTimelineCache,
+  options: CacheOptions,
+  timeline: string
+): Effect.Effect<void, unknown> =>
   Effect.suspend(() => {
     const cached = touch(cache, timeline)
     return cached.window === undefined ? refresh(options, timeline, cached) : Effect.void

@@ -1,13 +1,13 @@
 /**
- * The authors whose posts this runner pulls: their fan-out modes, and a feed cache of recent post ids for each. All shards of the runner
- * share them. Readers that wait for the same feed cache share one load.
+ * The authors whose posts this runner pulls: their fan-out modes, and a feed cache of recent post ids for each. All
+ * shards of the runner share them. Readers that wait for the same feed cache share one load.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import { feedCacheHits, feedCacheLoads } from "@rookery/observe/Metrics"
 import type { ModeRow } from "@rookery/store/author/AuthorStore"
 import { Deferred, Effect, type Exit } from "effect"
-import { type ReadFeedCache, type FeedCacheIds, committedBelow } from "./FeedCacheReader.ts"
+import { committedBelow, type FeedCacheIds, type ReadFeedCache } from "./FeedCacheReader.ts"
 
 export interface PulledAuthor {
   readonly authorNo: number
@@ -101,7 +101,9 @@ const load = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effect<void, u
     const startedAt = table.now()
     pulled.arriving = arriving
     const read = yield* table.readFeedCache(pulled.author, undefined)
-    if (pulled.arriving !== arriving) return yield* Effect.fail(new Error("the feed cache was dropped while it was loading"))
+    if (pulled.arriving !== arriving) {
+      return yield* Effect.fail(new Error("the feed cache was dropped while it was loading"))
+    }
     fill(arriving, pulled.authorNo, read)
     pulled.feedCache = arriving
     pulled.arriving = undefined
@@ -109,13 +111,19 @@ const load = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effect<void, u
   })
 
 /** Adds the posts since the last load. If these alone fill the feed cache, loads it anew instead. */
-const renew = (table: PulledAuthors, pulled: PulledAuthor, feedCache: Window.TimelineWindow): Effect.Effect<void, unknown> =>
+const renew = (
+  table: PulledAuthors,
+  pulled: PulledAuthor,
+  feedCache: Window.TimelineWindow
+): Effect.Effect<void, unknown> =>
   Effect.gen(function*() {
     const startedAt = table.now()
     const since = committedBelow(pulled.readAt)
     const read = yield* table.readFeedCache(pulled.author, since)
     if (read.floor > since) return yield* load(table, pulled)
-    if (pulled.feedCache !== feedCache) return yield* Effect.fail(new Error("the feed cache was dropped while it was updated"))
+    if (pulled.feedCache !== feedCache) {
+      return yield* Effect.fail(new Error("the feed cache was dropped while it was updated"))
+    }
     fill(feedCache, pulled.authorNo, { ids: read.ids, floor: 0n })
     pulled.readAt = startedAt
   })

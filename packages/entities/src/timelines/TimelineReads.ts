@@ -1,6 +1,6 @@
 /**
- * Reads pages of home timelines: from memory if everything is there, otherwise after loading. Entries below the highest floor come from the
- * database.
+ * Reads pages of home timelines: from memory if everything is there, otherwise after loading. Entries below the highest
+ * floor come from the database.
  */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as TimelinePage from "@rookery/domain/timelines/TimelinePage"
@@ -9,11 +9,11 @@ import * as PageBatch from "@rookery/protocol/PageBatch"
 import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 import * as FollowedTags from "../hashtags/FollowedTags.ts"
-import * as PulledAuthors from "./PulledAuthors.ts"
+import type { Runner } from "../Runner.ts"
 import * as Residency from "./memory/Residency.ts"
 import * as Resident from "./memory/ResidentWindow.ts"
-import type { Runner } from "../Runner.ts"
 import type { ShardWindows } from "./memory/ShardWindows.ts"
+import * as PulledAuthors from "./PulledAuthors.ts"
 
 type ReadHomePage = TimelineStore["Service"]["homePage"]
 
@@ -37,7 +37,9 @@ const fromMemory = (
     }
     sources.push(pulled.feedCache!)
   }
-  if (resident.tags.length > 0 && !FollowedTags.addSources(runner.followedTags, resident.tags, sources)) return undefined
+  if (resident.tags.length > 0 && !FollowedTags.addSources(runner.followedTags, resident.tags, sources)) {
+    return undefined
+  }
   return TimelinePage.read(sources, request)
 }
 
@@ -48,7 +50,10 @@ const loadFeedCaches = (runner: Runner, resident: Resident.ResidentWindow): Effe
     { concurrency: "unbounded", discard: true }
   ).pipe(Effect.andThen(FollowedTags.ensureLoaded(runner.followedTags, resident.tags)))
 
-/** Reads the rest of a page from the database: the part below the floor, or the whole page if `minId` is below the floor. */
+/**
+ * Reads the rest of a page from the database: the part below the floor, or the whole page if `minId` is below the
+ * floor.
+ */
 const completeFrom = (
   readHomePage: ReadHomePage,
   { tags }: Resident.ResidentWindow,
@@ -105,7 +110,12 @@ const statusOf = (error: unknown): PageBatch.PageStatus =>
     ? PageBatch.statuses.notFound
     : PageBatch.statuses.unavailable
 
-const answerSlowly = (runner: Runner, shard: ShardWindows, readHomePage: ReadHomePage, request: PageBatch.PageRequest) =>
+const answerSlowly = (
+  runner: Runner,
+  shard: ShardWindows,
+  readHomePage: ReadHomePage,
+  request: PageBatch.PageRequest
+) =>
   readSlowly(runner, shard, readHomePage, request).pipe(
     Effect.retry({ while: isAbandoned, times: abandonedMax }),
     Effect.catch((error) =>
@@ -123,7 +133,9 @@ const readAtOnce = (
   isAfterLoad = false
 ): PageBatch.PageAnswer | undefined => {
   const resident = shard.byNo.get(request.readerNo)
-  if (resident === undefined || resident.loading !== undefined || Residency.isOutdated(runner, resident)) return undefined
+  if (resident === undefined || resident.loading !== undefined || Residency.isOutdated(runner, resident)) {
+    return undefined
+  }
   if (!isAfterLoad) windowHits.value++
   resident.lastReadAt = runner.now()
   const page = fromMemory(runner, resident, request)
@@ -155,7 +167,10 @@ export const readBatch = (
 const wrongRunner: PageBatch.PageAnswer = { status: PageBatch.statuses.wrongRunner, entries: [] }
 const notInMemory: PageBatch.PageAnswer = { status: PageBatch.statuses.notInMemory, entries: [] }
 
-/** Answers reads for any shards on this runner, in order, from memory only. A read that has to wait would delay all others. */
+/**
+ * Answers reads for any shards on this runner, in order, from memory only. A read that has to wait would delay all
+ * others.
+ */
 export const readMemory = (
   runner: Runner,
   shards: Uint32Array,
@@ -167,8 +182,15 @@ export const readMemory = (
     return shard === undefined ? wrongRunner : readAtOnce(runner, shard, request, isAfterLoad) ?? notInMemory
   })
 
-/** Loads the readers' windows together. It ignores failures, since the front then asks the reader's own shard, which reports them. */
-export const loadWindows = (runner: Runner, shards: Uint32Array, requests: ReadonlyArray<PageBatch.PageRequest>): Effect.Effect<void> =>
+/**
+ * Loads the readers' windows together. It ignores failures, since the front then asks the reader's own shard, which
+ * reports them.
+ */
+export const loadWindows = (
+  runner: Runner,
+  shards: Uint32Array,
+  requests: ReadonlyArray<PageBatch.PageRequest>
+): Effect.Effect<void> =>
   Effect.suspend(() => {
     const windows = requests.flatMap(({ reader, readerNo }, i) => {
       const shard = runner.shards.get(shards[i]!)

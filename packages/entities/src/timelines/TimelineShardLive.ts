@@ -1,21 +1,21 @@
 /** Implements the `TimelineShard` actor, which gives other processes access to the windows of one shard. */
+import { Unavailable } from "@rookery/protocol/Errors"
 import * as EventBatch from "@rookery/protocol/EventBatch"
 import * as PageBatch from "@rookery/protocol/PageBatch"
-import { Unavailable } from "@rookery/protocol/Errors"
-import { TimelineShard, type PublicTimelineQuery } from "@rookery/protocol/TimelineShard"
+import { type PublicTimelineQuery, TimelineShard } from "@rookery/protocol/TimelineShard"
 import * as WordCodec from "@rookery/protocol/WordCodec"
-import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
+import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Stream } from "effect"
 import { Entity } from "effect/cluster"
-import * as FollowChanges from "../relations/FollowChanges.ts"
 import * as Modes from "../author/Modes.ts"
+import * as FollowChanges from "../relations/FollowChanges.ts"
 import type { Runner } from "../Runner.ts"
 import * as SessionTable from "../streaming/SessionTable.ts"
-import * as ShardWindows from "./memory/ShardWindows.ts"
-import * as TimelineReads from "./TimelineReads.ts"
-import * as PublicTimelineCache from "./PublicTimelineCache.ts"
 import { orUnavailable } from "../Unavailability.ts"
+import * as ShardWindows from "./memory/ShardWindows.ts"
+import * as PublicTimelineCache from "./PublicTimelineCache.ts"
+import * as TimelineReads from "./TimelineReads.ts"
 
 /** Creates the windows of this shard. The runner holds them while the actor lives. */
 const acquire = (runner: Runner, shardNo: number) =>
@@ -41,8 +41,9 @@ const publicTimelinePagesMax = 16
 
 const untrusted = new Unavailable({ reason: "this runner's shard locks are uncertain" })
 
-const onlyIf = (isAllowed: () => boolean) => <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E | Unavailable, R> =>
-  Effect.suspend((): Effect.Effect<A, E | Unavailable, R> => isAllowed() ? effect : Effect.fail(untrusted))
+const onlyIf =
+  (isAllowed: () => boolean) => <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E | Unavailable, R> =>
+    Effect.suspend((): Effect.Effect<A, E | Unavailable, R> => isAllowed() ? effect : Effect.fail(untrusted))
 
 export const TimelineShardLive = (runner: Runner) =>
   TimelineShard.toLayer(
@@ -93,7 +94,10 @@ export const TimelineShardLive = (runner: Runner) =>
         ReadMemory: ({ payload: { load = false, ...payload } }) =>
           whenReadable(Effect.suspend(() => {
             const [shards, requests] = [WordCodec.words(payload.shards), PageBatch.decodeRequests(payload.requests)]
-            const read = Effect.sync(() => ({ runner: runner.token, answers: PageBatch.encodeAnswers(TimelineReads.readMemory(runner, shards, requests, load)) }))
+            const read = Effect.sync(() => ({
+              runner: runner.token,
+              answers: PageBatch.encodeAnswers(TimelineReads.readMemory(runner, shards, requests, load))
+            }))
             return load ? Effect.andThen(TimelineReads.loadWindows(runner, shards, requests), whenReadable(read)) : read
           })),
         ApplyModes: ({ payload }) => orUnavailable(Modes.apply(runner, payload.modes)),
@@ -119,9 +123,12 @@ export const TimelineShardLive = (runner: Runner) =>
           })),
         PublicTimelinePosts: ({ payload }) =>
           whenTrusted(Effect.sync(() => {
-            for (const { postId, topics: timelines } of payload.posts) PublicTimelineCache.publish(shard.publicTimelines, timelines, postId)
+            for (const { postId, topics: timelines } of payload.posts) {
+              PublicTimelineCache.publish(shard.publicTimelines, timelines, postId)
+            }
           })),
-        PublicTimelinePages: ({ payload }) => whenReadable(Effect.forEach(payload.queries, publicTimelinePage, { concurrency: publicTimelinePagesMax })),
+        PublicTimelinePages: ({ payload }) =>
+          whenReadable(Effect.forEach(payload.queries, publicTimelinePage, { concurrency: publicTimelinePagesMax })),
         Events: ({ payload }) => Stream.unwrap(whenTrusted(events(payload.front)))
       })
     }),

@@ -3,8 +3,8 @@ import { AccountId } from "@rookery/domain/ids/Ids"
 import * as FollowerSet from "@rookery/fanout/FollowerSet"
 import type { AuthorRow } from "@rookery/store/author/AuthorStore"
 import { Deferred, Effect, Fiber } from "effect"
-import type { FollowerCache } from "../../src/author/FollowerCache.ts"
 import * as AuthorState from "../../src/author/AuthorState.ts"
+import type { FollowerCache } from "../../src/author/FollowerCache.ts"
 
 const ann = AccountId.make(1n)
 
@@ -22,7 +22,9 @@ describe("AuthorState", () => {
       const state = AuthorState.make(ann, source)
       yield* AuthorState.row(state)
       const go = Deferred.makeUnsafe<void>()
-      const before = yield* Effect.forkChild(state.loading.withPermits(1)(Deferred.await(go)), { startImmediately: true })
+      const before = yield* Effect.forkChild(state.loading.withPermits(1)(Deferred.await(go)), {
+        startImmediately: true
+      })
       const followers = yield* Effect.forkChild(AuthorState.followers(state), { startImmediately: true })
       state.row = undefined
       yield* Deferred.succeed(go, undefined)

@@ -1,17 +1,17 @@
 import { assert, describe, it } from "@effect/vitest"
 import { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import type { Mode } from "@rookery/domain/timelines/FanoutMode"
 import type { Post } from "@rookery/domain/posts/Post"
-import * as FollowerSet from "@rookery/fanout/FollowerSet"
+import type { Mode } from "@rookery/domain/timelines/FanoutMode"
 import type { DeliveryQueues } from "@rookery/fanout/DeliveryQueues"
+import * as FollowerSet from "@rookery/fanout/FollowerSet"
 import * as ShardBitmap from "@rookery/fanout/ShardBitmap"
 import { kinds } from "@rookery/protocol/DeliveryBatch"
 import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import type { OutboxRow } from "@rookery/store/outbox/OutboxStore"
 import { Effect } from "effect"
-import type { FollowerCache } from "../../src/author/FollowerCache.ts"
 import * as AuthorState from "../../src/author/AuthorState.ts"
 import * as FanoutDriver from "../../src/author/FanoutDriver.ts"
+import type { FollowerCache } from "../../src/author/FollowerCache.ts"
 import type { NewPost } from "../../src/Invalidations.ts"
 import type { Runner } from "../../src/Runner.ts"
 
@@ -43,7 +43,8 @@ const makeRunner = (lost: () => number) => {
     now: () => 0,
     readPost: () => Effect.succeed(undefined),
     postsChanged: (ids: ReadonlyArray<bigint>) => Effect.sync(() => void invalidated.push(...ids)),
-    postEvent: (_: string, post: NewPost, parents: ReadonlyArray<bigint> = []) => Effect.sync(() => void invalidated.push(post.id, ...parents)),
+    postEvent: (_: string, post: NewPost, parents: ReadonlyArray<bigint> = []) =>
+      Effect.sync(() => void invalidated.push(post.id, ...parents)),
     authorsPosted: (posts: ReadonlyArray<NewPost>) => Effect.sync(() => void posted.push(...posts)),
     finishOutboxRow: (id: bigint) => Effect.sync(() => void finished.push(id)),
     releaseOutboxRow: (id: bigint, progress: Uint8Array) => Effect.sync(() => void released.push({ id, progress }))
@@ -56,12 +57,19 @@ const followers = { numbers: Uint32Array.of(20, 21, 30, 40), shards: Uint16Array
 
 const sourceOf = (mode: Mode) => ({
   row: () => Effect.succeed({ author: ann, authorNo: 7, epoch: 1, mode }),
-  followers: () => Effect.sync(() => ({ followers: FollowerSet.from(followers.numbers, followers.shards), edgeSequence: 0 })),
+  followers: () =>
+    Effect.sync(() => ({ followers: FollowerSet.from(followers.numbers, followers.shards), edgeSequence: 0 })),
   generation: () => 0
 } as unknown as FollowerCache)
 const source = sourceOf("push")
 
-const removal = { _tag: "Removed", postId: PostId.make(9n), replyTo: null, repostOf: PostId.make(8n), visibility: 0 } as const
+const removal = {
+  _tag: "Removed",
+  postId: PostId.make(9n),
+  replyTo: null,
+  repostOf: PostId.make(8n),
+  visibility: 0
+} as const
 
 const drive = (runner: Runner, progress: Uint8Array, task: OutboxRow["task"] = removal, from = source) =>
   FanoutDriver.drive(runner, AuthorState.make(ann, from), {} as AuthorStore["Service"], { id: 5n, task, progress })
@@ -74,13 +82,19 @@ describe("a fan-out that cannot reach a shard", () => {
       yield* Effect.exit(drive(runner, new Uint8Array(0)))
       assert.deepStrictEqual([released.map(({ id }) => id), finished, runner.driving.size], [[5n], [], 0])
       const { progress } = released[0]!
-      const reached = Array.from({ length: shardCount }, (_, n) => n + 1).filter((shard) => ShardBitmap.has(progress, shard))
+      const reached = Array.from({ length: shardCount }, (_, n) => n + 1).filter((shard) =>
+        ShardBitmap.has(progress, shard)
+      )
       assert.deepStrictEqual(reached, [2, 4])
       lost = 0
       offered.length = 0
       yield* drive(runner, progress)
       assert.deepStrictEqual([offered, finished, released.length], [[ownShard, 3], [5n], 1])
-      assert.deepStrictEqual(invalidated, [9n, 8n, 9n, 8n], "each attempt invalidates the post and its parents, since the runner that committed may have died")
+      assert.deepStrictEqual(
+        invalidated,
+        [9n, 8n, 9n, 8n],
+        "each attempt invalidates the post and its parents, since the runner that committed may have died"
+      )
     }))
 })
 
@@ -101,7 +115,11 @@ describe("an edit or a deletion", () => {
       Effect.gen(function*() {
         const all: ReadonlyArray<Reached> = [own, [kind, 2, [20, 21]], [kind, 3, [30]], [kind, 4, [40]]]
         for (const mode of ["push", "both"] as const) assert.deepStrictEqual(yield* reachedBy(0, mode), all)
-        assert.deepStrictEqual(yield* reachedBy(null, "push"), all, "without a visibility, the post may be for followers")
+        assert.deepStrictEqual(
+          yield* reachedBy(null, "push"),
+          all,
+          "without a visibility, the post may be for followers"
+        )
       }))
 
     it.effect(`(${change}) of a pulled author lists no followers`, () =>
@@ -135,7 +153,14 @@ describe("a post whose row comes from the outbox", () => {
       const task = { _tag: "Fanout", postId: PostId.make(9n), replyTo: null, repostOf: null, visibility: 0 } as const
       const row = { id: 5n, task, progress: new Uint8Array(0) }
       const drive = (post?: Post) =>
-        Effect.exit(FanoutDriver.drive(runner, AuthorState.make(ann, source), {} as AuthorStore["Service"], post === undefined ? row : { ...row, post }))
+        Effect.exit(
+          FanoutDriver.drive(
+            runner,
+            AuthorState.make(ann, source),
+            {} as AuthorStore["Service"],
+            post === undefined ? row : { ...row, post }
+          )
+        )
       yield* drive({ id: task.postId } as Post)
       assert.deepStrictEqual(posted, [])
       yield* drive()
@@ -151,7 +176,9 @@ describe("a new post", () => {
       const { finished, reached, released, runner } = makeRunner(() => lost)
       const row = { id: 5n, task, progress: new Uint8Array(0) }
       const first = inOwnWindow === undefined ? {} : { inOwnWindow: Effect.succeed(inOwnWindow) }
-      yield* Effect.exit(FanoutDriver.drive(runner, AuthorState.make(ann, source), {} as AuthorStore["Service"], { ...row, ...first }))
+      yield* Effect.exit(
+        FanoutDriver.drive(runner, AuthorState.make(ann, source), {} as AuthorStore["Service"], { ...row, ...first })
+      )
       return { reached, finished, released: released.map(({ id }) => id) }
     })
   const ownDelivery: Reached = [kinds.push, ownShard, [7]]
@@ -170,6 +197,10 @@ describe("a new post", () => {
 
   it.effect("stays in the outbox until it is there", () =>
     Effect.gen(function*() {
-      assert.deepStrictEqual(yield* driveWith(false, ownShard), { reached: [ownDelivery], finished: [], released: [5n] })
+      assert.deepStrictEqual(yield* driveWith(false, ownShard), {
+        reached: [ownDelivery],
+        finished: [],
+        released: [5n]
+      })
     }))
 })

@@ -19,10 +19,13 @@ const makeStore = () => {
       return authors.flatMap((author) => {
         const set = sets.get(author)
         const numbers = Uint32Array.from(set?.numbers ?? [])
-        return set === undefined ? [] : [{ author, edgeSequence: set.edgeSequence, numbers, shards: new Uint16Array(numbers.length).fill(1) }]
+        return set === undefined
+          ? []
+          : [{ author, edgeSequence: set.edgeSequence, numbers, shards: new Uint16Array(numbers.length).fill(1) }]
       })
     })
-  const loadMany = (authors: ReadonlyArray<AccountId>) => Effect.succeed(authors.filter((author) => sets.has(author)).map((author) => ({ author })))
+  const loadMany = (authors: ReadonlyArray<AccountId>) =>
+    Effect.succeed(authors.filter((author) => sets.has(author)).map((author) => ({ author })))
   return { queries, sets, service: { followersOf, loadMany } as unknown as AuthorStore["Service"] }
 }
 
@@ -61,7 +64,14 @@ describe("FollowerCache", () => {
         [ann, bob, nobody, ann, bob, nobody].map((author) => Effect.exit(cache.followers(author, 0))),
         { concurrency: "unbounded" }
       )
-      assert.deepStrictEqual(results.map((exit) => exit._tag), ["Success", "Success", "Failure", "Success", "Success", "Failure"])
+      assert.deepStrictEqual(results.map((exit) => exit._tag), [
+        "Success",
+        "Success",
+        "Failure",
+        "Success",
+        "Success",
+        "Failure"
+      ])
       assert.isAtMost(store.queries.length, 4)
       const rows = yield* Effect.all([bob, nobody, ann].map(cache.row), { concurrency: "unbounded" })
       assert.deepStrictEqual(rows.map((row) => row?.author), [bob, undefined, ann])

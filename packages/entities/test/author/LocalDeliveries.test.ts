@@ -5,23 +5,34 @@ import * as EventBatch from "@rookery/protocol/EventBatch"
 import { Effect, Queue } from "effect"
 import { TestClock } from "effect/testing"
 import * as LocalDeliveries from "../../src/author/LocalDeliveries.ts"
-import * as PulledAuthors from "../../src/timelines/PulledAuthors.ts"
-import * as Resident from "../../src/timelines/memory/ResidentWindow.ts"
 import * as SessionTable from "../../src/streaming/SessionTable.ts"
+import * as Resident from "../../src/timelines/memory/ResidentWindow.ts"
 import * as ShardWindows from "../../src/timelines/memory/ShardWindows.ts"
+import * as PulledAuthors from "../../src/timelines/PulledAuthors.ts"
 
 const author = 5
 const header = { kind: kinds.push, lo: 100, hi: 0, authorNo: author, epoch: 1 }
 const lingerMillis = 16
 
-const pulled = PulledAuthors.make({ feedCacheEntriesMax: 8, readFeedCache: () => Effect.die("unused"), now: () => 0, runFork: () => {} })
+const pulled = PulledAuthors.make({
+  feedCacheEntriesMax: 8,
+  readFeedCache: () => Effect.die("unused"),
+  now: () => 0,
+  runFork: () => {}
+})
 
 /** Shard 1 with the readers 10 and 11, and a function that delivers posts to it. */
 const makeLocal = Effect.fnUntraced(function*(trusted = true) {
   const shard = ShardWindows.make(1, pulled)
   const addReader = (no: number) => {
     const resident = Resident.make(no, BigInt(no), 8, 0)
-    Resident.mergeLoaded(resident, { followees: Uint32Array.of(author, no), hidden: new Uint32Array(0), entries: [], floor: 0n, tags: [] })
+    Resident.mergeLoaded(resident, {
+      followees: Uint32Array.of(author, no),
+      hidden: new Uint32Array(0),
+      entries: [],
+      floor: 0n,
+      tags: []
+    })
     shard.byNo.set(no, resident)
     return resident
   }
@@ -36,7 +47,8 @@ const makeLocal = Effect.fnUntraced(function*(trusted = true) {
   return { shard, readers, deliver }
 })
 
-const posts = ({ window }: Resident.ResidentWindow) => Array.from({ length: window.length }, (_, rank) => Window.loAt(window, rank))
+const posts = ({ window }: Resident.ResidentWindow) =>
+  Array.from({ length: window.length }, (_, rank) => Window.loAt(window, rank))
 
 const numbers = Uint32Array.of(10, 11, 12)
 
@@ -82,8 +94,11 @@ describe("LocalDeliveries", () => {
       const { deliver, shard } = yield* makeLocal()
       const feed = yield* SessionTable.open(shard.sessions, "front")
       SessionTable.connect(shard.sessions, 10, "front")
-      const received = Effect.map(Queue.clear(feed), (chunks) =>
-        chunks.map((chunk) => EventBatch.decode(chunk).map(({ people, postId }) => [Number(postId), people])))
+      const received = Effect.map(
+        Queue.clear(feed),
+        (chunks) =>
+          chunks.map((chunk) => EventBatch.decode(chunk).map(({ people, postId }) => [Number(postId), people]))
+      )
       const push = (lo: number) => deliver(1, { ...header, lo }, numbers, 0, 3)
       push(100)
       push(101)

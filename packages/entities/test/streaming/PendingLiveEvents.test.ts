@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import * as PendingLiveEvents from "../../src/streaming/PendingLiveEvents.ts"
 

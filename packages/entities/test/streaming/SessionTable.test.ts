@@ -3,8 +3,12 @@ import * as EventBatch from "@rookery/protocol/EventBatch"
 import { Effect, Queue } from "effect"
 import * as SessionTable from "../../src/streaming/SessionTable.ts"
 
-const notification = (id: bigint, ...people: Array<number>): EventBatch.LiveEvent =>
-  ({ kind: EventBatch.kinds.notification, postId: id, authorNo: 0, people })
+const notification = (id: bigint, ...people: Array<number>): EventBatch.LiveEvent => ({
+  kind: EventBatch.kinds.notification,
+  postId: id,
+  authorNo: 0,
+  people
+})
 
 /** Returns the events that wait in a front's feed. */
 const drain = (feed: Queue.Dequeue<Uint8Array, unknown>) =>

@@ -7,7 +7,10 @@ import * as FeedCacheReader from "../../src/timelines/FeedCacheReader.ts"
 const author = 5n
 const posts = [40n, 30n, 20n, 10n].map((id) => PostId.make(id))
 const database = Layer.mock(TimelineStore, {
-  newestOf: (authors, limit) => Effect.succeed(new Map(authors.map((asked) => [asked.author, posts.filter((id) => id >= asked.since).slice(0, limit)])))
+  newestOf: (authors, limit) =>
+    Effect.succeed(
+      new Map(authors.map((asked) => [asked.author, posts.filter((id) => id >= asked.since).slice(0, limit)]))
+    )
 })
 
 describe("FeedCacheReader", () => {

@@ -14,7 +14,9 @@ const makeOptions = (ids: Array<bigint>, gate?: Deferred.Deferred<void>) => {
     page: (_, query) =>
       Effect.suspend(() => {
         clock.reads++
-        const below = ids.filter((id) => id < (query.maxId ?? 1n << 62n) && id > query.sinceId).toSorted((a, b) => a < b ? 1 : -1)
+        const below = ids.filter((id) => id < (query.maxId ?? 1n << 62n) && id > query.sinceId).toSorted((a, b) =>
+          a < b ? 1 : -1
+        )
         const found = below.slice(0, query.limit).map((id) => PostId.make(id))
         return gate === undefined ? Effect.succeed(found) : Effect.as(Deferred.await(gate), found)
       }),
@@ -43,7 +45,10 @@ describe("a cached public timeline", () => {
       const cache = PublicTimelineCache.make()
       const gate = yield* Deferred.make<void>()
       const { clock, options } = makeOptions([1n], gate)
-      const readers = yield* Effect.forEach([1, 2, 3], () => Effect.forkChild(PublicTimelineCache.read(cache, options, "*", first)))
+      const readers = yield* Effect.forEach(
+        [1, 2, 3],
+        () => Effect.forkChild(PublicTimelineCache.read(cache, options, "*", first))
+      )
       yield* Effect.yieldNow
       yield* Effect.yieldNow
       PublicTimelineCache.publish(cache, ["*"], 5n)
@@ -76,7 +81,9 @@ describe("a cached public timeline", () => {
       clock.now = 2_000
       yield* PublicTimelineCache.read(cache, options, "*", first)
       assert.deepStrictEqual(yield* PublicTimelineCache.read(cache, options, "*", first), [2n, 1n])
-      for (let i = 0; i < PublicTimelineCache.timelinesMax; i++) yield* PublicTimelineCache.read(cache, options, `#${i}`, first)
+      for (let i = 0; i < PublicTimelineCache.timelinesMax; i++) {
+        yield* PublicTimelineCache.read(cache, options, `#${i}`, first)
+      }
       assert.strictEqual(cache.byTimeline.size, PublicTimelineCache.timelinesMax)
       assert.isFalse(cache.byTimeline.has("*"))
     }))

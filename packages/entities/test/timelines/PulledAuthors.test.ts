@@ -1,12 +1,14 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Limits from "@rookery/domain/Limits"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
 import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import { Deferred, Effect, Fiber } from "effect"
 import { TestClock } from "effect/testing"
 import * as PulledAuthors from "../../src/timelines/PulledAuthors.ts"
 
-/** Current time in milliseconds. The ids in these tests are so old that no open transaction can still commit near them. */
+/**
+ * Current time in milliseconds. The ids in these tests are so old that no open transaction can still commit near them.
+ */
 const now = Snowflake.epochMillis + 60_000
 
 type Answer = { readonly ids: ReadonlyArray<bigint>; readonly floor: bigint }

@@ -1,12 +1,13 @@
 /**
- * Tracks active requests, from the arrival of the headers until the client has read the answer. A request takes one of the front's slots
- * only when its body has arrived, so slow clients hold none. Each address and each account has its own limit.
+ * Tracks active requests, from the arrival of the headers until the client has read the answer. A request takes one of
+ * the front's slots only when its body has arrived, so slow clients hold none. Each address and each account has its
+ * own limit.
  */
 import * as Metrics from "@rookery/observe/Metrics"
 import * as Outages from "@rookery/observe/Outages"
 import type { ServerResponse } from "node:http"
-import type { Priority } from "./Admission.ts"
 import type { FrontLimits } from "../Settings.ts"
+import type { Priority } from "./Admission.ts"
 import type { Peer, Peers } from "./Peers.ts"
 
 export interface Entry {
@@ -34,7 +35,9 @@ interface UnreadAnswer {
   readonly until: number
 }
 
-/** Counts nothing for a request that has ended, since nothing would release it. More of its body may still arrive then. */
+/**
+ * Counts nothing for a request that has ended, since nothing would release it. More of its body may still arrive then.
+ */
 export interface ActiveRequests {
   readonly open: (peer: Peer, millisMax: number) => Entry
   /** Counts bytes of the body. Returns false if that exceeds a limit. */
@@ -44,18 +47,25 @@ export interface ActiveRequests {
   /** Counts the request for its account. Returns false if the account has too many active requests. */
   readonly takeAccount: (entry: Entry, account: number) => boolean
   /**
-   * Releases the slot when the handler has finished. The request still counts for its peer and account until the client has read the
-   * answer. `streamed` is the size in bytes of an answer that is sent piece by piece, and undefined if nobody knows it yet; otherwise 0.
+   * Releases the slot when the handler has finished. The request still counts for its peer and account until the client
+   * has read the answer. `streamed` is the size in bytes of an answer that is sent piece by piece, and undefined if
+   * nobody knows it yet; otherwise 0.
    */
   readonly close: (entry: Entry, response: ServerResponse, streamed: number | undefined) => void
   readonly isOpen: (entry: Entry) => boolean
   /** Number of requests that have a slot. */
   readonly slotsUsed: () => number
-  /** Ends requests that take too long: handlers, arriving bodies and unread answers. One timer calls it: a timer for each request costs too much. */
+  /**
+   * Ends requests that take too long: handlers, arriving bodies and unread answers. One timer calls it: a timer for
+   * each request costs too much.
+   */
   readonly sweep: () => void
 }
 
-/** Time that a client has to read an answer, in milliseconds. Large answers get more: their size at the slowest allowed speed. */
+/**
+ * Time that a client has to read an answer, in milliseconds. Large answers get more: their size at the slowest allowed
+ * speed.
+ */
 const unreadMillis = 30_000
 const slowestBytesPerMilli = 16
 
@@ -66,14 +76,17 @@ const millisFor = (bytes: number, streamed: number | undefined): number =>
   streamed === undefined ? openEndedMillis : unreadMillis + (bytes + streamed) / slowestBytesPerMilli
 
 /**
- * Share of the slots in use from which on a class is refused. Requests pile up when Postgres or a runner is slow. They must leave slots for
- * the more important ones, which may not need that server at all.
+ * Share of the slots in use from which on a class is refused. Requests pile up when Postgres or a runner is slow. They
+ * must leave slots for the more important ones, which may not need that server at all.
  */
 const slotShares: Readonly<Record<Priority, number>> = { core: 1, normal: 0.75, extra: 0.25 }
 
 const nothing = (): void => {}
 
-/** Removes references to the request. A growing `Set` leaves its old table, with the entries, to the garbage collector for a while. */
+/**
+ * Removes references to the request. A growing `Set` leaves its old table, with the entries, to the garbage collector
+ * for a while.
+ */
 const forget = (entry: Entry): void => {
   entry.onTimeout = nothing
   entry.interrupt = nothing
@@ -112,7 +125,8 @@ export const make = (limits: FrontLimits, peers: Peers): ActiveRequests => {
   const sweepUnread = (now: number): void => {
     let tooMany = unreadBytes - limits.unreadBytesMax
     for (const { bytes, response, until } of unread) {
-      // The oldest come first. If all unread answers together take too much memory, the oldest that hold some are closed.
+      // The oldest come first. If all unread answers together take too much memory, the oldest that hold some are
+      // closed.
       if (until > now && (tooMany <= 0 || bytes === 0)) continue
       response.destroy()
       tooMany -= bytes
@@ -121,7 +135,16 @@ export const make = (limits: FrontLimits, peers: Peers): ActiveRequests => {
 
   return {
     open: (peer, millisMax) => {
-      const entry: Entry = { peer, millisMax, since: performance.now(), hasSlot: false, bodyBytes: 0, account: 0, onTimeout: nothing, interrupt: nothing }
+      const entry: Entry = {
+        peer,
+        millisMax,
+        since: performance.now(),
+        hasSlot: false,
+        bodyBytes: 0,
+        account: 0,
+        onTimeout: nothing,
+        interrupt: nothing
+      }
       entries.add(entry)
       Metrics.httpActive.value++
       return entry
@@ -132,7 +155,8 @@ export const make = (limits: FrontLimits, peers: Peers): ActiveRequests => {
       entry.bodyBytes += bytes
       peer.bodyBytes += bytes
       bodyBytes += bytes
-      return bodyBytes <= limits.bodiesBytesMax && (!peer.isLimited || peer.bodyBytes <= limits.bodiesPerAddressBytesMax)
+      return bodyBytes <= limits.bodiesBytesMax &&
+        (!peer.isLimited || peer.bodyBytes <= limits.bodiesPerAddressBytesMax)
     },
     takeSlot: (entry, priority) => {
       if (slotsUsed >= limits.requestsInFlightMax * slotShares[priority] || !entries.has(entry)) return false

@@ -1,7 +1,7 @@
 /**
- * Decides which requests an overloaded front refuses, as in WeChat's overload control (Zhou et al., Overload Control for Scaling WeChat
- * Microservices, SoCC 2018). The least important class goes first. Within a class it refuses all requests of some people, so that the
- * others have a service that works.
+ * Decides which requests an overloaded front refuses, as in WeChat's overload control (Zhou et al., Overload Control
+ * for Scaling WeChat Microservices, SoCC 2018). The least important class goes first. Within a class it refuses all
+ * requests of some people, so that the others have a service that works.
  */
 
 /** From the most to the least important. */
@@ -11,8 +11,8 @@ export type Priority = (typeof priorities)[number]
 /** If a wait is shorter than this share of the one before, the front catches up by itself, such as after a pause. */
 const falling = 0.9
 /**
- * Share of its time that an overloaded front works at least. A front that rests is late because other processes use the machine. Refusals would
- * not help then, and would go on for ever.
+ * Share of its time that an overloaded front works at least. A front that rests is late because other processes use the
+ * machine. Refusals would not help then, and would go on for ever.
  */
 export const busyMin = 0.95
 /** Requests since the last change that justify a refusal. With fewer, something else keeps the process busy. */
@@ -24,34 +24,40 @@ const [cutMin, cutMax] = [0.95, 0.5]
 const [growthMin, growthMax] = [1.01, 2]
 /** The share of its time that a front should work while it refuses requests. */
 const busyGoal = 0.98
-/** Share of the people who are served however long requests wait. Without any request, nothing would show that the overload has ended. */
+/**
+ * Share of the people who are served however long requests wait. Without any request, nothing would show that the
+ * overload has ended.
+ */
 const shareMin = 0.02
 
-/** Requests under way at which a late front begins to refuse, and at which it refuses nearly all. The latter are some 150 ms of work. */
+/**
+ * Requests under way at which a late front begins to refuse, and at which it refuses nearly all. The latter are some
+ * 150 ms of work.
+ */
 export const backlog = { from: 48, to: 288 }
 
 /**
- * Returns the highest limit for a late front with so many requests under way. It acts on each request. The measured limit changes only once in
- * a turn of the event loop, and a sudden surge makes turns very long.
+ * Returns the highest limit for a late front with so many requests under way. It acts on each request. The measured
+ * limit changes only once in a turn of the event loop, and a sudden surge makes turns very long.
  */
 export const limitAtBacklog = (underWay: number): number =>
   clamp(priorities.length * (backlog.to - underWay) / (backlog.to - backlog.from), shareMin, priorities.length)
 
 export interface Admission {
   /**
-   * Sum of the shares of people who are served in each class: 3 means everybody, 1.4 means core requests of all people and normal requests of
-   * 40 % of them.
+   * Sum of the shares of people who are served in each class: 3 means everybody, 1.4 means core requests of all people
+   * and normal requests of 40 % of them.
    */
   readonly limit: () => number
   /**
-   * Counts a request, and returns whether it is admitted. `person` is a number from 0 to 1 that belongs to the sender (`personNumber`).
-   * `limitMax` lowers the limit for this request.
+   * Counts a request, and returns whether it is admitted. `person` is a number from 0 to 1 that belongs to the sender
+   * (`personNumber`). `limitMax` lowers the limit for this request.
    */
   readonly admits: (priority: Priority, person: number, limitMax?: number) => boolean
   /**
-   * Adapts the limit. `waitMillis` is the time that requests waited before they started, and `busyShare` the share of time in which the process
-   * worked, both since the last call. Returns whether the front is overloaded: it never rests, and waits are long and do not become shorter. Only refuses requests
-   * if `mayRefuse`.
+   * Adapts the limit. `waitMillis` is the time that requests waited before they started, and `busyShare` the share of
+   * time in which the process worked, both since the last call. Returns whether the front is overloaded: it never
+   * rests, and waits are long and do not become shorter. Only refuses requests if `mayRefuse`.
    */
   readonly observe: (waitMillis: number, busyShare: number, mayRefuse: boolean) => boolean
 }
@@ -91,7 +97,8 @@ export const make = (waitMillisMax: number): Admission => {
     busySum = 0
   }
   const admitTimes = (factor: number): void => {
-    // Do not use `admitted` here: if few people send most requests, the limit must go on falling until it reaches one of them.
+    // Do not use `admitted` here: if few people send most requests, the limit must go on falling until it reaches one
+    // of them.
     const expected = admittedAt(counts, limit)
     // The smallest growth is one more request. Otherwise a front with few requests would never return to normal.
     if (factor > 1) limit = limitFor(counts, Math.max(expected + 1, expected * factor))
@@ -119,12 +126,15 @@ export const make = (waitMillisMax: number): Admission => {
     },
     observe: (waitMillis, busyShare, mayRefuse) => {
       const isLate = waitMillis > waitMillisMax
-      const isOverloaded = isLate && busyShare >= busyMin && lastWait > waitMillisMax && waitMillis >= lastWait * falling
+      const isOverloaded = isLate && busyShare >= busyMin && lastWait > waitMillisMax &&
+        waitMillis >= lastWait * falling
       lastWait = waitMillis
       if (!isLate || busyShare < busyMin) grow(busyShare)
       else startCalm()
       // The longer the wait, the more it refuses: 5 % at the bound, half at three times the bound.
-      if (isOverloaded && mayRefuse && admitted >= requestsMin) admitTimes(clamp(2 * waitMillisMax / (waitMillis + waitMillisMax), cutMax, cutMin))
+      if (isOverloaded && mayRefuse && admitted >= requestsMin) {
+        admitTimes(clamp(2 * waitMillisMax / (waitMillis + waitMillisMax), cutMax, cutMin))
+      }
       return isOverloaded
     }
   }

@@ -1,6 +1,6 @@
 /**
- * Gives each client its own queue for reads. Rate limits only count requests, but one read can cost a thousand times as much as another. So a
- * client runs few reads at a time, and must pause after a large answer (decision 112).
+ * Gives each client its own queue for reads. Rate limits only count requests, but one read can cost a thousand times as
+ * much as another. So a client runs few reads at a time, and must pause after a large answer (decision 112).
  */
 import * as Metrics from "@rookery/observe/Metrics"
 import { Effect, Exit } from "effect"
@@ -17,7 +17,9 @@ export const pauseMillisMax = 3_000
 /** Number of reads that wait in all queues of this process. */
 export const waiting = (): number => Metrics.httpQueued.value
 
-/** Runs `read` when it is its turn in the queue of `client`. The caller bounds how many reads wait, and for how long. */
+/**
+ * Runs `read` when it is its turn in the queue of `client`. The caller bounds how many reads wait, and for how long.
+ */
 export type ClientQueues<A> = <E>(client: number | string, read: Effect.Effect<A, E>) => Effect.Effect<A, E>
 
 interface Read {
@@ -68,7 +70,10 @@ export const make = <A>(bytesOf: (answer: A) => number): ClientQueues<A> => {
     }
     if (bytes > largeBytes) {
       const now = performance.now()
-      queue.pausedUntil = Math.min(now + pauseMillisMax, Math.max(queue.pausedUntil, now) + (bytes - largeBytes) / bytesPerMilli)
+      queue.pausedUntil = Math.min(
+        now + pauseMillisMax,
+        Math.max(queue.pausedUntil, now) + (bytes - largeBytes) / bytesPerMilli
+      )
       queue.atOnce = 1
     }
     if (bytes > largeBytes || queue.waiting.length > 0) schedule(client, queue)
@@ -85,14 +90,20 @@ export const make = <A>(bytesOf: (answer: A) => number): ClientQueues<A> => {
   return (client, work) =>
     Effect.uninterruptibleMask((restore) => {
       const queue = queueOf(client)
-      const read: Read = { hasTurn: queue.running < queue.atOnce && queue.waiting.length === 0 && !queue.isScheduled, start: nothing }
+      const read: Read = {
+        hasTurn: queue.running < queue.atOnce && queue.waiting.length === 0 && !queue.isScheduled,
+        start: nothing
+      }
       if (read.hasTurn) queue.running++
       else {
         queue.waiting.push(read)
         Metrics.httpQueued.value++
       }
       const inTurn = read.hasTurn ? work : Effect.andThen(turnOf(read), work)
-      return Effect.onExit(restore(inTurn), (exit) => Effect.sync(() => end(client, queue, read, Exit.isSuccess(exit) ? bytesOf(exit.value) : 0)))
+      return Effect.onExit(
+        restore(inTurn),
+        (exit) => Effect.sync(() => end(client, queue, read, Exit.isSuccess(exit) ? bytesOf(exit.value) : 0))
+      )
     })
 }
 

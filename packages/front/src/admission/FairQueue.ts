@@ -1,6 +1,7 @@
 /**
- * Runs a few tasks at a time. Waiting tasks take turns by key (an account or a network), so a client with many tasks delays only itself.
- * For tasks that occupy a thread or a connection for long: password hashes, pictures, pages and searches.
+ * Runs a few tasks at a time. Waiting tasks take turns by key (an account or a network), so a client with many tasks
+ * delays only itself. For tasks that occupy a thread or a connection for long: password hashes, pictures, pages and
+ * searches.
  */
 import { Effect } from "effect"
 import { type ApiError, unavailable } from "../http/Errors.ts"
@@ -15,10 +16,15 @@ export interface Bounds {
 }
 
 /**
- * Runs `work` when it is the turn of `key`. Fails with 503 if too many tasks wait. Skips the work if the caller was interrupted while
- * waiting, or if `isGone` returns true at its turn. Running work is not interrupted, since its thread cannot be stopped.
+ * Runs `work` when it is the turn of `key`. Fails with 503 if too many tasks wait. Skips the work if the caller was
+ * interrupted while waiting, or if `isGone` returns true at its turn. Running work is not interrupted, since its thread
+ * cannot be stopped.
  */
-export type FairQueue = <A, E>(key: string, work: Effect.Effect<A, E>, isGone?: () => boolean) => Effect.Effect<A, E | ApiError>
+export type FairQueue = <A, E>(
+  key: string,
+  work: Effect.Effect<A, E>,
+  isGone?: () => boolean
+) => Effect.Effect<A, E | ApiError>
 
 interface Place {
   hasTurn: boolean
@@ -32,7 +38,8 @@ export const make = ({ atOnce, atOncePerKey = atOnce, waitingMax, waitingPerKey 
   const running: Array<string> = []
   let waiting = 0
 
-  const mayRun = (key: string): boolean => running.length < atOnce && running.filter((other) => other === key).length < atOncePerKey
+  const mayRun = (key: string): boolean =>
+    running.length < atOnce && running.filter((other) => other === key).length < atOncePerKey
   const begin = (key: string, place: Place): void => {
     running.push(key)
     place.hasTurn = true

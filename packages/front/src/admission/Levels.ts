@@ -1,4 +1,7 @@
-/** Levels of overload: how much a front gives up to keep answering what matters most. Each level includes the ones before it. */
+/**
+ * Levels of overload: how much a front gives up to keep answering what matters most. Each level includes the ones
+ * before it.
+ */
 
 export const levels = ["normal", "saving", "reduced", "core"] as const
 export type Level = (typeof levels)[number]
@@ -7,7 +10,8 @@ export type Level = (typeof levels)[number]
 export const meanings: Readonly<Record<Level, string>> = {
   normal: "Everything works",
   saving: "Search, trends and the directory may be older than usual, and nobody is shown as online",
-  reduced: "Search, trends, suggestions and the directory fail for some people or for all. Profiles, threads and notifications may fail for some",
+  reduced:
+    "Search, trends, suggestions and the directory fail for some people or for all. Profiles, threads and notifications may fail for some",
   core: "Log-in, posting texts, the home timeline and streams work, for most people or for all. Everything else fails"
 }
 

@@ -1,6 +1,6 @@
 /**
- * Measures how long requests wait before they start, and protects the front when that takes too long: first by simpler answers, then by
- * refusing the least important requests. An operator can set a level too.
+ * Measures how long requests wait before they start, and protects the front when that takes too long: first by simpler
+ * answers, then by refusing the least important requests. An operator can set a level too.
  */
 import * as ClusterHealth from "@rookery/observe/ClusterHealth"
 import * as Logs from "@rookery/observe/Logs"
@@ -19,25 +19,32 @@ export interface Overload {
   /** Whether routes must save work, with an older or a simpler answer. */
   readonly isSaving: () => boolean
   /**
-   * Notes that a request came while `underWay` others run. Returns whether `admits` must decide about it. On a quiet front that is all a request
-   * pays for.
+   * Notes that a request came while `underWay` others run. Returns whether `admits` must decide about it. On a quiet
+   * front that is all a request pays for.
    */
   readonly mustDecide: (underWay: number) => boolean
-  /** Returns whether a request is admitted. `sender` identifies the person: their token, or their address without one. */
+  /**
+   * Returns whether a request is admitted. `sender` identifies the person: their token, or their address without one.
+   */
   readonly admits: (priority: Admission.Priority, sender: string) => boolean
 }
 
 /**
- * Time between two measurements in milliseconds. A timer that is late was delayed by the same work as the requests that arrived meanwhile.
- * Requests that wait for their batch (RequestBatcher.ts) do not delay it.
+ * Time between two measurements in milliseconds. A timer that is late was delayed by the same work as the requests that
+ * arrived meanwhile. Requests that wait for their batch (RequestBatcher.ts) do not delay it.
  */
 const measureMillis = 20
 /** How long a level lasts after the load has fallen, in milliseconds, so that it does not change all the time. */
 const holdMillis = 3_000
-/** A front is also overloaded after this many long waits without a rest. Even in a surge, short waits come between them. */
+/**
+ * A front is also overloaded after this many long waits without a rest. Even in a surge, short waits come between them.
+ */
 const longWaitsMax = 4
 
-/** Makes the decisions without timers. `observe` gets the same numbers as `Admission.observe`, and the time in milliseconds. */
+/**
+ * Makes the decisions without timers. `observe` gets the same numbers as `Admission.observe`, and the time in
+ * milliseconds.
+ */
 export const makeState = (waitMillisMax: number, onChange: (level: Levels.Level) => void = () => {}) => {
   const admission = Admission.make(waitMillisMax)
   let byHand: Levels.Level = "normal"
@@ -49,10 +56,16 @@ export const makeState = (waitMillisMax: number, onChange: (level: Levels.Level)
   let level: Levels.Level = "normal"
   /** Requests since the last short wait. */
   let requests = 0
-  /** Long waits since the process last rested. Without any, requests pile up because of another server, and refusals would not help. */
+  /**
+   * Long waits since the process last rested. Without any, requests pile up because of another server, and refusals
+   * would not help.
+   */
   let longWaits = 0
   let underWay = 0
-  /** Requests that were under way while the front rested, before it became overloaded. They wait for other servers, so they are no backlog. */
+  /**
+   * Requests that were under way while the front rested, before it became overloaded. They wait for other servers, so
+   * they are no backlog.
+   */
   let waitingElsewhere = 0
   /** The lowest limit that the backlog has caused since the last measurement. */
   let lowestLimit = Levels.limitOf.normal
@@ -123,12 +136,17 @@ export const makeLog = () => {
     if (level === logged || isShortPeak) return undefined
     const hasRisen = Levels.rankOf(level) > Levels.rankOf(logged)
     logged = level
-    const line = hasRisen ? Effect.logWarning(level === "saving" ? Logs.names.savingWork : Logs.names.overloaded) : Effect.logInfo(Logs.names.overloadFalls)
+    const line = hasRisen
+      ? Effect.logWarning(level === "saving" ? Logs.names.savingWork : Logs.names.overloaded)
+      : Effect.logInfo(Logs.names.overloadFalls)
     return Effect.annotateLogs(line, { level, means: Levels.meanings[level], byHand: isByHand })
   }
 }
 
-/** Measures until the scope closes. `waitMillisMax` is the longest acceptable wait of a request before it starts; `Infinity` never refuses any. */
+/**
+ * Measures until the scope closes. `waitMillisMax` is the longest acceptable wait of a request before it starts;
+ * `Infinity` never refuses any.
+ */
 export const make = (waitMillisMax: number, levelsByHand: LevelsByHand): Effect.Effect<Overload, never, Scope.Scope> =>
   Effect.gen(function*() {
     const run = Effect.runForkWith(yield* Effect.context<never>())

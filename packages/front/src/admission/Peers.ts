@@ -1,12 +1,12 @@
 /**
- * Counts the connections, requests and waiting bytes of each client address. All have limits, so that one address cannot use up what
- * everybody needs.
+ * Counts the connections, requests and waiting bytes of each client address. All have limits, so that one address
+ * cannot use up what everybody needs.
  */
 import * as RateWindows from "@rookery/domain/structures/RateWindows"
 import type { IncomingMessage } from "node:http"
 import type { Socket } from "node:net"
-import type { FrontLimits } from "../Settings.ts"
 import { type Client, type ClientAddress, networkOf, unmapIpv4 } from "../http/ClientAddress.ts"
+import type { FrontLimits } from "../Settings.ts"
 
 export interface Peer extends Client {
   connections: number
@@ -23,7 +23,10 @@ export interface Peers {
   readonly connect: (socket: Socket) => boolean
   /** Whether `connect` would refuse a connection from this address. Counts only refusals. */
   readonly refuses: (address: string) => boolean
-  /** Returns the sender and counts one more active request for it; call `end` afterwards. Behind a trusted proxy the sender is the client. */
+  /**
+   * Returns the sender and counts one more active request for it; call `end` afterwards. Behind a trusted proxy the
+   * sender is the client.
+   */
   readonly begin: (request: IncomingMessage) => Peer
   readonly end: (peer: Peer) => void
   /** Returns the sender without counting the request. */
@@ -48,12 +51,15 @@ export interface PeersOptions {
 const addressesMax = 50_000
 
 /**
- * An address is banned for `banMillis` when `refusalsMax` of its connections are refused within a second. Otherwise a flood takes its whole
- * allowance in a burst at the start of each window, and others wait behind it.
+ * An address is banned for `banMillis` when `refusalsMax` of its connections are refused within a second. Otherwise a
+ * flood takes its whole allowance in a burst at the start of each window, and others wait behind it.
  */
 export const flood = { refusalsMax: 1_000, banMillis: 30_000 }
 
-/** Property of a socket that holds its peer, which is faster than a look-up for each request. Sockets of proxies do not have it. */
+/**
+ * Property of a socket that holds its peer, which is faster than a look-up for each request. Sockets of proxies do not
+ * have it.
+ */
 const peerKey = Symbol("peer")
 
 export const make = ({ addressOf, isExempt, isProxy, limits }: PeersOptions): Peers => {
@@ -65,7 +71,8 @@ export const make = ({ addressOf, isExempt, isProxy, limits }: PeersOptions): Pe
   /** Returns the peer of an address. A new one is stored only when it has a connection or a request. */
   const peerAt = (full: string): Peer => {
     const address = networkOf(full)
-    return peers.get(address) ?? { address, isLimited: !isExempt(full), connections: 0, requests: 0, bodyBytes: 0, unreadBytes: 0 }
+    return peers.get(address) ??
+      { address, isLimited: !isExempt(full), connections: 0, requests: 0, bodyBytes: 0, unreadBytes: 0 }
   }
   const remember = (peer: Peer): void => {
     if (peer.connections === 0 && peer.requests === 0) peers.set(peer.address, peer)
@@ -76,7 +83,9 @@ export const make = ({ addressOf, isExempt, isProxy, limits }: PeersOptions): Pe
   const mayConnect = ({ address, connections, isLimited }: Peer): boolean => {
     if (!isLimited) return true
     if (banned.peek(address) !== undefined) return false
-    if (connections < limits.connectionsPerAddressMax && opened.at(address).used < limits.newConnectionsPerAddressMax) return true
+    if (connections < limits.connectionsPerAddressMax && opened.at(address).used < limits.newConnectionsPerAddressMax) {
+      return true
+    }
     if (++refused.at(address).used >= flood.refusalsMax) banned.at(address)
     return false
   }
@@ -114,7 +123,8 @@ export const make = ({ addressOf, isExempt, isProxy, limits }: PeersOptions): Pe
     },
     isDirect: ({ socket }) => peerKey in socket,
     isOverLimit: (peer) =>
-      peer.isLimited && (peer.requests > limits.requestsPerAddressMax || peer.unreadBytes > limits.unreadPerAddressBytesMax),
+      peer.isLimited &&
+      (peer.requests > limits.requestsPerAddressMax || peer.unreadBytes > limits.unreadPerAddressBytesMax),
     size: () => peers.size
   }
 }

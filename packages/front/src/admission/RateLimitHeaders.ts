@@ -13,7 +13,9 @@ const textOf = (seconds: number): string => {
   return text
 }
 
-/** Returns names and values in turn. `resetAt` is in milliseconds since 1970; the header has it rounded up to seconds. */
+/**
+ * Returns names and values in turn. `resetAt` is in milliseconds since 1970; the header has it rounded up to seconds.
+ */
 export const rateLimitHeaders = (limit: number, remaining: number, resetAt: number): ReadonlyArray<string> => [
   "x-ratelimit-limit",
   String(limit),

@@ -1,7 +1,8 @@
 /**
- * Starts requests in batches while the front is busy. Requests that run together share messages, system calls and processor caches, so each
- * of them costs less. A request waits until enough time has passed since the last batch. On a quiet front it starts at once. Network cards
- * delay interrupts for the same reason (Mogul and Ramakrishnan, Eliminating Receive Livelock, 1997).
+ * Starts requests in batches while the front is busy. Requests that run together share messages, system calls and
+ * processor caches, so each of them costs less. A request waits until enough time has passed since the last batch. On a
+ * quiet front it starts at once. Network cards delay interrupts for the same reason (Mogul and Ramakrishnan,
+ * Eliminating Receive Livelock, 1997).
  */
 import * as Metrics from "@rookery/observe/Metrics"
 
@@ -19,7 +20,10 @@ export const intervalMillis = (active: number): number => {
 /** Starts each function that it gets, in order. `begin` must not throw. */
 export type RequestBatcher = (begin: () => void) => void
 
-/** Starts batches at least `interval()` ms apart. Calls `interval` when the first request of a batch arrives; 0 starts it at once. */
+/**
+ * Starts batches at least `interval()` ms apart. Calls `interval` when the first request of a batch arrives; 0 starts
+ * it at once.
+ */
 export const make = (interval: () => number): RequestBatcher => {
   let waiting: Array<() => void> = []
   let startedAt = Number.NEGATIVE_INFINITY

@@ -1,22 +1,29 @@
 /**
- * Rate limits: first for each address, then for each token and account. A client over a limit is refused before its body is read and
- * before any query.
+ * Rate limits: first for each address, then for each token and account. A client over a limit is refused before its
+ * body is read and before any query.
  */
-import { accountClasses, addressClasses, type Allowance, type LimitName, type RequestLimits, type RouteClass } from "@rookery/domain/admission/RequestLimits"
+import {
+  accountClasses,
+  addressClasses,
+  type Allowance,
+  type LimitName,
+  type RequestLimits,
+  type RouteClass
+} from "@rookery/domain/admission/RequestLimits"
 import * as Metrics from "@rookery/observe/Metrics"
 import type { Limiter, RateLimits, Usage } from "@rookery/store/admission/RateLimits"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
-import type { AuthorizeStream } from "../features/streaming/StreamRequest.ts"
 import type { Identity } from "../features/auth/Identity.ts"
 import type { Tokens } from "../features/auth/Tokens.ts"
+import type { AuthorizeStream } from "../features/streaming/StreamRequest.ts"
 import { authorize, tokenOf } from "../http/Authorize.ts"
 import { type Client, mayBeUntrustedProxy } from "../http/ClientAddress.ts"
 import { type ApiError, tooMany } from "../http/Errors.ts"
 import { empty, type Fields } from "../http/input/Fields.ts"
-import { rateLimitHeaders } from "./RateLimitHeaders.ts"
 import type { Access } from "../http/Route.ts"
+import { rateLimitHeaders } from "./RateLimitHeaders.ts"
 
 /** A request and what the limits know about it. */
 export interface CountedRequest {
@@ -31,9 +38,15 @@ export interface CountedRequest {
 export interface Throttle {
   /** Returns an error if this process already knows that the sender is over a limit. Counts nothing. */
   readonly refusalOf: (client: Client, rateClass: RouteClass, request: IncomingMessage) => ApiError | undefined
-  /** Counts a request for its address as soon as it is called, before the body is parsed. `hasToken`: in the headers or the query. Fails with 429. */
+  /**
+   * Counts a request for its address as soon as it is called, before the body is parsed. `hasToken`: in the headers or
+   * the query. Fails with 429.
+   */
   readonly enter: (counted: CountedRequest, hasToken: boolean) => Effect.Effect<void, ApiError>
-  /** Finds out who calls, with `authorize`, and counts the request for that account. Fails as `authorize` does, and with 429. */
+  /**
+   * Finds out who calls, with `authorize`, and counts the request for that account. Fails as `authorize` does, and with
+   * 429.
+   */
   readonly identify: (
     counted: CountedRequest,
     access: Access,
@@ -58,7 +71,12 @@ interface ClassRules {
 
 type Rules = Readonly<Record<LimitName, Rule | undefined>>
 
-export const makeCounted = (client: Client, rateClass: RouteClass): CountedRequest => ({ client, rateClass, isAnonymous: false, usage: undefined })
+export const makeCounted = (client: Client, rateClass: RouteClass): CountedRequest => ({
+  client,
+  rateClass,
+  isAnonymous: false,
+  usage: undefined
+})
 
 /** Removes our rate limit headers from an answer that another datacenter gave: it has its own. */
 export const forgetUsage = (counted: CountedRequest): void => {
@@ -92,9 +110,14 @@ const refuse = (rateClass: RouteClass, rule: Rule, { limit, resetAt }: Usage): A
   return tooMany(limit, resetAt)
 }
 
-/** Runs `next` after `first`, without Effect's overhead if `first` is already done. It runs several times for each request. */
-const andThen = <E, E2>(first: Effect.Effect<void, E>, next: () => Effect.Effect<void, E2>): Effect.Effect<void, E | E2> =>
-  first === Effect.void ? next() : Effect.flatMap(first, next)
+/**
+ * Runs `next` after `first`, without Effect's overhead if `first` is already done. It runs several times for each
+ * request.
+ */
+const andThen = <E, E2>(
+  first: Effect.Effect<void, E>,
+  next: () => Effect.Effect<void, E2>
+): Effect.Effect<void, E | E2> => first === Effect.void ? next() : Effect.flatMap(first, next)
 
 /** Counts one request as soon as it is called. Fails if the key is over the limit. */
 const count = (counted: CountedRequest, rule: Rule | undefined, key: string): Effect.Effect<void, ApiError> => {
@@ -125,11 +148,17 @@ export const make = (
   const classes = classRulesOf(rules)
   let wasReported = false
 
-  const refusalOfAddress = (client: Client, rateClass: RouteClass, request: IncomingMessage, now: number): ApiError | undefined => {
+  const refusalOfAddress = (
+    client: Client,
+    rateClass: RouteClass,
+    request: IncomingMessage,
+    now: number
+  ): ApiError | undefined => {
     const { anonymous, byAddress } = classes[rateClass]
     const { address } = client
     const hasToken = request.headers.authorization !== undefined || request.url?.includes("access_token") === true
-    const refusal = refusalAt(rateClass, rules.address, address, now) ?? refusalAt(rateClass, byAddress, address, now) ??
+    const refusal = refusalAt(rateClass, rules.address, address, now) ??
+      refusalAt(rateClass, byAddress, address, now) ??
       (hasToken ? undefined : refusalAt(rateClass, anonymous, address, now))
     if (refusal !== undefined && !wasReported && mayBeUntrustedProxy(request, client)) {
       wasReported = true
@@ -144,7 +173,8 @@ export const make = (
     const token = isAnyRefused ? tokenOf(headers, empty) : undefined
     const identity = token === undefined ? undefined : tokens.peek(token)
     if (identity?.account === undefined || !identity.isLimited) return undefined
-    return refusalAt(rateClass, rules.app, identity.tokenHash, now) ?? refusalAt(rateClass, byAccount, String(identity.account.no), now)
+    return refusalAt(rateClass, rules.app, identity.tokenHash, now) ??
+      refusalAt(rateClass, byAccount, String(identity.account.no), now)
   }
 
   const countAnonymous = (counted: CountedRequest): Effect.Effect<void, ApiError> => {
@@ -156,17 +186,26 @@ export const make = (
     const account = identity?.account
     if (account === undefined) return countAnonymous(counted)
     if (!counted.client.isLimited || !identity!.isLimited) return Effect.void
-    return andThen(count(counted, rules.app, identity!.tokenHash), () => count(counted, classes[counted.rateClass].byAccount, String(account.no)))
+    return andThen(
+      count(counted, rules.app, identity!.tokenHash),
+      () => count(counted, classes[counted.rateClass].byAccount, String(account.no))
+    )
   }
 
   /** Loads a token that this front does not know from Postgres. Limits how many invalid tokens one address may send. */
-  const resolve = (counted: CountedRequest) => (token: string): Effect.Effect<Identity | undefined, ApiError | StoreError> => {
-    const { address, isLimited } = counted.client
-    if (!isLimited) return tokens.resolve(token)
-    const refusal = tokens.wasGood(token) ? undefined : refusalAt(counted.rateClass, rules["wrong-token"], address, Date.now())
-    if (refusal !== undefined) return Effect.fail(refusal)
-    return Effect.tap(tokens.resolve(token), (identity) => identity === undefined ? count(counted, rules["wrong-token"], address) : Effect.void)
-  }
+  const resolve =
+    (counted: CountedRequest) => (token: string): Effect.Effect<Identity | undefined, ApiError | StoreError> => {
+      const { address, isLimited } = counted.client
+      if (!isLimited) return tokens.resolve(token)
+      const refusal = tokens.wasGood(token)
+        ? undefined
+        : refusalAt(counted.rateClass, rules["wrong-token"], address, Date.now())
+      if (refusal !== undefined) return Effect.fail(refusal)
+      return Effect.tap(
+        tokens.resolve(token),
+        (identity) => identity === undefined ? count(counted, rules["wrong-token"], address) : Effect.void
+      )
+    }
 
   return {
     refusalOf: (client, rateClass, request) => {
@@ -191,7 +230,9 @@ export const make = (
 }
 
 /** Returns the function that authorizes and counts a stream when it opens. */
-export const forStreams = (throttle: Throttle, clientOf: (request: IncomingMessage) => Client): AuthorizeStream => (request, access, headers) => {
-  const counted = makeCounted(clientOf(request), "stream")
-  return Effect.flatMap(throttle.enter(counted, true), () => throttle.identify(counted, access, headers, empty))
-}
+export const forStreams =
+  (throttle: Throttle, clientOf: (request: IncomingMessage) => Client): AuthorizeStream =>
+  (request, access, headers) => {
+    const counted = makeCounted(clientOf(request), "stream")
+    return Effect.flatMap(throttle.enter(counted, true), () => throttle.identify(counted, access, headers, empty))
+  }

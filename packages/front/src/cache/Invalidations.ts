@@ -1,14 +1,14 @@
 /** Drops cached data when the bus says that it changed. Drops all cached data if messages may have been lost. */
 import type { Bus } from "@rookery/bus/Bus"
-import { decodeInvalidation, type Invalidation, invalidationSubject } from "@rookery/protocol/BusMessages"
 import * as Logs from "@rookery/observe/Logs"
+import { decodeInvalidation, type Invalidation, invalidationSubject } from "@rookery/protocol/BusMessages"
 import { Effect, Schedule, type Scope, Stream } from "effect"
 import type { Tokens } from "../features/auth/Tokens.ts"
+import type { ListFeeds } from "../features/lists/ListFeeds.ts"
+import type { ListStreams } from "../features/lists/ListStreams.ts"
 import type { AuthorPages } from "../features/timelines/AuthorPages.ts"
 import type { Hydration } from "../read/Hydration.ts"
 import type { BlocksAndMutes } from "../read/ViewerContext.ts"
-import type { ListFeeds } from "../features/lists/ListFeeds.ts"
-import type { ListStreams } from "../features/lists/ListStreams.ts"
 
 /** Checks the tokens of open streams again, and closes the streams if their token is no longer valid. */
 export interface StreamCheck {
@@ -47,7 +47,9 @@ const apply = (to: InvalidationTargets, message: Invalidation): void => {
   switch (message._tag) {
     case "PostChanged":
       for (const id of message.postIds) to.hydration.dropPost(BigInt(id))
-      if (message.event !== undefined) to.listStreams.changed(message.event.kind, BigInt(message.event.accountId), BigInt(message.postIds[0]!))
+      if (message.event !== undefined) {
+        to.listStreams.changed(message.event.kind, BigInt(message.event.accountId), BigInt(message.postIds[0]!))
+      }
       return
     case "AuthorsPosted":
       message.accountIds.forEach((id, i) => posted(to, BigInt(id), BigInt(message.postIds?.[i] ?? 0)))
@@ -96,15 +98,23 @@ const clear = (to: InvalidationTargets): void => {
 }
 
 const dropAll = (to: InvalidationTargets, reason: string) =>
-  Effect.sync(() => clear(to)).pipe(Effect.andThen(Effect.logWarning(Logs.names.busLost)), Effect.annotateLogs({ reason }))
+  Effect.sync(() => clear(to)).pipe(
+    Effect.andThen(Effect.logWarning(Logs.names.busLost)),
+    Effect.annotateLogs({ reason })
+  )
 
-/** Subscribes, and applies messages until the subscription breaks. Clears the caches first, since it may have missed earlier messages. */
+/**
+ * Subscribes, and applies messages until the subscription breaks. Clears the caches first, since it may have missed
+ * earlier messages.
+ */
 const listenOnce = (bus: Bus["Service"], to: InvalidationTargets) =>
   Effect.scoped(Effect.gen(function*() {
     const deliveries = yield* bus.subscribe(invalidationSubject)
     clear(to)
-    yield* Stream.runForEach(deliveries, (delivery) =>
-      delivery._tag === "Message" ? receive(to, delivery.data) : dropAll(to, delivery.reason))
+    yield* Stream.runForEach(
+      deliveries,
+      (delivery) => delivery._tag === "Message" ? receive(to, delivery.data) : dropAll(to, delivery.reason)
+    )
   }))
 
 /** Listens for as long as the scope is open; subscribes again when the subscription fails or ends. */
@@ -117,17 +127,26 @@ export const listen = (bus: Bus["Service"], to: InvalidationTargets): Effect.Eff
   )
 
 /**
- * Marks all cached posts as possibly stale when `endedProcesses` emits. A process that ended may not have announced its last changes. The
- * outbox announces the important ones again, but not the counters of posts. Runs until the scope closes.
+ * Marks all cached posts as possibly stale when `endedProcesses` emits. A process that ended may not have announced its
+ * last changes. The outbox announces the important ones again, but not the counters of posts. Runs until the scope
+ * closes.
  */
-export const revalidateWhenProcessesEnd = (endedProcesses: Stream.Stream<unknown>, hydration: Pick<Hydration, "revalidatePosts">): Effect.Effect<void, never, Scope.Scope> =>
+export const revalidateWhenProcessesEnd = (
+  endedProcesses: Stream.Stream<unknown>,
+  hydration: Pick<Hydration, "revalidatePosts">
+): Effect.Effect<void, never, Scope.Scope> =>
   endedProcesses.pipe(
-    Stream.runForEach(() => Effect.andThen(Effect.sync(hydration.revalidatePosts), Effect.logInfo(Logs.names.memberEnded))),
+    Stream.runForEach(() =>
+      Effect.andThen(Effect.sync(hydration.revalidatePosts), Effect.logInfo(Logs.names.memberEnded))
+    ),
     Effect.forkScoped,
     Effect.asVoid
   )
 
-/** Sends an invalidation to every front, this one included. If the bus fails, stale entries stay in the caches until they expire. */
+/**
+ * Sends an invalidation to every front, this one included. If the bus fails, stale entries stay in the caches until
+ * they expire.
+ */
 export const announce = (
   deps: { readonly bus: Bus["Service"] },
   message: Invalidation

@@ -1,16 +1,17 @@
 /**
- * A cache that loads each missing key once, however many readers wait for it. One query loads all keys that one turn of the event loop
- * needs. Keys that arrive while all queries are busy share the next one. Its size is limited in bytes (domain/structures/ClockCache.ts). Absent keys
- * are remembered too. If a key is invalidated during its load, the waiting readers get the value, but it is not cached.
+ * A cache that loads each missing key once, however many readers wait for it. One query loads all keys that one turn of
+ * the event loop needs. Keys that arrive while all queries are busy share the next one. Its size is limited in bytes
+ * (domain/structures/ClockCache.ts). Absent keys are remembered too. If a key is invalidated during its load, the
+ * waiting readers get the value, but it is not cached.
  */
 import * as ClockCache from "@rookery/domain/structures/ClockCache"
 import type * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
 import * as Tracing from "@rookery/observe/Tracing"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Exit } from "effect"
+import * as WithoutDatabase from "../read/WithoutDatabase.ts"
 import * as RefreshAhead from "./RefreshAhead.ts"
 import * as Revalidation from "./Revalidation.ts"
-import * as WithoutDatabase from "../read/WithoutDatabase.ts"
 
 export interface Options<K, V> {
   readonly bytesMax: number
@@ -20,7 +21,10 @@ export interface Options<K, V> {
   readonly sizeOf: (value: V) => number
   /** Lifetime of a value, in milliseconds. */
   readonly millis: number
-  /** Whether values in use are reloaded before they expire (RefreshAhead.ts). Useful if many keys are read several times in each lifetime. */
+  /**
+   * Whether values in use are reloaded before they expire (RefreshAhead.ts). Useful if many keys are read several times
+   * in each lifetime.
+   */
   readonly refreshesAhead?: boolean
   /** How long to remember that a key is absent, in milliseconds. 0 means not at all. */
   readonly missingMillis: (key: K) => number
@@ -38,7 +42,10 @@ export interface LoadingCache<K, V> {
   /** Returns values in the order of `keys`; undefined for absent keys. */
   readonly all: (keys: ReadonlyArray<K>) => Effect.Effect<ReadonlyArray<V | undefined>, StoreError>
   readonly invalidate: (key: K) => void
-  /** Replaces a cached value without changing when it expires; undefined drops it. Results of loads under way are not cached. */
+  /**
+   * Replaces a cached value without changing when it expires; undefined drops it. Results of loads under way are not
+   * cached.
+   */
   readonly change: (key: K, to: (value: V) => V | undefined) => void
   /** Calls `visit` for every cached value. */
   readonly forEach: (visit: (value: V) => void) => void
@@ -52,7 +59,10 @@ export interface LoadingCache<K, V> {
 /** A load under way. */
 interface PendingLoad<K, V> {
   readonly key: K
-  /** Emptied when the load ends. An old table of `pendingLoads` may keep this object in memory, and must not keep the readers too. */
+  /**
+   * Emptied when the load ends. An old table of `pendingLoads` may keep this object in memory, and must not keep the
+   * readers too.
+   */
   readonly listeners: Array<(exit: Exit.Exit<V | undefined, StoreError>) => void>
   stale: boolean
   /** The first sampled request that waits for it. */
@@ -84,12 +94,20 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
       if (millis <= 0) entries.delete(key)
       else put(key, value, performance.now() + millis)
     }
-    /** Returns the slot of an entry that is neither expired nor stale, else -1. Entries of absent keys expire too soon to become stale. */
+    /**
+     * Returns the slot of an entry that is neither expired nor stale, else -1. Entries of absent keys expire too soon
+     * to become stale.
+     */
     const find = (key: K, now: number): number => {
       const slot = entries.find(key, now)
-      return slot !== -1 && entries.valueAt(slot) !== undefined && revalidation.isStale(entries.untilAt(slot), now) ? -1 : slot
+      return slot !== -1 && entries.valueAt(slot) !== undefined && revalidation.isStale(entries.untilAt(slot), now)
+        ? -1
+        : slot
     }
-    const finishLoads = (batch: ReadonlyArray<PendingLoad<K, V>>, exit: Exit.Exit<ReadonlyMap<K, V>, StoreError>): void => {
+    const finishLoads = (
+      batch: ReadonlyArray<PendingLoad<K, V>>,
+      exit: Exit.Exit<ReadonlyMap<K, V>, StoreError>
+    ): void => {
       for (const load of batch) {
         if (pendingLoads.get(load.key) === load) pendingLoads.delete(load.key)
         const value = Exit.isSuccess(exit) ? exit.value.get(load.key) : undefined
@@ -144,7 +162,9 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
       })
     /** Loads all keys as if they were missing. Readers get the cached values meanwhile. */
     const reload = (keys: ReadonlyArray<K>) => Effect.runForkWith(services)(loadAll([], keys, keys.map((_, i) => i)))
-    const refreshAhead = options.refreshesAhead === true ? RefreshAhead.make({ millis: options.millis, batchMax: options.batchMax, reload }) : undefined
+    const refreshAhead = options.refreshesAhead === true
+      ? RefreshAhead.make({ millis: options.millis, batchMax: options.batchMax, reload })
+      : undefined
 
     const forgetLoads = (): void => {
       for (const load of pendingLoads.values()) load.stale = true
@@ -162,7 +182,8 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
     return {
       all: (keys) =>
         Effect.suspend(() => {
-          // While Postgres is away, expired entries are better than none. They look fresh then, so nothing reloads them ahead.
+          // While Postgres is away, expired entries are better than none. They look fresh then, so nothing reloads them
+          // ahead.
           const now = performance.now() - WithoutDatabase.graceMillis()
           const values: Array<V | undefined> = new Array(keys.length)
           let missing: Array<number> | undefined

@@ -1,7 +1,7 @@
 /**
- * Remembers where pages begin that clients request by offset. The position comes from the previous page, so nothing is read twice and new
- * posts do not shift the pages. Positions expire after a minute, and the oldest are dropped above a limit. A client without a position
- * starts at the top.
+ * Remembers where pages begin that clients request by offset. The position comes from the previous page, so nothing is
+ * read twice and new posts do not shift the pages. Positions expire after a minute, and the oldest are dropped above a
+ * limit. A client without a position starts at the top.
  */
 export interface OffsetCursors {
   readonly get: (key: string) => bigint | undefined

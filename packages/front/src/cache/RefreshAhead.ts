@@ -1,6 +1,7 @@
 /**
- * Reloads cache entries before they expire, many in one query. Otherwise each expired entry makes a reader wait for a query of its own, and
- * one query with 50 rows costs far less than 50 queries. Only a read asks for a reload. Entries keep their lifetime.
+ * Reloads cache entries before they expire, many in one query. Otherwise each expired entry makes a reader wait for a
+ * query of its own, and one query with 50 rows costs far less than 50 queries. Only a read asks for a reload. Entries
+ * keep their lifetime.
  */
 import type { Fiber } from "effect"
 
@@ -9,11 +10,17 @@ export interface Options<K> {
   readonly millis: number
   /** Maximum number of keys in one reload. */
   readonly batchMax: number
-  /** Starts to load the keys and to cache their values. If it fails, the entries expire, and their next reader gets the error. */
+  /**
+   * Starts to load the keys and to cache their values. If it fails, the entries expire, and their next reader gets the
+   * error.
+   */
   readonly reload: (keys: ReadonlyArray<K>) => Fiber.Fiber<unknown, unknown>
 }
 
-/** Call it for every cache hit. `until` is when the entry expires; both times are milliseconds of one clock. It never waits. */
+/**
+ * Call it for every cache hit. `until` is when the entry expires; both times are milliseconds of one clock. It never
+ * waits.
+ */
 export type OnHit<K> = (key: K, until: number, now: number) => void
 
 /** A read asks for a reload if only this share of the lifetime is left: 15 s of 30 s. */
@@ -22,8 +29,8 @@ const dueShare = 1 / 2
 const collectShare = 1 / 30
 
 /**
- * Runs one reload at a time, and ignores hits meanwhile. There is no timer: on a quiet server, entries may expire before a later hit sends
- * their batch. Single queries do no harm there.
+ * Runs one reload at a time, and ignores hits meanwhile. There is no timer: on a quiet server, entries may expire
+ * before a later hit sends their batch. Single queries do no harm there.
  */
 export const make = <K>({ batchMax, millis, reload }: Options<K>): OnHit<K> => {
   const due = new Set<K>()

@@ -1,12 +1,13 @@
 /**
- * Reloads entries of a cache that may be out of date, because a process died before it announced a change. If the cache dropped all entries,
- * the database would reload them all at once, at the worst time. So each entry is reloaded after its own delay, when somebody reads it.
+ * Reloads entries of a cache that may be out of date, because a process died before it announced a change. If the cache
+ * dropped all entries, the database would reload them all at once, at the worst time. So each entry is reloaded after
+ * its own delay, when somebody reads it.
  */
 import * as Limits from "@rookery/domain/Limits"
 
 /**
- * How long outdated values may still enter the cache, in milliseconds. Transactions of the dead process may commit for half of this time.
- * Loads that began before then end within the other half.
+ * How long outdated values may still enter the cache, in milliseconds. Transactions of the dead process may commit for
+ * half of this time. Loads that began before then end within the other half.
  */
 const commitMillis = 2 * Limits.transactionMillisMax
 /** The reloads are spread over this time after that, in milliseconds. */
@@ -20,15 +21,19 @@ export interface Revalidation {
 }
 
 /**
- * `millis` is the lifetime of entries. However often `start` is called, an entry that may be stale now is reloaded within two and a half
- * minutes.
+ * `millis` is the lifetime of entries. However often `start` is called, an entry that may be stale now is reloaded
+ * within two and a half minutes.
  */
 export const make = (millis: number): Revalidation => {
-  /** Entries loaded before one of these times may be stale. Each call of `start` postpones `last`, but `first` stays until its minute is over. */
+  /**
+   * Entries loaded before one of these times may be stale. Each call of `start` postpones `last`, but `first` stays
+   * until its minute is over.
+   */
   let first = Number.NEGATIVE_INFINITY
   let last = Number.NEGATIVE_INFINITY
   // Entries were loaded at different times, so their expiry times spread the reloads evenly.
-  const isStaleBy = (since: number, until: number, now: number): boolean => until - millis <= since && now - since >= until % spreadMillis
+  const isStaleBy = (since: number, until: number, now: number): boolean =>
+    until - millis <= since && now - since >= until % spreadMillis
   return {
     start: (now) => {
       if (now >= first + spreadMillis) first = last

@@ -1,14 +1,15 @@
 /**
- * A cache for expensive results that are the same for all viewers. One front in the cluster loads each key (decision 156). Meanwhile other
- * requests get the previous result; they wait only if there is none. Nothing invalidates these results.
+ * A cache for expensive results that are the same for all viewers. One front in the cluster loads each key (decision
+ * 156). Meanwhile other requests get the previous result; they wait only if there is none. Nothing invalidates these
+ * results.
  */
 import * as ClockCache from "@rookery/domain/structures/ClockCache"
 import * as Metrics from "@rookery/observe/Metrics"
 import type { Lease, Lookup, SharedResults } from "@rookery/store/cache/SharedResults"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Option, Schedule, Schema } from "effect"
-import * as LoadingCache from "./LoadingCache.ts"
 import * as WithoutDatabase from "../read/WithoutDatabase.ts"
+import * as LoadingCache from "./LoadingCache.ts"
 
 /** What all shared caches of a front have in common. */
 export interface Sharing {
@@ -18,7 +19,10 @@ export interface Sharing {
 }
 
 export interface Options<V> {
-  /** Unique among the caches. Change it if the meaning of the values changes, since two versions share them during an upgrade. */
+  /**
+   * Unique among the caches. Change it if the meaning of the values changes, since two versions share them during an
+   * upgrade.
+   */
   readonly name: string
   /** Encodes a value as JSON data. */
   readonly schema: Schema.Codec<V, unknown>
@@ -42,7 +46,10 @@ const sizeOf = (key: string, text: string): number => 200 + 2 * key.length + 3 *
 
 const nothingShared: Lookup = { result: undefined, lease: undefined }
 
-export const make = <V>({ isSaving, results }: Sharing, { freshMillis, load, name, schema }: Options<V>): Effect.Effect<SharedCache<V>> => {
+export const make = <V>(
+  { isSaving, results }: Sharing,
+  { freshMillis, load, name, schema }: Options<V>
+): Effect.Effect<SharedCache<V>> => {
   const json = Schema.fromJsonString(schema)
   const encode = Schema.encodeSync(json)
   const decode = Schema.decodeUnknownOption(json)
@@ -61,7 +68,10 @@ export const make = <V>({ isSaving, results }: Sharing, { freshMillis, load, nam
 
   // Failures of Redis are ignored here: its watch logs them, and each front then loads for itself.
   const loadAndShare = Effect.fnUntraced(function*(key: string, lease: Lease | undefined) {
-    const value = yield* Effect.onError(load(key), () => lease === undefined ? Effect.void : Effect.ignore(lease.release))
+    const value = yield* Effect.onError(
+      load(key),
+      () => lease === undefined ? Effect.void : Effect.ignore(lease.release)
+    )
     const text = encode(value)
     copies.set(key, value, sizeOf(key, text), performance.now() + freshMillis)
     if (lease !== undefined) yield* Effect.ignore(lease.save(text))
@@ -70,14 +80,19 @@ export const make = <V>({ isSaving, results }: Sharing, { freshMillis, load, nam
   /** Waits until there is a result of any age, or this front has the lease. */
   const lookUp = (key: string): Effect.Effect<Lookup> =>
     results.lookUp(`${name} ${key}`, lifetimes).pipe(
-      Effect.repeat({ schedule: polls, until: ({ lease, result }) => (lease ?? result ?? copyOf(key, graceMillis)) !== undefined }),
+      Effect.repeat({
+        schedule: polls,
+        until: ({ lease, result }) => (lease ?? result ?? copyOf(key, graceMillis)) !== undefined
+      }),
       Effect.orElseSucceed(() => nothingShared)
     )
   const refresh = Effect.fnUntraced(function*(key: string) {
     const found = yield* lookUp(key)
     const { lease, result } = found
     const shared = result && Option.getOrUndefined(decode(result.text))
-    if (result !== undefined && shared !== undefined) copies.set(key, shared, sizeOf(key, result.text), performance.now() + freshMillis - result.ageMillis)
+    if (result !== undefined && shared !== undefined) {
+      copies.set(key, shared, sizeOf(key, result.text), performance.now() + freshMillis - result.ageMillis)
+    }
     const known = copyOf(key, graceMillis)
     if (lease !== undefined || found === nothingShared || known === undefined) return yield* loadAndShare(key, lease)
     return count(copyOf(key, 0) === undefined ? "stale" : "shared", known)
@@ -92,18 +107,25 @@ export const make = <V>({ isSaving, results }: Sharing, { freshMillis, load, nam
     batchMax: 1,
     loadsMax,
     load: ([key]) =>
-      refresh(key!).pipe(Effect.map((value) => new Map([[key!, value]])), Effect.ensuring(Effect.sync(() => refreshing.delete(key!))))
+      refresh(key!).pipe(
+        Effect.map((value) => new Map([[key!, value]])),
+        Effect.ensuring(Effect.sync(() => refreshing.delete(key!)))
+      )
   })
   return Effect.map(makeRefreshes, (refreshes) => (key) =>
     Effect.suspend(() => {
       const fresh = copyOf(key, 0)
       if (fresh !== undefined) return Effect.succeed(fresh)
-      const stale = refreshing.has(key) || isSaving() || WithoutDatabase.isActive() ? copyOf(key, graceMillis) : undefined
+      const stale = refreshing.has(key) || isSaving() || WithoutDatabase.isActive()
+        ? copyOf(key, graceMillis)
+        : undefined
       if (stale !== undefined) return Effect.succeed(count("stale", stale))
       refreshing.add(key)
       return Effect.catch(Effect.map(refreshes.all([key]), ([value]) => value!), (error) => {
         const last = copyOf(key, graceMillis)
-        return last === undefined ? Effect.fail(error) : Effect.as(Effect.logDebug("a shared result could not be refreshed", error), count("stale", last))
+        return last === undefined
+          ? Effect.fail(error)
+          : Effect.as(Effect.logDebug("a shared result could not be refreshed", error), count("stale", last))
       })
     }))
 }

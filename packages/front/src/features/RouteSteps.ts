@@ -4,56 +4,78 @@ import * as PostParts from "@rookery/domain/text/TextTokens"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
+import * as Invalidations from "../cache/Invalidations.ts"
 import type { Deps } from "../Deps.ts"
 import * as Answer from "../http/Answer.ts"
 import { type ApiError, notFound } from "../http/Errors.ts"
 import * as Input from "../http/input/Input.ts"
 import type { Request } from "../http/Route.ts"
-import * as Invalidations from "../cache/Invalidations.ts"
-import type { Account } from "./auth/Identity.ts"
 import type { Hydrated } from "../read/Hydration.ts"
 import * as Rules from "../read/Rules.ts"
 import * as AccountRendering from "./accounts/AccountJson.ts"
+import type { Account } from "./auth/Identity.ts"
 import type { Tag } from "./hashtags/TagJson.ts"
 
 /** Returns a value that was looked up; 404 if there is none. */
-export const found = <A>(value: A | undefined): Effect.Effect<A, ApiError> => value === undefined ? Effect.fail(notFound()) : Effect.succeed(value)
+export const found = <A>(value: A | undefined): Effect.Effect<A, ApiError> =>
+  value === undefined ? Effect.fail(notFound()) : Effect.succeed(value)
 
 export const viewerOf = (request: Request): Account | undefined => request.identity?.account
 
 /** Reads an account, suspended or not; 404 if it does not exist. */
-export const anyAccount = (deps: Pick<Deps, "accounts">, id: AccountId): Effect.Effect<AccountRow, ApiError | StoreError> =>
-  Effect.flatMap(deps.accounts.byIds([id]), ([row]) => row === undefined ? Effect.fail(notFound()) : Effect.succeed(row))
+export const anyAccount = (
+  deps: Pick<Deps, "accounts">,
+  id: AccountId
+): Effect.Effect<AccountRow, ApiError | StoreError> =>
+  Effect.flatMap(
+    deps.accounts.byIds([id]),
+    ([row]) => row === undefined ? Effect.fail(notFound()) : Effect.succeed(row)
+  )
 
 /** Reads an account; 404 if it does not exist or is suspended. */
-export const activeAccount = (deps: Pick<Deps, "accounts">, id: AccountId): Effect.Effect<AccountRow, ApiError | StoreError> =>
+export const activeAccount = (
+  deps: Pick<Deps, "accounts">,
+  id: AccountId
+): Effect.Effect<AccountRow, ApiError | StoreError> =>
   Effect.flatMap(anyAccount(deps, id), (row) => row.disabledAt === null ? Effect.succeed(row) : Effect.fail(notFound()))
 
 /**
- * Drops copies of a changed account here before the answer, and at all other fronts by a message. Its tokens stop working and its streams
- * end. This also runs if nothing changed, because an earlier request may have failed before its message.
+ * Drops copies of a changed account here before the answer, and at all other fronts by a message. Its tokens stop
+ * working and its streams end. This also runs if nothing changed, because an earlier request may have failed before its
+ * message.
  */
-export const announceChange = (deps: Pick<Deps, "bus" | "hydration" | "tokens">, { id, no }: Pick<AccountRow, "id" | "no">) =>
+export const announceChange = (
+  deps: Pick<Deps, "bus" | "hydration" | "tokens">,
+  { id, no }: Pick<AccountRow, "id" | "no">
+) =>
   Effect.suspend(() => {
     deps.hydration.dropAccountNo(no)
     deps.tokens.dropAccount(id)
     return Invalidations.announce(deps, { _tag: "AccountChanged", accountIds: [String(id)] })
   })
 
-/** Returns accounts in the order of `ids`. It leaves out unknown and suspended accounts, and those that the rule hides from the viewer. */
+/**
+ * Returns accounts in the order of `ids`. It leaves out unknown and suspended accounts, and those that the rule hides
+ * from the viewer.
+ */
 export const accountList = (
   deps: Pick<Deps, "accounts" | "blocksAndMutes" | "settings">,
   ids: ReadonlyArray<AccountId>,
   viewer?: Account,
   rule: Rules.PeopleRule = Rules.isListed
 ) =>
-  ids.length === 0 ? Effect.succeed([]) : Effect.map(Effect.flatMap(deps.accounts.byIds(ids), (rows) => Rules.peopleFor(deps, viewer, rows, rule)), (rows) => {
-    const byId = new Map(rows.map((row) => [row.id, row]))
-    return ids.flatMap((id) => {
-      const row = byId.get(id)
-      return row === undefined || row.disabledAt !== null ? [] : [AccountRendering.entity(row, deps.settings)]
-    })
-  })
+  ids.length === 0 ?
+    Effect.succeed([]) :
+    Effect.map(
+      Effect.flatMap(deps.accounts.byIds(ids), (rows) => Rules.peopleFor(deps, viewer, rows, rule)),
+      (rows) => {
+        const byId = new Map(rows.map((row) => [row.id, row]))
+        return ids.flatMap((id) => {
+          const row = byId.get(id)
+          return row === undefined || row.disabledAt !== null ? [] : [AccountRendering.entity(row, deps.settings)]
+        })
+      }
+    )
 
 /** Number of accounts in one read. */
 const chunk = 100
@@ -75,20 +97,28 @@ export const accountPage = (
   })
 
 /** Returns the status in the path; 404 if the caller may not see it. For a repost, this is the reposted status. */
-export const targetOf = (deps: Pick<Deps, "reader">, request: Request): Effect.Effect<Hydrated, ApiError | StoreError> =>
-  Effect.flatMap(Input.postId(request.params[0]!), (id) =>
-    Effect.map(deps.reader.one(viewerOf(request), id), (item) => item.inner ?? item))
+export const targetOf = (
+  deps: Pick<Deps, "reader">,
+  request: Request
+): Effect.Effect<Hydrated, ApiError | StoreError> =>
+  Effect.flatMap(
+    Input.postId(request.params[0]!),
+    (id) => Effect.map(deps.reader.one(viewerOf(request), id), (item) => item.inner ?? item)
+  )
 
 /** Answers with one status, as the viewer sees it. */
 export const statusAnswer = (deps: Pick<Deps, "reader">, viewer: Account | undefined, item: Hydrated) =>
   Effect.map(deps.reader.presentOne(viewer, item), (bytes) => Answer.bytes(bytes))
 
 /**
- * Answers with a status after the viewer changed it. The change is done, so if the status cannot be read again now, the answer is its
- * earlier state.
+ * Answers with a status after the viewer changed it. The change is done, so if the status cannot be read again now, the
+ * answer is its earlier state.
  */
 export const changedAnswer = (deps: Pick<Deps, "reader">, viewer: Account, before: Hydrated) =>
-  Effect.flatMap(deps.reader.visible(viewer, [before.rendered.id], "named"), ([item = before]) => statusAnswer(deps, viewer, item))
+  Effect.flatMap(
+    deps.reader.visible(viewer, [before.rendered.id], "named"),
+    ([item = before]) => statusAnswer(deps, viewer, item)
+  )
 
 /** Parses a hashtag with or without `#`; 404 if it is invalid. */
 export const tagNamed = (name: string): Effect.Effect<string, ApiError> => found(PostParts.tagNamed(name))
@@ -104,8 +134,13 @@ export const tagList = (
     if (viewer === undefined || list.length === 0) return list
     const { tags: followed } = yield* deps.blocksAndMutes.of(viewer, () => [])
     const featured = new Set((yield* deps.featuredTags.list(viewer.id)).map(({ tag }) => tag))
-    return list.map((tag) => ({ ...tag, following: followed?.has(tag.name) === true, featuring: featured.has(tag.name) }))
+    return list.map((tag) => ({
+      ...tag,
+      following: followed?.has(tag.name) === true,
+      featuring: featured.has(tag.name)
+    }))
   })
 
 /** The absolute URL of a request, for `Link` headers. */
-export const addressOf = (deps: Pick<Deps, "settings">, request: Request): string => deps.settings.publicUrl + request.path
+export const addressOf = (deps: Pick<Deps, "settings">, request: Request): string =>
+  deps.settings.publicUrl + request.path

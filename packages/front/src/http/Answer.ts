@@ -11,7 +11,10 @@ export interface Answer {
   readonly cache?: string
   /** Content type; JSON unless set. */
   readonly type?: string
-  /** Sent instead of the body, as fast as the client reads it. If the size is not known, clients cannot show their progress. */
+  /**
+   * Sent instead of the body, as fast as the client reads it. If the size is not known, clients cannot show their
+   * progress.
+   */
   readonly stream?: { readonly size: number | undefined; readonly bytes: Readable }
   /** Whether only this answer uses the body. Its memory then returns to the pool after it is sent (BufferPool.ts). */
   readonly isPooled?: true

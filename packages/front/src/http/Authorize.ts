@@ -1,4 +1,7 @@
-/** Checks whether a caller may use a route. Fails with 401 for an invalid token, and with 403 for a missing scope or a suspended person. */
+/**
+ * Checks whether a caller may use a route. Fails with 401 for an invalid token, and with 403 for a missing scope or a
+ * suspended person.
+ */
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders } from "node:http"
@@ -40,7 +43,10 @@ const admit = (access: Access, identity: Identity | undefined): Effect.Effect<Id
   return refusal === undefined ? Effect.succeed(identity) : Effect.fail(refusal)
 }
 
-/** Returns the caller. Undefined without a token, if the route allows that. `resolve` loads tokens that `peek` does not know. */
+/**
+ * Returns the caller. Undefined without a token, if the route allows that. `resolve` loads tokens that `peek` does not
+ * know.
+ */
 export const authorize = (
   peek: Tokens["peek"],
   resolve: (token: string) => Effect.Effect<Identity | undefined, ApiError | StoreError>,

@@ -1,6 +1,6 @@
 /**
- * Reuses the memory of sent answers. V8 also collects garbage when buffers outside its heap take much memory. At a thousand pages of 31 kB
- * a second it marked the whole heap every two seconds, with threads that occupied both cores.
+ * Reuses the memory of sent answers. V8 also collects garbage when buffers outside its heap take much memory. At a
+ * thousand pages of 31 kB a second it marked the whole heap every two seconds, with threads that occupied both cores.
  */
 
 /** Buffer sizes are multiples of this, in bytes. Sizes outside `bytesMin` to `bytesMax` do not come from the pool. */
@@ -28,8 +28,8 @@ export const acquire = (bytes: number): Buffer => {
 }
 
 /**
- * Returns a buffer to the pool. Call it only when neither this process nor the kernel reads the buffer any more. Ignores buffers that are
- * not from the pool.
+ * Returns a buffer to the pool. Call it only when neither this process nor the kernel reads the buffer any more.
+ * Ignores buffers that are not from the pool.
  */
 export const release = ({ buffer }: Uint8Array): void => {
   if (!inUse.delete(buffer)) return

@@ -28,13 +28,14 @@ const listOf = (networks: ReadonlyArray<string>): BlockList => {
 }
 
 /** Returns `1.2.3.4` for `::ffff:1.2.3.4`, and other addresses unchanged. */
-export const unmapIpv4 = (address: string): string => address.startsWith("::ffff:") && address.includes(".") ? address.slice(7) : address
+export const unmapIpv4 = (address: string): string =>
+  address.startsWith("::ffff:") && address.includes(".") ? address.slice(7) : address
 
 const knownAddressesMax = 1_000
 
 /**
- * Returns a function that tells whether an address belongs to `networks`. It remembers its answers. Node makes a native object for each check,
- * and collecting thousands of them pauses the process.
+ * Returns a function that tells whether an address belongs to `networks`. It remembers its answers. Node makes a native
+ * object for each check, and collecting thousands of them pauses the process.
  */
 export const isAmong = (networks: ReadonlyArray<string>): (address: string) => boolean => {
   if (networks.length === 0) return () => false
@@ -51,8 +52,8 @@ export const isAmong = (networks: ReadonlyArray<string>): (address: string) => b
 }
 
 /**
- * Makes the function that finds a client's address. `trusted` lists addresses and networks (`10.0.0.0/8`) of our own proxies. It reads the
- * header from its end, since the client can write anything before the part that our proxies add.
+ * Makes the function that finds a client's address. `trusted` lists addresses and networks (`10.0.0.0/8`) of our own
+ * proxies. It reads the header from its end, since the client can write anything before the part that our proxies add.
  */
 export const make = (trusted: ReadonlyArray<string>): ClientAddress => {
   const isProxy = isAmong(trusted)
@@ -70,7 +71,9 @@ export const make = (trusted: ReadonlyArray<string>): ClientAddress => {
   }
 }
 
-/** Whether the sender may be a proxy that is missing in `TRUSTED_PROXIES`: it sends an `X-Forwarded-For` that we ignore. */
+/**
+ * Whether the sender may be a proxy that is missing in `TRUSTED_PROXIES`: it sends an `X-Forwarded-For` that we ignore.
+ */
 export const mayBeUntrustedProxy = ({ headers, socket }: IncomingMessage, { address }: Client): boolean =>
   headers["x-forwarded-for"] !== undefined && networkOf(unmapIpv4(socket.remoteAddress ?? "")) === address
 

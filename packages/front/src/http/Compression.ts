@@ -1,4 +1,7 @@
-/** Compresses answers for browsers. API answers are not compressed, since that would cost more CPU than the rest of the request. */
+/**
+ * Compresses answers for browsers. API answers are not compressed, since that would cost more CPU than the rest of the
+ * request.
+ */
 import { Effect } from "effect"
 import { promisify } from "node:util"
 import { constants, gzip } from "node:zlib"
@@ -18,6 +21,9 @@ export const gzipped = (request: Pick<Request, "headers">, answer: Answer): Effe
   const accepted = request.headers["accept-encoding"]
   const isAccepted = typeof accepted === "string" && /\bgzip\b/.test(accepted)
   if (!isAccepted || answer.body.length < bytesMin) return Effect.succeed({ ...answer, headers })
-  return Effect.map(Effect.promise(() => compress(answer.body, { level: constants.Z_BEST_SPEED })), (body) =>
-    ({ ...answer, body, headers: [...headers, "content-encoding", "gzip"] }))
+  return Effect.map(Effect.promise(() => compress(answer.body, { level: constants.Z_BEST_SPEED })), (body) => ({
+    ...answer,
+    body,
+    headers: [...headers, "content-encoding", "gzip"]
+  }))
 }

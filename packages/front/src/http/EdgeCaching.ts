@@ -1,6 +1,6 @@
 /**
- * Lets shared caches in front of the server store public answers. Only requests without a token get such answers. No cache may store the
- * answer to a signed-in client.
+ * Lets shared caches in front of the server store public answers. Only requests without a token get such answers. No
+ * cache may store the answer to a signed-in client.
  */
 import { createHash } from "node:crypto"
 import type { FrontLimits } from "../Settings.ts"
@@ -16,12 +16,19 @@ const tagOf = (body: Answer["body"]): string => `"${createHash("sha1").update(bo
 /** Whether the client already has this answer. Weak tags count as strong ones here. */
 const has = (request: Request, tag: string): boolean => {
   const known = request.headers["if-none-match"]
-  return known !== undefined && known.split(",").some((one) => one.trim() === "*" || one.trim().replace(/^W\//, "") === tag)
+  return known !== undefined &&
+    known.split(",").some((one) => one.trim() === "*" || one.trim().replace(/^W\//, "") === tag)
 }
 
-export const cacheable = (request: Request, limits: Pick<FrontLimits, "edgeCacheSeconds" | "edgeCacheStaleSeconds">, answer: Answer): Answer => {
+export const cacheable = (
+  request: Request,
+  limits: Pick<FrontLimits, "edgeCacheSeconds" | "edgeCacheStaleSeconds">,
+  answer: Answer
+): Answer => {
   const vary = ["vary", "Authorization"]
-  if (request.identity !== undefined || answer.status !== 200) return { ...answer, headers: [...(answer.headers ?? []), ...vary] }
+  if (request.identity !== undefined || answer.status !== 200) {
+    return { ...answer, headers: [...(answer.headers ?? []), ...vary] }
+  }
   const tag = tagOf(answer.body)
   const seconds = Math.min(secondsMax, Math.max(secondsMin, limits.edgeCacheSeconds))
   return {

@@ -23,7 +23,8 @@ export const badRequest = (error: string) => new ApiError({ status: 400, error }
 
 export const unauthorized = (error = "The access token is invalid") => new ApiError({ status: 401, error })
 
-export const forbidden = (error = "This action is outside the authorized scopes") => new ApiError({ status: 403, error })
+export const forbidden = (error = "This action is outside the authorized scopes") =>
+  new ApiError({ status: 403, error })
 
 export const notFound = (error = "Record not found") => new ApiError({ status: 404, error })
 
@@ -31,7 +32,8 @@ export const invalid = (error: string, details?: unknown) =>
   new ApiError(details === undefined ? { status: 422, error } : { status: 422, error, details })
 
 /** Returns a 422 for a text that has few enough characters, but too many bytes (domain/text/TextLength.ts). */
-export const textTooLarge = (field: string) => invalid(`Validation failed: ${field} is too large: use fewer hashtags, shorter links or fewer combining marks`)
+export const textTooLarge = (field: string) =>
+  invalid(`Validation failed: ${field} is too large: use fewer hashtags, shorter links or fewer combining marks`)
 
 /** Returns an OAuth error, which has a code and a description. */
 export const oauthError = (status: number, error: string, description: string) =>
@@ -48,7 +50,10 @@ export const unavailable = (error = currentProblem().error, retryAfter = current
 
 const tooSlow = { error: "This took too long, try again shortly", retryAfter: 1 }
 
-/** Returns a 503 for a request that took too long. Closes the connection, since the rest of the request may still be arriving. */
+/**
+ * Returns a 503 for a request that took too long. Closes the connection, since the rest of the request may still be
+ * arriving.
+ */
 export const timedOut = () =>
   new ApiError({ status: 503, ...(Outages.isDownForLong("Postgres") ? databaseDown : tooSlow), close: true })
 
@@ -56,7 +61,8 @@ export const timedOut = () =>
 const retrySeconds = [5, 6, 7, 8, 9, 10, 11, 12, 13, 14]
 
 const overloadErrors = retrySeconds.map((retryAfter) =>
-  new ApiError({ status: 503, error: "Too many people are here at the moment, try again in some seconds", retryAfter }))
+  new ApiError({ status: 503, error: "Too many people are here at the moment, try again in some seconds", retryAfter })
+)
 
 /** Returns a 503 for a request that is refused so that others work. */
 export const overloaded = (): ApiError => overloadErrors[Math.floor(Math.random() * overloadErrors.length)]!

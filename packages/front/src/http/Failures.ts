@@ -9,7 +9,9 @@ import * as RequestLog from "./telemetry/RequestLog.ts"
 /** Minimum time between two log lines, in milliseconds. While a store is down, every request fails in the same way. */
 const logMillis = 1_000
 
-/** Makes a function that logs failures. Each line has the number of failures that were not logged since the last one. */
+/**
+ * Makes a function that logs failures. Each line has the number of failures that were not logged since the last one.
+ */
 export const makeLog = (run: (effect: Effect.Effect<void>) => unknown) => {
   let quietUntil = 0
   let heldBack = 0

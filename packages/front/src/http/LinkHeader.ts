@@ -3,12 +3,15 @@
 /** Parameters that a link does not copy: those for paging, and the secret token. */
 const dropped = ["max_id", "since_id", "min_id", "access_token"]
 
-/** Maximum length of the copied parameters, in characters. The header contains them twice, and clients refuse headers beyond 16 kB. */
+/**
+ * Maximum length of the copied parameters, in characters. The header contains them twice, and clients refuse headers
+ * beyond 16 kB.
+ */
 const queryLengthMax = 4_000
 
 /**
- * Returns the header. `next` continues below `last`, and `prev` above `first`. `base` is the absolute URL of the route without its query.
- * `query` is the raw query of the request.
+ * Returns the header. `next` continues below `last`, and `prev` above `first`. `base` is the absolute URL of the route
+ * without its query. `query` is the raw query of the request.
  */
 export const ofPage = (
   base: string,

@@ -1,6 +1,7 @@
 /**
- * Listens on one port with several sockets. Node accepts one connection of each socket in a turn of the event loop. A busy front has 25 turns a
- * second or fewer. With a single socket, new clients waited for seconds, and the kernel refused some.
+ * Listens on one port with several sockets. Node accepts one connection of each socket in a turn of the event loop. A
+ * busy front has 25 turns a second or fewer. With a single socket, new clients waited for seconds, and the kernel
+ * refused some.
  */
 import { Effect } from "effect"
 import { type AddressInfo, BlockList, createServer, type ListenOptions, type Server } from "node:net"
@@ -8,15 +9,18 @@ import { type AddressInfo, BlockList, createServer, type ListenOptions, type Ser
 /** Number of sockets. Only on Linux do they share the connections evenly. */
 const socketsMax = process.platform === "linux" ? 64 : 1
 
-/** Maximum connections that wait to be accepted, over all sockets. The kernel drops further ones, and their clients retry after a second. */
+/**
+ * Maximum connections that wait to be accepted, over all sockets. The kernel drops further ones, and their clients
+ * retry after a second.
+ */
 const waitingMax = 2_048
 
 /** Node's HTTP server does not pass on the option `blockList`, but reads the property. */
 type WithBlockList = Server & { blockList?: BlockList }
 
 /**
- * Closes connections from refused addresses before Node makes a `Socket` for them. A flood would make 10,000 sockets a second, and everybody
- * would wait while they are collected. Call it before `open`.
+ * Closes connections from refused addresses before Node makes a `Socket` for them. A flood would make 10,000 sockets a
+ * second, and everybody would wait while they are collected. Call it before `open`.
  */
 export const refuseEarly = (server: WithBlockList, isRefused: (address: string) => boolean): void => {
   server.blockList = Object.assign(new BlockList(), { check: isRefused })
@@ -32,7 +36,8 @@ const listen = (server: Server, options: ListenOptions): Effect.Effect<Server, u
     })
   })
 
-const close = (server: Server): Effect.Effect<void> => Effect.callback((resume) => void server.close(() => resume(Effect.void)))
+const close = (server: Server): Effect.Effect<void> =>
+  Effect.callback((resume) => void server.close(() => resume(Effect.void)))
 
 /** Returns the port. Fails if another process uses it. Sockets that share a port do not notice that by themselves. */
 const findPort = (host: string, port: number): Effect.Effect<number, unknown> =>
@@ -44,13 +49,20 @@ const findPort = (host: string, port: number): Effect.Effect<number, unknown> =>
   })
 
 /** Returns all servers that accept connections for `server`, itself included. Close all of them. */
-export const open = (server: WithBlockList, host: string, port: number): Effect.Effect<ReadonlyArray<Server>, unknown> => {
+export const open = (
+  server: WithBlockList,
+  host: string,
+  port: number
+): Effect.Effect<ReadonlyArray<Server>, unknown> => {
   if (socketsMax === 1) return Effect.map(listen(server, { host, port, backlog: waitingMax }), (only) => [only])
   return Effect.gen(function*() {
     const shared = { host, port: yield* findPort(host, port), backlog: waitingMax / socketsMax, reusePort: true }
     const others = Array.from({ length: socketsMax - 1 }, () =>
       // The same options as in Node's HTTP server.
-      createServer({ allowHalfOpen: true, noDelay: true, blockList: server.blockList }, (socket) => void server.emit("connection", socket)))
+      createServer(
+        { allowHalfOpen: true, noDelay: true, blockList: server.blockList },
+        (socket) => void server.emit("connection", socket)
+      ))
     const all = [server, ...others]
     return yield* Effect.forEach(all, (one) => listen(one, shared)).pipe(
       Effect.onError(() => Effect.forEach(all.filter(({ listening }) => listening), close))

@@ -18,16 +18,24 @@ const answerOf = ({ body, link, status }: Answer): PublicAnswer => ({
   link
 })
 
-const failureOf = (failure: ApiError): PublicAnswer => ({ status: failure.status, body: bodyOf(failure), link: undefined })
+const failureOf = (failure: ApiError): PublicAnswer => ({
+  status: failure.status,
+  body: bodyOf(failure),
+  link: undefined
+})
 
 /**
- * Makes a reader for one request of a browser. Without an identity, only routes that need no token answer; for others the answer is 404. Errors
- * have the same bodies as over HTTP.
+ * Makes a reader for one request of a browser. Without an identity, only routes that need no token answer; for others
+ * the answer is 404. Errors have the same bodies as over HTTP.
  */
 export type ReadAs = (from: Request, identity?: Identity) => ReadPublic
 
 /** If `admits` returns false for a read, its answer is 503. */
-export const make = (router: Router, services: Context.Context<never>, admits: (route: Route, from: Request) => boolean = () => true): ReadAs => {
+export const make = (
+  router: Router,
+  services: Context.Context<never>,
+  admits: (route: Route, from: Request) => boolean = () => true
+): ReadAs => {
   const run = Effect.runPromiseExitWith(services)
   const log = Failures.makeLog((effect) => void run(effect))
   const resultOf = (exit: Exit.Exit<Answer, ApiError | StoreError>) =>
@@ -37,20 +45,23 @@ export const make = (router: Router, services: Context.Context<never>, admits: (
     const path = mark === -1 ? address : address.slice(0, mark)
     const rawQuery = mark === -1 ? "" : address.slice(mark + 1)
     const match = router.find("GET", path)
-    const mayRead = match._tag === "Found" && (identity !== undefined || match.route.access.kind === "open" || match.route.access.kind === "optional")
+    const mayRead = match._tag === "Found" &&
+      (identity !== undefined || match.route.access.kind === "open" || match.route.access.kind === "optional")
     if (!mayRead) return failureOf(notFound())
     if (!admits(match.route, from)) return failureOf(overloaded())
-    return resultOf(await run(match.route.handle({
-      method: "GET",
-      path,
-      rawQuery,
-      params: match.params,
-      headers: {},
-      address: from.address,
-      isGone: from.isGone,
-      fields: Fields.ofQuery(rawQuery),
-      files: noFiles,
-      identity
-    })))
+    return resultOf(
+      await run(match.route.handle({
+        method: "GET",
+        path,
+        rawQuery,
+        params: match.params,
+        headers: {},
+        address: from.address,
+        isGone: from.isGone,
+        fields: Fields.ofQuery(rawQuery),
+        files: noFiles,
+        identity
+      }))
+    )
   }
 }

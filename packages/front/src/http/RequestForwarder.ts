@@ -12,8 +12,8 @@ export interface RequestForwarder {
   /** Returns the number of the datacenter that must answer, by headers and path. Undefined if this one must. */
   readonly ownerOf: (route: Route, request: IncomingMessage, rawQuery: string) => number | undefined
   /**
-   * Forwards the request to `owner`. Calls `done` with the status of the answer. If the owner is unreachable, it may call
-   * `answerAnonymously` instead, for a public route.
+   * Forwards the request to `owner`. Calls `done` with the status of the answer. If the owner is unreachable, it may
+   * call `answerAnonymously` instead, for a public route.
    */
   readonly forward: (
     owner: number,
@@ -22,18 +22,27 @@ export interface RequestForwarder {
     response: ServerResponse,
     ends: { readonly done: (status: number) => void; readonly answerAnonymously: () => void }
   ) => void
-  /** Forwards a request if its fields belong to another datacenter. The answer is undefined if this datacenter must answer. */
+  /**
+   * Forwards a request if its fields belong to another datacenter. The answer is undefined if this datacenter must
+   * answer.
+   */
   readonly forwardByFields: (
     route: Route,
     request: IncomingMessage,
     fields: Fields,
     body: Buffer
   ) => Effect.Effect<Answer | undefined, ApiError | StoreError> | undefined
-  /** Forwards a request that opens an event stream for an account of another datacenter. Returns false for any other request. */
+  /**
+   * Forwards a request that opens an event stream for an account of another datacenter. Returns false for any other
+   * request.
+   */
   readonly tryForwardStream: (request: IncomingMessage, response: ServerResponse) => boolean
   /** Like `tryForwardStream`, for WebSockets. */
   readonly tryForwardUpgrade: (request: IncomingMessage, socket: Duplex, head: Buffer) => boolean
-  /** Tells the clients of forwarded streams to reconnect. Runs when the front stops, before it waits for active requests. */
+  /**
+   * Tells the clients of forwarded streams to reconnect. Runs when the front stops, before it waits for active
+   * requests.
+   */
   readonly drain: Effect.Effect<void>
 }
 

@@ -3,28 +3,28 @@ import * as Metrics from "@rookery/observe/Metrics"
 import type { StoreError } from "@rookery/store/StoreError"
 import { type Context, Effect, Exit } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
+import * as ActiveRequests from "../admission/ActiveRequests.ts"
+import * as ClientQueues from "../admission/ClientQueues.ts"
+import type { Overload } from "../admission/Overload.ts"
+import type { Peer, Peers } from "../admission/Peers.ts"
+import * as RequestBatcher from "../admission/RequestBatcher.ts"
+import * as Throttle from "../admission/Throttle.ts"
 import type { Identity } from "../features/auth/Identity.ts"
 import * as WithoutDatabase from "../read/WithoutDatabase.ts"
+import type { FrontLimits } from "../Settings.ts"
 import type { Answer } from "./Answer.ts"
 import { hasToken } from "./Authorize.ts"
-import * as Body from "./input/Body.ts"
 import type { Client, ClientAddress } from "./ClientAddress.ts"
-import * as ClientQueues from "../admission/ClientQueues.ts"
 import { ApiError, notFound, overloaded, requestTooSlow, timedOut, unavailable } from "./Errors.ts"
 import * as Failures from "./Failures.ts"
+import * as Body from "./input/Body.ts"
 import * as Fields from "./input/Fields.ts"
-import * as RequestBatcher from "../admission/RequestBatcher.ts"
-import type { RequestForwarder } from "./RequestForwarder.ts"
-import type { Overload } from "../admission/Overload.ts"
-import type { FrontLimits } from "../Settings.ts"
-import type { Peer, Peers } from "../admission/Peers.ts"
-import * as RequestLog from "./telemetry/RequestLog.ts"
-import type { Route } from "./Route.ts"
-import type { RouteMetrics } from "./telemetry/RouteMetrics.ts"
-import type { Router } from "./Router.ts"
-import * as ActiveRequests from "../admission/ActiveRequests.ts"
-import * as Throttle from "../admission/Throttle.ts"
 import * as Upload from "./input/Upload.ts"
+import type { RequestForwarder } from "./RequestForwarder.ts"
+import type { Route } from "./Route.ts"
+import type { Router } from "./Router.ts"
+import * as RequestLog from "./telemetry/RequestLog.ts"
+import type { RouteMetrics } from "./telemetry/RouteMetrics.ts"
 import * as Writer from "./Writer.ts"
 
 export interface RequestHandlerOptions {
@@ -41,7 +41,9 @@ export interface RequestHandlerOptions {
 
 export interface RequestHandler {
   readonly onRequest: (request: IncomingMessage, response: ServerResponse) => void
-  /** Ends requests that take too long. It answers at once, even if the handler cannot be interrupted. Called by a timer. */
+  /**
+   * Ends requests that take too long. It answers at once, even if the handler cannot be interrupted. Called by a timer.
+   */
   readonly sweep: () => void
   /** Number of requests that are being answered. */
   readonly inFlight: () => number
@@ -56,11 +58,16 @@ const makeQueues = () => ClientQueues.make(({ body }: Answer) => body.length)
 
 const withoutSlash = (path: string): string => path.length > 1 && path.endsWith("/") ? path.slice(0, -1) : path
 
-const tooManyAtOnce = new ApiError({ status: 429, error: "Too many requests at once, try again shortly", retryAfter: 1 })
+const tooManyAtOnce = new ApiError({
+  status: 429,
+  error: "Too many requests at once, try again shortly",
+  retryAfter: 1
+})
 
 /**
- * Delay of a 429 in milliseconds. A client in a flood sends its next request as soon as it has an answer, and each costs the server as much
- * as the client. Proxies get the answer at once, since other clients need the connection. A random part spreads a burst over time.
+ * Delay of a 429 in milliseconds. A client in a flood sends its next request as soon as it has an answer, and each
+ * costs the server as much as the client. Proxies get the answer at once, since other clients need the connection. A
+ * random part spreads a burst over time.
  */
 const refusalMillis = () => 500 + 250 * Math.random()
 
@@ -91,7 +98,12 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   const startInBatch = RequestBatcher.make(() => RequestBatcher.intervalMillis(running()))
 
   /** Runs the route's handler. `body` is undefined if there is none, or if it contains files. */
-  const answer = ({ params, path, rawQuery, request, route }: RoutedRequest, entry: ActiveRequests.Entry, counted: Throttle.CountedRequest, body: Buffer | undefined) => {
+  const answer = (
+    { params, path, rawQuery, request, route }: RoutedRequest,
+    entry: ActiveRequests.Entry,
+    counted: Throttle.CountedRequest,
+    body: Buffer | undefined
+  ) => {
     const query = Fields.ofQuery(rawQuery)
     const handleAs = (identity: Identity | undefined, fields: Fields.Fields, files: ReadonlyMap<string, Buffer>) => {
       const isExempt = !entry.peer.isLimited || identity?.isLimited === false
@@ -109,7 +121,10 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         isExempt
       })
       if (isExempt || !isRead(route)) return call()
-      return queues[route.priority](identity?.account?.no ?? entry.peer.address, Effect.suspend(() => request.socket.destroyed ? Effect.interrupt : call()))
+      return queues[route.priority](
+        identity?.account?.no ?? entry.peer.address,
+        Effect.suspend(() => request.socket.destroyed ? Effect.interrupt : call())
+      )
     }
     const identify = (fields: Fields.Fields) =>
       Effect.flatMap(throttle.identify(counted, route.access, request.headers, fields), (identity) => {
@@ -117,18 +132,29 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         const mayRun = identity?.account === undefined || active.takeAccount(entry, identity.account.no)
         return mayRun ? Effect.succeed(identity) : Effect.fail(tooManyAtOnce)
       })
-    const handle = (fields: Fields.Fields) => Effect.flatMap(identify(fields), (identity) => handleAs(identity, fields, noFiles))
+    const handle = (fields: Fields.Fields) =>
+      Effect.flatMap(identify(fields), (identity) => handleAs(identity, fields, noFiles))
     const handleFiles = (names: Upload.FileNames) =>
       Effect.flatMap(identify(query), (identity) => {
         const sender = { account: identity?.account?.id, takeBytes: (bytes: number) => active.takeBytes(entry, bytes) }
-        return options.uploads.read(request, names, sender, ({ fields, files }) =>
-          active.takeSlot(entry, route.priority) ? handleAs(identity, merge(query, fields), files) : Effect.fail(unavailable()))
+        return options.uploads.read(
+          request,
+          names,
+          sender,
+          ({ fields, files }) =>
+            active.takeSlot(entry, route.priority)
+              ? handleAs(identity, merge(query, fields), files)
+              : Effect.fail(unavailable())
+        )
       })
     const parse = (bytes: Buffer) =>
       Effect.map(Body.parse(bytes, request.headers["content-type"] ?? ""), (sent) => merge(query, sent))
     /** Checks the token before it parses the body, so that wrong tokens and accounts over a limit cost little. */
     const handleBodyOfCaller = (bytes: Buffer) =>
-      Effect.flatMap(identify(query), (identity) => Effect.flatMap(parse(bytes), (fields) => handleAs(identity, fields, noFiles)))
+      Effect.flatMap(
+        identify(query),
+        (identity) => Effect.flatMap(parse(bytes), (fields) => handleAs(identity, fields, noFiles))
+      )
     const handleBody = (bytes: Buffer) =>
       Effect.flatMap(parse(bytes), (fields) => {
         const forwarded = forwarder.forwardByFields(route, request, fields, bytes)
@@ -148,7 +174,12 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     })
   }
 
-  const finish = (counted: Throttle.CountedRequest, response: ServerResponse, exit: Exit.Exit<Answer, ApiError | StoreError>, head: boolean): number => {
+  const finish = (
+    counted: Throttle.CountedRequest,
+    response: ServerResponse,
+    exit: Exit.Exit<Answer, ApiError | StoreError>,
+    head: boolean
+  ): number => {
     if (Exit.isSuccess(exit)) {
       Writer.answer(response, exit.value, head, Throttle.headersOf(counted))
       return exit.value.status
@@ -169,7 +200,11 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
       const isFirst = active.isOpen(entry)
       Body.discard(request)
       const status = finish(counted, response, exit, request.method === "HEAD")
-      active.close(entry, response, Exit.isSuccess(exit) && exit.value.stream !== undefined ? exit.value.stream.size : 0)
+      active.close(
+        entry,
+        response,
+        Exit.isSuccess(exit) && exit.value.stream !== undefined ? exit.value.stream.size : 0
+      )
       if (isFirst) metrics.record(route.pattern, status, performance.now() - entry.since)
     }
     entry.onTimeout = () => end(Exit.fail(request.complete ? timedOut() : requestTooSlow))
@@ -182,7 +217,9 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     // With files, `answer` reads the body, and takes a slot when it has arrived.
     if (hasFiles) return begin(undefined)
     const arrived = (body: Buffer | undefined) =>
-      route.rateClass === "probe" || active.takeSlot(entry, route.priority) ? begin(body) : end(Exit.fail(unavailable()))
+      route.rateClass === "probe" || active.takeSlot(entry, route.priority)
+        ? begin(body)
+        : end(Exit.fail(unavailable()))
     // Probes have no limits, so their bodies are never read.
     if (route.rateClass === "probe" || !Body.hasBody(request)) return arrived(undefined)
     Body.receive(request, limits.bodyBytesMax, (bytes) => active.takeBytes(entry, bytes), (body) => {
@@ -237,7 +274,10 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     return overload.admits(priority, access.kind === "open" ? peer.address : headers.authorization ?? peer.address)
   }
 
-  /** Refuses a request because the front is overloaded. It counts for its address, so that a flood still reaches the rate limits. */
+  /**
+   * Refuses a request because the front is overloaded. It counts for its address, so that a flood still reaches the
+   * rate limits.
+   */
   const refuseByLoad = (response: ServerResponse, request: IncomingMessage, peer: Peer, route: Route): void => {
     countForAddress(peer, route.rateClass)
     Metrics.overloadRefused.at(route.priority).value++
@@ -245,7 +285,12 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   }
 
   /** Refuses a request over a limit. */
-  const refuseByLimit = (response: ServerResponse, request: IncomingMessage, refusal: ApiError, label: string): void => {
+  const refuseByLimit = (
+    response: ServerResponse,
+    request: IncomingMessage,
+    refusal: ApiError,
+    label: string
+  ): void => {
     const answer = () => refuse(response, request, refusal, label)
     if (peers.isDirect(request)) setTimeout(answer, refusalMillis())
     else answer()
@@ -275,7 +320,13 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
           : new ApiError({ status: 405, error: "Method not allowed", allow: match.allow })
         return answerWithoutRoute(response, request, () => refuse(response, request, failure, "none"))
       }
-      const routed: RoutedRequest = { ...match, request, response, path, rawQuery: mark === -1 ? "" : url.slice(mark + 1) }
+      const routed: RoutedRequest = {
+        ...match,
+        request,
+        response,
+        path,
+        rawQuery: mark === -1 ? "" : url.slice(mark + 1)
+      }
       const peer = peers.begin(request)
       const refusal = refusalOf(peer, match.route, request)
       if (refusal !== undefined) {
@@ -287,7 +338,9 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         return refuseByLoad(response, request, peer, match.route)
       }
       if (WithoutDatabase.isActive()) response.setHeader(degradedHeader, "database")
-      else if (match.route.priority === "extra" && overload.isSaving()) response.setHeader(degradedHeader, overload.level())
+      else if (match.route.priority === "extra" && overload.isSaving()) {
+        response.setHeader(degradedHeader, overload.level())
+      }
       const owner = forwarder.ownerOf(match.route, request, routed.rawQuery)
       if (owner === undefined) start(routed, peer)
       else forward(owner, routed, peer)

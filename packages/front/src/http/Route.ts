@@ -3,8 +3,8 @@ import type { RouteClass } from "@rookery/domain/admission/RequestLimits"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { Effect } from "effect"
 import type { IncomingHttpHeaders } from "node:http"
-import type { Account, Identity } from "../features/auth/Identity.ts"
 import type { Priority } from "../admission/Admission.ts"
+import type { Account, Identity } from "../features/auth/Identity.ts"
 import type { Answer } from "./Answer.ts"
 import type { ApiError } from "./Errors.ts"
 import type { Fields } from "./input/Fields.ts"
@@ -56,8 +56,8 @@ export interface Route {
   readonly access: Access
   readonly handle: Handler
   /**
-   * Names of files that a multipart body may contain. The token must then be in the headers or the query, since we check it before we read
-   * the body.
+   * Names of files that a multipart body may contain. The token must then be in the headers or the query, since we
+   * check it before we read the body.
    */
   readonly files?: FileNames
   /** Description for the served OpenAPI page, for a route that is not part of the contract. */
@@ -75,10 +75,16 @@ export interface RouteDoc {
 /** Returns the route with another rate limit class than the default for its method. */
 export const withRateClass = (rateClass: RouteClass, route: Route): Route => ({ ...route, rateClass })
 
-/** Marks a route that people need most: log-in, posting, the home timeline and streams. An overloaded front refuses it last. */
+/**
+ * Marks a route that people need most: log-in, posting, the home timeline and streams. An overloaded front refuses it
+ * last.
+ */
 export const core = (route: Route): Route => ({ ...route, priority: "core" })
 
-/** Marks a route that people can miss for some minutes. An overloaded front refuses it first, and may answer with older results. */
+/**
+ * Marks a route that people can miss for some minutes. An overloaded front refuses it first, and may answer with older
+ * results.
+ */
 export const extra = (route: Route): Route => ({ ...route, priority: "extra" })
 
 /** Returns the route with files that it accepts. */

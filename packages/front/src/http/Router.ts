@@ -22,7 +22,10 @@ const makeNode = (): Node => ({ fixed: new Map(), parameter: undefined, routes: 
 
 const missing: Match = { _tag: "Missing" }
 
-/** Maximum length of an encoded path parameter. The longest is a tag of 100 characters, of which each may take nine when encoded. */
+/**
+ * Maximum length of an encoded path parameter. The longest is a tag of 100 characters, of which each may take nine when
+ * encoded.
+ */
 const parameterLengthMax = 1_000
 const none: ReadonlyArray<string> = []
 
@@ -76,14 +79,19 @@ const walk = (node: Node, segments: ReadonlyArray<string>, at: number, params: A
   const segment = segments[at]!
   const next = node.fixed.get(segment)
   const found = next === undefined ? undefined : walk(next, segments, at + 1, params)
-  if (found !== undefined || node.parameter === undefined || segment === "" || segment.length > parameterLengthMax) return found
+  if (found !== undefined || node.parameter === undefined || segment === "" || segment.length > parameterLengthMax) {
+    return found
+  }
   params.push(decode(segment))
   const beyond = walk(node.parameter, segments, at + 1, params)
   if (beyond === undefined) params.pop()
   return beyond
 }
 
-/** Decodes a segment. Returns it unchanged if an escape is broken or if it contains NUL, which no store can hold. It then matches no record. */
+/**
+ * Decodes a segment. Returns it unchanged if an escape is broken or if it contains NUL, which no store can hold. It
+ * then matches no record.
+ */
 const decode = (segment: string): string => {
   if (!segment.includes("%")) return segment
   try {
@@ -98,5 +106,8 @@ const pick = (node: Node, method: string, params: ReadonlyArray<string>): Match 
   const route = node.routes.get(method === "HEAD" ? "GET" : method)
   if (route !== undefined) return { _tag: "Found", route, params }
   const methods = [...node.routes.keys()]
-  return { _tag: "WrongMethod", allow: [...methods, ...(methods.includes("GET") ? ["HEAD"] : []), "OPTIONS"].join(", ") }
+  return {
+    _tag: "WrongMethod",
+    allow: [...methods, ...(methods.includes("GET") ? ["HEAD"] : []), "OPTIONS"].join(", ")
+  }
 }

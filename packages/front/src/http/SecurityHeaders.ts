@@ -1,9 +1,15 @@
-/** Security headers for answers that are not pages. A browser runs no scripts in them, does not guess their type, and shows them in no frame. */
+/**
+ * Security headers for answers that are not pages. A browser runs no scripts in them, does not guess their type, and
+ * shows them in no frame.
+ */
 
 export const policyName = "content-security-policy"
 
 /** The policy for everything but pages, which have their own (Html.ts). */
-export const policy: ReadonlyArray<string> = [policyName, "default-src 'none'; base-uri 'none'; frame-ancestors 'none'; sandbox"]
+export const policy: ReadonlyArray<string> = [
+  policyName,
+  "default-src 'none'; base-uri 'none'; frame-ancestors 'none'; sandbox"
+]
 
 export const noSniff: ReadonlyArray<string> = ["x-content-type-options", "nosniff"]
 

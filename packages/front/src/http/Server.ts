@@ -2,13 +2,13 @@
 import { Effect, Schema, type Scope } from "effect"
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http"
 import type { AddressInfo, Server as Listener, Socket } from "node:net"
+import type { Peers } from "../admission/Peers.ts"
 import type { FrontLimits } from "../Settings.ts"
 import * as Listeners from "./Listeners.ts"
+import type { RequestHandler } from "./RequestHandler.ts"
+import * as SecurityHeaders from "./SecurityHeaders.ts"
 import * as RequestId from "./telemetry/RequestId.ts"
 import type * as RequestLog from "./telemetry/RequestLog.ts"
-import * as SecurityHeaders from "./SecurityHeaders.ts"
-import type { RequestHandler } from "./RequestHandler.ts"
-import type { Peers } from "../admission/Peers.ts"
 import * as Writer from "./Writer.ts"
 
 /** The server cannot listen on this address. */
@@ -33,8 +33,8 @@ type OnRequest = (request: IncomingMessage, response: ServerResponse) => void
 const waitingKey = Symbol("waiting")
 
 /**
- * Answers the requests of one connection one after the other. Otherwise a client that sends hundreds of requests and reads no answers
- * would fill the memory. Closes the connection if more than `waitingMax` requests wait.
+ * Answers the requests of one connection one after the other. Otherwise a client that sends hundreds of requests and
+ * reads no answers would fill the memory. Closes the connection if more than `waitingMax` requests wait.
  */
 const inTurn = (waitingMax: number, onRequest: OnRequest): OnRequest => (request, response) => {
   // Node sets the socket of a response when the previous response has been sent.
@@ -56,8 +56,9 @@ type OnIncoming = (request: IncomingMessage, keepAlive: boolean) => number
 const stopParsing = 2
 
 /**
- * Stops parsing when the connection was closed. Node would parse all other requests of the same piece of data, up to hundreds, and
- * answer nobody meanwhile. The parser is not part of Node's documented interface; without it, parsing goes on as usual.
+ * Stops parsing when the connection was closed. Node would parse all other requests of the same piece of data, up to
+ * hundreds, and answer nobody meanwhile. The parser is not part of Node's documented interface; without it, parsing
+ * goes on as usual.
  */
 const stopParsingWhenClosed = (socket: Socket): void => {
   const { parser } = socket as { parser?: { onIncoming?: OnIncoming } }
@@ -69,7 +70,9 @@ const stopParsingWhenClosed = (socket: Socket): void => {
 /** The open connections of each server. */
 const connectionsOf = new WeakMap<Server, Set<Socket>>()
 
-/** Accepts up to `connectionsMax` connections, if `connect` returns true. Resets others before they get an HTTP parser. */
+/**
+ * Accepts up to `connectionsMax` connections, if `connect` returns true. Resets others before they get an HTTP parser.
+ */
 const admitConnections = (server: Server, connectionsMax: number, { connect, refuses }: Peers): void => {
   Listeners.refuseEarly(server, refuses)
   const connections = new Set<Socket>()
@@ -85,7 +88,10 @@ const admitConnections = (server: Server, connectionsMax: number, { connect, ref
   })
 }
 
-/** Makes a server that does not listen yet. `takes` gets each request first. It returns true for those that it answers itself: event streams. */
+/**
+ * Makes a server that does not listen yet. `takes` gets each request first. It returns true for those that it answers
+ * itself: event streams.
+ */
 export const make = (
   handle: Pick<RequestHandler, "onRequest">,
   limits: FrontLimits,
@@ -93,26 +99,31 @@ export const make = (
   takes: (request: IncomingMessage, response: ServerResponse) => boolean,
   record: RequestLog.Begin = (request) => RequestId.assign(request, false)
 ): Server => {
-  const server = createServer({
-    noDelay: true,
-    keepAlive: true,
-    keepAliveTimeout: limits.keepAliveMillis,
-    maxHeaderSize: limits.headerBytesMax,
-    headersTimeout: limits.requestMillisMax,
-    // This is the limit for uploads. RequestHandler has a shorter one for other requests.
-    requestTimeout: Math.max(limits.requestMillisMax, limits.uploadMillisMax),
-    connectionsCheckingInterval: 5_000,
-    // Some clients offer HTTP/2 with every request (`Upgrade: h2c`) but accept an ordinary answer.
-    shouldUpgradeCallback: (request) => request.headers.upgrade?.toLowerCase() === "websocket",
-    // We refuse requests without `Host` ourselves, since Node's answer has no body.
-    requireHostHeader: false
-  }, inTurn(limits.pipelinedMax, (request, response) => {
-    record(request, response)
-    if (request.headers.host === undefined && request.httpVersion === "1.1") refuse(response, 400, "The request has no Host")
-    else if (!takes(request, response)) handle.onRequest(request, response)
-  }))
+  const server = createServer(
+    {
+      noDelay: true,
+      keepAlive: true,
+      keepAliveTimeout: limits.keepAliveMillis,
+      maxHeaderSize: limits.headerBytesMax,
+      headersTimeout: limits.requestMillisMax,
+      // This is the limit for uploads. RequestHandler has a shorter one for other requests.
+      requestTimeout: Math.max(limits.requestMillisMax, limits.uploadMillisMax),
+      connectionsCheckingInterval: 5_000,
+      // Some clients offer HTTP/2 with every request (`Upgrade: h2c`) but accept an ordinary answer.
+      shouldUpgradeCallback: (request) => request.headers.upgrade?.toLowerCase() === "websocket",
+      // We refuse requests without `Host` ourselves, since Node's answer has no body.
+      requireHostHeader: false
+    },
+    inTurn(limits.pipelinedMax, (request, response) => {
+      record(request, response)
+      if (request.headers.host === undefined && request.httpVersion === "1.1") {
+        refuse(response, 400, "The request has no Host")
+      } else if (!takes(request, response)) handle.onRequest(request, response)
+    })
+  )
   admitConnections(server, limits.connectionsMax, peers)
-  // Closes connections without any traffic, such as those of clients that never read their answers. Longer than any request may take.
+  // Closes connections without any traffic, such as those of clients that never read their answers. Longer than any
+  // request may take.
   server.timeout = 2 * Math.max(limits.requestMillisMax, limits.uploadMillisMax)
   server.on("clientError", onClientError)
   server.on("checkExpectation", (request, response) => {
@@ -125,7 +136,13 @@ export const make = (
 /** Answers with an error. Closes the connection, since the body was not read. */
 const refuse = (response: ServerResponse, status: number, error: string): void =>
   void response.setHeader(RequestId.header, RequestId.of(response.req))
-    .writeHead(status, [...SecurityHeaders.headers, "content-type", "application/json; charset=utf-8", "connection", "close"])
+    .writeHead(status, [
+      ...SecurityHeaders.headers,
+      "content-type",
+      "application/json; charset=utf-8",
+      "connection",
+      "close"
+    ])
     .end(JSON.stringify({ error }))
 
 const onClientError = (error: NodeJS.ErrnoException, socket: Socket): void => {
@@ -134,13 +151,16 @@ const onClientError = (error: NodeJS.ErrnoException, socket: Socket): void => {
     return
   }
   // Destroy the socket after the answer, since the client may never close its side.
-  const end = (status: number, reason: string) => void socket.end(Writer.brokenRequest(status, reason), () => socket.destroy())
+  const end = (status: number, reason: string) =>
+    void socket.end(Writer.brokenRequest(status, reason), () => socket.destroy())
   if (error.code === "HPE_HEADER_OVERFLOW") end(431, "The headers are too large")
   else if (error.code === "ERR_HTTP_REQUEST_TIMEOUT") end(408, "The request came too slowly")
   else end(400, "The request is malformed")
 }
 
-/** Listens until the scope closes. Then accepts no more connections, and waits up to `drainMillis` for active requests. */
+/**
+ * Listens until the scope closes. Then accepts no more connections, and waits up to `drainMillis` for active requests.
+ */
 export const listen = (
   server: Server,
   handle: RequestHandler,
@@ -159,7 +179,10 @@ export const listen = (
     return { server, host: address.address, port: address.port }
   })
 
-/** Closes connections without a request. Node does not count those that have never had one, such as a browser's spare connection. */
+/**
+ * Closes connections without a request. Node does not count those that have never had one, such as a browser's spare
+ * connection.
+ */
 const closeIdle = (server: Server): void => {
   server.closeIdleConnections()
   for (const socket of connectionsOf.get(server) ?? []) if (socket.bytesRead === 0) socket.destroy()

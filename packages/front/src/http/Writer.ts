@@ -2,11 +2,11 @@
 import type { ServerResponse } from "node:http"
 import { pipeline, type Readable } from "node:stream"
 import type { Answer } from "./Answer.ts"
-import * as RequestId from "./telemetry/RequestId.ts"
-import * as SecurityHeaders from "./SecurityHeaders.ts"
+import * as BufferPool from "./BufferPool.ts"
 import * as Cors from "./Cors.ts"
 import { type ApiError, bodyOf } from "./Errors.ts"
-import * as BufferPool from "./BufferPool.ts"
+import * as SecurityHeaders from "./SecurityHeaders.ts"
+import * as RequestId from "./telemetry/RequestId.ts"
 
 const jsonType = "application/json; charset=utf-8"
 
@@ -20,13 +20,19 @@ const stalledMillisMax = 30_000
 const sizeOf = ({ body, stream }: Answer): number | undefined =>
   stream !== undefined ? stream.size : typeof body === "string" ? Buffer.byteLength(body) : body.byteLength
 
-/** Sends a stream. If it fails, the connection closes, and the client sees that the body is shorter than `content-length`. */
+/**
+ * Sends a stream. If it fails, the connection closes, and the client sees that the body is shorter than
+ * `content-length`.
+ */
 const send = (response: ServerResponse, bytes: Readable): void => {
   response.setTimeout(stalledMillisMax, () => response.destroy())
   pipeline(bytes, response, () => {})
 }
 
-/** Ends the response. Releases a pooled body once the kernel has taken all its bytes. After an error the kernel may still read them. */
+/**
+ * Ends the response. Releases a pooled body once the kernel has taken all its bytes. After an error the kernel may
+ * still read them.
+ */
 const end = (response: ServerResponse, { body, isPooled }: Answer, head: boolean): void => {
   if (head) return void response.end()
   if (isPooled !== true || typeof body === "string") return void response.end(body)
@@ -36,10 +42,15 @@ const end = (response: ServerResponse, { body, isPooled }: Answer, head: boolean
 }
 
 /**
- * Writes status, headers and body in one call; `head` leaves out the body. Does nothing if the client has disconnected. `own` are headers
- * for this client only. They are left out if shared caches may store the answer.
+ * Writes status, headers and body in one call; `head` leaves out the body. Does nothing if the client has disconnected.
+ * `own` are headers for this client only. They are left out if shared caches may store the answer.
  */
-export const answer = (response: ServerResponse, all: Answer, head: boolean, own: ReadonlyArray<string> = none): void => {
+export const answer = (
+  response: ServerResponse,
+  all: Answer,
+  head: boolean,
+  own: ReadonlyArray<string> = none
+): void => {
   const isGone = response.destroyed || response.headersSent
   if (!isGone) writeHead(response, all, own)
   if (all.stream === undefined) return isGone ? undefined : end(response, all, head)
@@ -64,11 +75,16 @@ const writeHead = (response: ServerResponse, answer: Answer, own: ReadonlyArray<
   response.writeHead(status, all)
 }
 
-export const error = (response: ServerResponse, failure: ApiError, head: boolean, own: ReadonlyArray<string> = none): void => {
+export const error = (
+  response: ServerResponse,
+  failure: ApiError,
+  head: boolean,
+  own: ReadonlyArray<string> = none
+): void => {
   const headers: Array<string> = []
   if (failure.retryAfter !== undefined) headers.push("retry-after", String(failure.retryAfter))
   if (failure.allow !== undefined) headers.push("allow", failure.allow)
-  if (failure.status === 401) headers.push("www-authenticate", "Bearer realm=\"Rookery\"")
+  if (failure.status === 401) headers.push("www-authenticate", 'Bearer realm="Rookery"')
   if (failure.headers !== undefined) headers.push(...failure.headers)
   if (failure.close === true) headers.push("connection", "close")
   answer(response, { status: failure.status, body: bodyOf(failure), headers }, head, own)
@@ -82,6 +98,10 @@ export const preflight = (response: ServerResponse): void => {
 /** Returns a raw HTTP answer, for a request so malformed that Node makes no response object for it. */
 export const brokenRequest = (status: number, reason: string): string => {
   const body = JSON.stringify({ error: reason })
-  return `HTTP/1.1 ${status} ${status === 431 ? "Request Header Fields Too Large" : status === 408 ? "Request Timeout" : "Bad Request"}\r\n` +
-    `${SecurityHeaders.lines}content-type: ${jsonType}\r\ncontent-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`
+  return `HTTP/1.1 ${status} ${
+    status === 431 ? "Request Header Fields Too Large" : status === 408 ? "Request Timeout" : "Bad Request"
+  }\r\n` +
+    `${SecurityHeaders.lines}content-type: ${jsonType}\r\ncontent-length: ${
+      Buffer.byteLength(body)
+    }\r\nconnection: close\r\n\r\n${body}`
 }

@@ -1,11 +1,11 @@
 /**
- * The compact form of rendered posts in the cache: one object and one string each. The full form has eleven objects, and the garbage
- * collector would visit them for each of a hundred thousand posts.
+ * The compact form of rendered posts in the cache: one object and one string each. The full form has eleven objects,
+ * and the garbage collector would visit them for each of a hundred thousand posts.
  */
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Post, Visibility } from "@rookery/domain/posts/Post"
 import * as PostParts from "@rookery/domain/text/TextTokens"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Status from "../features/posts/StatusJson.ts"
 import * as PostBytes from "./PostBytes.ts"
 

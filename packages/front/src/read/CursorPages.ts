@@ -1,6 +1,9 @@
-/** Pages of lists that have cursors of their own, such as bookmarks and notifications. Reader.ts pages by the ids of posts. */
-import type { CursorQuery } from "@rookery/store/relations/FollowStore"
+/**
+ * Pages of lists that have cursors of their own, such as bookmarks and notifications. Reader.ts pages by the ids of
+ * posts.
+ */
 import type { WithShownTo } from "@rookery/store/posts/ShownTo"
+import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
@@ -18,8 +21,8 @@ export interface List<Row, Item> {
 const refillsMax = 64
 
 /**
- * Returns one page, newest first. It is short only at the end of the list: if some rows cannot be shown, it reads more. After the first
- * read the database leaves out hidden posts.
+ * Returns one page, newest first. It is short only at the end of the list: if some rows cannot be shown, it reads more.
+ * After the first read the database leaves out hidden posts.
  */
 export const page = <Row, Item>(
   { cursorOf, read, show }: List<Row, Item>,
@@ -27,7 +30,11 @@ export const page = <Row, Item>(
   query: CursorQuery
 ): Effect.Effect<ReadonlyArray<Item>, StoreError> => {
   const isUpwards = query.upwards === true
-  const fill = (bounds: CursorQuery & WithShownTo, found: ReadonlyArray<Item>, round: number): Effect.Effect<ReadonlyArray<Item>, StoreError> =>
+  const fill = (
+    bounds: CursorQuery & WithShownTo,
+    found: ReadonlyArray<Item>,
+    round: number
+  ): Effect.Effect<ReadonlyArray<Item>, StoreError> =>
     Effect.gen(function*() {
       const rows = yield* read(bounds)
       const shown = yield* show(rows)

@@ -1,6 +1,6 @@
 /**
- * Caches whom viewers follow. Home timelines need it to choose replies. They are loaded only for pages that have a reply to somebody else, so
- * most pages need no query.
+ * Caches whom viewers follow. Home timelines need it to choose replies. They are loaded only for pages that have a
+ * reply to somebody else, so most pages need no query.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
@@ -18,7 +18,10 @@ export interface Followees {
 
 const bytesMax = 32 * 1024 * 1024
 
-/** Maximum age of a cached list, in milliseconds. Every change is announced, so this matters only if the bus could not send it. */
+/**
+ * Maximum age of a cached list, in milliseconds. Every change is announced, so this matters only if the bus could not
+ * send it.
+ */
 const knownMillis = 300_000
 
 const viewersPerQuery = 64
@@ -51,7 +54,11 @@ export const make = (store: Pick<FollowStore["Service"], "followees">): Effect.E
       slots: SlotAllocator.ofIds,
       batchMax: viewersPerQuery,
       loadsMax: queriesMax,
-      load: (viewers) => Effect.map(store.followees(viewers), (found) => new Map(viewers.map((viewer) => [viewer, found.get(viewer)?.slice() ?? nobody])))
+      load: (viewers) =>
+        Effect.map(
+          store.followees(viewers),
+          (found) => new Map(viewers.map((viewer) => [viewer, found.get(viewer)?.slice() ?? nobody]))
+        )
     }),
     (cache) => ({
       of: (viewer) =>

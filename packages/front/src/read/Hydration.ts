@@ -1,25 +1,25 @@
 /**
- * Step two of a read: turns ids into renderings that are the same for every viewer. Posts and accounts are cached separately. So a new name
- * or follower count does not require new renderings of a person's posts.
+ * Step two of a read: turns ids into renderings that are the same for every viewer. Posts and accounts are cached
+ * separately. So a new name or follower count does not require new renderings of a person's posts.
  */
 import { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Post } from "@rookery/domain/posts/Post"
 import * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Metrics from "@rookery/observe/Metrics"
 import type { AccountStore } from "@rookery/store/accounts/AccountStore"
 import type { PostStore } from "@rookery/store/posts/PostStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import { type ApiError, notFound } from "../http/Errors.ts"
-import type { Addresses } from "../http/Addresses.ts"
-import * as Status from "../features/posts/StatusJson.ts"
-import type { FrontSettings } from "../Settings.ts"
-import * as UnavailablePosts from "./UnavailablePosts.ts"
 import * as LoadingCache from "../cache/LoadingCache.ts"
+import * as Status from "../features/posts/StatusJson.ts"
+import type { Addresses } from "../http/Addresses.ts"
+import { type ApiError, notFound } from "../http/Errors.ts"
+import type { FrontSettings } from "../Settings.ts"
 import * as CompactPosts from "./CompactPosts.ts"
 import type * as RemotePosts from "./RemotePosts.ts"
 import * as RenderedAccounts from "./RenderedAccounts.ts"
+import * as UnavailablePosts from "./UnavailablePosts.ts"
 
 /** A post with its author and, if it is a repost, the reposted post. */
 export interface Hydrated {
@@ -31,15 +31,19 @@ export interface Hydrated {
 export interface Hydration {
   /** Returns posts in the order of `ids`. Undefined for a deleted post, or a repost of one. */
   readonly posts: (ids: ReadonlyArray<bigint>) => Effect.Effect<ReadonlyArray<Hydrated | undefined>, StoreError>
-  /** Whether a post is undefined only because another datacenter, which owns it or its reposted post, could not answer. */
+  /**
+   * Whether a post is undefined only because another datacenter, which owns it or its reposted post, could not answer.
+   */
   readonly isUnavailable: (id: bigint) => boolean
   /**
-   * Renders a post that an actor just returned, without using or filling the post cache for it. The write has succeeded, so missing data
-   * must not fail the call. `before` is the post, or its reposted post, as it was read earlier, and replaces missing data. Without it, a
-   * repost of an unavailable post is returned as a plain post.
+   * Renders a post that an actor just returned, without using or filling the post cache for it. The write has
+   * succeeded, so missing data must not fail the call. `before` is the post, or its reposted post, as it was read
+   * earlier, and replaces missing data. Without it, a repost of an unavailable post is returned as a plain post.
    */
   readonly fromPost: (post: Post, before?: Hydrated) => Effect.Effect<Hydrated, ApiError | StoreError>
-  readonly accounts: (nos: ReadonlyArray<number>) => Effect.Effect<ReadonlyArray<RenderedAccounts.RenderedAccount | undefined>, StoreError>
+  readonly accounts: (
+    nos: ReadonlyArray<number>
+  ) => Effect.Effect<ReadonlyArray<RenderedAccounts.RenderedAccount | undefined>, StoreError>
   readonly dropPost: (id: bigint) => void
   readonly dropAccount: (id: bigint) => void
   /** Drops an account by its local number. */
@@ -52,7 +56,10 @@ export interface Hydration {
 }
 
 const batchMax = 500
-/** Concurrent queries for posts. With the second one, small queries need not wait for a large one. Later requests share the next query. */
+/**
+ * Concurrent queries for posts. With the second one, small queries need not wait for a large one. Later requests share
+ * the next query.
+ */
 const postLoadsMax = 2
 
 /** Absence is not cached for ids younger than this, since their transaction may not have committed yet. */
@@ -125,7 +132,11 @@ export const make = (
           const targets = targetsOf(outer)
           if (targets.length === 0) return withAuthors(outer, noTargets)
           return Effect.flatMap(posts.all(targets), (inner) => {
-            for (const rendered of outer) if (rendered !== undefined && rendered.repostOf !== null) posts.unavailablePosts.recordRepost(rendered.id, rendered.repostOf)
+            for (const rendered of outer) {
+              if (rendered !== undefined && rendered.repostOf !== null) {
+                posts.unavailablePosts.recordRepost(rendered.id, rendered.repostOf)
+              }
+            }
             return withAuthors(outer, new Map(targets.map((id, i) => [id, inner[i]])))
           })
         }),
@@ -143,8 +154,7 @@ export const make = (
       isUnavailable: posts.unavailablePosts.has,
       dropPost: posts.invalidate,
       dropAccountNo: accounts.invalidate,
-      published: (post) =>
-        accounts.change(post.authorNo, ({ row }) => RenderedAccounts.withPost(row, post, addresses)),
+      published: (post) => accounts.change(post.authorNo, ({ row }) => RenderedAccounts.withPost(row, post, addresses)),
       dropAccount: accounts.invalidateId,
       clear: () => {
         posts.clear()
@@ -188,8 +198,11 @@ const join = (
   authors: ReadonlyArray<RenderedAccounts.RenderedAccount | undefined>
 ): Array<Hydrated | undefined> => {
   let next = outer.reduce((count, rendered) => rendered === undefined ? count : count + 1, 0)
-  const targets = inner.size === 0 ? noInner : new Map(Array.from(inner, ([id, rendered]) =>
-    [id, rendered && joinOne(rendered, authors[next++], noInner)] as const))
+  const targets = inner.size === 0 ?
+    noInner :
+    new Map(
+      Array.from(inner, ([id, rendered]) => [id, rendered && joinOne(rendered, authors[next++], noInner)] as const)
+    )
   next = 0
   return outer.map((rendered) => rendered && joinOne(rendered, authors[next++], targets))
 }

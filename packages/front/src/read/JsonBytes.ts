@@ -1,6 +1,7 @@
 /**
- * Writes JSON piece by piece into reused memory and copies it once at the end. Posts are rendered thousands of times a second, so this saves
- * the garbage collector many strings. It writes one text at a time, from `begin` to `finish`, within one turn of the event loop.
+ * Writes JSON piece by piece into reused memory and copies it once at the end. Posts are rendered thousands of times a
+ * second, so this saves the garbage collector many strings. It writes one text at a time, from `begin` to `finish`,
+ * within one turn of the event loop.
  */
 
 /** Reused memory, large enough for nearly every text. A larger text gets its own memory. */
@@ -58,14 +59,14 @@ export const inner = (text: string): void =>
 
 export const string = (text: string): void => {
   if (text.length > shortMax) return json(JSON.stringify(text))
-  ascii("\"")
+  ascii('"')
   inner(text)
-  ascii("\"")
+  ascii('"')
 }
 
 /**
- * Returns everything since `begin` as UTF-8, with one character for each byte. A string is one object for the garbage collector. A buffer
- * would be three, with memory outside the heap.
+ * Returns everything since `begin` as UTF-8, with one character for each byte. A string is one object for the garbage
+ * collector. A buffer would be three, with memory outside the heap.
  */
 export const finish = (): string => {
   const whole = out.toString("latin1", 0, at)
@@ -92,7 +93,10 @@ const overwriteDigits = (value: number, digits: number, before: number): void =>
   }
 }
 
-/** Writes a time, given in whole milliseconds since 1970, like `Date.toISOString`. That function costs several times as much. */
+/**
+ * Writes a time, given in whole milliseconds since 1970, like `Date.toISOString`. That function costs several times as
+ * much.
+ */
 export const instant = (millis: number): void => {
   const day = Math.floor(millis / dayMillis)
   if (day !== knownDay) {

@@ -1,18 +1,28 @@
 /**
- * Packs posts into bytes, which the garbage collector does not search. A post of 140 characters takes some 200 bytes. Posts with pictures
- * or polls are not packed.
+ * Packs posts into bytes, which the garbage collector does not search. A post of 140 characters takes some 200 bytes.
+ * Posts with pictures or polls are not packed.
  */
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
-import { type Post, visibilities, type Visibility, visibilityNumber } from "@rookery/domain/posts/Post"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { type Post, visibilities, type Visibility, visibilityNumber } from "@rookery/domain/posts/Post"
 import * as Status from "../features/posts/StatusJson.ts"
 
 /**
- * The layout is `flags | mentions | authorNo | version | likes | reposts | replies | bookmarks | author | replyTo? | replyToAuthor? |
- * repostOf? | editedAt? | app? | mentions × id | texts`. The texts are username, language, spoiler, text and mentioned names, separated by NUL,
- * which none of them contains.
+ * The layout is `flags | mentions | authorNo | version | likes | reposts | replies | bookmarks | author | replyTo? |
+ * replyToAuthor? | repostOf? | editedAt? | app? | mentions × id | texts`. The texts are username, language, spoiler,
+ * text and mentioned names, separated by NUL, which none of them contains.
  */
-const bits = { sensitive: 1, pinned: 2, language: 4, replyTo: 8, replyToAuthor: 16, repostOf: 32, editedAt: 64, hasInteractions: 512, app: 1024 } as const
+const bits = {
+  sensitive: 1,
+  pinned: 2,
+  language: 4,
+  replyTo: 8,
+  replyToAuthor: 16,
+  repostOf: 32,
+  editedAt: 64,
+  hasInteractions: 512,
+  app: 1024
+} as const
 /** The visibility takes two bits of the flags. */
 const visibilityShift = 7
 const authorNoAt = 4
@@ -30,7 +40,8 @@ const scratch = Buffer.alloc(bytesMax)
 const scratchView = new DataView(scratch.buffer, scratch.byteOffset, bytesMax)
 
 const flagsOf = (post: Post): number =>
-  (post.sensitive ? bits.sensitive : 0) | (post.pinned ? bits.pinned : 0) | (post.language === null ? 0 : bits.language) |
+  (post.sensitive ? bits.sensitive : 0) | (post.pinned ? bits.pinned : 0) |
+  (post.language === null ? 0 : bits.language) |
   (post.replyTo === null ? 0 : bits.replyTo) | (post.replyToAuthor === null ? 0 : bits.replyToAuthor) |
   (post.repostOf === null ? 0 : bits.repostOf) | (post.editedAt === null ? 0 : bits.editedAt) |
   (post.app === null ? 0 : bits.app) |
@@ -71,7 +82,9 @@ const putNumbers = (post: Post): void => {
   scratchView.setBigInt64(authorAt, post.author, true)
 }
 
-/** Packs a post and its author's name. The result is valid until the next call. Undefined if the post cannot be packed. */
+/**
+ * Packs a post and its author's name. The result is valid until the next call. Undefined if the post cannot be packed.
+ */
 export const pack = (post: Post, username: string): Buffer | undefined => {
   if (!isPlain(post) || sizeMax(post, username) > bytesMax) return undefined
   putNumbers(post)
@@ -129,17 +142,25 @@ export const unpack = (id: bigint, bytes: Buffer): { readonly post: Post; readon
     replies: view.getInt32(20, true),
     bookmarks: view.getInt32(24, true),
     pinned: (flags & bits.pinned) !== 0,
-    mentions: mentioned === 0 ? none : texts.slice(textEnd + 1).split("\0").map((username, i) =>
-      ({ id: view.getBigInt64(idsAt + i * wordBytes, true) as AccountId, username })),
+    mentions: mentioned === 0 ?
+      none :
+      texts.slice(textEnd + 1).split("\0").map((username, i) => ({
+        id: view.getBigInt64(idsAt + i * wordBytes, true) as AccountId,
+        username
+      })),
     media: none,
     app
   }
   return { post, username: texts.slice(0, languageAt - 1) }
 }
 
-/** The functions below read single fields of a packed post, given as a string with one character for each byte. They do not unpack the rest. */
+/**
+ * The functions below read single fields of a packed post, given as a string with one character for each byte. They do
+ * not unpack the rest.
+ */
 const wordAt = (packed: string, at: number): number =>
-  packed.charCodeAt(at) | (packed.charCodeAt(at + 1) << 8) | (packed.charCodeAt(at + 2) << 16) | (packed.charCodeAt(at + 3) << 24)
+  packed.charCodeAt(at) | (packed.charCodeAt(at + 1) << 8) | (packed.charCodeAt(at + 2) << 16) |
+  (packed.charCodeAt(at + 3) << 24)
 
 const flagsIn = (packed: string): number => packed.charCodeAt(0) | (packed.charCodeAt(1) << 8)
 
@@ -149,7 +170,8 @@ export const isPinnedIn = (packed: string): boolean => (flagsIn(packed) & bits.p
 export const hasInteractionsIn = (packed: string): boolean => (flagsIn(packed) & bits.hasInteractions) !== 0
 export const isRepostIn = (packed: string): boolean => (flagsIn(packed) & bits.repostOf) !== 0
 
-const idAt = (packed: string, at: number): bigint => Snowflake.fromWords(wordAt(packed, at + 4), wordAt(packed, at) >>> 0)
+const idAt = (packed: string, at: number): bigint =>
+  Snowflake.fromWords(wordAt(packed, at + 4), wordAt(packed, at) >>> 0)
 
 /** Returns where an optional field begins, after those of the optional fields `before` it that the post has. */
 const afterFields = (flags: number, ...before: ReadonlyArray<number>): number =>
@@ -162,12 +184,16 @@ export const replyToAuthorIn = (packed: string): AccountId | null => {
 
 export const repostOfIn = (packed: string): PostId | null => {
   const flags = flagsIn(packed)
-  return (flags & bits.repostOf) === 0 ? null : idAt(packed, afterFields(flags, bits.replyTo, bits.replyToAuthor)) as PostId
+  return (flags & bits.repostOf) === 0
+    ? null
+    : idAt(packed, afterFields(flags, bits.replyTo, bits.replyToAuthor)) as PostId
 }
 
 export const appIn = (packed: string): AppId | null => {
   const flags = flagsIn(packed)
-  return (flags & bits.app) === 0 ? null : idAt(packed, afterFields(flags, bits.replyTo, bits.replyToAuthor, bits.repostOf, bits.editedAt)) as AppId
+  return (flags & bits.app) === 0
+    ? null
+    : idAt(packed, afterFields(flags, bits.replyTo, bits.replyToAuthor, bits.repostOf, bits.editedAt)) as AppId
 }
 
 /** Ids of the people whom the post mentions. */

@@ -1,8 +1,8 @@
 /** Step four of a read: copies renderings, accounts and viewer states once, into the bytes of the answer. */
-import * as BufferPool from "../http/BufferPool.ts"
-import * as Status from "../features/posts/StatusJson.ts"
-import type { Hydrated } from "./Hydration.ts"
 import { hasPoll } from "../features/polls/PollVotes.ts"
+import * as Status from "../features/posts/StatusJson.ts"
+import * as BufferPool from "../http/BufferPool.ts"
+import type { Hydrated } from "./Hydration.ts"
 import type { ViewerState, ViewerStateByPost } from "./ViewerState.ts"
 
 const open = 0x5b
@@ -26,10 +26,21 @@ const replace = (out: Buffer, from: number, to: number, end: number, bytes: Buff
   return end + bytes.length - (to - from)
 }
 
-/** Inserts what has no fixed length into the tail, and returns where the tail ends. Starts with the last place, since the rest moves. */
-const insert = (out: Buffer, tailAt: number, end: number, application: Buffer, filtered: Buffer | undefined): number => {
+/**
+ * Inserts what has no fixed length into the tail, and returns where the tail ends. Starts with the last place, since
+ * the rest moves.
+ */
+const insert = (
+  out: Buffer,
+  tailAt: number,
+  end: number,
+  application: Buffer,
+  filtered: Buffer | undefined
+): number => {
   const [filteredAt, applicationAt] = [tailAt + Status.filteredAt, tailAt + Status.applicationAt]
-  const withApp = application === Status.nullBytes ? end : replace(out, applicationAt, applicationAt + Status.nullBytes.length, end, application)
+  const withApp = application === Status.nullBytes
+    ? end
+    : replace(out, applicationAt, applicationAt + Status.nullBytes.length, end, application)
   return filtered === undefined ? withApp : replace(out, filteredAt, filteredAt, withApp, filtered)
 }
 
@@ -45,7 +56,9 @@ const copy = (out: Buffer, start: number, item: Hydrated, state: ViewerState | u
   if (state?.bookmarked === true) out.set(Status.trueBytes, at + Status.bookmarkedAt)
   if (state?.pinned === true) out.set(Status.trueBytes, at + Status.pinnedAt)
   if (state?.muted === true) out.set(Status.trueBytes, at + Status.mutedAt)
-  at = state === undefined ? at + tail.length : insert(out, at, at + tail.length, applicationOf(item, state), state.filtered)
+  at = state === undefined
+    ? at + tail.length
+    : insert(out, at, at + tail.length, applicationOf(item, state), state.filtered)
   if (item.inner === undefined) return at
   at = copy(out, at, item.inner, state)
   out.set(Status.repostEnd, at)
@@ -55,7 +68,9 @@ const copy = (out: Buffer, start: number, item: Hydrated, state: ViewerState | u
 /** Puts the poll, if there is one, into the item's JSON. */
 const withPoll = (item: Hydrated, state: ViewerState | undefined): Hydrated => {
   const { inner, rendered } = item
-  if (rendered.poll !== undefined) return { ...item, rendered: { ...rendered, tail: Status.tailWithPoll(rendered, rendered.poll, state?.choices) } }
+  if (rendered.poll !== undefined) {
+    return { ...item, rendered: { ...rendered, tail: Status.tailWithPoll(rendered, rendered.poll, state?.choices) } }
+  }
   return inner === undefined ? item : { ...item, inner: withPoll(inner, state) }
 }
 
@@ -77,7 +92,10 @@ export const one = (plain: Hydrated, states: ViewerStateByPost): Buffer => {
   return out
 }
 
-/** Returns a JSON array of `Status`, in pooled memory. The route may say that the memory can be reused after sending (http/Answer.ts). */
+/**
+ * Returns a JSON array of `Status`, in pooled memory. The route may say that the memory can be reused after sending
+ * (http/Answer.ts).
+ */
 export const list = (plain: ReadonlyArray<Hydrated>, states: ViewerStateByPost): Buffer => {
   const items = plain.some(hasPoll) ? plain.map((item) => withPoll(item, viewerStateOf(item, states))) : plain
   let size = 2 + Math.max(0, items.length - 1)

@@ -2,22 +2,23 @@
 import type { FilterContext } from "@rookery/domain/filters/Filters"
 import { type DisplayContext, isOwnTimeline } from "@rookery/domain/posts/VisibilityRules"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import type { WithShownTo } from "@rookery/store/posts/ShownTo"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import type { WithShownTo } from "@rookery/store/posts/ShownTo"
-import { type ApiError, notFound, unavailable } from "../http/Errors.ts"
 import type { Account } from "../features/auth/Identity.ts"
-import type { Hydrated, Hydration } from "./Hydration.ts"
-import type { ViewerStates } from "./ViewerStates.ts"
 import * as Poll from "../features/polls/PollJson.ts"
+import { type ApiError, notFound, unavailable } from "../http/Errors.ts"
+import type { Hydrated, Hydration } from "./Hydration.ts"
 import * as Presentation from "./Presentation.ts"
 import * as RepeatedReposts from "./RepeatedReposts.ts"
 import * as Rules from "./Rules.ts"
+import type { ViewerStates } from "./ViewerStates.ts"
 
 export interface Reader {
   /**
-   * Returns the posts of `ids` that the viewer may see in this context, in order. The default context is `offered`. `filterContext` says which
-   * of the viewer's filters may hide posts; null means none. By default it follows from `context` (PostFilters.ts).
+   * Returns the posts of `ids` that the viewer may see in this context, in order. The default context is `offered`.
+   * `filterContext` says which of the viewer's filters may hide posts; null means none. By default it follows from
+   * `context` (PostFilters.ts).
    */
   readonly visible: (
     viewer: Account | undefined,
@@ -25,12 +26,18 @@ export interface Reader {
     context?: DisplayContext,
     filterContext?: FilterContext | null
   ) => Effect.Effect<Array<Hydrated>, StoreError>
-  /** Fails with 404 for deleted and for hidden posts alike. Fails with 503 if another datacenter owns the post and cannot answer now. */
+  /**
+   * Fails with 404 for deleted and for hidden posts alike. Fails with 503 if another datacenter owns the post and
+   * cannot answer now.
+   */
   readonly one: (viewer: Account | undefined, id: bigint) => Effect.Effect<Hydrated, ApiError | StoreError>
   readonly present: (viewer: Account | undefined, items: ReadonlyArray<Hydrated>) => Effect.Effect<Buffer, StoreError>
   readonly presentOne: (viewer: Account | undefined, item: Hydrated) => Effect.Effect<Buffer, StoreError>
   /** Returns the `Poll` of a status, as the viewer sees it; undefined if it has none. */
-  readonly poll: (viewer: Account | undefined, item: Hydrated) => Effect.Effect<ReturnType<typeof Poll.entity> | undefined, StoreError>
+  readonly poll: (
+    viewer: Account | undefined,
+    item: Hydrated
+  ) => Effect.Effect<ReturnType<typeof Poll.entity> | undefined, StoreError>
   readonly page: <E>(
     viewer: Account | undefined,
     query: PageQuery,
@@ -38,24 +45,34 @@ export interface Reader {
     context?: DisplayContext,
     /** Chooses which visible posts belong on the page. Default: all. */
     belongs?: (item: Hydrated) => boolean,
-    /** Which replies to others the page shows. Lists pass their own rule. Default: replies to people whom the viewer follows. */
+    /**
+     * Which replies to others the page shows. Lists pass their own rule. Default: replies to people whom the viewer
+     * follows.
+     */
     readsRepliesTo?: Rules.ReadsRepliesTo
   ) => Effect.Effect<Page, E | StoreError>
-  /** Whether a repost is hidden in the viewer's home timeline, because the same post is shortly below it. `skeleton` reads that timeline. */
-  readonly isRepeat: <E>(viewer: Account, item: Hydrated, skeleton: SkeletonRead<E>) => Effect.Effect<boolean, E | StoreError>
+  /**
+   * Whether a repost is hidden in the viewer's home timeline, because the same post is shortly below it. `skeleton`
+   * reads that timeline.
+   */
+  readonly isRepeat: <E>(
+    viewer: Account,
+    item: Hydrated,
+    skeleton: SkeletonRead<E>
+  ) => Effect.Effect<boolean, E | StoreError>
 }
 
 /**
- * Reads the ids of a page, newest first. It returns fewer than `limit` only at the end of the timeline. If the query names a viewer, it
- * leaves out posts that are hidden from them.
+ * Reads the ids of a page, newest first. It returns fewer than `limit` only at the end of the timeline. If the query
+ * names a viewer, it leaves out posts that are hidden from them.
  */
 export type SkeletonRead<E> = (query: PageQuery & WithShownTo) => Effect.Effect<ReadonlyArray<bigint>, E>
 
 export interface Page {
   readonly items: ReadonlyArray<Hydrated>
   /**
-   * The first and last id of the page; undefined if it is empty. If so many posts are hidden that the page is not full, the last id is the last
-   * one that was read, and the next page continues there.
+   * The first and last id of the page; undefined if it is empty. If so many posts are hidden that the page is not full,
+   * the last id is the last one that was read, and the next page continues there.
    */
   readonly cursors: { readonly first: bigint; readonly last: bigint } | undefined
 }
@@ -65,8 +82,8 @@ const refillsMax = 16
 const refillLimit = 100
 
 /**
- * Number of reads for one page that do not name the viewer. They usually come from memory and fill small gaps. In later reads the
- * database leaves out hidden posts, however many there are.
+ * Number of reads for one page that do not name the viewer. They usually come from memory and fill small gaps. In later
+ * reads the database leaves out hidden posts, however many there are.
  */
 const plainReadsMax = 2
 
@@ -86,10 +103,18 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
     context: DisplayContext,
     filterContext?: FilterContext | null,
     readsRepliesTo?: Rules.ReadsRepliesTo
-  ) => Effect.flatMap(hydration.posts(ids), (items) => Rules.visible(relations, viewer, items, context, filterContext, readsRepliesTo))
-  const visible: Reader["visible"] = (viewer, ids, context = "offered", filterContext) => visibleIn(viewer, ids, context, filterContext)
+  ) =>
+    Effect.flatMap(
+      hydration.posts(ids),
+      (items) => Rules.visible(relations, viewer, items, context, filterContext, readsRepliesTo)
+    )
+  const visible: Reader["visible"] = (viewer, ids, context = "offered", filterContext) =>
+    visibleIn(viewer, ids, context, filterContext)
 
-  /** Fills the gaps that deleted and hidden posts leave. It reads on beyond the last id until the page is full or the timeline ends. */
+  /**
+   * Fills the gaps that deleted and hidden posts leave. It reads on beyond the last id until the page is full or the
+   * timeline ends.
+   */
   const fill = <E>(
     timeline: Timeline<E>,
     limit: number,
@@ -98,14 +123,19 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
     round = 0
   ): Effect.Effect<Filled, E | StoreError> => {
     const { belongs, context, readsRepliesTo, skeleton, viewer } = timeline
-    return Effect.flatMap(skeleton(round < plainReadsMax ? query : { ...query, shownTo: { viewer: viewer?.id, context } }), (ids) =>
-      Effect.flatMap(visibleIn(viewer, ids, context, undefined, readsRepliesTo), (visibleItems) => {
-        const all = joined(query, found, visibleItems.filter(belongs))
-        const isEnd = ids.length < query.limit
-        if (isEnd || all.length >= limit) return Effect.succeed({ items: all, reached: undefined })
-        if (round >= refillsMax) return Effect.succeed({ items: all, reached: query.minId > 0n ? ids[0] : ids[ids.length - 1] })
-        return fill(timeline, limit, nextQuery(query, ids[0]!, ids[ids.length - 1]!), all, round + 1)
-      }))
+    return Effect.flatMap(
+      skeleton(round < plainReadsMax ? query : { ...query, shownTo: { viewer: viewer?.id, context } }),
+      (ids) =>
+        Effect.flatMap(visibleIn(viewer, ids, context, undefined, readsRepliesTo), (visibleItems) => {
+          const all = joined(query, found, visibleItems.filter(belongs))
+          const isEnd = ids.length < query.limit
+          if (isEnd || all.length >= limit) return Effect.succeed({ items: all, reached: undefined })
+          if (round >= refillsMax) {
+            return Effect.succeed({ items: all, reached: query.minId > 0n ? ids[0] : ids[ids.length - 1] })
+          }
+          return fill(timeline, limit, nextQuery(query, ids[0]!, ids[ids.length - 1]!), all, round + 1)
+        })
+    )
   }
 
   const readOlder = <E>(timeline: Timeline<E>): RepeatedReposts.ReadOlder<E | StoreError> => (below, limit) => {
@@ -126,19 +156,33 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
       return Effect.flatMap(RepeatedReposts.hide(items, readOlder(timeline)), (shown) => {
         const all = joined(query, found, shown)
         const isEnd = items.length < query.limit
-        if (isEnd || all.length >= limit) return Effect.succeed({ items: all, reached: all.length >= limit ? undefined : filled.reached })
+        if (isEnd || all.length >= limit) {
+          return Effect.succeed({ items: all, reached: all.length >= limit ? undefined : filled.reached })
+        }
         const [first, last] = [items[0]!.rendered.id, items[items.length - 1]!.rendered.id]
         if (round >= refillsMax) return Effect.succeed({ items: all, reached: query.minId > 0n ? first : last })
         const next = nextQuery(query, first, last)
         // Usually one or two entries are missing. They were read before, to look for repeats.
-        return fillWithoutRepeats(timeline, limit, round === 0 ? { ...next, limit: limit - all.length } : next, all, round + 1)
+        return fillWithoutRepeats(
+          timeline,
+          limit,
+          round === 0 ? { ...next, limit: limit - all.length } : next,
+          all,
+          round + 1
+        )
       })
     })
 
   return {
     visible,
     one: (viewer, id) =>
-      Effect.flatMap(visible(viewer, [id], "named"), ([item]) => item === undefined ? Effect.fail(hydration.isUnavailable(id) ? ownerUnreachable : notFound()) : Effect.succeed(item)),
+      Effect.flatMap(
+        visible(viewer, [id], "named"),
+        ([item]) =>
+          item === undefined
+            ? Effect.fail(hydration.isUnavailable(id) ? ownerUnreachable : notFound())
+            : Effect.succeed(item)
+      ),
     present: (viewer, items) => Effect.map(viewerStates.of(viewer, items), (own) => Presentation.list(items, own)),
     presentOne: (viewer, item) => Effect.map(viewerStates.of(viewer, [item]), (own) => Presentation.one(item, own)),
     poll: (viewer, item) => {
@@ -149,20 +193,32 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
     },
     page: (viewer, query, skeleton, context = "offered", belongs = always, readsRepliesTo) => {
       const read = isOwnTimeline(context) ? fillWithoutRepeats : fill
-      return Effect.map(read({ viewer, skeleton, context, belongs, readsRepliesTo }, query.limit, query), (filled) => pageOf(filled, query))
+      return Effect.map(
+        read({ viewer, skeleton, context, belongs, readsRepliesTo }, query.limit, query),
+        (filled) => pageOf(filled, query)
+      )
     },
     isRepeat: (viewer, item, skeleton) =>
-      Effect.map(RepeatedReposts.hide([item], readOlder({ viewer, skeleton, context: "home", belongs: always })), (shown) => shown.length === 0)
+      Effect.map(
+        RepeatedReposts.hide([item], readOlder({ viewer, skeleton, context: "home", belongs: always })),
+        (shown) => shown.length === 0
+      )
   }
 }
 
-const ownerUnreachable = unavailable("The datacenter of this post cannot be reached at the moment, try again shortly", 1)
+const ownerUnreachable = unavailable(
+  "The datacenter of this post cannot be reached at the moment, try again shortly",
+  1
+)
 
 const always = (): boolean => true
 
 /** Adds the items of the next read to those found before, newest first. */
-const joined = ({ minId }: PageQuery, found: ReadonlyArray<Hydrated>, next: ReadonlyArray<Hydrated>): ReadonlyArray<Hydrated> =>
-  found.length === 0 ? next : minId > 0n ? [...next, ...found] : [...found, ...next]
+const joined = (
+  { minId }: PageQuery,
+  found: ReadonlyArray<Hydrated>,
+  next: ReadonlyArray<Hydrated>
+): ReadonlyArray<Hydrated> => found.length === 0 ? next : minId > 0n ? [...next, ...found] : [...found, ...next]
 
 /** Continues a query after the entries from `first` to `last`, newest first. */
 const nextQuery = (query: PageQuery, first: bigint, last: bigint): PageQuery =>

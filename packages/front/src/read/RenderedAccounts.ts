@@ -1,15 +1,15 @@
 /** Accounts as JSON that is the same for every viewer. They are cached separately from posts. */
-import * as IdIndex from "@rookery/domain/structures/IdIndex"
 import { LocalNo } from "@rookery/domain/ids/Ids"
-import { isVisibleToAnyone, type Post } from "@rookery/domain/posts/Post"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { isVisibleToAnyone, type Post } from "@rookery/domain/posts/Post"
+import * as IdIndex from "@rookery/domain/structures/IdIndex"
 import type { AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
 import { Effect } from "effect"
+import * as LoadingCache from "../cache/LoadingCache.ts"
 import * as Account from "../features/accounts/AccountJson.ts"
 import type { Addresses } from "../http/Addresses.ts"
-import * as Json from "./JsonBytes.ts"
 import type { FrontSettings } from "../Settings.ts"
-import * as LoadingCache from "../cache/LoadingCache.ts"
+import * as Json from "./JsonBytes.ts"
 
 export interface RenderedAccount {
   readonly row: AccountRow
@@ -27,11 +27,16 @@ const render = (row: AccountRow, addresses: Addresses): RenderedAccount => {
   return { row, json: Json.finish() }
 }
 
-/** Renders the account with one more post, if everybody may see that post. Undefined if the row may include it already, as after a repeated request. */
+/**
+ * Renders the account with one more post, if everybody may see that post. Undefined if the row may include it already,
+ * as after a repeated request.
+ */
 export const withPost = (row: AccountRow, post: Post, addresses: Addresses): RenderedAccount | undefined => {
   if (!isVisibleToAnyone(post.visibility)) return render(row, addresses)
   const at = Snowflake.millisOf(post.id)
-  return at > (row.lastStatusAt ?? 0) ? render({ ...row, statuses: row.statuses + 1, lastStatusAt: at }, addresses) : undefined
+  return at > (row.lastStatusAt ?? 0)
+    ? render({ ...row, statuses: row.statuses + 1, lastStatusAt: at }, addresses)
+    : undefined
 }
 
 export interface RenderedAccounts extends LoadingCache.LoadingCache<number, RenderedAccount> {
@@ -46,7 +51,11 @@ const changedMax = 10_000
 const staleNumbersMax = 1_000
 
 /** Makes the cache of rendered accounts, by local number. */
-export const make = (store: AccountStore["Service"], addresses: Addresses, limits: FrontSettings["limits"]): Effect.Effect<RenderedAccounts> =>
+export const make = (
+  store: AccountStore["Service"],
+  addresses: Addresses,
+  limits: FrontSettings["limits"]
+): Effect.Effect<RenderedAccounts> =>
   Effect.gen(function*() {
     const numbers = IdIndex.make()
     /** Ids that changed during the current load, which may have read old rows. There is one load at a time. */

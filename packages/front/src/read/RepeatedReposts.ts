@@ -9,13 +9,19 @@ export type ReadOlder<E> = (below: bigint, limit: number) => Effect.Effect<Reado
 const isRepost = (item: Hydrated): boolean => item.inner !== undefined
 
 /**
- * Returns the items that do not repeat a post. `items` are consecutive entries of the timeline, newest first. It reads older
- * entries only if there is a repost, and only as many as it needs.
+ * Returns the items that do not repeat a post. `items` are consecutive entries of the timeline, newest first. It reads
+ * older entries only if there is a repost, and only as many as it needs.
  */
-export const hide = <E>(items: ReadonlyArray<Hydrated>, readOlder: ReadOlder<E>): Effect.Effect<ReadonlyArray<Hydrated>, E> => {
+export const hide = <E>(
+  items: ReadonlyArray<Hydrated>,
+  readOlder: ReadOlder<E>
+): Effect.Effect<ReadonlyArray<Hydrated>, E> => {
   const last = items.findLastIndex(isRepost)
   if (last === -1) return Effect.succeed(items)
   const missing = TimelineRules.repostDistance - (items.length - 1 - last)
   const older = missing <= 0 ? Effect.succeed([]) : readOlder(items.at(-1)!.rendered.id, missing)
-  return Effect.map(older, (more) => TimelineRules.withoutRepeats([...items, ...more], items.length, (item) => item.rendered))
+  return Effect.map(
+    older,
+    (more) => TimelineRules.withoutRepeats([...items, ...more], items.length, (item) => item.rendered)
+  )
 }

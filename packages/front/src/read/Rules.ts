@@ -1,18 +1,19 @@
 /**
- * Step three of a read: removes posts that the viewer may not see, or does not want here. The decisions are in domain/posts/VisibilityRules.ts,
- * domain/timelines/TimelineRules.ts and PostFilters.ts. It runs after all caches, for each viewer.
+ * Step three of a read: removes posts that the viewer may not see, or does not want here. The decisions are in
+ * domain/posts/VisibilityRules.ts, domain/timelines/TimelineRules.ts and PostFilters.ts. It runs after all caches, for
+ * each viewer.
  */
 import type { FilterContext } from "@rookery/domain/filters/Filters"
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as TimelineRules from "@rookery/domain/timelines/TimelineRules"
 import * as VisibilityRules from "@rookery/domain/posts/VisibilityRules"
+import * as TimelineRules from "@rookery/domain/timelines/TimelineRules"
 import type { FollowStore } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
+import * as PostFilters from "../features/filters/PostFilters.ts"
 import type { Hydrated } from "./Hydration.ts"
 import * as BlocksAndMutes from "./ViewerContext.ts"
-import * as PostFilters from "../features/filters/PostFilters.ts"
 import * as WithoutDatabase from "./WithoutDatabase.ts"
 
 /** The sources of relations between people. */
@@ -42,7 +43,10 @@ const readsNoReplies = Effect.succeed(never)
 const anonymous: Viewpoint = { viewer: undefined, follows: nobody, blocksAndMutes: new Map(), readsRepliesTo: never }
 
 /** The viewer's relationship to a person. */
-export const relationshipTo = ({ follows, blocksAndMutes, viewer }: Omit<Viewpoint, "readsRepliesTo">, person: { readonly id: AccountId; readonly no: number }): VisibilityRules.Relationship => {
+export const relationshipTo = (
+  { follows, blocksAndMutes, viewer }: Omit<Viewpoint, "readsRepliesTo">,
+  person: { readonly id: AccountId; readonly no: number }
+): VisibilityRules.Relationship => {
   if (viewer === undefined) return VisibilityRules.stranger
   if (viewer.no === person.no) return VisibilityRules.self
   const bits = blocksAndMutes.get(person.no)
@@ -64,20 +68,28 @@ const mentionsHidden = ({ hidden }: BlocksAndMutes.Bits, { rendered }: Hydrated)
   hidden !== undefined && rendered.mentioned.some((id) => hidden.has(id))
 
 const isUnwantedReply = (viewer: Account, { author, rendered }: Hydrated, readsRepliesTo: ReadsRepliesTo): boolean =>
-  !TimelineRules.isReplyWanted({ author: author.row.id, replyToAuthor: rendered.replyToAuthor }, viewer.id, readsRepliesTo)
+  !TimelineRules.isReplyWanted(
+    { author: author.row.id, replyToAuthor: rendered.replyToAuthor },
+    viewer.id,
+    readsRepliesTo
+  )
 
 /** Returns the hashtag that brings the post into the viewer's home timeline. Undefined if none does. */
 export const followedTagOf = ({ tags }: BlocksAndMutes.Bits, { inner, rendered }: Hydrated): string | undefined =>
-  tags !== undefined && inner === undefined && rendered.visibility === "public" ? rendered.tags.find((tag) => tags.has(tag)) : undefined
+  tags !== undefined && inner === undefined && rendered.visibility === "public"
+    ? rendered.tags.find((tag) => tags.has(tag))
+    : undefined
 
 const isInFollowedTag = (bits: BlocksAndMutes.Bits, item: Hydrated): boolean => followedTagOf(bits, item) !== undefined
 
 /**
- * Whether a home timeline has the post because of its author or a hashtag. This is always true if the viewer follows no hashtags. Otherwise the
- * post may have lost its hashtag in an edit, or the viewer may have just unfollowed the hashtag.
+ * Whether a home timeline has the post because of its author or a hashtag. This is always true if the viewer follows no
+ * hashtags. Otherwise the post may have lost its hashtag in an edit, or the viewer may have just unfollowed the
+ * hashtag.
  */
 const hasSource = ({ blocksAndMutes, readsRepliesTo, viewer }: Viewpoint, item: Hydrated): boolean =>
-  blocksAndMutes.tags === undefined || item.author.row.id === viewer?.id || readsRepliesTo(item.author.row.id) || isInFollowedTag(blocksAndMutes, item)
+  blocksAndMutes.tags === undefined || item.author.row.id === viewer?.id || readsRepliesTo(item.author.row.id) ||
+  isInFollowedTag(blocksAndMutes, item)
 
 const viewedPostOf = (viewpoint: Viewpoint, item: Hydrated): VisibilityRules.ViewedPost => {
   const { blocksAndMutes, readsRepliesTo, viewer } = viewpoint
@@ -100,17 +112,26 @@ const viewedPostOf = (viewpoint: Viewpoint, item: Hydrated): VisibilityRules.Vie
 }
 
 /**
- * Whether everybody may see a post and the viewer has no block, mute or filter for its author or the people it mentions. This holds for nearly
- * all posts and saves the full check.
+ * Whether everybody may see a post and the viewer has no block, mute or filter for its author or the people it
+ * mentions. This holds for nearly all posts and saves the full check.
  */
 const isForAll = (blocksAndMutes: BlocksAndMutes.Bits, item: Hydrated): boolean => {
   const { author: { row }, rendered } = item
-  return !blocksAndMutes.has(row.no) && VisibilityRules.isForAll(rendered.visibility, row.disabledAt !== null) && !mentionsHidden(blocksAndMutes, item)
+  return !blocksAndMutes.has(row.no) && VisibilityRules.isForAll(rendered.visibility, row.disabledAt !== null) &&
+    !mentionsHidden(blocksAndMutes, item)
 }
 
 /** Returns the rule that hides the post from the viewer in this context. Undefined if they see it there. */
-export const hiddenBy = (context: VisibilityRules.DisplayContext, viewpoint: Viewpoint, item: Hydrated): VisibilityRules.HidingRule | undefined =>
-  VisibilityRules.hiddenBy(context, viewedPostOf(viewpoint, item), item.inner === undefined ? undefined : viewedPostOf(viewpoint, item.inner))
+export const hiddenBy = (
+  context: VisibilityRules.DisplayContext,
+  viewpoint: Viewpoint,
+  item: Hydrated
+): VisibilityRules.HidingRule | undefined =>
+  VisibilityRules.hiddenBy(
+    context,
+    viewedPostOf(viewpoint, item),
+    item.inner === undefined ? undefined : viewedPostOf(viewpoint, item.inner)
+  )
 
 /** Whether this viewer may see the post in this context. Every path uses this function. */
 export const isShown = (context: VisibilityRules.DisplayContext, viewpoint: Viewpoint, item: Hydrated): boolean => {
@@ -132,7 +153,10 @@ const addPrivate = (viewer: Account, item: Hydrated, authors: Array<AccountId>):
   if (item.inner !== undefined) addPrivate(viewer, item.inner, authors)
 }
 
-/** Loads which authors the viewer follows, only for authors of private posts. While Postgres is away, cached followees must do. */
+/**
+ * Loads which authors the viewer follows, only for authors of private posts. While Postgres is away, cached followees
+ * must do.
+ */
 const followsAmong = (
   { blocksAndMutes, follows }: Relations,
   viewer: Account,
@@ -141,12 +165,18 @@ const followsAmong = (
   const authors: Array<AccountId> = []
   for (const item of items) if (item !== undefined) addPrivate(viewer, item, authors)
   if (authors.length === 0) return followsNobody
-  if (WithoutDatabase.graceMillis() > 0) return Effect.map(blocksAndMutes.followees(viewer.id), (isFollowed) => new Set(authors.filter(isFollowed)))
-  return Effect.map(follows.relations(viewer.id, [...new Set(authors)]), (rows) =>
-    new Set(rows.filter((row) => row.following).map((row) => row.id)))
+  if (WithoutDatabase.graceMillis() > 0) {
+    return Effect.map(blocksAndMutes.followees(viewer.id), (isFollowed) => new Set(authors.filter(isFollowed)))
+  }
+  return Effect.map(
+    follows.relations(viewer.id, [...new Set(authors)]),
+    (rows) => new Set(rows.filter((row) => row.following).map((row) => row.id))
+  )
 }
 
-/** Loads whom the viewer follows. Only their own timelines need it: for replies to others, and if they follow hashtags. */
+/**
+ * Loads whom the viewer follows. Only their own timelines need it: for replies to others, and if they follow hashtags.
+ */
 const repliesReadBy = (
   { blocksAndMutes }: Pick<Relations, "blocksAndMutes">,
   viewer: Account,
@@ -154,14 +184,19 @@ const repliesReadBy = (
   items: ReadonlyArray<Hydrated | undefined>,
   context: VisibilityRules.DisplayContext
 ): Effect.Effect<ReadsRepliesTo, StoreError> =>
-  VisibilityRules.isOwnTimeline(context) && (tags !== undefined || items.some((item) => item !== undefined && isUnwantedReply(viewer, item, never)))
+  VisibilityRules.isOwnTimeline(context) &&
+    (tags !== undefined || items.some((item) => item !== undefined && isUnwantedReply(viewer, item, never)))
     ? blocksAndMutes.followees(viewer.id)
     : readsNoReplies
 
 const mentionedIn = (item: Hydrated): ReadonlyArray<AccountId> =>
   item.inner === undefined ? item.rendered.mentioned : item.inner.rendered.mentioned
 
-const blocksAndMutesOn = ({ blocksAndMutes }: Pick<Relations, "blocksAndMutes">, viewer: Account, items: ReadonlyArray<Hydrated | undefined>) =>
+const blocksAndMutesOn = (
+  { blocksAndMutes }: Pick<Relations, "blocksAndMutes">,
+  viewer: Account,
+  items: ReadonlyArray<Hydrated | undefined>
+) =>
   blocksAndMutes.of(
     viewer,
     () => items.flatMap((item) => item === undefined ? [] : authorsOf(item)),
@@ -175,21 +210,50 @@ const viewpointOn = (
   context: VisibilityRules.DisplayContext,
   ownReplies: ReadsRepliesTo | undefined
 ) =>
-  Effect.flatMap(blocksAndMutesOn(relations, viewer, items), (blocksAndMutes) =>
-    Effect.flatMap(ownReplies === undefined ? repliesReadBy(relations, viewer, blocksAndMutes, items, context) : Effect.succeed(ownReplies), (readsRepliesTo) =>
-      Effect.map(followsAmong(relations, viewer, items), (follows): Viewpoint => ({ viewer, follows, blocksAndMutes, readsRepliesTo }))))
-
-/** Returns the relations of a viewer that decide about one post in their home timeline. `readsRepliesTo` says whom they follow. */
-export const homeViewpointOn = (relations: Relations, viewer: Account, item: Hydrated): Effect.Effect<Viewpoint, StoreError> =>
-  Effect.flatMap(relations.blocksAndMutes.followees(viewer.id), (follows) => viewpointOn(relations, viewer, [item], "home", follows))
-
-/** Whether the viewer may see the post in this context, and their filters do not hide it. */
-const isWanted = (context: VisibilityRules.DisplayContext, filterContext: FilterContext | null, viewpoint: Viewpoint, item: Hydrated): boolean =>
-  isShown(context, viewpoint, item) && !PostFilters.isHidden(viewpoint.blocksAndMutes.filters, viewpoint.viewer, item, filterContext)
+  Effect.flatMap(
+    blocksAndMutesOn(relations, viewer, items),
+    (blocksAndMutes) =>
+      Effect.flatMap(
+        ownReplies === undefined
+          ? repliesReadBy(relations, viewer, blocksAndMutes, items, context)
+          : Effect.succeed(ownReplies),
+        (readsRepliesTo) =>
+          Effect.map(followsAmong(relations, viewer, items), (follows): Viewpoint => ({
+            viewer,
+            follows,
+            blocksAndMutes,
+            readsRepliesTo
+          }))
+      )
+  )
 
 /**
- * Returns the items that the viewer may see in this context, in order. `filterContext` is for the viewer's filters; null hides nothing. By
- * default, people read replies to those they follow. Lists pass their own `readsRepliesTo`.
+ * Returns the relations of a viewer that decide about one post in their home timeline. `readsRepliesTo` says whom they
+ * follow.
+ */
+export const homeViewpointOn = (
+  relations: Relations,
+  viewer: Account,
+  item: Hydrated
+): Effect.Effect<Viewpoint, StoreError> =>
+  Effect.flatMap(
+    relations.blocksAndMutes.followees(viewer.id),
+    (follows) => viewpointOn(relations, viewer, [item], "home", follows)
+  )
+
+/** Whether the viewer may see the post in this context, and their filters do not hide it. */
+const isWanted = (
+  context: VisibilityRules.DisplayContext,
+  filterContext: FilterContext | null,
+  viewpoint: Viewpoint,
+  item: Hydrated
+): boolean =>
+  isShown(context, viewpoint, item) &&
+  !PostFilters.isHidden(viewpoint.blocksAndMutes.filters, viewpoint.viewer, item, filterContext)
+
+/**
+ * Returns the items that the viewer may see in this context, in order. `filterContext` is for the viewer's filters;
+ * null hides nothing. By default, people read replies to those they follow. Lists pass their own `readsRepliesTo`.
  */
 export const visible = (
   relations: Relations,
@@ -201,15 +265,20 @@ export const visible = (
 ): Effect.Effect<Array<Hydrated>, StoreError> => {
   const among = (viewpoint: Viewpoint) => {
     const shown: Array<Hydrated> = []
-    for (const item of items) if (item !== undefined && isWanted(context, filterContext, viewpoint, item)) shown.push(item)
+    for (const item of items) {
+      if (item !== undefined && isWanted(context, filterContext, viewpoint, item)) shown.push(item)
+    }
     return shown
   }
-  return viewer === undefined ? Effect.sync(() => among(anonymous)) : Effect.map(viewpointOn(relations, viewer, items, context, readsRepliesTo), among)
+  return viewer === undefined
+    ? Effect.sync(() => among(anonymous))
+    : Effect.map(viewpointOn(relations, viewer, items, context, readsRepliesTo), among)
 }
 
 /**
- * Whether a person gets a live event for the post now. The shard that sent the event has already checked that they follow the author or a
- * hashtag. Filters do not hide edits, since the client may already show the post. `filtered` tells the client what to do.
+ * Whether a person gets a live event for the post now. The shard that sent the event has already checked that they
+ * follow the author or a hashtag. Filters do not hide edits, since the client may already show the post. `filtered`
+ * tells the client what to do.
  */
 export const mayReceive = (
   blocksAndMutes: BlocksAndMutes.BlocksAndMutes,
@@ -217,12 +286,20 @@ export const mayReceive = (
   item: Hydrated,
   isEdit: boolean
 ): Effect.Effect<boolean, StoreError> =>
-  Effect.flatMap(blocksAndMutesOn({ blocksAndMutes }, viewer, [item]), (bits) =>
-    Effect.map(repliesReadBy({ blocksAndMutes }, viewer, bits, [item], "home"), (reads) => {
-      const author = item.author.row.id
-      const readsRepliesTo = (account: AccountId): boolean => account === author || reads(account)
-      return isWanted("home", isEdit ? null : "home", { viewer, follows: new Set([author]), blocksAndMutes: bits, readsRepliesTo }, item)
-    }))
+  Effect.flatMap(
+    blocksAndMutesOn({ blocksAndMutes }, viewer, [item]),
+    (bits) =>
+      Effect.map(repliesReadBy({ blocksAndMutes }, viewer, bits, [item], "home"), (reads) => {
+        const author = item.author.row.id
+        const readsRepliesTo = (account: AccountId): boolean => account === author || reads(account)
+        return isWanted("home", isEdit ? null : "home", {
+          viewer,
+          follows: new Set([author]),
+          blocksAndMutes: bits,
+          readsRepliesTo
+        }, item)
+      })
+  )
 
 /** Decides whether a list shows a person to the viewer. */
 export type PeopleRule = (viewpoint: Omit<Viewpoint, "readsRepliesTo">, person: Person) => boolean
@@ -236,7 +313,8 @@ interface Person {
 export const isListed: PeopleRule = (viewpoint, person) => VisibilityRules.isListed(relationshipTo(viewpoint, person))
 
 /** For searches. They also find people whom the viewer blocks or mutes, so that the viewer can undo this. */
-export const isFound: PeopleRule = ({ blocksAndMutes }, { no }) => !BlocksAndMutes.isOnlyBlockedBy(blocksAndMutes.get(no) ?? 0)
+export const isFound: PeopleRule = ({ blocksAndMutes }, { no }) =>
+  !BlocksAndMutes.isOnlyBlockedBy(blocksAndMutes.get(no) ?? 0)
 
 /** Returns the people that the viewer may see by this rule. */
 export const peopleFor = <P extends Person>(
@@ -247,5 +325,7 @@ export const peopleFor = <P extends Person>(
 ): Effect.Effect<ReadonlyArray<P>, StoreError> =>
   viewer === undefined
     ? Effect.succeed(people)
-    : Effect.map(blocksAndMutes.of(viewer, () => people.map((person) => person.no)), (bits) =>
-      people.filter((person) => rule({ viewer, follows: nobody, blocksAndMutes: bits }, person)))
+    : Effect.map(
+      blocksAndMutes.of(viewer, () => people.map((person) => person.no)),
+      (bits) => people.filter((person) => rule({ viewer, follows: nobody, blocksAndMutes: bits }, person))
+    )

@@ -1,6 +1,6 @@
 /**
- * Remembers which timeline shards are on the same runner, so that reads of several shards can share a message. Runners report it with every
- * answer. The information may be old; a runner says so when it does not hold a shard.
+ * Remembers which timeline shards are on the same runner, so that reads of several shards can share a message. Runners
+ * report it with every answer. The information may be old; a runner says so when it does not hold a shard.
  */
 
 export interface RunnerRoutes {
@@ -8,7 +8,10 @@ export interface RunnerRoutes {
   readonly of: (shard: number) => number
   /** The shard that receives the messages of a route; undefined if the route has none any more. */
   readonly addressOf: (route: number) => number | undefined
-  /** Records an answer of `runner` that was sent to `shard`. The runner holds that shard and those in `held`, but not those in `notHeld`. */
+  /**
+   * Records an answer of `runner` that was sent to `shard`. The runner holds that shard and those in `held`, but not
+   * those in `notHeld`.
+   */
   readonly learn: (answer: {
     readonly runner: number
     readonly shard: number

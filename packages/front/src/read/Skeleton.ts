@@ -1,7 +1,7 @@
 /**
- * Step one of a read: gets the ids of a home timeline from the timeline shards. Reads that memory can answer share messages with all others
- * for the same runner. First pages that are not in memory share a second message, which loads their windows.
- * All others go to their own shard, where they can wait.
+ * Step one of a read: gets the ids of a home timeline from the timeline shards. Reads that memory can answer share
+ * messages with all others for the same runner. First pages that are not in memory share a second message, which loads
+ * their windows. All others go to their own shard, where they can wait.
  */
 import type { Entry, PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as Metrics from "@rookery/observe/Metrics"
@@ -9,11 +9,14 @@ import * as Batcher from "@rookery/protocol/Batcher"
 import * as PageBatch from "@rookery/protocol/PageBatch"
 import { Effect, type Scope } from "effect"
 import type { ActorCalls } from "../ActorCalls.ts"
-import { type ApiError, notFound, unavailable } from "../http/Errors.ts"
 import type { Account } from "../features/auth/Identity.ts"
+import { type ApiError, notFound, unavailable } from "../http/Errors.ts"
 import * as RunnerRoutes from "./RunnerRoutes.ts"
 
-/** Maximum concurrent messages to one runner. One is enough, because these reads never wait there; later reads share the next message. */
+/**
+ * Maximum concurrent messages to one runner. One is enough, because these reads never wait there; later reads share the
+ * next message.
+ */
 const memoryInFlightMax = 1
 /** Maximum concurrent messages to one shard. A second one hides the network latency. */
 const inFlightMax = 2
@@ -32,7 +35,11 @@ interface MemoryRead {
   readonly request: PageBatch.PageRequest
 }
 
-const options = { inFlightMax, batchMax: PageBatch.requestsMax, limit: { waitingMax, full: () => unavailable() } } as const
+const options = {
+  inFlightMax,
+  batchMax: PageBatch.requestsMax,
+  limit: { waitingMax, full: () => unavailable() }
+} as const
 
 export const make = (calls: ActorCalls): Effect.Effect<Skeleton, never, Scope.Scope> =>
   Effect.gen(function*() {
@@ -50,7 +57,11 @@ export const make = (calls: ActorCalls): Effect.Effect<Skeleton, never, Scope.Sc
       ...options,
       send: (shard, requests) => sendBatch(calls, shard, requests)
     })
-    const readWithRetries = (reader: Account, request: PageBatch.PageRequest, attempt: number): Effect.Effect<ReadonlyArray<Entry>, ApiError> =>
+    const readWithRetries = (
+      reader: Account,
+      request: PageBatch.PageRequest,
+      attempt: number
+    ): Effect.Effect<ReadonlyArray<Entry>, ApiError> =>
       Effect.flatMap(pages.request(reader.shard, request), (answer) => {
         if (answer.status === PageBatch.statuses.ok) return Effect.succeed(answer.entries)
         if (answer.status === PageBatch.statuses.notFound) return Effect.fail(notFound())
@@ -63,10 +74,13 @@ export const make = (calls: ActorCalls): Effect.Effect<Skeleton, never, Scope.Sc
         const read = { shard: reader.shard, request }
         const finish = ({ entries, status }: PageBatch.PageAnswer) =>
           status === PageBatch.statuses.ok ? Effect.succeed(entries) : readWithRetries(reader, request, 0)
-        return Effect.flatMap(memory.request(routes.of(reader.shard), read), (answer) =>
-          answer.status === PageBatch.statuses.notInMemory && query.maxId === undefined
-            ? Effect.flatMap(loads.request(routes.of(reader.shard), read), finish)
-            : finish(answer))
+        return Effect.flatMap(
+          memory.request(routes.of(reader.shard), read),
+          (answer) =>
+            answer.status === PageBatch.statuses.notInMemory && query.maxId === undefined
+              ? Effect.flatMap(loads.request(routes.of(reader.shard), read), finish)
+              : finish(answer)
+        )
       }
     }
   })
@@ -83,7 +97,13 @@ const sendBatch = (calls: ActorCalls, shard: number, requests: ReadonlyArray<Pag
 
 const wrongRunner: PageBatch.PageAnswer = { status: PageBatch.statuses.wrongRunner, entries: [] }
 
-const sendMemoryReads = (calls: ActorCalls, routes: RunnerRoutes.RunnerRoutes, route: number, reads: ReadonlyArray<MemoryRead>, load: boolean) => {
+const sendMemoryReads = (
+  calls: ActorCalls,
+  routes: RunnerRoutes.RunnerRoutes,
+  route: number,
+  reads: ReadonlyArray<MemoryRead>,
+  load: boolean
+) => {
   const address = routes.addressOf(route)
   // The route disappeared while the reads waited.
   if (address === undefined) return Effect.succeed(reads.map(() => wrongRunner))
@@ -95,7 +115,8 @@ const sendMemoryReads = (calls: ActorCalls, routes: RunnerRoutes.RunnerRoutes, r
     Effect.map(({ answers: bytes, runner }) => {
       const answers = decode(bytes, reads.length)
       const isWrongRunner = (_: MemoryRead, i: number) => answers[i]!.status === PageBatch.statuses.wrongRunner
-      const shardsWhere = (holds: (read: MemoryRead, i: number) => boolean) => reads.filter(holds).map((read) => read.shard)
+      const shardsWhere = (holds: (read: MemoryRead, i: number) => boolean) =>
+        reads.filter(holds).map((read) => read.shard)
       routes.learn({
         runner,
         shard: address,

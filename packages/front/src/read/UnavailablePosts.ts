@@ -2,7 +2,10 @@
 
 /** How long to wait before such a post is requested again, in milliseconds. */
 export const retryMillis = 1_000
-/** Remember unavailable posts longer than the retry interval. A reader who misses a post at the end of the interval still learns why. */
+/**
+ * Remember unavailable posts longer than the retry interval. A reader who misses a post at the end of the interval
+ * still learns why.
+ */
 const rememberedMillis = 2 * retryMillis
 const unavailableMax = 4_096
 

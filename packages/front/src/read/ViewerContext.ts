@@ -1,21 +1,24 @@
 /**
- * Each viewer's blocks, mutes, hidden reposts, language filters, word filters and followed hashtags, and whom they follow. Many viewers are
- * loaded in one query and cached for a short time. Only people who have word filters need a second query. The code that changes any of this
- * announces it on the bus.
+ * Each viewer's blocks, mutes, hidden reposts, language filters, word filters and followed hashtags, and whom they
+ * follow. Many viewers are loaded in one query and cached for a short time. Only people who have word filters need a
+ * second query. The code that changes any of this announces it on the bus.
  */
 import * as Filters from "@rookery/domain/filters/Filters"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
 import type { FilterStore } from "@rookery/store/filters/FilterStore"
 import type { FollowStore } from "@rookery/store/relations/FollowStore"
-import { type BlocksAndMutesRow, type RelationStore, relationBits } from "@rookery/store/relations/RelationStore"
+import { type BlocksAndMutesRow, relationBits, type RelationStore } from "@rookery/store/relations/RelationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
+import * as LoadingCache from "../cache/LoadingCache.ts"
 import type { Account } from "../features/auth/Identity.ts"
 import * as Followees from "./Followees.ts"
-import * as LoadingCache from "../cache/LoadingCache.ts"
 
-/** Sums of `relationBits`, by local account number. An account without an entry has none of these relations to the viewer. */
+/**
+ * Sums of `relationBits`, by local account number. An account without an entry has none of these relations to the
+ * viewer.
+ */
 export interface Bits extends ReadonlyMap<number, number> {
   /** Wanted languages, for accounts of whom the viewer wants only some. Absent if there are none. */
   readonly languages?: ReadonlyMap<number, ReadonlySet<string>>
@@ -29,10 +32,14 @@ export interface Bits extends ReadonlyMap<number, number> {
 
 export interface BlocksAndMutes {
   /**
-   * Returns a viewer's relations. `nos` and `ids` return the accounts in question, by local number and by id. They are called only if the whole
-   * set is too large to cache.
+   * Returns a viewer's relations. `nos` and `ids` return the accounts in question, by local number and by id. They are
+   * called only if the whole set is too large to cache.
    */
-  readonly of: (viewer: Account, nos: () => ReadonlyArray<number>, ids?: () => ReadonlyArray<AccountId>) => Effect.Effect<Bits, StoreError>
+  readonly of: (
+    viewer: Account,
+    nos: () => ReadonlyArray<number>,
+    ids?: () => ReadonlyArray<AccountId>
+  ) => Effect.Effect<Bits, StoreError>
   /** Returns a function that says whether the viewer follows an account. */
   readonly followees: Followees.Followees["of"]
   /** Drops a viewer's cached relations. Results of loads under way are not cached. */
@@ -49,7 +56,9 @@ export const isInExclusiveList = (bits: number): boolean => (bits & relationBits
 export const hidesReposts = (bits: number): boolean => (bits & relationBits.withoutReposts) !== 0
 
 const bitsOf = ({ hidden, others, tags }: Omit<BlocksAndMutesRow, "viewer" | "isComplete">): Bits => {
-  const languages = others.flatMap(([no, , wanted]) => wanted === undefined || wanted.length === 0 ? [] : [[no, new Set(wanted)] as const])
+  const languages = others.flatMap(([no, , wanted]) =>
+    wanted === undefined || wanted.length === 0 ? [] : [[no, new Set(wanted)] as const]
+  )
   return Object.assign(
     new Map(others.map(([no, sum]) => [no, sum])),
     languages.length === 0 ? {} : { languages: new Map(languages) },
@@ -59,7 +68,8 @@ const bitsOf = ({ hidden, others, tags }: Omit<BlocksAndMutesRow, "viewer" | "is
 }
 
 /** Whether the viewer mutes any conversation. */
-export const mutesAnyConversation = (bits: Bits, viewer: Account): boolean => ((bits.get(viewer.no) ?? 0) & relationBits.mutesConversations) !== 0
+export const mutesAnyConversation = (bits: Bits, viewer: Account): boolean =>
+  ((bits.get(viewer.no) ?? 0) & relationBits.mutesConversations) !== 0
 
 interface Known {
   readonly whole: boolean
@@ -69,8 +79,8 @@ interface Known {
 const bytesMax = 64 * 1024 * 1024
 
 /**
- * Maximum age of a cached set, in milliseconds. A mute that expires ends here up to this much later. A front that missed a message drops all
- * sets (../Invalidations.ts). Home timelines check blocks and mutes on their own.
+ * Maximum age of a cached set, in milliseconds. A mute that expires ends here up to this much later. A front that
+ * missed a message drops all sets (../Invalidations.ts). Home timelines check blocks and mutes on their own.
  */
 const knownMillis = 30_000
 
@@ -80,31 +90,41 @@ const queriesMax = 1
 const noIds = () => []
 const nothing: Known = { whole: true, others: new Map() }
 
-const withFilters = (bits: Bits, filters: Filters.FilterMatcher | undefined): Bits => filters === undefined ? bits : Object.assign(bits, { filters })
+const withFilters = (bits: Bits, filters: Filters.FilterMatcher | undefined): Bits =>
+  filters === undefined ? bits : Object.assign(bits, { filters })
 
-const hasFilters = ({ others }: BlocksAndMutesRow): boolean => others.some(([, bits]) => (bits & relationBits.filters) !== 0)
+const hasFilters = ({ others }: BlocksAndMutesRow): boolean =>
+  others.some(([, bits]) => (bits & relationBits.filters) !== 0)
 
 /** Returns the filters of those viewers who have any. */
-const matchersOf = (store: FilterStore["Service"], rows: ReadonlyArray<BlocksAndMutesRow>): Effect.Effect<ReadonlyMap<AccountId, Filters.FilterMatcher>, StoreError> => {
+const matchersOf = (
+  store: FilterStore["Service"],
+  rows: ReadonlyArray<BlocksAndMutesRow>
+): Effect.Effect<ReadonlyMap<AccountId, Filters.FilterMatcher>, StoreError> => {
   const viewers = rows.filter(hasFilters).map(({ viewer }) => viewer)
   return viewers.length === 0
     ? Effect.succeed(new Map())
-    : Effect.map(store.read(viewers), (lists) => new Map(viewers.map((viewer, i) => [viewer, Filters.compile(lists[i]!.filters)])))
+    : Effect.map(
+      store.read(viewers),
+      (lists) => new Map(viewers.map((viewer, i) => [viewer, Filters.compile(lists[i]!.filters)]))
+    )
 }
 
-const load = (relations: RelationStore["Service"], filters: FilterStore["Service"]) => (viewers: ReadonlyArray<AccountId>) =>
-  Effect.flatMap(relations.blocksAndMutes(viewers), (rows) =>
-    Effect.map(matchersOf(filters, rows), (matchers) => {
-      const known = new Map<AccountId, Known>(viewers.map((viewer) => [viewer, nothing]))
-      for (const row of rows) {
-        const others = withFilters(row.isComplete ? bitsOf(row) : new Map(), matchers.get(row.viewer))
-        known.set(row.viewer, { whole: row.isComplete, others })
-      }
-      return known
-    }))
+const load =
+  (relations: RelationStore["Service"], filters: FilterStore["Service"]) => (viewers: ReadonlyArray<AccountId>) =>
+    Effect.flatMap(relations.blocksAndMutes(viewers), (rows) =>
+      Effect.map(matchersOf(filters, rows), (matchers) => {
+        const known = new Map<AccountId, Known>(viewers.map((viewer) => [viewer, nothing]))
+        for (const row of rows) {
+          const others = withFilters(row.isComplete ? bitsOf(row) : new Map(), matchers.get(row.viewer))
+          known.set(row.viewer, { whole: row.isComplete, others })
+        }
+        return known
+      }))
 
 const sizeOf = ({ others: { filters, hidden, languages, size, tags } }: Known): number =>
-  48 + 40 * size + 40 * (hidden?.size ?? 0) + 100 * (tags?.size ?? 0) + 400 * (languages?.size ?? 0) + (filters?.bytes ?? 0)
+  48 + 40 * size + 40 * (hidden?.size ?? 0) + 100 * (tags?.size ?? 0) + 400 * (languages?.size ?? 0) +
+  (filters?.bytes ?? 0)
 
 interface Stores {
   readonly relations: RelationStore["Service"]
@@ -131,7 +151,10 @@ export const make = ({ filters, follows, relations }: Stores): Effect.Effect<Blo
         Effect.flatMap(cache.all([viewer.id]), ([known = nothing]) =>
           known.whole
             ? Effect.succeed(known.others)
-            : Effect.map(relations.blocksAndMutesAmong(viewer.id, nos(), ids()), (others) => withFilters(bitsOf(others), known.others.filters))),
+            : Effect.map(
+              relations.blocksAndMutesAmong(viewer.id, nos(), ids()),
+              (others) => withFilters(bitsOf(others), known.others.filters)
+            )),
       followees: followees.of,
       drop: (viewer) => {
         cache.invalidate(viewer as AccountId)

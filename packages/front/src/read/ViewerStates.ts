@@ -1,7 +1,7 @@
 /**
- * Loads what viewers did with posts: likes, reposts, bookmarks, mutes and votes. Adds which of their filters match, and the apps that sent
- * their own posts. One query serves many viewers. Posts without any interactions need no query. While Postgres is away, pages
- * lack these states.
+ * Loads what viewers did with posts: likes, reposts, bookmarks, mutes and votes. Adds which of their filters match, and
+ * the apps that sent their own posts. One query serves many viewers. Posts without any interactions need no query.
+ * While Postgres is away, pages lack these states.
  */
 import * as Filters from "@rookery/domain/filters/Filters"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
@@ -13,16 +13,19 @@ import { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
 import * as Filter from "../features/filters/FilterJson.ts"
-import type { Hydrated } from "./Hydration.ts"
-import * as BlocksAndMutes from "./ViewerContext.ts"
+import * as PostFilters from "../features/filters/PostFilters.ts"
 import * as PollVotes from "../features/polls/PollVotes.ts"
 import * as PostApps from "../features/posts/PostApps.ts"
-import * as PostFilters from "../features/filters/PostFilters.ts"
+import type { Hydrated } from "./Hydration.ts"
+import * as BlocksAndMutes from "./ViewerContext.ts"
 import { emptyState, type ViewerState, type ViewerStateByPost } from "./ViewerState.ts"
 import * as WithoutDatabase from "./WithoutDatabase.ts"
 
 export interface ViewerStates {
-  readonly of: (viewer: Account | undefined, items: ReadonlyArray<Hydrated>) => Effect.Effect<ViewerStateByPost, StoreError>
+  readonly of: (
+    viewer: Account | undefined,
+    items: ReadonlyArray<Hydrated>
+  ) => Effect.Effect<ViewerStateByPost, StoreError>
 }
 
 interface Lookup {
@@ -37,7 +40,11 @@ const lookupsMax = 50
 const none: ViewerStateByPost = new Map()
 
 export const make = (
-  { oauth, polls, posts }: { readonly oauth: OAuthStore["Service"]; readonly polls: PollStore["Service"]; readonly posts: PostStore["Service"] },
+  { oauth, polls, posts }: {
+    readonly oauth: OAuthStore["Service"]
+    readonly polls: PollStore["Service"]
+    readonly posts: PostStore["Service"]
+  },
   blocksAndMutes: Pick<BlocksAndMutes.BlocksAndMutes, "of">
 ): Effect.Effect<ViewerStates, never, Scope.Scope> =>
   Effect.gen(function*() {
@@ -46,7 +53,10 @@ export const make = (
     const lookups = yield* Batcher.make<Lookup, ViewerStateByPost, StoreError>({
       inFlightMax: 2,
       batchMax: lookupsMax,
-      limit: { waitingMax: 8_192, full: () => new StoreError({ operation: "viewerStates", cause: new Error("too many reads are waiting") }) },
+      limit: {
+        waitingMax: 8_192,
+        full: () => new StoreError({ operation: "viewerStates", cause: new Error("too many reads are waiting") })
+      },
       send: (parts) => load(posts, parts)
     })
     const of: ViewerStates["of"] = (viewer, items) => {
@@ -57,8 +67,10 @@ export const make = (
         if (postIds.length === 0 || WithoutDatabase.isActive()) return Effect.succeed(complete(none))
         if (postIds.length <= postsMax) return Effect.map(lookups.request({ viewer: viewer.id, postIds }), complete)
         const parts = chunks(postIds, postsMax).map((part) => lookups.request({ viewer: viewer.id, postIds: part }))
-        return Effect.map(Effect.all(parts, { concurrency: 4 }), (found) =>
-          complete(new Map(found.flatMap((own) => [...own]))))
+        return Effect.map(
+          Effect.all(parts, { concurrency: 4 }),
+          (found) => complete(new Map(found.flatMap((own) => [...own])))
+        )
       })
       const voted = items.some(PollVotes.hasPoll)
         ? Effect.flatMap(interactions, (found) => WithoutDatabase.orElse(pollVotes.addTo(found, viewer, items), found))
@@ -73,7 +85,10 @@ export const make = (
 /** Ids of the posts that the states belong to. For a repost this is the reposted post. */
 const idsOf = (items: ReadonlyArray<Hydrated>): Array<PostId> => items.map((item) => (item.inner ?? item).rendered.id)
 
-/** Leaves out posts without interactions. A like, repost or bookmark raises a count, so these posts have no viewer state. */
+/**
+ * Leaves out posts without interactions. A like, repost or bookmark raises a count, so these posts have no viewer
+ * state.
+ */
 const withCounts = (items: ReadonlyArray<Hydrated>): Array<PostId> => {
   const ids: Array<PostId> = []
   for (const item of items) {
@@ -96,13 +111,20 @@ const addPins = (viewer: Account, items: ReadonlyArray<Hydrated>, states: Viewer
 }
 
 /** Adds `filtered` for posts that match the viewer's filters. */
-const addFiltered = (viewer: Account, { filters }: BlocksAndMutes.Bits, items: ReadonlyArray<Hydrated>, states: ViewerStateByPost): ViewerStateByPost => {
+const addFiltered = (
+  viewer: Account,
+  { filters }: BlocksAndMutes.Bits,
+  items: ReadonlyArray<Hydrated>,
+  states: ViewerStateByPost
+): ViewerStateByPost => {
   if (filters === undefined) return states
   const all = new Map(states)
   for (const item of items) {
     const { id } = (item.inner ?? item).rendered
     const matches = PostFilters.matchesOf(filters, viewer, item)
-    if (matches.length > 0) all.set(id, { ...(all.get(id) ?? emptyState), filtered: Filter.results(id, Filters.toReport(matches)) })
+    if (matches.length > 0) {
+      all.set(id, { ...(all.get(id) ?? emptyState), filtered: Filter.results(id, Filters.toReport(matches)) })
+    }
   }
   return all
 }

@@ -18,7 +18,9 @@ const sent = { writableFinished: true } as ServerResponse
 describe("requests that pile up", () => {
   it("leave slots for the more important classes", () => {
     const { active, begin } = setUp(8)
-    const taken = (["extra", "normal", "core"] as const).map((priority) => Array.from({ length: 8 }, begin).filter((entry) => active.takeSlot(entry, priority)).length)
+    const taken = (["extra", "normal", "core"] as const).map((priority) =>
+      Array.from({ length: 8 }, begin).filter((entry) => active.takeSlot(entry, priority)).length
+    )
     assert.deepStrictEqual(taken, [2, 4, 2])
   })
 })
@@ -28,9 +30,15 @@ describe("a request that has ended", () => {
     const { active, begin, peers } = setUp()
     const ended = begin()
     active.close(ended, sent, 0)
-    assert.deepStrictEqual([active.takeBytes(ended, 1_000), active.takeSlot(ended, "core"), active.takeAccount(ended, 7)], [false, false, false])
+    assert.deepStrictEqual(
+      [active.takeBytes(ended, 1_000), active.takeSlot(ended, "core"), active.takeAccount(ended, 7)],
+      [false, false, false]
+    )
     const next = begin()
-    assert.deepStrictEqual([active.takeBytes(next, 1_000), active.takeSlot(next, "core"), active.takeAccount(next, 7)], [true, true, true])
+    assert.deepStrictEqual(
+      [active.takeBytes(next, 1_000), active.takeSlot(next, "core"), active.takeAccount(next, 7)],
+      [true, true, true]
+    )
     active.close(next, sent, 0)
     assert.deepStrictEqual([active.slotsUsed(), peers.size()], [0, 0])
   })
@@ -40,7 +48,12 @@ describe("unread answers", () => {
   it("are closed after half a minute, except those whose size nobody knows", () => {
     const { active, begin } = setUp()
     const answerOf = (streamed: number | undefined) => {
-      const response = { writableLength: 0, isClosed: false, once: () => {}, destroy: () => void (response.isClosed = true) }
+      const response = {
+        writableLength: 0,
+        isClosed: false,
+        once: () => {},
+        destroy: () => void (response.isClosed = true)
+      }
       active.close(begin(), response as unknown as ServerResponse, streamed)
       return response
     }
@@ -55,7 +68,12 @@ describe("unread answers", () => {
   it("are closed when they take too much memory together, except those that take none", () => {
     const { active, begin } = setUp()
     const answerOf = (writableLength: number) => {
-      const response = { writableLength, isClosed: false, once: () => {}, destroy: () => void (response.isClosed = true) }
+      const response = {
+        writableLength,
+        isClosed: false,
+        once: () => {},
+        destroy: () => void (response.isClosed = true)
+      }
       active.close(begin(), response as unknown as ServerResponse, 0)
       return response
     }

@@ -15,9 +15,16 @@ interface Second {
   turnMax: number
 }
 
-const newSecond = (): Second => ({ answered: { core: 0, normal: 0, extra: 0 }, refused: { core: 0, normal: 0, extra: 0 }, turnMax: 0 })
+const newSecond = (): Second => ({
+  answered: { core: 0, normal: 0, extra: 0 },
+  refused: { core: 0, normal: 0, extra: 0 },
+  turnMax: 0
+})
 
-/** Models an event loop: each turn handles the requests that arrived during the one before. `rateAt` gets seconds, and returns requests/s. */
+/**
+ * Models an event loop: each turn handles the requests that arrived during the one before. `rateAt` gets seconds, and
+ * returns requests/s.
+ */
 const simulate = (seconds: number, rateAt: (second: number) => number, pauseAt = -1): ReadonlyArray<Second> => {
   const admission = Admission.make(20)
   const random = Seeded.make(7)

@@ -10,11 +10,14 @@ const makeQueue = (bounds: FairQueue.Bounds) => {
   const add = (key: string, name = key) =>
     Effect.gen(function*() {
       const end = yield* Deferred.make<void>()
-      const fiber = yield* Effect.forkDetach(queue(key, Effect.suspend(() => {
-        started.push(name)
-        ends.push(end)
-        return Deferred.await(end)
-      })))
+      const fiber = yield* Effect.forkDetach(queue(
+        key,
+        Effect.suspend(() => {
+          started.push(name)
+          ends.push(end)
+          return Deferred.await(end)
+        })
+      ))
       yield* Effect.yieldNow
       return fiber
     })

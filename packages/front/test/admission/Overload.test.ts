@@ -9,7 +9,9 @@ const make = () => {
   /** Requests of all people for each measurement, 20 ms apart. Starts after `from` milliseconds. */
   const live = (from: number, millis: number, waitMillis: number, requests = 50) => {
     for (let now = from; now < from + millis; now += 20) {
-      for (let i = 0; i < requests; i++) if (state.mustDecide(0)) state.admits(i % 2 === 0 ? "core" : "extra", `Bearer ${now} ${i}`)
+      for (let i = 0; i < requests; i++) {
+        if (state.mustDecide(0)) state.admits(i % 2 === 0 ? "core" : "extra", `Bearer ${now} ${i}`)
+      }
       state.observe(waitMillis, waitMillis === 0 ? 0.1 : 1, now)
     }
   }
@@ -37,7 +39,11 @@ describe("the level of overload", () => {
     const { admitted, live } = make()
     const step = (backlog.to - backlog.from) / 3
     live(0, 40, 50)
-    assert.deepStrictEqual([0, 1, 2].map((steps) => admitted(backlog.from + steps * step)), [["core", "normal", "extra"], ["core", "normal"], ["core"]])
+    assert.deepStrictEqual([0, 1, 2].map((steps) => admitted(backlog.from + steps * step)), [
+      ["core", "normal", "extra"],
+      ["core", "normal"],
+      ["core"]
+    ])
     live(40, 500, 0)
     assert.lengthOf(admitted(backlog.to), 3)
   })
@@ -64,7 +70,17 @@ describe("the level of overload", () => {
       const lineFor = Overload.makeLog()
       return steps.map(([level, now, isByHand = false]) => lineFor(level, isByHand, now) !== undefined)
     }
-    assert.deepStrictEqual(logged(["saving", 0], ["normal", 3_000], ["saving", 12_000], ["saving", 14_000], ["saving", 15_000], ["normal", 16_000]), [false, false, false, true, false, true])
+    assert.deepStrictEqual(
+      logged(
+        ["saving", 0],
+        ["normal", 3_000],
+        ["saving", 12_000],
+        ["saving", 14_000],
+        ["saving", 15_000],
+        ["normal", 16_000]
+      ),
+      [false, false, false, true, false, true]
+    )
     assert.deepStrictEqual(logged(["saving", 0, true], ["core", 20], ["saving", 40]), [true, true, true])
   })
 

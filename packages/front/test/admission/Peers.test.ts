@@ -11,8 +11,15 @@ describe("Peers", () => {
     onTestFinished(() => void vi.useRealTimers())
     const peers = Peers.make({ limits, addressOf: () => "", isProxy: () => false, isExempt: () => false })
     const [flooding, fast] = ["192.0.2.1", "192.0.2.2"]
-    for (const [remoteAddress, refusals] of [[flooding, Peers.flood.refusalsMax], [fast, Peers.flood.refusalsMax - 1]] as const) {
-      for (let i = 0; i < limits.newConnectionsPerAddressMax + refusals; i++) peers.connect(Object.assign(new EventEmitter(), { remoteAddress }) as Socket)
+    for (
+      const [remoteAddress, refusals] of [
+        [flooding, Peers.flood.refusalsMax],
+        [fast, Peers.flood.refusalsMax - 1]
+      ] as const
+    ) {
+      for (let i = 0; i < limits.newConnectionsPerAddressMax + refusals; i++) {
+        peers.connect(Object.assign(new EventEmitter(), { remoteAddress }) as Socket)
+      }
     }
     vi.advanceTimersByTime(Peers.flood.banMillis - 1)
     assert.deepStrictEqual([flooding, fast].map(peers.refuses), [true, false])

@@ -4,8 +4,8 @@ import { Effect } from "effect"
 import { once } from "node:events"
 import { connect } from "node:net"
 import { WebSocket } from "ws"
-import * as Answer from "../../src/http/Answer.ts"
 import { readsAtOnce, waiting } from "../../src/admission/ClientQueues.ts"
+import * as Answer from "../../src/http/Answer.ts"
 import { core, open as anyone, route, withFiles, withRateClass } from "../../src/http/Route.ts"
 import { eventually, withFront } from "../fixtures/FrontFixture.ts"
 import { get, open, post, type RawClient, read, serve, statuses } from "../fixtures/RawClient.ts"
@@ -28,9 +28,11 @@ const largeRoute = () => {
   return { state, large: route("GET", "/large", anyone, handle) }
 }
 
-const isCutWithin = (client: RawClient, millis?: number) => eventually(Effect.sync(() => client.received.isOver), (isOver) => isOver, millis)
+const isCutWithin = (client: RawClient, millis?: number) =>
+  eventually(Effect.sync(() => client.received.isOver), (isOver) => isOver, millis)
 const isCut = (client: RawClient) => isCutWithin(client)
-const statusOf = (base: string, path: string) => Effect.promise(() => fetch(base + path).then((response) => response.status))
+const statusOf = (base: string, path: string) =>
+  Effect.promise(() => fetch(base + path).then((response) => response.status))
 const many = (count: number) => Array.from({ length: count }, (_, i) => i)
 
 describe("a client that sends slowly", () => {
@@ -75,7 +77,10 @@ describe("a client that sends slowly", () => {
       const { port } = yield* serve([writing], {})
       const client = yield* open(port)
       read(client)
-      client.socket.write("POST /write HTTP/1.1\r\nHost: x\r\nContent-Type: text/plain\r\nTransfer-Encoding: chunked\r\n\r\n" + "1\r\n \r\n".repeat(5_000))
+      client.socket.write(
+        "POST /write HTTP/1.1\r\nHost: x\r\nContent-Type: text/plain\r\nTransfer-Encoding: chunked\r\n\r\n" +
+          "1\r\n \r\n".repeat(5_000)
+      )
       yield* eventually(Effect.sync(() => statuses(client)), (all) => all.length === 1)
       assert.deepStrictEqual(statuses(client), ["413"])
     })))
@@ -97,7 +102,9 @@ describe("a client that sends slowly", () => {
       const { port } = yield* serve([health], {})
       const client = yield* open(port)
       read(client)
-      client.socket.write("GET /health HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 1\r\n\r\n{")
+      client.socket.write(
+        "GET /health HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 1\r\n\r\n{"
+      )
       yield* eventually(Effect.sync(() => statuses(client)), (all) => all.length === 1)
       assert.deepStrictEqual(statuses(client), ["200"])
     })))
@@ -199,9 +206,16 @@ describe("a client that does not read", () => {
 describe("one address", () => {
   it.live("has limits for open and for new connections, which do not affect others", () =>
     Effect.scoped(Effect.gen(function*() {
-      const { base, port } = yield* serve([small], { connectionsPerAddressMax: 3, newConnectionsPerAddressMax: 5, newConnectionsMillis: 60_000 })
+      const { base, port } = yield* serve([small], {
+        connectionsPerAddressMax: 3,
+        newConnectionsPerAddressMax: 5,
+        newConnectionsMillis: 60_000
+      })
       const held = yield* Effect.forEach(many(3), () => open(port, "127.0.0.2"))
-      const isRefused = Effect.flatMap(open(port, "127.0.0.2"), (client) => Effect.andThen(Effect.sync(() => read(client)), isCutWithin(client, 5_000)))
+      const isRefused = Effect.flatMap(
+        open(port, "127.0.0.2"),
+        (client) => Effect.andThen(Effect.sync(() => read(client)), isCutWithin(client, 5_000))
+      )
       yield* isRefused
       assert.isFalse(held.some(({ received }) => received.isOver))
       held[0]!.socket.destroy()
@@ -233,7 +247,10 @@ describe("one address", () => {
     Effect.scoped(Effect.gen(function*() {
       let started = 0
       const held = route("GET", "/held", anyone, () => (started++, Effect.never))
-      const { base, port, server } = yield* serve([held, small, core({ ...small, pattern: "/core" })], { drainMillis: 0, requestMillisMax: 3_000 })
+      const { base, port, server } = yield* serve([held, small, core({ ...small, pattern: "/core" })], {
+        drainMillis: 0,
+        requestMillisMax: 3_000
+      })
       let arrived = 0
       server.on("request", () => void arrived++)
       for (const _ of many(10)) (yield* open(port)).socket.write(get("/held"))
@@ -271,7 +288,8 @@ describe("one account", () => {
     withFront((client) =>
       Effect.gen(function*() {
         const { token } = yield* client.signUp("ann")
-        const search = (type: string) => Effect.map(client.call("GET", `/api/v2/search?q=tea&type=${type}`, { token }), ({ status }) => status)
+        const search = (type: string) =>
+          Effect.map(client.call("GET", `/api/v2/search?q=tea&type=${type}`, { token }), ({ status }) => status)
         assert.deepStrictEqual([yield* search("statuses"), yield* search("accounts")], [503, 200])
       }), { limits: { searches: { atOnce: 0, waitingMax: 0, waitingPerKey: 0 } } }))
 
@@ -285,11 +303,17 @@ describe("one account", () => {
         yield* Streams.socket(client.base, path, { token: ann.token })
         const refused = yield* client.call("GET", "/api/v1/streaming/user", { token: ann.token })
         assert.deepStrictEqual([refused.status, refused.headers.get("retry-after")], [429, "30"])
-        assert.strictEqual((yield* Effect.exit(Streams.socket(client.base, path, { token: ann.token })))._tag, "Failure")
+        assert.strictEqual(
+          (yield* Effect.exit(Streams.socket(client.base, path, { token: ann.token })))._tag,
+          "Failure"
+        )
         yield* Streams.socket(client.base, path, { token: bob.token })
         first.close()
         yield* Streams.ended(first)
-        yield* eventually(Effect.exit(Streams.socket(client.base, path, { token: ann.token })), (exit) => exit._tag === "Success")
+        yield* eventually(
+          Effect.exit(Streams.socket(client.base, path, { token: ann.token })),
+          (exit) => exit._tag === "Success"
+        )
       })), { limits: { streamsPerAccountMax: 2 } }))
 
   it.live("is disconnected when it floods a stream with any kind of frame, also if it ignores the request to close", () =>
@@ -303,15 +327,23 @@ describe("one account", () => {
           [110, (socket, n) => socket.send(JSON.stringify({ type: "subscribe", stream: "list", list: n + 1 }))]
         ]
         for (const [count, send] of floods) {
-          const socket = new WebSocket(`${client.base.replace("http", "ws")}/api/v1/streaming?access_token=${token}`).on("error", () => {})
+          const socket = new WebSocket(`${client.base.replace("http", "ws")}/api/v1/streaming?access_token=${token}`)
+            .on("error", () => {})
           yield* Effect.promise(() => once(socket, "open"))
           // It reads nothing, so it only learns of the end when a write fails.
           socket.pause()
-          for (const n of many(count)) send(socket, n)
-          yield* eventually(Effect.sync(() => (socket.ping(), socket.readyState)), (state) => state !== WebSocket.OPEN, 5_000)
+          for (const n of many(count)) {
+            send(socket, n)
+          }
+          yield* eventually(
+            Effect.sync(() => (socket.ping(), socket.readyState)),
+            (state) => state !== WebSocket.OPEN,
+            5_000
+          )
           socket.terminate()
         }
-      })))
+      })
+    ))
 
   it.live("is disconnected when it sends too many messages on a stream", () =>
     withFront((client) =>
@@ -320,5 +352,6 @@ describe("one account", () => {
         const stream = yield* Streams.socket(client.base, "/api/v1/streaming", { token: ann.token })
         for (const _ of many(600)) stream.send({ type: "subscribe", stream: "user" })
         assert.strictEqual((yield* Streams.ended(stream)).code, 1008)
-      }))))
+      }))
+    ))
 })

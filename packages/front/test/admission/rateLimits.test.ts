@@ -1,15 +1,15 @@
 /** Tests rate limits over HTTP. */
 import { assert, describe, it } from "@effect/vitest"
 import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
-import { OAuthStore } from "@rookery/store/auth/OAuthStore"
-import * as RateLimitsRedis from "@rookery/store/admission/RateLimitsRedis"
 import * as Logs from "@rookery/observe/Logs"
+import * as RateLimitsRedis from "@rookery/store/admission/RateLimitsRedis"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Effect, Fiber, Logger, Redacted } from "effect"
 import { randomBytes } from "node:crypto"
 import { request } from "node:http"
 import { inject, vi } from "vitest"
-import { type Call, type Client, type Reply, withFront, withFronts } from "../fixtures/FrontFixture.ts"
 import { withDatacenters } from "../fixtures/DatacentersFixture.ts"
+import { type Call, type Client, type Reply, withFront, withFronts } from "../fixtures/FrontFixture.ts"
 import * as Streams from "../fixtures/Streams.ts"
 
 /** Options with only these limits. */
@@ -28,12 +28,16 @@ const repeat = (times: number, call: Effect.Effect<Reply>) => Effect.forEach(Arr
 const statusesOf = (replies: ReadonlyArray<Reply>) => replies.map(({ status }) => status)
 const leftOf = (replies: ReadonlyArray<Reply>) => replies.map(({ headers }) => headers.get("x-ratelimit-remaining"))
 
-const me = (client: Client, token: string, more: Call = {}) => client.call("GET", "/api/v1/accounts/verify_credentials", { token, ...more })
+const me = (client: Client, token: string, more: Call = {}) =>
+  client.call("GET", "/api/v1/accounts/verify_credentials", { token, ...more })
 
 /** The status of an answer that comes before the body was sent. */
 const statusBeforeBody = (client: Client, path: string, headers: Record<string, string>) =>
   Effect.callback<number | undefined>((resume) => {
-    const sent = request(client.base + path, { method: "POST", headers: { "content-type": "application/json", "content-length": "1000", ...headers } })
+    const sent = request(client.base + path, {
+      method: "POST",
+      headers: { "content-type": "application/json", "content-length": "1000", ...headers }
+    })
     sent.on("response", (response) => {
       resume(Effect.succeed(response.statusCode))
       sent.destroy()
@@ -44,49 +48,69 @@ const statusBeforeBody = (client: Client, path: string, headers: Record<string, 
   })
 
 describe("requests of a person", () => {
-  it.live("are counted by account for each class of route, and get headers with the requests left", () =>
-    withFront((client) =>
-      Effect.gen(function*() {
-        const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
-        yield* me(client, ann.token)
-        const replies = yield* repeat(3, me(client, ann.token))
-        assert.deepStrictEqual(statusesOf(replies), [200, 429, 429])
-        assert.deepStrictEqual(leftOf(replies), ["0", "0", "0"])
-        const refused = replies[1]!
-        assert.deepStrictEqual(refused.body, { error: "Too many requests" })
-        assert.strictEqual(refused.headers.get("x-ratelimit-limit"), "3")
-        const reset = Date.parse(refused.headers.get("x-ratelimit-reset")!)
-        const wait = Number(refused.headers.get("retry-after"))
-        assert.isTrue(wait > 590 && wait <= 600 && Math.abs(reset - Date.now() - wait * 1_000) < 5_000, `${wait} s, ${reset}`)
-        assert.deepStrictEqual(leftOf([yield* me(client, bob.token)]), ["1"])
-        yield* client.post(ann, "writing is another class")
-        const missing = yield* client.call("GET", "/api/v1/statuses/7", { token: bob.token })
-        assert.deepStrictEqual([missing.status, ...leftOf([missing])], [404, "0"])
-      }), { settings: only({ read: 3 }) }), 30_000)
+  it.live(
+    "are counted by account for each class of route, and get headers with the requests left",
+    () =>
+      withFront((client) =>
+        Effect.gen(function*() {
+          const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
+          yield* me(client, ann.token)
+          const replies = yield* repeat(3, me(client, ann.token))
+          assert.deepStrictEqual(statusesOf(replies), [200, 429, 429])
+          assert.deepStrictEqual(leftOf(replies), ["0", "0", "0"])
+          const refused = replies[1]!
+          assert.deepStrictEqual(refused.body, { error: "Too many requests" })
+          assert.strictEqual(refused.headers.get("x-ratelimit-limit"), "3")
+          const reset = Date.parse(refused.headers.get("x-ratelimit-reset")!)
+          const wait = Number(refused.headers.get("retry-after"))
+          assert.isTrue(
+            wait > 590 && wait <= 600 && Math.abs(reset - Date.now() - wait * 1_000) < 5_000,
+            `${wait} s, ${reset}`
+          )
+          assert.deepStrictEqual(leftOf([yield* me(client, bob.token)]), ["1"])
+          yield* client.post(ann, "writing is another class")
+          const missing = yield* client.call("GET", "/api/v1/statuses/7", { token: bob.token })
+          assert.deepStrictEqual([missing.status, ...leftOf([missing])], [404, "0"])
+        }), { settings: only({ read: 3 }) }),
+    30_000
+  )
 
-  it.live("are counted by app too, so that one app cannot use up the account's requests", () =>
-    withFront((client) =>
-      Effect.gen(function*() {
-        const ann = yield* client.signUp("ann")
-        const { client_id, client_secret } = yield* client.register()
-        const form = { grant_type: "password", client_id, client_secret, username: "ann", password: "correct horse" }
-        const other = (yield* client.ok("POST", "/oauth/token", { form })).access_token
-        assert.deepStrictEqual(statusesOf(yield* repeat(3, me(client, ann.token))), [200, 429, 429])
-        assert.deepStrictEqual(statusesOf(yield* repeat(3, me(client, other))), [200, 200, 429])
-      }), { settings: only({ app: 2 }) }), 30_000)
+  it.live(
+    "are counted by app too, so that one app cannot use up the account's requests",
+    () =>
+      withFront((client) =>
+        Effect.gen(function*() {
+          const ann = yield* client.signUp("ann")
+          const { client_id, client_secret } = yield* client.register()
+          const form = { grant_type: "password", client_id, client_secret, username: "ann", password: "correct horse" }
+          const other = (yield* client.ok("POST", "/oauth/token", { form })).access_token
+          assert.deepStrictEqual(statusesOf(yield* repeat(3, me(client, ann.token))), [200, 429, 429])
+          assert.deepStrictEqual(statusesOf(yield* repeat(3, me(client, other))), [200, 200, 429])
+        }), { settings: only({ app: 2 }) }),
+    30_000
+  )
 
-  it.live("are refused before the body is sent, once the account is over a limit", () =>
-    withFront((client) =>
-      Effect.gen(function*() {
-        const ann = yield* client.signUp("ann")
-        yield* client.post(ann, "one")
-        const post = client.call("POST", "/api/v1/statuses", { token: ann.token, json: { status: "two" } })
-        assert.strictEqual((yield* post).status, 429)
-        assert.strictEqual(yield* statusBeforeBody(client, "/api/v1/statuses", { authorization: `Bearer ${ann.token}` }), 429)
-        // The server finds a token in the body only after it has read the body.
-        const inBody = yield* client.call("POST", "/api/v1/statuses", { json: { access_token: ann.token, status: "three" } })
-        assert.strictEqual(inBody.status, 429)
-      }), { settings: only({ post: 1 }) }), 30_000)
+  it.live(
+    "are refused before the body is sent, once the account is over a limit",
+    () =>
+      withFront((client) =>
+        Effect.gen(function*() {
+          const ann = yield* client.signUp("ann")
+          yield* client.post(ann, "one")
+          const post = client.call("POST", "/api/v1/statuses", { token: ann.token, json: { status: "two" } })
+          assert.strictEqual((yield* post).status, 429)
+          assert.strictEqual(
+            yield* statusBeforeBody(client, "/api/v1/statuses", { authorization: `Bearer ${ann.token}` }),
+            429
+          )
+          // The server finds a token in the body only after it has read the body.
+          const inBody = yield* client.call("POST", "/api/v1/statuses", {
+            json: { access_token: ann.token, status: "three" }
+          })
+          assert.strictEqual(inBody.status, 429)
+        }), { settings: only({ post: 1 }) }),
+    30_000
+  )
 
   it.live("cannot open more streams than the limit", () =>
     withFront((client) =>
@@ -110,8 +134,17 @@ describe("requests without a person's token", () => {
       Effect.gen(function*() {
         assert.deepStrictEqual(statusesOf(yield* repeat(3, instance(client, "203.0.113.1"))), [200, 200, 429])
         const network = ["2001:db8:0:1::1", "2001:db8:0:1::2", "2001:db8:0:1:3::", "2001:db8:0:2::1"]
-        assert.deepStrictEqual(statusesOf(yield* Effect.forEach(network, (address) => instance(client, address))), [200, 200, 429, 200])
-        assert.deepStrictEqual(statusesOf(yield* repeat(3, client.call("GET", "/health", from("203.0.113.1")))), [200, 200, 200])
+        assert.deepStrictEqual(statusesOf(yield* Effect.forEach(network, (address) => instance(client, address))), [
+          200,
+          200,
+          429,
+          200
+        ])
+        assert.deepStrictEqual(statusesOf(yield* repeat(3, client.call("GET", "/health", from("203.0.113.1")))), [
+          200,
+          200,
+          200
+        ])
       }), { settings: only({ anonymous: 2 }) }))
 
   it.live("do not use up the requests of logged-in people at the same address", () =>
@@ -120,7 +153,11 @@ describe("requests without a person's token", () => {
         const { headers } = from("203.0.113.1")
         const ann = yield* client.signUp("ann")
         assert.deepStrictEqual(statusesOf(yield* repeat(3, instance(client, "203.0.113.1"))), [200, 200, 429])
-        assert.deepStrictEqual(statusesOf(yield* repeat(3, me(client, ann.token, { headers: headers! }))), [200, 200, 200])
+        assert.deepStrictEqual(statusesOf(yield* repeat(3, me(client, ann.token, { headers: headers! }))), [
+          200,
+          200,
+          200
+        ])
       }), { settings: only({ anonymous: 2 }) }))
 
   it.live("are refused before the body is sent: sign-ups, log-ins and new apps", () =>
@@ -128,7 +165,10 @@ describe("requests without a person's token", () => {
       Effect.gen(function*() {
         for (const path of ["/api/v1/apps", "/oauth/token", "/oauth/authorize", "/api/v1/accounts"]) {
           const headers = from(`203.0.113.${path.length}`).headers!
-          const malformed = yield* repeat(2, client.call("POST", path, { raw: "{", headers: { ...headers, "content-type": "application/json" } }))
+          const malformed = yield* repeat(
+            2,
+            client.call("POST", path, { raw: "{", headers: { ...headers, "content-type": "application/json" } })
+          )
           assert.deepStrictEqual(statusesOf(malformed), [400, 429], path)
           assert.strictEqual(yield* statusBeforeBody(client, path, headers), 429, path)
         }
@@ -151,7 +191,10 @@ describe("a proxy that is missing in TRUSTED_PROXIES", () => {
     const logger = Logger.make(({ message }) => void lines.push(...[message].flat()))
     return withFront((client) =>
       Effect.gen(function*() {
-        const replies = yield* Effect.forEach([1, 2, 3, 4], (host) => client.call("GET", "/api/v1/instance", from(`203.0.113.${host}`)))
+        const replies = yield* Effect.forEach(
+          [1, 2, 3, 4],
+          (host) => client.call("GET", "/api/v1/instance", from(`203.0.113.${host}`))
+        )
         assert.deepStrictEqual(statusesOf(replies), [200, 429, 429, 429])
         assert.deepStrictEqual(lines.filter((line) => line === Logs.names.proxyNotTrusted).length, 1)
       }), { settings: only({ anonymous: 1 }, { trustedProxies: [] }) }).pipe(Effect.provide(Logger.layer([logger])))
@@ -177,8 +220,14 @@ describe("wrong tokens", () => {
     withFront((client) =>
       Effect.gen(function*() {
         const tokens = ["Bearer x", "Basic x", `Bearer ${"x".repeat(300)}`, "Bearer x"]
-        const replies = yield* Effect.forEach(tokens, (authorization) =>
-          client.call("POST", "/api/v1/statuses", { raw: "{", headers: { authorization, "content-type": "application/json" } }))
+        const replies = yield* Effect.forEach(
+          tokens,
+          (authorization) =>
+            client.call("POST", "/api/v1/statuses", {
+              raw: "{",
+              headers: { authorization, "content-type": "application/json" }
+            })
+        )
         assert.deepStrictEqual(statusesOf(replies), [401, 401, 401, 429])
       }), { settings: only({ "wrong-token": 3 }) }))
 })
@@ -189,7 +238,8 @@ describe("a client over a limit", () => {
       Effect.gen(function*() {
         yield* repeat(2, client.call("GET", "/nowhere"))
         const order: Array<string> = []
-        const ask = (path: string) => Effect.map(client.call("GET", path), ({ status }) => void order.push(`${path} ${status}`))
+        const ask = (path: string) =>
+          Effect.map(client.call("GET", path), ({ status }) => void order.push(`${path} ${status}`))
         const refused = yield* Effect.forkChild(ask("/nowhere"), { startImmediately: true })
         yield* Effect.all([ask("/health"), ask("/health"), ask("/health")])
         yield* Fiber.join(refused)
@@ -210,36 +260,61 @@ describe("exempt clients", () => {
 
 describe("fronts of one cluster", () => {
   it.live("count together through Redis", () => {
-    const rateLimits = RateLimitsRedis.layer({ url: Redacted.make(inject("redisUrl")), keyPrefix: `test ${randomBytes(6).toString("hex")} ` })
+    const rateLimits = RateLimitsRedis.layer({
+      url: Redacted.make(inject("redisUrl")),
+      keyPrefix: `test ${randomBytes(6).toString("hex")} `
+    })
     return withFronts(2, ([one, two]) =>
       Effect.gen(function*() {
         const ann = yield* one!.signUp("ann")
         yield* me(one!, ann.token)
         const turns = [two!, one!, two!, one!, two!]
-        assert.deepStrictEqual(statusesOf(yield* Effect.forEach(turns, (client) => me(client, ann.token))), [200, 200, 429, 429, 429])
+        assert.deepStrictEqual(statusesOf(yield* Effect.forEach(turns, (client) => me(client, ann.token))), [
+          200,
+          200,
+          429,
+          429,
+          429
+        ])
       }), { settings: only({ read: 4 }), rateLimits })
   }, 30_000)
 })
 
 describe("requests that another datacenter forwards", () => {
-  it.live("count once for their account and for the client's own address", () =>
-    withDatacenters(({ all: [east, west] }) =>
-      Effect.gen(function*() {
-        const ann = yield* east!.client.signUp("ann")
-        const read = (host: number) => me(west!.client, ann.token, from(`203.0.113.${host}`))
-        // The account may read 7 times, one of which its sign-up took. Each address may ask 4 times.
-        const replies = yield* Effect.forEach([1, 1, 1, 2, 2, 2, 3], read)
-        assert.deepStrictEqual(statusesOf(replies), [200, 200, 200, 200, 200, 200, 429])
-        assert.deepStrictEqual(leftOf(replies), ["3", "2", "1", "2", "1", "0", "0"])
-        // The other datacenter counted three requests of the first address.
-        assert.deepStrictEqual(statusesOf(yield* repeat(2, east!.client.call("GET", "/api/v1/instance", from("203.0.113.1")))), [200, 429])
-      }), only({ read: 7, address: 4 })), 60_000)
+  it.live(
+    "count once for their account and for the client's own address",
+    () =>
+      withDatacenters(({ all: [east, west] }) =>
+        Effect.gen(function*() {
+          const ann = yield* east!.client.signUp("ann")
+          const read = (host: number) => me(west!.client, ann.token, from(`203.0.113.${host}`))
+          // The account may read 7 times, one of which its sign-up took. Each address may ask 4 times.
+          const replies = yield* Effect.forEach([1, 1, 1, 2, 2, 2, 3], read)
+          assert.deepStrictEqual(statusesOf(replies), [200, 200, 200, 200, 200, 200, 429])
+          assert.deepStrictEqual(leftOf(replies), ["3", "2", "1", "2", "1", "0", "0"])
+          // The other datacenter counted three requests of the first address.
+          assert.deepStrictEqual(
+            statusesOf(yield* repeat(2, east!.client.call("GET", "/api/v1/instance", from("203.0.113.1")))),
+            [200, 429]
+          )
+        }), only({ read: 7, address: 4 })),
+    60_000
+  )
 
-  it.live("show only the limits of the other datacenter, even if only the body named that datacenter", () =>
-    withDatacenters(({ all: [, west] }) =>
-      Effect.gen(function*() {
-        const form = { grant_type: "authorization_code", code: `0.${"x".repeat(43)}`, client_id: "nobody", client_secret: "x" }
-        const replies = yield* repeat(2, west!.client.call("POST", "/oauth/token", { form }))
-        assert.deepStrictEqual([statusesOf(replies), leftOf(replies)], [[401, 401], ["4", "3"]])
-      }), only({ "log-in": 5 })), 60_000)
+  it.live(
+    "show only the limits of the other datacenter, even if only the body named that datacenter",
+    () =>
+      withDatacenters(({ all: [, west] }) =>
+        Effect.gen(function*() {
+          const form = {
+            grant_type: "authorization_code",
+            code: `0.${"x".repeat(43)}`,
+            client_id: "nobody",
+            client_secret: "x"
+          }
+          const replies = yield* repeat(2, west!.client.call("POST", "/oauth/token", { form }))
+          assert.deepStrictEqual([statusesOf(replies), leftOf(replies)], [[401, 401], ["4", "3"]])
+        }), only({ "log-in": 5 })),
+    60_000
+  )
 })

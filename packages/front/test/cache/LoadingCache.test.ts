@@ -129,7 +129,8 @@ describe.each(kinds)("LoadingCache with keys of kind '$kind'", ({ slots }) => {
         slots,
         millis: 600_000,
         missingMillis: () => 600_000,
-        load: (keys) => Effect.sync(() => (loaded.push(...keys), new Map(keys.filter((key) => key < 3).map((key) => [key, "row"]))))
+        load: (keys) =>
+          Effect.sync(() => (loaded.push(...keys), new Map(keys.filter((key) => key < 3).map((key) => [key, "row"]))))
       })
       const ask = Effect.andThen(cache.all([1, 2, 3]), Effect.sync(() => loaded.splice(0)))
       assert.deepStrictEqual(yield* ask, [1, 2, 3])
@@ -147,7 +148,10 @@ describe.each(kinds)("LoadingCache with keys of kind '$kind'", ({ slots }) => {
       const store = makeStore(new Map([[1, "one"], [2, "two"], [3, "three"]]))
       const cache = yield* makeCache(store, { slots, refreshesAhead: true })
       const readAfterLoad = (n: number) =>
-        Effect.flatMap(Effect.forkChild(cache.all([1, 2, 3])), (reading) => turns.pipe(Effect.andThen(() => release(store, n)), Effect.andThen(Fiber.join(reading))))
+        Effect.flatMap(
+          Effect.forkChild(cache.all([1, 2, 3])),
+          (reading) => turns.pipe(Effect.andThen(() => release(store, n)), Effect.andThen(Fiber.join(reading)))
+        )
       yield* readAfterLoad(0)
       store.rows.set(1, "new one")
       for (const now of [40_000, 45_000]) {

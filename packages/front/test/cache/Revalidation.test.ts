@@ -6,7 +6,9 @@ const millis = 600_000
 
 /** Returns the time at which an entry from `loadedAt` is no longer used. Checks each second until it expires. */
 const staleAt = (revalidation: Revalidation.Revalidation, loadedAt: number): number => {
-  for (let now = loadedAt; now < loadedAt + millis; now += 1_000) if (revalidation.isStale(loadedAt + millis, now)) return now
+  for (let now = loadedAt; now < loadedAt + millis; now += 1_000) {
+    if (revalidation.isStale(loadedAt + millis, now)) return now
+  }
   return loadedAt + millis
 }
 

@@ -1,20 +1,24 @@
 /** Tests the caches of several fronts with a real Redis. */
 import { assert, describe, it } from "@effect/vitest"
-import * as SharedResultsRedis from "@rookery/store/cache/SharedResultsRedis"
 import { SharedResults } from "@rookery/store/cache/SharedResults"
+import * as SharedResultsRedis from "@rookery/store/cache/SharedResultsRedis"
 import { StoreError } from "@rookery/store/StoreError"
 import { Effect, Fiber, Latch, Redacted, Schema } from "effect"
 import { randomUUID } from "node:crypto"
 import { inject } from "vitest"
 import * as SharedCache from "../../src/cache/SharedCache.ts"
 
-const inRedis = (url = inject("redisUrl")) => Effect.provide(SharedResultsRedis.layer({ url: Redacted.make(url), keyPrefix: randomUUID() }))
+const inRedis = (url = inject("redisUrl")) =>
+  Effect.provide(SharedResultsRedis.layer({ url: Redacted.make(url), keyPrefix: randomUUID() }))
 const hour = 3_600_000
 const lifetimes = { freshMillis: hour, staleMillis: hour, leaseMillis: hour }
 
 /** Makes the cache of one more front, and returns a read of its only key. */
 const front = Effect.fnUntraced(function*(freshMillis: number, load: Effect.Effect<number, StoreError>) {
-  const cache = yield* SharedCache.make({ results: yield* SharedResults, isSaving: () => false }, { name: "test", schema: Schema.Int, freshMillis, load: () => load })
+  const cache = yield* SharedCache.make(
+    { results: yield* SharedResults, isSaving: () => false },
+    { name: "test", schema: Schema.Int, freshMillis, load: () => load }
+  )
   return cache("key")
 })
 
@@ -23,7 +27,9 @@ describe("an expensive result", () => {
     Effect.gen(function*() {
       let loads = 0
       const fronts = yield* Effect.replicateEffect(front(hour, Effect.delay(Effect.sync(() => ++loads), 50)), 8)
-      const found = yield* Effect.all(fronts.flatMap((read) => Effect.replicate(read, 25)), { concurrency: "unbounded" })
+      const found = yield* Effect.all(fronts.flatMap((read) => Effect.replicate(read, 25)), {
+        concurrency: "unbounded"
+      })
       assert.deepStrictEqual([new Set(found), loads], [new Set([1]), 1])
     }).pipe(inRedis()))
 
@@ -42,7 +48,10 @@ describe("an expensive result", () => {
   it.live("is the last good copy if it cannot be loaded", () =>
     Effect.gen(function*() {
       yield* yield* front(0, Effect.succeed(1))
-      assert.strictEqual(yield* yield* front(0, Effect.fail(new StoreError({ operation: "test", cause: "too slow" }))), 1)
+      assert.strictEqual(
+        yield* yield* front(0, Effect.fail(new StoreError({ operation: "test", cause: "too slow" }))),
+        1
+      )
     }).pipe(inRedis()))
 
   it.live("can be loaded by another front at once after a failure", () =>

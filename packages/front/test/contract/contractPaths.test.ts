@@ -8,7 +8,9 @@ const page = readFileSync(new URL("../../../../docs/contract.md", import.meta.ur
 /** Rows of the page's table: `| GET, POST | /path | why |`. */
 const explained = new Map<string, string>(
   [...page.matchAll(/^\| ([A-Z, ]+) \| `(\/[^`]+)` \| (.+) \|$/gm)]
-    .flatMap(([, methods, path, why]) => methods!.split(", ").map((method) => [`${method} ${path}`, why!.trim()] as const))
+    .flatMap(([, methods, path, why]) =>
+      methods!.split(", ").map((method) => [`${method} ${path}`, why!.trim()] as const)
+    )
 )
 
 describe("docs/contract.md", () => {

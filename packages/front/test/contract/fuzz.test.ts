@@ -1,6 +1,6 @@
 /**
- * Sends random requests to all routes of a front. They follow the schemas, with random errors. No answer may be a 5xx, refusals must match
- * the contract, and the server must still work afterwards.
+ * Sends random requests to all routes of a front. They follow the schemas, with random errors. No answer may be a 5xx,
+ * refusals must match the contract, and the server must still work afterwards.
  */
 import { assert, describe, inject, it } from "@effect/vitest"
 import * as CountCheck from "@rookery/testkit/CountCheck"
@@ -8,13 +8,13 @@ import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { problems } from "../fixtures/Contract.ts"
 import { eventually, withFront } from "../fixtures/FrontFixture.ts"
+import { journey } from "../fixtures/Journey.ts"
 import * as Draft from "./fuzz/Draft.ts"
 import * as Frames from "./fuzz/Frames.ts"
 import * as FuzzFixture from "./fuzz/FuzzFixture.ts"
-import { finished, type Got, send, type Sent } from "./fuzz/Send.ts"
 import { mutate } from "./fuzz/Mutate.ts"
+import { finished, type Got, send, type Sent } from "./fuzz/Send.ts"
 import * as Targets from "./fuzz/Targets.ts"
-import { journey } from "../fixtures/Journey.ts"
 
 const atOnce = 4
 /** A 503 asks the client to try again. Only a lasting one is a failure. */
@@ -24,7 +24,12 @@ const seed = inject("oracleSeed")
 const seconds = inject("fuzzSeconds")
 
 /** Returns a random request. The same seed gives the same requests. */
-const requestOf = (random: Seeded.Seeded, target: Targets.Target, known: Draft.Known, values: ReturnType<typeof Draft.values>) => {
+const requestOf = (
+  random: Seeded.Seeded,
+  target: Targets.Target,
+  known: Draft.Known,
+  values: ReturnType<typeof Draft.values>
+) => {
   const draft = mutate(random, Draft.plausible(random, target, known, values))
   if (target.isStream && random.chance(0.5)) Frames.upgrade(random, draft)
   return { sent: finished(draft, Frames.frames(random)), mutations: draft.mutations }
@@ -35,7 +40,8 @@ const pagesOnly = /^\/(?:forgot-password|reset-password|setup)/
 
 /** Whether the answer is a page for a browser. */
 const isPage = ({ headers, path }: Sent, { type }: Got): boolean =>
-  type.startsWith("text/html") && (pagesOnly.test(path) || (path.startsWith("/oauth/authorize") && headers["accept"] === "text/html"))
+  type.startsWith("text/html") &&
+  (pagesOnly.test(path) || (path.startsWith("/oauth/authorize") && headers["accept"] === "text/html"))
 
 const mayRedirect = ({ path }: Sent, { status }: Got): boolean =>
   status === 304 || path.toLowerCase().startsWith("/oauth/authorize")
@@ -65,7 +71,9 @@ const ask = (base: string, sent: Sent) =>
   })
 
 const shown = ({ body, headers, method, path }: Sent): string =>
-  `${method} ${JSON.stringify(path.slice(0, 600))} ${JSON.stringify(headers).slice(0, 600)} ${JSON.stringify(body?.toString("latin1").slice(0, 600))}`
+  `${method} ${JSON.stringify(path.slice(0, 600))} ${JSON.stringify(headers).slice(0, 600)} ${
+    JSON.stringify(body?.toString("latin1").slice(0, 600))
+  }`
 
 /** Sends requests to all targets in turn until the time is up, at least one to each. Returns the problems. */
 const fuzz = (base: string, targets: ReadonlyArray<Targets.Target>, known: Draft.Known) =>
@@ -84,7 +92,12 @@ const fuzz = (base: string, targets: ReadonlyArray<Targets.Target>, known: Draft
         count++
         const wrong = complaint(sent, got)
         const where = `${target.method} ${target.path}`
-        if (wrong !== undefined) complaints.set(`${where}: ${wrong}`, `[${mutations.join(", ")}] ${shown(sent)}: ${got.status} ${got.text.slice(0, 300)}`)
+        if (wrong !== undefined) {
+          complaints.set(
+            `${where}: ${wrong}`,
+            `[${mutations.join(", ")}] ${shown(sent)}: ${got.status} ${got.text.slice(0, 300)}`
+          )
+        }
       })
     let remaining = targets
     do {
@@ -93,21 +106,28 @@ const fuzz = (base: string, targets: ReadonlyArray<Targets.Target>, known: Draft
       yield* Effect.all(round, { concurrency: atOnce, discard: true })
       remaining = targets.filter(({ isThere }) => isThere)
     } while (Date.now() < until)
-    console.log(`seed ${seed}: ${count} requests to ${targets.length} targets, answers by status`, Object.fromEntries(statuses))
+    console.log(
+      `seed ${seed}: ${count} requests to ${targets.length} targets, answers by status`,
+      Object.fromEntries(statuses)
+    )
     return complaints
   })
 
 describe("random requests", () => {
-  it.live(`are answered or refused, and break nothing (seed ${seed})`, () =>
-    withFront((client) =>
-      Effect.gen(function*() {
-        const targets = yield* Targets.all(client)
-        const complaints = yield* fuzz(client.base, targets, yield* FuzzFixture.make(client))
-        const all = [...complaints].map(([what, example]) => `${what}\n    ${example}`)
-        assert.strictEqual(all.length, 0, `run again with ROOKERY_SEED=${seed}\n${all.join("\n")}`)
-        assert.isUndefined(({} as Record<string, unknown>)["polluted"], "no prototype has changed")
-        yield* eventually(CountCheck.differences, (differences) => differences.length === 0)
-        yield* journey(client, "after")
-        // All requests come from one address, many of them on their own connection.
-      }), { limits: { newConnectionsPerAddressMax: 1_000_000 } }), (seconds + 200) * 1_000)
+  it.live(
+    `are answered or refused, and break nothing (seed ${seed})`,
+    () =>
+      withFront((client) =>
+        Effect.gen(function*() {
+          const targets = yield* Targets.all(client)
+          const complaints = yield* fuzz(client.base, targets, yield* FuzzFixture.make(client))
+          const all = [...complaints].map(([what, example]) => `${what}\n    ${example}`)
+          assert.strictEqual(all.length, 0, `run again with ROOKERY_SEED=${seed}\n${all.join("\n")}`)
+          assert.isUndefined(({} as Record<string, unknown>)["polluted"], "no prototype has changed")
+          yield* eventually(CountCheck.differences, (differences) => differences.length === 0)
+          yield* journey(client, "after")
+          // All requests come from one address, many of them on their own connection.
+        }), { limits: { newConnectionsPerAddressMax: 1_000_000 } }),
+    (seconds + 200) * 1_000
+  )
 })

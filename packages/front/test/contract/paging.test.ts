@@ -1,18 +1,23 @@
 /**
- * Pages through every list of the API. The lists are those whose operation takes `max_id`, so a new list fails here until it has a row in
- * `paging/Lists.ts`.
+ * Pages through every list of the API. The lists are those whose operation takes `max_id`, so a new list fails here
+ * until it has a row in `paging/Lists.ts`.
  */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { isAnswered, nameOf, operations, routed } from "../fixtures/ContractPaths.ts"
 import { type Client, eventually, withFront } from "../fixtures/FrontFixture.ts"
-import { empty } from "./walk/Around.ts"
 import * as Lists from "./paging/Lists.ts"
+import { empty } from "./walk/Around.ts"
 
 const ofContract = operations
-  .filter((one) => one.method === "GET" && isAnswered(one) && one.parameters.some(({ name }) => name === "max_id") && !empty.has(nameOf(one)))
+  .filter((one) =>
+    one.method === "GET" && isAnswered(one) && one.parameters.some(({ name }) => name === "max_id") &&
+    !empty.has(nameOf(one))
+  )
   .map(nameOf)
-const own = routed.filter(({ doc }) => doc?.fields?.["max_id"] !== undefined).map(({ method, pattern }) => `${method} ${pattern}`)
+const own = routed.filter(({ doc }) => doc?.fields?.["max_id"] !== undefined).map(({ method, pattern }) =>
+  `${method} ${pattern}`
+)
 
 interface Page {
   readonly ids: ReadonlyArray<string>
@@ -50,17 +55,23 @@ const lengthMin = 5
 const check = (client: Client, name: string, list: Lists.List) =>
   Effect.gen(function*() {
     const path = list.path.includes("?") ? `${list.path}&` : `${list.path}?`
-    const { ids: whole } = yield* eventually(page(client, list, `${path}limit=40`), ({ ids }) => ids.length >= lengthMin)
+    const { ids: whole } = yield* eventually(
+      page(client, list, `${path}limit=40`),
+      ({ ids }) => ids.length >= lengthMin
+    )
     assert.lengthOf(new Set(whole), whole.length, `${name}: an item is there twice`)
     const down = yield* walk(client, list, `${path}limit=2`, "next")
     assert.deepStrictEqual(down.flat(), whole, `${name}: down`)
     const up = yield* walk(client, list, `${path}limit=2&min_id=0`, "prev")
     assert.deepStrictEqual(up.toReversed().flat(), whole, `${name}: up`)
-    for (const pages of [down, up]) assert.isTrue(pages.slice(0, -2).every((ids) => ids.length === 2), `${name}: only the last page is short`)
+    for (const pages of [down, up]) {
+      assert.isTrue(pages.slice(0, -2).every((ids) => ids.length === 2), `${name}: only the last page is short`)
+    }
 
     const second = yield* page(client, list, (yield* page(client, list, `${path}limit=2`)).next!)
     const fourth = /max_id=(\d+)/.exec(second.next!)![1]!
-    const above = (bound: string) => Effect.map(page(client, list, `${path}limit=2&${bound}=${fourth}`), ({ ids }) => ids)
+    const above = (bound: string) =>
+      Effect.map(page(client, list, `${path}limit=2&${bound}=${fourth}`), ({ ids }) => ids)
     assert.deepStrictEqual(yield* above("since_id"), whole.slice(0, 2), `${name}: since_id has the newest`)
     assert.deepStrictEqual(yield* above("min_id"), whole.slice(1, 3), `${name}: min_id has the next ones`)
   })
@@ -72,5 +83,6 @@ describe("every list", () => {
         const lists = yield* Lists.make(client)
         assert.sameMembers(Object.keys(lists), [...ofContract, ...own], "paging/Lists.ts must have a row for each list")
         for (const [name, list] of Object.entries(lists)) yield* check(client, name, list)
-      })), 120_000)
+      })
+    ), 120_000)
 })

@@ -1,6 +1,6 @@
 /**
- * Calls every operation of the contract that the front answers: as its author, a follower, a stranger, and without a token. Each call gets
- * a 2xx that matches the schema, or a 401 if it needs a person.
+ * Calls every operation of the contract that the front answers: as its author, a follower, a stranger, and without a
+ * token. Each call gets a 2xx that matches the schema, or a 401 if it needs a person.
  */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
@@ -18,7 +18,15 @@ import { type Given, open, personal, type Row, type Rows } from "./walk/Row.ts"
 import * as Statuses from "./walk/Statuses.ts"
 import * as WalkFixture from "./walk/WalkFixture.ts"
 
-const rows: Rows = { ...Around.rows, ...Accounts.rows, ...Statuses.rows, ...Filters.rows, ...Lists.rows, ...Media.rows, ...Notifications.rows }
+const rows: Rows = {
+  ...Around.rows,
+  ...Accounts.rows,
+  ...Statuses.rows,
+  ...Filters.rows,
+  ...Lists.rows,
+  ...Media.rows,
+  ...Notifications.rows
+}
 
 /** Returns how to call an operation. Reads without path parameters need no row of their own. */
 const rowOf = (operation: Operation): Row | undefined => {
@@ -30,7 +38,10 @@ const rowOf = (operation: Operation): Row | undefined => {
 const nobody: WalkFixture.Caller = { name: "nobody in particular", token: undefined }
 
 const addressOf = ({ path }: Operation, given: Given): string => {
-  const filled = path.replaceAll(/\{([^}]*)\}/g, (_, name: string) => encodeURIComponent(given.path?.[name] ?? `no-${name}-given`))
+  const filled = path.replaceAll(
+    /\{([^}]*)\}/g,
+    (_, name: string) => encodeURIComponent(given.path?.[name] ?? `no-${name}-given`)
+  )
   return given.query === undefined ? filled : `${filled}?${given.query}`
 }
 
@@ -39,7 +50,9 @@ const isGood = ({ status }: Reply): boolean => status >= 200 && status < 300
 /** Returns the problems of the answer to one caller. */
 const judge = (operation: Operation, row: Row, caller: WalkFixture.Caller, reply: Reply): ReadonlyArray<string> => {
   if (caller.token !== undefined || row.isOpen) {
-    return isGood(reply) ? answerProblems(operation, reply.status, reply.body) : [`${reply.status} ${reply.text.slice(0, 300)}`]
+    return isGood(reply)
+      ? answerProblems(operation, reply.status, reply.body)
+      : [`${reply.status} ${reply.text.slice(0, 300)}`]
   }
   return reply.status === 401 ? problems("Error", reply.body) : [`must be 401, is ${reply.status}`]
 }
@@ -68,9 +81,16 @@ const walkOne = (fixture: WalkFixture.WalkFixture, operation: Operation, row: Ro
     const lists: Array<ReadonlyArray<unknown>> = []
     for (const caller of [...fixture.people, nobody]) {
       const { token, ...given } = yield* row.give(fixture, caller)
-      const reply = yield* send(fixture, operation, caller.token === undefined ? undefined : token ?? caller.token, given)
+      const reply = yield* send(
+        fixture,
+        operation,
+        caller.token === undefined ? undefined : token ?? caller.token,
+        given
+      )
       if (Array.isArray(reply.body)) lists.push(reply.body)
-      complaints.push(...judge(operation, row, caller, reply).map((what) => `${nameOf(operation)} as ${caller.name}: ${what}`))
+      complaints.push(
+        ...judge(operation, row, caller, reply).map((what) => `${nameOf(operation)} as ${caller.name}: ${what}`)
+      )
     }
     const walked: Walked = {
       name: nameOf(operation),
@@ -87,7 +107,11 @@ describe("every operation of the contract", () => {
       Effect.gen(function*() {
         const answered = operations.filter(isAnswered)
         const unknown = answered.filter((one) => rowOf(one) === undefined).map(nameOf)
-        assert.deepStrictEqual(unknown, [], "the front answers these, but this test does not know how to call them: add rows to packages/front/test/api/contract/walk/")
+        assert.deepStrictEqual(
+          unknown,
+          [],
+          "the front answers these, but this test does not know how to call them: add rows to packages/front/test/api/contract/walk/"
+        )
         const known = new Set(answered.map(nameOf))
         const stale = [...Object.keys(rows), ...Around.empty].filter((name) => !known.has(name))
         assert.deepStrictEqual(stale, [], "the front does not answer these: remove their rows")
@@ -95,11 +119,20 @@ describe("every operation of the contract", () => {
         const fixture = yield* WalkFixture.make(client)
         const walked = yield* Effect.forEach(answered, (one) => walkOne(fixture, one, rowOf(one)!))
         assert.deepStrictEqual(walked.flatMap(({ complaints }) => complaints), [])
-        const nothing = walked.filter(({ isEmpty, isList }) => isList && isEmpty).map(({ name }) => name).filter((name) => !Around.late.has(name))
-        assert.sameMembers(nothing, [...Around.empty], "if a list is empty for every caller, the test cannot check its schema; `empty` must name exactly these")
+        const nothing = walked.filter(({ isEmpty, isList }) => isList && isEmpty).map(({ name }) => name).filter((
+          name
+        ) => !Around.late.has(name))
+        assert.sameMembers(
+          nothing,
+          [...Around.empty],
+          "if a list is empty for every caller, the test cannot check its schema; `empty` must name exactly these"
+        )
 
         const rest = operations.filter((one) => !known.has(nameOf(one)))
-        console.log(`${answered.length} of ${operations.length} operations of the contract walked; not there, as docs/contract.md explains:`)
+        console.log(
+          `${answered.length} of ${operations.length} operations of the contract walked; not there, as docs/contract.md explains:`
+        )
         console.log(rest.map((one) => `  ${nameOf(one)}`).join("\n"))
-      })), 300_000)
+      })
+    ), 300_000)
 })

@@ -13,5 +13,8 @@ it.live("only the first datacenter gives out a set-up link; it works at every fr
       assert.strictEqual((yield* all[1]!.client.call("GET", `/setup?key=${keyOf(link)}`)).status, 200)
       assert.strictEqual((yield* submit(all[1]!.client, keyOf(link), newAccount("ann"))).status, 200)
       assert.isUndefined(yield* all[0]!.setupLink)
-      for (const { client } of all) yield* eventually(client.ok("GET", "/api/v2/instance"), ({ title }) => title === server.title)
-    })))
+      for (const { client } of all) {
+        yield* eventually(client.ok("GET", "/api/v2/instance"), ({ title }) => title === server.title)
+      }
+    })
+  ))

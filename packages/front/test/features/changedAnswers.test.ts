@@ -1,15 +1,15 @@
 /**
- * Tests the answer of every route that changes a post, when the post cannot be read again afterwards. It shows the post as the request read
- * it before.
+ * Tests the answer of every route that changes a post, when the post cannot be read again afterwards. It shows the post
+ * as the request read it before.
  */
 import { assert, describe, it } from "@effect/vitest"
 import { LocalNo } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { Deps } from "../../src/Deps.ts"
-import type { Request } from "../../src/http/Route.ts"
 import * as SavedPosts from "../../src/features/posts/SavedPostRoutes.ts"
 import * as StatusActions from "../../src/features/posts/StatusActionRoutes.ts"
-import { announced, readerOf, rowOf, target, remotePostFixture, repost } from "../fixtures/RemotePost.ts"
+import type { Request } from "../../src/http/Route.ts"
+import { announced, readerOf, remotePostFixture, repost, rowOf, target } from "../fixtures/RemotePost.ts"
 
 /** A front that can no longer reach the post's owner after any write. */
 const makeDeps = Effect.map(remotePostFixture, ({ hydration, lose }) => {
@@ -28,20 +28,36 @@ const makeDeps = Effect.map(remotePostFixture, ({ hydration, lose }) => {
   } as unknown as Deps
 })
 
-const actions = ["favourite", "unfavourite", "reblog", "unreblog", "bookmark", "unbookmark", "pin", "unpin", "mute", "unmute"]
+const actions = [
+  "favourite",
+  "unfavourite",
+  "reblog",
+  "unreblog",
+  "bookmark",
+  "unbookmark",
+  "pin",
+  "unpin",
+  "mute",
+  "unmute"
+]
 
-describe.each(actions)("POST /api/v1/statuses/:id/%s, if the post's owner becomes unreachable during the request,", (action) => {
-  it.effect("shows the post as it was", () =>
-    Effect.gen(function*() {
-      const deps = yield* makeDeps
-      const route = [...StatusActions.routes(deps), ...SavedPosts.routes(deps)].find(({ pattern }) => pattern === `/api/v1/statuses/:id/${action}`)!
-      // People can pin only their own posts.
-      const me = action.endsWith("pin") ? { ...rowOf(target.authorNo), id: target.author } : rowOf(LocalNo.make(3))
-      const request = { params: [String(target.id)], fields: {}, identity: { account: me } } as unknown as Request
-      const { body, status } = yield* route.handle(request)
-      const shown = JSON.parse(Buffer.from(body).toString())
-      assert.strictEqual(status, 200)
-      assert.strictEqual(action === "reblog" ? shown.reblog.id : shown.id, String(target.id))
-      assert.include((action === "reblog" ? shown.reblog : shown).content, target.text)
-    }))
-})
+describe.each(actions)(
+  "POST /api/v1/statuses/:id/%s, if the post's owner becomes unreachable during the request,",
+  (action) => {
+    it.effect("shows the post as it was", () =>
+      Effect.gen(function*() {
+        const deps = yield* makeDeps
+        const route = [...StatusActions.routes(deps), ...SavedPosts.routes(deps)].find(({ pattern }) =>
+          pattern === `/api/v1/statuses/:id/${action}`
+        )!
+        // People can pin only their own posts.
+        const me = action.endsWith("pin") ? { ...rowOf(target.authorNo), id: target.author } : rowOf(LocalNo.make(3))
+        const request = { params: [String(target.id)], fields: {}, identity: { account: me } } as unknown as Request
+        const { body, status } = yield* route.handle(request)
+        const shown = JSON.parse(Buffer.from(body).toString())
+        assert.strictEqual(status, 200)
+        assert.strictEqual(action === "reblog" ? shown.reblog.id : shown.id, String(target.id))
+        assert.include((action === "reblog" ? shown.reblog : shown).content, target.text)
+      }))
+  }
+)

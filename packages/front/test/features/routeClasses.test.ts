@@ -274,10 +274,13 @@ const classes: Record<RouteClass, Array<string>> = {
 }
 
 it("every route has the expected rate limit class", () => {
-  const found = Object.fromEntries(Object.keys(classes).map((name) => [
-    name,
-    routed.filter(({ rateClass }) => rateClass === name).map(({ method, pattern }) => `${method} ${pattern}`).toSorted()
-  ]))
+  const found = Object.fromEntries(
+    Object.keys(classes).map((name) => [
+      name,
+      routed.filter(({ rateClass }) => rateClass === name).map(({ method, pattern }) => `${method} ${pattern}`)
+        .toSorted()
+    ])
+  )
   assert.deepStrictEqual(found, classes)
 })
 
@@ -351,6 +354,7 @@ const priorities = {
 }
 
 it("every route has the expected priority", () => {
-  const found = (wanted: string) => routed.filter(({ priority }) => priority === wanted).map(({ method, pattern }) => `${method} ${pattern}`).toSorted()
+  const found = (wanted: string) =>
+    routed.filter(({ priority }) => priority === wanted).map(({ method, pattern }) => `${method} ${pattern}`).toSorted()
   assert.deepStrictEqual({ core: found("core"), extra: found("extra") }, priorities)
 })

@@ -3,7 +3,10 @@ import type { IncomingMessage } from "node:http"
 import * as ClientAddress from "../../src/http/ClientAddress.ts"
 
 const requestFrom = (remoteAddress: string, forwarded?: string) =>
-  ({ socket: { remoteAddress }, headers: forwarded === undefined ? {} : { "x-forwarded-for": forwarded } }) as unknown as IncomingMessage
+  ({
+    socket: { remoteAddress },
+    headers: forwarded === undefined ? {} : { "x-forwarded-for": forwarded }
+  }) as unknown as IncomingMessage
 
 describe("a client's address", () => {
   it("is the peer's, unless the peer is a proxy of ours", () => {

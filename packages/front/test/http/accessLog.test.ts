@@ -13,7 +13,10 @@ const idOf = ({ headers }: Reply): string => headers.get("x-request-id")!
 
 /** Waits for the line of a request, and returns its details. */
 const lineOf = (logged: (message: string) => ReadonlyArray<Line>, id: string, message: string = Logs.names.request) =>
-  eventually(Effect.sync(() => logged(message).filter(({ annotations }) => annotations["requestId"] === id)), (lines) => lines.length === 1).pipe(
+  eventually(
+    Effect.sync(() => logged(message).filter(({ annotations }) => annotations["requestId"] === id)),
+    (lines) => lines.length === 1
+  ).pipe(
     Effect.map(([line]) => line!.annotations)
   )
 
@@ -32,12 +35,24 @@ describe("the access log", () => {
         Effect.gen(function*() {
           yield* Tracing.start(Tracer.nativeTracer, 0)
           const { id, token } = yield* client.signUp("ann")
-          const send = (...call: Parameters<typeof client.call>) => Effect.flatMap(client.call(...call), (reply) => lineOf(logged, idOf(reply)))
-          const forged = { "x-request-id": "chosen-by-client", traceparent: `00-${"1".repeat(32)}-${"2".repeat(16)}-01` }
+          const send = (...call: Parameters<typeof client.call>) =>
+            Effect.flatMap(client.call(...call), (reply) => lineOf(logged, idOf(reply)))
+          const forged = {
+            "x-request-id": "chosen-by-client",
+            traceparent: `00-${"1".repeat(32)}-${"2".repeat(16)}-01`
+          }
           yield* client.call("GET", "/health")
-          assert.deepInclude(yield* send("GET", `/api/v1/accounts/${id}/statuses?access_token=${token}`, { headers: forged }), {
-            method: "GET", route: "/api/v1/accounts/:id/statuses", id, status: 200, account: id, address: "127.0.0.1"
-          })
+          assert.deepInclude(
+            yield* send("GET", `/api/v1/accounts/${id}/statuses?access_token=${token}`, { headers: forged }),
+            {
+              method: "GET",
+              route: "/api/v1/accounts/:id/statuses",
+              id,
+              status: 200,
+              account: id,
+              address: "127.0.0.1"
+            }
+          )
           assert.deepInclude(yield* send("GET", `/no/such/${token}`), { route: "none", status: 404 })
           assert.deepInclude(yield* send("GET", `/api/v1/statuses/${token}`), { status: 404 })
           assert.deepInclude(yield* send("OPTIONS", "/api/v1/statuses"), { status: 204 })
@@ -45,8 +60,11 @@ describe("the access log", () => {
           const upgrade = yield* openSocket(`${client.base}/api/v1/streaming?access_token=${token}`)
           assert.deepInclude(yield* lineOf(logged, upgrade), { route: "stream", status: 101, account: id })
           const all = JSON.stringify(logged(Logs.names.request))
-          for (const text of [token, "correct horse", "chosen-by-client", "traceId", "/health"]) assert.notInclude(all, text)
-        }), { settings: { accessLog: "all" } })))
+          for (const text of [token, "correct horse", "chosen-by-client", "traceId", "/health"]) {
+            assert.notInclude(all, text)
+          }
+        }), { settings: { accessLog: "all" } })
+    ))
 
   it.live("can have only errors, keeps the ids of a trusted proxy, and leads to the cause of a failure", () =>
     withLog((logged) =>
@@ -54,12 +72,14 @@ describe("the access log", () => {
         Effect.gen(function*() {
           const sql = yield* SqlClient.SqlClient
           const { token } = yield* client.signUp("ann")
-          const ask = (id: string) => Effect.map(client.call("GET", "/api/v1/lists", { token, headers: { "x-request-id": id } }), idOf)
+          const ask = (id: string) =>
+            Effect.map(client.call("GET", "/api/v1/lists", { token, headers: { "x-request-id": id } }), idOf)
           assert.match(yield* ask("not an id status=200"), /^[0-9a-f-]{36}$/)
           yield* sql`ALTER TABLE lists RENAME TO broken`
           assert.strictEqual(yield* ask("from-the-proxy"), "from-the-proxy")
           assert.deepInclude(yield* lineOf(logged, "from-the-proxy"), { status: 503 })
           yield* lineOf(logged, "from-the-proxy", Logs.names.requestFailed)
           assert.lengthOf(logged(Logs.names.request), 1)
-        }), { settings: { accessLog: "errors", trustedProxies: ["127.0.0.1"] } })))
+        }), { settings: { accessLog: "errors", trustedProxies: ["127.0.0.1"] } })
+    ))
 })

@@ -58,11 +58,16 @@ const anonymous: ReadonlyArray<Row> = [
   [422, "POST", "/api/v1/apps"],
   [422, "POST", "/api/v1/apps", { json: { client_name: "x", redirect_uris: "javascript:alert(1)" } }],
   [422, "POST", "/api/v1/apps", { json: { client_name: {}, redirect_uris: "urn:ietf:wg:oauth:2.0:oob" } }],
-  [422, "POST", "/api/v1/apps", { json: { client_name: "x", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: "everything" } }],
+  [422, "POST", "/api/v1/apps", {
+    json: { client_name: "x", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: "everything" }
+  }],
   [400, "POST", "/api/v1/apps", { raw: "{", headers: json }],
   [400, "POST", "/api/v1/apps", { raw: "[1]", headers: json }],
-  [400, "POST", "/api/v1/apps", { raw: "\"x\"", headers: json }],
-  [400, "POST", "/api/v1/apps", { raw: "--x\r\nbroken", headers: { "content-type": "multipart/form-data; boundary=y" } }],
+  [400, "POST", "/api/v1/apps", { raw: '"x"', headers: json }],
+  [400, "POST", "/api/v1/apps", {
+    raw: "--x\r\nbroken",
+    headers: { "content-type": "multipart/form-data; boundary=y" }
+  }],
   [415, "POST", "/api/v1/apps", { raw: "<a/>", headers: { "content-type": "application/xml" } }],
   [413, "POST", "/api/v1/apps", { raw: JSON.stringify({ client_name: "x".repeat(300_000) }), headers: json }],
   [400, "POST", "/oauth/token", { form: {} }],
@@ -105,7 +110,10 @@ const personal = (ann: Someone, app: string, narrow: string): ReadonlyArray<Row>
     [422, "GET", "/api/v1/timelines/home?min_id=x", { token }],
     [422, "GET", "/api/v1/timelines/home", { token: app }],
     [422, "POST", "/api/v1/accounts", { token: app, form: { username: "a b", email: "no", password: "short" } }],
-    [422, "POST", "/api/v1/accounts", { token: app, form: { username: "ANN", email: "b@example.org", password: "correct horse", agreement: "true" } }],
+    [422, "POST", "/api/v1/accounts", {
+      token: app,
+      form: { username: "ANN", email: "b@example.org", password: "correct horse", agreement: "true" }
+    }],
     [404, "GET", "/api/v2/notifications/a%00b", { token }],
     [403, "POST", "/api/v1/statuses", { token: narrow, json: { status: "x" } }]
   ]
@@ -132,33 +140,56 @@ describe("bad input", () => {
         const app = yield* client.register()
         const credentials = { client_id: app.client_id, client_secret: app.client_secret }
         const narrow = yield* client.ok("POST", "/oauth/token", {
-          form: { ...credentials, grant_type: "password", username: "ann@rookery.example", password: "correct horse", scope: "read:accounts" }
+          form: {
+            ...credentials,
+            grant_type: "password",
+            username: "ann@rookery.example",
+            password: "correct horse",
+            scope: "read:accounts"
+          }
         })
         yield* walk(client, personal(ann, yield* client.appToken(), narrow.access_token))
-        yield* walk(client, [[400, "POST", "/oauth/token", { form: { ...credentials, grant_type: "password", username: "ann", password: "wrong" } }]])
+        yield* walk(client, [[400, "POST", "/oauth/token", {
+          form: { ...credentials, grant_type: "password", username: "ann", password: "wrong" }
+        }]])
         const taken = yield* client.call("POST", "/api/v1/accounts", {
           token: yield* client.appToken(),
           form: { username: "ann", email: "ann@rookery.example", password: "x", agreement: "0" }
         })
         assert.deepStrictEqual(problems("ValidationError", taken.body), [])
         assert.sameMembers(Object.keys(taken.body.details), ["username", "email", "password", "agreement"])
-      })))
+      })
+    ))
 
   it.live("in another encoding or charset is refused, whatever the body contains", () =>
     withFront((client) =>
       Effect.gen(function*() {
-        const send = (headers: Record<string, string>, raw = JSON.stringify({ client_name: "x", redirect_uris: "urn:ietf:wg:oauth:2.0:oob" })) =>
-          Effect.map(client.call("POST", "/api/v1/apps", { raw, headers }), ({ body, status }) => [status, typeof body.error])
+        const send = (
+          headers: Record<string, string>,
+          raw = JSON.stringify({ client_name: "x", redirect_uris: "urn:ietf:wg:oauth:2.0:oob" })
+        ) =>
+          Effect.map(
+            client.call("POST", "/api/v1/apps", { raw, headers }),
+            ({ body, status }) => [status, typeof body.error]
+          )
         const json = "application/json"
         assert.deepStrictEqual(yield* send({ "content-type": json, "content-encoding": "gzip" }), [415, "string"])
         assert.deepStrictEqual(yield* send({ "content-type": `${json}; charset=utf-16` }), [415, "string"])
         const ann = yield* client.signUp("ann")
-        const picture = { token: ann.token, headers: { "content-type": "multipart/form-data; boundary=x", "content-encoding": "gzip" }, raw: "--x--" }
+        const picture = {
+          token: ann.token,
+          headers: { "content-type": "multipart/form-data; boundary=x", "content-encoding": "gzip" },
+          raw: "--x--"
+        }
         assert.strictEqual((yield* client.call("POST", "/api/v2/media", picture)).status, 415)
         for (const type of [json, `${json}; charset=UTF-8`, `${json};charset="utf-8"`, `${json}; charset=us-ascii`]) {
-          assert.deepStrictEqual(yield* send({ "content-type": type, "content-encoding": "identity" }), [200, "undefined"], type)
+          assert.deepStrictEqual(yield* send({ "content-type": type, "content-encoding": "identity" }), [
+            200,
+            "undefined"
+          ], type)
         }
-      })))
+      })
+    ))
 
   it.live("with 0 as the lower id is accepted: the page is the oldest one above it, or the newest one", () =>
     withFront((client) =>
@@ -166,45 +197,65 @@ describe("bad input", () => {
         const ann = yield* client.signUp("ann")
         const [older, newer] = [(yield* client.post(ann, "one")).id, (yield* client.post(ann, "two")).id]
         const page = (query: string) =>
-          Effect.map(client.ok("GET", `/api/v1/timelines/home?${query}`, { token: ann.token }), (posts) => posts.map(({ id }: { id: string }) => id))
+          Effect.map(
+            client.ok("GET", `/api/v1/timelines/home?${query}`, { token: ann.token }),
+            (posts) => posts.map(({ id }: { id: string }) => id)
+          )
         assert.deepStrictEqual(yield* page("min_id=0"), [newer, older])
         assert.deepStrictEqual(yield* page("min_id=0&limit=1"), [older])
         assert.deepStrictEqual(yield* page("since_id=0&limit=1"), [newer])
         for (const path of ["bookmarks", "notifications", "conversations", "blocks"]) {
           yield* client.ok("GET", `/api/v1/${path}?min_id=0&since_id=0`, { token: ann.token })
         }
-      })))
+      })
+    ))
 
   it.live("with the highest possible id gets an answer", () =>
     withFront((client) =>
       Effect.gen(function*() {
         const { token } = yield* client.signUp("ann")
-        for (const path of ["/api/v1/notifications", "/api/v2/notifications", "/api/v1/timelines/home", "/api/v1/bookmarks", "/api/v1/conversations"]) {
+        for (const path of [
+          "/api/v1/notifications",
+          "/api/v2/notifications",
+          "/api/v1/timelines/home",
+          "/api/v1/bookmarks",
+          "/api/v1/conversations"
+        ]) {
           yield* client.ok("GET", `${path}?min_id=9223372036854775807&since_id=9223372036854775807`, { token })
         }
-      })))
+      })
+    ))
 
   it.live("does not make headers that are too long for clients", () =>
     withFront((client) =>
       Effect.gen(function*() {
         const ann = yield* client.signUp("ann")
         yield* client.post(ann, "hello")
-        const home = (length: number) => client.call("GET", `/api/v1/timelines/home?q=${"a".repeat(length)}`, { token: ann.token })
+        const home = (length: number) =>
+          client.call("GET", `/api/v1/timelines/home?q=${"a".repeat(length)}`, { token: ann.token })
         assert.isNotNull((yield* home(1_000)).headers.get("link"))
         const page = yield* home(9_000)
         assert.deepStrictEqual([page.status, page.body.length, page.headers.get("link")], [200, 1, null])
-      })))
+      })
+    ))
 
   it.live("that is not HTTP is refused", () =>
     withFront((client) =>
       Effect.gen(function*() {
         assert.match(yield* raw(client, "nonsense\r\n\r\n"), /^HTTP\/1\.1 400 [^]*\{"error":/)
-        assert.match(yield* raw(client, `GET / HTTP/1.1\r\nhost: x\r\nx: ${"y".repeat(20_000)}\r\n\r\n`), /^HTTP\/1\.1 431 /)
+        assert.match(
+          yield* raw(client, `GET / HTTP/1.1\r\nhost: x\r\nx: ${"y".repeat(20_000)}\r\n\r\n`),
+          /^HTTP\/1\.1 431 /
+        )
         const cut = yield* raw(client, "POST /api/v1/apps HTTP/1.1\r\nhost: x\r\ncontent-length: 10\r\n\r\n{")
         assert.match(yield* raw(client, "GET /health HTTP/1.1\r\n\r\n"), /^HTTP\/1\.1 400 [^]*\{"error":/)
         assert.match(yield* raw(client, "GET /health HTTP/1.0\r\n\r\n"), /^HTTP\/1\.1 200 /)
-        assert.match(yield* raw(client, "GET /health HTTP/1.1\r\nhost: x\r\nexpect: foo\r\n\r\n"), /^HTTP\/1\.1 417 [^]*\{"error":/)
+        assert.match(
+          yield* raw(client, "GET /health HTTP/1.1\r\nhost: x\r\nexpect: foo\r\n\r\n"),
+          /^HTTP\/1\.1 417 [^]*\{"error":/
+        )
         assert.match(cut, /^(HTTP\/1\.1 400 |$)/)
         assert.strictEqual((yield* client.call("GET", "/health")).text, "OK")
-      })))
+      })
+    ))
 })

@@ -11,13 +11,18 @@ describe("a write that fails in an actor", () => {
       withFront((client) =>
         Effect.gen(function*() {
           const { token } = yield* client.signUp("ann")
-          yield* (yield* SqlClient.SqlClient)`ALTER TABLE write_keys ADD CONSTRAINT out_of_order CHECK (false) NOT VALID`
-          const attempt = Effect.map(client.call("POST", "/api/v1/statuses", { token, json: { status: "hello" } }), ({ body, status }) => {
-            assert.strictEqual(status, 503)
-            assert.notInclude(JSON.stringify(body), "out_of_order")
-            return JSON.stringify(logged(Logs.names.requestFailed))
-          })
+          yield* (yield* SqlClient
+            .SqlClient)`ALTER TABLE write_keys ADD CONSTRAINT out_of_order CHECK (false) NOT VALID`
+          const attempt = Effect.map(
+            client.call("POST", "/api/v1/statuses", { token, json: { status: "hello" } }),
+            ({ body, status }) => {
+              assert.strictEqual(status, 503)
+              assert.notInclude(JSON.stringify(body), "out_of_order")
+              return JSON.stringify(logged(Logs.names.requestFailed))
+            }
+          )
           // On a busy machine, the time may be over before the actor has answered once.
           yield* eventually(attempt, (lines) => lines.includes("out_of_order"), 10_000)
-        }), { limits: { writeMillisMax: 500 } })))
+        }), { limits: { writeMillisMax: 500 } })
+    ))
 })

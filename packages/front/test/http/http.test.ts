@@ -1,17 +1,17 @@
 /** Tests how the front speaks HTTP. */
 import { afterEach, assert, beforeEach, describe, inject, it, vi } from "@effect/vitest"
+import { StoreError } from "@rookery/store/StoreError"
 import * as NoSnapshots from "@rookery/testkit/NoSnapshots"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Context, Effect, Exit, Fiber, Latch, Scope } from "effect"
 import { type IncomingMessage, request, type ServerResponse } from "node:http"
-import { StoreError } from "@rookery/store/StoreError"
 import * as Front from "../../src/Front.ts"
-import * as OtherDatacenters from "../../src/OtherDatacenters.ts"
 import * as Answer from "../../src/http/Answer.ts"
 import * as RequestHandler from "../../src/http/RequestHandler.ts"
 import { open, route } from "../../src/http/Route.ts"
 import * as Router from "../../src/http/Router.ts"
 import * as Server from "../../src/http/Server.ts"
+import * as OtherDatacenters from "../../src/OtherDatacenters.ts"
 import { defaultLimits } from "../../src/Settings.ts"
 import { counterOf } from "../fixtures/CounterOf.ts"
 import { eventually, makeClient, settingsOf, withFront } from "../fixtures/FrontFixture.ts"
@@ -50,11 +50,15 @@ describe("the front over HTTP", () => {
         const page = yield* client.call("GET", "/api/v1/custom_emojis")
         assert.strictEqual(page.headers.get("access-control-allow-origin"), "*")
         assert.include(page.headers.get("access-control-expose-headers"), "Link")
-        assert.strictEqual((yield* client.call("DELETE", "/api/v1/statuses")).headers.get("allow"), "POST, GET, HEAD, OPTIONS")
+        assert.strictEqual(
+          (yield* client.call("DELETE", "/api/v1/statuses")).headers.get("allow"),
+          "POST, GET, HEAD, OPTIONS"
+        )
         const head = yield* client.call("HEAD", "/api/v1/custom_emojis")
         assert.deepStrictEqual([head.status, head.text, head.headers.get("content-length")], [200, "", "2"])
         assert.isNull(page.headers.get("x-ratelimit-remaining"))
-      })))
+      })
+    ))
 
   it.live("answers as usual when a client offers another protocol", () =>
     withFront((client) =>
@@ -67,7 +71,8 @@ describe("the front over HTTP", () => {
           }).on("error", () => resume(Effect.succeed(undefined))).end()
         })
         assert.strictEqual(status, 200)
-      })))
+      })
+    ))
 
   it.live("reads a JSON body of a GET, and counts its answers", () =>
     withFront((client) =>
@@ -93,8 +98,13 @@ describe("the front over HTTP", () => {
         yield* client.ok("GET", "/api/v1/timelines/home", { token: ann.token })
         assert.deepStrictEqual(counts(), before.map((count) => count + 1))
         assert.deepStrictEqual((yield* client.call("GET", "/ready")).body, { ready: true, missing: [], degraded: [] })
-        assert.strictEqual((yield* client.call("GET", "/metrics")).status, 404, "only operators can read metrics, at another port")
-      })))
+        assert.strictEqual(
+          (yield* client.call("GET", "/metrics")).status,
+          404,
+          "only operators can read metrics, at another port"
+        )
+      })
+    ))
 
   it.live("answers 503 with a time to retry while the store is down", () =>
     Effect.scoped(Effect.gen(function*() {
@@ -102,9 +112,18 @@ describe("the front over HTTP", () => {
       const stores = yield* Effect.context<never>()
       const handle = RequestHandler.make({
         ...bareHandle,
-        router: Router.make([route("GET", "/store", open, () => away), route("GET", "/broken", open, () => Effect.die(new Error("secret")))])
+        router: Router.make([
+          route("GET", "/store", open, () => away),
+          route("GET", "/broken", open, () => Effect.die(new Error("secret")))
+        ])
       }, stores)
-      const { host, port } = yield* Server.listen(Server.make(handle, defaultLimits, bareHandle.peers, () => false), handle, "127.0.0.1", 0, defaultLimits)
+      const { host, port } = yield* Server.listen(
+        Server.make(handle, defaultLimits, bareHandle.peers, () => false),
+        handle,
+        "127.0.0.1",
+        0,
+        defaultLimits
+      )
       const client = makeClient(`http://${host}:${port}`)
       const reply = yield* client.call("GET", "/store")
       assert.deepStrictEqual([reply.status, reply.headers.get("retry-after")], [503, "1"])
@@ -116,9 +135,24 @@ describe("the front over HTTP", () => {
     Effect.scoped(Effect.gen(function*() {
       const released = Latch.makeUnsafe()
       yield* Effect.addFinalizer(() => released.open)
-      const stuck = route("GET", "/stuck", open, () => Effect.uninterruptible(Effect.as(released.await, Answer.json({}))))
-      const handle = RequestHandler.make({ ...bareHandle, router: Router.make([stuck]), limits: { ...defaultLimits, requestMillisMax: 100 } }, yield* Effect.context<never>())
-      const { host, port } = yield* Server.listen(Server.make(handle, defaultLimits, bareHandle.peers, () => false), handle, "127.0.0.1", 0, defaultLimits)
+      const stuck = route(
+        "GET",
+        "/stuck",
+        open,
+        () => Effect.uninterruptible(Effect.as(released.await, Answer.json({})))
+      )
+      const handle = RequestHandler.make({
+        ...bareHandle,
+        router: Router.make([stuck]),
+        limits: { ...defaultLimits, requestMillisMax: 100 }
+      }, yield* Effect.context<never>())
+      const { host, port } = yield* Server.listen(
+        Server.make(handle, defaultLimits, bareHandle.peers, () => false),
+        handle,
+        "127.0.0.1",
+        0,
+        defaultLimits
+      )
       const reply = yield* makeClient(`http://${host}:${port}`).call("GET", "/stuck")
       assert.deepStrictEqual([reply.status, reply.headers.get("retry-after")], [503, "1"])
       assert.deepStrictEqual(reply.body, { error: "This took too long, try again shortly" })
@@ -132,7 +166,11 @@ describe("the front over HTTP", () => {
         const scope = yield* Scope.make()
         const { host, port } = yield* Scope.provide(Front.serve(settingsOf({}), yield* OtherDatacenters.none), scope)
         const client = makeClient(`http://${host}:${port}`)
-        const slow = inTwoParts(client.base, "/api/v1/apps", JSON.stringify({ client_name: "slow", redirect_uris: "urn:ietf:wg:oauth:2.0:oob" }))
+        const slow = inTwoParts(
+          client.base,
+          "/api/v1/apps",
+          JSON.stringify({ client_name: "slow", redirect_uris: "urn:ietf:wg:oauth:2.0:oob" })
+        )
         yield* Effect.promise(() => slow.started)
         yield* client.ok("GET", "/api/v1/custom_emojis")
         const stopping = yield* Effect.forkChild(Scope.close(scope, Exit.void))
@@ -145,7 +183,14 @@ describe("the front over HTTP", () => {
     })))
 })
 
-const heldRequest = (client: number) => ({ url: "/held", method: "GET", headers: {}, complete: true, socket: { remoteAddress: `192.0.2.${client}` } }) as IncomingMessage
+const heldRequest = (client: number) =>
+  ({
+    url: "/held",
+    method: "GET",
+    headers: {},
+    complete: true,
+    socket: { remoteAddress: `192.0.2.${client}` }
+  }) as IncomingMessage
 /** The response of a client that has disconnected. The front writes nothing to it. */
 const closedResponse = { destroyed: true, end: () => {} } as unknown as ServerResponse
 
@@ -156,8 +201,17 @@ describe("a front with more than four active requests", () => {
   /** Sends eight requests, which end when they are interrupted after 5 ms. */
   const askEight = () => {
     const state = { started: 0 }
-    const held = route("GET", "/held", open, () => Effect.andThen(Effect.sync(() => void state.started++), Effect.never))
-    const handle = RequestHandler.make({ ...bareHandle, router: Router.make([held]), limits: { ...defaultLimits, requestMillisMax: 5 } }, Context.empty())
+    const held = route(
+      "GET",
+      "/held",
+      open,
+      () => Effect.andThen(Effect.sync(() => void state.started++), Effect.never)
+    )
+    const handle = RequestHandler.make({
+      ...bareHandle,
+      router: Router.make([held]),
+      limits: { ...defaultLimits, requestMillisMax: 5 }
+    }, Context.empty())
     for (let i = 0; i < 8; i++) handle.onRequest(heldRequest(i), closedResponse)
     return { handle, state }
   }

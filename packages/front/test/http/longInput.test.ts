@@ -6,12 +6,16 @@ import { type Call, type Client, withFront } from "../fixtures/FrontFixture.ts"
 type Row = readonly [status: number, error: RegExp, method: string, path: string, call?: Call]
 
 const walk = (client: Client, token: string, rows: ReadonlyArray<Row>) =>
-  Effect.forEach(rows, ([status, error, method, path, call]) =>
-    Effect.map(client.call(method, path, { token, ...call }), (reply) => {
-      const where = `${method} ${path.slice(0, 60)} ${JSON.stringify(call ?? {}).slice(0, 80)}`
-      assert.strictEqual(reply.status, status, `${where}: ${reply.text.slice(0, 200)}`)
-      assert.match(reply.body.error, error, where)
-    }), { discard: true })
+  Effect.forEach(
+    rows,
+    ([status, error, method, path, call]) =>
+      Effect.map(client.call(method, path, { token, ...call }), (reply) => {
+        const where = `${method} ${path.slice(0, 60)} ${JSON.stringify(call ?? {}).slice(0, 80)}`
+        assert.strictEqual(reply.status, status, `${where}: ${reply.text.slice(0, 200)}`)
+        assert.match(reply.body.error, error, where)
+      }),
+    { discard: true }
+  )
 
 const json = { "content-type": "application/json" }
 const status = (raw: string): Call => ({ raw, headers: json })
@@ -30,14 +34,32 @@ const names: ReadonlyArray<Row> = [
 ]
 
 const bodies: ReadonlyArray<Row> = [
-  [422, /too many values/, "POST", "/api/v1/statuses", status(JSON.stringify({ status: "x", media_ids: noIds(60_000) }))],
+  [
+    422,
+    /too many values/,
+    "POST",
+    "/api/v1/statuses",
+    status(JSON.stringify({ status: "x", media_ids: noIds(60_000) }))
+  ],
   [422, /media_ids.*at most 100/, "POST", "/api/v1/statuses", { json: { status: "x", media_ids: noIds(101) } }],
-  [422, /media_attributes.*at most 100/, "POST", "/api/v1/statuses", { json: { status: "x", media_attributes: noIds(101) } }],
-  [422, /fields_attributes.*at most 64/, "PATCH", "/api/v1/accounts/update_credentials", { json: { fields_attributes: noIds(65) } }],
+  [422, /media_attributes.*at most 100/, "POST", "/api/v1/statuses", {
+    json: { status: "x", media_attributes: noIds(101) }
+  }],
+  [422, /fields_attributes.*at most 64/, "PATCH", "/api/v1/accounts/update_credentials", {
+    json: { fields_attributes: noIds(65) }
+  }],
   [422, /nested too deeply/, "POST", "/api/v1/statuses", status(`{"status":"x","poll":${nested(50_000)}}`)],
-  [422, /nested too deeply/, "POST", "/api/v1/statuses", status(`{"status":"x","poll":${"{\"a\":".repeat(5_000)}1${"}".repeat(5_000)}}`)],
+  [
+    422,
+    /nested too deeply/,
+    "POST",
+    "/api/v1/statuses",
+    status(`{"status":"x","poll":${'{"a":'.repeat(5_000)}1${"}".repeat(5_000)}}`)
+  ],
   [422, /nested too deeply/, "POST", "/api/v1/statuses", status("[".repeat(100_000))],
-  [422, /^Validation failed: redirect_uris.*at most/, "POST", "/api/v1/apps", { json: { client_name: "x", redirect_uris: " ".repeat(200_000) } }],
+  [422, /^Validation failed: redirect_uris.*at most/, "POST", "/api/v1/apps", {
+    json: { client_name: "x", redirect_uris: " ".repeat(200_000) }
+  }],
   [422, /too many values/, "POST", "/api/v1/statuses", {
     raw: `${"--x\r\ncontent-disposition: form-data; name=a\r\n\r\n1\r\n".repeat(2_000)}--x--\r\n`,
     headers: { "content-type": "multipart/form-data; boundary=x" }
@@ -50,15 +72,26 @@ describe("input that is too large", () => {
       Effect.gen(function*() {
         const { token } = yield* client.signUp("ann")
         yield* walk(client, token, [...names, ...bodies])
-      })))
+      })
+    ))
 
   it.live("does not count brackets, commas and quotation marks inside strings", () =>
     withFront((client) =>
       Effect.gen(function*() {
         const ann = yield* client.signUp("ann")
-        for (const text of ["[".repeat(400), "{\"\\,".repeat(100), ",".repeat(499), "\\\"".repeat(200), `#a${"\u200c".repeat(2_500)}b`]) {
+        for (const text of [
+          "[".repeat(400),
+          '{"\\,'.repeat(100),
+          ",".repeat(499),
+          '\\"'.repeat(200),
+          `#a${"\u200c".repeat(2_500)}b`
+        ]) {
           const { id } = yield* client.post(ann, text)
-          assert.strictEqual((yield* client.ok("GET", `/api/v1/statuses/${id}/source`, { token: ann.token })).text, text)
+          assert.strictEqual(
+            (yield* client.ok("GET", `/api/v1/statuses/${id}/source`, { token: ann.token })).text,
+            text
+          )
         }
-      })))
+      })
+    ))
 })

@@ -47,9 +47,12 @@ describe("every answer", () => {
           client.call("GET", "/oauth/authorize", { headers: html }),
           client.call("GET", "/api/v1/streaming/user")
         ]
-        for (const [i, reply] of (yield* Effect.all(calls)).entries()) isGuarded(reply.headers, `call ${i}: ${reply.status}`)
+        for (const [i, reply] of (yield* Effect.all(calls)).entries()) {
+          isGuarded(reply.headers, `call ${i}: ${reply.status}`)
+        }
         const port = Number(new URL(client.base).port)
-        const upgrade = "connection: upgrade\r\nupgrade: websocket\r\nsec-websocket-version: 13\r\nsec-websocket-key: AAAAAAAAAAAAAAAAAAAAAA==\r\n"
+        const upgrade =
+          "connection: upgrade\r\nupgrade: websocket\r\nsec-websocket-version: 13\r\nsec-websocket-key: AAAAAAAAAAAAAAAAAAAAAA==\r\n"
         const requests = [
           "nonsense\r\n\r\n",
           "GET /health HTTP/1.1\r\n\r\n",
@@ -58,16 +61,21 @@ describe("every answer", () => {
           `GET /api/v1/streaming/user HTTP/1.1\r\nhost: x\r\nauthorization: Bearer ${token}\r\n\r\n`
         ]
         for (const request of requests) isGuarded(yield* headersOf(port, request), request)
-      })))
+      })
+    ))
 
   it.live("can be read by scripts of other sites, except pages", () =>
     withFront((client) =>
       Effect.gen(function*() {
         const isOpen = (path: string) =>
-          Effect.map(client.call("GET", path, { headers: html }), ({ headers }) => headers.get("access-control-allow-origin") === "*")
+          Effect.map(
+            client.call("GET", path, { headers: html }),
+            ({ headers }) => headers.get("access-control-allow-origin") === "*"
+          )
         assert.isTrue(yield* isOpen("/api/v1/custom_emojis"))
         for (const page of ["/", "/api/x", "/oauth/authorize"]) assert.isFalse(yield* isOpen(page), page)
-      })))
+      })
+    ))
 
   it.live("does not repeat the headers of a TRACE request", () =>
     withFront((client) =>
@@ -78,5 +86,6 @@ describe("every answer", () => {
         yield* eventually(Effect.sync(() => trace.received.text), (text) => text.includes("\r\n\r\n"))
         assert.match(trace.received.text, /^HTTP\/1\.1 405 /)
         assert.notInclude(trace.received.text, "secret")
-      }).pipe(Effect.scoped)))
+      }).pipe(Effect.scoped)
+    ))
 })

@@ -1,8 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import { AccountId, AppId, PostId } from "@rookery/domain/ids/Ids"
 import { type Post, Post as PostSchema, visibilities } from "@rookery/domain/posts/Post"
-import * as CompactPosts from "../../src/read/CompactPosts.ts"
 import * as Status from "../../src/features/posts/StatusJson.ts"
+import * as CompactPosts from "../../src/read/CompactPosts.ts"
 import { picture, plain, storable } from "../fixtures/Posts.ts"
 
 const addresses = { publicUrl: "https://rookery.example" }
@@ -10,8 +10,38 @@ const render = (post: Post) => Status.render(post, "ada", addresses)
 
 /** Returns all fields of a rendered post that other code reads. */
 const fieldsOf = (rendered: Status.RenderedPost) => {
-  const { app, authorNo, hasInteractions: isMarked, head, id, mentioned, pinned, post, replyToAuthor, repostOf, tags, tail, username, visibility } = rendered
-  return { app, authorNo, head, id, isMarked, mentioned, pinned, post, replyToAuthor, repostOf, tags, tail, username, visibility }
+  const {
+    app,
+    authorNo,
+    hasInteractions: isMarked,
+    head,
+    id,
+    mentioned,
+    pinned,
+    post,
+    replyToAuthor,
+    repostOf,
+    tags,
+    tail,
+    username,
+    visibility
+  } = rendered
+  return {
+    app,
+    authorNo,
+    head,
+    id,
+    isMarked,
+    mentioned,
+    pinned,
+    post,
+    replyToAuthor,
+    repostOf,
+    tags,
+    tail,
+    username,
+    visibility
+  }
 }
 
 describe("a compacted rendered post", () => {
@@ -22,9 +52,17 @@ describe("a compacted rendered post", () => {
 
   it("keeps every flag, counter and reference", () => {
     for (const facts of [
-      ...visibilities.map((visibility) => ({ visibility })), { pinned: true }, { likes: 1 }, { reposts: 256 }, { bookmarks: 65_536 }, { replies: 1 },
-      { sensitive: true }, { repostOf: PostId.make(7n) }, { repostOf: PostId.make((1n << 62n) + 0xffff_ffffn), replyTo: PostId.make(5n) },
-      { repostOf: PostId.make(1n << 32n), replyTo: PostId.make(5n), replyToAuthor: AccountId.make(6n) }, { id: PostId.make(0xffff_ffffn) },
+      ...visibilities.map((visibility) => ({ visibility })),
+      { pinned: true },
+      { likes: 1 },
+      { reposts: 256 },
+      { bookmarks: 65_536 },
+      { replies: 1 },
+      { sensitive: true },
+      { repostOf: PostId.make(7n) },
+      { repostOf: PostId.make((1n << 62n) + 0xffff_ffffn), replyTo: PostId.make(5n) },
+      { repostOf: PostId.make(1n << 32n), replyTo: PostId.make(5n), replyToAuthor: AccountId.make(6n) },
+      { id: PostId.make(0xffff_ffffn) },
       { app: AppId.make(8n), editedAt: 1, mentions: [{ id: AccountId.make(6n), username: "bob" }] }
     ]) {
       const rendered = render({ ...plain, ...facts })
@@ -33,7 +71,11 @@ describe("a compacted rendered post", () => {
   })
 
   it("does not change when other posts are compacted", () => {
-    const posts = Array.from({ length: 50 }, (_, n) => ({ ...plain, id: PostId.make(BigInt(n + 1)), text: `${"é".repeat(n * 400)} #n${n}` }))
+    const posts = Array.from({ length: 50 }, (_, n) => ({
+      ...plain,
+      id: PostId.make(BigInt(n + 1)),
+      text: `${"é".repeat(n * 400)} #n${n}`
+    }))
     const compacted = posts.map((post) => CompactPosts.compact(render(post)))
     compacted.forEach((one, n) => assert.deepStrictEqual(fieldsOf(one), fieldsOf(render(posts[n]!))))
   })

@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { LocalNo } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { changedAnswer } from "../../src/features/RouteSteps.ts"
-import { announced, before, readerOf, rowOf, target, remotePostFixture, repost } from "../fixtures/RemotePost.ts"
+import { announced, before, readerOf, remotePostFixture, repost, rowOf, target } from "../fixtures/RemotePost.ts"
 
 describe("the answer to a write", () => {
   it.effect("shows a reposted post as it was before, if the post is unavailable now", () =>
@@ -13,7 +13,10 @@ describe("the answer to a write", () => {
       yield* lose
       assert.deepStrictEqual(yield* hydration.posts([target.id]), [undefined])
       const item = yield* hydration.fromPost(repost, known)
-      assert.deepStrictEqual([item.rendered.id, item.inner?.rendered.id, item.inner?.rendered.post.text], [repost.id, target.id, target.text])
+      assert.deepStrictEqual(
+        [item.rendered.id, item.inner?.rendered.id, item.inner?.rendered.post.text],
+        [repost.id, target.id, target.text]
+      )
     }))
 
   it.effect("is a plain post and no error, for a repost of a post that was never read", () =>
@@ -38,7 +41,11 @@ describe("the answer to a write", () => {
       const { hydration, lose } = yield* remotePostFixture
       const known = yield* before(hydration)
       yield* lose
-      const { body } = yield* changedAnswer({ reader: readerOf(hydration) }, { id: rowOf(LocalNo.make(3)).id } as never, known)
+      const { body } = yield* changedAnswer(
+        { reader: readerOf(hydration) },
+        { id: rowOf(LocalNo.make(3)).id } as never,
+        known
+      )
       assert.strictEqual(JSON.parse(Buffer.from(body).toString()).id, String(target.id))
     }))
 })

@@ -21,15 +21,15 @@ describe("JSON written into bytes", () => {
 
   it("is not changed by later writes", () => {
     const first = written("first")
-    const long = written("é\"\\\u2028".repeat(40_000))
+    const long = written('é"\\\u2028'.repeat(40_000))
     written("third")
-    assert.strictEqual(Json.textOf(first), "\"first\"")
-    assert.strictEqual(JSON.parse(Json.textOf(long)), "é\"\\\u2028".repeat(40_000))
+    assert.strictEqual(Json.textOf(first), '"first"')
+    assert.strictEqual(JSON.parse(Json.textOf(long)), 'é"\\\u2028'.repeat(40_000))
   })
 
   it("does not contain an unfinished earlier write", () => {
     Json.begin()
     Json.string("thrown away")
-    assert.strictEqual(Json.textOf(written("whole")), "\"whole\"")
+    assert.strictEqual(Json.textOf(written("whole")), '"whole"')
   })
 })

@@ -15,8 +15,16 @@ describe("packed posts", () => {
 
   it("tell an empty language from none, and keep every flag", () => {
     for (const flags of [
-      { language: "" }, { language: "de" }, { sensitive: true }, { pinned: true }, { visibility: "direct" as const },
-      { replyTo: PostId.make(5n) }, { replyToAuthor: AccountId.make(6n) }, { repostOf: PostId.make(7n) }, { editedAt: 1_764_000_000_123 }, { app: AppId.make(8n) }
+      { language: "" },
+      { language: "de" },
+      { sensitive: true },
+      { pinned: true },
+      { visibility: "direct" as const },
+      { replyTo: PostId.make(5n) },
+      { replyToAuthor: AccountId.make(6n) },
+      { repostOf: PostId.make(7n) },
+      { editedAt: 1_764_000_000_123 },
+      { app: AppId.make(8n) }
     ]) {
       const post = { ...plain, ...flags }
       assert.deepStrictEqual(roundTrip(post).post, post)

@@ -4,8 +4,8 @@ import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import type { Hydrated, Hydration } from "../../src/read/Hydration.ts"
-import type { Relations } from "../../src/read/Rules.ts"
 import * as Reader from "../../src/read/Reader.ts"
+import type { Relations } from "../../src/read/Rules.ts"
 
 const runs = 120
 const idsMax = 700
@@ -15,7 +15,9 @@ const makeTimeline = (random: Seeded.Seeded) => {
   const share = random.pick([0, 0.02, 0.3, 1])
   const ids = Array.from({ length: random.int(idsMax) }, (_, n) => BigInt(n + 1))
   const repostShare = random.pick([0, 0.1, 0.9])
-  const reposts = new Map(ids.filter(() => random.chance(repostShare)).map((id) => [id, BigInt(random.int(random.pick([3, idsMax])))]))
+  const reposts = new Map(
+    ids.filter(() => random.chance(repostShare)).map((id) => [id, BigInt(random.int(random.pick([3, idsMax])))])
+  )
   return { ids, reposts, there: new Set(ids.filter(() => random.chance(share))) }
 }
 
@@ -30,7 +32,8 @@ const hydrated = (id: bigint, repostOf?: bigint): Hydrated =>
 const withoutRepeats = (ids: ReadonlyArray<bigint>, reposts: ReadonlyMap<bigint, bigint>): ReadonlyArray<bigint> =>
   ids.filter((id, i) => {
     const post = reposts.get(id)
-    return post === undefined || !ids.slice(Math.max(0, i - 40), i).some((older) => (reposts.get(older) ?? older) === post)
+    return post === undefined ||
+      !ids.slice(Math.max(0, i - 40), i).some((older) => (reposts.get(older) ?? older) === post)
   })
 
 const inRange = (query: PageQuery, id: bigint): boolean =>
@@ -57,7 +60,8 @@ describe("a page", () => {
       for (let run = 0; run < runs; run++) {
         const { ids, reposts, there } = makeTimeline(random)
         const hydration = {
-          posts: (requested: ReadonlyArray<bigint>) => Effect.succeed(requested.map((id) => there.has(id) ? hydrated(id, reposts.get(id)) : undefined))
+          posts: (requested: ReadonlyArray<bigint>) =>
+            Effect.succeed(requested.map((id) => there.has(id) ? hydrated(id, reposts.get(id)) : undefined))
         } as unknown as Hydration
         const reader = Reader.make(hydration, { of: () => Effect.succeed(new Map()) }, {} as Relations)
         const query = queryOf(random)
@@ -65,9 +69,20 @@ describe("a page", () => {
         const page = yield* reader.page(undefined, query, (part) => Effect.succeed(plain(ids, part)), context)
         const visible = ids.filter((id) => there.has(id))
         const expected = plain(context === "home" ? withoutRepeats(visible, reposts) : visible, query)
-        const where = `seed ${seed}, run ${run}, ${context}: ${JSON.stringify({ ...query, maxId: String(query.maxId), sinceId: String(query.sinceId), minId: String(query.minId) })}`
+        const where = `seed ${seed}, run ${run}, ${context}: ${
+          JSON.stringify({
+            ...query,
+            maxId: String(query.maxId),
+            sinceId: String(query.sinceId),
+            minId: String(query.minId)
+          })
+        }`
         assert.deepStrictEqual(page.items.map((item) => item.rendered.id), expected, where)
-        assert.deepStrictEqual(page.cursors, expected.length === 0 ? undefined : { first: expected[0]!, last: expected.at(-1)! }, where)
+        assert.deepStrictEqual(
+          page.cursors,
+          expected.length === 0 ? undefined : { first: expected[0]!, last: expected.at(-1)! },
+          where
+        )
       }
     }))
 
@@ -76,13 +91,17 @@ describe("a page", () => {
       const ids = Array.from({ length: 20_000 }, (_, n) => BigInt(n + 1))
       const there = new Set([1n, 20_000n])
       const hydration = {
-        posts: (requested: ReadonlyArray<bigint>) => Effect.succeed(requested.map((id) => there.has(id) ? hydrated(id) : undefined))
+        posts: (requested: ReadonlyArray<bigint>) =>
+          Effect.succeed(requested.map((id) => there.has(id) ? hydrated(id) : undefined))
       } as unknown as Hydration
       const reader = Reader.make(hydration, { of: () => Effect.succeed(new Map()) }, {} as Relations)
       const walk = (query: PageQuery, next: (page: Reader.Page) => PageQuery) =>
         Effect.gen(function*() {
           const found: Array<bigint> = []
-          for (let page = yield* reader.page(undefined, query, (part) => Effect.succeed(plain(ids, part))); page.cursors !== undefined;) {
+          for (
+            let page = yield* reader.page(undefined, query, (part) => Effect.succeed(plain(ids, part)));
+            page.cursors !== undefined;
+          ) {
             found.push(...page.items.map((item): bigint => item.rendered.id))
             page = yield* reader.page(undefined, next(page), (part) => Effect.succeed(plain(ids, part)))
           }
@@ -90,6 +109,9 @@ describe("a page", () => {
         })
       const newest: PageQuery = { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 }
       assert.deepStrictEqual(yield* walk(newest, ({ cursors }) => ({ ...newest, maxId: cursors!.last })), [20_000n, 1n])
-      assert.deepStrictEqual(yield* walk({ ...newest, minId: 1n }, ({ cursors }) => ({ ...newest, minId: cursors!.first })), [20_000n])
+      assert.deepStrictEqual(
+        yield* walk({ ...newest, minId: 1n }, ({ cursors }) => ({ ...newest, minId: cursors!.first })),
+        [20_000n]
+      )
     }))
 })

@@ -18,7 +18,11 @@ const make = (before: Effect.Effect<void> = Effect.void) =>
         return nos.map(accountOf)
       })
     const settings = settingsOf({})
-    const cache = yield* RenderedAccounts.make({ byNos } as unknown as AccountStore["Service"], settings, settings.limits)
+    const cache = yield* RenderedAccounts.make(
+      { byNos } as unknown as AccountStore["Service"],
+      settings,
+      settings.limits
+    )
     return { cache, loaded }
   })
 

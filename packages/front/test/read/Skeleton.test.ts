@@ -12,13 +12,17 @@ const personOf = (shard: number) => ({ id: AccountId.make(BigInt(shard)), no: Lo
 const entriesOf = (shard: number) => [{ id: BigInt(shard) * 100n, authorNo: shard }]
 const query = { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 }
 
-/** Runners by number, each with its shards. Pages of people on `cold` shards are never in memory; on `unloaded` ones, after a load. */
+/**
+ * Runners by number, each with its shards. Pages of people on `cold` shards are never in memory; on `unloaded` ones,
+ * after a load.
+ */
 const makeCluster = () => {
   const runners = new Map<number, Set<number>>()
   const cold = new Set<number>()
   const unloaded = new Set<number>()
   const dead = new Set<number>()
-  const sent: Array<{ readonly rpc: "load" | "memory" | "shard"; readonly address: number; readonly count: number }> = []
+  const sent: Array<{ readonly rpc: "load" | "memory" | "shard"; readonly address: number; readonly count: number }> =
+    []
   const runnerOf = (shard: number) => [...runners].find(([, shards]) => shards.has(shard))!
   const calls = {
     readMemory: (address: number, shards: Uint8Array, requests: Uint8Array, load: boolean) =>
@@ -31,7 +35,9 @@ const makeCluster = () => {
           runner,
           answers: PageBatch.encodeAnswers(requested.map((shard): PageBatch.PageAnswer => {
             if (!held.has(shard)) return { status: PageBatch.statuses.wrongRunner, entries: [] }
-            if (cold.has(shard) || (unloaded.has(shard) && !load)) return { status: PageBatch.statuses.notInMemory, entries: [] }
+            if (cold.has(shard) || (unloaded.has(shard) && !load)) {
+              return { status: PageBatch.statuses.notInMemory, entries: [] }
+            }
             return { status: PageBatch.statuses.ok, entries: entriesOf(shard) }
           }))
         })
@@ -40,7 +46,9 @@ const makeCluster = () => {
       Effect.sync(() => {
         const requested = PageBatch.decodeRequests(requests)
         sent.push({ rpc: "shard", address, count: requested.length })
-        return PageBatch.encodeAnswers(requested.map(() => ({ status: PageBatch.statuses.ok, entries: entriesOf(address) })))
+        return PageBatch.encodeAnswers(
+          requested.map(() => ({ status: PageBatch.statuses.ok, entries: entriesOf(address) }))
+        )
       })
   }
   return { calls: calls as unknown as ActorCalls, cold, dead, runners, sent, unloaded }
@@ -48,11 +56,14 @@ const makeCluster = () => {
 
 const readAll = (skeleton: Skeleton.Skeleton, shards: ReadonlyArray<number>) =>
   Effect.gen(function*() {
-    const pages = yield* Effect.forEach(shards, (shard) => skeleton.home(personOf(shard), query), { concurrency: "unbounded" })
+    const pages = yield* Effect.forEach(shards, (shard) => skeleton.home(personOf(shard), query), {
+      concurrency: "unbounded"
+    })
     assert.deepStrictEqual(pages, shards.map(entriesOf))
   })
 
-const messages = (cluster: ReturnType<typeof makeCluster>) => cluster.sent.splice(0).map(({ address, count, rpc }) => `${rpc} ${address}: ${count}`)
+const messages = (cluster: ReturnType<typeof makeCluster>) =>
+  cluster.sent.splice(0).map(({ address, count, rpc }) => `${rpc} ${address}: ${count}`)
 
 describe("reads of home timelines", () => {
   it.effect("share messages after the front has learned which shards are on the same runner", () =>

@@ -10,7 +10,9 @@ describe("blocks and mutes in use", () => {
     Effect.gen(function*() {
       const clock = yield* clockAt(0)
       const queries: Array<ReadonlyArray<bigint>> = []
-      const relations = { blocksAndMutes: (viewers: ReadonlyArray<bigint>) => Effect.as(Effect.sync(() => queries.push(viewers)), []) }
+      const relations = {
+        blocksAndMutes: (viewers: ReadonlyArray<bigint>) => Effect.as(Effect.sync(() => queries.push(viewers)), [])
+      }
       const cache = yield* BlocksAndMutes.make({ relations } as unknown as Parameters<typeof BlocksAndMutes.make>[0])
       for (const now of [0, 20_000, 25_000]) {
         clock.mockReturnValue(now)

@@ -8,7 +8,15 @@ describe("while Postgres is away", () => {
     Effect.gen(function*() {
       let loads = 0
       const load = () => Effect.sync(() => new Map([["key", ++loads]]))
-      const cache = yield* LoadingCache.make({ bytesMax: 1_000, sizeOf: () => 1, millis: 1, missingMillis: () => 0, batchMax: 1, loadsMax: 1, load })
+      const cache = yield* LoadingCache.make({
+        bytesMax: 1_000,
+        sizeOf: () => 1,
+        millis: 1,
+        missingMillis: () => 0,
+        batchMax: 1,
+        loadsMax: 1,
+        load
+      })
       const readLater = Effect.delay(cache.all(["key"]), 5)
       yield* readLater
       yield* outageOf("Postgres")

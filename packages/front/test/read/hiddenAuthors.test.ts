@@ -1,14 +1,14 @@
 /**
- * I4: nothing of a blocked, muted or suspended author appears on any path or open stream, from the moment of the change. Everything returns
- * when it ends. Random runs are compared with a simple model.
+ * I4: nothing of a blocked, muted or suspended author appears on any path or open stream, from the moment of the
+ * change. Everything returns when it ends. Random runs are compared with a simple model.
  */
 import { assert, describe, inject, it } from "@effect/vitest"
 import * as TimelineRules from "@rookery/domain/timelines/TimelineRules"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
-import { index } from "../fixtures/SearchAndTrends.ts"
 import { type Client, eventually, type Someone, withFront } from "../fixtures/FrontFixture.ts"
 import * as Moderators from "../fixtures/Moderators.ts"
+import { index } from "../fixtures/SearchAndTrends.ts"
 
 const seed = inject("oracleSeed")
 const steps = 70
@@ -36,7 +36,10 @@ interface Posted {
   readonly id: string
   readonly author: Author
   readonly inner: Posted | undefined
-  /** Whether its author, or the author of the reposted post, has been hidden from the viewer ever since it was published. */
+  /**
+   * Whether its author, or the author of the reposted post, has been hidden from the viewer ever since it was
+   * published.
+   */
   quiet: boolean
 }
 
@@ -85,7 +88,14 @@ const makeFixture = (client: Client, random: Seeded.Seeded) =>
       client,
       viewer,
       moderator: yield* Moderators.make(client),
-      authors: authors.map((author) => ({ ...author, followed: false, blocks: false, blocked: false, muted: false, suspended: false })),
+      authors: authors.map((author) => ({
+        ...author,
+        followed: false,
+        blocks: false,
+        blocked: false,
+        muted: false,
+        suspended: false
+      })),
       root,
       posts: [],
       received,
@@ -102,8 +112,10 @@ const follow = (fixture: Fixture, author: Author) =>
   Effect.tap(act(fixture, fixture.viewer, author, "follow"), () => Effect.sync(() => void (author.followed = true)))
 
 const setSuspended = ({ moderator }: Fixture, author: Author, suspended: boolean) =>
-  Effect.tap(suspended ? moderator.suspend(author) : moderator.unsuspend(author), () =>
-    Effect.sync(() => void (author.suspended = suspended)))
+  Effect.tap(
+    suspended ? moderator.suspend(author) : moderator.unsuspend(author),
+    () => Effect.sync(() => void (author.suspended = suspended))
+  )
 
 const publish = (fixture: Fixture, author: Author, inner: Posted | undefined) =>
   Effect.gen(function*() {
@@ -131,7 +143,9 @@ const step = (fixture: Fixture) =>
       case "post":
         return yield* publish(fixture, author, undefined)
       case "repost": {
-        const open = posts.filter((post) => post.inner === undefined && !post.author.suspended && post.author !== author)
+        const open = posts.filter((post) =>
+          post.inner === undefined && !post.author.suspended && post.author !== author
+        )
         return open.length === 0 ? undefined : yield* publish(fixture, author, random.pick(open))
       }
       case "block":
@@ -166,7 +180,9 @@ const check = (fixture: Fixture) =>
     const never = (path: string, ids: ReadonlyArray<string>, holds: (author: Author) => boolean) => {
       for (const id of ids) {
         const post = known.get(id)
-        if (post !== undefined) assert.isFalse(anyoneOf(post, holds), `seed ${seed}: ${path} shows ${id} of ${post.author.id}`)
+        if (post !== undefined) {
+          assert.isFalse(anyoneOf(post, holds), `seed ${seed}: ${path} shows ${id} of ${post.author.id}`)
+        }
       }
     }
     never("home", idsOf(yield* get("/api/v1/timelines/home?limit=40")), isHidden)
@@ -177,14 +193,24 @@ const check = (fixture: Fixture) =>
       const profile = yield* client.call("GET", `/api/v1/accounts/${author.id}/statuses`, { token: viewer.token })
       never("profile", profile.status === 200 ? idsOf(profile.body) : [], isUnreadable)
     }
-    for (const path of ["timelines/public?limit=40", "timelines/tag/here?limit=40"]) never(path, idsOf(yield* get(`/api/v1/${path}`)), isHidden)
+    for (const path of ["timelines/public?limit=40", "timelines/tag/here?limit=40"]) {
+      never(path, idsOf(yield* get(`/api/v1/${path}`)), isHidden)
+    }
     yield* index
     const { accounts, statuses } = yield* get("/api/v2/search?q=here&limit=40")
     never("search", idsOf(statuses), isHidden)
     const notifications: ReadonlyArray<Notification> = yield* get("/api/v1/notifications?limit=80")
     for (const author of fixture.authors.filter(isUnreadable)) {
-      assert.notInclude(accounts.map(({ id }: { id: string }) => id), author.id, `seed ${seed}: search finds a hidden person`)
-      assert.notInclude(notifications.map(({ account }) => account.id), author.id, `seed ${seed}: there is a notification of a hidden person`)
+      assert.notInclude(
+        accounts.map(({ id }: { id: string }) => id),
+        author.id,
+        `seed ${seed}: search finds a hidden person`
+      )
+      assert.notInclude(
+        notifications.map(({ account }) => account.id),
+        author.id,
+        `seed ${seed}: there is a notification of a hidden person`
+      )
     }
     for (const id of newest.slice(-4)) {
       const { status } = yield* client.call("GET", `/api/v1/statuses/${id}`, { token: viewer.token })
@@ -199,44 +225,57 @@ const check = (fixture: Fixture) =>
 /** Returns the posts that the home timeline must have, newest first. */
 const due = ({ posts }: Fixture): Array<string> => {
   const visible = posts.filter((post) => post.author.followed && !anyoneOf(post, isHidden)).reverse()
-  const entryOf = ({ id, inner }: Posted) => ({ id: BigInt(id), repostOf: inner === undefined ? null : BigInt(inner.id) })
+  const entryOf = ({ id, inner }: Posted) => ({
+    id: BigInt(id),
+    repostOf: inner === undefined ? null : BigInt(inner.id)
+  })
   return TimelineRules.withoutRepeats(visible, visible.length, entryOf).map((post) => post.id)
 }
 
 const homeIs = (fixture: Fixture) =>
   eventually(
-    Effect.map(fixture.client.ok("GET", "/api/v1/timelines/home?limit=40", { token: fixture.viewer.token }), (list: ReadonlyArray<Status>) => ({
-      shown: list.map((status) => status.id).filter((id) => id !== fixture.root).slice(0, 30),
-      expected: due(fixture).slice(0, 30)
-    })),
+    Effect.map(
+      fixture.client.ok("GET", "/api/v1/timelines/home?limit=40", { token: fixture.viewer.token }),
+      (list: ReadonlyArray<Status>) => ({
+        shown: list.map((status) => status.id).filter((id) => id !== fixture.root).slice(0, 30),
+        expected: due(fixture).slice(0, 30)
+      })
+    ),
     ({ expected, shown }) => JSON.stringify(expected) === JSON.stringify(shown)
   )
 
 describe("hidden people", () => {
-  it.live(`disappear at once from every path and from an open stream, and come back (seed ${seed})`, () =>
-    withFront((client) =>
-      Effect.scoped(Effect.gen(function*() {
-        const fixture = yield* makeFixture(client, Seeded.make(seed))
-        for (let n = 0; n < steps; n++) {
-          yield* step(fixture)
-          yield* check(fixture)
-          if (n % 10 === 9) yield* homeIs(fixture)
-        }
-        // In the end nobody is hidden, and the stream sends posts again.
-        for (const author of fixture.authors) {
-          if (author.suspended) yield* setSuspended(fixture, author, false)
-          if (author.blocked) yield* act(fixture, fixture.viewer, author, "unblock")
-          if (author.blocks) yield* act(fixture, author, fixture.viewer, "unblock")
-          if (author.muted) yield* act(fixture, fixture.viewer, author, "unmute")
-          Object.assign(author, { blocks: false, blocked: false, muted: false })
-          yield* follow(fixture, author)
-        }
-        yield* homeIs(fixture)
-        const last = yield* Effect.forEach(fixture.authors, (author) => client.post(author, "friends again"))
-        yield* index
-        const { token } = fixture.viewer
-        yield* eventually(client.ok("GET", "/api/v1/timelines/tag/here", { token }), (list) => list.length > 0)
-        yield* eventually(client.ok("GET", "/api/v2/search?q=here", { token }), ({ statuses }) => statuses.length > 0)
-        yield* eventually(Effect.sync(() => [...fixture.received]), (received) => last.every((post) => received.includes(post.id)))
-      })), { entities: { threshold: { promoteAt: seed % 2 === 0 ? 1 : 100, demoteShare: 0.5 } } }), { timeout: 120_000 })
+  it.live(
+    `disappear at once from every path and from an open stream, and come back (seed ${seed})`,
+    () =>
+      withFront((client) =>
+        Effect.scoped(Effect.gen(function*() {
+          const fixture = yield* makeFixture(client, Seeded.make(seed))
+          for (let n = 0; n < steps; n++) {
+            yield* step(fixture)
+            yield* check(fixture)
+            if (n % 10 === 9) yield* homeIs(fixture)
+          }
+          // In the end nobody is hidden, and the stream sends posts again.
+          for (const author of fixture.authors) {
+            if (author.suspended) yield* setSuspended(fixture, author, false)
+            if (author.blocked) yield* act(fixture, fixture.viewer, author, "unblock")
+            if (author.blocks) yield* act(fixture, author, fixture.viewer, "unblock")
+            if (author.muted) yield* act(fixture, fixture.viewer, author, "unmute")
+            Object.assign(author, { blocks: false, blocked: false, muted: false })
+            yield* follow(fixture, author)
+          }
+          yield* homeIs(fixture)
+          const last = yield* Effect.forEach(fixture.authors, (author) => client.post(author, "friends again"))
+          yield* index
+          const { token } = fixture.viewer
+          yield* eventually(client.ok("GET", "/api/v1/timelines/tag/here", { token }), (list) => list.length > 0)
+          yield* eventually(client.ok("GET", "/api/v2/search?q=here", { token }), ({ statuses }) => statuses.length > 0)
+          yield* eventually(
+            Effect.sync(() => [...fixture.received]),
+            (received) => last.every((post) => received.includes(post.id))
+          )
+        })), { entities: { threshold: { promoteAt: seed % 2 === 0 ? 1 : 100, demoteShare: 0.5 } } }),
+    { timeout: 120_000 }
+  )
 })

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Notification from "@rookery/domain/notifications/Notification"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Notification from "@rookery/domain/notifications/Notification"
 import * as Metrics from "@rookery/observe/Metrics"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -16,7 +16,12 @@ const looks = (): number => Metrics.renderCacheHits.value + Metrics.renderCacheM
 const idOf = (text: string | null): bigint | null => text === null ? null : BigInt(text)
 
 /** Inserts many new posts of one author directly into the database. Returns the range of their ids. */
-const insertMany = (author: Someone, visibility: number, repostOf: string | null = null, replyTo: string | null = null) =>
+const insertMany = (
+  author: Someone,
+  visibility: number,
+  repostOf: string | null = null,
+  replyTo: string | null = null
+) =>
   Effect.gen(function*() {
     const sql = yield* SqlClient.SqlClient
     yield* Effect.sleep(2)
@@ -38,11 +43,16 @@ describe("a page behind thousands of hidden posts", () => {
     withFront((client) =>
       Effect.gen(function*() {
         const sql = yield* SqlClient.SqlClient
-        const [ann, bob, cat, dan, eve] = yield* Effect.forEach(["ann", "bob", "cat", "dan", "eve"], (name) => client.signUp(name))
+        const [ann, bob, cat, dan, eve] = yield* Effect.forEach(
+          ["ann", "bob", "cat", "dan", "eve"],
+          (name) => client.signUp(name)
+        )
         const me = { token: bob!.token }
         const open = yield* client.post(ann!, "seen by all #birds")
         const own = yield* client.post(dan!, "mine")
-        for (const what of ["bookmark", "favourite"]) yield* client.ok("POST", `/api/v1/statuses/${open.id}/${what}`, me)
+        for (const what of ["bookmark", "favourite"]) {
+          yield* client.ok("POST", `/api/v1/statuses/${open.id}/${what}`, me)
+        }
         const mention = yield* client.post(ann!, "@bob hello")
 
         yield* insertMany(ann!, 2)
@@ -52,12 +62,16 @@ describe("a page behind thousands of hidden posts", () => {
         const blocked = yield* insertMany(cat!, 0)
         const myId = BigInt(bob!.id)
         const between = sql`SELECT id FROM posts WHERE id > ${blocked.from} AND id <= ${blocked.to}`
-        yield* sql`INSERT INTO post_tags (post_id, tag, author, visibility) SELECT id, 'birds', ${BigInt(cat!.id)}, 0 FROM (${between}) p`
+        yield* sql`INSERT INTO post_tags (post_id, tag, author, visibility) SELECT id, 'birds', ${
+          BigInt(cat!.id)
+        }, 0 FROM (${between}) p`
         yield* sql`INSERT INTO bookmarks (account, post_id) SELECT ${myId}, id FROM (${between}) p`
         yield* sql`INSERT INTO likes (account, post_id) SELECT ${myId}, id FROM (${between}) p`
         yield* sql`
           INSERT INTO notifications (account, kind, from_account, object)
-          SELECT ${myId}, ${Notification.numberOf("status")}::int, author, id FROM posts WHERE id > ${secret.from} AND id <= ${secret.to}`
+          SELECT ${myId}, ${
+            Notification.numberOf("status")
+          }::int, author, id FROM posts WHERE id > ${secret.from} AND id <= ${secret.to}`
         yield* client.ok("POST", `/api/v1/accounts/${bob!.id}/block`, { token: cat!.token })
 
         const pages: ReadonlyArray<readonly [what: string, path: string, as: Call, expected: Array<string>]> = [
@@ -86,5 +100,6 @@ describe("a page behind thousands of hidden posts", () => {
         const notifications = yield* client.ok("GET", "/api/v1/notifications", me)
         assert.deepStrictEqual(notifications.map((one: { status: { id: string } }) => one.status.id), [mention.id])
         assert.isBelow(looks() - before, looksMax, "notifications")
-      })))
+      })
+    ))
 })

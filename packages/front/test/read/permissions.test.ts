@@ -2,16 +2,23 @@
 import { assert, describe, it } from "@effect/vitest"
 import { visibilities } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
-import { index, limits } from "../fixtures/SearchAndTrends.ts"
 import { type Someone, withFront } from "../fixtures/FrontFixture.ts"
 import * as Moderators from "../fixtures/Moderators.ts"
-import { act, makeFixture, relations, type Status, tokenOf, type RelationsFixture } from "../fixtures/RelationsFixture.ts"
+import {
+  act,
+  makeFixture,
+  relations,
+  type RelationsFixture,
+  type Status,
+  tokenOf
+} from "../fixtures/RelationsFixture.ts"
+import { index, limits } from "../fixtures/SearchAndTrends.ts"
 
 /**
- * Each cell has a letter for each path that shows the post, and - for each path that does not.
- * `r` reads the post, `b` a batch of posts. `p` is the author's profile, `c` a thread with the post as a reply. `h` is the home timeline.
- * `w` is somebody else's repost in the home timeline, which is hidden if the post itself is there. `x` is the batch for shared caches, `g` the
- * timeline of its tag. `k` are the viewer's bookmarks, if they could make one. `s` is search.
+ * Each cell has a letter for each path that shows the post, and - for each path that does not. `r` reads the post, `b`
+ * a batch of posts. `p` is the author's profile, `c` a thread with the post as a reply. `h` is the home timeline. `w`
+ * is somebody else's repost in the home timeline, which is hidden if the post itself is there. `x` is the batch for
+ * shared caches, `g` the timeline of its tag. `k` are the viewer's bookmarks, if they could make one. `s` is search.
  */
 const table = {
   self: { public: "rbpch-xgks", unlisted: "rbpch-x-ks", private: "rbpch-x-ks", direct: "rb-ch-x-ks" },
@@ -68,7 +75,10 @@ const rowOf = (fixture: RelationsFixture, viewer: Someone | undefined) =>
 
 const rowsOf = (fixture: RelationsFixture) =>
   Effect.map(
-    Effect.forEach(relations, (relation) => Effect.map(rowOf(fixture, fixture.viewers[relation]), (row) => [relation, row] as const)),
+    Effect.forEach(
+      relations,
+      (relation) => Effect.map(rowOf(fixture, fixture.viewers[relation]), (row) => [relation, row] as const)
+    ),
     (rows) => Object.fromEntries(rows)
   )
 
@@ -77,23 +87,33 @@ const nothing = Object.fromEntries(visibilities.map((visibility) => [visibility,
 const others = relations.filter((one) => one !== "self")
 
 describe("permissions", () => {
-  it.live("match the table for each visibility, relation and path, also after a suspension; nothing remains of posts that a moderator deletes", () =>
-    withFront((client) =>
-      Effect.gen(function*() {
-        const fixture = yield* makeFixture(client)
-        const { author, posts, viewers } = fixture
-        const moderator = yield* Moderators.make(client)
-        yield* index
-        assert.deepStrictEqual(yield* rowsOf(fixture), table)
-        yield* moderator.suspend(author)
-        for (const relation of others) assert.deepStrictEqual(yield* rowOf(fixture, viewers[relation]), nothing, relation)
-        const refused = yield* client.call("GET", "/api/v1/timelines/home", { token: author.token })
-        assert.deepStrictEqual([refused.status, refused.body], [403, { error: "Your login is currently disabled" }])
-        yield* moderator.unsuspend(author)
-        assert.deepStrictEqual(yield* rowsOf(fixture), table)
-        for (const id of Object.values(posts)) yield* client.ok("DELETE", `/api/x/admin/posts/${id}`, { token: moderator.token })
-        for (const relation of relations) assert.deepStrictEqual(yield* rowOf(fixture, viewers[relation]), nothing, relation)
-      }), { limits }), { timeout: 120_000 })
+  it.live(
+    "match the table for each visibility, relation and path, also after a suspension; nothing remains of posts that a moderator deletes",
+    () =>
+      withFront((client) =>
+        Effect.gen(function*() {
+          const fixture = yield* makeFixture(client)
+          const { author, posts, viewers } = fixture
+          const moderator = yield* Moderators.make(client)
+          yield* index
+          assert.deepStrictEqual(yield* rowsOf(fixture), table)
+          yield* moderator.suspend(author)
+          for (const relation of others) {
+            assert.deepStrictEqual(yield* rowOf(fixture, viewers[relation]), nothing, relation)
+          }
+          const refused = yield* client.call("GET", "/api/v1/timelines/home", { token: author.token })
+          assert.deepStrictEqual([refused.status, refused.body], [403, { error: "Your login is currently disabled" }])
+          yield* moderator.unsuspend(author)
+          assert.deepStrictEqual(yield* rowsOf(fixture), table)
+          for (const id of Object.values(posts)) {
+            yield* client.ok("DELETE", `/api/x/admin/posts/${id}`, { token: moderator.token })
+          }
+          for (const relation of relations) {
+            assert.deepStrictEqual(yield* rowOf(fixture, viewers[relation]), nothing, relation)
+          }
+        }), { limits }),
+    { timeout: 120_000 }
+  )
 
   it.live("do not let people like, answer or repost posts across a block, or posts that they may not see", () =>
     withFront((client) =>
@@ -101,7 +121,8 @@ describe("permissions", () => {
         const { author, posts, viewers } = yield* makeFixture(client)
         const attempts = (viewer: Someone, id: string) =>
           Effect.gen(function*() {
-            const call = (path: string, json: object = {}) => Effect.map(client.call("POST", path, { token: viewer.token, json }), (reply) => reply.status)
+            const call = (path: string, json: object = {}) =>
+              Effect.map(client.call("POST", path, { token: viewer.token, json }), (reply) => reply.status)
             return [
               yield* call(`/api/v1/statuses/${id}/favourite`),
               yield* call(`/api/v1/statuses/${id}/reblog`),
@@ -115,20 +136,42 @@ describe("permissions", () => {
         assert.deepStrictEqual(yield* attempts(viewers.follower, posts.private), [200, 403, 200])
         const seen = yield* client.ok("GET", `/api/v1/statuses/${posts.public}`, { token: author.token })
         assert.deepStrictEqual([seen.favourites_count, seen.reblogs_count, seen.replies_count], [0, 1, 0])
-      })))
+      })
+    ))
 
   it.live("let people undo likes, reposts, bookmarks and mutes of posts that they may not see any more", () =>
     withFront((client) =>
       Effect.gen(function*() {
         const deeds = { favourite: "favourited", reblog: "reblogged", bookmark: "bookmarked", mute: "muted" } as const
         const [ann, bea, bob, fay] = yield* Effect.forEach(["ann", "bea", "bob", "fay"], (name) => client.signUp(name))
-        const [open, closed] = [yield* client.post(ann!, "an open #secret"), yield* client.post(ann!, "a closed #secret", { visibility: "private" })]
+        const [open, closed] = [
+          yield* client.post(ann!, "an open #secret"),
+          yield* client.post(ann!, "a closed #secret", { visibility: "private" })
+        ]
         const counts = (id: string) =>
-          Effect.map(client.ok("GET", `/api/v1/statuses/${id}`, { token: ann!.token }), (post) => [post.favourites_count, post.reblogs_count])
+          Effect.map(
+            client.ok("GET", `/api/v1/statuses/${id}`, { token: ann!.token }),
+            (post) => [post.favourites_count, post.reblogs_count]
+          )
         const cases = [
-          { viewer: bea!, id: open.id, verbs: ["favourite", "reblog", "bookmark", "mute"], lose: act(client, ann!, bea!, "block") },
-          { viewer: bob!, id: open.id, verbs: ["favourite", "reblog", "bookmark", "mute"], lose: act(client, bob!, ann!, "block") },
-          { viewer: fay!, id: closed.id, verbs: ["favourite", "bookmark", "mute"], lose: act(client, fay!, ann!, "unfollow") }
+          {
+            viewer: bea!,
+            id: open.id,
+            verbs: ["favourite", "reblog", "bookmark", "mute"],
+            lose: act(client, ann!, bea!, "block")
+          },
+          {
+            viewer: bob!,
+            id: open.id,
+            verbs: ["favourite", "reblog", "bookmark", "mute"],
+            lose: act(client, bob!, ann!, "block")
+          },
+          {
+            viewer: fay!,
+            id: closed.id,
+            verbs: ["favourite", "bookmark", "mute"],
+            lose: act(client, fay!, ann!, "unfollow")
+          }
         ] as const
         for (const { id, lose, verbs, viewer } of cases) {
           const call = (verb: string) => client.call("POST", `/api/v1/statuses/${id}/${verb}`, { token: viewer.token })
@@ -146,7 +189,8 @@ describe("permissions", () => {
           }
           assert.deepStrictEqual(yield* counts(id), [0, 0])
         }
-      })))
+      })
+    ))
 
   it.live("hide blocked, blocking and muted people in lists of people", () =>
     withFront((client) =>
@@ -159,7 +203,10 @@ describe("permissions", () => {
         yield* act(client, follower, viewers.stranger, "follow")
         yield* act(client, viewers.muting, viewers.stranger, "mute")
         const names = (viewer: Someone | undefined, path: string) =>
-          Effect.map(client.ok("GET", path, tokenOf(viewer)), (list: ReadonlyArray<{ username: string }>) => list.map((one) => one.username))
+          Effect.map(
+            client.ok("GET", path, tokenOf(viewer)),
+            (list: ReadonlyArray<{ username: string }>) => list.map((one) => one.username)
+          )
         const likers = `/api/v1/statuses/${posts.public}/favourited_by`
         assert.deepStrictEqual(yield* names(follower, likers), ["sam"])
         assert.deepStrictEqual(yield* names(viewers.muting, likers), [])
@@ -167,5 +214,6 @@ describe("permissions", () => {
         assert.deepStrictEqual(yield* names(follower, likers), [])
         assert.deepStrictEqual(yield* names(undefined, `/api/v1/accounts/${author.id}/followers`), ["moe", "fay"])
         assert.deepStrictEqual(yield* names(viewers.blocked, `/api/v1/accounts/${author.id}/followers`), [])
-      })))
+      })
+    ))
 })

@@ -29,7 +29,9 @@ const walk = (client: Client, by: Someone, path: string, rel: "next" | "prev") =
     while (at !== undefined) {
       const reply: Reply = yield* client.call("GET", at, { token: by.token })
       pages.push(idsOf(reply.body))
-      const link: string | undefined = new RegExp(`<https://rookery.example([^>]*)>; rel="${rel}"`).exec(reply.headers.get("link") ?? "")?.[1]
+      const link: string | undefined = new RegExp(`<https://rookery.example([^>]*)>; rel="${rel}"`).exec(
+        reply.headers.get("link") ?? ""
+      )?.[1]
       at = reply.body.length === 0 ? undefined : link
     }
     return pages
@@ -42,7 +44,9 @@ describe("pages", () => {
         const ann = yield* client.signUp("ann")
         const bob = yield* client.signUp("bob")
         yield* follow(client, bob, ann)
-        const posts = idsOf(yield* Effect.forEach(Array.from({ length: 23 }, (_, n) => n), (n) => client.post(ann, `post ${n}`)))
+        const posts = idsOf(
+          yield* Effect.forEach(Array.from({ length: 23 }, (_, n) => n), (n) => client.post(ann, `post ${n}`))
+        )
         const deleted = posts.filter((_, n) => n >= 8 && n < 14)
         yield* eventually(home(client, bob, "?limit=40"), (list) => list.length === posts.length)
         for (const id of deleted) yield* client.ok("DELETE", `/api/v1/statuses/${id}`, { token: ann.token })
@@ -56,8 +60,12 @@ describe("pages", () => {
         }
         assert.deepStrictEqual(idsOf(yield* home(client, bob, `?since_id=${left[3]}&limit=2`)), left.slice(0, 2))
         assert.deepStrictEqual(idsOf(yield* home(client, bob, `?min_id=${left[3]}&limit=2`)), left.slice(1, 3))
-        assert.strictEqual((yield* client.call("GET", `/api/v1/timelines/home?max_id=1`, { token: bob.token })).headers.get("link"), null)
-      })))
+        assert.strictEqual(
+          (yield* client.call("GET", `/api/v1/timelines/home?max_id=1`, { token: bob.token })).headers.get("link"),
+          null
+        )
+      })
+    ))
 
   it.live("do not show posts that the reader may not see", () =>
     withFront((client) =>
@@ -71,9 +79,14 @@ describe("pages", () => {
         const own = yield* client.post(ann, "direct", { visibility: "direct" })
         yield* eventually(home(client, bob), (list) => list.length === 2)
         const seenBy = (someone: Someone | undefined, id: string) =>
-          Effect.map(client.call("GET", `/api/v1/statuses/${id}`, someone === undefined ? {} : { token: someone.token }), ({ status }) => status)
-        const matrix = yield* Effect.forEach([open, followers, own], ({ id }) =>
-          Effect.forEach([ann, bob, eve, undefined], (someone) => seenBy(someone, id)))
+          Effect.map(
+            client.call("GET", `/api/v1/statuses/${id}`, someone === undefined ? {} : { token: someone.token }),
+            ({ status }) => status
+          )
+        const matrix = yield* Effect.forEach(
+          [open, followers, own],
+          ({ id }) => Effect.forEach([ann, bob, eve, undefined], (someone) => seenBy(someone, id))
+        )
         assert.deepStrictEqual(matrix, [[200, 200, 200, 200], [200, 200, 404, 404], [200, 404, 404, 404]])
         const path = `/api/v1/accounts/${ann.id}/statuses`
         assert.deepStrictEqual(idsOf(yield* client.ok("GET", path)), [open.id])
@@ -83,7 +96,8 @@ describe("pages", () => {
         assert.strictEqual(liking.status, 404)
         const sharing = yield* client.call("POST", `/api/v1/statuses/${followers.id}/reblog`, { token: bob.token })
         assert.strictEqual(sharing.status, 403)
-      })))
+      })
+    ))
 
   it.live("show reposts with the original post, and neither after the original is deleted", () =>
     withFront((client) =>
@@ -98,14 +112,18 @@ describe("pages", () => {
         const again = yield* client.ok("POST", `/api/v1/statuses/${post.id}/reblog`, { token: bob.token })
         assert.strictEqual(again.id, repost.id, "reposting again returns the same repost")
         const [seen] = yield* eventually(home(client, eve), (list) => list.length === 1)
-        assert.deepStrictEqual([seen.id, seen.reblog.id, seen.reblog.favourited, seen.reblog.reblogged], [repost.id, post.id, true, false])
+        assert.deepStrictEqual(
+          [seen.id, seen.reblog.id, seen.reblog.favourited, seen.reblog.reblogged],
+          [repost.id, post.id, true, false]
+        )
         const path = `/api/v1/accounts/${bob.id}/statuses`
         assert.lengthOf(yield* client.ok("GET", path), 1)
         assert.lengthOf(yield* client.ok("GET", `${path}?exclude_reblogs=1`), 0)
         yield* client.ok("DELETE", `/api/v1/statuses/${post.id}`, { token: ann.token })
         assert.deepStrictEqual(yield* home(client, eve), [])
         assert.strictEqual((yield* client.call("GET", `/api/v1/statuses/${repost.id}`)).status, 404)
-      })))
+      })
+    ))
 
   it.live("show the app that sent a post to its author only", () =>
     withFront((client) =>
@@ -115,16 +133,28 @@ describe("pages", () => {
         const next = yield* client.post(ann, "another for @bob")
         const repost = yield* client.ok("POST", `/api/v1/statuses/${next.id}/reblog`, { token: ann.token })
         yield* client.ok("POST", `/api/v1/statuses/${post.id}/favourite`, { token: ann.token })
-        const edited = yield* client.ok("PUT", `/api/v1/statuses/${next.id}`, { token: ann.token, json: { status: "edited for @bob" } })
+        const edited = yield* client.ok("PUT", `/api/v1/statuses/${next.id}`, {
+          token: ann.token,
+          json: { status: "edited for @bob" }
+        })
         const app = { name: "test", website: null }
-        assert.deepStrictEqual([post.application, next.application, edited.application, repost.application, repost.reblog.application], [app, app, app, null, app])
+        assert.deepStrictEqual(
+          [post.application, next.application, edited.application, repost.application, repost.reblog.application],
+          [app, app, app, null, app]
+        )
         const path = `/api/v1/accounts/${ann.id}/statuses`
         for (const [viewer, seen] of [[ann, app], [bob, null], [undefined, null]] as const) {
           const list = yield* client.ok("GET", path, viewer === undefined ? {} : { token: viewer.token })
           for (const status of list) assert.deepStrictEqual(problems("Status", status), [])
-          assert.deepStrictEqual(list.map((status: Sent) => [status.id, status.application, status.reblog?.application]), [
-            [repost.id, null, seen], [next.id, seen, undefined], [post.id, seen, undefined]
-          ])
+          assert.deepStrictEqual(
+            list.map((status: Sent) => [status.id, status.application, status.reblog?.application]),
+            [
+              [repost.id, null, seen],
+              [next.id, seen, undefined],
+              [post.id, seen, undefined]
+            ]
+          )
         }
-      })))
+      })
+    ))
 })

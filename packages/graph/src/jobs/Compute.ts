@@ -1,8 +1,11 @@
-/** Computes influence and communities of all accounts. It takes seconds to minutes, so it runs in a thread of its own (`GraphThread.ts`). */
+/**
+ * Computes influence and communities of all accounts. It takes seconds to minutes, so it runs in a thread of its own
+ * (`GraphThread.ts`).
+ */
 import type { GraphPhase, GraphResult, GraphScores } from "@rookery/store/graph/GraphRunStore"
-import { edgesOf, fromEdges, undirected } from "./WholeGraph.ts"
 import { leiden } from "./Leiden.ts"
 import { pageRank } from "./PageRank.ts"
+import { edgesOf, fromEdges, undirected } from "./WholeGraph.ts"
 
 export interface Computed {
   readonly scores: GraphScores
@@ -17,7 +20,12 @@ export type Report = (phase: GraphPhase, share: number) => void
 /** Computes influence, and returns the undirected graph for the next step. The directed one can then be freed. */
 const begin = (chunks: Array<Int32Array>, suspended: ReadonlyArray<number>, report: (share: number) => void) => {
   const graph = fromEdges(chunks, suspended)
-  return { accounts: graph.accounts, edges: edgesOf(graph), influence: pageRank(graph, report), rows: undirected(graph) }
+  return {
+    accounts: graph.accounts,
+    edges: edgesOf(graph),
+    influence: pageRank(graph, report),
+    rows: undirected(graph)
+  }
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Computes influence and communities of all accounts, every night and when an operator asks for it. One runner at a time does it. If it dies, another one
- * starts again from the beginning.
+ * Computes influence and communities of all accounts, every night and when an operator asks for it. One runner at a
+ * time does it. If it dies, another one starts again from the beginning.
  */
 import * as Logs from "@rookery/observe/Logs"
 import { reasonOf } from "@rookery/observe/ReasonOf"
@@ -26,7 +26,9 @@ const savedTogether = 5_000
 
 class TooManyFollows extends Data.TaggedError("TooManyFollows")<{ readonly followsMax: number }> {
   override get message(): string {
-    return `there are more than ${this.followsMax.toLocaleString("en-US")} follows (GRAPH_FOLLOWS_MAX): raise the limit if runners have 70 bytes of free memory ` +
+    return `there are more than ${
+      this.followsMax.toLocaleString("en-US")
+    } follows (GRAPH_FOLLOWS_MAX): raise the limit if runners have 70 bytes of free memory ` +
       `for each follow, or compute the scores elsewhere with "rookery graph export" and "rookery graph import-scores"`
   }
 }
@@ -59,17 +61,26 @@ const save = (id: bigint, { accounts, community, influence }: GraphScores, progr
     const store = yield* GraphRunStore
     for (let from = 0; from < accounts.length; from += savedTogether) {
       const to = from + savedTogether
-      const part = { accounts: accounts.subarray(from, to), influence: influence.subarray(from, to), community: community.subarray(from, to) }
+      const part = {
+        accounts: accounts.subarray(from, to),
+        influence: influence.subarray(from, to),
+        community: community.subarray(from, to)
+      }
       if (!(yield* store.save(id, part))) return yield* new Replaced()
       progress.share = Math.min(1, to / accounts.length)
     }
   })
 
-/** Shows the progress until the run is replaced. Goes on while the database is away: the run itself decides whether it can continue. */
+/**
+ * Shows the progress until the run is replaced. Goes on while the database is away: the run itself decides whether it
+ * can continue.
+ */
 const keepReporting = (id: bigint, progress: Progress) =>
   Effect.gen(function*() {
     const { report } = yield* GraphRunStore
-    const isCurrent = Effect.suspend(() => report(id, progress.phase, progress.share)).pipe(Effect.orElseSucceed(() => true))
+    const isCurrent = Effect.suspend(() => report(id, progress.phase, progress.share)).pipe(
+      Effect.orElseSucceed(() => true)
+    )
     yield* Effect.repeat(isCurrent, { while: (is) => is, schedule: Schedule.spaced(reportMillis) })
     return yield* new Replaced()
   })
@@ -96,7 +107,8 @@ const attempt = (id: bigint, settings: Settings) =>
     Effect.catch((error) =>
       Effect.flatMap(GraphRunStore, ({ fail }) => fail(id, reasonOf(error))).pipe(
         Effect.andThen(Effect.logWarning(Logs.names.graphFailed).pipe(Effect.annotateLogs({ reason: reasonOf(error) })))
-      ))
+      )
+    )
   )
 
 /** Works on the open run, if there is one and it is time for the next attempt. Returns whether it did. */
@@ -126,7 +138,9 @@ export const start = (settings: Settings) =>
     })
     const rounds = Effect.andThen(askDaily, work(settings)).pipe(
       Effect.provideService(GraphRunStore, store),
-      Effect.catchCause((cause) => Effect.logWarning("looking for work on the follow graph failed; trying again", cause)),
+      Effect.catchCause((cause) =>
+        Effect.logWarning("looking for work on the follow graph failed; trying again", cause)
+      ),
       Effect.repeat(Schedule.spaced(lookMillis)),
       Effect.asVoid
     )

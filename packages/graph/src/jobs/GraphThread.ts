@@ -26,8 +26,15 @@ export const make = (report: Report): Effect.Effect<GraphThread, never, Scope.Sc
       (worker) => Effect.promise(() => worker.terminate())
     )
     const ended = new Promise<Computed | ComputeFailed>((resolve) => {
-      thread.on("message", (message: FromThread) => "computed" in message ? resolve(message.computed) : report(message.phase, message.share))
-      thread.once("error", (cause) => resolve(new ComputeFailed({ message: cause instanceof Error ? cause.message : String(cause) })))
+      thread.on(
+        "message",
+        (message: FromThread) =>
+          "computed" in message ? resolve(message.computed) : report(message.phase, message.share)
+      )
+      thread.once(
+        "error",
+        (cause) => resolve(new ComputeFailed({ message: cause instanceof Error ? cause.message : String(cause) }))
+      )
       thread.once("exit", (code) => resolve(new ComputeFailed({ message: `the thread ended with code ${code}` })))
     })
     const send = (message: ToThread, transfer: ReadonlyArray<ArrayBuffer> = []) => thread.postMessage(message, transfer)
@@ -36,7 +43,10 @@ export const make = (report: Report): Effect.Effect<GraphThread, never, Scope.Sc
       finish: (suspended) =>
         Effect.andThen(
           Effect.sync(() => send({ suspended })),
-          Effect.flatMap(Effect.promise(() => ended), (result) => result instanceof ComputeFailed ? Effect.fail(result) : Effect.succeed(result))
+          Effect.flatMap(
+            Effect.promise(() => ended),
+            (result) => result instanceof ComputeFailed ? Effect.fail(result) : Effect.succeed(result)
+          )
         )
     }
   })

@@ -1,10 +1,10 @@
 /**
- * Finds communities with the Leiden algorithm for modularity: Traag, Waltman and van Eck, "From Louvain to Leiden: guaranteeing well-connected
- * communities", 2019. It repeats three steps on ever smaller graphs: move single nodes to better communities, split each community into well-connected
- * parts, and make each part one node of the next graph.
+ * Finds communities with the Leiden algorithm for modularity: Traag, Waltman and van Eck, "From Louvain to Leiden:
+ * guaranteeing well-connected communities", 2019. It repeats three steps on ever smaller graphs: move single nodes to
+ * better communities, split each community into well-connected parts, and make each part one node of the next graph.
  */
-import type { WeightedRows } from "./WholeGraph.ts"
 import { makeRandom, type Random } from "./Random.ts"
+import type { WeightedRows } from "./WholeGraph.ts"
 
 export interface Communities {
   /** The community of each node. Number 0 is the largest one. */
@@ -70,7 +70,10 @@ const clear = (tally: Tally): void => {
   tally.length = 0
 }
 
-/** Moves nodes to the community with the largest gain until no move helps. Changes `community`. Visits neighbours of moved nodes again. */
+/**
+ * Moves nodes to the community with the largest gain until no move helps. Changes `community`. Visits neighbours of
+ * moved nodes again.
+ */
 const moveNodes = (level: Level, community: Int32Array, random: Random, visited: (nodes: number) => void): void => {
   const { rows: { nodes, starts, weights }, strengths, total } = level
   const length = count(level)
@@ -130,9 +133,12 @@ const refine = (level: Level, community: Int32Array, random: Random): Int32Array
   /** Weight between each part and the rest of its community. */
   const outside = new Float64Array(length)
   for (let node = 0; node < length; node++) {
-    for (let i = starts[node]!; i < starts[node + 1]!; i++) if (community[nodes[i]!] === community[node]) outside[node]! += weights[i]!
+    for (let i = starts[node]!; i < starts[node + 1]!; i++) {
+      if (community[nodes[i]!] === community[node]) outside[node]! += weights[i]!
+    }
   }
-  const isWellConnected = (group: number, whole: number) => outside[group]! >= partSums[group]! * (whole - partSums[group]!) / total
+  const isWellConnected = (group: number, whole: number) =>
+    outside[group]! >= partSums[group]! * (whole - partSums[group]!) / total
   const tally = makeTally(length)
   const gains = new Float64Array(length)
   for (const node of random.order(length)) {
@@ -144,7 +150,9 @@ const refine = (level: Level, community: Int32Array, random: Random): Int32Array
     let best = 0
     for (let i = 0; i < tally.length; i++) {
       const group = tally.groups[i]!
-      gains[i] = isWellConnected(group, whole) ? tally.weights[group]! - strengths[node]! * partSums[group]! / total : -1
+      gains[i] = isWellConnected(group, whole)
+        ? tally.weights[group]! - strengths[node]! * partSums[group]! / total
+        : -1
       best = Math.max(best, gains[i]!)
     }
     const chosen = choose(tally, gains, best, node, random)
@@ -247,7 +255,9 @@ const sortBySize = (community: Int32Array, communities: number): void => {
 const modularityOf = ({ rows: { nodes, starts, weights }, strengths, total }: Level, community: Int32Array): number => {
   let inside = 0
   for (let node = 0; node < community.length; node++) {
-    for (let i = starts[node]!; i < starts[node + 1]!; i++) if (community[nodes[i]!] === community[node]) inside += weights[i]!
+    for (let i = starts[node]!; i < starts[node + 1]!; i++) {
+      if (community[nodes[i]!] === community[node]) inside += weights[i]!
+    }
   }
   return inside / total - sumUp(strengths, community).reduce((sum, strength) => sum + (strength / total) ** 2, 0)
 }

@@ -7,10 +7,13 @@ const damping = 0.85
 export const iterations = 20
 
 /**
- * Returns the influence of each node. The average is 1, whatever the size of the graph. Accounts that follow nobody spread their influence evenly.
- * `report` gets the finished share.
+ * Returns the influence of each node. The average is 1, whatever the size of the graph. Accounts that follow nobody
+ * spread their influence evenly. `report` gets the finished share.
  */
-export const pageRank = ({ followees, followers }: WholeGraph, report: (share: number) => void = () => {}): Float32Array => {
+export const pageRank = (
+  { followees, followers }: WholeGraph,
+  report: (share: number) => void = () => {}
+): Float32Array => {
   const count = followees.starts.length - 1
   const influence = new Float64Array(count).fill(1)
   /** What each node gives to each of its followees. */

@@ -1,6 +1,7 @@
 /**
- * The whole follow graph in memory, as compressed sparse rows: node `i` has the neighbours `nodes[starts[i]]` to `nodes[starts[i + 1] - 1]`, in
- * ascending order. Nodes are numbered without gaps, so that all data about them fits into typed arrays.
+ * The whole follow graph in memory, as compressed sparse rows: node `i` has the neighbours `nodes[starts[i]]` to
+ * `nodes[starts[i + 1] - 1]`, in ascending order. Nodes are numbered without gaps, so that all data about them fits
+ * into typed arrays.
  */
 
 export interface Rows {
@@ -26,8 +27,8 @@ export interface WeightedRows extends Rows {
 export const edgesOf = (graph: WholeGraph): number => graph.followees.nodes.length
 
 /**
- * Builds the graph from pairs `follower, followee` of local numbers. Leaves out the accounts of `excluded`, and follows of oneself. Empties `chunks`
- * to free their memory. The order of the pairs does not change the result.
+ * Builds the graph from pairs `follower, followee` of local numbers. Leaves out the accounts of `excluded`, and follows
+ * of oneself. Empties `chunks` to free their memory. The order of the pairs does not change the result.
  */
 export const fromEdges = (chunks: Array<Int32Array>, excluded: Iterable<number> = []): WholeGraph => {
   const nodeOf = numberNodes(chunks, new Set(excluded))

@@ -4,7 +4,10 @@ import { parentPort } from "node:worker_threads"
 import { compute } from "./Compute.ts"
 import type { FromThread, ToThread } from "./GraphThread.ts"
 
-/** Threads with this priority get a third of the CPU time of normal ones. With much less, the job would not end on a busy machine. */
+/**
+ * Threads with this priority get a third of the CPU time of normal ones. With much less, the job would not end on a
+ * busy machine.
+ */
 const priority = 5
 const reportMillis = 200
 

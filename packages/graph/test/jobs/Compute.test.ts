@@ -6,9 +6,9 @@ import { readFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { gunzipSync } from "node:zlib"
 import { compute } from "../../src/jobs/Compute.ts"
-import { fromEdges, undirected } from "../../src/jobs/WholeGraph.ts"
 import { leiden } from "../../src/jobs/Leiden.ts"
 import { pageRank } from "../../src/jobs/PageRank.ts"
+import { fromEdges, undirected } from "../../src/jobs/WholeGraph.ts"
 
 type Edges = ReadonlyArray<readonly [number, number]>
 
@@ -25,10 +25,42 @@ const ringOfCliques = (cliques: number, size: number): Edges =>
 
 /** Friendships in a karate club (Zachary 1977). The best modularity is known: 0.4198. */
 const karate: Edges = [
-  "2 3 4 5 6 7 8 9 11 12 13 14 18 20 22 32", "3 4 8 14 18 20 22 31", "4 8 9 10 14 28 29 33", "8 13 14", "7 11", "7 11 17", "17", "", "31 33 34", "34",
-  "", "", "", "34", "33 34", "33 34", "", "", "33 34", "34", "33 34", "", "33 34", "26 28 30 33 34", "26 28 32", "32", "30 34", "34", "32 34", "33 34",
-  "33 34", "33 34", "34"
-].flatMap((friends, i) => friends.split(" ").filter((friend) => friend !== "").map((friend) => [i + 1, Number(friend)] as const))
+  "2 3 4 5 6 7 8 9 11 12 13 14 18 20 22 32",
+  "3 4 8 14 18 20 22 31",
+  "4 8 9 10 14 28 29 33",
+  "8 13 14",
+  "7 11",
+  "7 11 17",
+  "17",
+  "",
+  "31 33 34",
+  "34",
+  "",
+  "",
+  "",
+  "34",
+  "33 34",
+  "33 34",
+  "",
+  "",
+  "33 34",
+  "34",
+  "33 34",
+  "",
+  "33 34",
+  "26 28 30 33 34",
+  "26 28 32",
+  "32",
+  "30 34",
+  "34",
+  "32 34",
+  "33 34",
+  "33 34",
+  "33 34",
+  "34"
+].flatMap((friends, i) =>
+  friends.split(" ").filter((friend) => friend !== "").map((friend) => [i + 1, Number(friend)] as const)
+)
 
 describe("the follow graph", () => {
   it("does not depend on the order of follows, and leaves out suspended accounts", () => {
@@ -52,7 +84,8 @@ describe("the follow graph", () => {
 describe("influence", () => {
   it("is equal in a circle, and flows from followers to those they follow", () => {
     for (const influence of pageRank(graphOf([[1, 2], [2, 3], [3, 1]]))) assert.closeTo(influence, 1, 1e-6)
-    // Account 1 follows nobody, so its influence is spread evenly. Everybody gets that share, and account 1 also 85 % of the three others.
+    // Account 1 follows nobody, so its influence is spread evenly. Everybody gets that share, and account 1 also 85 %
+    // of the three others.
     const star = pageRank(graphOf([[2, 1], [3, 1], [4, 1]]))
     const expected = 4 * (1 + 3 * 0.85) / (4 + 3 * 0.85)
     assert.closeTo(star[0]!, expected, 1e-3)
@@ -119,12 +152,19 @@ const python = ["python3", "/usr/bin/python3"].find((command) => {
 })
 
 describe("a real graph", () => {
-  // Parts of the Twitter graph of the Higgs boson's discovery (De Domenico et al. 2013) and of Facebook in 2005 (Traud et al. 2012).
+  // Parts of the Twitter graph of the Higgs boson's discovery (De Domenico et al. 2013) and of Facebook in 2005 (Traud
+  // et al. 2012).
   for (const name of ["higgs-sample", "reed98"]) {
     it(`${name} has the same influential accounts and modularity as in igraph`, (test) => {
-      if (python === undefined) return test.skip("not compared: igraph is missing; \"apt-get install python3-igraph\" installs it")
-      const text = gunzipSync(readFileSync(fileURLToPath(new URL(`graphs/${name}.edges.gz`, import.meta.url)))).toString()
-      const expected = JSON.parse(execFileSync(python, ["-c", script], { input: text, encoding: "utf8" })) as { top: Array<number>; modularity: number }
+      if (python === undefined) {
+        return test.skip('not compared: igraph is missing; "apt-get install python3-igraph" installs it')
+      }
+      const text = gunzipSync(readFileSync(fileURLToPath(new URL(`graphs/${name}.edges.gz`, import.meta.url))))
+        .toString()
+      const expected = JSON.parse(execFileSync(python, ["-c", script], { input: text, encoding: "utf8" })) as {
+        top: Array<number>
+        modularity: number
+      }
       const { result, scores } = compute([Int32Array.from(text.trim().split(/\s+/), Number)], [], () => {})
       const order = [...scores.influence.keys()].sort((a, b) => scores.influence[b]! - scores.influence[a]!)
       const top = new Set(order.slice(0, 100).map((node) => scores.accounts[node]!))

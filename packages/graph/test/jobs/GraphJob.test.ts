@@ -1,8 +1,8 @@
 /** Tests runs of the whole-graph job against a real database. */
 import { assert, describe, it, layer } from "@effect/vitest"
-import { GraphRunStore } from "@rookery/store/graph/GraphRunStore"
-import * as Client from "@rookery/store/db/Client"
 import * as Stores from "@rookery/store/db/AllStores"
+import * as Client from "@rookery/store/db/Client"
+import { GraphRunStore } from "@rookery/store/graph/GraphRunStore"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
@@ -10,8 +10,16 @@ import { inject } from "vitest"
 import * as GraphJob from "../../src/jobs/GraphJob.ts"
 import { latestStart, minuteOf } from "../../src/jobs/Schedule.ts"
 
-const stores = Layer.unwrap(Effect.map(TestCluster.database(inject("postgresUrl")), (url) =>
-  Layer.provideMerge(Stores.layer, Client.layer({ url: Redacted.make(url), maxConnections: 4, applicationName: "graph tests" }))))
+const stores = Layer.unwrap(
+  Effect.map(
+    TestCluster.database(inject("postgresUrl")),
+    (url) =>
+      Layer.provideMerge(
+        Stores.layer,
+        Client.layer({ url: Redacted.make(url), maxConnections: 4, applicationName: "graph tests" })
+      )
+  )
+)
 
 const settings: GraphJob.Settings = { runAt: "off", followsMax: 1_000 }
 
@@ -26,9 +34,11 @@ const fill = Effect.gen(function*() {
     WHERE b.id <= 30 AND (a.id > 30 OR (a.id - 1) / 10 = (b.id - 1) / 10)`
 })
 
-const scores = Effect.flatMap(SqlClient.SqlClient, (sql) =>
-  sql<{ run: bigint; community: number; accounts: number; influence: number }>`
-    SELECT run, community, count(*)::int4 AS accounts, sum(influence)::float8 AS influence FROM graph_scores GROUP BY run, community ORDER BY community`)
+const scores = Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => sql<{ run: bigint; community: number; accounts: number; influence: number }>`
+    SELECT run, community, count(*)::int4 AS accounts, sum(influence)::float8 AS influence FROM graph_scores GROUP BY run, community ORDER BY community`
+)
 
 layer(stores, { excludeTestServices: true })("the whole-graph job", (it) => {
   it.effect("does nothing until somebody asks, then publishes one whole result and removes the one before", () =>
@@ -45,7 +55,10 @@ layer(stores, { excludeTestServices: true })("the whole-graph job", (it) => {
         assert.isUndefined(open)
         assert.include(published!.result, { accounts: 30, edges: 270, communities: 3 })
         const rows = yield* scores
-        assert.deepStrictEqual(rows.map(({ accounts, run }) => ({ accounts, run })), Array.from({ length: 3 }, () => ({ accounts: 10, run: published!.id })))
+        assert.deepStrictEqual(
+          rows.map(({ accounts, run }) => ({ accounts, run })),
+          Array.from({ length: 3 }, () => ({ accounts: 10, run: published!.id }))
+        )
         for (const { influence } of rows) assert.closeTo(influence, 10, 0.001)
       }
     }))

@@ -2,12 +2,12 @@
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
-import { StoreError } from "../StoreError.ts"
+import { textLocations } from "../archive/Reader.ts"
+import { int8s, operation } from "../db/Statement.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { remove, removeReposts } from "../posts/PostChanges.ts"
-import { textLocations } from "../archive/Reader.ts"
 import { unprunedMatch } from "../posts/PostRows.ts"
-import { int8s, operation } from "../db/Statement.ts"
+import { StoreError } from "../StoreError.ts"
 
 const rowsPerStep = 500
 const stepsMax = 1_000_000
@@ -24,22 +24,29 @@ const drain = (name: string, step: Step): Effect.Effect<void, StoreError> =>
   })
 
 /** Writes an outbox row that makes all fronts drop their copies of the posts or accounts that `changed` selects. */
-const announce = (sql: SqlClient.SqlClient, id: AccountId, what: "posts" | "accounts", changed: Statement.Fragment) =>
-  sql`
+const announce = (
+  sql: SqlClient.SqlClient,
+  id: AccountId,
+  what: "posts" | "accounts",
+  changed: Statement.Fragment
+) => sql`
     INSERT INTO outbox (owner, kind, payload, claimed_until)
     SELECT ${id}, ${taskKinds.Account}, jsonb_build_object(${what}::text, jsonb_agg(c.id::text)), clock_timestamp()
     FROM (${changed}) AS c (id) HAVING count(*) > 0`
 
 /**
- * Deletes the account's posts, and then the reposts of each: nobody can repost a deleted post. If this fails half-way, Sweep.ts
- * removes the remaining reposts.
+ * Deletes the account's posts, and then the reposts of each: nobody can repost a deleted post. If this fails half-way,
+ * Sweep.ts removes the remaining reposts.
  */
 const posts = (name: string, sql: SqlClient.SqlClient, id: AccountId) =>
   Effect.gen(function*() {
     for (let i = 0; i < stepsMax; i++) {
-      const rows = yield* operation(name, sql<{ id: PostId; parent: PostId | null }>`
+      const rows = yield* operation(
+        name,
+        sql<{ id: PostId; parent: PostId | null }>`
         SELECT id, coalesce(repost_of, reply_to) AS parent FROM posts
-        WHERE author = ${id} AND deleted_at IS NULL ORDER BY id DESC LIMIT ${rowsPerStep}`)
+        WHERE author = ${id} AND deleted_at IS NULL ORDER BY id DESC LIMIT ${rowsPerStep}`
+      )
       if (rows.length === 0) return
       for (const row of rows) {
         yield* operation(name, remove(sql, row.id))
@@ -91,7 +98,9 @@ const likesOrBookmarks = (sql: SqlClient.SqlClient, name: "likes" | "bookmarks",
       WITH part AS MATERIALIZED (
         SELECT post_id FROM ${sql.literal(name)} WHERE account = ${id} ORDER BY post_id LIMIT ${rowsPerStep}
       ), gone AS MATERIALIZED (
-        DELETE FROM ${sql.literal(name)} l USING part WHERE l.account = ${id} AND l.post_id = part.post_id RETURNING l.post_id
+        DELETE FROM ${
+          sql.literal(name)
+        } l USING part WHERE l.account = ${id} AND l.post_id = part.post_id RETURNING l.post_id
       ), locked AS MATERIALIZED (
         SELECT c.post_id FROM post_counts c JOIN gone ON gone.post_id = c.post_id ORDER BY c.post_id FOR UPDATE OF c
       ), counted AS (
@@ -101,7 +110,10 @@ const likesOrBookmarks = (sql: SqlClient.SqlClient, name: "likes" | "bookmarks",
     (rows) => rows.length
   )
 
-/** Deletes votes and takes them out of the totals. The owner of a remote poll does the same when it learns of the deletion. */
+/**
+ * Deletes votes and takes them out of the totals. The owner of a remote poll does the same when it learns of the
+ * deletion.
+ */
 export const removeVotes = (sql: SqlClient.SqlClient, id: AccountId) =>
   Effect.map(
     sql`
@@ -133,8 +145,8 @@ const media = (sql: SqlClient.SqlClient, id: AccountId) =>
   )
 
 /**
- * Removes the texts of deleted posts, also of those deleted long ago. Each step continues after the last one. So create a new step
- * for each account removal.
+ * Removes the texts of deleted posts, also of those deleted long ago. Each step continues after the last one. So create
+ * a new step for each account removal.
  */
 const postTexts = (sql: SqlClient.SqlClient, id: AccountId): Step => {
   let after = 0n
@@ -166,7 +178,9 @@ const rowsOfAccount = (sql: SqlClient.SqlClient, id: AccountId, table: string, c
   Effect.map(
     sql`
       DELETE FROM ${sql.literal(table)} WHERE ctid = ANY(ARRAY(
-        SELECT ctid FROM ${sql.literal(table)} WHERE ${sql.literal(column)} = ${id} AND ${sql.literal(which)} LIMIT ${rowsPerStep}
+        SELECT ctid FROM ${sql.literal(table)} WHERE ${sql.literal(column)} = ${id} AND ${
+          sql.literal(which)
+        } LIMIT ${rowsPerStep}
       )) RETURNING 1`,
     (rows) => rows.length
   )
@@ -184,10 +198,25 @@ const conversations = (sql: SqlClient.SqlClient, id: AccountId): Step =>
 
 /** Tables that can have many rows of one account. Rows in other tables go with the account row. */
 const manyOf: ReadonlyArray<readonly [table: string, column: string, which?: string]> = [
-  ["follows", "follower"], ["follows", "followee", "active"], ["follows", "followee", "NOT active"], ["pins", "account"], ["post_mentions", "account"], ["private_mentions", "account"], ["conversations", "account"],
-  ["notifications", "account"], ["write_keys", "account"], ["blocks", "account"], ["blocks", "target"], ["mutes", "account"],
-  ["mutes", "target"], ["follow_requests", "account"], ["follow_requests", "target"], ["endorsements", "account"],
-  ["endorsements", "target"], ["account_notes", "account"], ["account_notes", "target"],
+  ["follows", "follower"],
+  ["follows", "followee", "active"],
+  ["follows", "followee", "NOT active"],
+  ["pins", "account"],
+  ["post_mentions", "account"],
+  ["private_mentions", "account"],
+  ["conversations", "account"],
+  ["notifications", "account"],
+  ["write_keys", "account"],
+  ["blocks", "account"],
+  ["blocks", "target"],
+  ["mutes", "account"],
+  ["mutes", "target"],
+  ["follow_requests", "account"],
+  ["follow_requests", "target"],
+  ["endorsements", "account"],
+  ["endorsements", "target"],
+  ["account_notes", "account"],
+  ["account_notes", "target"],
   ["list_members", "account"]
 ]
 
@@ -201,8 +230,8 @@ const rest = (name: string, sql: SqlClient.SqlClient, id: AccountId) =>
   })
 
 /**
- * Suspends the account first, so that it can write nothing more. Then deletes its data and keeps all counters correct at every
- * moment. After a failure, call it again.
+ * Suspends the account first, so that it can write nothing more. Then deletes its data and keeps all counters correct
+ * at every moment. After a failure, call it again.
  */
 export const removeAccount = (sql: SqlClient.SqlClient, id: AccountId): Effect.Effect<boolean, StoreError> => {
   const name = "AccountStore.remove"

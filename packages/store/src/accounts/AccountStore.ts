@@ -1,10 +1,10 @@
 /** Accounts as rows: profiles, counters and credentials. */
+import type * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import type { Visibility } from "@rookery/domain/posts/Post"
-import type * as Roles from "@rookery/domain/accounts/Roles"
 import { Context, type Effect } from "effect"
-import type { OwnRecord, RecordQuery } from "../transfer/OwnRecords.ts"
 import type { StoreError } from "../StoreError.ts"
+import type { OwnRecord, RecordQuery } from "../transfer/OwnRecords.ts"
 
 export interface ProfileField {
   readonly name: string
@@ -61,7 +61,9 @@ export interface AccountRow extends ProfileSettings, Roles.Stored {
   /** Object keys of the pictures (domain/media/Media.ts). */
   readonly avatar: string | null
   readonly header: string | null
-  /** Another datacenter owns the account. This row is a copy of what that datacenter last sent, and is read-only here. */
+  /**
+   * Another datacenter owns the account. This row is a copy of what that datacenter last sent, and is read-only here.
+   */
   readonly remote: boolean
   /** When the account was suspended (ModerationStore.ts); null if it is not. */
   readonly disabledAt: number | null
@@ -134,8 +136,8 @@ export class AccountStore extends Context.Service<AccountStore, {
   /** Returns undefined for unknown accounts and for those of other datacenters. */
   readonly update: (id: AccountId, change: ProfileChange) => Effect.Effect<AccountRow | undefined, StoreError>
   /**
-   * Deletes the account for good, with its posts, follows, likes and tokens. Nobody else gets its username until `freeUsername`. Returns
-   * false for unknown and remote accounts.
+   * Deletes the account for good, with its posts, follows, likes and tokens. Nobody else gets its username until
+   * `freeUsername`. Returns false for unknown and remote accounts.
    */
   readonly remove: (id: AccountId) => Effect.Effect<boolean, StoreError>
   /** Returns a page of what the person made, for the download of their data. */
@@ -147,7 +149,11 @@ export class AccountStore extends Context.Service<AccountStore, {
   /** Frees the username of a deleted account of this datacenter. Returns false if there is none. */
   readonly freeUsername: (username: string) => Effect.Effect<boolean, StoreError>
   /** Returns the discoverable accounts at the top of the directory. `isLocal` leaves out those of other datacenters. */
-  readonly directory: (order: DirectoryOrder, isLocal: boolean, limit: number) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
+  readonly directory: (
+    order: DirectoryOrder,
+    isLocal: boolean,
+    limit: number
+  ) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
   /** Lists this datacenter's own accounts above `after`, ascending by id. */
   readonly list: (after: AccountId | undefined, limit: number) => Effect.Effect<ReadonlyArray<AccountRow>, StoreError>
   /** Counts this datacenter's own accounts. */

@@ -2,13 +2,13 @@
 import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import type { AccountRow, AccountStore, Credentials, NewAccount, TakenField } from "./AccountStore.ts"
-import { removeAccount } from "./AccountRemoval.ts"
-import { ownRecords } from "../transfer/OwnRecordsPostgres.ts"
-import { taskKinds } from "../outbox/OutboxTask.ts"
-import { activityOf } from "../instance/Activity.ts"
-import { directory } from "./Directory.ts"
 import { int4s, int8s, operation, storable, texts } from "../db/Statement.ts"
+import { activityOf } from "../instance/Activity.ts"
+import { taskKinds } from "../outbox/OutboxTask.ts"
+import { ownRecords } from "../transfer/OwnRecordsPostgres.ts"
+import { removeAccount } from "./AccountRemoval.ts"
+import type { AccountRow, AccountStore, Credentials, NewAccount, TakenField } from "./AccountStore.ts"
+import { directory } from "./Directory.ts"
 
 interface Row extends Omit<AccountRow, "disabledAt" | "lastStatusAt"> {
   readonly disabledAt: Date | null
@@ -59,8 +59,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): AccountStore["Service
   const byIds = (ids: ReadonlyArray<AccountId>) =>
     Effect.map(sql<Row>`${from} WHERE a.id = ANY(${int8s(ids)})`, (rows) => rows.map(accountOf))
 
-  const insert = (account: NewAccount) =>
-    sql`
+  const insert = (account: NewAccount) => sql`
       WITH made AS (
         INSERT INTO accounts (id, shard, username, username_key, email, password_hash, admin)
         VALUES (${account.id}, ${account.shard}, ${storable(account.username)}, ${usernameKey(account.username)},
@@ -84,12 +83,16 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): AccountStore["Service
           SELECT id AS account, locked AS was_locked FROM accounts WHERE id = ${id} AND NOT remote FOR UPDATE
         ), changed AS (
           UPDATE accounts SET
-          display_name = coalesce(${change.displayName === undefined ? null : storable(change.displayName)}, display_name),
+          display_name = coalesce(${
+            change.displayName === undefined ? null : storable(change.displayName)
+          }, display_name),
           note = coalesce(${change.note === undefined ? null : storable(change.note)}, note),
           locked = coalesce(${change.locked ?? null}, locked),
           bot = coalesce(${change.bot ?? null}, bot),
           discoverable = coalesce(${change.discoverable ?? null}, discoverable),
-          fields = coalesce(${change.fields === undefined ? null : storable(JSON.stringify(change.fields))}::jsonb, fields),
+          fields = coalesce(${
+            change.fields === undefined ? null : storable(JSON.stringify(change.fields))
+          }::jsonb, fields),
           default_privacy = coalesce(${change.defaultPrivacy ?? null}, default_privacy),
           default_sensitive = coalesce(${change.defaultSensitive ?? null}, default_sensitive),
           indexable = coalesce(${change.indexable ?? null}, indexable),
@@ -97,8 +100,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): AccountStore["Service
           show_media = coalesce(${change.showMedia ?? null}, show_media),
           show_media_replies = coalesce(${change.showMediaReplies ?? null}, show_media_replies),
           show_featured = coalesce(${change.showFeatured ?? null}, show_featured),
-          avatar_description = coalesce(${change.avatarDescription === undefined ? null : storable(change.avatarDescription)}, avatar_description),
-          header_description = coalesce(${change.headerDescription === undefined ? null : storable(change.headerDescription)}, header_description),
+          avatar_description = coalesce(${
+            change.avatarDescription === undefined ? null : storable(change.avatarDescription)
+          }, avatar_description),
+          header_description = coalesce(${
+            change.headerDescription === undefined ? null : storable(change.headerDescription)
+          }, header_description),
           attribution_domains = CASE WHEN ${change.attributionDomains === undefined} THEN attribution_domains
             ELSE ${texts((change.attributionDomains ?? []).map(storable))} END,
           default_language = CASE WHEN ${change.defaultLanguage !== undefined}
@@ -151,18 +158,27 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): AccountStore["Service
     remove: (id) => removeAccount(sql, id),
     records: (id, query) => ownRecords(sql, id, query),
     requestRemoval: (id) =>
-      operation("AccountStore.requestRemoval", Effect.asVoid(sql`
-        INSERT INTO account_removals (account) SELECT id FROM accounts WHERE id = ${id} AND NOT remote ON CONFLICT DO NOTHING`)),
-    nextRemoval: operation("AccountStore.nextRemoval", Effect.map(
-      sql<{ account: AccountId }>`
+      operation(
+        "AccountStore.requestRemoval",
+        Effect.asVoid(sql`
+        INSERT INTO account_removals (account) SELECT id FROM accounts WHERE id = ${id} AND NOT remote ON CONFLICT DO NOTHING`)
+      ),
+    nextRemoval: operation(
+      "AccountStore.nextRemoval",
+      Effect.map(
+        sql<{ account: AccountId }>`
         UPDATE account_removals SET tried_at = clock_timestamp()
         WHERE account = (SELECT account FROM account_removals ORDER BY tried_at LIMIT 1) RETURNING account`,
-      ([row]) => row?.account
-    )),
+        ([row]) => row?.account
+      )
+    ),
     freeUsername: (username) =>
       operation(
         "AccountStore.freeUsername",
-        Effect.map(sql`DELETE FROM retired_usernames WHERE key = ${usernameKey(username)} RETURNING 1`, (rows) => rows.length > 0)
+        Effect.map(
+          sql`DELETE FROM retired_usernames WHERE key = ${usernameKey(username)} RETURNING 1`,
+          (rows) => rows.length > 0
+        )
       ),
     directory: (order, isLocal, limit) => operation("AccountStore.directory", directory(sql, order, isLocal, limit)),
     list: (after, limit) =>

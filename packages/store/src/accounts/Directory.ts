@@ -1,6 +1,7 @@
 /**
- * The directory of accounts. An index on the time of an account's last post would make each new post slower. So this finds active accounts
- * through the newest public posts. After them come the newest accounts, which may not have posted yet.
+ * The directory of accounts. An index on the time of an account's last post would make each new post slower. So this
+ * finds active accounts through the newest public posts. After them come the newest accounts, which may not have posted
+ * yet.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"

@@ -24,9 +24,14 @@ export interface Usage {
 export interface Limiter {
   /** Counts one use. */
   readonly take: (key: string) => Effect.Effect<Usage>
-  /** Counts one use without a call to the shared store, if possible. Undefined if not: then nothing was counted, and you must call `take`. */
+  /**
+   * Counts one use without a call to the shared store, if possible. Undefined if not: then nothing was counted, and you
+   * must call `take`.
+   */
   readonly takeLocally: (key: string) => Usage | undefined
-  /** Returns the state of a key that this process knows to be over the limit; undefined for other keys. Counts nothing. */
+  /**
+   * Returns the state of a key that this process knows to be over the limit; undefined for other keys. Counts nothing.
+   */
   readonly exceeded: (key: string) => Usage | undefined
   /** Takes one use back. */
   readonly refund: (key: string) => Effect.Effect<void>
@@ -37,7 +42,9 @@ export class RateLimits extends Context.Service<RateLimits, {
   readonly limiter: (rule: Rule) => Limiter
 }>()("rookery/store/RateLimits") {}
 
-/** Maximum number of keys that a process counts for each rule, about 150 bytes each. With more, it forgets the oldest. */
+/**
+ * Maximum number of keys that a process counts for each rule, about 150 bytes each. With more, it forgets the oldest.
+ */
 export const keysMax = 50_000
 
 /** Implements `Limiter.exceeded`. */

@@ -1,15 +1,15 @@
 /**
- * Rate limits that all processes share through Redis. A call to Redis for each request would often cost more than the request. So each
- * process counts by itself, and reports to Redis after every 5 % of a limit. With n processes, a key can exceed its limit by n × 5 % at
- * most; limits below 40 are exact.
+ * Rate limits that all processes share through Redis. A call to Redis for each request would often cost more than the
+ * request. So each process counts by itself, and reports to Redis after every 5 % of a limit. With n processes, a key
+ * can exceed its limit by n × 5 % at most; limits below 40 are exact.
  */
 import * as RateWindows from "@rookery/domain/structures/RateWindows"
 import * as Outages from "@rookery/observe/Outages"
 import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
 import { RateLimiterRedis } from "rate-limiter-flexible"
-import { exceeded, keysMax, type Limiter, RateLimits, type Rule, type Usage, usageOf } from "./RateLimits.ts"
 import { acquire, attempt, type Connection } from "../redis/Connection.ts"
+import { exceeded, keysMax, type Limiter, RateLimits, type Rule, type Usage, usageOf } from "./RateLimits.ts"
 
 export interface Settings extends Connection {
   /** Prefix of every key; each cluster has its own. */

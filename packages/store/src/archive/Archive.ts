@@ -1,16 +1,16 @@
 /**
- * Moves the texts of old posts into compressed chunks, partition by partition, in steps.
- * The database stores the progress. So any process can take the next step, even after a crash in the middle of one. Only one
- * process works at a time.
+ * Moves the texts of old posts into compressed chunks, partition by partition, in steps. The database stores the
+ * progress. So any process can take the next step, even after a crash in the middle of one. Only one process works at a
+ * time.
  */
 import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { StoreError } from "../StoreError.ts"
+import { deleteArchivedHistories, removeOutdatedTexts } from "./Cleanup.ts"
 import { begin, fill } from "./Fill.ts"
-import { partitionInProgress, type Part, waitingPartitions } from "./Partitions.ts"
+import { type Part, partitionInProgress, waitingPartitions } from "./Partitions.ts"
 import { copyChanges, indexStatements, swap } from "./Swap.ts"
-import { removeOutdatedTexts, deleteArchivedHistories } from "./Cleanup.ts"
 
 /** Advisory lock that a process holds during a step. */
 const archiveLock = 7_215_030_022n
@@ -26,24 +26,32 @@ export interface Step {
 
 /** Takes the lock until the transaction ends. Returns false if another process has it. */
 const tryLock = (sql: SqlClient.SqlClient): Effect.Effect<boolean, SqlError.SqlError> =>
-  Effect.map(sql<{ taken: boolean }>`SELECT pg_try_advisory_xact_lock(${archiveLock}) AS taken`, ([row]) => row?.taken === true)
+  Effect.map(
+    sql<{ taken: boolean }>`SELECT pg_try_advisory_xact_lock(${archiveLock}) AS taken`,
+    ([row]) => row?.taken === true
+  )
 
 const about = (did: StepName, { name, posts, total }: Part): Step => ({
   did,
   part: { name, posts: Number(posts), total: Math.max(Number(total), Number(posts)) }
 })
 
-/** Builds the indexes on its own connection, without time limits. If this process dies, the server keeps the lock until it is done. */
+/**
+ * Builds the indexes on its own connection, without time limits. If this process dies, the server keeps the lock until
+ * it is done.
+ */
 const buildIndexes = (sql: SqlClient.SqlClient, part: Part) =>
   Effect.scoped(Effect.gen(function*() {
     const connection = yield* sql.reserve
     const run = (text: string) => connection.executeUnprepared(text, [], undefined)
     const [row] = yield* run(`SELECT pg_try_advisory_lock(${archiveLock}) AS taken`)
     if (row === undefined || !("taken" in row) || row.taken !== true) return { did: "busy" } as const
-    const build = Effect.flatMap(partitionInProgress(sql), (now) =>
-      now?.id !== part.id ? Effect.succeed([]) : indexStatements(sql, part)).pipe(
-        Effect.flatMap(Effect.forEach(run, { discard: true }))
-      )
+    const build = Effect.flatMap(
+      partitionInProgress(sql),
+      (now) => now?.id !== part.id ? Effect.succeed([]) : indexStatements(sql, part)
+    ).pipe(
+      Effect.flatMap(Effect.forEach(run, { discard: true }))
+    )
     const unbound = Effect.andThen(run("SET statement_timeout = 0"), run("SET transaction_timeout = 0"))
     const bound = Effect.andThen(run("RESET statement_timeout"), run("RESET transaction_timeout"))
     return yield* unbound.pipe(
@@ -91,10 +99,16 @@ const finish = (sql: SqlClient.SqlClient, part: Part): Effect.Effect<Step, SqlEr
   })
 }
 
-/** Whether the error is a lock timeout. The limit is short, since other statements queue behind the request for the lock. */
+/**
+ * Whether the error is a lock timeout. The limit is short, since other statements queue behind the request for the
+ * lock.
+ */
 const isHeldUp = (error: SqlError.SqlError): boolean => error.reason._tag === "LockTimeoutError"
 
-/** Does the next step for posts below `before`. A step takes a few seconds at most, but minutes when it builds indexes for a large month. */
+/**
+ * Does the next step for posts below `before`. A step takes a few seconds at most, but minutes when it builds indexes
+ * for a large month.
+ */
 export const step = (before: bigint): Effect.Effect<Step, StoreError, SqlClient.SqlClient> =>
   Effect.gen(function*() {
     const sql = yield* SqlClient.SqlClient
@@ -103,6 +117,9 @@ export const step = (before: bigint): Effect.Effect<Step, StoreError, SqlClient.
     const act = prepared.needs === "indexes" ? buildIndexes : finish
     return yield* act(sql, prepared.part)
   }).pipe(
-    Effect.catchIf((error) => error._tag === "SqlError" && isHeldUp(error), () => Effect.succeed<Step>({ did: "held up" })),
+    Effect.catchIf(
+      (error) => error._tag === "SqlError" && isHeldUp(error),
+      () => Effect.succeed<Step>({ did: "held up" })
+    ),
     Effect.mapError((cause) => new StoreError({ operation: "archive.step", cause }))
   )

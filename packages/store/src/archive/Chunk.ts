@@ -1,10 +1,10 @@
 /**
- * Format of a chunk: the texts of some hundred posts, as JSON compressed with zstd. The JSON has one list for each column, since
- * similar values compress well together. Ids are differences to the previous one, in base 36.
+ * Format of a chunk: the texts of some hundred posts, as JSON compressed with zstd. The JSON has one list for each
+ * column, since similar values compress well together. Ids are differences to the previous one, in base 36.
  */
-import type { StoredMedia } from "../media/MediaRows.ts"
 import { promisify } from "node:util"
 import { constants, zstdCompress, zstdDecompress } from "node:zlib"
+import type { StoredMedia } from "../media/MediaRows.ts"
 
 /** An earlier version of a post, as in `post_edits`. */
 export interface ArchivedEdit {
@@ -42,7 +42,10 @@ interface Columns {
 /** Values of `past_chunks.codec`. */
 export const codecs = { zstd: 1 } as const
 
-/** Compression level. Chunks are written once and read often, and 19 is the highest level that needs no extra memory to read. */
+/**
+ * Compression level. Chunks are written once and read often, and 19 is the highest level that needs no extra memory to
+ * read.
+ */
 const level = 19
 
 /** Limit for decompression, so that a damaged chunk cannot fill the memory. Real chunks are far smaller. */
@@ -93,7 +96,12 @@ export const decode = async (codec: number, data: Uint8Array): Promise<Chunk> =>
   let id = 0n
   ids.forEach((difference, place) => {
     id = place === 0 && difference.startsWith("-") ? -parse36(difference.slice(1)) : id + parse36(difference)
-    chunk.set(id, { text: texts[place]!, spoiler: spoilers[place] ?? "", media: media[place] ?? null, edits: edits[place] ?? [] })
+    chunk.set(id, {
+      text: texts[place]!,
+      spoiler: spoilers[place] ?? "",
+      media: media[place] ?? null,
+      edits: edits[place] ?? []
+    })
   })
   return chunk
 }

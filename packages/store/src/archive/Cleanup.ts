@@ -10,8 +10,8 @@ const tidiedMax = 1_000
 const scrubbedMax = 200
 
 /**
- * Deletes the next edit histories that are in chunks already. Returns whether there was anything to do. Locks the rows, so that a
- * concurrent edit, which restores the history, comes before or after this.
+ * Deletes the next edit histories that are in chunks already. Returns whether there was anything to do. Locks the rows,
+ * so that a concurrent edit, which restores the history, comes before or after this.
  */
 export const deleteArchivedHistories = (sql: SqlClient.SqlClient): Effect.Effect<boolean, SqlError.SqlError> =>
   Effect.gen(function*() {
@@ -41,7 +41,10 @@ interface Stale {
 
 const without = (chunk: Chunk, ids: ReadonlySet<bigint>): Chunk => new Map([...chunk].filter(([id]) => !ids.has(id)))
 
-/** Writes the chunk without the given posts. Keeps even an empty chunk, so that no other chunk is responsible for its range of ids. */
+/**
+ * Writes the chunk without the given posts. Keeps even an empty chunk, so that no other chunk is responsible for its
+ * range of ids.
+ */
 const rewrite = (sql: SqlClient.SqlClient, { chunk, codec, data, ids }: Stale) =>
   Effect.gen(function*() {
     const before = yield* Effect.promise(() => decode(codec, data))
@@ -53,9 +56,9 @@ const rewrite = (sql: SqlClient.SqlClient, { chunk, codec, data, ids }: Stale) =
   })
 
 /**
- * Removes texts from chunks if the post was edited or deleted, or its author was deleted, since the text was archived. Skips
- * partitions that are not swapped yet.
- * Processes that still cache the old chunk do not use these texts: the row says that the post is not archived.
+ * Removes texts from chunks if the post was edited or deleted, or its author was deleted, since the text was archived.
+ * Skips partitions that are not swapped yet. Processes that still cache the old chunk do not use these texts: the row
+ * says that the post is not archived.
  */
 export const removeOutdatedTexts = (sql: SqlClient.SqlClient): Effect.Effect<boolean, SqlError.SqlError> =>
   Effect.gen(function*() {
@@ -69,7 +72,9 @@ export const removeOutdatedTexts = (sql: SqlClient.SqlClient): Effect.Effect<boo
       SELECT c.id AS chunk, c.codec, c.data, i.ids FROM (
         SELECT past_chunk_of(l.id) AS chunk, array_agg(l.id::text) AS ids FROM (
           SELECT id FROM unnest(${int8s(loose.map((row) => row.id))}) AS u (id)
-          EXCEPT SELECT id FROM posts WHERE id = ANY(${int8s(loose.map((row) => row.id))}) AND content = ${textLocations.archived}
+          EXCEPT SELECT id FROM posts WHERE id = ANY(${
+            int8s(loose.map((row) => row.id))
+          }) AND content = ${textLocations.archived}
         ) l GROUP BY 1
       ) i JOIN past_chunks c ON c.id = i.chunk`
     yield* Effect.forEach(stale, (one) => rewrite(sql, one), { discard: true })

@@ -2,14 +2,13 @@
 import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
-import type { EditChange } from "../posts/PostStore.ts"
 import { edit } from "../posts/PostChanges.ts"
+import type { EditChange } from "../posts/PostStore.ts"
 import type { ArchivedText } from "./Chunk.ts"
-import { chunkColumn, textLocations, type PostTextRow, withArchivedTexts } from "./Reader.ts"
+import { chunkColumn, type PostTextRow, textLocations, withArchivedTexts } from "./Reader.ts"
 
 /** Reads only the version that the writer knows. The edit of another version would be refused anyway. */
-const readPacked = (sql: SqlClient.SqlClient, id: PostId, version: number) => () =>
-  sql<PostTextRow>`
+const readPacked = (sql: SqlClient.SqlClient, id: PostId, version: number) => () => sql<PostTextRow>`
     SELECT p.id, p.text, p.spoiler, p.media, p.content, ${sql.literal(chunkColumn)} FROM posts p
     WHERE p.id = ${id} AND p.version = ${version} AND p.deleted_at IS NULL AND NOT is_remote(p.id) AND p.content = ${textLocations.archived}`
 
@@ -38,7 +37,11 @@ export const editAnywhere = (sql: SqlClient.SqlClient, id: PostId, version: numb
     const written = yield* once
     if (written !== undefined) return written
     const read = readPacked(sql, id, version)
-    const [found]: ReadonlyArray<readonly [PostTextRow, ArchivedText | undefined]> = yield* withArchivedTexts(sql, yield* read(), read)
+    const [found]: ReadonlyArray<readonly [PostTextRow, ArchivedText | undefined]> = yield* withArchivedTexts(
+      sql,
+      yield* read(),
+      read
+    )
     const packed = found?.[1]
     if (packed === undefined) return undefined
     return yield* sql.withTransaction(Effect.andThen(unpack(sql, id, version, packed), once))

@@ -1,12 +1,12 @@
 /**
- * Fills the copy of a partition: a new table gets the rows without their texts, and chunks get the texts. Nothing reads them before
- * the swap. A trigger records concurrent changes, so writers never wait.
+ * Fills the copy of a partition: a new table gets the rows without their texts, and chunks get the texts. Nothing reads
+ * them before the swap. A trigger records concurrent changes, so writers never wait.
  */
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import type { StoredMedia } from "../media/MediaRows.ts"
 import { byteas, int4s, int8s } from "../db/Statement.ts"
-import { type Chunk, codecs, encode, type ArchivedText, type ArchivedEdit } from "./Chunk.ts"
+import type { StoredMedia } from "../media/MediaRows.ts"
+import { type ArchivedEdit, type ArchivedText, type Chunk, codecs, encode } from "./Chunk.ts"
 import { columns, copyOf, lockMillis, type Part, type Partition, rangeCheckOf } from "./Partitions.ts"
 import { textLocations } from "./Reader.ts"
 
@@ -14,13 +14,16 @@ import { textLocations } from "./Reader.ts"
 const batchMax = 4_096
 const batchCharactersMax = 1_000_000
 
-/** Limits for one chunk: posts, and characters before compression. Reading one post reads its whole chunk, so large chunks are slow. */
+/**
+ * Limits for one chunk: posts, and characters before compression. Reading one post reads its whole chunk, so large
+ * chunks are slow.
+ */
 const chunkPostsMax = 256
 const chunkBytesMax = 64 * 1024
 
 /**
- * Starts to archive a partition. Creating the trigger needs a moment without writes to this month. Fails if there is none in time,
- * and the caller tries again later.
+ * Starts to archive a partition. Creating the trigger needs a moment without writes to this month. Fails if there is
+ * none in time, and the caller tries again later.
  */
 export const begin = (sql: SqlClient.SqlClient, partition: Partition) =>
   Effect.gen(function*() {
@@ -29,11 +32,15 @@ export const begin = (sql: SqlClient.SqlClient, partition: Partition) =>
     yield* sql`DELETE FROM past_changes`
     // Updates the estimated number of rows, for the progress display.
     yield* sql.unsafe(`ANALYZE ${name}`)
-    yield* sql.unsafe(`CREATE TRIGGER past_changed AFTER INSERT OR UPDATE OR DELETE ON ${name} FOR EACH ROW EXECUTE FUNCTION past_changed()`)
+    yield* sql.unsafe(
+      `CREATE TRIGGER past_changed AFTER INSERT OR UPDATE OR DELETE ON ${name} FOR EACH ROW EXECUTE FUNCTION past_changed()`
+    )
     // The constraint equals the bounds of the partition. So attaching the copy does not need to check every row.
     yield* sql.unsafe(`
       CREATE TABLE ${copyOf(partition)} (
-        LIKE posts INCLUDING DEFAULTS INCLUDING STORAGE INCLUDING COMPRESSION, CONSTRAINT within CHECK (${rangeCheckOf(partition)})
+        LIKE posts INCLUDING DEFAULTS INCLUDING STORAGE INCLUDING COMPRESSION, CONSTRAINT within CHECK (${
+          rangeCheckOf(partition)
+        })
       )`)
     yield* sql`
       INSERT INTO past_parts (name, from_id, to_id, copied_to, tidied_to, posts_total)
@@ -41,8 +48,12 @@ export const begin = (sql: SqlClient.SqlClient, partition: Partition) =>
       WHERE oid = ${name}::text::regclass`
   })
 
-/** Condition for rows whose text is archived. The text must be in the row and not empty; texts of deleted posts are not needed. */
-const packable = `deleted_at IS NULL AND content = ${textLocations.inRow} AND (text <> '' OR spoiler <> '' OR media IS NOT NULL)`
+/**
+ * Condition for rows whose text is archived. The text must be in the row and not empty; texts of deleted posts are not
+ * needed.
+ */
+const packable =
+  `deleted_at IS NULL AND content = ${textLocations.inRow} AND (text <> '' OR spoiler <> '' OR media IS NOT NULL)`
 
 interface Row {
   readonly id: bigint
@@ -53,8 +64,7 @@ interface Row {
   readonly edits: ReadonlyArray<ArchivedEdit> | null
 }
 
-const nextRows = (sql: SqlClient.SqlClient, part: Part) =>
-  sql<Row>`
+const nextRows = (sql: SqlClient.SqlClient, part: Part) => sql<Row>`
     SELECT id, text, spoiler, media, ${sql.literal(packable)} AS packed, (
       SELECT json_agg(json_build_object('version', version, 'text', text, 'spoiler', spoiler, 'sensitive', sensitive,
         'media', media, 'poll', poll, 'at', at) ORDER BY version) FROM post_edits WHERE post_id = o.id
@@ -63,7 +73,9 @@ const nextRows = (sql: SqlClient.SqlClient, part: Part) =>
 
 /** Number of characters to archive from a row. */
 const sizeOf = ({ edits, media, packed, spoiler, text }: Row): number =>
-  packed ? text.length + spoiler.length + (media === null && edits === null ? 0 : JSON.stringify([media, edits]).length) : 0
+  packed
+    ? text.length + spoiler.length + (media === null && edits === null ? 0 : JSON.stringify([media, edits]).length)
+    : 0
 
 /** Takes rows from the start up to the limit of characters, but at least one. */
 const cut = (rows: ReadonlyArray<Row>): ReadonlyArray<Row> => {
@@ -101,10 +113,15 @@ const insertChunks = (sql: SqlClient.SqlClient, part: Part, chunks: ReadonlyArra
       INSERT INTO past_chunks (part, first_id, posts, codec, raw_bytes, data)
       SELECT ${part.id}::int, first_id, posts, ${codecs.zstd}::smallint, raw_bytes, data
       FROM unnest(${int8s(chunks.map((chunk) => [...chunk.keys()][0]!))}, ${int4s(chunks.map((chunk) => chunk.size))},
-        ${int4s(encoded.map((one) => one.rawBytes))}, ${byteas(encoded.map((one) => one.data))}) AS c (first_id, posts, raw_bytes, data)`
+        ${int4s(encoded.map((one) => one.rawBytes))}, ${
+          byteas(encoded.map((one) => one.data))
+        }) AS c (first_id, posts, raw_bytes, data)`
   })
 
-/** Columns that the copy changes. Archived posts with pictures keep an empty list in `media`, for the partial indexes on pictures. */
+/**
+ * Columns that the copy changes. Archived posts with pictures keep an empty list in `media`, for the partial indexes on
+ * pictures.
+ */
 const narrowed: Readonly<Record<string, string>> = {
   text: `CASE WHEN ${packable} OR deleted_at IS NOT NULL THEN '' ELSE text END`,
   spoiler: `CASE WHEN ${packable} OR deleted_at IS NOT NULL THEN '' ELSE spoiler END`,
@@ -113,8 +130,8 @@ const narrowed: Readonly<Record<string, string>> = {
 }
 
 /**
- * Copies the next rows in one transaction. Returns false if there are none. If a row changes between the statements, the trigger
- * records it. It is then copied again, with its text, before the swap.
+ * Copies the next rows in one transaction. Returns false if there are none. If a row changes between the statements,
+ * the trigger records it. It is then copied again, with its text, before the swap.
  */
 export const fill = (sql: SqlClient.SqlClient, part: Part): Effect.Effect<boolean, SqlError.SqlError> =>
   Effect.gen(function*() {

@@ -5,8 +5,8 @@ import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { mediaOf, type StoredMedia } from "../media/MediaRows.ts"
 import { pollOptionsOf } from "../posts/PostRows.ts"
-import { chunkColumn, type PostTextRow, withArchivedTexts } from "./Reader.ts"
 import type { ArchivedText } from "./Chunk.ts"
+import { chunkColumn, type PostTextRow, withArchivedTexts } from "./Reader.ts"
 
 interface Version {
   readonly text: string
@@ -25,9 +25,10 @@ interface Current extends Version, PostTextRow {
 }
 
 /** Reads everything in one statement, so that a concurrent edit is included completely or not at all. */
-const readCurrent = (sql: SqlClient.SqlClient) => (ids: ReadonlyArray<bigint>) =>
-  sql<Current>`
-    SELECT p.id, p.text, p.spoiler, p.sensitive, p.media, ${sql.literal(pollOptionsOf("p"))} AS poll, p.edited_at AS at, p.content, ${sql.literal(chunkColumn)},
+const readCurrent = (sql: SqlClient.SqlClient) => (ids: ReadonlyArray<bigint>) => sql<Current>`
+    SELECT p.id, p.text, p.spoiler, p.sensitive, p.media, ${
+      sql.literal(pollOptionsOf("p"))
+    } AS poll, p.edited_at AS at, p.content, ${sql.literal(chunkColumn)},
       coalesce((
         SELECT json_agg(json_build_object('text', text, 'spoiler', spoiler, 'sensitive', sensitive, 'media', media, 'poll', poll, 'at', at) ORDER BY version)
         FROM post_edits WHERE post_id = p.id
@@ -45,12 +46,21 @@ const versionsOf = (row: Current, packed: ArchivedText | undefined): ReadonlyArr
   { ...row, ...packed }
 ]
 
-/** Returns all versions, each with the time from which it was valid. The first starts when the post was created. Empty for a deleted post. */
+/**
+ * Returns all versions, each with the time from which it was valid. The first starts when the post was created. Empty
+ * for a deleted post.
+ */
 export const history = (sql: SqlClient.SqlClient, id: PostId) =>
   Effect.gen(function*() {
     const read = readCurrent(sql)
-    const rows: ReadonlyArray<readonly [Current, ArchivedText | undefined]> = yield* withArchivedTexts(sql, yield* read([id]), read)
-    return rows.flatMap(([row, packed]) => versionsOf(row, packed)).map(({ at, media, poll = null, sensitive, spoiler, text }) => (
+    const rows: ReadonlyArray<readonly [Current, ArchivedText | undefined]> = yield* withArchivedTexts(
+      sql,
+      yield* read([id]),
+      read
+    )
+    return rows.flatMap(([row, packed]) => versionsOf(row, packed)).map((
+      { at, media, poll = null, sensitive, spoiler, text }
+    ) => (
       { text, spoiler, sensitive, media: mediaOf(media), poll, at: at?.getTime() ?? Snowflake.millisOf(id) }
     ))
   })

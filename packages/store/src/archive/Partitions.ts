@@ -39,13 +39,18 @@ const partitions = (sql: SqlClient.SqlClient) =>
   )
 
 /** Returns partitions that are entirely below `before`, not empty and not archived. The oldest first. */
-export const waitingPartitions = (sql: SqlClient.SqlClient, before: bigint): Effect.Effect<ReadonlyArray<Partition>, SqlError.SqlError> =>
+export const waitingPartitions = (
+  sql: SqlClient.SqlClient,
+  before: bigint
+): Effect.Effect<ReadonlyArray<Partition>, SqlError.SqlError> =>
   Effect.gen(function*() {
     const known = yield* sql<{ name: string }>`SELECT name FROM past_parts WHERE live`
     const packed = new Set(known.map((row) => row.name))
     const old = (yield* partitions(sql)).filter(({ name, toId }) => toId <= before && !packed.has(name))
-    return yield* Effect.filter(old, ({ name }) =>
-      Effect.map(sql.unsafe(`SELECT 1 FROM ${name} LIMIT 1`), (rows) => rows.length > 0))
+    return yield* Effect.filter(
+      old,
+      ({ name }) => Effect.map(sql.unsafe(`SELECT 1 FROM ${name} LIMIT 1`), (rows) => rows.length > 0)
+    )
   })
 
 export const partitionInProgress = (sql: SqlClient.SqlClient): Effect.Effect<Part | undefined, SqlError.SqlError> =>
@@ -60,7 +65,8 @@ export const partitionInProgress = (sql: SqlClient.SqlClient): Effect.Effect<Par
 export const copyOf = ({ name }: Partition): string => `${name}_packed`
 
 /** Condition that is true for all posts of the partition. */
-export const rangeCheckOf = ({ fromId, toId }: Partition): string => `id < ${toId}${fromId === idMin ? "" : ` AND id >= ${fromId}`}`
+export const rangeCheckOf = ({ fromId, toId }: Partition): string =>
+  `id < ${toId}${fromId === idMin ? "" : ` AND id >= ${fromId}`}`
 
 export const boundsOf = ({ fromId, toId }: Partition): string =>
   `FROM (${fromId === idMin ? "MINVALUE" : `'${fromId}'`}) TO ('${toId}')`

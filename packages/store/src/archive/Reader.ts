@@ -1,13 +1,13 @@
 /**
- * Restores the texts of archived posts in rows that were read. Caches decompressed chunks, and loads each missing one only once,
- * even for concurrent readers. All chunks for one page come from one query.
+ * Restores the texts of archived posts in rows that were read. Caches decompressed chunks, and loads each missing one
+ * only once, even for concurrent readers. All chunks for one page come from one query.
  */
 import * as Metrics from "@rookery/observe/Metrics"
 import { Effect, type Exit } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import type { StoredMedia } from "../media/MediaRows.ts"
 import { int8s } from "../db/Statement.ts"
-import { type Chunk, decode, type ArchivedText } from "./Chunk.ts"
+import type { StoredMedia } from "../media/MediaRows.ts"
+import { type ArchivedText, type Chunk, decode } from "./Chunk.ts"
 
 /** Values of `posts.content`. The text is in the row, in the datacenter that owns the post, or in a chunk. */
 export const textLocations = { inRow: 0, remote: 1, archived: 2 } as const
@@ -29,8 +29,8 @@ export interface PostTextRow {
 const cachedBytesMax = 16 * 1024 * 1024
 
 /**
- * Maximum number of reads of one row. If its text is not in the chunk, the post was probably restored meanwhile, so the row is read
- * again. After this many reads, the chunk must be damaged.
+ * Maximum number of reads of one row. If its text is not in the chunk, the post was probably restored meanwhile, so the
+ * row is read again. After this many reads, the chunk must be damaged.
  */
 const readsMax = 4
 
@@ -51,7 +51,9 @@ interface Row {
 /** Treats a damaged chunk as missing, so that pages with its posts still work. */
 const decoded = (row: Row) =>
   Effect.tryPromise(() => decode(row.codec, row.data)).pipe(
-    Effect.catch((error) => Effect.as(Effect.logError(`Cannot read chunk ${row.id} of archived posts`, error), undefined))
+    Effect.catch((error) =>
+      Effect.as(Effect.logError(`Cannot read chunk ${row.id} of archived posts`, error), undefined)
+    )
   )
 
 export class ArchiveReader {
@@ -84,16 +86,19 @@ export class ArchiveReader {
     const sql = this.#sql
     const read = sql<Row>`
       SELECT id, codec, raw_bytes AS "rawBytes", data FROM past_chunks WHERE id = ANY(${int8s(ids)})`
-    return Effect.map(Effect.flatMap(read, Effect.forEach((row) => Effect.map(decoded(row), (chunk) => ({ ...row, chunk })))), (rows) => {
-      const found = new Map<bigint, Chunk>()
-      for (const { chunk, id, rawBytes } of rows) {
-        if (chunk === undefined) continue
-        this.#store(id, chunk, rawBytes)
-        found.set(id, chunk)
+    return Effect.map(
+      Effect.flatMap(read, Effect.forEach((row) => Effect.map(decoded(row), (chunk) => ({ ...row, chunk })))),
+      (rows) => {
+        const found = new Map<bigint, Chunk>()
+        for (const { chunk, id, rawBytes } of rows) {
+          if (chunk === undefined) continue
+          this.#store(id, chunk, rawBytes)
+          found.set(id, chunk)
+        }
+        Metrics.archiveChunkLoads.value += rows.length
+        return found
       }
-      Metrics.archiveChunkLoads.value += rows.length
-      return found
-    })
+    )
   }
 
   /** Starts to load chunks outside the caller's transaction and fiber, since other callers may wait for them too. */
@@ -145,7 +150,9 @@ export const withArchivedTexts = <R extends PostTextRow>(
   first: ReadonlyArray<R>,
   read: (ids: ReadonlyArray<bigint>) => Effect.Effect<ReadonlyArray<R>, SqlError.SqlError>
 ): Effect.Effect<ReadonlyArray<readonly [row: R, packed: ArchivedText | undefined]>, SqlError.SqlError> => {
-  if (first.every((row) => row.content !== textLocations.archived)) return Effect.succeed(first.map((row) => [row, undefined]))
+  if (first.every((row) => row.content !== textLocations.archived)) {
+    return Effect.succeed(first.map((row) => [row, undefined]))
+  }
   const reader = readerOf(sql)
   return Effect.gen(function*() {
     const done = new Map<bigint, readonly [R, ArchivedText | undefined]>()
@@ -168,8 +175,14 @@ export const withArchivedTexts = <R extends PostTextRow>(
   })
 }
 
-/** Shows posts with lost texts like remote posts without their text. So a damaged chunk does not break pages that contain its posts. */
-const markLost = <R extends PostTextRow>(rows: ReadonlyArray<R>, done: Map<bigint, readonly [R, ArchivedText | undefined]>) => {
+/**
+ * Shows posts with lost texts like remote posts without their text. So a damaged chunk does not break pages that
+ * contain its posts.
+ */
+const markLost = <R extends PostTextRow>(
+  rows: ReadonlyArray<R>,
+  done: Map<bigint, readonly [R, ArchivedText | undefined]>
+) => {
   for (const row of rows) done.set(row.id, [{ ...row, content: textLocations.remote, chunk: null }, undefined])
   Metrics.archiveLost.value += rows.length
   return Effect.logError(`${rows.length} archived posts have lost their text; the first is ${rows[0]!.id}`)
@@ -181,6 +194,12 @@ export const restoreTexts = <R extends PostTextRow>(
   rows: ReadonlyArray<R>,
   read: (ids: ReadonlyArray<bigint>) => Effect.Effect<ReadonlyArray<R>, SqlError.SqlError>
 ): Effect.Effect<ReadonlyArray<R>, SqlError.SqlError> =>
-  Effect.map(withArchivedTexts(sql, rows, read), (found) =>
-    found.map(([row, packed]) =>
-      packed === undefined ? row : { ...row, text: packed.text, spoiler: packed.spoiler, media: packed.media, content: textLocations.inRow }))
+  Effect.map(
+    withArchivedTexts(sql, rows, read),
+    (found) =>
+      found.map(([row, packed]) =>
+        packed === undefined
+          ? row
+          : { ...row, text: packed.text, spoiler: packed.spoiler, media: packed.media, content: textLocations.inRow }
+      )
+  )

@@ -5,7 +5,10 @@ import { schemaLock } from "../db/Partitions.ts"
 import { int8s } from "../db/Statement.ts"
 import { boundsOf, columns, copyOf, lockMillis, type Part } from "./Partitions.ts"
 
-/** Maximum number of changes copied in one transaction, and the maximum left for the swap, which copies them under the lock. */
+/**
+ * Maximum number of changes copied in one transaction, and the maximum left for the swap, which copies them under the
+ * lock.
+ */
 const drainedMax = 5_000
 const leftMax = 500
 
@@ -17,8 +20,7 @@ interface Index {
   readonly isValid: boolean
 }
 
-const indexesOf = (sql: SqlClient.SqlClient, table: string) =>
-  sql<Index>`
+const indexesOf = (sql: SqlClient.SqlClient, table: string) => sql<Index>`
     SELECT regexp_replace(regexp_replace(pg_get_indexdef(i.indexrelid), '^.* USING ', 'USING '), ' WITH [(][^)]*[)]', '') AS shape,
       i.indisunique AS "isUnique", c.relname::text AS name, i.indisvalid AS "isValid"
     FROM pg_index i JOIN pg_class c ON c.oid = i.indexrelid WHERE i.indrelid = ${table}::text::regclass ORDER BY i.indexrelid`
@@ -34,7 +36,10 @@ const createIndex = (table: string, { isUnique, shape }: Index): string => {
  * Returns the statements that give the copy the same indexes as the partition. Also replaces unfinished indexes.
  * Run them one by one outside a transaction: a long transaction would delay the events of open streams.
  */
-export const indexStatements = (sql: SqlClient.SqlClient, part: Part): Effect.Effect<ReadonlyArray<string>, SqlError.SqlError> =>
+export const indexStatements = (
+  sql: SqlClient.SqlClient,
+  part: Part
+): Effect.Effect<ReadonlyArray<string>, SqlError.SqlError> =>
   Effect.gen(function*() {
     const wanted = yield* indexesOf(sql, part.name)
     const there = yield* indexesOf(sql, copyOf(part))
@@ -50,7 +55,10 @@ export const indexStatements = (sql: SqlClient.SqlClient, part: Part): Effect.Ef
     ]
   })
 
-/** Copies changed rows into the copy, with their texts. Returns how many changes are left. The outdated texts must later be removed from the chunks. */
+/**
+ * Copies changed rows into the copy, with their texts. Returns how many changes are left. The outdated texts must later
+ * be removed from the chunks.
+ */
 export const copyChanges = (sql: SqlClient.SqlClient, part: Part): Effect.Effect<number, SqlError.SqlError> =>
   Effect.gen(function*() {
     const taken = yield* sql<{ id: bigint }>`
@@ -60,7 +68,9 @@ export const copyChanges = (sql: SqlClient.SqlClient, part: Part): Effect.Effect
     const names = sql.literal((yield* columns(sql)).join(", "))
     yield* sql`DELETE FROM ${sql.literal(copyOf(part))} WHERE id = ANY(${ids})`
     yield* sql`
-      INSERT INTO ${sql.literal(copyOf(part))} (${names}) SELECT ${names} FROM ${sql.literal(part.name)} WHERE id = ANY(${ids})`
+      INSERT INTO ${sql.literal(copyOf(part))} (${names}) SELECT ${names} FROM ${
+        sql.literal(part.name)
+      } WHERE id = ANY(${ids})`
     yield* sql`INSERT INTO past_loose (id) SELECT unnest(${ids})`
     const [left] = yield* sql<{ n: bigint }>`SELECT count(*) AS n FROM (SELECT FROM past_changes LIMIT ${drainedMax}) c`
     return Number(left!.n)
@@ -79,9 +89,11 @@ const exchange = (sql: SqlClient.SqlClient, part: Part) =>
     yield* sql`UPDATE past_parts SET live = true, finished_at = now() WHERE id = ${part.id}::int`
   })
 
-/** Records the sizes before and after, with indexes and a proportional part of the chunk table. Runs before the lock is taken, since it is slow. */
-const measure = (sql: SqlClient.SqlClient, part: Part) =>
-  sql`
+/**
+ * Records the sizes before and after, with indexes and a proportional part of the chunk table. Runs before the lock is
+ * taken, since it is slow.
+ */
+const measure = (sql: SqlClient.SqlClient, part: Part) => sql`
     UPDATE past_parts SET bytes_before = pg_total_relation_size(${part.name}::text::regclass),
       bytes_after = pg_total_relation_size(${copyOf(part)}::text::regclass) + (
         SELECT (pg_total_relation_size('past_chunks') *
@@ -90,12 +102,16 @@ const measure = (sql: SqlClient.SqlClient, part: Part) =>
       )
     WHERE id = ${part.id}::int`
 
-/** Swaps the partition in one transaction. Returns false if too many changes are left. Fails if it does not get the lock in time. */
+/**
+ * Swaps the partition in one transaction. Returns false if too many changes are left. Fails if it does not get the lock
+ * in time.
+ */
 export const swap = (sql: SqlClient.SqlClient, part: Part): Effect.Effect<boolean, SqlError.SqlError> =>
   Effect.gen(function*() {
     if ((yield* copyChanges(sql, part)) > leftMax) return false
     yield* measure(sql, part)
-    // This lock cancels a running autovacuum, and no read or write waits for it. Only then take the locks that block others.
+    // This lock cancels a running autovacuum, and no read or write waits for it. Only then take the locks that block
+    // others.
     yield* sql.unsafe("SET LOCAL lock_timeout = 3000")
     yield* sql.unsafe(`LOCK TABLE ${part.name} IN SHARE UPDATE EXCLUSIVE MODE`)
     yield* sql.unsafe(`SET LOCAL lock_timeout = ${lockMillis}`)

@@ -2,14 +2,16 @@
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import { knownPlaceDays, knownPlacesMax, type OAuthStore } from "./OAuthStore.ts"
 import { operation, texts } from "../db/Statement.ts"
+import { knownPlaceDays, knownPlacesMax, type OAuthStore } from "./OAuthStore.ts"
 
 /** Writes places in sorted order, so that simultaneous logins do not deadlock. */
 const remember = (sql: SqlClient.SqlClient, account: AccountId, places: ReadonlyArray<string>) =>
   Effect.andThen(
     sql`
-      INSERT INTO known_places (account, place_hash) SELECT ${account}, hash FROM unnest(${texts([...places].sort())}) AS hash
+      INSERT INTO known_places (account, place_hash) SELECT ${account}, hash FROM unnest(${
+        texts([...places].sort())
+      }) AS hash
       ON CONFLICT (account, place_hash) DO UPDATE SET seen_at = now()`,
     sql`
       DELETE FROM known_places WHERE account = ${account} AND place_hash = ANY(ARRAY(
@@ -23,11 +25,14 @@ export const make = (sql: SqlClient.SqlClient): Pick<OAuthStore["Service"], "kno
       "OAuthStore.knownPlaces",
       Effect.map(
         sql<{ hash: string }>`
-          SELECT place_hash AS hash FROM known_places WHERE account = ${account} AND place_hash = ANY(${texts(places)})`,
+          SELECT place_hash AS hash FROM known_places WHERE account = ${account} AND place_hash = ANY(${
+            texts(places)
+          })`,
         (rows) => new Set(rows.map(({ hash }) => hash))
       )
     ),
-  rememberPlaces: (account, places) => operation("OAuthStore.rememberPlaces", Effect.asVoid(remember(sql, account, places)))
+  rememberPlaces: (account, places) =>
+    operation("OAuthStore.rememberPlaces", Effect.asVoid(remember(sql, account, places)))
 })
 
 /** Deletes at most `rows` places without a recent login. Returns how many it deleted. */

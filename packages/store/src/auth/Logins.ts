@@ -2,10 +2,13 @@
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import { type Login, loginsMax, type OAuthStore } from "./OAuthStore.ts"
 import { operation, storable, texts } from "../db/Statement.ts"
+import { type Login, loginsMax, type OAuthStore } from "./OAuthStore.ts"
 
-type Part = Pick<OAuthStore["Service"], "createKey" | "endLogins" | "keyOwner" | "logins" | "markUsed" | "resetPassword" | "setPassword">
+type Part = Pick<
+  OAuthStore["Service"],
+  "createKey" | "endLogins" | "keyOwner" | "logins" | "markUsed" | "resetPassword" | "setPassword"
+>
 
 interface LoginRow extends Omit<Login, "createdAt" | "usedAt"> {
   readonly createdAt: Date
@@ -18,10 +21,14 @@ const list = (sql: SqlClient.SqlClient, account: AccountId) =>
       SELECT t.token_hash AS "tokenHash", p.name AS app, p.website, t.device, t.created_at AS "createdAt", t.used_at AS "usedAt"
       FROM oauth_tokens t JOIN oauth_apps p ON p.id = t.app_id
       WHERE t.account = ${account} AND t.revoked_at IS NULL ORDER BY coalesce(t.used_at, t.created_at) DESC, t.token_hash LIMIT ${loginsMax}`,
-    (rows) => rows.map((row): Login => ({ ...row, createdAt: row.createdAt.getTime(), usedAt: row.usedAt?.getTime() ?? null }))
+    (rows) =>
+      rows.map((row): Login => ({ ...row, createdAt: row.createdAt.getTime(), usedAt: row.usedAt?.getTime() ?? null }))
   )
 
-/** Ends everything except the token `keep`. A browser that is logged in on the authorize page could get a new token, so that ends too. */
+/**
+ * Ends everything except the token `keep`. A browser that is logged in on the authorize page could get a new token, so
+ * that ends too.
+ */
 const setPassword = (sql: SqlClient.SqlClient, account: AccountId, passwordHash: string, keep: string) =>
   Effect.map(
     sql`
@@ -57,7 +64,9 @@ export const make = (sql: SqlClient.SqlClient): Part => ({
           WITH codes AS (DELETE FROM oauth_codes WHERE account = ${account}), logins AS (DELETE FROM oauth_logins WHERE account = ${account}),
           keys AS (DELETE FROM account_keys WHERE account = ${account} AND purpose = 'archive')
           UPDATE oauth_tokens SET revoked_at = now() WHERE account = ${account} AND revoked_at IS NULL
-            AND token_hash <> ${except} AND (${only ?? null}::text IS NULL OR starts_with(token_hash, ${only ?? null}::text)) RETURNING 1`,
+            AND token_hash <> ${except} AND (${only ?? null}::text IS NULL OR starts_with(token_hash, ${
+              only ?? null
+            }::text)) RETURNING 1`,
         (rows) => rows.length
       )
     ),
@@ -70,12 +79,15 @@ export const make = (sql: SqlClient.SqlClient): Part => ({
           SELECT token_hash FROM oauth_tokens WHERE token_hash = ANY(${texts(tokenHashes)}) FOR UPDATE SKIP LOCKED
         ))`)
     ),
-  setPassword: (account, passwordHash, keep = "") => operation("OAuthStore.setPassword", setPassword(sql, account, passwordHash, keep)),
+  setPassword: (account, passwordHash, keep = "") =>
+    operation("OAuthStore.setPassword", setPassword(sql, account, passwordHash, keep)),
   createKey: ({ account, expiresAt, keyHash, purpose }) =>
     operation(
       "OAuthStore.createKey",
       Effect.asVoid(sql`
-        INSERT INTO account_keys (key_hash, account, purpose, expires_at) VALUES (${keyHash}, ${account}, ${storable(purpose)}, ${new Date(expiresAt)})`)
+        INSERT INTO account_keys (key_hash, account, purpose, expires_at) VALUES (${keyHash}, ${account}, ${
+          storable(purpose)
+        }, ${new Date(expiresAt)})`)
     ),
   keyOwner: (keyHash, purpose) => operation("OAuthStore.keyOwner", owner(sql, keyHash, purpose)),
   resetPassword: (keyHash, passwordHash) =>

@@ -2,16 +2,18 @@
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import type { OAuthCode, OAuthStore, Redeemed, Redemption } from "./OAuthStore.ts"
 import { operation, storable } from "../db/Statement.ts"
+import type { OAuthCode, OAuthStore, Redeemed, Redemption } from "./OAuthStore.ts"
 
 type Part = Pick<OAuthStore["Service"], "createCode" | "redeem" | "createLogin" | "login" | "endLogin">
 
 const refused: Redeemed = { _tag: "Refused" }
 
-/** Uses the code and creates the token in one statement. If the code arrives twice at the same time, the second request finds it used. */
-const useCode = (sql: SqlClient.SqlClient, redemption: Redemption) =>
-  sql<{ account: AccountId; scopes: string }>`
+/**
+ * Uses the code and creates the token in one statement. If the code arrives twice at the same time, the second request
+ * finds it used.
+ */
+const useCode = (sql: SqlClient.SqlClient, redemption: Redemption) => sql<{ account: AccountId; scopes: string }>`
     WITH used AS (
       UPDATE oauth_codes c SET used_at = now() FROM accounts a
       WHERE c.code_hash = ${redemption.codeHash} AND c.app_id = ${redemption.appId}
@@ -24,8 +26,14 @@ const useCode = (sql: SqlClient.SqlClient, redemption: Redemption) =>
     SELECT ${redemption.tokenHash}, app_id, account, scopes, ${new Date(redemption.createdAt)}, code_hash FROM used
     RETURNING account, scopes`
 
-/** Revokes the tokens of a code that is used again, since somebody must have stolen the code. Only the app that owns the code can trigger this. */
-const takeBack = (sql: SqlClient.SqlClient, { appId, codeHash }: Redemption): Effect.Effect<Redeemed, SqlError.SqlError> =>
+/**
+ * Revokes the tokens of a code that is used again, since somebody must have stolen the code. Only the app that owns the
+ * code can trigger this.
+ */
+const takeBack = (
+  sql: SqlClient.SqlClient,
+  { appId, codeHash }: Redemption
+): Effect.Effect<Redeemed, SqlError.SqlError> =>
   Effect.gen(function*() {
     const used = yield* sql`
       SELECT 1 FROM oauth_codes WHERE code_hash = ${codeHash} AND app_id = ${appId} AND used_at IS NOT NULL`
@@ -37,11 +45,13 @@ const takeBack = (sql: SqlClient.SqlClient, { appId, codeHash }: Redemption): Ef
   })
 
 const redeem = (sql: SqlClient.SqlClient, redemption: Redemption): Effect.Effect<Redeemed, SqlError.SqlError> =>
-  Effect.flatMap(useCode(sql, redemption), ([granted]) =>
-    granted === undefined ? takeBack(sql, redemption) : Effect.succeed<Redeemed>({ _tag: "Granted", ...granted }))
+  Effect.flatMap(
+    useCode(sql, redemption),
+    ([granted]) =>
+      granted === undefined ? takeBack(sql, redemption) : Effect.succeed<Redeemed>({ _tag: "Granted", ...granted })
+  )
 
-const createCode = (sql: SqlClient.SqlClient, code: OAuthCode) =>
-  sql`
+const createCode = (sql: SqlClient.SqlClient, code: OAuthCode) => sql`
     INSERT INTO oauth_codes (code_hash, app_id, account, redirect_uri, challenge, scopes, expires_at)
     VALUES (${code.codeHash}, ${code.appId}, ${code.account}, ${storable(code.redirectUri)}, ${code.challenge},
       ${storable(code.scopes)}, ${new Date(code.expiresAt)})`

@@ -29,7 +29,12 @@ export interface TokenInUse extends OAuthToken {
   /** When `markUsed` was last called for it, in milliseconds since 1970. */
   readonly usedAt: number | null
   /** Null for a token of the app itself, and if the account is gone. */
-  readonly owner: { readonly no: LocalNo; readonly shard: number; readonly username: string; readonly isSuspended: boolean } | null
+  readonly owner: {
+    readonly no: LocalNo
+    readonly shard: number
+    readonly username: string
+    readonly isSuspended: boolean
+  } | null
 }
 
 export interface NewToken extends OAuthToken {
@@ -98,7 +103,10 @@ export type Redeemed =
 /** Client id of the web app. Each database has it, and it has no secret: people log in on the server's own pages. */
 export const webAppClientId = "web"
 
-/** Maximum number of known places (networks and devices) for each account, and the days that a place is remembered after its last login. */
+/**
+ * Maximum number of known places (networks and devices) for each account, and the days that a place is remembered after
+ * its last login.
+ */
 export const knownPlacesMax = 40
 export const knownPlaceDays = 180
 
@@ -118,13 +126,19 @@ export class OAuthStore extends Context.Service<OAuthStore, {
   /** Returns the apps and browsers that are logged in to an account. The last used one comes first. */
   readonly logins: (account: AccountId) => Effect.Effect<ReadonlyArray<Login>, StoreError>
   /**
-   * Revokes the account's tokens, except one. `only` limits this to tokens whose hash begins with this text. Also ends the account's logins on
-   * the authorize page, which could create new tokens, and the links to download its data. Returns the number of revoked tokens.
+   * Revokes the account's tokens, except one. `only` limits this to tokens whose hash begins with this text. Also ends
+   * the account's logins on the authorize page, which could create new tokens, and the links to download its data.
+   * Returns the number of revoked tokens.
    */
-  readonly endLogins: (account: AccountId, which: { readonly except: string; readonly only?: string }) => Effect.Effect<number, StoreError>
+  readonly endLogins: (
+    account: AccountId,
+    which: { readonly except: string; readonly only?: string }
+  ) => Effect.Effect<number, StoreError>
   readonly revoke: (tokenHash: string) => Effect.Effect<boolean, StoreError>
   readonly createCode: (code: OAuthCode) => Effect.Effect<void, StoreError>
-  /** Uses up the code and creates the token, or does neither. Refuses a request that differs from the data of the code. */
+  /**
+   * Uses up the code and creates the token, or does neither. Refuses a request that differs from the data of the code.
+   */
   readonly redeem: (redemption: Redemption) => Effect.Effect<Redeemed, StoreError>
   /** Remembers that a browser is logged in, until `expiresAt` (milliseconds since 1970). */
   readonly createLogin: (loginHash: string, account: AccountId, expiresAt: number) => Effect.Effect<void, StoreError>
@@ -132,16 +146,22 @@ export class OAuthStore extends Context.Service<OAuthStore, {
   readonly login: (loginHash: string) => Effect.Effect<AccountId | undefined, StoreError>
   readonly endLogin: (loginHash: string) => Effect.Effect<void, StoreError>
   /**
-   * Sets a new password, and deletes the account's tokens, codes, logins, keys and known places. `keep` is the hash of a token that stays.
-   * Returns false if the account does not exist.
+   * Sets a new password, and deletes the account's tokens, codes, logins, keys and known places. `keep` is the hash of
+   * a token that stays. Returns false if the account does not exist.
    */
   readonly setPassword: (account: AccountId, passwordHash: string, keep?: string) => Effect.Effect<boolean, StoreError>
   readonly createKey: (key: NewKey) => Effect.Effect<void, StoreError>
   /** Returns the account of a key. Undefined if the key expired or was used, or if the account is suspended. */
   readonly keyOwner: (keyHash: string, purpose: KeyPurpose) => Effect.Effect<AccountId | undefined, StoreError>
-  /** Uses up a `password` key, and does the same as `setPassword`. Returns the account; undefined if the key is not valid. */
+  /**
+   * Uses up a `password` key, and does the same as `setPassword`. Returns the account; undefined if the key is not
+   * valid.
+   */
   readonly resetPassword: (keyHash: string, passwordHash: string) => Effect.Effect<AccountId | undefined, StoreError>
   /** Returns the given hashes of devices and networks that the account has logged in from before. */
-  readonly knownPlaces: (account: AccountId, places: ReadonlyArray<string>) => Effect.Effect<ReadonlySet<string>, StoreError>
+  readonly knownPlaces: (
+    account: AccountId,
+    places: ReadonlyArray<string>
+  ) => Effect.Effect<ReadonlySet<string>, StoreError>
   readonly rememberPlaces: (account: AccountId, places: ReadonlyArray<string>) => Effect.Effect<void, StoreError>
 }>()("rookery/store/OAuthStore") {}

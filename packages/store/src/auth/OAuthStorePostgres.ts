@@ -1,11 +1,11 @@
 /** Client apps and tokens in Postgres. */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { OAuthApp, OAuthStore, TokenInUse } from "./OAuthStore.ts"
+import { operation, storable, texts } from "../db/Statement.ts"
 import * as KnownPlaces from "./KnownPlaces.ts"
 import * as Logins from "./Logins.ts"
 import * as Codes from "./OAuthCodes.ts"
-import { operation, storable, texts } from "../db/Statement.ts"
+import type { OAuthApp, OAuthStore, TokenInUse } from "./OAuthStore.ts"
 
 interface TokenRow extends Omit<TokenInUse, "createdAt" | "usedAt"> {
   readonly createdAt: Date
@@ -18,8 +18,7 @@ const appColumns = `
 export const make = Effect.map(SqlClient.SqlClient, (sql): OAuthStore["Service"] => {
   const columns = sql.literal(appColumns)
 
-  const insertApp = (app: Omit<OAuthApp, "id">) =>
-    sql<OAuthApp>`
+  const insertApp = (app: Omit<OAuthApp, "id">) => sql<OAuthApp>`
       INSERT INTO oauth_apps (client_id, secret_hash, name, website, redirect_uris, scopes)
       VALUES (${app.clientId}, ${app.secretHash}, ${storable(app.name)},
         ${app.website === null ? null : storable(app.website)}, ${texts(app.redirectUris.map(storable))},
@@ -32,7 +31,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): OAuthStore["Service"]
         SELECT t.token_hash AS "tokenHash", t.app_id AS "appId", t.account, t.scopes, t.created_at AS "createdAt", t.used_at AS "usedAt",
           (SELECT json_build_object('no', no, 'shard', shard, 'username', username, 'isSuspended', disabled_at IS NOT NULL) FROM accounts WHERE id = t.account) AS owner
         FROM oauth_tokens t WHERE t.token_hash = ANY(${texts(tokenHashes)}) AND t.revoked_at IS NULL`,
-      (rows) => rows.map((row) => ({ ...row, createdAt: row.createdAt.getTime(), usedAt: row.usedAt?.getTime() ?? null }))
+      (rows) =>
+        rows.map((row) => ({ ...row, createdAt: row.createdAt.getTime(), usedAt: row.usedAt?.getTime() ?? null }))
     )
 
   return {

@@ -13,8 +13,8 @@ export interface ModeRow {
 
 export interface AuthorRow extends ModeRow {
   /**
-   * Version of this row. It rises when the author publishes a post or the mode changes. Postgres refuses such a write if the actor expects an
-   * older version.
+   * Version of this row. It rises when the author publishes a post or the mode changes. Postgres refuses such a write
+   * if the actor expects an older version.
    */
   readonly version: number
   readonly override: Override
@@ -41,8 +41,8 @@ export class AuthorStore extends Context.Service<AuthorStore, {
   /** Returns the followers in this datacenter of some authors. In any order, without unknown authors. */
   readonly followersOf: (authors: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyArray<FollowerRows>, StoreError>
   /**
-   * Writes mode, heading and override, and raises the epoch. Mode `both` also leaves a `transition` outbox row. Returns undefined
-   * if `version` is stale.
+   * Writes mode, heading and override, and raises the epoch. Mode `both` also leaves a `transition` outbox row. Returns
+   * undefined if `version` is stale.
    */
   readonly setMode: (
     author: AccountId,
@@ -51,6 +51,9 @@ export class AuthorStore extends Context.Service<AuthorStore, {
   ) => Effect.Effect<{ readonly row: AuthorRow; readonly outboxId: bigint | undefined } | undefined, StoreError>
   /** All authors that are not in mode `push`. Runners read them at the start and again from time to time. */
   readonly notInPushMode: Effect.Effect<ReadonlyArray<ModeRow>, StoreError>
-  /** Rises with every batch of rows that an import writes without the actors, in commit order, and when an operator rebuilds all timelines. */
+  /**
+   * Rises with every batch of rows that an import writes without the actors, in commit order, and when an operator
+   * rebuilds all timelines.
+   */
   readonly importVersion: Effect.Effect<bigint, StoreError>
 }>()("rookery/store/AuthorStore") {}

@@ -1,13 +1,13 @@
 /** Author rows in Postgres: version, delivery mode, follower set. */
-import { modes, overrides } from "@rookery/domain/timelines/FanoutMode"
 import type { AccountId } from "@rookery/domain/ids/Ids"
+import { modes, overrides } from "@rookery/domain/timelines/FanoutMode"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { AuthorStore, FollowerRows, ModeRow } from "./AuthorStore.ts"
-import { authorColumns, authorOf, headings, type StoredAuthor } from "./AuthorRows.ts"
-import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import * as Moments from "../db/Moments.ts"
 import { int8s, operation } from "../db/Statement.ts"
+import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
+import { authorColumns, authorOf, headings, type StoredAuthor } from "./AuthorRows.ts"
+import type { AuthorStore, FollowerRows, ModeRow } from "./AuthorStore.ts"
 
 interface Packed {
   readonly author: AccountId
@@ -15,7 +15,10 @@ interface Packed {
   readonly chunk: Uint8Array | null
 }
 
-/** Range of local numbers whose followers are packed into one value. This keeps a value far below the driver's limit for one message. */
+/**
+ * Range of local numbers whose followers are packed into one value. This keeps a value far below the driver's limit for
+ * one message.
+ */
 const followersPerChunk = 500_000
 const followerBytes = 6
 
@@ -86,7 +89,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): AuthorStore["Service"
 
   const importVersion = Effect.map(
     sql<{ mark: bigint }>`
-      SELECT (coalesce(sum(next_line), 0) + count(*) FILTER (WHERE finished))::bigint + ${sql.literal(Moments.millisOf("timelinesRebuiltAt"))} AS mark
+      SELECT (coalesce(sum(next_line), 0) + count(*) FILTER (WHERE finished))::bigint + ${
+        sql.literal(Moments.millisOf("timelinesRebuiltAt"))
+      } AS mark
       FROM imports`,
     ([row]) => row!.mark
   )
@@ -114,4 +119,3 @@ const modeOf = (row: StoredAuthor): ModeRow => ({
   mode: modes[row.mode]!,
   epoch: row.epoch
 })
-

@@ -1,9 +1,9 @@
 /** Reads a whole database as it is at one moment, while servers use it. */
 import { Effect, Option, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import { states } from "../media/MediaRows.ts"
 import { SchemaMismatch, schemaOf } from "../db/Migrate.ts"
 import { schemaLock } from "../db/Partitions.ts"
+import { states } from "../media/MediaRows.ts"
 import { isOurs, type Layout, quoted, readLayout, type Rows, runAll, sessionSettings } from "./Layout.ts"
 
 /** A batch aims at this many characters. The size of the previous batch says how many rows that are. */
@@ -24,31 +24,48 @@ export interface Dump {
 
 /** Reads an open cursor with one column, in batches. */
 const fetchAll = (sql: SqlClient.SqlClient, cursor: string) =>
-  Stream.paginate(firstBatchRows, (wanted) =>
-    Effect.map(sql.unsafe<{ value: string }>(`FETCH ${wanted} FROM ${cursor}`).unprepared, (rows) => {
-      const values = rows.map(({ value }) => value)
-      const characters = values.reduce((sum, value) => sum + value.length, 1)
-      const next = Math.min(batchRowsMax, Math.ceil(wanted * batchCharacters / characters))
-      return [values.length === 0 ? [] : [values], values.length < wanted ? Option.none() : Option.some(next)] as const
-    }))
+  Stream.paginate(
+    firstBatchRows,
+    (wanted) =>
+      Effect.map(sql.unsafe<{ value: string }>(`FETCH ${wanted} FROM ${cursor}`).unprepared, (rows) => {
+        const values = rows.map(({ value }) => value)
+        const characters = values.reduce((sum, value) => sum + value.length, 1)
+        const next = Math.min(batchRowsMax, Math.ceil(wanted * batchCharacters / characters))
+        return [
+          values.length === 0 ? [] : [values],
+          values.length < wanted ? Option.none() : Option.some(next)
+        ] as const
+      })
+  )
 
 const rowsOf = (sql: SqlClient.SqlClient, { columns, name }: Layout["tables"][number]) => {
   const texts = columns.map((column) => `${quoted(column)}::text`).join(", ")
   return fetchAll(sql, "backup_rows").pipe(
     Stream.map((rows) => ({ table: name, json: `[${rows.join(",")}]`, count: rows.length })),
-    Stream.onStart(runAll([`DECLARE backup_rows NO SCROLL CURSOR FOR SELECT to_json(ARRAY[${texts}])::text AS value FROM ${quoted(name)}`])),
+    Stream.onStart(
+      runAll([
+        `DECLARE backup_rows NO SCROLL CURSOR FOR SELECT to_json(ARRAY[${texts}])::text AS value FROM ${quoted(name)}`
+      ])
+    ),
     Stream.onEnd(runAll(["CLOSE backup_rows"]))
   )
 }
 
-const storedObjects = `SELECT id, unnest(objects) AS value FROM media WHERE state NOT IN (${states.pending}, ${states.expired})`
+const storedObjects =
+  `SELECT id, unnest(objects) AS value FROM media WHERE state NOT IN (${states.pending}, ${states.expired})`
 
 /** Whether the database still expects the objects of this picture to exist. */
 export const isPictureStored = (id: bigint) =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    Effect.map(sql`SELECT 1 FROM (${sql.literal(storedObjects)}) o WHERE id = ${id}`, (rows) => rows.length > 0))
+  Effect.flatMap(
+    SqlClient.SqlClient,
+    (sql) =>
+      Effect.map(sql`SELECT 1 FROM (${sql.literal(storedObjects)}) o WHERE id = ${id}`, (rows) => rows.length > 0)
+  )
 
-/** Takes the snapshot. It uses one connection until the scope closes. Fails with `SchemaMismatch` if the database is empty. */
+/**
+ * Takes the snapshot. It uses one connection until the scope closes. Fails with `SchemaMismatch` if the database is
+ * empty.
+ */
 export const open = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const session = [yield* sql.reserve, 0] as const
@@ -61,8 +78,9 @@ export const open = Effect.gen(function*() {
     yield* Effect.addFinalizer(() => Effect.ignore(runAll(["ROLLBACK", "CLOSE ALL", "RESET ALL", unlock])))
     yield* runAll([
       ...sessionSettings.map((setting) => `SET ${setting}`),
-      // Migrations, new partitions and the archive wait for this lock. If they waited for a table instead, all queries would queue behind them.
-      // It comes before the snapshot, since a partition that was replaced later would seem incomplete.
+      // Migrations, new partitions and the archive wait for this lock. If they waited for a table instead, all queries
+      // would queue behind them. It comes before the snapshot, since a partition that was replaced later would seem
+      // incomplete.
       `SELECT pg_advisory_lock_shared(${schemaLock})`,
       "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"
     ])
@@ -71,7 +89,8 @@ export const open = Effect.gen(function*() {
     const layout = yield* readLayout(schema)
     yield* runAll([
       `LOCK TABLE ${layout.tables.map(({ name }) => quoted(name)).join(", ")} IN ACCESS SHARE MODE`,
-      // This cursor outlives the transaction. Pictures can take hours, and Postgres removes no dead rows while the snapshot is open.
+      // This cursor outlives the transaction. Pictures can take hours, and Postgres removes no dead rows while the
+      // snapshot is open.
       `DECLARE backup_pictures NO SCROLL CURSOR WITH HOLD FOR SELECT value FROM (${storedObjects}) o`
     ])
     const [sizes] = yield* sql<{ estimatedRows: number; pictureCount: number }>`

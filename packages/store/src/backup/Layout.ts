@@ -22,15 +22,19 @@ export interface Rows {
 }
 
 /** Quotes a name for SQL. */
-export const quoted = (name: string): string => `"${name.replaceAll("\"", "\"\"")}"`
+export const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`
 
 /** Condition for a row of the catalog: the object is in our schema, and no extension owns it. */
-export const isOurs = (oid: string, namespace: string): string =>
-  `${namespace} = (SELECT oid FROM pg_namespace WHERE nspname = current_schema())
+export const isOurs = (
+  oid: string,
+  namespace: string
+): string => `${namespace} = (SELECT oid FROM pg_namespace WHERE nspname = current_schema())
    AND ${oid} NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e')`
 
 /** Query for the tables, without their partitions. */
-export const allTables = `SELECT oid, relname FROM pg_class WHERE ${isOurs("oid", "relnamespace")} AND relkind IN ('r', 'p') AND NOT relispartition`
+export const allTables = `SELECT oid, relname FROM pg_class WHERE ${
+  isOurs("oid", "relnamespace")
+} AND relkind IN ('r', 'p') AND NOT relispartition`
 
 /** Leaves out Effect's list of running processes, and the unfinished copy of a month that is being archived. */
 const dataTables = `${allTables} AND relname !~ '^(cluster_(runners|locks|runner_migrations)|posts_.*_packed)$'`
@@ -43,8 +47,7 @@ export interface Table {
 }
 
 /** Reads the tables that a backup contains. */
-export const readTables = Effect.flatMap(SqlClient.SqlClient, (sql) =>
-  sql<Table>`
+export const readTables = Effect.flatMap(SqlClient.SqlClient, (sql) => sql<Table>`
     SELECT t.relname::text AS name, array_agg(a.attname::text ORDER BY a.attnum) AS columns,
       array_agg(format_type(a.atttypid, a.atttypmod) ORDER BY a.attnum) AS types
     FROM (${sql.literal(dataTables)}) t
@@ -52,8 +55,7 @@ export const readTables = Effect.flatMap(SqlClient.SqlClient, (sql) =>
     GROUP BY t.relname ORDER BY t.relname`)
 
 /** Reads the triggers of these tables. */
-export const readTriggers = Effect.flatMap(SqlClient.SqlClient, (sql) =>
-  sql<Layout["triggers"][number]>`
+export const readTriggers = Effect.flatMap(SqlClient.SqlClient, (sql) => sql<Layout["triggers"][number]>`
     SELECT g.tgname::text AS name, t.relname::text AS "table", pg_get_triggerdef(g.oid, true) AS definition
     FROM pg_trigger g JOIN (${sql.literal(dataTables)}) t ON t.oid = g.tgrelid WHERE NOT g.tgisinternal ORDER BY 2, 1`)
 
@@ -62,7 +64,9 @@ export const readLayout = Effect.fnUntraced(function*(schema: string) {
   const sql = yield* SqlClient.SqlClient
   const partitions = yield* sql<Layout["partitions"][number]>`
     SELECT c.relname::text AS name, t.relname::text AS "table", pg_get_expr(c.relpartbound, c.oid) AS bounds
-    FROM pg_inherits i JOIN (${sql.literal(dataTables)}) t ON t.oid = i.inhparent JOIN pg_class c ON c.oid = i.inhrelid ORDER BY 1`
+    FROM pg_inherits i JOIN (${
+      sql.literal(dataTables)
+    }) t ON t.oid = i.inhparent JOIN pg_class c ON c.oid = i.inhrelid ORDER BY 1`
   const sequences = yield* sql<Layout["sequences"][number]>`
     SELECT sequencename::text AS name, last_value::text AS value FROM pg_sequences
     WHERE schemaname = current_schema() AND last_value IS NOT NULL ORDER BY 1`
@@ -80,7 +84,10 @@ export const readLayout = Effect.fnUntraced(function*(schema: string) {
   } satisfies Layout
 })
 
-/** Settings for the session of a backup or a restore: no time limits, and texts of values that every server reads in the same way. */
+/**
+ * Settings for the session of a backup or a restore: no time limits, and texts of values that every server reads in the
+ * same way.
+ */
 export const sessionSettings: ReadonlyArray<string> = [
   "statement_timeout = 0",
   "transaction_timeout = 0",
@@ -94,4 +101,7 @@ export const sessionSettings: ReadonlyArray<string> = [
 
 /** Runs statements without parameters, one after the other. */
 export const runAll = (statements: ReadonlyArray<string>) =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) => Effect.forEach(statements, (text) => sql.unsafe(text).unprepared, { discard: true }))
+  Effect.flatMap(
+    SqlClient.SqlClient,
+    (sql) => Effect.forEach(statements, (text) => sql.unsafe(text).unprepared, { discard: true })
+  )

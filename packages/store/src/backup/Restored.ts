@@ -1,21 +1,29 @@
-/** Makes a database safe to use after it went back in time. Clients, snapshots and other datacenters still know the time that was lost. */
+/**
+ * Makes a database safe to use after it went back in time. Clients, snapshots and other datacenters still know the time
+ * that was lost.
+ */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Moments from "../db/Moments.ts"
 
 /**
- * Microseconds since the start of our ids. No sequence or version rises that fast, so this is above all numbers of the lost time, also after
- * several restores. It stays below 2^53 for 285 years.
+ * Microseconds since the start of our ids. No sequence or version rises that fast, so this is above all numbers of the
+ * lost time, also after several restores. It stays below 2^53 for 285 years.
  */
 const aboveAllNumbers = `(${Moments.nowMillis} - ${Snowflake.epochMillis}) * 1000`
 
-/** This row of `cluster_settings` exists from a restore until the end of `rookery datacenters rejoin`. A single datacenter never has it. */
+/**
+ * This row of `cluster_settings` exists from a restore until the end of `rookery datacenters rejoin`. A single
+ * datacenter never has it.
+ */
 export const mustRejoinSetting = "mustRejoin"
 
 /** Whether the database must fetch the lost time from other datacenters before servers may start. */
-export const mustRejoin = Effect.flatMap(SqlClient.SqlClient, (sql) =>
-  Effect.map(sql`SELECT FROM cluster_settings WHERE name = ${mustRejoinSetting}`, (rows) => rows.length > 0))
+export const mustRejoin = Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => Effect.map(sql`SELECT FROM cluster_settings WHERE name = ${mustRejoinSetting}`, (rows) => rows.length > 0)
+)
 
 /** Run it while no server uses the database. Safe to repeat. */
 export const markRestored = Effect.gen(function*() {

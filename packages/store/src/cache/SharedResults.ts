@@ -1,6 +1,6 @@
 /**
- * Results of expensive queries that all fronts share. A lease lets one of them run the query, as in Nishtala et al., Scaling Memcache at
- * Facebook (NSDI 2013). Results and leases can be lost at any moment.
+ * Results of expensive queries that all fronts share. A lease lets one of them run the query, as in Nishtala et al.,
+ * Scaling Memcache at Facebook (NSDI 2013). Results and leases can be lost at any moment.
  */
 import { Context, type Effect } from "effect"
 import type { StoreError } from "../StoreError.ts"

@@ -3,15 +3,18 @@ import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
 import { randomUUID } from "node:crypto"
 import { crc32 } from "node:zlib"
-import { type Lease, SharedResults } from "./SharedResults.ts"
 import { acquire, attempt, type Connection } from "../redis/Connection.ts"
+import { type Lease, SharedResults } from "./SharedResults.ts"
 
 export interface Settings extends Connection {
   /** Prefix of every key; each database has its own. */
   readonly keyPrefix: string
 }
 
-/** Clients choose what they search for, so keys share a fixed number of hashes. A key replaces the other one in its hash. */
+/**
+ * Clients choose what they search for, so keys share a fixed number of hashes. A key replaces the other one in its
+ * hash.
+ */
 const slots = 4_096
 
 const readClock = `

@@ -2,8 +2,8 @@
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Context, type Effect } from "effect"
-import type { CursorQuery } from "../relations/FollowStore.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
+import type { CursorQuery } from "../relations/FollowStore.ts"
 import type { StoreError } from "../StoreError.ts"
 
 export interface Conversation {
@@ -29,9 +29,16 @@ export class ConversationStore extends Context.Service<ConversationStore, {
     query: PageQuery & WithShownTo & WithPeople
   ) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
   /** Returns the current conversation of each given account that the direct post belongs to. */
-  readonly ofPost: (post: PostId, accounts: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyArray<Conversation>, StoreError>
+  readonly ofPost: (
+    post: PostId,
+    accounts: ReadonlyArray<AccountId>
+  ) => Effect.Effect<ReadonlyArray<Conversation>, StoreError>
   /** Returns undefined if the account has no such conversation. */
-  readonly setUnread: (account: AccountId, id: bigint, unread: boolean) => Effect.Effect<Conversation | undefined, StoreError>
+  readonly setUnread: (
+    account: AccountId,
+    id: bigint,
+    unread: boolean
+  ) => Effect.Effect<Conversation | undefined, StoreError>
   /** Removes the conversation from the account's list until it gets a new post. Returns false if there is none. */
   readonly remove: (account: AccountId, id: bigint) => Effect.Effect<boolean, StoreError>
 }>()("rookery/store/ConversationStore") {}

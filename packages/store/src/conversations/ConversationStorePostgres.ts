@@ -1,20 +1,22 @@
-/** Conversations in Postgres. The statement that publishes a direct post also adds it to its conversations (PublishMentionsAndTags.ts). */
+/**
+ * Conversations in Postgres. The statement that publishes a direct post also adds it to its conversations
+ * (PublishMentionsAndTags.ts).
+ */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { Conversation, ConversationStore, WithPeople } from "./ConversationStore.ts"
-import type { WithShownTo } from "../posts/ShownTo.ts"
 import { idMax, newestFirst, pageBy } from "../db/Paging.ts"
-import { onlyVisible } from "../posts/ShownToSql.ts"
 import { int8s, operation } from "../db/Statement.ts"
+import type { WithShownTo } from "../posts/ShownTo.ts"
+import { onlyVisible } from "../posts/ShownToSql.ts"
+import type { Conversation, ConversationStore, WithPeople } from "./ConversationStore.ts"
 
 const columns = `v.id, v.account, v.people, v.last_post AS "lastPost", v.unread`
 
 export const make = Effect.map(SqlClient.SqlClient, (sql): ConversationStore["Service"] => {
   const from = sql.literal(`SELECT ${columns} FROM conversations v`)
-  const hasOnly = (people: ReadonlyArray<AccountId>) =>
-    sql`AND v.people @> ${int8s(people)} AND NOT EXISTS (
+  const hasOnly = (people: ReadonlyArray<AccountId>) => sql`AND v.people @> ${int8s(people)} AND NOT EXISTS (
       SELECT FROM accounts k WHERE k.id = ANY(v.people) AND k.id <> ALL(${int8s(people)}) AND k.disabled_at IS NULL)`
   /** Reads the newest posts of each conversation first, and skips conversations without any above the lower bound. */
   const posts = (account: AccountId, query: PageQuery & WithShownTo & WithPeople) => {
@@ -26,7 +28,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): ConversationStore["Se
         SELECT DISTINCT post_id AS id FROM (
           SELECT e.post_id FROM conversations v CROSS JOIN LATERAL (
             SELECT t.post_id FROM conversation_posts t
-            WHERE t.conversation = v.id AND t.post_id > ${above} AND t.post_id < ${query.maxId ?? idMax} ${onlyVisible(sql, query.shownTo, "t.post_id")}
+            WHERE t.conversation = v.id AND t.post_id > ${above} AND t.post_id < ${query.maxId ?? idMax} ${
+              onlyVisible(sql, query.shownTo, "t.post_id")
+            }
             ${order} LIMIT ${query.limit}
           ) e
           WHERE v.account = ${account} AND v.last_post > ${above}
@@ -60,7 +64,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): ConversationStore["Se
         Effect.map(
           sql<Conversation>`
             UPDATE conversations v SET unread = ${unread}
-            WHERE v.id = ${id} AND v.account = ${account} AND v.last_post IS NOT NULL RETURNING ${sql.literal(columns)}`,
+            WHERE v.id = ${id} AND v.account = ${account} AND v.last_post IS NOT NULL RETURNING ${
+              sql.literal(columns)
+            }`,
           ([row]) => row
         )
       ),

@@ -13,12 +13,14 @@ export interface Settings {
   readonly applicationName: string
 }
 
-/** Maximum time in milliseconds that an open transaction may be idle, so that a stopped process does not keep its locks. */
+/**
+ * Maximum time in milliseconds that an open transaction may be idle, so that a stopped process does not keep its locks.
+ */
 const idleInTransactionMillis = 5_000
 
 /**
- * TCP keepalive: idle seconds before the first probe, seconds between probes, and number of probes. A lost machine keeps its locks
- * for 30 s at most.
+ * TCP keepalive: idle seconds before the first probe, seconds between probes, and number of probes. A lost machine
+ * keeps its locks for 30 s at most.
  */
 const keepAlive = { idle: 15, interval: 5, count: 3 }
 
@@ -53,8 +55,8 @@ const lostWith = (cause: Cause.Cause<unknown>): SqlError.SqlError | undefined =>
 }
 
 /**
- * Turns a lost connection in a transaction into an ordinary failure. The rollback fails too in that case, and Effect would die with
- * a defect. The server has already rolled back by itself.
+ * Turns a lost connection in a transaction into an ordinary failure. The rollback fails too in that case, and Effect
+ * would die with a defect. The server has already rolled back by itself.
  */
 const failLostTransactions = (client: PgClient.PgClient): PgClient.PgClient => {
   const { withTransaction } = client
@@ -70,7 +72,10 @@ const failLostTransactions = (client: PgClient.PgClient): PgClient.PgClient => {
 const makePool = (config: Parameters<typeof PgClient.make>[0]) =>
   PgClient.layerFrom(Effect.map(PgClient.make(config), failLostTransactions))
 
-/** Provides one pool as `PgClient` and `SqlClient`. Connections open on first use, so the server may be down at the start. */
+/**
+ * Provides one pool as `PgClient` and `SqlClient`. Connections open on first use, so the server may be down at the
+ * start.
+ */
 export const layer = (settings: Settings) =>
   makePool({
     url: settings.url,

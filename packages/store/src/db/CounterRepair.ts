@@ -68,7 +68,9 @@ const all: ReadonlyArray<Counters> = [{
   key: "post_id",
   columns: {
     voters: countOf(validVotes),
-    votes: `ARRAY(SELECT ${countOf(`${validVotes} AND v.choices & (1 << (place - 1)) <> 0`)} FROM generate_subscripts(c.options, 1) place ORDER BY place)`
+    votes: `ARRAY(SELECT ${
+      countOf(`${validVotes} AND v.choices & (1 << (place - 1)) <> 0`)
+    } FROM generate_subscripts(c.options, 1) place ORDER BY place)`
   }
 }]
 
@@ -87,10 +89,13 @@ const compare = (sql: SqlClient.SqlClient, { columns, ids, key, table }: Counter
     const stored = `coalesce(c.${name}::text, '0')`
     return `'${name} is ' || ${stored} || ', should be ' || nullif((${right})::text, ${stored})`
   })
-  return sql.unsafe<Step["wrong"][number]>(`
+  return sql.unsafe<Step["wrong"][number]>(
+    `
     SELECT i.id, concat_ws('; ', ${differences.join(", ")}) AS differences
     FROM (SELECT id FROM (${ids}) ids WHERE id > $1 ORDER BY id LIMIT ${idsPerStep}) i
-    LEFT JOIN LATERAL (SELECT * FROM ${table} WHERE ${key} = i.id LIMIT 1) c ON true ORDER BY i.id`, [after])
+    LEFT JOIN LATERAL (SELECT * FROM ${table} WHERE ${key} = i.id LIMIT 1) c ON true ORDER BY i.id`,
+    [after]
+  )
 }
 
 /** Counts again while it locks the row. Writers wait for the lock, and then add their own change. */
@@ -99,22 +104,31 @@ const correct = (sql: SqlClient.SqlClient, { columns, isSparse, key, table }: Co
     if (isSparse) yield* sql.unsafe(`INSERT INTO ${table} (${key}) VALUES ($1) ON CONFLICT DO NOTHING`, [id])
     yield* sql.unsafe(`SELECT 1 FROM ${table} WHERE ${key} = $1 FOR NO KEY UPDATE`, [id])
     const assignments = Object.entries(columns).map(([name, right]) => `${name} = ${right}`).join(", ")
-    yield* sql.unsafe(`UPDATE ${table} c SET ${assignments} FROM (SELECT $1::bigint AS id) i WHERE c.${key} = i.id`, [id])
+    yield* sql.unsafe(`UPDATE ${table} c SET ${assignments} FROM (SELECT $1::bigint AS id) i WHERE c.${key} = i.id`, [
+      id
+    ])
   }))
 
 /** Checks all counters. With `repair`, each step has corrected the wrong ones that it names. */
-export const checkCounters = (options: { readonly repair: boolean }): Stream.Stream<Step, SqlError.SqlError, SqlClient.SqlClient> =>
+export const checkCounters = (
+  options: { readonly repair: boolean }
+): Stream.Stream<Step, SqlError.SqlError, SqlClient.SqlClient> =>
   Stream.flatMap(Stream.fromIterable(all), (counters) =>
     Stream.unwrap(Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
-      const [found] = yield* sql.unsafe<{ total: bigint }>(`SELECT greatest(count(*), 1) AS total FROM (${counters.ids}) ids`)
+      const [found] = yield* sql.unsafe<{ total: bigint }>(
+        `SELECT greatest(count(*), 1) AS total FROM (${counters.ids}) ids`
+      )
       let done = 0
-      return Stream.paginate(-1n, Effect.fnUntraced(function*(after: bigint) {
-        const rows = yield* compare(sql, counters, after)
-        const wrong = rows.filter(({ differences }) => differences !== "")
-        if (options.repair) yield* Effect.forEach(wrong, ({ id }) => correct(sql, counters, id), { discard: true })
-        done += rows.length
-        const step = { kind: counters.kind, share: Math.min(1, done / Number(found!.total)), wrong }
-        return [[step], rows.length < idsPerStep ? Option.none() : Option.some(rows.at(-1)!.id)] as const
-      }))
+      return Stream.paginate(
+        -1n,
+        Effect.fnUntraced(function*(after: bigint) {
+          const rows = yield* compare(sql, counters, after)
+          const wrong = rows.filter(({ differences }) => differences !== "")
+          if (options.repair) yield* Effect.forEach(wrong, ({ id }) => correct(sql, counters, id), { discard: true })
+          done += rows.length
+          const step = { kind: counters.kind, share: Math.min(1, done / Number(found!.total)), wrong }
+          return [[step], rows.length < idsPerStep ? Option.none() : Option.some(rows.at(-1)!.id)] as const
+        })
+      )
     })))

@@ -88,7 +88,10 @@ const table = "rookery_migrations"
 
 /** Runs the missing migrations up to `last`. The caller holds `schemaLock`. */
 export const migrateTo = (last: string) =>
-  Migrator.make({})({ table, loader: Migrator.fromRecord(Object.fromEntries(Object.entries(migrations).filter(([name]) => name <= last))) })
+  Migrator.make({})({
+    table,
+    loader: Migrator.fromRecord(Object.fromEntries(Object.entries(migrations).filter(([name]) => name <= last)))
+  })
 
 /** Whether this program has the migration with this name. */
 export const isKnownSchema = (name: string): boolean => Object.hasOwn(migrations, name)
@@ -114,36 +117,43 @@ export class SchemaMismatch extends Schema.TaggedError<SchemaMismatch>()("Schema
   isNewer: Schema.Boolean
 }) {
   override get message(): string {
-    if (this.found === undefined) return "the database is empty: run \"npm run rookery -- migrate\" first"
+    if (this.found === undefined) return 'the database is empty: run "npm run rookery -- migrate" first'
     return this.isNewer
       ? `the database has the schema ${this.found} of a newer Rookery, and this one knows only ${newest}: start the newer version, or restore an older backup`
       : `the database has the schema ${this.found} of an older Rookery, and this one needs ${newest}: run "npm run rookery -- migrate" first`
   }
 }
 
-/** Fails with `SchemaMismatch` if migrations are missing. Only logs a newer schema, since two versions run together during an upgrade. */
+/**
+ * Fails with `SchemaMismatch` if migrations are missing. Only logs a newer schema, since two versions run together
+ * during an upgrade.
+ */
 export const requireSchema = Effect.gen(function*() {
   const found = yield* schemaOf
   if (found === undefined || found < newest) return yield* new SchemaMismatch({ found, isNewer: false })
   if (found > newest) yield* Effect.logWarning(new SchemaMismatch({ found, isNewer: true }).message)
 })
 
-/** Fails with `SchemaMismatch` if the schema is newer. For the one-process program, which never runs beside another version. */
+/**
+ * Fails with `SchemaMismatch` if the schema is newer. For the one-process program, which never runs beside another
+ * version.
+ */
 export const refuseNewerSchema = Effect.gen(function*() {
   const found = yield* schemaOf
   if (found !== undefined && found > newest) return yield* new SchemaMismatch({ found, isNewer: true })
 })
 
 /**
- * While a migration waits for a table, all other queries of that table wait behind it. So it gives up after this time, and tries again.
- * Autovacuum only yields after a second.
+ * While a migration waits for a table, all other queries of that table wait behind it. So it gives up after this time,
+ * and tries again. Autovacuum only yields after a second.
  */
 const lockMillisMax = 1_500
 const lockRetries = { schedule: Schedule.spaced("2 seconds"), times: 100 }
 
 /** Whether an error, or one of its causes, is Postgres' `lock_not_available` or `deadlock_detected`. */
 const isLockConflict = (error: unknown): boolean =>
-  Predicate.isObject(error) && (error["code"] === "55P03" || error["code"] === "40P01" || isLockConflict(error["cause"]))
+  Predicate.isObject(error) &&
+  (error["code"] === "55P03" || error["code"] === "40P01" || isLockConflict(error["cause"]))
 
 const retryLockConflicts = <A, E, R>(attempt: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
   Effect.exit(attempt).pipe(
@@ -158,8 +168,8 @@ const retryLockConflicts = <A, E, R>(attempt: Effect.Effect<A, E, R>): Effect.Ef
   )
 
 /**
- * Runs missing migrations in one transaction, and creates partitions for the coming months. Idempotent. If several processes start
- * together, one migrates and the others wait. Leaves a newer schema as it is.
+ * Runs missing migrations in one transaction, and creates partitions for the coming months. Idempotent. If several
+ * processes start together, one migrates and the others wait. Leaves a newer schema as it is.
  */
 export const migrate = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
@@ -220,13 +230,28 @@ export const checkShardCount = (shardsPerGroup: number) =>
 
 type SharedSettings = Readonly<Record<string, number>>
 
-/** Stores settings that all members must share at the first start. Fails with `MembersDiffer` if a later member has other values. */
+/**
+ * Stores settings that all members must share at the first start. Fails with `MembersDiffer` if a later member has
+ * other values.
+ */
 export const checkSharedSettings = (agreed: SharedSettings) =>
-  Effect.forEach(Object.entries(agreed), ([name, value]) =>
-    Effect.flatMap(stored(name, String(value)), (found) =>
-      found === String(value) ? Effect.void : Effect.fail(new MembersDiffer({ name, stored: found, given: String(value) }))), { discard: true })
+  Effect.forEach(
+    Object.entries(agreed),
+    ([name, value]) =>
+      Effect.flatMap(
+        stored(name, String(value)),
+        (found) =>
+          found === String(value)
+            ? Effect.void
+            : Effect.fail(new MembersDiffer({ name, stored: found, given: String(value) }))
+      ),
+    { discard: true }
+  )
 
-/** Replaces the shared settings if no member is running. All running members hold `lock` in shared mode, so taking it proves that there are none. */
+/**
+ * Replaces the shared settings if no member is running. All running members hold `lock` in shared mode, so taking it
+ * proves that there are none.
+ */
 export const replaceSharedSettings = (agreed: SharedSettings, lock: bigint) =>
   Effect.gen(function*() {
     const sql = yield* SqlClient.SqlClient

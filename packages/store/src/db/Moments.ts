@@ -1,4 +1,7 @@
-/** Times of an operator's actions that make older copies of data invalid. They are in `cluster_settings`, as milliseconds since 1970. */
+/**
+ * Times of an operator's actions that make older copies of data invalid. They are in `cluster_settings`, as
+ * milliseconds since 1970.
+ */
 import type { SqlClient } from "effect/sql"
 
 /** `restoredAt` ends older cursors of streams. `timelinesRebuiltAt` makes runners drop their timelines. */
@@ -8,10 +11,10 @@ type Moment = "restoredAt" | "timelinesRebuiltAt"
 export const nowMillis = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint"
 
 /** SQL for the latest time at which it happened; 0 if it never did. */
-export const millisOf = (moment: Moment): string => `coalesce((SELECT value::bigint FROM cluster_settings WHERE name = '${moment}'), 0)`
+export const millisOf = (moment: Moment): string =>
+  `coalesce((SELECT value::bigint FROM cluster_settings WHERE name = '${moment}'), 0)`
 
 /** Records that it happens now. */
-export const record = (sql: SqlClient.SqlClient, moment: Moment) =>
-  sql`
+export const record = (sql: SqlClient.SqlClient, moment: Moment) => sql`
     INSERT INTO cluster_settings (name, value) VALUES (${moment}, ${sql.literal(nowMillis)}::text)
     ON CONFLICT (name) DO UPDATE SET value = excluded.value`

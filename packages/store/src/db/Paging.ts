@@ -13,7 +13,11 @@ export const boundsOf = (query: PageQuery) => ({
 })
 
 /** Condition, order and limit of a page. Put it at the end of the `WHERE`. `column` has the cursors. */
-export const pageBy = (sql: SqlClient.SqlClient, column: string, { after, before, limit, upwards }: CursorQuery): Statement.Fragment => {
+export const pageBy = (
+  sql: SqlClient.SqlClient,
+  column: string,
+  { after, before, limit, upwards }: CursorQuery
+): Statement.Fragment => {
   const cursor = sql.literal(column)
   return sql`${cursor} > ${after ?? 0n} AND ${cursor} < ${before ?? idMax}
     ORDER BY ${cursor} ${sql.literal(upwards === true ? "ASC" : "DESC")} LIMIT ${limit}`

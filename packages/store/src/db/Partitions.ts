@@ -3,7 +3,10 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
-/** Number of future months with a partition. Each partition costs a lookup for every author of a timeline, so there are few empty ones. */
+/**
+ * Number of future months with a partition. Each partition costs a lookup for every author of a timeline, so there are
+ * few empty ones.
+ */
 const monthsAhead = 1
 
 /** Advisory lock for changes of the schema. */
@@ -14,13 +17,12 @@ const tail = "posts_tail"
 /** Months are counted from year 0. */
 const monthOf = (time: Date): number => time.getUTCFullYear() * 12 + time.getUTCMonth()
 const floorOf = (month: number): bigint => Snowflake.floorAt(Date.UTC(Math.floor(month / 12), month % 12, 1))
-const nameOf = (month: number): string =>
-  `posts_${Math.floor(month / 12)}${String((month % 12) + 1).padStart(2, "0")}`
+const nameOf = (month: number): string => `posts_${Math.floor(month / 12)}${String((month % 12) + 1).padStart(2, "0")}`
 const monthNamed = (name: string): number => Number(name.slice(6, 10)) * 12 + Number(name.slice(10)) - 1
 
 /**
- * Creates missing partitions for the coming months. Usually there is nothing to do, which is cheap. Otherwise it locks `posts` for
- * a moment, and moves posts that are already in the tail. Any process can run it at any time.
+ * Creates missing partitions for the coming months. Usually there is nothing to do, which is cheap. Otherwise it locks
+ * `posts` for a moment, and moves posts that are already in the tail. Any process can run it at any time.
  */
 export const ensurePartitions = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient

@@ -1,8 +1,14 @@
 /**
- * Measures operations on Postgres, and estimates their wait for a connection. The driver's pool does not show its queue. But an operation
- * needs a connection, so those beyond the size of the pool wait.
+ * Measures operations on Postgres, and estimates their wait for a connection. The driver's pool does not show its
+ * queue. But an operation needs a connection, so those beyond the size of the pool wait.
  */
-import { poolConnectionsMax, poolWaitSeconds, postgresActive, postgresOperations, postgresSeconds } from "@rookery/observe/Metrics"
+import {
+  poolConnectionsMax,
+  poolWaitSeconds,
+  postgresActive,
+  postgresOperations,
+  postgresSeconds
+} from "@rookery/observe/Metrics"
 import { Effect } from "effect"
 
 let changedAt = 0

@@ -1,10 +1,10 @@
 /**
- * Corrects old counters that still include private posts (db/migrations/0033_private_counts.ts). It checks all posts once, in short
- * transactions, while people go on writing.
+ * Corrects old counters that still include private posts (db/migrations/0033_private_counts.ts). It checks all posts
+ * once, in short transactions, while people go on writing.
  */
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { int8s } from "./Statement.ts"
 
 /** Maximum number of posts in one transaction. */
@@ -17,7 +17,9 @@ interface PrivatePost {
   readonly repostOf: bigint | null
 }
 
-/** Recounts the posts of authors while it locks their rows. Writers wait for the lock, and then count their own change. */
+/**
+ * Recounts the posts of authors while it locks their rows. Writers wait for the lock, and then count their own change.
+ */
 const recountAuthors = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
   Effect.gen(function*() {
     const authors = int8s(ids)
@@ -65,19 +67,22 @@ const recount = (sql: SqlClient.SqlClient, found: ReadonlyArray<PrivatePost>) =>
   })
 
 /** Adds older posts to the table of db/migrations/0032_open_posts.ts. */
-const fillMentions = (sql: SqlClient.SqlClient, above: bigint, upTo: bigint) =>
-  sql`
+const fillMentions = (sql: SqlClient.SqlClient, above: bigint, upTo: bigint) => sql`
     INSERT INTO private_mentions (account, author, post_id)
     SELECT DISTINCT (m->>'id')::bigint, p.author, p.id FROM posts p CROSS JOIN LATERAL jsonb_array_elements(p.mentions) m
     WHERE p.id > ${above} AND p.id <= ${upTo} AND p.visibility = 2 AND p.deleted_at IS NULL ON CONFLICT DO NOTHING`
 
-/** Runs one step. Returns the number of posts that it checked; 0 if none are left, or if another process is working on it. */
+/**
+ * Runs one step. Returns the number of posts that it checked; 0 if none are left, or if another process is working on
+ * it.
+ */
 export const recountPrivate = (sql: SqlClient.SqlClient): Effect.Effect<number, SqlError.SqlError> =>
   sql.withTransaction(Effect.gen(function*() {
     const [at] = yield* sql<{ doneTo: bigint; endId: bigint }>`
       SELECT done_to AS "doneTo", end_id AS "endId" FROM private_recount FOR UPDATE SKIP LOCKED`
     if (at === undefined) return 0
-    // Include deleted posts: if they were deleted after the migration, the trigger cancelled the subtraction from their counters.
+    // Include deleted posts: if they were deleted after the migration, the trigger cancelled the subtraction from their
+    // counters.
     const rows = yield* sql<PrivatePost & { readonly isPrivate: boolean }>`
       SELECT id, author, reply_to AS "replyTo", repost_of AS "repostOf", visibility >= 2 AND NOT is_remote(id) AS "isPrivate"
       FROM posts WHERE id > ${at.doneTo} AND id < ${at.endId} ORDER BY id LIMIT ${postsPerStep}`

@@ -2,7 +2,9 @@
 import { Effect, Schema } from "effect"
 import { SqlClient } from "effect/sql"
 
-/** Version 17 added `pg_c_utf8`, by which the schema sorts names, and `transaction_timeout`, which every session sets. */
+/**
+ * Version 17 added `pg_c_utf8`, by which the schema sorts names, and `transaction_timeout`, which every session sets.
+ */
 const oldest = 17
 
 export class ServerTooOld extends Schema.TaggedError<ServerTooOld>()("ServerTooOld", { found: Schema.String }) {
@@ -11,7 +13,10 @@ export class ServerTooOld extends Schema.TaggedError<ServerTooOld>()("ServerTooO
   }
 }
 
-/** Fails with `ServerTooOld`. Needs a connection without session settings, since an older server refuses those (`operatorLayer`). */
+/**
+ * Fails with `ServerTooOld`. Needs a connection without session settings, since an older server refuses those
+ * (`operatorLayer`).
+ */
 export const requireVersion = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const [row] = yield* sql<{ number: string; text: string }>`

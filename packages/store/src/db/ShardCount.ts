@@ -2,8 +2,8 @@
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { shardCountSetting } from "./Migrate.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
+import { shardCountSetting } from "./Migrate.ts"
 import { int2s, int4s } from "./Statement.ts"
 
 /** Accounts in one statement. */
@@ -23,7 +23,10 @@ interface Person {
   readonly no: number
 }
 
-/** Work that waits in the outbox names shards too. Its progress is dropped, so it starts again; repeated deliveries do no harm. */
+/**
+ * Work that waits in the outbox names shards too. Its progress is dropped, so it starts again; repeated deliveries do
+ * no harm.
+ */
 const moveOutbox = (sql: SqlClient.SqlClient) => {
   const shardOf = (no: string) => sql.literal(`(SELECT shard FROM accounts WHERE no = (${no})::int)`)
   return sql`
@@ -37,13 +40,15 @@ const moveOutbox = (sql: SqlClient.SqlClient) => {
 }
 
 /**
- * Runs in one transaction, so an interrupted change changes nothing. Returns false if a server is running. Takes time for each account and each
- * follow, and space for a new version of these rows.
+ * Runs in one transaction, so an interrupted change changes nothing. Returns false if a server is running. Takes time
+ * for each account and each follow, and space for a new version of these rows.
  */
 export const changeShardCount = ({ count, lock, onProgress, shardOf }: ShardChange) =>
   Effect.flatMap(SqlClient.SqlClient, (sql) => {
     const moveBatch = Effect.fnUntraced(function*(people: ReadonlyArray<Person>) {
-      const moved = sql`unnest(${int4s(people.map(({ no }) => no))}, ${int2s(people.map(({ id }) => shardOf(id)))}) AS m (no, shard)`
+      const moved = sql`unnest(${int4s(people.map(({ no }) => no))}, ${
+        int2s(people.map(({ id }) => shardOf(id)))
+      }) AS m (no, shard)`
       yield* sql`UPDATE accounts a SET shard = m.shard FROM ${moved} WHERE a.no = m.no AND a.shard <> m.shard`
       yield* sql`
         UPDATE follows f SET follower_shard = a.shard FROM accounts a

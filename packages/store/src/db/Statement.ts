@@ -9,7 +9,10 @@ import type { SqlError } from "effect/sql"
 import { StoreError } from "../StoreError.ts"
 import { measured } from "./PoolMetrics.ts"
 
-/** Creates an array parameter with an explicit type. Postgres cannot infer the type of an empty array, or of one with only nulls. */
+/**
+ * Creates an array parameter with an explicit type. Postgres cannot infer the type of an empty array, or of one with
+ * only nulls.
+ */
 const array = (oid: number) => (values: ReadonlyArray<unknown>): PgTypes.Parameter =>
   Result.getOrThrow(PgTypes.array(values, oid))
 
@@ -25,8 +28,8 @@ export const byteas: (values: ReadonlyArray<Uint8Array>) => PgTypes.Parameter = 
 export const storable = (text: string): string => text.includes("\u0000") ? text.replaceAll("\u0000", "") : text
 
 /**
- * Whether another transaction caused the error, so that a retry can succeed. After a unique violation, the retry finds the row that
- * the other transaction inserted.
+ * Whether another transaction caused the error, so that a retry can succeed. After a unique violation, the retry finds
+ * the row that the other transaction inserted.
  */
 const isContention = (error: SqlError.SqlError): boolean =>
   error.reason._tag === "DeadlockError" || error.reason._tag === "SerializationError" ||
@@ -52,8 +55,8 @@ const throughBreaker = <A, E, R>(call: Effect.Effect<A, E, R>): Effect.Effect<A,
 const answered = Effect.sync(() => Outages.answered("Postgres"))
 
 /**
- * Runs one operation of a store. Retries a few times after conflicts, and ends with the time limit of transactions. Turns every
- * failure into a `StoreError` with the operation's name.
+ * Runs one operation of a store. Retries a few times after conflicts, and ends with the time limit of transactions.
+ * Turns every failure into a `StoreError` with the operation's name.
  */
 export const operation = <A, R>(
   name: string,

@@ -3,24 +3,27 @@ import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { StoreError } from "../StoreError.ts"
-import { countActivity } from "../instance/Activity.ts"
 import { sweepPlaces } from "../auth/KnownPlaces.ts"
 import { sweepKeys as sweepAccountKeys } from "../auth/Logins.ts"
-import { sweepMails } from "../mail/MailStorePostgres.ts"
 import { sweepExpired } from "../auth/OAuthCodes.ts"
-import { ensurePartitions } from "./Partitions.ts"
-import { sweepRefused } from "../posts/ScheduledPostStorePostgres.ts"
+import { countActivity } from "../instance/Activity.ts"
+import { sweepMails } from "../mail/MailStorePostgres.ts"
 import { removeReposts } from "../posts/PostChanges.ts"
-import { recountPrivate } from "./PrivateRecount.ts"
+import { sweepRefused } from "../posts/ScheduledPostStorePostgres.ts"
 import { convertLetters } from "../search/SearchLetters.ts"
+import type { StoreError } from "../StoreError.ts"
+import { ensurePartitions } from "./Partitions.ts"
+import { recountPrivate } from "./PrivateRecount.ts"
 import { operation } from "./Statement.ts"
 
 /** Maximum number of rows in one statement, and of statements in one sweep. The next sweep does the rest. */
 const rowsPerStep = 5_000
 const stepsMax = 200
 
-/** Days that changes of posts are kept. Must exceed the maximum age of a position in `/api/x/stream` (StreamEventStore.ts). */
+/**
+ * Days that changes of posts are kept. Must exceed the maximum age of a position in `/api/x/stream`
+ * (StreamEventStore.ts).
+ */
 const changeDays = 8
 
 export interface SweepResult {
@@ -59,7 +62,9 @@ const sweepKeys = (sql: SqlClient.SqlClient) =>
       sql`
         DELETE FROM write_keys WHERE ctid = ANY(ARRAY(
           SELECT ctid FROM write_keys
-          WHERE post_id < ((extract(epoch FROM now() - interval '1 day') * 1000)::bigint - ${BigInt(Snowflake.epochMillis)}) << 22
+          WHERE post_id < ((extract(epoch FROM now() - interval '1 day') * 1000)::bigint - ${
+            BigInt(Snowflake.epochMillis)
+          }) << 22
           ORDER BY post_id LIMIT ${rowsPerStep} FOR UPDATE SKIP LOCKED
         )) RETURNING 1`,
       (rows) => rows.length
@@ -147,10 +152,12 @@ const sweepNotifications = (sql: SqlClient.SqlClient, days: number) =>
   )
 
 /**
- * Creates future partitions, deletes expired rows, finishes interrupted deletions, and converts rows of earlier versions. Run it every few
- * minutes.
+ * Creates future partitions, deletes expired rows, finishes interrupted deletions, and converts rows of earlier
+ * versions. Run it every few minutes.
  */
-export const sweep = ({ notificationDays }: SweepOptions): Effect.Effect<SweepResult, StoreError, SqlClient.SqlClient> => Effect.gen(function*() {
+export const sweep = (
+  { notificationDays }: SweepOptions
+): Effect.Effect<SweepResult, StoreError, SqlClient.SqlClient> => Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   yield* operation("sweep.partitions", ensurePartitions)
   const keys = yield* drain(sweepKeys(sql))

@@ -2,8 +2,8 @@
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { FilterList, FilterStore } from "./FilterStore.ts"
 import { int8s, operation } from "../db/Statement.ts"
+import type { FilterList, FilterStore } from "./FilterStore.ts"
 
 const none: FilterList = { version: 0, filters: [] }
 

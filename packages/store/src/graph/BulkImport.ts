@@ -1,16 +1,16 @@
 /**
  * Bulk writes for the importer: follow graphs and posts, without the actors that usually own these rows.
  *
- * Counters and sequence numbers stay correct, and every call can be repeated. But running actors do not see the changes in their
- * windows and follower sets. So use it on a database without runners, or restart the runners afterwards.
+ * Counters and sequence numbers stay correct, and every call can be repeated. But running actors do not see the changes
+ * in their windows and follower sets. So use it on a database without runners, or restart the runners afterwards.
  */
 import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { StoreError } from "../StoreError.ts"
 import { usernameKey } from "../accounts/AccountStorePostgres.ts"
 import { int2s, int4s, int8s, operation, storable, texts } from "../db/Statement.ts"
+import type { StoreError } from "../StoreError.ts"
 
 type Import<A> = Effect.Effect<A, StoreError, SqlClient.SqlClient>
 
@@ -49,8 +49,11 @@ export interface ImportProgress {
 /** Returns the accounts with these usernames, in any order. At most 10,000. */
 export const accountsNamed = (usernames: ReadonlyArray<string>): Import<ReadonlyArray<ImportedAccount>> =>
   Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    operation("import.accounts", sql<ImportedAccount>`
-      SELECT id, no, username, remote FROM accounts WHERE username_key = ANY(${texts(usernames.map(usernameKey))})`))
+    operation(
+      "import.accounts",
+      sql<ImportedAccount>`
+      SELECT id, no, username, remote FROM accounts WHERE username_key = ANY(${texts(usernames.map(usernameKey))})`
+    ))
 
 export interface UnusableName {
   readonly username: string
@@ -65,21 +68,29 @@ export interface UnusableName {
 export const unusableNames = (usernames: ReadonlyArray<string>): Import<ReadonlyArray<UnusableName>> => {
   const keys = texts(usernames.map(usernameKey))
   return Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    operation("import.accounts", sql<UnusableName>`
+    operation(
+      "import.accounts",
+      sql<UnusableName>`
       SELECT username, CASE WHEN remote THEN 'remote' ELSE 'person' END AS reason FROM accounts
       WHERE username_key = ANY(${keys})
         AND (remote OR email IS NOT NULL OR password_hash IS NOT NULL OR admin OR role IS NOT NULL OR locked)
       UNION ALL
       SELECT key, 'deleted' FROM retired_usernames WHERE key = ANY(${keys})
-      ORDER BY username`))
+      ORDER BY username`
+    ))
 }
 
-const insertAccounts = (accounts: ReadonlyArray<ImportAccount>, begun: boolean): Import<ReadonlyArray<ImportedAccount>> => {
+const insertAccounts = (
+  accounts: ReadonlyArray<ImportAccount>,
+  begun: boolean
+): Import<ReadonlyArray<ImportedAccount>> => {
   const ids = int8s(accounts.map((account) => account.id))
   const usernames = accounts.map(({ username }) => storable(username))
   return Effect.gen(function*() {
     const sql = yield* SqlClient.SqlClient
-    yield* operation("import.accounts", sql`
+    yield* operation(
+      "import.accounts",
+      sql`
       WITH begun AS (
         DELETE FROM username_attempts WHERE account IN (
           SELECT account FROM username_attempts WHERE account = ANY(${ids}) ORDER BY account FOR UPDATE
@@ -91,33 +102,36 @@ const insertAccounts = (accounts: ReadonlyArray<ImportAccount>, begun: boolean):
         WHERE (NOT ${begun} OR i.id IN (SELECT account FROM begun)) AND NOT EXISTS (SELECT FROM retired_usernames r WHERE r.key = i.key)
         ON CONFLICT (username_key) DO NOTHING RETURNING id, no
       ), authors AS (INSERT INTO authors (account, no) SELECT id, no FROM made)
-      INSERT INTO readers (account) SELECT id FROM made`)
+      INSERT INTO readers (account) SELECT id FROM made`
+    )
     // The inserting statement cannot see its own rows, so read them with another one.
     return yield* accountsNamed(usernames)
   })
 }
 
 /**
- * Creates accounts for new usernames. Returns all accounts with the given names, in any order; names of deleted accounts are skipped. At most
- * 10,000, each name once.
+ * Creates accounts for new usernames. Returns all accounts with the given names, in any order; names of deleted
+ * accounts are skipped. At most 10,000, each name once.
  */
 export const importAccounts = (accounts: ReadonlyArray<ImportAccount>) => insertAccounts(accounts, false)
 
 /**
- * Works like `importAccounts`, for names that are reserved across datacenters. Skips accounts whose creation was abandoned since
- * `UsernameReservationStore.beginCreation`.
+ * Works like `importAccounts`, for names that are reserved across datacenters. Skips accounts whose creation was
+ * abandoned since `UsernameReservationStore.beginCreation`.
  */
 export const importReservedAccounts = (accounts: ReadonlyArray<ImportAccount>) => insertAccounts(accounts, true)
 
 /**
- * Creates follow edges and updates all counters. Returns how many are new. Skips edges that exist, edges of unknown accounts, and
- * those from an account to itself. At most 10,000.
- * Locks rows in the same order as a follow: readers, edges, authors.
+ * Creates follow edges and updates all counters. Returns how many are new. Skips edges that exist, edges of unknown
+ * accounts, and those from an account to itself. At most 10,000. Locks rows in the same order as a follow: readers,
+ * edges, authors.
  */
 export const importEdges = (edges: ReadonlyArray<ImportEdge>): Import<number> =>
   Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    operation("import.edges", Effect.map(
-      sql<{ changed: bigint }>`
+    operation(
+      "import.edges",
+      Effect.map(
+        sql<{ changed: bigint }>`
         WITH input AS MATERIALIZED (
           SELECT DISTINCT a.id AS follower, b.id AS followee, a.no AS follower_no, b.no AS followee_no, a.shard
           FROM unnest(${int8s(edges.map((edge) => edge.follower))}, ${int8s(edges.map((edge) => edge.followee))})
@@ -146,14 +160,17 @@ export const importEdges = (edges: ReadonlyArray<ImportEdge>): Import<number> =>
           FROM written WHERE a.account = written.account
         )
         SELECT count(*) AS changed FROM edge`,
-      ([row]) => Number(row!.changed)
-    )))
+        ([row]) => Number(row!.changed)
+      )
+    ))
 
 /** Writes public posts without fan-out. Returns how many are new. All authors must exist. At most 10,000. */
 export const importPosts = (posts: ReadonlyArray<ImportPost>): Import<number> =>
   Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    operation("import.posts", Effect.map(
-      sql<{ made: bigint }>`
+    operation(
+      "import.posts",
+      Effect.map(
+        sql<{ made: bigint }>`
         WITH made AS MATERIALIZED (
           INSERT INTO posts (id, author, author_no, visibility, text)
           SELECT id, author, no, 0, text FROM unnest(${int8s(posts.map((post) => post.id))},
@@ -166,20 +183,25 @@ export const importPosts = (posts: ReadonlyArray<ImportPost>): Import<number> =>
           ) m JOIN authors a ON a.account = m.author ORDER BY a.account FOR UPDATE OF a
         ), counted AS (
           UPDATE authors a SET statuses = statuses + n,
-            last_status_at = greatest(last_status_at, to_timestamp(((at >> 22) + ${BigInt(Snowflake.epochMillis)}) / 1000.0))
+            last_status_at = greatest(last_status_at, to_timestamp(((at >> 22) + ${
+              BigInt(Snowflake.epochMillis)
+            }) / 1000.0))
           FROM written WHERE a.account = written.account
         )
         SELECT count(*) AS made FROM made`,
-      ([row]) => Number(row!.made)
-    )))
+        ([row]) => Number(row!.made)
+      )
+    ))
 
 /**
- * Raises the follow-set versions of these authors and their followers. So snapshots of their windows, which lack the imported
- * posts, are no longer used. At most 10,000.
+ * Raises the follow-set versions of these authors and their followers. So snapshots of their windows, which lack the
+ * imported posts, are no longer used. At most 10,000.
  */
 export const invalidateWindows = (authors: ReadonlyArray<AccountId>): Import<void> =>
   Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    operation("import.readers", Effect.asVoid(sql`
+    operation(
+      "import.readers",
+      Effect.asVoid(sql`
       WITH authors AS MATERIALIZED (
         SELECT * FROM unnest(${int8s(authors)}) AS a (id)
       ), audience AS MATERIALIZED (
@@ -188,21 +210,28 @@ export const invalidateWindows = (authors: ReadonlyArray<AccountId>): Import<voi
       ), locked AS MATERIALIZED (
         SELECT r.account FROM readers r WHERE r.account IN (SELECT account FROM audience) ORDER BY r.account FOR UPDATE
       )
-      UPDATE readers SET follow_version = follow_version + 1 FROM locked WHERE readers.account = locked.account`)))
+      UPDATE readers SET follow_version = follow_version + 1 FROM locked WHERE readers.account = locked.account`)
+    ))
 
 /** Returns the progress of the file with this hash. Undefined if its import never started. */
 export const importProgress = (fileHash: string): Import<ImportProgress | undefined> =>
   Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    operation("import.progress", Effect.map(
-      sql<{ nextLine: bigint; finished: boolean }>`
+    operation(
+      "import.progress",
+      Effect.map(
+        sql<{ nextLine: bigint; finished: boolean }>`
         SELECT next_line AS "nextLine", finished FROM imports WHERE file_hash = ${fileHash}`,
-      ([row]) => row && { nextLine: Number(row.nextLine), finished: row.finished }
-    )))
+        ([row]) => row && { nextLine: Number(row.nextLine), finished: row.finished }
+      )
+    ))
 
 export const saveImportProgress = (fileHash: string, progress: ImportProgress): Import<void> =>
   Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    operation("import.progress", Effect.asVoid(sql`
+    operation(
+      "import.progress",
+      Effect.asVoid(sql`
       INSERT INTO imports (file_hash, next_line, finished)
       VALUES (${fileHash}, ${BigInt(progress.nextLine)}, ${progress.finished})
       ON CONFLICT (file_hash) DO UPDATE SET next_line = excluded.next_line, finished = excluded.finished,
-        updated_at = now()`)))
+        updated_at = now()`)
+    ))

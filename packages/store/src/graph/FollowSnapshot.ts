@@ -12,10 +12,13 @@ const rangeOf = (sql: SqlClient.SqlClient) => (from: number) =>
   sql`f.ctid >= ${`(${from},0)`}::text::tid AND f.ctid < ${`(${from + blocksPerRead},0)`}::text::tid`
 
 /**
- * Runs `effect` in a transaction that sees one moment, however long it takes. Each of its statements still has the usual time limit.
- * A long transaction keeps Postgres from removing dead rows, so do nothing else in it.
+ * Runs `effect` in a transaction that sees one moment, however long it takes. Each of its statements still has the
+ * usual time limit. A long transaction keeps Postgres from removing dead rows, so do nothing else in it.
  */
-export const atOneMoment = <A, E, R>(sql: SqlClient.SqlClient, effect: Effect.Effect<A, E, R>): Effect.Effect<A, E | SqlError.SqlError, R> =>
+export const atOneMoment = <A, E, R>(
+  sql: SqlClient.SqlClient,
+  effect: Effect.Effect<A, E, R>
+): Effect.Effect<A, E | SqlError.SqlError, R> =>
   sql.withTransaction(Effect.gen(function*() {
     yield* sql`SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY`
     yield* sql`SET LOCAL transaction_timeout = 0`
@@ -31,5 +34,7 @@ export const eachRange = <E, R>(
     const [size] = yield* sql<{ blocks: number }>`
       SELECT (pg_relation_size('follows') / current_setting('block_size')::int)::float8 AS blocks`
     const blocks = size!.blocks
-    for (let from = 0; from < blocks; from += blocksPerRead) yield* read(rangeOf(sql)(from), Math.min(1, (from + blocksPerRead) / blocks))
+    for (let from = 0; from < blocks; from += blocksPerRead) {
+      yield* read(rangeOf(sql)(from), Math.min(1, (from + blocksPerRead) / blocks))
+    }
   })

@@ -1,8 +1,8 @@
 /**
  * Runs of the whole-graph job, and their results: influence and community of each account.
  *
- * At most one run is open, and at most one is published. Each attempt gets a new id. So if two processes work on the same run, only the later one can
- * report and publish, and the other one learns that it was replaced.
+ * At most one run is open, and at most one is published. Each attempt gets a new id. So if two processes work on the
+ * same run, only the later one can report and publish, and the other one learns that it was replaced.
  */
 import { Context, type Effect } from "effect"
 import type { StoreError } from "../StoreError.ts"
@@ -63,21 +63,26 @@ export class GraphRunStore extends Context.Service<GraphRunStore, {
   readonly status: Effect.Effect<GraphRunStatus, StoreError>
   /** Asks for a run. Does nothing if one is waiting or working. */
   readonly request: Effect.Effect<void, StoreError>
-  /** Asks for a run if the last one started before `since`, in milliseconds since 1970. A database without accounts from that time gets none. */
+  /**
+   * Asks for a run if the last one started before `since`, in milliseconds since 1970. A database without accounts from
+   * that time gets none.
+   */
   readonly requestUnlessSince: (since: number) => Effect.Effect<void, StoreError>
   /**
-   * Starts the next attempt of the open run, also if another process worked on it. Returns its id. Undefined if there is nothing to do, or not yet:
-   * from the third attempt on there are pauses.
+   * Starts the next attempt of the open run, also if another process worked on it. Returns its id. Undefined if there
+   * is nothing to do, or not yet: from the third attempt on there are pauses.
    */
   readonly claim: Effect.Effect<bigint | undefined, StoreError>
   /** Returns false if another attempt has replaced this one. */
   readonly report: (id: bigint, phase: GraphPhase, share: number) => Effect.Effect<boolean, StoreError>
   readonly fail: (id: bigint, problem: string) => Effect.Effect<void, StoreError>
   /**
-   * Reads all follows as they are at one moment. `onEdges` gets pairs `follower, followee` of local numbers, and the share that has been read.
-   * Returns the local numbers of suspended accounts.
+   * Reads all follows as they are at one moment. `onEdges` gets pairs `follower, followee` of local numbers, and the
+   * share that has been read. Returns the local numbers of suspended accounts.
    */
-  readonly readEdges: (onEdges: (edges: Int32Array, share: number) => Effect.Effect<void>) => Effect.Effect<ReadonlyArray<number>, StoreError>
+  readonly readEdges: (
+    onEdges: (edges: Int32Array, share: number) => Effect.Effect<void>
+  ) => Effect.Effect<ReadonlyArray<number>, StoreError>
   /** Saves scores for an attempt. At most 20,000 accounts. Returns false if another attempt has replaced this one. */
   readonly save: (id: bigint, scores: GraphScores) => Effect.Effect<boolean, StoreError>
   /** Replaces the published result by that of this attempt. Returns false if another attempt has replaced this one. */

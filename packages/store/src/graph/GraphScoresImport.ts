@@ -16,7 +16,10 @@ export const newRun = Effect.flatMap(SqlClient.SqlClient, (sql) =>
     ([row]) => row!.id
   ))
 
-/** Returns how many of the accounts exist. Leaves out the others. Fails with a unique violation if an account comes twice. */
+/**
+ * Returns how many of the accounts exist. Leaves out the others. Fails with a unique violation if an account comes
+ * twice.
+ */
 export const addScores = (run: bigint, scores: ReadonlyArray<ImportedScore>) =>
   Effect.flatMap(SqlClient.SqlClient, (sql) =>
     Effect.map(
@@ -24,8 +27,12 @@ export const addScores = (run: bigint, scores: ReadonlyArray<ImportedScore>) =>
         WITH added AS (
           INSERT INTO graph_scores (run, account_no, influence, community)
           SELECT ${run}, a.no, s.influence, s.community
-          FROM unnest(${int8s(scores.map((score) => score.account))}, ${float8s(scores.map((score) => score.influence))},
-            ${int4s(scores.map((score) => score.community))}) AS s (id, influence, community) JOIN accounts a ON a.id = s.id
+          FROM unnest(${int8s(scores.map((score) => score.account))}, ${
+            float8s(scores.map((score) => score.influence))
+          },
+            ${
+              int4s(scores.map((score) => score.community))
+            }) AS s (id, influence, community) JOIN accounts a ON a.id = s.id
           RETURNING 1
         )
         SELECT count(*)::int4 AS added FROM added`,

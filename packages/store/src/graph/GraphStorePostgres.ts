@@ -1,8 +1,9 @@
 /** The follow graph in Postgres. */
-import type { AccountId } from "@rookery/domain/ids/Ids"
 import { facts } from "@rookery/domain/graph/FollowVisibility"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { int4s, int8s, operation, texts } from "../db/Statement.ts"
 import {
   dismissedMax,
   type GraphList,
@@ -13,7 +14,6 @@ import {
   type NumberedAccount,
   type PopularAccount
 } from "./GraphStore.ts"
-import { int4s, int8s, operation, texts } from "../db/Statement.ts"
 
 interface Packed {
   readonly no: number
@@ -52,28 +52,37 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): GraphStore["Service"]
   const lists = (kind: GraphListKind, nos: ReadonlyArray<number>) =>
     Effect.map(
       sql<Packed>`SELECT a.no, ${sql.literal(columns[kind])} AS packed FROM accounts a WHERE a.no = ANY(${int4s(nos)})`,
-      (rows) => rows.map(({ no, packed }): GraphList => ({ no, numbers: packed === null ? nothing : numbersIn(kind, packed) }))
+      (rows) =>
+        rows.map(({ no, packed }): GraphList => ({ no, numbers: packed === null ? nothing : numbersIn(kind, packed) }))
     )
 
-  const numbersOf = (ids: ReadonlyArray<AccountId>) => sql<NumberedAccount>`SELECT id, no FROM accounts WHERE id = ANY(${int8s(ids)})`
+  const numbersOf = (ids: ReadonlyArray<AccountId>) =>
+    sql<NumberedAccount>`SELECT id, no FROM accounts WHERE id = ANY(${int8s(ids)})`
 
-  const remoteAmong = (nos: ReadonlyArray<number>) => sql<NumberedAccount>`SELECT id, no FROM accounts WHERE no = ANY(${int4s(nos)}) AND remote`
+  const remoteAmong = (nos: ReadonlyArray<number>) =>
+    sql<NumberedAccount>`SELECT id, no FROM accounts WHERE no = ANY(${int4s(nos)}) AND remote`
 
-  const latestFollowees = (ids: ReadonlyArray<AccountId>, limit: number) =>
-    sql<LatestFollowees>`
+  const latestFollowees = (ids: ReadonlyArray<AccountId>, limit: number) => sql<LatestFollowees>`
       SELECT a.id, array(SELECT followee FROM follows WHERE follower = a.id AND active ORDER BY id DESC LIMIT ${limit}) AS followees
-      FROM accounts a WHERE a.id = ANY(${int8s(ids)}) AND NOT a.remote AND NOT a.hide_collections AND NOT a.locked AND a.disabled_at IS NULL`
+      FROM accounts a WHERE a.id = ANY(${
+        int8s(ids)
+      }) AND NOT a.remote AND NOT a.hide_collections AND NOT a.locked AND a.disabled_at IS NULL`
 
-  /** Finds the top first, since a join with all accounts would take too long. Twice as many, because some may not be suggested. */
-  const popular = (limit: number) =>
-    sql<PopularAccount>`
+  /**
+   * Finds the top first, since a join with all accounts would take too long. Twice as many, because some may not be
+   * suggested.
+   */
+  const popular = (limit: number) => sql<PopularAccount>`
       WITH counts AS (
         SELECT account, (followers + followers_elsewhere)::float8 AS followers FROM authors WHERE followers + followers_elsewhere > 0
       ), top AS MATERIALIZED (SELECT * FROM counts ORDER BY followers DESC LIMIT ${2 * limit})
       SELECT a.no, t.followers / (SELECT sum(followers) FROM counts) AS share FROM top t JOIN accounts a ON a.id = t.account
       WHERE a.discoverable AND a.disabled_at IS NULL ORDER BY t.followers DESC, a.no LIMIT ${limit}`
 
-  const publishedRun = Effect.map(sql<{ id: bigint }>`SELECT id FROM graph_runs WHERE published_at IS NOT NULL`, ([row]) => row?.id)
+  const publishedRun = Effect.map(
+    sql<{ id: bigint }>`SELECT id FROM graph_runs WHERE published_at IS NOT NULL`,
+    ([row]) => row?.id
+  )
 
   const authorsOf = (tags: ReadonlyArray<string>, limit: number) =>
     Effect.map(

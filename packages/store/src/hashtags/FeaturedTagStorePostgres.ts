@@ -1,11 +1,13 @@
-/** Featured hashtags in Postgres. Posts are counted when somebody looks, so that publishing has nothing to do for them. */
+/**
+ * Featured hashtags in Postgres. Posts are counted when somebody looks, so that publishing has nothing to do for them.
+ */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import * as Limits from "@rookery/domain/Limits"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
-import type { FeaturedTag, FeaturedTagStore } from "./FeaturedTagStore.ts"
 import { operation } from "../db/Statement.ts"
+import type { FeaturedTag, FeaturedTagStore } from "./FeaturedTagStore.ts"
 
 /** Number of latest posts whose hashtags are suggested. */
 const suggestedFrom = 1_000
@@ -24,15 +26,22 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): FeaturedTagStore["Ser
         SELECT f.id, f.tag, used.posts, used.last FROM featured_tags f CROSS JOIN LATERAL (
           SELECT count(*) AS posts, max(post_id) AS last FROM post_tags t WHERE t.author = f.account AND t.tag = f.tag AND t.visibility <= 1
         ) used WHERE ${which} ORDER BY used.posts DESC, f.id`,
-      (rows) => rows.map(({ id, last, posts, tag }): FeaturedTag =>
-        ({ id, tag, posts: Number(posts), lastPostAt: last === null ? null : Snowflake.millisOf(last) }))
+      (rows) =>
+        rows.map(({ id, last, posts, tag }): FeaturedTag => ({
+          id,
+          tag,
+          posts: Number(posts),
+          lastPostAt: last === null ? null : Snowflake.millisOf(last)
+        }))
     )
 
   /** Locks the author row first, so that the count below stays valid until the commit. */
   const feature = (account: AccountId, tag: string) =>
     sql.withTransaction(Effect.gen(function*() {
       yield* sql`SELECT FROM authors WHERE account = ${account} FOR UPDATE`
-      const [others] = yield* sql<{ count: bigint }>`SELECT count(*) AS count FROM featured_tags WHERE account = ${account} AND tag <> ${tag}`
+      const [others] = yield* sql<
+        { count: bigint }
+      >`SELECT count(*) AS count FROM featured_tags WHERE account = ${account} AND tag <> ${tag}`
       if (others!.count >= Limits.featuredTagsMax) return "Full"
       yield* sql`INSERT INTO featured_tags (account, tag) VALUES (${account}, ${tag}) ON CONFLICT DO NOTHING`
       return (yield* listed(sql`f.account = ${account} AND f.tag = ${tag}`))[0]!
@@ -56,7 +65,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): FeaturedTagStore["Ser
       operation(
         "FeaturedTagStore.unfeature",
         Effect.map(
-          sql`DELETE FROM featured_tags WHERE account = ${account} AND ${"id" in which ? sql`id = ${which.id}` : sql`tag = ${which.tag}`} RETURNING 1`,
+          sql`DELETE FROM featured_tags WHERE account = ${account} AND ${
+            "id" in which ? sql`id = ${which.id}` : sql`tag = ${which.tag}`
+          } RETURNING 1`,
           (rows) => rows.length > 0
         )
       ),

@@ -18,5 +18,8 @@ export class FollowedTagStore extends Context.Service<FollowedTagStore, {
   /** Follows or unfollows a normalised tag. */
   readonly set: (account: AccountId, tag: string, following: boolean) => Effect.Effect<FollowTagResult, StoreError>
   /** Returns the latest followed tag first. */
-  readonly list: (account: AccountId, query: CursorQuery) => Effect.Effect<ReadonlyArray<{ readonly tag: string; readonly cursor: bigint }>, StoreError>
+  readonly list: (
+    account: AccountId,
+    query: CursorQuery
+  ) => Effect.Effect<ReadonlyArray<{ readonly tag: string; readonly cursor: bigint }>, StoreError>
 }>()("rookery/store/FollowedTagStore") {}

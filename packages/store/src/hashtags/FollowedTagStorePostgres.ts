@@ -3,11 +3,11 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import type { FollowedTagStore, FollowTagResult } from "./FollowedTagStore.ts"
-import type { CursorQuery } from "../relations/FollowStore.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { operation, storable } from "../db/Statement.ts"
+import type { CursorQuery } from "../relations/FollowStore.ts"
 import { reloadWindow } from "../timelines/WindowReload.ts"
+import type { FollowedTagStore, FollowTagResult } from "./FollowedTagStore.ts"
 
 const full: FollowTagResult = { _tag: "Full" }
 const same: FollowTagResult = { _tag: "Same" }
@@ -24,7 +24,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): FollowedTagStore["Ser
     })
 
   const unfollow = (account: AccountId, tag: string) =>
-    Effect.map(sql`DELETE FROM followed_tags WHERE account = ${account} AND tag = ${tag} RETURNING 1`, (rows) => rows.length > 0)
+    Effect.map(
+      sql`DELETE FROM followed_tags WHERE account = ${account} AND tag = ${tag} RETURNING 1`,
+      (rows) => rows.length > 0
+    )
 
   /** Locks the reader row first, so that the count stays valid until the commit. */
   const set = (account: AccountId, tag: string, following: boolean) =>
@@ -38,7 +41,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): FollowedTagStore["Ser
 
   const list = (account: AccountId, query: CursorQuery) =>
     Effect.map(
-      sql<{ tag: string; cursor: bigint }>`SELECT tag, id AS cursor FROM followed_tags WHERE account = ${account} AND ${pageBy(sql, "id", query)}`,
+      sql<{ tag: string; cursor: bigint }>`SELECT tag, id AS cursor FROM followed_tags WHERE account = ${account} AND ${
+        pageBy(sql, "id", query)
+      }`,
       (rows) => newestFirst(query, rows)
     )
 

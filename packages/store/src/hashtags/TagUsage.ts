@@ -2,8 +2,8 @@
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import type { TagUsageDay } from "../timelines/PublicTimelineStore.ts"
 import { texts } from "../db/Statement.ts"
+import type { TagUsageDay } from "../timelines/PublicTimelineStore.ts"
 
 const dayMillis = 86_400_000
 const usageDays = 7

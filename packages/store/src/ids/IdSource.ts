@@ -2,8 +2,8 @@
 import { Context, type Effect, Schema } from "effect"
 
 /**
- * No id could be minted in time. Nothing was changed, so the caller may retry. `blockFull`: all machine ids of the datacenter are
- * leased. `leaseUnproven`: the lease store does not answer.
+ * No id could be minted in time. Nothing was changed, so the caller may retry. `blockFull`: all machine ids of the
+ * datacenter are leased. `leaseUnproven`: the lease store does not answer.
  */
 export class IdsUnavailable extends Schema.TaggedError<IdsUnavailable>()("IdsUnavailable", {
   reason: Schema.Literals(["blockFull", "leaseUnproven"])

@@ -16,8 +16,8 @@ export interface LeaseClock {
 }
 
 /**
- * The monotonic clock stops while the machine is suspended; the wall clock does not. If they differ by more than this, in
- * milliseconds, the database's time is unknown until the next answer.
+ * The monotonic clock stops while the machine is suspended; the wall clock does not. If they differ by more than this,
+ * in milliseconds, the database's time is unknown until the next answer.
  */
 const suspensionMillis = 1_000
 
@@ -32,8 +32,9 @@ export const make = (
 })
 
 /**
- * Sets the clock from an answer to a request that was sent at `asked`. Returns the lease in this clock's time. The answer may be as
- * old as the call was long. So this clock is never ahead of the database's, and the lease ends that much earlier.
+ * Sets the clock from an answer to a request that was sent at `asked`. Returns the lease in this clock's time. The
+ * answer may be as old as the call was long. So this clock is never ahead of the database's, and the lease ends that
+ * much earlier.
  */
 export const synchronize = (self: LeaseClock, asked: ClockReading, lease: MachineLease): Lease => {
   const now = self.read()

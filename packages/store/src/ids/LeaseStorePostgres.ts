@@ -1,8 +1,8 @@
 /** Leases of machine ids in Postgres. All times are by the database's clock. */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { LeaseStore, MachineLease } from "./LeaseStore.ts"
 import { operation } from "../db/Statement.ts"
+import type { LeaseStore, MachineLease } from "./LeaseStore.ts"
 
 interface Row {
   readonly machine: number

@@ -1,13 +1,13 @@
 /**
- * Mints ids with a leased machine id. The lease is renewed in the background, or at once if an id needs it. A lost lease is
- * replaced by one for another machine id. While the lease cannot be proven, nothing is minted.
+ * Mints ids with a leased machine id. The lease is renewed in the background, or at once if an id needs it. A lost
+ * lease is replaced by one for another machine id. While the lease cannot be proven, nothing is minted.
  *
- * Ids contain the database's time. Between renewals, this process advances it with its monotonic clock. So all processes of a
- * datacenter agree on the time, and changes of the wall clock have no effect.
+ * Ids contain the database's time. Between renewals, this process advances it with its monotonic clock. So all
+ * processes of a datacenter agree on the time, and changes of the wall clock have no effect.
  */
 import * as IdGenerator from "@rookery/domain/ids/IdGenerator"
-import { idMintRefusals } from "@rookery/observe/Metrics"
 import * as Logs from "@rookery/observe/Logs"
+import { idMintRefusals } from "@rookery/observe/Metrics"
 import * as Outages from "@rookery/observe/Outages"
 import { Clock, Deferred, Effect, Latch, Layer, type Scope } from "effect"
 import { randomUUID } from "node:crypto"
@@ -22,7 +22,10 @@ export interface LeasedIdsOptions {
   /** Name of this process in the lease row. A random part is added. */
   readonly process: string
   readonly leaseMillis: number
-  /** How far ahead of the database's time a lease reserves ids. After the clock was set back, ids can be ahead of it by as much. */
+  /**
+   * How far ahead of the database's time a lease reserves ids. After the clock was set back, ids can be ahead of it by
+   * as much.
+   */
   readonly aheadMillis: number
   readonly renewMillis: number
   /** Timeouts of one call to the lease store, and of one `mint`. */
@@ -186,6 +189,8 @@ const make = (
     return makeMinting(options, state)
   })
 
-/** Holds a lease for as long as the layer lives. Building it fails if no machine id becomes free within one lease time. */
+/**
+ * Holds a lease for as long as the layer lives. Building it fails if no machine id becomes free within one lease time.
+ */
 export const layer = (options: LeasedIdsOptions): Layer.Layer<IdSource, IdsUnavailable, LeaseStore> =>
   Layer.effect(IdSource, make(options))

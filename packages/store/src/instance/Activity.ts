@@ -1,9 +1,9 @@
 /**
- * Posts, logins and new accounts of each week. The sweep counts posts step by step, since counting twelve weeks at once would take too long.
- * A request adds those that came after the last sweep.
+ * Posts, logins and new accounts of each week. The sweep counts posts step by step, since counting twelve weeks at once
+ * would take too long. A request adds those that came after the last sweep.
  */
-import * as Limits from "@rookery/domain/Limits"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
 import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { WeekActivity } from "../accounts/AccountStore.ts"
@@ -19,7 +19,8 @@ const postsPerStep = 20_000
 const weekOf = (millis: number): number => Math.floor((millis - firstMonday) / weekMillis) * weekMillis + firstMonday
 
 /** SQL for the week of a time in milliseconds since 1970. */
-const weekOfSql = (millis: string): string => `(${millis} - ${firstMonday}) / ${weekMillis} * ${weekMillis} + ${firstMonday}`
+const weekOfSql = (millis: string): string =>
+  `(${millis} - ${firstMonday}) / ${weekMillis} * ${weekMillis} + ${firstMonday}`
 const weekOfId = (id: string): string => weekOfSql(`((${id} >> 22) + ${Snowflake.epochMillis})`)
 
 const isCounted = "repost_of IS NULL AND NOT is_remote(id)"
@@ -27,15 +28,21 @@ const isCounted = "repost_of IS NULL AND NOT is_remote(id)"
 /** Counts the next posts. Returns how many it read; 0 if none are left, or if another process is counting. */
 export const countActivity = (sql: SqlClient.SqlClient): Effect.Effect<number, SqlError.SqlError> =>
   sql.withTransaction(Effect.gen(function*() {
-    const [at] = yield* sql<{ countedTo: bigint }>`SELECT counted_to AS "countedTo" FROM activity_progress FOR UPDATE SKIP LOCKED`
+    const [at] = yield* sql<
+      { countedTo: bigint }
+    >`SELECT counted_to AS "countedTo" FROM activity_progress FOR UPDATE SKIP LOCKED`
     if (at === undefined) return 0
     // Newer posts may not all be committed yet, and an id below `counted_to` would never be counted.
     const settled = Snowflake.floorAt((yield* Clock.currentTimeMillis) - Limits.overlapMillis)
     const [part] = yield* sql<{ read: bigint; last: bigint | null }>`
       WITH part AS MATERIALIZED (
-        SELECT id, ${sql.literal(isCounted)} AS counts FROM posts WHERE id > ${at.countedTo} AND id < ${settled} ORDER BY id LIMIT ${postsPerStep}
+        SELECT id, ${
+          sql.literal(isCounted)
+        } AS counts FROM posts WHERE id > ${at.countedTo} AND id < ${settled} ORDER BY id LIMIT ${postsPerStep}
       ), added AS (
-        INSERT INTO activity_weeks AS w (week, posts) SELECT ${sql.literal(weekOfId("id"))}, count(*) FROM part WHERE counts GROUP BY 1
+        INSERT INTO activity_weeks AS w (week, posts) SELECT ${
+          sql.literal(weekOfId("id"))
+        }, count(*) FROM part WHERE counts GROUP BY 1
         ON CONFLICT (week) DO UPDATE SET posts = w.posts + excluded.posts
       )
       SELECT count(*) AS read, max(id) AS last FROM part`
@@ -60,9 +67,13 @@ export const activityOf = (sql: SqlClient.SqlClient): Effect.Effect<ReadonlyArra
       SELECT ${sql.literal(weekOfId("id"))}, 'posts', count(*) FROM posts
       WHERE id > (SELECT counted_to FROM activity_progress) AND ${sql.literal(isCounted)} GROUP BY 1
       UNION ALL
-      SELECT ${sql.literal(weekOfId("id"))}, 'registrations', count(*) FROM accounts WHERE id >= ${Snowflake.floorAt(first)} AND NOT remote GROUP BY 1
+      SELECT ${sql.literal(weekOfId("id"))}, 'registrations', count(*) FROM accounts WHERE id >= ${
+        Snowflake.floorAt(first)
+      } AND NOT remote GROUP BY 1
       UNION ALL
-      SELECT ${sql.literal(weekOfSql("floor(extract(epoch FROM created_at) * 1000)::bigint"))}, 'logins', count(DISTINCT account) FROM oauth_tokens
+      SELECT ${
+        sql.literal(weekOfSql("floor(extract(epoch FROM created_at) * 1000)::bigint"))
+      }, 'logins', count(DISTINCT account) FROM oauth_tokens
       WHERE created_at >= ${new Date(first)} AND account IS NOT NULL GROUP BY 1`
     const countOf = (week: number, kind: Counted["kind"]): number =>
       rows.reduce((sum, row) => row.kind === kind && Number(row.week) === week ? sum + Number(row.count) : sum, 0)

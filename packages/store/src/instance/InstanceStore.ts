@@ -1,7 +1,7 @@
 /** Who runs the server, and what it says about itself: roles, the owner's settings, and set-up links. */
+import type { Role } from "@rookery/domain/accounts/Roles"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { InstanceSettings, Name } from "@rookery/domain/instance/InstanceSettings"
-import type { Role } from "@rookery/domain/accounts/Roles"
 import { Context, type Effect } from "effect"
 import type { StoreError } from "../StoreError.ts"
 

@@ -1,11 +1,11 @@
 /** Roles, the owner's settings and set-up links in Postgres. */
+import * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { InstanceSettings } from "@rookery/domain/instance/InstanceSettings"
-import * as Roles from "@rookery/domain/accounts/Roles"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import type { InstanceStore, Reservation, SavedSettings } from "./InstanceStore.ts"
 import { operation } from "../db/Statement.ts"
+import type { InstanceStore, Reservation, SavedSettings } from "./InstanceStore.ts"
 
 export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Service"] => {
   const isFound = (rows: ReadonlyArray<unknown>): boolean => rows.length > 0

@@ -3,8 +3,8 @@ import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { RepliesPolicy } from "@rookery/domain/lists/Lists"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Context, type Effect } from "effect"
-import type { AccountPage, CursorQuery } from "../relations/FollowStore.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
+import type { AccountPage, CursorQuery } from "../relations/FollowStore.ts"
 import type { StoreError } from "../StoreError.ts"
 
 export interface ListSettings {
@@ -25,8 +25,9 @@ export interface ListWithMembers extends List {
 }
 
 /**
- * Result of a write. `outboxId` is set if the write changed which accounts the owner's home timeline leaves out. Then the owner's
- * UserTimeline actor must process this outbox row, which loads the home timeline again. If nobody asks it to, a sweeper does so later.
+ * Result of a write. `outboxId` is set if the write changed which accounts the owner's home timeline leaves out. Then
+ * the owner's UserTimeline actor must process this outbox row, which loads the home timeline again. If nobody asks it
+ * to, a sweeper does so later.
  */
 export interface ListWritten {
   readonly outboxId: bigint | undefined
@@ -44,13 +45,25 @@ export class ListStore extends Context.Service<ListStore, {
   /** Returns undefined if the owner has `listsMax` lists. */
   readonly create: (owner: AccountId, settings: ListSettings) => Effect.Effect<List | undefined, StoreError>
   /** Changes the given settings. Returns undefined if there is no such list. */
-  readonly change: (owner: AccountId, list: bigint, to: Partial<ListSettings>) => Effect.Effect<(ListWritten & { readonly list: List }) | undefined, StoreError>
+  readonly change: (
+    owner: AccountId,
+    list: bigint,
+    to: Partial<ListSettings>
+  ) => Effect.Effect<(ListWritten & { readonly list: List }) | undefined, StoreError>
   /** Returns undefined if there is no such list. */
   readonly remove: (owner: AccountId, list: bigint) => Effect.Effect<ListWritten | undefined, StoreError>
   /** Adds all accounts or none. Returns undefined if there is no such list. At most `membersMax` accounts. */
-  readonly addMembers: (owner: AccountId, list: bigint, accounts: ReadonlyArray<AccountId>) => Effect.Effect<ListWritten | MemberRefusal | undefined, StoreError>
+  readonly addMembers: (
+    owner: AccountId,
+    list: bigint,
+    accounts: ReadonlyArray<AccountId>
+  ) => Effect.Effect<ListWritten | MemberRefusal | undefined, StoreError>
   /** Ignores accounts that are not in the list. Returns undefined if there is no such list. */
-  readonly removeMembers: (owner: AccountId, list: bigint, accounts: ReadonlyArray<AccountId>) => Effect.Effect<ListWritten | undefined, StoreError>
+  readonly removeMembers: (
+    owner: AccountId,
+    list: bigint,
+    accounts: ReadonlyArray<AccountId>
+  ) => Effect.Effect<ListWritten | undefined, StoreError>
   /** Returns the oldest list first. */
   readonly ofOwner: (owner: AccountId) => Effect.Effect<ReadonlyArray<List>, StoreError>
   /** Returns the owner's lists that contain the account. */
@@ -59,10 +72,12 @@ export class ListStore extends Context.Service<ListStore, {
   /** Returns the newest member first, without suspended accounts. */
   readonly members: (list: bigint, query: CursorQuery) => Effect.Effect<AccountPage, StoreError>
   /** Returns lists of many owners, in any order. Leaves out missing ones. */
-  readonly withMembers: (lists: ReadonlyArray<Pick<List, "id" | "owner">>) => Effect.Effect<ReadonlyArray<ListWithMembers>, StoreError>
+  readonly withMembers: (
+    lists: ReadonlyArray<Pick<List, "id" | "owner">>
+  ) => Effect.Effect<ReadonlyArray<ListWithMembers>, StoreError>
   /**
-   * Returns a page of the members' posts, newest first. A short page is the end. It leaves out replies that the list never shows. Only if the
-   * query names the viewer, it also leaves out what depends on their relations to others.
+   * Returns a page of the members' posts, newest first. A short page is the end. It leaves out replies that the list
+   * never shows. Only if the query names the viewer, it also leaves out what depends on their relations to others.
    */
   readonly page: (list: List, query: PageQuery & WithShownTo) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
 }>()("rookery/store/ListStore") {}

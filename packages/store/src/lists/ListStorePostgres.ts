@@ -3,12 +3,12 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Lists from "@rookery/domain/lists/Lists"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import type { CursorQuery } from "../relations/FollowStore.ts"
-import type { List, ListSettings, ListStore, ListWritten, MemberRefusal } from "./ListStore.ts"
-import * as ListPages from "./ListTimelinePages.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operation, storable } from "../db/Statement.ts"
+import type { CursorQuery } from "../relations/FollowStore.ts"
 import { reloadWindow } from "../timelines/WindowReload.ts"
+import type { List, ListSettings, ListStore, ListWritten, MemberRefusal } from "./ListStore.ts"
+import * as ListPages from "./ListTimelinePages.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -16,7 +16,10 @@ interface ListRow extends Omit<List, "repliesPolicy"> {
   readonly replies: number
 }
 
-const listOf = <A extends ListRow>({ replies, ...row }: A) => ({ ...row, repliesPolicy: Lists.repliesPolicies[replies]! })
+const listOf = <A extends ListRow>({ replies, ...row }: A) => ({
+  ...row,
+  repliesPolicy: Lists.repliesPolicies[replies]!
+})
 
 const columns = "l.id, l.owner, l.title, l.replies, l.exclusive"
 
@@ -52,14 +55,18 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): ListStore["Service"] 
     ))
 
   const written = (owner: AccountId, isHomeChanged: boolean): Sql<ListWritten> =>
-    isHomeChanged ? Effect.map(reloadWindow(sql, owner), (outboxId) => ({ outboxId })) : Effect.succeed({ outboxId: undefined })
+    isHomeChanged
+      ? Effect.map(reloadWindow(sql, owner), (outboxId) => ({ outboxId }))
+      : Effect.succeed({ outboxId: undefined })
 
   const change = (owner: AccountId, list: bigint, to: Partial<ListSettings>) =>
     withList(owner, list, (before) =>
       Effect.gen(function*() {
         const [row] = yield* sql<ListRow>`
           UPDATE lists l SET title = coalesce(${to.title === undefined ? null : storable(to.title)}, title),
-            replies = coalesce(${repliesOf(to)}::int, replies), exclusive = coalesce(${to.exclusive ?? null}::boolean, exclusive)
+            replies = coalesce(${repliesOf(to)}::int, replies), exclusive = coalesce(${
+              to.exclusive ?? null
+            }::boolean, exclusive)
           WHERE id = ${list} RETURNING ${sql.literal(columns)}`
         const after = listOf(row!)
         const moved: Touched = after.exclusive === before.exclusive ? [] : yield* sql`
@@ -75,7 +82,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): ListStore["Service"] 
         return yield* written(owner, exclusive && members.length > 0)
       }))
 
-  /** Accounts that other datacenters deleted keep their rows here. They must not count, since nobody sees them in the list. */
+  /**
+   * Accounts that other datacenters deleted keep their rows here. They must not count, since nobody sees them in the
+   * list.
+   */
   const dropDeleted = (list: bigint) =>
     sql`DELETE FROM list_members m USING accounts a WHERE m.list = ${list} AND a.id = m.account AND a.gone`
 
@@ -138,13 +148,21 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): ListStore["Service"] 
     change: (owner, list, to) => operation("ListStore.change", change(owner, list, to)),
     remove: (owner, list) => operation("ListStore.remove", remove(owner, list)),
     addMembers: (owner, list, accounts) => operation("ListStore.addMembers", addMembers(owner, list, accounts)),
-    removeMembers: (owner, list, accounts) => operation("ListStore.removeMembers", removeMembers(owner, list, accounts)),
-    ofOwner: (owner) => operation("ListStore.ofOwner", lists(sql<ListRow>`${from} WHERE l.owner = ${owner} ORDER BY l.id`)),
+    removeMembers: (owner, list, accounts) =>
+      operation("ListStore.removeMembers", removeMembers(owner, list, accounts)),
+    ofOwner: (owner) =>
+      operation("ListStore.ofOwner", lists(sql<ListRow>`${from} WHERE l.owner = ${owner} ORDER BY l.id`)),
     containing: (owner, account) =>
-      operation("ListStore.containing", lists(sql<ListRow>`
-        ${from} WHERE l.id IN (SELECT list FROM list_members WHERE account = ${account} AND owner = ${owner}) ORDER BY l.id`)),
+      operation(
+        "ListStore.containing",
+        lists(sql<ListRow>`
+        ${from} WHERE l.id IN (SELECT list FROM list_members WHERE account = ${account} AND owner = ${owner}) ORDER BY l.id`)
+      ),
     byId: (owner, list) =>
-      operation("ListStore.byId", Effect.map(lists(sql<ListRow>`${from} WHERE l.id = ${list} AND l.owner = ${owner}`), ([found]) => found)),
+      operation(
+        "ListStore.byId",
+        Effect.map(lists(sql<ListRow>`${from} WHERE l.id = ${list} AND l.owner = ${owner}`), ([found]) => found)
+      ),
     members: (list, query) => operation("ListStore.members", members(list, query)),
     withMembers: (wanted) => operation("ListStore.withMembers", withMembers(wanted)),
     page: (list, query) => operation("ListStore.page", ListPages.page(sql, list, query))

@@ -3,26 +3,32 @@ import type { PostId } from "@rookery/domain/ids/Ids"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
-import type { List } from "./ListStore.ts"
-import type { WithShownTo } from "../posts/ShownTo.ts"
 import { boundsOf, idMax } from "../db/Paging.ts"
+import type { WithShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
+import type { List } from "./ListStore.ts"
 
 /** Condition: the list may show the post `p`, which is a reply to somebody other than its owner. */
-const mayShowReply = (sql: SqlClient.SqlClient, { id, owner, repliesPolicy }: List, { shownTo }: WithShownTo): Statement.Fragment => {
+const mayShowReply = (
+  sql: SqlClient.SqlClient,
+  { id, owner, repliesPolicy }: List,
+  { shownTo }: WithShownTo
+): Statement.Fragment => {
   switch (repliesPolicy) {
     case "list":
       return sql`EXISTS (SELECT FROM list_members a WHERE a.list = ${id} AND a.account = p.reply_to_author)`
     case "followed":
-      return shownTo === undefined ? sql`true` : sql`EXISTS (SELECT FROM follows a WHERE a.follower = ${owner} AND a.followee = p.reply_to_author AND a.active)`
+      return shownTo === undefined
+        ? sql`true`
+        : sql`EXISTS (SELECT FROM follows a WHERE a.follower = ${owner} AND a.followee = p.reply_to_author AND a.active)`
     case "none":
       return sql`false`
   }
 }
 
 /**
- * Returns a page, newest first. A short page is the end. First reads only the nearest post of each member, as home timelines do
- * (TimelineStorePostgres.ts).
+ * Returns a page, newest first. A short page is the end. First reads only the nearest post of each member, as home
+ * timelines do (TimelineStorePostgres.ts).
  */
 export const page = (sql: SqlClient.SqlClient, list: List, query: PageQuery & WithShownTo) => {
   const { above, below, upwards } = boundsOf(query)
@@ -30,7 +36,9 @@ export const page = (sql: SqlClient.SqlClient, list: List, query: PageQuery & Wi
   const listed = sql`
     SELECT p.id FROM posts p
     WHERE p.author = m.account AND p.deleted_at IS NULL AND p.id > ${above} AND p.id < ${below} AND p.visibility < 3
-      AND (p.reply_to IS NULL OR p.author = ${list.owner} OR p.reply_to_author IN (p.author, ${list.owner}) OR ${mayShowReply(sql, list, query)})
+      AND (p.reply_to IS NULL OR p.author = ${list.owner} OR p.reply_to_author IN (p.author, ${list.owner}) OR ${
+        mayShowReply(sql, list, query)
+      })
       ${onlyVisible(sql, query.shownTo, "p.id")}`
   return Effect.map(
     sql<{ id: PostId }>`

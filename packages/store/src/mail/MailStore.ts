@@ -1,4 +1,7 @@
-/** Mails that wait to be sent. A mail is stored before anybody looks whether its account exists, so that the time of an answer reveals nothing. */
+/**
+ * Mails that wait to be sent. A mail is stored before anybody looks whether its account exists, so that the time of an
+ * answer reveals nothing.
+ */
 import { Context, type Effect } from "effect"
 import type { StoreError } from "../StoreError.ts"
 

@@ -1,8 +1,8 @@
 /** Waiting mails in Postgres. */
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import { type DueMail, mailsMax, type MailStore } from "./MailStore.ts"
 import { operation, storable } from "../db/Statement.ts"
+import { type DueMail, mailsMax, type MailStore } from "./MailStore.ts"
 
 export const make = Effect.map(SqlClient.SqlClient, (sql): MailStore["Service"] => ({
   add: ({ kind, language, login }) =>
@@ -31,12 +31,17 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): MailStore["Service"] 
   retry: (id, delayMillis) =>
     operation(
       "MailStore.retry",
-      Effect.asVoid(sql`UPDATE mails SET attempt_at = clock_timestamp() + ${delayMillis}::int * interval '1 millisecond' WHERE id = ${id}`)
+      Effect.asVoid(
+        sql`UPDATE mails SET attempt_at = clock_timestamp() + ${delayMillis}::int * interval '1 millisecond' WHERE id = ${id}`
+      )
     ),
   complete: (id) => operation("MailStore.complete", Effect.asVoid(sql`DELETE FROM mails WHERE id = ${id}`))
 }))
 
-/** Hours after which a mail is useless. Normally fronts give up earlier; these are left if no front of this datacenter sends mails. */
+/**
+ * Hours after which a mail is useless. Normally fronts give up earlier; these are left if no front of this datacenter
+ * sends mails.
+ */
 const uselessHours = 24
 
 /** Deletes at most `rows` old mails. Returns how many. */

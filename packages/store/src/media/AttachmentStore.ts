@@ -1,18 +1,23 @@
-/** Pictures as rows: who owns them, which post or profile shows them, and when their objects (MediaStore.ts) may be deleted. */
+/**
+ * Pictures as rows: who owns them, which post or profile shows them, and when their objects (MediaStore.ts) may be
+ * deleted.
+ */
 import type { AccountId, LocalNo, MediaId, PostId } from "@rookery/domain/ids/Ids"
 import type { Media, MediaEdit } from "@rookery/domain/media/Media"
 import { Context, type Effect } from "effect"
 import type { StoreError } from "../StoreError.ts"
 
-/** Maximum number of one account's pictures that are not in a post yet. The sweeper deletes them after `unusedHours`. */
+/**
+ * Maximum number of one account's pictures that are not in a post yet. The sweeper deletes them after `unusedHours`.
+ */
 export const unattachedMax = 200
 
 /** Hours that an unused picture is kept. The author of a deleted post may use it in a new draft. */
 export const unusedHours = 24
 
 /**
- * Minutes that a picture of a deleted post is still served, for an author who drafts the post anew. A new post with the picture
- * makes it permanent again.
+ * Minutes that a picture of a deleted post is still served, for an author who drafts the post anew. A new post with the
+ * picture makes it permanent again.
  */
 export const detachedMinutes = 10
 
@@ -45,7 +50,10 @@ export interface ExpiredMedia {
 export class AttachmentStore extends Context.Service<AttachmentStore, {
   /** Creates the row before any object is stored. Returns false if `unattachedMax` pictures wait already. */
   readonly reserve: (media: NewMedia) => Effect.Effect<boolean, StoreError>
-  /** Records that all objects are stored; from now on a post may use the picture. Returns false if the picture was deleted meanwhile. */
+  /**
+   * Records that all objects are stored; from now on a post may use the picture. Returns false if the picture was
+   * deleted meanwhile.
+   */
   readonly markStored: (id: MediaId) => Effect.Effect<boolean, StoreError>
   /** Returns a picture for posts; undefined if it does not belong to the account. */
   readonly findOwned: (account: AccountId, id: MediaId) => Effect.Effect<OwnMedia | undefined, StoreError>
@@ -65,7 +73,10 @@ export class AttachmentStore extends Context.Service<AttachmentStore, {
     which: ProfilePicture,
     picture: { readonly id: MediaId; readonly key: string } | null
   ) => Effect.Effect<boolean, StoreError>
-  /** Marks expired pictures, so that nothing can use them again. Returns them, and those marked earlier but not deleted yet; at most `limit`. */
+  /**
+   * Marks expired pictures, so that nothing can use them again. Returns them, and those marked earlier but not deleted
+   * yet; at most `limit`.
+   */
   readonly markExpired: (limit: number) => Effect.Effect<ReadonlyArray<ExpiredMedia>, StoreError>
   /** Deletes the rows of expired pictures. Call it after their objects are deleted. */
   readonly deleteExpired: (ids: ReadonlyArray<MediaId>) => Effect.Effect<void, StoreError>

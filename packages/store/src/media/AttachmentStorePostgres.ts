@@ -1,10 +1,21 @@
-/** Pictures in Postgres. Statements that publish, edit or delete posts also attach and detach their pictures (PostPublish.ts, PostChanges.ts). */
+/**
+ * Pictures in Postgres. Statements that publish, edit or delete posts also attach and detach their pictures
+ * (PostPublish.ts, PostChanges.ts).
+ */
 import type { AccountId, LocalNo, MediaId, PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { type AttachmentStore, type ExpiredMedia, type NewMedia, type ProfilePicture, detachedMinutes, unusedHours, unattachedMax } from "./AttachmentStore.ts"
-import { changeText, mediumOf, mediumText, purposes, states, type StoredMedium } from "./MediaRows.ts"
 import { int8s, operation, texts } from "../db/Statement.ts"
+import {
+  type AttachmentStore,
+  detachedMinutes,
+  type ExpiredMedia,
+  type NewMedia,
+  type ProfilePicture,
+  unattachedMax,
+  unusedHours
+} from "./AttachmentStore.ts"
+import { changeText, mediumOf, mediumText, purposes, states, type StoredMedium } from "./MediaRows.ts"
 
 interface OwnRow {
   readonly shown: StoredMedium
@@ -18,8 +29,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
   const unused = sql`now() + ${unusedHours}::int * interval '1 hour'`
   const found = (rows: ReadonlyArray<unknown>): boolean => rows.length > 0
 
-  const reserve = ({ account, id, objects, purpose, media: shown }: NewMedia) =>
-    sql`
+  const reserve = ({ account, id, objects, purpose, media: shown }: NewMedia) => sql`
       INSERT INTO media (id, account, purpose, objects, shown, expires_at)
       SELECT ${id}::bigint, ${account}::bigint, ${purposes[purpose]}::smallint, ${texts(objects)},
         ${shown === null ? null : mediumText(shown)}::jsonb, ${unused}
@@ -50,8 +60,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
     )
 
   /**
-   * Leaves out pictures that were detached more than `detachedMinutes` ago. A picture expires `unusedHours` after it was detached, so
-   * `expires_at` tells when that was.
+   * Leaves out pictures that were detached more than `detachedMinutes` ago. A picture expires `unusedHours` after it
+   * was detached, so `expires_at` tells when that was.
    */
   const owners = (ids: ReadonlyArray<MediaId>) =>
     Effect.map(
@@ -71,14 +81,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
       (rows) => rows.length
     )
 
-  const lockStored = (account: AccountId, which: ProfilePicture, id: MediaId) =>
-    sql`
+  const lockStored = (account: AccountId, which: ProfilePicture, id: MediaId) => sql`
       SELECT 1 FROM media WHERE id = ${id} AND account = ${account} AND purpose = ${purposes[which]}
         AND state = ${states.stored} FOR UPDATE`
 
   /**
-   * Updating the account row locks it before the old picture expires. So if two requests come together, the later one replaces the
-   * earlier one's picture.
+   * Updating the account row locks it before the old picture expires. So if two requests come together, the later one
+   * replaces the earlier one's picture.
    */
   const setProfilePicture: Store["setProfilePicture"] = (account, which, picture) =>
     sql.withTransaction(Effect.gen(function*() {
@@ -93,8 +102,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
       return true
     })).pipe((effect) => operation("AttachmentStore.setProfilePicture", effect))
 
-  const markExpired = (limit: number) =>
-    sql<ExpiredMedia>`
+  const markExpired = (limit: number) => sql<ExpiredMedia>`
       UPDATE media SET state = ${states.expired}, post_id = NULL WHERE id = ANY(ARRAY(
         SELECT id FROM media WHERE expires_at <= now() ORDER BY expires_at LIMIT ${limit} FOR UPDATE SKIP LOCKED
       )) RETURNING id, objects`

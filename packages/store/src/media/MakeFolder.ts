@@ -5,8 +5,8 @@ import { dirname, resolve } from "node:path"
 const isFolder = (path: string): Promise<boolean> => stat(path).then((found) => found.isDirectory(), () => false)
 
 /**
- * Works like `mkdir -p`, and rejects with the system's error. Node 24's own `recursive` option loops forever if the parent exists
- * but nothing can be created in it, as in /proc.
+ * Works like `mkdir -p`, and rejects with the system's error. Node 24's own `recursive` option loops forever if the
+ * parent exists but nothing can be created in it, as in /proc.
  */
 export const makeFolder = async (path: string): Promise<void> => {
   const folder = resolve(path)

@@ -8,7 +8,10 @@ export type StoredMedia = ReadonlyArray<StoredMedium> | null
 
 /** Values of `media.purpose`. */
 export const purposes = { post: 0, avatar: 1, header: 2 } as const
-/** Values of `media.state`. `detached`: the post was deleted, and another post may use the picture. `scheduled`: kept for a scheduled post. */
+/**
+ * Values of `media.state`. `detached`: the post was deleted, and another post may use the picture. `scheduled`: kept
+ * for a scheduled post.
+ */
 export const states = { pending: 0, stored: 1, expired: 2, detached: 3, scheduled: 4 } as const
 
 export const mediumOf = (stored: StoredMedium): Media => ({ ...stored, id: BigInt(stored.id) as MediaId })
@@ -19,7 +22,9 @@ export const mediumText = (media: Media): string =>
   JSON.stringify({ ...media, description: storableOrNull(media.description), id: String(media.id) })
 
 /** Returns the changed details of a picture as JSON, to merge into the stored ones. */
-export const changeText = ({ description, focus }: { readonly description?: string | null; readonly focus?: Media["focus"] }): string =>
+export const changeText = (
+  { description, focus }: { readonly description?: string | null; readonly focus?: Media["focus"] }
+): string =>
   JSON.stringify({
     ...(description === undefined ? {} : { description: storableOrNull(description) }),
     ...(focus === undefined ? {} : { focus })

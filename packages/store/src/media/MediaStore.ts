@@ -1,4 +1,7 @@
-/** Port for storing the bytes of pictures. An object is written once, under a key that we choose (domain/media/Media.ts), and never changes. */
+/**
+ * Port for storing the bytes of pictures. An object is written once, under a key that we choose
+ * (domain/media/Media.ts), and never changes.
+ */
 import { Context, type Effect, type Stream } from "effect"
 import type { Readable } from "node:stream"
 import type { StoreError } from "../StoreError.ts"

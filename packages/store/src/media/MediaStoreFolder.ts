@@ -3,9 +3,9 @@ import * as Media from "@rookery/domain/media/Media"
 import { Effect, Layer, Stream } from "effect"
 import { open, opendir, readdir, rename, rm, stat, writeFile } from "node:fs/promises"
 import { dirname, join } from "node:path"
-import { type ByteRange, type ListedObject, type MediaObject, MediaStore } from "./MediaStore.ts"
 import { StoreError } from "../StoreError.ts"
 import { makeFolder } from "./MakeFolder.ts"
+import { type ByteRange, type ListedObject, type MediaObject, MediaStore } from "./MediaStore.ts"
 
 /** Maximum number of files deleted at the same time. */
 const removalsAtOnce = 8
@@ -67,13 +67,18 @@ export const layer = (folder: string): Layer.Layer<MediaStore, StoreError> => {
         const path = pathOf(key)
         return path === undefined ? Effect.succeed(undefined) : attempt("MediaStore.get", () => read(path, range))
       },
-      list: Stream.suspend(() => Stream.fromAsyncIterable(list(folder), (cause) => new StoreError({ operation: "MediaStore.list", cause }))),
+      list: Stream.suspend(() =>
+        Stream.fromAsyncIterable(list(folder), (cause) => new StoreError({ operation: "MediaStore.list", cause }))
+      ),
       remove: (keys) =>
-        Effect.forEach(keys, (key) =>
-          Effect.flatMap(demand(key), (path) => attempt("MediaStore.remove", () => remove(path))), {
-          concurrency: removalsAtOnce,
-          discard: true
-        })
+        Effect.forEach(
+          keys,
+          (key) => Effect.flatMap(demand(key), (path) => attempt("MediaStore.remove", () => remove(path))),
+          {
+            concurrency: removalsAtOnce,
+            discard: true
+          }
+        )
     })
   )
 }

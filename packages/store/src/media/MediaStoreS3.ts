@@ -5,8 +5,8 @@ import { AwsClient } from "aws4fetch"
 import { Effect, Layer, Option, Redacted, Schedule, Stream } from "effect"
 import { createHash } from "node:crypto"
 import { Readable } from "node:stream"
-import { type ByteRange, type ListedObject, type MediaObject, MediaStore } from "./MediaStore.ts"
 import { StoreError } from "../StoreError.ts"
+import { type ByteRange, type ListedObject, type MediaObject, MediaStore } from "./MediaStore.ts"
 
 export interface Settings {
   /** URL without the bucket and without a slash at the end, such as `https://s3.eu-central-1.amazonaws.com`. */
@@ -76,19 +76,27 @@ const asker = (settings: Settings) => {
     })
     if (response.ok || expected.includes(response.status)) return response
     const message = (await response.text()).slice(0, reasonMax)
-    throw new S3Failure(`${method} failed with status ${response.status}: ${message}`, response.status >= 500 || response.status === 429)
+    throw new S3Failure(
+      `${method} failed with status ${response.status}: ${message}`,
+      response.status >= 500 || response.status === 429
+    )
   }
   return (operation: string, ask: S3Request): Effect.Effect<Response, StoreError> =>
     Effect.tryPromise({
       try: (signal) => send(ask, signal),
-      catch: (cause) => cause instanceof S3Failure ? cause : new S3Failure("the object store did not answer", true, cause)
+      catch: (cause) =>
+        cause instanceof S3Failure ? cause : new S3Failure("the object store did not answer", true, cause)
     }).pipe(
       Effect.timeoutOrElse({
         duration: attemptMillisMax,
         orElse: () => Effect.fail(new S3Failure("the object store took too long", true))
       }),
       (request) => breaker.guard(request, (failure) => failure.isTemporary),
-      Effect.retry({ while: (failure) => failure instanceof S3Failure && failure.isTemporary, times: retriesMax, schedule: backoff }),
+      Effect.retry({
+        while: (failure) => failure instanceof S3Failure && failure.isTemporary,
+        times: retriesMax,
+        schedule: backoff
+      }),
       Effect.timeoutOrElse({
         duration: operationMillisMax,
         orElse: () => Effect.fail(new S3Failure("the object store took too long", false))
@@ -102,8 +110,9 @@ const discard = (response: Response) => Effect.promise(() => response.body?.canc
 
 const objectOf = (response: Response): MediaObject => {
   const length = Number(response.headers.get("content-length"))
-  const [, start, end, total] = /^bytes (\d+)-(\d+)\/(\d+)$/.exec(response.headers.get("content-range") ?? "")?.map(Number) ??
-    [0, 0, length - 1, length]
+  const [, start, end, total] =
+    /^bytes (\d+)-(\d+)\/(\d+)$/.exec(response.headers.get("content-range") ?? "")?.map(Number) ??
+      [0, 0, length - 1, length]
   const bytes = response.body === null ? Readable.from([]) : Readable.fromWeb(response.body)
   return { total: total!, start: start!, end: end!, bytes }
 }
@@ -115,20 +124,34 @@ const demand = (key: string): string => {
   return key
 }
 
-/** The text of the first element with this name. Our keys, sizes and the tokens of pages have no characters that XML escapes. */
+/**
+ * The text of the first element with this name. Our keys, sizes and the tokens of pages have no characters that XML
+ * escapes.
+ */
 const textOf = (xml: string, name: string): string | undefined => xml.split(`<${name}>`, 2)[1]?.split("<", 1)[0]
 
 /** Reads an answer of ListObjectsV2: its objects, and the query for the next page. */
 const pageOf = (xml: string): readonly [ReadonlyArray<ListedObject>, Option.Option<string>] => {
-  const objects = xml.split("<Contents>").slice(1).map((one) => ({ key: textOf(one, "Key") ?? "", size: Number(textOf(one, "Size")) }))
+  const objects = xml.split("<Contents>").slice(1).map((one) => ({
+    key: textOf(one, "Key") ?? "",
+    size: Number(textOf(one, "Size"))
+  }))
   const token = textOf(xml, "NextContinuationToken")
-  return [objects.filter(({ key }) => Media.isKey(key)), token ? Option.some(`&continuation-token=${encodeURIComponent(token)}`) : Option.none()]
+  return [
+    objects.filter(({ key }) => Media.isKey(key)),
+    token ? Option.some(`&continuation-token=${encodeURIComponent(token)}`) : Option.none()
+  ]
 }
 
 export const layer = (settings: Settings): Layer.Layer<MediaStore> => {
   const ask = asker(settings)
   const get = (key: string, range?: ByteRange): Effect.Effect<MediaObject | undefined, StoreError> => {
-    const request: S3Request = { method: "GET", key, expected: [404, 416], ...(range === undefined ? {} : { headers: rangeHeader(range) }) }
+    const request: S3Request = {
+      method: "GET",
+      key,
+      expected: [404, 416],
+      ...(range === undefined ? {} : { headers: rangeHeader(range) })
+    }
     return Effect.flatMap(ask("MediaStore.get", request), (response) => {
       if (response.status === 404) return Effect.as(discard(response), undefined)
       if (response.status === 416) return Effect.andThen(discard(response), get(key))
@@ -146,11 +169,17 @@ export const layer = (settings: Settings): Layer.Layer<MediaStore> => {
     })
   const remove = (key: string) => ask("MediaStore.remove", { method: "DELETE", key: demand(key), expected: [404] })
   const listPage = (query: string) =>
-    Effect.flatMap(ask("MediaStore.list", { method: "GET", key: `?list-type=2${query}`, expected: [] }), (response) =>
-      Effect.tryPromise(() => response.text()).pipe(
-        Effect.timeout(operationMillisMax),
-        Effect.mapBoth({ onSuccess: pageOf, onFailure: (cause) => new StoreError({ operation: "MediaStore.list", cause }) })
-      ))
+    Effect.flatMap(
+      ask("MediaStore.list", { method: "GET", key: `?list-type=2${query}`, expected: [] }),
+      (response) =>
+        Effect.tryPromise(() => response.text()).pipe(
+          Effect.timeout(operationMillisMax),
+          Effect.mapBoth({
+            onSuccess: pageOf,
+            onFailure: (cause) => new StoreError({ operation: "MediaStore.list", cause })
+          })
+        )
+    )
   return Layer.succeed(MediaStore, {
     list: Stream.paginate("", listPage),
     put: (key, bytes) => Effect.flatMap(Effect.suspend(() => put(key, bytes)), discard),

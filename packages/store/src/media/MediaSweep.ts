@@ -1,11 +1,11 @@
 /**
- * Deletes pictures that no post or profile shows. It deletes a row after its objects, so the next sweep continues interrupted work.
- * Several processes may sweep at once.
+ * Deletes pictures that no post or profile shows. It deletes a row after its objects, so the next sweep continues
+ * interrupted work. Several processes may sweep at once.
  */
 import { Effect } from "effect"
+import type { StoreError } from "../StoreError.ts"
 import { AttachmentStore } from "./AttachmentStore.ts"
 import { MediaStore } from "./MediaStore.ts"
-import type { StoreError } from "../StoreError.ts"
 
 /** Pictures in one step, and steps in one sweep. The next sweep does the rest. */
 const perStep = 100

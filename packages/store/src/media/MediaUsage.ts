@@ -2,15 +2,15 @@
 import * as Media from "@rookery/domain/media/Media"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
-import { type ListedObject, MediaStore } from "./MediaStore.ts"
-import { purposes } from "./MediaRows.ts"
 import { int8s } from "../db/Statement.ts"
+import { purposes } from "./MediaRows.ts"
+import { type ListedObject, MediaStore } from "./MediaStore.ts"
 
 const objectsPerStep = 1_000
 
 /**
- * `unused`: the sweep will delete it. `orphan`: it has no row, so nothing will delete it; a restore leaves such objects.
- * `remote`: another datacenter with the same bucket stored it.
+ * `unused`: the sweep will delete it. `orphan`: it has no row, so nothing will delete it; a restore leaves such
+ * objects. `remote`: another datacenter with the same bucket stored it.
  */
 export type Use = "post" | "profile" | "unused" | "orphan" | "remote"
 
@@ -19,7 +19,10 @@ export interface UsedObject extends ListedObject {
   readonly username: string | null
 }
 
-/** An upload writes its row before its objects. So an object that was listed and has no row afterwards is not an upload in progress. */
+/**
+ * An upload writes its row before its objects. So an object that was listed and has no row afterwards is not an upload
+ * in progress.
+ */
 const withUses = Effect.fnUntraced(function*(objects: ReadonlyArray<ListedObject>) {
   const sql = yield* SqlClient.SqlClient
   const rows = yield* sql<Pick<UsedObject, "use" | "username">>`
@@ -33,4 +36,6 @@ const withUses = Effect.fnUntraced(function*(objects: ReadonlyArray<ListedObject
 })
 
 /** All objects, in batches. */
-export const usedObjects = Stream.unwrap(Effect.map(MediaStore, ({ list }) => Stream.mapEffect(Stream.grouped(list, objectsPerStep), withUses)))
+export const usedObjects = Stream.unwrap(
+  Effect.map(MediaStore, ({ list }) => Stream.mapEffect(Stream.grouped(list, objectsPerStep), withUses))
+)

@@ -1,15 +1,21 @@
-/** Pictures of new posts, as parts of the publishing statement. A post is refused unless all its pictures are free and belong to its author. */
+/**
+ * Pictures of new posts, as parts of the publishing statement. A post is refused unless all its pictures are free and
+ * belong to its author.
+ */
 import type { SqlClient, Statement } from "effect/sql"
+import { int4s, int8s } from "../db/Statement.ts"
 import type { PublishRow } from "../posts/PostStore.ts"
 import { purposes, states } from "./MediaRows.ts"
-import { int4s, int8s } from "../db/Statement.ts"
 
 /** Condition: a post may use the picture `m`. */
-export const isFree = `m.post_id IS NULL AND m.state IN (${states.stored}, ${states.detached}) AND m.purpose = ${purposes.post}`
+export const isFree =
+  `m.post_id IS NULL AND m.state IN (${states.stored}, ${states.detached}) AND m.purpose = ${purposes.post}`
 
 const wantedOf = (rows: ReadonlyArray<PublishRow>) =>
   rows.flatMap((row, i) =>
-    row.draft.repostOf === null ? (row.draft.media ?? []).map((media, place) => ({ ord: BigInt(i + 1), media, place })) : []
+    row.draft.repostOf === null
+      ? (row.draft.media ?? []).map((media, place) => ({ ord: BigInt(i + 1), media, place }))
+      : []
   )
 
 /** Position of each row (from 1) with each picture that it wants. */
@@ -29,8 +35,9 @@ const nothing = `
   media_of AS MATERIALIZED (SELECT NULL::bigint AS ord, NULL::jsonb AS media WHERE false)`
 
 /**
- * CTEs after `candidate`. `lacking` has the positions of drafts with an unavailable picture; `media_of` has the pictures of the
- * others. The pictures stay locked until the transaction ends. If several drafts name the same picture, the first one gets it.
+ * CTEs after `candidate`. `lacking` has the positions of drafts with an unavailable picture; `media_of` has the
+ * pictures of the others. The pictures stay locked until the transaction ends. If several drafts name the same picture,
+ * the first one gets it.
  */
 export const lockMedia = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>): Statement.Fragment => {
   const { ids, isEmpty, ords, places } = mediaColumns(rows)

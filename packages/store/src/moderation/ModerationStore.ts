@@ -1,6 +1,7 @@
 /**
- * Reports, suspensions and the moderation log. Every action is logged in its own transaction. A suspended account has `disabledAt`
- * set (AccountStore.ts). Its data stays unchanged, but the visibility rules hide it until the suspension ends.
+ * Reports, suspensions and the moderation log. Every action is logged in its own transaction. A suspended account has
+ * `disabledAt` set (AccountStore.ts). Its data stays unchanged, but the visibility rules hide it until the suspension
+ * ends.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { ModerationAction, ReportCategory } from "@rookery/domain/moderation/Moderation"
@@ -66,9 +67,20 @@ export class ModerationStore extends Context.Service<ModerationStore, {
   readonly reports: (filter: ReportFilter, query: CursorQuery) => Effect.Effect<ReadonlyArray<Report>, StoreError>
   readonly reportById: (id: bigint) => Effect.Effect<Report | undefined, StoreError>
   /** Idempotent. Returns the updated report, or undefined if there is none. */
-  readonly setResolved: (id: bigint, resolved: boolean, audit: AuditInfo) => Effect.Effect<Report | undefined, StoreError>
-  /** Suspends the account or ends its suspension. Leaves an outbox row that informs every front soon. The caller should also inform them at once. */
-  readonly setSuspended: (account: AccountId, suspended: boolean, audit: AuditInfo) => Effect.Effect<SuspensionResult, StoreError>
+  readonly setResolved: (
+    id: bigint,
+    resolved: boolean,
+    audit: AuditInfo
+  ) => Effect.Effect<Report | undefined, StoreError>
+  /**
+   * Suspends the account or ends its suspension. Leaves an outbox row that informs every front soon. The caller should
+   * also inform them at once.
+   */
+  readonly setSuspended: (
+    account: AccountId,
+    suspended: boolean,
+    audit: AuditInfo
+  ) => Effect.Effect<SuspensionResult, StoreError>
   /** Returns the newest account first. `suspended` selects suspended accounts, the others, or (undefined) all. */
   readonly accounts: (suspended: boolean | undefined, query: CursorQuery) => Effect.Effect<
     ReadonlyArray<ModeratedAccount>,
@@ -76,5 +88,8 @@ export class ModerationStore extends Context.Service<ModerationStore, {
   >
   readonly account: (id: AccountId) => Effect.Effect<ModeratedAccount | undefined, StoreError>
   /** Returns the newest entry first, for one account or for all. */
-  readonly log: (account: AccountId | undefined, query: CursorQuery) => Effect.Effect<ReadonlyArray<LogEntry>, StoreError>
+  readonly log: (
+    account: AccountId | undefined,
+    query: CursorQuery
+  ) => Effect.Effect<ReadonlyArray<LogEntry>, StoreError>
 }>()("rookery/store/ModerationStore") {}

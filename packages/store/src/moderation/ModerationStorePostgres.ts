@@ -3,11 +3,18 @@ import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Moderation from "@rookery/domain/moderation/Moderation"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { CursorQuery } from "../relations/FollowStore.ts"
-import type { LogEntry, ModeratedAccount, ModerationStore, NewReport, Report, SuspensionResult } from "./ModerationStore.ts"
-import { taskKinds } from "../outbox/OutboxTask.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operation, storable } from "../db/Statement.ts"
+import { taskKinds } from "../outbox/OutboxTask.ts"
+import type { CursorQuery } from "../relations/FollowStore.ts"
+import type {
+  LogEntry,
+  ModeratedAccount,
+  ModerationStore,
+  NewReport,
+  Report,
+  SuspensionResult
+} from "./ModerationStore.ts"
 
 type Store = ModerationStore["Service"]
 
@@ -40,8 +47,7 @@ const accountOf = (row: AccountRow): ModeratedAccount => ({ ...row, openReports:
 const makeReports = (sql: SqlClient.SqlClient): Pick<Store, "report" | "reports" | "reportById" | "setResolved"> => {
   const columns = sql.literal(reportColumns)
 
-  const report = ({ category, comment, posts, reporter, target }: NewReport) =>
-    sql<ReportRow>`
+  const report = ({ category, comment, posts, reporter, target }: NewReport) => sql<ReportRow>`
       INSERT INTO reports AS r (reporter, target, category, comment, posts)
       SELECT ${reporter}, id, ${Moderation.categories.indexOf(category)}, ${storable(comment)}, ${int8s(posts)}
       FROM accounts WHERE id = ${target} AND ${Moderation.openReportsMax} > (
@@ -57,7 +63,9 @@ const makeReports = (sql: SqlClient.SqlClient): Pick<Store, "report" | "reports"
           SELECT ${columns} FROM reports r
           WHERE ${sql.literal(resolved ? "r.resolved_at IS NOT NULL" : "r.resolved_at IS NULL")}
             AND ${target === undefined ? sql`true` : sql`r.target = ${target}`}
-            AND ${reporter === undefined ? sql`true` : sql`r.reporter = ${reporter}`} AND ${pageBy(sql, "r.id", query)}`,
+            AND ${reporter === undefined ? sql`true` : sql`r.reporter = ${reporter}`} AND ${
+              pageBy(sql, "r.id", query)
+            }`,
         (rows) => newestFirst(query, rows.map(reportOf))
       )
     )
@@ -81,8 +89,7 @@ const makeReports = (sql: SqlClient.SqlClient): Pick<Store, "report" | "reports"
     )
 
   return {
-    report: (input) =>
-      operation("ModerationStore.report", Effect.map(report(input), ([row]) => row && reportOf(row))),
+    report: (input) => operation("ModerationStore.report", Effect.map(report(input), ([row]) => row && reportOf(row))),
     reports,
     reportById: (id) => operation("ModerationStore.reportById", reportById(id)),
     setResolved
@@ -114,14 +121,19 @@ const makeSuspension = (sql: SqlClient.SqlClient): Store["setSuspended"] => (acc
 export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
   const columns = sql.literal(accountColumns)
 
-  const accounts = (suspended: boolean | undefined, query: CursorQuery) =>
-    sql<AccountRow>`
+  const accounts = (suspended: boolean | undefined, query: CursorQuery) => sql<AccountRow>`
       SELECT ${columns} FROM accounts a
-      WHERE ${sql.literal(suspended === undefined ? "true" : suspended ? "a.disabled_at IS NOT NULL" : "a.disabled_at IS NULL")}
+      WHERE ${
+        sql.literal(
+          suspended === undefined ? "true" : suspended ? "a.disabled_at IS NOT NULL" : "a.disabled_at IS NULL"
+        )
+      }
         AND ${pageBy(sql, "a.id", query)}`
 
-  const log = (account: AccountId | undefined, query: CursorQuery) =>
-    sql<Omit<LogEntry, "at" | "post"> & { readonly at: Date; readonly post: PostId | null }>`
+  const log = (
+    account: AccountId | undefined,
+    query: CursorQuery
+  ) => sql<Omit<LogEntry, "at" | "post"> & { readonly at: Date; readonly post: PostId | null }>`
       SELECT l.id, l.at, l.actor AS by, l.action, l.account, l.post_id AS post, l.report, l.reason FROM moderation_log l
       WHERE ${account === undefined ? sql`true` : sql`l.account = ${account}`} AND ${pageBy(sql, "l.id", query)}`
 
@@ -129,16 +141,25 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
     ...makeReports(sql),
     setSuspended: makeSuspension(sql),
     accounts: (suspended, query) =>
-      operation("ModerationStore.accounts", Effect.map(accounts(suspended, query), (rows) => newestFirst(query, rows.map(accountOf)))),
+      operation(
+        "ModerationStore.accounts",
+        Effect.map(accounts(suspended, query), (rows) => newestFirst(query, rows.map(accountOf)))
+      ),
     account: (id) =>
       operation(
         "ModerationStore.account",
-        Effect.map(sql<AccountRow>`SELECT ${columns} FROM accounts a WHERE a.id = ${id}`, ([row]) => row && accountOf(row))
+        Effect.map(
+          sql<AccountRow>`SELECT ${columns} FROM accounts a WHERE a.id = ${id}`,
+          ([row]) => row && accountOf(row)
+        )
       ),
     log: (account, query) =>
       operation(
         "ModerationStore.log",
-        Effect.map(log(account, query), (rows) => newestFirst(query, rows.map((row) => ({ ...row, at: row.at.getTime() }))))
+        Effect.map(
+          log(account, query),
+          (rows) => newestFirst(query, rows.map((row) => ({ ...row, at: row.at.getTime() })))
+        )
       )
   }
 })

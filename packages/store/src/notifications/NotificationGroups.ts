@@ -3,14 +3,14 @@
  * group, so that even a group of a hundred thousand is a single step.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as Notification from "@rookery/domain/notifications/Notification"
 import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import * as Notification from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
-import type { CursorQuery } from "../relations/FollowStore.ts"
-import { type NotificationFilter, type NotificationGroup, samplesMax } from "./NotificationStore.ts"
-import { kindNumbers, objectOf, matchesFilter, visibleCondition } from "./NotificationRows.ts"
 import { idMax } from "../db/Paging.ts"
+import type { CursorQuery } from "../relations/FollowStore.ts"
+import { kindNumbers, matchesFilter, objectOf, visibleCondition } from "./NotificationRows.ts"
+import { type NotificationFilter, type NotificationGroup, samplesMax } from "./NotificationStore.ts"
 
 interface GroupRow {
   readonly groupKey: string
@@ -33,22 +33,25 @@ const groupOf = (row: GroupRow): NotificationGroup => ({
 })
 
 /** The group key of the notification `n`. */
-const keyOf = (sql: SqlClient.SqlClient, grouped: ReadonlyArray<NotificationKind>): Statement.Fragment =>
-  sql`CASE WHEN n.group_key IS NOT NULL AND n.kind = ANY(${kindNumbers(grouped)}) THEN n.group_key
+const keyOf = (
+  sql: SqlClient.SqlClient,
+  grouped: ReadonlyArray<NotificationKind>
+): Statement.Fragment => sql`CASE WHEN n.group_key IS NOT NULL AND n.kind = ANY(${
+  kindNumbers(grouped)
+}) THEN n.group_key
     ELSE 'ungrouped-' || n.id END`
 
 /**
- * Describes the group of each row in `reps (id, key, kind, object, from_account, created_at)`. The samples leave out people whom
- * the owner blocked or muted, and those whom their policy filtered, unless `includeFiltered`. The count includes them,
- * since a lookup for each would cost too much. The page begins at the id `from`.
+ * Describes the group of each row in `reps (id, key, kind, object, from_account, created_at)`. The samples leave out
+ * people whom the owner blocked or muted, and those whom their policy filtered, unless `includeFiltered`. The count
+ * includes them, since a lookup for each would cost too much. The page begins at the id `from`.
  */
 const described = (
   sql: SqlClient.SqlClient,
   account: AccountId,
   from: Statement.Fragment,
   includeFiltered: boolean
-): Statement.Fragment =>
-  sql`
+): Statement.Fragment => sql`
     SELECT reps.key AS "groupKey", reps.kind, reps.object, whole."newestId", whole.count, newest.sample,
       page."pageMinId", reps.id AS "pageMaxId", reps.created_at AS "pageNewestAt"
     FROM reps
@@ -86,8 +89,7 @@ export const groups = (
 ) => {
   const key = keyOf(sql, grouped)
   const matches = matchesFilter(sql, account, filter)
-  const step = (further: Statement.Fragment): Statement.Fragment =>
-    sql`
+  const step = (further: Statement.Fragment): Statement.Fragment => sql`
       SELECT one.*, coalesce(newest.id, one.id) AS head FROM (
         SELECT n.id, ${key} AS key, n.kind, n.object, n.from_account, n.created_at FROM notifications n
         WHERE ${matches} AND n.id > ${above} AND n.id < ${below} AND ${further}

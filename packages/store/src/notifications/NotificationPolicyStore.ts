@@ -1,4 +1,6 @@
-/** Personal settings: whose notifications a person accepts, how far they have read, and whether others see them online. */
+/**
+ * Personal settings: whose notifications a person accepts, how far they have read, and whether others see them online.
+ */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { MarkerTimeline, PolicyAction } from "@rookery/domain/notifications/Notification"
 import { Context, type Effect } from "effect"
@@ -40,18 +42,30 @@ export interface Marker {
 export class NotificationPolicyStore extends Context.Service<NotificationPolicyStore, {
   readonly policy: (account: AccountId) => Effect.Effect<PolicySummary, StoreError>
   /** Missing fields stay as they are. */
-  readonly setPolicy: (account: AccountId, change: Partial<NotificationPolicy>) => Effect.Effect<PolicySummary, StoreError>
+  readonly setPolicy: (
+    account: AccountId,
+    change: Partial<NotificationPolicy>
+  ) => Effect.Effect<PolicySummary, StoreError>
   /** Returns the newest first, without dismissed and accepted requests. */
-  readonly requests: (account: AccountId, query: CursorQuery) => Effect.Effect<ReadonlyArray<NotificationRequest>, StoreError>
+  readonly requests: (
+    account: AccountId,
+    query: CursorQuery
+  ) => Effect.Effect<ReadonlyArray<NotificationRequest>, StoreError>
   readonly request: (account: AccountId, id: bigint) => Effect.Effect<NotificationRequest | undefined, StoreError>
-  /** Accepts these senders from now on, and shows their notifications that were held back. Returns the number of senders. */
+  /**
+   * Accepts these senders from now on, and shows their notifications that were held back. Returns the number of
+   * senders.
+   */
   readonly acceptRequests: (account: AccountId, ids: ReadonlyArray<bigint>) => Effect.Effect<number, StoreError>
   /** Dismisses these requests with their notifications, until the senders act again. */
   readonly dismissRequests: (account: AccountId, ids: ReadonlyArray<bigint>) => Effect.Effect<number, StoreError>
-  readonly markers: (account: AccountId, timelines: ReadonlyArray<MarkerTimeline>) => Effect.Effect<ReadonlyArray<Marker>, StoreError>
+  readonly markers: (
+    account: AccountId,
+    timelines: ReadonlyArray<MarkerTimeline>
+  ) => Effect.Effect<ReadonlyArray<Marker>, StoreError>
   /**
-   * The home marker is the reader's place, and moves both ways. That of notifications only moves up, so that they never become unread again.
-   * Returns the current markers of the given timelines.
+   * The home marker is the reader's place, and moves both ways. That of notifications only moves up, so that they never
+   * become unread again. Returns the current markers of the given timelines.
    */
   readonly setMarkers: (
     account: AccountId,
@@ -59,7 +73,10 @@ export class NotificationPolicyStore extends Context.Service<NotificationPolicyS
   ) => Effect.Effect<ReadonlyArray<Marker>, StoreError>
   readonly setPresenceShown: (account: AccountId, shown: boolean) => Effect.Effect<void, StoreError>
   readonly presenceShown: (account: AccountId) => Effect.Effect<boolean, StoreError>
-  /** Followees of `account` who show their presence and have not blocked or muted `account`. Returns the latest followed first, at most `limit`. */
+  /**
+   * Followees of `account` who show their presence and have not blocked or muted `account`. Returns the latest followed
+   * first, at most `limit`.
+   */
   readonly followeesShowingPresence: (account: AccountId, limit: number) => Effect.Effect<
     ReadonlyArray<{ readonly id: AccountId; readonly no: number; readonly shard: number }>,
     StoreError

@@ -3,10 +3,16 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import { markerTimelines, policyActions } from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
-import type { CursorQuery } from "../relations/FollowStore.ts"
-import type { NotificationPolicyStore, Marker, NotificationPolicy, NotificationRequest, PolicySummary } from "./NotificationPolicyStore.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int2s, int8s, operation } from "../db/Statement.ts"
+import type { CursorQuery } from "../relations/FollowStore.ts"
+import type {
+  Marker,
+  NotificationPolicy,
+  NotificationPolicyStore,
+  NotificationRequest,
+  PolicySummary
+} from "./NotificationPolicyStore.ts"
 
 type Store = NotificationPolicyStore["Service"]
 
@@ -41,7 +47,10 @@ const requestOf = (row: RequestRow): NotificationRequest => ({
   updatedAt: row.updatedAt.getTime()
 })
 
-/** Condition for `notification_requests r`: the request waits for a decision, and the account neither blocks nor mutes its sender. */
+/**
+ * Condition for `notification_requests r`: the request waits for a decision, and the account neither blocks nor mutes
+ * its sender.
+ */
 const pending = "NOT r.accepted AND NOT r.dismissed AND hears(r.account, r.from_account)"
 const summaryMax = 100
 
@@ -72,8 +81,20 @@ const makePolicy = (sql: SqlClient.SqlClient) => {
     )
 
   const setPolicy = (account: AccountId, change: Partial<NotificationPolicy>) => {
-    const numbers = [change.notFollowing, change.notFollowers, change.newAccounts, change.privateMentions, change.limitedAccounts]
-    const [a, b, c, d, e] = numbers.map(numberOf) as [number | null, number | null, number | null, number | null, number | null]
+    const numbers = [
+      change.notFollowing,
+      change.notFollowers,
+      change.newAccounts,
+      change.privateMentions,
+      change.limitedAccounts
+    ]
+    const [a, b, c, d, e] = numbers.map(numberOf) as [
+      number | null,
+      number | null,
+      number | null,
+      number | null,
+      number | null
+    ]
     return sql`
       INSERT INTO notification_policies AS p
         (account, not_following, not_followers, new_accounts, private_mentions, limited_accounts)
@@ -88,8 +109,7 @@ const makePolicy = (sql: SqlClient.SqlClient) => {
 }
 
 const makeRequests = (sql: SqlClient.SqlClient) => {
-  const select = (account: AccountId, where: Statement.Fragment) =>
-    sql<RequestRow>`
+  const select = (account: AccountId, where: Statement.Fragment) => sql<RequestRow>`
       SELECT r.id, r.from_account AS "from", r.created_at AS "createdAt", r.updated_at AS "updatedAt",
         held.count AS notifications, held.last AS "lastPost"
       FROM notification_requests r CROSS JOIN LATERAL (
@@ -140,7 +160,9 @@ const makeMarkers = (sql: SqlClient.SqlClient) => {
           ${int8s(positions.map((position) => position.lastReadId))}) AS i (timeline, id) ORDER BY i.timeline
         ON CONFLICT (account, timeline) DO UPDATE SET last_read_id = excluded.last_read_id, version = m.version + 1,
           updated_at = now()
-        WHERE m.timeline = ${markerTimelines.indexOf("home")}::smallint OR excluded.last_read_id > m.last_read_id`.pipe(Effect.andThen(markers(account, named)))
+        WHERE m.timeline = ${markerTimelines.indexOf("home")}::smallint OR excluded.last_read_id > m.last_read_id`.pipe(
+        Effect.andThen(markers(account, named))
+      )
     )
   }
   return { markers, setMarkers }
@@ -155,8 +177,7 @@ const makePresence = (sql: SqlClient.SqlClient) => ({
     ),
   isShown: (account: AccountId) =>
     Effect.map(sql`SELECT FROM presence_hidden WHERE account = ${account}`, (rows) => rows.length === 0),
-  followeesShowingPresence: (account: AccountId, limit: number) =>
-    sql<{ id: AccountId; no: number; shard: number }>`
+  followeesShowingPresence: (account: AccountId, limit: number) => sql<{ id: AccountId; no: number; shard: number }>`
       SELECT a.id, a.no, a.shard FROM follows f JOIN accounts a ON a.id = f.followee
       WHERE f.follower = ${account} AND f.active AND a.disabled_at IS NULL
         AND NOT EXISTS (SELECT FROM presence_hidden h WHERE h.account = a.id) AND hears(a.id, ${account})
@@ -173,13 +194,20 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
     setPolicy: (account, change) => operation("NotificationPolicyStore.setPolicy", setPolicy(account, change)),
     requests: (account, query) => operation("NotificationPolicyStore.requests", requests(account, query)),
     request: (account, id) =>
-      operation("NotificationPolicyStore.request", Effect.map(select(account, sql`r.id = ${id}`), ([row]) => row && requestOf(row))),
-    acceptRequests: (account, ids) => operation("NotificationPolicyStore.acceptRequests", settle(account, ids, "accepted")),
-    dismissRequests: (account, ids) => operation("NotificationPolicyStore.dismissRequests", settle(account, ids, "dismissed")),
+      operation(
+        "NotificationPolicyStore.request",
+        Effect.map(select(account, sql`r.id = ${id}`), ([row]) => row && requestOf(row))
+      ),
+    acceptRequests: (account, ids) =>
+      operation("NotificationPolicyStore.acceptRequests", settle(account, ids, "accepted")),
+    dismissRequests: (account, ids) =>
+      operation("NotificationPolicyStore.dismissRequests", settle(account, ids, "dismissed")),
     markers: (account, named) => operation("NotificationPolicyStore.markers", markers(account, named)),
     setMarkers,
-    setPresenceShown: (account, shown) => operation("NotificationPolicyStore.setPresenceShown", presence.setShown(account, shown)),
+    setPresenceShown: (account, shown) =>
+      operation("NotificationPolicyStore.setPresenceShown", presence.setShown(account, shown)),
     presenceShown: (account) => operation("NotificationPolicyStore.presenceShown", presence.isShown(account)),
-    followeesShowingPresence: (account, limit) => operation("NotificationPolicyStore.followeesShowingPresence", presence.followeesShowingPresence(account, limit))
+    followeesShowingPresence: (account, limit) =>
+      operation("NotificationPolicyStore.followeesShowingPresence", presence.followeesShowingPresence(account, limit))
   }
 })

@@ -2,8 +2,8 @@
 import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Notification from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
-import type { NotificationFilter, NotificationRow } from "./NotificationStore.ts"
 import { int2s } from "../db/Statement.ts"
+import type { NotificationFilter, NotificationRow } from "./NotificationStore.ts"
 
 export interface StoredNotification {
   readonly id: bigint
@@ -34,21 +34,29 @@ export const notificationOf = (row: StoredNotification): NotificationRow => ({
   createdAt: row.createdAt.getTime()
 })
 
-export const kindNumbers = (kinds: ReadonlyArray<Notification.NotificationKind>) => int2s(kinds.map(Notification.numberOf))
+export const kindNumbers = (kinds: ReadonlyArray<Notification.NotificationKind>) =>
+  int2s(kinds.map(Notification.numberOf))
 
 /** The post of `n` still exists, and the owner had not muted its conversation before. */
-const hasObject = `(n.object = 0 OR EXISTS (SELECT FROM posts p WHERE p.id = n.object AND p.deleted_at IS NULL AND NOT EXISTS (
+const hasObject =
+  `(n.object = 0 OR EXISTS (SELECT FROM posts p WHERE p.id = n.object AND p.deleted_at IS NULL AND NOT EXISTS (
   SELECT FROM conversation_mutes q
   WHERE q.account = n.account AND q.thread = coalesce(p.conversation, p.id) AND q.created_at <= n.created_at)))`
 
-/** The sender of `n` is neither blocked nor muted, and its post still exists. People are also notified of the end of their own polls. */
+/**
+ * The sender of `n` is neither blocked nor muted, and its post still exists. People are also notified of the end of
+ * their own polls.
+ */
 export const allowedCondition = `(n.account = n.from_account OR hears(n.account, n.from_account)) AND ${hasObject}`
 
 /** The person may see `n` in their list. */
 export const visibleCondition = `NOT n.dismissed AND ${allowedCondition}`
 
 /** `n` belongs to the account and matches the filter. */
-export const matchesFilter = (sql: SqlClient.SqlClient, account: AccountId, filter: NotificationFilter): Statement.Fragment =>
-  sql`n.account = ${account} AND n.kind = ANY(${kindNumbers(filter.kinds)})
+export const matchesFilter = (
+  sql: SqlClient.SqlClient,
+  account: AccountId,
+  filter: NotificationFilter
+): Statement.Fragment => sql`n.account = ${account} AND n.kind = ANY(${kindNumbers(filter.kinds)})
     AND (${filter.from ?? null}::bigint IS NULL OR n.from_account = ${filter.from ?? null}::bigint)
     AND (${filter.includeFiltered} OR NOT n.filtered) AND ${sql.literal(visibleCondition)}`

@@ -1,12 +1,12 @@
 /**
- * Notifications of people. The statements that cause notifications also write them (notifications/NotificationWrites.ts); this port only
- * reads and dismisses them.
+ * Notifications of people. The statements that cause notifications also write them
+ * (notifications/NotificationWrites.ts); this port only reads and dismisses them.
  */
 import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import type { NotificationKind } from "@rookery/domain/notifications/Notification"
 import { Context, type Effect } from "effect"
-import type { CursorQuery } from "../relations/FollowStore.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
+import type { CursorQuery } from "../relations/FollowStore.ts"
 import type { StoreError } from "../StoreError.ts"
 
 /** Times are milliseconds since 1970. */
@@ -22,7 +22,10 @@ export interface NotificationRow {
   readonly createdAt: number
 }
 
-/** Selects notifications of one person. Dismissed ones, and those from people whom they blocked or muted, are never included. */
+/**
+ * Selects notifications of one person. Dismissed ones, and those from people whom they blocked or muted, are never
+ * included.
+ */
 export interface NotificationFilter {
   readonly kinds: ReadonlyArray<NotificationKind>
   readonly from: AccountId | undefined

@@ -3,12 +3,19 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Notification from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { NotificationStore } from "./NotificationStore.ts"
-import * as Groups from "./NotificationGroups.ts"
-import { notificationColumns, notificationOf, matchesFilter, allowedCondition, visibleCondition, type StoredNotification } from "./NotificationRows.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
-import { onlyVisible } from "../posts/ShownToSql.ts"
 import { int8s, operation } from "../db/Statement.ts"
+import { onlyVisible } from "../posts/ShownToSql.ts"
+import * as Groups from "./NotificationGroups.ts"
+import {
+  allowedCondition,
+  matchesFilter,
+  notificationColumns,
+  notificationOf,
+  type StoredNotification,
+  visibleCondition
+} from "./NotificationRows.ts"
+import type { NotificationStore } from "./NotificationStore.ts"
 
 type Store = NotificationStore["Service"]
 
@@ -25,7 +32,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
         sql<StoredNotification>`
           SELECT ${columns} FROM notifications n
           WHERE ${matchesFilter(sql, account, filter)}
-            ${query.shownTo === undefined ? sql`` : sql`AND (n.object = 0 OR (true ${onlyVisible(sql, query.shownTo, "n.object")}))`}
+            ${
+              query.shownTo === undefined
+                ? sql``
+                : sql`AND (n.object = 0 OR (true ${onlyVisible(sql, query.shownTo, "n.object")}))`
+            }
             AND ${pageBy(sql, "n.id", query)}`,
         (rows) => newestFirst(query, rows).map(notificationOf)
       )
@@ -33,17 +44,24 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
 
   const one = (account: AccountId, id: bigint) =>
     Effect.map(
-      sql<StoredNotification>`SELECT ${columns} FROM notifications n WHERE n.account = ${account} AND n.id = ${id} AND ${isVisible}`,
+      sql<
+        StoredNotification
+      >`SELECT ${columns} FROM notifications n WHERE n.account = ${account} AND n.id = ${id} AND ${isVisible}`,
       ([row]) => row && notificationOf(row)
     )
 
-  /** Includes withdrawn notifications. Their live event must still be sent, since it is not sent again if the action is repeated. */
+  /**
+   * Includes withdrawn notifications. Their live event must still be sent, since it is not sent again if the action is
+   * repeated.
+   */
   const byIds: Store["byIds"] = (pairs) =>
     operation(
       "NotificationStore.byIds",
       Effect.map(
         sql<StoredNotification>`
-          SELECT ${columns} FROM unnest(${int8s(pairs.map((pair) => pair.account))}, ${int8s(pairs.map((pair) => pair.id))})
+          SELECT ${columns} FROM unnest(${int8s(pairs.map((pair) => pair.account))}, ${
+            int8s(pairs.map((pair) => pair.id))
+          })
             AS i (account, id)
           JOIN notifications n ON n.account = i.account AND n.id = i.id
           WHERE (NOT n.dismissed OR n.withdrawn) AND NOT n.filtered AND ${sql.literal(allowedCondition)}`,
@@ -61,7 +79,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
       Effect.map(
         sql<{ count: bigint }>`
           SELECT count(*) AS count FROM (
-            SELECT FROM notifications n WHERE ${matchesFilter(sql, account, filter)} AND n.id > ${readUpTo(account)} LIMIT ${limit}
+            SELECT FROM notifications n WHERE ${matchesFilter(sql, account, filter)} AND n.id > ${
+              readUpTo(account)
+            } LIMIT ${limit}
           ) unread`,
         ([row]) => Number(row!.count)
       )

@@ -1,6 +1,6 @@
 /**
- * Notifications are created by the statement that causes them. Each cause selects candidates. The code here decides who is really
- * notified (blocks, mutes, policy), avoids duplicates, and writes the outbox row for the live event.
+ * Notifications are created by the statement that causes them. Each cause selects candidates. The code here decides who
+ * is really notified (blocks, mutes, policy), avoids duplicates, and writes the outbox row for the live event.
  */
 import * as Notification from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
@@ -26,15 +26,16 @@ const groupKey = `CASE c.kind
   WHEN ${notificationKind.follow} THEN 'follow-' || floor(extract(epoch FROM now()) / ${groupSeconds}) END`
 
 /**
- * CTEs that create notifications. Put them after a comma into the `WITH` of the causing statement.
- * `candidates` selects rows `(account bigint, kind smallint, from_account bigint, object bigint, private boolean)`: the person to
- * notify, the kind, the person who caused it, the post or 0, and whether it is a direct mention. Rows where both people are the
- * same are ignored, except for the end of a poll.
- * An existing notification stays as it is. One that was withdrawn is back in the list, but people are not notified of it again. Only a
- * repeated edit notifies again.
+ * CTEs that create notifications. Put them after a comma into the `WITH` of the causing statement. `candidates` selects
+ * rows `(account bigint, kind smallint, from_account bigint, object bigint, private boolean)`: the person to notify,
+ * the kind, the person who caused it, the post or 0, and whether it is a direct mention. Rows where both people are the
+ * same are ignored, except for the end of a poll. An existing notification stays as it is. One that was withdrawn is
+ * back in the list, but people are not notified of it again. Only a repeated edit notifies again.
  */
-export const insertNotifications = (sql: SqlClient.SqlClient, candidates: Statement.Fragment): Statement.Fragment =>
-  sql`
+export const insertNotifications = (
+  sql: SqlClient.SqlClient,
+  candidates: Statement.Fragment
+): Statement.Fragment => sql`
     noticed AS (
       INSERT INTO notifications AS n (account, kind, object, from_account, group_key, filtered)
       SELECT c.account, c.kind, c.object, c.from_account, ${sql.literal(groupKey)}, v.verdict = 1
@@ -66,21 +67,21 @@ export const insertNotifications = (sql: SqlClient.SqlClient, candidates: Statem
 const matches = "n.account = x.account AND n.kind = x.kind AND n.object = x.object AND n.from_account = x.from_account"
 
 /**
- * A CTE that hides notifications of actions that were taken back, such as a like. The row stays, so that repeating the action does not
- * notify again. `undone` has the columns of the candidates without `private`.
+ * A CTE that hides notifications of actions that were taken back, such as a like. The row stays, so that repeating the
+ * action does not notify again. `undone` has the columns of the candidates without `private`.
  */
-export const withdrawNotifications = (sql: SqlClient.SqlClient, undone: Statement.Fragment): Statement.Fragment =>
-  sql`
+export const withdrawNotifications = (sql: SqlClient.SqlClient, undone: Statement.Fragment): Statement.Fragment => sql`
     withdrawn_notices AS (
       UPDATE notifications n SET dismissed = true, withdrawn = true FROM (${undone}) AS x (account, kind, from_account, object)
       WHERE ${sql.literal(matches)} AND NOT n.dismissed
     )`
 
 /** A CTE that deletes answered notifications, such as follow requests. A new request then notifies again. */
-export const deleteNotifications = (sql: SqlClient.SqlClient, answered: Statement.Fragment): Statement.Fragment =>
-  sql`
+export const deleteNotifications = (sql: SqlClient.SqlClient, answered: Statement.Fragment): Statement.Fragment => sql`
     deleted_notices AS (
-      DELETE FROM notifications n USING (${answered}) AS x (account, kind, from_account, object) WHERE ${sql.literal(matches)}
+      DELETE FROM notifications n USING (${answered}) AS x (account, kind, from_account, object) WHERE ${
+        sql.literal(matches)
+      }
     )`
 
 /** Maximum number of people whom one statement notifies for one cause. */

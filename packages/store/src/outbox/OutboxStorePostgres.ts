@@ -1,12 +1,16 @@
-/** The outbox in Postgres. Rows are claimed by state, never by a last-seen id: a transaction with a lower id may commit later. */
+/**
+ * The outbox in Postgres. Rows are claimed by state, never by a last-seen id: a transaction with a lower id may commit
+ * later.
+ */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
+import { byteas, int2s, int8s, operation } from "../db/Statement.ts"
 import type { OutboxStore, Progress, RetryWait } from "./OutboxStore.ts"
 import { lastTaskKind, outboxRowOf, type StoredTask, taskKinds } from "./OutboxTask.ts"
-import { byteas, int2s, int8s, operation } from "../db/Statement.ts"
 
-const columns = `o.id, o.owner, o.kind, o.post_id AS "postId", o.payload, o.progress, o.attempts, o.created_at AS "createdAt"`
+const columns =
+  `o.id, o.owner, o.kind, o.post_id AS "postId", o.payload, o.progress, o.attempts, o.created_at AS "createdAt"`
 
 const isKnown = `kind <= ${lastTaskKind}`
 
@@ -15,11 +19,13 @@ const doublingsMax = 30
 
 export const make = Effect.map(SqlClient.SqlClient, (sql): OutboxStore["Service"] => {
   const returning = sql.literal(columns)
-  const until = (claimMillis: number) =>
-    sql`clock_timestamp() + ${claimMillis}::int * interval '1 millisecond'`
+  const until = (claimMillis: number) => sql`clock_timestamp() + ${claimMillis}::int * interval '1 millisecond'`
 
-  const free = (limit: number, only: string, order: "ASC" | "DESC") =>
-    sql`SELECT id FROM outbox WHERE claimed_until <= clock_timestamp() AND ${sql.literal(only)}
+  const free = (
+    limit: number,
+    only: string,
+    order: "ASC" | "DESC"
+  ) => sql`SELECT id FROM outbox WHERE claimed_until <= clock_timestamp() AND ${sql.literal(only)}
       ORDER BY id ${sql.literal(order)} LIMIT ${limit}::int FOR UPDATE SKIP LOCKED`
 
   const claim = (limit: number, claimMillis: number, only = isKnown) =>
@@ -43,7 +49,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): OutboxStore["Service"
         WITH locked AS MATERIALIZED (
           SELECT id FROM outbox WHERE id = ANY(${int8s(ids)}) AND ${sql.literal(isKnown)} ORDER BY id FOR UPDATE
         )
-        UPDATE outbox o SET claimed_until = ${until(claimMillis)} FROM locked WHERE o.id = locked.id RETURNING ${returning}`,
+        UPDATE outbox o SET claimed_until = ${
+          until(claimMillis)
+        } FROM locked WHERE o.id = locked.id RETURNING ${returning}`,
       (rows) => {
         const found = new Map(rows.map((row) => [row.id, outboxRowOf(row)]))
         return ids.map((id) => found.get(id))

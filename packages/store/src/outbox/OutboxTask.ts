@@ -1,15 +1,28 @@
 /** Conversion of outbox rows to tasks. */
 import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
-import type { OutboxRow, OutboxTask } from "./OutboxStore.ts"
 import type { WindowChange } from "../relations/RelationStore.ts"
+import type { OutboxRow, OutboxTask } from "./OutboxStore.ts"
 
 /** Numbers of the tasks in the database. Never reuse one. */
-export const taskKinds = { Fanout: 0, Removed: 1, Edited: 2, Edge: 3, Transition: 4, Notify: 5, Relation: 6, Account: 7, Unlocked: 8 } as const
+export const taskKinds = {
+  Fanout: 0,
+  Removed: 1,
+  Edited: 2,
+  Edge: 3,
+  Transition: 4,
+  Notify: 5,
+  Relation: 6,
+  Account: 7,
+  Unlocked: 8
+} as const
 
 /** Rows of higher kinds come from a later version. They are not claimed here, and wait for a runner that has it. */
 export const lastTaskKind = Math.max(...Object.values(taskKinds))
 
-/** Milliseconds during which the process that wrote an outbox row also handles it. After that, a sweeper may claim the row. */
+/**
+ * Milliseconds during which the process that wrote an outbox row also handles it. After that, a sweeper may claim the
+ * row.
+ */
 export const followUpClaimMillis = 5_000
 
 export interface StoredTask {
@@ -24,15 +37,18 @@ export interface StoredTask {
 }
 
 /**
- * The post that a post replied to or reposted. The row of a deleted post may lack them. Ids in payloads are decimal strings, since
- * JSON numbers lose precision.
+ * The post that a post replied to or reposted. The row of a deleted post may lack them. Ids in payloads are decimal
+ * strings, since JSON numbers lose precision.
  */
 interface ParentsPayload {
   readonly replyTo?: string | null
   readonly repostOf?: string | null
 }
 
-/** Payload for an edited or deleted post. The visibility is missing for posts of other datacenters, and in rows of older versions. */
+/**
+ * Payload for an edited or deleted post. The visibility is missing for posts of other datacenters, and in rows of older
+ * versions.
+ */
 interface ChangePayload extends ParentsPayload {
   readonly visibility?: number
 }
@@ -66,7 +82,8 @@ const notifyTaskOf = (payload: NotifyPayload): OutboxTask => ({
   ids: payload.ids.map(BigInt)
 })
 
-const postId = (text: string | null | undefined): PostId | null => text === null || text === undefined ? null : BigInt(text) as PostId
+const postId = (text: string | null | undefined): PostId | null =>
+  text === null || text === undefined ? null : BigInt(text) as PostId
 
 const parentsOf = ({ replyTo, repostOf }: ParentsPayload) => ({ replyTo: postId(replyTo), repostOf: postId(repostOf) })
 
@@ -84,7 +101,9 @@ const edgeOf = (payload: EdgePayload): OutboxTask => ({
 })
 
 interface RelationPayload {
-  readonly windows: ReadonlyArray<Omit<WindowChange, "reader" | "other"> & { readonly reader: string; readonly other: string }>
+  readonly windows: ReadonlyArray<
+    Omit<WindowChange, "reader" | "other"> & { readonly reader: string; readonly other: string }
+  >
 }
 
 const relationOf = (payload: RelationPayload): OutboxTask => ({
@@ -114,7 +133,12 @@ const taskOf = (row: StoredTask): OutboxTask => {
       return { _tag: "Fanout", postId: row.postId!, ...parentsOf(payload), visibility: payload.visibility }
     }
     case taskKinds.Removed:
-      return { _tag: "Removed", postId: row.postId!, ...parentsOf(row.payload as ChangePayload), visibility: visibilityOf(row.payload) }
+      return {
+        _tag: "Removed",
+        postId: row.postId!,
+        ...parentsOf(row.payload as ChangePayload),
+        visibility: visibilityOf(row.payload)
+      }
     case taskKinds.Edited:
       return { _tag: "Edited", postId: row.postId!, visibility: visibilityOf(row.payload) }
     case taskKinds.Edge:

@@ -26,8 +26,8 @@ export class PollStore extends Context.Service<PollStore, {
   /** Returns what each account chose in each poll. Leaves out pairs without a vote. At most 2,000 pairs. */
   readonly votes: (pairs: ReadonlyArray<Omit<Vote, "choices">>) => Effect.Effect<ReadonlyArray<Vote>, StoreError>
   /**
-   * Notifies some people of polls that have ended: authors, and those who voted. Returns how many polls it worked on. Repeat it until
-   * it returns 0. Each person is notified once, even if several processes call it, or one dies.
+   * Notifies some people of polls that have ended: authors, and those who voted. Returns how many polls it worked on.
+   * Repeat it until it returns 0. Each person is notified once, even if several processes call it, or one dies.
    */
   readonly notifyEnded: Effect.Effect<number, StoreError>
 }>()("rookery/store/PollStore") {}

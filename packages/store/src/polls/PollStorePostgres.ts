@@ -1,13 +1,13 @@
 /**
- * Votes in Postgres. One statement locks the polls, adds the votes and updates the totals. So the totals are exact, and an edit that resets
- * a poll comes before a vote or after it.
+ * Votes in Postgres. One statement locks the polls, adds the votes and updates the totals. So the totals are exact, and
+ * an edit that resets a poll comes before a vote or after it.
  */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { PollStore, Vote, VoteResult } from "./PollStore.ts"
+import { int4s, int8s, operation } from "../db/Statement.ts"
 import { insertNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
 import { blockedText } from "../relations/RelationRules.ts"
-import { int4s, int8s, operation } from "../db/Statement.ts"
+import type { PollStore, Vote, VoteResult } from "./PollStore.ts"
 
 type Store = PollStore["Service"]
 
@@ -18,8 +18,8 @@ const peopleAtOnce = 500
 const keyOf = ({ account, postId }: Vote): string => `${postId} ${account}`
 
 /**
- * Why the vote `i` in the poll `q` does not count. NULL if it may count. The sum of choices must have only existing options, and only one of them
- * unless the poll allows several.
+ * Why the vote `i` in the poll `q` does not count. NULL if it may count. The sum of choices must have only existing
+ * options, and only one of them unless the poll allows several.
  */
 const refusal = `
   CASE WHEN q.post_id IS NULL OR cardinality(q.options) = 0 OR ${blockedText("i.account", "q.author")} THEN 'NotFound'
@@ -33,7 +33,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
     Effect.map(
       sql<{ result: VoteResult }>`
         WITH poll AS MATERIALIZED (
-          SELECT * FROM polls WHERE post_id = ANY(${int8s(votes.map((vote) => vote.postId))}) ORDER BY post_id FOR UPDATE
+          SELECT * FROM polls WHERE post_id = ANY(${
+            int8s(votes.map((vote) => vote.postId))
+          }) ORDER BY post_id FOR UPDATE
         ), input AS MATERIALIZED (
           SELECT i.*, q.ballot, q.multiple, ${sql.literal(refusal)} AS refusal
           FROM unnest(${int8s(votes.map((vote) => vote.postId))}, ${int8s(votes.map((vote) => vote.account))},
@@ -83,7 +85,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
       "PollStore.votes",
       sql<Vote>`
         SELECT v.post_id AS "postId", v.account, v.choices
-        FROM unnest(${int8s(pairs.map((pair) => pair.postId))}, ${int8s(pairs.map((pair) => pair.account))}) AS i (post_id, account)
+        FROM unnest(${int8s(pairs.map((pair) => pair.postId))}, ${
+          int8s(pairs.map((pair) => pair.account))
+        }) AS i (post_id, account)
         JOIN poll_votes v ON v.post_id = i.post_id AND v.account = i.account
         JOIN polls q ON q.post_id = v.post_id AND q.ballot = v.ballot`
     )
@@ -98,9 +102,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
           SELECT account FROM poll_votes WHERE post_id = e.post_id AND account > e.notified_to AND ballot = e.ballot
           ORDER BY account LIMIT ${peopleAtOnce}
         ) v
-      ), ${insertNotifications(sql, sql`
+      ), ${
+        insertNotifications(
+          sql,
+          sql`
         SELECT account, ${notificationKind.poll}::int, author, post_id, false FROM voters
-        UNION ALL SELECT author, ${notificationKind.poll}::int, author, post_id, false FROM ended WHERE notified_to = 0 AND NOT is_remote(author)`)}
+        UNION ALL SELECT author, ${notificationKind.poll}::int, author, post_id, false FROM ended WHERE notified_to = 0 AND NOT is_remote(author)`
+        )
+      }
       UPDATE polls q SET notified_to = CASE WHEN done.people = ${BigInt(peopleAtOnce)} THEN done.last END
       FROM (
         SELECT e.post_id, count(v.account) AS people, max(v.account) AS last FROM ended e LEFT JOIN voters v ON v.post_id = e.post_id GROUP BY e.post_id

@@ -1,11 +1,12 @@
 /** Polls of new and edited posts, as parts of the statements that write the posts. */
-import * as Poll from "@rookery/domain/polls/Poll"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Poll from "@rookery/domain/polls/Poll"
 import type { SqlClient, Statement } from "effect/sql"
-import type { PublishRow } from "../posts/PostStore.ts"
 import { int8s, storable, texts } from "../db/Statement.ts"
+import type { PublishRow } from "../posts/PostStore.ts"
 
-const textOf = (draft: Poll.PollDraft, now: number): string => JSON.stringify(Poll.ofDraft({ ...draft, options: draft.options.map(storable) }, now))
+const textOf = (draft: Poll.PollDraft, now: number): string =>
+  JSON.stringify(Poll.ofDraft({ ...draft, options: draft.options.map(storable) }, now))
 
 /** The columns of a poll from the JSON in `i.poll`. */
 const columns = `
@@ -16,12 +17,18 @@ const columns = `
 
 /** CTEs after `accepted`, with a trailing comma. Empty if no draft has a poll. */
 export const insertPolls = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>): Statement.Fragment => {
-  const wanted = rows.flatMap(({ draft, id }, i) => draft.poll === undefined || draft.repostOf !== null ? [] : [{ ord: BigInt(i + 1), poll: textOf(draft.poll, Snowflake.millisOf(id)) }])
+  const wanted = rows.flatMap(({ draft, id }, i) =>
+    draft.poll === undefined || draft.repostOf !== null
+      ? []
+      : [{ ord: BigInt(i + 1), poll: textOf(draft.poll, Snowflake.millisOf(id)) }]
+  )
   return wanted.length === 0 ? sql`` : sql`
     polling AS (
       INSERT INTO polls (post_id, author, options, multiple, hide_totals, expires_at, votes)
       SELECT a.id, a.author, ${sql.literal(columns)}
-      FROM (SELECT ord, poll::jsonb AS poll FROM unnest(${int8s(wanted.map(({ ord }) => ord))}, ${texts(wanted.map(({ poll }) => poll))}) AS w (ord, poll)) i
+      FROM (SELECT ord, poll::jsonb AS poll FROM unnest(${int8s(wanted.map(({ ord }) => ord))}, ${
+        texts(wanted.map(({ poll }) => poll))
+      }) AS w (ord, poll)) i
       JOIN accepted a ON a.ord = i.ord
       RETURNING post_id
     ), polled AS (
@@ -33,8 +40,8 @@ export const insertPolls = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Publis
 const isReset = "((q.options, q.multiple) IS DISTINCT FROM (excluded.options, excluded.multiple))"
 
 /**
- * CTEs that change the poll of the post in `changed`, with a trailing comma. Empty if `poll` is undefined; null removes the poll. If the
- * edit moves the end to a later time, people are notified at the new end.
+ * CTEs that change the poll of the post in `changed`, with a trailing comma. Empty if `poll` is undefined; null removes
+ * the poll. If the edit moves the end to a later time, people are notified at the new end.
  */
 export const changePoll = (sql: SqlClient.SqlClient, poll: Poll.PollDraft | null | undefined): Statement.Fragment => {
   if (poll === undefined) return sql``
@@ -49,7 +56,9 @@ export const changePoll = (sql: SqlClient.SqlClient, poll: Poll.PollDraft | null
       ), ${marked(false)}`
     : sql`polling AS (
         INSERT INTO polls AS q (post_id, author, options, multiple, hide_totals, expires_at, votes)
-        SELECT changed.id, changed.author, ${sql.literal(columns)} FROM changed, (SELECT ${textOf(poll, Date.now())}::text::jsonb AS poll) i
+        SELECT changed.id, changed.author, ${sql.literal(columns)} FROM changed, (SELECT ${
+          textOf(poll, Date.now())
+        }::text::jsonb AS poll) i
         ON CONFLICT (post_id) DO UPDATE SET options = excluded.options, multiple = excluded.multiple, hide_totals = excluded.hide_totals,
           expires_at = excluded.expires_at, notified_to = 0,
           ballot = q.ballot + ${sql.literal(isReset)}::int,

@@ -2,10 +2,10 @@
 import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
-import type { LikeChange } from "./PostStore.ts"
-import { notificationKind, insertNotifications, withdrawNotifications } from "../notifications/NotificationWrites.ts"
-import { blockedText } from "../relations/RelationRules.ts"
 import { bools, int8s } from "../db/Statement.ts"
+import { insertNotifications, notificationKind, withdrawNotifications } from "../notifications/NotificationWrites.ts"
+import { blockedText } from "../relations/RelationRules.ts"
+import type { LikeChange } from "./PostStore.ts"
 
 const compare = (a: bigint, b: bigint): number => a < b ? -1 : a > b ? 1 : 0
 
@@ -34,8 +34,18 @@ export const setLikes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<LikeCh
       ), unset AS (
         DELETE FROM likes l USING input i WHERE NOT i.liked AND l.account = i.account AND l.post_id = i.post_id
         RETURNING l.account, l.post_id
-      ), ${insertNotifications(sql, sql`SELECT p.author, ${notificationKind.favourite}::int, s.account, p.id, false FROM set_now s JOIN post p ON p.id = s.post_id`)},
-      ${withdrawNotifications(sql, sql`SELECT p.author, ${notificationKind.favourite}::int, u.account, p.id FROM unset u JOIN post p ON p.id = u.post_id`)},
+      ), ${
+        insertNotifications(
+          sql,
+          sql`SELECT p.author, ${notificationKind.favourite}::int, s.account, p.id, false FROM set_now s JOIN post p ON p.id = s.post_id`
+        )
+      },
+      ${
+        withdrawNotifications(
+          sql,
+          sql`SELECT p.author, ${notificationKind.favourite}::int, u.account, p.id FROM unset u JOIN post p ON p.id = u.post_id`
+        )
+      },
       counted AS (
         INSERT INTO post_counts AS c (post_id, likes)
         SELECT post_id, sum(n) FROM (SELECT post_id, 1 AS n FROM set_now UNION ALL SELECT post_id, -1 FROM unset) AS d

@@ -5,19 +5,19 @@ import type { MediaEdit } from "@rookery/domain/media/Media"
 import * as PostParts from "@rookery/domain/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
-import { unusedHours } from "../media/AttachmentStore.ts"
-import type { AuditInfo } from "../moderation/ModerationStore.ts"
-import type { EditChange } from "./PostStore.ts"
-import { deleteReferences } from "./PostReferences.ts"
-import { changeText, states } from "../media/MediaRows.ts"
-import { notificationKind, insertNotifications, notifiedMax } from "../notifications/NotificationWrites.ts"
-import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import { textLocations } from "../archive/Reader.ts"
-import { changePoll } from "../polls/PollWrites.ts"
-import { pollOptionsOf, postsOf, unprunedMatch } from "./PostRows.ts"
-import { isFree } from "../media/PublishMedia.ts"
-import { mentionsOf } from "./PublishMentionsAndTags.ts"
 import { int8s, storable, texts } from "../db/Statement.ts"
+import { unusedHours } from "../media/AttachmentStore.ts"
+import { changeText, states } from "../media/MediaRows.ts"
+import { isFree } from "../media/PublishMedia.ts"
+import type { AuditInfo } from "../moderation/ModerationStore.ts"
+import { insertNotifications, notificationKind, notifiedMax } from "../notifications/NotificationWrites.ts"
+import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
+import { changePoll } from "../polls/PollWrites.ts"
+import { deleteReferences } from "./PostReferences.ts"
+import { pollOptionsOf, postsOf, unprunedMatch } from "./PostRows.ts"
+import type { EditChange } from "./PostStore.ts"
+import { mentionsOf } from "./PublishMentionsAndTags.ts"
 
 /** Kinds in `post_changes`. `late` is a remote post that arrived long after it was written. */
 export const changeKinds = { late: 1, delete: 2, edit: 3 } as const
@@ -28,30 +28,41 @@ interface OutboxId {
 }
 
 /** The public hashtags of the post `changed.id`, before this statement deletes them. */
-export const tagsOfChanged = "(SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = changed.id AND t.visibility = 0)"
+export const tagsOfChanged =
+  "(SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = changed.id AND t.visibility = 0)"
 
 /**
- * Writes the outbox row and the change log entry for each change. Needs a CTE `changed` with the posts' `id`, `author` and the columns in
- * `payload`. A sweeper may claim the rows after `claimMillis`.
+ * Writes the outbox row and the change log entry for each change. Needs a CTE `changed` with the posts' `id`, `author`
+ * and the columns in `payload`. A sweeper may claim the rows after `claimMillis`.
  */
-const insertOutboxRow = (sql: SqlClient.SqlClient, kind: number, logged: EventKind, payload: string, claimMillis = followUpClaimMillis) =>
-  sql`, logged AS (
+const insertOutboxRow = (
+  sql: SqlClient.SqlClient,
+  kind: number,
+  logged: EventKind,
+  payload: string,
+  claimMillis = followUpClaimMillis
+) => sql`, logged AS (
         INSERT INTO post_changes (post_id, author, kind, tags)
-        SELECT id, author, ${logged}, ${sql.literal(logged === changeKinds.delete ? tagsOfChanged : "NULL")} FROM changed
+        SELECT id, author, ${logged}, ${
+          sql.literal(logged === changeKinds.delete ? tagsOfChanged : "NULL")
+        } FROM changed
       )
       INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
-      SELECT author, ${kind}, id, ${sql.literal(payload)}, clock_timestamp() + ${claimMillis}::int * interval '1 millisecond'
+      SELECT author, ${kind}, id, ${
+        sql.literal(payload)
+      }, clock_timestamp() + ${claimMillis}::int * interval '1 millisecond'
       FROM changed RETURNING id AS "outboxId"`
 
 const editPayload = "jsonb_build_object('visibility', visibility)"
-const removalPayload = "jsonb_build_object('replyTo', reply_to::text, 'repostOf', repost_of::text, 'visibility', visibility)"
+const removalPayload =
+  "jsonb_build_object('replyTo', reply_to::text, 'repostOf', repost_of::text, 'visibility', visibility)"
 
-const postById = (sql: SqlClient.SqlClient, id: PostId) =>
-  Effect.map(postsOf(sql, [id]), ([post]) => post!)
+const postById = (sql: SqlClient.SqlClient, id: PostId) => Effect.map(postsOf(sql, [id]), ([post]) => post!)
 
 /** Selects the people who reposted the edited post in `changed`, the latest first. */
-const repostersOfEdit = (sql: SqlClient.SqlClient) =>
-  sql`SELECT r.account, ${notificationKind.update}::int, changed.author, changed.id, false
+const repostersOfEdit = (
+  sql: SqlClient.SqlClient
+) => sql`SELECT r.account, ${notificationKind.update}::int, changed.author, changed.id, false
       FROM changed CROSS JOIN LATERAL (
         SELECT account FROM reposts WHERE post_id = changed.id ORDER BY wrapper DESC LIMIT ${notifiedMax}
       ) r`
@@ -61,8 +72,7 @@ const mentionedInEdit = (sql: SqlClient.SqlClient) =>
   sql`SELECT n.account, ${notificationKind.mention}::int, changed.author, changed.id, changed.visibility = 3 FROM changed, named_people n`
 
 /** CTEs that update the rows of mentions and tags from `named_people` and the new text of `changed`. */
-const updateMentionsAndTags = (sql: SqlClient.SqlClient, tags: PgTypes.Parameter) =>
-  sql`unmentioned AS (
+const updateMentionsAndTags = (sql: SqlClient.SqlClient, tags: PgTypes.Parameter) => sql`unmentioned AS (
         DELETE FROM post_mentions m USING changed
         WHERE m.post_id = changed.id AND m.account NOT IN (SELECT account FROM named_people)
       ), mentioning AS (
@@ -77,14 +87,15 @@ const updateMentionsAndTags = (sql: SqlClient.SqlClient, tags: PgTypes.Parameter
       )`
 
 /**
- * CTEs that replace the pictures of the post in the CTE `fence`. `replaced` is the post again, but empty if a picture belongs to
- * somebody else or is in another post. `carried` has the new pictures.
- * Removed pictures stay attached to the post, since its history shows them.
+ * CTEs that replace the pictures of the post in the CTE `fence`. `replaced` is the post again, but empty if a picture
+ * belongs to somebody else or is in another post. `carried` has the new pictures. Removed pictures stay attached to the
+ * post, since its history shows them.
  */
-const replaceMedia = (sql: SqlClient.SqlClient, media: ReadonlyArray<MediaEdit>) =>
-  sql`wanted_media AS MATERIALIZED (
+const replaceMedia = (sql: SqlClient.SqlClient, media: ReadonlyArray<MediaEdit>) => sql`wanted_media AS MATERIALIZED (
         SELECT media, change::jsonb AS change, place
-        FROM unnest(${int8s(media.map((one) => one.id))}, ${texts(media.map(changeText))}) WITH ORDINALITY AS w (media, change, place)
+        FROM unnest(${int8s(media.map((one) => one.id))}, ${
+          texts(media.map(changeText))
+        }) WITH ORDINALITY AS w (media, change, place)
       ), held_media AS MATERIALIZED (
         SELECT m.id, m.shown || w.change AS shown, w.place FROM wanted_media w JOIN media m ON m.id = w.media
         JOIN fence f ON f.author = m.account
@@ -103,8 +114,8 @@ const replaceMedia = (sql: SqlClient.SqlClient, media: ReadonlyArray<MediaEdit>)
 export const mediaUnavailable = "no media"
 
 /**
- * Edits a post and saves the previous version in its history. Does not change remote posts. Archived posts must be restored first
- * (archive/EditArchived.ts).
+ * Edits a post and saves the previous version in its history. Does not change remote posts. Archived posts must be
+ * restored first (archive/EditArchived.ts).
  */
 export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, change: EditChange) =>
   Effect.gen(function*() {
@@ -126,7 +137,9 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
       ), kept AS (
         INSERT INTO post_edits (post_id, version, text, spoiler, sensitive, media, at, poll)
         SELECT id, version, text, spoiler, sensitive, media, at, ${sql.literal(pollOptionsOf("replaced"))} FROM replaced
-      ), ${changePoll(sql, change.poll)} ${updateMentionsAndTags(sql, tags)}, ${insertNotifications(sql, sql`${repostersOfEdit(sql)} UNION ALL ${mentionedInEdit(sql)}`)}
+      ), ${changePoll(sql, change.poll)} ${updateMentionsAndTags(sql, tags)}, ${
+        insertNotifications(sql, sql`${repostersOfEdit(sql)} UNION ALL ${mentionedInEdit(sql)}`)
+      }
       ${insertOutboxRow(sql, taskKinds.Edited, changeKinds.edit, editPayload)}`
     if (queued !== undefined) return { post: yield* postById(sql, id), outboxId: queued.outboxId }
     return change.media !== undefined && (yield* isAt(sql, id, version)) ? mediaUnavailable : undefined
@@ -140,8 +153,8 @@ const isAt = (sql: SqlClient.SqlClient, id: PostId, version: number) =>
   )
 
 /**
- * Sets the tombstone and updates the counters: the author's posts, and the replies or reposts of the other post. A concurrent
- * repost waits for the lock on the post, so none can be created after this.
+ * Sets the tombstone and updates the counters: the author's posts, and the replies or reposts of the other post. A
+ * concurrent repost waits for the lock on the post, so none can be created after this.
  */
 export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo) =>
   Effect.gen(function*() {
@@ -165,7 +178,9 @@ export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo) 
       ), unpinned AS (
         DELETE FROM pins USING changed WHERE pins.account = changed.author AND pins.post_id = changed.id
       ), unshown AS (
-        UPDATE media m SET post_id = NULL, expires_at = now() + ${isModerated ? 0 : unusedHours}::int * interval '1 hour',
+        UPDATE media m SET post_id = NULL, expires_at = now() + ${
+          isModerated ? 0 : unusedHours
+        }::int * interval '1 hour',
           state = ${isModerated ? states.expired : states.detached}::smallint
         FROM changed WHERE m.post_id = changed.id
       ), audited AS (
@@ -178,8 +193,8 @@ export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo) 
   })
 
 /**
- * Deletes up to `limit` local reposts of a deleted post, as if their authors had done it: their followers get live events too. Returns how
- * many.
+ * Deletes up to `limit` local reposts of a deleted post, as if their authors had done it: their followers get live
+ * events too. Returns how many.
  */
 export const removeReposts = (sql: SqlClient.SqlClient, id: PostId, limit: number) =>
   Effect.map(

@@ -3,29 +3,31 @@
  *
  * All statements take locks in the same order: authors, posts, counters, each by id. So batches cannot deadlock.
  *
- * The statement locks the author row at the expected version. If that succeeds, nobody else has used this author's request keys or
- * created reposts for them since the snapshot. Without an expected version, it uses the one in the snapshot.
+ * The statement locks the author row at the expected version. If that succeeds, nobody else has used this author's
+ * request keys or created reposts for them since the snapshot. Without an expected version, it uses the one in the
+ * snapshot.
  *
- * The statements here and in PostChanges.ts count every post. A trigger subtracts private ones (db/migrations/0033_private_counts.ts).
+ * The statements here and in PostChanges.ts count every post. A trigger subtracts private ones
+ * (db/migrations/0033_private_counts.ts).
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Poll from "@rookery/domain/polls/Poll"
 import type { Post } from "@rookery/domain/posts/Post"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
-import type { PublishResult, PublishRow } from "./PostStore.ts"
 import { authorColumns, authorOf, type StoredAuthor } from "../author/AuthorRows.ts"
+import { storable } from "../db/Statement.ts"
 import { mediaOf, type StoredMedia } from "../media/MediaRows.ts"
-import { notificationKind, insertNotifications, notifiedMax } from "../notifications/NotificationWrites.ts"
+import { attachMedia, lockMedia } from "../media/PublishMedia.ts"
+import { insertNotifications, notificationKind, notifiedMax } from "../notifications/NotificationWrites.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { insertPolls } from "../polls/PollWrites.ts"
-import { attachMedia, lockMedia } from "../media/PublishMedia.ts"
-import { insertMentionsAndTags, insertConversations } from "./PublishMentionsAndTags.ts"
-import { appOf, columnsOf, mayReply, mayRepost, target, textOf } from "./PublishRows.ts"
 import { mentionsOf, type StoredMentions, unprunedMatch } from "./PostRows.ts"
+import type { PublishResult, PublishRow } from "./PostStore.ts"
+import { insertConversations, insertMentionsAndTags } from "./PublishMentionsAndTags.ts"
 import { refuse } from "./PublishRefusal.ts"
-import { storable } from "../db/Statement.ts"
+import { appOf, columnsOf, mayReply, mayRepost, target, textOf } from "./PublishRows.ts"
 
 interface PublishedRow extends StoredAuthor {
   readonly ord: bigint
@@ -39,16 +41,18 @@ interface PublishedRow extends StoredAuthor {
 }
 
 /** Selects the people whom the posts in `accepted` concern: authors of reposted posts, and mentioned people. */
-export const notifyNamedPeople = (sql: SqlClient.SqlClient): Statement.Fragment =>
-  sql`SELECT p.author, ${notificationKind.reblog}::int, a.author, a.wrapped, false
+export const notifyNamedPeople = (
+  sql: SqlClient.SqlClient
+): Statement.Fragment => sql`SELECT p.author, ${notificationKind.reblog}::int, a.author, a.wrapped, false
       FROM accepted a JOIN posts p ON ${sql.literal(unprunedMatch("p.id", "a.wrapped"))}
       UNION ALL
       SELECT n.account, ${notificationKind.mention}::int, a.author, a.id, a.visibility = 3
       FROM named_people n JOIN accepted a ON a.id = n.post_id`
 
 /** Selects the people who subscribed to the authors of the posts in `accepted`. */
-export const notifySubscribers = (sql: SqlClient.SqlClient): Statement.Fragment =>
-  sql`SELECT f.follower, ${notificationKind.status}::int, a.author, a.id, false FROM accepted a CROSS JOIN LATERAL (
+export const notifySubscribers = (
+  sql: SqlClient.SqlClient
+): Statement.Fragment => sql`SELECT f.follower, ${notificationKind.status}::int, a.author, a.id, false FROM accepted a CROSS JOIN LATERAL (
         SELECT follower FROM follows WHERE followee = a.author AND active AND notify LIMIT ${notifiedMax}
       ) f
       WHERE a.wrapped IS NULL AND a.visibility < 3 AND (a.answered IS NULL OR a.answered_author = a.author)`
@@ -94,7 +98,9 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules
       FROM candidate c WHERE c.named IS NULL AND c.use = 1 AND c.ord NOT IN (SELECT ord FROM lacking)
       UNION ALL
       SELECT c.*, p.id, p.author, NULL, coalesce(p.conversation, p.id) FROM candidate c ${rules.parent}
-      WHERE c.reply_to IS NOT NULL AND c.use = 1 AND ${sql.literal(rules.mayReply)} AND c.ord NOT IN (SELECT ord FROM lacking)
+      WHERE c.reply_to IS NOT NULL AND c.use = 1 AND ${
+        sql.literal(rules.mayReply)
+      } AND c.ord NOT IN (SELECT ord FROM lacking)
       UNION ALL
       SELECT c.*, NULL, NULL, r.id, NULL FROM candidate c
       JOIN (SELECT min(ord) AS ord, id FROM reposted GROUP BY author, id) r ON r.ord = c.ord
@@ -118,7 +124,9 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules
         last_status_at = CASE WHEN made.open THEN now() ELSE last_status_at END
       FROM (SELECT author, count(*) AS posts, bool_or(visibility <= 1) AS open FROM accepted GROUP BY author) made
       WHERE account = made.author RETURNING ${sql.literal(authorColumns)}
-    ), ${insertConversations(sql)}, ${insertNotifications(sql, sql`${notifyNamedPeople(sql)} UNION ALL ${notifySubscribers(sql)}`)}, told AS (
+    ), ${insertConversations(sql)}, ${
+      insertNotifications(sql, sql`${notifyNamedPeople(sql)} UNION ALL ${notifySubscribers(sql)}`)
+    }, told AS (
       INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
       SELECT author, ${taskKinds.Fanout}, id,
         jsonb_build_object('replyTo', answered::text, 'repostOf', wrapped::text, 'visibility', visibility),
@@ -154,9 +162,17 @@ const publishedOf = (input: PublishRow, row: PublishedRow): PublishResult => {
     mentions: mentionsOf(row.mentions),
     media: mediaOf(row.media),
     app: appOf(input),
-    ...(draft.poll === undefined || row.repostOf !== null ? {} : { poll: Poll.ofDraft(draft.poll, Snowflake.millisOf(input.id)) })
+    ...(draft.poll === undefined || row.repostOf !== null
+      ? {}
+      : { poll: Poll.ofDraft(draft.poll, Snowflake.millisOf(input.id)) })
   }
-  return { _tag: "Published", post, author: authorOf(row), outboxId: row.outboxId, mayHaveNotified: row.mayHaveNotified }
+  return {
+    _tag: "Published",
+    post,
+    author: authorOf(row),
+    outboxId: row.outboxId,
+    mayHaveNotified: row.mayHaveNotified
+  }
 }
 
 export const publish = (
@@ -167,7 +183,13 @@ export const publish = (
     if (rows.length === 0) return []
     const results: Array<PublishResult | undefined> = rows.map(() => undefined)
     const bumped = new Map<AccountId, number>()
-    const rules = { author: "NOT a.disabled", parent: sql.literal(target), mayReply, original: sql.literal(target), mayRepost }
+    const rules = {
+      author: "NOT a.disabled",
+      parent: sql.literal(target),
+      mayReply,
+      original: sql.literal(target),
+      mayRepost
+    }
     for (const row of yield* insert(sql, rows, rules)) {
       const at = Number(row.ord) - 1
       results[at] = publishedOf(rows[at]!, row)
@@ -179,8 +201,8 @@ export const publish = (
   })
 
 /**
- * Publishes a post that the database has lost. It was allowed at its time, so later blocks and suspensions do not count, and its parent may be
- * gone. Returns false if its author is deleted, or the post that it reposts.
+ * Publishes a post that the database has lost. It was allowed at its time, so later blocks and suspensions do not
+ * count, and its parent may be gone. Returns false if its author is deleted, or the post that it reposts.
  */
 export const republish = (
   sql: SqlClient.SqlClient,
@@ -189,7 +211,8 @@ export const republish = (
 ): Effect.Effect<boolean, SqlError.SqlError> =>
   insert(sql, [row], {
     author: "NOT EXISTS (SELECT FROM account_removals r WHERE r.account = a.account)",
-    parent: sql`CROSS JOIN LATERAL (SELECT c.reply_to AS id, ${thread.replyToAuthor}::bigint AS author, ${thread.conversation}::bigint AS conversation) p`,
+    parent:
+      sql`CROSS JOIN LATERAL (SELECT c.reply_to AS id, ${thread.replyToAuthor}::bigint AS author, ${thread.conversation}::bigint AS conversation) p`,
     mayReply: "true",
     original: sql`JOIN posts p ON p.id = c.repost_of AND p.deleted_at IS NULL`,
     mayRepost: "true"

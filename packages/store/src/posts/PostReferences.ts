@@ -4,13 +4,13 @@ import { notificationKind, withdrawNotifications } from "../notifications/Notifi
 import { unprunedMatch } from "./PostRows.ts"
 
 /** Selects the notifications that the reposts in `changed` caused. */
-const repostNotifications = (sql: SqlClient.SqlClient) =>
-  sql`SELECT p.author, ${notificationKind.reblog}::int, changed.author, changed.repost_of
+const repostNotifications = (
+  sql: SqlClient.SqlClient
+) => sql`SELECT p.author, ${notificationKind.reblog}::int, changed.author, changed.repost_of
       FROM changed JOIN posts p ON ${sql.literal(unprunedMatch("p.id", "changed.repost_of"))}`
 
 /** CTEs that remove the posts of `changed` from their conversations. The newest remaining post becomes the last one. */
-export const deleteFromConversations = (sql: SqlClient.SqlClient): Statement.Fragment =>
-  sql`
+export const deleteFromConversations = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
       untalked AS (
         UPDATE conversations v SET last_post = (
           SELECT max(o.post_id) FROM conversation_posts o WHERE o.conversation = v.id AND o.post_id NOT IN (SELECT id FROM changed)
@@ -20,9 +20,10 @@ export const deleteFromConversations = (sql: SqlClient.SqlClient): Statement.Fra
         DELETE FROM conversation_posts t USING changed WHERE t.post_id = changed.id
       )`
 
-/** CTEs that delete the tags and conversation entries, and withdraw the repost notifications, of the posts in `changed`. */
-export const deleteReferences = (sql: SqlClient.SqlClient): Statement.Fragment =>
-  sql`
+/**
+ * CTEs that delete the tags and conversation entries, and withdraw the repost notifications, of the posts in `changed`.
+ */
+export const deleteReferences = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
       untagged AS (
         DELETE FROM post_tags t USING changed WHERE t.post_id = changed.id
       ), ${deleteFromConversations(sql)}, ${withdrawNotifications(sql, repostNotifications(sql))}`

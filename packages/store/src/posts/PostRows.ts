@@ -4,9 +4,9 @@ import type { Poll } from "@rookery/domain/polls/Poll"
 import { type Post, visibilities } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
-import { mediaOf, type StoredMedia } from "../media/MediaRows.ts"
-import { chunkColumn, textLocations, restoreTexts } from "../archive/Reader.ts"
+import { chunkColumn, restoreTexts, textLocations } from "../archive/Reader.ts"
 import { int8s } from "../db/Statement.ts"
+import { mediaOf, type StoredMedia } from "../media/MediaRows.ts"
 
 /** Mentions as stored in the database, with ids as decimal strings. */
 export type StoredMentions = ReadonlyArray<{ readonly id: string; readonly username: string }> | null
@@ -98,14 +98,15 @@ export const postsOf = (
   ids: ReadonlyArray<PostId>,
   also: Statement.Fragment = sql``
 ): Effect.Effect<ReadonlyArray<Post>, SqlError.SqlError> => {
-  const read = (wanted: ReadonlyArray<bigint>) => sql<PostRow>`${sql.literal(selectPosts)} WHERE p.id = ANY(${int8s(wanted)}) ${also}`
+  const read = (wanted: ReadonlyArray<bigint>) =>
+    sql<PostRow>`${sql.literal(selectPosts)} WHERE p.id = ANY(${int8s(wanted)}) ${also}`
   return Effect.map(Effect.flatMap(read(ids), (rows) => restoreTexts(sql, rows, read)), (rows) => rows.map(postOf))
 }
 
 /**
- * Condition `column = value` that uses the index but avoids pruning partitions row by row.
- * Such pruning crashes PostgreSQL 18 (seen on 18.4) in a statement that also locks rows. When a lock meets a concurrent update, the
- * recheck initialises and frees the pruning data of all parts of the statement. Parts that run later then use freed memory.
+ * Condition `column = value` that uses the index but avoids pruning partitions row by row. Such pruning crashes
+ * PostgreSQL 18 (seen on 18.4) in a statement that also locks rows. When a lock meets a concurrent update, the recheck
+ * initialises and frees the pruning data of all parts of the statement. Parts that run later then use freed memory.
  */
 export const unprunedMatch = (column: string, value: string): string =>
   `${column} = ANY(array_append(NULL::bigint[], ${value}))`

@@ -5,18 +5,18 @@ import type { PollDraft } from "@rookery/domain/polls/Poll"
 import type { Post, PostDraft } from "@rookery/domain/posts/Post"
 import { Context, type Effect, Schema } from "effect"
 import type { AuthorRow } from "../author/AuthorStore.ts"
-import type { CursorQuery } from "../relations/FollowStore.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
-import type { ShownTo } from "./ShownTo.ts"
+import type { CursorQuery } from "../relations/FollowStore.ts"
 import type { StoreError } from "../StoreError.ts"
+import type { ShownTo } from "./ShownTo.ts"
 
 /** A post that its Author actor wants to commit. */
 export interface PublishRow {
   readonly id: PostId
   readonly author: AccountId
   /**
-   * Version of the author row that the actor knows. All rows of this author in the batch share it. Undefined if the actor has not
-   * loaded the row yet: the commit then accepts the current version.
+   * Version of the author row that the actor knows. All rows of this author in the batch share it. Undefined if the
+   * actor has not loaded the row yet: the commit then accepts the current version.
    */
   readonly version: number | undefined
   readonly requestKey: string
@@ -26,15 +26,23 @@ export interface PublishRow {
 }
 
 /**
- * - `Published`: committed; `author` is the new state of the author row. `mayHaveNotified` is false if the whole batch notified nobody.
- * - `Repeated`: nothing was written, because the request key was used before or the repost exists. `post` is the earlier post.
+ * - `Published`: committed; `author` is the new state of the author row. `mayHaveNotified` is false if the whole batch
+ *   notified nobody.
+ * - `Repeated`: nothing was written, because the request key was used before or the repost exists. `post` is the
+ *   earlier post.
  * - `Stale`: nothing was written, because another owner wrote the author row.
  * - `NotFound`: nothing was written, because the post to reply to or to repost is gone.
  * - `Unknown`: the author does not exist or is suspended.
  * - `NoMedia`: nothing was written, because a picture belongs to somebody else, is not stored, or is in another post.
  */
 export type PublishResult =
-  | { readonly _tag: "Published"; readonly post: Post; readonly author: AuthorRow; readonly outboxId: bigint; readonly mayHaveNotified: boolean }
+  | {
+    readonly _tag: "Published"
+    readonly post: Post
+    readonly author: AuthorRow
+    readonly outboxId: bigint
+    readonly mayHaveNotified: boolean
+  }
   | { readonly _tag: "Repeated"; readonly post: Post }
   | { readonly _tag: "Stale" }
   | { readonly _tag: "NotFound" }
@@ -94,29 +102,41 @@ export interface InteractingAccount {
 
 export class PostStore extends Context.Service<PostStore, {
   /**
-   * Commits posts of many authors in one transaction, usually in one round trip. Returns results in the order of the rows. A
-   * failure of one author does not affect the others. At most 512 rows.
+   * Commits posts of many authors in one transaction, usually in one round trip. Returns results in the order of the
+   * rows. A failure of one author does not affect the others. At most 512 rows.
    */
   readonly publish: (rows: ReadonlyArray<PublishRow>) => Effect.Effect<ReadonlyArray<PublishResult>, StoreError>
   /** Returns posts with their counters, in any order. Leaves out deleted and unknown ones. At most 1,000. */
   readonly byIds: (ids: ReadonlyArray<PostId>) => Effect.Effect<ReadonlyArray<Post>, StoreError>
   /** Returns the ids of all posts and reposts of an account, newest first. `before` is exclusive. */
-  readonly ofAuthor: (author: AccountId, before: PostId | undefined, limit: number) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
+  readonly ofAuthor: (
+    author: AccountId,
+    before: PostId | undefined,
+    limit: number
+  ) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
   /** Returns the ids of deleted posts among `ids`. With it, callers can tell deleted posts from unknown ones. */
   readonly deletedAmong: (ids: ReadonlyArray<PostId>) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
-  /** Commits an edit with its history and outbox row. Returns undefined if `version` is no longer the post's version. */
+  /**
+   * Commits an edit with its history and outbox row. Returns undefined if `version` is no longer the post's version.
+   */
   readonly edit: (id: PostId, version: number, change: EditChange) => Effect.Effect<
     { readonly post: Post; readonly outboxId: bigint } | undefined,
     StoreError | NoMedia
   >
   /**
-   * Sets the tombstone, adjusts the related counters and writes the outbox row. Returns undefined if the post was already deleted.
-   * With `audit`, a moderator deletes the post, and the log gets an entry.
+   * Sets the tombstone, adjusts the related counters and writes the outbox row. Returns undefined if the post was
+   * already deleted. With `audit`, a moderator deletes the post, and the log gets an entry.
    */
-  readonly remove: (id: PostId, audit?: AuditInfo) => Effect.Effect<{ readonly post: Post; readonly outboxId: bigint } | undefined, StoreError>
+  readonly remove: (
+    id: PostId,
+    audit?: AuditInfo
+  ) => Effect.Effect<{ readonly post: Post; readonly outboxId: bigint } | undefined, StoreError>
   /** Returns the last version of a deleted post while its tombstone still has the text. Undefined for other posts. */
   readonly deleted: (id: PostId) => Effect.Effect<Post | undefined, StoreError>
-  /** Sets and clears likes and updates the counters in one transaction. Returns the new counts, without deleted posts. At most 1,000. */
+  /**
+   * Sets and clears likes and updates the counters in one transaction. Returns the new counts, without deleted posts.
+   * At most 1,000.
+   */
   readonly setLikes: (changes: ReadonlyArray<LikeChange>) => Effect.Effect<ReadonlyMap<PostId, number>, StoreError>
   /** Returns the post by which `account` reposted `id`. */
   readonly repostBy: (account: AccountId, id: PostId) => Effect.Effect<PostId | undefined, StoreError>
@@ -127,7 +147,10 @@ export class PostStore extends Context.Service<PostStore, {
   readonly history: (id: PostId) => Effect.Effect<ReadonlyArray<PostEdit>, StoreError>
   /** Returns the ids of the posts above, from the oldest to the direct parent. At most `limit`. */
   readonly ancestors: (id: PostId, limit: number) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
-  /** Returns the ids of all direct and indirect replies, oldest first; at most `limit`. With `to`, leaves out hidden replies and those below them. */
+  /**
+   * Returns the ids of all direct and indirect replies, oldest first; at most `limit`. With `to`, leaves out hidden
+   * replies and those below them.
+   */
   readonly descendants: (id: PostId, limit: number, to?: ShownTo) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
   /** Returns the people who liked the post, latest first. */
   readonly likedBy: (id: PostId, query: CursorQuery) => Effect.Effect<ReadonlyArray<InteractingAccount>, StoreError>

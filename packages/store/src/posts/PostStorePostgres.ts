@@ -2,19 +2,19 @@
 import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { CursorQuery } from "../relations/FollowStore.ts"
-import type { AuditInfo } from "../moderation/ModerationStore.ts"
-import { type ViewerStateRow, type InteractingAccount, NoMedia, type PostStore } from "./PostStore.ts"
-import type { ShownTo } from "./ShownTo.ts"
-import { setLikes } from "./Likes.ts"
 import { editAnywhere } from "../archive/EditArchived.ts"
 import { history } from "../archive/History.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
+import { int8s, operation } from "../db/Statement.ts"
+import type { AuditInfo } from "../moderation/ModerationStore.ts"
+import type { CursorQuery } from "../relations/FollowStore.ts"
+import { setLikes } from "./Likes.ts"
 import * as Changes from "./PostChanges.ts"
 import { publish } from "./PostPublish.ts"
 import { postsOf } from "./PostRows.ts"
+import { type InteractingAccount, NoMedia, type PostStore, type ViewerStateRow } from "./PostStore.ts"
+import type { ShownTo } from "./ShownTo.ts"
 import { onlyVisible } from "./ShownToSql.ts"
-import { int8s, operation } from "../db/Statement.ts"
 
 /** Maximum depth when reading the posts above or below a post. */
 const conversationDepthMax = 1_000
@@ -58,9 +58,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): PostStore["Service"] 
       idsOf
     )
 
-  /** Reads replies at all depths, also those below a deleted reply. With `to`, it leaves out hidden replies and everything below them. */
+  /**
+   * Reads replies at all depths, also those below a deleted reply. With `to`, it leaves out hidden replies and
+   * everything below them.
+   */
   const descendants = (id: PostId, limit: number, to?: ShownTo) => {
-    const shown = to === undefined ? sql`` : sql`AND (p.deleted_at IS NOT NULL OR (true ${onlyVisible(sql, to, "p.id")}))`
+    const shown = to === undefined
+      ? sql``
+      : sql`AND (p.deleted_at IS NOT NULL OR (true ${onlyVisible(sql, to, "p.id")}))`
     return Effect.map(
       sql<{ id: PostId }>`
         WITH RECURSIVE below AS (
@@ -75,17 +80,24 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): PostStore["Service"] 
     )
   }
 
-  /** Reads the people who liked or reposted a post, with cursors for paging. `which` is an SQL condition, such as one without private reposts. */
+  /**
+   * Reads the people who liked or reposted a post, with cursors for paging. `which` is an SQL condition, such as one
+   * without private reposts.
+   */
   const interactingAccounts = (from: string, id: PostId, query: CursorQuery, which = "") =>
     Effect.map(
       sql<InteractingAccount>`
-        SELECT m.id, m.cursor FROM (${sql.literal(`${from} WHERE post_id = `)}${id} ${sql.literal(which)}) m WHERE ${pageBy(sql, "m.cursor", query)}`,
+        SELECT m.id, m.cursor FROM (${sql.literal(`${from} WHERE post_id = `)}${id} ${sql.literal(which)}) m WHERE ${
+          pageBy(sql, "m.cursor", query)
+        }`,
       (rows) => newestFirst(query, rows)
     )
 
   const remove = (id: PostId, audit: AuditInfo | undefined) =>
-    Effect.tap(Changes.remove(sql, id, audit), (removed) =>
-      removed === undefined ? Effect.void : Changes.removeReposts(sql, id, repostsPerStep))
+    Effect.tap(
+      Changes.remove(sql, id, audit),
+      (removed) => removed === undefined ? Effect.void : Changes.removeReposts(sql, id, repostsPerStep)
+    )
 
   return {
     publish: (rows) => operation("PostStore.publish", publish(sql, rows)),
@@ -99,7 +111,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): PostStore["Service"] 
         "PostStore.ofAuthor",
         Effect.map(
           sql<{ id: PostId }>`
-            SELECT id FROM posts WHERE author = ${author} AND deleted_at IS NULL AND id < ${before ?? 9_223_372_036_854_775_807n} ORDER BY id DESC LIMIT ${limit}`,
+            SELECT id FROM posts WHERE author = ${author} AND deleted_at IS NULL AND id < ${
+              before ?? 9_223_372_036_854_775_807n
+            } ORDER BY id DESC LIMIT ${limit}`,
           idsOf
         )
       ),
@@ -112,11 +126,16 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): PostStore["Service"] 
         )
       ),
     edit: (id, version, change) =>
-      Effect.flatMap(operation("PostStore.edit", editAnywhere(sql, id, version, change)), (written) =>
-        written === Changes.mediaUnavailable ? Effect.fail(new NoMedia()) : Effect.succeed(written)),
+      Effect.flatMap(
+        operation("PostStore.edit", editAnywhere(sql, id, version, change)),
+        (written) => written === Changes.mediaUnavailable ? Effect.fail(new NoMedia()) : Effect.succeed(written)
+      ),
     remove: (id, audit) => operation("PostStore.remove", remove(id, audit)),
     deleted: (id) =>
-      operation("PostStore.deleted", Effect.map(postsOf(sql, [id], sql`AND p.deleted_at IS NOT NULL`), ([post]) => post)),
+      operation(
+        "PostStore.deleted",
+        Effect.map(postsOf(sql, [id], sql`AND p.deleted_at IS NOT NULL`), ([post]) => post)
+      ),
     setLikes: (changes) => operation("PostStore.setLikes", setLikes(sql, changes)),
     repostBy: (account, id) =>
       operation(
@@ -130,8 +149,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): PostStore["Service"] 
     history: (id) => operation("PostStore.history", history(sql, id)),
     ancestors: (id, limit) => operation("PostStore.ancestors", ancestors(id, limit)),
     descendants: (id, limit, to) => operation("PostStore.descendants", descendants(id, limit, to)),
-    likedBy: (id, query) => operation("PostStore.likedBy", interactingAccounts("SELECT account AS id, id AS cursor FROM likes", id, query)),
+    likedBy: (id, query) =>
+      operation("PostStore.likedBy", interactingAccounts("SELECT account AS id, id AS cursor FROM likes", id, query)),
     repostedBy: (id, query) =>
-      operation("PostStore.repostedBy", interactingAccounts("SELECT account AS id, wrapper AS cursor FROM reposts", id, query, "AND NOT private"))
+      operation(
+        "PostStore.repostedBy",
+        interactingAccounts("SELECT account AS id, wrapper AS cursor FROM reposts", id, query, "AND NOT private")
+      )
   }
 })

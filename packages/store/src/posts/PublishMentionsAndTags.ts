@@ -1,9 +1,9 @@
 /** Parts of the publishing statement for mentions, hashtags and direct conversations. */
 import * as PostParts from "@rookery/domain/text/TextTokens"
 import type { SqlClient, Statement } from "effect/sql"
+import { int8s, storable, texts } from "../db/Statement.ts"
 import type { PublishRow } from "./PostStore.ts"
 import { textOf } from "./PublishRows.ts"
-import { int8s, storable, texts } from "../db/Statement.ts"
 
 /** Position of each row (from 1) with each name or tag in it. */
 const pairsOf = (rows: ReadonlyArray<PublishRow>, named: (row: PublishRow) => ReadonlyArray<string>) => {
@@ -20,10 +20,14 @@ const pairsOf = (rows: ReadonlyArray<PublishRow>, named: (row: PublishRow) => Re
 }
 
 /** SQL for the column `mentions`, from the people in the rows `n`. */
-export const mentionsOf = "jsonb_agg(jsonb_build_object('id', n.account::text, 'username', n.username) ORDER BY n.account)"
+export const mentionsOf =
+  "jsonb_agg(jsonb_build_object('id', n.account::text, 'username', n.username) ORDER BY n.account)"
 
 /** CTEs after `accepted`: `named_people`, `named_of`, and the inserted rows of mentions and tags. */
-export const insertMentionsAndTags = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>): Statement.Fragment => {
+export const insertMentionsAndTags = (
+  sql: SqlClient.SqlClient,
+  rows: ReadonlyArray<PublishRow>
+): Statement.Fragment => {
   const people = pairsOf(rows, (row) => row.draft.mentions ?? [])
   const tags = pairsOf(rows, (row) => PostParts.tagsOf(textOf(row)))
   return sql`
@@ -44,12 +48,11 @@ export const insertMentionsAndTags = (sql: SqlClient.SqlClient, rows: ReadonlyAr
 }
 
 /**
- * CTEs that add direct posts to the conversations of local participants: the author, and mentioned people who may get notifications
- * from the author. The thread and its participants identify a conversation.
- * Each participant is checked separately: one may have the post already, while another may become able to see it later.
+ * CTEs that add direct posts to the conversations of local participants: the author, and mentioned people who may get
+ * notifications from the author. The thread and its participants identify a conversation. Each participant is checked
+ * separately: one may have the post already, while another may become able to see it later.
  */
-export const insertConversations = (sql: SqlClient.SqlClient): Statement.Fragment =>
-  sql`
+export const insertConversations = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
     talk AS MATERIALIZED (
       SELECT a.id AS post_id, a.author, coalesce(a.thread, a.id) AS thread, ARRAY(
         SELECT a.author UNION SELECT n.account FROM named_people n WHERE n.post_id = a.id ORDER BY 1

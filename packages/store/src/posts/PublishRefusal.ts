@@ -1,11 +1,13 @@
-/** The slow path of publishing: finds out why rows were not inserted, and which posts their request keys created before. */
+/**
+ * The slow path of publishing: finds out why rows were not inserted, and which posts their request keys created before.
+ */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
-import type { PublishResult, PublishRow } from "./PostStore.ts"
-import { postsOf as readPosts } from "./PostRows.ts"
 import { isFree, mediaColumns } from "../media/PublishMedia.ts"
+import { postsOf as readPosts } from "./PostRows.ts"
+import type { PublishResult, PublishRow } from "./PostStore.ts"
 import { columnsOf, mayReply, mayRepost } from "./PublishRows.ts"
 
 /** The reason for one row. `known` means that the author exists and is not suspended; `version` is the current one. */
@@ -41,8 +43,8 @@ const explain = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>) => {
 }
 
 /**
- * `bumped` is the version that this batch itself gave the author. Also returns `Stale` if something changed between the two
- * statements. The actor then loads again and retries.
+ * `bumped` is the version that this batch itself gave the author. Also returns `Stale` if something changed between the
+ * two statements. The actor then loads again and retries.
  */
 const refusalOf = (
   input: PublishRow,

@@ -1,10 +1,10 @@
 /** Rows to publish as columns, and the rules for replying and reposting. */
 import type { AppId } from "@rookery/domain/ids/Ids"
 import { visibilities } from "@rookery/domain/posts/Post"
-import type { PublishRow } from "./PostStore.ts"
-import { unprunedMatch } from "./PostRows.ts"
-import { blockedText } from "../relations/RelationRules.ts"
 import { bools, int2s, int4s, int8s, storable, texts } from "../db/Statement.ts"
+import { blockedText } from "../relations/RelationRules.ts"
+import { unprunedMatch } from "./PostRows.ts"
+import type { PublishRow } from "./PostStore.ts"
 
 /** Converts rows to columns. A repost has no text and is not a reply. */
 export const columnsOf = (rows: ReadonlyArray<PublishRow>) => ({
@@ -29,14 +29,15 @@ export const appOf = ({ draft }: PublishRow): AppId | null => draft.repostOf ===
 export const textOf = (row: PublishRow): string => row.draft.repostOf === null ? storable(row.draft.text) : ""
 
 /**
- * Conditions for replies and reposts. `t` is the post that the request names. `p` is the post that counts: the original if `t` is a
- * repost.
- * People may reply to posts that they can see (domain/posts/VisibilityRules.ts). They may repost public posts, and their own unless
- * direct.
- * `OFFSET 0` makes Postgres start with the request. A plan from the time when `posts` was empty would otherwise join all posts with all posts.
+ * Conditions for replies and reposts. `t` is the post that the request names. `p` is the post that counts: the original
+ * if `t` is a repost. People may reply to posts that they can see (domain/posts/VisibilityRules.ts). They may repost
+ * public posts, and their own unless direct. `OFFSET 0` makes Postgres start with the request. A plan from the time
+ * when `posts` was empty would otherwise join all posts with all posts.
  */
 export const target = `
-  CROSS JOIN LATERAL (SELECT id, repost_of FROM posts WHERE ${unprunedMatch("id", "c.named")} AND deleted_at IS NULL OFFSET 0) t
+  CROSS JOIN LATERAL (SELECT id, repost_of FROM posts WHERE ${
+    unprunedMatch("id", "c.named")
+  } AND deleted_at IS NULL OFFSET 0) t
   JOIN posts p ON ${unprunedMatch("p.id", "coalesce(t.repost_of, t.id)")} AND p.deleted_at IS NULL
   JOIN authors o ON o.account = p.author AND NOT o.disabled`
 

@@ -2,8 +2,8 @@
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Context, type Effect } from "effect"
 import type { CursorQuery } from "../relations/FollowStore.ts"
-import type { WithShownTo } from "./ShownTo.ts"
 import type { StoreError } from "../StoreError.ts"
+import type { WithShownTo } from "./ShownTo.ts"
 
 /** A post in a person's list, with its cursor. */
 export interface SavedPost {
@@ -13,14 +13,19 @@ export interface SavedPost {
 
 export interface SavedPostQuery extends CursorQuery, WithShownTo {}
 
-/** `Full`: the account already has the maximum number of pins. `NotFound`: the author has no such post, or it is direct. */
+/**
+ * `Full`: the account already has the maximum number of pins. `NotFound`: the author has no such post, or it is direct.
+ */
 export type PinResult = "Done" | "Full" | "NotFound"
 
 export class SavedPostStore extends Context.Service<SavedPostStore, {
   /** Sets or clears a bookmark and updates its counter in one transaction. Returns whether anything changed. */
   readonly setBookmark: (account: AccountId, id: PostId, wanted: boolean) => Effect.Effect<boolean, StoreError>
   readonly bookmarks: (account: AccountId, query: SavedPostQuery) => Effect.Effect<ReadonlyArray<SavedPost>, StoreError>
-  readonly favourites: (account: AccountId, query: SavedPostQuery) => Effect.Effect<ReadonlyArray<SavedPost>, StoreError>
+  readonly favourites: (
+    account: AccountId,
+    query: SavedPostQuery
+  ) => Effect.Effect<ReadonlyArray<SavedPost>, StoreError>
   /** Idempotent. An account never has more than `Limits.pinsMax` pins, even with concurrent requests. */
   readonly setPin: (account: AccountId, id: PostId, wanted: boolean) => Effect.Effect<PinResult, StoreError>
   /** Latest first. */

@@ -3,14 +3,13 @@ import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { SavedPost, SavedPostQuery, SavedPostStore, PinResult } from "./SavedPostStore.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
-import { onlyVisible } from "./ShownToSql.ts"
 import { int8s, operation } from "../db/Statement.ts"
+import type { PinResult, SavedPost, SavedPostQuery, SavedPostStore } from "./SavedPostStore.ts"
+import { onlyVisible } from "./ShownToSql.ts"
 
 export const make = Effect.map(SqlClient.SqlClient, (sql): SavedPostStore["Service"] => {
-  const bookmark = (account: AccountId, id: PostId) =>
-    sql`
+  const bookmark = (account: AccountId, id: PostId) => sql`
       WITH made AS (
         INSERT INTO bookmarks (account, post_id)
         SELECT ${account}, id FROM posts WHERE id = ${id} AND deleted_at IS NULL
@@ -19,8 +18,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SavedPostStore["Servi
       INSERT INTO post_counts AS c (post_id, bookmarks) SELECT post_id, 1 FROM made
       ON CONFLICT (post_id) DO UPDATE SET bookmarks = c.bookmarks + 1 RETURNING 1`
 
-  const unbookmark = (account: AccountId, id: PostId) =>
-    sql`
+  const unbookmark = (account: AccountId, id: PostId) => sql`
       WITH gone AS (DELETE FROM bookmarks WHERE account = ${account} AND post_id = ${id} RETURNING post_id)
       UPDATE post_counts c SET bookmarks = bookmarks - 1 FROM gone WHERE c.post_id = gone.post_id RETURNING 1`
 
@@ -28,7 +26,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SavedPostStore["Servi
     Effect.map(
       sql<SavedPost>`
         SELECT post_id AS "postId", id AS cursor FROM ${sql.literal(table)}
-        WHERE account = ${account} ${onlyVisible(sql, query.shownTo, `${table}.post_id`)} AND ${pageBy(sql, `${table}.id`, query)}`,
+        WHERE account = ${account} ${onlyVisible(sql, query.shownTo, `${table}.post_id`)} AND ${
+          pageBy(sql, `${table}.id`, query)
+        }`,
       (rows) => newestFirst(query, rows)
     )
 
@@ -100,7 +100,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SavedPostStore["Servi
     views: (id) =>
       operation(
         "SavedPostStore.views",
-        Effect.map(sql<{ views: bigint }>`SELECT views FROM post_views WHERE post_id = ${id}`, ([row]) => Number(row?.views ?? 0n))
+        Effect.map(
+          sql<{ views: bigint }>`SELECT views FROM post_views WHERE post_id = ${id}`,
+          ([row]) => Number(row?.views ?? 0n)
+        )
       )
   }
 })

@@ -1,6 +1,6 @@
 /**
- * Posts that will be published later. All times are compared with the database's clock, since those of processes differ. Pictures of a scheduled
- * post are kept for it, and no other post can use them.
+ * Posts that will be published later. All times are compared with the database's clock, since those of processes
+ * differ. Pictures of a scheduled post are kept for it, and no other post can use them.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { Media } from "@rookery/domain/media/Media"
@@ -17,7 +17,10 @@ export interface ScheduledPost {
   readonly scheduledAt: number
 }
 
-/** `TooSoon`: less than `leadMillis` from now. `DayFull`, `Full`: the account has the maximum for that day (in UTC), or in total. */
+/**
+ * `TooSoon`: less than `leadMillis` from now. `DayFull`, `Full`: the account has the maximum for that day (in UTC), or
+ * in total.
+ */
 export type ScheduleRefusal = "TooSoon" | "DayFull" | "Full"
 
 export interface NewScheduledPost {
@@ -52,7 +55,10 @@ export class ScheduledPostStore extends Context.Service<ScheduledPostStore, {
   readonly find: (account: AccountId, id: bigint) => Effect.Effect<ScheduledPost | undefined, StoreError>
   /** Returns a page by id, newest first. */
   readonly page: (account: AccountId, query: CursorQuery) => Effect.Effect<ReadonlyArray<ScheduledPost>, StoreError>
-  /** Returns false in the same cases. The pictures stay available for a day, so that the author can use them in another post. */
+  /**
+   * Returns false in the same cases. The pictures stay available for a day, so that the author can use them in another
+   * post.
+   */
   readonly remove: (account: AccountId, id: bigint) => Effect.Effect<boolean, StoreError>
 
   /** Milliseconds until the next post is due; 0 or less if one is due now. Undefined if there is none. */

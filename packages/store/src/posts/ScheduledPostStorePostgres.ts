@@ -4,13 +4,20 @@ import * as Limits from "@rookery/domain/Limits"
 import { PostDraft } from "@rookery/domain/posts/Post"
 import { Effect, Exit, Schema } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
-import { unusedHours } from "../media/AttachmentStore.ts"
-import type { CursorQuery } from "../relations/FollowStore.ts"
-import { type DuePost, type NewScheduledPost, type ScheduledPost, type ScheduledPostStore, type ScheduleRefusal, refusedDays } from "./ScheduledPostStore.ts"
-import { mediaOf, states, type StoredMedia } from "../media/MediaRows.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
-import { isFree } from "../media/PublishMedia.ts"
 import { int8s, operation, storable } from "../db/Statement.ts"
+import { unusedHours } from "../media/AttachmentStore.ts"
+import { mediaOf, states, type StoredMedia } from "../media/MediaRows.ts"
+import { isFree } from "../media/PublishMedia.ts"
+import type { CursorQuery } from "../relations/FollowStore.ts"
+import {
+  type DuePost,
+  type NewScheduledPost,
+  refusedDays,
+  type ScheduledPost,
+  type ScheduledPostStore,
+  type ScheduleRefusal
+} from "./ScheduledPostStore.ts"
 
 type Store = ScheduledPostStore["Service"]
 
@@ -27,15 +34,21 @@ interface Row {
   readonly scheduledAt: Date
 }
 
-const postOf = ({ draft, id, media, scheduledAt }: Row): ScheduledPost => ({ id, draft: draftOf(draft), media: mediaOf(media), scheduledAt: scheduledAt.getTime() })
+const postOf = ({ draft, id, media, scheduledAt }: Row): ScheduledPost => ({
+  id,
+  draft: draftOf(draft),
+  media: mediaOf(media),
+  scheduledAt: scheduledAt.getTime()
+})
 
 /** Columns of `scheduled_posts s`. */
 const columns = `s.id, s.draft, s.scheduled_at AS "scheduledAt",
   (SELECT jsonb_agg(m.shown ORDER BY array_position(s.media, m.id)) FROM media m WHERE m.id = ANY(s.media)) AS media`
 
 /** Frees the pictures of the rows in `gone (media)`. They expire like all unused ones. */
-const freeMedia = (sql: SqlClient.SqlClient): Statement.Fragment =>
-  sql`UPDATE media m SET state = ${states.stored}, expires_at = now() + ${unusedHours}::int * interval '1 hour'
+const freeMedia = (
+  sql: SqlClient.SqlClient
+): Statement.Fragment => sql`UPDATE media m SET state = ${states.stored}, expires_at = now() + ${unusedHours}::int * interval '1 hour'
     FROM gone WHERE m.id = ANY(gone.media) AND m.state = ${states.scheduled}`
 
 /** Deletes posts that were refused long ago. Returns how many. */
@@ -55,12 +68,22 @@ export const sweepRefused = (sql: SqlClient.SqlClient, limit: number): Effect.Ef
 /** Reads and changes for authors. */
 const forAuthors = (sql: SqlClient.SqlClient) => {
   const one = (condition: Statement.Fragment) =>
-    Effect.map(sql<Row>`SELECT ${sql.literal(columns)} FROM scheduled_posts s WHERE ${condition}`, ([row]) => row && postOf(row))
+    Effect.map(
+      sql<Row>`SELECT ${sql.literal(columns)} FROM scheduled_posts s WHERE ${condition}`,
+      ([row]) => row && postOf(row)
+    )
 
   const find = (account: AccountId, id: bigint) => one(sql`account = ${account} AND id = ${id} AND NOT begun`)
 
-  /** Locks the account, so that two requests together cannot exceed a limit. `except` is the post that moves to another time. */
-  const refusalOf = (account: AccountId, { leadMillis, scheduledAt }: Pick<NewScheduledPost, "leadMillis" | "scheduledAt">, except: bigint): Effect.Effect<ScheduleRefusal | undefined, SqlError.SqlError> =>
+  /**
+   * Locks the account, so that two requests together cannot exceed a limit. `except` is the post that moves to another
+   * time.
+   */
+  const refusalOf = (
+    account: AccountId,
+    { leadMillis, scheduledAt }: Pick<NewScheduledPost, "leadMillis" | "scheduledAt">,
+    except: bigint
+  ): Effect.Effect<ScheduleRefusal | undefined, SqlError.SqlError> =>
     Effect.gen(function*() {
       const at = new Date(scheduledAt)
       yield* sql`SELECT 1 FROM accounts WHERE id = ${account} FOR NO KEY UPDATE`
@@ -69,20 +92,30 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
           count(*) FILTER (WHERE date_trunc('day', scheduled_at, 'UTC') = date_trunc('day', ${at}::timestamptz, 'UTC')) AS "onDay"
         FROM scheduled_posts WHERE account = ${account} AND id <> ${except}`
       const { early, onDay, total } = counts!
-      return early ? "TooSoon" : total >= Limits.scheduledPostsMax ? "Full" : onDay >= Limits.scheduledPostsPerDayMax ? "DayFull" : undefined
+      return early
+        ? "TooSoon"
+        : total >= Limits.scheduledPostsMax
+        ? "Full"
+        : onDay >= Limits.scheduledPostsPerDayMax
+        ? "DayFull"
+        : undefined
     })
 
   const insert = ({ account, draft, requestKey, scheduledAt }: NewScheduledPost) =>
     Effect.gen(function*() {
       const media = int8s(draft.media ?? [])
       const held = yield* sql`
-        SELECT 1 FROM media m WHERE id = ANY(${media}) AND account = ${account} AND ${sql.literal(isFree)} ORDER BY id FOR UPDATE`
+        SELECT 1 FROM media m WHERE id = ANY(${media}) AND account = ${account} AND ${
+          sql.literal(isFree)
+        } ORDER BY id FOR UPDATE`
       if (held.length < (draft.media?.length ?? 0)) return "NoMedia"
       yield* sql`UPDATE media SET state = ${states.scheduled}, expires_at = NULL WHERE id = ANY(${media})`
       const at = new Date(scheduledAt)
       const [row] = yield* sql<{ id: bigint }>`
         INSERT INTO scheduled_posts (account, scheduled_at, attempt_at, draft, media, request_key)
-        VALUES (${account}, ${at}, ${at}, ${JSON.stringify(encodeDraft(draft))}::jsonb, ${media}, ${storable(requestKey)})
+        VALUES (${account}, ${at}, ${at}, ${JSON.stringify(encodeDraft(draft))}::jsonb, ${media}, ${
+          storable(requestKey)
+        })
         RETURNING id`
       return (yield* find(account, row!.id))!
     })
@@ -106,7 +139,9 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
 
   const page = (account: AccountId, query: CursorQuery) =>
     Effect.map(
-      sql<Row>`SELECT ${sql.literal(columns)} FROM scheduled_posts s WHERE account = ${account} AND NOT begun AND ${pageBy(sql, "id", query)}`,
+      sql<Row>`SELECT ${sql.literal(columns)} FROM scheduled_posts s WHERE account = ${account} AND NOT begun AND ${
+        pageBy(sql, "id", query)
+      }`,
       (rows) => newestFirst(query, rows).map(postOf)
     )
 
@@ -131,7 +166,10 @@ const forRunners = (sql: SqlClient.SqlClient) => {
     ([row]) => row?.millis
   )
 
-  /** Also frees the pictures, so that the published post can use them. They have no `expires_at`, so they stay until then. */
+  /**
+   * Also frees the pictures, so that the published post can use them. They have no `expires_at`, so they stay until
+   * then.
+   */
   const claim = (limit: number, claimMillis: number) =>
     Effect.map(
       sql<Omit<DuePost, "draft"> & { draft: unknown }>`
@@ -145,7 +183,8 @@ const forRunners = (sql: SqlClient.SqlClient) => {
         )
         SELECT id, account, draft FROM claimed`,
       // During an upgrade, an older process may not understand a draft. Others then publish it.
-      (rows) => rows.filter(({ draft }) => isDraft(draft)).map((row): DuePost => ({ ...row, draft: draftOf(row.draft) }))
+      (rows) =>
+        rows.filter(({ draft }) => isDraft(draft)).map((row): DuePost => ({ ...row, draft: draftOf(row.draft) }))
     )
 
   const complete = (id: bigint) => sql`DELETE FROM scheduled_posts WHERE id = ${id}`
@@ -153,10 +192,11 @@ const forRunners = (sql: SqlClient.SqlClient) => {
   const retry = (id: bigint, millis: number) =>
     sql`UPDATE scheduled_posts SET attempt_at = clock_timestamp() + ${millis}::int * interval '1 millisecond' WHERE id = ${id}`
 
-  const refuse = (id: bigint) =>
-    sql`
+  const refuse = (id: bigint) => sql`
       WITH refused AS (UPDATE scheduled_posts SET begun = false, attempt_at = NULL WHERE id = ${id} RETURNING media)
-      UPDATE media m SET state = ${states.scheduled}, expires_at = NULL FROM refused WHERE m.id = ANY(refused.media) AND ${sql.literal(isFree)}`
+      UPDATE media m SET state = ${states.scheduled}, expires_at = NULL FROM refused WHERE m.id = ANY(refused.media) AND ${
+        sql.literal(isFree)
+      }`
 
   return { claim, complete, refuse, retry, untilNext }
 }
@@ -166,7 +206,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
   const runners = forRunners(sql)
   return {
     create: (post) => operation("ScheduledPostStore.create", authors.create(post)),
-    reschedule: (account, id, change) => operation("ScheduledPostStore.reschedule", authors.reschedule(account, id, change)),
+    reschedule: (account, id, change) =>
+      operation("ScheduledPostStore.reschedule", authors.reschedule(account, id, change)),
     find: (account, id) => operation("ScheduledPostStore.find", authors.find(account, id)),
     page: (account, query) => operation("ScheduledPostStore.page", authors.page(account, query)),
     remove: (account, id) => operation("ScheduledPostStore.remove", authors.remove(account, id)),

@@ -1,4 +1,7 @@
-/** The viewer of a page of posts. With it, the database leaves out almost all posts that the visibility rules would hide. */
+/**
+ * The viewer of a page of posts. With it, the database leaves out almost all posts that the visibility rules would
+ * hide.
+ */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { DisplayContext } from "@rookery/domain/posts/VisibilityRules"
 
@@ -8,7 +11,9 @@ export interface ShownTo {
   readonly context: DisplayContext
 }
 
-/** Part of queries for pages. Without `shownTo` the page can contain hidden posts, and the caller must leave them out. */
+/**
+ * Part of queries for pages. Without `shownTo` the page can contain hidden posts, and the caller must leave them out.
+ */
 export interface WithShownTo {
   readonly shownTo?: ShownTo | undefined
 }

@@ -1,25 +1,37 @@
 /**
- * The rules of domain/posts/VisibilityRules.ts, and the reply rule of domain/timelines/TimelineRules.ts, as an SQL condition. With it, a page can leave out
- * thousands of hidden posts without loading them. The rules still run afterwards. So this condition may let a hidden post through, but must
- * never leave out a visible one.
+ * The rules of domain/posts/VisibilityRules.ts, and the reply rule of domain/timelines/TimelineRules.ts, as an SQL
+ * condition. With it, a page can leave out thousands of hidden posts without loading them. The rules still run
+ * afterwards. So this condition may let a hidden post through, but must never leave out a visible one.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { type DisplayContext, isOwnTimeline } from "@rookery/domain/posts/VisibilityRules"
 import type { SqlClient, Statement } from "effect/sql"
-import type { ShownTo } from "./ShownTo.ts"
 import { isMuteActive } from "../relations/RelationRules.ts"
+import type { ShownTo } from "./ShownTo.ts"
 
 /** Selects the local numbers of authors who are hidden from the viewer: a small set, which a statement reads once. */
-const hiddenFrom = (sql: SqlClient.SqlClient, viewer: AccountId, withMuted: boolean): Statement.Fragment =>
-  sql`
+const hiddenFrom = (sql: SqlClient.SqlClient, viewer: AccountId, withMuted: boolean): Statement.Fragment => sql`
     SELECT target_no FROM blocks WHERE account = ${viewer}
     UNION ALL SELECT account_no FROM blocks WHERE target = ${viewer}
-    ${withMuted ? sql`UNION ALL SELECT target_no FROM mutes m WHERE account = ${viewer} AND ${sql.literal(isMuteActive)}` : sql``}`
+    ${
+      withMuted
+        ? sql`UNION ALL SELECT target_no FROM mutes m WHERE account = ${viewer} AND ${sql.literal(isMuteActive)}`
+        : sql``
+    }`
 
-const enabled = (post: string) => `${post}.deleted_at IS NULL AND ${post}.author NOT IN (SELECT account FROM authors WHERE disabled)`
+const enabled = (post: string) =>
+  `${post}.deleted_at IS NULL AND ${post}.author NOT IN (SELECT account FROM authors WHERE disabled)`
 
-/** Condition: the viewer may see the row `post` of `posts`. With `withMuted` it also excludes authors whom the viewer mutes. */
-const readable = (sql: SqlClient.SqlClient, viewer: AccountId | undefined, post: string, withMuted: boolean): Statement.Fragment => {
+/**
+ * Condition: the viewer may see the row `post` of `posts`. With `withMuted` it also excludes authors whom the viewer
+ * mutes.
+ */
+const readable = (
+  sql: SqlClient.SqlClient,
+  viewer: AccountId | undefined,
+  post: string,
+  withMuted: boolean
+): Statement.Fragment => {
   const column = (name: string) => sql.literal(`${post}.${name}`)
   if (viewer === undefined) return sql`${sql.literal(enabled(post))} AND ${column("visibility")} <= 1`
   return sql`
@@ -31,49 +43,61 @@ const readable = (sql: SqlClient.SqlClient, viewer: AccountId | undefined, post:
 }
 
 /** Condition: the post has a hashtag that the viewer follows. */
-const isInFollowedTag = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment =>
-  sql`EXISTS (
+const isInFollowedTag = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment => sql`EXISTS (
     SELECT FROM followed_tags g JOIN post_tags t ON t.post_id = shown.id AND t.tag = g.tag AND t.visibility = 0 WHERE g.account = ${viewer})`
 
-/** Condition: the post mentions nobody whom the viewer blocks or mutes. Mentions of people in other datacenters are unknown here. */
-const mentionsNobodyHidden = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment =>
-  sql`NOT EXISTS (
+/**
+ * Condition: the post mentions nobody whom the viewer blocks or mutes. Mentions of people in other datacenters are
+ * unknown here.
+ */
+const mentionsNobodyHidden = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment => sql`NOT EXISTS (
     SELECT FROM post_mentions n WHERE n.post_id IN (shown.id, shown.repost_of) AND n.account IN (
       SELECT target FROM blocks WHERE account = ${viewer}
       UNION ALL SELECT target FROM mutes m WHERE account = ${viewer} AND ${sql.literal(isMuteActive)}))`
 
 /** Condition: the post is no reply, or a reply to the author, to the viewer, or to somebody whom the viewer follows. */
-const isWantedReply = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment =>
-  sql`(shown.reply_to_author IS NULL OR shown.reply_to_author IN (shown.author, ${viewer}) OR EXISTS (
+const isWantedReply = (
+  sql: SqlClient.SqlClient,
+  viewer: AccountId
+): Statement.Fragment => sql`(shown.reply_to_author IS NULL OR shown.reply_to_author IN (shown.author, ${viewer}) OR EXISTS (
     SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = shown.reply_to_author AND f.active))`
 
 /**
- * Condition: the options of the viewer's follow allow the post. They may exclude reposts and languages. The language of a remote post may be
- * unknown here.
+ * Condition: the options of the viewer's follow allow the post. They may exclude reposts and languages. The language of
+ * a remote post may be unknown here.
  */
-const matchesFollowOptions = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment =>
-  sql`NOT EXISTS (
+const matchesFollowOptions = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment => sql`NOT EXISTS (
     SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = shown.author AND f.active AND (
       (shown.repost_of IS NOT NULL AND NOT f.reblogs)
       OR (cardinality(f.languages) > 0 AND
         CASE WHEN shown.repost_of IS NULL THEN shown.language ELSE (SELECT original.language FROM posts original WHERE original.id = shown.repost_of) END <> ALL(f.languages))))`
 
-/** Returns `AND …` with the rules of home timelines and lists. Each list chooses replies in its own way, so they are not checked here. */
+/**
+ * Returns `AND …` with the rules of home timelines and lists. Each list chooses replies in its own way, so they are not
+ * checked here.
+ */
 const belongsInOwn = (sql: SqlClient.SqlClient, viewer: AccountId, place: DisplayContext): Statement.Fragment =>
-  sql`AND (shown.author = ${viewer} OR (${mentionsNobodyHidden(sql, viewer)} AND ${place === "list" ? matchesFollowOptions(sql, viewer) : sql`(
-    (${isWantedReply(sql, viewer)} AND ${matchesFollowOptions(sql, viewer)}) OR ${isInFollowedTag(sql, viewer)})`}))`
+  sql`AND (shown.author = ${viewer} OR (${mentionsNobodyHidden(sql, viewer)} AND ${
+    place === "list" ? matchesFollowOptions(sql, viewer) : sql`(
+    (${isWantedReply(sql, viewer)} AND ${matchesFollowOptions(sql, viewer)}) OR ${isInFollowedTag(sql, viewer)})`
+  }))`
 
 /**
- * Returns `AND …`: the viewer may see the post whose id is in the column `id`. Empty without `to`. It uses scalar subqueries, since with a
- * join the planner may read all posts. Write `id` with its table, which must not be called `shown` or `original`.
+ * Returns `AND …`: the viewer may see the post whose id is in the column `id`. Empty without `to`. It uses scalar
+ * subqueries, since with a join the planner may read all posts. Write `id` with its table, which must not be called
+ * `shown` or `original`.
  */
 export const onlyVisible = (sql: SqlClient.SqlClient, to: ShownTo | undefined, id: string): Statement.Fragment => {
   if (to === undefined) return sql``
   const { context: place, viewer } = to
   const isOwn = isOwnTimeline(place)
   return sql`AND (
-    SELECT ${readable(sql, viewer, "shown", isOwn || place === "offered")} ${isOwn && viewer !== undefined ? belongsInOwn(sql, viewer, place) : sql``}
-      AND (shown.repost_of IS NULL OR (SELECT ${readable(sql, viewer, "original", place !== "named")} FROM posts original WHERE original.id = shown.repost_of))
+    SELECT ${readable(sql, viewer, "shown", isOwn || place === "offered")} ${
+      isOwn && viewer !== undefined ? belongsInOwn(sql, viewer, place) : sql``
+    }
+      AND (shown.repost_of IS NULL OR (SELECT ${
+        readable(sql, viewer, "original", place !== "named")
+      } FROM posts original WHERE original.id = shown.repost_of))
     FROM posts shown WHERE shown.id = ${sql.literal(id)}
   )`
 }

@@ -51,7 +51,10 @@ export const acquire = (settings: Connection) =>
     (redis) => Effect.sync(() => redis.disconnect())
   ).pipe(Effect.tap(connect))
 
-/** Runs commands even while the circuit breaker is open. Use it to delete outdated data, which a slow Redis would otherwise keep. */
+/**
+ * Runs commands even while the circuit breaker is open. Use it to delete outdated data, which a slow Redis would
+ * otherwise keep.
+ */
 export const attemptAlways = <A>(operation: string, run: () => Promise<A>): Effect.Effect<A, StoreError> =>
   Effect.tryPromise({ try: run, catch: (cause) => new StoreError({ operation, cause }) })
 
@@ -59,7 +62,9 @@ export const attemptAlways = <A>(operation: string, run: () => Promise<A>): Effe
 export const attempt = <A>(operation: string, run: () => Promise<A>): Effect.Effect<A, StoreError> =>
   Effect.suspend(() => {
     const breaker = Outages.breakers.Redis
-    return breaker.isOpen() ? Effect.fail(new StoreError({ operation, cause: breaker.refuse() })) : attemptAlways(operation, run)
+    return breaker.isOpen()
+      ? Effect.fail(new StoreError({ operation, cause: breaker.refuse() }))
+      : attemptAlways(operation, run)
   })
 
 /** Checks whether the server answers. A failure includes the reason for the lost connection. */

@@ -1,10 +1,15 @@
 /** Starts or ends a follow edge. All statements that change edges use this. */
 import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import type { SqlClient } from "effect/sql"
-import type { EdgeRow, FollowFlags } from "./FollowStore.ts"
-import { notificationKind, insertNotifications, deleteNotifications, withdrawNotifications } from "../notifications/NotificationWrites.ts"
-import { taskKinds } from "../outbox/OutboxTask.ts"
 import { texts } from "../db/Statement.ts"
+import {
+  deleteNotifications,
+  insertNotifications,
+  notificationKind,
+  withdrawNotifications
+} from "../notifications/NotificationWrites.ts"
+import { taskKinds } from "../outbox/OutboxTask.ts"
+import type { EdgeRow, FollowFlags } from "./FollowStore.ts"
 
 export interface ChangedRow {
   readonly followerNo: LocalNo
@@ -21,18 +26,19 @@ export const languagesOf = ({ languages }: FollowFlags) =>
   languages === null || languages === undefined ? null : texts(languages)
 
 /** Columns `reblogs`, `notify` and `languages` for the CTE `pair`. */
-export const flagColumns = (sql: SqlClient.SqlClient, flags: FollowFlags) =>
-  sql`${flags.reblogs ?? true}::boolean AS reblogs, ${flags.notify ?? false}::boolean AS notify,
+export const flagColumns = (
+  sql: SqlClient.SqlClient,
+  flags: FollowFlags
+) => sql`${flags.reblogs ?? true}::boolean AS reblogs, ${flags.notify ?? false}::boolean AS notify,
     ${languagesOf(flags)}::text[] AS languages`
 
 /**
  * Ends a statement that changes a follow edge. It writes the edge, both counters, both versions, the outbox row and the
  * notification. It also deletes the follow request, since a followee can unlock their account while a request waits.
- * The statement must start with a CTE `pair` of at most one row: follower, follower_no, shard, followee, followee_no and the flags.
- * Its reader row must be locked, and the edge must not have the wanted state yet.
+ * The statement must start with a CTE `pair` of at most one row: follower, follower_no, shard, followee, followee_no
+ * and the flags. Its reader row must be locked, and the edge must not have the wanted state yet.
  */
-export const edgeChange = (sql: SqlClient.SqlClient, following: boolean, claimMillis: number) =>
-  sql`
+export const edgeChange = (sql: SqlClient.SqlClient, following: boolean, claimMillis: number) => sql`
     edge AS (
       INSERT INTO follows AS f
         (follower, followee, follower_no, followee_no, follower_shard, active, reblogs, notify, languages)
@@ -49,12 +55,27 @@ export const edgeChange = (sql: SqlClient.SqlClient, following: boolean, claimMi
       UPDATE authors SET edge_sequence = edge_sequence + 1,
         followers = followers + CASE WHEN edge.active THEN 1 ELSE -1 END
       FROM edge WHERE account = edge.followee RETURNING edge_sequence
-    ), ${insertNotifications(sql, sql`SELECT followee, ${notificationKind.follow}::int, follower, 0::bigint, false FROM edge WHERE active`)},
+    ), ${
+      insertNotifications(
+        sql,
+        sql`SELECT followee, ${notificationKind.follow}::int, follower, 0::bigint, false FROM edge WHERE active`
+      )
+    },
     asked AS (
       DELETE FROM follow_requests q USING edge WHERE q.account = edge.follower AND q.target = edge.followee
       RETURNING q.account, q.target
-    ), ${withdrawNotifications(sql, sql`SELECT followee, ${notificationKind.follow}::int, follower, 0::bigint FROM edge WHERE NOT active`)},
-    ${deleteNotifications(sql, sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint FROM asked`)},
+    ), ${
+      withdrawNotifications(
+        sql,
+        sql`SELECT followee, ${notificationKind.follow}::int, follower, 0::bigint FROM edge WHERE NOT active`
+      )
+    },
+    ${
+      deleteNotifications(
+        sql,
+        sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint FROM asked`
+      )
+    },
     told AS (
       INSERT INTO outbox (owner, kind, payload, claimed_until)
       SELECT follower, ${taskKinds.Edge}, jsonb_build_object(

@@ -57,10 +57,12 @@ export interface AccountPage {
 
 export class FollowStore extends Context.Service<FollowStore, {
   /** Returns the reader's follow-set version, which commits must name. Undefined for an unknown account. */
-  readonly reader: (account: AccountId) => Effect.Effect<{ readonly followVersion: number; readonly no: LocalNo } | undefined, StoreError>
+  readonly reader: (
+    account: AccountId
+  ) => Effect.Effect<{ readonly followVersion: number; readonly no: LocalNo } | undefined, StoreError>
   /**
-   * Writes one edge, both counters, both versions and the outbox row in one transaction. Refuses a stale `followVersion`. An
-   * unfollow also withdraws a follow request. Flags apply to an existing edge or request too.
+   * Writes one edge, both counters, both versions and the outbox row in one transaction. Refuses a stale
+   * `followVersion`. An unfollow also withdraws a follow request. Flags apply to an existing edge or request too.
    */
   readonly set: (change: {
     readonly follower: AccountId
@@ -71,8 +73,13 @@ export class FollowStore extends Context.Service<FollowStore, {
     readonly claimMillis: number
   }) => Effect.Effect<FollowResult, StoreError>
   /** Returns whom each account follows: ids in 8 bytes each, big-endian and ascending. At most 64 accounts. */
-  readonly followees: (followers: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyMap<AccountId, Uint8Array>, StoreError>
-  readonly relations: (viewer: AccountId, others: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyArray<RelationRow>, StoreError>
+  readonly followees: (
+    followers: ReadonlyArray<AccountId>
+  ) => Effect.Effect<ReadonlyMap<AccountId, Uint8Array>, StoreError>
+  readonly relations: (
+    viewer: AccountId,
+    others: ReadonlyArray<AccountId>
+  ) => Effect.Effect<ReadonlyArray<RelationRow>, StoreError>
   /** Returns the newest edge first. */
   readonly followers: (account: AccountId, query: CursorQuery) => Effect.Effect<AccountPage, StoreError>
   readonly following: (account: AccountId, query: CursorQuery) => Effect.Effect<AccountPage, StoreError>

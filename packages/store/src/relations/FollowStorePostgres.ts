@@ -3,12 +3,12 @@ import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import type { CursorQuery, FollowFlags, FollowResult, FollowStore, RelationRow } from "./FollowStore.ts"
-import { type ChangedRow, edgeChange, edgeOf, flagColumns, languagesOf } from "./EdgeChange.ts"
-import { notificationKind, insertNotifications, withdrawNotifications } from "../notifications/NotificationWrites.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
-import { blockedBetween } from "./RelationRules.ts"
 import { int8s, operation } from "../db/Statement.ts"
+import { insertNotifications, notificationKind, withdrawNotifications } from "../notifications/NotificationWrites.ts"
+import { type ChangedRow, edgeChange, edgeOf, flagColumns, languagesOf } from "./EdgeChange.ts"
+import type { CursorQuery, FollowFlags, FollowResult, FollowStore, RelationRow } from "./FollowStore.ts"
+import { blockedBetween } from "./RelationRules.ts"
 
 type Change = Parameters<FollowStore["Service"]["set"]>[0]
 
@@ -37,11 +37,10 @@ const refusalOf = (change: Change, state: StateRow | undefined): FollowResult =>
 
 export const make = Effect.map(SqlClient.SqlClient, (sql): FollowStore["Service"] => {
   /**
-   * Locks the reader row, then the edge, then the author row. The reader row has the expected version once it is locked. So this
-   * statement's snapshot of the reader's edges is still valid.
+   * Locks the reader row, then the edge, then the author row. The reader row has the expected version once it is
+   * locked. So this statement's snapshot of the reader's edges is still valid.
    */
-  const change = (input: Change) =>
-    sql<ChangedRow>`
+  const change = (input: Change) => sql<ChangedRow>`
       WITH fence AS MATERIALIZED (
         SELECT r.account, r.following FROM readers r
         WHERE r.account = ${input.follower} AND r.follow_version = ${BigInt(input.followVersion)} FOR UPDATE
@@ -50,14 +49,18 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): FollowStore["Service"
           ${flagColumns(sql, input.flags ?? {})}
         FROM fence JOIN accounts a ON a.id = fence.account JOIN accounts b ON b.id = ${input.followee}
         WHERE a.id <> b.id AND a.disabled_at IS NULL
-          AND (NOT ${input.following} OR (b.disabled_at IS NULL AND NOT b.locked AND NOT ${blockedBetween(sql, "a.id", "b.id")}
+          AND (NOT ${input.following} OR (b.disabled_at IS NULL AND NOT b.locked AND NOT ${
+            blockedBetween(sql, "a.id", "b.id")
+          }
             AND fence.following < ${Limits.followeesMax}))
           AND EXISTS (SELECT FROM follows f WHERE f.follower = a.id AND f.followee = b.id AND f.active) <> ${input.following}
       ), ${edgeChange(sql, input.following, input.claimMillis)}`
 
-  /** Creates a follow request for a locked account. Checks the reader's version too, since a block raises the versions of both sides. */
-  const request = (input: Change) =>
-    sql`
+  /**
+   * Creates a follow request for a locked account. Checks the reader's version too, since a block raises the versions
+   * of both sides.
+   */
+  const request = (input: Change) => sql`
       WITH fence AS MATERIALIZED (
         SELECT r.account FROM readers r
         WHERE r.account = ${input.follower} AND r.follow_version = ${BigInt(input.followVersion)} FOR UPDATE
@@ -69,21 +72,32 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): FollowStore["Service"
           AND NOT ${blockedBetween(sql, "a.id", "b.id")}
           AND NOT EXISTS (SELECT FROM follows f WHERE f.follower = a.id AND f.followee = b.id AND f.active)
         ON CONFLICT DO NOTHING RETURNING account, target
-      ), ${insertNotifications(sql, sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint, false FROM asked`)}
+      ), ${
+        insertNotifications(
+          sql,
+          sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint, false FROM asked`
+        )
+      }
       SELECT FROM asked`
 
-  const withdraw = (input: Change) =>
-    sql`
+  const withdraw = (input: Change) => sql`
       WITH undone AS (
         DELETE FROM follow_requests WHERE account = ${input.follower} AND target = ${input.followee}
         RETURNING account, target
-      ), ${withdrawNotifications(sql, sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint FROM undone`)}
+      ), ${
+        withdrawNotifications(
+          sql,
+          sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint FROM undone`
+        )
+      }
       SELECT FROM undone`
 
   /** Changes the given flags of an existing edge or request. The others stay. */
   const setFlags = (input: Change, flags: FollowFlags) => {
     const changed = sql`reblogs = coalesce(${flags.reblogs ?? null}::boolean, reblogs),
-      notify = coalesce(${flags.notify ?? null}::boolean, notify), languages = CASE WHEN ${flags.languages === undefined}
+      notify = coalesce(${flags.notify ?? null}::boolean, notify), languages = CASE WHEN ${
+        flags.languages === undefined
+      }
         THEN languages ELSE ${languagesOf(flags)}::text[] END`
     return sql`
       WITH asked AS (
@@ -92,8 +106,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): FollowStore["Service"
       UPDATE follows SET ${changed} WHERE follower = ${input.follower} AND followee = ${input.followee} AND active`
   }
 
-  const state = (input: Change) =>
-    sql<StateRow>`
+  const state = (input: Change) => sql<StateRow>`
       SELECT r.follow_version AS "followVersion", r.following, a.disabled_at IS NULL AS enabled,
         (SELECT disabled_at IS NULL FROM accounts WHERE id = ${input.followee}) AS "followeeEnabled",
         EXISTS (SELECT FROM follows WHERE follower = a.id AND followee = ${input.followee} AND active) AS active,
@@ -133,19 +146,21 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): FollowStore["Service"
       (rows) => new Map(rows.map((row) => [row.follower, row.ids]))
     )
 
-  const relations = (viewer: AccountId, others: ReadonlyArray<AccountId>) =>
-    sql<RelationRow>`
+  const relations = (viewer: AccountId, others: ReadonlyArray<AccountId>) => sql<RelationRow>`
       SELECT a.id,
         EXISTS (SELECT FROM follows WHERE follower = ${viewer} AND followee = a.id AND active) AS following,
         EXISTS (SELECT FROM follows WHERE follower = a.id AND followee = ${viewer} AND active) AS "followedBy"
       FROM accounts a WHERE a.id = ANY(${int8s(others)})`
 
-  const page = (own: "follower" | "followee", other: "follower" | "followee") => (account: AccountId, query: CursorQuery) =>
-    Effect.map(
-      sql<{ id: AccountId; cursor: bigint }>`
-        SELECT ${sql(other)} AS id, id AS cursor FROM follows WHERE ${sql(own)} = ${account} AND active AND ${pageBy(sql, "follows.id", query)}`,
-      (rows) => ({ accounts: newestFirst(query, rows) })
-    )
+  const page =
+    (own: "follower" | "followee", other: "follower" | "followee") => (account: AccountId, query: CursorQuery) =>
+      Effect.map(
+        sql<{ id: AccountId; cursor: bigint }>`
+        SELECT ${sql(other)} AS id, id AS cursor FROM follows WHERE ${sql(own)} = ${account} AND active AND ${
+          pageBy(sql, "follows.id", query)
+        }`,
+        (rows) => ({ accounts: newestFirst(query, rows) })
+      )
   const followers = page("followee", "follower")
   const following = page("follower", "followee")
 

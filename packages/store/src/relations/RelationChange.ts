@@ -1,20 +1,26 @@
 /**
- * Changes the relation between two accounts, in one transaction each.
- * First locks both reader rows, by id. Every follow, request, block or mute needs one of these locks. So everything that is read
- * afterwards stays valid until the commit.
+ * Changes the relation between two accounts, in one transaction each. First locks both reader rows, by id. Every
+ * follow, request, block or mute needs one of these locks. So everything that is read afterwards stays valid until the
+ * commit.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import type { EdgeRow, FollowFlags } from "./FollowStore.ts"
-import { type RelationChange, type RelationResult, type RelationStore, blocksAndMutesMax, type WindowChange } from "./RelationStore.ts"
-import { type ChangedRow, edgeChange, edgeOf, flagColumns } from "./EdgeChange.ts"
-import { isRemoteAccount, setRemoteFollow } from "./RemoteFollow.ts"
-import { notificationKind, deleteNotifications } from "../notifications/NotificationWrites.ts"
-import { taskKinds } from "../outbox/OutboxTask.ts"
-import { blockedBetween, isMuteActive, inExclusiveListText } from "./RelationRules.ts"
 import { int8s } from "../db/Statement.ts"
+import { deleteNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
+import { taskKinds } from "../outbox/OutboxTask.ts"
+import { type ChangedRow, edgeChange, edgeOf, flagColumns } from "./EdgeChange.ts"
+import type { EdgeRow, FollowFlags } from "./FollowStore.ts"
+import { blockedBetween, inExclusiveListText, isMuteActive } from "./RelationRules.ts"
+import {
+  blocksAndMutesMax,
+  type RelationChange,
+  type RelationResult,
+  type RelationStore,
+  type WindowChange
+} from "./RelationStore.ts"
+import { isRemoteAccount, setRemoteFollow } from "./RemoteFollow.ts"
 
 /** `isRemote`: the other account belongs to another datacenter, so it has no reader row and no window here. */
 type Input = Parameters<RelationStore["Service"]["change"]>[0] & { readonly isRemote: boolean }
@@ -56,7 +62,10 @@ interface EdgeDone extends Pick<Done, "edges"> {
   readonly changed: boolean
 }
 
-/** Starts or ends a follow. Does nothing if the edge already has this state, or if the follower has the maximum number of followees. */
+/**
+ * Starts or ends a follow. Does nothing if the edge already has this state, or if the follower has the maximum number
+ * of followees.
+ */
 const setEdge = (
   sql: SqlClient.SqlClient,
   input: Input,
@@ -81,10 +90,15 @@ const setEdge = (
       })
     )
 
-/** Whether the account can add one more. Only this account changes its list, and its reader row is locked, so the count stays valid. */
+/**
+ * Whether the account can add one more. Only this account changes its list, and its reader row is locked, so the count
+ * stays valid.
+ */
 const fits = (sql: SqlClient.SqlClient, table: "blocks" | "mutes", { account, other }: Input): Sql<boolean> =>
   Effect.map(
-    sql<{ count: bigint }>`SELECT count(*) AS count FROM ${sql(table)} WHERE account = ${account} AND target <> ${other}`,
+    sql<{ count: bigint }>`SELECT count(*) AS count FROM ${
+      sql(table)
+    } WHERE account = ${account} AND target <> ${other}`,
     ([row]) => Number(row!.count) < blocksAndMutesMax
   )
 
@@ -103,7 +117,9 @@ const setBlock = (sql: SqlClient.SqlClient, input: Input, blocked: boolean): Sql
       ON CONFLICT DO NOTHING RETURNING 1 AS one`
     if (made.length === 0) return { outcome: "same", readers, edges: [] }
     for (const table of ["follow_requests", "endorsements"] as const) {
-      yield* sql`DELETE FROM ${sql(table)} WHERE (account = ${account} AND target = ${other}) OR (account = ${other} AND target = ${account})`
+      yield* sql`DELETE FROM ${
+        sql(table)
+      } WHERE (account = ${account} AND target = ${other}) OR (account = ${other} AND target = ${account})`
     }
     const out = yield* setEdge(sql, input, [account, other], false)
     const back = yield* setEdge(sql, input, [other, account], false)
@@ -128,7 +144,10 @@ const unmute = (sql: SqlClient.SqlClient, { account, other }: Input): Sql<Done> 
     (rows) => ({ outcome: rows.length > 0 ? "changed" : "same", readers: [account], edges: [] })
   )
 
-/** Accepts or rejects the follow request of `other`, and deletes it. If there is no request, it may have been accepted before. */
+/**
+ * Accepts or rejects the follow request of `other`, and deletes it. If there is no request, it may have been accepted
+ * before.
+ */
 const answer = (sql: SqlClient.SqlClient, input: Input, accepted: boolean): Sql<Done> =>
   Effect.gen(function*() {
     const { account, other } = input
@@ -136,10 +155,16 @@ const answer = (sql: SqlClient.SqlClient, input: Input, accepted: boolean): Sql<
       WITH ended AS (
         DELETE FROM follow_requests WHERE account = ${other} AND target = ${account}
         RETURNING account, target, reblogs, notify, languages
-      ), ${deleteNotifications(sql, sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint FROM ended`)}
+      ), ${
+        deleteNotifications(
+          sql,
+          sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint FROM ended`
+        )
+      }
       SELECT reblogs, notify, languages FROM ended`
     if (request === undefined) {
-      const stands = yield* sql`SELECT 1 AS one FROM follows WHERE follower = ${other} AND followee = ${account} AND active`
+      const stands =
+        yield* sql`SELECT 1 AS one FROM follows WHERE follower = ${other} AND followee = ${account} AND active`
       return { outcome: accepted && stands.length > 0 ? "same" : "missing", readers: [other], edges: [] }
     }
     if (!accepted) return { outcome: "changed", readers: [], edges: [] }
@@ -236,7 +261,9 @@ export const change = (sql: SqlClient.SqlClient, request: Omit<Input, "isRemote"
     const input = { ...request, isRemote: isRemote === true }
     const locked = yield* lock(sql, input)
     const own = locked.find((row) => row.account === input.account)
-    if (own === undefined || !own.enabled || isRemote === undefined || request.account === request.other) return { _tag: "NotFound" } as const
+    if (own === undefined || !own.enabled || isRemote === undefined || request.account === request.other) {
+      return { _tag: "NotFound" } as const
+    }
     if (Number(own.followVersion) !== input.followVersion) return { _tag: "Stale" } as const
     const result = yield* finish(sql, input, yield* carryOut(sql, input, input.change))
     return result._tag === "Full" ? yield* Effect.fail(new Undone()) : result

@@ -22,6 +22,9 @@ export const isMuteActive = "(m.expires_at IS NULL OR m.expires_at > now())"
 export const mutedText = (reader: string, author: string): string =>
   `EXISTS (SELECT FROM mutes m WHERE m.account = ${reader} AND m.target = ${author} AND ${isMuteActive})`
 
-/** Condition: an exclusive list of `reader` keeps the posts of `author` out of their home timeline. Both are column names. */
+/**
+ * Condition: an exclusive list of `reader` keeps the posts of `author` out of their home timeline. Both are column
+ * names.
+ */
 export const inExclusiveListText = (reader: string, author: string): string =>
   `EXISTS (SELECT FROM list_members x WHERE x.owner = ${reader} AND x.account = ${author} AND x.exclusive)`

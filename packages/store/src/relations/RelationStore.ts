@@ -1,11 +1,11 @@
 /**
- * Relations other than follows: blocks, mutes, follow requests, notes and endorsements. Changes that affect a window are written
- * only by the account's UserTimeline actor.
+ * Relations other than follows: blocks, mutes, follow requests, notes and endorsements. Changes that affect a window
+ * are written only by the account's UserTimeline actor.
  */
 import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import { Context, type Effect } from "effect"
-import type { AccountPage, CursorQuery, EdgeRow } from "./FollowStore.ts"
 import type { StoreError } from "../StoreError.ts"
+import type { AccountPage, CursorQuery, EdgeRow } from "./FollowStore.ts"
 
 /**
  * - `Block`: also ends follows and follow requests in both directions.
@@ -77,8 +77,8 @@ export interface FullRelation {
 }
 
 /**
- * Reasons to hide all or some posts of an account from a viewer. `mutesConversations` and `filters` are stored under the viewer's own number,
- * if they mute any conversation or have filters (FilterStore.ts).
+ * Reasons to hide all or some posts of an account from a viewer. `mutesConversations` and `filters` are stored under
+ * the viewer's own number, if they mute any conversation or have filters (FilterStore.ts).
  */
 export const relationBits = {
   blocking: 1,
@@ -91,7 +91,10 @@ export const relationBits = {
   inExclusiveList: 128
 } as const
 
-/** An account by local number, with a sum of `relationBits`. With `languageFilter`, it includes the languages that the viewer wants to see. */
+/**
+ * An account by local number, with a sum of `relationBits`. With `languageFilter`, it includes the languages that the
+ * viewer wants to see.
+ */
 export type BlockOrMute = readonly [no: number, bits: number, languages?: ReadonlyArray<string>]
 
 /** The accounts whose posts are hidden from a viewer, at least in part. */
@@ -106,7 +109,10 @@ export interface BlocksAndMutesRow {
   readonly tags: ReadonlyArray<string>
 }
 
-/** Maximum number of accounts that one account can block, or mute. Also limits how many blockers of an account are kept in memory. */
+/**
+ * Maximum number of accounts that one account can block, or mute. Also limits how many blockers of an account are kept
+ * in memory.
+ */
 export const blocksAndMutesMax = 10_000
 
 /** Lists of people, newest first. */
@@ -114,8 +120,8 @@ export type RelationList = "blocks" | "mutes" | "follow_requests" | "endorsement
 
 export class RelationStore extends Context.Service<RelationStore, {
   /**
-   * Commits a change with its outbox rows in one transaction. Refuses a stale `followVersion` of `account`. Raises the version of
-   * every reader whose window changes.
+   * Commits a change with its outbox rows in one transaction. Refuses a stale `followVersion` of `account`. Raises the
+   * version of every reader whose window changes.
    */
   readonly change: (change: {
     readonly account: AccountId
@@ -125,10 +131,18 @@ export class RelationStore extends Context.Service<RelationStore, {
     readonly claimMillis: number
   }) => Effect.Effect<RelationResult, StoreError>
   /** Returns relations in any order, without unknown accounts. At most 1,000. */
-  readonly between: (viewer: AccountId, others: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyArray<FullRelation>, StoreError>
+  readonly between: (
+    viewer: AccountId,
+    others: ReadonlyArray<AccountId>
+  ) => Effect.Effect<ReadonlyArray<FullRelation>, StoreError>
   /** Leaves out viewers without any block, mute or followed hashtag. At most 64 viewers. */
-  readonly blocksAndMutes: (viewers: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyArray<BlocksAndMutesRow>, StoreError>
-  /** Returns the blocks and mutes between one viewer and some accounts. `nos` are local numbers, `ids` are accounts of which only the id is known. */
+  readonly blocksAndMutes: (
+    viewers: ReadonlyArray<AccountId>
+  ) => Effect.Effect<ReadonlyArray<BlocksAndMutesRow>, StoreError>
+  /**
+   * Returns the blocks and mutes between one viewer and some accounts. `nos` are local numbers, `ids` are accounts of
+   * which only the id is known.
+   */
   readonly blocksAndMutesAmong: (
     viewer: AccountId,
     nos: ReadonlyArray<number>,

@@ -2,12 +2,19 @@
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { CursorQuery } from "./FollowStore.ts"
-import { type FullRelation, type RelationList, type RelationStore, type BlockOrMute, relationBits, blocksAndMutesMax } from "./RelationStore.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
+import { int4s, int8s, operation, storable } from "../db/Statement.ts"
+import type { CursorQuery } from "./FollowStore.ts"
 import { change } from "./RelationChange.ts"
 import { isMuteActive } from "./RelationRules.ts"
-import { int4s, int8s, operation, storable } from "../db/Statement.ts"
+import {
+  type BlockOrMute,
+  blocksAndMutesMax,
+  type FullRelation,
+  relationBits,
+  type RelationList,
+  type RelationStore
+} from "./RelationStore.ts"
 
 interface RelationRow extends Omit<FullRelation, "mutingUntil"> {
   readonly mutingUntil: Date | null
@@ -22,7 +29,10 @@ interface BlockOrMuteRow {
   readonly id: AccountId | null
 }
 
-/** SQL for every reason to hide posts from the viewer `i.viewer`, or to show them. Each row has the other account's local number and id. */
+/**
+ * SQL for every reason to hide posts from the viewer `i.viewer`, or to show them. Each row has the other account's
+ * local number and id.
+ */
 const reasons = (limit: string) => `
   (SELECT target_no AS no, ${relationBits.blocking} AS bits, NULL::text[] AS languages, target AS id FROM blocks WHERE account = i.viewer ${limit})
   UNION ALL (SELECT account_no, ${relationBits.blockedBy}, NULL, account FROM blocks WHERE target = i.viewer ${limit})
@@ -52,7 +62,13 @@ const sumBits = (rows: ReadonlyArray<BlockOrMuteRow>): Array<BlockOrMute> => {
 
 const relationsIn = (rows: ReadonlyArray<BlockOrMuteRow>) => ({
   others: sumBits(rows.filter(({ id }) => id !== null)),
-  hidden: [...new Set(rows.flatMap(({ bits, id }) => id === null || (bits & (relationBits.blocking | relationBits.muting)) === 0 ? [] : [id]))],
+  hidden: [
+    ...new Set(
+      rows.flatMap(({ bits, id }) =>
+        id === null || (bits & (relationBits.blocking | relationBits.muting)) === 0 ? [] : [id]
+      )
+    )
+  ],
   tags: rows.find(({ id }) => id === null)?.languages ?? []
 })
 
@@ -100,7 +116,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): RelationStore["Servic
     Effect.map(
       sql<BlockOrMuteRow>`
         SELECT i.viewer, r.no, r.bits, r.languages, r.id FROM (SELECT ${viewer}::bigint AS viewer) i
-        CROSS JOIN LATERAL (${sql.literal(reasons(""))}) r WHERE r.no = ANY(${int4s(nos)}) OR r.id = ANY(${int8s(ids)}) OR r.id IS NULL`,
+        CROSS JOIN LATERAL (${sql.literal(reasons(""))}) r WHERE r.no = ANY(${int4s(nos)}) OR r.id = ANY(${
+          int8s(ids)
+        }) OR r.id IS NULL`,
       relationsIn
     )
 
@@ -150,9 +168,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): RelationStore["Servic
     change: (input) => operation("RelationStore.change", change(sql, input)),
     between: (viewer, others) => operation("RelationStore.between", between(viewer, others)),
     blocksAndMutes: (viewers) => operation("RelationStore.blocksAndMutes", blocksAndMutes(viewers)),
-    blocksAndMutesAmong: (viewer, nos, ids) => operation("RelationStore.blocksAndMutesAmong", blocksAndMutesAmong(viewer, nos, ids)),
-    setNote: (account, target, note) => operation("RelationStore.setNote", Effect.asVoid(setNote(account, target, note))),
-    setEndorsed: (account, target, endorsed) => operation("RelationStore.setEndorsed", setEndorsed(account, target, endorsed)),
+    blocksAndMutesAmong: (viewer, nos, ids) =>
+      operation("RelationStore.blocksAndMutesAmong", blocksAndMutesAmong(viewer, nos, ids)),
+    setNote: (account, target, note) =>
+      operation("RelationStore.setNote", Effect.asVoid(setNote(account, target, note))),
+    setEndorsed: (account, target, endorsed) =>
+      operation("RelationStore.setEndorsed", setEndorsed(account, target, endorsed)),
     list: (table, account, query) => operation("RelationStore.list", list(table, account, query)),
     requestCount: (account) => operation("RelationStore.requestCount", requestCount(account))
   }

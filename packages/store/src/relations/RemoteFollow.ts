@@ -2,7 +2,7 @@
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import { notificationKind, insertNotifications, withdrawNotifications } from "../notifications/NotificationWrites.ts"
+import { insertNotifications, notificationKind, withdrawNotifications } from "../notifications/NotificationWrites.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -10,8 +10,16 @@ type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 export const isRemoteAccount = (sql: SqlClient.SqlClient, account: AccountId): Sql<boolean | undefined> =>
   Effect.map(sql<{ remote: boolean }>`SELECT remote FROM accounts WHERE id = ${account}`, ([row]) => row?.remote)
 
-/** Starts or ends a follow by a remote account. A trigger informs the follower's datacenter. Returns false if the edge already has this state. */
-export const setRemoteFollow = (sql: SqlClient.SqlClient, follower: AccountId, followee: AccountId, following: boolean): Sql<boolean> =>
+/**
+ * Starts or ends a follow by a remote account. A trigger informs the follower's datacenter. Returns false if the edge
+ * already has this state.
+ */
+export const setRemoteFollow = (
+  sql: SqlClient.SqlClient,
+  follower: AccountId,
+  followee: AccountId,
+  following: boolean
+): Sql<boolean> =>
   Effect.gen(function*() {
     const stands = yield* sql`SELECT FROM follows WHERE follower = ${follower} AND followee = ${followee} AND active`
     if ((stands.length > 0) === following) return false

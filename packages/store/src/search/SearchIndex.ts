@@ -1,17 +1,17 @@
 /**
  * Keeps `post_search` and `tags` up to date, in steps of one transaction each.
  *
- * Posts do not become visible in id order, but the delay is at most the duration of a transaction. So each step checks all posts
- * since `Limits.overlapMillis` ago again, and skips those that are indexed. Edits and deletions come from `post_changes`, up to the
- * oldest open transaction.
+ * Posts do not become visible in id order, but the delay is at most the duration of a transaction. So each step checks
+ * all posts since `Limits.overlapMillis` ago again, and skips those that are indexed. Edits and deletions come from
+ * `post_changes`, up to the oldest open transaction.
  */
-import * as Limits from "@rookery/domain/Limits"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import type { IndexProgress } from "./SearchStore.ts"
 import { hasBacklog, reindexStep } from "./SearchReindex.ts"
 import { replace, type Row, rowsOf } from "./SearchRows.ts"
+import type { IndexProgress } from "./SearchStore.ts"
 
 export { replace, type Row, rowsOf }
 
@@ -44,7 +44,10 @@ interface Look {
   readonly missing: ReadonlyArray<bigint> | null
 }
 
-/** Reads the next posts above `from`. Most recent posts are indexed already, so only the missing ones are read completely. */
+/**
+ * Reads the next posts above `from`. Most recent posts are indexed already, so only the missing ones are read
+ * completely.
+ */
 const newPosts = (sql: SqlClient.SqlClient, from: bigint) =>
   Effect.gen(function*() {
     const [look] = yield* sql<Look>`
@@ -70,7 +73,9 @@ const changedPosts = (sql: SqlClient.SqlClient, { changesFrom, oldestOpen }: Pro
     return { rows, isFull, changesTo: isFull ? changes[stepMax - 1]!.arrived : oldestOpen }
   })
 
-const withoutRepeats = (rows: ReadonlyArray<Row>): ReadonlyArray<Row> => [...new Map(rows.map((row) => [row.id, row])).values()]
+const withoutRepeats = (rows: ReadonlyArray<Row>): ReadonlyArray<Row> => [
+  ...new Map(rows.map((row) => [row.id, row])).values()
+]
 
 interface Step extends IndexProgress {
   /** The last post that the step checked. */
@@ -79,7 +84,10 @@ interface Step extends IndexProgress {
   readonly hasBacklog?: boolean
 }
 
-/** Indexes posts above `from`, or above the saved progress if that is higher. Returns undefined while another process is indexing. */
+/**
+ * Indexes posts above `from`, or above the saved progress if that is higher. Returns undefined while another process is
+ * indexing.
+ */
 const step = (sql: SqlClient.SqlClient, from: bigint): Effect.Effect<Step | undefined, SqlError.SqlError> =>
   sql.withTransaction(Effect.gen(function*() {
     const progress = yield* lockProgress(sql)
@@ -133,13 +141,14 @@ export const index = <E>(sql: SqlClient.SqlClient, run: Run<E>): Effect.Effect<I
   })
 
 /**
- * Replaces the transaction ids of another server after a restore. Changes that are not indexed yet get small ids, which every server has passed.
- * Half a step shares one id, since the index moves on only if a step sees two.
+ * Replaces the transaction ids of another server after a restore. Changes that are not indexed yet get small ids, which
+ * every server has passed. Half a step shares one id, since the index moves on only if a step sees two.
  */
-export const renumberChanges = (sql: SqlClient.SqlClient) =>
-  sql`
+export const renumberChanges = (sql: SqlClient.SqlClient) => sql`
     WITH progress AS (UPDATE search_progress SET changes_from = '1')
     UPDATE post_changes c SET arrived = n.arrived::text::xid8 FROM (
-      SELECT id, CASE WHEN arrived < changes_from THEN 0 ELSE 1 + row_number() OVER (ORDER BY arrived DESC) / ${stepMax / 2}::int END AS arrived
+      SELECT id, CASE WHEN arrived < changes_from THEN 0 ELSE 1 + row_number() OVER (ORDER BY arrived DESC) / ${
+        stepMax / 2
+      }::int END AS arrived
       FROM post_changes, search_progress
     ) n WHERE n.id = c.id`

@@ -1,6 +1,6 @@
 /**
- * Converts older rows of the search index to the form without accents (db/migrations/0042_letters.ts), the newest first. Until a row is
- * converted, a search finds its words as they are written.
+ * Converts older rows of the search index to the form without accents (db/migrations/0042_letters.ts), the newest
+ * first. Until a row is converted, a search finds its words as they are written.
  */
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
@@ -14,7 +14,10 @@ interface Part {
   readonly last: bigint | null
 }
 
-/** Runs one step. Returns the number of posts that it checked; 0 if none are left, or if another process is working on it. */
+/**
+ * Runs one step. Returns the number of posts that it checked; 0 if none are left, or if another process is working on
+ * it.
+ */
 export const convertLetters = (sql: SqlClient.SqlClient): Effect.Effect<number, SqlError.SqlError> =>
   sql.withTransaction(Effect.gen(function*() {
     const [at] = yield* sql<{ doneTo: bigint }>`SELECT done_to AS "doneTo" FROM search_letters FOR UPDATE SKIP LOCKED`
@@ -26,7 +29,9 @@ export const convertLetters = (sql: SqlClient.SqlClient): Effect.Effect<number, 
         SELECT post_id, words FROM post_search WHERE post_id < ${at.doneTo} ORDER BY post_id DESC LIMIT ${postsPerStep}
       ), changed AS (
         UPDATE post_search s SET words = search_words(part.words) FROM part
-        WHERE s.post_id = part.post_id AND part.words::text ~ ${sql.literal(`'${mayChange}'`)} AND part.words <> search_words(part.words)
+        WHERE s.post_id = part.post_id AND part.words::text ~ ${
+          sql.literal(`'${mayChange}'`)
+        } AND part.words <> search_words(part.words)
       )
       SELECT count(*) AS posts, min(post_id) AS last FROM part`
     const { last, posts } = part!

@@ -1,14 +1,14 @@
 /**
- * Indexes again what an earlier version indexed (db/migrations/0054_scripts.ts): names first, then posts from the newest
- * to the oldest. Each step commits together with its progress, so any runner can continue after a crash.
+ * Indexes again what an earlier version indexed (db/migrations/0054_scripts.ts): names first, then posts from the
+ * newest to the oldest. Each step commits together with its progress, so any runner can continue after a crash.
  */
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
+import { int2s, int8s } from "../db/Statement.ts"
 import { followSplitTag } from "./SearchRetag.ts"
 import { replace, rowsOf } from "./SearchRows.ts"
 import { isCurrent } from "./SearchWords.ts"
-import { int2s, int8s } from "../db/Statement.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -73,8 +73,9 @@ export const reindexStep = (sql: SqlClient.SqlClient): Sql<boolean> =>
     if (yield* followSplitTag(sql)) return true
     const [range] = yield* sql<Range>`SELECT subject, above, below FROM search_reindex ORDER BY subject LIMIT 1`
     if (range === undefined) return false
-    const checked: ReadonlyArray<{ readonly id: bigint }> =
-      range.subject === "accounts" ? yield* reindexNames(sql, range) : yield* reindexPosts(sql, range)
+    const checked: ReadonlyArray<{ readonly id: bigint }> = range.subject === "accounts"
+      ? yield* reindexNames(sql, range)
+      : yield* reindexPosts(sql, range)
     yield* checked.length < stepMax
       ? sql`DELETE FROM search_reindex WHERE subject = ${range.subject}`
       : sql`UPDATE search_reindex SET below = ${checked.at(-1)!.id} WHERE subject = ${range.subject}`

@@ -3,8 +3,8 @@
  * people who follow or feature it keep the posts that they had.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as Letters from "@rookery/domain/text/Letters"
 import * as Limits from "@rookery/domain/Limits"
+import * as Letters from "@rookery/domain/text/Letters"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int2s, int8s, texts } from "../db/Statement.ts"
@@ -24,8 +24,10 @@ export interface ParsedPost {
 
 type PostTag = ParsedPost & { readonly tag: string }
 
-const columnsOf = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PostTag>) =>
-  sql`unnest(${int8s(rows.map((row) => row.id))}, ${texts(rows.map((row) => row.tag))},
+const columnsOf = (
+  sql: SqlClient.SqlClient,
+  rows: ReadonlyArray<PostTag>
+) => sql`unnest(${int8s(rows.map((row) => row.id))}, ${texts(rows.map((row) => row.tag))},
     ${int8s(rows.map((row) => row.author))}, ${int2s(rows.map((row) => row.visibility))},
     ${texts(rows.map((row) => Letters.outdatedTagKey(row.tag)))})
     AS c (post_id, tag, author, visibility, former)`
@@ -37,8 +39,7 @@ const columnsOf = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PostTag>) =>
 const splitsMax = 4
 
 /** Notes hashtags for `followSplitTag`, if somebody followed their former name. */
-const noteSplits = (sql: SqlClient.SqlClient, used: ReadonlyArray<PostTag>) =>
-  sql`
+const noteSplits = (sql: SqlClient.SqlClient, used: ReadonlyArray<PostTag>) => sql`
     INSERT INTO split_tags (tag, former)
     SELECT tag, former FROM (
       SELECT tag, former, row_number() OVER (PARTITION BY former ORDER BY count(*) DESC, tag) AS place
@@ -49,8 +50,7 @@ const noteSplits = (sql: SqlClient.SqlClient, used: ReadonlyArray<PostTag>) =>
     ) n WHERE place + (SELECT count(*) FROM split_tags s WHERE s.former = n.former) <= ${splitsMax}`
 
 /** Renames a featured hashtag when its owner has no post under the former name left. */
-const moveFeatured = (sql: SqlClient.SqlClient, moved: ReadonlyArray<PostTag>) =>
-  sql`
+const moveFeatured = (sql: SqlClient.SqlClient, moved: ReadonlyArray<PostTag>) => sql`
     UPDATE featured_tags f SET tag = m.tag FROM (SELECT * FROM ${columnsOf(sql, moved)}) m
     WHERE f.account = m.author AND f.tag = m.former AND m.visibility <= 1
       AND NOT EXISTS (SELECT FROM post_tags t WHERE t.author = f.account AND t.tag = f.tag AND t.visibility <= 1)
@@ -69,7 +69,8 @@ export const retag = (sql: SqlClient.SqlClient, posts: ReadonlyArray<ParsedPost>
     const split = posts.flatMap((post) =>
       post.visibility === 0
         ? post.tags.filter((tag) => Letters.outdatedTagKey(tag) !== tag).map((tag) => ({ ...post, tag }))
-        : [])
+        : []
+    )
     if (split.length > 0) yield* noteSplits(sql, split)
     if (lost.length > 0) {
       yield* sql`DELETE FROM post_tags t USING ${columnsOf(sql, lost)} WHERE t.post_id = c.post_id AND t.tag = c.tag`

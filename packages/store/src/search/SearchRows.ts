@@ -5,13 +5,13 @@
 import * as PostParts from "@rookery/domain/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import { chunkColumn, textLocations, restoreTexts } from "../archive/Reader.ts"
+import { chunkColumn, restoreTexts, textLocations } from "../archive/Reader.ts"
+import { int2s, int4s, int8s, texts } from "../db/Statement.ts"
 import type { StoredMedia } from "../media/MediaRows.ts"
 import { pollOptionsOf, type StoredMentions } from "../posts/PostRows.ts"
 import { retag } from "./SearchRetag.ts"
 import { countTags } from "./SearchTags.ts"
 import { vectorOf } from "./SearchWords.ts"
-import { int2s, int4s, int8s, texts } from "../db/Statement.ts"
 
 export interface Row {
   readonly id: bigint
@@ -41,7 +41,10 @@ export interface Row {
   readonly chunk: bigint | null
 }
 
-/** Condition: somebody here may find the remote post. It is public, its author has followers here, or it mentions somebody. */
+/**
+ * Condition: somebody here may find the remote post. It is public, its author has followers here, or it mentions
+ * somebody.
+ */
 const isFindable = `(p.visibility = 0 OR EXISTS (SELECT FROM authors a WHERE a.account = p.author AND a.followers > 0)
   OR EXISTS (SELECT FROM post_mentions m WHERE m.post_id = p.id))`
 
@@ -56,8 +59,12 @@ const selectRows = `
     CASE WHEN p.content = ${textLocations.remote} AND ${isFindable} THEN home_of(p.id) END AS "wordsAt"
   FROM posts p`
 
-export const rowsOf = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>): Effect.Effect<ReadonlyArray<Row>, SqlError.SqlError> => {
-  const read = (wanted: ReadonlyArray<bigint>) => sql<Row>`${sql.literal(selectRows)} WHERE p.id = ANY(${int8s(wanted)})`
+export const rowsOf = (
+  sql: SqlClient.SqlClient,
+  ids: ReadonlyArray<bigint>
+): Effect.Effect<ReadonlyArray<Row>, SqlError.SqlError> => {
+  const read = (wanted: ReadonlyArray<bigint>) =>
+    sql<Row>`${sql.literal(selectRows)} WHERE p.id = ANY(${int8s(wanted)})`
   return ids.length === 0 ? Effect.succeed([]) : Effect.flatMap(read(ids), (rows) => restoreTexts(sql, rows, read))
 }
 
@@ -74,8 +81,7 @@ const searched = (row: Row) => ({
 })
 
 /** Removes posts from `post_search` and subtracts them from `tags`. */
-const removeFromIndex = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
-  sql`
+const removeFromIndex = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) => sql`
     WITH gone AS (DELETE FROM post_search WHERE post_id = ANY(${int8s(ids)}) RETURNING visibility, words)
     INSERT INTO tags AS t (tag, posts)
     SELECT w.tag, -count(*) FROM gone CROSS JOIN LATERAL (
@@ -83,12 +89,13 @@ const removeFromIndex = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =
     ) w WHERE gone.visibility = 0 GROUP BY 1 ORDER BY 1
     ON CONFLICT (tag) DO UPDATE SET posts = t.posts + excluded.posts`
 
-const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<ReturnType<typeof searched>>) =>
-  sql`
+const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<ReturnType<typeof searched>>) => sql`
     INSERT INTO post_search (post_id, author, visibility, version, words_at, words)
     SELECT id, author, visibility, version, nullif(words_at, -1), words::tsvector
     FROM unnest(${int8s(rows.map((row) => row.id))}, ${int8s(rows.map((row) => row.author))},
-      ${int2s(rows.map((row) => row.visibility))}, ${int4s(rows.map((row) => row.version))}, ${int2s(rows.map((row) => row.wordsAt ?? -1))},
+      ${int2s(rows.map((row) => row.visibility))}, ${int4s(rows.map((row) => row.version))}, ${
+        int2s(rows.map((row) => row.wordsAt ?? -1))
+      },
       ${texts(rows.map(vectorOf))}) AS r (id, author, visibility, version, words_at, words)`
 
 /** Indexes posts. Removes their earlier entries first, also from the tag counts. */

@@ -1,6 +1,6 @@
 /**
- * Search for posts by words, people by name, and tags by prefix. Posts enter the index shortly after their commit. The index can be
- * rebuilt from the other tables at any time.
+ * Search for posts by words, people by name, and tags by prefix. Posts enter the index shortly after their commit. The
+ * index can be rebuilt from the other tables at any time.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Condition } from "@rookery/domain/search/SearchQuery"
@@ -54,10 +54,13 @@ export class SearchStore extends Context.Service<SearchStore, {
   /** Fails only if `millis` is too short to search the first slice of time. */
   readonly posts: (search: PostSearch) => Effect.Effect<PostHits, StoreError>
   /**
-   * Returns accounts whose names have words that start with each of `words`, most followers first. Influence (`GraphRunStore.ts`)
-   * changes the order a little. If more than about 10,000 match, considers only some of them.
+   * Returns accounts whose names have words that start with each of `words`, most followers first. Influence
+   * (`GraphRunStore.ts`) changes the order a little. If more than about 10,000 match, considers only some of them.
    */
-  readonly accounts: (words: ReadonlyArray<string>, limit: number) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
+  readonly accounts: (
+    words: ReadonlyArray<string>,
+    limit: number
+  ) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
   /**
    * Returns accounts with exactly this display name, then those whose name differs only by accents. Each group is
    * sorted by followers.

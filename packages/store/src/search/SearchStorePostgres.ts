@@ -4,19 +4,21 @@ import * as IndexTerms from "@rookery/domain/search/IndexTerms"
 import * as SearchText from "@rookery/domain/search/SearchText"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import type { PostHit, PostHits, PostSearch, SearchStore } from "./SearchStore.ts"
+import { operation, storable } from "../db/Statement.ts"
 import { index } from "./SearchIndex.ts"
+import type { PostHit, PostHits, PostSearch, SearchStore } from "./SearchStore.ts"
 import { recentTags, spellingsOf, tagsBeginning } from "./SearchTags.ts"
 import { beginningsOf, queryOf, wholeWordsOf } from "./SearchWords.ts"
-import { operation, storable } from "../db/Statement.ts"
 
-/** Limits of one search for names: matches considered, and milliseconds. A search that exceeds them has too few letters. */
+/**
+ * Limits of one search for names: matches considered, and milliseconds. A search that exceeds them has too few letters.
+ */
 const namesMax = 10_000
 const namesMillisMax = 2_000
 
 /**
- * Weight of influence beside the number of followers, both as logarithms. With 0.5, an account that is four times as influential as another one comes
- * first if it has more than half as many followers.
+ * Weight of influence beside the number of followers, both as logarithms. With 0.5, an account that is four times as
+ * influential as another one comes first if it has more than half as many followers.
  */
 const influenceWeight = 0.5
 
@@ -31,7 +33,9 @@ interface IdRow {
 
 export const make = Effect.map(SqlClient.SqlClient, (sql): SearchStore["Service"] => {
   const span = Effect.map(
-    sql<Span>`SELECT (SELECT min(post_id) FROM post_search) AS oldest, (SELECT max(post_id) FROM post_search) AS newest`,
+    sql<
+      Span
+    >`SELECT (SELECT min(post_id) FROM post_search) AS oldest, (SELECT max(post_id) FROM post_search) AS newest`,
     ([row]) => row!
   )
 
@@ -39,17 +43,17 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SearchStore["Service"
     sql`SELECT set_config('statement_timeout', ${String(Math.max(1, Math.ceil(millis)))}::text, true)`
 
   /**
-   * Leaves out most posts that the viewer may not read, since removing them later leaves gaps in pages. The visibility rules make
-   * the final decision. Posts of authors who are not indexable are found like unlisted ones.
+   * Leaves out most posts that the viewer may not read, since removing them later leaves gaps in pages. The visibility
+   * rules make the final decision. Posts of authors who are not indexable are found like unlisted ones.
    */
-  const readable = (viewer: AccountId) =>
-    sql`((h.visibility = 0 AND NOT EXISTS (SELECT FROM accounts a WHERE a.id = h.author AND NOT a.indexable)) OR h.author = ${viewer}
+  const readable = (
+    viewer: AccountId
+  ) => sql`((h.visibility = 0 AND NOT EXISTS (SELECT FROM accounts a WHERE a.id = h.author AND NOT a.indexable)) OR h.author = ${viewer}
       OR (h.visibility <= 2 AND EXISTS (SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = h.author AND f.active))
       OR EXISTS (SELECT FROM post_mentions m WHERE m.account = ${viewer} AND m.post_id = h.post_id))`
 
   /** `MATERIALIZED` makes Postgres use the word index instead of the id order. */
-  const slice = (search: PostSearch, { above, below, times }: IndexTerms.Slice, limit: number) =>
-    sql<PostHit>`
+  const slice = (search: PostSearch, { above, below, times }: IndexTerms.Slice, limit: number) => sql<PostHit>`
       WITH h AS MATERIALIZED (
         SELECT post_id, author, visibility, version FROM post_search
         WHERE words @@ ${queryOf(search.conditions, times)}::text::tsquery
@@ -82,7 +86,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SearchStore["Service"
       const found = makeFound(search)
       return walk(search, found).pipe(
         // After a timeout, keep what was found before.
-        Effect.catch((error) => error.reason._tag === "StatementTimeoutError" && found.hasBegun() ? Effect.void : Effect.fail(error)),
+        Effect.catch((error) =>
+          error.reason._tag === "StatementTimeoutError" && found.hasBegun() ? Effect.void : Effect.fail(error)
+        ),
         Effect.map(found.result)
       )
     })
@@ -90,10 +96,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SearchStore["Service"
   const bounded = <A>(effect: Effect.Effect<A, SqlError.SqlError>) =>
     sql.withTransaction(Effect.andThen(endAfter(namesMillisMax), effect))
 
-  const accounts = (words: ReadonlyArray<string>, limit: number) =>
-    sql<IdRow>`
+  const accounts = (words: ReadonlyArray<string>, limit: number) => sql<IdRow>`
       WITH named AS MATERIALIZED (
-        SELECT id, no FROM accounts WHERE name_words @@ ${beginningsOf(words)}::text::tsquery AND disabled_at IS NULL LIMIT ${namesMax}
+        SELECT id, no FROM accounts WHERE name_words @@ ${
+          beginningsOf(words)
+        }::text::tsquery AND disabled_at IS NULL LIMIT ${namesMax}
       ), top AS MATERIALIZED (
         SELECT n.id, n.no, w.followers FROM named n JOIN authors w ON w.account = n.id ORDER BY w.followers DESC, n.id LIMIT ${limit}
       )
@@ -102,8 +109,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SearchStore["Service"
       ORDER BY ln(1 + t.followers) + ${influenceWeight}::float8 * ln(1 + coalesce(s.influence, 0)) DESC, t.id`
 
   /** Folding is slow, so the length leaves out most other names first. Accents may double the length of a name. */
-  const named = (name: string, words: ReadonlyArray<string>, limit: number) =>
-    sql<IdRow>`
+  const named = (name: string, words: ReadonlyArray<string>, limit: number) => sql<IdRow>`
       WITH named AS MATERIALIZED (
         SELECT id, display_name FROM accounts
         WHERE name_words @@ ${wholeWordsOf(words)}::text::tsquery AND disabled_at IS NULL
@@ -115,8 +121,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SearchStore["Service"
       ORDER BY lower(n.display_name COLLATE pg_c_utf8) = lower(${name}::text COLLATE pg_c_utf8) DESC,
         w.followers DESC, n.id LIMIT ${limit}`
 
-  const followees = (viewer: AccountId, words: ReadonlyArray<string>, limit: number) =>
-    sql<IdRow>`
+  const followees = (viewer: AccountId, words: ReadonlyArray<string>, limit: number) => sql<IdRow>`
       SELECT a.id FROM follows f JOIN accounts a ON a.id = f.followee JOIN authors w ON w.account = a.id
       WHERE f.follower = ${viewer} AND f.active AND a.disabled_at IS NULL
         AND a.name_words @@ ${beginningsOf(words)}::text::tsquery
@@ -127,7 +132,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SearchStore["Service"
   return {
     posts: (search) => operation("SearchStore.posts", posts(search)),
     accounts: (words, limit) =>
-      words.length === 0 ? Effect.succeed([]) : operation("SearchStore.accounts", Effect.map(bounded(accounts(words, limit)), idsOf)),
+      words.length === 0
+        ? Effect.succeed([])
+        : operation("SearchStore.accounts", Effect.map(bounded(accounts(words, limit)), idsOf)),
     followees: (viewer, words, limit) =>
       words.length === 0
         ? Effect.succeed([])
@@ -143,7 +150,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SearchStore["Service"
     spellings: (tags) =>
       tags.length === 0 ? Effect.succeed([]) : operation("SearchStore.spellings", spellingsOf(sql, tags)),
     hasTag: (tag) =>
-      operation("SearchStore.hasTag", Effect.map(sql`SELECT FROM post_tags WHERE tag = ${tag} AND visibility = 0 LIMIT 1`, (rows) => rows.length > 0)),
+      operation(
+        "SearchStore.hasTag",
+        Effect.map(sql`SELECT FROM post_tags WHERE tag = ${tag} AND visibility = 0 LIMIT 1`, (rows) => rows.length > 0)
+      ),
     index: index(sql, (step) => operation("SearchStore.index", step))
   }
 })

@@ -4,8 +4,8 @@
 import * as PostParts from "@rookery/domain/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import type { SpelledTag } from "./SearchStore.ts"
 import { int8s, texts } from "../db/Statement.ts"
+import type { SpelledTag } from "./SearchStore.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -22,8 +22,9 @@ const prefixEnd = "\u{10ffff}"
 
 /** Returns how a text writes each of its hashtags, the first time. */
 const spellingsIn = (text: string): ReadonlyMap<string, string> =>
-  new Map(PostParts.parse(text).toReversed().flatMap((part) =>
-    part.kind === "tag" ? [[part.tag, part.written] as const] : []))
+  new Map(
+    PostParts.parse(text).toReversed().flatMap((part) => part.kind === "tag" ? [[part.tag, part.written] as const] : [])
+  )
 
 /** A public post. Its text is empty if it is not in this datacenter. */
 export interface TaggedPost {

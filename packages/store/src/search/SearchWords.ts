@@ -1,10 +1,13 @@
-/** Converts posts and searches to Postgres full-text search: a `tsvector` for each post, and a `tsquery` for each search. */
-import * as Alphabets from "@rookery/domain/text/Alphabets"
-import * as Letters from "@rookery/domain/text/Letters"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+/**
+ * Converts posts and searches to Postgres full-text search: a `tsvector` for each post, and a `tsquery` for each
+ * search.
+ */
 import * as IndexTerms from "@rookery/domain/search/IndexTerms"
 import type { Condition } from "@rookery/domain/search/SearchQuery"
 import * as SearchText from "@rookery/domain/search/SearchText"
+import * as Alphabets from "@rookery/domain/text/Alphabets"
+import * as Letters from "@rookery/domain/text/Letters"
+import * as PostParts from "@rookery/domain/text/TextTokens"
 import type { SqlClient, Statement } from "effect/sql"
 import { storable } from "../db/Statement.ts"
 
@@ -29,7 +32,10 @@ export interface SearchedPost {
 const placeMax = 16_383
 /** Maximum number of positions for one word. Later ones are ignored. */
 const placesMax = 255
-/** Distance between two texts of a post, such as the content warning and the text, so that no phrase matches across them. */
+/**
+ * Distance between two texts of a post, such as the content warning and the text, so that no phrase matches across
+ * them.
+ */
 const gap = 10
 
 const quoted = (word: string): string => `'${storable(word).replaceAll("\\", "\\\\").replaceAll("'", "''")}'`
@@ -84,7 +90,9 @@ const either = (present: string, earlier: string | undefined): string =>
 const orUnless = (query: string, other: string | undefined, terms: ReadonlyArray<string>): string =>
   other === undefined || other === query ? query : `(${query}) | ((${other}) & !(${terms.map(quoted).join(" | ")}))`
 
-/** Scripts without spaces are indexed in pairs of characters. A single last character must match as a prefix of a pair. */
+/**
+ * Scripts without spaces are indexed in pairs of characters. A single last character must match as a prefix of a pair.
+ */
 const lexeme = ({ earlier, isTail, letter, marked, word }: SearchText.Word, form: (marked: string) => string): string =>
   isTail && letter === undefined ? `${quoted(word)}:*` : either(marked === undefined ? word : form(marked), earlier)
 

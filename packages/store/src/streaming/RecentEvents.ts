@@ -1,16 +1,22 @@
-/** Finds the live events of the last moments for many people in one query. It has the same sources as `StreamEventStorePostgres.ts`. */
+/**
+ * Finds the live events of the last moments for many people in one query. It has the same sources as
+ * `StreamEventStorePostgres.ts`.
+ */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { SqlClient } from "effect/sql"
-import { type EventsSince, type RecentEvent, streamEventKinds } from "./StreamEventStore.ts"
-import { visibleCondition } from "../notifications/NotificationRows.ts"
 import { float8s, int8s } from "../db/Statement.ts"
+import { visibleCondition } from "../notifications/NotificationRows.ts"
+import { type EventsSince, type RecentEvent, streamEventKinds } from "./StreamEventStore.ts"
 
 /** The time in the id `p.id`, in milliseconds since 1970. */
 const postMillis = `(p.id / ${Snowflake.floorAt(Snowflake.millisOf(0n) + 1)} + ${Snowflake.millisOf(0n)})::float8`
 const millisOf = (column: string) => `floor(extract(epoch FROM ${column}) * 1000)::float8`
 
-export const recentEvents = (sql: SqlClient.SqlClient, people: ReadonlyArray<EventsSince>, limit: number) =>
-  sql<RecentEvent>`
+export const recentEvents = (
+  sql: SqlClient.SqlClient,
+  people: ReadonlyArray<EventsSince>,
+  limit: number
+) => sql<RecentEvent>`
     WITH changes AS MATERIALIZED (
       SELECT c.kind, c.post_id, c.author, c.created_at, p.visibility,
         coalesce(c.tags, ARRAY(SELECT t.tag FROM post_tags t WHERE t.post_id = c.post_id AND t.visibility = 0)) AS tags
@@ -25,7 +31,9 @@ export const recentEvents = (sql: SqlClient.SqlClient, people: ReadonlyArray<Eve
     ) AS r (account, since, floor)
     CROSS JOIN LATERAL (
       WITH authors AS MATERIALIZED (
-        SELECT followee AS author, ${sql.literal(millisOf("created_at"))} AS followed FROM follows WHERE follower = r.account AND active
+        SELECT followee AS author, ${
+          sql.literal(millisOf("created_at"))
+        } AS followed FROM follows WHERE follower = r.account AND active
         UNION ALL SELECT r.account, 0
       ), tags AS MATERIALIZED (
         SELECT tag FROM followed_tags WHERE account = r.account

@@ -1,15 +1,26 @@
-/** Stream events in Postgres. They are ordered by the transaction that wrote them (`arrived`), and end below the oldest open transaction. */
+/**
+ * Stream events in Postgres. They are ordered by the transaction that wrote them (`arrived`), and end below the oldest
+ * open transaction.
+ */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as Limits from "@rookery/domain/Limits"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { type StreamEvent, type StreamEventKind, streamEventKinds, type StreamEventStore, type StreamEventPage, type Position, positionAgeMax } from "./StreamEventStore.ts"
+import * as Moments from "../db/Moments.ts"
+import { operation } from "../db/Statement.ts"
 import { visibleCondition } from "../notifications/NotificationRows.ts"
 import { changeKinds } from "../posts/PostChanges.ts"
-import * as Moments from "../db/Moments.ts"
 import { recentEvents } from "./RecentEvents.ts"
-import { operation } from "../db/Statement.ts"
+import {
+  type Position,
+  positionAgeMax,
+  type StreamEvent,
+  type StreamEventKind,
+  streamEventKinds,
+  type StreamEventPage,
+  type StreamEventStore
+} from "./StreamEventStore.ts"
 
 type Store = StreamEventStore["Service"]
 
@@ -27,8 +38,9 @@ interface StreamEventRow {
 }
 
 /**
- * How far before a position's time to look for post ids. An id is minted at most one operation before its transaction starts, and
- * the transaction runs no longer than that. Remote posts that arrive later than `overlapMillis` are in `post_changes`.
+ * How far before a position's time to look for post ids. An id is minted at most one operation before its transaction
+ * starts, and the transaction runs no longer than that. Remote posts that arrive later than `overlapMillis` are in
+ * `post_changes`.
  */
 const lookBackMillis = 2 * Limits.overlapMillis
 
@@ -58,7 +70,10 @@ const eventOf = (row: StreamEventRow): StreamEvent => ({
 export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
   const snapshot = Effect.map(sql<SnapshotRow>`SELECT ${sql.literal(snapshotColumns)}`, ([row]) => row!)
 
-  /** `oldest` comes from the snapshot of this statement. All transactions below it have ended, so their rows are visible here. */
+  /**
+   * `oldest` comes from the snapshot of this statement. All transactions below it have ended, so their rows are visible
+   * here.
+   */
   const rows = (account: AccountId, from: Position, limit: number) => {
     const since = sql`${String(from.transaction)}::text::xid8`
     const range = (column: string) => sql`${sql.literal(column)} >= ${since} AND ${sql.literal(column)} < s.oldest`

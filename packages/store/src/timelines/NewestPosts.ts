@@ -1,6 +1,6 @@
 /**
- * The newest posts of all authors, read in one scan. Many windows can take their entries from it. That costs less than an index lookup for each
- * followee of each reader.
+ * The newest posts of all authors, read in one scan. Many windows can take their entries from it. That costs less than
+ * an index lookup for each followee of each reader.
  */
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Effect } from "effect"
@@ -11,7 +11,10 @@ const { entryBytes } = EntryBytes
 const authorOffset = 8
 
 export interface NewestPosts {
-  /** As `EntryBytes`. Direct posts have the negative number of their author, since only the author's own window takes them. */
+  /**
+   * As `EntryBytes`. Direct posts have the negative number of their author, since only the author's own window takes
+   * them.
+   */
   readonly view: DataView
   /** The index of each author's newest post. */
   readonly newestOf: ReadonlyMap<number, number>
@@ -43,7 +46,10 @@ export const scan = (sql: SqlClient.SqlClient, count: number) =>
     }
   )
 
-/** Returns one bit for each post, set if the window takes it. Reading the bits in order is cheaper than sorting the posts. */
+/**
+ * Returns one bit for each post, set if the window takes it. Reading the bits in order is cheaper than sorting the
+ * posts.
+ */
 const select = ({ newestOf, older }: NewestPosts, window: WindowRows): Int32Array => {
   const bits = new Int32Array(Math.ceil(older.length / 32))
   const add = (author: number): void => {
@@ -71,9 +77,19 @@ const copy = ({ view }: NewestPosts, bits: Int32Array, entriesMax: number): Uint
   return new Uint8Array(copied.buffer, 0, to)
 }
 
-/** Adds the newest entries from `since` up to a window without entries. Undefined if the scan does not reach back far enough for this reader. */
-export const fill = (posts: NewestPosts, window: WindowRows, since: bigint, entriesMax: number): WindowRows | undefined => {
+/**
+ * Adds the newest entries from `since` up to a window without entries. Undefined if the scan does not reach back far
+ * enough for this reader.
+ */
+export const fill = (
+  posts: NewestPosts,
+  window: WindowRows,
+  since: bigint,
+  entriesMax: number
+): WindowRows | undefined => {
   const entries = EntryBytes.above(copy(posts, select(posts, window), entriesMax), since, entriesMax)
   const isFull = EntryBytes.countOf(entries) === entriesMax
-  return isFull || posts.floor <= since ? { ...window, entries, floor: isFull ? EntryBytes.idAt(entries, entriesMax - 1) : 0n } : undefined
+  return isFull || posts.floor <= since
+    ? { ...window, entries, floor: isFull ? EntryBytes.idAt(entries, entriesMax - 1) : 0n }
+    : undefined
 }

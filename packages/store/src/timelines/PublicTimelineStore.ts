@@ -2,8 +2,8 @@
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Context, type Effect } from "effect"
-import type { StoreError } from "../StoreError.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
+import type { StoreError } from "../StoreError.ts"
 import type { AuthorQuery } from "./TimelineStore.ts"
 
 /** Restricts a page to posts with pictures, or to posts of this or of other datacenters. */
@@ -33,7 +33,16 @@ export class PublicTimelineStore extends Context.Service<PublicTimelineStore, {
   /** Returns a page of posts that match several tags. */
   readonly tagPage: (query: TagQuery) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
   /** Returns an author's posts with a tag. */
-  readonly authorTagPage: (author: AccountId, tag: string, query: AuthorQuery) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
-  /** Returns the last seven days of each tag, today first. For a very popular tag, counts only its newest 100,000 posts. At most 100 tags. */
-  readonly tagUsage: (tags: ReadonlyArray<string>) => Effect.Effect<ReadonlyMap<string, ReadonlyArray<TagUsageDay>>, StoreError>
+  readonly authorTagPage: (
+    author: AccountId,
+    tag: string,
+    query: AuthorQuery
+  ) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
+  /**
+   * Returns the last seven days of each tag, today first. For a very popular tag, counts only its newest 100,000 posts.
+   * At most 100 tags.
+   */
+  readonly tagUsage: (
+    tags: ReadonlyArray<string>
+  ) => Effect.Effect<ReadonlyMap<string, ReadonlyArray<TagUsageDay>>, StoreError>
 }>()("rookery/store/PublicTimelineStore") {}

@@ -1,15 +1,15 @@
 /** Public and hashtag timelines in Postgres. Each page is a scan of one index. */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Clock, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import type { AuthorQuery } from "./TimelineStore.ts"
-import type { TagQuery, PublicTimelinePageQuery, PublicTimelineStore } from "./PublicTimelineStore.ts"
-import { onlyVisible } from "../posts/ShownToSql.ts"
-import { operation, texts } from "../db/Statement.ts"
 import { boundsOf } from "../db/Paging.ts"
+import { operation, texts } from "../db/Statement.ts"
 import { tagUsages } from "../hashtags/TagUsage.ts"
+import { onlyVisible } from "../posts/ShownToSql.ts"
+import type { PublicTimelinePageQuery, PublicTimelineStore, TagQuery } from "./PublicTimelineStore.ts"
+import type { AuthorQuery } from "./TimelineStore.ts"
 
 interface IdRow {
   readonly id: PostId
@@ -24,7 +24,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): PublicTimelineStore["
 
   /** Condition on the post id in column `post`. Empty unless the query asks for pictures. */
   const withMedia = (query: PublicTimelinePageQuery, post: string) =>
-    sql.literal(query.onlyMedia === true ? `AND EXISTS (SELECT FROM posts o WHERE o.id = ${post} AND o.media IS NOT NULL)` : "")
+    sql.literal(
+      query.onlyMedia === true ? `AND EXISTS (SELECT FROM posts o WHERE o.id = ${post} AND o.media IS NOT NULL)` : ""
+    )
 
   /** Empty unless the query names an origin, so it costs nothing with a single datacenter. */
   const withOrigin = ({ origin }: PublicTimelinePageQuery, id: string) =>
@@ -44,7 +46,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): PublicTimelineStore["
     const { above, below } = boundsOf(query)
     return sql<IdRow>`
       SELECT post_id AS id FROM post_tags
-      WHERE tag = ${tag} AND visibility = 0 AND post_id > ${above} AND post_id < ${below} ${withMedia(query, "post_id")} ${withOrigin(query, "post_id")}
+      WHERE tag = ${tag} AND visibility = 0 AND post_id > ${above} AND post_id < ${below} ${
+        withMedia(query, "post_id")
+      } ${withOrigin(query, "post_id")}
         ${onlyVisible(sql, query.shownTo, "post_tags.post_id")}
       ${order("post_id", query)}`
   }
@@ -54,7 +58,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): PublicTimelineStore["
     return sql<IdRow>`
       SELECT DISTINCT t.post_id AS id FROM post_tags t
       WHERE t.tag = ANY(${texts(query.any)}) AND t.visibility = 0 AND t.post_id > ${above} AND t.post_id < ${below}
-        ${withMedia(query, "t.post_id")} ${withOrigin(query, "t.post_id")} ${onlyVisible(sql, query.shownTo, "t.post_id")}
+        ${withMedia(query, "t.post_id")} ${withOrigin(query, "t.post_id")} ${
+          onlyVisible(sql, query.shownTo, "t.post_id")
+        }
         AND NOT EXISTS (
           SELECT FROM unnest(${texts(query.all)}) AS w (tag)
           WHERE NOT EXISTS (SELECT FROM post_tags o WHERE o.post_id = t.post_id AND o.tag = w.tag))
@@ -76,11 +82,18 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): PublicTimelineStore["
   return {
     page: (timeline, query) => {
       const tag = PublicTimelines.tagOf(timeline)
-      return operation("PublicTimelineStore.page", newestFirst(query, tag === undefined ? publicPage(query) : singleTagPage(tag, query)))
+      return operation(
+        "PublicTimelineStore.page",
+        newestFirst(query, tag === undefined ? publicPage(query) : singleTagPage(tag, query))
+      )
     },
     tagPage: (query) => operation("PublicTimelineStore.tagPage", newestFirst(query, tagPage(query))),
     authorTagPage: (author, tag, query) =>
       operation("PublicTimelineStore.authorTagPage", newestFirst(query, authorTagPage(author, tag, query))),
-    tagUsage: (tags) => operation("PublicTimelineStore.tagUsage", Effect.flatMap(Clock.currentTimeMillis, (now) => tagUsages(sql, tags, now)))
+    tagUsage: (tags) =>
+      operation(
+        "PublicTimelineStore.tagUsage",
+        Effect.flatMap(Clock.currentTimeMillis, (now) => tagUsages(sql, tags, now))
+      )
   }
 })

@@ -1,6 +1,6 @@
 /**
- * Snapshots in this process. They behave like those in Redis. The total number of entries is limited, and the least recently used
- * snapshots go first.
+ * Snapshots in this process. They behave like those in Redis. The total number of entries is limited, and the least
+ * recently used snapshots go first.
  */
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Clock, Effect, Layer } from "effect"
@@ -61,8 +61,10 @@ const get = (cache: Cache, key: bigint, now: number): Held | undefined => {
 /** Fills the cache from a file, and writes the file when the scope closes. A failure only makes first reads slower. */
 const keepIn = (cache: Cache, file: string) => {
   const attempt = (what: string, run: () => Promise<void>) =>
-    Effect.catch(Effect.tryPromise({ try: run, catch: String }), (reason) =>
-      Effect.annotateLogs(Effect.logWarning(`timeline snapshots could not be ${what}`), { file, reason }))
+    Effect.catch(
+      Effect.tryPromise({ try: run, catch: String }),
+      (reason) => Effect.annotateLogs(Effect.logWarning(`timeline snapshots could not be ${what}`), { file, reason })
+    )
   const read = attempt("read", async () => {
     // Copy the entries, or a single snapshot would keep the whole file in memory.
     for (const [key, held] of await snapshotFile.take<[bigint, Held]>(file)) {
@@ -79,15 +81,20 @@ const make = (settings: Settings, cache: Cache): SnapshotStore["Service"] => ({
   saveWindows: (snapshots) =>
     Effect.map(Clock.currentTimeMillis, (now) => {
       const expiresAt = now + settings.ttlSeconds * 1_000
-      for (const { reader, snapshot } of snapshots) put(cache, reader, { snapshot, weight: Math.max(1, EntryBytes.countOf(snapshot.entries)), expiresAt })
+      for (const { reader, snapshot } of snapshots) {
+        put(cache, reader, { snapshot, weight: Math.max(1, EntryBytes.countOf(snapshot.entries)), expiresAt })
+      }
     }),
   loadWindow: (reader) => Effect.map(Clock.currentTimeMillis, (now) => get(cache, reader, now)?.snapshot),
   ping: Effect.void
 })
 
 export const layer = (settings: Settings): Layer.Layer<SnapshotStore> =>
-  Layer.effect(SnapshotStore, Effect.gen(function*() {
-    const cache: Cache = { entriesMax: settings.entriesMax, held: new Map(), entries: 0 }
-    if (settings.file !== undefined) yield* keepIn(cache, settings.file)
-    return make(settings, cache)
-  }))
+  Layer.effect(
+    SnapshotStore,
+    Effect.gen(function*() {
+      const cache: Cache = { entriesMax: settings.entriesMax, held: new Map(), entries: 0 }
+      if (settings.file !== undefined) yield* keepIn(cache, settings.file)
+      return make(settings, cache)
+    })
+  )

@@ -1,12 +1,12 @@
 /**
- * Snapshots in Redis. Each is one string, since it is only ever written and read as a whole. While Redis is down, every operation fails at
- * once, and the client reconnects by itself.
+ * Snapshots in Redis. Each is one string, since it is only ever written and read as a whole. While Redis is down, every
+ * operation fails at once, and the client reconnects by itself.
  */
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
-import { SnapshotStore, type WindowSnapshot } from "./SnapshotStore.ts"
 import { acquire, attempt, type Connection, ping, settled } from "../redis/Connection.ts"
+import { SnapshotStore, type WindowSnapshot } from "./SnapshotStore.ts"
 
 export interface Settings extends Connection {
   /** Prefix of every key; each cluster has its own. */
@@ -18,7 +18,10 @@ export interface Settings extends Connection {
 /** Number of windows to send before waiting for the replies. A window with 800 entries has about 10 kB. */
 const windowsAtOnce = 64
 
-/** Where each field of a stored snapshot begins, in bytes. Another layout needs other keys, since two versions run together during an upgrade. */
+/**
+ * Where each field of a stored snapshot begins, in bytes. Another layout needs other keys, since two versions run
+ * together during an upgrade.
+ */
 const offsets = { followVersion: 0, floor: 8, completeBelow: 16, entries: 24 } as const
 
 const encode = ({ completeBelow, entries, floor, followVersion }: WindowSnapshot): Buffer => {
@@ -48,7 +51,9 @@ const make = (redis: Redis, { keyPrefix, ttlSeconds }: Settings): SnapshotStore[
       attempt("SnapshotStore.saveWindows", async () => {
         for (let from = 0; from < snapshots.length; from += windowsAtOnce) {
           const writes = redis.pipeline()
-          for (const { reader, snapshot } of snapshots.slice(from, from + windowsAtOnce)) writes.set(keyOf(reader), encode(snapshot), "EX", ttlSeconds)
+          for (const { reader, snapshot } of snapshots.slice(from, from + windowsAtOnce)) {
+            writes.set(keyOf(reader), encode(snapshot), "EX", ttlSeconds)
+          }
           settled(await writes.exec())
         }
       }),

@@ -15,8 +15,8 @@ export interface WindowRows {
   /** Local numbers of the followees and of the reader, ascending. */
   readonly followees: Uint32Array
   /**
-   * Local numbers of accounts that the reader blocks, mutes or has in an exclusive list, or that block the reader; ascending.
-   * `entries` has none of their posts.
+   * Local numbers of accounts that the reader blocks, mutes or has in an exclusive list, or that block the reader;
+   * ascending. `entries` has none of their posts.
    */
   readonly hidden: Uint32Array
   /** Milliseconds until the first mute ends; null if none does. */
@@ -32,8 +32,8 @@ export interface WindowRows {
 }
 
 /**
- * Maximum number of accounts in a window that block the reader. Cutting them is safe: a block ends the follow, so their posts are not
- * delivered anyway. The reader's own blocks, mutes and lists have limits of their own.
+ * Maximum number of accounts in a window that block the reader. Cutting them is safe: a block ends the follow, so their
+ * posts are not delivered anyway. The reader's own blocks, mutes and lists have limits of their own.
  */
 export const blockersMax = 30_000
 
@@ -45,7 +45,10 @@ export interface HomeQuery extends PageQuery, WithShownTo {
 export interface AuthorQuery extends PageQuery, WithShownTo {
   readonly excludeReplies: boolean
   readonly excludeReposts: boolean
-  /** Whether to include followers-only posts; direct posts are never included. Ignored with `shownTo`: then the viewer's rights decide. */
+  /**
+   * Whether to include followers-only posts; direct posts are never included. Ignored with `shownTo`: then the viewer's
+   * rights decide.
+   */
   readonly includePrivate: boolean
   /** Only posts with pictures. False by default. */
   readonly onlyMedia?: boolean
@@ -58,10 +61,10 @@ export interface AuthorPageRequest {
 
 export class TimelineStore extends Context.Service<TimelineStore, {
   /**
-   * Loads the windows of many readers together: the newest posts of their followees and their own, not older than `since`.
-   * If older posts have arrived from other datacenters after the time of `since`, it reads back to them.
-   * Returns at most `entriesMax` entries a reader, and may stop at `perAuthorMax` of an author; cutting raises the floor. Leaves out unknown
-   * readers. At most 256 readers.
+   * Loads the windows of many readers together: the newest posts of their followees and their own, not older than
+   * `since`. If older posts have arrived from other datacenters after the time of `since`, it reads back to them.
+   * Returns at most `entriesMax` entries a reader, and may stop at `perAuthorMax` of an author; cutting raises the
+   * floor. Leaves out unknown readers. At most 256 readers.
    */
   readonly loadWindows: (
     readers: ReadonlyArray<{ readonly reader: AccountId; readonly since: bigint }>,
@@ -69,19 +72,26 @@ export class TimelineStore extends Context.Service<TimelineStore, {
     perAuthorMax: number
   ) => Effect.Effect<ReadonlyArray<WindowRows>, StoreError>
   /**
-   * Reads a page of a home timeline with a lateral join, using the index on (author, id). Returns the newest first. A short page is the end.
-   * `authorNo` is 0 for posts that are there only because of a hashtag.
+   * Reads a page of a home timeline with a lateral join, using the index on (author, id). Returns the newest first. A
+   * short page is the end. `authorNo` is 0 for posts that are there only because of a hashtag.
    */
   readonly homePage: (reader: AccountId, query: HomeQuery) => Effect.Effect<ReadonlyArray<Entry>, StoreError>
   /** Returns a page of an author's timeline, newest first. */
   readonly authorPage: (author: AccountId, query: AuthorQuery) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
   /** Returns a page for each request, in order. `minId` must be 0, and `shownTo` must be missing. */
-  readonly authorPages: (requests: ReadonlyArray<AuthorPageRequest>) => Effect.Effect<ReadonlyArray<ReadonlyArray<PostId>>, StoreError>
-  /** Returns the newest post ids of each author that followers can see. Newest first, at most `limit` an author, not older than `since`. */
+  readonly authorPages: (
+    requests: ReadonlyArray<AuthorPageRequest>
+  ) => Effect.Effect<ReadonlyArray<ReadonlyArray<PostId>>, StoreError>
+  /**
+   * Returns the newest post ids of each author that followers can see. Newest first, at most `limit` an author, not
+   * older than `since`.
+   */
   readonly newestOf: (
     authors: ReadonlyArray<{ readonly author: AccountId; readonly since: bigint }>,
     limit: number
   ) => Effect.Effect<ReadonlyMap<AccountId, ReadonlyArray<PostId>>, StoreError>
   /** Returns the current follow-set version of each reader. Snapshots with another version are out of date. */
-  readonly followVersions: (readers: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyMap<AccountId, number>, StoreError>
+  readonly followVersions: (
+    readers: ReadonlyArray<AccountId>
+  ) => Effect.Effect<ReadonlyMap<AccountId, number>, StoreError>
 }>()("rookery/store/TimelineStore") {}

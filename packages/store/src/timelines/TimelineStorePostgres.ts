@@ -3,24 +3,27 @@ import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Entry } from "@rookery/domain/timelines/TimelinePage"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { type AuthorPageRequest, type AuthorQuery, type HomeQuery, type TimelineStore } from "./TimelineStore.ts"
-import type { ShownTo } from "../posts/ShownTo.ts"
-import { blockedBetween, inExclusiveListText, mutedText } from "../relations/RelationRules.ts"
-import { onlyVisible } from "../posts/ShownToSql.ts"
-import { bools, int4s, int8s, operation, texts } from "../db/Statement.ts"
 import { boundsOf, idMax } from "../db/Paging.ts"
+import { bools, int4s, int8s, operation, texts } from "../db/Statement.ts"
+import type { ShownTo } from "../posts/ShownTo.ts"
+import { onlyVisible } from "../posts/ShownToSql.ts"
+import { blockedBetween, inExclusiveListText, mutedText } from "../relations/RelationRules.ts"
+import { type AuthorPageRequest, type AuthorQuery, type HomeQuery, type TimelineStore } from "./TimelineStore.ts"
 import { loadWindows } from "./WindowLoad.ts"
 
 const direction = (upwards: boolean): string => upwards ? "ASC" : "DESC"
 
-/** Condition that hides reposts of deleted posts and of suspended authors. It is a scalar subquery, so that it runs only for the few reposts. */
+/**
+ * Condition that hides reposts of deleted posts and of suspended authors. It is a scalar subquery, so that it runs only
+ * for the few reposts.
+ */
 const isRepostVisible = `(p.repost_of IS NULL OR
   (SELECT o.deleted_at IS NULL AND NOT w.disabled FROM posts o JOIN authors w ON w.account = o.author WHERE o.id = p.repost_of))`
 
 export const make = Effect.map(SqlClient.SqlClient, (sql): TimelineStore["Service"] => {
   /**
-   * First reads only the nearest post of each followee. The page cannot end beyond the last of `limit` such posts. So the second
-   * read takes little more than the page.
+   * First reads only the nearest post of each followee. The page cannot end beyond the last of `limit` such posts. So
+   * the second read takes little more than the page.
    */
   const followeesPage = (reader: AccountId, query: HomeQuery) => {
     const { above, below, upwards } = boundsOf(query)
@@ -34,7 +37,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TimelineStore["Servic
       WITH f AS MATERIALIZED (
         SELECT followee AS author FROM follows
         WHERE follower = ${reader} AND active AND followee NOT IN (SELECT account FROM authors WHERE disabled)
-          AND NOT ${sql.literal(mutedText("follower", "followee"))} AND NOT ${sql.literal(inExclusiveListText("follower", "followee"))}
+          AND NOT ${sql.literal(mutedText("follower", "followee"))} AND NOT ${
+            sql.literal(inExclusiveListText("follower", "followee"))
+          }
         UNION ALL SELECT ${reader}
       ), far AS MATERIALIZED (
         SELECT count(*) AS n, ${sql.literal(upwards ? "max(id)" : "min(id)")} AS id FROM (
@@ -52,7 +57,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TimelineStore["Servic
   /** Adds the posts of followed hashtags to the page. */
   const withTags = (reader: AccountId, query: HomeQuery, tags: ReadonlyArray<string>) => {
     const { above, below, upwards } = boundsOf(query)
-    const order = (column: string) => sql`ORDER BY ${sql.literal(`${column} ${direction(upwards)}`)} LIMIT ${query.limit}`
+    const order = (column: string) =>
+      sql`ORDER BY ${sql.literal(`${column} ${direction(upwards)}`)} LIMIT ${query.limit}`
     return sql`
       SELECT id, max("authorNo")::int AS "authorNo" FROM (
         (${followeesPage(reader, query)})
@@ -74,8 +80,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TimelineStore["Servic
   }
 
   /**
-   * Reads pages in one statement. All must have the same direction, and all or none include followers-only posts, since each case has its
-   * own index. Replies to oneself do not count as replies here.
+   * Reads pages in one statement. All must have the same direction, and all or none include followers-only posts, since
+   * each case has its own index. Replies to oneself do not count as replies here.
    */
   const pagesOf = (upwards: boolean, withPrivate: boolean, requests: ReadonlyArray<AuthorPageRequest>) => {
     const bounds = requests.map(({ query }) => boundsOf(query))
@@ -102,7 +108,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TimelineStore["Servic
   }
 
   const authorPages = (upwards: boolean, requests: ReadonlyArray<AuthorPageRequest>) => {
-    const [open, all] = [false, true].map((withPrivate) => requests.filter(({ query }) => query.includePrivate === withPrivate))
+    const [open, all] = [false, true].map((withPrivate) =>
+      requests.filter(({ query }) => query.includePrivate === withPrivate)
+    )
     if (open!.length === 0 || all!.length === 0) return pagesOf(upwards, open!.length === 0, requests)
     return Effect.map(
       Effect.all([pagesOf(upwards, false, open!), pagesOf(upwards, true, all!)], { concurrency: 2 }),
@@ -113,7 +121,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TimelineStore["Servic
     )
   }
 
-  /** Reads whether all posts of the author are hidden from the viewer, and whether the viewer may see followers-only posts. */
+  /**
+   * Reads whether all posts of the author are hidden from the viewer, and whether the viewer may see followers-only
+   * posts.
+   */
   const relationTo = (author: AccountId, { viewer }: ShownTo) =>
     viewer === undefined || viewer === author
       ? Effect.succeed({ isHidden: false, isFollower: viewer === author })
@@ -124,7 +135,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TimelineStore["Servic
         ([row]) => row!
       )
 
-  /** Reads a page as one viewer sees it. Without a follow, that is public and unlisted posts, and followers-only posts that mention them. */
+  /**
+   * Reads a page as one viewer sees it. Without a follow, that is public and unlisted posts, and followers-only posts
+   * that mention them.
+   */
   const authorPageFor = (author: AccountId, query: AuthorQuery, to: ShownTo) => {
     const { above, below, upwards } = boundsOf(query)
     const order = sql`ORDER BY id ${sql.literal(direction(upwards))} LIMIT ${query.limit}`
@@ -133,10 +147,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TimelineStore["Servic
       ${sql.literal(query.excludeReplies ? "AND (p.reply_to IS NULL OR p.reply_to_author = p.author)" : "")}
       ${sql.literal(query.excludeReposts ? "AND p.repost_of IS NULL" : "")}
       ${sql.literal(query.onlyMedia === true ? "AND p.media IS NOT NULL" : "")} ${onlyVisible(sql, to, "p.id")}`
-    const open = (most: 1 | 2) => sql`SELECT p.id FROM posts p WHERE p.visibility <= ${sql.literal(`${most}`)} AND ${conditions} ${order}`
+    const open = (most: 1 | 2) =>
+      sql`SELECT p.id FROM posts p WHERE p.visibility <= ${sql.literal(`${most}`)} AND ${conditions} ${order}`
     const mentioning = sql`
       SELECT p.id FROM private_mentions m JOIN posts p ON p.id = m.post_id
-      WHERE m.account = ${to.viewer ?? null} AND m.author = ${author} AND m.post_id > ${above} AND m.post_id < ${below} AND ${conditions} ${order}`
+      WHERE m.account = ${
+        to.viewer ?? null
+      } AND m.author = ${author} AND m.post_id > ${above} AND m.post_id < ${below} AND ${conditions} ${order}`
     return Effect.gen(function*() {
       const { isFollower, isHidden } = yield* relationTo(author, to)
       if (isHidden) return []

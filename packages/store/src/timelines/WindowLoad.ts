@@ -1,13 +1,19 @@
-/** Loads windows. The cost is the number of index lookups. So many readers share one scan, and the others look at most followees only once. */
+/**
+ * Loads windows. The cost is the number of index lookups. So many readers share one scan, and the others look at most
+ * followees only once.
+ */
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
-import { blockersMax, type TimelineStore, type WindowRows } from "./TimelineStore.ts"
-import * as NewestPosts from "./NewestPosts.ts"
-import { isMuteActive } from "../relations/RelationRules.ts"
 import { int8s, operation } from "../db/Statement.ts"
+import { isMuteActive } from "../relations/RelationRules.ts"
+import * as NewestPosts from "./NewestPosts.ts"
+import { blockersMax, type TimelineStore, type WindowRows } from "./TimelineStore.ts"
 import { type PackedWindow, windowOf } from "./WindowRows.ts"
 
-/** Followees of `i.reader`, and the modes of those who are not pushed. There are few such authors, so Postgres hashes them once for all readers. */
+/**
+ * Followees of `i.reader`, and the modes of those who are not pushed. There are few such authors, so Postgres hashes
+ * them once for all readers.
+ */
 const followed = `
   SELECT string_agg(int4send(followee_no), '') AS nos, count(*) AS count,
     array_agg(followee) FILTER (WHERE followee IN (SELECT account FROM authors WHERE mode <> 0)) AS pulled
@@ -27,26 +33,28 @@ const hidden = `
   ) h`
 
 /**
- * Posts of `f.author` that belong in the window. Posts of suspended authors are included, since each read checks the author again. So when a
- * suspension ends, the posts are back in windows that stayed in memory.
+ * Posts of `f.author` that belong in the window. Posts of suspended authors are included, since each read checks the
+ * author again. So when a suspension ends, the posts are back in windows that stayed in memory.
  */
 const entitled = `
   SELECT p.id, p.author, p.author_no FROM posts p
   WHERE p.author = f.author AND p.deleted_at IS NULL AND (p.visibility < 3 OR p.author = i.reader)`
 
 /**
- * The newest `entriesMax` + 1 entries of `i.reader`. It first takes a sample: a few posts of each author. The window cannot reach further back
- * than the newest entries of the sample do. It then reads more posts only of authors whose whole sample is among these.
+ * The newest `entriesMax` + 1 entries of `i.reader`. It first takes a sample: a few posts of each author. The window
+ * cannot reach further back than the newest entries of the sample do. It then reads more posts only of authors whose
+ * whole sample is among these.
  */
-const entries = (sql: SqlClient.SqlClient, entriesMax: number, perAuthorMax: number) =>
-  sql`
+const entries = (sql: SqlClient.SqlClient, entriesMax: number, perAuthorMax: number) => sql`
     WITH sample AS MATERIALIZED (
       SELECT e.* FROM (
         SELECT followee AS author FROM follows
         WHERE follower = i.reader AND active AND (hidden.list IS NULL OR followee_no NOT IN (SELECT unnest(hidden.list)))
         UNION ALL SELECT i.reader
       ) f CROSS JOIN LATERAL (
-        ${sql.literal(entitled)} AND p.id >= i.since AND p.id <= (SELECT id FROM newest) ORDER BY p.id DESC LIMIT size.each
+        ${
+          sql.literal(entitled)
+        } AND p.id >= i.since AND p.id <= (SELECT id FROM newest) ORDER BY p.id DESC LIMIT size.each
       ) e ORDER BY e.id DESC LIMIT ${entriesMax + 1}
     ), found AS MATERIALIZED (
       SELECT * FROM sample
@@ -62,12 +70,20 @@ const entries = (sql: SqlClient.SqlClient, entriesMax: number, perAuthorMax: num
 
 type Readers = Parameters<TimelineStore["Service"]["loadWindows"]>[0]
 
-/** Reads the readers' rows. `found` joins their entries. The bound `newest` lets Postgres skip the empty partitions of the future. */
-const select = (sql: SqlClient.SqlClient, readers: Readers, found: Statement.Fragment) =>
-  sql<PackedWindow & { readonly since: bigint }>`
+/**
+ * Reads the readers' rows. `found` joins their entries. The bound `newest` lets Postgres skip the empty partitions of
+ * the future.
+ */
+const select = (
+  sql: SqlClient.SqlClient,
+  readers: Readers,
+  found: Statement.Fragment
+) => sql<PackedWindow & { readonly since: bigint }>`
     WITH newest AS MATERIALIZED (SELECT max(id) AS id FROM posts), i AS MATERIALIZED (
       SELECT reader, least(since, (SELECT min(lowest) FROM late_posts WHERE since > 0 AND until >= since)) AS since
-      FROM unnest(${int8s(readers.map((row) => row.reader))}, ${int8s(readers.map((row) => row.since))}) AS asked (reader, since)
+      FROM unnest(${int8s(readers.map((row) => row.reader))}, ${
+        int8s(readers.map((row) => row.since))
+      }) AS asked (reader, since)
     )
     SELECT i.reader, i.since, a.no AS "readerNo", r.follow_version AS "followVersion", followed.nos AS followees,
       hidden.nos AS hidden, hidden.millis AS "hiddenMillis", found.entries, found.floor,
@@ -80,13 +96,22 @@ const select = (sql: SqlClient.SqlClient, readers: Readers, found: Statement.Fra
 
 const byLookups = (sql: SqlClient.SqlClient, readers: Readers, entriesMax: number, perAuthorMax: number) =>
   Effect.map(
-    select(sql, readers, sql`
-      CROSS JOIN LATERAL (SELECT least(${perAuthorMax}::bigint, 1 + ${Math.ceil(1.5 * entriesMax)}::bigint / (followed.count + 1)) AS each) size
-      CROSS JOIN LATERAL (${entries(sql, entriesMax, perAuthorMax)}) found`),
+    select(
+      sql,
+      readers,
+      sql`
+      CROSS JOIN LATERAL (SELECT least(${perAuthorMax}::bigint, 1 + ${
+        Math.ceil(1.5 * entriesMax)
+      }::bigint / (followed.count + 1)) AS each) size
+      CROSS JOIN LATERAL (${entries(sql, entriesMax, perAuthorMax)}) found`
+    ),
     (rows) => rows.map((row) => windowOf(row, entriesMax))
   )
 
-/** Maximum rows that a scan reads for each reader who still needs it. That is little beside their lookups, in case the scans help nobody. */
+/**
+ * Maximum rows that a scan reads for each reader who still needs it. That is little beside their lookups, in case the
+ * scans help nobody.
+ */
 const scannedPerReader = 300
 /** With fewer readers, a scan would be too short to help. */
 const scanReadersMin = 8
@@ -94,22 +119,39 @@ const scanReadersMin = 8
 const firstScanRows = 4_096
 const scanGrowth = 4
 
-/** Serves as many readers as possible from scans, and the others by lookups. It starts with a short scan, which is often enough for most readers. */
-const byScan = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, readers: Readers, entriesMax: number, perAuthorMax: number) {
-  // Follows first: the posts must be at least as new as the follow version.
-  const rows = yield* select(sql, readers, sql`CROSS JOIN (SELECT NULL::bytea AS entries, NULL::bigint AS floor) found`)
-  let others = rows.map((row) => ({ reader: row.reader, since: row.since, window: windowOf(row, entriesMax) }))
-  const filled: Array<WindowRows> = []
-  const nextCount = (last: number): number => Math.min(scanGrowth * last, scannedPerReader * others.length)
-  for (let last = 0, count = nextCount(firstScanRows / scanGrowth); count > 2 * last; last = count, count = nextCount(last)) {
-    const posts = yield* NewestPosts.scan(sql, count)
-    const windows = others.map(({ since, window }) => NewestPosts.fill(posts, window, since, entriesMax))
-    filled.push(...windows.filter((window) => window !== undefined))
-    others = others.filter((_, i) => windows[i] === undefined)
+/**
+ * Serves as many readers as possible from scans, and the others by lookups. It starts with a short scan, which is often
+ * enough for most readers.
+ */
+const byScan = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, readers: Readers, entriesMax: number, perAuthorMax: number) {
+    // Follows first: the posts must be at least as new as the follow version.
+    const rows = yield* select(
+      sql,
+      readers,
+      sql`CROSS JOIN (SELECT NULL::bytea AS entries, NULL::bigint AS floor) found`
+    )
+    let others = rows.map((row) => ({ reader: row.reader, since: row.since, window: windowOf(row, entriesMax) }))
+    const filled: Array<WindowRows> = []
+    const nextCount = (last: number): number => Math.min(scanGrowth * last, scannedPerReader * others.length)
+    for (
+      let last = 0, count = nextCount(firstScanRows / scanGrowth);
+      count > 2 * last;
+      last = count, count = nextCount(last)
+    ) {
+      const posts = yield* NewestPosts.scan(sql, count)
+      const windows = others.map(({ since, window }) => NewestPosts.fill(posts, window, since, entriesMax))
+      filled.push(...windows.filter((window) => window !== undefined))
+      others = others.filter((_, i) => windows[i] === undefined)
+    }
+    return others.length === 0 ? filled : [...filled, ...yield* byLookups(sql, others, entriesMax, perAuthorMax)]
   }
-  return others.length === 0 ? filled : [...filled, ...yield* byLookups(sql, others, entriesMax, perAuthorMax)]
-})
+)
 
 /** Implements `TimelineStore.loadWindows`. */
-export const loadWindows = (sql: SqlClient.SqlClient): TimelineStore["Service"]["loadWindows"] => (readers, entriesMax, perAuthorMax) =>
-  operation("TimelineStore.loadWindows", (readers.length < scanReadersMin ? byLookups : byScan)(sql, readers, entriesMax, perAuthorMax))
+export const loadWindows =
+  (sql: SqlClient.SqlClient): TimelineStore["Service"]["loadWindows"] => (readers, entriesMax, perAuthorMax) =>
+    operation(
+      "TimelineStore.loadWindows",
+      (readers.length < scanReadersMin ? byLookups : byScan)(sql, readers, entriesMax, perAuthorMax)
+    )

@@ -6,8 +6,8 @@ import * as Moments from "../db/Moments.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 
 /**
- * Raises the reader's follow version by 2 and writes the outbox row that tells their window. A window that misses a version loads again
- * completely, and snapshots with an older version are not used. Returns the id of the row.
+ * Raises the reader's follow version by 2 and writes the outbox row that tells their window. A window that misses a
+ * version loads again completely, and snapshots with an older version are not used. Returns the id of the row.
  */
 export const reloadWindow = (sql: SqlClient.SqlClient, reader: AccountId) =>
   Effect.map(
@@ -27,21 +27,25 @@ export const reloadWindow = (sql: SqlClient.SqlClient, reader: AccountId) =>
 const readersPerStep = 1_000
 
 /** Makes all snapshots invalid, and then makes runners drop all timelines in memory. Returns the number of readers. */
-export const reloadAllWindows = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, onProgress: (share: number) => void) {
-  const [all] = yield* sql<{ readers: bigint }>`SELECT count(*) AS readers FROM readers`
-  let done = 0
-  for (let after: bigint | null = -1n; after !== null;) {
-    const [step]: ReadonlyArray<{ readers: number; last: bigint | null }> = yield* sql<{ readers: number; last: bigint | null }>`
+export const reloadAllWindows = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, onProgress: (share: number) => void) {
+    const [all] = yield* sql<{ readers: bigint }>`SELECT count(*) AS readers FROM readers`
+    let done = 0
+    for (let after: bigint | null = -1n; after !== null;) {
+      const [step]: ReadonlyArray<{ readers: number; last: bigint | null }> = yield* sql<
+        { readers: number; last: bigint | null }
+      >`
       WITH raised AS (
         UPDATE readers SET follow_version = follow_version + 2 WHERE account = ANY(ARRAY(
           SELECT account FROM readers WHERE account > ${after} ORDER BY account LIMIT ${readersPerStep} FOR NO KEY UPDATE
         )) RETURNING account
       )
       SELECT count(*)::int AS readers, max(account) AS last FROM raised`
-    after = step!.last
-    done += step!.readers
-    onProgress(done / Math.max(1, done, Number(all!.readers)))
+      after = step!.last
+      done += step!.readers
+      onProgress(done / Math.max(1, done, Number(all!.readers)))
+    }
+    yield* Moments.record(sql, "timelinesRebuiltAt")
+    return done
   }
-  yield* Moments.record(sql, "timelinesRebuiltAt")
-  return done
-})
+)

@@ -1,7 +1,7 @@
 /** Windows as packed values. One row or object for each entry would cost more than the query. */
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { modes } from "@rookery/domain/timelines/FanoutMode"
-import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import type { ModeRow } from "../author/AuthorStore.ts"
 import type { WindowRows } from "./TimelineStore.ts"
 
@@ -50,7 +50,10 @@ const modeOf = ([author, no, mode, epoch]: readonly [string, number, number, num
   epoch
 })
 
-/** Unpacks a window. The floor of a full window is its lowest entry. It is never below the point where an author's posts were cut off. */
+/**
+ * Unpacks a window. The floor of a full window is its lowest entry. It is never below the point where an author's posts
+ * were cut off.
+ */
 export const windowOf = (row: PackedWindow, entriesMax: number): WindowRows => {
   const cut = row.floor ?? 0n
   const found = row.entries ?? nothing

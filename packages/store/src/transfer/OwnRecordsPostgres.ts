@@ -3,10 +3,10 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import { categories } from "@rookery/domain/moderation/Moderation"
 import type { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
-import type { OwnRecord, RecordKind, RecordQuery } from "./OwnRecords.ts"
-import type { StoreError } from "../StoreError.ts"
-import { purposes, states } from "../media/MediaRows.ts"
 import { operation } from "../db/Statement.ts"
+import { purposes, states } from "../media/MediaRows.ts"
+import type { StoreError } from "../StoreError.ts"
+import type { OwnRecord, RecordKind, RecordQuery } from "./OwnRecords.ts"
 
 const iso = (column: string): string => `to_char(${column} AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')`
 
@@ -52,8 +52,11 @@ export const ownRecords = (
   id: AccountId,
   { after, kind, limit }: RecordQuery
 ): Effect.Effect<ReadonlyArray<OwnRecord>, StoreError> =>
-  operation("AccountStore.records", sql.unsafe<OwnRecord>(
-    `SELECT cursor, to_jsonb(r) - 'cursor' AS "values" FROM (${selections[kind]}) r
+  operation(
+    "AccountStore.records",
+    sql.unsafe<OwnRecord>(
+      `SELECT cursor, to_jsonb(r) - 'cursor' AS "values" FROM (${selections[kind]}) r
      WHERE cursor > $2 ORDER BY cursor LIMIT $3::int`,
-    [id, after, limit]
-  ))
+      [id, after, limit]
+    )
+  )

@@ -30,8 +30,13 @@ export class TrendStore extends Context.Service<TrendStore, {
   /** The highest score first. */
   readonly tags: Effect.Effect<ReadonlyArray<TrendingTag>, StoreError>
   readonly posts: Effect.Effect<ReadonlyArray<TrendingPost>, StoreError>
-  /** Returns trending posts by people in the community of this account, at most 20. Empty if it has no community yet. */
+  /**
+   * Returns trending posts by people in the community of this account, at most 20. Empty if it has no community yet.
+   */
   readonly communityPosts: (accountNo: number) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
-  /** Computes all lists as of `now` (milliseconds since 1970). Returns false if another process is doing it, or did it within `everyMillis`. */
+  /**
+   * Computes all lists as of `now` (milliseconds since 1970). Returns false if another process is doing it, or did it
+   * within `everyMillis`.
+   */
   readonly refresh: (now: number, rules: TrendRules) => Effect.Effect<boolean, StoreError>
 }>()("rookery/store/TrendStore") {}

@@ -4,19 +4,25 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Trends from "@rookery/domain/trends/Trends"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { TrendingPost, TrendingTag, TrendRules, TrendStore } from "./TrendStore.ts"
 import { float8s, int4s, int8s, operation, texts } from "../db/Statement.ts"
 import { tagUsages } from "../hashtags/TagUsage.ts"
+import type { TrendingPost, TrendingTag, TrendRules, TrendStore } from "./TrendStore.ts"
 
 /** Maximum number of stored trends of each kind. */
 const trendsMax = 100
 /** Maximum number of trending posts of one author. */
 const postsPerAuthorMax = 2
 
-/** How far back the queries look, in half-lives. Older uses of a tag would weigh 6 % at most, and older posts almost nothing. */
+/**
+ * How far back the queries look, in half-lives. Older uses of a tag would weigh 6 % at most, and older posts almost
+ * nothing.
+ */
 const tagWindow = 4
 const postWindow = 12
-/** Maximum number of tag uses and of post counters to read, newest first. If there are more, the time covered becomes shorter. */
+/**
+ * Maximum number of tag uses and of post counters to read, newest first. If there are more, the time covered becomes
+ * shorter.
+ */
 const usesMax = 100_000
 const countsMax = 100_000
 /** Maximum number of tags that get a score. Posts have twice as many candidates. */
@@ -46,12 +52,16 @@ type ScoredPost = PostRow & TrendingPost
 
 const publishedRun = "(SELECT id FROM graph_runs WHERE published_at IS NOT NULL)"
 
-/** Returns the most used tags by weight. Counts each account's latest use of a tag, in public posts that are not sensitive. */
-const usedTags = (sql: SqlClient.SqlClient, now: number, { accountsMin, halfLifeMillis }: TrendRules) =>
-  sql<TagRow>`
+/**
+ * Returns the most used tags by weight. Counts each account's latest use of a tag, in public posts that are not
+ * sensitive.
+ */
+const usedTags = (sql: SqlClient.SqlClient, now: number, { accountsMin, halfLifeMillis }: TrendRules) => sql<TagRow>`
     WITH recent AS MATERIALIZED (
       SELECT post_id, tag, author FROM post_tags
-      WHERE post_id >= ${Snowflake.floorAt(now - tagWindow * halfLifeMillis)} AND post_id < ${Snowflake.floorAt(now + 1)} AND visibility = 0
+      WHERE post_id >= ${Snowflake.floorAt(now - tagWindow * halfLifeMillis)} AND post_id < ${
+        Snowflake.floorAt(now + 1)
+      } AND visibility = 0
       ORDER BY post_id DESC LIMIT ${usesMax}
     ), used AS MATERIALIZED (
       SELECT r.tag, r.author, ((max(r.post_id) >> 22) + ${BigInt(Snowflake.epochMillis)})::float8 AS at
@@ -78,14 +88,20 @@ const scoredTags = (sql: SqlClient.SqlClient, now: number, rules: TrendRules) =>
   })
 
 /**
- * Returns candidates with the number of accounts that liked or reposted them. Only public posts that reply to nobody else, by discoverable authors.
- * A community says something about an author's follows, so authors who hide them have none here.
+ * Returns candidates with the number of accounts that liked or reposted them. Only public posts that reply to nobody
+ * else, by discoverable authors. A community says something about an author's follows, so authors who hide them have
+ * none here.
  */
-const postsWithInteractions = (sql: SqlClient.SqlClient, now: number, { accountsMin, halfLifeMillis }: TrendRules) =>
-  sql<PostRow>`
+const postsWithInteractions = (
+  sql: SqlClient.SqlClient,
+  now: number,
+  { accountsMin, halfLifeMillis }: TrendRules
+) => sql<PostRow>`
     WITH recent AS MATERIALIZED (
       SELECT post_id, likes, reposts FROM post_counts
-      WHERE post_id >= ${Snowflake.floorAt(now - postWindow * halfLifeMillis)} AND post_id < ${Snowflake.floorAt(now + 1)}
+      WHERE post_id >= ${Snowflake.floorAt(now - postWindow * halfLifeMillis)} AND post_id < ${
+        Snowflake.floorAt(now + 1)
+      }
       ORDER BY post_id DESC LIMIT ${countsMax}
     ), eligible AS (
       SELECT p.id, p.author, r.likes, r.reposts, s.run, s.community,
@@ -93,14 +109,18 @@ const postsWithInteractions = (sql: SqlClient.SqlClient, now: number, { accounts
       FROM recent r JOIN posts p ON p.id = r.post_id JOIN accounts a ON a.id = p.author
       LEFT JOIN LATERAL (
         SELECT run, community FROM graph_scores
-        WHERE run = ${sql.literal(publishedRun)} AND account_no = a.no AND NOT a.hide_collections AND NOT a.locked LIMIT 1
+        WHERE run = ${
+          sql.literal(publishedRun)
+        } AND account_no = a.no AND NOT a.hide_collections AND NOT a.locked LIMIT 1
       ) s ON true
       WHERE r.likes + r.reposts >= ${accountsMin}
         AND p.deleted_at IS NULL AND p.visibility = 0 AND NOT p.sensitive AND p.spoiler = '' AND p.repost_of IS NULL
         AND (p.reply_to IS NULL OR p.reply_to_author = p.author) AND a.disabled_at IS NULL AND a.discoverable
     ), candidate AS MATERIALIZED (
       SELECT * FROM (SELECT *, row_number() OVER (PARTITION BY community ORDER BY rank) AS rank_in_community FROM eligible) e
-      WHERE rank <= ${candidatesMax * 2} OR rank_in_community <= ${communityPostsMax} ORDER BY rank LIMIT ${allCandidatesMax}
+      WHERE rank <= ${
+        candidatesMax * 2
+      } OR rank_in_community <= ${communityPostsMax} ORDER BY rank LIMIT ${allCandidatesMax}
     )
     SELECT c.id, c.author, c.run, c.community, CASE WHEN c.likes + c.reposts > ${interactionsMax} THEN greatest(c.likes, c.reposts)::bigint ELSE (
       SELECT count(DISTINCT m.account) FROM (
@@ -113,15 +133,26 @@ const scoredPosts = (sql: SqlClient.SqlClient, now: number, rules: TrendRules) =
   Effect.map(postsWithInteractions(sql, now, rules), (rows) => {
     const enough = rows.filter((row) => row.accounts >= rules.accountsMin)
     return enough.map((row): ScoredPost =>
-      Object.assign(row, { score: Trends.postScore(Number(row.accounts), now - Snowflake.millisOf(row.id), rules.halfLifeMillis) }))
+      Object.assign(row, {
+        score: Trends.postScore(Number(row.accounts), now - Snowflake.millisOf(row.id), rules.halfLifeMillis)
+      })
+    )
   })
 
 const saveCommunities = (sql: SqlClient.SqlClient, ranked: ReadonlyArray<ScoredPost>) => {
-  const posts = Trends.rank(ranked.filter(({ run }) => run !== null), ({ community }) => community, communityPostsMax, allCandidatesMax)
-  return Effect.andThen(sql`DELETE FROM community_trends`, sql`
+  const posts = Trends.rank(
+    ranked.filter(({ run }) => run !== null),
+    ({ community }) => community,
+    communityPostsMax,
+    allCandidatesMax
+  )
+  return Effect.andThen(
+    sql`DELETE FROM community_trends`,
+    sql`
     INSERT INTO community_trends (run, community, post_id, score)
     SELECT * FROM unnest(${int8s(posts.map((one) => one.run))}, ${int4s(posts.map((one) => one.community!))},
-      ${int8s(posts.map((one) => one.id))}, ${float8s(posts.map((one) => one.score))})`)
+      ${int8s(posts.map((one) => one.id))}, ${float8s(posts.map((one) => one.score))})`
+  )
 }
 
 const save = (sql: SqlClient.SqlClient, tags: ReadonlyArray<TrendingTag>, posts: ReadonlyArray<TrendingPost>) =>
@@ -130,24 +161,35 @@ const save = (sql: SqlClient.SqlClient, tags: ReadonlyArray<TrendingTag>, posts:
     yield* sql`DELETE FROM trending_posts`
     yield* sql`
       INSERT INTO trending_tags (tag, score, accounts)
-      SELECT * FROM unnest(${texts(tags.map((one) => one.tag))}, ${float8s(tags.map((one) => one.score))}, ${int4s(tags.map((one) => one.accounts))})`
+      SELECT * FROM unnest(${texts(tags.map((one) => one.tag))}, ${float8s(tags.map((one) => one.score))}, ${
+        int4s(tags.map((one) => one.accounts))
+      })`
     yield* sql`
       INSERT INTO trending_posts (post_id, author, score)
-      SELECT * FROM unnest(${int8s(posts.map((one) => one.id))}, ${int8s(posts.map((one) => one.author))}, ${float8s(posts.map((one) => one.score))})`
+      SELECT * FROM unnest(${int8s(posts.map((one) => one.id))}, ${int8s(posts.map((one) => one.author))}, ${
+        float8s(posts.map((one) => one.score))
+      })`
   })
 
 export const make = Effect.map(SqlClient.SqlClient, (sql): TrendStore["Service"] => {
   /** Returns false at once while another process computes. */
   const claim = (now: number, everyMillis: number) =>
     Effect.map(
-      sql`SELECT FROM trend_progress WHERE computed_at <= to_timestamp(${(now - everyMillis) / 1_000}::float8) FOR UPDATE SKIP LOCKED`,
+      sql`SELECT FROM trend_progress WHERE computed_at <= to_timestamp(${
+        (now - everyMillis) / 1_000
+      }::float8) FOR UPDATE SKIP LOCKED`,
       (rows) => rows.length > 0
     )
 
   const refresh = (now: number, rules: TrendRules) =>
     sql.withTransaction(Effect.gen(function*() {
       if (!(yield* claim(now, rules.everyMillis))) return false
-      const posts = Trends.rank(yield* scoredPosts(sql, now, rules), ({ author }) => author, postsPerAuthorMax, allCandidatesMax)
+      const posts = Trends.rank(
+        yield* scoredPosts(sql, now, rules),
+        ({ author }) => author,
+        postsPerAuthorMax,
+        allCandidatesMax
+      )
       yield* save(sql, yield* scoredTags(sql, now, rules), posts.slice(0, trendsMax))
       yield* saveCommunities(sql, posts)
       yield* sql`UPDATE trend_progress SET computed_at = to_timestamp(${now / 1_000}::float8)`
@@ -155,20 +197,28 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TrendStore["Service"]
     }))
 
   return {
-    tags: operation("TrendStore.tags", sql<TrendingTag>`SELECT tag, score, accounts FROM trending_tags ORDER BY score DESC, tag`),
+    tags: operation(
+      "TrendStore.tags",
+      sql<TrendingTag>`SELECT tag, score, accounts FROM trending_tags ORDER BY score DESC, tag`
+    ),
     posts: operation(
       "TrendStore.posts",
       sql<TrendingPost>`SELECT post_id AS id, author, score FROM trending_posts ORDER BY score DESC, post_id DESC`
     ),
     communityPosts: (accountNo) =>
-      operation("TrendStore.communityPosts", Effect.map(
-        sql<{ id: PostId }>`
+      operation(
+        "TrendStore.communityPosts",
+        Effect.map(
+          sql<{ id: PostId }>`
           SELECT post_id AS id FROM community_trends
           WHERE run = ${sql.literal(publishedRun)}
-            AND community = (SELECT community FROM graph_scores WHERE run = ${sql.literal(publishedRun)} AND account_no = ${accountNo})
+            AND community = (SELECT community FROM graph_scores WHERE run = ${
+              sql.literal(publishedRun)
+            } AND account_no = ${accountNo})
           ORDER BY score DESC, post_id DESC`,
-        (rows) => rows.map(({ id }) => id)
-      )),
+          (rows) => rows.map(({ id }) => id)
+        )
+      ),
     refresh: (now, rules) => operation("TrendStore.refresh", refresh(now, rules))
   }
 })

@@ -4,10 +4,10 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"
-import { AuthorStore } from "../../src/author/AuthorStore.ts"
 import { OAuthStore } from "../../src/auth/OAuthStore.ts"
-import { PostStore } from "../../src/posts/PostStore.ts"
+import { AuthorStore } from "../../src/author/AuthorStore.ts"
 import { countActivity } from "../../src/instance/Activity.ts"
+import { PostStore } from "../../src/posts/PostStore.ts"
 import * as Database from "../Database.ts"
 
 const { account, follow, people, post } = Database
@@ -31,7 +31,13 @@ layer(Database.layer, { excludeTestServices: true })("AccountStore", (it) => {
       assert.deepStrictEqual(yield* accounts.byIds([created.id]), [created])
       assert.deepStrictEqual(yield* accounts.byNos([created.no]), [created])
       assert.deepStrictEqual(yield* accounts.byUsername("\uff21NN"), created)
-      const credentials = { id: created.id, username: "Ann", email: "ann@example.org", passwordHash: "$argon2id$x", disabledAt: null }
+      const credentials = {
+        id: created.id,
+        username: "Ann",
+        email: "ann@example.org",
+        passwordHash: "$argon2id$x",
+        disabledAt: null
+      }
       assert.deepStrictEqual(yield* accounts.credentials("ann"), credentials)
       assert.deepStrictEqual(yield* accounts.credentials("ann@example.ORG"), credentials)
       assert.isUndefined(yield* accounts.credentials("nobody"))
@@ -59,13 +65,21 @@ layer(Database.layer, { excludeTestServices: true })("AccountStore", (it) => {
       assert.isUndefined(yield* accounts.update(2n as AccountId, { note: "" }))
       const settings = {
         discoverable: false,
-        fields: [{ name: "Site", value: "it's \"mine\"" }],
+        fields: [{ name: "Site", value: 'it\'s "mine"' }],
         defaultPrivacy: "unlisted",
         defaultSensitive: true,
         defaultLanguage: "de"
       } as const
-      assert.deepStrictEqual(yield* accounts.update(dan.id, settings), { ...dan, displayName: "Dan", locked: true, ...settings })
-      assert.deepInclude(yield* accounts.update(dan.id, { defaultLanguage: null }), { ...settings, defaultLanguage: null })
+      assert.deepStrictEqual(yield* accounts.update(dan.id, settings), {
+        ...dan,
+        displayName: "Dan",
+        locked: true,
+        ...settings
+      })
+      assert.deepInclude(yield* accounts.update(dan.id, { defaultLanguage: null }), {
+        ...settings,
+        defaultLanguage: null
+      })
     }))
 
   it.effect("keeps the tokens of a suspended account; revoked tokens stay revoked", () =>
@@ -73,7 +87,14 @@ layer(Database.layer, { excludeTestServices: true })("AccountStore", (it) => {
       const accounts = yield* AccountStore
       const oauth = yield* OAuthStore
       const eve = yield* account("eve")
-      const app = yield* oauth.createApp({ clientId: "c", secretHash: "s", name: "app", website: null, redirectUris: ["a", "b"], scopes: "read" })
+      const app = yield* oauth.createApp({
+        clientId: "c",
+        secretHash: "s",
+        name: "app",
+        website: null,
+        redirectUris: ["a", "b"],
+        scopes: "read"
+      })
       assert.deepStrictEqual([yield* oauth.appByClientId("c"), yield* oauth.appById(app.id)], [app, app])
       const token = { tokenHash: "t", appId: app.id, account: eve.id, scopes: "read", createdAt: 1_700_000_000_123 }
       yield* oauth.createToken(token)
@@ -125,7 +146,10 @@ layer(Database.layer, { excludeTestServices: true })("AccountStore", (it) => {
           VALUES (${Snowflake.floorAt(millis) + BigInt(n)}, ${ann!.id}, ${ann!.no}, 2, 'hello')`
       }
       yield* accounts.create({ ...newAccount("weekly", null), id: Snowflake.floorAt(weekAgo) as AccountId })
-      const counts = Effect.map(accounts.activity, (weeks) => weeks.map(({ posts, registrations }) => [posts, registrations]))
+      const counts = Effect.map(
+        accounts.activity,
+        (weeks) => weeks.map(({ posts, registrations }) => [posts, registrations])
+      )
       const expected = [[1, 0], [2, 1], ...Array.from({ length: 10 }, () => [0, 0])]
       assert.deepStrictEqual(yield* counts, expected)
       assert.deepStrictEqual([yield* countActivity(sql), yield* countActivity(sql)], [2, 0])
@@ -144,21 +168,35 @@ layer(Database.layer, { excludeTestServices: true })("AccountStore", (it) => {
       const many = 1_200
       const copies = (one: typeof gone, deleted: boolean) => sql`
         INSERT INTO posts (id, author, author_no, visibility, text, spoiler, deleted_at)
-        SELECT (SELECT max(id) FROM posts) + n, ${one!.id}, ${one!.no}, 0, 'words', 'more', CASE WHEN ${deleted} THEN now() END
+        SELECT (SELECT max(id) FROM posts) + n, ${one!.id}, ${
+          one!.no
+        }, 0, 'words', 'more', CASE WHEN ${deleted} THEN now() END
         FROM generate_series(1, ${many}::int) AS n`
       yield* copies(gone, true)
       yield* copies(gone, false)
       yield* copies(friend, true)
       yield* sql`INSERT INTO post_edits (post_id, version, text, spoiler, sensitive, at) SELECT id, 1, 'before', '', false, now() FROM posts`
-      yield* sql`INSERT INTO notifications (account, kind, object, from_account) SELECT ${gone!.id}, 0, n, ${friend!.id} FROM generate_series(1, ${many}::int) AS n`
+      yield* sql`INSERT INTO notifications (account, kind, object, from_account) SELECT ${gone!.id}, 0, n, ${
+        friend!.id
+      } FROM generate_series(1, ${many}::int) AS n`
       assert.isTrue(yield* accounts.remove(gone!.id))
-      const left = (one: typeof gone) => Effect.map(sql<{ posts: bigint; wordy: bigint; standing: bigint; edits: bigint; notices: bigint }>`
+      const left = (one: typeof gone) =>
+        Effect.map(
+          sql<{ posts: bigint; wordy: bigint; standing: bigint; edits: bigint; notices: bigint }>`
         SELECT count(*) AS posts, count(*) FILTER (WHERE text <> '' OR spoiler <> '') AS wordy, count(*) FILTER (WHERE deleted_at IS NULL) AS standing,
           (SELECT count(*) FROM post_edits e JOIN posts p ON p.id = e.post_id WHERE p.author = ${one!.id}) AS edits,
           (SELECT count(*) FROM notifications WHERE account = ${one!.id}) AS notices
-        FROM posts WHERE author = ${one!.id}`, ([row]) => row)
+        FROM posts WHERE author = ${one!.id}`,
+          ([row]) => row
+        )
       assert.deepStrictEqual(yield* left(gone), { posts: 2_401n, wordy: 0n, standing: 0n, edits: 0n, notices: 0n })
-      assert.deepStrictEqual(yield* left(friend), { posts: 1_201n, wordy: 1_201n, standing: 1n, edits: 1_201n, notices: 0n })
+      assert.deepStrictEqual(yield* left(friend), {
+        posts: 1_201n,
+        wordy: 1_201n,
+        standing: 1n,
+        edits: 1_201n,
+        notices: 0n
+      })
     }))
 
   it.effect("lists all accounts in pages", () =>
@@ -166,7 +204,7 @@ layer(Database.layer, { excludeTestServices: true })("AccountStore", (it) => {
       const accounts = yield* AccountStore
       const all = yield* accounts.list(undefined, 1_000)
       const pages: Array<AccountId> = []
-      for (let after: AccountId | undefined; ;) {
+      for (let after: AccountId | undefined;;) {
         const page = yield* accounts.list(after, 2)
         if (page.length === 0) break
         pages.push(...page.map((row) => row.id))

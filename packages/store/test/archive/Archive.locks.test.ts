@@ -4,7 +4,7 @@ import { SqlClient } from "effect/sql"
 import { step } from "../../src/archive/Archive.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 import * as Database from "../Database.ts"
-import { before, archiveAll } from "./ArchiveFixture.ts"
+import { archiveAll, before } from "./ArchiveFixture.ts"
 
 const words = (text: string) => ({ text, spoiler: "", sensitive: false, language: null })
 
@@ -25,38 +25,44 @@ const stepBesideWriter = (id: bigint) =>
     return did
   })
 
-layer(Database.layer, { excludeTestServices: true, timeout: "60 seconds" })("Archiving with concurrent writers", (it) => {
-  it.effect("waits for a writer who has not committed, and continues later", () =>
-    Effect.gen(function*() {
-      const posts = yield* PostStore
-      const [ann] = yield* Database.people(1)
-      const [one, two] = [yield* Database.post(ann!, { text: "one" }), yield* Database.post(ann!, { text: "two" })]
-      // Creating the trigger needs a moment without writers.
-      assert.strictEqual(yield* stepBesideWriter(one.id), "held up")
-      assert.strictEqual((yield* step(before())).did, "begun")
-      // Copying rows and building indexes does not wait for writers.
-      assert.strictEqual(yield* stepBesideWriter(one.id), "copied")
-      assert.strictEqual((yield* step(before())).did, "indexed")
-      assert.isDefined(yield* posts.edit(two.id, 1, words("two again")))
-      // The swap needs a lock on all posts for a moment.
-      assert.strictEqual(yield* stepBesideWriter(one.id), "held up")
-      assert.strictEqual((yield* step(before())).did, "swapped")
-      yield* archiveAll
-      assert.deepStrictEqual((yield* posts.byIds([one.id, two.id])).map((post) => post.text).toSorted(), ["one", "two again"])
-    }))
-
-  it.effect("lets only one of several processes do a step", () =>
-    Effect.gen(function*() {
-      const [ann] = yield* Database.people(1)
-      yield* Database.post(ann!)
-      const sql = yield* SqlClient.SqlClient
-      const did = yield* Effect.scoped(Effect.gen(function*() {
-        const other = yield* sql.reserve
-        yield* other.executeUnprepared("SELECT pg_advisory_lock(7215030022)", [], undefined)
-        const made = yield* step(before())
-        yield* other.executeUnprepared("SELECT pg_advisory_unlock(7215030022)", [], undefined)
-        return made.did
+layer(Database.layer, { excludeTestServices: true, timeout: "60 seconds" })(
+  "Archiving with concurrent writers",
+  (it) => {
+    it.effect("waits for a writer who has not committed, and continues later", () =>
+      Effect.gen(function*() {
+        const posts = yield* PostStore
+        const [ann] = yield* Database.people(1)
+        const [one, two] = [yield* Database.post(ann!, { text: "one" }), yield* Database.post(ann!, { text: "two" })]
+        // Creating the trigger needs a moment without writers.
+        assert.strictEqual(yield* stepBesideWriter(one.id), "held up")
+        assert.strictEqual((yield* step(before())).did, "begun")
+        // Copying rows and building indexes does not wait for writers.
+        assert.strictEqual(yield* stepBesideWriter(one.id), "copied")
+        assert.strictEqual((yield* step(before())).did, "indexed")
+        assert.isDefined(yield* posts.edit(two.id, 1, words("two again")))
+        // The swap needs a lock on all posts for a moment.
+        assert.strictEqual(yield* stepBesideWriter(one.id), "held up")
+        assert.strictEqual((yield* step(before())).did, "swapped")
+        yield* archiveAll
+        assert.deepStrictEqual((yield* posts.byIds([one.id, two.id])).map((post) => post.text).toSorted(), [
+          "one",
+          "two again"
+        ])
       }))
-      assert.strictEqual(did, "busy")
-    }))
-})
+
+    it.effect("lets only one of several processes do a step", () =>
+      Effect.gen(function*() {
+        const [ann] = yield* Database.people(1)
+        yield* Database.post(ann!)
+        const sql = yield* SqlClient.SqlClient
+        const did = yield* Effect.scoped(Effect.gen(function*() {
+          const other = yield* sql.reserve
+          yield* other.executeUnprepared("SELECT pg_advisory_lock(7215030022)", [], undefined)
+          const made = yield* step(before())
+          yield* other.executeUnprepared("SELECT pg_advisory_unlock(7215030022)", [], undefined)
+          return made.did
+        }))
+        assert.strictEqual(did, "busy")
+      }))
+  }
+)

@@ -1,16 +1,19 @@
-/** Archives old posts while people edit, delete and like them, and while the archiving process is killed. Nobody may notice. */
+/**
+ * Archives old posts while people edit, delete and like them, and while the archiving process is killed. Nobody may
+ * notice.
+ */
 import { assert, it } from "@effect/vitest"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Fiber, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
-import type { AccountRow } from "../../src/accounts/AccountStore.ts"
-import * as Client from "../../src/db/Client.ts"
-import { step } from "../../src/archive/Archive.ts"
-import { type EditChange, PostStore } from "../../src/posts/PostStore.ts"
 import { inject } from "vitest"
+import type { AccountRow } from "../../src/accounts/AccountStore.ts"
+import { step } from "../../src/archive/Archive.ts"
+import * as Client from "../../src/db/Client.ts"
+import { type EditChange, PostStore } from "../../src/posts/PostStore.ts"
 import * as Database from "../Database.ts"
-import { before, archiveAll } from "./ArchiveFixture.ts"
+import { archiveAll, before } from "./ArchiveFixture.ts"
 
 const seed = inject("oracleSeed")
 const postCount = 60
@@ -79,15 +82,22 @@ const moreChanges = (course: Course) => {
 }
 
 /** Simulates a process that is killed in the middle of a step: its sessions end without any cleanup. */
-const kill = Effect.flatMap(SqlClient.SqlClient, (main) =>
-  main`SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = ${packerName}`)
+const kill = Effect.flatMap(
+  SqlClient.SqlClient,
+  (main) => main`SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = ${packerName}`
+)
 
-/** Runs all steps, with changes by people between them. Sometimes kills the process during a step. Returns the completed steps. */
+/**
+ * Runs all steps, with changes by people between them. Sometimes kills the process during a step. Returns the completed
+ * steps.
+ */
 const packInPieces = (random: Seeded.Seeded, packer: SqlClient.SqlClient, course: Course) =>
   Effect.gen(function*() {
     const did: Array<string> = []
     for (let i = 0; i < stepsMax && did.at(-1) !== "idle"; i++) {
-      const making = yield* Effect.forkChild(Effect.exit(Effect.provideService(step(before()), SqlClient.SqlClient, packer)))
+      const making = yield* Effect.forkChild(
+        Effect.exit(Effect.provideService(step(before()), SqlClient.SqlClient, packer))
+      )
       if (random.chance(0.4)) yield* Effect.andThen(Effect.sleep(random.int(12)), kill)
       const made = yield* Fiber.join(making)
       if (made._tag === "Success") did.push(made.value.did)
@@ -97,39 +107,53 @@ const packInPieces = (random: Seeded.Seeded, packer: SqlClient.SqlClient, course
     return did
   })
 
-it.live(`hides from writers that posts are archived, and that the archiving process is killed (seed ${seed})`, () =>
-  Effect.gen(function*() {
-    const random = Seeded.make(seed)
-    const posts = yield* PostStore
-    const fans = yield* Database.people(5)
-    const [ann] = yield* Database.people(1)
-    const models = yield* Effect.forEach(Array.from({ length: postCount }, (_, i) => i), (i) =>
-      Effect.map(Database.post(ann!, { text: `post ${i}` }), ({ id }): Model => ({ id, texts: [`post ${i}`], deleted: false, likes: new Set() })))
-    assert.strictEqual((yield* posts.byIds(models.map((model) => model.id))).length, postCount)
-    const course: Course = { changes: 0, isPacked: false }
-    const packing = yield* Effect.forkChild(packInPieces(random.fork(), yield* packerPool, course))
-    yield* Effect.forEach(Array.from({ length: writers }, (_, i) => i), (i) => {
-      const own = models.filter((_, place) => place % writers === i)
-      const mine = random.fork()
-      const once = Effect.andThen(change(mine, own, fans), Effect.sync(() => void course.changes++))
-      return Effect.repeat(once, { until: () => course.isPacked })
-    }, { concurrency: "unbounded", discard: true })
-    const did = yield* Fiber.join(packing)
-    assert.includeMembers(did, ["swapped", "idle"])
-    yield* archiveAll
-    yield* Effect.forEach(models, agrees)
-    const sql = yield* SqlClient.SqlClient
-    const [left] = yield* sql<{ packed: bigint; parts: bigint; scaffolding: bigint; loose: bigint }>`
+it.live(
+  `hides from writers that posts are archived, and that the archiving process is killed (seed ${seed})`,
+  () =>
+    Effect.gen(function*() {
+      const random = Seeded.make(seed)
+      const posts = yield* PostStore
+      const fans = yield* Database.people(5)
+      const [ann] = yield* Database.people(1)
+      const models = yield* Effect.forEach(
+        Array.from({ length: postCount }, (_, i) => i),
+        (i) =>
+          Effect.map(Database.post(ann!, { text: `post ${i}` }), ({ id }): Model => ({
+            id,
+            texts: [`post ${i}`],
+            deleted: false,
+            likes: new Set()
+          }))
+      )
+      assert.strictEqual((yield* posts.byIds(models.map((model) => model.id))).length, postCount)
+      const course: Course = { changes: 0, isPacked: false }
+      const packing = yield* Effect.forkChild(packInPieces(random.fork(), yield* packerPool, course))
+      yield* Effect.forEach(Array.from({ length: writers }, (_, i) => i), (i) => {
+        const own = models.filter((_, place) => place % writers === i)
+        const mine = random.fork()
+        const once = Effect.andThen(change(mine, own, fans), Effect.sync(() => void course.changes++))
+        return Effect.repeat(once, { until: () => course.isPacked })
+      }, { concurrency: "unbounded", discard: true })
+      const did = yield* Fiber.join(packing)
+      assert.includeMembers(did, ["swapped", "idle"])
+      yield* archiveAll
+      yield* Effect.forEach(models, agrees)
+      const sql = yield* SqlClient.SqlClient
+      const [left] = yield* sql<{ packed: bigint; parts: bigint; scaffolding: bigint; loose: bigint }>`
       SELECT (SELECT count(*) FROM posts WHERE content = 2) AS packed, (SELECT count(*) FROM past_parts WHERE live) AS parts,
         (SELECT count(*) FROM pg_class WHERE relname LIKE '%packed') AS scaffolding, (SELECT count(*) FROM past_loose) AS loose`
-    assert.deepInclude(left, { parts: 1n, scaffolding: 0n, loose: 0n })
-  }).pipe(Effect.scoped, Effect.provide(Database.layer)), 120_000)
+      assert.deepInclude(left, { parts: 1n, scaffolding: 0n, loose: 0n })
+    }).pipe(Effect.scoped, Effect.provide(Database.layer)),
+  120_000
+)
 
 const packerPool = Effect.gen(function*() {
   const main = yield* SqlClient.SqlClient
   const [row] = yield* main<{ name: string }>`SELECT current_database()::text AS name`
   const url = new URL(inject("postgresUrl"))
   url.pathname = `/${row!.name}`
-  const context = yield* Layer.build(Client.layer({ url: Redacted.make(url.href), maxConnections: 3, applicationName: packerName }))
+  const context = yield* Layer.build(
+    Client.layer({ url: Redacted.make(url.href), maxConnections: 3, applicationName: packerName })
+  )
   return yield* Effect.provideContext(SqlClient.SqlClient, context)
 })

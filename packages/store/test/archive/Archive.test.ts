@@ -12,10 +12,10 @@ import { status } from "../../src/archive/Status.ts"
 import { int8s } from "../../src/db/Statement.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 import { SearchStore } from "../../src/search/SearchStore.ts"
-import { TimelineStore } from "../../src/timelines/TimelineStore.ts"
 import { PublicTimelineStore } from "../../src/timelines/PublicTimelineStore.ts"
+import { TimelineStore } from "../../src/timelines/TimelineStore.ts"
 import * as Database from "../Database.ts"
-import { before, chunkTexts, archiveAll, archivedIds, readPosts, setMedia } from "./ArchiveFixture.ts"
+import { archiveAll, archivedIds, before, chunkTexts, readPosts, setMedia } from "./ArchiveFixture.ts"
 
 const { follow, people, post } = Database
 const text = (value: string) => ({ text: value, spoiler: "", sensitive: false, language: null })
@@ -50,13 +50,20 @@ const timelines = (reader: AccountId, author: AccountId) =>
     const bounds = (maxId: bigint | undefined) => ({ maxId, sinceId: 0n, minId: 0n, limit: 7 })
     const own = { excludeReplies: false, excludeReposts: false, includePrivate: true }
     return yield* Effect.all({
-      home: pages((maxId) => Effect.map(store.homePage(reader, bounds(maxId)), (page) => page.map((entry) => entry.id))),
+      home: pages((maxId) =>
+        Effect.map(store.homePage(reader, bounds(maxId)), (page) => page.map((entry) => entry.id))
+      ),
       author: pages((maxId) => store.authorPage(author, { ...bounds(maxId), ...own })),
       pictures: pages((maxId) => store.authorPage(author, { ...bounds(maxId), ...own, onlyMedia: true })),
       everybody: pages((maxId) => publicTimelines.page(PublicTimelines.publicTimeline, bounds(maxId))),
-      everyPicture: pages((maxId) => publicTimelines.page(PublicTimelines.publicTimeline, { ...bounds(maxId), onlyMedia: true })),
+      everyPicture: pages((maxId) =>
+        publicTimelines.page(PublicTimelines.publicTimeline, { ...bounds(maxId), onlyMedia: true })
+      ),
       tag: pages((maxId) => publicTimelines.page(PublicTimelines.ofTag("crows"), bounds(maxId))),
-      upwards: Effect.map(store.homePage(reader, { ...bounds(undefined), minId: 1n }), (page) => page.map((entry) => entry.id))
+      upwards: Effect.map(
+        store.homePage(reader, { ...bounds(undefined), minId: 1n }),
+        (page) => page.map((entry) => entry.id)
+      )
     })
   })
 
@@ -66,15 +73,24 @@ layer(Database.layer, { excludeTestServices: true, timeout: "60 seconds" })("Arc
       const posts = yield* PostStore
       const [ann, bob] = yield* people(2)
       yield* follow(bob!, ann!)
-      const root = yield* post(ann!, { text: "An old #crows text, ünïcode 🐦 and \"quotes\"", spoiler: "old" })
-      const old = yield* Effect.forEach(Array.from({ length: 150 }, (_, i) => i), (i) =>
-        post(i % 5 === 0 ? bob! : ann!, { text: `old ${i}${i % 7 === 0 ? " #crows" : ""}`, replyTo: i % 10 === 0 ? root.id : null }))
+      const root = yield* post(ann!, { text: 'An old #crows text, ünïcode 🐦 and "quotes"', spoiler: "old" })
+      const old = yield* Effect.forEach(
+        Array.from({ length: 150 }, (_, i) => i),
+        (i) =>
+          post(i % 5 === 0 ? bob! : ann!, {
+            text: `old ${i}${i % 7 === 0 ? " #crows" : ""}`,
+            replyTo: i % 10 === 0 ? root.id : null
+          })
+      )
       const repost = yield* post(bob!, { repostOf: root.id })
       yield* setMedia(old[3]!.id)
       yield* posts.edit(old[4]!.id, 1, text("edited once"))
       yield* posts.edit(old[4]!.id, 2, text("edited twice"))
       yield* posts.remove(old[6]!.id)
-      const fresh = yield* Effect.forEach([0, 1, 2, 3], (i) => freshPost(ann!, { text: `new ${i} #crows`, replyTo: i === 1 ? root.id : null }))
+      const fresh = yield* Effect.forEach(
+        [0, 1, 2, 3],
+        (i) => freshPost(ann!, { text: `new ${i} #crows`, replyTo: i === 1 ? root.id : null })
+      )
       const ids = [root.id, ...old.map((one) => one.id), repost.id, ...fresh.map((one) => one.id)]
       const contexts = Effect.all([posts.ancestors(fresh[1]!.id, 40), posts.descendants(root.id, 400)])
       const [words, lists, threads] = [yield* readPosts(ids), yield* timelines(bob!.id, ann!.id), yield* contexts]
@@ -95,8 +111,7 @@ layer(Database.layer, { excludeTestServices: true, timeout: "60 seconds" })("Arc
   it.effect("gives the archived partition the same indexes, and leaves no temporary tables or triggers", () =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
-      const shapes = (table: string) =>
-        sql<{ shape: string }>`
+      const shapes = (table: string) => sql<{ shape: string }>`
           SELECT regexp_replace(regexp_replace(indexdef, '^.* USING ', ''), ' WITH [(][^)]*[)]', '') AS shape FROM pg_indexes
           WHERE tablename = ${table} ORDER BY 1`
       const tail = yield* shapes("posts_tail")
@@ -114,14 +129,20 @@ layer(Database.layer, { excludeTestServices: true, timeout: "60 seconds" })("Arc
       const sql = yield* SqlClient.SqlClient
       const [ann] = yield* people(1)
       const [id, gone] = (yield* sql<{ id: PostId }>`
-        SELECT p.id FROM posts p WHERE content = 2 AND EXISTS (SELECT FROM past_chunks) ORDER BY version DESC, id LIMIT 2`).map((row) => row.id)
+        SELECT p.id FROM posts p WHERE content = 2 AND EXISTS (SELECT FROM past_chunks) ORDER BY version DESC, id LIMIT 2`)
+        .map((row) => row.id)
       const [history, [first]] = [yield* posts.history(id!), yield* posts.byIds([id!])]
       assert.strictEqual(history.length, 3)
       assert.isAbove((yield* posts.setLikes([{ postId: id!, account: ann!.id, liked: true }])).size, 0)
       yield* freshPost(ann!, { replyTo: id!, text: "an answer" })
       assert.isUndefined(yield* posts.edit(id!, first!.version + 1, text("at a version that is not")))
       const edited = yield* posts.edit(id!, first!.version, text("edited after all"))
-      assert.deepInclude(edited?.post, { text: "edited after all", version: first!.version + 1, likes: 1, replies: first!.replies + 1 })
+      assert.deepInclude(edited?.post, {
+        text: "edited after all",
+        version: first!.version + 1,
+        likes: 1,
+        replies: first!.replies + 1
+      })
       assert.deepStrictEqual((yield* posts.history(id!)).slice(0, 3), history)
       assert.strictEqual((yield* posts.history(id!)).length, 4)
       const removed = yield* posts.remove(gone!)
@@ -139,7 +160,9 @@ layer(Database.layer, { excludeTestServices: true, timeout: "60 seconds" })("Arc
       const ids = (yield* archivedIds).slice(0, 20)
       const posts = yield* PostStore
       const sql = yield* SqlClient.SqlClient
-      const chunks = yield* sql<{ id: bigint }>`SELECT DISTINCT past_chunk_of(id) AS id FROM posts WHERE id = ANY(${int8s(ids)})`
+      const chunks = yield* sql<{ id: bigint }>`SELECT DISTINCT past_chunk_of(id) AS id FROM posts WHERE id = ANY(${
+        int8s(ids)
+      })`
       const cold = readerOf(sql)
       cold.clear()
       const loads = archiveChunkLoads.value

@@ -3,8 +3,8 @@ import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { decode } from "../../src/archive/Chunk.ts"
 import { step } from "../../src/archive/Archive.ts"
+import { decode } from "../../src/archive/Chunk.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 
 /** Partitions before the current month are old enough. */
@@ -45,11 +45,23 @@ export const chunkTexts = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const rows = yield* sql<{ codec: number; data: Uint8Array }>`SELECT codec, data FROM past_chunks`
   const chunks = yield* Effect.forEach(rows, ({ codec, data }) => Effect.promise(() => decode(codec, data)))
-  return chunks.flatMap((chunk) => [...chunk.values()].flatMap((post) => [post.text, ...post.edits.map((edit) => edit.text)]))
+  return chunks.flatMap((chunk) =>
+    [...chunk.values()].flatMap((post) => [post.text, ...post.edits.map((edit) => edit.text)])
+  )
 })
 
 export const setMedia = (id: PostId) =>
   Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    sql`UPDATE posts SET media = ${JSON.stringify([{
-      id: "77", kind: "image", description: "a heron", focus: null, blurhash: null, key: "ab", type: "image/png", width: 3, height: 2
-    }])}::text::jsonb WHERE id = ${id}`)
+    sql`UPDATE posts SET media = ${
+      JSON.stringify([{
+        id: "77",
+        kind: "image",
+        description: "a heron",
+        focus: null,
+        blurhash: null,
+        key: "ab",
+        type: "image/png",
+        width: 3,
+        height: 2
+      }])
+    }::text::jsonb WHERE id = ${id}`)

@@ -15,7 +15,14 @@ let names = 0
 const makeApp = Effect.gen(function*() {
   const oauth = yield* OAuthStore
   const clientId = `client ${++names}`
-  return yield* oauth.createApp({ clientId, secretHash: "s", name: "app", website: null, redirectUris: ["app:/cb"], scopes: "read" })
+  return yield* oauth.createApp({
+    clientId,
+    secretHash: "s",
+    name: "app",
+    website: null,
+    redirectUris: ["app:/cb"],
+    scopes: "read"
+  })
 })
 
 /** Creates a code for a new app, and the matching redemption. */
@@ -36,7 +43,13 @@ layer(Database.layer, { excludeTestServices: true })("OAuthStore", (it) => {
       const fits = yield* makeCode(ann.id)
       assert.deepStrictEqual(yield* oauth.redeem(fits), { _tag: "Granted", account: ann.id, scopes: "read write" })
       const { appId, createdAt, tokenHash } = fits
-      assert.deepInclude(yield* oauth.token(tokenHash), { tokenHash, appId, account: ann.id, scopes: "read write", createdAt })
+      assert.deepInclude(yield* oauth.token(tokenHash), {
+        tokenHash,
+        appId,
+        account: ann.id,
+        scopes: "read write",
+        createdAt
+      })
     }))
 
   it.effect("refuses a request that does not match the code, and the code stays valid", () =>
@@ -45,7 +58,13 @@ layer(Database.layer, { excludeTestServices: true })("OAuthStore", (it) => {
       const ann = yield* Database.account()
       const fits = yield* makeCode(ann.id)
       const other = yield* makeApp
-      const wrong = [{ appId: other.id }, { redirectUri: "app:/cb/" }, { challenge: "other" }, { challenge: null }, { codeHash: "none" }]
+      const wrong = [
+        { appId: other.id },
+        { redirectUri: "app:/cb/" },
+        { challenge: "other" },
+        { challenge: null },
+        { codeHash: "none" }
+      ]
       for (const part of wrong) assert.deepStrictEqual(yield* oauth.redeem({ ...fits, ...part }), { _tag: "Refused" })
       assert.isUndefined(yield* oauth.token(fits.tokenHash))
       assert.strictEqual((yield* oauth.redeem(fits))._tag, "Granted")
@@ -62,7 +81,10 @@ layer(Database.layer, { excludeTestServices: true })("OAuthStore", (it) => {
       assert.deepStrictEqual(yield* oauth.redeem({ ...again, appId: other.id }), { _tag: "Refused" })
       assert.isDefined(yield* oauth.token(fits.tokenHash))
       assert.deepStrictEqual(yield* oauth.redeem(again), { _tag: "Reused", revoked: [fits.tokenHash] })
-      assert.deepStrictEqual([yield* oauth.token(fits.tokenHash), yield* oauth.token(again.tokenHash)], [undefined, undefined])
+      assert.deepStrictEqual(
+        [yield* oauth.token(fits.tokenHash), yield* oauth.token(again.tokenHash)],
+        [undefined, undefined]
+      )
     }))
 
   it.effect("creates one token if the code arrives many times at once", () =>
@@ -91,7 +113,10 @@ layer(Database.layer, { excludeTestServices: true })("OAuthStore", (it) => {
       const ann = yield* Database.account()
       yield* oauth.createLogin("login", ann.id, far)
       yield* oauth.createLogin("late", ann.id, Date.now() - 1)
-      assert.deepStrictEqual([yield* oauth.login("login"), yield* oauth.login("late"), yield* oauth.login("none")], [ann.id, undefined, undefined])
+      assert.deepStrictEqual(
+        [yield* oauth.login("login"), yield* oauth.login("late"), yield* oauth.login("none")],
+        [ann.id, undefined, undefined]
+      )
       yield* Database.suspend(ann)
       assert.isUndefined(yield* oauth.login("login"))
       yield* Database.suspend(ann, false)
@@ -109,7 +134,10 @@ layer(Database.layer, { excludeTestServices: true })("OAuthStore", (it) => {
       yield* oauth.createLogin("browser", ann.id, far)
       yield* oauth.rememberPlaces(ann.id, ["phone"])
       assert.isTrue(yield* oauth.setPassword(ann.id, "new hash"))
-      assert.deepStrictEqual([yield* oauth.token(used.tokenHash), yield* oauth.login("browser")], [undefined, undefined])
+      assert.deepStrictEqual(
+        [yield* oauth.token(used.tokenHash), yield* oauth.login("browser")],
+        [undefined, undefined]
+      )
       assert.deepStrictEqual(yield* oauth.redeem(unused), { _tag: "Refused" })
       assert.strictEqual((yield* oauth.knownPlaces(ann.id, ["phone"])).size, 0)
       assert.strictEqual((yield* (yield* AccountStore).credentials(ann.username))?.passwordHash, "new hash")
@@ -122,7 +150,8 @@ layer(Database.layer, { excludeTestServices: true })("OAuthStore", (it) => {
       const oauth = yield* OAuthStore
       const sql = yield* SqlClient.SqlClient
       const [ann, bob] = [yield* Database.account(), yield* Database.account()]
-      const known = (...places: ReadonlyArray<string>) => Effect.map(oauth.knownPlaces(ann.id, places), (found) => [...found].sort())
+      const known = (...places: ReadonlyArray<string>) =>
+        Effect.map(oauth.knownPlaces(ann.id, places), (found) => [...found].sort())
       yield* oauth.rememberPlaces(ann.id, ["phone", "home"])
       yield* oauth.rememberPlaces(bob.id, ["work"])
       assert.deepStrictEqual(yield* known("phone", "home", "work"), ["home", "phone"])
@@ -130,7 +159,10 @@ layer(Database.layer, { excludeTestServices: true })("OAuthStore", (it) => {
       yield* sql`UPDATE known_places SET seen_at = now() - interval '181 days' WHERE place_hash = 'phone'`
       yield* sweep({ notificationDays: 90 })
       assert.deepStrictEqual(yield* known("phone", "home"), ["home"])
-      yield* Effect.forEach(Array.from({ length: knownPlacesMax }), (_, n) => oauth.rememberPlaces(ann.id, [`new ${n}`]))
+      yield* Effect.forEach(
+        Array.from({ length: knownPlacesMax }),
+        (_, n) => oauth.rememberPlaces(ann.id, [`new ${n}`])
+      )
       assert.deepStrictEqual(yield* known("home", "new 0", "new 1"), ["new 0", "new 1"])
       yield* oauth.rememberPlaces(ann.id, ["new 0"])
       yield* oauth.rememberPlaces(ann.id, ["newest"])

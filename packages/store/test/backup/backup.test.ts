@@ -14,9 +14,11 @@ import { archiveAll, archivedIds, before, readPosts } from "../archive/ArchiveFi
 import { account, follow, makeOperatorLayer, post } from "../Database.ts"
 import { catchUp, eventuallyAnswers, findAll, postAt } from "../search/SearchFixture.ts"
 
-const inNewDatabase = <A, E, R>(effect: Effect.Effect<A, E, R>) => Effect.provide(effect, Layer.fresh(makeOperatorLayer()))
+const inNewDatabase = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
+  Effect.provide(effect, Layer.fresh(makeOperatorLayer()))
 
-const values = (text: string) => Effect.flatMap(SqlClient.SqlClient, (sql) => Effect.map(sql.unsafe(text).values, (rows) => rows.flat()))
+const values = (text: string) =>
+  Effect.flatMap(SqlClient.SqlClient, (sql) => Effect.map(sql.unsafe(text).values, (rows) => rows.flat()))
 
 /** `meanwhile` runs after the snapshot, before the first row is read. */
 const save = <E, R>(meanwhile: Effect.Effect<unknown, E, R>) =>
@@ -26,14 +28,22 @@ const save = <E, R>(meanwhile: Effect.Effect<unknown, E, R>) =>
     return { layout, rows: Stream.fromIterable(yield* Stream.runCollect(rows)) }
   }))
 
-const restore = <E>({ layout, rows }: { layout: dump.Dump["layout"]; rows: Stream.Stream<Stream.Success<dump.Dump["rows"]>, E> }) =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) => sql.withTransaction(load(layout, rows, () => {})))
+const restore = <E>(
+  { layout, rows }: { layout: dump.Dump["layout"]; rows: Stream.Stream<Stream.Success<dump.Dump["rows"]>, E> }
+) => Effect.flatMap(SqlClient.SqlClient, (sql) => sql.withTransaction(load(layout, rows, () => {})))
 
 /** All rows of all tables and partitions, without what a restore changes on purpose. */
 const contents = Effect.gen(function*() {
-  const tables = yield* values("SELECT tablename::text FROM pg_tables WHERE schemaname = 'public' AND tablename <> 'cluster_settings' ORDER BY 1")
-  return yield* Effect.forEach(tables.map(String), (table) =>
-    values(`SELECT '${table}' || (to_jsonb(t) - '{arrived,changes_from,follow_version}'::text[])::text FROM ONLY ${table} t ORDER BY 1`))
+  const tables = yield* values(
+    "SELECT tablename::text FROM pg_tables WHERE schemaname = 'public' AND tablename <> 'cluster_settings' ORDER BY 1"
+  )
+  return yield* Effect.forEach(
+    tables.map(String),
+    (table) =>
+      values(
+        `SELECT '${table}' || (to_jsonb(t) - '{arrived,changes_from,follow_version}'::text[])::text FROM ONLY ${table} t ORDER BY 1`
+      )
+  )
 })
 
 const structure = values(`
@@ -46,12 +56,16 @@ const structure = values(`
 describe("a restored database", () => {
   it.live("equals the original at the start of the backup, with its archive and its replication", () =>
     inNewDatabase(Effect.gen(function*() {
-      yield* runAll(["SELECT gossip_enable('{north,south}', 0::smallint, (array_fill(0, '{512}') || array_fill(1, '{512}'))::smallint[])"])
+      yield* runAll([
+        "SELECT gossip_enable('{north,south}', 0::smallint, (array_fill(0, '{512}') || array_fill(1, '{512}'))::smallint[])"
+      ])
       const [ada, bob] = [yield* account(), yield* account()]
       yield* follow(bob, ada)
       const old = yield* post(ada)
       yield* archiveAll
-      for (const text of ["tab\t line\n \\N \"quote\" 🐦 \u2028", "", "NULL"]) yield* postAt(ada, Date.now(), text, { visibility: "private" })
+      for (const text of ['tab\t line\n \\N "quote" 🐦 \u2028', "", "NULL"]) {
+        yield* postAt(ada, Date.now(), text, { visibility: "private" })
+      }
       yield* catchUp
       yield* runAll(["INSERT INTO write_keys SELECT 1, 'key ' || n, n FROM generate_series(1, 4500) n"])
       const state = Effect.all([contents, structure, readPosts([old.id])])
@@ -73,7 +87,10 @@ describe("a restored database", () => {
         "INSERT INTO post_changes (post_id, author, kind, arrived) SELECT id, author, 1, arrived FROM posts"
       ])
       const saved = yield* save(Effect.void)
-      const followAndRead = Effect.andThen(follow(bob, ada), values("SELECT id, follow_version FROM follows JOIN readers ON account = follower"))
+      const followAndRead = Effect.andThen(
+        follow(bob, ada),
+        values("SELECT id, follow_version FROM follows JOIN readers ON account = follower")
+      )
       const lost = yield* followAndRead
       const events = yield* StreamEventStore
       const position = yield* events.currentPosition

@@ -9,7 +9,6 @@ import { layer } from "../Database.ts"
 /** Ends the connection, like a server that restarts in the middle of a transaction. */
 const hangUp = (sql: SqlClient.SqlClient) => sql`SELECT pg_terminate_backend(pg_backend_pid())`
 
-
 describe("a transaction with a lost connection", () => {
   it.live("fails with an error that callers can retry, instead of a defect from the rollback", () =>
     Effect.gen(function*() {
@@ -22,7 +21,9 @@ describe("a transaction with a lost connection", () => {
   it.live("fails in the same way if it was rolling back for another reason", () =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
-      const error = yield* Effect.flip(sql.withTransaction(Effect.andThen(Effect.ignore(hangUp(sql)), Effect.fail("refused"))))
+      const error = yield* Effect.flip(
+        sql.withTransaction(Effect.andThen(Effect.ignore(hangUp(sql)), Effect.fail("refused")))
+      )
       assert.isTrue(SqlError.isSqlError(error), String(error))
     }).pipe(Effect.provide(layer)))
 

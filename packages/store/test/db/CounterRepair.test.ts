@@ -6,7 +6,10 @@ import { PostStore } from "../../src/posts/PostStore.ts"
 import { account, follow, makeOperatorLayer, post } from "../Database.ts"
 
 const differences = (repair: boolean) =>
-  Effect.map(Stream.runCollect(checkCounters({ repair })), (steps) => steps.flatMap(({ wrong }) => wrong.map((one) => one.differences)))
+  Effect.map(
+    Stream.runCollect(checkCounters({ repair })),
+    (steps) => steps.flatMap(({ wrong }) => wrong.map((one) => one.differences))
+  )
 
 describe("the repair of counters", () => {
   it.live("agrees with ordinary writes, finds each wrong counter, and corrects it only if asked", () =>
@@ -18,7 +21,9 @@ describe("the repair of counters", () => {
       // The post under test is in the second batch.
       yield* sql`INSERT INTO posts (id, author, author_no, visibility) SELECT n, 1, 0, 0 FROM generate_series(1, 1000) n`
       const { id } = yield* post(ada)
-      for (const draft of [{ replyTo: id }, { repostOf: id }]) yield* Effect.all([post(bob, draft), post(cy, { ...draft, visibility: "private" })])
+      for (const draft of [{ replyTo: id }, { repostOf: id }]) {
+        yield* Effect.all([post(bob, draft), post(cy, { ...draft, visibility: "private" })])
+      }
       yield* posts.remove((yield* post(cy, { replyTo: id })).id)
       yield* posts.setLikes([{ postId: id, account: bob.id, liked: true }])
       assert.deepStrictEqual(yield* differences(false), [])

@@ -5,15 +5,15 @@ import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
-import * as Client from "../../src/db/Client.ts"
-import { checkSharedSettings, checkShardCount, migrate, replaceSharedSettings } from "../../src/db/Migrate.ts"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"
-import { lockWriters } from "../../src/db/migrations/lockWriters.ts"
+import * as Client from "../../src/db/Client.ts"
+import { checkShardCount, checkSharedSettings, migrate, replaceSharedSettings } from "../../src/db/Migrate.ts"
 import ends from "../../src/db/migrations/0030_ends.ts"
 import postApps from "../../src/db/migrations/0045_post_apps.ts"
-import { notificationKind } from "../../src/notifications/NotificationWrites.ts"
+import { lockWriters } from "../../src/db/migrations/lockWriters.ts"
 import { ensurePartitions } from "../../src/db/Partitions.ts"
 import { sweep } from "../../src/db/Sweep.ts"
+import { notificationKind } from "../../src/notifications/NotificationWrites.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 import * as Database from "../Database.ts"
 
@@ -57,9 +57,11 @@ layer(Database.layer, { excludeTestServices: true })("a migrated database", (it)
         yield* sql`INSERT INTO past_parts (name, from_id, to_id, copied_to, tidied_to, posts_total) VALUES ('posts_old', 0, 1, 0, 0, 0)`
         yield* postApps
         // The failure rolls everything back.
-        return yield* Effect.fail(yield* sql`
+        return yield* Effect.fail(
+          yield* sql`
           SELECT attrelid::regclass::text AS name FROM pg_attribute
-          WHERE attname = 'app' AND NOT attisdropped AND attrelid IN ('posts'::regclass, 'posts_old_packed'::regclass) ORDER BY 1`)
+          WHERE attname = 'app' AND NOT attisdropped AND attrelid IN ('posts'::regclass, 'posts_old_packed'::regclass) ORDER BY 1`
+        )
       })))
       assert.deepStrictEqual(columns, [{ name: "posts" }, { name: "posts_old_packed" }])
     }))
@@ -79,11 +81,17 @@ layer(Database.layer, { excludeTestServices: true })("a migrated database", (it)
       yield* checkSharedSettings({ REFRESH: 2_000, EXPIRATION: 6_000 })
       yield* checkSharedSettings({ REFRESH: 2_000, EXPIRATION: 6_000 })
       const error = yield* Effect.flip(checkSharedSettings({ REFRESH: 2_000, EXPIRATION: 3_000 }))
-      assert.include(error.message, "run with EXPIRATION 6000, this one was given 3000: give it the same, or change it for all")
+      assert.include(
+        error.message,
+        "run with EXPIRATION 6000, this one was given 3000: give it the same, or change it for all"
+      )
       yield* Effect.scoped(Effect.gen(function*() {
         const member = yield* sql.reserve
         yield* member.executeRaw(`SELECT pg_advisory_lock_shared(${lock})`, [])
-        assert.include((yield* Effect.flip(replaceSharedSettings({ EXPIRATION: 3_000 }, lock))).message, "stop every member")
+        assert.include(
+          (yield* Effect.flip(replaceSharedSettings({ EXPIRATION: 3_000 }, lock))).message,
+          "stop every member"
+        )
         yield* replaceSharedSettings({ EXPIRATION: 6_000 }, lock)
         yield* member.executeRaw(`SELECT pg_advisory_unlock_shared(${lock})`, [])
       }))
@@ -131,11 +139,15 @@ layer(Database.layer, { excludeTestServices: true })("a migrated database", (it)
         yield* sql`
           INSERT INTO follow_requests (account, target, account_no, target_no, reblogs, notify)
           VALUES (${one.id}, ${ann!.id}, ${one.no}, ${ann!.no}, true, false)`
-        yield* sql`INSERT INTO notifications (account, kind, from_account) VALUES (${ann!.id}, ${notificationKind.followRequest}, ${one.id})`
+        yield* sql`INSERT INTO notifications (account, kind, from_account) VALUES (${
+          ann!.id
+        }, ${notificationKind.followRequest}, ${one.id})`
       }
       yield* ends
       const requests = yield* sql`SELECT account FROM follow_requests WHERE target = ${ann!.id}`
-      const notifications = yield* sql`SELECT from_account AS account FROM notifications WHERE account = ${ann!.id} AND kind = ${notificationKind.followRequest}`
+      const notifications = yield* sql`SELECT from_account AS account FROM notifications WHERE account = ${
+        ann!.id
+      } AND kind = ${notificationKind.followRequest}`
       assert.deepStrictEqual([requests, notifications], [[{ account: eve!.id }], [{ account: eve!.id }]])
     }))
 
@@ -144,10 +156,15 @@ layer(Database.layer, { excludeTestServices: true })("a migrated database", (it)
       const sql = yield* SqlClient.SqlClient
       const people = yield* Database.people(6)
       const first = yield* Database.post(people[0]!)
-      const write = (author: AccountRow, i: number) => Database.attempt(author, i % 2 === 0 ? { replyTo: first.id } : {})
-      const writes = people.map((author) => Effect.forEach(Array.from({ length: 15 }, (_, i) => i), (i) => write(author, i)))
+      const write = (author: AccountRow, i: number) =>
+        Database.attempt(author, i % 2 === 0 ? { replyTo: first.id } : {})
+      const writes = people.map((author) =>
+        Effect.forEach(Array.from({ length: 15 }, (_, i) => i), (i) => write(author, i))
+      )
       const migrations = Effect.forEach(Array.from({ length: 15 }), () => sql.withTransaction(lockWriters(sql)))
-      const [results] = yield* Effect.all([Effect.all(writes, { concurrency: "unbounded" }), migrations], { concurrency: 2 })
+      const [results] = yield* Effect.all([Effect.all(writes, { concurrency: "unbounded" }), migrations], {
+        concurrency: 2
+      })
       assert.isTrue(results.flat().every((result) => result._tag === "Published"))
     }))
 

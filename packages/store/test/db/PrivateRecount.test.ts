@@ -42,9 +42,18 @@ layer(Database.layer, { excludeTestServices: true })("old counters that include 
       // The recount must also correct the counters of a post that is deleted after the migration.
       for (let i = 0; i < 10; i++) yield* remove(ids, random)
       assert.isNotEmpty(yield* CountCheck.differences)
-      const steps = Array.from({ length: 10 }, (_, i) =>
-        Effect.andThen(sql`INSERT INTO private_recount (done_to, end_id) VALUES (0, ${(1n << 62n) + BigInt(i)})`, recountPrivate(sql)))
-      const writes = Array.from({ length: 80 }, () => random.chance(0.3) ? Effect.suspend(() => remove(ids, random)) : publish(people, ids, random))
+      const steps = Array.from(
+        { length: 10 },
+        (_, i) =>
+          Effect.andThen(
+            sql`INSERT INTO private_recount (done_to, end_id) VALUES (0, ${(1n << 62n) + BigInt(i)})`,
+            recountPrivate(sql)
+          )
+      )
+      const writes = Array.from(
+        { length: 80 },
+        () => random.chance(0.3) ? Effect.suspend(() => remove(ids, random)) : publish(people, ids, random)
+      )
       yield* Effect.all([Effect.all(steps), Effect.all(writes, { concurrency: 4 })], { concurrency: 2, discard: true })
       yield* sweep({ notificationDays: 90 })
       assert.deepStrictEqual(yield* CountCheck.differences, [])

@@ -1,10 +1,10 @@
 import { assert, layer } from "@effect/vitest"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { FollowStore } from "../../src/relations/FollowStore.ts"
-import { OutboxStore } from "../../src/outbox/OutboxStore.ts"
-import { changeShardCount } from "../../src/db/ShardCount.ts"
 import { checkShardCount } from "../../src/db/Migrate.ts"
+import { changeShardCount } from "../../src/db/ShardCount.ts"
+import { OutboxStore } from "../../src/outbox/OutboxStore.ts"
+import { FollowStore } from "../../src/relations/FollowStore.ts"
 import { RelationStore } from "../../src/relations/RelationStore.ts"
 import * as Database from "../Database.ts"
 
@@ -20,7 +20,13 @@ layer(Database.layer, { excludeTestServices: true })("a change of the number of 
       yield* Database.follow(ann!, bob!)
       const { followVersion } = (yield* (yield* FollowStore).reader(ann!.id))!
       const mute = { _tag: "Mute", notifications: true, millis: null } as const
-      yield* (yield* RelationStore).change({ account: ann!.id, other: bob!.id, change: mute, followVersion, claimMillis: 1_000 })
+      yield* (yield* RelationStore).change({
+        account: ann!.id,
+        other: bob!.id,
+        change: mute,
+        followVersion,
+        claimMillis: 1_000
+      })
       const steps: Array<number> = []
       const change = changeShardCount({ count: 131, shardOf, lock, onProgress: (done, all) => steps.push(done / all) })
 
@@ -39,7 +45,9 @@ layer(Database.layer, { excludeTestServices: true })("a change of the number of 
       assert.strictEqual(steps.at(-1), 1)
       const rows = yield* sql<{ id: bigint; shard: number }>`SELECT id, shard FROM accounts`
       for (const { id, shard } of rows) assert.strictEqual(shard, shardOf(id))
-      const followers = yield* sql<{ follower: bigint; shard: number }>`SELECT follower, follower_shard AS shard FROM follows`
+      const followers = yield* sql<
+        { follower: bigint; shard: number }
+      >`SELECT follower, follower_shard AS shard FROM follows`
       assert.deepStrictEqual(followers, [{ follower: ann!.id, shard: shardOf(ann!.id) }])
       const ids = (yield* sql<{ id: bigint }>`SELECT id FROM outbox`).map(({ id }) => id)
       const tasks = (yield* (yield* OutboxStore).claimByIds(ids, 1_000)).map((row) => row!.task)
@@ -47,7 +55,9 @@ layer(Database.layer, { excludeTestServices: true })("a change of the number of 
       assert.strictEqual(edge?.edge.followerShard, shardOf(ann!.id))
       for (const task of tasks) {
         if (task._tag === "Notify") assert.strictEqual(task.shard, shardOf(bob!.id))
-        if (task._tag === "Relation") for (const window of task.windows) assert.strictEqual(window.readerShard, shardOf(window.reader))
+        if (task._tag === "Relation") {
+          for (const window of task.windows) assert.strictEqual(window.readerShard, shardOf(window.reader))
+        }
       }
     }))
 })

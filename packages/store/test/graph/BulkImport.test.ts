@@ -27,9 +27,14 @@ layer(Database.layer, { excludeTestServices: true })("bulk import", (it) => {
     Effect.gen(function*() {
       const count = 5_000
       const names = Array.from({ length: count }, (_, i) => `crowd${i}`)
-      const followers = yield* Import.importAccounts(names.map((username) => ({ id: Database.newId() as AccountId, shard: 7, username })))
+      const followers = yield* Import.importAccounts(
+        names.map((username) => ({ id: Database.newId() as AccountId, shard: 7, username }))
+      )
       const [famous] = yield* Database.people(1)
-      assert.strictEqual(yield* Import.importEdges(followers.map(({ id }) => ({ follower: id, followee: famous!.id }))), count)
+      assert.strictEqual(
+        yield* Import.importEdges(followers.map(({ id }) => ({ follower: id, followee: famous!.id }))),
+        count
+      )
     }))
 
   it.effect("creates edges with all counters, also beside existing edges, and can be repeated", () =>
@@ -60,7 +65,12 @@ layer(Database.layer, { excludeTestServices: true })("bulk import", (it) => {
       const timelines = yield* TimelineStore
       const [ann, bob] = yield* Database.people(2)
       yield* Import.importEdges([{ follower: ann!.id, followee: bob!.id }])
-      const posts = [1, 2, 3].map(() => ({ id: Database.newId() as PostId, author: bob!.id, authorNo: bob!.no, text: "x" }))
+      const posts = [1, 2, 3].map(() => ({
+        id: Database.newId() as PostId,
+        author: bob!.id,
+        authorNo: bob!.no,
+        text: "x"
+      }))
       assert.strictEqual(yield* Import.importPosts(posts.slice(0, 2)), 2)
       assert.strictEqual(yield* Import.importPosts(posts), 1)
       const page = yield* timelines.homePage(ann!.id, { maxId: undefined, sinceId: 0n, minId: 0n, limit: 9 })

@@ -14,7 +14,10 @@ layer(Database.layer, { excludeTestServices: true })("LeaseStore", (it) => {
       const asked = Array.from({ length: 6 }, (_, i) => leases.acquire({ first: 10, last: 13 }, `p${i}`, 60_000, 5_000))
       const given = (yield* Effect.all(asked, { concurrency: "unbounded" })).flatMap((lease) => lease?.machine ?? [])
       assert.strictEqual(new Set(given).size, given.length)
-      yield* Effect.forEach(Array.from({ length: 4 - given.length }), () => leases.acquire({ first: 10, last: 13 }, "q", 60_000, 5_000))
+      yield* Effect.forEach(
+        Array.from({ length: 4 - given.length }),
+        () => leases.acquire({ first: 10, last: 13 }, "q", 60_000, 5_000)
+      )
       assert.isUndefined(yield* leases.acquire({ first: 10, last: 13 }, "late", 60_000, 5_000))
     }))
 

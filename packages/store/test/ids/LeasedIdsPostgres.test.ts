@@ -1,11 +1,11 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Client from "@rookery/store/db/Client"
+import { migrate } from "@rookery/store/db/Migrate"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import * as LeasedIds from "@rookery/store/ids/LeasedIds"
 import { LeaseStore } from "@rookery/store/ids/LeaseStore"
-import * as Client from "@rookery/store/db/Client"
 import * as LeaseStorePostgres from "@rookery/store/ids/LeaseStorePostgres"
-import { migrate } from "@rookery/store/db/Migrate"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Context, Effect, Exit, Layer, Redacted, Scope } from "effect"
 import { SqlClient } from "effect/sql"
@@ -69,7 +69,10 @@ describe("Leased ids on Postgres", () => {
       const source = yield* open(url, { renewMillis: 100, aheadMillis: 200 })
       const before = yield* source.mint
       const own = Snowflake.machineOf(before)
-      yield* execute(url, `UPDATE machine_leases SET holder = 'another', high_water = high_water + 500 WHERE machine = ${own}`)
+      yield* execute(
+        url,
+        `UPDATE machine_leases SET holder = 'another', high_water = high_water + 500 WHERE machine = ${own}`
+      )
       // The process may use the ids that it reserved. Then it learns that it lost the machine id.
       const after = yield* source.mint.pipe(
         Effect.repeat({ until: (id) => Snowflake.machineOf(id) !== own }),

@@ -9,7 +9,9 @@ layer(Database.layer, { excludeTestServices: true })("InstanceStore", (it) => {
       const store = yield* InstanceStore
       const changedAt = Date.now() + 3_600_000
       const from = (title: string, at: number) => ({ title, description: null, contactEmail: null, changedAt: at })
-      for (const other of [from("b", changedAt), from("c", changedAt), from("a", changedAt), from("z", changedAt - 1)]) {
+      for (
+        const other of [from("b", changedAt), from("c", changedAt), from("a", changedAt), from("z", changedAt - 1)]
+      ) {
         yield* store.adoptSettings(other)
       }
       assert.deepStrictEqual(yield* store.settings, from("c", changedAt))

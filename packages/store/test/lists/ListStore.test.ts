@@ -5,9 +5,9 @@ import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type AccountRow, AccountStore } from "../../src/accounts/AccountStore.ts"
-import { FollowStore } from "../../src/relations/FollowStore.ts"
 import { type ListSettings, ListStore } from "../../src/lists/ListStore.ts"
 import { OutboxStore } from "../../src/outbox/OutboxStore.ts"
+import { FollowStore } from "../../src/relations/FollowStore.ts"
 import { RelationStore } from "../../src/relations/RelationStore.ts"
 import { TimelineStore } from "../../src/timelines/TimelineStore.ts"
 import * as Database from "../Database.ts"
@@ -16,7 +16,12 @@ const { follow, people, post } = Database
 
 const make = (owner: AccountRow, settings: Partial<ListSettings> = {}) =>
   Effect.gen(function*() {
-    return (yield* (yield* ListStore).create(owner.id, { title: "Tea", repliesPolicy: "list", exclusive: false, ...settings }))!
+    return (yield* (yield* ListStore).create(owner.id, {
+      title: "Tea",
+      repliesPolicy: "list",
+      exclusive: false,
+      ...settings
+    }))!
   })
 
 const idsOf = (accounts: ReadonlyArray<AccountRow>): ReadonlyArray<AccountId> => accounts.map((account) => account.id)
@@ -40,11 +45,17 @@ layer(Database.layer, { excludeTestServices: true })("ListStore", (it) => {
       const { id } = yield* make(ann!)
       yield* sql`
         WITH made AS (
-          INSERT INTO accounts (id, shard, username, username_key) SELECT 9000000 + n, 1, 'l' || n, 'l' || n FROM generate_series(1, ${Lists.membersMax - 6}::int) n RETURNING id, no
+          INSERT INTO accounts (id, shard, username, username_key) SELECT 9000000 + n, 1, 'l' || n, 'l' || n FROM generate_series(1, ${
+            Lists.membersMax - 6
+          }::int) n RETURNING id, no
         )
-        INSERT INTO list_members (list, account, account_no, owner, exclusive) SELECT ${id}, made.id, no, ${ann!.id}, false FROM made`
+        INSERT INTO list_members (list, account, account_no, owner, exclusive) SELECT ${id}, made.id, no, ${
+          ann!.id
+        }, false FROM made`
       const pairs = Array.from({ length: 6 }, (_, i) => others.slice(2 * i, 2 * i + 2))
-      const results = yield* Effect.forEach(pairs, (pair) => lists.addMembers(ann!.id, id, idsOf(pair)), { concurrency: "unbounded" })
+      const results = yield* Effect.forEach(pairs, (pair) => lists.addMembers(ann!.id, id, idsOf(pair)), {
+        concurrency: "unbounded"
+      })
       assert.deepStrictEqual(results.filter((result) => result === "Full"), ["Full", "Full", "Full"])
       const page = yield* lists.members(id, { before: undefined, after: undefined, limit: 1_000 })
       assert.lengthOf(page.accounts, Lists.membersMax)
@@ -66,20 +77,36 @@ layer(Database.layer, { excludeTestServices: true })("ListStore", (it) => {
       const written = yield* lists.addMembers(ann!.id, list.id, idsOf([ann!, bob!]))
       if (typeof written !== "object") return assert.fail(String(written))
       const after = yield* window(ann!)
-      assert.deepStrictEqual(after, { authors: new Set([ann!.no, eve!.no]), hidden: [bob!.no], followVersion: before.followVersion + 2 })
+      assert.deepStrictEqual(after, {
+        authors: new Set([ann!.no, eve!.no]),
+        hidden: [bob!.no],
+        followVersion: before.followVersion + 2
+      })
       const [row] = yield* (yield* OutboxStore).claimByIds([written.outboxId!], 1_000)
-      assert.deepInclude(row!.task._tag === "Relation" ? row!.task.windows[0]! : {}, { reader: ann!.id, followVersion: after.followVersion })
+      assert.deepInclude(row!.task._tag === "Relation" ? row!.task.windows[0]! : {}, {
+        reader: ann!.id,
+        followVersion: after.followVersion
+      })
       const page = yield* (yield* TimelineStore).homePage(ann!.id, newest)
       assert.sameMembers(page.map((entry) => entry.authorNo), [ann!.no, eve!.no])
 
       // A window that unhides them after the end of a mute would get their posts back.
       for (const change of [{ _tag: "Mute", notifications: true, millis: 60_000 }, { _tag: "Unmute" }] as const) {
         const reader = yield* (yield* FollowStore).reader(ann!.id)
-        const result = yield* relations.change({ account: ann!.id, other: bob!.id, change, followVersion: reader!.followVersion, claimMillis: 1_000 })
+        const result = yield* relations.change({
+          account: ann!.id,
+          other: bob!.id,
+          change,
+          followVersion: reader!.followVersion,
+          claimMillis: 1_000
+        })
         if (result._tag !== "Changed") return assert.fail(result._tag)
         assert.deepInclude(result.windows[0], { hidden: true, hiddenMillis: null })
       }
-      assert.isUndefined((yield* lists.change(ann!.id, list.id, { title: "Coffee" }))!.outboxId, "a title does not concern the home timeline")
+      assert.isUndefined(
+        (yield* lists.change(ann!.id, list.id, { title: "Coffee" }))!.outboxId,
+        "a title does not concern the home timeline"
+      )
       assert.isDefined((yield* lists.remove(ann!.id, list.id))!.outboxId)
       assert.deepStrictEqual((yield* window(ann!)).authors, before.authors)
     }))

@@ -10,12 +10,12 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"
 import { AttachmentStore, unattachedMax } from "../../src/media/AttachmentStore.ts"
+import { MediaStore } from "../../src/media/MediaStore.ts"
 import * as Folder from "../../src/media/MediaStoreFolder.ts"
 import { sweepMedia } from "../../src/media/MediaSweep.ts"
-import { MediaStore } from "../../src/media/MediaStore.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
-import { TimelineStore } from "../../src/timelines/TimelineStore.ts"
 import { PublicTimelineStore } from "../../src/timelines/PublicTimelineStore.ts"
+import { TimelineStore } from "../../src/timelines/TimelineStore.ts"
 import { account, attempt, layer, newId, post, row, versionOf } from "../Database.ts"
 
 const folder = Layer.unwrap(Effect.map(
@@ -47,22 +47,47 @@ const picture = (owner: { readonly id: AccountId }, description: string | null =
   Effect.gen(function*() {
     const store = yield* AttachmentStore
     const shown = newMedia(description)
-    assert.isTrue(yield* store.reserve({ id: shown.id, account: owner.id, purpose: "post", objects: [objectOf(shown)], media: shown }))
+    assert.isTrue(
+      yield* store.reserve({
+        id: shown.id,
+        account: owner.id,
+        purpose: "post",
+        objects: [objectOf(shown)],
+        media: shown
+      })
+    )
     yield* (yield* MediaStore).put(objectOf(shown), Buffer.from("bytes"))
     assert.isTrue(yield* store.markStored(shown.id))
     return shown
   })
 
-const expireAll = Effect.flatMap(SqlClient.SqlClient, (sql) => sql`UPDATE media SET expires_at = now() WHERE expires_at IS NOT NULL`)
+const expireAll = Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => sql`UPDATE media SET expires_at = now() WHERE expires_at IS NOT NULL`
+)
 
-const isThere = (media: Media.Media) => Effect.flatMap(MediaStore, (store) => Effect.map(store.get(objectOf(media)), (found) => {
-  found?.bytes.destroy()
-  return found !== undefined
-}))
+const isThere = (media: Media.Media) =>
+  Effect.flatMap(MediaStore, (store) => Effect.map(store.get(objectOf(media)), (found) => {
+    found?.bytes.destroy()
+    return found !== undefined
+  }))
 
-const edit = (id: Parameters<PostStore["Service"]["edit"]>[0], version: number, media?: ReadonlyArray<Media.MediaEdit>) =>
-  Effect.flatMap(PostStore, (posts) =>
-    posts.edit(id, version, { text: "x", spoiler: "", sensitive: false, language: null, ...(media === undefined ? {} : { media }) }))
+const edit = (
+  id: Parameters<PostStore["Service"]["edit"]>[0],
+  version: number,
+  media?: ReadonlyArray<Media.MediaEdit>
+) =>
+  Effect.flatMap(
+    PostStore,
+    (posts) =>
+      posts.edit(id, version, {
+        text: "x",
+        spoiler: "",
+        sensitive: false,
+        language: null,
+        ...(media === undefined ? {} : { media })
+      })
+  )
 
 describe("pictures", () => {
   it.live("appear in the post that names them, in its order, and in no other post", () =>
@@ -74,7 +99,10 @@ describe("pictures", () => {
       const posts = yield* PostStore
       assert.deepStrictEqual(yield* posts.byIds([published.id]), [published])
       assert.deepStrictEqual((yield* attempt(ann, { media: [a.id] }))._tag, "NoMedia")
-      assert.deepInclude(yield* (yield* AttachmentStore).findOwned(ann.id, a.id), { isStored: true, postId: published.id })
+      assert.deepInclude(yield* (yield* AttachmentStore).findOwned(ann.id, a.id), {
+        isStored: true,
+        postId: published.id
+      })
     }).pipe(Effect.provide(Layer.mergeAll(layer, folder))))
 
   it.live("cause the whole post to be refused if one is unknown, not stored or somebody else's; the request key stays unused", () =>
@@ -82,7 +110,13 @@ describe("pictures", () => {
       const [ann, bob] = [yield* account(), yield* account()]
       const [own, others] = [yield* picture(ann), yield* picture(bob)]
       const unstored = newMedia()
-      yield* (yield* AttachmentStore).reserve({ id: unstored.id, account: ann.id, purpose: "post", objects: [], media: unstored })
+      yield* (yield* AttachmentStore).reserve({
+        id: unstored.id,
+        account: ann.id,
+        purpose: "post",
+        objects: [],
+        media: unstored
+      })
       for (const wrong of [others.id, unstored.id, newId() as MediaId]) {
         assert.strictEqual((yield* attempt(ann, { media: [own.id, wrong] }, "key"))._tag, "NoMedia")
       }
@@ -99,9 +133,15 @@ describe("pictures", () => {
       const posts = yield* PostStore
       const [a, b] = [yield* picture(ann), yield* picture(ann)]
       const version = yield* versionOf(ann)
-      const batch = yield* posts.publish([row(ann, version, { media: [a.id] }), row(ann, version), row(ann, version, { media: [a.id] })])
+      const batch = yield* posts.publish([
+        row(ann, version, { media: [a.id] }),
+        row(ann, version),
+        row(ann, version, { media: [a.id] })
+      ])
       assert.deepStrictEqual(batch.map((result) => result._tag), ["Published", "Published", "NoMedia"])
-      const raced = yield* Effect.all([attempt(ann, { media: [b.id] }), attempt(ann, { media: [b.id] })], { concurrency: 2 })
+      const raced = yield* Effect.all([attempt(ann, { media: [b.id] }), attempt(ann, { media: [b.id] })], {
+        concurrency: 2
+      })
       assert.deepStrictEqual(raced.map((result) => result._tag).sort(), ["NoMedia", "Published"])
     }).pipe(Effect.provide(Layer.mergeAll(layer, folder))))
 
@@ -111,7 +151,8 @@ describe("pictures", () => {
       const posts = yield* PostStore
       const [a, b, his] = [yield* picture(ann), yield* picture(ann), yield* picture(bob)]
       const first = yield* post(ann, { media: [a.id] })
-      const second = (yield* edit(first.id, 1, [{ id: b.id, description: "b", focus: { x: 0.5, y: -1 } }, { id: a.id }]))!.post
+      const second =
+        (yield* edit(first.id, 1, [{ id: b.id, description: "b", focus: { x: 0.5, y: -1 } }, { id: a.id }]))!.post
       const described = { ...b, description: "b", focus: { x: 0.5, y: -1 } }
       assert.deepStrictEqual(second.media, [described, a])
       assert.strictEqual((yield* Effect.flip(edit(first.id, 2, [{ id: his.id }])))._tag, "NoMedia")
@@ -169,7 +210,13 @@ describe("pictures", () => {
       const store = yield* AttachmentStore
       const reserve = Effect.suspend(() => {
         const shown = newMedia()
-        return store.reserve({ id: shown.id, account: ann.id, purpose: "post", objects: [objectOf(shown)], media: shown })
+        return store.reserve({
+          id: shown.id,
+          account: ann.id,
+          purpose: "post",
+          objects: [objectOf(shown)],
+          media: shown
+        })
       })
       const first = yield* Effect.forEach(Array.from({ length: unattachedMax }), () => reserve)
       assert.deepStrictEqual([first.every(Boolean), yield* reserve], [true, false])

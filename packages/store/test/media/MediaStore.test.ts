@@ -8,11 +8,16 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import type { Readable } from "node:stream"
 import { buffer } from "node:stream/consumers"
-import * as Folder from "../../src/media/MediaStoreFolder.ts"
 import { MediaStore } from "../../src/media/MediaStore.ts"
+import * as Folder from "../../src/media/MediaStoreFolder.ts"
 import * as S3 from "../../src/media/MediaStoreS3.ts"
 
-const access = { bucket: "pictures", region: "eu-test-1", accessKeyId: "AKIATEST", secretAccessKey: "a secret/with+signs" }
+const access = {
+  bucket: "pictures",
+  region: "eu-test-1",
+  accessKeyId: "AKIATEST",
+  secretAccessKey: "a secret/with+signs"
+}
 
 const settingsFor = (server: TestObjectServer.TestObjectServer): S3.Settings => ({
   ...access,
@@ -29,7 +34,8 @@ const tempFolder = Effect.acquireRelease(
 const folderLayer = Layer.unwrap(Effect.map(tempFolder, (folder) => Folder.layer(join(folder, "below", "media"))))
 const s3Layer = Layer.unwrap(Effect.map(TestObjectServer.make(access), (server) => S3.layer(settingsFor(server))))
 
-const keyOf = (id: bigint, form: Media.Form = "original") => Media.keyOf(Media.stemOf(id, "0123456789abcdef".repeat(2)), form, "webp")
+const keyOf = (id: bigint, form: Media.Form = "original") =>
+  Media.keyOf(Media.stemOf(id, "0123456789abcdef".repeat(2)), form, "webp")
 const bytesOf = (stream: Readable) => Effect.promise(() => buffer(stream))
 
 for (const [name, layer] of [["a folder", folderLayer], ["a bucket", s3Layer]] as const) {
@@ -52,7 +58,12 @@ for (const [name, layer] of [["a folder", folderLayer], ["a bucket", s3Layer]] a
         const whole = (yield* store.get(key))!
         assert.deepStrictEqual([whole.total, whole.start, whole.end], [10, 0, 9])
         assert.strictEqual(String(yield* bytesOf(whole.bytes)), "0123456789")
-        const ranges = [[{ start: 3 }, 3, 9], [{ start: 2, end: 4 }, 2, 4], [{ start: 8, end: 99 }, 8, 9], [{ start: 10 }, 0, 9]] as const
+        const ranges = [
+          [{ start: 3 }, 3, 9],
+          [{ start: 2, end: 4 }, 2, 4],
+          [{ start: 8, end: 99 }, 8, 9],
+          [{ start: 10 }, 0, 9]
+        ] as const
         for (const [range, start, end] of ranges) {
           const part = (yield* store.get(key, range))!
           assert.deepStrictEqual([part.total, part.start, part.end], [10, start, end])
@@ -68,7 +79,15 @@ for (const [name, layer] of [["a folder", folderLayer], ["a bucket", s3Layer]] a
     it.live("accept only valid object keys", () =>
       Effect.gen(function*() {
         const store = yield* MediaStore
-        for (const key of ["../../etc/passwd", "/etc/passwd", "01/../../x", `${keyOf(7n)}/..`, "", `${keyOf(7n)}\n`, keyOf(7n).replace(".webp", ".svg")]) {
+        for (const key of [
+          "../../etc/passwd",
+          "/etc/passwd",
+          "01/../../x",
+          `${keyOf(7n)}/..`,
+          "",
+          `${keyOf(7n)}\n`,
+          keyOf(7n).replace(".webp", ".svg")
+        ]) {
           assert.isUndefined(yield* store.get(key), key)
           assert.isTrue(Exit.isFailure(yield* Effect.exit(store.put(key, Buffer.from("x")))), key)
           assert.isTrue(Exit.isFailure(yield* Effect.exit(store.remove([key]))), key)
@@ -98,8 +117,12 @@ describe("the bucket", () => {
     use: (server: TestObjectServer.TestObjectServer) => Effect.Effect<A, E, MediaStore>,
     change: Partial<S3.Settings> = {}
   ) =>
-    Effect.scoped(Effect.flatMap(TestObjectServer.make(access), (server) =>
-      use(server).pipe(Effect.provide(S3.layer({ ...settingsFor(server), ...change })))))
+    Effect.scoped(
+      Effect.flatMap(
+        TestObjectServer.make(access),
+        (server) => use(server).pipe(Effect.provide(S3.layer({ ...settingsFor(server), ...change })))
+      )
+    )
 
   it.live("gets the content type and cache header of each object, and gets another request if it is busy", () =>
     withServer((server) =>
@@ -115,7 +138,8 @@ describe("the bucket", () => {
         const failure = yield* Effect.flip(store.get(keyOf(7n)))
         assert.strictEqual(failure.operation, "MediaStore.get")
         assert.strictEqual((yield* store.get(keyOf(7n)))!.total, 1)
-      })))
+      })
+    ))
 
   it.live("refuses a request with a wrong signature", () =>
     withServer((server) =>

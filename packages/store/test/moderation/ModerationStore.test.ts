@@ -15,8 +15,14 @@ const open = { resolved: false, target: undefined, reporter: undefined }
 
 /** Returns the tasks of an owner's unclaimed outbox rows. */
 const tasksOf = (owner: AccountId) =>
-  Effect.flatMap(OutboxStore, (outbox) =>
-    Effect.map(outbox.claim(10_000, 0), (rows) => rows.filter((row) => row.owner === owner).map((row) => row.task._tag)))
+  Effect.flatMap(
+    OutboxStore,
+    (outbox) =>
+      Effect.map(
+        outbox.claim(10_000, 0),
+        (rows) => rows.filter((row) => row.owner === owner).map((row) => row.task._tag)
+      )
+  )
 
 layer(Database.layer, { excludeTestServices: true })("ModerationStore", (it) => {
   it.effect("suspends an account once, with one log entry and one outbox row for the fronts", () =>
@@ -24,16 +30,23 @@ layer(Database.layer, { excludeTestServices: true })("ModerationStore", (it) => 
       const store = yield* ModerationStore
       const accounts = yield* AccountStore
       const [ann, mod] = yield* people(2)
-      const set = (suspended: boolean, reason: string) => store.setSuspended(ann!.id, suspended, { by: mod!.id, reason })
+      const set = (suspended: boolean, reason: string) =>
+        store.setSuspended(ann!.id, suspended, { by: mod!.id, reason })
       assert.strictEqual(yield* store.setSuspended(3n as AccountId, true, { by: null, reason: "" }), "NotFound")
-      assert.deepStrictEqual([yield* set(false, "no"), yield* set(true, "one"), yield* set(true, "two")], ["Same", "Changed", "Same"])
+      assert.deepStrictEqual(
+        [yield* set(false, "no"), yield* set(true, "one"), yield* set(true, "two")],
+        ["Same", "Changed", "Same"]
+      )
       const [suspended] = yield* accounts.byIds([ann!.id])
       assert.isNumber(suspended!.disabledAt)
       assert.deepStrictEqual(yield* tasksOf(ann!.id), ["Account"])
       assert.strictEqual(yield* set(false, "three"), "Changed")
       assert.isNull((yield* accounts.byIds([ann!.id]))[0]!.disabledAt)
       const log = yield* store.log(ann!.id, newest)
-      assert.deepStrictEqual(log.map(({ action, by, reason }) => [action, by, reason]), [["unsuspend", mod!.id, "three"], ["suspend", mod!.id, "one"]])
+      assert.deepStrictEqual(log.map(({ action, by, reason }) => [action, by, reason]), [
+        ["unsuspend", mod!.id, "three"],
+        ["suspend", mod!.id, "one"]
+      ])
     }))
 
   it.effect("logs posts that moderators delete, but not those that their authors delete", () =>
@@ -46,7 +59,12 @@ layer(Database.layer, { excludeTestServices: true })("ModerationStore", (it) => 
       yield* posts.remove(two.id, { by: null, reason: "spam" })
       assert.isUndefined(yield* posts.remove(two.id, { by: null, reason: "again" }))
       const log = yield* store.log(ann!.id, newest)
-      assert.deepStrictEqual(log.map((entry) => [entry.action, entry.post, entry.by, entry.reason]), [["delete_post", two.id, null, "spam"]])
+      assert.deepStrictEqual(log.map((entry) => [entry.action, entry.post, entry.by, entry.reason]), [[
+        "delete_post",
+        two.id,
+        null,
+        "spam"
+      ]])
     }))
 
   it.effect("pages open and resolved reports, and limits the open ones of each reporter", () =>
@@ -60,7 +78,8 @@ layer(Database.layer, { excludeTestServices: true })("ModerationStore", (it) => 
       assert.isUndefined(yield* store.report(input))
       yield* store.setResolved(first.id, true, { by: mod!.id, reason: "" })
       assert.isDefined(yield* store.report(input))
-      const of = (resolved: boolean, query: object) => store.reports({ ...open, resolved, target: bob!.id }, { ...newest, ...query })
+      const of = (resolved: boolean, query: object) =>
+        store.reports({ ...open, resolved, target: bob!.id }, { ...newest, ...query })
       assert.deepStrictEqual((yield* of(true, {})).map(({ id, resolvedBy }) => [id, resolvedBy]), [[first.id, mod!.id]])
       const all = yield* of(false, { limit: 1_000 })
       assert.strictEqual(all.length, Moderation.openReportsMax)
@@ -76,7 +95,8 @@ layer(Database.layer, { excludeTestServices: true })("ModerationStore", (it) => 
       const store = yield* ModerationStore
       const accounts = yield* AccountStore
       const [ann, bob] = yield* people(2)
-      const { id } = (yield* store.report({ reporter: ann!.id, target: bob!.id, category: "other", comment: "", posts: [] }))!
+      const { id } =
+        (yield* store.report({ reporter: ann!.id, target: bob!.id, category: "other", comment: "", posts: [] }))!
       yield* accounts.remove(ann!.id)
       assert.deepInclude(yield* store.reportById(id), { reporter: null })
       yield* accounts.remove(bob!.id)

@@ -5,13 +5,13 @@ import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"
-import type { CursorQuery } from "../../src/relations/FollowStore.ts"
+import { sweep } from "../../src/db/Sweep.ts"
 import { NotificationPolicyStore } from "../../src/notifications/NotificationPolicyStore.ts"
 import { type NotificationFilter, NotificationStore } from "../../src/notifications/NotificationStore.ts"
 import { OutboxStore } from "../../src/outbox/OutboxStore.ts"
 import { taskKinds } from "../../src/outbox/OutboxTask.ts"
-import { sweep } from "../../src/db/Sweep.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
+import type { CursorQuery } from "../../src/relations/FollowStore.ts"
 import * as Database from "../Database.ts"
 
 const { attempt, follow, people, post } = Database
@@ -25,15 +25,24 @@ const list = (account: AccountRow, filter: Partial<NotificationFilter> = {}) =>
 
 /** Returns kind, sender and object of each notification, oldest first. */
 const summaries = (account: AccountRow, filter: Partial<NotificationFilter> = {}) =>
-  Effect.map(list(account, filter), (rows) => rows.map((row) => `${row.kind} ${row.from} ${row.object ?? 0n}`).reverse())
+  Effect.map(
+    list(account, filter),
+    (rows) => rows.map((row) => `${row.kind} ${row.from} ${row.object ?? 0n}`).reverse()
+  )
 
 const like = (by: AccountRow, id: PostId, liked = true) =>
   Effect.flatMap(PostStore, (posts) => posts.setLikes([{ postId: id, account: by.id, liked }]))
 
 /** Returns the number of live events that the account was sent. */
 const eventsFor = (account: AccountRow) =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    Effect.map(sql`SELECT FROM outbox WHERE owner = ${account.id} AND kind = ${taskKinds.Notify}`, (rows) => rows.length))
+  Effect.flatMap(
+    SqlClient.SqlClient,
+    (sql) =>
+      Effect.map(
+        sql`SELECT FROM outbox WHERE owner = ${account.id} AND kind = ${taskKinds.Notify}`,
+        (rows) => rows.length
+      )
+  )
 
 const unreblog = (by: AccountRow, id: PostId) =>
   Effect.gen(function*() {
@@ -50,8 +59,10 @@ const edit = (id: PostId, text: string) =>
   })
 
 const askFor = (reader: AccountRow, author: AccountRow) =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    sql`UPDATE follows SET notify = true WHERE follower = ${reader.id} AND followee = ${author.id}`)
+  Effect.flatMap(
+    SqlClient.SqlClient,
+    (sql) => sql`UPDATE follows SET notify = true WHERE follower = ${reader.id} AND followee = ${author.id}`
+  )
 
 layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
   it.effect("are created once by their cause, hidden when it is undone, and shown again without another event when it is repeated", () =>
@@ -92,7 +103,10 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       const his = yield* post(bob!)
       yield* post(ann!, { replyTo: his.id })
       const ownReply = yield* post(ann!, { replyTo: hers.id })
-      assert.deepStrictEqual(yield* summaries(cid!), [`status ${ann!.id} ${hers.id}`, `status ${ann!.id} ${ownReply.id}`])
+      assert.deepStrictEqual(yield* summaries(cid!), [
+        `status ${ann!.id} ${hers.id}`,
+        `status ${ann!.id} ${ownReply.id}`
+      ])
       yield* attempt(bob!, { repostOf: hers.id })
       yield* edit(hers.id, "second")
       const [first] = yield* list(bob!, { kinds: ["update"] })
@@ -112,7 +126,11 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       assert.isTrue(yield* store.dismiss(ann!.id, row!.id))
       assert.isFalse(yield* store.dismiss(ann!.id, row!.id))
       yield* like(bob!, hers.id)
-      assert.deepStrictEqual(yield* summaries(ann!), [], "repeating the action does not restore a dismissed notification")
+      assert.deepStrictEqual(
+        yield* summaries(ann!),
+        [],
+        "repeating the action does not restore a dismissed notification"
+      )
       yield* like(bob!, hers.id, false)
       yield* like(bob!, hers.id)
       assert.deepStrictEqual(yield* summaries(ann!), [], "nor does taking it back and repeating it")
@@ -134,7 +152,9 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       const hers = yield* Effect.forEach([1, 2], () => post(ann!))
       for (const fan of [bob!, eve!]) yield* like(fan, hers[0]!.id)
       yield* sql`UPDATE notifications SET created_at = now() - interval '91 days' WHERE account = ${ann!.id}`
-      yield* sql`UPDATE notification_requests SET updated_at = now() - interval '91 days' WHERE account = ${ann!.id} AND from_account = ${bob!.id}`
+      yield* sql`UPDATE notification_requests SET updated_at = now() - interval '91 days' WHERE account = ${
+        ann!.id
+      } AND from_account = ${bob!.id}`
       yield* like(eve!, hers[1]!.id)
       assert.strictEqual((yield* sweep({ notificationDays: 92 })).notifications, 0)
       assert.strictEqual((yield* sweep({ notificationDays: 90 })).notifications, 2)
@@ -152,13 +172,21 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       yield* like(cid!, hers.id)
       assert.deepStrictEqual(yield* summaries(ann!), [])
       const summary = yield* policies.policy(ann!.id)
-      assert.deepInclude(summary, { notFollowing: "filter", newAccounts: "accept", pendingRequests: 2, pendingNotifications: 2 })
+      assert.deepInclude(summary, {
+        notFollowing: "filter",
+        newAccounts: "accept",
+        pendingRequests: 2,
+        pendingNotifications: 2
+      })
       const [second, first] = yield* policies.requests(ann!.id, newest)
       assert.deepInclude(first, { from: bob!.id, notifications: 1, lastPost: hers.id })
       assert.strictEqual(yield* policies.acceptRequests(ann!.id, [first!.id]), 1)
       const store = yield* NotificationStore
       const samples = (includeFiltered: boolean) =>
-        Effect.map(store.groups(ann!.id, { ...all, includeFiltered }, newest, groupable), (groups) => groups.map(({ sample }) => sample))
+        Effect.map(
+          store.groups(ann!.id, { ...all, includeFiltered }, newest, groupable),
+          (groups) => groups.map(({ sample }) => sample)
+        )
       assert.deepStrictEqual(yield* samples(false), [[bob!.id]], "a group does not name a sender who is still filtered")
       assert.deepStrictEqual(yield* samples(true), [[cid!.id, bob!.id]])
       assert.strictEqual(yield* policies.dismissRequests(ann!.id, [second!.id]), 1)
@@ -208,12 +236,20 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       const alone = yield* store.groups(ann!.id, all, newest, [])
       assert.strictEqual(alone.length, 15)
       const { count, groupKey, newestId, sample } = groups[2]!
-      assert.deepInclude(yield* store.group(ann!.id, groupKey), { count, groupKey, newestId, sample, pageMaxId: newestId })
+      assert.deepInclude(yield* store.group(ann!.id, groupKey), {
+        count,
+        groupKey,
+        newestId,
+        sample,
+        pageMaxId: newestId
+      })
       assert.strictEqual((yield* store.groupAccounts(ann!.id, groups[2]!.groupKey, 80)).length, 12)
       assert.strictEqual(yield* store.unreadGroups(ann!.id, all, grouped, 100), 3)
       assert.strictEqual(yield* store.unread(ann!.id, all, 100), 15)
-      yield* Effect.flatMap(NotificationPolicyStore, (policies) =>
-        policies.setMarkers(ann!.id, [{ timeline: "notifications", lastReadId: first!.pageMinId - 1n }]))
+      yield* Effect.flatMap(
+        NotificationPolicyStore,
+        (policies) => policies.setMarkers(ann!.id, [{ timeline: "notifications", lastReadId: first!.pageMinId - 1n }])
+      )
       assert.strictEqual(yield* store.unread(ann!.id, all, 100), 1)
       assert.isTrue(yield* store.dismissGroup(ann!.id, groups[2]!.groupKey))
       assert.strictEqual((yield* list(ann!)).length, 3)
@@ -248,30 +284,37 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       }
     }))
 
-  it.effect(`match the current state after random likes, follows, reposts and their undoing (seed ${seed})`, () =>
-    Effect.gen(function*() {
-      const random = Seeded.make(seed)
-      const crowd = yield* people(5)
-      const posts = yield* Effect.forEach(crowd, (author) => Effect.map(post(author), ({ id }) => ({ id, author })))
-      const stands = new Map<string, Set<string>>(crowd.map((person) => [String(person.id), new Set()]))
-      const note = (on: boolean, who: AccountRow, what: string) => {
-        if (on) stands.get(String(who.id))!.add(what)
-        else stands.get(String(who.id))!.delete(what)
-      }
-      for (let step = 0; step < 150; step++) {
-        const [by, on] = [random.pick(crowd), random.chance(0.6)]
-        const { author, id } = random.pick(posts)
-        if (by === author) continue
-        const act = random.pick(["favourite", "follow", "reblog"] as const)
-        if (act === "favourite") yield* like(by, id, on)
-        else if (act === "follow") yield* follow(by, author, on)
-        else yield* on ? attempt(by, { repostOf: id }) : unreblog(by, id)
-        note(on, author, `${act} ${by.id} ${act === "follow" ? 0n : id}`)
-      }
-      for (const person of crowd) {
-        assert.deepStrictEqual((yield* summaries(person)).toSorted((a, b) => a < b ? -1 : 1), [...stands.get(String(person.id))!].toSorted((a, b) => a < b ? -1 : 1))
-      }
-    }), 60_000)
+  it.effect(
+    `match the current state after random likes, follows, reposts and their undoing (seed ${seed})`,
+    () =>
+      Effect.gen(function*() {
+        const random = Seeded.make(seed)
+        const crowd = yield* people(5)
+        const posts = yield* Effect.forEach(crowd, (author) => Effect.map(post(author), ({ id }) => ({ id, author })))
+        const stands = new Map<string, Set<string>>(crowd.map((person) => [String(person.id), new Set()]))
+        const note = (on: boolean, who: AccountRow, what: string) => {
+          if (on) stands.get(String(who.id))!.add(what)
+          else stands.get(String(who.id))!.delete(what)
+        }
+        for (let step = 0; step < 150; step++) {
+          const [by, on] = [random.pick(crowd), random.chance(0.6)]
+          const { author, id } = random.pick(posts)
+          if (by === author) continue
+          const act = random.pick(["favourite", "follow", "reblog"] as const)
+          if (act === "favourite") yield* like(by, id, on)
+          else if (act === "follow") yield* follow(by, author, on)
+          else yield* on ? attempt(by, { repostOf: id }) : unreblog(by, id)
+          note(on, author, `${act} ${by.id} ${act === "follow" ? 0n : id}`)
+        }
+        for (const person of crowd) {
+          assert.deepStrictEqual(
+            (yield* summaries(person)).toSorted((a, b) => a < b ? -1 : 1),
+            [...stands.get(String(person.id))!].toSorted((a, b) => a < b ? -1 : 1)
+          )
+        }
+      }),
+    60_000
+  )
 
   it.effect("are created once when many identical actions happen at the same time", () =>
     Effect.gen(function*() {
@@ -292,6 +335,8 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       assert.deepInclude((yield* set(9n))[0], { lastReadId: 9n, version: 2 })
       assert.deepInclude((yield* set(7n))[0], { lastReadId: 9n, version: 2 })
       assert.strictEqual((yield* policies.markers(ann!.id, ["home", "notifications"])).length, 1)
-      for (const lastReadId of [9n, 7n]) assert.deepInclude((yield* policies.setMarkers(ann!.id, [{ timeline: "home", lastReadId }]))[0], { lastReadId })
+      for (const lastReadId of [9n, 7n]) {
+        assert.deepInclude((yield* policies.setMarkers(ann!.id, [{ timeline: "home", lastReadId }]))[0], { lastReadId })
+      }
     }))
 })

@@ -19,12 +19,16 @@ layer(Database.layer, { excludeTestServices: true })("OutboxStore", (it) => {
       yield* Effect.forEach(Array.from({ length: 40 }), () => post(ann!))
       assert.deepStrictEqual(yield* outbox.claim(100, 60_000), [])
       yield* abandonAll
-      const claims = yield* Effect.all(Array.from({ length: 8 }, () => outbox.claim(7, 60_000)), { concurrency: "unbounded" })
+      const claims = yield* Effect.all(Array.from({ length: 8 }, () => outbox.claim(7, 60_000)), {
+        concurrency: "unbounded"
+      })
       const ids = claims.flat().map((row) => row.id)
       assert.strictEqual(new Set(ids).size, ids.length)
       const rest = yield* outbox.claim(100, 60_000)
       assert.strictEqual(ids.length + rest.length, 40)
-      for (const claim of claims) assert.deepStrictEqual(claim.map((row) => row.id), claim.map((row) => row.id).sort((a, b) => a < b ? -1 : 1))
+      for (const claim of claims) {
+        assert.deepStrictEqual(claim.map((row) => row.id), claim.map((row) => row.id).sort((a, b) => a < b ? -1 : 1))
+      }
       assert.isTrue(claims.flat().every((row) => row.attempts === 1))
       yield* clear
     }))
@@ -35,7 +39,10 @@ layer(Database.layer, { excludeTestServices: true })("OutboxStore", (it) => {
       const [ann] = yield* people(1)
       yield* Effect.forEach(Array.from({ length: 10 }), () => post(ann!))
       yield* abandonAll
-      const turns = yield* Effect.forEach([5, 4, 100], (limit) => Effect.map(outbox.claim(limit, 60_000), (rows) => rows.map((row) => row.id)))
+      const turns = yield* Effect.forEach(
+        [5, 4, 100],
+        (limit) => Effect.map(outbox.claim(limit, 60_000), (rows) => rows.map((row) => row.id))
+      )
       const all = turns.flat().sort((a, b) => a < b ? -1 : 1)
       assert.deepStrictEqual(turns.map((ids) => ids.map((id) => all.indexOf(id))), [[0, 1, 2, 8, 9], [3, 4, 6, 7], [5]])
       yield* clear
@@ -80,10 +87,19 @@ layer(Database.layer, { excludeTestServices: true })("OutboxStore", (it) => {
       const sql = yield* SqlClient.SqlClient
       const outbox = yield* OutboxStore
       const [ann] = yield* people(1)
-      yield* Effect.forEach([0, 1, 3, 4, 9_000], (attempts) =>
-        Effect.andThen(post(ann!), sql`UPDATE outbox SET attempts = ${attempts} WHERE id = (SELECT max(id) FROM outbox)`))
+      yield* Effect.forEach(
+        [0, 1, 3, 4, 9_000],
+        (attempts) =>
+          Effect.andThen(
+            post(ann!),
+            sql`UPDATE outbox SET attempts = ${attempts} WHERE id = (SELECT max(id) FROM outbox)`
+          )
+      )
       const rows = yield* sql<{ id: bigint }>`SELECT id FROM outbox ORDER BY id`
-      yield* outbox.releaseForRetry(rows.map(({ id }) => ({ id, progress: Uint8Array.of(5) })), { firstMillis: 100_000, maxMillis: 1_000_000 })
+      yield* outbox.releaseForRetry(rows.map(({ id }) => ({ id, progress: Uint8Array.of(5) })), {
+        firstMillis: 100_000,
+        maxMillis: 1_000_000
+      })
       const rested = yield* sql<{ seconds: number; progress: Uint8Array }>`
         SELECT round(extract(epoch FROM claimed_until - clock_timestamp()) / 100)::int AS seconds, progress FROM outbox ORDER BY id`
       assert.deepStrictEqual(rested.map(({ seconds }) => seconds * 100), [100, 200, 800, 1_000, 1_000])
@@ -103,7 +119,10 @@ layer(Database.layer, { excludeTestServices: true })("OutboxStore", (it) => {
       assert.deepStrictEqual(yield* outbox.claim(10, 60_000), [])
       yield* outbox.releaseClaims([6, 7])
       const claimed = yield* outbox.claim(10, 60_000)
-      assert.deepStrictEqual(claimed.map(({ owner, task }) => [owner, task._tag === "Fanout" && task.postId]), [[bob!.id, inherited.id]])
+      assert.deepStrictEqual(claimed.map(({ owner, task }) => [owner, task._tag === "Fanout" && task.postId]), [[
+        bob!.id,
+        inherited.id
+      ]])
       yield* clear
     }))
 
@@ -120,7 +139,10 @@ layer(Database.layer, { excludeTestServices: true })("OutboxStore", (it) => {
       yield* outbox.complete([row!.id])
       assert.deepInclude(yield* outbox.backlog, { rows: 1, lowestFanout: second.id })
       const [left] = yield* outbox.claim(1, 1_000)
-      assert.deepStrictEqual((yield* outbox.claimByIds([row!.id, left!.id, row!.id], 1_000)).map((taken) => taken?.id), [undefined, left!.id, undefined])
+      assert.deepStrictEqual(
+        (yield* outbox.claimByIds([row!.id, left!.id, row!.id], 1_000)).map((taken) => taken?.id),
+        [undefined, left!.id, undefined]
+      )
       yield* clear
     }))
 })

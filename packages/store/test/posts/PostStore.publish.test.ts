@@ -3,8 +3,8 @@ import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Deferred, Effect, Fiber, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { type AccountRow, AccountStore } from "../../src/accounts/AccountStore.ts"
-import { OutboxStore } from "../../src/outbox/OutboxStore.ts"
 import { AuthorStore } from "../../src/author/AuthorStore.ts"
+import { OutboxStore } from "../../src/outbox/OutboxStore.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 import * as Database from "../Database.ts"
 
@@ -43,8 +43,14 @@ layer(Database.layer, { excludeTestServices: true })("PostStore.publish", (it) =
     Effect.gen(function*() {
       const posts = yield* PostStore
       const [ann, bob] = yield* people(2)
-      const results = [...yield* posts.publish([row(ann!, 1)]), ...yield* posts.publish([row(ann!, 2, { mentions: [bob!.username.toLowerCase()] })])]
-      assert.deepStrictEqual(results.map((result) => result._tag === "Published" && result.mayHaveNotified), [false, true])
+      const results = [
+        ...yield* posts.publish([row(ann!, 1)]),
+        ...yield* posts.publish([row(ann!, 2, { mentions: [bob!.username.toLowerCase()] })])
+      ]
+      assert.deepStrictEqual(results.map((result) => result._tag === "Published" && result.mayHaveNotified), [
+        false,
+        true
+      ])
     }))
 
   it.effect("returns the earlier post for a used request key, before any other check", () =>
@@ -71,8 +77,11 @@ layer(Database.layer, { excludeTestServices: true })("PostStore.publish", (it) =
       const attempts = Array.from({ length: 20 }, (_, i) => attempt(ann, { text: `${i}` }, "contended"))
       const results = yield* Effect.all(attempts, { concurrency: "unbounded" })
       assert.strictEqual(results.filter((result) => result._tag === "Published").length, 1)
-      const made = new Set(results.map((result) =>
-        result._tag === "Published" || result._tag === "Repeated" ? result.post.id : result._tag))
+      const made = new Set(
+        results.map((result) =>
+          result._tag === "Published" || result._tag === "Repeated" ? result.post.id : result._tag
+        )
+      )
       assert.strictEqual(made.size, 1)
     }))
 
@@ -86,7 +95,10 @@ layer(Database.layer, { excludeTestServices: true })("PostStore.publish", (it) =
       assert.isTrue(first?._tag === "Published" && second?._tag === "Published")
       if (first?._tag === "Published") assert.deepStrictEqual(first.author, known)
       if (second?._tag === "Published") assert.deepStrictEqual([second.post.authorNo, known?.version], [ann.no, 3])
-      const [again, disabled] = yield* posts.publish([row(ann, undefined, {}, "a"), row({ ...ann, id: 5n as AccountId }, undefined)])
+      const [again, disabled] = yield* posts.publish([
+        row(ann, undefined, {}, "a"),
+        row({ ...ann, id: 5n as AccountId }, undefined)
+      ])
       assert.deepStrictEqual([again?._tag, disabled?._tag], ["Repeated", "Unknown"])
     }))
 
@@ -97,7 +109,9 @@ layer(Database.layer, { excludeTestServices: true })("PostStore.publish", (it) =
       const owner = (key: string) =>
         posts.publish([row(ann, undefined, {}, key)]).pipe(
           Effect.repeat({ while: ([result]) => result?._tag === "Stale" }),
-          Effect.map(([result]) => result?._tag === "Published" || result?._tag === "Repeated" ? result.post.id : result?._tag)
+          Effect.map(([result]) =>
+            result?._tag === "Published" || result?._tag === "Repeated" ? result.post.id : result?._tag
+          )
         )
       const keys = Array.from({ length: 16 }, (_, i) => `key ${i % 8}`)
       const made = yield* Effect.forEach(keys, owner, { concurrency: "unbounded" })
@@ -191,13 +205,16 @@ layer(Database.layer, { excludeTestServices: true })("PostStore.publish", (it) =
         sql`SELECT pg_stat_clear_snapshot()`,
         sql`SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`
       )
-      const repost = yield* Effect.forkChild(Effect.andThen(Deferred.await(deleted), attempt(bob!, { repostOf: root.id })))
+      const repost = yield* Effect.forkChild(
+        Effect.andThen(Deferred.await(deleted), attempt(bob!, { repostOf: root.id }))
+      )
       yield* sql.withTransaction(Effect.gen(function*() {
         yield* sql`UPDATE posts SET deleted_at = now() WHERE id = ${root.id}`
         yield* Deferred.succeed(deleted, undefined)
-        yield* Effect.repeat(isBlocked, { until: (rows) => rows.length > 0, schedule: Schedule.spaced("10 millis") }).pipe(
-          Effect.timeout("5 seconds")
-        )
+        yield* Effect.repeat(isBlocked, { until: (rows) => rows.length > 0, schedule: Schedule.spaced("10 millis") })
+          .pipe(
+            Effect.timeout("5 seconds")
+          )
       }))
       assert.strictEqual((yield* Fiber.join(repost))._tag, "NotFound")
       assert.isUndefined(yield* posts.repostBy(bob!.id, root.id))
@@ -222,4 +239,3 @@ layer(Database.layer, { excludeTestServices: true })("PostStore.publish", (it) =
       }
     }))
 })
-

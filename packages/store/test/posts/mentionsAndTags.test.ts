@@ -1,4 +1,6 @@
-/** Mentions, hashtags, conversations, bookmarks and pins: exact with concurrent changes, and deleted with their posts. */
+/**
+ * Mentions, hashtags, conversations, bookmarks and pins: exact with concurrent changes, and deleted with their posts.
+ */
 import { assert, layer } from "@effect/vitest"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
@@ -6,8 +8,8 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"
 import { ConversationStore } from "../../src/conversations/ConversationStore.ts"
-import { SavedPostStore } from "../../src/posts/SavedPostStore.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
+import { SavedPostStore } from "../../src/posts/SavedPostStore.ts"
 import { PublicTimelineStore } from "../../src/timelines/PublicTimelineStore.ts"
 import * as Database from "../Database.ts"
 
@@ -33,11 +35,20 @@ layer(Database.layer, { excludeTestServices: true })("parts of posts", (it) => {
       assert.deepStrictEqual(made.mentions, [{ id: bob!.id, username: bob!.username }])
       assert.deepStrictEqual((yield* posts.byIds([made.id]))[0], made)
       assert.deepStrictEqual(yield* publicTimelines.page(PublicTimelines.ofTag("one"), all), [made.id])
-      yield* posts.edit(made.id, 1, { text: "#two #three", spoiler: "", sensitive: false, language: null, mentions: [cid!.username] })
+      yield* posts.edit(made.id, 1, {
+        text: "#two #three",
+        spoiler: "",
+        sensitive: false,
+        language: null,
+        mentions: [cid!.username]
+      })
       assert.deepStrictEqual((yield* posts.byIds([made.id]))[0]?.mentions, [{ id: cid!.id, username: cid!.username }])
       assert.strictEqual(yield* count(`post_mentions WHERE post_id = ${made.id} AND account = ${cid!.id}`), 1)
       assert.strictEqual(yield* count(`post_mentions WHERE post_id = ${made.id}`), 1)
-      const found = yield* Effect.forEach(["one", "two", "three"], (tag) => publicTimelines.page(PublicTimelines.ofTag(tag), all))
+      const found = yield* Effect.forEach(
+        ["one", "two", "three"],
+        (tag) => publicTimelines.page(PublicTimelines.ofTag(tag), all)
+      )
       assert.deepStrictEqual(found, [[], [made.id], [made.id]])
       yield* posts.remove(made.id)
       assert.deepStrictEqual(yield* publicTimelines.page(PublicTimelines.ofTag("two"), all), [])
@@ -59,7 +70,10 @@ layer(Database.layer, { excludeTestServices: true })("parts of posts", (it) => {
       const of = (account: AccountId) => conversations.list(account, list)
       const [hers, his] = [yield* of(ann!.id), yield* of(bob!.id)]
       assert.deepStrictEqual([hers.length, his.length], [1, 2])
-      assert.deepStrictEqual(hers.map(({ people: others, unread }) => ({ others, unread })), [{ others: [bob!.id], unread: true }])
+      assert.deepStrictEqual(hers.map(({ people: others, unread }) => ({ others, unread })), [{
+        others: [bob!.id],
+        unread: true
+      }])
       assert.deepStrictEqual(his.map(({ people: others }) => others), [[], [ann!.id]])
       assert.strictEqual(hers[0]!.lastPost, his[1]!.lastPost)
     }))
@@ -70,7 +84,9 @@ layer(Database.layer, { excludeTestServices: true })("parts of posts", (it) => {
       const posts = yield* PostStore
       const everyone = yield* people(8)
       const { id } = yield* post(everyone[0]!)
-      const storm = everyone.flatMap((person, n) => [true, true, n % 2 === 0, true].map((wanted) => saved.setBookmark(person.id, id, wanted)))
+      const storm = everyone.flatMap((person, n) =>
+        [true, true, n % 2 === 0, true].map((wanted) => saved.setBookmark(person.id, id, wanted))
+      )
       yield* Effect.all(storm, { concurrency: "unbounded" })
       const [found] = yield* posts.byIds([id])
       assert.strictEqual(found?.bookmarks, yield* count(`bookmarks WHERE post_id = ${id}`))
@@ -86,7 +102,10 @@ layer(Database.layer, { excludeTestServices: true })("parts of posts", (it) => {
       const made = yield* Effect.forEach([1, 2, 3, 4, 5, 6, 7, 8], () => post(ann!))
       const closed = yield* post(ann!, { visibility: "direct" })
       const pin = (account: AccountId, id: PostId) => saved.setPin(account, id, true)
-      assert.deepStrictEqual([yield* pin(bob!.id, made[0]!.id), yield* pin(ann!.id, closed.id)], ["NotFound", "NotFound"])
+      assert.deepStrictEqual(
+        [yield* pin(bob!.id, made[0]!.id), yield* pin(ann!.id, closed.id)],
+        ["NotFound", "NotFound"]
+      )
       const results = yield* Effect.all(made.map(({ id }) => pin(ann!.id, id)), { concurrency: "unbounded" })
       assert.lengthOf(results.filter((result) => result === "Done"), 5)
       const pins = yield* saved.pins(ann!.id)
@@ -101,7 +120,9 @@ layer(Database.layer, { excludeTestServices: true })("parts of posts", (it) => {
       const [ann] = yield* people(1)
       const ids = (yield* Effect.forEach([1, 2, 3], () => post(ann!))).map(({ id }) => id)
       const views = (order: ReadonlyArray<PostId>) => saved.addViews(new Map(order.map((id, i) => [id, i + 1])))
-      yield* Effect.all(Array.from({ length: 20 }, (_, n) => views(n % 2 === 0 ? ids : ids.toReversed())), { concurrency: "unbounded" })
+      yield* Effect.all(Array.from({ length: 20 }, (_, n) => views(n % 2 === 0 ? ids : ids.toReversed())), {
+        concurrency: "unbounded"
+      })
       assert.deepStrictEqual(yield* Effect.forEach(ids, (id) => saved.views(id)), [40, 40, 40])
       assert.strictEqual(yield* saved.views(1n as PostId), 0)
     }))

@@ -4,9 +4,9 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"
 import { AuthorStore } from "../../src/author/AuthorStore.ts"
-import { type CursorQuery, FollowStore } from "../../src/relations/FollowStore.ts"
-import { OutboxStore } from "../../src/outbox/OutboxStore.ts"
 import { notificationKind } from "../../src/notifications/NotificationWrites.ts"
+import { OutboxStore } from "../../src/outbox/OutboxStore.ts"
+import { type CursorQuery, FollowStore } from "../../src/relations/FollowStore.ts"
 import { RelationStore } from "../../src/relations/RelationStore.ts"
 import * as Database from "../Database.ts"
 
@@ -22,7 +22,10 @@ layer(Database.layer, { excludeTestServices: true })("FollowStore", (it) => {
       const result = yield* follow(ann!, bob!)
       if (result._tag !== "Changed") return assert.fail(result._tag)
       assert.deepInclude(result.edge, { follower: ann!.id, followee: bob!.id, active: true, version: 1, sequence: 1 })
-      assert.deepStrictEqual((yield* outbox.claimByIds([result.outboxId], 1_000))[0]?.task, { _tag: "Edge", edge: result.edge })
+      assert.deepStrictEqual((yield* outbox.claimByIds([result.outboxId], 1_000))[0]?.task, {
+        _tag: "Edge",
+        edge: result.edge
+      })
       const row = yield* authors.load(bob!.id)
       assert.deepStrictEqual([row?.followers, row?.edgeSequence, row?.version], [1, 1, 1])
       const [account] = yield* accounts.byIds([ann!.id])
@@ -59,8 +62,17 @@ layer(Database.layer, { excludeTestServices: true })("FollowStore", (it) => {
       const sql = yield* SqlClient.SqlClient
       const [ann, bob] = yield* people(2)
       const set = (following: boolean) =>
-        Effect.flatMap(follows.reader(bob!.id), (reader) =>
-          follows.set({ follower: bob!.id, followee: ann!.id, following, followVersion: reader!.followVersion, claimMillis: 1_000 }))
+        Effect.flatMap(
+          follows.reader(bob!.id),
+          (reader) =>
+            follows.set({
+              follower: bob!.id,
+              followee: ann!.id,
+              following,
+              followVersion: reader!.followVersion,
+              claimMillis: 1_000
+            })
+        )
       yield* accounts.update(ann!.id, { locked: true })
       assert.strictEqual((yield* set(true))._tag, "Requested")
       yield* accounts.update(ann!.id, { locked: false })
@@ -70,7 +82,11 @@ layer(Database.layer, { excludeTestServices: true })("FollowStore", (it) => {
       assert.deepStrictEqual(notifications.map((notification) => notification.kind), [notificationKind.follow])
       assert.strictEqual((yield* set(false))._tag, "Changed")
       assert.deepInclude((yield* relations.between(bob!.id, [ann!.id]))[0], { following: false, requested: false })
-      const waiting = yield* relations.list("follow_requests", ann!.id, { before: undefined, after: undefined, limit: 10 })
+      const waiting = yield* relations.list("follow_requests", ann!.id, {
+        before: undefined,
+        after: undefined,
+        limit: 10
+      })
       assert.deepStrictEqual(waiting.accounts, [])
     }))
 
@@ -122,9 +138,9 @@ layer(Database.layer, { excludeTestServices: true })("FollowStore", (it) => {
       assert.deepStrictEqual(up, [first[1]!])
       const { accounts } = yield* follows.following(fans[0]!.id, { before: undefined, after: undefined, limit: 5 })
       assert.deepStrictEqual(accounts.map((entry) => entry.id), [star!.id])
-      assert.sameDeepMembers([...yield* follows.relations(star!.id, [fans[0]!.id, star!.id])], [
-        { id: fans[0]!.id, following: false, followedBy: true },
-        { id: star!.id, following: false, followedBy: false }
-      ])
+      assert.sameDeepMembers(
+        [...yield* follows.relations(star!.id, [fans[0]!.id, star!.id])],
+        [{ id: fans[0]!.id, following: false, followedBy: true }, { id: star!.id, following: false, followedBy: false }]
+      )
     }))
 })

@@ -1,15 +1,20 @@
 import { assert, layer } from "@effect/vitest"
-import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type AccountRow, AccountStore } from "../../src/accounts/AccountStore.ts"
 import { AuthorStore } from "../../src/author/AuthorStore.ts"
-import { FollowStore } from "../../src/relations/FollowStore.ts"
+import { sweep } from "../../src/db/Sweep.ts"
 import { OutboxStore } from "../../src/outbox/OutboxStore.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
-import { sweep } from "../../src/db/Sweep.ts"
-import { type RelationChange, type RelationList, RelationStore, relationBits } from "../../src/relations/RelationStore.ts"
+import { FollowStore } from "../../src/relations/FollowStore.ts"
+import {
+  relationBits,
+  type RelationChange,
+  type RelationList,
+  RelationStore
+} from "../../src/relations/RelationStore.ts"
 import { TimelineStore } from "../../src/timelines/TimelineStore.ts"
 import * as Database from "../Database.ts"
 
@@ -28,7 +33,8 @@ const change = (account: AccountRow, other: AccountRow, what: RelationChange) =>
     })
   })
 
-const block = (account: AccountRow, other: AccountRow, blocked = true) => change(account, other, { _tag: "Block", blocked })
+const block = (account: AccountRow, other: AccountRow, blocked = true) =>
+  change(account, other, { _tag: "Block", blocked })
 const mute = (account: AccountRow, other: AccountRow, millis: number | null = null) =>
   change(account, other, { _tag: "Mute", notifications: true, millis })
 
@@ -38,7 +44,8 @@ const relation = (viewer: AccountRow, other: AccountRow) =>
     return row!
   })
 
-const lock = (account: AccountRow) => Effect.flatMap(AccountStore, (accounts) => accounts.update(account.id, { locked: true }))
+const lock = (account: AccountRow) =>
+  Effect.flatMap(AccountStore, (accounts) => accounts.update(account.id, { locked: true }))
 
 const listOf = (list: RelationList, account: AccountRow, limit = 10, before?: bigint) =>
   Effect.gen(function*() {
@@ -69,7 +76,10 @@ layer(Database.layer, { excludeTestServices: true })("RelationStore", (it) => {
         const window = result.windows.find((change) => change.reader === one.id)
         assert.deepInclude(window, { followVersion: 3, following: false, hidden: true, hiddenMillis: null })
       }
-      assert.deepStrictEqual((yield* outbox.claimByIds([result.outboxId], 1_000))[0]?.task, { _tag: "Relation", windows: result.windows })
+      assert.deepStrictEqual((yield* outbox.claimByIds([result.outboxId], 1_000))[0]?.task, {
+        _tag: "Relation",
+        windows: result.windows
+      })
       assert.strictEqual((yield* block(ann!, bob!))._tag, "Same")
     }))
 
@@ -129,14 +139,23 @@ layer(Database.layer, { excludeTestServices: true })("RelationStore", (it) => {
       const [ann, bob, eve] = yield* people(3)
       yield* lock(ann!)
       const ask = (by: AccountRow) =>
-        follows.set({ follower: by.id, followee: ann!.id, following: true, followVersion: 1, claimMillis: 1_000, flags: { reblogs: false } })
+        follows.set({
+          follower: by.id,
+          followee: ann!.id,
+          following: true,
+          followVersion: 1,
+          claimMillis: 1_000,
+          flags: { reblogs: false }
+        })
       assert.strictEqual((yield* ask(bob!))._tag, "Requested")
       assert.strictEqual((yield* ask(eve!))._tag, "Requested")
       assert.deepInclude(yield* relation(ann!, bob!), { requestedBy: true, followedBy: false })
       assert.strictEqual(yield* relations.requestCount(ann!.id), 2)
       const [newest] = yield* listOf("follow_requests", ann!, 1)
       assert.strictEqual(newest!.id, eve!.id)
-      assert.deepStrictEqual((yield* listOf("follow_requests", ann!, 9, newest!.cursor)).map((row) => row.id), [bob!.id])
+      assert.deepStrictEqual((yield* listOf("follow_requests", ann!, 9, newest!.cursor)).map((row) => row.id), [
+        bob!.id
+      ])
       const accepted = yield* change(ann!, bob!, { _tag: "Answer", accepted: true })
       assert.isTrue(accepted._tag === "Changed" && accepted.edges.length === 1 && accepted.windows[0]!.following)
       assert.deepInclude(yield* relation(bob!, ann!), { following: true, reblogs: false, requested: false })
@@ -152,7 +171,13 @@ layer(Database.layer, { excludeTestServices: true })("RelationStore", (it) => {
     Effect.gen(function*() {
       const relations = yield* RelationStore
       const [ann, bob] = yield* people(2)
-      const input = { account: ann!.id, other: bob!.id, change: { _tag: "Unmute" }, followVersion: 1, claimMillis: 1_000 } as const
+      const input = {
+        account: ann!.id,
+        other: bob!.id,
+        change: { _tag: "Unmute" },
+        followVersion: 1,
+        claimMillis: 1_000
+      } as const
       assert.strictEqual((yield* relations.change({ ...input, followVersion: 9 }))._tag, "Stale")
       assert.strictEqual((yield* relations.change({ ...input, other: 3n as AccountId }))._tag, "NotFound")
       assert.strictEqual((yield* relations.change({ ...input, other: ann!.id }))._tag, "NotFound")
@@ -166,7 +191,12 @@ layer(Database.layer, { excludeTestServices: true })("RelationStore", (it) => {
       yield* block(cat!, ann!)
       yield* mute(ann!, cat!)
       yield* (yield* FollowStore).set({
-        follower: ann!.id, followee: dan!.id, following: true, followVersion: 4, claimMillis: 1_000, flags: { reblogs: false }
+        follower: ann!.id,
+        followee: dan!.id,
+        following: true,
+        followVersion: 4,
+        claimMillis: 1_000,
+        flags: { reblogs: false }
       })
       const rows = yield* relations.blocksAndMutes([ann!.id, eve!.id])
       const expected: ReadonlyArray<readonly [number, number]> = [
@@ -218,10 +248,16 @@ layer(Database.layer, { excludeTestServices: true })("RelationStore", (it) => {
       }
       yield* block(ann!, bob!, false)
       assert.strictEqual((yield* attempt(ann!, { replyTo: theirs.id }))._tag, "Published")
-      assert.strictEqual((yield* posts.setLikes([{ postId: theirs.id, account: ann!.id, liked: true }])).get(theirs.id), 1)
+      assert.strictEqual(
+        (yield* posts.setLikes([{ postId: theirs.id, account: ann!.id, liked: true }])).get(theirs.id),
+        1
+      )
       // Likes from before the block can still be removed.
       yield* block(bob!, ann!)
-      assert.strictEqual((yield* posts.setLikes([{ postId: theirs.id, account: ann!.id, liked: false }])).get(theirs.id), 0)
+      assert.strictEqual(
+        (yield* posts.setLikes([{ postId: theirs.id, account: ann!.id, liked: false }])).get(theirs.id),
+        0
+      )
     }))
 
   it.effect("saves notes and endorsements of followees", () =>

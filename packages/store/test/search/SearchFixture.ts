@@ -1,9 +1,9 @@
 /** Posts with realistic ids, which search and trends need. */
 import { assert } from "@effect/vitest"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { PostDraft } from "@rookery/domain/posts/Post"
 import * as SearchQuery from "@rookery/domain/search/SearchQuery"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"
@@ -51,7 +51,14 @@ export const findAll = (viewer: AccountId, text: string, bounds: Partial<PostSea
     const { above, below, terms } = SearchQuery.parse(text)
     const conditions = terms.filter((term) => term.kind !== "from")
     let asked: PostSearch = {
-      conditions, viewer, above, below: below ?? Snowflake.idMax, upwards: false, limit: 3, millis: 8_000, ...bounds
+      conditions,
+      viewer,
+      above,
+      below: below ?? Snowflake.idMax,
+      upwards: false,
+      limit: 3,
+      millis: 8_000,
+      ...bounds
     }
     const found: Array<PostId> = []
     for (let pages = 0; pages < 1_000; pages++) {

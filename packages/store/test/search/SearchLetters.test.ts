@@ -1,4 +1,7 @@
-/** Search and hashtags without accents: the database has the same rules as the code, and rows of earlier versions are found. */
+/**
+ * Search and hashtags without accents: the database has the same rules as the code, and rows of earlier versions are
+ * found.
+ */
 import { assert, layer } from "@effect/vitest"
 import * as Letters from "@rookery/domain/text/Letters"
 import { Effect } from "effect"
@@ -8,8 +11,8 @@ import { AccountStore } from "../../src/accounts/AccountStore.ts"
 import letters from "../../src/db/migrations/0042_letters.ts"
 import { sweep } from "../../src/db/Sweep.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
-import { PublicTimelineStore } from "../../src/timelines/PublicTimelineStore.ts"
 import { SearchStore } from "../../src/search/SearchStore.ts"
+import { PublicTimelineStore } from "../../src/timelines/PublicTimelineStore.ts"
 import * as Database from "../Database.ts"
 import { catchUp, eventuallyAnswers, findAll, postAt } from "./SearchFixture.ts"
 
@@ -17,33 +20,47 @@ import { catchUp, eventuallyAnswers, findAll, postAt } from "./SearchFixture.ts"
 const undo = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   yield* sql`DROP TABLE search_letters`
-  for (const name of ["post_tag_written", "tag_counted", "post_words_written", "search_words", "tag_key", "search_form"]) {
+  for (
+    const name of ["post_tag_written", "tag_counted", "post_words_written", "search_words", "tag_key", "search_form"]
+  ) {
     yield* sql.unsafe(`DROP FUNCTION ${name} CASCADE`)
   }
 })
 
 const tagPage = (tag: string) =>
-  Effect.flatMap(PublicTimelineStore, (timelines) => timelines.page(`#${tag}`, { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 }))
+  Effect.flatMap(
+    PublicTimelineStore,
+    (timelines) => timelines.page(`#${tag}`, { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 })
+  )
 
-const countedWrong = Effect.flatMap(SqlClient.SqlClient, (sql) =>
-  sql`SELECT t.tag, t.posts FROM tags t WHERE t.posts <> (SELECT count(*) FROM post_tags p WHERE p.tag = t.tag AND p.visibility = 0)`)
+const countedWrong = Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) =>
+    sql`SELECT t.tag, t.posts FROM tags t WHERE t.posts <> (SELECT count(*) FROM post_tags p WHERE p.tag = t.tag AND p.visibility = 0)`
+)
 
-const named = (word: string) =>
-  Effect.flatMap(SearchStore, (search) => search.accounts([word], 10))
+const named = (word: string) => Effect.flatMap(SearchStore, (search) => search.accounts([word], 10))
 
-const rename = (account: AccountRow, displayName: string) => Effect.flatMap(AccountStore, (accounts) => accounts.update(account.id, { displayName }))
+const rename = (account: AccountRow, displayName: string) =>
+  Effect.flatMap(AccountStore, (accounts) => accounts.update(account.id, { displayName }))
 
 layer(Database.layer, { excludeTestServices: true })("letters with and without accents", (it) => {
   it.effect("have the same forms in the code and in the database, in every script", () =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
       // Unicode added marks of the range 1ac0 to 1aff lately, and the two sides may have different versions of it.
-      const texts = Array.from({ length: 0x3000 - 0xa0 }, (_, i) => String.fromCodePoint(0xa0 + i)).filter((one) => /[\p{L}\p{M}]/u.test(one) && !/[\u1ac0-\u1aff]/.test(one))
+      const texts = Array.from({ length: 0x3000 - 0xa0 }, (_, i) => String.fromCodePoint(0xa0 + i)).filter((one) =>
+        /[\p{L}\p{M}]/u.test(one) && !/[\u1ac0-\u1aff]/.test(one)
+      )
         .flatMap((one) => [one, `a${one}`, `${one}\u0301`, `е${one}x`])
       const rows = yield* sql<{ text: string; searched: string; tag: string }>`
-        SELECT t.text, search_form(t.text) AS searched, tag_key(t.text) AS tag FROM jsonb_array_elements_text(${JSON.stringify(texts)}::jsonb) AS t (text)`
+        SELECT t.text, search_form(t.text) AS searched, tag_key(t.text) AS tag FROM jsonb_array_elements_text(${
+          JSON.stringify(texts)
+        }::jsonb) AS t (text)`
       assert.isAbove(rows.length, 20_000)
-      const differing = rows.filter(({ searched, tag, text }) => searched !== Letters.searchForm(text) || tag !== Letters.tagKey(text))
+      const differing = rows.filter(({ searched, tag, text }) =>
+        searched !== Letters.searchForm(text) || tag !== Letters.tagKey(text)
+      )
       assert.deepStrictEqual(differing.slice(0, 10), [])
     }))
 
@@ -59,15 +76,23 @@ layer(Database.layer, { excludeTestServices: true })("letters with and without a
       yield* undo
       // Rows as the earlier version wrote them.
       yield* sql`DELETE FROM post_tags WHERE post_id = ${cafe.id}`
-      yield* sql`INSERT INTO post_tags (post_id, tag, author, visibility) SELECT ${cafe.id}, t, ${ann!.id}, 0 FROM unnest('{café,cafe}'::text[]) t`
+      yield* sql`INSERT INTO post_tags (post_id, tag, author, visibility) SELECT ${cafe.id}, t, ${
+        ann!.id
+      }, 0 FROM unnest('{café,cafe}'::text[]) t`
       yield* sql`DELETE FROM tags WHERE tag = 'cafe'`
       yield* sql`INSERT INTO tags (tag, posts) VALUES ('café', 1), ('cafe', 1)`
-      const earlier = `'cafe':1,2 'in':3 'łodz':4 'أحمد':5 '#cafe' '#café'`.normalize("NFD").replace("cafe\u0301", "café")
+      const earlier = `'cafe':1,2 'in':3 'łodz':4 'أحمد':5 '#cafe' '#café'`.normalize("NFD").replace(
+        "cafe\u0301",
+        "café"
+      )
       yield* sql`UPDATE post_search SET words = ${`${earlier} `}::text::tsvector || array_to_tsvector(array(SELECT lexeme FROM unnest(words) WHERE left(lexeme, 1) = ':')) WHERE post_id = ${cafe.id}`
       yield* rename(bob!, "Łukasz")
 
       yield* sql.withTransaction(letters)
-      assert.deepStrictEqual([yield* tagPage("cafe"), yield* tagPage("café"), yield* tagPage("май")], [[cafe.id], [], [may.id]])
+      assert.deepStrictEqual(
+        [yield* tagPage("cafe"), yield* tagPage("café"), yield* tagPage("май")],
+        [[cafe.id], [], [may.id]]
+      )
       assert.deepStrictEqual([yield* search.tags("caf", 10), yield* countedWrong], [["cafe"], []])
       assert.deepStrictEqual([yield* named("lukasz"), yield* named("łukasz")], [[bob!.id], [bob!.id]])
       const found = (text: string) => findAll(ann!.id, text)
@@ -76,15 +101,27 @@ layer(Database.layer, { excludeTestServices: true })("letters with and without a
 
       // Processes of the earlier version still run, and write rows in the old form.
       const late = yield* postAt(ann!, Date.now(), "x")
-      yield* sql`INSERT INTO post_tags (post_id, tag, author, visibility) SELECT ${late.id}, t, ${ann!.id}, 0 FROM unnest('{thé,the,été}'::text[]) t`
+      yield* sql`INSERT INTO post_tags (post_id, tag, author, visibility) SELECT ${late.id}, t, ${
+        ann!.id
+      }, 0 FROM unnest('{thé,the,été}'::text[]) t`
       yield* sql`INSERT INTO tags AS t (tag, posts) VALUES ('thé', 1), ('the', 0), ('été', 1) ON CONFLICT (tag) DO UPDATE SET posts = t.posts + excluded.posts`
-      yield* sql`INSERT INTO post_search (post_id, author, visibility, version, words) VALUES (${late.id}, ${ann!.id}, 0, 1, ${"'gdansk':1 'łosos':2 '#thé' '#été'"}::text::tsvector || (SELECT array_to_tsvector(array_agg(lexeme)) FROM post_search, unnest(words) WHERE post_id = ${may.id} AND left(lexeme, 1) = ':'))`
-      assert.deepStrictEqual([yield* tagPage("the"), yield* tagPage("ete"), yield* countedWrong], [[late.id], [late.id], []])
+      yield* sql`INSERT INTO post_search (post_id, author, visibility, version, words) VALUES (${late.id}, ${
+        ann!.id
+      }, 0, 1, ${"'gdansk':1 'łosos':2 '#thé' '#été'"}::text::tsvector || (SELECT array_to_tsvector(array_agg(lexeme)) FROM post_search, unnest(words) WHERE post_id = ${may.id} AND left(lexeme, 1) = ':'))`
+      assert.deepStrictEqual(
+        [yield* tagPage("the"), yield* tagPage("ete"), yield* countedWrong],
+        [[late.id], [late.id], []]
+      )
 
       yield* sweep({ notificationDays: 90 })
       assert.deepStrictEqual(yield* sql`SELECT FROM search_letters`, [])
-      for (const text of ["Łódź", "lodz", "LODZ", "#café", "#cafe", "احمد", "\"cafe in lodz\""]) assert.deepStrictEqual(yield* found(text), [cafe.id], text)
-      assert.deepStrictEqual([yield* found("losos"), yield* found("don't"), yield* found("#май"), yield* found("#маи")], [[late.id], [may.id], [may.id], []])
+      for (const text of ["Łódź", "lodz", "LODZ", "#café", "#cafe", "احمد", '"cafe in lodz"']) {
+        assert.deepStrictEqual(yield* found(text), [cafe.id], text)
+      }
+      assert.deepStrictEqual(
+        [yield* found("losos"), yield* found("don't"), yield* found("#май"), yield* found("#маи")],
+        [[late.id], [may.id], [may.id], []]
+      )
       yield* posts.remove(cafe.id)
       yield* eventuallyAnswers(found("lodz"), [])
       assert.deepStrictEqual([yield* search.tags("caf", 10), yield* countedWrong], [[], []])

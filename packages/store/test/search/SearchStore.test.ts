@@ -30,7 +30,9 @@ layer(Database.layer, { excludeTestServices: true })("search of posts", (it) => 
       const [ann] = yield* people(1)
       const now = Date.now()
       // The posts are minutes to years apart, and some have the same millisecond.
-      const ages = [0, 0, 0, 1, 2, 5, 9, 30, 61, 300, 301, 1_000, 4_000, 20_000, 20_000, 90_000, 300_000, 900_000].map((age) => age * minute)
+      const ages = [0, 0, 0, 1, 2, 5, 9, 30, 61, 300, 301, 1_000, 4_000, 20_000, 20_000, 90_000, 300_000, 900_000].map((
+        age
+      ) => age * minute)
       const posts = yield* Effect.forEach(ages, (age, i) => postAt(ann!, now - age, `walnut ${i}`))
       yield* Effect.forEach(ages, (age) => postAt(ann!, now - age, "hazel"))
       yield* catchUp
@@ -39,7 +41,10 @@ layer(Database.layer, { excludeTestServices: true })("search of posts", (it) => 
       assert.deepStrictEqual(yield* findAll(ann!.id, "walnut", { upwards: true }), expected.toReversed())
       const bounds = { above: expected[12]!, below: expected[2]! }
       assert.deepStrictEqual(yield* findAll(ann!.id, "walnut", bounds), expected.slice(3, 12))
-      assert.deepStrictEqual(yield* findAll(ann!.id, "walnut", { ...bounds, upwards: true, limit: 100 }), expected.slice(3, 12).toReversed())
+      assert.deepStrictEqual(
+        yield* findAll(ann!.id, "walnut", { ...bounds, upwards: true, limit: 100 }),
+        expected.slice(3, 12).toReversed()
+      )
       assert.deepStrictEqual(yield* found(ann!, "walnut 7"), [posts[7]!.id])
       assert.deepStrictEqual(yield* found(ann!, "nothing of the kind"), [])
     }))
@@ -54,7 +59,7 @@ layer(Database.layer, { excludeTestServices: true })("search of posts", (it) => 
       yield* catchUp
       const cases: ReadonlyArray<readonly [string, ReadonlyArray<PostId>]> = [
         ["green tea", [tea.id, green.id]],
-        ["\"green tea\"", [green.id]],
+        ['"green tea"', [green.id]],
         ["TEA -green", [answer.id]],
         ["#fresh", [green.id]],
         ["fresh", [green.id]],
@@ -65,15 +70,21 @@ layer(Database.layer, { excludeTestServices: true })("search of posts", (it) => 
         ["is:reply", [answer.id]],
         ["language:en", [green.id]],
         ["language:EN-gb", [green.id]],
-        ["\"hot drinks\"", [green.id]],
-        ["\"drinks green\"", []],
+        ['"hot drinks"', [green.id]],
+        ['"drinks green"', []],
         ["京都", [answer.id]],
         ["都", [answer.id]],
         ["it's quoted", [answer.id]],
         ["tea before:2025-02-01", []]
       ]
       for (const [text, ids] of cases) {
-        assert.deepStrictEqual((yield* findAll(ann.id, `${text} after:2025-01-01`)).filter((id) => [green.id, tea.id, answer.id].includes(id)), ids, text)
+        assert.deepStrictEqual(
+          (yield* findAll(ann.id, `${text} after:2025-01-01`)).filter((id) =>
+            [green.id, tea.id, answer.id].includes(id)
+          ),
+          ids,
+          text
+        )
       }
     }))
 
@@ -130,7 +141,9 @@ layer(Database.layer, { excludeTestServices: true })("search of posts", (it) => 
       const written = yield* Deferred.make<void>()
       const commit = yield* Deferred.make<void>()
       const slow = yield* Effect.forkChild(sql.withTransaction(Effect.gen(function*() {
-        yield* sql`INSERT INTO posts (id, author, author_no, visibility, text) VALUES (${late}, ${ann!.id}, ${ann!.no}, 0, 'gnu')`
+        yield* sql`INSERT INTO posts (id, author, author_no, visibility, text) VALUES (${late}, ${ann!.id}, ${
+          ann!.no
+        }, 0, 'gnu')`
         yield* sql`UPDATE posts SET text = 'ibex', version = 2 WHERE id = ${old.id}`
         yield* sql`INSERT INTO post_changes (post_id, author, kind) VALUES (${old.id}, ${ann!.id}, 3)`
         yield* Deferred.succeed(written, undefined)
@@ -154,11 +167,51 @@ layer(Database.layer, { excludeTestServices: true })("search of posts", (it) => 
     Effect.gen(function*() {
       const random = Seeded.make(seed)
       const [ann] = yield* people(1)
-      const signs = ["'", "''", "\\", ":", "*", "&", "|", "!", "(", ")", "<->", "\"", "-", "#", "@", " ", "\n", "a", "é", "ﷺ", "東", "ก", "🎉", "𝔘", "\u0301", "\u200d", "\ud800", "7"]
-      const any = (length: number) => Array.from({ length }, () =>
-        random.chance(0.7) ? random.pick(signs) : String.fromCodePoint(random.int(0x2_ffff))).join("").toWellFormed()
-      const texts = ["x".repeat(3_000), "東".repeat(5_000), "a b ".repeat(2_500), ...Array.from({ length: 60 }, () => any(1 + random.int(80)))]
-      const posts = yield* Effect.forEach(texts, (text) => postAt(ann!, Date.now(), `jackfruit ${text}`, { spoiler: any(10), language: "x'y" }))
+      const signs = [
+        "'",
+        "''",
+        "\\",
+        ":",
+        "*",
+        "&",
+        "|",
+        "!",
+        "(",
+        ")",
+        "<->",
+        '"',
+        "-",
+        "#",
+        "@",
+        " ",
+        "\n",
+        "a",
+        "é",
+        "ﷺ",
+        "東",
+        "ก",
+        "🎉",
+        "𝔘",
+        "\u0301",
+        "\u200d",
+        "\ud800",
+        "7"
+      ]
+      const any = (length: number) =>
+        Array.from(
+          { length },
+          () => random.chance(0.7) ? random.pick(signs) : String.fromCodePoint(random.int(0x2_ffff))
+        ).join("").toWellFormed()
+      const texts = [
+        "x".repeat(3_000),
+        "東".repeat(5_000),
+        "a b ".repeat(2_500),
+        ...Array.from({ length: 60 }, () => any(1 + random.int(80)))
+      ]
+      const posts = yield* Effect.forEach(
+        texts,
+        (text) => postAt(ann!, Date.now(), `jackfruit ${text}`, { spoiler: any(10), language: "x'y" })
+      )
       yield* catchUp
       assert.lengthOf(yield* findAll(ann!.id, "jackfruit", { limit: 50 }), posts.length)
       for (let i = 0; i < 60; i++) yield* findAll(ann!.id, `jackfruit ${any(1 + random.int(40))}`, { limit: 50 })
@@ -171,7 +224,15 @@ layer(Database.layer, { excludeTestServices: true })("search of posts", (it) => 
       const [ann] = yield* people(1)
       yield* sql.withTransaction(Effect.gen(function*() {
         yield* sql`LOCK TABLE post_search IN ACCESS EXCLUSIVE MODE`
-        const ask = search.posts({ conditions: [], viewer: ann!.id, above: 0n, below: idAt(Date.now() + hour), upwards: false, limit: 5, millis: 200 })
+        const ask = search.posts({
+          conditions: [],
+          viewer: ann!.id,
+          above: 0n,
+          below: idAt(Date.now() + hour),
+          upwards: false,
+          limit: 5,
+          millis: 200
+        })
         // A separate fiber gets its own connection.
         const exit = yield* Effect.promise(() => Effect.runPromiseExit(ask))
         assert.isTrue(Exit.isFailure(exit))
@@ -206,7 +267,11 @@ layer(Database.layer, { excludeTestServices: true })("search of names", (it) => 
       const runs = yield* GraphRunStore
       yield* runs.request
       const run = (yield* runs.claim)!
-      yield* runs.save(run, { accounts: Int32Array.of(one!.no), influence: Float32Array.of(5), community: Int32Array.of(0) })
+      yield* runs.save(run, {
+        accounts: Int32Array.of(one!.no),
+        influence: Float32Array.of(5),
+        community: Int32Array.of(0)
+      })
       assert.deepStrictEqual(yield* of("wren"), ["wrenfan", "other", "wren_one"])
       yield* runs.publish(run, { accounts: 1, edges: 0, communities: 1, modularity: 0, seconds: 0, memoryBytes: 0 })
       assert.deepStrictEqual(yield* of("wren"), ["wrenfan", "wren_one", "other"])

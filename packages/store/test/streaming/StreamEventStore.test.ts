@@ -1,13 +1,18 @@
 import { assert, layer } from "@effect/vitest"
 import type { PostId } from "@rookery/domain/ids/Ids"
-import type { PostDraft } from "@rookery/domain/posts/Post"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { PostDraft } from "@rookery/domain/posts/Post"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Deferred, Effect, Fiber, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"
-import { type StreamEvent, streamEventKinds, StreamEventStore, type Position } from "../../src/streaming/StreamEventStore.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
+import {
+  type Position,
+  type StreamEvent,
+  streamEventKinds,
+  StreamEventStore
+} from "../../src/streaming/StreamEventStore.ts"
 import * as Database from "../Database.ts"
 
 const { follow, people } = Database
@@ -26,7 +31,10 @@ const post = (author: AccountRow, draft: Partial<PostDraft> = {}) =>
 
 const seed = Number(process.hrtime.bigint() & 0xffff_ffn)
 
-/** Waits until all current transactions have ended, at most 20 s. Transactions in other databases of the server delay streams too. */
+/**
+ * Waits until all current transactions have ended, at most 20 s. Transactions in other databases of the server delay
+ * streams too.
+ */
 const settled = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const [now] = yield* sql<{ xid: bigint }>`SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint AS xid`
@@ -55,7 +63,8 @@ const readOn = (account: AccountRow, from: Position, limit = 100) =>
 const updates = (events: ReadonlyArray<StreamEvent>) =>
   events.filter((event) => event.kind === streamEventKinds.update).map((event) => event.id)
 
-const like = (by: AccountRow, id: PostId) => Effect.flatMap(PostStore, (posts) => posts.setLikes([{ postId: id, account: by.id, liked: true }]))
+const like = (by: AccountRow, id: PostId) =>
+  Effect.flatMap(PostStore, (posts) => posts.setLikes([{ postId: id, account: by.id, liked: true }]))
 
 layer(Database.layer, { excludeTestServices: true })("StreamEventStore", (it) => {
   it.effect("returns posts of followees, their edits and deletions, and notifications", () =>
@@ -117,25 +126,29 @@ layer(Database.layer, { excludeTestServices: true })("StreamEventStore", (it) =>
       assert.isUndefined(yield* store.after(ann!.id, { ...now, transaction: now.transaction + 1_000_000n }, 10))
     }))
 
-  it.effect(`has no gap and no repeat with concurrent writers, wherever the reader resumes (seed ${seed})`, () =>
-    Effect.gen(function*() {
-      const random = Seeded.make(seed)
-      const [reader, ...authors] = yield* people(5)
-      yield* Effect.forEach(authors, (author) => follow(reader!, author))
-      let position = yield* (yield* StreamEventStore).currentPosition
-      const write = (author: AccountRow) =>
-        Effect.forEach(Array.from({ length: 10 }), () => post(author), { discard: true })
-      const writing = yield* Effect.forkChild(Effect.forEach(authors, write, { concurrency: "unbounded" }))
-      const seen: Array<bigint> = []
-      const store = yield* StreamEventStore
-      while (seen.length < 40) {
-        const page = (yield* store.after(reader!.id, position, 1 + random.int(4)))!
-        const kept = page.events.slice(0, random.int(page.events.length + 1))
-        seen.push(...updates(kept))
-        // A client resumes from the last event that it saw, or from the position of an idle stream.
-        position = kept.length < page.events.length ? kept.at(-1)?.position ?? position : page.position
-      }
-      yield* Fiber.join(writing)
-      assert.strictEqual(new Set(seen).size, 40)
-    }), 60_000)
+  it.effect(
+    `has no gap and no repeat with concurrent writers, wherever the reader resumes (seed ${seed})`,
+    () =>
+      Effect.gen(function*() {
+        const random = Seeded.make(seed)
+        const [reader, ...authors] = yield* people(5)
+        yield* Effect.forEach(authors, (author) => follow(reader!, author))
+        let position = yield* (yield* StreamEventStore).currentPosition
+        const write = (author: AccountRow) =>
+          Effect.forEach(Array.from({ length: 10 }), () => post(author), { discard: true })
+        const writing = yield* Effect.forkChild(Effect.forEach(authors, write, { concurrency: "unbounded" }))
+        const seen: Array<bigint> = []
+        const store = yield* StreamEventStore
+        while (seen.length < 40) {
+          const page = (yield* store.after(reader!.id, position, 1 + random.int(4)))!
+          const kept = page.events.slice(0, random.int(page.events.length + 1))
+          seen.push(...updates(kept))
+          // A client resumes from the last event that it saw, or from the position of an idle stream.
+          position = kept.length < page.events.length ? kept.at(-1)?.position ?? position : page.position
+        }
+        yield* Fiber.join(writing)
+        assert.strictEqual(new Set(seen).size, 40)
+      }),
+    60_000
+  )
 })

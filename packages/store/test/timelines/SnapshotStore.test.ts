@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Effect, Redacted, Schedule } from "effect"
 import { Redis } from "ioredis"
 import { randomBytes } from "node:crypto"
@@ -10,9 +10,9 @@ import { type AddressInfo, connect, createServer, type Socket } from "node:net"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { inject } from "vitest"
+import { SnapshotStore, type WindowSnapshot } from "../../src/timelines/SnapshotStore.ts"
 import * as Memory from "../../src/timelines/SnapshotStoreMemory.ts"
 import * as InRedis from "../../src/timelines/SnapshotStoreRedis.ts"
-import { SnapshotStore, type WindowSnapshot } from "../../src/timelines/SnapshotStore.ts"
 
 const keyPrefix = `test ${randomBytes(6).toString("hex")} `
 const inRedis = (ttlSeconds: number, url = inject("redisUrl")) =>
@@ -40,7 +40,10 @@ const isGone = (effect: Effect.Effect<unknown, unknown>) =>
 describe("snapshots in memory with a file", () => {
   it.live("are there in the next run, unless the file is damaged", () =>
     Effect.gen(function*() {
-      const folder = yield* Effect.acquireRelease(Effect.sync(() => mkdtempDisposableSync(join(tmpdir(), "snapshots-"))), (made) => Effect.sync(() => made.remove()))
+      const folder = yield* Effect.acquireRelease(
+        Effect.sync(() => mkdtempDisposableSync(join(tmpdir(), "snapshots-"))),
+        (made) => Effect.sync(() => made.remove())
+      )
       const file = join(folder.path, "snapshots.bin")
       const run = Effect.provide(Memory.layer({ entriesMax: 10_000, ttlSeconds: 60, file }))
       const load = run(SnapshotStore.use((store) => store.loadWindow(reader)))
@@ -53,35 +56,41 @@ describe("snapshots in memory with a file", () => {
     }))
 })
 
-describe.each([{ name: "Redis", store: inRedis }, { name: "memory", store: inMemory }])("SnapshotStore in $name", ({ store }) => {
-  it.live("returns windows as they were saved", () =>
-    Effect.gen(function*() {
-      const snapshots = yield* SnapshotStore
-      yield* snapshots.ping
-      assert.isUndefined(yield* snapshots.loadWindow(reader))
-      const many = Array.from({ length: 130 }, (_, i) => ({ reader: BigInt(i + 1) as AccountId, snapshot: window(i % 40) }))
-      yield* snapshots.saveWindows([...many, { reader, snapshot: window(800) }])
-      assert.deepStrictEqual(yield* snapshots.loadWindow(reader), window(800))
-      assert.deepStrictEqual(yield* snapshots.loadWindow(130n as AccountId), window(9))
-    }).pipe(Effect.provide(store(60))))
+describe.each([{ name: "Redis", store: inRedis }, { name: "memory", store: inMemory }])(
+  "SnapshotStore in $name",
+  ({ store }) => {
+    it.live("returns windows as they were saved", () =>
+      Effect.gen(function*() {
+        const snapshots = yield* SnapshotStore
+        yield* snapshots.ping
+        assert.isUndefined(yield* snapshots.loadWindow(reader))
+        const many = Array.from({ length: 130 }, (_, i) => ({
+          reader: BigInt(i + 1) as AccountId,
+          snapshot: window(i % 40)
+        }))
+        yield* snapshots.saveWindows([...many, { reader, snapshot: window(800) }])
+        assert.deepStrictEqual(yield* snapshots.loadWindow(reader), window(800))
+        assert.deepStrictEqual(yield* snapshots.loadWindow(130n as AccountId), window(9))
+      }).pipe(Effect.provide(store(60))))
 
-  it.live("replaces a window completely", () =>
-    Effect.gen(function*() {
-      const snapshots = yield* SnapshotStore
-      yield* snapshots.saveWindows([{ reader, snapshot: window(20) }])
-      yield* snapshots.saveWindows([{ reader, snapshot: window(3, 4) }])
-      assert.deepStrictEqual(yield* snapshots.loadWindow(reader), window(3, 4))
-      yield* snapshots.saveWindows([{ reader, snapshot: window(0) }])
-      assert.deepStrictEqual(yield* snapshots.loadWindow(reader), window(0))
-    }).pipe(Effect.provide(store(60))))
+    it.live("replaces a window completely", () =>
+      Effect.gen(function*() {
+        const snapshots = yield* SnapshotStore
+        yield* snapshots.saveWindows([{ reader, snapshot: window(20) }])
+        yield* snapshots.saveWindows([{ reader, snapshot: window(3, 4) }])
+        assert.deepStrictEqual(yield* snapshots.loadWindow(reader), window(3, 4))
+        yield* snapshots.saveWindows([{ reader, snapshot: window(0) }])
+        assert.deepStrictEqual(yield* snapshots.loadWindow(reader), window(0))
+      }).pipe(Effect.provide(store(60))))
 
-  it.live("deletes snapshots that are not saved again", () =>
-    Effect.gen(function*() {
-      const snapshots = yield* SnapshotStore
-      yield* snapshots.saveWindows([{ reader, snapshot: window(20) }])
-      yield* isGone(snapshots.loadWindow(reader))
-    }).pipe(Effect.provide(store(1))))
-})
+    it.live("deletes snapshots that are not saved again", () =>
+      Effect.gen(function*() {
+        const snapshots = yield* SnapshotStore
+        yield* snapshots.saveWindows([{ reader, snapshot: window(20) }])
+        yield* isGone(snapshots.loadWindow(reader))
+      }).pipe(Effect.provide(store(1))))
+  }
+)
 
 describe("SnapshotStore in memory", () => {
   it.effect("never exceeds the maximum number of entries, and evicts the least recently used ones", () =>
@@ -128,7 +137,9 @@ const ping = Effect.flatMap(SnapshotStore, (snapshots) => snapshots.ping)
 describe("SnapshotStore in Redis", () => {
   it.live("fails in limited time when Redis is down or does not answer", () =>
     Effect.scoped(Effect.gen(function*() {
-      const away = yield* Effect.flip(Effect.timeout(Effect.provide(ping, inRedis(60, "redis://127.0.0.1:1")), "5 seconds"))
+      const away = yield* Effect.flip(
+        Effect.timeout(Effect.provide(ping, inRedis(60, "redis://127.0.0.1:1")), "5 seconds")
+      )
       assert.strictEqual(away._tag, "StoreError")
       const { url } = yield* startProxy(true)
       const silent = yield* Effect.flip(Effect.timeout(Effect.provide(ping, inRedis(60, url)), "8 seconds"))
@@ -151,7 +162,10 @@ describe("SnapshotStore in Redis", () => {
   it.live("ignores a value that is cut off", () =>
     Effect.gen(function*() {
       const snapshots = yield* SnapshotStore
-      const admin = yield* Effect.acquireRelease(Effect.sync(() => new Redis(inject("redisUrl"))), (redis) => Effect.sync(() => redis.disconnect()))
+      const admin = yield* Effect.acquireRelease(
+        Effect.sync(() => new Redis(inject("redisUrl"))),
+        (redis) => Effect.sync(() => redis.disconnect())
+      )
       const key = `${keyPrefix}snapshot:${reader}`
       yield* snapshots.saveWindows([{ reader, snapshot: window(20) }])
       const whole = (yield* Effect.promise(() => admin.getBuffer(key)))!

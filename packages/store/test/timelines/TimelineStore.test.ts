@@ -1,12 +1,12 @@
 import { assert, layer } from "@effect/vitest"
-import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { type Post, visibilities, type Visibility } from "@rookery/domain/posts/Post"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { importPosts } from "../../src/graph/BulkImport.ts"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"
 import { AuthorStore } from "../../src/author/AuthorStore.ts"
+import { importPosts } from "../../src/graph/BulkImport.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 import { TimelineStore } from "../../src/timelines/TimelineStore.ts"
 import * as Database from "../Database.ts"
@@ -114,7 +114,10 @@ layer(Database.layer, { excludeTestServices: true })("TimelineStore", (it) => {
       for (const [entriesMax, perAuthorMax] of [[800, 100], [20, 100], [20, 5], [800, 3], [2, 100], [7, 2]] as const) {
         const asked = network.people.map((person) => ({ reader: person.id, since: 0n }))
         // Eight readers share a scan, fewer do not.
-        const windows = (yield* Effect.forEach([asked, asked.slice(0, 4), asked.slice(4)], (some) => timelines.loadWindows(some, entriesMax, perAuthorMax))).flat()
+        const windows = (yield* Effect.forEach(
+          [asked, asked.slice(0, 4), asked.slice(4)],
+          (some) => timelines.loadWindows(some, entriesMax, perAuthorMax)
+        )).flat()
         assert.strictEqual(windows.length, 2 * network.people.length)
         for (const window of windows) {
           const reader = network.people.find(({ id }) => id === window.reader)!
@@ -130,23 +133,48 @@ layer(Database.layer, { excludeTestServices: true })("TimelineStore", (it) => {
     }))
 
   // With 8 readers the only scan is too short. With 40, a second one reaches the older post.
-  it.effect.each([8, 40])("loads %i windows as it loads each alone, also if one author wrote all the newest posts", (count) =>
-    Effect.gen(function*() {
-      const timelines = yield* TimelineStore
-      const [loud, calm, ...readers] = yield* people(count + 2)
-      const { id: first } = yield* post(calm!)
-      const idAt = (n: number) => first + BigInt(n) * 4_096n as PostId
-      yield* importPosts(Array.from({ length: 5_000 }, (_, n) => ({ id: idAt(n + 1) + 2_000n as PostId, author: loud!.id, authorNo: loud!.no, text: "more" })))
-      for (const reader of readers) yield* follow(reader, calm!)
-      for (const reader of readers.slice(0, 4)) yield* follow(reader, loud!)
-      yield* (yield* SqlClient.SqlClient)`
-        INSERT INTO mutes (account, account_no, target, target_no, notifications) VALUES (${readers[0]!.id}, ${readers[0]!.no}, ${loud!.id}, ${loud!.no}, true)`
-      const asked = readers.map(({ id }, i) => ({ reader: id, since: i % 2 === 0 ? 0n : idAt(4_998) }))
-      const alone = (yield* Effect.forEach(asked, (one) => timelines.loadWindows([one], 10, 100))).flat()
-      assert.deepStrictEqual(alone.slice(0, 8).map(({ entries }) => EntryBytes.countOf(entries)), [1, 3, 10, 3, 1, 0, 1, 0])
-      const plain = ({ entries, floor, reader }: (typeof alone)[number]) => [reader, floor, EntryBytes.entriesOf(entries)]
-      assert.sameDeepMembers((yield* timelines.loadWindows(asked, 10, 100)).map(plain), alone.map(plain))
-    }))
+  it.effect.each([8, 40])(
+    "loads %i windows as it loads each alone, also if one author wrote all the newest posts",
+    (count) =>
+      Effect.gen(function*() {
+        const timelines = yield* TimelineStore
+        const [loud, calm, ...readers] = yield* people(count + 2)
+        const { id: first } = yield* post(calm!)
+        const idAt = (n: number) => first + BigInt(n) * 4_096n as PostId
+        yield* importPosts(
+          Array.from({ length: 5_000 }, (_, n) => ({
+            id: idAt(n + 1) + 2_000n as PostId,
+            author: loud!.id,
+            authorNo: loud!.no,
+            text: "more"
+          }))
+        )
+        for (const reader of readers) yield* follow(reader, calm!)
+        for (const reader of readers.slice(0, 4)) yield* follow(reader, loud!)
+        yield* (yield* SqlClient.SqlClient)`
+        INSERT INTO mutes (account, account_no, target, target_no, notifications) VALUES (${readers[0]!.id}, ${
+          readers[0]!.no
+        }, ${loud!.id}, ${loud!.no}, true)`
+        const asked = readers.map(({ id }, i) => ({ reader: id, since: i % 2 === 0 ? 0n : idAt(4_998) }))
+        const alone = (yield* Effect.forEach(asked, (one) => timelines.loadWindows([one], 10, 100))).flat()
+        assert.deepStrictEqual(alone.slice(0, 8).map(({ entries }) => EntryBytes.countOf(entries)), [
+          1,
+          3,
+          10,
+          3,
+          1,
+          0,
+          1,
+          0
+        ])
+        const plain = ({ entries, floor, reader }: (typeof alone)[number]) => [
+          reader,
+          floor,
+          EntryBytes.entriesOf(entries)
+        ]
+        assert.sameDeepMembers((yield* timelines.loadWindows(asked, 10, 100)).map(plain), alone.map(plain))
+      })
+  )
 
   it.effect("starts windows at the requested id, with the version and the authors that are not in push mode", () =>
     Effect.gen(function*() {
@@ -157,7 +185,11 @@ layer(Database.layer, { excludeTestServices: true })("TimelineStore", (it) => {
       yield* post(bob!)
       const second = yield* post(bob!)
       const { row } = (yield* authors.setMode(bob!.id, 3, { mode: "both", heading: "pull", override: "auto" }))!
-      const [window] = yield* timelines.loadWindows([{ reader: ann!.id, since: second.id }, { reader: 3n as AccountId, since: 0n }], 10, 10)
+      const [window] = yield* timelines.loadWindows(
+        [{ reader: ann!.id, since: second.id }, { reader: 3n as AccountId, since: 0n }],
+        10,
+        10
+      )
       assert.deepStrictEqual(EntryBytes.entriesOf(window!.entries), [{ id: second.id, authorNo: bob!.no }])
       assert.strictEqual(window?.floor, 0n)
       assert.deepStrictEqual(window?.modes, [{ author: bob!.id, authorNo: bob!.no, mode: "both", epoch: row.epoch }])
@@ -182,7 +214,13 @@ layer(Database.layer, { excludeTestServices: true })("TimelineStore", (it) => {
       assert.deepStrictEqual(yield* page({ excludeReposts: true }), [thread.id, reply.id, plain.id])
       assert.strictEqual((yield* page({ includePrivate: true }))[0], followersOnly.id)
       assert.deepStrictEqual(yield* page({ minId: plain.id, limit: 2 }), [thread.id, reply.id])
-      const changes = [{}, { limit: 1 }, { maxId: reply.id }, { sinceId: thread.id, includePrivate: true }, { onlyMedia: true }]
+      const changes = [
+        {},
+        { limit: 1 },
+        { maxId: reply.id },
+        { sinceId: thread.id, includePrivate: true },
+        { onlyMedia: true }
+      ]
       const pages = yield* timelines.authorPages([
         ...changes.map((change) => ({ author: ann!.id, query: { ...query, ...change } })),
         { author: bob!.id, query: { ...query, excludeReplies: true } }
@@ -190,7 +228,10 @@ layer(Database.layer, { excludeTestServices: true })("TimelineStore", (it) => {
       assert.deepStrictEqual(pages.slice(0, 2), [[repost.id, thread.id, reply.id, plain.id], [repost.id]])
       assert.deepStrictEqual(pages.slice(2), [[plain.id], [followersOnly.id, repost.id], [], [theirs.id]])
       assert.deepStrictEqual(yield* timelines.authorPages([]), [])
-      const newest = yield* timelines.newestOf([{ author: ann!.id, since: 0n }, { author: bob!.id, since: theirs.id + 1n }], 2)
+      const newest = yield* timelines.newestOf([
+        { author: ann!.id, since: 0n },
+        { author: bob!.id, since: theirs.id + 1n }
+      ], 2)
       assert.deepStrictEqual(newest.get(ann!.id), [followersOnly.id, repost.id])
       assert.deepStrictEqual(newest.get(bob!.id), [])
     }))

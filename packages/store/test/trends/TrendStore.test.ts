@@ -26,7 +26,10 @@ const posting = (who: ReadonlyArray<AccountRow>, millis: number, text: string, d
   Effect.forEach(who, (one) => postAt(one, millis, text, draft))
 
 const like = (post: { readonly id: PostId }, who: ReadonlyArray<AccountRow>) =>
-  Effect.flatMap(PostStore, (posts) => posts.setLikes(who.map(({ id }) => ({ postId: post.id, account: id, liked: true }))))
+  Effect.flatMap(
+    PostStore,
+    (posts) => posts.setLikes(who.map(({ id }) => ({ postId: post.id, account: id, liked: true })))
+  )
 
 const computed = (now: number, more: Partial<TrendRules> = {}) =>
   Effect.gen(function*() {
@@ -48,7 +51,11 @@ layer(Database.layer, { excludeTestServices: true })("trends", (it) => {
       yield* posting(crowd.slice(0, 5), now - hour, "#quiet", { visibility: "unlisted" })
       yield* posting(crowd.slice(0, 2), now - hour, "#few")
       const { tags } = yield* computed(now)
-      assert.deepStrictEqual(tags.map(({ accounts, tag }) => [tag, accounts]), [["fresh", 5], ["daily", 6], ["older", 4]])
+      assert.deepStrictEqual(tags.map(({ accounts, tag }) => [tag, accounts]), [
+        ["fresh", 5],
+        ["daily", 6],
+        ["older", 4]
+      ])
       const expected = (5 * 2 ** (-1 / 6) - 1) ** 2
       assert.closeTo(tags[0]!.score, expected, 1e-6)
       const later = yield* computed(now + 8 * hour)
@@ -79,7 +86,8 @@ layer(Database.layer, { excludeTestServices: true })("trends", (it) => {
       const posts = yield* PostStore
       const now = start + 120 * day
       const [ann, bob, eve, shy, ...crowd] = yield* people(10)
-      const one = (author: AccountRow, age: number, draft: Partial<PostDraft> = {}) => postAt(author, now - age, "look", draft)
+      const one = (author: AccountRow, age: number, draft: Partial<PostDraft> = {}) =>
+        postAt(author, now - age, "look", draft)
       const best = yield* one(ann!, 2 * hour)
       const older = yield* one(bob!, 14 * hour)
       const sensitive = yield* one(bob!, hour, { sensitive: true })
@@ -91,17 +99,25 @@ layer(Database.layer, { excludeTestServices: true })("trends", (it) => {
       const own = yield* one(eve!, hour)
       const many = yield* Effect.forEach([1, 2, 3], () => one(eve!, hour))
       yield* accounts.update(shy!.id, { discoverable: false })
-      for (const post of [best, older, sensitive, warned, unlisted, answer, hidden, gone, ...many]) yield* like(post, crowd.slice(0, 5))
+      for (const post of [best, older, sensitive, warned, unlisted, answer, hidden, gone, ...many]) {
+        yield* like(post, crowd.slice(0, 5))
+      }
       // Somebody who likes and reposts counts once. The author's own like does not count.
       yield* postAt(crowd[0]!, now - hour, "", { repostOf: best.id })
       yield* postAt(crowd[5]!, now - hour, "", { repostOf: best.id })
       yield* like(own, [eve!, ...crowd.slice(0, 2)])
       yield* posts.remove(gone.id)
       const { posts: trending } = yield* computed(now)
-      assert.deepStrictEqual(trending.map(({ id }) => id).filter((id) => !many.some((post) => post.id === id)), [best.id, older.id])
+      assert.deepStrictEqual(trending.map(({ id }) => id).filter((id) => !many.some((post) => post.id === id)), [
+        best.id,
+        older.id
+      ])
       assert.lengthOf(trending, 4)
       assert.closeTo(trending.find(({ id }) => id === best.id)!.score, 25 * 2 ** (-2 / 6), 1e-3)
-      assert.deepStrictEqual(trending.map(({ score }) => score), trending.map(({ score }) => score).toSorted((a, b) => b - a))
+      assert.deepStrictEqual(
+        trending.map(({ score }) => score),
+        trending.map(({ score }) => score).toSorted((a, b) => b - a)
+      )
       yield* Database.suspend(crowd[1]!)
       const later = yield* computed(now + 6 * hour)
       assert.closeTo(later.posts.find(({ id }) => id === best.id)!.score, 16 * 2 ** (-8 / 6), 1e-3)
@@ -111,7 +127,8 @@ layer(Database.layer, { excludeTestServices: true })("trends", (it) => {
     Effect.gen(function*() {
       const trends = yield* TrendStore
       const now = start + 180 * day
-      const tries = (at: number) => Effect.all(Array.from({ length: 6 }, () => trends.refresh(at, rules)), { concurrency: "unbounded" })
+      const tries = (at: number) =>
+        Effect.all(Array.from({ length: 6 }, () => trends.refresh(at, rules)), { concurrency: "unbounded" })
       assert.lengthOf((yield* tries(now)).filter((done) => done), 1)
       assert.lengthOf((yield* tries(now + minute - 1)).filter((done) => done), 0)
       assert.lengthOf((yield* tries(now + minute)).filter((done) => done), 1)

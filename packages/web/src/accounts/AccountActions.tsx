@@ -1,19 +1,19 @@
 /**
- * What one can do about a person, as items for menus: on their profile, and on each of their posts. `useAccountItems` is empty until the
- * relation is known, so put these items at the end of a menu.
+ * What one can do about a person, as items for menus: on their profile, and on each of their posts. `useAccountItems`
+ * is empty until the relation is known, so put these items at the end of a menu.
  */
 import { useQuery } from "@tanstack/react-query"
 import { lazy } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import type { Account, Post, Relationship } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { relationshipQuery } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { openDialog } from "../parts/Dialogs.tsx"
 import type { MenuItem } from "../parts/MenuButton.tsx"
 import { say } from "../parts/Messages.tsx"
 import { nameOf } from "../posts/Addresses.ts"
-import { useWords, type Words } from "../words/Words.ts"
 import { type ChangeRelation, useChangeRelation } from "../relations/useRelation.ts"
+import { useWords, type Words } from "../words/Words.ts"
 
 const BlockDialog = lazy(() => import("../relations/BlockDialog.tsx"))
 const ListsDialog = lazy(() => import("../lists/ListsDialog.tsx"))
@@ -40,7 +40,12 @@ const followItems = ({ account, change, relation, words }: Context): ReadonlyArr
       id: "notify",
       icon: notifying ? "bellSlash" : "bell",
       label: notifying ? texts.notNotify : texts.notify,
-      run: () => change({ notifying: !notifying }, (target) => target.follow({ notify: !notifying }), notifying ? undefined : () => say(texts.done.notify(nameOf(account))))
+      run: () =>
+        change(
+          { notifying: !notifying },
+          (target) => target.follow({ notify: !notifying }),
+          notifying ? undefined : () => say(texts.done.notify(nameOf(account)))
+        )
     },
     {
       id: "reposts",
@@ -58,12 +63,20 @@ const followItems = ({ account, change, relation, words }: Context): ReadonlyArr
 }
 
 const noteItems = ({ account, relation, words }: Context): ReadonlyArray<MenuItem> => [
-  { id: "lists", icon: "list", label: words.relations.addToList, run: () => openDialog(words.relations.addToList, (close) => <ListsDialog account={account} onClose={close} />) },
+  {
+    id: "lists",
+    icon: "list",
+    label: words.relations.addToList,
+    run: () => openDialog(words.relations.addToList, (close) => <ListsDialog account={account} onClose={close} />)
+  },
   {
     id: "note",
     icon: "note",
     label: relation.note ? words.relations.editNote : words.relations.note,
-    run: () => openDialog(words.relations.noteAbout(nameOf(account)), (close) => <NoteDialog account={account} note={relation.note ?? ""} onClose={close} />)
+    run: () =>
+      openDialog(words.relations.noteAbout(nameOf(account)), (close) => (
+        <NoteDialog account={account} note={relation.note ?? ""} onClose={close} />
+      ))
   }
 ]
 
@@ -72,21 +85,48 @@ const distanceItems = ({ account, change, post, relation, words }: Context): Rea
   const name = nameOf(account)
   const texts = words.relations
   const unmute = (): void => change({ muting: false }, (target) => target.unmute(), () => say(texts.done.unmuted(name)))
-  const unblock = (): void => change({ blocking: false }, (target) => target.unblock(), () => say(texts.done.unblocked(name)))
+  const unblock = (): void =>
+    change({ blocking: false }, (target) => target.unblock(), () => say(texts.done.unblocked(name)))
   return [
     relation.muting
       ? { id: "unmute", icon: "speakerSlash", label: texts.unmute(name), startsGroup: true, run: unmute }
-      : { id: "mute", icon: "speakerSlash", label: texts.mute(name), startsGroup: true, run: () => openDialog(texts.mute(name), (close) => <MuteDialog account={account} onClose={close} />) },
+      : {
+        id: "mute",
+        icon: "speakerSlash",
+        label: texts.mute(name),
+        startsGroup: true,
+        run: () => openDialog(texts.mute(name), (close) => <MuteDialog account={account} onClose={close} />)
+      },
     ...(relation.followedBy
       ? [{
-        id: "remove", icon: "minus" as const, label: texts.removeFollower,
-        run: () => change({ followedBy: false }, async (target) => (await target.removeFromFollowers()) as unknown as Relationship, () => say(texts.done.removed(name)))
+        id: "remove",
+        icon: "minus" as const,
+        label: texts.removeFollower,
+        run: () =>
+          change(
+            { followedBy: false },
+            async (target) => (await target.removeFromFollowers()) as unknown as Relationship,
+            () => say(texts.done.removed(name))
+          )
       }]
       : []),
     relation.blocking
       ? { id: "unblock", icon: "prohibit", label: texts.unblock(name), run: unblock }
-      : { id: "block", icon: "prohibit", label: texts.block(name), isDangerous: true, run: () => openDialog(texts.block(name), (close) => <BlockDialog account={account} onClose={close} />) },
-    { id: "report", icon: "flag", label: texts.report(name), isDangerous: true, run: () => openDialog(texts.report(name), (close) => <ReportDialog account={account} post={post} onClose={close} />) }
+      : {
+        id: "block",
+        icon: "prohibit",
+        label: texts.block(name),
+        isDangerous: true,
+        run: () => openDialog(texts.block(name), (close) => <BlockDialog account={account} onClose={close} />)
+      },
+    {
+      id: "report",
+      icon: "flag",
+      label: texts.report(name),
+      isDangerous: true,
+      run: () =>
+        openDialog(texts.report(name), (close) => <ReportDialog account={account} post={post} onClose={close} />)
+    }
   ]
 }
 

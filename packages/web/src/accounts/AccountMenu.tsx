@@ -1,7 +1,7 @@
 /** The menu of a person's profile. */
 import type { ReactNode } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import type { Account } from "../api/Api.ts"
+import { useMe } from "../auth/Accounts.ts"
 import Menu from "../parts/Menu.tsx"
 import type { MenuFrame, MenuItem } from "../parts/MenuButton.tsx"
 import { say } from "../parts/Messages.tsx"
@@ -23,6 +23,11 @@ export default function AccountMenu({ account, ...frame }: MenuFrame & { readonl
   const items = useAccountItems(account)
   // The menu opens when it is complete, so that nothing moves below the pointer.
   if (me !== undefined && me.id !== account.id && items.length === 0) return null
-  const shareItem: MenuItem = { id: "share", icon: "link", label: words.relations.share, run: () => void share(account, words.relations.copied).catch(() => {}) }
+  const shareItem: MenuItem = {
+    id: "share",
+    icon: "link",
+    label: words.relations.share,
+    run: () => void share(account, words.relations.copied).catch(() => {})
+  }
   return <Menu {...frame} items={[shareItem, ...items]} />
 }

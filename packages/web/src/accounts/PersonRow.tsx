@@ -16,7 +16,10 @@ interface PersonRowProps {
 export const PersonRow = ({ account, children, reason }: PersonRowProps): ReactNode => (
   <div className="person" data-href={pathOfAccount(account)}>
     <Avatar account={account} />
-    <a className="person-name" href={pathOfAccount(account)}><bdi className="name">{nameOf(account)}</bdi><span className="handle">@{account.acct}</span></a>
+    <a className="person-name" href={pathOfAccount(account)}>
+      <bdi className="name">{nameOf(account)}</bdi>
+      <span className="handle">@{account.acct}</span>
+    </a>
     {children ?? <FollowButton account={account} />}
     {reason !== undefined && <p className="person-reason quiet">{reason}</p>}
   </div>

@@ -1,25 +1,25 @@
 /** A person's profile and posts. */
 import { useQuery } from "@tanstack/react-query"
 import { lazy, type ReactNode } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import type { Account, Relationship } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { accountQuery, pinnedQuery, relationshipQuery } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { pathOfChat } from "../conversations/Chats.ts"
+import { Familiar } from "../graph/Familiar.tsx"
+import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { MenuButton } from "../parts/MenuButton.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
-import { Familiar } from "../graph/Familiar.tsx"
-import { FollowButton } from "../relations/FollowButton.tsx"
 import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
 import { directionOfHtml } from "../posts/Direction.ts"
 import { PostView } from "../posts/PostView.tsx"
+import { FollowButton } from "../relations/FollowButton.tsx"
 import type { PageProps } from "../Routes.ts"
 import { Timeline } from "../timelines/Timeline.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
-import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 
 const AccountMenu = lazy(() => import("./AccountMenu.tsx"))
 
@@ -38,7 +38,11 @@ const Fields = ({ account }: { readonly account: Account }): ReactNode =>
 const ProfileMenu = ({ account }: { readonly account: Account }): ReactNode => {
   const words = useWords()
   return (
-    <MenuButton className="button-icon button-icon-line" label={words.relations.options(nameOf(account))} renderMenu={(frame) => <AccountMenu {...frame} account={account} />}>
+    <MenuButton
+      className="button-icon button-icon-line"
+      label={words.relations.options(nameOf(account))}
+      renderMenu={(frame) => <AccountMenu {...frame} account={account} />}
+    >
       <Icon name="more" />
     </MenuButton>
   )
@@ -47,7 +51,8 @@ const ProfileMenu = ({ account }: { readonly account: Account }): ReactNode => {
 /** The viewer's relation to this person. Undefined for visitors, and on one's own profile. */
 const useRelation = (account: Account): Relationship | undefined => {
   const me = useMe()
-  return useQuery({ ...relationshipQuery(useApi(), account.id), enabled: me !== undefined && me.id !== account.id }).data
+  return useQuery({ ...relationshipQuery(useApi(), account.id), enabled: me !== undefined && me.id !== account.id })
+    .data
 }
 
 const MessageButton = ({ account }: { readonly account: Account }): ReactNode => {
@@ -67,14 +72,25 @@ const Relation = ({ account }: { readonly account: Account }): ReactNode => {
   const words = useWords()
   const relation = useRelation(account)
   if (relation === undefined) return null
-  return <>{relation.followedBy && <span className="tag">{words.followsYou}</span>}{relation.muting && <span className="tag">{words.relations.muted}</span>}</>
+  return (
+    <>
+      {relation.followedBy && <span className="tag">{words.followsYou}</span>}
+      {relation.muting && <span className="tag">{words.relations.muted}</span>}
+    </>
+  )
 }
 
 /** What the viewer has written about this person. */
 const Note = ({ account }: { readonly account: Account }): ReactNode => {
   const words = useWords()
   const note = useRelation(account)?.note
-  return note ? <p className="profile-note" dir="auto"><strong>{words.relations.myNote}</strong> {note}</p> : null
+  return note
+    ? (
+      <p className="profile-note" dir="auto">
+        <strong>{words.relations.myNote}</strong> {note}
+      </p>
+    )
+    : null
 }
 
 const Card = ({ account }: { readonly account: Account }): ReactNode => {
@@ -93,10 +109,25 @@ const Card = ({ account }: { readonly account: Account }): ReactNode => {
           {me?.id === account.id && <a className="button" href="/settings/profile">{words.write.edit}</a>}
         </div>
       </div>
-      <h1 dir="auto"><bdi>{nameOf(account)}</bdi></h1>
-      <p className="handle"><bdi>@{account.acct}</bdi>{account.locked && <span title={words.lockedHint}> <Icon name="lock" /></span>}<Relation account={account} /></p>
+      <h1 dir="auto">
+        <bdi>{nameOf(account)}</bdi>
+      </h1>
+      <p className="handle">
+        <bdi>@{account.acct}</bdi>
+        {account.locked && (
+          <span title={words.lockedHint}>
+            {" "}
+            <Icon name="lock" />
+          </span>
+        )}
+        <Relation account={account} />
+      </p>
       {account.note !== "" && (
-        <div className="post-text" dir={directionOfHtml(account.note)} dangerouslySetInnerHTML={{ __html: account.note }} />
+        <div
+          className="post-text"
+          dir={directionOfHtml(account.note)}
+          dangerouslySetInnerHTML={{ __html: account.note }}
+        />
       )}
       <Fields account={account} />
       <p className="profile-counts">
@@ -114,7 +145,12 @@ const Pinned = ({ account }: { readonly account: Account }): ReactNode => {
   const words = useWords()
   const { data = [] } = useQuery(pinnedQuery(useApi(), account.id))
   if (data.length === 0) return null
-  return <section className="pinned"><h2 className="section-title">{words.pinned}</h2>{data.map((post) => <PostView key={post.id} post={post} />)}</section>
+  return (
+    <section className="pinned">
+      <h2 className="section-title">{words.pinned}</h2>
+      {data.map((post) => <PostView key={post.id} post={post} />)}
+    </section>
+  )
 }
 
 type Show = "posts" | "replies" | "media"
@@ -129,14 +165,25 @@ export default function ProfilePage({ params, query }: PageProps): ReactNode {
   const asked = query.get("show")
   const show = isShow(asked) ? asked : "posts"
   const path = pathOfAccount(account)
-  const tab = (name: Show, label: string) => <a href={name === "posts" ? path : `${path}?show=${name}`} aria-current={name === show ? "page" : undefined}>{label}</a>
+  const tab = (name: Show, label: string) => (
+    <a href={name === "posts" ? path : `${path}?show=${name}`} aria-current={name === show ? "page" : undefined}>
+      {label}
+    </a>
+  )
   return (
     <>
       <PageHeader title={nameOf(account)} hasBack />
       <Card account={account} />
-      <nav className="tabs" aria-label={nameOf(account)}>{tab("posts", words.posts)}{tab("replies", words.postsAndReplies)}{tab("media", words.media)}</nav>
+      <nav className="tabs" aria-label={nameOf(account)}>
+        {tab("posts", words.posts)}
+        {tab("replies", words.postsAndReplies)}
+        {tab("media", words.media)}
+      </nav>
       {show === "posts" && <Pinned account={account} />}
-      <Timeline name={{ kind: "account", id: account.id, show }} empty={<Empty title={words.noPosts(nameOf(account))} />} />
+      <Timeline
+        name={{ kind: "account", id: account.id, show }}
+        empty={<Empty title={words.noPosts(nameOf(account))} />}
+      />
     </>
   )
 }

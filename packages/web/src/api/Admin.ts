@@ -1,6 +1,9 @@
-/** Rookery's own routes for moderators and operators, which masto does not know. A running server describes them at `/api/x`. */
+/**
+ * Rookery's own routes for moderators and operators, which masto does not know. A running server describes them at
+ * `/api/x`.
+ */
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
-import { MastoHttpError, type mastodon } from "masto"
+import { type mastodon, MastoHttpError } from "masto"
 import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
 import { useMe } from "../auth/Accounts.ts"
 import type { Account, Api, Post } from "./Api.ts"
@@ -38,7 +41,11 @@ export interface LogEntry {
 const serializer = new SerializerNativeImpl()
 
 /** Calls a route below `/api/x/admin`. Throws masto's errors, like all other calls. */
-export type CallAdmin = (method: "DELETE" | "GET" | "PATCH" | "POST", path: string, params?: object) => Promise<{ readonly data: unknown; readonly headers: Headers }>
+export type CallAdmin = (
+  method: "DELETE" | "GET" | "PATCH" | "POST",
+  path: string,
+  params?: object
+) => Promise<{ readonly data: unknown; readonly headers: Headers }>
 
 const makeCall = (token: string): CallAdmin => async (method, path, params = {}) => {
   const isRead = method === "GET"
@@ -49,7 +56,9 @@ const makeCall = (token: string): CallAdmin => async (method, path, params = {})
     ...(isRead ? {} : { body: serializer.serialize("json", params) })
   })
   const data = serializer.deserialize<unknown>("json", await answer.text())
-  if (!answer.ok) throw new MastoHttpError({ statusCode: answer.status, message: (data as { readonly error: string }).error })
+  if (!answer.ok) {
+    throw new MastoHttpError({ statusCode: answer.status, message: (data as { readonly error: string }).error })
+  }
   return { data, headers: answer.headers }
 }
 
@@ -64,23 +73,40 @@ export interface ReportFilter {
 const listQuery = <T>(call: CallAdmin, path: string, filter: object) =>
   infiniteQueryOptions({
     queryKey: ["admin", path, filter],
-    queryFn: ({ pageParam }): Promise<Page<T>> => 
-      readPage((params) => call("GET", path, { ...filter, ...params }) as Promise<{ readonly data: Array<T>; readonly headers: Headers }>, pageParam),
+    queryFn: ({ pageParam }): Promise<Page<T>> =>
+      readPage(
+        (params) =>
+          call("GET", path, { ...filter, ...params }) as Promise<
+            { readonly data: Array<T>; readonly headers: Headers }
+          >,
+        pageParam
+      ),
     initialPageParam: undefined as Cursor | undefined,
     getNextPageParam: (page) => page.next
   })
 
-export const reportsQuery = (call: CallAdmin, filter: ReportFilter) => listQuery<ModeratedReport>(call, "reports", filter)
+export const reportsQuery = (call: CallAdmin, filter: ReportFilter) =>
+  listQuery<ModeratedReport>(call, "reports", filter)
 
-export const moderatedAccountsQuery = (call: CallAdmin, filter: { readonly username?: string; readonly suspended?: boolean }) => listQuery<ModeratedAccount>(call, "accounts", filter)
+export const moderatedAccountsQuery = (
+  call: CallAdmin,
+  filter: { readonly username?: string; readonly suspended?: boolean }
+) => listQuery<ModeratedAccount>(call, "accounts", filter)
 
-export const logQuery = (call: CallAdmin, filter: { readonly accountId?: string } = {}) => listQuery<LogEntry>(call, "log", filter)
+export const logQuery = (call: CallAdmin, filter: { readonly accountId?: string } = {}) =>
+  listQuery<LogEntry>(call, "log", filter)
 
 export const reportQuery = (call: CallAdmin, id: string) =>
-  queryOptions({ queryKey: ["admin", "report", id], queryFn: async () => (await call("GET", `reports/${id}`)).data as ModeratedReport })
+  queryOptions({
+    queryKey: ["admin", "report", id],
+    queryFn: async () => (await call("GET", `reports/${id}`)).data as ModeratedReport
+  })
 
 export const moderatedAccountQuery = (call: CallAdmin, id: string) =>
-  queryOptions({ queryKey: ["admin", "account", id], queryFn: async () => (await call("GET", `accounts/${id}`)).data as ModeratedAccount })
+  queryOptions({
+    queryKey: ["admin", "account", id],
+    queryFn: async () => (await call("GET", `accounts/${id}`)).data as ModeratedAccount
+  })
 
 export type ServerSetting = "contactEmail" | "description" | "title"
 
@@ -90,8 +116,15 @@ export interface ServerSettings extends Readonly<Record<ServerSetting, string>> 
 }
 
 export const serverSettingsQuery = (call: CallAdmin) =>
-  queryOptions({ queryKey: ["admin", "settings"], queryFn: async () => (await call("GET", "settings")).data as ServerSettings })
+  queryOptions({
+    queryKey: ["admin", "settings"],
+    queryFn: async () => (await call("GET", "settings")).data as ServerSettings
+  })
 
 /** An account by its id, to name it. */
 export const accountByIdQuery = (api: Api, id: string) =>
-  queryOptions({ queryKey: ["account-by-id", id], queryFn: () => api.v1.accounts.$select(id).fetch(), staleTime: Infinity })
+  queryOptions({
+    queryKey: ["account-by-id", id],
+    queryFn: () => api.v1.accounts.$select(id).fetch(),
+    staleTime: Infinity
+  })

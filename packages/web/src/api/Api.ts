@@ -1,4 +1,6 @@
-/** The client API. Browsers call it over HTTP, the renderer on the server inside its process (`server/PublicApi.ts`). */
+/**
+ * The client API. Browsers call it over HTTP, the renderer on the server inside its process (`server/PublicApi.ts`).
+ */
 import type { mastodon } from "masto"
 
 /** A person to follow, and why. */
@@ -17,17 +19,24 @@ export interface Explanation {
   readonly hashtag: string | null
 }
 
-type ReadHistory = (params: { readonly accountIds: ReadonlyArray<string>; readonly limit: number }) =>
-  Promise<{ readonly headers: Headers; readonly data: Array<Post> }>
+type ReadHistory = (
+  params: { readonly accountIds: ReadonlyArray<string>; readonly limit: number }
+) => Promise<{ readonly headers: Headers; readonly data: Array<Post> }>
 
 /** Rookery's additions under `/api/x`. masto calls them like all others, but has no types for them. */
 interface Additions {
   readonly conversations: { readonly statuses: { readonly list: { readonly $raw: ReadHistory } } }
-  readonly timelines: { readonly home: { readonly explain: { readonly fetch: (params: { readonly statusId: string }) => Promise<Explanation> } } }
+  readonly timelines: {
+    readonly home: {
+      readonly explain: { readonly fetch: (params: { readonly statusId: string }) => Promise<Explanation> }
+    }
+  }
   readonly trends: { readonly community: mastodon.rest.Client["v1"]["trends"]["statuses"] }
   readonly suggestions: { readonly fetch: (params: { readonly limit: number }) => Promise<ReadonlyArray<Suggestion>> }
   readonly accounts: {
-    readonly $select: (id: string) => { readonly path: { readonly fetch: (params: { readonly to: string }) => Promise<ReadonlyArray<Account>> } }
+    readonly $select: (
+      id: string
+    ) => { readonly path: { readonly fetch: (params: { readonly to: string }) => Promise<ReadonlyArray<Account>> } }
   }
 }
 

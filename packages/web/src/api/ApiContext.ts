@@ -12,4 +12,8 @@ const requestMillisMax = 20_000
 
 /** Makes an API client for this server. `token` is undefined if nobody is logged in. */
 export const makeApi = (token: string | undefined): Api =>
-  createRestAPIClient({ url: location.origin, timeout: requestMillisMax, ...(token === undefined ? {} : { accessToken: token }) }) as Api
+  createRestAPIClient({
+    url: location.origin,
+    timeout: requestMillisMax,
+    ...(token === undefined ? {} : { accessToken: token })
+  }) as Api

@@ -21,16 +21,24 @@ const changed = (post: Post, matches: Matches, change: Change): Post | undefined
   return reblog === undefined ? undefined : { ...post, reblog }
 }
 
-/** Returns undefined if no post matches. The query then stays as it is: nothing renders again, and it does not count as fresh. */
+/**
+ * Returns undefined if no post matches. The query then stays as it is: nothing renders again, and it does not count as
+ * fresh.
+ */
 const changedHolder = (holder: Holder, matches: Matches, change: Change): Holder | undefined => {
-  const has = (posts: Array<Post>): boolean => posts.some((post) => matches(post) || (post.reblog && matches(post.reblog)))
+  const has = (posts: Array<Post>): boolean =>
+    posts.some((post) => matches(post) || (post.reblog && matches(post.reblog)))
   const list = (posts: Array<Post>): Array<Post> => posts.flatMap((post) => changed(post, matches, change) ?? [])
   if (Array.isArray(holder)) return has(holder) ? list(holder) : undefined
   if ("pages" in holder) {
-    return holder.pages.some(({ items }) => has(items)) ? { ...holder, pages: holder.pages.map((page) => ({ ...page, items: list(page.items) })) } : undefined
+    return holder.pages.some(({ items }) => has(items))
+      ? { ...holder, pages: holder.pages.map((page) => ({ ...page, items: list(page.items) })) }
+      : undefined
   }
   if ("ancestors" in holder) {
-    return has(holder.ancestors) || has(holder.descendants) ? { ancestors: list(holder.ancestors), descendants: list(holder.descendants) } : undefined
+    return has(holder.ancestors) || has(holder.descendants)
+      ? { ancestors: list(holder.ancestors), descendants: list(holder.descendants) }
+      : undefined
   }
   if ("statuses" in holder) return has(holder.statuses) ? { ...holder, statuses: list(holder.statuses) } : undefined
   if ("items" in holder) return has(holder.items) ? { ...holder, items: list(holder.items) } : undefined
@@ -67,7 +75,10 @@ export const changePost = (queries: QueryClient, id: string, change: Change, isI
 export const removeAuthor = (queries: QueryClient, author: string, name?: TimelineName): void =>
   changeAll(
     queries,
-    { queryKey: name === undefined ? ["posts"] : ["posts", name], predicate: ({ queryKey }) => (queryKey[1] as Partial<TimelineName>).kind !== "account" },
+    {
+      queryKey: name === undefined ? ["posts"] : ["posts", name],
+      predicate: ({ queryKey }) => (queryKey[1] as Partial<TimelineName>).kind !== "account"
+    },
     ({ account }) => account.id === author,
     () => undefined,
     true
@@ -77,7 +88,8 @@ export const removeAuthor = (queries: QueryClient, author: string, name?: Timeli
 const deleted = new Set<string>()
 const deletedMax = 1_000
 
-export const wasDeleted = (post: Pick<Post, "id" | "reblog">): boolean => deleted.has(post.id) || deleted.has(post.reblog?.id ?? "")
+export const wasDeleted = (post: Pick<Post, "id" | "reblog">): boolean =>
+  deleted.has(post.id) || deleted.has(post.reblog?.id ?? "")
 
 /** Removes a deleted post from every loaded list. If its own page is open, that says so. */
 export const removePost = (queries: QueryClient, id: string): void => {
@@ -92,8 +104,15 @@ export const loadedPosts = (queries: QueryClient, name: TimelineName): ReadonlyA
 
 /** Adds a post at the top of a timeline, if that is on the screen. */
 export const addNewest = (queries: QueryClient, name: TimelineName, post: Post): void =>
-  void queries.setQueriesData<Timeline>({ queryKey: ["posts", name], type: "active" }, (timeline) =>
-    timeline && { ...timeline, pages: timeline.pages.map((page, i) => i === 0 ? { ...page, items: [post, ...page.items] } : page) })
+  void queries.setQueriesData<Timeline>(
+    { queryKey: ["posts", name], type: "active" },
+    (timeline) =>
+      timeline &&
+      {
+        ...timeline,
+        pages: timeline.pages.map((page, i) => i === 0 ? { ...page, items: [post, ...page.items] } : page)
+      }
+  )
 
 /** Adds a reply to all loaded threads that show the post which it answers. */
 export const addReply = (queries: QueryClient, reply: Post): void => {
@@ -124,5 +143,8 @@ export const startWith = (queries: QueryClient, name: TimelineName, posts: Array
   const last = posts.at(-1)
   // A page that is loading would bring the earlier posts back.
   void queries.cancelQueries({ queryKey, exact: true })
-  queries.setQueryData<Timeline>(queryKey, { pages: [{ items: posts, next: last && { max_id: last.id } }], pageParams: [undefined] })
+  queries.setQueryData<Timeline>(queryKey, {
+    pages: [{ items: posts, next: last && { max_id: last.id } }],
+    pageParams: [undefined]
+  })
 }

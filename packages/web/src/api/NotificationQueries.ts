@@ -1,4 +1,7 @@
-/** Notifications, as queries. Everything under `notifications` loads again when one arrives; `notified` is the list, which must not move. */
+/**
+ * Notifications, as queries. Everything under `notifications` loads again when one arrives; `notified` is the list,
+ * which must not move.
+ */
 import { infiniteQueryOptions, type QueryClient, queryOptions } from "@tanstack/react-query"
 import { type Group, groupsOf, type Kind } from "../notifications/Groups.ts"
 import type { Api } from "./Api.ts"
@@ -18,9 +21,18 @@ const kindsOf: Readonly<Record<Show, ReadonlyArray<Kind> | undefined>> = {
 }
 
 /** Reads a page of groups, and keeps their posts where likes and edits find them. */
-const readGroups = async (api: Api, queries: QueryClient, show: Show, cursor: Cursor | undefined): Promise<Page<Group>> => {
+const readGroups = async (
+  api: Api,
+  queries: QueryClient,
+  show: Show,
+  cursor: Cursor | undefined
+): Promise<Page<Group>> => {
   const types = kindsOf[show]
-  const { data, headers } = await api.v2.notifications.list.$raw({ limit: 30, ...(types === undefined ? {} : { types }), ...cursor })
+  const { data, headers } = await api.v2.notifications.list.$raw({
+    limit: 30,
+    ...(types === undefined ? {} : { types }),
+    ...cursor
+  })
   for (const post of data.statuses) queries.setQueryData(postQuery(api, post.id).queryKey, post)
   return { items: groupsOf(data), next: nextOf(headers.get("link")) }
 }
@@ -46,14 +58,19 @@ export const newestNotificationsQuery = (api: Api, show: Show) =>
 
 /** How many groups are unread. */
 export const unreadQuery = (api: Api) =>
-  queryOptions({ queryKey: ["notifications", "unread"], queryFn: async () => (await api.v2.notifications.unreadCount.fetch()).count })
+  queryOptions({
+    queryKey: ["notifications", "unread"],
+    queryFn: async () => (await api.v2.notifications.unreadCount.fetch()).count
+  })
 
 /** The id of the newest notification that the person has read, on any device. */
 export const readMarkerQuery = (api: Api) =>
   queryOptions({
     queryKey: ["read-marker"],
     queryFn: async () => {
-      const markers = await api.v1.markers.fetch({ timeline: ["notifications"] }) as { readonly notifications?: { readonly lastReadId: string } }
+      const markers = await api.v1.markers.fetch({ timeline: ["notifications"] }) as {
+        readonly notifications?: { readonly lastReadId: string }
+      }
       return markers.notifications?.lastReadId ?? "0"
     }
   })

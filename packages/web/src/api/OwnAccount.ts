@@ -41,7 +41,10 @@ export const useOwnAccount = (): CallOwnAccount => {
   return async <T>(method: string, path: string, body?: object) => {
     const answer = await fetch(`/api/x/account${path}`, {
       method,
-      headers: { authorization: `Bearer ${token}`, ...(body === undefined ? {} : { "content-type": "application/json" }) },
+      headers: {
+        authorization: `Bearer ${token}`,
+        ...(body === undefined ? {} : { "content-type": "application/json" })
+      },
       ...(body === undefined ? {} : { body: JSON.stringify(body) })
     })
     const result = await answer.json() as unknown

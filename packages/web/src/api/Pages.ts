@@ -1,7 +1,9 @@
 /** Reads lists page by page. The `Link` header of a page says where the next one begins. */
 
 /** A method of the API that returns a list, in its `$raw` form. */
-type ReadList<T> = (params: { readonly limit: number }) => PromiseLike<{ readonly headers: Headers; readonly data: Array<T> }>
+type ReadList<T> = (
+  params: { readonly limit: number }
+) => PromiseLike<{ readonly headers: Headers; readonly data: Array<T> }>
 
 /** Parameters that select a page, such as `max_id`. They come from the page before. */
 export type Cursor = Readonly<Record<string, string>>

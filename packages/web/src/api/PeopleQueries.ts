@@ -52,20 +52,41 @@ export const ownAccountQuery = (api: Api) =>
 
 /** A person's own newest posts, to choose from in a report. */
 export const recentPostsQuery = (api: Api, id: string) =>
-  queryOptions({ queryKey: ["posts", "recent", id], queryFn: async () => await api.v1.accounts.$select(id).statuses.list({ excludeReblogs: true, limit: 20 }) })
+  queryOptions({
+    queryKey: ["posts", "recent", id],
+    queryFn: async () => await api.v1.accounts.$select(id).statuses.list({ excludeReblogs: true, limit: 20 })
+  })
 
 /** People whose name begins with a text, those whom the viewer follows first. */
 export const findPeopleQuery = (api: Api, text: string) =>
-  queryOptions({ queryKey: ["find-people", text], queryFn: async () => await api.v1.accounts.search.list({ q: text, limit: 10 }), enabled: text !== "", placeholderData: keepPreviousData })
+  queryOptions({
+    queryKey: ["find-people", text],
+    queryFn: async () => await api.v1.accounts.search.list({ q: text, limit: 10 }),
+    enabled: text !== "",
+    placeholderData: keepPreviousData
+  })
 
-export const filtersQuery = (api: Api) => queryOptions({ queryKey: ["filters"], queryFn: async () => await api.v2.filters.list() })
+export const filtersQuery = (api: Api) =>
+  queryOptions({ queryKey: ["filters"], queryFn: async () => await api.v2.filters.list() })
 
 /** The hashtags on the viewer's profile. */
-export const featuredTagsQuery = (api: Api) => queryOptions({ queryKey: ["featured-tags"], queryFn: async () => await api.v1.featuredTags.list() })
+export const featuredTagsQuery = (api: Api) =>
+  queryOptions({ queryKey: ["featured-tags"], queryFn: async () => await api.v1.featuredTags.list() })
 
 export const suggestionsQuery = (api: Api, limit: number) =>
-  queryOptions({ queryKey: ["suggestions", limit], queryFn: () => api.x.suggestions.fetch({ limit }), staleTime: 600_000 })
+  queryOptions({
+    queryKey: ["suggestions", limit],
+    queryFn: () => api.x.suggestions.fetch({ limit }),
+    staleTime: 600_000
+  })
 
-/** The shortest chain of follows from the viewer to a person, with both ends. Empty if there is none of up to three follows. */
+/**
+ * The shortest chain of follows from the viewer to a person, with both ends. Empty if there is none of up to three
+ * follows.
+ */
 export const chainQuery = (api: Api, from: string, to: string) =>
-  queryOptions({ queryKey: ["chain", from, to], queryFn: () => api.x.accounts.$select(from).path.fetch({ to }), staleTime: 600_000 })
+  queryOptions({
+    queryKey: ["chain", from, to],
+    queryFn: () => api.x.accounts.$select(from).path.fetch({ to }),
+    staleTime: 600_000
+  })

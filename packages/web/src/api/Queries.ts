@@ -1,6 +1,6 @@
 /**
- * What the app reads from the API, as queries of TanStack Query. The server's renderer uses the same ones, so the browser starts with their
- * results. Keys of timelines begin with `posts`, so that `Cache.ts` finds the posts in them.
+ * What the app reads from the API, as queries of TanStack Query. The server's renderer uses the same ones, so the
+ * browser starts with their results. Keys of timelines begin with `posts`, so that `Cache.ts` finds the posts in them.
  */
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
 import type { Api, Post } from "./Api.ts"
@@ -20,7 +20,8 @@ export type TimelineName = Source & { readonly visit?: string | undefined }
 export const home = { kind: "home" } as const
 
 /** Posts in a full page. The app looks through home and saved posts, so their pages are as large as the API allows. */
-export const pageSizeOf = ({ kind }: Pick<TimelineName, "kind">): number => kind === "home" || kind === "bookmarks" || kind === "favourites" ? 40 : 20
+export const pageSizeOf = ({ kind }: Pick<TimelineName, "kind">): number =>
+  kind === "home" || kind === "bookmarks" || kind === "favourites" ? 40 : 20
 
 /** Reads one page. Without a cursor, it has the newest posts. */
 export const readTimeline = (api: Api, name: TimelineName, cursor: Cursor | undefined): Promise<Page<Post>> => {
@@ -72,7 +73,10 @@ export const threadQuery = (api: Api, id: string) =>
   queryOptions({ queryKey: ["posts", "thread", id], queryFn: () => api.v1.statuses.$select(id).context.fetch() })
 
 export const pinnedQuery = (api: Api, id: string) =>
-  queryOptions({ queryKey: ["posts", "pinned", id], queryFn: async () => await api.v1.accounts.$select(id).statuses.list({ pinned: true }) })
+  queryOptions({
+    queryKey: ["posts", "pinned", id],
+    queryFn: async () => await api.v1.accounts.$select(id).statuses.list({ pinned: true })
+  })
 
 export const accountQuery = (api: Api, acct: string) =>
   queryOptions({ queryKey: ["account", acct.toLowerCase()], queryFn: () => api.v1.accounts.lookup({ acct }) })
@@ -81,11 +85,19 @@ export const instanceQuery = (api: Api) =>
   queryOptions({ queryKey: ["instance"], queryFn: () => api.v2.instance.fetch(), staleTime: 600_000 })
 
 export const trendingTagsQuery = (api: Api) =>
-  queryOptions({ queryKey: ["trends", "tags"], queryFn: async () => await api.v1.trends.tags.list({ limit: 5 }), staleTime: 60_000 })
+  queryOptions({
+    queryKey: ["trends", "tags"],
+    queryFn: async () => await api.v1.trends.tags.list({ limit: 5 }),
+    staleTime: 60_000
+  })
 
 export const relationshipQuery = (api: Api, id: string) =>
   queryOptions({ queryKey: ["relationship", id], queryFn: () => readRelationship(api, id) })
 
 /** People, posts and hashtags that match a text. */
 export const searchQuery = (api: Api, text: string) =>
-  queryOptions({ queryKey: ["posts", "search", text], queryFn: async () => await api.v2.search.list({ q: text, limit: pageSizeOf({ kind: "search" }) }), enabled: text !== "" })
+  queryOptions({
+    queryKey: ["posts", "search", text],
+    queryFn: async () => await api.v2.search.list({ q: text, limit: pageSizeOf({ kind: "search" }) }),
+    enabled: text !== ""
+  })

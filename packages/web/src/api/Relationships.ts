@@ -14,7 +14,9 @@ const waiting = new WeakMap<Api, Array<Waiting>>()
 
 const send = async (api: Api, asked: ReadonlyArray<Waiting>): Promise<void> => {
   try {
-    const found = new Map((await api.v1.accounts.relationships.fetch({ id: asked.map(({ id }) => id) })).map((one) => [one.id, one]))
+    const found = new Map(
+      (await api.v1.accounts.relationships.fetch({ id: asked.map(({ id }) => id) })).map((one) => [one.id, one])
+    )
     for (const { id, reject, resolve } of asked) {
       const relationship = found.get(id)
       if (relationship === undefined) reject(new Error(`there is no account ${id}`))

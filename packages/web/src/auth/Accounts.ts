@@ -62,11 +62,19 @@ const subscribe = (listener: () => void): () => void => {
 /** Adds an account, or replaces its token, and switches to it. */
 export const add = (account: Account, token: string): void => {
   const { acct, avatar, displayName, id } = account
-  write({ accounts: [...current().accounts.filter((one) => one.id !== id), { id, acct, displayName, avatar, token }], current: id })
+  write({
+    accounts: [...current().accounts.filter((one) => one.id !== id), { id, acct, displayName, avatar, token }],
+    current: id
+  })
 }
 
-/** Stores the new name and picture of an account. The answer may come after a switch or a log-out, so nothing else changes. */
-export const updateProfile = ({ acct, avatar, displayName, id }: Pick<Account, "acct" | "avatar" | "displayName" | "id">): void => {
+/**
+ * Stores the new name and picture of an account. The answer may come after a switch or a log-out, so nothing else
+ * changes.
+ */
+export const updateProfile = (
+  { acct, avatar, displayName, id }: Pick<Account, "acct" | "avatar" | "displayName" | "id">
+): void => {
   const accounts = current().accounts.map((one) => one.id === id ? { ...one, acct, displayName, avatar } : one)
   if (JSON.stringify(accounts) !== JSON.stringify(current().accounts)) write({ ...current(), accounts })
 }

@@ -5,16 +5,23 @@ import { remove, type SignedIn } from "./Accounts.ts"
 
 const unauthorized = 401
 
-/** Forgets an account that leaves on purpose, so that the next person finds no drafts. If the server ends a log-in, its drafts stay. */
+/**
+ * Forgets an account that leaves on purpose, so that the next person finds no drafts. If the server ends a log-in, its
+ * drafts stay.
+ */
 export const removeWithDrafts = (id: string): void => {
   Drafts.removeAll(localStorage, id)
   remove(id)
 }
 
-/** Returns whether it worked. If the server cannot be reached the account stays, since its token would still be valid. */
+/**
+ * Returns whether it worked. If the server cannot be reached the account stays, since its token would still be valid.
+ */
 export const logOut = async ({ id, token }: SignedIn): Promise<boolean> => {
   await stopMarkers(id)
-  const answer = await fetch("/log-out", { method: "POST", headers: { authorization: `Bearer ${token}` } }).catch(() => undefined)
+  const answer = await fetch("/log-out", { method: "POST", headers: { authorization: `Bearer ${token}` } }).catch(() =>
+    undefined
+  )
   if (answer === undefined || (!answer.ok && answer.status !== unauthorized)) return false
   removeWithDrafts(id)
   return true

@@ -49,13 +49,42 @@ export default function OwnMenu(frame: MenuFrame): ReactNode {
   const others = accounts.filter(({ id }) => id !== me.id)
   const leave = (): void => void logOut(me).then((isDone) => isDone ? navigate("/") : say(words.notDone))
   const items: ReadonlyArray<MenuItem> = [
-    ...(requests > 0 ? [{ id: "requests", icon: "userPlus" as const, label: words.relations.requestsCount(requests), href: "/follow-requests" }] : []),
+    ...(requests > 0
+      ? [{
+        id: "requests",
+        icon: "userPlus" as const,
+        label: words.relations.requestsCount(requests),
+        href: "/follow-requests"
+      }]
+      : []),
     ...pages(words, me),
     ...(isModerator(own) ? moderatorPages(words) : []),
     ...(isAdmin(own) ? adminPages(words) : []),
-    ...others.map((account, i) => ({ id: account.id, picture: account.avatar, label: words.relations.switchTo(nameOf(account)), startsGroup: i === 0, run: () => change(account.id) })),
-    { id: "add", icon: "plus", label: words.relations.addAccount, startsGroup: others.length === 0, run: () => loadDocument(logInPath("/")) },
+    ...others.map((account, i) => ({
+      id: account.id,
+      picture: account.avatar,
+      label: words.relations.switchTo(nameOf(account)),
+      startsGroup: i === 0,
+      run: () => change(account.id)
+    })),
+    {
+      id: "add",
+      icon: "plus",
+      label: words.relations.addAccount,
+      startsGroup: others.length === 0,
+      run: () => loadDocument(logInPath("/"))
+    },
     { id: "out", icon: "signOut", label: words.relations.logOutOf(me.acct), run: leave }
   ]
-  return <Menu {...frame} items={items}><p className="menu-title-line"><Avatar account={me} size={40} /><span><bdi className="name">{nameOf(me)}</bdi><span className="handle">@{me.acct}</span></span></p></Menu>
+  return (
+    <Menu {...frame} items={items}>
+      <p className="menu-title-line">
+        <Avatar account={me} size={40} />
+        <span>
+          <bdi className="name">{nameOf(me)}</bdi>
+          <span className="handle">@{me.acct}</span>
+        </span>
+      </p>
+    </Menu>
+  )
 }

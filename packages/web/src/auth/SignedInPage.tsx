@@ -1,12 +1,12 @@
 /** The page after the log-in: gets a token for the person, and opens the page that they wanted. */
 import { type ReactNode, useEffect, useState } from "react"
-import { add } from "./Accounts.ts"
 import { makeApi } from "../api/ApiContext.ts"
 import { navigate } from "../navigation/History.ts"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
 import type { PageProps } from "../Routes.ts"
 import { useWords } from "../words/Words.ts"
+import { add } from "./Accounts.ts"
 
 /** Exchanges the cookie of the log-in page for a token, and then opens the page that the person wanted. */
 const finish = async (next: string): Promise<void> => {
@@ -30,7 +30,9 @@ export default function SignedInPage({ query }: PageProps): ReactNode {
   return (
     <>
       <PageHeader title={words.notSignedIn} />
-      <Empty title={words.notSignedInHint}><a className="button" href="/log-in">{words.logIn}</a></Empty>
+      <Empty title={words.notSignedInHint}>
+        <a className="button" href="/log-in">{words.logIn}</a>
+      </Empty>
     </>
   )
 }

@@ -21,7 +21,7 @@ export const useFreshProfiles = (): void => {
   })
   useEffect(() => {
     // Without a network, the answers are the service worker's old copies.
-    if (navigator.onLine) for (const account of [own ?? [], others ?? []].flat()) updateProfile(account)
+    if (navigator.onLine) { for (const account of [own ?? [], others ?? []].flat()) updateProfile(account) }
   }, [own, others])
   useEffect(() => {
     // The default visibility of posts is part of the account, and the composer keeps a copy.

@@ -3,15 +3,12 @@ import "../styles/chat.css"
 import { mentionsMax } from "@rookery/domain/text/TextTokens"
 import { useInfiniteQuery, useQueries, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useEffectEvent, useRef } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { itemsOf } from "../api/Pages.ts"
 import { accountQuery, relationshipQuery } from "../api/Queries.ts"
-import { keyOf, titleOf } from "./Chats.ts"
-import { Message } from "./Message.tsx"
-import { MessageForm } from "./MessageForm.tsx"
-import { historyQuery, markRead, useChats } from "./Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
+import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
@@ -20,7 +17,10 @@ import { Failed, Loading } from "../parts/States.tsx"
 import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
 import type { PageProps } from "../Routes.ts"
 import { useLocale, useWords } from "../words/Words.ts"
-import { isMissing, Missing } from "../navigation/MissingPage.tsx"
+import { keyOf, titleOf } from "./Chats.ts"
+import { Message } from "./Message.tsx"
+import { MessageForm } from "./MessageForm.tsx"
+import { historyQuery, markRead, useChats } from "./Queries.ts"
 
 type People = ReadonlyArray<Account>
 
@@ -32,7 +32,8 @@ const useMarkRead = (people: People, isShown: boolean): void => {
   const chat = useChats().find(({ key }) => key === keyOf(people))
   const unread = isShown && chat?.isUnread === true ? chat.last.id : undefined
   const mark = useEffectEvent(() =>
-    void markRead(api, queries, chat!).catch(() => navigator.onLine && say(words.notDone)))
+    void markRead(api, queries, chat!).catch(() => navigator.onLine && say(words.notDone))
+  )
   useEffect(() => {
     if (unread !== undefined) mark()
   }, [unread])
@@ -62,7 +63,15 @@ const Beginning = ({ names, others }: { readonly names: string; readonly others:
           </a>
         ))}
       </p>
-      <p>{others.length > 0 && <>{texts.start(names)}<br /></>}{texts.notEncrypted}</p>
+      <p>
+        {others.length > 0 && (
+          <>
+            {texts.start(names)}
+            <br />
+          </>
+        )}
+        {texts.notEncrypted}
+      </p>
     </div>
   )
 }

@@ -3,12 +3,9 @@ import "../styles/notifications.css"
 import "../styles/chat.css"
 import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { conversationsQuery } from "../api/ListQueries.ts"
-import { type Chat, pathOfChat, titleOf, withoutAddress } from "./Chats.ts"
-import { Faces } from "./Faces.tsx"
-import { markRead, reloadMessages, useChats } from "./Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { ask } from "../parts/Ask.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
@@ -21,6 +18,9 @@ import { Time } from "../parts/Time.tsx"
 import { directionOf } from "../posts/Direction.ts"
 import { excerpt } from "../posts/PlainText.ts"
 import { useLocale, useWords } from "../words/Words.ts"
+import { type Chat, pathOfChat, titleOf, withoutAddress } from "./Chats.ts"
+import { Faces } from "./Faces.tsx"
+import { markRead, reloadMessages, useChats } from "./Queries.ts"
 
 const excerptMax = 160
 
@@ -41,7 +41,10 @@ const useItems = (chat: Chat): ReadonlyArray<MenuItem> => {
   return [
     { id: "read", icon: "check", label: chat.isUnread ? texts.markRead : texts.markUnread, run: toggle },
     {
-      id: "remove", icon: "trash", label: texts.remove, isDangerous: true,
+      id: "remove",
+      icon: "trash",
+      label: texts.remove,
+      isDangerous: true,
       run: () => ask({ text: texts.removeQuestion, yes: texts.remove, no: words.cancel }, remove)
     }
   ]
@@ -60,12 +63,18 @@ const Row = ({ chat }: { readonly chat: Chat }): ReactNode => {
     (last.mediaAttachments.length > 0 ? words.picture : excerpt(last.content, excerptMax))
   return (
     <article className={isUnread ? "conversation conversation-unread" : "conversation"}>
-      {isUnread && <span className="unread-mark"><span className="hidden">{texts.unread}</span></span>}
+      {isUnread && (
+        <span className="unread-mark">
+          <span className="hidden">{texts.unread}</span>
+        </span>
+      )}
       <Faces people={others.length === 0 ? [last.account] : others} />
       <a className="conversation-link" href={pathOfChat(others.length === 0 ? [me] : others)}>
         <span className="conversation-title">
           <span className="name">{names}</span>
-          <span className="post-time"><Time at={last.createdAt} /></span>
+          <span className="post-time">
+            <Time at={last.createdAt} />
+          </span>
         </span>
         <span className="conversation-text">
           {last.account.id === me.id && <span>{texts.you}</span>}
@@ -89,14 +98,19 @@ export default function ConversationsPage(): ReactNode {
         <a className="button button-main" href="/conversations/new">{texts.write}</a>
       </PageHeader>
       <Loaded query={query}>
-        {() => chats.length === 0 && !query.hasNextPage
-          ? <Empty title={texts.empty}><p>{texts.emptyHint}</p></Empty>
-          : (
-            <>
-              <LongList items={chats}>{(chat) => <Row key={chat.key} chat={chat} />}</LongList>
-              <ListEnd query={query} />
-            </>
-          )}
+        {() =>
+          chats.length === 0 && !query.hasNextPage
+            ? (
+              <Empty title={texts.empty}>
+                <p>{texts.emptyHint}</p>
+              </Empty>
+            )
+            : (
+              <>
+                <LongList items={chats}>{(chat) => <Row key={chat.key} chat={chat} />}</LongList>
+                <ListEnd query={query} />
+              </>
+            )}
       </Loaded>
     </>
   )

@@ -1,10 +1,10 @@
 /** One message in a chat. */
 import { useQuery } from "@tanstack/react-query"
 import { lazy, type ReactNode } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { postQuery } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { MenuButton } from "../parts/MenuButton.tsx"
@@ -55,13 +55,20 @@ export const Message = ({ before, isInGroup, isParentShown, post }: MessageProps
   const content = withoutAddress(post.content) || (mediaAttachments.length > 0 ? "" : post.content)
   return (
     <>
-      {isAfterPause && <p className="chat-time"><time dateTime={createdAt}>{Times.full(time, code)}</time></p>}
+      {isAfterPause && (
+        <p className="chat-time">
+          <time dateTime={createdAt}>{Times.full(time, code)}</time>
+        </p>
+      )}
       <article
         className={`chat-message${isOwn ? " chat-own" : ""}${startsTurn ? " chat-turn" : ""}`}
         aria-label={nameOf(account)}
       >
         {isInGroup && !isOwn && startsTurn && (
-          <p className="chat-author"><Avatar account={account} size={20} /><bdi>{nameOf(account)}</bdi></p>
+          <p className="chat-author">
+            <Avatar account={account} size={20} />
+            <bdi>{nameOf(account)}</bdi>
+          </p>
         )}
         <div
           className={mediaAttachments.length > 0 || post.poll ? "bubble bubble-wide" : "bubble"}

@@ -2,11 +2,10 @@
 import "../styles/chat.css"
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import { type ReactNode, useDeferredValue, useEffect, useRef, useState } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { findPeopleQuery, peopleQuery } from "../api/PeopleQueries.ts"
-import { pathOfChat, peopleMax } from "./Chats.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { navigate } from "../navigation/History.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Icon } from "../parts/Icon.tsx"
@@ -14,6 +13,7 @@ import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed } from "../parts/States.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { useWords } from "../words/Words.ts"
+import { pathOfChat, peopleMax } from "./Chats.ts"
 
 interface CandidatesProps {
   readonly text: string
@@ -75,7 +75,9 @@ export default function NewMessagePage(): ReactNode {
             aria-label={texts.takeOut(nameOf(account))}
             onClick={() => change(chosen.filter((one) => one !== account))}
           >
-            <Avatar account={account} size={24} /><bdi>{nameOf(account)}</bdi><Icon name="x" />
+            <Avatar account={account} size={24} />
+            <bdi>{nameOf(account)}</bdi>
+            <Icon name="x" />
           </button>
         ))}
         <input

@@ -26,14 +26,20 @@ export const withoutMentions = (text: string, people: ReadonlyArray<Pick<Account
 
 /** Returns the people whom a text would reach, without its writer `me`. Names that nobody has are left out. */
 export const recipientsIn = async (
-  api: Api, text: string, me: string, host: string
+  api: Api,
+  text: string,
+  me: string,
+  host: string
 ): Promise<ReadonlyArray<Account>> => {
-  const found = await Promise.all(PostParts.namesOf(text, host).map((acct) =>
-    api.v1.accounts.lookup({ acct }).catch((error: unknown) => {
-      if (error instanceof MastoHttpError && error.statusCode === 404) return undefined
-      throw error
-    })
-  ))
+  const found = await Promise.all(
+    PostParts.namesOf(text, host).map((acct) =>
+      api.v1.accounts.lookup({ acct }).catch((error: unknown) => {
+        if (error instanceof MastoHttpError && error.statusCode === 404) return undefined
+        throw error
+      })
+    )
+  )
   return found.filter((account): account is Account =>
-    account !== undefined && account.id !== me && account.suspended !== true)
+    account !== undefined && account.id !== me && account.suspended !== true
+  )
 }

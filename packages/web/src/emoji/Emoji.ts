@@ -2,7 +2,15 @@
 import { searchForm } from "@rookery/domain/text/Letters"
 
 export const groups = [
-  "smileys", "people", "nature", "food", "places", "activities", "objects", "symbols", "flags"
+  "smileys",
+  "people",
+  "nature",
+  "food",
+  "places",
+  "activities",
+  "objects",
+  "symbols",
+  "flags"
 ] as const
 export type Group = (typeof groups)[number]
 

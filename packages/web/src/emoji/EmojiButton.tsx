@@ -40,7 +40,11 @@ export const EmojiButton = ({ field }: { readonly field: RefObject<Field | null>
       >
         <Drawing svg={smiley} />
       </button>
-      {isOpen && <Late onClose={close}><EmojiPicker trigger={trigger} onChoose={choose} onClose={close} /></Late>}
+      {isOpen && (
+        <Late onClose={close}>
+          <EmojiPicker trigger={trigger} onChoose={choose} onClose={close} />
+        </Late>
+      )}
     </>
   )
 }

@@ -22,8 +22,12 @@ export const EmojiGrid = ({ label, onAbove, onChoose, ref, shown, tone }: EmojiG
   const move = (event: KeyboardEvent<HTMLElement>, from: number): void => {
     const last = shown.length - 1
     const targets: Readonly<Record<string, number>> = {
-      ArrowRight: from + forward, ArrowLeft: from - forward, ArrowDown: from + columns, ArrowUp: from - columns,
-      Home: 0, End: last
+      ArrowRight: from + forward,
+      ArrowLeft: from - forward,
+      ArrowDown: from + columns,
+      ArrowUp: from - columns,
+      Home: 0,
+      End: last
     }
     const to = targets[event.key]
     if (to === undefined) return

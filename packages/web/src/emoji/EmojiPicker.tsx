@@ -14,8 +14,16 @@ import { loadHabits, saveHabits, withUsed } from "./Habits.ts"
 type Section = Group | "recent"
 
 const signs: Readonly<Record<Section, string>> = {
-  recent: "🕘", smileys: "🙂", people: "👋", nature: "🐦", food: "🍎", places: "🚲", activities: "⚽", objects: "💡",
-  symbols: "🔣", flags: "🏁"
+  recent: "🕘",
+  smileys: "🙂",
+  people: "👋",
+  nature: "🐦",
+  food: "🍎",
+  places: "🚲",
+  activities: "⚽",
+  objects: "💡",
+  symbols: "🔣",
+  flags: "🏁"
 }
 
 const hands = ["✋", "✋🏻", "✋🏼", "✋🏽", "✋🏾", "✋🏿"]
@@ -94,7 +102,9 @@ const Choice = ({ onChoose, onClose }: ChoiceProps): ReactNode => {
           onKeyDown={onKeyDown}
         />
         <ToneChoice tone={habits.tone} onChange={chooseTone} />
-        <button type="button" className="button-icon" aria-label={close} onClick={onClose}><Icon name="x" /></button>
+        <button type="button" className="button-icon" aria-label={close} onClick={onClose}>
+          <Icon name="x" />
+        </button>
       </div>
       <div className="emoji-groups" role="group" aria-label={words.groupsTitle}>
         {sections.map((one) => (

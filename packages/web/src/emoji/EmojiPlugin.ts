@@ -18,7 +18,16 @@ interface Entry {
 
 /** By Emojibase's number. The gap is for parts of emoji, such as hair. */
 const groups: ReadonlyArray<Group | undefined> = [
-  "smileys", "people", undefined, "nature", "food", "places", "activities", "objects", "symbols", "flags"
+  "smileys",
+  "people",
+  undefined,
+  "nature",
+  "food",
+  "places",
+  "activities",
+  "objects",
+  "symbols",
+  "flags"
 ]
 
 /** Emojibase adds a variation selector where keyboards add none. The same emoji would then be two texts. */

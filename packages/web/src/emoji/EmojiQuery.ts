@@ -16,7 +16,11 @@ const translations: Readonly<Record<string, Load>> = {
 
 /** One colourful emoji of each version that some devices lack, the newest first. */
 const samples: ReadonlyArray<readonly [version: number, text: string]> = [
-  [17, "\u{1faea}"], [16, "\u{1fae9}"], [15, "\u{1fae8}"], [14, "\u{1fae0}"], [13, "\u{1f972}"]
+  [17, "\u{1faea}"],
+  [16, "\u{1fae9}"],
+  [15, "\u{1fae8}"],
+  [14, "\u{1fae0}"],
+  [13, "\u{1f972}"]
 ]
 const versionOfAll = 12.1
 

@@ -1,5 +1,11 @@
 /** The words of a filter, where it applies, what it does, and for how long. */
-import { type FilterAction, filterActions, type FilterContext, filterContexts, titleMax } from "@rookery/domain/filters/Filters"
+import {
+  type FilterAction,
+  filterActions,
+  type FilterContext,
+  filterContexts,
+  titleMax
+} from "@rookery/domain/filters/Filters"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
@@ -53,27 +59,61 @@ export default function FilterForm({ filter, onClose }: FilterFormProps): ReactN
     const values = valuesOf(new FormData(event.currentTarget), filter)
     setSaving(true)
     const sent = filter === undefined ? api.v2.filters.create(values) : api.v2.filters.$select(filter.id).update(values)
-    sent.then(finish).catch((error: unknown) => setProblem(reasonOf(error) ?? words.notDone)).finally(() => setSaving(false))
+    sent.then(finish).catch((error: unknown) => setProblem(reasonOf(error) ?? words.notDone)).finally(() =>
+      setSaving(false)
+    )
   }
   const remove = (): void => void api.v2.filters.$select(filter!.id).remove().then(finish, () => say(words.notDone))
   return (
     <form className="dialog-body form" onSubmit={save}>
       <div className="field">
         <label htmlFor="filter-words">{texts.words}</label>
-        <textarea id="filter-words" className="input" name="words" required defaultValue={filter?.keywords.map(({ keyword }) => keyword).join("\n")} aria-describedby="filter-words-hint" dir="auto" ref={filter === undefined ? focusAtOnce : null} />
+        <textarea
+          id="filter-words"
+          className="input"
+          name="words"
+          required
+          defaultValue={filter?.keywords.map(({ keyword }) => keyword).join("\n")}
+          aria-describedby="filter-words-hint"
+          dir="auto"
+          ref={filter === undefined ? focusAtOnce : null}
+        />
         <p id="filter-words-hint" className="field-hint">{texts.wordsHint}</p>
-        <label className="choice"><input type="checkbox" name="whole" defaultChecked={filter?.keywords.every(({ wholeWord }) => wholeWord) ?? true} /><span>{texts.wholeWords}</span></label>
+        <label className="choice">
+          <input
+            type="checkbox"
+            name="whole"
+            defaultChecked={filter?.keywords.every(({ wholeWord }) => wholeWord) ?? true}
+          />
+          <span>{texts.wholeWords}</span>
+        </label>
       </div>
       <fieldset className="field">
         <legend>{texts.action}</legend>
         {filterActions.map((action) => (
-          <label key={action} className="choice"><input type="radio" name="action" value={action} defaultChecked={action === (filter?.filterAction ?? "warn")} /><span>{texts.actions[action]}</span></label>
+          <label key={action} className="choice">
+            <input
+              type="radio"
+              name="action"
+              value={action}
+              defaultChecked={action === (filter?.filterAction ?? "warn")}
+            />
+            <span>{texts.actions[action]}</span>
+          </label>
         ))}
       </fieldset>
       <fieldset className="field">
         <legend>{texts.where}</legend>
         {filterContexts.map((context) => (
-          <label key={context} className="choice"><input type="checkbox" name="context" value={context} defaultChecked={filter?.context.includes(context) ?? true} /><span>{texts.contexts[context]}</span></label>
+          <label key={context} className="choice">
+            <input
+              type="checkbox"
+              name="context"
+              value={context}
+              defaultChecked={filter?.context.includes(context) ?? true}
+            />
+            <span>{texts.contexts[context]}</span>
+          </label>
         ))}
       </fieldset>
       <div className="field">
@@ -85,13 +125,24 @@ export default function FilterForm({ filter, onClose }: FilterFormProps): ReactN
       </div>
       <div className="field">
         <label htmlFor="filter-title">{texts.name}</label>
-        <input id="filter-title" className="input" name="title" {...limitedTo(titleMax)} defaultValue={filter?.title} aria-describedby="filter-title-hint" dir="auto" autoComplete="off" />
+        <input
+          id="filter-title"
+          className="input"
+          name="title"
+          {...limitedTo(titleMax)}
+          defaultValue={filter?.title}
+          aria-describedby="filter-title-hint"
+          dir="auto"
+          autoComplete="off"
+        />
         <p id="filter-title-hint" className="field-hint">{texts.nameHint}</p>
       </div>
       {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
       <p className="form-actions">
         <button className="button button-main" disabled={isSaving}>{words.save}</button>
-        {filter !== undefined && <button type="button" className="button button-danger" onClick={remove}>{texts.remove}</button>}
+        {filter !== undefined && (
+          <button type="button" className="button button-danger" onClick={remove}>{texts.remove}</button>
+        )}
       </p>
     </form>
   )

@@ -1,10 +1,10 @@
 /** Names people whom the viewer follows, and who follow this person. */
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { chainQuery, familiarQuery } from "../api/PeopleQueries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
 import { useWords } from "../words/Words.ts"
@@ -32,7 +32,9 @@ export const Familiar = ({ account }: { readonly account: Account }): ReactNode 
   const named = data.length === namesMax + 1 ? data : data.slice(0, namesMax)
   return (
     <a className="familiar" href={`${pathOfAccount(account)}/followers`}>
-      <span className="familiar-faces">{data.slice(0, facesMax).map((person) => <Avatar key={person.id} account={person} size={24} />)}</span>
+      <span className="familiar-faces">
+        {data.slice(0, facesMax).map((person) => <Avatar key={person.id} account={person} size={24} />)}
+      </span>
       <span>{words.relations.familiar(named.map(nameOf), data.length - named.length)}</span>
     </a>
   )

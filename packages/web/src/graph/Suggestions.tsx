@@ -1,19 +1,26 @@
 /** People whom the viewer may want to follow. Each says why it is there. */
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
+import { PersonRow } from "../accounts/PersonRow.tsx"
 import type { Suggestion } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { suggestionsQuery } from "../api/PeopleQueries.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { nameOf } from "../posts/Addresses.ts"
-import { useWords, type Words } from "../words/Words.ts"
 import { FollowButton } from "../relations/FollowButton.tsx"
-import { PersonRow } from "../accounts/PersonRow.tsx"
+import { useWords, type Words } from "../words/Words.ts"
 
 const reasonOf = ({ count, followedBy, reason }: Suggestion, { relations }: Words): string => {
-  if (reason === "friends" && followedBy.length > 0) return relations.familiar(followedBy.map(nameOf), count - followedBy.length)
-  return { friends: relations.follows, similar: relations.follows, tags: relations.sameTags, popular: relations.popular }[reason]
+  if (reason === "friends" && followedBy.length > 0) {
+    return relations.familiar(followedBy.map(nameOf), count - followedBy.length)
+  }
+  return {
+    friends: relations.follows,
+    similar: relations.follows,
+    tags: relations.sameTags,
+    popular: relations.popular
+  }[reason]
 }
 
 const listLength = 20
@@ -26,7 +33,8 @@ export const useSuggestions = () => {
   const query = suggestionsQuery(api, listLength)
   const dismiss = (id: string): void => {
     queries.setQueryData(query.queryKey, (all) => all?.filter(({ account }) => account.id !== id))
-    // masto's type asks for a parameter that does not exist. If this fails, the person appears again with the next suggestions.
+    // masto's type asks for a parameter that does not exist. If this fails, the person appears again with the next
+    // suggestions.
     api.v1.suggestions.$select(id).remove(undefined as unknown as string).catch(() => {})
   }
   return { ...useQuery(query), dismiss }
@@ -44,7 +52,14 @@ export const SuggestionRow = ({ onDismiss, suggestion }: RowProps): ReactNode =>
     <PersonRow account={account} reason={reasonOf(suggestion, words)}>
       <div className="person-buttons">
         <FollowButton account={account} />
-        <button type="button" className="button-icon" aria-label={words.relations.dismiss(nameOf(account))} onClick={() => onDismiss(account.id)}><Icon name="x" /></button>
+        <button
+          type="button"
+          className="button-icon"
+          aria-label={words.relations.dismiss(nameOf(account))}
+          onClick={() => onDismiss(account.id)}
+        >
+          <Icon name="x" />
+        </button>
       </div>
     </PersonRow>
   )
@@ -56,7 +71,13 @@ export const Suggestions = (): ReactNode => {
   const { data, dismiss, isError, refetch } = useSuggestions()
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
   if (data.length === 0) return <Empty title={relations.noSuggestions}>{relations.suggestionsHint}</Empty>
-  return <section className="who-to-follow" aria-label={relations.suggestions}>{data.map((suggestion) => <SuggestionRow key={suggestion.account.id} suggestion={suggestion} onDismiss={dismiss} />)}</section>
+  return (
+    <section className="who-to-follow" aria-label={relations.suggestions}>
+      {data.map((suggestion) => (
+        <SuggestionRow key={suggestion.account.id} suggestion={suggestion} onDismiss={dismiss} />
+      ))}
+    </section>
+  )
 }
 
 /** The first few, beside or above a timeline. */
@@ -67,7 +88,9 @@ export const WhoToFollow = (): ReactNode => {
   return (
     <section className="who-to-follow">
       <h2 className="section-title">{relations.suggestions}</h2>
-      {data.slice(0, shortLength).map((suggestion) => <SuggestionRow key={suggestion.account.id} suggestion={suggestion} onDismiss={dismiss} />)}
+      {data.slice(0, shortLength).map((suggestion) => (
+        <SuggestionRow key={suggestion.account.id} suggestion={suggestion} onDismiss={dismiss} />
+      ))}
       <a className="section-more" href="/people">{relations.moreSuggestions}</a>
     </section>
   )

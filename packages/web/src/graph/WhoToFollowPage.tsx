@@ -4,5 +4,10 @@ import { ExploreHeader } from "../search/ExploreHeader.tsx"
 import { Suggestions } from "./Suggestions.tsx"
 
 export default function WhoToFollowPage(): ReactNode {
-  return <><ExploreHeader current="/people" /><Suggestions /></>
+  return (
+    <>
+      <ExploreHeader current="/people" />
+      <Suggestions />
+    </>
+  )
 }

@@ -34,11 +34,35 @@ export const FeaturedTags = (): ReactNode => {
       {tags.length > 0 && (
         <ul className="chips">
           {tags.map(({ id, name }) => (
-            <li key={id}><bdi>#{name}</bdi><button type="button" aria-label={texts.removeTag(name)} title={texts.removeTag(name)} onClick={() => void api.v1.featuredTags.$select(id).remove().then(reload, fail)}><Icon name="x" /></button></li>
+            <li key={id}>
+              <bdi>#{name}</bdi>
+              <button
+                type="button"
+                aria-label={texts.removeTag(name)}
+                title={texts.removeTag(name)}
+                onClick={() => void api.v1.featuredTags.$select(id).remove().then(reload, fail)}
+              >
+                <Icon name="x" />
+              </button>
+            </li>
           ))}
         </ul>
       )}
-      {tags.length < featuredTagsMax && <form className="input-line" onSubmit={add}><input className="input" name="tag" required aria-label={texts.addTag} placeholder={texts.addTag} dir="auto" autoComplete="off" autoCapitalize="none" /><button className="button">{texts.add}</button></form>}
+      {tags.length < featuredTagsMax && (
+        <form className="input-line" onSubmit={add}>
+          <input
+            className="input"
+            name="tag"
+            required
+            aria-label={texts.addTag}
+            placeholder={texts.addTag}
+            dir="auto"
+            autoComplete="off"
+            autoCapitalize="none"
+          />
+          <button className="button">{texts.add}</button>
+        </form>
+      )}
     </section>
   )
 }

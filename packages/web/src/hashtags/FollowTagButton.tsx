@@ -1,10 +1,10 @@
 /** Follows a hashtag, or ends that. */
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { tagQuery } from "../api/ListQueries.ts"
 import { saveQuery } from "../api/Saving.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { say } from "../parts/Messages.tsx"
 import { logInPath } from "../posts/Addresses.ts"
 import { catchUpWithFollow } from "../timelines/CatchUp.ts"
@@ -20,16 +20,25 @@ const Known = ({ tag }: { readonly tag: string }): ReactNode => {
   const isOn = data.following === true
   const toggle = (): void => {
     const target = api.v1.tags.$select(encodeURIComponent(tag))
-    saveQuery(queries, query.queryKey, { following: !isOn }, () => isOn ? target.unfollow() : target.follow()).then(() => {
-      void queries.invalidateQueries({ queryKey: ["followed-tags"] })
-      catchUpWithFollow(api, queries)
-    }, () => say(words.notDone))
+    saveQuery(queries, query.queryKey, { following: !isOn }, () => isOn ? target.unfollow() : target.follow()).then(
+      () => {
+        void queries.invalidateQueries({ queryKey: ["followed-tags"] })
+        catchUpWithFollow(api, queries)
+      },
+      () => say(words.notDone)
+    )
   }
-  return <button type="button" className={isOn ? "button" : "button button-main"} aria-pressed={isOn} onClick={toggle}>{isOn ? words.following : words.follow}</button>
+  return (
+    <button type="button" className={isOn ? "button" : "button button-main"} aria-pressed={isOn} onClick={toggle}>
+      {isOn ? words.following : words.follow}
+    </button>
+  )
 }
 
 export const FollowTagButton = ({ tag }: { readonly tag: string }): ReactNode => {
   const words = useWords()
   const me = useMe()
-  return me === undefined ? <a className="button" href={logInPath(`/tags/${encodeURIComponent(tag)}`)}>{words.follow}</a> : <Known tag={tag} />
+  return me === undefined
+    ? <a className="button" href={logInPath(`/tags/${encodeURIComponent(tag)}`)}>{words.follow}</a>
+    : <Known tag={tag} />
 }

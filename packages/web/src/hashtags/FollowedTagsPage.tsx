@@ -6,8 +6,8 @@ import { followedTagsQuery } from "../api/ListQueries.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
-import { FollowTagButton } from "./FollowTagButton.tsx"
 import { useWords } from "../words/Words.ts"
+import { FollowTagButton } from "./FollowTagButton.tsx"
 
 export default function FollowedTagsPage(): ReactNode {
   const { lists } = useWords()
@@ -15,8 +15,23 @@ export default function FollowedTagsPage(): ReactNode {
   return (
     <>
       <PageHeader title={lists.tags} hasBack />
-      <PagedList query={query} empty={<Empty title={lists.tagsEmpty}><p>{lists.tagsEmptyHint}</p><a className="button" href="/public">{lists.explore}</a></Empty>}>
-        {({ name }) => <div key={name} className="line"><a href={`/tags/${encodeURIComponent(name)}`}><bdi>#{name}</bdi></a><FollowTagButton tag={name} /></div>}
+      <PagedList
+        query={query}
+        empty={
+          <Empty title={lists.tagsEmpty}>
+            <p>{lists.tagsEmptyHint}</p>
+            <a className="button" href="/public">{lists.explore}</a>
+          </Empty>
+        }
+      >
+        {({ name }) => (
+          <div key={name} className="line">
+            <a href={`/tags/${encodeURIComponent(name)}`}>
+              <bdi>#{name}</bdi>
+            </a>
+            <FollowTagButton tag={name} />
+          </div>
+        )}
       </PagedList>
     </>
   )

@@ -2,17 +2,19 @@
 import type { ReactNode } from "react"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
-import { FollowTagButton } from "./FollowTagButton.tsx"
 import type { PageProps } from "../Routes.ts"
 import { Timeline } from "../timelines/Timeline.tsx"
 import { useWords } from "../words/Words.ts"
+import { FollowTagButton } from "./FollowTagButton.tsx"
 
 export default function TagPage({ params }: PageProps): ReactNode {
   const words = useWords()
   const tag = params["tag"]!
   return (
     <>
-      <PageHeader title={`#${tag}`} hasBack><FollowTagButton tag={tag} /></PageHeader>
+      <PageHeader title={`#${tag}`} hasBack>
+        <FollowTagButton tag={tag} />
+      </PageHeader>
       <Timeline name={{ kind: "tag", tag }} empty={<Empty title={words.tagEmpty} />} />
     </>
   )

@@ -11,7 +11,17 @@ import { english, useWords } from "../words/Words.ts"
 const Version = ({ reported }: { readonly reported: string }): ReactNode => {
   const words = useWords()
   const [, api, own] = /^([0-9]+\.[0-9]+)\.[0-9]+ \(compatible; (.+)\)$/.exec(reported) ?? []
-  return <p className="quiet"><bdi>{own ?? reported}</bdi>{api !== undefined && <><br />{words.compatible(api)}</>}</p>
+  return (
+    <p className="quiet">
+      <bdi>{own ?? reported}</bdi>
+      {api !== undefined && (
+        <>
+          <br />
+          {words.compatible(api)}
+        </>
+      )}
+    </p>
+  )
 }
 
 export default function AboutPage(): ReactNode {
@@ -25,8 +35,14 @@ export default function AboutPage(): ReactNode {
           <div className="prose">
             <h2 dir="auto">{title}</h2>
             {description.split(/\n+/).map((paragraph, i) => paragraph !== "" && <p key={i} dir="auto">{paragraph}</p>)}
-            {contact.email !== "" && <p>{words.contact}: <a href={`mailto:${contact.email}`}>{contact.email}</a></p>}
-            <p>{words.useAnyApp} <strong dir="ltr">{domain}</strong></p>
+            {contact.email !== "" && (
+              <p>
+                {words.contact}: <a href={`mailto:${contact.email}`}>{contact.email}</a>
+              </p>
+            )}
+            <p>
+              {words.useAnyApp} <strong dir="ltr">{domain}</strong>
+            </p>
             <Version reported={version} />
             {words !== english.words && <p className="quiet">{words.translated}</p>}
           </div>

@@ -5,16 +5,16 @@ import type { ReactNode } from "react"
 import type { List } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { listQuery } from "../api/ListQueries.ts"
-import ListForm from "./ListForm.tsx"
-import { Members } from "./Members.tsx"
 import { navigate } from "../navigation/History.ts"
+import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import { ask } from "../parts/Ask.tsx"
 import { say } from "../parts/Messages.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Failed, Loading } from "../parts/States.tsx"
 import type { PageProps } from "../Routes.ts"
 import { useWords } from "../words/Words.ts"
-import { isMissing, Missing } from "../navigation/MissingPage.tsx"
+import ListForm from "./ListForm.tsx"
+import { Members } from "./Members.tsx"
 
 const Settings = ({ list }: { readonly list: List }): ReactNode => {
   const words = useWords()
@@ -30,7 +30,13 @@ const Settings = ({ list }: { readonly list: List }): ReactNode => {
   return (
     <section className="setting">
       <ListForm key={list.title} list={list} onSaved={() => void say(words.saved)} />
-      <button type="button" className="button button-danger" onClick={() => ask({ text: words.lists.removeSure, yes: words.lists.remove, no: words.cancel }, remove)}>{words.lists.remove}</button>
+      <button
+        type="button"
+        className="button button-danger"
+        onClick={() => ask({ text: words.lists.removeSure, yes: words.lists.remove, no: words.cancel }, remove)}
+      >
+        {words.lists.remove}
+      </button>
     </section>
   )
 }
@@ -49,7 +55,13 @@ export default function ListEditPage({ params, query }: PageProps): ReactNode {
         <a href={path} aria-current={showsSettings ? undefined : "page"}>{words.lists.members}</a>
         <a href={`${path}?show=settings`} aria-current={showsSettings ? "page" : undefined}>{words.lists.settings}</a>
       </nav>
-      {!showsSettings ? <Members list={id} /> : list !== undefined ? <Settings list={list} /> : error === null ? <Loading /> : <Failed onRetry={() => void refetch()} />}
+      {!showsSettings
+        ? <Members list={id} />
+        : list !== undefined
+        ? <Settings list={list} />
+        : error === null
+        ? <Loading />
+        : <Failed onRetry={() => void refetch()} />}
     </>
   )
 }

@@ -1,5 +1,5 @@
 /** The settings of a list, for a new one and to change one. */
-import { type RepliesPolicy, repliesPolicies, titleMax } from "@rookery/domain/lists/Lists"
+import { repliesPolicies, type RepliesPolicy, titleMax } from "@rookery/domain/lists/Lists"
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { List } from "../api/Api.ts"
@@ -22,7 +22,11 @@ export default function ListForm({ list, onSaved }: ListFormProps): ReactNode {
   const save = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const form = new FormData(event.currentTarget)
-    const settings = { title: String(form.get("title")).trim(), repliesPolicy: form.get("replies") as RepliesPolicy, exclusive: form.has("exclusive") }
+    const settings = {
+      title: String(form.get("title")).trim(),
+      repliesPolicy: form.get("replies") as RepliesPolicy,
+      exclusive: form.has("exclusive")
+    }
     setSaving(true)
     const sent = list === undefined ? api.v1.lists.create(settings) : api.v1.lists.$select(list.id).update(settings)
     sent.then(async (saved) => {
@@ -36,19 +40,45 @@ export default function ListForm({ list, onSaved }: ListFormProps): ReactNode {
     <form className="form" onSubmit={save}>
       <div className="field">
         <label htmlFor="list-title">{words.lists.name}</label>
-        <input id="list-title" className="input" name="title" required pattern=".*\S.*" {...limitedTo(titleMax)} defaultValue={list?.title} placeholder={words.lists.namePlaceholder} dir="auto" autoComplete="off" />
+        <input
+          id="list-title"
+          className="input"
+          name="title"
+          required
+          pattern=".*\S.*"
+          {...limitedTo(titleMax)}
+          defaultValue={list?.title}
+          placeholder={words.lists.namePlaceholder}
+          dir="auto"
+          autoComplete="off"
+        />
       </div>
       <fieldset className="field">
         <legend>{words.lists.replies}</legend>
         {repliesPolicies.map((policy) => (
-          <label key={policy} className="choice"><input type="radio" name="replies" value={policy} defaultChecked={policy === (list?.repliesPolicy ?? "list")} /><span>{words.lists.repliesPolicy[policy]}</span></label>
+          <label key={policy} className="choice">
+            <input
+              type="radio"
+              name="replies"
+              value={policy}
+              defaultChecked={policy === (list?.repliesPolicy ?? "list")}
+            />
+            <span>{words.lists.repliesPolicy[policy]}</span>
+          </label>
         ))}
       </fieldset>
       <label className="switch">
-        <span>{words.lists.exclusive}<span className="field-hint">{words.lists.exclusiveHint}</span></span>
+        <span>
+          {words.lists.exclusive}
+          <span className="field-hint">{words.lists.exclusiveHint}</span>
+        </span>
         <input type="checkbox" name="exclusive" defaultChecked={list?.exclusive} />
       </label>
-      <p className="form-actions"><button className="button button-main" disabled={isSaving}>{list === undefined ? words.lists.create : words.save}</button></p>
+      <p className="form-actions">
+        <button className="button button-main" disabled={isSaving}>
+          {list === undefined ? words.lists.create : words.save}
+        </button>
+      </p>
     </form>
   )
 }

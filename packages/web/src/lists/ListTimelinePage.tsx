@@ -3,13 +3,13 @@ import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { listQuery } from "../api/ListQueries.ts"
+import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
 import type { PageProps } from "../Routes.ts"
 import { Timeline } from "../timelines/Timeline.tsx"
 import { useWords } from "../words/Words.ts"
-import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 
 export default function ListTimelinePage({ params }: PageProps): ReactNode {
   const words = useWords()
@@ -20,9 +20,19 @@ export default function ListTimelinePage({ params }: PageProps): ReactNode {
   return (
     <>
       <PageHeader title={list?.title ?? words.lists.title} hasBack>
-        <a className="button-icon" href={edit} aria-label={words.lists.edit} title={words.lists.edit}><Icon name="gear" /></a>
+        <a className="button-icon" href={edit} aria-label={words.lists.edit} title={words.lists.edit}>
+          <Icon name="gear" />
+        </a>
       </PageHeader>
-      <Timeline name={{ kind: "list", id }} empty={<Empty title={words.lists.noPosts}><p>{words.lists.noPostsHint}</p><a className="button" href={edit}>{words.lists.addPeople}</a></Empty>} />
+      <Timeline
+        name={{ kind: "list", id }}
+        empty={
+          <Empty title={words.lists.noPosts}>
+            <p>{words.lists.noPostsHint}</p>
+            <a className="button" href={edit}>{words.lists.addPeople}</a>
+          </Empty>
+        }
+      />
     </>
   )
 }

@@ -7,8 +7,8 @@ import { listsQuery, listsWithQuery } from "../api/ListQueries.ts"
 import { saveInOrder } from "../api/Saving.ts"
 import { say } from "../parts/Messages.tsx"
 import { Failed, Loading } from "../parts/States.tsx"
-import { useWords } from "../words/Words.ts"
 import type { PersonDialogProps } from "../relations/BlockDialog.tsx"
+import { useWords } from "../words/Words.ts"
 
 export default function ListsDialog({ account, onClose }: PersonDialogProps): ReactNode {
   const words = useWords()
@@ -41,10 +41,21 @@ export default function ListsDialog({ account, onClose }: PersonDialogProps): Re
     <div className="dialog-body">
       {all.data.length === 0
         ? <p>{words.lists.empty}. {words.lists.hint}</p>
-        : <div>{all.data.map((list) => <label key={list.id} className="choice"><input type="checkbox" checked={chosen.has(list.id)} onChange={toggle(list)} /><span dir="auto">{list.title}</span></label>)}</div>}
+        : (
+          <div>
+            {all.data.map((list) => (
+              <label key={list.id} className="choice">
+                <input type="checkbox" checked={chosen.has(list.id)} onChange={toggle(list)} />
+                <span dir="auto">{list.title}</span>
+              </label>
+            ))}
+          </div>
+        )}
       <p className="form-actions">
         <button type="button" className="button button-main" onClick={onClose}>{words.close}</button>
-        <a className="button" href="/lists" onClick={onClose}>{all.data.length === 0 ? words.lists.create : words.lists.title}</a>
+        <a className="button" href="/lists" onClick={onClose}>
+          {all.data.length === 0 ? words.lists.create : words.lists.title}
+        </a>
       </p>
     </div>
   )

@@ -17,20 +17,49 @@ const Overview = ({ onCreate }: { readonly onCreate: () => void }): ReactNode =>
   const words = useWords()
   const { data, isError, refetch } = useQuery(listsQuery(useApi()))
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
-  if (data.length === 0) return <Empty title={words.lists.empty}><p>{words.lists.hint}</p><button type="button" className="button button-main" onClick={onCreate}>{words.lists.create}</button></Empty>
-  return <ul>{data.map(({ id, title }) => <li key={id}><a className="line-link" href={`/lists/${id}`}><Icon name="list" /><bdi>{title}</bdi><Icon name="caretRight" /></a></li>)}</ul>
+  if (data.length === 0) {
+    return (
+      <Empty title={words.lists.empty}>
+        <p>{words.lists.hint}</p>
+        <button type="button" className="button button-main" onClick={onCreate}>{words.lists.create}</button>
+      </Empty>
+    )
+  }
+  return (
+    <ul>
+      {data.map(({ id, title }) => (
+        <li key={id}>
+          <a className="line-link" href={`/lists/${id}`}>
+            <Icon name="list" />
+            <bdi>{title}</bdi>
+            <Icon name="caretRight" />
+          </a>
+        </li>
+      ))}
+    </ul>
+  )
 }
 
 export default function ListsPage(): ReactNode {
   const words = useWords()
   const create = (): void =>
     openDialog(words.lists.create, (close) => (
-      <div className="dialog-body"><ListForm onSaved={({ id }) => (close(), navigate(`/lists/${id}/edit`))} /></div>
+      <div className="dialog-body">
+        <ListForm onSaved={({ id }) => (close(), navigate(`/lists/${id}/edit`))} />
+      </div>
     ))
   return (
     <>
       <PageHeader title={words.lists.title}>
-        <button type="button" className="button-icon" aria-label={words.lists.create} title={words.lists.create} onClick={create}><Icon name="plus" /></button>
+        <button
+          type="button"
+          className="button-icon"
+          aria-label={words.lists.create}
+          title={words.lists.create}
+          onClick={create}
+        >
+          <Icon name="plus" />
+        </button>
       </PageHeader>
       <Overview onCreate={create} />
     </>

@@ -1,13 +1,13 @@
 /** The people in a list: search to add some, and remove them. */
 import { useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useDeferredValue, useState } from "react"
+import { PersonRow } from "../accounts/PersonRow.tsx"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { findPeopleQuery, peopleQuery } from "../api/PeopleQueries.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { say } from "../parts/Messages.tsx"
 import { Empty } from "../parts/States.tsx"
-import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useWords } from "../words/Words.ts"
 
 /** Returns a function that adds somebody to the list, or removes them. */
@@ -26,7 +26,9 @@ const useSetMember = (list: string) => {
   }
 }
 
-const Found = ({ list, members, text }: { readonly list: string; readonly members: ReadonlySet<string>; readonly text: string }): ReactNode => {
+const Found = (
+  { list, members, text }: { readonly list: string; readonly members: ReadonlySet<string>; readonly text: string }
+): ReactNode => {
   const words = useWords()
   const setMember = useSetMember(list)
   const { data = [], isSuccess } = useQuery(findPeopleQuery(useApi(), text))
@@ -34,7 +36,14 @@ const Found = ({ list, members, text }: { readonly list: string; readonly member
   if (isSuccess && data.length === 0) return <p className="list-end">{words.nothingFound(text)}</p>
   return data.map((account) => (
     <PersonRow key={account.id} account={account}>
-      <button type="button" className="button" disabled={members.has(account.id)} onClick={() => setMember(account, true)}>{words.lists.add}</button>
+      <button
+        type="button"
+        className="button"
+        disabled={members.has(account.id)}
+        onClick={() => setMember(account, true)}
+      >
+        {words.lists.add}
+      </button>
     </PersonRow>
   ))
 }
@@ -49,12 +58,26 @@ export const Members = ({ list }: { readonly list: string }): ReactNode => {
   return (
     <>
       <search className="search-form">
-        <input type="search" className="input" value={text} onChange={(event) => setText(event.target.value)} aria-label={words.lists.find} placeholder={words.lists.find} autoComplete="off" />
+        <input
+          type="search"
+          className="input"
+          value={text}
+          onChange={(event) => setText(event.target.value)}
+          aria-label={words.lists.find}
+          placeholder={words.lists.find}
+          autoComplete="off"
+        />
       </search>
       {text.trim() === ""
         ? (
           <PagedList query={query} empty={<Empty title={words.lists.noMembers} />}>
-            {(account) => <PersonRow key={account.id} account={account}><button type="button" className="button" onClick={() => setMember(account, false)}>{words.lists.takeOut}</button></PersonRow>}
+            {(account) => (
+              <PersonRow key={account.id} account={account}>
+                <button type="button" className="button" onClick={() => setMember(account, false)}>
+                  {words.lists.takeOut}
+                </button>
+              </PersonRow>
+            )}
           </PagedList>
         )
         : <Found list={list} members={members} text={deferred} />}

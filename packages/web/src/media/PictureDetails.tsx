@@ -17,17 +17,23 @@ interface PictureDetailsProps {
 const step = 0.1
 
 const moves: Readonly<Record<string, readonly [x: number, y: number]>> = {
-  ArrowLeft: [-step, 0], ArrowRight: [step, 0], ArrowUp: [0, step], ArrowDown: [0, -step]
+  ArrowLeft: [-step, 0],
+  ArrowRight: [step, 0],
+  ArrowUp: [0, step],
+  ArrowDown: [0, -step]
 }
 
 const within = (value: number): number => Math.max(-1, Math.min(1, value))
 
-export const PictureDetails = ({ descriptionMax, number, onChange, onClose, picture }: PictureDetailsProps): ReactNode => {
+export const PictureDetails = (
+  { descriptionMax, number, onChange, onClose, picture }: PictureDetailsProps
+): ReactNode => {
   const words = useWords().write
   const { description, focus, url } = picture
   const field = useRef<HTMLTextAreaElement>(null)
   useEffect(() => field.current!.focus(), [])
-  const setFocus = (x: number, y: number): void => onChange({ ...picture, focus: { x: within(x), y: within(y) }, isChanged: true })
+  const setFocus = (x: number, y: number): void =>
+    onChange({ ...picture, focus: { x: within(x), y: within(y) }, isChanged: true })
   const press = (event: MouseEvent<HTMLButtonElement>): void => {
     // Keys press the button too, without a place.
     if (event.detail === 0) return

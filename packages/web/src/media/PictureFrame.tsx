@@ -2,10 +2,10 @@
 import { type ReactNode, type Ref, useEffectEvent, useImperativeHandle, useLayoutEffect, useRef, useState } from "react"
 import { flushSync } from "react-dom"
 import type { Picture } from "../api/Api.ts"
+import { directionOf } from "../posts/Direction.ts"
+import { useWords } from "../words/Words.ts"
 import { handleGestures, type Point } from "./Gestures.ts"
 import { scalesOf, type Size, sizeOf } from "./Size.ts"
-import { useWords } from "../words/Words.ts"
-import { directionOf } from "../posts/Direction.ts"
 
 export interface FrameControls {
   /** The element that scrolls. */

@@ -33,18 +33,47 @@ const Tile = ({ isLast, number, onMove, onOpen, onRemove, picture }: TileProps):
     <li className="draft-picture">
       <img src={picture.url} alt={picture.description} />
       <div className="tile-top">
-        {number > 1 && <button type="button" className="tile-button" aria-label={words.moveEarlier(number)} onClick={() => onMove(-1)}><WriteIcon name="arrowLeft" /></button>}
-        {!isLast && <button type="button" className="tile-button" aria-label={words.moveLater(number)} onClick={() => onMove(1)}><WriteIcon name="arrowRight" /></button>}
-        <button type="button" className="tile-button tile-remove" aria-label={words.removePicture(number)} onClick={onRemove}><Icon name="x" /></button>
+        {number > 1 && (
+          <button
+            type="button"
+            className="tile-button"
+            aria-label={words.moveEarlier(number)}
+            onClick={() => onMove(-1)}
+          >
+            <WriteIcon name="arrowLeft" />
+          </button>
+        )}
+        {!isLast && (
+          <button type="button" className="tile-button" aria-label={words.moveLater(number)} onClick={() => onMove(1)}>
+            <WriteIcon name="arrowRight" />
+          </button>
+        )}
+        <button
+          type="button"
+          className="tile-button tile-remove"
+          aria-label={words.removePicture(number)}
+          onClick={onRemove}
+        >
+          <Icon name="x" />
+        </button>
       </div>
       <button type="button" className="tile-button tile-bar" data-describes={picture.id} onClick={onOpen}>
-        <span>{picture.description === "" ? words.describe : `✓ ${words.described}`}<span className="hidden"> {words.pictureNumber(number)}</span></span>
+        <span>
+          {picture.description === "" ? words.describe : `✓ ${words.described}`}
+          <span className="hidden"> {words.pictureNumber(number)}</span>
+        </span>
       </button>
     </li>
   )
 }
 
-const UploadTile = ({ onRemove, onRetry, upload }: { readonly upload: Upload; readonly onRetry: () => void; readonly onRemove: () => void }): ReactNode => {
+const UploadTile = (
+  { onRemove, onRetry, upload }: {
+    readonly upload: Upload
+    readonly onRetry: () => void
+    readonly onRemove: () => void
+  }
+): ReactNode => {
   const words = useWords()
   const { hasFailed, name, progress, url } = upload
   // Most browsers cannot show HEIC.
@@ -55,10 +84,26 @@ const UploadTile = ({ onRemove, onRetry, upload }: { readonly upload: Upload; re
         ? <img src={url} alt="" onError={() => setPreview(false)} />
         : <bdi className="upload-name">{name}</bdi>}
       <div className="tile-top">
-        <button type="button" className="tile-button tile-remove" aria-label={`${words.write.cancel}: ${name}`} onClick={onRemove}><Icon name="x" /></button>
+        <button
+          type="button"
+          className="tile-button tile-remove"
+          aria-label={`${words.write.cancel}: ${name}`}
+          onClick={onRemove}
+        >
+          <Icon name="x" />
+        </button>
       </div>
       {hasFailed
-        ? <button type="button" className="tile-button tile-bar" aria-label={`${words.write.uploadFailed(name)} ${words.tryAgain}`} onClick={onRetry}>{words.tryAgain}</button>
+        ? (
+          <button
+            type="button"
+            className="tile-button tile-bar"
+            aria-label={`${words.write.uploadFailed(name)} ${words.tryAgain}`}
+            onClick={onRetry}
+          >
+            {words.tryAgain}
+          </button>
+        )
         : <progress className="tile-bar" max={1} value={progress} aria-label={words.write.uploading(name)} />}
     </li>
   )
@@ -78,7 +123,8 @@ export const PictureList = (
   const open = pictures.findIndex(({ id }) => id === openId)
   if (slots.length === 0) return null
   /** Keeps the focus near, since the pressed button may disappear. */
-  const focusTile = (id: string | undefined): void => list.current?.querySelector<HTMLElement>(`[data-describes="${id}"]`)?.focus()
+  const focusTile = (id: string | undefined): void =>
+    list.current?.querySelector<HTMLElement>(`[data-describes="${id}"]`)?.focus()
   const close = (): void => {
     focusTile(openId)
     setOpen(undefined)

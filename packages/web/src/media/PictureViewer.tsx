@@ -106,7 +106,9 @@ export default function PictureViewer({ first, onClose, pictures }: PictureViewe
         <Control label={words.viewer.zoomIn} onClick={() => controls.current?.zoomBy(zoomStep)}>
           <Drawing svg={zoomIn} />
         </Control>
-        <Control label={words.close} onClick={onClose}><Icon name="x" /></Control>
+        <Control label={words.close} onClick={onClose}>
+          <Icon name="x" />
+        </Control>
       </div>
       <div ref={strip} className="viewer-strip" onScroll={onScroll}>
         {pictures.map((picture, i) => (

@@ -3,9 +3,9 @@ import { type CSSProperties, lazy, type ReactNode, useState } from "react"
 import type { Picture, Post } from "../api/Api.ts"
 import { wantsStillPictures } from "../Appearance.ts"
 import { Late } from "../parts/Late.tsx"
-import { readableMin, shapeOf, sizeOf } from "./Size.ts"
 import { isServer } from "../Platform.ts"
 import { useWords } from "../words/Words.ts"
+import { readableMin, shapeOf, sizeOf } from "./Size.ts"
 import { StillPicture } from "./StillPicture.tsx"
 
 /** One picture keeps its proportions within these limits, as width divided by height. */
@@ -22,7 +22,9 @@ const previewOf = (picture: Picture): string => {
   return (isBlurred ? picture.url : picture.previewUrl) ?? picture.url ?? picture.previewUrl ?? ""
 }
 
-/** Keeps the author's focal point visible when the picture is cut. Pages from the server may have no style attributes. */
+/**
+ * Keeps the author's focal point visible when the picture is cut. Pages from the server may have no style attributes.
+ */
 const positionOf = ({ meta }: Picture): CSSProperties | undefined => {
   const focus = (meta as { readonly focus?: { readonly x: number; readonly y: number } } | null)?.focus
   // Clients send the middle if the author has chosen nothing.
@@ -56,7 +58,17 @@ const PictureLink = ({ isAlone, onOpen, picture }: PictureLinkProps): ReactNode 
       <svg viewBox={`0 0 ${Math.round(ratio * 1_000)} 1000`} aria-hidden="true" />
       {wantsStillPictures() && address.endsWith(movingEnding)
         ? <StillPicture address={address} description={description} />
-        : <img src={address} width={width} height={height} style={positionOf(picture)} alt={description} loading="lazy" decoding="async" />}
+        : (
+          <img
+            src={address}
+            width={width}
+            height={height}
+            style={positionOf(picture)}
+            alt={description}
+            loading="lazy"
+            decoding="async"
+          />
+        )}
       {shape !== undefined && <span className="picture-shape">{words.viewer[shape]}</span>}
     </a>
   )
@@ -67,7 +79,9 @@ export const Pictures = ({ post }: { readonly post: Post }): ReactNode => {
   const { filtered = [], mediaAttachments: pictures, sensitive, spoilerText } = post
   const [open, setOpen] = useState<number>()
   const close = (): void => setOpen(undefined)
-  const [isShown, setShown] = useState((!sensitive || spoilerText !== "") && !filtered?.some(({ filter }) => filter.filterAction === "blur"))
+  const [isShown, setShown] = useState(
+    (!sensitive || spoilerText !== "") && !filtered?.some(({ filter }) => filter.filterAction === "blur")
+  )
   if (pictures.length === 0) return null
   if (!isShown) {
     return (
@@ -78,8 +92,14 @@ export const Pictures = ({ post }: { readonly post: Post }): ReactNode => {
   }
   return (
     <div className={`pictures pictures-${pictures.length}`}>
-      {pictures.map((picture, i) => <PictureLink key={picture.id} picture={picture} isAlone={pictures.length === 1} onOpen={() => setOpen(i)} />)}
-      {open !== undefined && <Late onClose={close}><Viewer pictures={pictures} first={open} onClose={close} /></Late>}
+      {pictures.map((picture, i) => (
+        <PictureLink key={picture.id} picture={picture} isAlone={pictures.length === 1} onOpen={() => setOpen(i)} />
+      ))}
+      {open !== undefined && (
+        <Late onClose={close}>
+          <Viewer pictures={pictures} first={open} onClose={close} />
+        </Late>
+      )}
     </div>
   )
 }

@@ -3,10 +3,10 @@ import { useEffect, useEffectEvent, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { useLocale } from "../words/Words.ts"
 import type { Draft, DraftPicture, Part } from "../write/drafts/Draft.ts"
-import { type Limits, mayBePicture } from "../write/Limits.ts"
 import { changePart, partsOf } from "../write/drafts/ThreadParts.ts"
-import { slotsOf, withPicture } from "./PictureOrder.ts"
+import { type Limits, mayBePicture } from "../write/Limits.ts"
 import { isMissing } from "../write/Send.ts"
+import { slotsOf, withPicture } from "./PictureOrder.ts"
 import { type Upload, useUploads } from "./useUploads.ts"
 
 interface Options {
@@ -59,7 +59,9 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
     const refusals = files.map(refusalOf)
     const good = files.filter((_, i) => refusals[i] === undefined)
     const room = limits.pictures - part.pictures.length - uploadsOf(part).length
-    setNotice(good.length > room ? words.picturesMax(limits.pictures) : refusals.find((refusal) => refusal !== undefined))
+    setNotice(
+      good.length > room ? words.picturesMax(limits.pictures) : refusals.find((refusal) => refusal !== undefined)
+    )
     for (const file of good.slice(0, Math.max(0, room))) upload(file, part.id)
   }
 

@@ -33,7 +33,9 @@ const send = (file: File, token: string, onProgress: (progress: number) => void)
         return reject(new Refused(reason.replace(/^Validation failed: (?:File: )?/, "")))
       }
       if (request.status !== 200) return fail()
-      const { description, id, meta, preview_url: previewUrl, url } = request.response as Parameters<typeof pictureOf>[0] & { readonly preview_url: string }
+      const { description, id, meta, preview_url: previewUrl, url } = request.response as
+        & Parameters<typeof pictureOf>[0]
+        & { readonly preview_url: string }
       resolve(pictureOf({ description, id, meta, previewUrl, url } as Parameters<typeof pictureOf>[0]))
     })
     request.addEventListener("error", fail)

@@ -4,8 +4,8 @@ import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import { limitedTo } from "../LimitedTo.ts"
-import { focusAtOnce } from "../parts/Focus.ts"
 import { openDialog } from "../parts/Dialogs.tsx"
+import { focusAtOnce } from "../parts/Focus.ts"
 import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
 
@@ -40,7 +40,9 @@ const ActionForm = ({ action, onClose }: { readonly action: Action; readonly onC
         <textarea id="reason" className="input" name="reason" {...limitedTo(commentMax)} dir="auto" ref={focusAtOnce} />
       </div>
       <p className="form-actions">
-        <button className={action.isDangerous === true ? "button button-destroy" : "button button-main"}>{action.title}</button>
+        <button className={action.isDangerous === true ? "button button-destroy" : "button button-main"}>
+          {action.title}
+        </button>
         <button type="button" className="button" onClick={onClose}>{words.cancel}</button>
       </p>
     </form>
@@ -49,13 +51,19 @@ const ActionForm = ({ action, onClose }: { readonly action: Action; readonly onC
 
 /** A button that opens the form of an action. */
 export const ActionButton = ({ action }: { readonly action: Action }): ReactNode => (
-  <button type="button" className={action.isDangerous === true ? "button button-danger" : "button"} onClick={() => openDialog(action.title, (close) => <ActionForm action={action} onClose={close} />)}>
+  <button
+    type="button"
+    className={action.isDangerous === true ? "button button-danger" : "button"}
+    onClick={() => openDialog(action.title, (close) => <ActionForm action={action} onClose={close} />)}
+  >
     {action.title}
   </button>
 )
 
 /** Suspends an account, or ends that. */
-export const SuspendButton = ({ id, isSuspended }: { readonly id: string; readonly isSuspended: boolean }): ReactNode => {
+export const SuspendButton = (
+  { id, isSuspended }: { readonly id: string; readonly isSuspended: boolean }
+): ReactNode => {
   const { moderation: texts } = useWords()
   const action = isSuspended
     ? { title: texts.unsuspend, hint: texts.unsuspendHint, path: `accounts/${id}/unsuspend` }

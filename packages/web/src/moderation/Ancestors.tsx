@@ -1,4 +1,7 @@
-/** The posts that a reported post answers. A report reveals only the posts that it names, so the moderator reads these like everybody else. */
+/**
+ * The posts that a reported post answers. A report reveals only the posts that it names, so the moderator reads these
+ * like everybody else.
+ */
 import { useQuery } from "@tanstack/react-query"
 import { Fragment, type ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
@@ -13,7 +16,16 @@ const Gap = (): ReactNode => <p className="thread-gap">{useWords().earlierMissin
 
 const Parent = ({ id }: { readonly id: string }): ReactNode => {
   const query = useQuery(postQuery(useApi(), id))
-  return isMissing(query.error) ? <Gap /> : <Loaded query={query}>{(post) => <><Ancestors post={post} /><PostView post={post} /></>}</Loaded>
+  return isMissing(query.error) ? <Gap /> : (
+    <Loaded query={query}>
+      {(post) => (
+        <>
+          <Ancestors post={post} />
+          <PostView post={post} />
+        </>
+      )}
+    </Loaded>
+  )
 }
 
 export const Ancestors = ({ post }: { readonly post: Post }): ReactNode => {

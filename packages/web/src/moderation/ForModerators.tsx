@@ -19,13 +19,20 @@ const Only = ({ children, may, refusal }: OnlyProps): ReactNode => {
   const words = useWords()
   return (
     <Loaded query={useOwnAccount()}>
-      {(own) => may(own) ? children : <Empty title={refusal}><a className="button" href="/">{words.toStart}</a></Empty>}
+      {(own) =>
+        may(own) ? children : (
+          <Empty title={refusal}>
+            <a className="button" href="/">{words.toStart}</a>
+          </Empty>
+        )}
     </Loaded>
   )
 }
 
-export const ForModerators = ({ children }: Props): ReactNode =>
+export const ForModerators = ({ children }: Props): ReactNode => (
   <Only may={isModerator} refusal={useWords().moderation.notAllowed}>{children}</Only>
+)
 
-export const ForAdmins = ({ children }: Props): ReactNode =>
+export const ForAdmins = ({ children }: Props): ReactNode => (
   <Only may={isAdmin} refusal={useWords().setup.adminsOnly}>{children}</Only>
+)

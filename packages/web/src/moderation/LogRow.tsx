@@ -19,9 +19,16 @@ export const LogRow = ({ entry }: { readonly entry: LogEntry }): ReactNode => {
     <div className="line log-entry">
       <span>
         {texts.log[entry.action](by)} <a href={`/moderation/people/${entry.accountId}`} dir="auto">{target}</a>
-        {entry.reason !== "" && <span className="quiet" dir="auto"><br />{entry.reason}</span>}
+        {entry.reason !== "" && (
+          <span className="quiet" dir="auto">
+            <br />
+            {entry.reason}
+          </span>
+        )}
       </span>
-      <span className="post-time"><Time at={entry.at} /></span>
+      <span className="post-time">
+        <Time at={entry.at} />
+      </span>
     </div>
   )
 }

@@ -3,19 +3,19 @@ import "../styles/forms.css"
 import "../styles/moderation.css"
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
+import { PersonRow } from "../accounts/PersonRow.tsx"
 import { logQuery, type ModeratedAccount, moderatedAccountQuery, reportsQuery, useAdmin } from "../api/Admin.ts"
+import { Loaded } from "../parts/Loaded.tsx"
+import { PageHeader } from "../parts/PageHeader.tsx"
+import { nameOf } from "../posts/Addresses.ts"
+import type { PageProps } from "../Routes.ts"
+import * as Times from "../words/Times.ts"
+import { useLocale, useWords } from "../words/Words.ts"
 import { SuspendButton } from "./Actions.tsx"
 import { ForModerators } from "./ForModerators.tsx"
 import { LogRow } from "./LogRow.tsx"
 import { ReportRow } from "./ReportRow.tsx"
 import { roleLabel, useMaySuspend } from "./Staff.ts"
-import { Loaded } from "../parts/Loaded.tsx"
-import { PageHeader } from "../parts/PageHeader.tsx"
-import { PersonRow } from "../accounts/PersonRow.tsx"
-import { nameOf } from "../posts/Addresses.ts"
-import type { PageProps } from "../Routes.ts"
-import * as Times from "../words/Times.ts"
-import { useLocale, useWords } from "../words/Words.ts"
 
 const History = ({ id }: { readonly id: string }): ReactNode => {
   const { moderation: texts } = useWords()
@@ -28,8 +28,18 @@ const History = ({ id }: { readonly id: string }): ReactNode => {
   const entries = log.data?.pages[0]?.items ?? []
   return (
     <>
-      {reports.length > 0 && <section><h2 className="section-title">{texts.show.open}</h2>{reports.map((report) => <ReportRow key={report.id} report={report} />)}</section>}
-      {entries.length > 0 && <section><h2 className="section-title">{texts.show.log}</h2>{entries.map((entry) => <LogRow key={entry.id} entry={entry} />)}</section>}
+      {reports.length > 0 && (
+        <section>
+          <h2 className="section-title">{texts.show.open}</h2>
+          {reports.map((report) => <ReportRow key={report.id} report={report} />)}
+        </section>
+      )}
+      {entries.length > 0 && (
+        <section>
+          <h2 className="section-title">{texts.show.log}</h2>
+          {entries.map((entry) => <LogRow key={entry.id} entry={entry} />)}
+        </section>
+      )}
     </>
   )
 }
@@ -51,14 +61,25 @@ const Details = ({ found }: { readonly found: ModeratedAccount }): ReactNode => 
         {maySuspend ? <SuspendButton id={id} isSuspended={suspendedAt !== null} /> : <span />}
       </PersonRow>
       <section className="setting">
-        <dl className="profile-fields facts">{facts.map(([name, value]) => value && <div key={name}><dt>{name}</dt><dd>{value}</dd></div>)}</dl>
+        <dl className="profile-fields facts">
+          {facts.map(([name, value]) =>
+            value && (
+              <div key={name}>
+                <dt>{name}</dt>
+                <dd>{value}</dd>
+              </div>
+            )
+          )}
+        </dl>
       </section>
       <History id={id} />
     </>
   )
 }
 
-const Person = ({ id }: { readonly id: string }): ReactNode => <Loaded query={useQuery(moderatedAccountQuery(useAdmin(), id))}>{(found) => <Details found={found} />}</Loaded>
+const Person = ({ id }: { readonly id: string }): ReactNode => (
+  <Loaded query={useQuery(moderatedAccountQuery(useAdmin(), id))}>{(found) => <Details found={found} />}</Loaded>
+)
 
 export default function ModeratedPersonPage({ params }: PageProps): ReactNode {
   const { moderation: texts } = useWords()
@@ -67,7 +88,9 @@ export default function ModeratedPersonPage({ params }: PageProps): ReactNode {
   return (
     <>
       <PageHeader title={data === undefined ? texts.about : nameOf(data.account)} hasBack />
-      <ForModerators><Person id={id} /></ForModerators>
+      <ForModerators>
+        <Person id={id} />
+      </ForModerators>
     </>
   )
 }

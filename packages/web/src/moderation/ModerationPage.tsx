@@ -4,10 +4,6 @@ import "../styles/moderation.css"
 import { useInfiniteQuery } from "@tanstack/react-query"
 import { type ReactNode, useDeferredValue, useState } from "react"
 import { logQuery, type ModeratedAccount, moderatedAccountsQuery, reportsQuery, useAdmin } from "../api/Admin.ts"
-import { ForModerators } from "./ForModerators.tsx"
-import { LogRow } from "./LogRow.tsx"
-import { ReportRow } from "./ReportRow.tsx"
-import { roleLabel } from "./Staff.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
@@ -15,6 +11,10 @@ import { Empty } from "../parts/States.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import type { PageProps } from "../Routes.ts"
 import { useWords } from "../words/Words.ts"
+import { ForModerators } from "./ForModerators.tsx"
+import { LogRow } from "./LogRow.tsx"
+import { ReportRow } from "./ReportRow.tsx"
+import { roleLabel } from "./Staff.ts"
 
 const shows = ["open", "resolved", "people", "log"] as const
 type Show = (typeof shows)[number]
@@ -22,7 +22,11 @@ type Show = (typeof shows)[number]
 const Reports = ({ resolved }: { readonly resolved: boolean }): ReactNode => {
   const { moderation: texts } = useWords()
   const query = useInfiniteQuery(reportsQuery(useAdmin(), { resolved }))
-  const empty = resolved ? <Empty title={texts.noResolved} /> : <Empty title={texts.noOpen}><p>{texts.noOpenHint}</p></Empty>
+  const empty = resolved ? <Empty title={texts.noResolved} /> : (
+    <Empty title={texts.noOpen}>
+      <p>{texts.noOpenHint}</p>
+    </Empty>
+  )
   return <PagedList query={query} empty={empty}>{(report) => <ReportRow key={report.id} report={report} />}</PagedList>
 }
 
@@ -33,7 +37,10 @@ const Person = ({ found }: { readonly found: ModeratedAccount }): ReactNode => {
   return (
     <a className="line-link" href={`/moderation/people/${found.id}`}>
       <Avatar account={found.account} />
-      <span><bdi className="name">{nameOf(found.account)}</bdi><span className="handle">@{found.username}</span></span>
+      <span>
+        <bdi className="name">{nameOf(found.account)}</bdi>
+        <span className="handle">@{found.username}</span>
+      </span>
       {found.openReports > 0 && <span className="tag">{texts.openReports(found.openReports)}</span>}
       {found.suspendedAt !== null && <span className="tag">{texts.suspended}</span>}
       {role !== undefined && <span className="tag">{role}</span>}
@@ -51,10 +58,24 @@ const People = (): ReactNode => {
   return (
     <>
       <search className="search-form">
-        <input type="search" className="input" value={name} onChange={({ target }) => setName(target.value)} aria-label={texts.find} placeholder={texts.find} autoCapitalize="none" autoComplete="off" />
-        <label className="choice"><input type="checkbox" checked={isSuspended} onChange={({ target }) => setSuspended(target.checked)} /><span>{texts.onlySuspended}</span></label>
+        <input
+          type="search"
+          className="input"
+          value={name}
+          onChange={({ target }) => setName(target.value)}
+          aria-label={texts.find}
+          placeholder={texts.find}
+          autoCapitalize="none"
+          autoComplete="off"
+        />
+        <label className="choice">
+          <input type="checkbox" checked={isSuspended} onChange={({ target }) => setSuspended(target.checked)} />
+          <span>{texts.onlySuspended}</span>
+        </label>
       </search>
-      <PagedList query={query} empty={<Empty title={texts.noPeople} />}>{(found) => <Person key={found.id} found={found} />}</PagedList>
+      <PagedList query={query} empty={<Empty title={texts.noPeople} />}>
+        {(found) => <Person key={found.id} found={found} />}
+      </PagedList>
     </>
   )
 }
@@ -62,7 +83,11 @@ const People = (): ReactNode => {
 const Log = (): ReactNode => {
   const { moderation: texts } = useWords()
   const query = useInfiniteQuery(logQuery(useAdmin()))
-  return <PagedList query={query} empty={<Empty title={texts.noLog} />}>{(entry) => <LogRow key={entry.id} entry={entry} />}</PagedList>
+  return (
+    <PagedList query={query} empty={<Empty title={texts.noLog} />}>
+      {(entry) => <LogRow key={entry.id} entry={entry} />}
+    </PagedList>
+  )
 }
 
 const contents: Readonly<Record<Show, () => ReactNode>> = {
@@ -81,7 +106,15 @@ export default function ModerationPage({ query }: PageProps): ReactNode {
       <PageHeader title={texts.title} />
       <ForModerators>
         <nav className="tabs" aria-label={texts.title}>
-          {shows.map((one) => <a key={one} href={one === "open" ? "/moderation" : `/moderation?show=${one}`} aria-current={one === show ? "page" : undefined}>{texts.show[one]}</a>)}
+          {shows.map((one) => (
+            <a
+              key={one}
+              href={one === "open" ? "/moderation" : `/moderation?show=${one}`}
+              aria-current={one === show ? "page" : undefined}
+            >
+              {texts.show[one]}
+            </a>
+          ))}
         </nav>
         {contents[show]()}
       </ForModerators>

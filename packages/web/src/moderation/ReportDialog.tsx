@@ -6,15 +6,15 @@ import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { recentPostsQuery } from "../api/PeopleQueries.ts"
 import { limitedTo } from "../LimitedTo.ts"
+import { focusAtOnce } from "../parts/Focus.ts"
 import { say } from "../parts/Messages.tsx"
 import { Time } from "../parts/Time.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { directionOfHtml } from "../posts/Direction.ts"
 import { excerpt } from "../posts/PlainText.ts"
-import { focusAtOnce } from "../parts/Focus.ts"
-import { useWords } from "../words/Words.ts"
 import type { PersonDialogProps } from "../relations/BlockDialog.tsx"
 import { useChangeRelation } from "../relations/useRelation.ts"
+import { useWords } from "../words/Words.ts"
 
 const reasons = ["spam", "legal", "other"] as const
 type Reason = (typeof reasons)[number]
@@ -26,12 +26,19 @@ interface ReportDialogProps extends PersonDialogProps {
   readonly post: Post | undefined
 }
 
-const PostChoice = ({ isChosen, onChange, post }: { readonly post: Post; readonly isChosen: boolean; readonly onChange: () => void }): ReactNode => {
+const PostChoice = (
+  { isChosen, onChange, post }: { readonly post: Post; readonly isChosen: boolean; readonly onChange: () => void }
+): ReactNode => {
   const words = useWords()
   return (
     <label className="choice">
       <input type="checkbox" checked={isChosen} onChange={onChange} />
-      <span dir={directionOfHtml(post.spoilerText || post.content)}>{post.spoilerText || excerpt(post.content, excerptMax) || words.picture}<span className="field-hint"><Time at={post.createdAt} /></span></span>
+      <span dir={directionOfHtml(post.spoilerText || post.content)}>
+        {post.spoilerText || excerpt(post.content, excerptMax) || words.picture}
+        <span className="field-hint">
+          <Time at={post.createdAt} />
+        </span>
+      </span>
     </label>
   )
 }
@@ -47,12 +54,18 @@ const Sent = ({ account, onClose }: PersonDialogProps): ReactNode => {
     onClose()
   }
   const block = (): void => {
-    change({ blocking: true, following: false, followedBy: false }, (target) => target.block(), () => say(texts.done.blocked(name)))
+    change(
+      { blocking: true, following: false, followedBy: false },
+      (target) => target.block(),
+      () => say(texts.done.blocked(name))
+    )
     onClose()
   }
   return (
     <div className="dialog-body">
-      <output><strong>{texts.reportSent}</strong></output>
+      <output>
+        <strong>{texts.reportSent}</strong>
+      </output>
       <p>{texts.reportAfter(name)}</p>
       <p className="form-actions">
         <button type="button" className="button button-main" onClick={onClose}>{words.close}</button>
@@ -74,10 +87,16 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
   const { data: recent = [] } = useQuery(recentPostsQuery(api, account.id))
   const posts = first === undefined ? recent : [first, ...recent.filter(({ id }) => id !== first.id)]
   if (step === "sent") return <Sent account={account} onClose={onClose} />
-  const toggle = (id: string) => (): void => setChosen(chosen.has(id) ? new Set([...chosen].filter((one) => one !== id)) : new Set([...chosen, id]))
+  const toggle = (id: string) => (): void =>
+    setChosen(chosen.has(id) ? new Set([...chosen].filter((one) => one !== id)) : new Set([...chosen, id]))
   const send = (comment: string): void => {
     setSending(true)
-    api.v1.reports.create({ accountId: account.id, statusIds: [...chosen], comment, ...(category === undefined ? {} : { category }) })
+    api.v1.reports.create({
+      accountId: account.id,
+      statusIds: [...chosen],
+      comment,
+      ...(category === undefined ? {} : { category })
+    })
       .then(() => setStep("sent"), () => say(words.notDone))
       .finally(() => setSending(false))
   }
@@ -94,8 +113,17 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
           <legend>{texts.reportWhy}</legend>
           {reasons.map((reason) => (
             <label key={reason} className="choice">
-              <input type="radio" name="category" required checked={category === reason} onChange={() => setCategory(reason)} />
-              <span>{texts.reportReasons[reason]}<span className="field-hint">{texts.reportReasonHints[reason]}</span></span>
+              <input
+                type="radio"
+                name="category"
+                required
+                checked={category === reason}
+                onChange={() => setCategory(reason)}
+              />
+              <span>
+                {texts.reportReasons[reason]}
+                <span className="field-hint">{texts.reportReasonHints[reason]}</span>
+              </span>
             </label>
           ))}
         </fieldset>
@@ -104,20 +132,39 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
         <fieldset className="field">
           <legend>{texts.reportPosts}</legend>
           <p className="field-hint">{texts.reportPostsHint}</p>
-          {posts.map((post) => <PostChoice key={post.id} post={post} isChosen={chosen.has(post.id)} onChange={toggle(post.id)} />)}
+          {posts.map((post) => (
+            <PostChoice key={post.id} post={post} isChosen={chosen.has(post.id)} onChange={toggle(post.id)} />
+          ))}
         </fieldset>
       )}
       {step === "comment" && (
         <div className="field">
           <label htmlFor="report-comment">{texts.reportComment}</label>
-          <textarea id="report-comment" className="input" name="comment" {...limitedTo(commentMax)} dir="auto" ref={focusAtOnce} />
+          <textarea
+            id="report-comment"
+            className="input"
+            name="comment"
+            {...limitedTo(commentMax)}
+            dir="auto"
+            ref={focusAtOnce}
+          />
         </div>
       )}
       <p className="form-actions">
-        <button className="button button-main" disabled={isSending}>{step === "comment" ? texts.reportSend : texts.reportNext}</button>
+        <button className="button button-main" disabled={isSending}>
+          {step === "comment" ? texts.reportSend : texts.reportNext}
+        </button>
         {step === "why"
           ? <button type="button" className="button" onClick={onClose}>{words.cancel}</button>
-          : <button type="button" className="button" onClick={() => setStep(step === "comment" && posts.length > 0 ? "posts" : "why")}>{words.back}</button>}
+          : (
+            <button
+              type="button"
+              className="button"
+              onClick={() => setStep(step === "comment" && posts.length > 0 ? "posts" : "why")}
+            >
+              {words.back}
+            </button>
+          )}
       </p>
     </form>
   )

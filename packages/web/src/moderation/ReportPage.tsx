@@ -3,21 +3,21 @@ import "../styles/forms.css"
 import "../styles/moderation.css"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import { type ModeratedReport, moderatedAccountQuery, reportQuery, useAdmin } from "../api/Admin.ts"
+import { PersonRow } from "../accounts/PersonRow.tsx"
+import { moderatedAccountQuery, type ModeratedReport, reportQuery, useAdmin } from "../api/Admin.ts"
 import type { Account } from "../api/Api.ts"
+import { Loaded } from "../parts/Loaded.tsx"
+import { PageHeader } from "../parts/PageHeader.tsx"
+import { Time } from "../parts/Time.tsx"
+import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
+import { directionOf } from "../posts/Direction.ts"
+import { PostView } from "../posts/PostView.tsx"
+import type { PageProps } from "../Routes.ts"
+import { useWords } from "../words/Words.ts"
 import { ActionButton, SuspendButton } from "./Actions.tsx"
 import { Ancestors } from "./Ancestors.tsx"
 import { ForModerators } from "./ForModerators.tsx"
 import { useMaySuspend } from "./Staff.ts"
-import { Loaded } from "../parts/Loaded.tsx"
-import { PageHeader } from "../parts/PageHeader.tsx"
-import { Time } from "../parts/Time.tsx"
-import { PersonRow } from "../accounts/PersonRow.tsx"
-import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
-import { PostView } from "../posts/PostView.tsx"
-import { directionOf } from "../posts/Direction.ts"
-import type { PageProps } from "../Routes.ts"
-import { useWords } from "../words/Words.ts"
 
 const Posts = ({ report: { statuses } }: { readonly report: ModeratedReport }): ReactNode => {
   const { moderation: texts } = useWords()
@@ -27,9 +27,19 @@ const Posts = ({ report: { statuses } }: { readonly report: ModeratedReport }): 
       {statuses.length === 0 && <p className="list-end">{texts.noPosts}</p>}
       {statuses.map((post) => (
         <div key={post.id} className="reported-post">
-          <div className="ancestors"><Ancestors post={post} /></div>
+          <div className="ancestors">
+            <Ancestors post={post} />
+          </div>
           <PostView post={post} />
-          <ActionButton action={{ title: texts.deletePost, hint: texts.deletePostHint, method: "DELETE", path: `posts/${post.id}`, isDangerous: true }} />
+          <ActionButton
+            action={{
+              title: texts.deletePost,
+              hint: texts.deletePostHint,
+              method: "DELETE",
+              path: `posts/${post.id}`,
+              isDangerous: true
+            }}
+          />
         </div>
       ))}
     </section>
@@ -54,11 +64,17 @@ const Details = ({ report }: { readonly report: ModeratedReport }): ReactNode =>
     <>
       <section className="setting">
         <p className="quiet">
-          {texts.categories[category]} · <Time at={createdAt} /> · {account ? <a href={pathOfAccount(account)}>{texts.reportedBy(nameOf(account))}</a> : texts.reportedBy(texts.deletedAccount)}
+          {texts.categories[category]} · <Time at={createdAt} /> · {account
+            ? <a href={pathOfAccount(account)}>{texts.reportedBy(nameOf(account))}</a>
+            : texts.reportedBy(texts.deletedAccount)}
         </p>
         {comment !== "" && <blockquote dir={directionOf(comment)}>{comment}</blockquote>}
         <div className="form-actions">
-          <ActionButton action={actionTaken ? { title: texts.reopen, path: `reports/${id}/reopen` } : { title: texts.resolve, path: `reports/${id}/resolve` }} />
+          <ActionButton
+            action={actionTaken
+              ? { title: texts.reopen, path: `reports/${id}/reopen` }
+              : { title: texts.resolve, path: `reports/${id}/resolve` }}
+          />
           {targetAccount && <Suspend id={targetAccount.id} />}
         </div>
       </section>
@@ -74,7 +90,9 @@ const Suspend = ({ id }: { readonly id: string }): ReactNode => {
   return data !== undefined && maySuspend && <SuspendButton id={id} isSuspended={data.suspendedAt !== null} />
 }
 
-const Report = ({ id }: { readonly id: string }): ReactNode => <Loaded query={useQuery(reportQuery(useAdmin(), id))}>{(report) => <Details report={report} />}</Loaded>
+const Report = ({ id }: { readonly id: string }): ReactNode => (
+  <Loaded query={useQuery(reportQuery(useAdmin(), id))}>{(report) => <Details report={report} />}</Loaded>
+)
 
 export default function ReportPage({ params }: PageProps): ReactNode {
   const { moderation: texts } = useWords()
@@ -84,7 +102,9 @@ export default function ReportPage({ params }: PageProps): ReactNode {
   return (
     <>
       <PageHeader title={name === undefined ? texts.title : texts.reportAbout(name)} hasBack />
-      <ForModerators><Report id={id} /></ForModerators>
+      <ForModerators>
+        <Report id={id} />
+      </ForModerators>
     </>
   )
 }

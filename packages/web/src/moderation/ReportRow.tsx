@@ -14,9 +14,18 @@ export const ReportRow = ({ report }: { readonly report: ModeratedReport }): Rea
     <a className="report" href={`/moderation/reports/${id}`}>
       {targetAccount ? <Avatar account={targetAccount} /> : <span />}
       <span className="report-text">
-        <span className="report-title"><bdi className="name">{targetAccount ? nameOf(targetAccount) : texts.deletedAccount}</bdi><span className="post-time"><Time at={createdAt} /></span></span>
+        <span className="report-title">
+          <bdi className="name">{targetAccount ? nameOf(targetAccount) : texts.deletedAccount}</bdi>
+          <span className="post-time">
+            <Time at={createdAt} />
+          </span>
+        </span>
         {comment !== "" && <span className="report-comment" dir={directionOf(comment)}>{comment}</span>}
-        <span className="quiet">{texts.categories[category]}{statuses.length > 0 && ` · ${texts.posts(statuses.length)}`} · {texts.reportedBy(account ? nameOf(account) : texts.deletedAccount)}</span>
+        <span className="quiet">
+          {texts.categories[category]}
+          {statuses.length > 0 && ` · ${texts.posts(statuses.length)}`} ·{" "}
+          {texts.reportedBy(account ? nameOf(account) : texts.deletedAccount)}
+        </span>
       </span>
     </a>
   )

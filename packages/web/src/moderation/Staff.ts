@@ -1,7 +1,7 @@
 /** What the moderation pages show and offer for members of the staff. */
 import * as Roles from "@rookery/domain/accounts/Roles"
-import { isAdmin } from "../auth/Roles.ts"
 import type { ModeratedAccount } from "../api/Admin.ts"
+import { isAdmin } from "../auth/Roles.ts"
 import { useOwnAccount } from "../settings/useOwnAccount.ts"
 import type { Words } from "../words/Words.ts"
 

@@ -2,7 +2,8 @@
 import { findRoute, pageOf } from "../Routes.ts"
 import { navigate } from "./History.ts"
 
-const isTyping = (target: EventTarget | null): boolean => target instanceof HTMLElement && (target.isContentEditable || target.matches("input, select, textarea"))
+const isTyping = (target: EventTarget | null): boolean =>
+  target instanceof HTMLElement && (target.isContentEditable || target.matches("input, select, textarea"))
 
 /** Returns the posts of the visible page, from top to bottom. */
 const postsOnPage = (): ReadonlyArray<HTMLElement> =>
@@ -11,11 +12,16 @@ const postsOnPage = (): ReadonlyArray<HTMLElement> =>
 /** Height of the page's title, which covers the top of the screen. */
 const titlePixels = 56
 
-/** Moves the focus to the next post, or the previous one. Without a focused post, it begins with the first on the screen. */
+/**
+ * Moves the focus to the next post, or the previous one. Without a focused post, it begins with the first on the
+ * screen.
+ */
 const moveFocus = (by: 1 | -1): void => {
   const posts = postsOnPage()
   const focused = posts.findIndex((post) => post.contains(document.activeElement))
-  const next = focused === -1 ? posts.find((post) => post.getBoundingClientRect().top >= titlePixels - 1) : posts[focused + by]
+  const next = focused === -1
+    ? posts.find((post) => post.getBoundingClientRect().top >= titlePixels - 1)
+    : posts[focused + by]
   if (next === undefined) return
   next.focus({ preventScroll: true })
   next.scrollIntoView({ block: "nearest" })
@@ -41,7 +47,9 @@ const actions: Readonly<Record<string, () => void>> = {
   b: () => press(".action-repost"),
   r: () => press(".action-reply"),
   n: () => navigate("/write"),
-  ".": () => [...document.querySelectorAll<HTMLElement>(".new-posts button")].find((button) => button.checkVisibility())?.click(),
+  ".": () =>
+    [...document.querySelectorAll<HTMLElement>(".new-posts button")].find((button) => button.checkVisibility())
+      ?.click(),
   "/": () => navigate("/search"),
   "?": () => navigate("/shortcuts")
 }
@@ -49,7 +57,10 @@ const actions: Readonly<Record<string, () => void>> = {
 /** Menus and dialogs have their own keys. */
 export const overlays = "dialog[open], [role='dialog'], [role='alertdialog'], [role='menu']"
 
-/** On a slow network, people type before the field for a reply or a search is there. Their letters must not like or repost anything. */
+/**
+ * On a slow network, people type before the field for a reply or a search is there. Their letters must not like or
+ * repost anything.
+ */
 const isPageLoading = (): boolean => {
   const match = findRoute(location.pathname)
   return match !== undefined && pageOf(match.route) === undefined
@@ -58,9 +69,15 @@ const isPageLoading = (): boolean => {
 /** Handles shortcuts until the returned function is called. */
 export const handleKeys = (): () => void => {
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented || event.metaKey || event.ctrlKey || event.altKey || isTyping(event.target) || document.querySelector(overlays) !== null) return
+    if (
+      event.defaultPrevented || event.metaKey || event.ctrlKey || event.altKey || isTyping(event.target) ||
+      document.querySelector(overlays) !== null
+    ) return
     const action = actions[event.key]
-    if (action === undefined || isPageLoading() || (event.key === "Enter" && !(event.target instanceof HTMLElement && event.target.matches(".post")))) return
+    if (
+      action === undefined || isPageLoading() ||
+      (event.key === "Enter" && !(event.target instanceof HTMLElement && event.target.matches(".post")))
+    ) return
     event.preventDefault()
     action()
   }

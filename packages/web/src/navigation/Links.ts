@@ -1,6 +1,6 @@
 /**
- * Opens links to the app's own pages without loading them from the server. So all links are plain `<a>` elements, also in posts. A click
- * beside the links of a post opens `data-href` of the post.
+ * Opens links to the app's own pages without loading them from the server. So all links are plain `<a>` elements, also
+ * in posts. A click beside the links of a post opens `data-href` of the post.
  */
 import { findRoute } from "../Routes.ts"
 import { closeOverlays, navigate } from "./History.ts"
@@ -17,7 +17,8 @@ const addressOf = (target: Element): string | undefined => {
     const isSelecting = getSelection()?.isCollapsed === false
     return isSelecting ? undefined : target.closest<HTMLElement>("[data-href]")?.dataset["href"]
   }
-  const isOurs = control instanceof HTMLAnchorElement && !control.hasAttribute("download") && control.origin === location.origin
+  const isOurs = control instanceof HTMLAnchorElement && !control.hasAttribute("download") &&
+    control.origin === location.origin
   return isOurs && findRoute(control.pathname) !== undefined ? control.pathname + control.search : undefined
 }
 

@@ -13,7 +13,9 @@ export const Missing = (): ReactNode => {
   return (
     <>
       <PageHeader title={words.pageMissing} hasBack />
-      <Empty title={words.pageMissingHint}><a className="button" href="/">{words.toStart}</a></Empty>
+      <Empty title={words.pageMissingHint}>
+        <a className="button" href="/">{words.toStart}</a>
+      </Empty>
     </>
   )
 }

@@ -1,12 +1,21 @@
 /**
- * Shows the page of the current history entry. The last pages stay in memory, hidden, with their scroll position and focus. So going back is
- * immediate, and ends at the same line.
+ * Shows the page of the current history entry. The last pages stay in memory, hidden, with their scroll position and
+ * focus. So going back is immediate, and ends at the same line.
  */
 import { useQueryClient } from "@tanstack/react-query"
-import { Activity, createElement, type ReactNode, useContext, useEffect, useLayoutEffect, useRef, useState } from "react"
-import { useMe } from "../auth/Accounts.ts"
+import {
+  Activity,
+  createElement,
+  type ReactNode,
+  useContext,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState
+} from "react"
 import { renewSubject } from "../api/Freshness.ts"
 import type { TimelineName } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { Guard } from "../parts/Late.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
@@ -32,7 +41,9 @@ const LogInFirst = (): ReactNode => {
   return (
     <>
       <PageHeader title={words.notSignedIn} />
-      <Empty title={words.logInFirst}><a className="button button-main" href={logInPath(location.pathname + location.search)}>{words.logIn}</a></Empty>
+      <Empty title={words.logInFirst}>
+        <a className="button button-main" href={logInPath(location.pathname + location.search)}>{words.logIn}</a>
+      </Empty>
     </>
   )
 }
@@ -71,11 +82,17 @@ const useRecent = (entry: Entry): ReadonlyArray<Entry> => {
   const queries = useQueryClient()
   useEffect(() => {
     // Timelines are unloaded with their pages.
-    const isGone = (name: Partial<TimelineName>): boolean => name.visit !== undefined && !recent.some(({ key }) => key === name.visit)
-    queries.removeQueries({ queryKey: ["posts"], predicate: ({ queryKey }) => isGone(queryKey[1] as Partial<TimelineName>) })
+    const isGone = (name: Partial<TimelineName>): boolean =>
+      name.visit !== undefined && !recent.some(({ key }) => key === name.visit)
+    queries.removeQueries({
+      queryKey: ["posts"],
+      predicate: ({ queryKey }) => isGone(queryKey[1] as Partial<TimelineName>)
+    })
   }, [queries, recent])
   if (recent[0]?.key === entry.key) return recent
-  const next = [entry, ...recent.filter(({ key }) => key !== entry.key)].filter((one, i) => i < pagesMax || one === startPage)
+  const next = [entry, ...recent.filter(({ key }) => key !== entry.key)].filter((one, i) =>
+    i < pagesMax || one === startPage
+  )
   setRecent(next)
   return next
 }
@@ -129,10 +146,19 @@ export const Pages = ({ missing }: { readonly missing: ReactNode }): ReactNode =
     return (
       <Activity key={key} mode={key === entry.key ? "visible" : "hidden"}>
         <VisitContext value={key === firstKey ? undefined : key}>
-          {match === undefined ? missing : <Guard failed={<Failed onRetry={() => location.reload()} />}><LoadedPage match={match} search={search} /></Guard>}
+          {match === undefined ? missing : (
+            <Guard failed={<Failed onRetry={() => location.reload()} />}>
+              <LoadedPage match={match} search={search} />
+            </Guard>
+          )}
         </VisitContext>
       </Activity>
     )
   })
-  return <>{pages}{current !== entry && <LoadedPage key={current.key} match={findRoute(current.path)!} search={current.search} />}</>
+  return (
+    <>
+      {pages}
+      {current !== entry && <LoadedPage key={current.key} match={findRoute(current.path)!} search={current.search} />}
+    </>
+  )
 }

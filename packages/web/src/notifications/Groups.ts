@@ -21,7 +21,16 @@ export interface Group {
 
 export type GroupPages = InfiniteData<Page<Group>>
 
-const kinds: ReadonlySet<string> = new Set<Kind>(["favourite", "reblog", "follow", "follow_request", "mention", "update", "status", "poll"])
+const kinds: ReadonlySet<string> = new Set<Kind>([
+  "favourite",
+  "reblog",
+  "follow",
+  "follow_request",
+  "mention",
+  "update",
+  "status",
+  "poll"
+])
 
 /** Reads the groups of an answer. Kinds that this app does not know are left out. */
 export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNotificationsResults): Array<Group> => {
@@ -48,11 +57,15 @@ export const freshCount = ({ pages }: GroupPages, newest: Page<Group>): number =
   return newest.items.filter(({ id, newestId }) => isNewer(newestId, known.get(id) ?? "")).length
 }
 
-/** Puts the newest page on top of a list. Groups that grew move up. If notifications may be missing in between, the list begins anew. */
+/**
+ * Puts the newest page on top of a list. Groups that grew move up. If notifications may be missing in between, the list
+ * begins anew.
+ */
 export const withNewest = (list: GroupPages, newest: Page<Group>): GroupPages => {
   const top = list.pages[0]?.items[0]
   const oldest = newest.items.at(-1)
-  const hasGap = top === undefined || (newest.next !== undefined && oldest !== undefined && isNewer(oldest.newestId, top.newestId))
+  const hasGap = top === undefined ||
+    (newest.next !== undefined && oldest !== undefined && isNewer(oldest.newestId, top.newestId))
   if (hasGap) return { pages: [newest], pageParams: [undefined] }
   const moved = new Set(newest.items.map(({ id }) => id))
   const rest = list.pages.map((page) => ({ ...page, items: page.items.filter(({ id }) => !moved.has(id)) }))

@@ -3,13 +3,13 @@ import "../styles/notifications.css"
 import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import type { ReactNode } from "react"
+import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useApi } from "../api/ApiContext.ts"
 import { notificationRequestsQuery } from "../api/NotificationQueries.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { say } from "../parts/Messages.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
-import { PersonRow } from "../accounts/PersonRow.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { excerpt } from "../posts/PlainText.ts"
 import { useWords } from "../words/Words.ts"
@@ -29,7 +29,9 @@ const Request = ({ request }: { readonly request: mastodon.v1.NotificationReques
       return queries.invalidateQueries({ queryKey: ["notifications"] })
     }, () => say(words.notDone))
   }
-  const text = lastStatus ? lastStatus.spoilerText || excerpt(lastStatus.content, excerptMax) : words.notified.count(notificationsCount)
+  const text = lastStatus
+    ? lastStatus.spoilerText || excerpt(lastStatus.content, excerptMax)
+    : words.notified.count(notificationsCount)
   return (
     <PersonRow account={account} reason={text}>
       <span className="form-actions">
@@ -46,7 +48,15 @@ export default function NotificationRequestsPage(): ReactNode {
   return (
     <>
       <PageHeader title={words.notified.requestsTitle} hasBack />
-      <PagedList query={query} empty={<Empty title={words.notified.requestsEmpty}><p>{words.notified.requestsEmptyHint}</p><a className="button" href="/settings/notifications">{words.notified.requestsSettings}</a></Empty>}>
+      <PagedList
+        query={query}
+        empty={
+          <Empty title={words.notified.requestsEmpty}>
+            <p>{words.notified.requestsEmptyHint}</p>
+            <a className="button" href="/settings/notifications">{words.notified.requestsSettings}</a>
+          </Empty>
+        }
+      >
         {(request) => <Request key={request.id} request={request} />}
       </PagedList>
     </>

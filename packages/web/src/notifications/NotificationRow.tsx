@@ -9,11 +9,11 @@ import { Avatar } from "../parts/Avatar.tsx"
 import { Icon, type IconName } from "../parts/Icon.tsx"
 import { Sentence } from "../parts/Sentence.tsx"
 import { Time } from "../parts/Time.tsx"
-import { RequestButtons } from "../relations/RequestButtons.tsx"
 import { nameOf, pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
 import { directionOf } from "../posts/Direction.ts"
-import { PostView } from "../posts/PostView.tsx"
 import { excerpt } from "../posts/PlainText.ts"
+import { PostView } from "../posts/PostView.tsx"
+import { RequestButtons } from "../relations/RequestButtons.tsx"
 import { useWords } from "../words/Words.ts"
 import type { Group, Kind } from "./Groups.ts"
 
@@ -38,8 +38,14 @@ const facesMax = 7
 const Who = ({ group }: { readonly group: Group }): ReactNode => {
   const words = useWords()
   const [first] = group.people
-  const link = <a href={pathOfAccount(first!)}><bdi className="name">{nameOf(first!)}</bdi></a>
-  return group.count === 1 ? link : <Sentence text={(name) => words.notified.whoAndOthers(name, group.count - 1)}>{link}</Sentence>
+  const link = (
+    <a href={pathOfAccount(first!)}>
+      <bdi className="name">{nameOf(first!)}</bdi>
+    </a>
+  )
+  return group.count === 1
+    ? link
+    : <Sentence text={(name) => words.notified.whoAndOthers(name, group.count - 1)}>{link}</Sentence>
 }
 
 /** The beginning of a post. */
@@ -51,7 +57,11 @@ const Excerpt = ({ post }: { readonly post: Post }): ReactNode => {
 }
 
 const usePost = (group: Group): Post | undefined =>
-  useQuery({ ...postQuery(useApi(), group.postId ?? ""), enabled: () => group.postId !== undefined && !wasDeleted({ id: group.postId }), staleTime: Infinity }).data
+  useQuery({
+    ...postQuery(useApi(), group.postId ?? ""),
+    enabled: () => group.postId !== undefined && !wasDeleted({ id: group.postId }),
+    staleTime: Infinity
+  }).data
 
 /** Likes, reposts and follows: small, since the people are the news. */
 const Summary = ({ group }: { readonly group: Group }): ReactNode => {
@@ -60,10 +70,20 @@ const Summary = ({ group }: { readonly group: Group }): ReactNode => {
   return (
     <div className="notification-body">
       <div className="faces">
-        {group.people.slice(0, facesMax).map((person) => <a key={person.id} href={pathOfAccount(person)} aria-label={nameOf(person)} title={nameOf(person)}><Avatar account={person} size={36} /></a>)}
-        <span className="post-time"><Time at={group.at} /></span>
+        {group.people.slice(0, facesMax).map((person) => (
+          <a key={person.id} href={pathOfAccount(person)} aria-label={nameOf(person)} title={nameOf(person)}>
+            <Avatar account={person} size={36} />
+          </a>
+        ))}
+        <span className="post-time">
+          <Time at={group.at} />
+        </span>
       </div>
-      <p><Sentence text={(who) => words.notified.what[group.kind](who, group.count)}><Who group={group} /></Sentence></p>
+      <p>
+        <Sentence text={(who) => words.notified.what[group.kind](who, group.count)}>
+          <Who group={group} />
+        </Sentence>
+      </p>
       {post !== undefined && <Excerpt post={post} />}
       {group.kind === "follow_request" && <RequestButtons account={group.people[0]!} />}
     </div>
@@ -77,7 +97,16 @@ const WithPost = ({ group }: { readonly group: Group }): ReactNode => {
   if (post === undefined) return null
   return (
     <>
-      {group.kind !== "mention" && <p className="post-reason"><Icon name={icons[group.kind]} /><span><Sentence text={(who) => words.notified.what[group.kind](who, 1)}><bdi>{nameOf(group.people[0]!)}</bdi></Sentence></span></p>}
+      {group.kind !== "mention" && (
+        <p className="post-reason">
+          <Icon name={icons[group.kind]} />
+          <span>
+            <Sentence text={(who) => words.notified.what[group.kind](who, 1)}>
+              <bdi>{nameOf(group.people[0]!)}</bdi>
+            </Sentence>
+          </span>
+        </p>
+      )}
       <PostView post={post} />
     </>
   )
@@ -92,8 +121,19 @@ interface NotificationRowProps {
 
 export const NotificationRow = ({ group, isUnread }: NotificationRowProps): ReactNode => {
   const words = useWords()
-  const mark = isUnread && <span className="unread-mark"><span className="hidden">{words.notified.unread(1)}</span></span>
-  if (showsPost.has(group.kind)) return <div className="notification-with-post">{mark}<WithPost group={group} /></div>
+  const mark = isUnread && (
+    <span className="unread-mark">
+      <span className="hidden">{words.notified.unread(1)}</span>
+    </span>
+  )
+  if (showsPost.has(group.kind)) {
+    return (
+      <div className="notification-with-post">
+        {mark}
+        <WithPost group={group} />
+      </div>
+    )
+  }
   return (
     <article className={`notification notification-${group.kind}`}>
       {mark}

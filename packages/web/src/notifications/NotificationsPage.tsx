@@ -4,16 +4,23 @@ import { useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-quer
 import { type ReactNode, useEffect, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { isNewer } from "../api/Ids.ts"
-import { notificationPolicyQuery, notificationsQuery, readMarkerQuery, type Show, shows, unreadQuery } from "../api/NotificationQueries.ts"
-import type { GroupPages } from "./Groups.ts"
-import { NotificationRow } from "./NotificationRow.tsx"
-import { useFresh } from "./useFresh.ts"
+import {
+  notificationPolicyQuery,
+  notificationsQuery,
+  readMarkerQuery,
+  type Show,
+  shows,
+  unreadQuery
+} from "../api/NotificationQueries.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import type { PageProps } from "../Routes.ts"
 import { useWords } from "../words/Words.ts"
+import type { GroupPages } from "./Groups.ts"
+import { NotificationRow } from "./NotificationRow.tsx"
+import { useFresh } from "./useFresh.ts"
 
 /** Links to notifications that the policy holds back. */
 const Requests = (): ReactNode => {
@@ -21,7 +28,15 @@ const Requests = (): ReactNode => {
   const { data: policy } = useQuery(notificationPolicyQuery(useApi()))
   const count = policy?.summary.pendingRequestsCount ?? 0
   if (count === 0) return null
-  return <a className="line-link" href="/notifications/requests"><span><strong>{words.notified.requestsTitle}</strong><span className="quiet">{words.notified.requestsWaiting(count)}</span></span><Icon name="caretRight" /></a>
+  return (
+    <a className="line-link" href="/notifications/requests">
+      <span>
+        <strong>{words.notified.requestsTitle}</strong>
+        <span className="quiet">{words.notified.requestsWaiting(count)}</span>
+      </span>
+      <Icon name="caretRight" />
+    </a>
+  )
 }
 
 /** Tells the server how far the person has read, so that other devices know it too. */
@@ -31,7 +46,10 @@ const useReadMarker = (list: GroupPages, show: Show): void => {
   const newest = list.pages[0]?.items[0]?.newestId
   useEffect(() => {
     // Other tabs of the page show only a part, so newer notifications may still be unread.
-    if (show !== "all" || newest === undefined || !isNewer(newest, queries.getQueryData(readMarkerQuery(api).queryKey) ?? "0")) return
+    if (
+      show !== "all" || newest === undefined ||
+      !isNewer(newest, queries.getQueryData(readMarkerQuery(api).queryKey) ?? "0")
+    ) return
     api.v1.markers.create({ notifications: { lastReadId: newest } }).then(() => {
       queries.setQueryData(readMarkerQuery(api).queryKey, newest)
       return queries.invalidateQueries({ queryKey: unreadQuery(api).queryKey })
@@ -39,7 +57,9 @@ const useReadMarker = (list: GroupPages, show: Show): void => {
   }, [api, newest, queries, show])
 }
 
-const Loaded = ({ list, marker, show }: { readonly list: GroupPages; readonly marker: string; readonly show: Show }): ReactNode => {
+const Loaded = (
+  { list, marker, show }: { readonly list: GroupPages; readonly marker: string; readonly show: Show }
+): ReactNode => {
   const words = useWords()
   const query = useInfiniteQuery(notificationsQuery(useApi(), show))
   // What was unread when the page opened stays marked while it is open.
@@ -54,8 +74,20 @@ const Loaded = ({ list, marker, show }: { readonly list: GroupPages; readonly ma
   }
   return (
     <>
-      {count > 0 && <div className="new-posts"><button type="button" onClick={toTop}>{words.notified.fresh}</button></div>}
-      <PagedList query={query} empty={<Empty title={words.notified.emptyTitle}><p>{words.notified.empty[show]}</p><a className="button" href="/write">{words.notified.firstPost}</a></Empty>}>
+      {count > 0 && (
+        <div className="new-posts">
+          <button type="button" onClick={toTop}>{words.notified.fresh}</button>
+        </div>
+      )}
+      <PagedList
+        query={query}
+        empty={
+          <Empty title={words.notified.emptyTitle}>
+            <p>{words.notified.empty[show]}</p>
+            <a className="button" href="/write">{words.notified.firstPost}</a>
+          </Empty>
+        }
+      >
         {(group) => <NotificationRow key={group.id} group={group} isUnread={isNewer(group.newestId, readUntil)} />}
       </PagedList>
     </>
@@ -66,7 +98,9 @@ const List = ({ show }: { readonly show: Show }): ReactNode => {
   const api = useApi()
   const list = useInfiniteQuery(notificationsQuery(api, show))
   const marker = useQuery(readMarkerQuery(api))
-  if (list.data !== undefined && marker.data !== undefined) return <Loaded list={list.data} marker={marker.data} show={show} />
+  if (list.data !== undefined && marker.data !== undefined) {
+    return <Loaded list={list.data} marker={marker.data} show={show} />
+  }
   const retry = (): void => void Promise.all([list.refetch(), marker.refetch()])
   return list.isError || marker.isError ? <Failed onRetry={retry} /> : <Loading />
 }
@@ -78,10 +112,25 @@ export default function NotificationsPage({ query }: PageProps): ReactNode {
   return (
     <>
       <PageHeader title={words.notifications}>
-        <a className="button-icon" href="/settings/notifications" aria-label={words.notified.requestsSettings} title={words.notified.requestsSettings}><Icon name="gear" /></a>
+        <a
+          className="button-icon"
+          href="/settings/notifications"
+          aria-label={words.notified.requestsSettings}
+          title={words.notified.requestsSettings}
+        >
+          <Icon name="gear" />
+        </a>
       </PageHeader>
       <nav className="tabs" aria-label={words.notifications}>
-        {shows.map((one) => <a key={one} href={one === "all" ? "/notifications" : `/notifications?show=${one}`} aria-current={one === show ? "page" : undefined}>{words.notified.show[one]}</a>)}
+        {shows.map((one) => (
+          <a
+            key={one}
+            href={one === "all" ? "/notifications" : `/notifications?show=${one}`}
+            aria-current={one === show ? "page" : undefined}
+          >
+            {words.notified.show[one]}
+          </a>
+        ))}
       </nav>
       <Requests />
       <List key={show} show={show} />

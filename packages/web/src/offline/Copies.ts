@@ -1,11 +1,16 @@
 /** The app's side of the service worker, `worker.ts`. Browsers allow one only with HTTPS, or on the same machine. */
 
-/** Asks again for the files that loaded without the worker, so that it gets its copies. They come from the browser's cache. */
+/**
+ * Asks again for the files that loaded without the worker, so that it gets its copies. They come from the browser's
+ * cache.
+ */
 const copyLoadedFiles = (): void =>
   new PerformanceObserver((list) => {
     for (const { initiatorType, name, workerStart } of list.getEntries() as Array<PerformanceResourceTiming>) {
       // If this fails, the next visit makes the copy.
-      if (workerStart === 0 && initiatorType !== "fetch" && name.startsWith(`${location.origin}/assets/`)) fetch(name).then((answer) => answer.blob()).catch(() => {})
+      if (workerStart === 0 && initiatorType !== "fetch" && name.startsWith(`${location.origin}/assets/`)) {
+        fetch(name).then((answer) => answer.blob()).catch(() => {})
+      }
     }
   }).observe({ type: "resource", buffered: true })
 

@@ -1,7 +1,7 @@
 /// <reference lib="webworker" />
 /**
- * The service worker. It keeps the app's files, and the last answers of the API. Without a network, the app then starts, and shows what was
- * loaded. It answers from the network whenever it can.
+ * The service worker. It keeps the app's files, and the last answers of the API. Without a network, the app then
+ * starts, and shows what was loaded. It answers from the network whenever it can.
  */
 
 const worker = globalThis as unknown as ServiceWorkerGlobalScope
@@ -10,7 +10,12 @@ const worker = globalThis as unknown as ServiceWorkerGlobalScope
 const caches = { files: "files", pages: "pages", answers: "answers", pictures: "pictures" } as const
 
 /** Maximum entries of each cache. The oldest are removed first. */
-const entriesMax: Readonly<Record<string, number>> = { [caches.files]: 200, [caches.pages]: 1, [caches.answers]: 400, [caches.pictures]: 400 }
+const entriesMax: Readonly<Record<string, number>> = {
+  [caches.files]: 200,
+  [caches.pages]: 1,
+  [caches.answers]: 400,
+  [caches.pictures]: 400
+}
 
 const openCache = (name: string): Promise<Cache> => worker.caches.open(name)
 
@@ -31,7 +36,8 @@ const storedFirst = async (name: string, event: FetchEvent): Promise<Response> =
   return answer
 }
 
-const digits = (bytes: ArrayBuffer): string => [...new Uint8Array(bytes)].map((byte) => byte.toString(16).padStart(2, "0")).join("")
+const digits = (bytes: ArrayBuffer): string =>
+  [...new Uint8Array(bytes)].map((byte) => byte.toString(16).padStart(2, "0")).join("")
 
 /** Each account has its own copies. The key contains a hash of the token, not the token. */
 const keyOf = async (request: Request): Promise<string> => {
@@ -41,7 +47,10 @@ const keyOf = async (request: Request): Promise<string> => {
   return url.href
 }
 
-/** These statuses say that the reader may no longer see something, or that it is gone. Its copy must not come back offline. */
+/**
+ * These statuses say that the reader may no longer see something, or that it is gone. Its copy must not come back
+ * offline.
+ */
 const refusals: ReadonlySet<number> = new Set([401, 403, 404, 410])
 
 /** Returns the answer from the network. Without one, returns the stored copy. */
@@ -78,15 +87,25 @@ const answerTo = (event: FetchEvent): Promise<Response> | undefined => {
   const { request } = event
   const url = new URL(request.url)
   if (request.method !== "GET") return undefined
-  if (request.mode === "navigate") return url.pathname === startPage ? networkFirst(caches.pages, event, startPage) : pageOrStart(request)
+  if (request.mode === "navigate") {
+    return url.pathname === startPage ? networkFirst(caches.pages, event, startPage) : pageOrStart(request)
+  }
   if (url.origin === location.origin && url.pathname.startsWith("/assets/")) return storedFirst(caches.files, event)
-  if (url.origin === location.origin && url.pathname.startsWith("/api/")) return keyOf(request).then((key) => networkFirst(caches.answers, event, key))
-  return request.destination === "image" && url.pathname.startsWith("/media/") ? storedFirst(caches.pictures, event) : undefined
+  if (url.origin === location.origin && url.pathname.startsWith("/api/")) {
+    return keyOf(request).then((key) => networkFirst(caches.answers, event, key))
+  }
+  return request.destination === "image" && url.pathname.startsWith("/media/")
+    ? storedFirst(caches.pictures, event)
+    : undefined
 }
 
 worker.addEventListener("install", (event) => {
   // The first visit loaded everything before this worker existed.
-  event.waitUntil(fetch(startPage).then((answer) => answer.ok ? store(caches.pages, startPage, answer) : undefined).then(() => worker.skipWaiting()))
+  event.waitUntil(
+    fetch(startPage).then((answer) => answer.ok ? store(caches.pages, startPage, answer) : undefined).then(() =>
+      worker.skipWaiting()
+    )
+  )
 })
 
 worker.addEventListener("activate", (event) => event.waitUntil(worker.clients.claim()))

@@ -1,4 +1,6 @@
-/** Computes live figures from the counters of a front. Counters only rise, so a figure is the difference of two samples. */
+/**
+ * Computes live figures from the counters of a front. Counters only rise, so a figure is the difference of two samples.
+ */
 
 /** Counts of times in seconds, by upper bounds. The last bucket has everything above. */
 interface Spread {
@@ -28,7 +30,10 @@ export interface Sample {
   readonly away: ReadonlyArray<string>
 }
 
-/** Returns the upper bound, in seconds, below which this share of the times between two samples was. Undefined if there were none. */
+/**
+ * Returns the upper bound, in seconds, below which this share of the times between two samples was. Undefined if there
+ * were none.
+ */
 export const quantile = (before: Spread, after: Spread, share: number): number | undefined => {
   const counts = after.buckets.map((count, i) => count - (before.buckets[i] ?? 0))
   const total = counts.reduce((sum, count) => sum + count, 0)
@@ -57,7 +62,16 @@ const slow = 0.99
 export const figuresBetween = (before: Sample, after: Sample): Figures | undefined => {
   const seconds = (Date.parse(after.at) - Date.parse(before.at)) / 1_000
   if (before.startedAt !== after.startedAt || seconds <= 0) return undefined
-  const perSecond = (name: "busySeconds" | "deliveries" | "failedRequests" | "published" | "refusedRequests" | "requests" | "streamEvents"): number => (after[name] - before[name]) / seconds
+  const perSecond = (
+    name:
+      | "busySeconds"
+      | "deliveries"
+      | "failedRequests"
+      | "published"
+      | "refusedRequests"
+      | "requests"
+      | "streamEvents"
+  ): number => (after[name] - before[name]) / seconds
   return {
     requests: perSecond("requests"),
     failed: perSecond("failedRequests"),

@@ -4,11 +4,11 @@ import { queryOptions, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { type CallAdmin, useAdmin } from "../api/Admin.ts"
 import { ForAdmins } from "../moderation/ForModerators.tsx"
-import { type Figures, figuresBetween, type Sample } from "./Figures.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
+import { type Figures, figuresBetween, type Sample } from "./Figures.ts"
 
 const intervalMillis = 2_000
 /** Two minutes. */
@@ -42,7 +42,18 @@ const pointsOf = (samples: ReadonlyArray<Sample>): ReadonlyArray<Point> =>
 const Line = ({ values }: { readonly values: ReadonlyArray<number> }): ReactNode => {
   const top = Math.max(...values, Number.MIN_VALUE)
   const points = values.map((value, i) => `${samplesMax - values.length + i},${(1 - value / top) * 20 + 1}`).join(" ")
-  return <svg viewBox={`0 0 ${samplesMax - 1} 22`} preserveAspectRatio="none" aria-hidden="true"><polyline points={points} fill="none" stroke="currentColor" strokeWidth="2" strokeLinejoin="round" vectorEffect="non-scaling-stroke" /></svg>
+  return (
+    <svg viewBox={`0 0 ${samplesMax - 1} 22`} preserveAspectRatio="none" aria-hidden="true">
+      <polyline
+        points={points}
+        fill="none"
+        stroke="currentColor"
+        strokeWidth="2"
+        strokeLinejoin="round"
+        vectorEffect="non-scaling-stroke"
+      />
+    </svg>
+  )
 }
 
 /** How to write a number. */
@@ -50,7 +61,8 @@ type Kind = "bytes" | "count" | "rate" | "seconds" | "share"
 
 const format = (value: number | undefined, kind: Kind, language: string): string => {
   if (value === undefined) return "–"
-  const number = (options: Intl.NumberFormatOptions, amount = value): string => new Intl.NumberFormat(language, options).format(amount)
+  const number = (options: Intl.NumberFormatOptions, amount = value): string =>
+    new Intl.NumberFormat(language, options).format(amount)
   switch (kind) {
     case "bytes":
       return number({ style: "unit", unit: "megabyte", maximumFractionDigits: 0 }, value / 1_000_000)
@@ -60,7 +72,9 @@ const format = (value: number | undefined, kind: Kind, language: string): string
       return number({ maximumFractionDigits: value < 10 ? 1 : 0 })
     case "seconds":
       if (value === Infinity) return `> ${number({ style: "unit", unit: "second" }, 10)}`
-      return value < 1 ? number({ style: "unit", unit: "millisecond", maximumFractionDigits: 1 }, value * 1_000) : number({ style: "unit", unit: "second", maximumFractionDigits: 1 })
+      return value < 1
+        ? number({ style: "unit", unit: "millisecond", maximumFractionDigits: 1 }, value * 1_000)
+        : number({ style: "unit", unit: "second", maximumFractionDigits: 1 })
     case "share":
       return number({ style: "percent" })
   }
@@ -90,11 +104,15 @@ const Board = ({ samples }: { readonly samples: ReadonlyArray<Sample> }): ReactN
   const texts = words.operations
   const points = pointsOf(samples)
   const { away, startedAt } = samples.at(-1)!
-  const figure = (label: string, kind: Kind, read: FigureProps["read"]): ReactNode => <Figure label={label} kind={kind} points={points} read={read} />
+  const figure = (label: string, kind: Kind, read: FigureProps["read"]): ReactNode => (
+    <Figure label={label} kind={kind} points={points} read={read} />
+  )
   return (
     <>
       <p className="prose quiet">{texts.hint} {texts.since(Times.full(Date.parse(startedAt), code))}.</p>
-      {away.length > 0 && <p className="prose field-error" role="alert">{texts.away(new Intl.ListFormat(code).format(away))}</p>}
+      {away.length > 0 && (
+        <p className="prose field-error" role="alert">{texts.away(new Intl.ListFormat(code).format(away))}</p>
+      )}
       <div className="figures">
         {figure(texts.requests, "rate", ({ figures }) => figures.requests)}
         {figure(texts.answers, "seconds", ({ figures }) => figures.answerSeconds)}
@@ -115,14 +133,18 @@ const Board = ({ samples }: { readonly samples: ReadonlyArray<Sample> }): ReactN
   )
 }
 
-const Live = (): ReactNode => <Loaded query={useQuery(samplesQuery(useAdmin()))}>{(samples) => <Board samples={samples} />}</Loaded>
+const Live = (): ReactNode => (
+  <Loaded query={useQuery(samplesQuery(useAdmin()))}>{(samples) => <Board samples={samples} />}</Loaded>
+)
 
 export default function OperationsPage(): ReactNode {
   const words = useWords()
   return (
     <>
       <PageHeader title={words.operations.title} />
-      <ForAdmins><Live /></ForAdmins>
+      <ForAdmins>
+        <Live />
+      </ForAdmins>
     </>
   )
 }

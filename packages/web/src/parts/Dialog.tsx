@@ -22,7 +22,9 @@ export default function Dialog({ children, onClose, title }: DialogProps): React
         <AriaDialog className="dialog-content">
           <header className="dialog-header">
             <Heading slot="title" level={2} dir="auto">{title}</Heading>
-            <button type="button" className="button-icon" aria-label={words.close} onClick={onClose}><Icon name="x" /></button>
+            <button type="button" className="button-icon" aria-label={words.close} onClick={onClose}>
+              <Icon name="x" />
+            </button>
           </header>
           {children}
         </AriaDialog>

@@ -32,5 +32,9 @@ export const Dialogs = (): ReactNode => {
   const current = useSyncExternalStore(subscribe, () => open, () => undefined)
   // Another account has nothing to do with the dialog.
   useEffect(() => close, [])
-  return current && <Late onClose={close}><Dialog title={current.title} onClose={close}>{current.content(close)}</Dialog></Late>
+  return current && (
+    <Late onClose={close}>
+      <Dialog title={current.title} onClose={close}>{current.content(close)}</Dialog>
+    </Late>
+  )
 }

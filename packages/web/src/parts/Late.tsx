@@ -30,7 +30,13 @@ const NotLoaded = ({ onClose }: { readonly onClose: () => void }): ReactNode => 
 }
 
 /** A menu or dialog whose code loads when it opens. If that fails, it says so and closes. Back closes it too. */
-export const Late = ({ children, onClose }: { readonly children: ReactNode; readonly onClose: () => void }): ReactNode => {
+export const Late = (
+  { children, onClose }: { readonly children: ReactNode; readonly onClose: () => void }
+): ReactNode => {
   useOverlay(onClose)
-  return <Guard failed={<NotLoaded onClose={onClose} />}><Suspense fallback={null}>{children}</Suspense></Guard>
+  return (
+    <Guard failed={<NotLoaded onClose={onClose} />}>
+      <Suspense fallback={null}>{children}</Suspense>
+    </Guard>
+  )
 }

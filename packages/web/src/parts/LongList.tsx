@@ -27,7 +27,9 @@ const EndMarker = ({ onNear }: { readonly onNear: () => void }): ReactNode => {
   const marker = useRef<HTMLDivElement>(null)
   useEffect(() => {
     // A busy browser reports several positions at once. The last one is the current one.
-    const observer = new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting === true && onNear(), { rootMargin: `${aheadPixels}px` })
+    const observer = new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting === true && onNear(), {
+      rootMargin: `${aheadPixels}px`
+    })
     observer.observe(marker.current!)
     return () => observer.disconnect()
   }, [onNear])
@@ -35,7 +37,9 @@ const EndMarker = ({ onNear }: { readonly onNear: () => void }): ReactNode => {
 }
 
 export const LongList = <T,>({ children, items, ...more }: LongListProps<T>): ReactNode =>
-  isServer ? items.map(children) : <WindowVirtualizer data={items} bufferSize={800} {...more}>{children}</WindowVirtualizer>
+  isServer
+    ? items.map(children)
+    : <WindowVirtualizer data={items} bufferSize={800} {...more}>{children}</WindowVirtualizer>
 
 /** Stands below a list: loads the next page, or says that this failed, or that the list ends. */
 export const ListEnd = ({ query }: { readonly query: UseInfiniteQueryResult }): ReactNode => {
@@ -67,5 +71,10 @@ export const PagedList = <T extends Identified>({ children, empty, query }: Page
   const { data, hasNextPage, isError, refetch } = query
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
   const items = itemsOf(data)
-  return items.length === 0 && !hasNextPage ? empty : <><LongList items={items}>{children}</LongList><ListEnd query={query} /></>
+  return items.length === 0 && !hasNextPage ? empty : (
+    <>
+      <LongList items={items}>{children}</LongList>
+      <ListEnd query={query} />
+    </>
+  )
 }

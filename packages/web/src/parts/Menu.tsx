@@ -26,7 +26,15 @@ export default function Menu({ children, items, label, onClose, trigger }: MenuP
     if (item?.href !== undefined) navigate(item.href)
   }
   return (
-    <Popover aria-label={label} triggerRef={trigger} isOpen onOpenChange={(isOpen) => !isOpen && onClose()} className="popover" placement="bottom end" offset={4}>
+    <Popover
+      aria-label={label}
+      triggerRef={trigger}
+      isOpen
+      onOpenChange={(isOpen) => !isOpen && onClose()}
+      className="popover"
+      placement="bottom end"
+      offset={4}
+    >
       {children}
       <AriaMenu aria-label={label} autoFocus="first" className="menu-lines" onAction={choose}>
         {items.map((item) => (

@@ -41,7 +41,18 @@ export const MenuButton = ({ children, className = "button-icon", label, renderM
   const close = (): void => setOpen(false)
   return (
     <>
-      <button type="button" ref={trigger} className={className} aria-label={label} title={label} aria-haspopup="menu" aria-expanded={isOpen} onClick={() => setOpen(true)}>{children}</button>
+      <button
+        type="button"
+        ref={trigger}
+        className={className}
+        aria-label={label}
+        title={label}
+        aria-haspopup="menu"
+        aria-expanded={isOpen}
+        onClick={() => setOpen(true)}
+      >
+        {children}
+      </button>
       {isOpen && <Late onClose={close}>{renderMenu({ label, trigger, onClose: close })}</Late>}
     </>
   )

@@ -24,7 +24,11 @@ const dismiss = (id: number): void => update(messages.filter((message) => messag
 /** Shows a message, in place of one with the same text. Returns a function that removes it early. */
 export const say = (text: string, action?: Message["action"]): () => void => {
   const id = ++count
-  update([...messages.filter((message) => message.text !== text), { id, text, ...(action === undefined ? {} : { action }) }])
+  update([...messages.filter((message) => message.text !== text), {
+    id,
+    text,
+    ...(action === undefined ? {} : { action })
+  }])
   const timer = setTimeout(() => dismiss(id), visibleMillis)
   return () => {
     clearTimeout(timer)
@@ -44,7 +48,11 @@ export const Messages = (): ReactNode => {
       {current.map(({ action, id, text }) => (
         <div key={id} className="message">
           <span>{text}</span>
-          {action && <button type="button" className="button-quiet" onClick={() => (dismiss(id), action.run())}>{action.label}</button>}
+          {action && (
+            <button type="button" className="button-quiet" onClick={() => (dismiss(id), action.run())}>
+              {action.label}
+            </button>
+          )}
         </div>
       ))}
     </output>

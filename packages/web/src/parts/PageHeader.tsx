@@ -1,8 +1,8 @@
 /** The title of a page, at the top of the main column. It also sets the title of the browser's tab. */
 import { type ReactNode, useEffect } from "react"
 import { leave } from "../navigation/History.ts"
-import { Icon } from "./Icon.tsx"
 import { useWords } from "../words/Words.ts"
+import { Icon } from "./Icon.tsx"
 import { setTitle } from "./Title.ts"
 
 interface PageHeaderProps {
@@ -17,7 +17,11 @@ export const PageHeader = ({ children, hasBack = false, title }: PageHeaderProps
   useEffect(() => setTitle(title), [title])
   return (
     <div className="page-header">
-      {hasBack && <button type="button" className="button-icon back" aria-label={words.back} onClick={leave}><Icon name="arrowLeft" /></button>}
+      {hasBack && (
+        <button type="button" className="button-icon back" aria-label={words.back} onClick={leave}>
+          <Icon name="arrowLeft" />
+        </button>
+      )}
       <h1 dir="auto">{title}</h1>
       {children}
     </div>

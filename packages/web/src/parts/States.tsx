@@ -17,13 +17,24 @@ export const Loading = (): ReactNode => {
   return (
     <output className="skeleton">
       <span className="hidden">{words.loading}</span>
-      {[0, 1, 2, 3].map((n) => <div key={n} className="skeleton-post"><span /><div><span /><span /><span /></div></div>)}
+      {[0, 1, 2, 3].map((n) => (
+        <div key={n} className="skeleton-post">
+          <span />
+          <div>
+            <span />
+            <span />
+            <span />
+          </div>
+        </div>
+      ))}
     </output>
   )
 }
 
 /** Says that something could not be loaded, and offers another attempt. */
-export const Failed = ({ message, onRetry }: { readonly message?: string; readonly onRetry: () => void }): ReactNode => {
+export const Failed = (
+  { message, onRetry }: { readonly message?: string; readonly onRetry: () => void }
+): ReactNode => {
   const words = useWords()
   return (
     <div className="state" role="alert">

@@ -38,5 +38,9 @@ export const Time = ({ at }: { readonly at: string }): ReactNode => {
   const { code } = useLocale()
   const current = useNow()
   const time = Date.parse(at)
-  return <time dateTime={at} title={Times.full(time, code)}>{isServer ? Times.date(time, code) : Times.short(time, Math.max(current, time), code)}</time>
+  return (
+    <time dateTime={at} title={Times.full(time, code)}>
+      {isServer ? Times.date(time, code) : Times.short(time, Math.max(current, time), code)}
+    </time>
+  )
 }

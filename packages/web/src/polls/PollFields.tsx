@@ -19,7 +19,14 @@ interface PollFieldsProps {
 const units = { minute: 60, hour: 3_600, day: 86_400 } as const
 
 const durations: ReadonlyArray<readonly [count: number, unit: keyof typeof units]> = [
-  [5, "minute"], [30, "minute"], [1, "hour"], [6, "hour"], [1, "day"], [3, "day"], [7, "day"], [30, "day"]
+  [5, "minute"],
+  [30, "minute"],
+  [1, "hour"],
+  [6, "hour"],
+  [1, "day"],
+  [3, "day"],
+  [7, "day"],
+  [30, "day"]
 ]
 
 export const PollFields = ({ isPublished, limits, onChange, poll }: PollFieldsProps): ReactNode => {
@@ -40,24 +47,63 @@ export const PollFields = ({ isPublished, limits, onChange, poll }: PollFieldsPr
             placeholder={words.option(i + 1)}
             onChange={(event) => setOption(i, event.target.value)}
           />
-          {options.length > 2 && <button type="button" className="button-icon" aria-label={words.removeOption(i + 1)} onClick={() => onChange({ ...poll, options: options.toSpliced(i, 1) })}><Icon name="x" /></button>}
+          {options.length > 2 && (
+            <button
+              type="button"
+              className="button-icon"
+              aria-label={words.removeOption(i + 1)}
+              onClick={() => onChange({ ...poll, options: options.toSpliced(i, 1) })}
+            >
+              <Icon name="x" />
+            </button>
+          )}
         </div>
       ))}
       {options.length < limits.options && (
-        <button type="button" className="button-quiet with-icon" onClick={() => onChange({ ...poll, options: [...options, ""] })}><WriteIcon name="plus" />{words.addOption}</button>
+        <button
+          type="button"
+          className="button-quiet with-icon"
+          onClick={() => onChange({ ...poll, options: [...options, ""] })}
+        >
+          <WriteIcon name="plus" />
+          {words.addOption}
+        </button>
       )}
       <div className="draft-choices">
         <label className="select">
           <span>{words.runs}</span>
-          <select value={endsAt === undefined ? seconds : ""} onChange={(event) => onChange({ ...poll, seconds: Number(event.target.value), endsAt: undefined })}>
-            {endsAt !== undefined && <option value="">{new Intl.DateTimeFormat(code, { dateStyle: "medium", timeStyle: "short" }).format(new Date(endsAt))}</option>}
+          <select
+            value={endsAt === undefined ? seconds : ""}
+            onChange={(event) => onChange({ ...poll, seconds: Number(event.target.value), endsAt: undefined })}
+          >
+            {endsAt !== undefined && (
+              <option value="">
+                {new Intl.DateTimeFormat(code, { dateStyle: "medium", timeStyle: "short" }).format(new Date(endsAt))}
+              </option>
+            )}
             {durations.map(([count, unit]) => (
-              <option key={count * units[unit]} value={count * units[unit]}>{new Intl.NumberFormat(code, { style: "unit", unit, unitDisplay: "long" }).format(count)}</option>
+              <option key={count * units[unit]} value={count * units[unit]}>
+                {new Intl.NumberFormat(code, { style: "unit", unit, unitDisplay: "long" }).format(count)}
+              </option>
             ))}
           </select>
         </label>
-        <label className="check"><input type="checkbox" checked={isMultiple} onChange={(event) => onChange({ ...poll, isMultiple: event.target.checked })} />{words.severalChoices}</label>
-        <label className="check"><input type="checkbox" checked={hidesTotals} onChange={(event) => onChange({ ...poll, hidesTotals: event.target.checked })} />{words.hiddenTotals}</label>
+        <label className="check">
+          <input
+            type="checkbox"
+            checked={isMultiple}
+            onChange={(event) => onChange({ ...poll, isMultiple: event.target.checked })}
+          />
+          {words.severalChoices}
+        </label>
+        <label className="check">
+          <input
+            type="checkbox"
+            checked={hidesTotals}
+            onChange={(event) => onChange({ ...poll, hidesTotals: event.target.checked })}
+          />
+          {words.hiddenTotals}
+        </label>
       </div>
       {isPublished && <p className="quiet">{words.votesRestart}</p>}
     </fieldset>

@@ -1,16 +1,16 @@
 /** A poll: the form to vote, or the result. */
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { say } from "../parts/Messages.tsx"
-import { isServer } from "../Platform.ts"
 import { useNow } from "../parts/Time.tsx"
+import { isServer } from "../Platform.ts"
+import { directionOf } from "../posts/Direction.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
-import { directionOf } from "../posts/Direction.ts"
 
 type Poll = NonNullable<Post["poll"]>
 
@@ -38,7 +38,11 @@ const Ends = ({ at }: { readonly at: string }): ReactNode => {
   const { code, words } = useLocale()
   const now = useNow()
   const time = Date.parse(at)
-  return <time dateTime={at} title={Times.full(time, code)}>{words.pollEnds(isServer ? Times.date(time, code) : Times.relative(time, now, code))}</time>
+  return (
+    <time dateTime={at} title={Times.full(time, code)}>
+      {words.pollEnds(isServer ? Times.date(time, code) : Times.relative(time, now, code))}
+    </time>
+  )
 }
 
 export const PollView = ({ post }: { readonly post: Post }): ReactNode => {
@@ -76,7 +80,8 @@ export const PollView = ({ post }: { readonly post: Post }): ReactNode => {
         )
         : <Results poll={poll} />}
       <p className="quiet">
-        {words.votes(poll.votesCount)} · {poll.expired || !poll.expiresAt ? words.pollEnded : <Ends at={poll.expiresAt} />}
+        {words.votes(poll.votesCount)} ·{" "}
+        {poll.expired || !poll.expiresAt ? words.pollEnded : <Ends at={poll.expiresAt} />}
       </p>
     </div>
   )

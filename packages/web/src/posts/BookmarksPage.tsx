@@ -10,7 +10,14 @@ export default function BookmarksPage(): ReactNode {
   return (
     <>
       <PageHeader title={words.bookmarks} />
-      <SavedPosts kind="bookmarks" empty={<Empty title={words.bookmarksEmpty}><p>{words.bookmarksEmptyHint}</p></Empty>} />
+      <SavedPosts
+        kind="bookmarks"
+        empty={
+          <Empty title={words.bookmarksEmpty}>
+            <p>{words.bookmarksEmptyHint}</p>
+          </Empty>
+        }
+      />
     </>
   )
 }

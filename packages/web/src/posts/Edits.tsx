@@ -8,11 +8,11 @@ import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Failed, Loading } from "../parts/States.tsx"
 import type { PageProps } from "../Routes.ts"
-import { directionOf } from "./Direction.ts"
-import { plainText } from "./PlainText.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
 import { editsQuery } from "../write/Queries.ts"
+import { directionOf } from "./Direction.ts"
+import { plainText } from "./PlainText.ts"
 
 /** Comparing takes longer with each difference. With more, the new text is shown without marks. */
 const differencesMax = 500
@@ -34,7 +34,9 @@ const Changes = ({ after, before }: { readonly before: string; readonly after: s
   const { code } = useLocale()
   const intlSegmenter = new Intl.Segmenter(code, { granularity: "word" })
   const parts = diffWordsWithSpace(before, after, { intlSegmenter, maxEditLength: differencesMax })
-  return parts?.map(({ added, removed, value }, i) => added ? <ins key={i}>{value}</ins> : removed ? <del key={i}>{value}</del> : value) ?? after
+  return parts?.map(({ added, removed, value }, i) =>
+    added ? <ins key={i}>{value}</ins> : removed ? <del key={i}>{value}</del> : value
+  ) ?? after
 }
 
 export default function EditsPage({ params }: PageProps): ReactNode {
@@ -49,12 +51,18 @@ export default function EditsPage({ params }: PageProps): ReactNode {
       <ol className="edits">
         {data?.map((edit, i) => (
           <li key={edit.createdAt}>
-            <h2><time dateTime={edit.createdAt}>{Times.full(Date.parse(edit.createdAt), code)}</time></h2>
+            <h2>
+              <time dateTime={edit.createdAt}>{Times.full(Date.parse(edit.createdAt), code)}</time>
+            </h2>
             <p className="post-text" dir={directionOf(textOf(edit))}>
               {i === 0 ? textOf(edit) : <Changes before={textOf(data[i - 1]!)} after={textOf(edit)} />}
             </p>
             {edit.mediaAttachments.length > 0 && (
-              <p className="draft-row-pictures">{edit.mediaAttachments.map(({ description, id, previewUrl }) => <img key={id} src={previewUrl ?? ""} alt={description ?? ""} title={description ?? ""} />)}</p>
+              <p className="draft-row-pictures">
+                {edit.mediaAttachments.map(({ description, id, previewUrl }) => (
+                  <img key={id} src={previewUrl ?? ""} alt={description ?? ""} title={description ?? ""} />
+                ))}
+              </p>
             )}
           </li>
         )).toReversed()}

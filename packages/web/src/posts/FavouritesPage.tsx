@@ -10,7 +10,14 @@ export default function FavouritesPage(): ReactNode {
   return (
     <>
       <PageHeader title={words.favourites} />
-      <SavedPosts kind="favourites" empty={<Empty title={words.favouritesEmpty}><a className="button" href="/explore">{words.explore}</a></Empty>} />
+      <SavedPosts
+        kind="favourites"
+        empty={
+          <Empty title={words.favouritesEmpty}>
+            <a className="button" href="/explore">{words.explore}</a>
+          </Empty>
+        }
+      />
     </>
   )
 }

@@ -1,10 +1,16 @@
-/** Turns the HTML of posts into plain text. The server makes that HTML, so it has only paragraphs, line breaks, links and five entities. */
+/**
+ * Turns the HTML of posts into plain text. The server makes that HTML, so it has only paragraphs, line breaks, links
+ * and five entities.
+ */
 import * as TextLength from "@rookery/domain/text/TextLength"
 
-const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: "\"", "#39": "'" }
+const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', "#39": "'" }
 
 export const plainText = (html: string): string =>
-  html.replaceAll(/<\/p><p>|<br ?\/?>/g, "\n").replaceAll(/<[^<>]*>/g, "").replaceAll(/&(amp|lt|gt|quot|#39);/g, (_, name: string) => entities[name]!)
+  html.replaceAll(/<\/p><p>|<br ?\/?>/g, "\n").replaceAll(/<[^<>]*>/g, "").replaceAll(
+    /&(amp|lt|gt|quot|#39);/g,
+    (_, name: string) => entities[name]!
+  )
 
 /** Returns the beginning of a text in one line. It ends at a word, with "…", if the text is longer than `lengthMax`. */
 export const excerpt = (html: string, lengthMax: number): string => {

@@ -1,22 +1,22 @@
 /** What one can do with a post, as items for its menu. */
 import { type QueryClient, useQueryClient } from "@tanstack/react-query"
 import { useContext } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import type { Api, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
 import { pinnedQuery } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { leave, navigate } from "../navigation/History.ts"
 import { ask } from "../parts/Ask.tsx"
 import type { MenuItem } from "../parts/MenuButton.tsx"
 import { say } from "../parts/Messages.tsx"
-import { pathOfPost } from "./Addresses.ts"
 import { KindContext } from "../timelines/Kind.ts"
 import { useWords, type Words } from "../words/Words.ts"
 import { draftOf } from "../write/drafts/Draft.ts"
 import { keyOf, save } from "../write/drafts/StoredDrafts.ts"
-import { findReason } from "./Reasons.ts"
 import { remove } from "../write/Send.ts"
+import { pathOfPost } from "./Addresses.ts"
+import { findReason } from "./Reasons.ts"
 
 interface Context {
   readonly api: Api
@@ -30,7 +30,8 @@ interface Context {
 /** Deletes the post, and opens its text as a draft. */
 const rewrite = async ({ api, me, post, queries }: Context): Promise<void> => {
   const { text } = await api.v1.statuses.$select(post.id).source.fetch()
-  const target = new URLSearchParams({ ...(post.inReplyToId ? { reply: post.inReplyToId } : {}), again: post.id }).toString()
+  const target = new URLSearchParams({ ...(post.inReplyToId ? { reply: post.inReplyToId } : {}), again: post.id })
+    .toString()
   // The draft comes first, so that the text is never lost.
   save(localStorage, keyOf(me, target), { draft: draftOf(post, text), at: Date.now() })
   await remove(api, queries, post)
@@ -49,7 +50,14 @@ const editItems = ({ api, post, queries, words: { notDone, write: words } }: Con
   return [
     { id: "edit", icon: "pencil", label: words.edit, href: `/write?edit=${post.id}` },
     // The server pins no posts that only mentioned people see.
-    ...(post.visibility === "direct" ? [] : [{ id: "pin", icon: "pin" as const, label: isPinned ? words.unpin : words.pin, run: () => void pin().catch(() => say(notDone)) }])
+    ...(post.visibility === "direct"
+      ? []
+      : [{
+        id: "pin",
+        icon: "pin" as const,
+        label: isPinned ? words.unpin : words.pin,
+        run: () => void pin().catch(() => say(notDone))
+      }])
   ]
 }
 
@@ -59,11 +67,18 @@ const deleteItems = (context: Context): ReadonlyArray<MenuItem> => {
     ask({ text, yes, no: words.keep }, () => void act().catch(() => say(notDone)))
   return [
     {
-      id: "rewrite", icon: "redraft", label: words.rewrite, startsGroup: true, isDangerous: true,
+      id: "rewrite",
+      icon: "redraft",
+      label: words.rewrite,
+      startsGroup: true,
+      isDangerous: true,
       run: () => askAndRun(words.rewriteQuestion, words.rewrite, () => rewrite(context))
     },
     {
-      id: "delete", icon: "trash", label: words.delete, isDangerous: true,
+      id: "delete",
+      icon: "trash",
+      label: words.delete,
+      isDangerous: true,
       run: () => askAndRun(words.deleteQuestion, words.delete, async () => {
         await remove(api, queries, post)
         // The page of the post has nothing to show any more.
@@ -84,7 +99,12 @@ const muteItem = ({ api, post, queries, words: { notDone, write: words } }: Cont
       say(isMuted ? words.unmuted : words.muted)
     }, () => say(notDone))
   }
-  return { id: "mute-conversation", icon: isMuted ? "bell" : "bellSlash", label: isMuted ? words.unmute : words.mute, run }
+  return {
+    id: "mute-conversation",
+    icon: isMuted ? "bell" : "bellSlash",
+    label: isMuted ? words.unmute : words.mute,
+    run
+  }
 }
 
 /** Returns the items for a post. `entry` is the post itself, or the repost that brought it to the viewer. */

@@ -1,9 +1,9 @@
 /** The "More" menu of a post. */
 import type { ReactNode } from "react"
+import { useAuthorItems } from "../accounts/AccountActions.tsx"
 import type { Post } from "../api/Api.ts"
 import Menu from "../parts/Menu.tsx"
 import type { MenuFrame } from "../parts/MenuButton.tsx"
-import { useAuthorItems } from "../accounts/AccountActions.tsx"
 import { usePostItems } from "./PostItems.ts"
 
 interface PostMenuProps extends MenuFrame {

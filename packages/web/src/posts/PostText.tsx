@@ -10,7 +10,10 @@ const charactersPerLine = 60
 
 /** Estimates the lines of a text from its HTML, which contains only paragraphs, line breaks and links. */
 const linesOf = (html: string): number =>
-  html.split(/<br \/>|<br>|<\/p>/).reduce((lines, part) => lines + Math.ceil(part.replaceAll(/<[^<>]*>/g, "").length / charactersPerLine), 0)
+  html.split(/<br \/>|<br>|<\/p>/).reduce(
+    (lines, part) => lines + Math.ceil(part.replaceAll(/<[^<>]*>/g, "").length / charactersPerLine),
+    0
+  )
 
 /** The server makes the HTML from plain text, so it contains nothing that others wrote as HTML. */
 export const PostText = ({ isWhole = false, post }: { readonly post: Post; readonly isWhole?: boolean }): ReactNode => {

@@ -1,30 +1,42 @@
 /** One post, as in all lists and threads. */
 import { memo, type ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
+import { Pictures } from "../media/Pictures.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { Time } from "../parts/Time.tsx"
+import { PollView } from "../polls/PollView.tsx"
 import { useWords } from "../words/Words.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "./Addresses.ts"
 import { directionOf } from "./Direction.ts"
-import { Pictures } from "../media/Pictures.tsx"
-import { PollView } from "../polls/PollView.tsx"
 import { PostActions } from "./PostActions.tsx"
 import { PostText } from "./PostText.tsx"
 
 export const Content = ({ isMain, post }: { readonly post: Post; readonly isMain: boolean }): ReactNode => {
   const words = useWords()
-  const content = <><PostText post={post} isWhole={isMain} /><Pictures post={post} /><PollView post={post} /></>
+  const content = (
+    <>
+      <PostText post={post} isWhole={isMain} />
+      <Pictures post={post} />
+      <PollView post={post} />
+    </>
+  )
   const { spoilerText } = post
   const covered = spoilerText === ""
     ? content
     : (
       <details className="post-warning">
-        <summary dir={directionOf(spoilerText)}>{spoilerText}</summary>{content}
+        <summary dir={directionOf(spoilerText)}>{spoilerText}</summary>
+        {content}
       </details>
     )
   const match = post.filtered?.find(({ filter }) => filter.filterAction === "warn")
-  return match === undefined ? covered : <details className="post-warning"><summary dir="auto">{words.filteredBy(match.filter.title)}</summary>{covered}</details>
+  return match === undefined ? covered : (
+    <details className="post-warning">
+      <summary dir="auto">{words.filteredBy(match.filter.title)}</summary>
+      {covered}
+    </details>
+  )
 }
 
 interface PostViewProps {
@@ -42,13 +54,17 @@ const Byline = ({ post }: { readonly post: Post }): ReactNode => {
   const { account, editedAt, visibility } = post
   return (
     <header className="post-byline">
-      <a className="post-author" href={pathOfAccount(account)}><bdi className="name">{nameOf(account)}</bdi> <span className="handle">@{account.acct}</span></a>
+      <a className="post-author" href={pathOfAccount(account)}>
+        <bdi className="name">{nameOf(account)}</bdi> <span className="handle">@{account.acct}</span>
+      </a>
       {(visibility === "private" || visibility === "direct") && (
         <span role="img" aria-label={words.visibility[visibility]} title={words.visibility[visibility]}>
           <Icon name={visibility === "direct" ? "envelope" : "lock"} />
         </span>
       )}
-      <a className="post-time" href={pathOfPost(post)}><Time at={post.createdAt} /></a>
+      <a className="post-time" href={pathOfPost(post)}>
+        <Time at={post.createdAt} />
+      </a>
       {editedAt && <a className="post-time" href={`${pathOfPost(post)}/edits`}>{words.edited}</a>}
     </header>
   )
@@ -60,7 +76,12 @@ const ReplyNote = ({ post }: { readonly post: Post }): ReactNode => {
   const { account, inReplyToAccountId, inReplyToId, mentions } = post
   const parent = inReplyToAccountId === account.id ? account : mentions.find(({ id }) => id === inReplyToAccountId)
   if (!inReplyToId || parent === undefined) return null
-  return <p className="post-reason post-reply"><Icon name="chat" /><a href={pathOfPost({ account: parent, id: inReplyToId })}>{words.replyTo(`@${parent.acct}`)}</a></p>
+  return (
+    <p className="post-reason post-reply">
+      <Icon name="chat" />
+      <a href={pathOfPost({ account: parent, id: inReplyToId })}>{words.replyTo(`@${parent.acct}`)}</a>
+    </p>
+  )
 }
 
 /** Links to the people who liked the post, and to those who reposted it. */
@@ -90,10 +111,15 @@ export const PostView = memo((
       aria-label={`${nameOf(account)}, @${account.acct}`}
     >
       {entry.reblog && (
-        <p className="post-reason"><Icon name="repost" /><a href={pathOfAccount(entry.account)}>{words.reposted(nameOf(entry.account))}</a></p>
+        <p className="post-reason">
+          <Icon name="repost" />
+          <a href={pathOfAccount(entry.account)}>{words.reposted(nameOf(entry.account))}</a>
+        </p>
       )}
       {!isAnswer && <ReplyNote post={post} />}
-      <a className="post-avatar" href={pathOfAccount(account)} tabIndex={-1} aria-hidden="true"><Avatar account={account} /></a>
+      <a className="post-avatar" href={pathOfAccount(account)} tabIndex={-1} aria-hidden="true">
+        <Avatar account={account} />
+      </a>
       <div className="post-body">
         <Byline post={post} />
         <Content post={post} isMain={isMain} />

@@ -1,18 +1,18 @@
 /** Who liked a post, or who reposted it. */
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
+import { PersonRow } from "../accounts/PersonRow.tsx"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { postQuery } from "../api/Queries.ts"
+import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
-import { PersonRow } from "../accounts/PersonRow.tsx"
-import { nameOf, pathOfPost } from "./Addresses.ts"
-import { type Reaction, reactionsQuery } from "./Reactions.ts"
 import type { PageProps } from "../Routes.ts"
 import { useWords } from "../words/Words.ts"
-import { isMissing, Missing } from "../navigation/MissingPage.tsx"
+import { nameOf, pathOfPost } from "./Addresses.ts"
+import { type Reaction, reactionsQuery } from "./Reactions.ts"
 
 const List = ({ kind, post }: { readonly post: Post; readonly kind: Reaction }): ReactNode => {
   const words = useWords().threads

@@ -1,9 +1,9 @@
 /** Explains why a post is where the reader sees it. */
 import type { Api, Post } from "../api/Api.ts"
 import type { TimelineName } from "../api/Queries.ts"
-import { nameOf } from "./Addresses.ts"
 import { findRoute } from "../Routes.ts"
 import type { Words } from "../words/Words.ts"
+import { nameOf } from "./Addresses.ts"
 
 interface Question {
   readonly api: Api
@@ -31,7 +31,10 @@ const homeReason = async ({ api, entry: { account, id, reblog }, words }: Questi
   }
 }
 
-/** All other reasons, by the kind of the timeline or the name of the route. The first parameter of the route is a name or a hashtag. */
+/**
+ * All other reasons, by the kind of the timeline or the name of the route. The first parameter of the route is a name
+ * or a hashtag.
+ */
 const reasons: Readonly<Record<string, (words: Words["write"], entry: Post, parameter: string) => string>> = {
   post: (words) => words.whyThread,
   profile: (words, _, name) => words.whyProfile(name),
@@ -50,5 +53,6 @@ export const findReason = async (question: Question): Promise<string> => {
   const { entry, kind, path, words } = question
   const { params, route } = findRoute(path)!
   if (kind === "home") return homeReason(question)
-  return (reasons[kind ?? ""] ?? reasons[route.name])?.(words, entry, Object.values(params)[0] ?? "") ?? words.whyUnknown
+  return (reasons[kind ?? ""] ?? reasons[route.name])?.(words, entry, Object.values(params)[0] ?? "") ??
+    words.whyUnknown
 }

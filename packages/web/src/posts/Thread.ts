@@ -7,12 +7,15 @@ export interface Reply {
 }
 
 /**
- * Returns the replies to `root`, oldest first. Those of the root's author come first, since a thread often continues there. A reply whose
- * parent is missing, because it was deleted or hidden, stands directly below the root.
+ * Returns the replies to `root`, oldest first. Those of the root's author come first, since a thread often continues
+ * there. A reply whose parent is missing, because it was deleted or hidden, stands directly below the root.
  */
 export const treeOf = (root: Post, descendants: ReadonlyArray<Post>): ReadonlyArray<Reply> => {
   const known = new Set([root.id, ...descendants.map(({ id }) => id)])
-  const children = Map.groupBy(descendants, ({ inReplyToId }) => inReplyToId && known.has(inReplyToId) ? inReplyToId : root.id)
+  const children = Map.groupBy(
+    descendants,
+    ({ inReplyToId }) => inReplyToId && known.has(inReplyToId) ? inReplyToId : root.id
+  )
   const isByAuthor = (post: Post): boolean => post.account.id === root.account.id
   const repliesTo = (id: string): ReadonlyArray<Reply> =>
     (children.get(id) ?? [])
@@ -36,8 +39,8 @@ const columnOf = (first: Reply, mayTakeTurns: boolean): Column => {
   const branches: Array<ReadonlyArray<Reply>> = []
   for (let at: Reply | undefined = first; at !== undefined;) {
     const { post, replies }: Reply = at
-    const next: Reply | undefined =
-      byAuthorOf(post, replies) ?? (mayTakeTurns && replies.length === 1 ? replies[0] : undefined)
+    const next: Reply | undefined = byAuthorOf(post, replies) ??
+      (mayTakeTurns && replies.length === 1 ? replies[0] : undefined)
     posts.push(post)
     branches.push(replies.filter((reply) => reply !== next))
     at = next

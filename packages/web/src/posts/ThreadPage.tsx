@@ -1,20 +1,20 @@
 /** One post with everything before it and all replies, the author's own thread first. */
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { lazy, type ReactNode, Suspense, useEffect, useRef } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { findPost } from "../api/Cache.ts"
 import { postQuery, threadQuery } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
+import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import { Guard } from "../parts/Late.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
+import type { PageProps } from "../Routes.ts"
+import { useWords } from "../words/Words.ts"
 import { nameOf } from "./Addresses.ts"
 import { PostView } from "./PostView.tsx"
 import { type Column, columnsOf } from "./Thread.ts"
-import type { PageProps } from "../Routes.ts"
-import { useWords } from "../words/Words.ts"
-import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 
 const ReplyBox = lazy(() => import("../write/ReplyBox.tsx"))
 
@@ -58,7 +58,9 @@ const MainPost = ({ isJoined, post }: { readonly post: Post; readonly isJoined: 
       {me !== undefined && (
         <div className="reply-box">
           <Guard failed={<Failed onRetry={() => location.reload()} />}>
-            <Suspense><ReplyBox me={me} post={post} /></Suspense>
+            <Suspense>
+              <ReplyBox me={me} post={post} />
+            </Suspense>
           </Guard>
         </div>
       )}
@@ -72,7 +74,8 @@ const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
   // A reply waits for the posts above it, which would push it down.
   if (data === undefined && !isError && post.inReplyToId) return <Loading />
   const { ancestors = [], descendants = [] } = data ?? {}
-  const lacksEarlier = data !== undefined && [...ancestors, post].some(({ inReplyToId }, i) => inReplyToId && inReplyToId !== ancestors[i - 1]?.id)
+  const lacksEarlier = data !== undefined &&
+    [...ancestors, post].some(({ inReplyToId }, i) => inReplyToId && inReplyToId !== ancestors[i - 1]?.id)
   const column = columnsOf(post, descendants)
   return (
     <>
@@ -99,7 +102,11 @@ export default function ThreadPage({ params }: PageProps): ReactNode {
   return (
     <>
       <PageHeader title={data === undefined ? words.posts : nameOf((data.reblog ?? data).account)} hasBack />
-      {data !== undefined ? <Loaded post={data.reblog ?? data} /> : error === null ? <Loading /> : <Failed onRetry={() => void refetch()} />}
+      {data !== undefined
+        ? <Loaded post={data.reblog ?? data} />
+        : error === null
+        ? <Loading />
+        : <Failed onRetry={() => void refetch()} />}
     </>
   )
 }

@@ -15,7 +15,11 @@ const counts = { favourited: "favouritesCount", reblogged: "reblogsCount", bookm
 const withMark = (post: Post, mark: Mark, isSet: boolean): Post => {
   if ((post[mark] === true) === isSet) return post
   const count = counts[mark]
-  return { ...post, [mark]: isSet, ...(count === undefined ? {} : { [count]: Math.max(0, post[count] + (isSet ? 1 : -1)) }) }
+  return {
+    ...post,
+    [mark]: isSet,
+    ...(count === undefined ? {} : { [count]: Math.max(0, post[count] + (isSet ? 1 : -1)) })
+  }
 }
 
 const send = (api: Api, { id, ...post }: Post, mark: Mark): Promise<unknown> => {

@@ -16,7 +16,11 @@ export default function BlockDialog({ account, onClose }: PersonDialogProps): Re
   const change = useChangeRelation(account)
   const name = nameOf(account)
   const block = (): void => {
-    change({ blocking: true, following: false, followedBy: false, requested: false }, (target) => target.block(), () => say(words.relations.done.blocked(name)))
+    change(
+      { blocking: true, following: false, followedBy: false, requested: false },
+      (target) => target.block(),
+      () => say(words.relations.done.blocked(name))
+    )
     onClose()
   }
   return (

@@ -1,10 +1,10 @@
 /** Follows a person, or ends that. Visitors get a link to the log-in page. */
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { relationshipQuery } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { logInPath, pathOfAccount } from "../posts/Addresses.ts"
 import { useWords } from "../words/Words.ts"
 import { useChangeRelation } from "./useRelation.ts"
@@ -21,7 +21,15 @@ const Known = ({ account, isMain = false }: FollowButtonProps): ReactNode => {
   const change = useChangeRelation(account)
   if (relationship === undefined) return <span className="button placeholder" />
   if (relationship.blocking) {
-    return <button type="button" className="button button-danger" onClick={() => change({ blocking: false }, (target) => target.unblock())}>{words.relations.unblockNow}</button>
+    return (
+      <button
+        type="button"
+        className="button button-danger"
+        onClick={() => change({ blocking: false }, (target) => target.unblock())}
+      >
+        {words.relations.unblockNow}
+      </button>
+    )
   }
   const isOn = relationship.following || relationship.requested
   const toggle = (): void =>

@@ -1,14 +1,14 @@
 /** People who ask to follow the viewer. */
 import { useInfiniteQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
+import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useApi } from "../api/ApiContext.ts"
 import { peopleQuery } from "../api/PeopleQueries.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
-import { PersonRow } from "../accounts/PersonRow.tsx"
-import { RequestButtons } from "./RequestButtons.tsx"
 import { useWords } from "../words/Words.ts"
+import { RequestButtons } from "./RequestButtons.tsx"
 
 export default function FollowRequestsPage(): ReactNode {
   const { relations } = useWords()
@@ -16,8 +16,19 @@ export default function FollowRequestsPage(): ReactNode {
   return (
     <>
       <PageHeader title={relations.requests} hasBack />
-      <PagedList query={query} empty={<Empty title={relations.noRequests}><p>{relations.noRequestsHint}</p></Empty>}>
-        {(person) => <PersonRow key={person.id} account={person}><RequestButtons account={person} /></PersonRow>}
+      <PagedList
+        query={query}
+        empty={
+          <Empty title={relations.noRequests}>
+            <p>{relations.noRequestsHint}</p>
+          </Empty>
+        }
+      >
+        {(person) => (
+          <PersonRow key={person.id} account={person}>
+            <RequestButtons account={person} />
+          </PersonRow>
+        )}
       </PagedList>
     </>
   )

@@ -18,7 +18,11 @@ export default function MuteDialog({ account, onClose }: PersonDialogProps): Rea
     event.preventDefault()
     const form = new FormData(event.currentTarget)
     const choice = { duration: Number(form.get("duration")), notifications: form.has("notifications") }
-    change({ muting: true, mutingNotifications: choice.notifications }, (target) => target.mute(choice), () => say(texts.done.muted(name)))
+    change(
+      { muting: true, mutingNotifications: choice.notifications },
+      (target) => target.mute(choice),
+      () => say(texts.done.muted(name))
+    )
     onClose()
   }
   return (
@@ -27,10 +31,16 @@ export default function MuteDialog({ account, onClose }: PersonDialogProps): Rea
       <fieldset className="field">
         <legend>{texts.muteFor}</legend>
         {durations.map((seconds) => (
-          <label key={seconds} className="choice"><input type="radio" name="duration" value={seconds} defaultChecked={seconds === 0} /><span>{texts.muteTimes[seconds]}</span></label>
+          <label key={seconds} className="choice">
+            <input type="radio" name="duration" value={seconds} defaultChecked={seconds === 0} />
+            <span>{texts.muteTimes[seconds]}</span>
+          </label>
         ))}
       </fieldset>
-      <label className="switch"><span>{texts.muteNotifications}</span><input type="checkbox" name="notifications" defaultChecked /></label>
+      <label className="switch">
+        <span>{texts.muteNotifications}</span>
+        <input type="checkbox" name="notifications" defaultChecked />
+      </label>
       <p className="form-actions">
         <button className="button button-main">{texts.muteNow}</button>
         <button type="button" className="button" onClick={onClose}>{words.cancel}</button>

@@ -24,7 +24,16 @@ export default function NoteDialog({ account, note, onClose }: NoteDialogProps):
   return (
     <form className="dialog-body" onSubmit={save}>
       <div className="field">
-        <textarea className="input" name="note" defaultValue={note} {...limitedTo(privateNoteMax)} aria-label={words.relations.myNote} aria-describedby="note-hint" dir="auto" ref={focusAtOnce} />
+        <textarea
+          className="input"
+          name="note"
+          defaultValue={note}
+          {...limitedTo(privateNoteMax)}
+          aria-label={words.relations.myNote}
+          aria-describedby="note-hint"
+          dir="auto"
+          ref={focusAtOnce}
+        />
         <p id="note-hint" className="field-hint">{words.relations.noteHint}</p>
       </div>
       <p className="form-actions">

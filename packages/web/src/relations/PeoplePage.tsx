@@ -1,18 +1,18 @@
 /** Who follows a person, or whom they follow. */
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
+import { PersonRow } from "../accounts/PersonRow.tsx"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { peopleQuery } from "../api/PeopleQueries.ts"
 import { accountQuery } from "../api/Queries.ts"
+import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
-import { PersonRow } from "../accounts/PersonRow.tsx"
 import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
 import type { PageProps } from "../Routes.ts"
 import { useWords } from "../words/Words.ts"
-import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 
 type Kind = "followers" | "following"
 
@@ -23,8 +23,16 @@ const List = ({ account, kind }: { readonly account: Account; readonly kind: Kin
   const name = nameOf(account)
   // The API has no separate answer for hidden lists, but the counters tell.
   const count = kind === "followers" ? account.followersCount : account.followingCount
-  const title = count > 0 ? texts.hidden(name) : kind === "followers" ? texts.noFollowers(name) : texts.noFollowing(name)
-  return <PagedList query={query} empty={<Empty title={title} />}>{(person) => <PersonRow key={person.id} account={person} />}</PagedList>
+  const title = count > 0
+    ? texts.hidden(name)
+    : kind === "followers"
+    ? texts.noFollowers(name)
+    : texts.noFollowing(name)
+  return (
+    <PagedList query={query} empty={<Empty title={title} />}>
+      {(person) => <PersonRow key={person.id} account={person} />}
+    </PagedList>
+  )
 }
 
 /** Makes the page for one of the two lists. */
@@ -35,11 +43,16 @@ export const makePeoplePage = (kind: Kind) =>
     if (isMissing(error)) return <Missing />
     if (account === undefined) return error === null ? <Loading /> : <Failed onRetry={() => void refetch()} />
     const path = pathOfAccount(account)
-    const tab = (name: Kind, label: string) => <a href={`${path}/${name}`} aria-current={name === kind ? "page" : undefined}>{label}</a>
+    const tab = (name: Kind, label: string) => (
+      <a href={`${path}/${name}`} aria-current={name === kind ? "page" : undefined}>{label}</a>
+    )
     return (
       <>
         <PageHeader title={nameOf(account)} hasBack />
-        <nav className="tabs" aria-label={nameOf(account)}>{tab("following", words.followingCount(account.followingCount))}{tab("followers", words.followers(account.followersCount))}</nav>
+        <nav className="tabs" aria-label={nameOf(account)}>
+          {tab("following", words.followingCount(account.followingCount))}
+          {tab("followers", words.followers(account.followersCount))}
+        </nav>
         <List key={account.id} account={account} kind={kind} />
       </>
     )

@@ -14,17 +14,25 @@ export const RequestButtons = ({ account }: { readonly account: Account }): Reac
   const { queryKey, ...query } = relationshipQuery(api, account.id)
   const { data: relationship } = useQuery({ queryKey, ...query })
   if (relationship === undefined) return <span className="button placeholder" />
-  if (!relationship.requestedBy) return <span className="quiet">{relationship.followedBy ? words.followsYou : words.relations.rejected}</span>
-  const answer = (send: (request: ReturnType<Api["v1"]["followRequests"]["$select"]>) => Promise<typeof relationship>) => (): void => {
-    send(api.v1.followRequests.$select(account.id)).then(
-      (now) => queries.setQueryData(queryKey, now),
-      () => say(words.notDone)
-    )
+  if (!relationship.requestedBy) {
+    return <span className="quiet">{relationship.followedBy ? words.followsYou : words.relations.rejected}</span>
   }
+  const answer =
+    (send: (request: ReturnType<Api["v1"]["followRequests"]["$select"]>) => Promise<typeof relationship>) =>
+    (): void => {
+      send(api.v1.followRequests.$select(account.id)).then(
+        (now) => queries.setQueryData(queryKey, now),
+        () => say(words.notDone)
+      )
+    }
   return (
     <span className="form-actions">
-      <button type="button" className="button button-accent" onClick={answer((request) => request.authorize())}>{words.relations.accept}</button>
-      <button type="button" className="button" onClick={answer((request) => request.reject())}>{words.relations.reject}</button>
+      <button type="button" className="button button-accent" onClick={answer((request) => request.authorize())}>
+        {words.relations.accept}
+      </button>
+      <button type="button" className="button" onClick={answer((request) => request.reject())}>
+        {words.relations.reject}
+      </button>
     </span>
   )
 }

@@ -1,4 +1,7 @@
-/** The viewer's relation to a person: follows, mutes, blocks and more. Changes show at once, and are taken back if the server refuses them. */
+/**
+ * The viewer's relation to a person: follows, mutes, blocks and more. Changes show at once, and are taken back if the
+ * server refuses them.
+ */
 import { useQueryClient } from "@tanstack/react-query"
 import type { Account, Api, Relationship } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
@@ -12,7 +15,11 @@ import { useWords } from "../words/Words.ts"
 type Target = ReturnType<Api["v1"]["accounts"]["$select"]>
 
 /** `expected` is what changes. `send` tells the server, and `onDone` runs when it has agreed. */
-export type ChangeRelation = (expected: Partial<Relationship>, send: (target: Target) => Promise<Relationship>, onDone?: () => void) => void
+export type ChangeRelation = (
+  expected: Partial<Relationship>,
+  send: (target: Target) => Promise<Relationship>,
+  onDone?: () => void
+) => void
 
 export const useChangeRelation = (account: Pick<Account, "id">): ChangeRelation => {
   const api = useApi()

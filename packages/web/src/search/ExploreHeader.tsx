@@ -7,11 +7,17 @@ import { useWords } from "../words/Words.ts"
 export const ExploreHeader = ({ current }: { readonly current: "/explore" | "/people" | "/public" }): ReactNode => {
   const words = useWords()
   const me = useMe()
-  const tab = (path: string, label: string) => <a href={path} aria-current={path === current ? "page" : undefined}>{label}</a>
+  const tab = (path: string, label: string) => (
+    <a href={path} aria-current={path === current ? "page" : undefined}>{label}</a>
+  )
   return (
     <>
       <PageHeader title={words.explore} />
-      <nav className="tabs" aria-label={words.explore}>{tab("/explore", words.trending)}{tab("/public", words.newest)}{me !== undefined && tab("/people", words.people)}</nav>
+      <nav className="tabs" aria-label={words.explore}>
+        {tab("/explore", words.trending)}
+        {tab("/public", words.newest)}
+        {me !== undefined && tab("/people", words.people)}
+      </nav>
     </>
   )
 }

@@ -1,22 +1,22 @@
 /** Search for people, posts and hashtags. Before a search, the page shows what is popular. */
 import { useQuery } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useEffect, useRef } from "react"
-import { useMe } from "../auth/Accounts.ts"
+import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useApi } from "../api/ApiContext.ts"
 import { pageSizeOf, searchQuery } from "../api/Queries.ts"
-import { SearchTips } from "./SearchTips.tsx"
-import { Trends } from "../trends/Trends.tsx"
+import { useMe } from "../auth/Accounts.ts"
+import { WhoToFollow } from "../graph/Suggestions.tsx"
 import { navigate } from "../navigation/History.ts"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
-import { PersonRow } from "../accounts/PersonRow.tsx"
-import { WhoToFollow } from "../graph/Suggestions.tsx"
 import { logInPath } from "../posts/Addresses.ts"
 import { PostView } from "../posts/PostView.tsx"
 import type { PageProps } from "../Routes.ts"
 import { Popular } from "../timelines/Popular.tsx"
 import { Timeline } from "../timelines/Timeline.tsx"
+import { Trends } from "../trends/Trends.tsx"
 import { useWords } from "../words/Words.ts"
+import { SearchTips } from "./SearchTips.tsx"
 
 const Results = ({ text }: { readonly text: string }): ReactNode => {
   const words = useWords()
@@ -26,12 +26,33 @@ const Results = ({ text }: { readonly text: string }): ReactNode => {
   if (accounts.length + hashtags.length + statuses.length === 0) return <Empty title={words.nothingFound(text)} />
   return (
     <>
-      {accounts.length > 0 && <section><h2 className="section-title">{words.people}</h2>{accounts.map((account) => <PersonRow key={account.id} account={account} />)}</section>}
-      {hashtags.length > 0 && (
-        <section><h2 className="section-title">{words.hashtags}</h2><ul className="tag-list">{hashtags.map(({ name }) => <li key={name}><a href={`/tags/${encodeURIComponent(name)}`} dir="auto">#{name}</a></li>)}</ul></section>
+      {accounts.length > 0 && (
+        <section>
+          <h2 className="section-title">{words.people}</h2>
+          {accounts.map((account) => <PersonRow key={account.id} account={account} />)}
+        </section>
       )}
-      {statuses.length > 0 && <section><h2 className="section-title">{words.posts}</h2>{statuses.map((post) => <PostView key={post.id} post={post} />)}</section>}
-      {statuses.length === pageSizeOf({ kind: "search" }) && <Timeline name={{ kind: "search", text, below: statuses.at(-1)!.id }} empty={null} />}
+      {hashtags.length > 0 && (
+        <section>
+          <h2 className="section-title">{words.hashtags}</h2>
+          <ul className="tag-list">
+            {hashtags.map(({ name }) => (
+              <li key={name}>
+                <a href={`/tags/${encodeURIComponent(name)}`} dir="auto">#{name}</a>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {statuses.length > 0 && (
+        <section>
+          <h2 className="section-title">{words.posts}</h2>
+          {statuses.map((post) => <PostView key={post.id} post={post} />)}
+        </section>
+      )}
+      {statuses.length === pageSizeOf({ kind: "search" }) && (
+        <Timeline name={{ kind: "search", text, below: statuses.at(-1)!.id }} empty={null} />
+      )}
     </>
   )
 }
@@ -55,11 +76,33 @@ export default function SearchPage({ query }: PageProps): ReactNode {
       <PageHeader title={words.search} />
       <search>
         <form className="search-form" action="/search" onSubmit={search}>
-          <input ref={field} type="search" name="q" className="input" defaultValue={text} aria-label={words.searchFor} placeholder={words.searchFor} />
+          <input
+            ref={field}
+            type="search"
+            name="q"
+            className="input"
+            defaultValue={text}
+            aria-label={words.searchFor}
+            placeholder={words.searchFor}
+          />
         </form>
       </search>
-      {me === undefined ? <p className="search-tips"><a href={logInPath(`/search?${query}`)}>{words.logInToSearch}</a></p> : <SearchTips />}
-      {text === "" ? <><Trends />{me !== undefined && <WhoToFollow />}<Popular /></> : <Results text={text} />}
+      {me === undefined
+        ? (
+          <p className="search-tips">
+            <a href={logInPath(`/search?${query}`)}>{words.logInToSearch}</a>
+          </p>
+        )
+        : <SearchTips />}
+      {text === ""
+        ? (
+          <>
+            <Trends />
+            {me !== undefined && <WhoToFollow />}
+            <Popular />
+          </>
+        )
+        : <Results text={text} />}
     </>
   )
 }

@@ -29,7 +29,11 @@ interface DocumentParts {
 }
 
 const meta = (property: string, content: string | number | undefined): string =>
-  content === undefined || content === "" ? "" : `<meta ${property.startsWith("og:") || property.startsWith("article:") ? "property" : "name"}="${property}" content="${escape(String(content))}">`
+  content === undefined || content === ""
+    ? ""
+    : `<meta ${
+      property.startsWith("og:") || property.startsWith("article:") ? "property" : "name"
+    }="${property}" content="${escape(String(content))}">`
 
 const link = (rel: string, href: string, more = ""): string => `<link rel="${rel}" href="${escape(href)}"${more}>`
 
@@ -47,21 +51,27 @@ const preview = ({ canonical, description, image, kind = "website", publishedAt,
     meta("og:image:width", image?.width),
     meta("og:image:height", image?.height),
     meta("article:published_time", publishedAt),
-    meta("twitter:card", image?.width !== undefined && image.width >= 300 && kind === "article" ? "summary_large_image" : "summary")
+    meta(
+      "twitter:card",
+      image?.width !== undefined && image.width >= 300 && kind === "article" ? "summary_large_image" : "summary"
+    )
   ].join("")
 
 export const documentOf = ({ app, assets, head, server, state }: DocumentParts): string =>
-  "<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\">" +
-  "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1, viewport-fit=cover\">" +
+  '<!doctype html><html lang="en"><head><meta charset="utf-8">' +
+  '<meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover">' +
   `<title>${escape(head.title)}</title>` +
   `<script src="${assets.boot}"></script>` +
   assets.styles.map((file) => link("stylesheet", file)).join("") +
-  assets.fonts.map((file) => link("preload", file, " as=\"font\" type=\"font/woff2\" crossorigin")).join("") +
+  assets.fonts.map((file) => link("preload", file, ' as="font" type="font/woff2" crossorigin')).join("") +
   [assets.script, ...assets.preloads].map((file) => link("modulepreload", file)).join("") +
   `<script type="module" src="${assets.script}"></script>` +
   preview(head, server.title) +
   (head.isHidden === true ? meta("robots", "noindex") : link("canonical", head.canonical)) +
-  (head.feed === undefined ? "" : link("alternate", head.feed, ` type="application/rss+xml" title="${escape(head.title)}"`)) +
-  link("icon", "/icon.svg", " type=\"image/svg+xml\"") + link("apple-touch-icon", "/icon-192.png") + link("manifest", "/manifest.webmanifest") +
-  "<meta name=\"theme-color\" content=\"#faf8f4\" media=\"(prefers-color-scheme: light)\"><meta name=\"theme-color\" content=\"#12141d\" media=\"(prefers-color-scheme: dark)\">" +
+  (head.feed === undefined
+    ? ""
+    : link("alternate", head.feed, ` type="application/rss+xml" title="${escape(head.title)}"`)) +
+  link("icon", "/icon.svg", ' type="image/svg+xml"') + link("apple-touch-icon", "/icon-192.png") +
+  link("manifest", "/manifest.webmanifest") +
+  '<meta name="theme-color" content="#faf8f4" media="(prefers-color-scheme: light)"><meta name="theme-color" content="#12141d" media="(prefers-color-scheme: dark)">' +
   `</head><body><div id="app">${app}</div><script type="application/json" id="state">${state}</script></body></html>`

@@ -1,6 +1,6 @@
 /** Escapes text for HTML and XML, in elements and in attributes with double quotes. */
 
-const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;" }
+const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" }
 
 /** Word and PDF viewers put these between lines and pages. */
 const breaks = /[\v\f\u0085]/g

@@ -12,11 +12,14 @@ import { shorten, titleOf } from "./Summary.ts"
 const fewPosts = 4
 
 /** The renderer gets 503 for an answer that is too large. A few huge posts must not take the feed from everybody. */
-const newest = async (list: (page: { limit?: number }) => PromiseLike<ReadonlyArray<Post>>): Promise<ReadonlyArray<Post>> => {
+const newest = async (
+  list: (page: { limit?: number }) => PromiseLike<ReadonlyArray<Post>>
+): Promise<ReadonlyArray<Post>> => {
   try {
     return await list({})
   } catch (error) {
-    const isTooLarge = error instanceof MastoHttpError && error.statusCode === 503 && error.message.includes("too large")
+    const isTooLarge = error instanceof MastoHttpError && error.statusCode === 503 &&
+      error.message.includes("too large")
     if (!isTooLarge) throw error
     return await list({ limit: fewPosts })
   }
@@ -54,6 +57,8 @@ export const feedOf = async (path: string, server: ServerFacts, api: Api) => {
   } catch (error) {
     if (!(error instanceof MastoHttpError)) throw error
     // After a 404, feed readers would drop the feed.
-    return error.statusCode < 500 ? undefined : { status: error.statusCode, type: "text/plain; charset=utf-8", body: error.message }
+    return error.statusCode < 500
+      ? undefined
+      : { status: error.statusCode, type: "text/plain; charset=utf-8", body: error.message }
   }
 }

@@ -4,7 +4,16 @@ import { MastoHttpError } from "masto"
 import type { Account, Api, Post } from "../api/Api.ts"
 import { loadedPosts } from "../api/Cache.ts"
 import { peopleQuery } from "../api/PeopleQueries.ts"
-import { accountQuery, instanceQuery, pinnedQuery, postQuery, searchQuery, threadQuery, timelineQuery, trendingTagsQuery } from "../api/Queries.ts"
+import {
+  accountQuery,
+  instanceQuery,
+  pinnedQuery,
+  postQuery,
+  searchQuery,
+  threadQuery,
+  timelineQuery,
+  trendingTagsQuery
+} from "../api/Queries.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
 import { plainText } from "../posts/PlainText.ts"
 import { type Reaction, reactionsQuery } from "../posts/Reactions.ts"
@@ -36,7 +45,11 @@ const pictureOf = (post: Post): NonNullable<Head["image"]> => {
   const url = picture?.previewUrl ?? picture?.url
   if (picture === undefined || !url) return { url: post.account.avatarStatic, alt: "" }
   const small = (picture.meta as { readonly small?: { readonly width: number; readonly height: number } } | null)?.small
-  return { url, alt: picture.description ?? "", ...(small === undefined ? {} : { width: small.width, height: small.height }) }
+  return {
+    url,
+    alt: picture.description ?? "",
+    ...(small === undefined ? {} : { width: small.width, height: small.height })
+  }
 }
 
 const preparePost = async ({ api, params, queries, server }: Context): Promise<Prepared> => {
@@ -44,7 +57,9 @@ const preparePost = async ({ api, params, queries, server }: Context): Promise<P
   const shown = post.reblog ?? post
   const path = pathOfPost(shown)
   // Each post has one address. Old or mistyped names lead to it.
-  if (params["name"] !== shown.account.acct || post !== shown) return { status: 301, head: { title: "", description: "", canonical: "" }, location: path }
+  if (params["name"] !== shown.account.acct || post !== shown) {
+    return { status: 301, head: { title: "", description: "", canonical: "" }, location: path }
+  }
   await queries.prefetchQuery(threadQuery(api, shown.id))
   return found({
     kind: "article",
@@ -80,7 +95,9 @@ const describeAccount = (account: Account, server: ServerFacts): Head => ({
 
 const prepareProfile = async ({ api, params, query, queries, server }: Context): Promise<Prepared> => {
   const account = await queries.fetchQuery(accountQuery(api, params["name"]!))
-  if (params["name"] !== account.acct) return { status: 301, head: { title: "", description: "", canonical: "" }, location: pathOfAccount(account) }
+  if (params["name"] !== account.acct) {
+    return { status: 301, head: { title: "", description: "", canonical: "" }, location: pathOfAccount(account) }
+  }
   const asked = query.get("show")
   const show = asked === "replies" || asked === "media" ? asked : "posts"
   await Promise.all([
@@ -91,27 +108,43 @@ const prepareProfile = async ({ api, params, query, queries, server }: Context):
 }
 
 /** Followers, or the people whom somebody follows. */
-const preparePeople = (kind: "followers" | "following") => async ({ api, params, queries, server }: Context): Promise<Prepared> => {
-  const account = await queries.fetchQuery(accountQuery(api, params["name"]!))
-  await queries.prefetchInfiniteQuery(peopleQuery(api, { kind, id: account.id }))
-  return found({ ...describeAccount(account, server), canonical: `${server.publicUrl}${pathOfAccount(account)}/${kind}`, isHidden: true })
-}
+const preparePeople =
+  (kind: "followers" | "following") => async ({ api, params, queries, server }: Context): Promise<Prepared> => {
+    const account = await queries.fetchQuery(accountQuery(api, params["name"]!))
+    await queries.prefetchInfiniteQuery(peopleQuery(api, { kind, id: account.id }))
+    return found({
+      ...describeAccount(account, server),
+      canonical: `${server.publicUrl}${pathOfAccount(account)}/${kind}`,
+      isHidden: true
+    })
+  }
 
 const prepareTag = async ({ api, params, queries, server }: Context): Promise<Prepared> => {
   const tag = params["tag"]!
   await queries.prefetchInfiniteQuery(timelineQuery(api, { kind: "tag", tag }))
   const path = `/tags/${encodeURIComponent(tag)}`
-  return found({ title: `#${tag} · ${server.title}`, description: `Posts about #${tag} on ${server.title}`, canonical: server.publicUrl + path, feed: `${path}.rss` })
+  return found({
+    title: `#${tag} · ${server.title}`,
+    description: `Posts about #${tag} on ${server.title}`,
+    canonical: server.publicUrl + path,
+    feed: `${path}.rss`
+  })
 }
 
 const plain = (path: string, title?: string) => ({ server }: Context): Prepared =>
-  found({ title: title === undefined ? server.title : `${title} · ${server.title}`, description: server.description, canonical: server.publicUrl + path })
+  found({
+    title: title === undefined ? server.title : `${title} · ${server.title}`,
+    description: server.description,
+    canonical: server.publicUrl + path
+  })
 
 /** Reads what `Popular.tsx` shows to visitors. */
 const readPopular = async ({ api, queries }: Context): Promise<void> => {
   const popular = { kind: "popular" } as const
   await queries.prefetchInfiniteQuery(timelineQuery(api, popular))
-  if (!loadedPosts(queries, popular)?.length) await queries.prefetchInfiniteQuery(timelineQuery(api, { kind: "public" }))
+  if (!loadedPosts(queries, popular)?.length) {
+    await queries.prefetchInfiniteQuery(timelineQuery(api, { kind: "public" }))
+  }
 }
 
 const preparePopular = (path: string, title?: string) => async (context: Context): Promise<Prepared> => {
@@ -131,7 +164,9 @@ const prepareSearch = async (context: Context): Promise<Prepared> => {
   return found({ ...head, isHidden: true })
 }
 
-/** How to prepare each public page, by the name of its route. Others show only their frame until the app has started. */
+/**
+ * How to prepare each public page, by the name of its route. Others show only their frame until the app has started.
+ */
 const pages: Readonly<Record<string, (context: Context) => Prepared | Promise<Prepared>>> = {
   start: preparePopular("/"),
   explore: preparePopular("/explore", "Explore"),
@@ -150,18 +185,32 @@ const pages: Readonly<Record<string, (context: Context) => Prepared | Promise<Pr
 
 const missing = (server: ServerFacts, status = 404): Prepared => ({
   status,
-  head: { title: status < 500 ? `Not found · ${server.title}` : server.title, description: "", canonical: "", isHidden: true }
+  head: {
+    title: status < 500 ? `Not found · ${server.title}` : server.title,
+    description: "",
+    canonical: "",
+    isHidden: true
+  }
 })
 
 /** Reads everything that the page needs into `queries`. If the API fails, the page's status is that of the API. */
-export const prepare = async (match: Match | undefined, query: URLSearchParams, server: ServerFacts, queries: QueryClient, api: Api): Promise<Prepared> => {
+export const prepare = async (
+  match: Match | undefined,
+  query: URLSearchParams,
+  server: ServerFacts,
+  queries: QueryClient,
+  api: Api
+): Promise<Prepared> => {
   if (match === undefined) return missing(server)
   const common = Promise.all([queries.prefetchQuery(instanceQuery(api)), queries.prefetchQuery(trendingTagsQuery(api))])
   const page = pages[match.route.name]
   try {
     await common
     if (page !== undefined) return await page({ params: match.params, query, server, queries, api })
-    return { status: 200, head: { title: server.title, description: server.description, canonical: "", isHidden: true } }
+    return {
+      status: 200,
+      head: { title: server.title, description: server.description, canonical: "", isHidden: true }
+    }
   } catch (error) {
     if (error instanceof MastoHttpError) return missing(server, error.statusCode)
     throw error

@@ -1,9 +1,9 @@
 /** The client API for the renderer. It reads the public API through a function of the server, without HTTP. */
-import { createActionProxy, HttpActionDispatcher } from "masto/adapters/action/index.js"
+import { MastoHttpError } from "masto"
 import { HttpActionDispatcherHookMastodon } from "masto/adapters/action/dispatcher-http-hook-mastodon.js"
+import { createActionProxy, HttpActionDispatcher } from "masto/adapters/action/index.js"
 import { BaseHttp } from "masto/adapters/http/index.js"
 import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
-import { MastoHttpError } from "masto"
 import type { HttpRequestParams, HttpResponse } from "masto/interfaces/index.js"
 import type { Api } from "../api/Api.ts"
 import type { ReadPublic } from "./Renderer.ts"
@@ -28,5 +28,7 @@ class LocalHttp extends BaseHttp {
 
 export const makePublicApi = (read: ReadPublic): Api => {
   const http = new LocalHttp(read)
-  return createActionProxy<Api>(new HttpActionDispatcher(http, new HttpActionDispatcherHookMastodon(http)), { context: ["api"] })
+  return createActionProxy<Api>(new HttpActionDispatcher(http, new HttpActionDispatcherHookMastodon(http)), {
+    context: ["api"]
+  })
 }

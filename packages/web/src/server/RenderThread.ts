@@ -34,8 +34,8 @@ const semiSpaceMax = 4
 const semiSpaceFlag = "--max-semi-space-size="
 
 /**
- * Returns a renderer. Its thread starts with the first page, and again after it has ended. Pages under way at that moment fail. If a page takes
- * longer than `millisMax`, the thread may be in an endless loop, so it is ended.
+ * Returns a renderer. Its thread starts with the first page, and again after it has ended. Pages under way at that
+ * moment fail. If a page takes longer than `millisMax`, the thread may be in an endless loop, so it is ended.
  */
 export const make = (workerData: ThreadData, millisMax = 30_000): RenderPage => {
   let thread: Worker | undefined
@@ -43,10 +43,18 @@ export const make = (workerData: ThreadData, millisMax = 30_000): RenderPage => 
   let cause: unknown
 
   const start = (): Worker => {
-    // The programs start with a large value of this flag, and V8 prefers it to `resourceLimits`. A thread reads it once, when it starts.
+    // The programs start with a large value of this flag, and V8 prefers it to `resourceLimits`. A thread reads it
+    // once, when it starts.
     setFlagsFromString(`${semiSpaceFlag}${semiSpaceMax}`)
-    const started = new Worker(new URL("./threadMain.ts", import.meta.url), { name: "pages", workerData, resourceLimits: { maxOldGenerationSizeMb: heapMax } })
-    started.once("online", () => setFlagsFromString(process.execArgv.find((flag) => flag.startsWith(semiSpaceFlag)) ?? `${semiSpaceFlag}0`))
+    const started = new Worker(new URL("./threadMain.ts", import.meta.url), {
+      name: "pages",
+      workerData,
+      resourceLimits: { maxOldGenerationSizeMb: heapMax }
+    })
+    started.once(
+      "online",
+      () => setFlagsFromString(process.execArgv.find((flag) => flag.startsWith(semiSpaceFlag)) ?? `${semiSpaceFlag}0`)
+    )
     started.on("error", (error) => void (cause = error))
     started.once("exit", () => void (thread = undefined))
     started.unref()
@@ -57,8 +65,12 @@ export const make = (workerData: ThreadData, millisMax = 30_000): RenderPage => 
     const { port1: port, port2: threadPort } = new MessageChannel()
     const page = new Promise<WebPage | undefined>((resolve, reject) => {
       port.on("message", (message: FromThread) => {
-        if (message._tag === "Read") read(message.address).then((answer) => port.postMessage({ id: message.id, answer } satisfies ReadResult), reject)
-        else if (message._tag === "Done") resolve(message.page)
+        if (message._tag === "Read") {
+          read(message.address).then(
+            (answer) => port.postMessage({ id: message.id, answer } satisfies ReadResult),
+            reject
+          )
+        } else if (message._tag === "Done") resolve(message.page)
         else reject(message.error)
       })
       port.once("close", () => reject(new Error("the thread that renders pages has ended", { cause })))
@@ -68,7 +80,10 @@ export const make = (workerData: ThreadData, millisMax = 30_000): RenderPage => 
       cause = new Error(`${path} took more than ${millisMax} ms`)
       void current.terminate()
     }, millisMax)
-    current.postMessage({ path, search, server: { description, publicUrl, title }, port: threadPort } satisfies PageRequest, [threadPort])
+    current.postMessage(
+      { path, search, server: { description, publicUrl, title }, port: threadPort } satisfies PageRequest,
+      [threadPort]
+    )
     return page.finally(() => {
       clearTimeout(deadline)
       port.close()

@@ -19,7 +19,9 @@ export interface ServerFacts {
 }
 
 /** Reads the public API. `address` is a path with its query. */
-export type ReadPublic = (address: string) => Promise<{ readonly status: number; readonly body: string; readonly link: string | undefined }>
+export type ReadPublic = (
+  address: string
+) => Promise<{ readonly status: number; readonly body: string; readonly link: string | undefined }>
 
 export interface WebPage {
   readonly status: number
@@ -30,4 +32,9 @@ export interface WebPage {
 }
 
 /** Renders the page at a path. `search` is the query without its question mark. */
-export type RenderPage = (path: string, search: string, server: ServerFacts, read: ReadPublic) => Promise<WebPage | undefined>
+export type RenderPage = (
+  path: string,
+  search: string,
+  server: ServerFacts,
+  read: ReadPublic
+) => Promise<WebPage | undefined>

@@ -57,9 +57,9 @@ const itemOf = (post: Post, origin: string): string =>
 
 /** `origin` is the server's public URL, and `path` that of the feed. */
 export const rssOf = ({ description, link, posts, title }: Channel, origin: string, path: string): string =>
-  "<?xml version=\"1.0\" encoding=\"UTF-8\"?>" +
-  "<rss version=\"2.0\" xmlns:atom=\"http://www.w3.org/2005/Atom\" " +
-  "xmlns:dc=\"http://purl.org/dc/elements/1.1/\"><channel>" +
+  '<?xml version="1.0" encoding="UTF-8"?>' +
+  '<rss version="2.0" xmlns:atom="http://www.w3.org/2005/Atom" ' +
+  'xmlns:dc="http://purl.org/dc/elements/1.1/"><channel>' +
   element("title", title) + element("description", description) + element("link", link) +
   `<atom:link rel="self" type="application/rss+xml" href="${escape(origin + path)}"/>` +
   `${posts.map((post) => `<item>${itemOf(post, origin)}</item>`).join("")}</channel></rss>`

@@ -17,7 +17,11 @@ const render = makeRenderer(assets)
 parentPort!.on("message", ({ path, port, search, server }: PageRequest) => {
   const send = (message: FromThread): void => port.postMessage(message)
   const reads: Array<(answer: ReadResult["answer"]) => void> = []
-  const read: ReadPublic = (address) => new Promise((resolve) => send({ _tag: "Read", id: reads.push(resolve) - 1, address }))
+  const read: ReadPublic = (address) =>
+    new Promise((resolve) => send({ _tag: "Read", id: reads.push(resolve) - 1, address }))
   port.on("message", ({ answer, id }: ReadResult) => reads[id]!(answer))
-  render(path, search, server, read).then((page) => send({ _tag: "Done", page }), (error: unknown) => send({ _tag: "Failed", error }))
+  render(path, search, server, read).then(
+    (page) => send({ _tag: "Done", page }),
+    (error: unknown) => send({ _tag: "Failed", error })
+  )
 })

@@ -1,13 +1,13 @@
 /** People whom the viewer muted or blocked, with a way to end it. */
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
+import { PersonRow } from "../accounts/PersonRow.tsx"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { peopleQuery } from "../api/PeopleQueries.ts"
 import { relationshipQuery } from "../api/Queries.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { Empty } from "../parts/States.tsx"
-import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useChangeRelation } from "../relations/useRelation.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
@@ -26,9 +26,14 @@ const Row = ({ account, kind }: { readonly account: Account; readonly kind: Kind
     kind === "mutes"
       ? change({ muting: !isOn }, (target) => isOn ? target.unmute() : target.mute())
       : change({ blocking: !isOn }, (target) => isOn ? target.unblock() : target.block())
-  const label = kind === "mutes" ? (isOn ? relations.unmuteNow : relations.muteNow) : (isOn ? relations.unblockNow : relations.blockNow)
+  const label = kind === "mutes"
+    ? (isOn ? relations.unmuteNow : relations.muteNow)
+    : (isOn ? relations.unblockNow : relations.blockNow)
   return (
-    <PersonRow account={account} {...(until ? { reason: relations.mutedUntil(Times.full(Date.parse(until), code)) } : {})}>
+    <PersonRow
+      account={account}
+      {...(until ? { reason: relations.mutedUntil(Times.full(Date.parse(until), code)) } : {})}
+    >
       <button type="button" className="button" onClick={toggle}>{label}</button>
     </PersonRow>
   )
@@ -38,5 +43,16 @@ export const HiddenPeople = ({ kind }: { readonly kind: Kind }): ReactNode => {
   const { preferences } = useWords()
   const texts = preferences[kind]
   const query = useInfiniteQuery(peopleQuery(useApi(), { kind }))
-  return <PagedList query={query} empty={<Empty title={texts.empty}><p>{texts.emptyHint}</p></Empty>}>{(account) => <Row key={account.id} account={account} kind={kind} />}</PagedList>
+  return (
+    <PagedList
+      query={query}
+      empty={
+        <Empty title={texts.empty}>
+          <p>{texts.emptyHint}</p>
+        </Empty>
+      }
+    >
+      {(account) => <Row key={account.id} account={account} kind={kind} />}
+    </PagedList>
+  )
 }

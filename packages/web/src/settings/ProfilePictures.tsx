@@ -49,7 +49,9 @@ const OnePicture = ({ own, which }: { readonly own: OwnAccount; readonly which: 
             {...frame}
             items={[
               { id: "choose", icon: "picture", label: texts.choosePicture, run: () => input.current!.click() },
-              ...(hasPicture ? [{ id: "remove", icon: "trash" as const, label: texts.removePicture, isDangerous: true, run: remove }] : [])
+              ...(hasPicture
+                ? [{ id: "remove", icon: "trash" as const, label: texts.removePicture, isDangerous: true, run: remove }]
+                : [])
             ]}
           />
         )}
@@ -61,5 +63,8 @@ const OnePicture = ({ own, which }: { readonly own: OwnAccount; readonly which: 
 }
 
 export const ProfilePictures = ({ own }: { readonly own: OwnAccount }): ReactNode => (
-  <div className="own-pictures"><OnePicture own={own} which="header" /><OnePicture own={own} which="avatar" /></div>
+  <div className="own-pictures">
+    <OnePicture own={own} which="header" />
+    <OnePicture own={own} which="avatar" />
+  </div>
 )

@@ -1,12 +1,12 @@
 /** The viewer's own account, and a way to change it. */
-import { type UseQueryResult, useQuery, useQueryClient } from "@tanstack/react-query"
+import { useQuery, useQueryClient, type UseQueryResult } from "@tanstack/react-query"
 import type { mastodon } from "masto"
-import { updateProfile } from "../auth/Accounts.ts"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { ownAccountQuery } from "../api/PeopleQueries.ts"
 import { accountQuery } from "../api/Queries.ts"
 import { saveInOrder } from "../api/Saving.ts"
+import { updateProfile } from "../auth/Accounts.ts"
 
 export type OwnAccount = mastodon.v1.CredentialAccount
 

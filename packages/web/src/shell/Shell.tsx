@@ -1,17 +1,17 @@
 /** The frame around every page: the menu, the main column, and on wide screens a column with search and trends. */
 import { useQuery } from "@tanstack/react-query"
 import type { MouseEvent, ReactNode, SubmitEvent } from "react"
-import { AccountButton } from "../auth/AccountButton.tsx"
-import { useMe } from "../auth/Accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
-import { Trends } from "../trends/Trends.tsx"
+import { AccountButton } from "../auth/AccountButton.tsx"
+import { useMe } from "../auth/Accounts.ts"
 import { useChats } from "../conversations/Queries.ts"
+import { WhoToFollow } from "../graph/Suggestions.tsx"
 import { navigate } from "../navigation/History.ts"
 import { useUnread } from "../notifications/useUnread.ts"
 import { Icon, type IconName } from "../parts/Icon.tsx"
+import { Trends } from "../trends/Trends.tsx"
 import * as Times from "../words/Times.ts"
-import { WhoToFollow } from "../graph/Suggestions.tsx"
 import { useLocale, useWords, type Words } from "../words/Words.ts"
 
 const notificationsPath = "/notifications"
@@ -48,7 +48,9 @@ const memberMenu = (words: Words): ReadonlyArray<MenuItem> => [
 
 const Badge = ({ count }: { readonly count: number }): ReactNode => {
   const { code, words } = useLocale()
-  return count > 0 && <span className="badge" aria-label={words.notified.unread(count)}>{Times.compactNumber(count, code)}</span>
+  return count > 0 && (
+    <span className="badge" aria-label={words.notified.unread(count)}>{Times.compactNumber(count, code)}</span>
+  )
 }
 
 const UnreadNotifications = (): ReactNode => <Badge count={useUnread()} />
@@ -66,7 +68,10 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
   const items = me === undefined ? visitorMenu(words) : memberMenu(words)
   return (
     <nav className="menu" aria-label={words.mainMenu}>
-      <a className="menu-title" href="/" aria-label={instance?.title ?? words.home}><Logo /><span>{instance?.title}</span></a>
+      <a className="menu-title" href="/" aria-label={instance?.title ?? words.home}>
+        <Logo />
+        <span>{instance?.title}</span>
+      </a>
       {items.map(({ icon, isMain, label, path: target }) => (
         <a
           key={target}
@@ -74,12 +79,18 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
           href={target}
           aria-current={currentOf(path, target)}
         >
-          <Icon name={icon} /><span>{label}</span>
+          <Icon name={icon} />
+          <span>{label}</span>
           {target === notificationsPath && <UnreadNotifications />}
           {target === messagesPath && <UnreadChats />}
         </a>
       ))}
-      {me !== undefined && <a className="menu-write" href="/write"><Icon name="feather" /><span>{words.write.open}</span></a>}
+      {me !== undefined && (
+        <a className="menu-write" href="/write">
+          <Icon name="feather" />
+          <span>{words.write.open}</span>
+        </a>
+      )}
       {me !== undefined && <AccountButton me={me} />}
     </nav>
   )
@@ -87,7 +98,10 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
 
 /** A rook's head, looking to the right. */
 const Logo = (): ReactNode => (
-  <svg className="logo" viewBox="0 0 32 32" aria-hidden="true"><path d="M5 27c0-9 1-20 11-20 5 0 7 3 8 6l6 3c-3 1.500-6 2-9 1.500C20 22 16 25 12 27Z" fill="currentColor" /><circle cx="18.500" cy="12.500" r="1.500" fill="var(--surface)" /></svg>
+  <svg className="logo" viewBox="0 0 32 32" aria-hidden="true">
+    <path d="M5 27c0-9 1-20 11-20 5 0 7 3 8 6l6 3c-3 1.500-6 2-9 1.500C20 22 16 25 12 27Z" fill="currentColor" />
+    <circle cx="18.500" cy="12.500" r="1.500" fill="var(--surface)" />
+  </svg>
 )
 
 const search = (event: SubmitEvent<HTMLFormElement>): void => {
@@ -102,10 +116,17 @@ const Aside = (): ReactNode => {
   const me = useMe()
   return (
     <aside className="aside">
-      <search><form action="/search" onSubmit={search}><input className="input" type="search" name="q" aria-label={words.searchFor} placeholder={words.search} /></form></search>
+      <search>
+        <form action="/search" onSubmit={search}>
+          <input className="input" type="search" name="q" aria-label={words.searchFor} placeholder={words.search} />
+        </form>
+      </search>
       {me !== undefined && <WhoToFollow />}
       <Trends />
-      <p className="aside-links"><a href="/about">{words.about}</a><a href="/shortcuts">{words.keys}</a></p>
+      <p className="aside-links">
+        <a href="/about">{words.about}</a>
+        <a href="/shortcuts">{words.keys}</a>
+      </p>
     </aside>
   )
 }

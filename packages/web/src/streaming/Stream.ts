@@ -1,8 +1,13 @@
-/** The WebSocket with a person's live events. masto's client does not say when it has connected again, and the app must catch up then. */
+/**
+ * The WebSocket with a person's live events. masto's client does not say when it has connected again, and the app must
+ * catch up then.
+ */
 import type { mastodon } from "masto"
 import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
 
-/** Waits before another attempt, in milliseconds. They double, and chance spreads the browsers of a front that stopped. */
+/**
+ * Waits before another attempt, in milliseconds. They double, and chance spreads the browsers of a front that stopped.
+ */
 const waitMillisMin = 1_000
 const waitMillisMax = 30_000
 
@@ -20,17 +25,24 @@ const eventOf = (text: string): mastodon.streaming.Event => {
 }
 
 /**
- * Listens until the returned function is called. `onOpen` loads what was missed before each connection, and returns whether that worked. If
- * not, the stream connects again later.
+ * Listens until the returned function is called. `onOpen` loads what was missed before each connection, and returns
+ * whether that worked. If not, the stream connects again later.
  */
-export const listen = (token: string, onOpen: () => Promise<boolean>, onEvent: (event: mastodon.streaming.Event) => void): () => void => {
+export const listen = (
+  token: string,
+  onOpen: () => Promise<boolean>,
+  onEvent: (event: mastodon.streaming.Event) => void
+): () => void => {
   const stopping = new AbortController()
   const { signal } = stopping
   let wait = waitMillisMin
   let timer: ReturnType<typeof setTimeout> | undefined
   let current: WebSocket
   const connect = (): void => {
-    const socket = current = new WebSocket(`${location.origin.replace(/^http/, "ws")}/api/v1/streaming?stream=user`, token)
+    const socket = current = new WebSocket(
+      `${location.origin.replace(/^http/, "ws")}/api/v1/streaming?stream=user`,
+      token
+    )
     const begin = async (): Promise<void> => {
       if (await onOpen()) wait = waitMillisMin
       else socket.close()

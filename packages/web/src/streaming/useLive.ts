@@ -32,7 +32,13 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
     addReply(queries, event.payload)
   } else if (event.event === "status.update") {
     const post = event.payload
-    changePost(queries, post.id, (before) => ({ ...before, ...post, favourited: before.favourited ?? null, reblogged: before.reblogged ?? null, bookmarked: before.bookmarked ?? null }))
+    changePost(queries, post.id, (before) => ({
+      ...before,
+      ...post,
+      favourited: before.favourited ?? null,
+      reblogged: before.reblogged ?? null,
+      bookmarked: before.bookmarked ?? null
+    }))
   } else if (event.event === "delete") {
     removePost(queries, event.payload)
   } else if (event.event === "notification") {
@@ -60,7 +66,9 @@ export const useLive = (token: string): void => {
     }
     const update = (): void => {
       stop?.()
-      stop = document.hidden || !navigator.onLine ? undefined : listen(token, loadMissed, (event) => receive(queries, event))
+      stop = document.hidden || !navigator.onLine
+        ? undefined
+        : listen(token, loadMissed, (event) => receive(queries, event))
       // The reader may have used another device during a break.
       if (stop !== undefined && Date.now() - hiddenAt >= breakMillis) reopenHome(queries)
       hiddenAt = document.hidden ? Math.min(hiddenAt, Date.now()) : Infinity
@@ -70,7 +78,9 @@ export const useLive = (token: string): void => {
     const { signal } = ending
     for (const name of ["visibilitychange", "online", "offline"]) window.addEventListener(name, update, { signal })
     // A new service worker has no copy of what loaded before it.
-    if ("serviceWorker" in navigator) navigator.serviceWorker.addEventListener("controllerchange", () => void loadMissed(), { signal })
+    if ("serviceWorker" in navigator) {
+      navigator.serviceWorker.addEventListener("controllerchange", () => void loadMissed(), { signal })
+    }
     return () => {
       stop?.()
       ending.abort()

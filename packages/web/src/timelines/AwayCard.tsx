@@ -24,12 +24,17 @@ export const AwayCard = (): ReactNode => {
     <section className="away" aria-label={words.whileAway}>
       <header>
         <h2>{words.whileAway}</h2>
-        <p className="quiet">{hasGap ? words.manyPosts(items.length) : words.awayPosts(items.length, authors.length)}</p>
+        <p className="quiet">
+          {hasGap ? words.manyPosts(items.length) : words.awayPosts(items.length, authors.length)}
+        </p>
       </header>
       <ul className="away-authors">
         {authors.slice(0, authorsMax).map(({ account, count }) => (
           <li key={account.id}>
-            <a href={pathOfAccount(account)}><Avatar account={account} size={36} /><bdi className="name">{nameOf(account)}</bdi> <span className="quiet">{words.serverPosts(count)}</span></a>
+            <a href={pathOfAccount(account)}>
+              <Avatar account={account} size={36} />
+              <bdi className="name">{nameOf(account)}</bdi> <span className="quiet">{words.serverPosts(count)}</span>
+            </a>
           </li>
         ))}
       </ul>
@@ -41,7 +46,9 @@ export const AwayCard = (): ReactNode => {
               {post.spoilerText || excerpt(post.content, 90) || words.picture}
             </bdi>
           </span>
-          <span className="quiet">{friends > 0 ? words.friendsReplied(friends) : words.replyCount(post.repliesCount)}</span>
+          <span className="quiet">
+            {friends > 0 ? words.friendsReplied(friends) : words.replyCount(post.repliesCount)}
+          </span>
         </a>
       ))}
       <button type="button" className="button" onClick={show}>{words.showNew}</button>

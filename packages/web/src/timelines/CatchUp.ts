@@ -7,11 +7,12 @@ import { openingKey } from "./Opening.ts"
 import { isForHome } from "./Rows.ts"
 import { addNewestPage, addWaiting, showWaiting } from "./Waiting.ts"
 
-const whenOpened = (queries: QueryClient) => Promise.allSettled([queries.getQueryCache().find({ queryKey: openingKey })?.promise ?? Promise.resolve()])
+const whenOpened = (queries: QueryClient) =>
+  Promise.allSettled([queries.getQueryCache().find({ queryKey: openingKey })?.promise ?? Promise.resolve()])
 
 /**
- * Reads the newest page of a timeline that is loaded. The address has no cursor, so this also renews the copy that the service worker keeps.
- * Returns whether it worked.
+ * Reads the newest page of a timeline that is loaded. The address has no cursor, so this also renews the copy that the
+ * service worker keeps. Returns whether it worked.
  */
 export const catchUp = async (api: Api, queries: QueryClient, name: TimelineName): Promise<boolean> => {
   // Home may be opening with posts from before this call.
@@ -22,7 +23,10 @@ export const catchUp = async (api: Api, queries: QueryClient, name: TimelineName
   return page !== undefined
 }
 
-/** Brings the posts of a new followee into home. A nearly empty home loads again, so that a new person also sees earlier posts. */
+/**
+ * Brings the posts of a new followee into home. A nearly empty home loads again, so that a new person also sees earlier
+ * posts.
+ */
 export const catchUpWithFollow = (api: Api, queries: QueryClient): void => {
   const { queryKey } = timelineQuery(api, home)
   const count = loadedPosts(queries, home)?.filter(isForHome).length ?? 0

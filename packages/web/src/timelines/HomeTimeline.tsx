@@ -1,12 +1,12 @@
 /**
- * The home timeline. It opens where the reader stopped, and newer posts wait above. A line shows where the unread posts end. After a break, a
- * card says what happened meanwhile.
+ * The home timeline. It opens where the reader stopped, and newer posts wait above. A line shows where the unread posts
+ * end. After a break, a card says what happened meanwhile.
  */
 import { useQuery } from "@tanstack/react-query"
 import { type ReactNode, useMemo } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { home } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { Empty } from "../parts/States.tsx"
 import { FewPeople } from "../welcome/FirstPeople.tsx"
@@ -21,7 +21,9 @@ const FirstSteps = (): ReactNode => {
   const words = useWords()
   return (
     <>
-      <Empty title={words.homeEmpty}><p>{words.homeEmptyHint}</p></Empty>
+      <Empty title={words.homeEmpty}>
+        <p>{words.homeEmptyHint}</p>
+      </Empty>
       <FewPeople />
       <Popular />
     </>
@@ -34,7 +36,12 @@ export const HomeTimeline = (): ReactNode => {
   const note = useMemo(() => makeNote(api, id), [api, id])
   return (
     <Loaded query={useQuery(openingQuery(api, id))}>
-      {({ newestRead }) => <><AwayCard /><Timeline name={home} empty={<FirstSteps />} onTopPost={note} newestRead={newestRead} /></>}
+      {({ newestRead }) => (
+        <>
+          <AwayCard />
+          <Timeline name={home} empty={<FirstSteps />} onTopPost={note} newestRead={newestRead} />
+        </>
+      )}
     </Loaded>
   )
 }

@@ -1,10 +1,12 @@
-/** Offers the posts that wait above a timeline. The button lies over the page's title, so it moves and covers no post. */
+/**
+ * Offers the posts that wait above a timeline. The button lies over the page's title, so it moves and covers no post.
+ */
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useEffectEvent } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isNewer } from "../api/Ids.ts"
 import type { TimelineName } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { useWords } from "../words/Words.ts"
 import { catchUp } from "./CatchUp.ts"
 import { useParentsOfWaiting } from "./Parents.ts"
@@ -42,8 +44,13 @@ const usePolling = (name: TimelineName): void => {
   }, [name.kind])
 }
 
-/** Posts up to `newestRead` wait too, if the timeline opened below them. They do not count as new, and neither do the reader's own. */
-export const NewPosts = ({ name, newestRead = "0" }: { readonly name: TimelineName; readonly newestRead: string | undefined }): ReactNode => {
+/**
+ * Posts up to `newestRead` wait too, if the timeline opened below them. They do not count as new, and neither do the
+ * reader's own.
+ */
+export const NewPosts = (
+  { name, newestRead = "0" }: { readonly name: TimelineName; readonly newestRead: string | undefined }
+): ReactNode => {
   const words = useWords()
   const me = useMe()
   const show = useShowWaiting(name)
@@ -54,5 +61,9 @@ export const NewPosts = ({ name, newestRead = "0" }: { readonly name: TimelineNa
   if (offered.length === 0) return null
   const count = offered.filter(({ account, id }) => account.id !== me?.id && isNewer(id, newestRead)).length
   const label = count === 0 ? words.newerPosts : hasGap ? words.showNew : words.newPosts(count)
-  return <div className="new-posts"><button type="button" onClick={show}>{label}</button></div>
+  return (
+    <div className="new-posts">
+      <button type="button" onClick={show}>{label}</button>
+    </div>
+  )
 }

@@ -1,4 +1,7 @@
-/** Opens the home timeline at the reader's place. Everything that stands above the place is known before anything shows, so nothing moves. */
+/**
+ * Opens the home timeline at the reader's place. Everything that stands above the place is known before anything shows,
+ * so nothing moves.
+ */
 import { type QueryClient, queryOptions } from "@tanstack/react-query"
 import type { Api, Post } from "../api/Api.ts"
 import { startWith } from "../api/Cache.ts"
@@ -16,10 +19,13 @@ export const openingKey = ["opening"]
 /** Most posts that are read above the place. Each page of them delays the start. */
 const aboveMax = 120
 
-/** Reads from the newest page down to a post. `below` begins with that post. With `hasGap`, there are more posts than those in `above`. */
+/**
+ * Reads from the newest page down to a post. `below` begins with that post. With `hasGap`, there are more posts than
+ * those in `above`.
+ */
 const readAround = async (api: Api, newest: Page<Post>, place: string) => {
   const above: Array<Post> = []
-  for (let page = newest; ; page = await readTimeline(api, home, page.next)) {
+  for (let page = newest;; page = await readTimeline(api, home, page.next)) {
     above.push(...page.items.filter(({ id }) => isNewer(id, place)))
     const below = page.items.filter(({ id }) => !isNewer(id, place))
     if (below.length > 0 || page.next === undefined) return { above, below, hasGap: false }
@@ -47,7 +53,10 @@ const open = async (api: Api, queries: QueryClient, account: string) => {
   return { newestRead: place?.newestRead }
 }
 
-/** Fills the home timeline, the waiting posts and the summary of a break. Its own result is the newest post that was read before. */
+/**
+ * Fills the home timeline, the waiting posts and the summary of a break. Its own result is the newest post that was
+ * read before.
+ */
 export const openingQuery = (api: Api, account: string) =>
   queryOptions({ queryKey: openingKey, queryFn: ({ client }) => open(api, client, account), staleTime: Infinity })
 

@@ -1,4 +1,7 @@
-/** Where the reader is in the home timeline. This browser stores it at once. Other devices get it through the markers of the API. */
+/**
+ * Where the reader is in the home timeline. This browser stores it at once. Other devices get it through the markers of
+ * the API.
+ */
 import type { Api } from "../api/Api.ts"
 import { isNewer } from "../api/Ids.ts"
 import { placeKey } from "../StorageKeys.ts"
@@ -24,8 +27,12 @@ export const loadPlace = async (api: Api, account: string): Promise<Place | unde
   const { at = 0, newestRead, post } = localPlace(account)
   // Home must also open without markers, for example offline.
   const marker = await api.v1.markers.fetch({ timeline: ["home"] }).then(({ home }) => home, () => undefined)
-  const last = marker !== undefined && Date.parse(marker.updatedAt) > at ? { post: marker.lastReadId, at: Date.parse(marker.updatedAt) } : { post, at }
-  return last.post === undefined ? undefined : { post: last.post, at: last.at, newestRead: newerOf(last.post, newestRead) }
+  const last = marker !== undefined && Date.parse(marker.updatedAt) > at
+    ? { post: marker.lastReadId, at: Date.parse(marker.updatedAt) }
+    : { post, at }
+  return last.post === undefined
+    ? undefined
+    : { post: last.post, at: last.at, newestRead: newerOf(last.post, newestRead) }
 }
 
 /** Markers are sent at least this far apart, in milliseconds. */
@@ -34,7 +41,10 @@ const saveMillis = 3_000
 /** The marker that was sent last. It never rejects. */
 let sending: Promise<unknown> = Promise.resolve()
 
-/** Returns a function that notes which post is at the top of the screen. It sends the marker soon, or when the reader leaves the tab. */
+/**
+ * Returns a function that notes which post is at the top of the screen. It sends the marker soon, or when the reader
+ * leaves the tab.
+ */
 export const makeNote = (api: Api, account: string) => {
   let latest = ""
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -45,7 +55,9 @@ export const makeNote = (api: Api, account: string) => {
     const isLoggedOut = localPlace(account).post === undefined
     if (isLoggedOut) return
     // If this fails, the next scroll sends a marker again.
-    sending = api.v1.markers.create({ home: { lastReadId: latest } }, { requestInit: { keepalive: true } }).catch(() => {})
+    sending = api.v1.markers.create({ home: { lastReadId: latest } }, { requestInit: { keepalive: true } }).catch(
+      () => {}
+    )
   }
   return (post: string): void => {
     const place: Place = { post, newestRead: newerOf(post, localPlace(account).newestRead), at: Date.now() }

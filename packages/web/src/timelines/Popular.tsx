@@ -1,4 +1,7 @@
-/** What people talk about: in the reader's community, and on the whole server. A quiet server shows its newest posts instead. */
+/**
+ * What people talk about: in the reader's community, and on the whole server. A quiet server shows its newest posts
+ * instead.
+ */
 import type { ReactNode } from "react"
 import { useMe } from "../auth/Accounts.ts"
 import { Empty, Loading } from "../parts/States.tsx"
@@ -25,11 +28,18 @@ export const Popular = (): ReactNode => {
         <section aria-label={words.community}>
           <h2 className="section-title">{words.community}</h2>
           <KindContext value="community">{preview.map((post) => <PostView key={post.id} post={post} />)}</KindContext>
-          {community.posts.length > previewMax && <a className="section-more" href="/explore/community">{words.showMore}</a>}
+          {community.posts.length > previewMax && (
+            <a className="section-more" href="/explore/community">{words.showMore}</a>
+          )}
         </section>
       )}
       <h2 className="section-title">{isQuiet ? words.newest : words.popular}</h2>
-      <Timeline name={{ kind: isQuiet ? "public" : "popular" }} filter={isOther} isSection empty={preview.length === 0 && <Empty title={words.publicEmpty} />} />
+      <Timeline
+        name={{ kind: isQuiet ? "public" : "popular" }}
+        filter={isOther}
+        isSection
+        empty={preview.length === 0 && <Empty title={words.publicEmpty} />}
+      />
     </>
   )
 }

@@ -24,7 +24,12 @@ const coveredPixels = 100
 
 const CaughtUp = ({ post }: { readonly post: Post }): ReactNode => {
   const { code, words } = useLocale()
-  return <p className="caught-up"><strong>{words.allCaughtUp}</strong><span>{words.readUntil(Times.full(Date.parse(post.createdAt), code))}</span></p>
+  return (
+    <p className="caught-up">
+      <strong>{words.allCaughtUp}</strong>
+      <span>{words.readUntil(Times.full(Date.parse(post.createdAt), code))}</span>
+    </p>
+  )
 }
 
 /** Whether the last change of the list was above the post with the index `top`. */
@@ -40,7 +45,8 @@ const useChangedAbove = (rows: ReadonlyArray<Row>, top: number): boolean => {
 export const PostList = ({ newestRead, onTopPost, rows }: PostListProps): ReactNode => {
   const list = useRef<WindowVirtualizerHandle>(null)
   const [top, setTop] = useState(0)
-  const findTop = (): number => window.scrollY === 0 ? 0 : list.current?.findItemIndex(window.scrollY + coveredPixels) ?? 0
+  const findTop = (): number =>
+    window.scrollY === 0 ? 0 : list.current?.findItemIndex(window.scrollY + coveredPixels) ?? 0
   const noteTop = (): void => {
     const row = list.current && rows[findTop()]
     if (row) onTopPost?.(row.place)

@@ -1,9 +1,9 @@
 /** The newest public posts of everybody. */
 import type { ReactNode } from "react"
-import { ExploreHeader } from "../search/ExploreHeader.tsx"
 import { Empty } from "../parts/States.tsx"
-import { Timeline } from "./Timeline.tsx"
+import { ExploreHeader } from "../search/ExploreHeader.tsx"
 import { useWords } from "../words/Words.ts"
+import { Timeline } from "./Timeline.tsx"
 
 export default function PublicPage(): ReactNode {
   const words = useWords()

@@ -44,8 +44,12 @@ const rowsOfPage = (posts: ReadonlyArray<Post>): ReadonlyArray<Row> => {
     return [entry, ...(replies.get(entry) ?? []).toSorted((a, b) => isOwn(b) - isOwn(a)).flatMap(withReplies)]
   }
   return [...Map.groupBy(posts, rootOf)].flatMap(([root, [newest]]) =>
-    withReplies(root).map((post, i, all) =>
-      ({ post, place: newest!.id, isAnswer: i > 0 && parentOf(post) === all[i - 1] })))
+    withReplies(root).map((post, i, all) => ({
+      post,
+      place: newest!.id,
+      isAnswer: i > 0 && parentOf(post) === all[i - 1]
+    }))
+  )
 }
 
 /**

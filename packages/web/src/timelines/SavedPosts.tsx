@@ -1,4 +1,7 @@
-/** Bookmarks or likes, with a search. The API cannot search them, so the browser reads page after page until the screen is full. */
+/**
+ * Bookmarks or likes, with a search. The API cannot search them, so the browser reads page after page until the screen
+ * is full.
+ */
 import { makeMatcher } from "@rookery/domain/search/SearchText"
 import { type ReactNode, useDeferredValue, useState } from "react"
 import type { Post } from "../api/Api.ts"
@@ -9,11 +12,17 @@ import { Timeline } from "./Timeline.tsx"
 
 const textOf = ({ account, content, mediaAttachments, poll, spoilerText }: Post): string =>
   [
-    `@${account.acct}`, account.displayName, spoilerText, plainText(content),
-    ...mediaAttachments.map(({ description }) => description), ...poll?.options.map(({ title }) => title) ?? []
+    `@${account.acct}`,
+    account.displayName,
+    spoilerText,
+    plainText(content),
+    ...mediaAttachments.map(({ description }) => description),
+    ...poll?.options.map(({ title }) => title) ?? []
   ].join(" ")
 
-export const SavedPosts = ({ empty, kind }: { readonly kind: "bookmarks" | "favourites"; readonly empty: ReactNode }): ReactNode => {
+export const SavedPosts = (
+  { empty, kind }: { readonly kind: "bookmarks" | "favourites"; readonly empty: ReactNode }
+): ReactNode => {
   const words = useWords()
   const [typed, setTyped] = useState("")
   const text = useDeferredValue(typed.trim())
@@ -22,9 +31,18 @@ export const SavedPosts = ({ empty, kind }: { readonly kind: "bookmarks" | "favo
   return (
     <>
       <div className="search-form">
-        <input type="search" className="input" value={typed} onChange={({ target }) => setTyped(target.value)} aria-label={words.searchThese} placeholder={words.searchThese} />
+        <input
+          type="search"
+          className="input"
+          value={typed}
+          onChange={({ target }) => setTyped(target.value)}
+          aria-label={words.searchThese}
+          placeholder={words.searchThese}
+        />
       </div>
-      {text === "" ? <Timeline name={{ kind }} empty={empty} /> : <Timeline name={{ kind }} filter={matches} empty={<Empty title={words.nothingFound(text)} />} />}
+      {text === ""
+        ? <Timeline name={{ kind }} empty={empty} />
+        : <Timeline name={{ kind }} filter={matches} empty={<Empty title={words.nothingFound(text)} />} />}
     </>
   )
 }

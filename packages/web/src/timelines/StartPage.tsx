@@ -1,15 +1,17 @@
-/** The page at the server's address: the home timeline, or for visitors what the server is and what people talk about. */
+/**
+ * The page at the server's address: the home timeline, or for visitors what the server is and what people talk about.
+ */
 import { useQuery } from "@tanstack/react-query"
 import { type ReactNode, useEffect } from "react"
-import { useMe } from "../auth/Accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { setTitle } from "../parts/Title.ts"
-import { HomeTimeline } from "./HomeTimeline.tsx"
-import { Popular } from "./Popular.tsx"
 import { SuggestionsAboveHome } from "../welcome/FirstPeople.tsx"
 import { useWords } from "../words/Words.ts"
+import { HomeTimeline } from "./HomeTimeline.tsx"
+import { Popular } from "./Popular.tsx"
 
 const Home = (): ReactNode => {
   const words = useWords()
@@ -33,7 +35,9 @@ const Welcome = (): ReactNode => {
         <h1>{words.welcome(title)}</h1>
         <p>{instance?.description}</p>
         <p className="welcome-actions">
-          {instance?.registrations.enabled === true && <a className="button button-main" href="/sign-up">{words.signUp}</a>}
+          {instance?.registrations.enabled === true && (
+            <a className="button button-main" href="/sign-up">{words.signUp}</a>
+          )}
           <a className="button" href="/log-in">{words.logIn}</a>
         </p>
       </section>

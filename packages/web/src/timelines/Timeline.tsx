@@ -3,7 +3,7 @@ import { useInfiniteQuery } from "@tanstack/react-query"
 import { type ReactNode, useContext, useMemo } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { readTimeline, timelineQuery, type TimelineName } from "../api/Queries.ts"
+import { readTimeline, type TimelineName, timelineQuery } from "../api/Queries.ts"
 import { VisitContext } from "../navigation/Visit.ts"
 import { ListEnd } from "../parts/LongList.tsx"
 import { Failed, Loading } from "../parts/States.tsx"
@@ -56,7 +56,9 @@ interface TimelineProps {
   readonly newestRead?: string | undefined
 }
 
-export const Timeline = ({ empty, filter, isSection = false, name: wanted, newestRead, onTopPost }: TimelineProps): ReactNode => {
+export const Timeline = (
+  { empty, filter, isSection = false, name: wanted, newestRead, onTopPost }: TimelineProps
+): ReactNode => {
   const { name, pages, posts, query } = useTimeline(wanted)
   const parents = useParents()
   const rows = useMemo(() => {

@@ -24,14 +24,25 @@ const waitingOf = (queries: QueryClient, name: TimelineName): Waiting => queries
 
 const newestFirst = (a: Post, b: Post): number => isNewer(a.id, b.id) ? -1 : 1
 
-/** Adds posts that arrived, newest first. With `hasGap`, posts are missing below them. Older waiting posts then go, and load again later. */
-export const addWaiting = (queries: QueryClient, name: TimelineName, posts: ReadonlyArray<Post>, hasGap = false): void => {
+/**
+ * Adds posts that arrived, newest first. With `hasGap`, posts are missing below them. Older waiting posts then go, and
+ * load again later.
+ */
+export const addWaiting = (
+  queries: QueryClient,
+  name: TimelineName,
+  posts: ReadonlyArray<Post>,
+  hasGap = false
+): void => {
   const before = waitingOf(queries, name)
   const kept = hasGap ? before.items.filter(({ id }) => isNewer(id, posts.at(-1)!.id)) : before.items
   const byId = new Map([...posts, ...kept].map((post) => [post.id, post]))
   for (const { id } of loadedPosts(queries, name) ?? []) byId.delete(id)
   const all = [...byId.values()].filter((post) => !wasDeleted(post)).sort(newestFirst)
-  queries.setQueryData<Waiting>(keyOf(name), { items: all.slice(0, postsMax), hasGap: hasGap || before.hasGap || all.length > postsMax })
+  queries.setQueryData<Waiting>(keyOf(name), {
+    items: all.slice(0, postsMax),
+    hasGap: hasGap || before.hasGap || all.length > postsMax
+  })
 }
 
 /** Compares the newest page of a timeline with what is loaded. The posts above that wait. */
@@ -42,9 +53,11 @@ export const addNewestPage = (queries: QueryClient, name: TimelineName, page: Re
   addWaiting(queries, name, fresh, fresh.length === pageSizeOf(name) && !reachesWaiting)
 }
 
-export const clearWaiting = (queries: QueryClient, name: TimelineName): void => void queries.setQueryData(keyOf(name), nothing)
+export const clearWaiting = (queries: QueryClient, name: TimelineName): void =>
+  void queries.setQueryData(keyOf(name), nothing)
 
-export const useWaiting = (name: TimelineName): Waiting => useQuery<Waiting>({ queryKey: keyOf(name), queryFn: skipToken }).data ?? nothing
+export const useWaiting = (name: TimelineName): Waiting =>
+  useQuery<Waiting>({ queryKey: keyOf(name), queryFn: skipToken }).data ?? nothing
 
 /** Puts the waiting posts at the top of the timeline, and unloads its old end. */
 export const showWaiting = (queries: QueryClient, name: TimelineName): void => {

@@ -6,5 +6,10 @@ import { Timeline } from "../timelines/Timeline.tsx"
 import { useWords } from "../words/Words.ts"
 
 export default function CommunityPage(): ReactNode {
-  return <><PageHeader title={useWords().community} hasBack /><Timeline name={{ kind: "community" }} empty={<Popular />} /></>
+  return (
+    <>
+      <PageHeader title={useWords().community} hasBack />
+      <Timeline name={{ kind: "community" }} empty={<Popular />} />
+    </>
+  )
 }

@@ -1,9 +1,15 @@
 /** The hashtags and posts that people talk about. */
 import type { ReactNode } from "react"
 import { ExploreHeader } from "../search/ExploreHeader.tsx"
-import { Trends } from "./Trends.tsx"
 import { Popular } from "../timelines/Popular.tsx"
+import { Trends } from "./Trends.tsx"
 
 export default function ExplorePage(): ReactNode {
-  return <><ExploreHeader current="/explore" /><Trends /><Popular /></>
+  return (
+    <>
+      <ExploreHeader current="/explore" />
+      <Trends />
+      <Popular />
+    </>
+  )
 }

@@ -14,7 +14,10 @@ export const Trends = (): ReactNode => {
       <h2 className="section-title">{words.trending}</h2>
       <ul className="trends">
         {tags.map(({ history, name }) => (
-          <li key={name}><a href={`/tags/${encodeURIComponent(name)}`} dir="auto">#{name}</a><span className="quiet">{words.talking(Number(history?.[0]?.accounts ?? 0))}</span></li>
+          <li key={name}>
+            <a href={`/tags/${encodeURIComponent(name)}`} dir="auto">#{name}</a>
+            <span className="quiet">{words.talking(Number(history?.[0]?.accounts ?? 0))}</span>
+          </li>
         ))}
       </ul>
     </section>

@@ -3,12 +3,12 @@
  */
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import { useMe } from "../auth/Accounts.ts"
+import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useApi } from "../api/ApiContext.ts"
 import { accountQuery, home } from "../api/Queries.ts"
-import { Empty, Failed, Loading } from "../parts/States.tsx"
-import { PersonRow } from "../accounts/PersonRow.tsx"
+import { useMe } from "../auth/Accounts.ts"
 import { shortLength, SuggestionRow, useSuggestions } from "../graph/Suggestions.tsx"
+import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { useTimeline } from "../timelines/Timeline.tsx"
 import { useWords } from "../words/Words.ts"
 
@@ -40,7 +40,11 @@ export const FirstPeople = (): ReactNode => {
     return <section className="who-to-follow" aria-label={relations.suggestions}>{rows}</section>
   }
   if (isError) return <Failed onRetry={retry} />
-  return rows === undefined ? <Loading /> : <Empty title={firstSteps.alone}><p>{firstSteps.aloneHint}</p></Empty>
+  return rows === undefined ? <Loading /> : (
+    <Empty title={firstSteps.alone}>
+      <p>{firstSteps.aloneHint}</p>
+    </Empty>
+  )
 }
 
 /** The first few. An empty home timeline always shows them. */

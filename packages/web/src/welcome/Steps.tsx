@@ -17,7 +17,12 @@ interface StepProps {
 const Heading = ({ hint, title }: { readonly title: string; readonly hint: string }): ReactNode => {
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => heading.current?.focus({ preventScroll: true }), [])
-  return <header><h2 ref={heading} tabIndex={-1}>{title}</h2><p className="quiet">{hint}</p></header>
+  return (
+    <header>
+      <h2 ref={heading} tabIndex={-1}>{title}</h2>
+      <p className="quiet">{hint}</p>
+    </header>
+  )
 }
 
 /** Saves a change of the profile. If the server refuses it, `problem` shows why. */
@@ -52,11 +57,18 @@ export const NameStep = ({ onNext, own }: StepProps): ReactNode => {
       <div className="field">
         <label htmlFor="first-name">{words.preferences.profile.name}</label>
         <input
-          id="first-name" className="input" name="name" defaultValue={own.displayName} dir="auto" autoComplete="name"
+          id="first-name"
+          className="input"
+          name="name"
+          defaultValue={own.displayName}
+          dir="auto"
+          autoComplete="name"
         />
       </div>
       {problem}
-      <p className="form-actions"><button className="button button-main" disabled={isSaving}>{texts.next}</button></p>
+      <p className="form-actions">
+        <button className="button button-main" disabled={isSaving}>{texts.next}</button>
+      </p>
     </form>
   )
 }
@@ -97,7 +109,9 @@ export const PeopleStep = ({ onBack, onNext }: StepProps): ReactNode => {
   const texts = words.setup.firstSteps
   return (
     <>
-      <div className="first-step"><Heading title={texts.people} hint={texts.peopleHint} /></div>
+      <div className="first-step">
+        <Heading title={texts.people} hint={texts.peopleHint} />
+      </div>
       <FirstPeople />
       <p className="form-actions first-steps-end">
         <button type="button" className="button button-main" onClick={onNext}>{texts.done}</button>

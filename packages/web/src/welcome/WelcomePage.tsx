@@ -7,8 +7,8 @@ import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import type { PageProps } from "../Routes.ts"
 import { useOwnAccount } from "../settings/useOwnAccount.ts"
-import { NameStep, PeopleStep, PictureStep } from "./Steps.tsx"
 import { useWords } from "../words/Words.ts"
+import { NameStep, PeopleStep, PictureStep } from "./Steps.tsx"
 
 const steps = [NameStep, PictureStep, PeopleStep]
 

@@ -32,5 +32,7 @@ export const isolated = (name: string): string => `\u2068${name}\u2069`
 
 /** The shape of a language's texts: the same fields as in English, with texts instead of English texts. */
 export type WordsOf<T> = {
-  readonly [Name in keyof T]: T[Name] extends string ? string : T[Name] extends (...args: infer Args) => string ? (...args: Args) => string : WordsOf<T[Name]>
+  readonly [Name in keyof T]: T[Name] extends string ? string
+    : T[Name] extends (...args: infer Args) => string ? (...args: Args) => string
+    : WordsOf<T[Name]>
 }

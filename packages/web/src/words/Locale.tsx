@@ -2,9 +2,10 @@
 import { type ReactNode, useEffect } from "react"
 import { languageKey } from "../StorageKeys.ts"
 import { withRegion } from "./Grammar.ts"
-import { languages, type Language, type Locale, LocaleContext } from "./Words.ts"
+import { type Language, languages, type Locale, LocaleContext } from "./Words.ts"
 
-const findLanguage = (code: string): Language | undefined => languages.find((language) => language.code === code.split("-")[0])
+const findLanguage = (code: string): Language | undefined =>
+  languages.find((language) => language.code === code.split("-")[0])
 
 const preferred = (): Language => {
   const codes = [localStorage.getItem(languageKey) ?? "", ...navigator.languages]
@@ -23,7 +24,9 @@ export const chooseLanguage = (code: string): void => {
   location.reload()
 }
 
-export const LocaleProvider = ({ children, locale }: { readonly children: ReactNode; readonly locale: Locale }): ReactNode => {
+export const LocaleProvider = (
+  { children, locale }: { readonly children: ReactNode; readonly locale: Locale }
+): ReactNode => {
   useEffect(() => {
     document.documentElement.lang = locale.code
     document.documentElement.dir = locale.direction

@@ -1,6 +1,9 @@
 /** Formats dates and times for people. */
 
-/** Keeps one formatter for each language. Making one is slow and takes much memory outside the heap, and every post needs several. */
+/**
+ * Keeps one formatter for each language. Making one is slow and takes much memory outside the heap, and every post
+ * needs several.
+ */
 const perLanguage = <Format>(make: (language: string) => Format) => {
   const made = new Map<string, Format>()
   return (language: string): Format => {
@@ -13,7 +16,9 @@ const formats = {
   shortAgo: perLanguage((language) => new Intl.RelativeTimeFormat(language, { numeric: "auto", style: "short" })),
   ago: perLanguage((language) => new Intl.RelativeTimeFormat(language, { numeric: "auto" })),
   day: perLanguage((language) => new Intl.DateTimeFormat(language, { day: "numeric", month: "short" })),
-  dayOfYear: perLanguage((language) => new Intl.DateTimeFormat(language, { day: "numeric", month: "short", year: "numeric" })),
+  dayOfYear: perLanguage((language) =>
+    new Intl.DateTimeFormat(language, { day: "numeric", month: "short", year: "numeric" })
+  ),
   full: perLanguage((language) => new Intl.DateTimeFormat(language, { dateStyle: "long", timeStyle: "short" })),
   date: perLanguage((language) => new Intl.DateTimeFormat(language, { dateStyle: "long" })),
   compact: perLanguage((language) => new Intl.NumberFormat(language, { notation: "compact" }))

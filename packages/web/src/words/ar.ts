@@ -14,9 +14,29 @@ import type { Words } from "./en.ts"
 import { counted, isolated } from "./Grammar.ts"
 
 const number = counted("ar", { other: "#" })
-const posts = counted("ar", { zero: "لا منشورات", one: "منشور واحد", two: "منشوران", few: "# منشورات", many: "# منشورًا", other: "# منشور" })
-const people = counted("ar", { zero: "لا أحد", one: "شخص واحد", two: "شخصان", few: "# أشخاص", many: "# شخصًا", other: "# شخص" })
-const fromPeople = counted("ar", { one: "من شخص واحد", two: "من شخصين", few: "من # أشخاص", many: "من # شخصًا", other: "من # شخص" })
+const posts = counted("ar", {
+  zero: "لا منشورات",
+  one: "منشور واحد",
+  two: "منشوران",
+  few: "# منشورات",
+  many: "# منشورًا",
+  other: "# منشور"
+})
+const people = counted("ar", {
+  zero: "لا أحد",
+  one: "شخص واحد",
+  two: "شخصان",
+  few: "# أشخاص",
+  many: "# شخصًا",
+  other: "# شخص"
+})
+const fromPeople = counted("ar", {
+  one: "من شخص واحد",
+  two: "من شخصين",
+  few: "من # أشخاص",
+  many: "من # شخصًا",
+  other: "من # شخص"
+})
 
 export const ar: Words = {
   // Navigation
@@ -48,14 +68,33 @@ export const ar: Words = {
   readUntil: (when) => `توقفت قراءتك السابقة عند ${when}`,
   whileAway: "أثناء غيابك",
   awayPosts: (count, from) => `${posts(count)} ${fromPeople(from)}`,
-  manyPosts: counted("ar", { one: "أكثر من منشور واحد", two: "أكثر من منشورين", few: "أكثر من # منشورات", many: "أكثر من # منشورًا", other: "أكثر من # منشور" }),
+  manyPosts: counted("ar", {
+    one: "أكثر من منشور واحد",
+    two: "أكثر من منشورين",
+    few: "أكثر من # منشورات",
+    many: "أكثر من # منشورًا",
+    other: "أكثر من # منشور"
+  }),
   showNew: "عرض المنشورات الجديدة",
-  friendsReplied: counted("ar", { one: "ردّ شخص تتابعه", two: "ردّ شخصان تتابعهما", few: "ردّ # أشخاص تتابعهم", many: "ردّ # شخصًا تتابعهم", other: "ردّ # شخص تتابعهم" }),
+  friendsReplied: counted("ar", {
+    one: "ردّ شخص تتابعه",
+    two: "ردّ شخصان تتابعهما",
+    few: "ردّ # أشخاص تتابعهم",
+    many: "ردّ # شخصًا تتابعهم",
+    other: "ردّ # شخص تتابعهم"
+  }),
   newerPosts: "منشورات أحدث",
   next: "التالي",
   previous: "السابق",
   endOfList: "هذا كل شيء",
-  newPosts: counted("ar", { zero: "لا منشورات جديدة", one: "منشور جديد", two: "منشوران جديدان", few: "# منشورات جديدة", many: "# منشورًا جديدًا", other: "# منشور جديد" }),
+  newPosts: counted("ar", {
+    zero: "لا منشورات جديدة",
+    one: "منشور جديد",
+    two: "منشوران جديدان",
+    few: "# منشورات جديدة",
+    many: "# منشورًا جديدًا",
+    other: "# منشور جديد"
+  }),
   notDone: "لم تنجح العملية. يُرجى إعادة المحاولة.",
   pageMissing: "لا يوجد شيء في هذا العنوان",
   pageMissingHint: "ربما حُذف المنشور، أو أن الرابط غير مكتمل.",
@@ -86,16 +125,42 @@ export const ar: Words = {
   sensitive: "صورة حساسة",
   filteredBy: (title) => `مخفي بالمرشّح: ${isolated(title)}`,
   picture: "صورة",
-  visibility: { public: "الجميع", unlisted: "الجميع، دون الظهور في الخطوط الزمنية العامة", private: "المتابعون", direct: "المذكورون في المنشور فقط" },
+  visibility: {
+    public: "الجميع",
+    unlisted: "الجميع، دون الظهور في الخطوط الزمنية العامة",
+    private: "المتابعون",
+    direct: "المذكورون في المنشور فقط"
+  },
   replies: "الردود",
-  likedBy: counted("ar", { zero: "لا إعجابات", one: "إعجاب واحد", two: "إعجابان", few: "# إعجابات", many: "# إعجابًا", other: "# إعجاب" }),
-  repostedBy: counted("ar", { zero: "لا إعادات نشر", one: "إعادة نشر واحدة", two: "إعادتا نشر", few: "# إعادات نشر", many: "# إعادة نشر", other: "# إعادة نشر" }),
+  likedBy: counted("ar", {
+    zero: "لا إعجابات",
+    one: "إعجاب واحد",
+    two: "إعجابان",
+    few: "# إعجابات",
+    many: "# إعجابًا",
+    other: "# إعجاب"
+  }),
+  repostedBy: counted("ar", {
+    zero: "لا إعادات نشر",
+    one: "إعادة نشر واحدة",
+    two: "إعادتا نشر",
+    few: "# إعادات نشر",
+    many: "# إعادة نشر",
+    other: "# إعادة نشر"
+  }),
   noReplies: "لا توجد ردود بعد",
   earlierMissing: "حُذف منشور سابق، أو لا يمكنك رؤيته.",
   replyCount: counted("ar", { one: "رد واحد", two: "ردّان", few: "# ردود", many: "# ردًا", other: "# رد" }),
 
   // Polls
-  votes: counted("ar", { zero: "لا أصوات", one: "صوت واحد", two: "صوتان", few: "# أصوات", many: "# صوتًا", other: "# صوت" }),
+  votes: counted("ar", {
+    zero: "لا أصوات",
+    one: "صوت واحد",
+    two: "صوتان",
+    few: "# أصوات",
+    many: "# صوتًا",
+    other: "# صوت"
+  }),
   vote: "تصويت",
   pollEnded: "النتيجة النهائية",
   pollEnds: (when) => `ينتهي ${when}`,
@@ -106,8 +171,22 @@ export const ar: Words = {
   unfollow: "إلغاء المتابعة",
   requested: "تم إرسال الطلب",
   followsYou: "من متابعيك",
-  followers: counted("ar", { zero: "لا متابعين", one: "متابع واحد", two: "متابعان", few: "# متابعين", many: "# متابعًا", other: "# متابع" }),
-  followingCount: counted("ar", { zero: "لا يتابع أي حساب", one: "يتابع حسابًا واحدًا", two: "يتابع حسابين", few: "يتابع # حسابات", many: "يتابع # حسابًا", other: "يتابع # حساب" }),
+  followers: counted("ar", {
+    zero: "لا متابعين",
+    one: "متابع واحد",
+    two: "متابعان",
+    few: "# متابعين",
+    many: "# متابعًا",
+    other: "# متابع"
+  }),
+  followingCount: counted("ar", {
+    zero: "لا يتابع أي حساب",
+    one: "يتابع حسابًا واحدًا",
+    two: "يتابع حسابين",
+    few: "يتابع # حسابات",
+    many: "يتابع # حسابًا",
+    other: "يتابع # حساب"
+  }),
   joined: (date) => `تاريخ الانضمام: ${date}`,
   posts: "المنشورات",
   postsAndReplies: "مع الردود",
@@ -173,9 +252,29 @@ export const ar: Words = {
     schedule: "جدولة",
     save: "حفظ",
     sending: "جارٍ الإرسال",
-    left: counted("ar", { zero: "لم يبق أي حرف", one: "بقي حرف واحد", two: "بقي حرفان", few: "بقيت # أحرف", many: "بقي # حرفًا", other: "بقي # حرف" }),
-    tooLong: counted("ar", { one: "حرف واحد زائد", two: "حرفان زائدان", few: "# أحرف زائدة", many: "# حرفًا زائدًا", other: "# حرف زائد" }),
-    suggestions: counted("ar", { zero: "لا اقتراحات", one: "اقتراح واحد", two: "اقتراحان", few: "# اقتراحات", many: "# اقتراحًا", other: "# اقتراح" }),
+    left: counted("ar", {
+      zero: "لم يبق أي حرف",
+      one: "بقي حرف واحد",
+      two: "بقي حرفان",
+      few: "بقيت # أحرف",
+      many: "بقي # حرفًا",
+      other: "بقي # حرف"
+    }),
+    tooLong: counted("ar", {
+      one: "حرف واحد زائد",
+      two: "حرفان زائدان",
+      few: "# أحرف زائدة",
+      many: "# حرفًا زائدًا",
+      other: "# حرف زائد"
+    }),
+    suggestions: counted("ar", {
+      zero: "لا اقتراحات",
+      one: "اقتراح واحد",
+      two: "اقتراحان",
+      few: "# اقتراحات",
+      many: "# اقتراحًا",
+      other: "# اقتراح"
+    }),
     draftRestored: "تمت استعادة مسودتك.",
     discard: "البدء من جديد",
     discarded: "حُذفت مسودتك",
@@ -343,7 +442,8 @@ export const ar: Words = {
     removal: {
       title: "حذف الحساب",
       open: "حذف الحساب",
-      meaning: "يختفي ملفك الشخصي فورًا. وتُحذف منشوراتك وصورك ومتابعاتك وإعجاباتك ورسائلك نهائيًا خلال دقائق. للاحتفاظ ببياناتك، يُرجى تنزيلها أولًا.",
+      meaning:
+        "يختفي ملفك الشخصي فورًا. وتُحذف منشوراتك وصورك ومتابعاتك وإعجاباتك ورسائلك نهائيًا خلال دقائق. للاحتفاظ ببياناتك، يُرجى تنزيلها أولًا.",
       name: (name) => `لن يكون الاسم ${isolated(name)} متاحًا بعد ذلك لأحد، ولا لك.`,
       confirm: "حذف نهائي",
       cancel: "الاحتفاظ بحسابي",

@@ -1,6 +1,6 @@
 /**
- * The texts of the app in German. People are addressed with "du". Terms: post = Beitrag, repost = teilen, like = Gefällt mir,
- * notification = Mitteilung, mute = stummschalten, block = blockieren, report = melden, suspend = sperren.
+ * The texts of the app in German. People are addressed with "du". Terms: post = Beitrag, repost = teilen, like =
+ * Gefällt mir, notification = Mitteilung, mute = stummschalten, block = blockieren, report = melden, suspend = sperren.
  */
 import { conversations } from "./de/conversations.ts"
 import { lists } from "./de/lists.ts"
@@ -51,7 +51,10 @@ export const de: Words = {
   awayPosts: (count: number, from: number) => `${posts(count)} von ${people(from)}`,
   manyPosts: (count: number) => `Mehr als ${posts(count)}`,
   showNew: "Neue Beiträge anzeigen",
-  friendsReplied: counted("de", { one: "# Person, der du folgst, hat geantwortet", other: "# Personen, denen du folgst, haben geantwortet" }),
+  friendsReplied: counted("de", {
+    one: "# Person, der du folgst, hat geantwortet",
+    other: "# Personen, denen du folgst, haben geantwortet"
+  }),
   newerPosts: "Neuere Beiträge",
   next: "Weiter",
   previous: "Zurück",
@@ -87,7 +90,12 @@ export const de: Words = {
   sensitive: "Sensibles Bild",
   filteredBy: (title: string) => `Gefiltert: ${title}`,
   picture: "Bild",
-  visibility: { public: "Alle", unlisted: "Alle, aber nicht in öffentlichen Timelines", private: "Follower", direct: "Nur erwähnte Personen" },
+  visibility: {
+    public: "Alle",
+    unlisted: "Alle, aber nicht in öffentlichen Timelines",
+    private: "Follower",
+    direct: "Nur erwähnte Personen"
+  },
   replies: "Antworten",
   likedBy: counted("de", { other: "# Gefällt mir" }),
   repostedBy: counted("de", { other: "# Mal geteilt" }),
@@ -191,11 +199,13 @@ export const de: Words = {
     // What went wrong
     notSent: "Der Server hat nicht geantwortet. Dein Text ist gespeichert. Versuch es noch einmal.",
     offline: "Du bist offline. Dein Text ist gespeichert. Poste ihn, wenn du wieder online bist.",
-    tooMany: "Du hast in kurzer Zeit viel gepostet. Dein Text ist gespeichert. Versuch es in ein paar Minuten noch einmal.",
+    tooMany:
+      "Du hast in kurzer Zeit viel gepostet. Dein Text ist gespeichert. Versuch es in ein paar Minuten noch einmal.",
     loggedOut: "Deine Anmeldung ist abgelaufen. Dein Text ist gespeichert. Melde dich an und komm zurück.",
     refused: (reason: string) => `Der Server hat das nicht angenommen: ${reason}`,
     noRoom: "Dieser Browser hat keinen Platz für deinen Entwurf. Schließ diese Seite nicht.",
-    targetGone: "Den Beitrag zu diesem Entwurf gibt es nicht mehr. Du kannst den Entwurf als neuen Beitrag senden. Prüfe, wer ihn sehen kann.",
+    targetGone:
+      "Den Beitrag zu diesem Entwurf gibt es nicht mehr. Du kannst den Entwurf als neuen Beitrag senden. Prüfe, wer ihn sehen kann.",
     parentMissing: "Den Beitrag, auf den du antworten willst, gibt es nicht mehr.",
 
     // Pictures
@@ -261,7 +271,8 @@ export const de: Words = {
     delete: "Löschen",
     deleteQuestion: "Diesen Beitrag löschen? Er verschwindet für alle.",
     rewrite: "Löschen und neu schreiben",
-    rewriteQuestion: "Diesen Beitrag löschen und neu schreiben? „Gefällt mir“ und Antworten gehen verloren, und er ist nicht mehr geteilt.",
+    rewriteQuestion:
+      "Diesen Beitrag löschen und neu schreiben? „Gefällt mir“ und Antworten gehen verloren, und er ist nicht mehr geteilt.",
     keep: "Behalten",
     deleted: "Gelöscht",
     pin: "Im Profil anheften",
@@ -344,7 +355,8 @@ export const de: Words = {
     removal: {
       title: "Konto löschen",
       open: "Konto löschen",
-      meaning: "Dein Profil verschwindet sofort. Deine Beiträge, Bilder und Nachrichten, wem du folgst und was dir gefällt, werden innerhalb von Minuten für immer gelöscht. Lade vorher deine Daten herunter, wenn du sie behalten willst.",
+      meaning:
+        "Dein Profil verschwindet sofort. Deine Beiträge, Bilder und Nachrichten, wem du folgst und was dir gefällt, werden innerhalb von Minuten für immer gelöscht. Lade vorher deine Daten herunter, wenn du sie behalten willst.",
       name: (name: string) => `Danach kann niemand mehr den Namen ${name} bekommen, auch du nicht.`,
       confirm: "Für immer löschen",
       cancel: "Konto behalten",

@@ -191,7 +191,8 @@ export const en = {
     loggedOut: "Your session has expired. Your text is saved. Log in again to send it.",
     refused: (reason: string) => `This couldn’t be sent: ${reason}`,
     noRoom: "Your draft can’t be saved because browser storage is full. Keep this page open.",
-    targetGone: "The original post is no longer available. You can send this draft as a new post. Check who can see it first.",
+    targetGone:
+      "The original post is no longer available. You can send this draft as a new post. Check who can see it first.",
     parentMissing: "The post you’re replying to is no longer available.",
 
     // Pictures
@@ -340,7 +341,8 @@ export const en = {
     removal: {
       title: "Delete account",
       open: "Delete account",
-      meaning: "Your profile disappears immediately. Your posts, pictures, follows, likes and messages are permanently deleted within minutes. Download your data first if you want to keep it.",
+      meaning:
+        "Your profile disappears immediately. Your posts, pictures, follows, likes and messages are permanently deleted within minutes. Download your data first if you want to keep it.",
       name: (name: string) => `No one, including you, will be able to use the name ${name} again.`,
       confirm: "Delete permanently",
       cancel: "Keep my account",

@@ -1,7 +1,7 @@
 /**
- * The texts of the app in Spanish. People are addressed with "tú". Terms: post = publicación, repost = republicar, like = Me gusta,
- * timeline = cronología, mute = silenciar, block = bloquear, report = denunciar, suspend = suspender.
- * From a million on, Spanish says "1.000.000 de publicaciones": the form `many`.
+ * The texts of the app in Spanish. People are addressed with "tú". Terms: post = publicación, repost = republicar, like
+ * = Me gusta, timeline = cronología, mute = silenciar, block = bloquear, report = denunciar, suspend = suspender. From
+ * a million on, Spanish says "1.000.000 de publicaciones": the form `many`.
  */
 import type { Words } from "./en.ts"
 import { conversations } from "./es/conversations.ts"
@@ -52,7 +52,10 @@ export const es: Words = {
   awayPosts: (count: number, from: number) => `${posts(count)} de ${people(from)}`,
   manyPosts: (count: number) => `Más de ${posts(count)}`,
   showNew: "Ver las nuevas publicaciones",
-  friendsReplied: counted("es", { one: "Respondió # persona a la que sigues", other: "Respondieron # personas a las que sigues" }),
+  friendsReplied: counted("es", {
+    one: "Respondió # persona a la que sigues",
+    other: "Respondieron # personas a las que sigues"
+  }),
   newerPosts: "Más recientes",
   next: "Siguiente",
   previous: "Anterior",
@@ -88,7 +91,12 @@ export const es: Words = {
   sensitive: "Imagen sensible",
   filteredBy: (title: string) => `Filtrado: ${title}`,
   picture: "Imagen",
-  visibility: { public: "Todo el mundo", unlisted: "Todo el mundo, pero no en cronologías públicas", private: "Seguidores", direct: "Solo personas mencionadas" },
+  visibility: {
+    public: "Todo el mundo",
+    unlisted: "Todo el mundo, pero no en cronologías públicas",
+    private: "Seguidores",
+    direct: "Solo personas mencionadas"
+  },
   replies: "Respuestas",
   likedBy: counted("es", { many: "# de Me gusta", other: "# Me gusta" }),
   repostedBy: counted("es", { one: "Republicado # vez", many: "Republicado # de veces", other: "Republicado # veces" }),
@@ -196,7 +204,8 @@ export const es: Words = {
     loggedOut: "Tu sesión ha caducado. Tu texto está guardado. Inicia sesión y vuelve.",
     refused: (reason: string) => `El servidor no lo aceptó: ${reason}`,
     noRoom: "Este navegador no tiene espacio para tu borrador. No cierres esta página.",
-    targetGone: "La publicación de este borrador ya no existe. Puedes enviarlo como publicación nueva. Comprueba quién puede verla.",
+    targetGone:
+      "La publicación de este borrador ya no existe. Puedes enviarlo como publicación nueva. Comprueba quién puede verla.",
     parentMissing: "La publicación a la que quieres responder ya no existe.",
 
     // Pictures
@@ -262,7 +271,8 @@ export const es: Words = {
     delete: "Eliminar",
     deleteQuestion: "¿Eliminar esta publicación? Desaparecerá para todo el mundo.",
     rewrite: "Eliminar y volver a escribir",
-    rewriteQuestion: "¿Eliminar esta publicación y volver a escribirla? Se perderán sus Me gusta y sus respuestas, y dejará de estar republicada.",
+    rewriteQuestion:
+      "¿Eliminar esta publicación y volver a escribirla? Se perderán sus Me gusta y sus respuestas, y dejará de estar republicada.",
     keep: "Conservar",
     deleted: "Eliminado",
     pin: "Fijar en el perfil",
@@ -345,7 +355,8 @@ export const es: Words = {
     removal: {
       title: "Eliminar cuenta",
       open: "Eliminar cuenta",
-      meaning: "Tu perfil desaparece al momento. Tus publicaciones, imágenes y mensajes, a quién sigues y lo que te gusta se eliminan para siempre en unos minutos. Descarga antes tus datos si quieres conservarlos.",
+      meaning:
+        "Tu perfil desaparece al momento. Tus publicaciones, imágenes y mensajes, a quién sigues y lo que te gusta se eliminan para siempre en unos minutos. Descarga antes tus datos si quieres conservarlos.",
       name: (name: string) => `Después, nadie más podrá tener el nombre ${name}, y tú tampoco.`,
       confirm: "Eliminar para siempre",
       cancel: "Conservar mi cuenta",

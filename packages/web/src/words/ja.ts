@@ -84,7 +84,12 @@ export const ja: Words = {
   sensitive: "閲覧注意の画像",
   filteredBy: (title) => `フィルター: ${title}`,
   picture: "画像",
-  visibility: { public: "全員", unlisted: "全員（公開タイムラインには表示しない）", private: "フォロワー", direct: "メンションした人のみ" },
+  visibility: {
+    public: "全員",
+    unlisted: "全員（公開タイムラインには表示しない）",
+    private: "フォロワー",
+    direct: "メンションした人のみ"
+  },
   replies: "返信",
   likedBy: counted("ja", { other: "いいね#件" }),
   repostedBy: counted("ja", { other: "リポスト#件" }),
@@ -341,7 +346,8 @@ export const ja: Words = {
     removal: {
       title: "アカウントを削除",
       open: "アカウントを削除",
-      meaning: "プロフィールはすぐに見えなくなります。投稿、画像、フォロー、いいね、メッセージは数分で完全に削除されます。残しておきたいデータは、先にダウンロードしてください。",
+      meaning:
+        "プロフィールはすぐに見えなくなります。投稿、画像、フォロー、いいね、メッセージは数分で完全に削除されます。残しておきたいデータは、先にダウンロードしてください。",
       name: (name) => `${name}という名前は、今後だれも使えません。あなた自身も使えません。`,
       confirm: "完全に削除",
       cancel: "アカウントを残す",

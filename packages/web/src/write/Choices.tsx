@@ -3,8 +3,8 @@ import type { ReactNode } from "react"
 import { useNow } from "../parts/Time.tsx"
 import { useLocale, useWords } from "../words/Words.ts"
 import type { Visibility } from "./drafts/Draft.ts"
-import { languagesFor } from "./Languages.ts"
 import { isTooSoon, localTime } from "./drafts/Schedule.ts"
+import { languagesFor } from "./Languages.ts"
 
 const visibilities: ReadonlyArray<Visibility> = ["public", "unlisted", "private", "direct"]
 
@@ -27,25 +27,38 @@ export const VisibilityChoice = ({ isFixed, onChange, value }: VisibilityChoiceP
   )
 }
 
-export const LanguageChoice = ({ onChange, value }: { readonly value: string; readonly onChange: (language: string) => void }): ReactNode => {
+export const LanguageChoice = (
+  { onChange, value }: { readonly value: string; readonly onChange: (language: string) => void }
+): ReactNode => {
   const { code, words } = useLocale()
   return (
     <label className="select">
       <span className="hidden">{words.write.language}</span>
       <select value={value} onChange={(event) => onChange(event.target.value)}>
-        {languagesFor(code, [value, ...navigator.languages]).map((one) => <option key={one.code} value={one.code}>{one.name}</option>)}
+        {languagesFor(code, [value, ...navigator.languages]).map((one) => (
+          <option key={one.code} value={one.code}>{one.name}</option>
+        ))}
       </select>
     </label>
   )
 }
 
-export const TimeField = ({ onChange, value }: { readonly value: string; readonly onChange: (time: string) => void }): ReactNode => {
+export const TimeField = (
+  { onChange, value }: { readonly value: string; readonly onChange: (time: string) => void }
+): ReactNode => {
   const words = useWords().write
   const now = useNow()
   return (
     <label className="field time-field">
       <span>{words.addTime}</span>
-      <input type="datetime-local" className="input" required value={value} min={localTime(now)} onChange={(event) => onChange(event.target.value)} />
+      <input
+        type="datetime-local"
+        className="input"
+        required
+        value={value}
+        min={localTime(now)}
+        onChange={(event) => onChange(event.target.value)}
+      />
       {isTooSoon(value, now) && <span className="problem">{words.tooSoon}</span>}
     </label>
   )

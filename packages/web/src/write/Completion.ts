@@ -33,7 +33,11 @@ export const typedAt = (text: string, cursor: number): Typed | undefined => {
  * Puts `chosen` in the place of what was typed, with a space after it. A hashtag gets a closing `#` if it had one or
  * contains a space. Returns the text and the new place of the cursor.
  */
-export const complete = (text: string, typed: Typed, chosen: string): { readonly text: string; readonly cursor: number } => {
+export const complete = (
+  text: string,
+  typed: Typed,
+  chosen: string
+): { readonly text: string; readonly cursor: number } => {
   const after = text.slice(typed.start + 1 + typed.text.length)
   const wasClosed = typed.kind === "tag" && HashtagScanner.isSign(after[0])
   const rest = wasClosed ? after.slice(1) : after

@@ -1,11 +1,13 @@
 /** The form for a post or a thread: texts, pictures, polls and who can see them. */
 import { useQuery } from "@tanstack/react-query"
 import { type ReactNode, useRef, useState } from "react"
-import type { SignedIn } from "../auth/Accounts.ts"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
+import type { SignedIn } from "../auth/Accounts.ts"
 import { ConfirmRecipients } from "../conversations/ConfirmRecipients.tsx"
+import { PictureList } from "../media/PictureList.tsx"
+import { usePictures } from "../media/usePictures.ts"
 import { leave } from "../navigation/History.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { useNow } from "../parts/Time.tsx"
@@ -15,15 +17,13 @@ import { useWords, type Words } from "../words/Words.ts"
 import { LanguageChoice, TimeField, VisibilityChoice } from "./Choices.tsx"
 import { useDefaults, withDefaults } from "./drafts/Defaults.ts"
 import type { Draft, Part } from "./drafts/Draft.ts"
+import { addPart, changePart, partsOf, removePart } from "./drafts/ThreadParts.ts"
+import { useDraft } from "./drafts/useDraft.ts"
 import { isReady, limitsOf } from "./Limits.ts"
 import { Parent } from "./Parent.tsx"
 import { PartFields } from "./PartFields.tsx"
-import { addPart, changePart, partsOf, removePart } from "./drafts/ThreadParts.ts"
-import { PictureList } from "../media/PictureList.tsx"
 import type { Target } from "./Send.ts"
 import { Toolbar } from "./Toolbar.tsx"
-import { useDraft } from "./drafts/useDraft.ts"
-import { usePictures } from "../media/usePictures.ts"
 import { useForm } from "./useForm.ts"
 import { useSend } from "./useSend.ts"
 
@@ -52,7 +52,11 @@ const labelOf = (
 }
 
 const titleOf = (words: Words["write"], { edit, scheduled }: Target, parent: Post | undefined): string =>
-  edit !== undefined || scheduled !== undefined ? words.editTitle : parent === undefined ? words.title : words.replyTitle(nameOf(parent.account))
+  edit !== undefined || scheduled !== undefined
+    ? words.editTitle
+    : parent === undefined
+    ? words.title
+    : words.replyTitle(nameOf(parent.account))
 
 export const Composer = (
   { address, draftKey, isTargetGone, me, onReplied, parent, start, target }: ComposerProps
@@ -145,7 +149,12 @@ export const Composer = (
       {notice !== undefined && <p className="notice" role="alert">{notice}</p>}
       <div className="composer-body">
         {isTargetGone && <p className="notice" role="alert">{words.targetGone}</p>}
-        {isRestored && <p className="restored quiet">{words.draftRestored} <button type="button" className="button-quiet" onClick={startAgain}>{words.discard}</button></p>}
+        {isRestored && (
+          <p className="restored quiet">
+            {words.draftRestored}{" "}
+            <button type="button" className="button-quiet" onClick={startAgain}>{words.discard}</button>
+          </p>
+        )}
         {parent !== undefined && !isInline && <Parent post={parent} />}
         {publishedCount > 0 && <output className="restored quiet">{threads.continues(publishedCount)}</output>}
         {parts.map((part, i) => (

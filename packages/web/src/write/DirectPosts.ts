@@ -29,8 +29,10 @@ export const checkRecipients = async (
     : { accounts, mayLeaveOut: reached.every((people) => people.some(isConfirmed)) }
 }
 
-export const including = (draft: Draft, accounts: ReadonlyArray<Account>): Draft =>
-  ({ ...draft, recipients: [...draft.recipients ?? [], ...accounts.map(({ id }) => id)] })
+export const including = (draft: Draft, accounts: ReadonlyArray<Account>): Draft => ({
+  ...draft,
+  recipients: [...draft.recipients ?? [], ...accounts.map(({ id }) => id)]
+})
 
 export const leavingOut = (draft: Draft, accounts: ReadonlyArray<Account>, host: string): Draft =>
   withParts(draft, partsOf(draft).map((part) => ({ ...part, text: withoutMentions(part.text, accounts, host) })))

@@ -1,12 +1,12 @@
 /** Icons that only writing needs. They load with it. */
 import arrowLeft from "@phosphor-icons/core/assets/regular/caret-left.svg?raw"
 import arrowRight from "@phosphor-icons/core/assets/regular/caret-right.svg?raw"
+import poll from "@phosphor-icons/core/assets/regular/chart-bar-horizontal.svg?raw"
 import clock from "@phosphor-icons/core/assets/regular/clock.svg?raw"
+import warning from "@phosphor-icons/core/assets/regular/eye-slash.svg?raw"
 import picture from "@phosphor-icons/core/assets/regular/image-square.svg?raw"
 import plus from "@phosphor-icons/core/assets/regular/plus.svg?raw"
-import poll from "@phosphor-icons/core/assets/regular/chart-bar-horizontal.svg?raw"
 import thread from "@phosphor-icons/core/assets/regular/rows-plus-bottom.svg?raw"
-import warning from "@phosphor-icons/core/assets/regular/eye-slash.svg?raw"
 import type { ReactNode } from "react"
 import { Drawing } from "../parts/Icon.tsx"
 

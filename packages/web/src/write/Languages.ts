@@ -1,7 +1,9 @@
 /** Languages that a post can have. */
 
 /** Those with the most speakers online. Browsers know their names. */
-const common = "ar bg bn ca cs cy da de el en eo es et eu fa fi fr ga gl he hi hr hu hy id is it ja ka ko lt lv ms nb nl nn pl pt ro ru sk sl sq sr sv sw ta th tr uk ur vi zh".split(" ")
+const common =
+  "ar bg bn ca cs cy da de el en eo es et eu fa fi fr ga gl he hi hr hu hy id is it ja ka ko lt lv ms nb nl nn pl pt ro ru sk sl sq sr sv sw ta th tr uk ur vi zh"
+    .split(" ")
 
 interface NamedLanguage {
   readonly code: string

@@ -2,8 +2,8 @@
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { Instance } from "../api/Api.ts"
 import { type Draft, type Part, writtenOptions } from "./drafts/Draft.ts"
-import { isBlank, partsOf } from "./drafts/ThreadParts.ts"
 import { isTooSoon } from "./drafts/Schedule.ts"
+import { isBlank, partsOf } from "./drafts/ThreadParts.ts"
 
 export interface Limits {
   readonly characters: number
@@ -35,7 +35,8 @@ export const limitsOf = (instance: Instance | undefined): Limits => {
     pictureBytes: media.imageSizeLimit,
     pictureTypes: media.supportedMimeTypes,
     // The types of the client do not have it yet.
-    descriptionCharacters: (media as { readonly descriptionLimit?: number }).descriptionLimit ?? usual.descriptionCharacters,
+    descriptionCharacters: (media as { readonly descriptionLimit?: number }).descriptionLimit ??
+      usual.descriptionCharacters,
     options: polls.maxOptions,
     optionCharacters: polls.maxCharactersPerOption
   }

@@ -13,7 +13,9 @@ export const Parent = ({ post }: { readonly post: Post }): ReactNode => {
     <div className="parent">
       <Avatar account={account} />
       <div>
-        <p className="parent-byline"><bdi className="name">{nameOf(account)}</bdi> <span className="handle">@{account.acct}</span></p>
+        <p className="parent-byline">
+          <bdi className="name">{nameOf(account)}</bdi> <span className="handle">@{account.acct}</span>
+        </p>
         {spoilerText === ""
           ? (
             <div
@@ -25,7 +27,9 @@ export const Parent = ({ post }: { readonly post: Post }): ReactNode => {
             />
           )
           : <p className="parent-text" dir={directionOf(spoilerText)}>{spoilerText}</p>}
-        {content === "" && mediaAttachments.length > 0 && <p className="quiet">{mediaAttachments[0]!.description || words.picture}</p>}
+        {content === "" && mediaAttachments.length > 0 && (
+          <p className="quiet">{mediaAttachments[0]!.description || words.picture}</p>
+        )}
       </div>
     </div>
   )

@@ -43,8 +43,10 @@ const readBack = async (api: Api, post: Post): Promise<Draft | undefined> => {
   return source && draftOf(post, source.text)
 }
 
-const after = (draft: Draft, post: Post): Draft =>
-  ({ ...draft, published: { count: (draft.published?.count ?? 0) + 1, last: post.id } })
+const after = (draft: Draft, post: Post): Draft => ({
+  ...draft,
+  published: { count: (draft.published?.count ?? 0) + 1, last: post.id }
+})
 
 /**
  * Publishes the first post of the draft. The server answers a key that it knows with the post from then, whatever is

@@ -7,7 +7,8 @@ import { instanceQuery, postQuery } from "../api/Queries.ts"
 import { type Draft, draftOf, pictureOf, type Visibility } from "./drafts/Draft.ts"
 import { localTime } from "./drafts/Schedule.ts"
 
-export const preferencesQuery = (api: Api) => queryOptions({ queryKey: ["preferences"], queryFn: () => api.v1.preferences.fetch(), staleTime: 300_000 })
+export const preferencesQuery = (api: Api) =>
+  queryOptions({ queryKey: ["preferences"], queryFn: () => api.v1.preferences.fetch(), staleTime: 300_000 })
 
 /**
  * Whether the author's defaults and the server's limits are loaded, or cannot be. A post must not depend on how fast
@@ -24,21 +25,30 @@ export interface ScheduledPost {
   readonly id: string
   readonly scheduled_at: string
   readonly params: { readonly text: string; readonly spoiler_text: string; readonly in_reply_to_id: string | null }
-  readonly media_attachments: ReadonlyArray<{ readonly id: string; readonly preview_url: string; readonly description: string | null }>
+  readonly media_attachments: ReadonlyArray<
+    { readonly id: string; readonly preview_url: string; readonly description: string | null }
+  >
 }
 
 /** Most scheduled posts in one answer. Few people have more. */
 const scheduledMax = 40
 
-/** Reads scheduled posts, the next one first. Ids of answered posts are numbers there, which JavaScript would round. So they become texts first. */
+/**
+ * Reads scheduled posts, the next one first. Ids of answered posts are numbers there, which JavaScript would round. So
+ * they become texts first.
+ */
 export const scheduledQuery = (token: string) =>
   queryOptions({
     queryKey: ["scheduled"],
     queryFn: async (): Promise<ReadonlyArray<ScheduledPost>> => {
-      const answer = await fetch(`/api/v1/scheduled_statuses?limit=${scheduledMax}`, { headers: { authorization: `Bearer ${token}` } })
+      const answer = await fetch(`/api/v1/scheduled_statuses?limit=${scheduledMax}`, {
+        headers: { authorization: `Bearer ${token}` }
+      })
       if (!answer.ok) throw new Error(`the server answered ${answer.status}`)
       const text = await answer.text()
-      const posts = JSON.parse(text.replaceAll(/"in_reply_to_id":([0-9]+)/g, "\"in_reply_to_id\":\"$1\"")) as Array<ScheduledPost>
+      const posts = JSON.parse(text.replaceAll(/"in_reply_to_id":([0-9]+)/g, '"in_reply_to_id":"$1"')) as Array<
+        ScheduledPost
+      >
       return posts.toSorted((a, b) => Date.parse(a.scheduled_at) - Date.parse(b.scheduled_at))
     },
     staleTime: 0
@@ -55,7 +65,10 @@ export const editedQuery = (api: Api, id: string) =>
   queryOptions({
     queryKey: ["source", id],
     queryFn: async () => {
-      const [post, source] = await Promise.all([api.v1.statuses.$select(id).fetch(), api.v1.statuses.$select(id).source.fetch()])
+      const [post, source] = await Promise.all([
+        api.v1.statuses.$select(id).fetch(),
+        api.v1.statuses.$select(id).source.fetch()
+      ])
       return draftOf(post, source.text)
     },
     staleTime: 0,
@@ -70,7 +83,12 @@ interface ScheduledParams {
   readonly visibility: Visibility
   readonly language: string | null
   readonly inReplyToId: string | null
-  readonly poll: { readonly options: ReadonlyArray<string>; readonly expiresIn: number; readonly multiple: boolean; readonly hideTotals: boolean } | null
+  readonly poll: {
+    readonly options: ReadonlyArray<string>
+    readonly expiresIn: number
+    readonly multiple: boolean
+    readonly hideTotals: boolean
+  } | null
 }
 
 /** A scheduled post as a draft. */
@@ -87,7 +105,9 @@ export const rescheduledQuery = (api: Api, id: string) =>
         isSensitive: mediaAttachments.length === 0 ? undefined : sensitive,
         visibility,
         language: language ?? undefined,
-        poll: poll === null ? undefined : { options: poll.options, seconds: poll.expiresIn, isMultiple: poll.multiple, hidesTotals: poll.hideTotals },
+        poll: poll === null
+          ? undefined
+          : { options: poll.options, seconds: poll.expiresIn, isMultiple: poll.multiple, hidesTotals: poll.hideTotals },
         scheduledAt: localTime(Date.parse(scheduledAt))
       }
     },

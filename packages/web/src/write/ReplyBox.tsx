@@ -1,7 +1,7 @@
 /** A line under an opened post. It becomes the form for a reply when somebody begins to write. */
 import { type ReactNode, useEffect, useState } from "react"
-import type { SignedIn } from "../auth/Accounts.ts"
 import type { Post } from "../api/Api.ts"
+import type { SignedIn } from "../auth/Accounts.ts"
 import { useEntry } from "../navigation/History.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { directionOf } from "../posts/Direction.ts"

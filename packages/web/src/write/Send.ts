@@ -1,6 +1,6 @@
 /**
- * Publishes, edits and schedules posts. A post is sent at once, and "Undo" deletes it again. If the app waited with sending instead, a post that
- * it had confirmed would be lost with the tab.
+ * Publishes, edits and schedules posts. A post is sent at once, and "Undo" deletes it again. If the app waited with
+ * sending instead, a post that it had confirmed would be lost with the tab.
  */
 import type { QueryClient } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
@@ -36,21 +36,29 @@ const describe = async (api: Api, pictures: ReadonlyArray<DraftPicture>): Promis
   const changed = pictures.filter(({ isChanged }) => isChanged === true)
   // An earlier attempt may have published a missing picture already. Otherwise the server refuses the post and says
   // why.
-  await Promise.all(changed.map(({ description, focus, id }) =>
-    api.v1.media.$select(id).update({ description, focus: focusText(focus) }).catch(unlessMissing)
-  ))
+  await Promise.all(
+    changed.map(({ description, focus, id }) =>
+      api.v1.media.$select(id).update({ description, focus: focusText(focus) }).catch(unlessMissing)
+    )
+  )
 }
 
 /** The client has one type for posts with pictures and another for those without. This is either. */
 const parametersOf = (draft: Draft) => fieldsOf(draft, Date.now()) as unknown as mastodon.rest.v1.CreateStatusParams
 
 /** Publishes a new post, or schedules it. A scheduled post has `scheduledAt`. */
-export const create = async (api: Api, draft: Draft, { replyTo, scheduled }: Target, { key }: Attempt): Promise<Post | { readonly scheduledAt: string }> => {
+export const create = async (
+  api: Api,
+  draft: Draft,
+  { replyTo, scheduled }: Target,
+  { key }: Attempt
+): Promise<Post | { readonly scheduledAt: string }> => {
   await describe(api, draft.pictures)
   const at = draft.scheduledAt === undefined ? {} : { scheduledAt: new Date(draft.scheduledAt).toISOString() }
-  const sent = await api.v1.statuses.create({ ...parametersOf(draft), ...at, ...(replyTo === undefined ? {} : { inReplyToId: replyTo }) }, {
-    requestInit: { headers: { "Idempotency-Key": key } }
-  })
+  const sent = await api.v1.statuses.create(
+    { ...parametersOf(draft), ...at, ...(replyTo === undefined ? {} : { inReplyToId: replyTo }) },
+    { requestInit: { headers: { "Idempotency-Key": key } } }
+  )
   // Only now, so that there is always one of them. If this fails, the next attempt gets the same new post, and removes
   // the old one.
   if (scheduled !== undefined) await api.v1.scheduledStatuses.$select(scheduled).remove().catch(unlessMissing)
@@ -64,11 +72,20 @@ export const edit = (api: Api, draft: Draft, id: string): Promise<Post> =>
     ...(draft.poll === undefined ? { poll: null } : {}),
     ...parametersOf(draft),
     mediaIds: draft.pictures.map((picture) => picture.id),
-    mediaAttributes: draft.pictures.map((picture) => ({ id: picture.id, description: picture.description, focus: focusText(picture.focus) }))
+    mediaAttributes: draft.pictures.map((picture) => ({
+      id: picture.id,
+      description: picture.description,
+      focus: focusText(picture.focus)
+    }))
   } as mastodon.rest.v1.UpdateStatusParams)
 
 const countReply = (queries: QueryClient, { inReplyToId }: Post, difference: number): void => {
-  if (inReplyToId) changePost(queries, inReplyToId, (parent) => ({ ...parent, repliesCount: Math.max(0, parent.repliesCount + difference) }))
+  if (inReplyToId) {
+    changePost(queries, inReplyToId, (parent) => ({
+      ...parent,
+      repliesCount: Math.max(0, parent.repliesCount + difference)
+    }))
+  }
 }
 
 /** Shows a new post everywhere at once. The later posts of a new thread are no answers. */

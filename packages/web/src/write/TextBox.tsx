@@ -1,6 +1,13 @@
 /** The field for the text of a post. It grows with the text, and completes names and hashtags. */
 import {
-  type KeyboardEvent, type ReactNode, type RefObject, useEffect, useId, useImperativeHandle, useLayoutEffect, useRef,
+  type KeyboardEvent,
+  type ReactNode,
+  type RefObject,
+  useEffect,
+  useId,
+  useImperativeHandle,
+  useLayoutEffect,
+  useRef,
   useState
 } from "react"
 import { Avatar } from "../parts/Avatar.tsx"
@@ -38,10 +45,25 @@ const Suggestions = ({ id, onChoose, selected, suggestions }: SuggestionsProps):
     <div id={id} className="suggestions" role="listbox" aria-label={words.suggestions(suggestions.length)}>
       {suggestions.map((suggestion, i) => (
         // The text keeps the focus, so a press must not take it.
-        <button key={suggestion.value} type="button" tabIndex={-1} id={optionId(id, i)} role="option" aria-selected={i === selected} onPointerDown={(event) => event.preventDefault()} onClick={() => onChoose(suggestion)}>
+        <button
+          key={suggestion.value}
+          type="button"
+          tabIndex={-1}
+          id={optionId(id, i)}
+          role="option"
+          aria-selected={i === selected}
+          onPointerDown={(event) => event.preventDefault()}
+          onClick={() => onChoose(suggestion)}
+        >
           {suggestion.account === undefined
             ? <bdi className="name">#{suggestion.value}</bdi>
-            : <><Avatar account={suggestion.account} size={32} /><bdi className="name">{nameOf(suggestion.account)}</bdi><span className="handle">@{suggestion.account.acct}</span></>}
+            : (
+              <>
+                <Avatar account={suggestion.account} size={32} />
+                <bdi className="name">{nameOf(suggestion.account)}</bdi>
+                <span className="handle">@{suggestion.account.acct}</span>
+              </>
+            )}
         </button>
       ))}
     </div>

@@ -3,10 +3,10 @@ import { type ReactNode, type RefObject, useRef } from "react"
 import { EmojiButton } from "../emoji/EmojiButton.tsx"
 import { useWords } from "../words/Words.ts"
 import { type Draft, newPoll, type Part } from "./drafts/Draft.ts"
+import { firstChoice } from "./drafts/Schedule.ts"
+import { partsMax, partsOf } from "./drafts/ThreadParts.ts"
 import { WriteIcon } from "./Icons.tsx"
 import { acceptedFiles, charactersLeft, type Limits } from "./Limits.ts"
-import { partsMax, partsOf } from "./drafts/ThreadParts.ts"
-import { firstChoice } from "./drafts/Schedule.ts"
 
 interface ToolbarProps {
   readonly draft: Draft
@@ -33,7 +33,17 @@ interface ToolProps {
 }
 
 const Tool = ({ icon, isDisabled = false, isOn, label, onPress }: ToolProps): ReactNode => (
-  <button type="button" className="button-icon tool" aria-label={label} title={label} aria-pressed={isOn} disabled={isDisabled} onClick={onPress}><WriteIcon name={icon} /></button>
+  <button
+    type="button"
+    className="button-icon tool"
+    aria-label={label}
+    title={label}
+    aria-pressed={isOn}
+    disabled={isDisabled}
+    onClick={onPress}
+  >
+    <WriteIcon name={icon} />
+  </button>
 )
 
 /** From here on, the number is shown in a way that one notices. */
@@ -71,10 +81,26 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
           event.target.value = ""
         }}
       />
-      <Tool icon="picture" label={words.addPictures} isDisabled={poll !== undefined || pictures.length >= limits.pictures} onPress={() => files.current!.click()} />
+      <Tool
+        icon="picture"
+        label={words.addPictures}
+        isDisabled={poll !== undefined || pictures.length >= limits.pictures}
+        onPress={() => files.current!.click()}
+      />
       <EmojiButton field={field} />
-      <Tool icon="poll" label={poll === undefined ? words.addPoll : words.removePoll} isOn={poll !== undefined} isDisabled={hasPictures} onPress={() => onChange({ poll: poll === undefined ? newPoll : undefined })} />
-      <Tool icon="warning" label={warning === undefined ? words.addWarning : words.removeWarning} isOn={warning !== undefined} onPress={() => onChange({ warning: warning === undefined ? "" : undefined })} />
+      <Tool
+        icon="poll"
+        label={poll === undefined ? words.addPoll : words.removePoll}
+        isOn={poll !== undefined}
+        isDisabled={hasPictures}
+        onPress={() => onChange({ poll: poll === undefined ? newPoll : undefined })}
+      />
+      <Tool
+        icon="warning"
+        label={warning === undefined ? words.addWarning : words.removeWarning}
+        isOn={warning !== undefined}
+        onPress={() => onChange({ warning: warning === undefined ? "" : undefined })}
+      />
       {/* A scheduled post has no id yet that the next one could answer. So threads cannot be scheduled. */}
       {!isPublished && (
         <Tool

@@ -1,12 +1,12 @@
 /**
- * The page for writing, as a dialog over the page before. `reply`, `edit` and `scheduled` in its address name a post; `text`, `title` and `url` are
- * what another app shares. With `visibility=direct`, it starts a message.
+ * The page for writing, as a dialog over the page before. `reply`, `edit` and `scheduled` in its address name a post;
+ * `text`, `title` and `url` are what another app shares. With `visibility=direct`, it starts a message.
  */
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
-import { type SignedIn, useMe } from "../auth/Accounts.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isId } from "../api/Ids.ts"
+import { type SignedIn, useMe } from "../auth/Accounts.ts"
 import { leave } from "../navigation/History.ts"
 import { isMissing } from "../navigation/MissingPage.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
@@ -28,14 +28,19 @@ const targetOf = (query: URLSearchParams): string =>
 
 /** Adds what another app shares to the draft. A draft from earlier stays above it. */
 const addShared = (query: URLSearchParams, key: string): void => {
-  const shared = ["title", "text", "url"].map((name) => query.get(name)?.trim() ?? "").filter((text) => text !== "").join("\n")
+  const shared = ["title", "text", "url"].map((name) => query.get(name)?.trim() ?? "").filter((text) => text !== "")
+    .join("\n")
   if (shared === "") return
   const draft = load(localStorage, key)?.draft ?? empty
   if (draft.text.includes(shared)) return
-  save(localStorage, key, { draft: { ...draft, text: draft.text.trim() === "" ? shared : `${draft.text.trimEnd()}\n\n${shared}` }, at: Date.now() })
+  save(localStorage, key, {
+    draft: { ...draft, text: draft.text.trim() === "" ? shared : `${draft.text.trimEnd()}\n\n${shared}` },
+    at: Date.now()
+  })
 }
 
-const unlessGone = <T,>({ error }: { readonly error: unknown }, value: T): T | undefined => isMissing(error) ? undefined : value
+const unlessGone = <T,>({ error }: { readonly error: unknown }, value: T): T | undefined =>
+  isMissing(error) ? undefined : value
 
 interface StartProps {
   readonly me: SignedIn
@@ -53,21 +58,30 @@ const Start = ({ me, query }: StartProps): ReactNode => {
     addShared(query, key)
     return key
   })
-  const [reply, edit, scheduled] = ["reply", "edit", "scheduled"].map((name) => query.get(name) ?? "").map((id) => isId(id) ? id : undefined)
+  const [reply, edit, scheduled] = ["reply", "edit", "scheduled"].map((name) => query.get(name) ?? "").map((id) =>
+    isId(id) ? id : undefined
+  )
   const [parentOptions] = useState(() => parentQuery(api, queries, reply ?? ""))
   const parent = useQuery({ ...parentOptions, enabled: reply !== undefined })
   const edited = useQuery({ ...editedQuery(api, edit ?? ""), enabled: edit !== undefined })
   const rescheduled = useQuery({ ...rescheduledQuery(api, scheduled ?? ""), enabled: scheduled !== undefined })
   const hasSettings = useHasSettings()
   const [start, setStart] = useState<Draft>()
-  const wanted = [reply !== undefined && parent, edit !== undefined && edited, scheduled !== undefined && rescheduled].filter((one) => one !== false)
+  const wanted = [reply !== undefined && parent, edit !== undefined && edited, scheduled !== undefined && rescheduled]
+    .filter((one) => one !== false)
   const isTargetGone = wanted.some(({ error }) => isMissing(error))
   // The author's text must stay within reach if its target is gone.
-  const hasText = start !== undefined || load(localStorage, draftKey) !== undefined || (scheduled !== undefined && !rescheduled.isError)
+  const hasText = start !== undefined || load(localStorage, draftKey) !== undefined ||
+    (scheduled !== undefined && !rescheduled.isError)
   const needed = wanted.filter(({ error }) => !hasText || !isMissing(error))
   const failed = needed.find(({ data, isError }) => isError && data === undefined)
   if (failed !== undefined) {
-    return <Failed message={isMissing(failed.error) ? words.write.parentMissing : words.notLoaded} onRetry={() => void failed.refetch()} />
+    return (
+      <Failed
+        message={isMissing(failed.error) ? words.write.parentMissing : words.notLoaded}
+        onRetry={() => void failed.refetch()}
+      />
+    )
   }
   if (needed.some(({ data }) => data === undefined)) return <Loading />
   if (start === undefined) {
@@ -81,7 +95,11 @@ const Start = ({ me, query }: StartProps): ReactNode => {
     <Composer
       me={me}
       start={start}
-      target={{ replyTo: unlessGone(parent, reply), edit: unlessGone(edited, edit), scheduled: unlessGone(rescheduled, scheduled) }}
+      target={{
+        replyTo: unlessGone(parent, reply),
+        edit: unlessGone(edited, edit),
+        scheduled: unlessGone(rescheduled, scheduled)
+      }}
       isTargetGone={isTargetGone}
       address={`/write?${target}`}
       draftKey={draftKey}
@@ -96,7 +114,11 @@ const Page = ({ query }: { readonly query: URLSearchParams }): ReactNode => {
   return (
     <WriteDialog label={words.title} onClose={leave}>
       {me === undefined
-        ? <Empty title={words.logInFirst}><a className="button button-main" href={logInPath(`/write?${query}`)}>{words.logInFirst}</a></Empty>
+        ? (
+          <Empty title={words.logInFirst}>
+            <a className="button button-main" href={logInPath(`/write?${query}`)}>{words.logInFirst}</a>
+          </Empty>
+        )
         : <Start me={me} query={query} />}
     </WriteDialog>
   )

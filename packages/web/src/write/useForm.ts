@@ -24,7 +24,9 @@ export const useForm = (form: RefObject<HTMLFormElement | null>, { onFiles, onSe
     const stop = new AbortController()
     const { signal } = stop
     form.current!.addEventListener("keydown", (event) => onKeyDown(event), { signal })
-    for (const type of ["dragover", "dragleave", "drop"] as const) form.current!.addEventListener(type, (event) => onDrag(event), { signal })
+    for (const type of ["dragover", "dragleave", "drop"] as const) {
+      form.current!.addEventListener(type, (event) => onDrag(event), { signal })
+    }
     return () => stop.abort()
   }, [form])
   return isOver

@@ -47,14 +47,17 @@ const usePaused = <T>(value: T): T => {
 /** Returns those of earlier suggestions that also complete what is typed now. */
 export const stillFitting = (found: ReadonlyArray<Suggestion>, { kind, text }: Typed): ReadonlyArray<Suggestion> =>
   found.filter(({ account, value }) =>
-    (account === undefined) === (kind === "tag") && value.toLowerCase().startsWith(text.toLowerCase()))
+    (account === undefined) === (kind === "tag") && value.toLowerCase().startsWith(text.toLowerCase())
+  )
 
 const none: ReadonlyArray<Suggestion> = []
 
 /** Returns nothing for a name or hashtag that is complete already. */
 export const useSuggestions = (typed: Typed | undefined): ReadonlyArray<Suggestion> => {
   const key = usePaused(typed === undefined ? undefined : `${typed.kind}:${typed.text}`)
-  const asked = typed !== undefined && key !== undefined ? { ...typed, text: key.slice(key.indexOf(":") + 1) } : undefined
+  const asked = typed !== undefined && key !== undefined
+    ? { ...typed, text: key.slice(key.indexOf(":") + 1) }
+    : undefined
   const { data: found = none, isPlaceholderData } = useQuery(suggestionsQuery(useApi(), asked))
   if (typed === undefined) return none
   // Until the answer for this text is there, Enter must not choose what was found for another.

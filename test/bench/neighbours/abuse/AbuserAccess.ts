@@ -22,7 +22,8 @@ export interface AbuserAccess {
 export interface Outcome {
   readonly count: number
   /**
-   * Number of each result: an HTTP status, `held` for a connection that stayed open, `closed` for one that the server closed or refused.
+   * Number of each result: an HTTP status, `held` for a connection that stayed open, `closed` for one that the server
+   * closed or refused.
    */
   readonly ends: Readonly<Record<string, number>>
 }

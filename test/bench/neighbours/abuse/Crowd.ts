@@ -16,7 +16,10 @@ interface Connection {
 interface CrowdOptions {
   /** Maximum number of open connections. */
   readonly openMax: number
-  /** Whether to replace the oldest connection by a new one when all are open. Otherwise they stay until the server closes them. */
+  /**
+   * Whether to replace the oldest connection by a new one when all are open. Otherwise they stay until the server
+   * closes them.
+   */
   readonly isChanging?: boolean
   /** Opens one connection in this many milliseconds, instead of as many as possible. */
   readonly everyMillis?: number
@@ -74,7 +77,9 @@ const statusOf = (chunk: Buffer): number => Number(chunk.toString("latin1", 9, 1
 const slowBodies: CrowdOptions = {
   openMax: 5_000,
   begin: ({ end, enter, socket }) => {
-    socket.write("POST /api/v1/apps HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\nContent-Length: 10000\r\n\r\n{")
+    socket.write(
+      "POST /api/v1/apps HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\nContent-Length: 10000\r\n\r\n{"
+    )
     const timer = setInterval(() => socket.write(" "), 2_000)
     socket.once("close", () => clearInterval(timer))
     socket.once("data", (chunk) => end(statusOf(chunk)))
@@ -87,7 +92,9 @@ const unreadAnswers: CrowdOptions = {
   openMax: 400,
   begin: ({ enter, socket }, { token }) => {
     const pipelined = 300
-    const batch = `GET /api/v1/timelines/home?limit=40 HTTP/1.1\r\nHost: 127.0.0.1\r\nAuthorization: Bearer ${token}\r\n\r\n`.repeat(pipelined)
+    const batch =
+      `GET /api/v1/timelines/home?limit=40 HTTP/1.1\r\nHost: 127.0.0.1\r\nAuthorization: Bearer ${token}\r\n\r\n`
+        .repeat(pipelined)
     const ask = (error?: Error | null): void => {
       if (!error) socket.write(batch, ask)
     }

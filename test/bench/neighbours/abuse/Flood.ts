@@ -66,11 +66,17 @@ const signUps: Requests = (access) => {
   const run = Date.now().toString(36)
   return (number) => {
     const username = `x${run}_${number}`
-    return post(access, "/api/v1/accounts", { username, email: `${username}@example.org`, password: "correct-horse", agreement: true }, access.appToken)
+    return post(access, "/api/v1/accounts", {
+      username,
+      email: `${username}@example.org`,
+      password: "correct-horse",
+      agreement: true
+    }, access.appToken)
   }
 }
 
-const posts: Requests = (access) => (number) => post(access, "/api/v1/statuses", { status: `flood ${number} #flood`.padEnd(140, " of words") })
+const posts: Requests = (access) => (number) =>
+  post(access, "/api/v1/statuses", { status: `flood ${number} #flood`.padEnd(140, " of words") })
 
 const deletions: Requests = (access) => (number) => {
   const id = access.posts[number]
@@ -93,7 +99,8 @@ const searches: Requests = (access) => {
 
 const uploads: Requests = (access) => {
   const boundary = "abuse"
-  const part = `--${boundary}\r\ncontent-disposition: form-data; name="file"; filename="a.png"\r\ncontent-type: image/png\r\n\r\n`
+  const part =
+    `--${boundary}\r\ncontent-disposition: form-data; name="file"; filename="a.png"\r\ncontent-type: image/png\r\n\r\n`
   const body = Buffer.concat([Buffer.from(part), picture(7_680, 4_320), Buffer.from(`\r\n--${boundary}--\r\n`)])
   const head = `POST /api/v2/media HTTP/1.1\r\nHost: ${host}\r\nAuthorization: Bearer ${access.token}\r\n` +
     `Content-Type: multipart/form-data; boundary=${boundary}\r\nContent-Length: ${body.length}\r\n\r\n`
@@ -103,13 +110,18 @@ const uploads: Requests = (access) => {
 
 /** Reads the largest answers that valid posts can cause, with and without a token. */
 const largeAnswers: Requests = ({ accountId, thread, token }) => {
-  const paths = [`/api/v1/statuses/${thread[0]}/context`, `/api/x/posts?ids=${thread.slice(0, 128).join(",")}`, `/api/v1/accounts/${accountId}/statuses?limit=40`]
+  const paths = [
+    `/api/v1/statuses/${thread[0]}/context`,
+    `/api/x/posts?ids=${thread.slice(0, 128).join(",")}`,
+    `/api/v1/accounts/${accountId}/statuses?limit=40`
+  ]
   const requests = paths.flatMap((path) => [Http.request("GET", path, host, token), anonymous(path)])
   return (number) => at(requests, number)
 }
 
 /** Makes the server render pages of the web app: profiles, and now and then a huge thread. */
-const pages: Requests = ({ name, names, thread }) => (number) => anonymous(number % 100 < 99 ? `/@${at(names, number)}` : `/@${name}/${thread[0]}`)
+const pages: Requests = ({ name, names, thread }) => (number) =>
+  anonymous(number % 100 < 99 ? `/@${at(names, number)}` : `/@${name}/${thread[0]}`)
 
 export const floods = {
   "hostile-texts": flood(hostileTexts),

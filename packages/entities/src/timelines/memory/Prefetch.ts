@@ -1,20 +1,25 @@
 /**
  * Loads the windows of many readers into the CPU cache before posts are delivered to them. It changes nothing.
  *
- * This is group prefetching (Chen, Ailamaki, Gibbons, Mowry: Improving Hash Join Performance through Prefetching, ICDE 2004). A delivery
- * follows a chain of pointers, and with many windows each step is a cache miss. Loops that take one step for all readers of a group have
- * many misses in progress at the same time.
+ * This is group prefetching (Chen, Ailamaki, Gibbons, Mowry: Improving Hash Join Performance through Prefetching, ICDE
+ * 2004). A delivery follows a chain of pointers, and with many windows each step is a cache miss. Loops that take one
+ * step for all readers of a group have many misses in progress at the same time.
  */
 import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import * as Resident from "./ResidentWindow.ts"
 
-/** Maximum readers in a group. A delivery touches some 600 bytes for each reader, so a group fits into the cache of one core. */
+/**
+ * Maximum readers in a group. A delivery touches some 600 bytes for each reader, so a group fits into the cache of one
+ * core.
+ */
 export const groupMax = 512
 
 /** A record with more readers than this is a group of its own. */
 export const smallRecordMax = 64
 
-/** The current group. All shards of the process share it, since it is filled and run within one turn of the event loop. */
+/**
+ * The current group. All shards of the process share it, since it is filled and run within one turn of the event loop.
+ */
 const residents: Array<Resident.ResidentWindow> = []
 const followees: Array<Uint32Array> = []
 const authors = new Uint32Array(groupMax)
@@ -61,7 +66,13 @@ export const run = (): void => {
 }
 
 /** Adds the readers `numbers[from…to)` of a shard, who will get a post of this author. A full group runs at once. */
-export const add = (byNo: ReadonlyMap<number, Resident.ResidentWindow>, authorNo: number, numbers: Uint32Array, from: number, to: number): void => {
+export const add = (
+  byNo: ReadonlyMap<number, Resident.ResidentWindow>,
+  authorNo: number,
+  numbers: Uint32Array,
+  from: number,
+  to: number
+): void => {
   for (let i = from; i < to; i++) {
     const resident = byNo.get(numbers[i]!)
     if (resident === undefined) continue

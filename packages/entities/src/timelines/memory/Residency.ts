@@ -1,18 +1,18 @@
 /**
- * Loads and evicts windows. A window is registered first and loaded afterwards. So posts that arrive during the load are merged, and none
- * is lost.
+ * Loads and evicts windows. A window is registered first and loaded afterwards. So posts that arrive during the load
+ * are merged, and none is lost.
  */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import { residentTimelines, windowEvictions, windowExtensions, windowsOfAwayPeople } from "@rookery/observe/Metrics"
 import { NotFound } from "@rookery/protocol/Errors"
 import { Cause, Deferred, Effect, Option, Schedule } from "effect"
+import type { Runner } from "../../Runner.ts"
+import * as PendingLiveEvents from "../../streaming/PendingLiveEvents.ts"
+import * as SessionTable from "../../streaming/SessionTable.ts"
 import * as PulledAuthors from "../PulledAuthors.ts"
 import * as Resident from "./ResidentWindow.ts"
-import type { Runner } from "../../Runner.ts"
-import * as SessionTable from "../../streaming/SessionTable.ts"
 import * as ShardWindows from "./ShardWindows.ts"
-import * as PendingLiveEvents from "../../streaming/PendingLiveEvents.ts"
 
 /** How often a load runs again because the follow set changed meanwhile. */
 const loadsMax = 5
@@ -46,13 +46,21 @@ const addPendingEvents = (
   resident.alreadySent = undefined
   if (!SessionTable.isOnline(shard.sessions, readerNo)) return
   for (const part of parts) {
-    PendingLiveEvents.add(shard.pendingEvents, readerNo, PendingLiveEvents.missingIn(window, part).filter((id) => alreadySent?.has(id) !== true), runner.now())
+    PendingLiveEvents.add(
+      shard.pendingEvents,
+      readerNo,
+      PendingLiveEvents.missingIn(window, part).filter((id) => alreadySent?.has(id) !== true),
+      runner.now()
+    )
   }
 }
 
 const loadOnce = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow) =>
   Effect.gen(function*() {
-    const loaded = yield* runner.loader.load(AccountId.make(resident.reader), SessionTable.isOnline(shard.sessions, resident.readerNo))
+    const loaded = yield* runner.loader.load(
+      AccountId.make(resident.reader),
+      SessionTable.isOnline(shard.sessions, resident.readerNo)
+    )
     if (shard.byNo.get(resident.readerNo) !== resident) return yield* Effect.fail(new LoadAbandoned())
     if (loaded === undefined) return yield* Effect.fail(new NotFound({ what: "account" }))
     if (loaded.followVersion < resident.followVersionMin) return false
@@ -75,7 +83,12 @@ const load = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Reside
 /** If the window of an online reader cannot be loaded, the load is retried after this time. Milliseconds. */
 const retryMillis = 250
 
-const startLoad = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow, pauseMillis = 0): void => {
+const startLoad = (
+  runner: Runner,
+  shard: ShardWindows.ShardWindows,
+  resident: Resident.ResidentWindow,
+  pauseMillis = 0
+): void => {
   const loading = Deferred.makeUnsafe<void, unknown>()
   resident.loading = loading
   const loaded = load(runner, shard, resident)
@@ -83,7 +96,9 @@ const startLoad = (runner: Runner, shard: ShardWindows.ShardWindows, resident: R
     Effect.onExit((exit) =>
       Effect.sync(() => {
         resident.loading = undefined
-        if (exit._tag === "Failure" && shard.byNo.get(resident.readerNo) === resident) failed(runner, shard, resident, exit.cause)
+        if (exit._tag === "Failure" && shard.byNo.get(resident.readerNo) === resident) {
+          failed(runner, shard, resident, exit.cause)
+        }
         Deferred.doneUnsafe(loading, exit)
       })
     ),
@@ -92,9 +107,18 @@ const startLoad = (runner: Runner, shard: ShardWindows.ShardWindows, resident: R
   runner.runFork(loadAndReport)
 }
 
-/** Drops a window that could not be loaded. For an online reader it tries again, since they get no live events without a window. */
-const failed = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow, cause: Cause.Cause<unknown>): void => {
-  const isEnd = Cause.hasInterrupts(cause) || Option.exists(Cause.findErrorOption(cause), (error) => error instanceof NotFound)
+/**
+ * Drops a window that could not be loaded. For an online reader it tries again, since they get no live events without a
+ * window.
+ */
+const failed = (
+  runner: Runner,
+  shard: ShardWindows.ShardWindows,
+  resident: Resident.ResidentWindow,
+  cause: Cause.Cause<unknown>
+): void => {
+  const isEnd = Cause.hasInterrupts(cause) ||
+    Option.exists(Cause.findErrorOption(cause), (error) => error instanceof NotFound)
   if (isEnd) ShardWindows.forget(shard, resident.readerNo)
   else reload(runner, shard, resident, retryMillis)
 }
@@ -128,8 +152,8 @@ const register = (
   shard.byNo.set(readerNo, resident)
   residentTimelines.value++
   startLoad(runner, shard, resident, pauseMillis)
-  // Evict only after the load has started, which protects this window. Otherwise, if all others are protected, it would be evicted again
-  // and again.
+  // Evict only after the load has started, which protects this window. Otherwise, if all others are protected, it would
+  // be evicted again and again.
   if (residentTimelines.value > runner.settings.residentTimelinesMax) evict(runner)
   return resident
 }
@@ -151,10 +175,14 @@ export const touch = (
 }
 
 /**
- * Loads the older entries of a partial window, which keeps serving meanwhile. If its follows or its floor change during the load, the window
- * stays as it is, and a later read tries again.
+ * Loads the older entries of a partial window, which keeps serving meanwhile. If its follows or its floor change during
+ * the load, the window stays as it is, and a later read tries again.
  */
-export const extend = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow): Effect.Effect<void, unknown> =>
+export const extend = (
+  runner: Runner,
+  shard: ShardWindows.ShardWindows,
+  resident: Resident.ResidentWindow
+): Effect.Effect<void, unknown> =>
   Effect.suspend(() => {
     if (!resident.isPartial || resident.latePosts !== undefined) return Effect.void
     const { followVersion, window } = resident
@@ -163,7 +191,10 @@ export const extend = (runner: Runner, shard: ShardWindows.ShardWindows, residen
     return runner.loader.loadWhole(AccountId.make(resident.reader)).pipe(
       Effect.map((rows) => {
         // A window that was dropped has another floor too.
-        if (rows?.followVersion !== followVersion || resident.followVersion !== followVersion || Resident.floorOf(window) !== floor) return
+        if (
+          rows?.followVersion !== followVersion || resident.followVersion !== followVersion ||
+          Resident.floorOf(window) !== floor
+        ) return
         addPendingEvents(runner, shard, resident, [rows.entries])
         Resident.extend(resident, rows.entries, rows.floor, latePosts)
         windowExtensions.value++
@@ -172,22 +203,40 @@ export const extend = (runner: Runner, shard: ShardWindows.ShardWindows, residen
     )
   })
 
-/** Drops a window that has missed a change. For an online reader it is loaded again at once, since they get no live events without a window. */
-export const reload = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow, pauseMillis?: number): void => {
+/**
+ * Drops a window that has missed a change. For an online reader it is loaded again at once, since they get no live
+ * events without a window.
+ */
+export const reload = (
+  runner: Runner,
+  shard: ShardWindows.ShardWindows,
+  resident: Resident.ResidentWindow,
+  pauseMillis?: number
+): void => {
   const alreadySent = new Set([...resident.alreadySent ?? [], ...PendingLiveEvents.newestOf(resident.window)])
   ShardWindows.forget(shard, resident.readerNo)
   if (!SessionTable.isOnline(shard.sessions, resident.readerNo)) return
   register(runner, shard, resident, pauseMillis).alreadySent = alreadySent
 }
 
-/** How often windows of online readers are checked for mutes that ended. Milliseconds. Other windows are checked when they are read. */
+/**
+ * How often windows of online readers are checked for mutes that ended. Milliseconds. Other windows are checked when
+ * they are read.
+ */
 const currentMillis = 1_000
 
-/** Loads the window of an online reader again when one of their mutes has ended, so that they get live events of that account. */
+/**
+ * Loads the window of an online reader again when one of their mutes has ended, so that they get live events of that
+ * account.
+ */
 export const keepCurrent = (runner: Runner) =>
   Effect.sync(() => {
     for (const shard of runner.shards.values()) {
-      PendingLiveEvents.prune(shard.pendingEvents, (readerNo) => SessionTable.isOnline(shard.sessions, readerNo), runner.now())
+      PendingLiveEvents.prune(
+        shard.pendingEvents,
+        (readerNo) => SessionTable.isOnline(shard.sessions, readerNo),
+        runner.now()
+      )
       for (const person of shard.sessions.frontsOf.keys()) {
         const resident = shard.byNo.get(person)
         if (resident !== undefined && isOutdated(runner, resident)) reload(runner, shard, resident)
@@ -196,8 +245,8 @@ export const keepCurrent = (runner: Runner) =>
   }).pipe(Effect.repeat(Schedule.spaced(currentMillis)), Effect.forkScoped)
 
 /**
- * Stops the fan-out to people who are away, while `mustSave` is true. It drops their windows, so they get no deliveries and no snapshots. Their
- * next read loads the window with everything that they missed (decision 151).
+ * Stops the fan-out to people who are away, while `mustSave` is true. It drops their windows, so they get no deliveries
+ * and no snapshots. Their next read loads the window with everything that they missed (decision 151).
  */
 export const dropAwayPeople = <R>(runner: Runner, mustSave: Effect.Effect<boolean, never, R>) => {
   const dropIn = (shard: ShardWindows.ShardWindows): void => {
@@ -209,8 +258,15 @@ export const dropAwayPeople = <R>(runner: Runner, mustSave: Effect.Effect<boolea
     }
   }
   // Other work runs between two shards.
-  const drop = Effect.suspend(() => Effect.forEach([...runner.shards.values()], (shard) => Effect.delay(Effect.sync(() => dropIn(shard)), 1), { discard: true }))
-  return Effect.when(drop, mustSave).pipe(Effect.schedule(Schedule.spaced(runner.settings.awayCheckMillis)), Effect.forkScoped)
+  const drop = Effect.suspend(() =>
+    Effect.forEach([...runner.shards.values()], (shard) => Effect.delay(Effect.sync(() => dropIn(shard)), 1), {
+      discard: true
+    })
+  )
+  return Effect.when(drop, mustSave).pipe(
+    Effect.schedule(Schedule.spaced(runner.settings.awayCheckMillis)),
+    Effect.forkScoped
+  )
 }
 
 /** Waits until the window is loaded. */

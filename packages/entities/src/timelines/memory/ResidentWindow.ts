@@ -1,8 +1,11 @@
-/** One reader's home timeline in memory: the window, and the data that decides which posts enter it. Plain code on the hot path. */
-import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
+/**
+ * One reader's home timeline in memory: the window, and the data that decides which posts enter it. Plain code on the
+ * hot path.
+ */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import type { Slab } from "@rookery/domain/structures/WindowSlab"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
+import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import type { Deferred } from "effect"
 import type { PulledAuthor, PulledAuthors } from "../PulledAuthors.ts"
 
@@ -10,7 +13,10 @@ import type { PulledAuthor, PulledAuthors } from "../PulledAuthors.ts"
 export interface ResidentWindow {
   /** Undefined while the window is loading. Posts that arrive meanwhile go into `window`. */
   followees: Uint32Array | undefined
-  /** Accounts that the reader blocks, mutes or has in an exclusive list, or that block the reader. Ascending. The window has none of their posts. */
+  /**
+   * Accounts that the reader blocks, mutes or has in an exclusive list, or that block the reader. Ascending. The window
+   * has none of their posts.
+   */
   hidden: Uint32Array
   readonly window: Window.TimelineWindow
   /** Changed since the last snapshot. */
@@ -29,7 +35,9 @@ export interface ResidentWindow {
   loading: Deferred.Deferred<void, unknown> | undefined
   /** Whether only the newest entries were loaded. The first read below them extends the window. */
   isPartial: boolean
-  /** Set while older entries load. Posts that arrive below the floor meanwhile wait here, since the load may miss them. */
+  /**
+   * Set while older entries load. Posts that arrive below the floor meanwhile wait here, since the load may miss them.
+   */
   latePosts: Window.TimelineWindow | undefined
   /** A load that read an older follow set than this version must run again. */
   followVersionMin: number
@@ -45,7 +53,13 @@ const nobody = new Uint32Array(0)
 const noAuthors: ReadonlyArray<PulledAuthor> = []
 const noTags: ReadonlyArray<string> = []
 
-export const make = (readerNo: number, reader: bigint, entriesMax: number, now: number, slab?: Slab): ResidentWindow => ({
+export const make = (
+  readerNo: number,
+  reader: bigint,
+  entriesMax: number,
+  now: number,
+  slab?: Slab
+): ResidentWindow => ({
   followees: undefined,
   hidden: nobody,
   window: Window.make(entriesMax, slab),
@@ -66,7 +80,10 @@ export const make = (readerNo: number, reader: bigint, entriesMax: number, now: 
   alreadySent: undefined
 })
 
-/** Binary search: returns the index of the last number in `numbers[from…end)` that is at most `no`. The number at `from` must be. */
+/**
+ * Binary search: returns the index of the last number in `numbers[from…end)` that is at most `no`. The number at `from`
+ * must be.
+ */
 const lastUpTo = (numbers: Uint32Array, no: number, from: number, end: number): number => {
   let to = end
   while (to - from > 1) {
@@ -77,7 +94,10 @@ const lastUpTo = (numbers: Uint32Array, no: number, from: number, end: number): 
   return from
 }
 
-/** Estimates the index of `no` in ascending numbers that are spread more or less evenly. `no` must lie between the first and the last. */
+/**
+ * Estimates the index of `no` in ascending numbers that are spread more or less evenly. `no` must lie between the first
+ * and the last.
+ */
 export const guess = (numbers: Uint32Array, no: number): number => {
   const lowest = numbers[0]!
   const last = numbers.length - 1
@@ -85,8 +105,8 @@ export const guess = (numbers: Uint32Array, no: number): number => {
 }
 
 /**
- * Whether ascending `numbers` contain `no`. It starts at an estimate and widens the range in doubling steps. This has fewer cache misses
- * than a binary search.
+ * Whether ascending `numbers` contain `no`. It starts at an estimate and widens the range in doubling steps. This has
+ * fewer cache misses than a binary search.
  */
 const includes = (numbers: Uint32Array, no: number): boolean => {
   const { length } = numbers
@@ -170,7 +190,8 @@ export const unhide = (resident: ResidentWindow, authorNo: number): boolean => {
 }
 
 /** Returns the floor of a window as an id. */
-export const floorOf = (window: Window.TimelineWindow): bigint => Snowflake.fromWords(window.floorHi, Window.floorLo(window))
+export const floorOf = (window: Window.TimelineWindow): bigint =>
+  Snowflake.fromWords(window.floorHi, Window.floorLo(window))
 
 export interface Loaded {
   readonly followees: Uint32Array
@@ -197,8 +218,16 @@ export const mergeLoaded = (resident: ResidentWindow, { entries, floor, followee
   resident.dirty = true
 }
 
-/** Adds older entries to a partial window, and lowers its floor to theirs. They must be loaded with the window's follow version. */
-export const extend = (resident: ResidentWindow, entries: Uint8Array, floor: bigint, latePosts: Window.TimelineWindow): void => {
+/**
+ * Adds older entries to a partial window, and lowers its floor to theirs. They must be loaded with the window's follow
+ * version.
+ */
+export const extend = (
+  resident: ResidentWindow,
+  entries: Uint8Array,
+  floor: bigint,
+  latePosts: Window.TimelineWindow
+): void => {
   const { window } = resident
   resident.isPartial = false
   if (floor >= floorOf(window)) return
@@ -218,8 +247,8 @@ export const isInUnloadedPart = (resident: ResidentWindow, hi: number, lo: numbe
   resident.isPartial && Window.isBelowFloor(resident.window, hi, lo) && accepts(resident, authorNo)
 
 /**
- * Returns the pulled authors whom the reader follows and does not hide. The list is computed again only after a change of the runner's
- * table or the follow set. The window must be loaded.
+ * Returns the pulled authors whom the reader follows and does not hide. The list is computed again only after a change
+ * of the runner's table or the follow set. The window must be loaded.
  */
 export const pulledOf = (resident: ResidentWindow, table: PulledAuthors): ReadonlyArray<PulledAuthor> => {
   if (resident.pulledVersion !== table.version) {

@@ -1,15 +1,15 @@
 /** The windows of one shard, and how deliveries change them. Plain code over maps and typed arrays. */
+import type { Slab } from "@rookery/domain/structures/WindowSlab"
 import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import { deliveries, residentTimelines } from "@rookery/observe/Metrics"
-import type { Slab } from "@rookery/domain/structures/WindowSlab"
-import * as EventBatch from "@rookery/protocol/EventBatch"
 import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
-import * as Prefetch from "./Prefetch.ts"
-import * as PulledAuthors from "../PulledAuthors.ts"
-import * as Resident from "./ResidentWindow.ts"
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import * as PendingLiveEvents from "../../streaming/PendingLiveEvents.ts"
 import * as SessionTable from "../../streaming/SessionTable.ts"
 import * as PublicTimelineCache from "../PublicTimelineCache.ts"
-import * as PendingLiveEvents from "../../streaming/PendingLiveEvents.ts"
+import * as PulledAuthors from "../PulledAuthors.ts"
+import * as Prefetch from "./Prefetch.ts"
+import * as Resident from "./ResidentWindow.ts"
 
 export interface ShardWindows {
   readonly shard: number
@@ -72,15 +72,20 @@ export const clear = (shard: ShardWindows): void => {
 const idOf = (record: DeliveryBatch.RecordView): bigint => (BigInt(record.hi) << 32n) | BigInt(record.lo)
 
 /** Whether the post is in the timeline already, but its reader has not got the live event yet. */
-const isEventPending = (shard: ShardWindows, resident: Resident.ResidentWindow, record: DeliveryBatch.RecordView): boolean => {
+const isEventPending = (
+  shard: ShardWindows,
+  resident: Resident.ResidentWindow,
+  record: DeliveryBatch.RecordView
+): boolean => {
   const { readerNo, window } = resident
   if (Resident.isInUnloadedPart(resident, record.hi, record.lo, record.authorNo)) return true
-  return shard.pendingEvents.has(readerNo) && Window.has(window, record.hi, record.lo) && PendingLiveEvents.take(shard.pendingEvents, readerNo, idOf(record))
+  return shard.pendingEvents.has(readerNo) && Window.has(window, record.hi, record.lo) &&
+    PendingLiveEvents.take(shard.pendingEvents, readerNo, idOf(record))
 }
 
 /**
- * Adds a post to the windows of the readers `words[from…to)`, and queues live events for those who are online. Returns true if there are
- * events to flush.
+ * Adds a post to the windows of the readers `words[from…to)`, and queues live events for those who are online. Returns
+ * true if there are events to flush.
  */
 const pushTo = (shard: ShardWindows, record: DeliveryBatch.RecordView, from: number, to: number): boolean => {
   const { authorNo, hi, lo, words } = record
@@ -93,7 +98,10 @@ const pushTo = (shard: ShardWindows, record: DeliveryBatch.RecordView, from: num
     if (resident === undefined) continue
     const isNew = Resident.deliver(resident, hi, lo, authorNo)
     if (isNew) delivered++
-    if (anyoneOnline && (isNew || isEventPending(shard, resident, record)) && SessionTable.isOnline(shard.sessions, readerNo)) {
+    if (
+      anyoneOnline && (isNew || isEventPending(shard, resident, record)) &&
+      SessionTable.isOnline(shard.sessions, readerNo)
+    ) {
       SessionTable.enqueue(shard.sessions, readerNo, EventBatch.kinds.update, idOf(record), authorNo)
       hasEvents = true
     }
@@ -116,9 +124,14 @@ export const push = (shard: ShardWindows, record: DeliveryBatch.RecordView): boo
   return hasEvents
 }
 
-/** Prefetches the readers of small records, so that many records share one group. Large records are prefetched by `push`. */
+/**
+ * Prefetches the readers of small records, so that many records share one group. Large records are prefetched by
+ * `push`.
+ */
 const lookAhead = (shard: ShardWindows, { authorNo, from, kind, to, words }: DeliveryBatch.RecordView): void => {
-  if (kind === DeliveryBatch.kinds.push && to - from <= Prefetch.smallRecordMax) Prefetch.add(shard.byNo, authorNo, words, from, to)
+  if (kind === DeliveryBatch.kinds.push && to - from <= Prefetch.smallRecordMax) {
+    Prefetch.add(shard.byNo, authorNo, words, from, to)
+  }
 }
 
 /** Queues one live event for each online follower of a pulled author. Their windows do not change. */
@@ -163,8 +176,8 @@ const removeFrom = (shard: ShardWindows, resident: Resident.ResidentWindow, reco
 /**
  * Removes a deleted post from the windows of the record's readers, and from the author's feed cache.
  *
- * A record without readers comes from a pulled author. It visits only people who are online, like a refresh. Other windows may keep the
- * id, if the post was pushed earlier. This is safe, since hydration leaves out deleted posts.
+ * A record without readers comes from a pulled author. It visits only people who are online, like a refresh. Other
+ * windows may keep the id, if the post was pushed earlier. This is safe, since hydration leaves out deleted posts.
  */
 const remove = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
   const { authorNo, from, hi, lo, to, words } = record
@@ -185,7 +198,9 @@ const edit = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
     if (!SessionTable.isOnline(shard.sessions, readerNo)) continue
     const resident = shard.byNo.get(readerNo)
     if (resident?.followees === undefined || !followsAuthor(resident, authorNo)) continue
-    if (!isPulled && !Window.has(resident.window, hi, lo) && !Resident.isInUnloadedPart(resident, hi, lo, authorNo)) continue
+    if (!isPulled && !Window.has(resident.window, hi, lo) && !Resident.isInUnloadedPart(resident, hi, lo, authorNo)) {
+      continue
+    }
     SessionTable.enqueue(shard.sessions, readerNo, EventBatch.kinds.edit, idOf(record), authorNo)
   }
 }
@@ -200,7 +215,9 @@ export const announceToTagReaders = (
   for (const readerNo of readers) {
     const resident = shard.byNo.get(readerNo)
     if (resident === undefined || !SessionTable.isOnline(shard.sessions, readerNo)) continue
-    if (kind === EventBatch.kinds.delete ? followsAuthor(resident, authorNo) : Resident.accepts(resident, authorNo)) continue
+    if (kind === EventBatch.kinds.delete ? followsAuthor(resident, authorNo) : Resident.accepts(resident, authorNo)) {
+      continue
+    }
     SessionTable.enqueue(shard.sessions, readerNo, kind, id, authorNo)
   }
   if (readers.size > 0) SessionTable.flush(shard.sessions)
@@ -231,8 +248,8 @@ export const deliverOne = (shard: ShardWindows, record: DeliveryBatch.RecordView
 }
 
 /**
- * Copies the posts of an author's feed cache into every follower's window, and raises the windows' floors to that of the feed cache. After
- * this, the windows contain the author's posts without the feed cache.
+ * Copies the posts of an author's feed cache into every follower's window, and raises the windows' floors to that of
+ * the feed cache. After this, the windows contain the author's posts without the feed cache.
  */
 export const absorbFeedCache = (shard: ShardWindows, authorNo: number, feedCache: Window.TimelineWindow): void => {
   for (const resident of shard.byNo.values()) {

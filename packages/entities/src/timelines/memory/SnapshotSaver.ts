@@ -1,25 +1,31 @@
 /**
- * Writes changed windows to the snapshot store, so that an evicted window can be loaded again with one small query. A snapshot is complete
- * only below the id up to which all fan-outs had finished before the copy.
+ * Writes changed windows to the snapshot store, so that an evicted window can be loaded again with one small query. A
+ * snapshot is complete only below the id up to which all fan-outs had finished before the copy.
  */
-import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
-import * as Limits from "@rookery/domain/Limits"
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { snapshotFailures } from "@rookery/observe/Metrics"
 import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { SnapshotStore, type WindowSnapshot } from "@rookery/store/timelines/SnapshotStore"
 import { Effect, Schedule } from "effect"
-import { floorOf, pulledOf, type ResidentWindow } from "./ResidentWindow.ts"
 import type { Runner } from "../../Runner.ts"
+import { floorOf, pulledOf, type ResidentWindow } from "./ResidentWindow.ts"
 import type { ShardWindows } from "./ShardWindows.ts"
 
 /** Windows in one write. The runner does nothing else while it copies them, so readers notice large batches. */
 const batchMax = 8
-/** After a write, the saver pauses for this many times its duration, since snapshots are the least urgent work of a runner. */
+/**
+ * After a write, the saver pauses for this many times its duration, since snapshots are the least urgent work of a
+ * runner.
+ */
 const restFactor = 9
 
-/** Returns the id below which all fan-outs are finished, and no open transaction can add posts. Read it BEFORE copying windows. */
+/**
+ * Returns the id below which all fan-outs are finished, and no open transaction can add posts. Read it BEFORE copying
+ * windows.
+ */
 const completeBelow = (now: number) =>
   Effect.gen(function*() {
     const { lowestFanout } = yield* (yield* OutboxStore).backlog
@@ -35,8 +41,8 @@ const snapshotOf = (resident: ResidentWindow, below: bigint): WindowSnapshot => 
 })
 
 /**
- * Whether a snapshot of the window would be complete. It is not if the reader follows pulled authors, if a backfill is running, or if a
- * mute will end by itself. The end of a mute adds posts without a new follow version.
+ * Whether a snapshot of the window would be complete. It is not if the reader follows pulled authors, if a backfill is
+ * running, or if a mute will end by itself. The end of a mute adds posts without a new follow version.
  */
 const isWhole = (runner: Runner, resident: ResidentWindow): boolean =>
   resident.followees !== undefined && resident.filling === 0 && resident.hiddenUntil === Number.POSITIVE_INFINITY &&

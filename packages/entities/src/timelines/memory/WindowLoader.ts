@@ -1,16 +1,16 @@
 /**
- * Loads windows from a snapshot and newer posts in the database. One query serves many readers. A snapshot with another follow version is
- * ignored.
+ * Loads windows from a snapshot and newer posts in the database. One query serves many readers. A snapshot with another
+ * follow version is ignored.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { windowLoads } from "@rookery/observe/Metrics"
 import * as Batcher from "@rookery/protocol/Batcher"
 import type { ModeRow } from "@rookery/store/author/AuthorStore"
 import { SnapshotStore, type WindowSnapshot } from "@rookery/store/timelines/SnapshotStore"
-import { type WindowRows, TimelineStore } from "@rookery/store/timelines/TimelineStore"
+import { TimelineStore, type WindowRows } from "@rookery/store/timelines/TimelineStore"
 import { Effect, type Scope } from "effect"
-import type * as Resident from "./ResidentWindow.ts"
 import type { Settings } from "../../Settings.ts"
+import type * as Resident from "./ResidentWindow.ts"
 
 /** Maximum readers in one query, for first loads and for whole windows, and number of parallel queries. */
 const readersMax = 256
@@ -26,8 +26,8 @@ export interface Loaded extends Resident.Loaded {
 
 export interface WindowLoader {
   /**
-   * Loads the snapshot and the newest entries, enough for a first page. People who are online have their own queue, since they get no live
-   * events until then. Undefined if the account does not exist.
+   * Loads the snapshot and the newest entries, enough for a first page. People who are online have their own queue,
+   * since they get no live events until then. Undefined if the account does not exist.
    */
   readonly load: (reader: AccountId, isOnline: boolean) => Effect.Effect<Loaded | undefined, unknown>
   /** Loads as many entries as a window can hold. */
@@ -72,12 +72,17 @@ export const make = (
     const readNewest = readWindows(Math.min(settings.firstLoadEntries, settings.windowEntriesMax))
     const online = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readNewest })
     const others = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readNewest })
-    const wholeWindows = yield* Batcher.make({ batchMax: wholeReadersMax, send: readWindows(settings.windowEntriesMax) })
+    const wholeWindows = yield* Batcher.make({
+      batchMax: wholeReadersMax,
+      send: readWindows(settings.windowEntriesMax)
+    })
 
     // If the snapshot store is unavailable, the load reads everything from the database.
     const snapshotOf = (reader: AccountId) =>
-      Effect.catch(snapshots.loadWindow(reader), (error) =>
-        Effect.as(Effect.logDebug("no window snapshot", error), undefined))
+      Effect.catch(
+        snapshots.loadWindow(reader),
+        (error) => Effect.as(Effect.logDebug("no window snapshot", error), undefined)
+      )
 
     const load: WindowLoader["load"] = (reader, isOnline) =>
       Effect.gen(function*() {

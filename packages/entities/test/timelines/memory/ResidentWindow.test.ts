@@ -2,8 +2,8 @@ import { assert, describe, it } from "@effect/vitest"
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import { Effect } from "effect"
-import * as PulledAuthors from "../../../src/timelines/PulledAuthors.ts"
 import * as Resident from "../../../src/timelines/memory/ResidentWindow.ts"
+import * as PulledAuthors from "../../../src/timelines/PulledAuthors.ts"
 
 const ids = (window: Window.TimelineWindow): Array<number> =>
   Array.from({ length: window.length }, (_, rank) => Window.loAt(window, rank))
@@ -43,8 +43,12 @@ describe("ResidentWindow", () => {
     const crowded = [1, ...Array.from({ length: 200 }, (_, i) => 4_000_000_000 + i), 0xffff_ffff]
     for (const followees of [[], [5], [5, 6], even, steep, crowded]) {
       const numbers = Uint32Array.from(followees)
-      const near = [0, 1, ...followees.flatMap((no) => [no - 1, no, no + 1]), 0xffff_ffff].filter((no) => no >= 0 && no < 2 ** 32)
-      for (const no of near) assert.strictEqual(Resident.follows(numbers, no), followees.includes(no), `${no} of ${followees.length}`)
+      const near = [0, 1, ...followees.flatMap((no) => [no - 1, no, no + 1]), 0xffff_ffff].filter((no) =>
+        no >= 0 && no < 2 ** 32
+      )
+      for (const no of near) {
+        assert.strictEqual(Resident.follows(numbers, no), followees.includes(no), `${no} of ${followees.length}`)
+      }
     }
   })
 
@@ -84,11 +88,18 @@ describe("ResidentWindow", () => {
   })
 
   it("lists the pulled authors whom the reader follows, also after changes on either side", () => {
-    const table = PulledAuthors.make({ feedCacheEntriesMax: 4, readFeedCache: () => Effect.die("unused"), now: () => 0, runFork: () => {} })
+    const table = PulledAuthors.make({
+      feedCacheEntriesMax: 4,
+      readFeedCache: () => Effect.die("unused"),
+      now: () => 0,
+      runFork: () => {}
+    })
     const reader = resident([5])
     const pulled = () => Resident.pulledOf(reader, table).map((author) => author.authorNo)
     assert.deepStrictEqual(pulled(), [])
-    for (const authorNo of [5, 6]) PulledAuthors.enter(table, { author: BigInt(authorNo) as never, authorNo: authorNo as never, epoch: 1 })
+    for (const authorNo of [5, 6]) {
+      PulledAuthors.enter(table, { author: BigInt(authorNo) as never, authorNo: authorNo as never, epoch: 1 })
+    }
     assert.deepStrictEqual(pulled(), [5])
     Resident.follow(reader, 6)
     assert.deepStrictEqual(pulled(), [5, 6])

@@ -1,27 +1,43 @@
 import { assert, describe, it } from "@effect/vitest"
+import * as WindowSlab from "@rookery/domain/structures/WindowSlab"
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import * as Window from "@rookery/domain/timelines/TimelineWindow"
-import * as WindowSlab from "@rookery/domain/structures/WindowSlab"
 import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
 import * as EventBatch from "@rookery/protocol/EventBatch"
 import * as WordCodec from "@rookery/protocol/WordCodec"
 import { Effect, Queue } from "effect"
-import * as PulledAuthors from "../../../src/timelines/PulledAuthors.ts"
-import * as Resident from "../../../src/timelines/memory/ResidentWindow.ts"
 import * as SessionTable from "../../../src/streaming/SessionTable.ts"
+import * as Resident from "../../../src/timelines/memory/ResidentWindow.ts"
 import * as ShardWindows from "../../../src/timelines/memory/ShardWindows.ts"
+import * as PulledAuthors from "../../../src/timelines/PulledAuthors.ts"
 
 const author = 5
 const makeShard = (slab?: WindowSlab.Slab) =>
   ShardWindows.make(
     1,
-    PulledAuthors.make({ feedCacheEntriesMax: 8, readFeedCache: () => Effect.die("unused"), now: () => 0, runFork: () => {} }),
+    PulledAuthors.make({
+      feedCacheEntriesMax: 8,
+      readFeedCache: () => Effect.die("unused"),
+      now: () => 0,
+      runFork: () => {}
+    }),
     slab
   )
 
-const addReader = (shard: ShardWindows.ShardWindows, no: number, followees: ReadonlyArray<number> = [author], floor = 0n) => {
+const addReader = (
+  shard: ShardWindows.ShardWindows,
+  no: number,
+  followees: ReadonlyArray<number> = [author],
+  floor = 0n
+) => {
   const resident = Resident.make(no, BigInt(no), 8, 0, shard.slab)
-  Resident.mergeLoaded(resident, { followees: Uint32Array.from([no, ...followees]).sort(), hidden: new Uint32Array(0), entries: [], floor, tags: [] })
+  Resident.mergeLoaded(resident, {
+    followees: Uint32Array.from([no, ...followees]).sort(),
+    hidden: new Uint32Array(0),
+    entries: [],
+    floor,
+    tags: []
+  })
   shard.byNo.set(no, resident)
   return resident
 }
@@ -63,8 +79,10 @@ class CountedWindows extends Map<number, Resident.ResidentWindow> {
 
 /** Returns the events that the front has received, as `[kind, post, people]`. */
 const received = (queue: Queue.Dequeue<Uint8Array, unknown>) =>
-  Effect.map(Queue.clear(queue), (chunks) =>
-    chunks.flatMap(EventBatch.decode).map(({ kind, people, postId }) => [kind, Number(postId), people]))
+  Effect.map(
+    Queue.clear(queue),
+    (chunks) => chunks.flatMap(EventBatch.decode).map(({ kind, people, postId }) => [kind, Number(postId), people])
+  )
 
 describe("ShardWindows", () => {
   it.effect("sends live events for posts below a partial window, and keeps those that arrive while it is extended", () =>
@@ -77,7 +95,12 @@ describe("ShardWindows", () => {
       for (const [kind, post] of [["push", 60], ["push", 30], ["edit", 40]] as const) deliver(shard, kind, post, [10])
       assert.deepStrictEqual((yield* received(feed)).map(([, post]) => post), [60, 30, 40])
       // The window no longer has 55, so it was deleted during the load.
-      Resident.extend(reader, EntryBytes.of([55n, 40n, 20n].map((id) => ({ id, authorNo: author }))), 20n, reader.latePosts)
+      Resident.extend(
+        reader,
+        EntryBytes.of([55n, 40n, 20n].map((id) => ({ id, authorNo: author }))),
+        20n,
+        reader.latePosts
+      )
       assert.deepStrictEqual([ids(reader), Resident.floorOf(reader.window)], [[20, 30, 40, 60], 20n])
     }))
 
@@ -94,7 +117,16 @@ describe("ShardWindows", () => {
         shard.pendingEvents.set(resident.readerNo, { ids: new Set([id]), until: Number.POSITIVE_INFINITY })
       }
       Resident.unfollow(leaver, author)
-      const record = { kind: DeliveryBatch.kinds.push, hi, lo, authorNo: author, epoch: 1, words: Uint32Array.of(10, 11), from: 0, to: 2 }
+      const record = {
+        kind: DeliveryBatch.kinds.push,
+        hi,
+        lo,
+        authorNo: author,
+        epoch: 1,
+        words: Uint32Array.of(10, 11),
+        from: 0,
+        to: 2
+      }
       ShardWindows.deliverOne(shard, record)
       ShardWindows.deliverOne(shard, record)
       assert.deepStrictEqual(yield* received(feed), [[EventBatch.kinds.update, Number(id), [10]]])
@@ -109,7 +141,10 @@ describe("ShardWindows", () => {
       assert.strictEqual(ids(reader).length, 8)
       ShardWindows.forget(shard, no)
       assert.deepStrictEqual(ids(reader), [])
-      assert.isFalse(Resident.deliver(reader, 0, no * 100 + 13, author), "a stale reference cannot write into another window")
+      assert.isFalse(
+        Resident.deliver(reader, 0, no * 100 + 13, author),
+        "a stale reference cannot write into another window"
+      )
     }
     assert.strictEqual(shard.byNo.size, 0)
     const { bytes } = slab
@@ -137,10 +172,21 @@ describe("ShardWindows", () => {
       for (const no of readers) if (no % 7 !== 0) addReader(shard, no, no % 5 === 0 ? [] : [author])
       shard.byNo.get(11)!.followees = undefined
     }
-    const parts = [readers, readers.slice(0, 3), ...Array.from({ length: 400 }, (_, i) => readers.slice(i, i + 2)), readers.slice(0, 600)]
+    const parts = [
+      readers,
+      readers.slice(0, 3),
+      ...Array.from({ length: 400 }, (_, i) => readers.slice(i, i + 2)),
+      readers.slice(0, 600)
+    ]
     const out = WordCodec.writer()
     parts.forEach((part, i) => {
-      DeliveryBatch.append(out, { kind: DeliveryBatch.kinds.push, lo: i, hi: 0, authorNo: author, epoch: 1 }, Uint32Array.from(part), 0, part.length)
+      DeliveryBatch.append(
+        out,
+        { kind: DeliveryBatch.kinds.push, lo: i, hi: 0, authorNo: author, epoch: 1 },
+        Uint32Array.from(part),
+        0,
+        part.length
+      )
       for (const no of part) deliver(apart, "push", i, [no])
     })
     ShardWindows.deliverBatch(together, WordCodec.bytes(out))

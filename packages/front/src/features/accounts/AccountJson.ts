@@ -1,13 +1,13 @@
 /** Renders accounts as JSON entities of the client API. */
-import { stillKeyOf } from "@rookery/domain/media/Media"
 import * as Roles from "@rookery/domain/accounts/Roles"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { stillKeyOf } from "@rookery/domain/media/Media"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { Addresses } from "../../http/Addresses.ts"
-import * as DefaultAvatar from "./DefaultAvatar.ts"
-import * as Directions from "./Directions.ts"
 import { urlOf } from "../media/MediaJson.ts"
 import * as Text from "../posts/TextHtml.ts"
+import * as DefaultAvatar from "./DefaultAvatar.ts"
+import * as Directions from "./Directions.ts"
 
 export const profileUrl = Text.profileUrl
 
@@ -59,7 +59,9 @@ const namesOf = ({ named }: AccountRow, publicUrl: string): Text.Names => ({
 /** Mastodon's permission bits. `administrator` includes all others. */
 const may = { administrator: 0x1, viewAuditLog: 0x4, manageReports: 0x10, manageUsers: 0x400 }
 
-const roles: Readonly<Record<Roles.Role, { readonly id: string; readonly name: string; readonly permissions: number }>> = {
+const roles: Readonly<
+  Record<Roles.Role, { readonly id: string; readonly name: string; readonly permissions: number }>
+> = {
   none: { id: "-99", name: "", permissions: 0 },
   moderator: { id: "1", name: "Moderator", permissions: may.viewAuditLog | may.manageReports | may.manageUsers },
   admin: { id: "3", name: "Admin", permissions: may.administrator },
@@ -91,8 +93,14 @@ const settingsOf = (row: AccountRow) => ({
   header_description: row.headerDescription
 })
 
-/** The `Account` entity as an object, for answers that contain an account once. It hides the details of a suspended account. */
-export const entity = (row: AccountRow, addresses: Addresses): ReturnType<typeof whole> & { readonly suspended?: true } =>
+/**
+ * The `Account` entity as an object, for answers that contain an account once. It hides the details of a suspended
+ * account.
+ */
+export const entity = (
+  row: AccountRow,
+  addresses: Addresses
+): ReturnType<typeof whole> & { readonly suspended?: true } =>
   row.disabledAt === null ? whole(row, addresses) : { ...whole(blank(row), addresses), suspended: true }
 
 /** The complete `Account` entity. For a suspended account, only moderators may see it. */

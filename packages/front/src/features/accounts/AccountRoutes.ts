@@ -3,12 +3,12 @@ import { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { notFound } from "../../http/Errors.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
+import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { optional, type Route, route } from "../../http/Route.ts"
-import * as Account from "./AccountJson.ts"
 import { anyAccount } from "../RouteSteps.ts"
+import * as Account from "./AccountJson.ts"
 
 type Needs = Pick<Deps, "accounts" | "settings">
 
@@ -40,22 +40,24 @@ const lookup = (deps: Needs) => {
     }))
 }
 
-const many = (deps: Needs) => route("GET", "/api/v1/accounts", optional("read:accounts"), (request) =>
-  Effect.gen(function*() {
-    const { id } = yield* decodeIds(request.fields)
-    const ids = Input.asList<bigint>(id).slice(0, idsMax).map((one) => AccountId.make(one))
-    const byId = new Map((yield* deps.accounts.byIds(ids)).map((row) => [row.id, row]))
-    return Answer.json(ids.flatMap((one) => {
-      const row = byId.get(one)
-      return row === undefined ? [] : [Account.entity(row, deps.settings)]
+const many = (deps: Needs) =>
+  route("GET", "/api/v1/accounts", optional("read:accounts"), (request) =>
+    Effect.gen(function*() {
+      const { id } = yield* decodeIds(request.fields)
+      const ids = Input.asList<bigint>(id).slice(0, idsMax).map((one) => AccountId.make(one))
+      const byId = new Map((yield* deps.accounts.byIds(ids)).map((row) => [row.id, row]))
+      return Answer.json(ids.flatMap((one) => {
+        const row = byId.get(one)
+        return row === undefined ? [] : [Account.entity(row, deps.settings)]
+      }))
     }))
-  }))
 
-const one = (deps: Needs) => route("GET", "/api/v1/accounts/:id", optional("read:accounts"), (request) =>
-  Effect.gen(function*() {
-    const id = yield* Input.accountId(request.params[0]!)
-    const answer = Answer.json(Account.entity(yield* anyAccount(deps, id), deps.settings))
-    return EdgeCaching.cacheable(request, deps.settings.limits, answer)
-  }))
+const one = (deps: Needs) =>
+  route("GET", "/api/v1/accounts/:id", optional("read:accounts"), (request) =>
+    Effect.gen(function*() {
+      const id = yield* Input.accountId(request.params[0]!)
+      const answer = Answer.json(Account.entity(yield* anyAccount(deps, id), deps.settings))
+      return EdgeCaching.cacheable(request, deps.settings.limits, answer)
+    }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [lookup(deps), many(deps), one(deps)]

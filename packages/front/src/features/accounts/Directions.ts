@@ -1,10 +1,16 @@
-/** Marks that set the direction of a text. A name that leaves one open would also change the direction of the text after it. */
+/**
+ * Marks that set the direction of a text. A name that leaves one open would also change the direction of the text after
+ * it.
+ */
 
 const popFormatting = "\u202c"
 const popIsolate = "\u2069"
 const marks = /[\u202a-\u202e\u2066-\u2069]/g
 
-/** Closes what a text leaves open, and removes marks that close something before the text (Unicode Bidirectional Algorithm, X1 to X8). */
+/**
+ * Closes what a text leaves open, and removes marks that close something before the text (Unicode Bidirectional
+ * Algorithm, X1 to X8).
+ */
 export const closed = (text: string): string => {
   if (text.search(marks) === -1) return text
   const open: Array<string> = []

@@ -1,6 +1,6 @@
 /**
- * What people feature on their profiles: hashtags, other people, and pinned posts. Datacenters do not replicate it, since it is rarely
- * read. They ask the owner of the account instead.
+ * What people feature on their profiles: hashtags, other people, and pinned posts. Datacenters do not replicate it,
+ * since it is rarely read. They ask the owner of the account instead.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { FeaturedTag } from "@rookery/store/hashtags/FeaturedTagStore"
@@ -43,6 +43,12 @@ export const tagsOf = (deps: Pick<Deps, "featuredTags" | "remoteProfiles">, acco
 export const pinsOf = (deps: Pick<Deps, "remoteProfiles" | "savedPosts">, account: AccountId) =>
   find(deps, account, deps.savedPosts.pins(account), ({ pins }) => pins)
 
-/** Returns the people that an account of another datacenter features, the latest first. Undefined for accounts of this datacenter. */
-export const remotePeopleOf = (deps: Pick<Deps, "remoteProfiles">, account: AccountId): Effect.Effect<ReadonlyArray<AccountId> | undefined, ApiError | StoreError> =>
+/**
+ * Returns the people that an account of another datacenter features, the latest first. Undefined for accounts of this
+ * datacenter.
+ */
+export const remotePeopleOf = (
+  deps: Pick<Deps, "remoteProfiles">,
+  account: AccountId
+): Effect.Effect<ReadonlyArray<AccountId> | undefined, ApiError | StoreError> =>
   find<ReadonlyArray<AccountId> | undefined>(deps, account, Effect.succeed(undefined), ({ people }) => people)

@@ -1,4 +1,7 @@
-/** What people can do with their own account: change the password, end log-ins, delete everything. These are Rookery's own additions to the API. */
+/**
+ * What people can do with their own account: change the password, end log-ins, delete everything. These are Rookery's
+ * own additions to the API.
+ */
 import type { Login } from "@rookery/store/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
@@ -7,13 +10,28 @@ import * as Answer from "../../http/Answer.ts"
 import { type ApiError, invalid, notFound, tooMany } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
-import { languageOf } from "../mail/MailTexts.ts"
 import type { Account } from "../auth/Identity.ts"
 import { logIn, rememberNetwork } from "../auth/passwords/LogIn.ts"
 import { type Detail, hashFor } from "../auth/passwords/NewPassword.ts"
+import { languageOf } from "../mail/MailTexts.ts"
 import { activeAccount, announceChange } from "../RouteSteps.ts"
 
-type Needs = Pick<Deps, "accounts" | "bus" | "hydration" | "loginHashes" | "loginThrottle" | "mails" | "mailSender" | "moderation" | "oauth" | "rateLimits" | "settings" | "signUpHashes" | "tokens">
+type Needs = Pick<
+  Deps,
+  | "accounts"
+  | "bus"
+  | "hydration"
+  | "loginHashes"
+  | "loginThrottle"
+  | "mails"
+  | "mailSender"
+  | "moderation"
+  | "oauth"
+  | "rateLimits"
+  | "settings"
+  | "signUpHashes"
+  | "tokens"
+>
 
 const path = "/api/x/account"
 
@@ -25,8 +43,8 @@ const decodePasswords = Input.decoder(Schema.Struct({
 const wrong: Detail = { error: "ERR_WRONG", description: "is wrong" }
 
 /**
- * Checks the person's password again, since somebody else may hold their device or token. Wrong ones count like those of a log-in. Returns the
- * account's credentials.
+ * Checks the person's password again, since somebody else may hold their device or token. Wrong ones count like those
+ * of a log-in. Returns the account's credentials.
  */
 const confirm = (deps: Needs, request: Request, me: Account, password: string | undefined) =>
   Effect.gen(function*() {
@@ -40,34 +58,50 @@ const confirm = (deps: Needs, request: Request, me: Account, password: string | 
       isGone: request.isGone
     })
     const found = yield* deps.accounts.credentials(username)
-    return account === undefined || found === undefined ? yield* Effect.fail(invalid("The password is wrong", { password: [wrong] })) : found
+    return account === undefined || found === undefined
+      ? yield* Effect.fail(invalid("The password is wrong", { password: [wrong] }))
+      : found
   })
 
 /** Each change sends a mail. Addresses are not confirmed, so somebody could flood a stranger with these mails. */
 export const changesPerHour = 5
 
 const changePassword = (deps: Needs) => {
-  const changes = deps.rateLimits.limiter({ name: "new passwords of an account", limit: changesPerHour, windowSeconds: 3_600 })
-  return documented(withRateClass("log-in", personal("POST", `${path}/password`, "write", (request, me) =>
-    Effect.gen(function*() {
-      const { new_password: next = "", password } = yield* decodePasswords(request.fields)
-      const found = yield* confirm(deps, request, me, password)
-      const hash = yield* hashFor(deps, request, found, next, "new_password")
-      const usage = yield* changes.take(String(me.id))
-      if (!usage.isAllowed) return yield* Effect.fail(tooMany(usage.limit, usage.resetAt))
-      yield* deps.oauth.setPassword(me.id, hash, request.identity!.tokenHash)
-      yield* rememberNetwork(deps, me.id, request.address())
-      yield* announceChange(deps, me)
-      if (deps.mailSender !== undefined) {
-        yield* deps.mails.add({ kind: "password-changed", login: found.username, language: languageOf(request.headers["accept-language"]) })
-        deps.mailSender.wake()
-      }
-      return Answer.json({})
-    }))), {
-    summary: "Change the password. Ends all other log-ins, but not the one that sends this. Five times an hour",
-    fields: { password: "The current password", new_password: "The new one: 8 to 128 characters" },
-    answer: "An empty object. Status 422 names what is wrong in `details.password` or `details.new_password`"
+  const changes = deps.rateLimits.limiter({
+    name: "new passwords of an account",
+    limit: changesPerHour,
+    windowSeconds: 3_600
   })
+  return documented(
+    withRateClass(
+      "log-in",
+      personal("POST", `${path}/password`, "write", (request, me) =>
+        Effect.gen(function*() {
+          const { new_password: next = "", password } = yield* decodePasswords(request.fields)
+          const found = yield* confirm(deps, request, me, password)
+          const hash = yield* hashFor(deps, request, found, next, "new_password")
+          const usage = yield* changes.take(String(me.id))
+          if (!usage.isAllowed) return yield* Effect.fail(tooMany(usage.limit, usage.resetAt))
+          yield* deps.oauth.setPassword(me.id, hash, request.identity!.tokenHash)
+          yield* rememberNetwork(deps, me.id, request.address())
+          yield* announceChange(deps, me)
+          if (deps.mailSender !== undefined) {
+            yield* deps.mails.add({
+              kind: "password-changed",
+              login: found.username,
+              language: languageOf(request.headers["accept-language"])
+            })
+            deps.mailSender.wake()
+          }
+          return Answer.json({})
+        }))
+    ),
+    {
+      summary: "Change the password. Ends all other log-ins, but not the one that sends this. Five times an hour",
+      fields: { password: "The current password", new_password: "The new one: 8 to 128 characters" },
+      answer: "An empty object. Status 422 names what is wrong in `details.password` or `details.new_password`"
+    }
+  )
 }
 
 /** Number of digits that name a log-in. They are the start of the token's hash, which gives no access. */
@@ -85,15 +119,35 @@ const entityOf = ({ app, createdAt, device, tokenHash, usedAt, website }: Login,
 })
 
 const readLogins = (deps: Needs) =>
-  documented(personal("GET", `${path}/logins`, "read", (request, me) =>
-    Effect.map(deps.oauth.logins(me.id), (logins) => Answer.json(logins.map((login) => entityOf(login, request.identity!.tokenHash))))), {
-    summary: "Apps and browsers that are logged in to my account, the last used first; at most 200",
-    answer: "A list of `{id, app: {name, website}, device, created_at, last_used_on, current}`. `device` is a browser such as `Firefox on Linux`, or null. `last_used_on` is a day"
-  })
+  documented(
+    personal(
+      "GET",
+      `${path}/logins`,
+      "read",
+      (request, me) =>
+        Effect.map(
+          deps.oauth.logins(me.id),
+          (logins) => Answer.json(logins.map((login) => entityOf(login, request.identity!.tokenHash)))
+        )
+    ),
+    {
+      summary: "Apps and browsers that are logged in to my account, the last used first; at most 200",
+      answer:
+        "A list of `{id, app: {name, website}, device, created_at, last_used_on, current}`. `device` is a browser such as `Firefox on Linux`, or null. `last_used_on` is a day"
+    }
+  )
 
-const endLogins = (deps: Needs, request: Request, me: Account, only?: string): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
+const endLogins = (
+  deps: Needs,
+  request: Request,
+  me: Account,
+  only?: string
+): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
   Effect.gen(function*() {
-    const ended = yield* deps.oauth.endLogins(me.id, { except: request.identity!.tokenHash, ...(only === undefined ? {} : { only }) })
+    const ended = yield* deps.oauth.endLogins(me.id, {
+      except: request.identity!.tokenHash,
+      ...(only === undefined ? {} : { only })
+    })
     if (only !== undefined && ended === 0) return yield* Effect.fail(notFound())
     yield* announceChange(deps, me)
     return Answer.json({})
@@ -106,34 +160,50 @@ const endOthers = (deps: Needs) =>
   })
 
 const endOne = (deps: Needs) =>
-  documented(personal("DELETE", `${path}/logins/:id`, "write", (request, me) => {
-    const id = request.params[0]!
-    return /^[0-9a-f]{32}$/.test(id) ? endLogins(deps, request, me, id) : Effect.fail(notFound())
-  }), { summary: "End another log-in of my account. To end your own, revoke its token", answer: "An empty object" })
+  documented(
+    personal("DELETE", `${path}/logins/:id`, "write", (request, me) => {
+      const id = request.params[0]!
+      return /^[0-9a-f]{32}$/.test(id) ? endLogins(deps, request, me, id) : Effect.fail(notFound())
+    }),
+    { summary: "End another log-in of my account. To end your own, revoke its token", answer: "An empty object" }
+  )
 
 const remove = (deps: Needs) =>
-  documented(withRateClass("log-in", personal("POST", `${path}/delete`, "write", (request, me) =>
-    Effect.gen(function*() {
-      const { password } = yield* decodePasswords(request.fields)
-      yield* confirm(deps, request, me, password)
-      // In this order, a crash in between cannot leave an account that is hidden and never deleted.
-      yield* deps.accounts.requestRemoval(me.id)
-      yield* deps.moderation.setSuspended(me.id, true, { by: null, reason: "deleted by its owner" })
-      yield* announceChange(deps, me)
-      return Answer.json({})
-    }))), {
-    summary: "Delete my account for ever. It disappears for others at once, and its data within minutes. Nobody else can have the name",
-    fields: { password: "The current password" },
-    answer: "An empty object. Status 422 if the password is wrong"
-  })
+  documented(
+    withRateClass(
+      "log-in",
+      personal("POST", `${path}/delete`, "write", (request, me) =>
+        Effect.gen(function*() {
+          const { password } = yield* decodePasswords(request.fields)
+          yield* confirm(deps, request, me, password)
+          // In this order, a crash in between cannot leave an account that is hidden and never deleted.
+          yield* deps.accounts.requestRemoval(me.id)
+          yield* deps.moderation.setSuspended(me.id, true, { by: null, reason: "deleted by its owner" })
+          yield* announceChange(deps, me)
+          return Answer.json({})
+        }))
+    ),
+    {
+      summary:
+        "Delete my account for ever. It disappears for others at once, and its data within minutes. Nobody else can have the name",
+      fields: { password: "The current password" },
+      answer: "An empty object. Status 422 if the password is wrong"
+    }
+  )
 
 const read = (deps: Needs) =>
-  documented(personal("GET", path, "read", (_, me) =>
-    Effect.gen(function*() {
-      const { username } = yield* activeAccount(deps, me.id)
-      const found = yield* deps.accounts.credentials(username)
-      return Answer.json({ email: found?.email ?? null, sends_mail: deps.settings.mail !== undefined })
-    })), { summary: "Private facts about my account", answer: "`email`, and `sends_mail`: whether this server can send a link there if I forget my password" })
+  documented(
+    personal("GET", path, "read", (_, me) =>
+      Effect.gen(function*() {
+        const { username } = yield* activeAccount(deps, me.id)
+        const found = yield* deps.accounts.credentials(username)
+        return Answer.json({ email: found?.email ?? null, sends_mail: deps.settings.mail !== undefined })
+      })),
+    {
+      summary: "Private facts about my account",
+      answer: "`email`, and `sends_mail`: whether this server can send a link there if I forget my password"
+    }
+  )
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   read(deps),

@@ -6,7 +6,10 @@ import { Effect, Schema } from "effect"
 import { type ApiError, invalid, textTooLarge } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 
-/** Maximum number of fields in a request. It is higher than the limit for a profile, because clients send empty fields too. */
+/**
+ * Maximum number of fields in a request. It is higher than the limit for a profile, because clients send empty fields
+ * too.
+ */
 const fieldsSentMax = 64
 
 /** Maximum number of websites in a request, for the same reason. */
@@ -49,19 +52,24 @@ export const decode = Input.decoder(Schema.Struct({
 
 type ProfileInput = Effect.Success<ReturnType<typeof decode>>
 
-const tooLong = (what: string, max: number) => invalid(`Validation failed: ${what} is too long (maximum is ${max} characters)`)
+const tooLong = (what: string, max: number) =>
+  invalid(`Validation failed: ${what} is too long (maximum is ${max} characters)`)
 
 /** Parses a language code. Null if it is empty, undefined if it is invalid. */
 const languageOf = (code: string): string | null | undefined => code === "" ? null : Input.languageOf(code)
 
-const fieldsOf = (given: NonNullable<ProfileInput["fields_attributes"]>): Effect.Effect<ReadonlyArray<ProfileField>, ApiError> => {
+const fieldsOf = (
+  given: NonNullable<ProfileInput["fields_attributes"]>
+): Effect.Effect<ReadonlyArray<ProfileField>, ApiError> => {
   const sent: ReadonlyArray<typeof FieldInput.Type> = Array.isArray(given) ? given : Object.values(given)
   const fields = sent.map(({ name = "", value = "" }) => ({ name: name.trim(), value: value.trim() }))
     .filter(({ name, value }) => name !== "" || value !== "")
   if (fields.length > Limits.profileFieldsMax) {
     return Effect.fail(invalid(`Validation failed: Fields are too many (maximum is ${Limits.profileFieldsMax})`))
   }
-  if (fields.some(({ name }) => name === "")) return Effect.fail(invalid("Validation failed: Fields with values must have names"))
+  if (fields.some(({ name }) => name === "")) {
+    return Effect.fail(invalid("Validation failed: Fields with values must have names"))
+  }
   const max = Limits.profileFieldCharactersMax
   return fields.every(({ name, value }) => TextLength.fits(name, max) && TextLength.fitsWithLinks(value, max))
     ? Effect.succeed(fields)
@@ -80,15 +88,21 @@ const domainOf = (text: string): string | undefined => {
   return labels.length > 1 && labels.every((one) => label.test(one)) ? name : undefined
 }
 
-const domainsOf = (given: NonNullable<ProfileInput["attribution_domains"]>): Effect.Effect<ReadonlyArray<string>, ApiError> => {
+const domainsOf = (
+  given: NonNullable<ProfileInput["attribution_domains"]>
+): Effect.Effect<ReadonlyArray<string>, ApiError> => {
   const sent: ReadonlyArray<string> = typeof given === "string" ? [given] : Object.values(given)
   const texts = sent.map((text) => text.trim()).filter((text) => text !== "")
   const domains = texts.flatMap((text) => domainOf(text) ?? [])
-  if (domains.length < texts.length) return Effect.fail(invalid("Validation failed: Attribution domains must be names of websites, such as example.org"))
+  if (domains.length < texts.length) {
+    return Effect.fail(invalid("Validation failed: Attribution domains must be names of websites, such as example.org"))
+  }
   const distinct = [...new Set(domains)]
   return distinct.length <= Limits.attributionDomainsMax
     ? Effect.succeed(distinct)
-    : Effect.fail(invalid(`Validation failed: Attribution domains are too many (maximum is ${Limits.attributionDomainsMax})`))
+    : Effect.fail(
+      invalid(`Validation failed: Attribution domains are too many (maximum is ${Limits.attributionDomainsMax})`)
+    )
 }
 
 /** Keeps only properties with a value, so that the change does not touch the others. */
@@ -99,20 +113,32 @@ const present = <A extends object>(values: A): { readonly [K in keyof A]?: Exclu
 const settingsOf = (input: ProfileInput): ProfileChange => ({
   ...present({ locked: input.locked, bot: input.bot, discoverable: input.discoverable }),
   ...present({ indexable: input.indexable, hideCollections: input.hide_collections }),
-  ...present({ showMedia: input.show_media, showMediaReplies: input.show_media_replies, showFeatured: input.show_featured }),
+  ...present({
+    showMedia: input.show_media,
+    showMediaReplies: input.show_media_replies,
+    showFeatured: input.show_featured
+  }),
   ...present({ defaultPrivacy: input.source?.privacy, defaultSensitive: input.source?.sensitive })
 })
 
 /** Checks the length of the texts and returns them. */
 const textsOf = (input: ProfileInput): Effect.Effect<ProfileChange, ApiError> => {
   const { avatar_description: avatar, display_name: name, header_description: header, note } = input
-  if (name && !TextLength.fits(name, Limits.displayNameMax)) return Effect.fail(tooLong("Display name", Limits.displayNameMax))
+  if (name && !TextLength.fits(name, Limits.displayNameMax)) {
+    return Effect.fail(tooLong("Display name", Limits.displayNameMax))
+  }
   if (note && !TextLength.fitsWithLinks(note, Limits.noteMax)) {
-    return Effect.fail(TextLength.isOnlyTooLarge(note, Limits.noteMax) ? textTooLarge("Note") : tooLong("Note", Limits.noteMax))
+    return Effect.fail(
+      TextLength.isOnlyTooLarge(note, Limits.noteMax) ? textTooLarge("Note") : tooLong("Note", Limits.noteMax)
+    )
   }
   const max = Limits.mediaDescriptionMax
-  if (!TextLength.fits(avatar ?? "", max) || !TextLength.fits(header ?? "", max)) return Effect.fail(tooLong("The description of a picture", max))
-  return Effect.succeed(present({ note, displayName: name?.trim(), avatarDescription: avatar?.trim(), headerDescription: header?.trim() }))
+  if (!TextLength.fits(avatar ?? "", max) || !TextLength.fits(header ?? "", max)) {
+    return Effect.fail(tooLong("The description of a picture", max))
+  }
+  return Effect.succeed(
+    present({ note, displayName: name?.trim(), avatarDescription: avatar?.trim(), headerDescription: header?.trim() })
+  )
 }
 
 /** Checks the input and returns the change. */

@@ -3,22 +3,27 @@ import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { ProfilePicture } from "@rookery/store/media/AttachmentStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
+import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { unauthorized } from "../../http/Errors.ts"
-import { core, withRateClass, personal, type Request, type Route, withFiles } from "../../http/Route.ts"
-import * as Invalidations from "../../cache/Invalidations.ts"
+import { core, personal, type Request, type Route, withFiles, withRateClass } from "../../http/Route.ts"
 import type { Account as Person } from "../auth/Identity.ts"
+import { activeAccount } from "../RouteSteps.ts"
 import * as Account from "./AccountJson.ts"
 import * as ProfileInput from "./ProfileInput.ts"
-import { activeAccount } from "../RouteSteps.ts"
 
 type Needs = Pick<Deps, "accounts" | "attachments" | "bus" | "hydration" | "mediaUpload" | "relations" | "settings">
 
 type Render = (row: AccountRow) => Effect.Effect<unknown, StoreError>
 
 const read = (deps: Needs, path: string, scope: string, render: Render) =>
-  personal("GET", path, scope, (_, me) => Effect.map(Effect.flatMap(activeAccount(deps, me.id), render), (answer) => Answer.json(answer)))
+  personal(
+    "GET",
+    path,
+    scope,
+    (_, me) => Effect.map(Effect.flatMap(activeAccount(deps, me.id), render), (answer) => Answer.json(answer))
+  )
 
 const pictures: ReadonlyArray<ProfilePicture> = ["avatar", "header"]
 
@@ -38,13 +43,19 @@ const changed = (deps: Needs, me: Person, row: AccountRow, render: Render) =>
   })
 
 const update = (deps: Needs, path: string, render: Render) =>
-  withRateClass("upload", withFiles(pictures, personal("PATCH", path, "write:accounts", (request, me) =>
-    Effect.gen(function*() {
-      const change = yield* ProfileInput.changeOf(yield* ProfileInput.decode(request.fields))
-      for (const { file, which } of uploadsOf(request)) yield* deps.mediaUpload.setPicture(me.id, which, file)
-      const row = yield* deps.accounts.update(me.id, change)
-      return row === undefined ? yield* Effect.fail(unauthorized()) : yield* changed(deps, me, row, render)
-    }))))
+  withRateClass(
+    "upload",
+    withFiles(
+      pictures,
+      personal("PATCH", path, "write:accounts", (request, me) =>
+        Effect.gen(function*() {
+          const change = yield* ProfileInput.changeOf(yield* ProfileInput.decode(request.fields))
+          for (const { file, which } of uploadsOf(request)) yield* deps.mediaUpload.setPicture(me.id, which, file)
+          const row = yield* deps.accounts.update(me.id, change)
+          return row === undefined ? yield* Effect.fail(unauthorized()) : yield* changed(deps, me, row, render)
+        }))
+    )
+  )
 
 const removePicture = (deps: Needs, which: ProfilePicture, render: Render) =>
   personal("DELETE", `/api/v1/profile/${which}`, "write:accounts", (_, me) =>

@@ -1,8 +1,8 @@
 /** Pages to log in to the web app and to sign up. They work without scripts. */
 import type { Answer } from "../../http/Answer.ts"
 import { html, type Markup, page } from "../pages/Html.ts"
-import { type BrowserSession, csrfField, csrfToken } from "./BrowserSession.ts"
 import * as Pages from "./AuthorizePages.ts"
+import { type BrowserSession, csrfField, csrfToken } from "./BrowserSession.ts"
 import * as PasswordRules from "./passwords/PasswordRules.ts"
 import type { Words } from "./words/en.ts"
 
@@ -24,9 +24,15 @@ interface FormPage {
 const formFields = (browser: BrowserSession, next: string): Markup =>
   html`${Pages.hidden(csrfField, csrfToken(browser))}${Pages.hidden("next", next)}`
 
-const linkTo = (path: string, next: string): string => next === "/" ? path : `${path}?${new URLSearchParams({ next }).toString()}`
+const linkTo = (path: string, next: string): string =>
+  next === "/" ? path : `${path}?${new URLSearchParams({ next }).toString()}`
 
-export const logIn = (server: Server, words: Words, browser: BrowserSession, options: FormPage & { readonly problem?: string; readonly name?: string }): Answer =>
+export const logIn = (
+  server: Server,
+  words: Words,
+  browser: BrowserSession,
+  options: FormPage & { readonly problem?: string; readonly name?: string }
+): Answer =>
   page({
     server: server.title,
     language: words.language,
@@ -39,7 +45,11 @@ ${Pages.problemLine(options.problem)}
 <form method="post" action="${logInPath}">${formFields(browser, options.next)}
 ${Pages.loginFields(words, options.name ?? "")}
 <button class="first">${words.logIn}</button></form>
-${server.registrationsOpen ? html`<p>${words.newHere} <a href="${linkTo(signUpPath, options.next)}">${words.signUp}</a></p>` : html``}
+${
+  server.registrationsOpen
+    ? html`<p>${words.newHere} <a href="${linkTo(signUpPath, options.next)}">${words.signUp}</a></p>`
+    : html``
+}
 <p><a href="/">${words.backTo(server.title)}</a></p>`
   })
 
@@ -55,9 +65,14 @@ interface Field {
   readonly autocomplete: string
 }
 
-export const field = ({ autocomplete, hint, label, name, type = "text", value = "" }: Field, problems: Problems): Markup => {
+export const field = (
+  { autocomplete, hint, label, name, type = "text", value = "" }: Field,
+  problems: Problems
+): Markup => {
   const problem = problems[name]
-  const about = [hint === undefined ? "" : `${name}-hint`, problem === undefined ? "" : `${name}-problem`].filter((id) => id !== "").join(" ")
+  const about = [hint === undefined ? "" : `${name}-hint`, problem === undefined ? "" : `${name}-problem`].filter((
+    id
+  ) => id !== "").join(" ")
   return html`<label for="${name}">${label}</label>
 <input id="${name}" name="${name}" type="${type}" dir="ltr" value="${value}" autocomplete="${autocomplete}" autocapitalize="none" spellcheck="false" required aria-describedby="${about}">
 ${hint === undefined ? html`` : html`<p class="hint" id="${name}-hint">${hint}</p>`}
@@ -72,7 +87,12 @@ interface SignUpPage extends FormPage {
   readonly email?: string
 }
 
-export const signUp = (server: Server, words: Words, browser: BrowserSession, { email = "", headers = [], next, problem, problems = {}, status = 200, username = "" }: SignUpPage): Answer =>
+export const signUp = (
+  server: Server,
+  words: Words,
+  browser: BrowserSession,
+  { email = "", headers = [], next, problem, problems = {}, status = 200, username = "" }: SignUpPage
+): Answer =>
   page({
     server: server.title,
     language: words.language,
@@ -83,11 +103,32 @@ export const signUp = (server: Server, words: Words, browser: BrowserSession, { 
     body: html`<h1>${words.join(server.title)}</h1>
 ${Pages.problemLine(problem)}
 <form method="post" action="${signUpPath}">${formFields(browser, next)}
-${field({ name: "username", label: words.username, hint: words.usernameHint, value: username, autocomplete: "username" }, problems)}
+${
+  field({
+    name: "username",
+    label: words.username,
+    hint: words.usernameHint,
+    value: username,
+    autocomplete: "username"
+  }, problems)
+}
 ${field({ name: "email", label: words.email, value: email, type: "email", autocomplete: "email" }, problems)}
-${field({ name: "password", label: words.password, hint: words.passwordHint(PasswordRules.lengthMin), type: "password", autocomplete: "new-password" }, problems)}
+${
+  field({
+    name: "password",
+    label: words.password,
+    hint: words.passwordHint(PasswordRules.lengthMin),
+    type: "password",
+    autocomplete: "new-password"
+  }, problems)
+}
 <label class="check"><input name="agreement" type="checkbox" value="1" required> ${words.agreement}</label>
-${problems["agreement"] === undefined ? html`` : html`<p class="error">${problems["agreement"]}</p>`}
+${
+  problems["agreement"] ===
+    undefined
+    ? html``
+    : html`<p class="error">${problems["agreement"]}</p>`
+}
 <button class="first">${words.create}</button></form>
 <p>${words.haveAccount} <a href="${linkTo(logInPath, next)}">${words.logIn}</a></p>
 <p><a href="/">${words.backTo(server.title)}</a></p>`

@@ -1,12 +1,12 @@
 /** Registers client apps. */
 import * as TextLength from "@rookery/domain/text/TextLength"
-import { Effect, Schema } from "effect"
 import type { OAuthApp } from "@rookery/store/auth/OAuthStore"
+import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid, unauthorized } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { core, withRateClass, open, type Route, route, token } from "../../http/Route.ts"
+import { core, open, type Route, route, token, withRateClass } from "../../http/Route.ts"
 import * as RedirectUri from "./RedirectUri.ts"
 import * as Scopes from "./Scopes.ts"
 import * as Secrets from "./Secrets.ts"
@@ -18,7 +18,9 @@ const redirectsMax = 10
 
 const decodeApp = Input.decoder(Schema.Struct({
   client_name: Schema.optionalKey(Input.Text),
-  redirect_uris: Schema.optionalKey(Input.listOf(Input.shortText(redirectsMax * (RedirectUri.lengthMax + 1)), redirectsMax)),
+  redirect_uris: Schema.optionalKey(
+    Input.listOf(Input.shortText(redirectsMax * (RedirectUri.lengthMax + 1)), redirectsMax)
+  ),
   scopes: Schema.optionalKey(Schema.NullOr(Input.Text)),
   website: Schema.optionalKey(Schema.NullOr(Input.Text))
 }))
@@ -48,15 +50,28 @@ const checked = (input: Registration, publicUrl: string) => {
   const { name, redirects, website } = input
   const isRedirect = (uri: string): boolean => RedirectUri.targetOf(uri, publicUrl) !== undefined
   const scopes = Scopes.parse(input.scopes)
-  if (name === "" || !TextLength.fits(name, nameMax)) return Effect.fail(invalid(`Validation failed: Name must have 1 to ${nameMax} characters`))
-  if (redirects.length === 0 || redirects.length > redirectsMax || !redirects.every(isRedirect)) {
-    return Effect.fail(invalid("Validation failed: Redirect URI must be an absolute URI with https, with http on this computer, or with a scheme of your app"))
+  if (name === "" || !TextLength.fits(name, nameMax)) {
+    return Effect.fail(invalid(`Validation failed: Name must have 1 to ${nameMax} characters`))
   }
-  if (scopes === undefined) return Effect.fail(invalid("Validation failed: Scopes doesn't match configured on the server"))
+  if (redirects.length === 0 || redirects.length > redirectsMax || !redirects.every(isRedirect)) {
+    return Effect.fail(
+      invalid(
+        "Validation failed: Redirect URI must be an absolute URI with https, with http on this computer, or with a scheme of your app"
+      )
+    )
+  }
+  if (scopes === undefined) {
+    return Effect.fail(invalid("Validation failed: Scopes doesn't match configured on the server"))
+  }
   if (website !== null && !RedirectUri.isWebsite(website)) {
     return Effect.fail(invalid("Validation failed: Website must be a valid URL"))
   }
-  return Effect.succeed({ name, redirectUris: redirects, website, scopes: scopes.length === 0 ? "read" : scopes.join(" ") })
+  return Effect.succeed({
+    name,
+    redirectUris: redirects,
+    website,
+    scopes: scopes.length === 0 ? "read" : scopes.join(" ")
+  })
 }
 
 const create = (deps: Needs) => route("POST", "/api/v1/apps", open, (request) =>
@@ -69,7 +84,11 @@ const create = (deps: Needs) => route("POST", "/api/v1/apps", open, (request) =>
       website: input.website || null
     }, deps.settings.publicUrl)
     const secret = Secrets.mint()
-    const created = yield* deps.oauth.createApp({ ...app, clientId: Secrets.mint(deps.settings.secretPrefix), secretHash: Secrets.digest(secret) })
+    const created = yield* deps.oauth.createApp({
+      ...app,
+      clientId: Secrets.mint(deps.settings.secretPrefix),
+      secretHash: Secrets.digest(secret)
+    })
     return Answer.json({
       ...entity(created),
       client_id: created.clientId,
@@ -78,8 +97,19 @@ const create = (deps: Needs) => route("POST", "/api/v1/apps", open, (request) =>
     })
   }))
 
-const verify = (deps: Needs) => route("GET", "/api/v1/apps/verify_credentials", token(), (request) =>
-  Effect.flatMap(deps.oauth.appById(request.identity!.appId), (app) =>
-    app === undefined ? Effect.fail(unauthorized()) : Effect.succeed(Answer.json(entity(app)))))
+const verify = (deps: Needs) =>
+  route(
+    "GET",
+    "/api/v1/apps/verify_credentials",
+    token(),
+    (request) =>
+      Effect.flatMap(
+        deps.oauth.appById(request.identity!.appId),
+        (app) => app === undefined ? Effect.fail(unauthorized()) : Effect.succeed(Answer.json(entity(app)))
+      )
+  )
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => [core(withRateClass("new-app", create(deps))), core(verify(deps))]
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  core(withRateClass("new-app", create(deps))),
+  core(verify(deps))
+]

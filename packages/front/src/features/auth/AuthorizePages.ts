@@ -2,7 +2,7 @@
 import type { Answer } from "../../http/Answer.ts"
 import { html, inSentence, type Markup, type Page, page } from "../pages/Html.ts"
 import { type AuthorizeRequest, fieldsOf, type Return } from "./AuthorizeRequest.ts"
-import { type BrowserSession, csrfToken, csrfField } from "./BrowserSession.ts"
+import { type BrowserSession, csrfField, csrfToken } from "./BrowserSession.ts"
 import type * as RedirectUri from "./RedirectUri.ts"
 import { en, type Words } from "./words/en.ts"
 
@@ -16,13 +16,16 @@ export const path = "/oauth/authorize"
 /** The page for people who forgot their password. */
 export const forgotPath = "/forgot-password"
 
-export const hidden = (name: string, value: string): Markup => html`<input type="hidden" name="${name}" value="${value}">`
+export const hidden = (name: string, value: string): Markup =>
+  html`<input type="hidden" name="${name}" value="${value}">`
 
 /** Returns the whole request as hidden fields. The server stores nothing between two steps. */
 const hiddenFieldsOf = (request: AuthorizeRequest, browser: BrowserSession): ReadonlyArray<Markup> =>
   [...fieldsOf(request), [csrfField, csrfToken(browser)] as const].map(([name, value]) => hidden(name, value))
 
-/** Returns the program's name without invisible characters, and without those that reorder text or cover other lines. */
+/**
+ * Returns the program's name without invisible characters, and without those that reorder text or cover other lines.
+ */
 const nameOf = ({ app }: AuthorizeRequest, words: Words): string =>
   app.name
     .replaceAll(/[\p{Cc}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/gu, "")
@@ -34,7 +37,9 @@ const programOf = (request: AuthorizeRequest, words: Words): Markup =>
 
 const addressed = (text: string): Markup => html`<strong class="address">${text}</strong>`
 
-/** Shows the end of a host name in bold, since only that tells who owns it: two labels, or three as in `client.co.uk`. */
+/**
+ * Shows the end of a host name in bold, since only that tells who owns it: two labels, or three as in `client.co.uk`.
+ */
 const hostOf = (host: string): Markup => {
   const labels = host.split(".")
   const isNumber = !/[a-z]/.test(labels.at(-1)!)
@@ -52,8 +57,10 @@ const placeOf = (target: RedirectUri.Target, { consent: texts }: Words): Markup 
 }
 
 /** Shows who will get access. A program cannot fake this, unlike its name and website. */
-const recipientOf = ({ target }: AuthorizeRequest, words: Words): Markup =>
-  html`<div class="note"><p>${inSentence(words.consent.goesTo, placeOf(target, words))}</p>
+const recipientOf = (
+  { target }: AuthorizeRequest,
+  words: Words
+): Markup => html`<div class="note"><p>${inSentence(words.consent.goesTo, placeOf(target, words))}</p>
 <p class="small">${words.consent.cautions[target.kind]}</p></div>`
 
 const pageOf = (server: Server, words: Words, { title, ...rest }: Page): Answer =>
@@ -64,8 +71,7 @@ export const problemLine = (problem: string | undefined): Markup =>
   problem === undefined ? html`` : html`<p class="error" role="alert">${problem}</p>`
 
 /** The fields of a form that asks for a name and a password. */
-export const loginFields = (words: Words, name: string): Markup =>
-  html`<label for="name">${words.name}</label>
+export const loginFields = (words: Words, name: string): Markup => html`<label for="name">${words.name}</label>
 <input id="name" name="username" value="${name}" autocomplete="username" autocapitalize="none" spellcheck="false" dir="ltr" required>
 <label for="password">${words.password}</label>
 <input id="password" name="password" type="password" autocomplete="current-password" dir="ltr" required>
@@ -79,7 +85,11 @@ interface LoginPage {
 }
 
 export const login = (
-  server: Server, request: AuthorizeRequest, browser: BrowserSession, options: LoginPage = {}, words = en
+  server: Server,
+  request: AuthorizeRequest,
+  browser: BrowserSession,
+  options: LoginPage = {},
+  words = en
 ): Answer =>
   pageOf(server, words, {
     title: words.logIn,
@@ -104,14 +114,18 @@ const meaningOf = (scope: string, { consent: texts }: Words): string => {
 }
 
 /**
- * Returns where the form may lead. Browsers also check all redirects after the form. So we allow the program's scheme and not only its
- * host, which may redirect again.
+ * Returns where the form may lead. Browsers also check all redirects after the form. So we allow the program's scheme
+ * and not only its host, which may redirect again.
  */
 const formActionOf = ({ redirectUri, target }: AuthorizeRequest): string =>
   target.kind === "person" ? "'self'" : `'self' ${new URL(redirectUri).protocol}`
 
 export const consent = (
-  server: Server, request: AuthorizeRequest, browser: BrowserSession, username: string, words = en
+  server: Server,
+  request: AuthorizeRequest,
+  browser: BrowserSession,
+  username: string,
+  words = en
 ): Answer =>
   pageOf(server, words, {
     title: words.consent.question(nameOf(request, words)),
@@ -161,8 +175,12 @@ export const refused = (server: Server, description: string, back?: Return, word
     status: 400,
     body: html`<h1>${words.consent.refused}</h1><p class="error" role="alert">${description}</p>
 <p>${words.consent.refusedHint}</p>
-${back && html`<p><a href="${back.location}">${words.consent.goBack}</a> ${
-  inSentence(words.consent.goBackTo, placeOf(back.target, words))}</p>`}`
+${
+  back &&
+  html`<p><a href="${back.location}">${words.consent.goBack}</a> ${
+    inSentence(words.consent.goBackTo, placeOf(back.target, words))
+  }</p>`
+}`
   })
 
 /** Returns the page's URL for the same request. */

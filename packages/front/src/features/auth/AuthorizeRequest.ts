@@ -52,8 +52,8 @@ export interface Return {
 }
 
 /**
- * An invalid request. The person sees a page and may follow `back`. There is no automatic redirect: anybody can register a program, and
- * could then use links to this server to send people anywhere (RFC 9700, 4.11.2).
+ * An invalid request. The person sees a page and may follow `back`. There is no automatic redirect: anybody can
+ * register a program, and could then use links to this server to send people anywhere (RFC 9700, 4.11.2).
  */
 export interface Refusal extends Problem {
   readonly _tag: "Refused"
@@ -65,7 +65,11 @@ export type Outcome = Refusal | { readonly _tag: "Asked"; readonly request: Auth
 const refused = (error: string, description: string): Outcome => ({ _tag: "Refused", error, description })
 
 /** Returns the redirect URI with `answer` and the program's `state` added. The URI's own query stays as it is. */
-export const backTo = (redirectUri: string, state: string | undefined, answer: Readonly<Record<string, string>>): string => {
+export const backTo = (
+  redirectUri: string,
+  state: string | undefined,
+  answer: Readonly<Record<string, string>>
+): string => {
   // `URL` encodes letters beyond ASCII, which a header cannot contain.
   const { href } = new URL(redirectUri)
   const added = new URLSearchParams({ ...answer, ...(state === undefined ? {} : { state }) })
@@ -75,24 +79,36 @@ export const backTo = (redirectUri: string, state: string | undefined, answer: R
 const problemOf = (input: RequestInput): Problem | undefined => {
   const { code_challenge: challenge, code_challenge_method: method } = input
   if (input.response_type !== "code") {
-    return { error: "unsupported_response_type", description: "The authorization server does not support this response type." }
+    return {
+      error: "unsupported_response_type",
+      description: "The authorization server does not support this response type."
+    }
   }
   if (challenge === undefined) {
-    return method === undefined ? undefined : { error: "invalid_request", description: "Missing required parameter: code_challenge." }
+    return method === undefined
+      ? undefined
+      : { error: "invalid_request", description: "Missing required parameter: code_challenge." }
   }
   // The default method is `plain`, which protects nobody.
   if (method !== "S256") return { error: "invalid_request", description: "The code_challenge_method must be S256." }
-  return challengePattern.test(challenge) ? undefined : { error: "invalid_request", description: "The code_challenge is malformed." }
+  return challengePattern.test(challenge)
+    ? undefined
+    : { error: "invalid_request", description: "The code_challenge is malformed." }
 }
 
 const judge = (app: OAuthApp, redirectUri: string, target: RedirectUri.Target, input: RequestInput): Outcome => {
   const { state } = input
   const scopes = Clients.grantable(app, input.scope)
   const problem = problemOf(input) ??
-    (scopes === undefined ? { error: "invalid_scope", description: "The requested scope is invalid, unknown, or malformed." } : undefined)
+    (scopes === undefined
+      ? { error: "invalid_scope", description: "The requested scope is invalid, unknown, or malformed." }
+      : undefined)
   if (problem === undefined) {
     const challenge = input.code_challenge ?? null
-    return { _tag: "Asked", request: { app, redirectUri, target, scopes: scopes!, state, challenge, forceLogin: input.force_login ?? false } }
+    return {
+      _tag: "Asked",
+      request: { app, redirectUri, target, scopes: scopes!, state, challenge, forceLogin: input.force_login ?? false }
+    }
   }
   if (target.kind === "person") return refused(problem.error, problem.description)
   const answer = { error: problem.error, error_description: problem.description }
@@ -100,7 +116,10 @@ const judge = (app: OAuthApp, redirectUri: string, target: RedirectUri.Target, i
 }
 
 /** Reads and checks the request. Every step of the page does this again, since the fields come from the browser. */
-export const read = (deps: Pick<Deps, "registry" | "settings">, fields: Fields): Effect.Effect<Outcome, ApiError | StoreError> =>
+export const read = (
+  deps: Pick<Deps, "registry" | "settings">,
+  fields: Fields
+): Effect.Effect<Outcome, ApiError | StoreError> =>
   Effect.gen(function*() {
     const input = yield* decode(fields)
     const app = yield* Clients.find(deps, input.client_id ?? "")
@@ -108,8 +127,11 @@ export const read = (deps: Pick<Deps, "registry" | "settings">, fields: Fields):
       return refused("invalid_client", "Client authentication failed due to unknown client.")
     }
     const { redirect_uri: redirectUri = "" } = input
-    // Compare exactly: looser rules have let attackers steal codes. Check the rule again too, since older registrations had a weaker one.
-    const target = app.redirectUris.includes(redirectUri) ? RedirectUri.targetOf(redirectUri, deps.settings.publicUrl) : undefined
+    // Compare exactly: looser rules have let attackers steal codes. Check the rule again too, since older registrations
+    // had a weaker one.
+    const target = app.redirectUris.includes(redirectUri)
+      ? RedirectUri.targetOf(redirectUri, deps.settings.publicUrl)
+      : undefined
     if (target === undefined) {
       return refused("invalid_request", "The redirect URI included is not valid.")
     }
@@ -118,7 +140,9 @@ export const read = (deps: Pick<Deps, "registry" | "settings">, fields: Fields):
   })
 
 /** Returns the fields of the same request, without `force_login`. */
-export const fieldsOf = ({ app, challenge, redirectUri, scopes, state }: AuthorizeRequest): ReadonlyArray<readonly [string, string]> => [
+export const fieldsOf = (
+  { app, challenge, redirectUri, scopes, state }: AuthorizeRequest
+): ReadonlyArray<readonly [string, string]> => [
   ["client_id", app.clientId],
   ["redirect_uri", redirectUri],
   ["response_type", "code"],

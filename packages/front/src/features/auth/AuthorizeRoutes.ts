@@ -5,16 +5,16 @@ import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, oauthError } from "../../http/Errors.ts"
+import { core, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import { wantsPage } from "../pages/Html.ts"
-import { core, withRateClass, open, type Request, type Route, route } from "../../http/Route.ts"
+import { activeAccount } from "../RouteSteps.ts"
+import * as Pages from "./AuthorizePages.ts"
 import * as AuthorizeRequest from "./AuthorizeRequest.ts"
 import * as BrowserSession from "./BrowserSession.ts"
 import { logIn } from "./passwords/LogIn.ts"
-import * as Pages from "./AuthorizePages.ts"
 import * as Secrets from "./Secrets.ts"
 import type { Words } from "./words/en.ts"
 import { wordsFor } from "./words/Words.ts"
-import { activeAccount } from "../RouteSteps.ts"
 
 type Needs = Pick<Deps, "accounts" | "loginHashes" | "loginThrottle" | "oauth" | "registry" | "settings">
 
@@ -36,7 +36,11 @@ const refuse = (deps: Needs, request: Request, { back, description, error }: Aut
     : Effect.fail(oauthError(error === "invalid_client" ? 401 : 400, error, description))
 
 /** Runs `step` for a valid authorization request and refuses any other. */
-const withAuthRequest = (deps: Needs, request: Request, step: (authRequest: AuthRequest, browser: BrowserSession.BrowserSession) => Answering): Answering =>
+const withAuthRequest = (
+  deps: Needs,
+  request: Request,
+  step: (authRequest: AuthRequest, browser: BrowserSession.BrowserSession) => Answering
+): Answering =>
   Effect.gen(function*() {
     const outcome = yield* AuthorizeRequest.read(deps, request.fields)
     if (outcome._tag === "Refused") return yield* refuse(deps, request, outcome)
@@ -46,31 +50,52 @@ const withAuthRequest = (deps: Needs, request: Request, step: (authRequest: Auth
 const show = (deps: Needs, words: Words, authRequest: AuthRequest, browser: BrowserSession.BrowserSession): Answering =>
   browser.account === undefined || authRequest.forceLogin
     ? Effect.succeed(Pages.login(deps.settings, authRequest, browser, {}, words))
-    : Effect.map(activeAccount(deps, browser.account), (row) =>
-      Pages.consent(deps.settings, authRequest, browser, row.username, words))
+    : Effect.map(
+      activeAccount(deps, browser.account),
+      (row) => Pages.consent(deps.settings, authRequest, browser, row.username, words)
+    )
 
 /** Returns a field of a form as text. */
 export const textOf = (value: unknown): string => typeof value === "string" ? value.replaceAll("\0", "") : ""
 
 /** Explains a failed log-in to people. */
-export const problemOf = (words: Words, { error, status }: ApiError): string => status === 429 ? words.tooManyGuesses : words.failed(error)
+export const problemOf = (words: Words, { error, status }: ApiError): string =>
+  status === 429 ? words.tooManyGuesses : words.failed(error)
 
 export const headersOf = ({ retryAfter }: ApiError): ReadonlyArray<string> =>
   retryAfter === undefined ? [] : ["retry-after", String(retryAfter)]
 
-const enter = (deps: Needs, request: Request, authRequest: AuthRequest, browser: BrowserSession.BrowserSession): Answering => {
+const enter = (
+  deps: Needs,
+  request: Request,
+  authRequest: AuthRequest,
+  browser: BrowserSession.BrowserSession
+): Answering => {
   const words = wordsFor(request)
   const name = textOf(request.fields["username"]).trim()
   const password = textOf(request.fields["password"])
   const again = (status: number, problem: string, headers: ReadonlyArray<string> = []) =>
     Pages.login(deps.settings, authRequest, browser, { status, problem, name, headers }, words)
-  return logIn(deps, { way: "page", address: request.address(), name, password, device: browser.device, isGone: request.isGone }).pipe(
+  return logIn(deps, {
+    way: "page",
+    address: request.address(),
+    name,
+    password,
+    device: browser.device,
+    isGone: request.isGone
+  }).pipe(
     Effect.flatMap((account) =>
       account === undefined
         ? Effect.succeed(again(422, words.wrongPassword))
-        : Effect.map(BrowserSession.logIn(deps, browser, account), (headers) => goTo(Pages.addressOf(authRequest), headers))),
-    Effect.catchTag("ApiError", (error) =>
-      Effect.succeed(again(error.status, problemOf(words, error), headersOf(error))))
+        : Effect.map(
+          BrowserSession.logIn(deps, browser, account),
+          (headers) => goTo(Pages.addressOf(authRequest), headers)
+        )
+    ),
+    Effect.catchTag(
+      "ApiError",
+      (error) => Effect.succeed(again(error.status, problemOf(words, error), headersOf(error)))
+    )
   )
 }
 
@@ -100,7 +125,12 @@ const deny = (deps: Needs, words: Words, authRequest: AuthRequest): Answer =>
       error_description: "The resource owner or authorization server denied the request."
     }))
 
-const act = (deps: Needs, request: Request, authRequest: AuthRequest, browser: BrowserSession.BrowserSession): Answering => {
+const act = (
+  deps: Needs,
+  request: Request,
+  authRequest: AuthRequest,
+  browser: BrowserSession.BrowserSession
+): Answering => {
   const words = wordsFor(request)
   if (!BrowserSession.hasCsrfToken(browser, request)) {
     return wantsPage(request)
@@ -117,8 +147,24 @@ const act = (deps: Needs, request: Request, authRequest: AuthRequest, browser: B
 }
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  core(route("GET", Pages.path, open, (request) =>
-    withAuthRequest(deps, request, (authRequest, browser) => show(deps, wordsFor(request), authRequest, browser)))),
-  core(withRateClass("log-in", route("POST", Pages.path, open, (request) =>
-    withAuthRequest(deps, request, (authRequest, browser) => act(deps, request, authRequest, browser)))))
+  core(
+    route(
+      "GET",
+      Pages.path,
+      open,
+      (request) =>
+        withAuthRequest(deps, request, (authRequest, browser) => show(deps, wordsFor(request), authRequest, browser))
+    )
+  ),
+  core(
+    withRateClass(
+      "log-in",
+      route(
+        "POST",
+        Pages.path,
+        open,
+        (request) => withAuthRequest(deps, request, (authRequest, browser) => act(deps, request, authRequest, browser))
+      )
+    )
+  )
 ]

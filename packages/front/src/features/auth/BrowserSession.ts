@@ -1,6 +1,7 @@
 /**
- * Cookies of a browser on the log-in page. One has a secret for the current log-in. Forms contain a digest of it, so that only our own
- * pages can send them. The other lasts for months, and only shows that somebody has logged in with this browser before.
+ * Cookies of a browser on the log-in page. One has a secret for the current log-in. Forms contain a digest of it, so
+ * that only our own pages can send them. The other lasts for months, and only shows that somebody has logged in with
+ * this browser before.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { knownPlaceDays } from "@rookery/store/auth/OAuthStore"
@@ -39,20 +40,26 @@ const cookieIn = (headers: IncomingHttpHeaders, name: string): string | undefine
     .filter((pair) => pair.startsWith(`${name}=`)).map((pair) => pair.slice(name.length + 1))
     .find(Secrets.isSecret)
 
-/** Makes a `Set-Cookie` header. `SameSite=Lax`: browsers send the cookie when a link opens our page, but not with forms of other sites. */
+/**
+ * Makes a `Set-Cookie` header. `SameSite=Lax`: browsers send the cookie when a link opens our page, but not with forms
+ * of other sites.
+ */
 const setCookie = (deps: Needs, name: string, secret: string, seconds: number): ReadonlyArray<string> => [
   "set-cookie",
-  `${name}=${secret}; Path=/; HttpOnly; SameSite=Lax; Max-Age=${seconds}${cookiesFor(deps) === secure ? "; Secure" : ""}`
+  `${name}=${secret}; Path=/; HttpOnly; SameSite=Lax; Max-Age=${seconds}${
+    cookiesFor(deps) === secure ? "; Secure" : ""
+  }`
 ]
 
 const setLogin = (deps: Needs, secret: string) =>
   setCookie(deps, cookiesFor(deps).login, secret, Math.floor(deps.settings.limits.browserLoginMillis / 1_000))
 
 /**
- * Returns the browser's secret without checking it (`read` does that), to find the datacenter that stores the log-in. Before a log-in the
- * secret names no datacenter, and every datacenter can answer.
+ * Returns the browser's secret without checking it (`read` does that), to find the datacenter that stores the log-in.
+ * Before a log-in the secret names no datacenter, and every datacenter can answer.
  */
-export const secretIn = (headers: IncomingHttpHeaders): string | undefined => cookieIn(headers, secure.login) ?? cookieIn(headers, plain.login)
+export const secretIn = (headers: IncomingHttpHeaders): string | undefined =>
+  cookieIn(headers, secure.login) ?? cookieIn(headers, plain.login)
 
 /** Reads the browser's cookies. A browser without them gets new secrets. */
 export const read = (deps: Needs, request: Request): Effect.Effect<BrowserSession, StoreError> =>
@@ -61,25 +68,37 @@ export const read = (deps: Needs, request: Request): Effect.Effect<BrowserSessio
     const known = cookieIn(request.headers, cookies.login)
     const secret = known ?? Secrets.mint()
     const device = cookieIn(request.headers, cookies.device) ?? Secrets.mint()
-    if (known === undefined) return Effect.succeed({ secret, device, account: undefined, headers: setLogin(deps, secret) })
+    if (known === undefined) {
+      return Effect.succeed({ secret, device, account: undefined, headers: setLogin(deps, secret) })
+    }
     return Effect.map(deps.oauth.login(Secrets.digest(secret)), (account) => ({ secret, device, account, headers: [] }))
   })
 
 export const csrfToken = (browser: BrowserSession): string => Secrets.digest(`form of ${browser.secret}`)
 
-/** Whether the form is from our page and for this browser. Without a cookie the browser gets a new secret, which matches no form. */
+/**
+ * Whether the form is from our page and for this browser. Without a cookie the browser gets a new secret, which matches
+ * no form.
+ */
 export const hasCsrfToken = (browser: BrowserSession, request: Request): boolean => {
   const key = request.fields[csrfField]
   return typeof key === "string" && Clients.sameHash(key, csrfToken(browser))
 }
 
 /** Logs a person in with a new secret, which nobody can know yet. Returns the headers that set the cookies. */
-export const logIn = (deps: Needs, before: BrowserSession, account: AccountId): Effect.Effect<ReadonlyArray<string>, StoreError> =>
+export const logIn = (
+  deps: Needs,
+  before: BrowserSession,
+  account: AccountId
+): Effect.Effect<ReadonlyArray<string>, StoreError> =>
   Effect.gen(function*() {
     const secret = Secrets.mint(deps.settings.secretPrefix)
     yield* logOut(deps, before)
     yield* deps.oauth.createLogin(Secrets.digest(secret), account, Date.now() + deps.settings.limits.browserLoginMillis)
-    return [...setLogin(deps, secret), ...setCookie(deps, cookiesFor(deps).device, before.device, knownPlaceDays * 86_400)]
+    return [
+      ...setLogin(deps, secret),
+      ...setCookie(deps, cookiesFor(deps).device, before.device, knownPlaceDays * 86_400)
+    ]
   })
 
 export const logOut = (deps: Needs, browser: BrowserSession): Effect.Effect<void, StoreError> =>

@@ -39,8 +39,17 @@ export const invalidClient = oauthError(
 export const find = (deps: Needs, clientId: string): Effect.Effect<OAuthApp | undefined, ApiError | StoreError> =>
   clientId === "" || clientId.length > clientIdMax
     ? Effect.succeed(undefined)
-    : Effect.catchTag(deps.registry.app(clientId), "DatacenterUnreachable", ({ datacenter }) =>
-      Effect.fail(unavailable(`The datacenter ${datacenter}, where this app was registered, cannot be reached, try again later`, 5)))
+    : Effect.catchTag(
+      deps.registry.app(clientId),
+      "DatacenterUnreachable",
+      ({ datacenter }) =>
+        Effect.fail(
+          unavailable(
+            `The datacenter ${datacenter}, where this app was registered, cannot be reached, try again later`,
+            5
+          )
+        )
+    )
 
 /** Returns the calling program if its secret is right. Fails with `invalidClient` otherwise. */
 export const authenticate = (
@@ -49,11 +58,19 @@ export const authenticate = (
   fields: ClientFields
 ): Effect.Effect<OAuthApp, ApiError | StoreError> => {
   const [id, secret] = clientOf(request, fields)
-  return Effect.flatMap(find(deps, id), (app) =>
-    app !== undefined && sameHash(app.secretHash, Secrets.digest(secret)) ? Effect.succeed(app) : Effect.fail(invalidClient))
+  return Effect.flatMap(
+    find(deps, id),
+    (app) =>
+      app !== undefined && sameHash(app.secretHash, Secrets.digest(secret))
+        ? Effect.succeed(app)
+        : Effect.fail(invalidClient)
+  )
 }
 
-/** Returns the requested scopes, or `read` if none were requested. Undefined if the program is not registered for all of them. */
+/**
+ * Returns the requested scopes, or `read` if none were requested. Undefined if the program is not registered for all of
+ * them.
+ */
 export const grantable = (app: OAuthApp, requested: string | null | undefined): ReadonlyArray<string> | undefined => {
   const registered = new Set(app.scopes.split(" "))
   const scopes = Scopes.parse(requested ?? "")

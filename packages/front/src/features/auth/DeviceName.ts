@@ -23,7 +23,8 @@ const systems: ReadonlyArray<readonly [mark: string, name: string]> = [
   ["Linux", "Linux"]
 ]
 
-const nameIn = (names: typeof browsers, userAgent: string): string | undefined => names.find(([mark]) => userAgent.includes(mark))?.[1]
+const nameIn = (names: typeof browsers, userAgent: string): string | undefined =>
+  names.find(([mark]) => userAgent.includes(mark))?.[1]
 
 /** Reads the header `User-Agent`. Undefined if it names no browser that we know. */
 export const deviceName = (userAgent = ""): string | undefined => {

@@ -3,19 +3,24 @@ import type { ApiError } from "../../http/Errors.ts"
 import type { Problems } from "./AccountPages.ts"
 import type { Detail } from "./passwords/NewPassword.ts"
 import * as PasswordRules from "./passwords/PasswordRules.ts"
-import type { Words } from "./words/en.ts"
 import { usernameMax } from "./SignUpRoutes.ts"
+import type { Words } from "./words/en.ts"
 
-const sentenceOf = (words: Words, field: string, { description, error }: Detail): string => ({
-  ERR_BLANK: words.blank,
-  ERR_TAKEN: words.taken,
-  ERR_RESERVED: words.reserved,
-  ERR_ACCEPTED: words.notAccepted,
-  ERR_TOO_SHORT: words.tooShort(PasswordRules.lengthMin),
-  ERR_TOO_LONG: words.tooLong(field === "username" ? usernameMax : PasswordRules.lengthMax),
-  ERR_INVALID: { username: words.badUsername, email: words.badEmail, password: words.badPassword }[field]
-})[error] ?? `This ${description}.`
+const sentenceOf = (words: Words, field: string, { description, error }: Detail): string =>
+  ({
+    ERR_BLANK: words.blank,
+    ERR_TAKEN: words.taken,
+    ERR_RESERVED: words.reserved,
+    ERR_ACCEPTED: words.notAccepted,
+    ERR_TOO_SHORT: words.tooShort(PasswordRules.lengthMin),
+    ERR_TOO_LONG: words.tooLong(field === "username" ? usernameMax : PasswordRules.lengthMax),
+    ERR_INVALID: { username: words.badUsername, email: words.badEmail, password: words.badPassword }[field]
+  })[error] ?? `This ${description}.`
 
 /** Returns the first problem of each field, as a sentence. */
 export const problemsOf = (words: Words, { details }: ApiError): Problems =>
-  Object.fromEntries(Object.entries((details ?? {}) as Record<string, readonly [Detail]>).map(([field, [first]]) => [field, sentenceOf(words, field, first)]))
+  Object.fromEntries(
+    Object.entries((details ?? {}) as Record<string, readonly [Detail]>).map((
+      [field, [first]]
+    ) => [field, sentenceOf(words, field, first)])
+  )

@@ -1,6 +1,6 @@
 /**
- * Rules for redirect URIs, to which authorization codes are sent (RFC 6749, 8252, 9700). They apply at registration and again at each
- * use.
+ * Rules for redirect URIs, to which authorization codes are sent (RFC 6749, 8252, 9700). They apply at registration and
+ * again at each use.
  */
 
 /** For programs without an address: our page shows the code, and the person copies it. */
@@ -21,8 +21,8 @@ export const lengthMax = 2_000
 const characters = /^[\w.~:/?#[\]@!$&'()*+,;=%-]+$/
 
 /**
- * Schemes that browsers and operating systems handle themselves, such as scripts, files, settings and calls. They are refused. Apps may
- * use any other scheme: few Mastodon apps use a reversed domain name, as RFC 8252 requires.
+ * Schemes that browsers and operating systems handle themselves, such as scripts, files, settings and calls. They are
+ * refused. Apps may use any other scheme: few Mastodon apps use a reversed domain name, as RFC 8252 requires.
  */
 const systemSchemes = new Set(
   ("about blob data file filesystem javascript livescript vbscript view-source jar resource res mhtml wyciwyg feed " +
@@ -32,10 +32,12 @@ const systemSchemes = new Set(
     .split(" ")
 )
 
-const systemPrefixes = /^(ms-|microsoft|chrome|edge$|moz-|opera$|brave$|vivaldi$|safari|devtools|android-app|x-apple|itms|com\.apple\.|web\+)/
+const systemPrefixes =
+  /^(ms-|microsoft|chrome|edge$|moz-|opera$|brave$|vivaldi$|safari|devtools|android-app|x-apple|itms|com\.apple\.|web\+)/
 
 const isLoopback = (hostname: string): boolean =>
-  hostname === "localhost" || hostname.endsWith(".localhost") || hostname === "[::1]" || /^127(\.\d+){3}$/.test(hostname)
+  hostname === "localhost" || hostname.endsWith(".localhost") || hostname === "[::1]" ||
+  /^127(\.\d+){3}$/.test(hostname)
 
 const parsed = (text: string): URL | undefined => {
   if (text.length > lengthMax || !characters.test(text) || !URL.canParse(text)) return undefined
@@ -44,7 +46,10 @@ const parsed = (text: string): URL | undefined => {
   return url.username === "" && url.password === "" ? url : undefined
 }
 
-/** Returns the recipient of codes sent to `uri`; undefined if the URI is not allowed. `publicUrl` is this server's address. */
+/**
+ * Returns the recipient of codes sent to `uri`; undefined if the URI is not allowed. `publicUrl` is this server's
+ * address.
+ */
 export const targetOf = (uri: string, publicUrl: string): Target | undefined => {
   if (uri === outOfBand) return { kind: "person" }
   const url = parsed(uri)
@@ -54,7 +59,8 @@ export const targetOf = (uri: string, publicUrl: string): Target | undefined => 
   if (protocol === "https:") return { kind: "website", host }
   if (protocol === "http:") {
     if (isLoopback(hostname)) return { kind: "computer" }
-    // Allow unencrypted HTTP only if this server uses it too, as in a home network: then passwords are not encrypted either.
+    // Allow unencrypted HTTP only if this server uses it too, as in a home network: then passwords are not encrypted
+    // either.
     return publicUrl.startsWith("http:") ? { kind: "website", host } : undefined
   }
   const scheme = protocol.slice(0, -1)

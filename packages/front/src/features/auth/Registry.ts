@@ -1,7 +1,7 @@
 /** Port: reserves usernames and finds apps across datacenters. */
 import type { AccountRow, AccountStore, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
-import type { NewMail } from "@rookery/store/mail/MailStore"
 import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { NewMail } from "@rookery/store/mail/MailStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 
@@ -12,11 +12,19 @@ export class DatacenterUnreachable extends Schema.TaggedError<DatacenterUnreacha
 }) {}
 
 export interface Registry {
-  /** Creates an account, or returns which of its fields is taken. The datacenter that decides about the username must reserve it first. */
-  readonly createAccount: (account: NewAccount) => Effect.Effect<AccountRow | TakenField, DatacenterUnreachable | StoreError>
+  /**
+   * Creates an account, or returns which of its fields is taken. The datacenter that decides about the username must
+   * reserve it first.
+   */
+  readonly createAccount: (
+    account: NewAccount
+  ) => Effect.Effect<AccountRow | TakenField, DatacenterUnreachable | StoreError>
   /** Finds an app by its client id, even if it was registered in another datacenter. */
   readonly app: (clientId: string) => Effect.Effect<OAuthApp | undefined, DatacenterUnreachable | StoreError>
-  /** Gives a mail to the datacenter that has an account with its `login`, if there is one. It does not look in this datacenter. */
+  /**
+   * Gives a mail to the datacenter that has an account with its `login`, if there is one. It does not look in this
+   * datacenter.
+   */
   readonly passMail: (mail: NewMail) => Effect.Effect<void, DatacenterUnreachable | StoreError>
 }
 

@@ -1,6 +1,7 @@
 /** OAuth scopes: `read` covers `read:statuses`, and so on. */
 
-const narrowedOf = (root: string, names: string): ReadonlyArray<string> => names.split(" ").map((name) => `${root}:${name}`)
+const narrowedOf = (root: string, names: string): ReadonlyArray<string> =>
+  names.split(" ").map((name) => `${root}:${name}`)
 
 const moderated = "accounts canonical_email_blocks domain_allows domain_blocks email_domain_blocks ip_blocks reports"
 
@@ -8,9 +9,15 @@ const moderated = "accounts canonical_email_blocks domain_allows domain_blocks e
 export const all: ReadonlyArray<string> = [
   "profile",
   "read",
-  ...narrowedOf("read", "accounts blocks bookmarks collections favourites filters follows lists mutes notifications search statuses"),
+  ...narrowedOf(
+    "read",
+    "accounts blocks bookmarks collections favourites filters follows lists mutes notifications search statuses"
+  ),
   "write",
-  ...narrowedOf("write", "accounts blocks bookmarks collections conversations favourites filters follows lists media mutes notifications reports statuses"),
+  ...narrowedOf(
+    "write",
+    "accounts blocks bookmarks collections conversations favourites filters follows lists media mutes notifications reports statuses"
+  ),
   "follow",
   "push",
   "admin:read",

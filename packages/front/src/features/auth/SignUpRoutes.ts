@@ -1,16 +1,16 @@
 /** Sign-up: an app creates an account for a person and gets a token for it. */
 import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
-import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Usernames from "@rookery/domain/accounts/Usernames"
+import { AccountId } from "@rookery/domain/ids/Ids"
 import type { AccountRow, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { type ApiError, forbidden, invalid, unavailable } from "../../http/Errors.ts"
 import { networkOf } from "../../http/ClientAddress.ts"
+import { type ApiError, forbidden, invalid, unavailable } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { withRateClass, type Request, type Route, route, token } from "../../http/Route.ts"
+import { type Request, type Route, route, token, withRateClass } from "../../http/Route.ts"
 import { rememberNetwork } from "./passwords/LogIn.ts"
 import { blank, type Detail, passwordProblem } from "./passwords/NewPassword.ts"
 import * as PasswordRules from "./passwords/PasswordRules.ts"
@@ -45,7 +45,9 @@ const usernameProblem = (username: string, isReserved: IsReserved): Detail | und
 
 const emailProblem = (email: string): Detail | undefined => {
   if (email === "") return blank
-  return EmailAddress.isPublic(email) ? undefined : { error: "ERR_INVALID", description: "is not a valid e-mail address" }
+  return EmailAddress.isPublic(email)
+    ? undefined
+    : { error: "ERR_INVALID", description: "is not a valid e-mail address" }
 }
 
 export interface SignUp {
@@ -56,7 +58,11 @@ export interface SignUp {
 }
 
 /** Checks the fields of a sign-up. `words` are names of the server that a password should not consist of. */
-const problems = ({ agreement, email, password, username }: SignUp, isReserved: IsReserved, words: ReadonlyArray<string>): Details => {
+const problems = (
+  { agreement, email, password, username }: SignUp,
+  isReserved: IsReserved,
+  words: ReadonlyArray<string>
+): Details => {
   const details: Details = {}
   const add = (field: string, problem: Detail | undefined) => {
     if (problem !== undefined) details[field] = [problem]
@@ -70,29 +76,53 @@ const problems = ({ agreement, email, password, username }: SignUp, isReserved: 
 
 const taken: Detail = { error: "ERR_TAKEN", description: "has already been taken" }
 
-/** Adds errors for a username or e-mail address that is taken, so that people see all problems at once. Invalid fields are skipped. */
+/**
+ * Adds errors for a username or e-mail address that is taken, so that people see all problems at once. Invalid fields
+ * are skipped.
+ */
 const addTaken = (deps: Needs, details: Details, username: string, email: string) =>
   Effect.gen(function*() {
     if (details["username"] === undefined && (yield* deps.accounts.byUsername(username)) !== undefined) {
       details["username"] = [taken]
     }
-    if (details["email"] === undefined && (yield* deps.accounts.credentials(email)) !== undefined) details["email"] = [taken]
+    if (details["email"] === undefined && (yield* deps.accounts.credentials(email)) !== undefined) {
+      details["email"] = [taken]
+    }
   })
 
-const labels: Readonly<Record<string, string>> = { username: "Username", email: "E-mail", password: "Password", agreement: "Agreement" }
+const labels: Readonly<Record<string, string>> = {
+  username: "Username",
+  email: "E-mail",
+  password: "Password",
+  agreement: "Agreement"
+}
 
 const refusal = (details: Details) => {
-  const sentences = Object.entries(details).flatMap(([field, list]) => list.map(({ description }) => `${labels[field]} ${description}`))
+  const sentences = Object.entries(details).flatMap(([field, list]) =>
+    list.map(({ description }) => `${labels[field]} ${description}`)
+  )
   return invalid(`Validation failed: ${sentences.join(", ")}`, details)
 }
 
-const make = ({ registry }: Needs, account: NewAccount): Effect.Effect<AccountRow | TakenField, ApiError | StoreError> =>
-  Effect.catchTag(registry.createAccount(account), "DatacenterUnreachable", ({ datacenter }) =>
-    Effect.fail(unavailable(`The datacenter ${datacenter}, which gives out this name, cannot be reached: try again later, or choose another name`, 5)))
+const make = (
+  { registry }: Needs,
+  account: NewAccount
+): Effect.Effect<AccountRow | TakenField, ApiError | StoreError> =>
+  Effect.catchTag(
+    registry.createAccount(account),
+    "DatacenterUnreachable",
+    ({ datacenter }) =>
+      Effect.fail(
+        unavailable(
+          `The datacenter ${datacenter}, which gives out this name, cannot be reached: try again later, or choose another name`,
+          5
+        )
+      )
+  )
 
 /**
- * Returns a function that creates accounts. It fails with 422 if a field is wrong or taken; the error's `details` name the fields. It fails
- * with 403 if nobody may sign up.
+ * Returns a function that creates accounts. It fails with 422 if a field is wrong or taken; the error's `details` name
+ * the fields. It fails with 403 if nobody may sign up.
  */
 export const makeSignUp = (deps: Needs) => {
   const isReserved = Usernames.makeIsReserved(deps.settings.reservedUsernames ?? Usernames.reservedByDefault)
@@ -103,7 +133,11 @@ export const makeSignUp = (deps: Needs) => {
       const details = problems(input, isReserved, PasswordRules.wordsOf(deps.settings))
       yield* addTaken(deps, details, username, email)
       if (Object.keys(details).length > 0) return yield* Effect.fail(refusal(details))
-      const passwordHash = yield* deps.signUpHashes(networkOf(request.address()), Passwords.hashPassword(password), request.isGone)
+      const passwordHash = yield* deps.signUpHashes(
+        networkOf(request.address()),
+        Passwords.hashPassword(password),
+        request.isGone
+      )
       const id = AccountId.make(yield* Effect.mapError(deps.ids.mint, () => unavailable()))
       const shard = deps.directory.shardOf(String(id))
       const created = yield* make(deps, { id, shard, username, email, passwordHash, admin: false })
@@ -119,12 +153,15 @@ export const makeSignUp = (deps: Needs) => {
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const signUp = makeSignUp(deps)
   return [
-    withRateClass("sign-up", route("POST", "/api/v1/accounts", token("write:accounts"), (request) =>
-      Effect.gen(function*() {
-        const { agreement = false, email = "", password = "", username = "" } = yield* decodeSignUp(request.fields)
-        const id = yield* signUp(request, { username, email, password, agreement })
-        const { appId, scopes } = request.identity!
-        return Answer.json(yield* giveToken(deps, appId, id, [...scopes].join(" ")))
-      })))
+    withRateClass(
+      "sign-up",
+      route("POST", "/api/v1/accounts", token("write:accounts"), (request) =>
+        Effect.gen(function*() {
+          const { agreement = false, email = "", password = "", username = "" } = yield* decodeSignUp(request.fields)
+          const id = yield* signUp(request, { username, email, password, agreement })
+          const { appId, scopes } = request.identity!
+          return Answer.json(yield* giveToken(deps, appId, id, [...scopes].join(" ")))
+        }))
+    )
   ]
 }

@@ -1,21 +1,24 @@
-/** Issues and revokes tokens. A client gets a token for a code, for its own secret or, if the settings allow it, for a person's password. */
+/**
+ * Issues and revokes tokens. A client gets a token for a code, for its own secret or, if the settings allow it, for a
+ * person's password.
+ */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { OAuthApp } from "@rookery/store/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import { createHash } from "node:crypto"
+import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { networkOf } from "../../http/ClientAddress.ts"
 import { type ApiError, oauthError } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { core, withRateClass, open, personal, type Request, type Route, route } from "../../http/Route.ts"
-import * as Invalidations from "../../cache/Invalidations.ts"
+import { core, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as Account from "../accounts/AccountJson.ts"
+import { activeAccount } from "../RouteSteps.ts"
 import * as Clients from "./Clients.ts"
 import { logIn } from "./passwords/LogIn.ts"
 import * as Secrets from "./Secrets.ts"
-import * as Account from "../accounts/AccountJson.ts"
-import { activeAccount } from "../RouteSteps.ts"
 
 type Needs = Pick<Deps, "accounts" | "bus" | "loginHashes" | "loginThrottle" | "oauth" | "registry" | "settings">
 
@@ -47,7 +50,13 @@ const tokenEntity = (token: string, scopes: string, createdAt: number) => ({
 })
 
 /** Creates a token and returns the `Token` entity. */
-export const giveToken = (deps: Pick<Deps, "oauth" | "settings">, appId: bigint, account: AccountId | null, scopes: string, device?: string) =>
+export const giveToken = (
+  deps: Pick<Deps, "oauth" | "settings">,
+  appId: bigint,
+  account: AccountId | null,
+  scopes: string,
+  device?: string
+) =>
   Effect.gen(function*() {
     const token = Secrets.mint(deps.settings.secretPrefix)
     const createdAt = Date.now()
@@ -97,7 +106,11 @@ const byCode = (deps: Needs, app: OAuthApp, fields: TokenInput): Granted =>
 const byProgram = (deps: Needs, app: OAuthApp, fields: TokenInput): Granted =>
   Effect.flatMap(grantedScopes(app, fields.scope), (scopes) => giveToken(deps, app.id, null, scopes))
 
-const wrongPassword = oauthError(400, "invalid_grant", "The username or the password is wrong, or the account is disabled.")
+const wrongPassword = oauthError(
+  400,
+  "invalid_grant",
+  "The username or the password is wrong, or the account is disabled."
+)
 
 /** The password grant. The app, which has proved its identity, and the network together count as a known device. */
 const byPassword = (deps: Needs, app: OAuthApp, fields: TokenInput, { address: addressOf, isGone }: Request): Granted =>
@@ -148,9 +161,13 @@ const notYourToken = oauthError(403, "unauthorized_client", "You are not authori
 const revoke = (deps: Needs) => route("POST", "/oauth/revoke", open, (request) =>
   Effect.gen(function*() {
     const fields = yield* decodeRevoke(request.fields)
-    const app = yield* Effect.mapError(Clients.authenticate(deps, request, fields), (error) =>
-      error === Clients.invalidClient ? notYourToken : error)
-    if (fields.token === undefined) return yield* Effect.fail(oauthError(400, "invalid_request", "Missing required parameter: token."))
+    const app = yield* Effect.mapError(
+      Clients.authenticate(deps, request, fields),
+      (error) => error === Clients.invalidClient ? notYourToken : error
+    )
+    if (fields.token === undefined) {
+      return yield* Effect.fail(oauthError(400, "invalid_request", "Missing required parameter: token."))
+    }
     const tokenHash = Secrets.digest(fields.token)
     const token = yield* deps.oauth.token(tokenHash)
     if (token !== undefined && token.appId !== app.id) return yield* Effect.fail(notYourToken)
@@ -160,18 +177,19 @@ const revoke = (deps: Needs) => route("POST", "/oauth/revoke", open, (request) =
   }))
 
 /** Returns those claims of OpenID Connect that Rookery supports. */
-const userinfo = (deps: Needs, method: "GET" | "POST") => personal(method, "/oauth/userinfo", "profile", (_, me) =>
-  Effect.map(activeAccount(deps, me.id), (row) => {
-    const account = Account.entity(row, deps.settings)
-    return Answer.json({
-      iss: `${deps.settings.publicUrl}/`,
-      sub: account.uri,
-      name: account.display_name,
-      preferred_username: account.username,
-      profile: account.url,
-      picture: account.avatar
-    })
-  }))
+const userinfo = (deps: Needs, method: "GET" | "POST") =>
+  personal(method, "/oauth/userinfo", "profile", (_, me) =>
+    Effect.map(activeAccount(deps, me.id), (row) => {
+      const account = Account.entity(row, deps.settings)
+      return Answer.json({
+        iss: `${deps.settings.publicUrl}/`,
+        sub: account.uri,
+        name: account.display_name,
+        preferred_username: account.username,
+        profile: account.url,
+        picture: account.avatar
+      })
+    }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   core(withRateClass("log-in", create(deps))),

@@ -1,9 +1,9 @@
 /**
- * Finds the owner of a token, and caches it for a short time. The bus reports revocations and suspensions at once. If a report is lost,
- * they take effect when the entry expires.
+ * Finds the owner of a token, and caches it for a short time. The bus reports revocations and suspensions at once. If a
+ * report is lost, they take effect when the entry expires.
  */
-import type { OAuthStore, TokenInUse } from "@rookery/store/auth/OAuthStore"
 import * as Batcher from "@rookery/protocol/Batcher"
+import type { OAuthStore, TokenInUse } from "@rookery/store/auth/OAuthStore"
 import { StoreError } from "@rookery/store/StoreError"
 import { Effect, FiberSet, type Scope } from "effect"
 import * as RefreshAhead from "../../cache/RefreshAhead.ts"
@@ -44,7 +44,9 @@ const usedMillis = 86_400_000
 /** Records the use of tokens that have not been used for a day. A failure does not matter. */
 const markUsed = (oauth: Store, tokens: ReadonlyArray<TokenInUse>): Effect.Effect<void> => {
   const before = Date.now() - usedMillis
-  const hashes = tokens.flatMap(({ account, tokenHash, usedAt }) => account !== null && (usedAt ?? 0) < before ? [tokenHash] : [])
+  const hashes = tokens.flatMap(({ account, tokenHash, usedAt }) =>
+    account !== null && (usedAt ?? 0) < before ? [tokenHash] : []
+  )
   return hashes.length === 0 ? Effect.void : Effect.ignore(oauth.markUsed(hashes))
 }
 
@@ -82,11 +84,18 @@ export const make = (
     const loads = yield* Batcher.make<string, Identity | undefined, StoreError>({
       inFlightMax: 2,
       batchMax: tokensAtOnce,
-      limit: { waitingMax, full: () => new StoreError({ operation: "tokens", cause: new Error("too many tokens wait") }) },
+      limit: {
+        waitingMax,
+        full: () => new StoreError({ operation: "tokens", cause: new Error("too many tokens wait") })
+      },
       send: load
     })
     const fork = yield* FiberSet.makeRuntime()
-    const refreshAhead = RefreshAhead.make<string>({ millis, batchMax: tokensAtOnce, reload: (hashes) => fork(load(hashes)) })
+    const refreshAhead = RefreshAhead.make<string>({
+      millis,
+      batchMax: tokensAtOnce,
+      reload: (hashes) => fork(load(hashes))
+    })
 
     const known = (tokenHash: string): Identity | undefined => {
       const entry = cache.get(tokenHash)
@@ -121,8 +130,8 @@ const makeCache = (entriesMax: number, millis: number) => {
   /** Number of times that tokens were dropped. Results of a query that started before the last drop are not cached. */
   let drops = 0
   /**
-   * Times of changes by account, the latest last. They stay as long as an older cache entry may be valid. A change does not search all
-   * tokens, since any client can change its account at any time.
+   * Times of changes by account, the latest last. They stay as long as an older cache entry may be valid. A change does
+   * not search all tokens, since any client can change its account at any time.
    */
   const changes = new Map<bigint, number>()
   /** Time of the latest change that was removed from `changes`. Older entries may be outdated. */
@@ -184,9 +193,24 @@ const makeCache = (entriesMax: number, millis: number) => {
   }
 }
 
-const identityOf = ({ account: id, appId, owner, scopes, tokenHash }: TokenInUse, isLimited: IsLimited): Identity | undefined => {
-  const ofApp: Identity = { tokenHash, appId, scopes: new Set(scopes.split(" ")), account: undefined, suspended: false, isLimited: true }
+const identityOf = (
+  { account: id, appId, owner, scopes, tokenHash }: TokenInUse,
+  isLimited: IsLimited
+): Identity | undefined => {
+  const ofApp: Identity = {
+    tokenHash,
+    appId,
+    scopes: new Set(scopes.split(" ")),
+    account: undefined,
+    suspended: false,
+    isLimited: true
+  }
   if (id === null) return ofApp
   if (owner === null) return undefined
-  return { ...ofApp, account: { id, no: owner.no, shard: owner.shard }, suspended: owner.isSuspended, isLimited: isLimited(id, owner.username) }
+  return {
+    ...ofApp,
+    account: { id, no: owner.no, shard: owner.shard },
+    suspended: owner.isSuspended,
+    isLimited: isLimited(id, owner.username)
+  }
 }

@@ -1,26 +1,38 @@
 /**
- * Log-in, sign-up and log-out for the web app. The two pages leave a cookie in the browser. The app exchanges it for a token, and then uses the
- * public API like any other client.
+ * Log-in, sign-up and log-out for the web app. The two pages leave a cookie in the browser. The app exchanges it for a
+ * token, and then uses the public API like any other client.
  */
 import { webAppClientId } from "@rookery/store/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
+import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, forbidden, unauthorized } from "../../http/Errors.ts"
 import { core, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
-import * as Invalidations from "../../cache/Invalidations.ts"
 import * as Pages from "./AccountPages.ts"
+import { goTo, headersOf, problemOf, textOf } from "./AuthorizeRoutes.ts"
 import * as BrowserSession from "./BrowserSession.ts"
 import { deviceName } from "./DeviceName.ts"
-import { logIn } from "./passwords/LogIn.ts"
-import { wordsFor } from "./words/Words.ts"
-import { goTo, headersOf, problemOf, textOf } from "./AuthorizeRoutes.ts"
 import { problemsOf } from "./FieldProblems.ts"
-import { giveToken } from "./TokenRoutes.ts"
+import { logIn } from "./passwords/LogIn.ts"
 import { makeSignUp } from "./SignUpRoutes.ts"
+import { giveToken } from "./TokenRoutes.ts"
+import { wordsFor } from "./words/Words.ts"
 
-type Needs = Pick<Deps, "accounts" | "bus" | "directory" | "ids" | "loginHashes" | "loginThrottle" | "oauth" | "registry" | "settings" | "signUpHashes">
+type Needs = Pick<
+  Deps,
+  | "accounts"
+  | "bus"
+  | "directory"
+  | "ids"
+  | "loginHashes"
+  | "loginThrottle"
+  | "oauth"
+  | "registry"
+  | "settings"
+  | "signUpHashes"
+>
 
 /** The app's page that gets the token, and then opens `next`. */
 const signedInPath = "/signed-in"
@@ -36,32 +48,55 @@ const nextOf = (request: Request): string => {
 }
 
 /** Opens the app for a browser that has just logged in. */
-export const enter = (next: string, headers: ReadonlyArray<string>): Answer.Answer => goTo(`${signedInPath}?${new URLSearchParams({ next }).toString()}`, headers)
+export const enter = (next: string, headers: ReadonlyArray<string>): Answer.Answer =>
+  goTo(`${signedInPath}?${new URLSearchParams({ next }).toString()}`, headers)
 
 /** The app's page that leads a new member through the first steps, and then opens `next`. */
 export const firstSteps = (next: string): string =>
   next === "/" ? "/welcome" : `/welcome?${new URLSearchParams({ next }).toString()}`
 
 const logInPages = (deps: Needs): ReadonlyArray<Route> => [
-  route("GET", Pages.logInPath, open, (request) =>
-    Effect.map(BrowserSession.read(deps, request), (browser) => Pages.logIn(deps.settings, wordsFor(request), browser, { next: nextOf(request) }))),
-  withRateClass("log-in", route("POST", Pages.logInPath, open, (request) =>
-    Effect.gen(function*() {
-      const words = wordsFor(request)
-      const browser = yield* BrowserSession.read(deps, request)
-      const name = textOf(request.fields["username"]).trim()
-      const again = (status: number, problem: string, headers: ReadonlyArray<string> = []) =>
-        Pages.logIn(deps.settings, words, browser, { next: nextOf(request), name, status, problem, headers })
-      if (!BrowserSession.hasCsrfToken(browser, request)) return again(403, words.outdated)
-      const password = textOf(request.fields["password"])
-      return yield* logIn(deps, { way: "page", address: request.address(), name, password, device: browser.device, isGone: request.isGone }).pipe(
-        Effect.flatMap((account) =>
-          account === undefined
-            ? Effect.succeed(again(422, words.wrongPassword))
-            : Effect.map(BrowserSession.logIn(deps, browser, account), (headers) => enter(nextOf(request), headers))),
-        Effect.catchTag("ApiError", (error) => Effect.succeed(again(error.status, problemOf(words, error), headersOf(error))))
+  route(
+    "GET",
+    Pages.logInPath,
+    open,
+    (request) =>
+      Effect.map(
+        BrowserSession.read(deps, request),
+        (browser) => Pages.logIn(deps.settings, wordsFor(request), browser, { next: nextOf(request) })
       )
-    })))
+  ),
+  withRateClass(
+    "log-in",
+    route("POST", Pages.logInPath, open, (request) =>
+      Effect.gen(function*() {
+        const words = wordsFor(request)
+        const browser = yield* BrowserSession.read(deps, request)
+        const name = textOf(request.fields["username"]).trim()
+        const again = (status: number, problem: string, headers: ReadonlyArray<string> = []) =>
+          Pages.logIn(deps.settings, words, browser, { next: nextOf(request), name, status, problem, headers })
+        if (!BrowserSession.hasCsrfToken(browser, request)) return again(403, words.outdated)
+        const password = textOf(request.fields["password"])
+        return yield* logIn(deps, {
+          way: "page",
+          address: request.address(),
+          name,
+          password,
+          device: browser.device,
+          isGone: request.isGone
+        }).pipe(
+          Effect.flatMap((account) =>
+            account === undefined
+              ? Effect.succeed(again(422, words.wrongPassword))
+              : Effect.map(BrowserSession.logIn(deps, browser, account), (headers) => enter(nextOf(request), headers))
+          ),
+          Effect.catchTag(
+            "ApiError",
+            (error) => Effect.succeed(again(error.status, problemOf(words, error), headersOf(error)))
+          )
+        )
+      }))
+  )
 ]
 
 const signUpPages = (deps: Needs): ReadonlyArray<Route> => {
@@ -70,53 +105,78 @@ const signUpPages = (deps: Needs): ReadonlyArray<Route> => {
   return [
     route("GET", Pages.signUpPath, open, (request) =>
       registrationsOpen
-        ? Effect.map(BrowserSession.read(deps, request), (browser) => Pages.signUp(deps.settings, wordsFor(request), browser, { next: nextOf(request) }))
-        : Effect.succeed(Pages.signUpClosed(deps.settings, wordsFor(request)))),
-    withRateClass("sign-up", route("POST", Pages.signUpPath, open, (request) =>
-      Effect.gen(function*() {
-        const words = wordsFor(request)
-        if (!registrationsOpen) return Pages.signUpClosed(deps.settings, words)
-        const browser = yield* BrowserSession.read(deps, request)
-        const input = {
-          username: textOf(request.fields["username"]).trim(),
-          email: textOf(request.fields["email"]).trim(),
-          password: textOf(request.fields["password"]),
-          agreement: request.fields["agreement"] === "1"
-        }
-        const form = { next: nextOf(request), username: input.username, email: input.email }
-        const again = (error: ApiError) => {
-          const problems = problemsOf(words, error)
-          const isAboutFields = Object.keys(problems).length > 0
-          return Pages.signUp(deps.settings, words, browser, {
-            ...form, status: error.status, headers: headersOf(error), problems,
-            ...(isAboutFields ? {} : { problem: words.failed(error.error) })
-          })
-        }
-        if (!BrowserSession.hasCsrfToken(browser, request)) return Pages.signUp(deps.settings, words, browser, { ...form, status: 403, problem: words.outdated })
-        return yield* signUp(request, input).pipe(
-          Effect.flatMap((account) => BrowserSession.logIn(deps, browser, account)),
-          Effect.map((headers) => enter(firstSteps(nextOf(request)), headers)),
-          Effect.catchTag("ApiError", (error) => Effect.succeed(again(error)))
+        ? Effect.map(
+          BrowserSession.read(deps, request),
+          (browser) => Pages.signUp(deps.settings, wordsFor(request), browser, { next: nextOf(request) })
         )
-      })))
+        : Effect.succeed(Pages.signUpClosed(deps.settings, wordsFor(request)))),
+    withRateClass(
+      "sign-up",
+      route("POST", Pages.signUpPath, open, (request) =>
+        Effect.gen(function*() {
+          const words = wordsFor(request)
+          if (!registrationsOpen) return Pages.signUpClosed(deps.settings, words)
+          const browser = yield* BrowserSession.read(deps, request)
+          const input = {
+            username: textOf(request.fields["username"]).trim(),
+            email: textOf(request.fields["email"]).trim(),
+            password: textOf(request.fields["password"]),
+            agreement: request.fields["agreement"] === "1"
+          }
+          const form = { next: nextOf(request), username: input.username, email: input.email }
+          const again = (error: ApiError) => {
+            const problems = problemsOf(words, error)
+            const isAboutFields = Object.keys(problems).length > 0
+            return Pages.signUp(deps.settings, words, browser, {
+              ...form,
+              status: error.status,
+              headers: headersOf(error),
+              problems,
+              ...(isAboutFields ? {} : { problem: words.failed(error.error) })
+            })
+          }
+          if (!BrowserSession.hasCsrfToken(browser, request)) {
+            return Pages.signUp(deps.settings, words, browser, { ...form, status: 403, problem: words.outdated })
+          }
+          return yield* signUp(request, input).pipe(
+            Effect.flatMap((account) => BrowserSession.logIn(deps, browser, account)),
+            Effect.map((headers) => enter(firstSteps(nextOf(request)), headers)),
+            Effect.catchTag("ApiError", (error) => Effect.succeed(again(error)))
+          )
+        }))
+    )
   ]
 }
 
-/** Whether a script of this server's own pages sent the request. Browsers set `Origin` with every POST, and scripts cannot change it. */
+/**
+ * Whether a script of this server's own pages sent the request. Browsers set `Origin` with every POST, and scripts
+ * cannot change it.
+ */
 const isFromOwnPage = ({ settings }: Needs, { headers }: Request): boolean => {
   const origin = headers.origin ?? ""
-  return origin === new URL(settings.publicUrl).origin || (URL.canParse(origin) && new URL(origin).host === headers.host)
+  return origin === new URL(settings.publicUrl).origin ||
+    (URL.canParse(origin) && new URL(origin).host === headers.host)
 }
 
 /** Gives the app a token for the person who has just logged in. */
-const exchange = (deps: Needs) => route("POST", tokenPath, open, (request): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
-  Effect.gen(function*() {
-    if (!isFromOwnPage(deps, request)) return yield* Effect.fail(forbidden("Only this server's own pages can get a token here"))
-    const { account } = yield* BrowserSession.read(deps, request)
-    const app = yield* deps.oauth.appByClientId(webAppClientId)
-    if (account === undefined || app === undefined) return yield* Effect.fail(unauthorized("Log in first"))
-    return Answer.json(yield* giveToken(deps, app.id, account, app.scopes, deviceName(request.headers["user-agent"])))
-  }))
+const exchange = (deps: Needs) =>
+  route(
+    "POST",
+    tokenPath,
+    open,
+    (request): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
+      Effect.gen(function*() {
+        if (!isFromOwnPage(deps, request)) {
+          return yield* Effect.fail(forbidden("Only this server's own pages can get a token here"))
+        }
+        const { account } = yield* BrowserSession.read(deps, request)
+        const app = yield* deps.oauth.appByClientId(webAppClientId)
+        if (account === undefined || app === undefined) return yield* Effect.fail(unauthorized("Log in first"))
+        return Answer.json(
+          yield* giveToken(deps, app.id, account, app.scopes, deviceName(request.headers["user-agent"]))
+        )
+      })
+  )
 
 /** Ends the token of the request, and the log-in of its browser. */
 const logOut = (deps: Needs) => personal("POST", "/log-out", "read", (request) =>

@@ -2,12 +2,15 @@
 import type { Conversation } from "@rookery/store/conversations/ConversationStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import type { Account } from "../auth/Identity.ts"
 import * as AccountRendering from "../accounts/AccountJson.ts"
+import type { Account } from "../auth/Identity.ts"
 
 type Needs = Pick<Deps, "accounts" | "reader" | "settings">
 
-/** Returns one person's `Conversation` entities, in order. It leaves out conversations with a last post that the person may not see. */
+/**
+ * Returns one person's `Conversation` entities, in order. It leaves out conversations with a last post that the person
+ * may not see.
+ */
 export const entities = (deps: Needs, me: Account, conversations: ReadonlyArray<Conversation>) =>
   Effect.gen(function*() {
     if (conversations.length === 0) return []
@@ -15,8 +18,15 @@ export const entities = (deps: Needs, me: Account, conversations: ReadonlyArray<
     const peopleOf = ({ people }: Conversation) => people.length === 0 ? [me.id] : people
     const rows = yield* deps.accounts.byIds([...new Set(conversations.flatMap(peopleOf))])
     const byId = new Map(rows.map((row) => [row.id, row]))
-    const items = yield* deps.reader.visible(me, conversations.map((conversation) => conversation.lastPost), "offered", null)
-    const statuses: ReadonlyArray<{ readonly id: string }> = JSON.parse((yield* deps.reader.present(me, items)).toString("utf8"))
+    const items = yield* deps.reader.visible(
+      me,
+      conversations.map((conversation) => conversation.lastPost),
+      "offered",
+      null
+    )
+    const statuses: ReadonlyArray<{ readonly id: string }> = JSON.parse(
+      (yield* deps.reader.present(me, items)).toString("utf8")
+    )
     const lastOf = new Map(statuses.map((status) => [status.id, status]))
     return conversations.flatMap((conversation) => {
       const last = lastOf.get(String(conversation.lastPost))

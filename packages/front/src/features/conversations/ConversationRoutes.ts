@@ -10,21 +10,22 @@ import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { documented, personal, type Request, type Route } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
-import * as Conversation from "./ConversationJson.ts"
 import { addressOf } from "../RouteSteps.ts"
+import * as Conversation from "./ConversationJson.ts"
 
 type Needs = Pick<Deps, "accounts" | "conversations" | "reader" | "settings">
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 
-const list = (deps: Needs) => personal("GET", "/api/v1/conversations", "read:statuses", (request, me) =>
-  Effect.gen(function*() {
-    const query = Input.cursorQuery(yield* decodePage(request.fields))
-    const rows = yield* deps.conversations.list(me.id, query)
-    const cursors = LinkHeader.cursorsOf(rows.map((row) => ({ cursor: row.lastPost })))
-    const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
-    return { ...Answer.json(yield* Conversation.entities(deps, me, rows)), link }
-  }))
+const list = (deps: Needs) =>
+  personal("GET", "/api/v1/conversations", "read:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const query = Input.cursorQuery(yield* decodePage(request.fields))
+      const rows = yield* deps.conversations.list(me.id, query)
+      const cursors = LinkHeader.cursorsOf(rows.map((row) => ({ cursor: row.lastPost })))
+      const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
+      return { ...Answer.json(yield* Conversation.entities(deps, me, rows)), link }
+    }))
 
 /** Parses the id of a conversation; 404 if it is not a number. */
 const idOf = (request: Request) => {
@@ -32,31 +33,36 @@ const idOf = (request: Request) => {
   return /^[1-9][0-9]{0,17}$/.test(text) ? Effect.succeed(BigInt(text)) : Effect.fail(notFound())
 }
 
-const mark = (deps: Needs, name: "read" | "unread") => personal("POST", `/api/v1/conversations/:id/${name}`, "write:conversations", (request, me) =>
-  Effect.gen(function*() {
-    const row = yield* deps.conversations.setUnread(me.id, yield* idOf(request), name === "unread")
-    const [entity] = row === undefined ? [] : yield* Conversation.entities(deps, me, [row])
-    return entity === undefined ? yield* Effect.fail(notFound()) : Answer.json(entity)
-  }))
+const mark = (deps: Needs, name: "read" | "unread") =>
+  personal("POST", `/api/v1/conversations/:id/${name}`, "write:conversations", (request, me) =>
+    Effect.gen(function*() {
+      const row = yield* deps.conversations.setUnread(me.id, yield* idOf(request), name === "unread")
+      const [entity] = row === undefined ? [] : yield* Conversation.entities(deps, me, [row])
+      return entity === undefined ? yield* Effect.fail(notFound()) : Answer.json(entity)
+    }))
 
-const remove = (deps: Needs) => personal("DELETE", "/api/v1/conversations/:id", "write:conversations", (request, me) =>
-  Effect.gen(function*() {
-    const isGone = yield* deps.conversations.remove(me.id, yield* idOf(request))
-    return isGone ? Answer.json({}) : yield* Effect.fail(notFound())
-  }))
+const remove = (deps: Needs) =>
+  personal("DELETE", "/api/v1/conversations/:id", "write:conversations", (request, me) =>
+    Effect.gen(function*() {
+      const isGone = yield* deps.conversations.remove(me.id, yield* idOf(request))
+      return isGone ? Answer.json({}) : yield* Effect.fail(notFound())
+    }))
 
 const directPosts = (deps: Needs, request: Request, me: Account, chosen: WithPeople) =>
   Effect.gen(function*() {
     const bounds = Input.pageBounds(yield* decodePage(request.fields))
-    const page = yield* deps.reader.page(me, bounds, (query) =>
-      deps.conversations.posts(me.id, { ...query, ...chosen }))
+    const page = yield* deps.reader.page(
+      me,
+      bounds,
+      (query) => deps.conversations.posts(me.id, { ...query, ...chosen })
+    )
     const bytes = yield* deps.reader.present(me, page.items)
     return Answer.bytes(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))
   })
 
 /** Lists single direct posts, for older clients that do not know conversations. */
-const timeline = (deps: Needs) => personal("GET", "/api/v1/timelines/direct", "read:statuses", (request, me) =>
-  directPosts(deps, request, me, {}))
+const timeline = (deps: Needs) =>
+  personal("GET", "/api/v1/timelines/direct", "read:statuses", (request, me) => directPosts(deps, request, me, {}))
 
 const decodePeople = Input.decoder(Schema.Struct({ account_ids: Input.listOf(Input.Id, mentionsMax) }))
 
@@ -64,11 +70,17 @@ const decodePeople = Input.decoder(Schema.Struct({ account_ids: Input.listOf(Inp
  * A conversation is one thread, and the context of a post is cut after 100 ancestors. People expect all that they wrote
  * to each other.
  */
-const history = (deps: Needs) => personal("GET", "/api/x/conversations/statuses", "read:statuses", (request, me) =>
-  Effect.flatMap(decodePeople(request.fields), ({ account_ids: ids }) => {
-    const people = Input.asList<bigint>(ids).filter((id) => id !== me.id).map((id) => AccountId.make(id))
-    return directPosts(deps, request, me, { people })
-  }))
+const history = (deps: Needs) =>
+  personal(
+    "GET",
+    "/api/x/conversations/statuses",
+    "read:statuses",
+    (request, me) =>
+      Effect.flatMap(decodePeople(request.fields), ({ account_ids: ids }) => {
+        const people = Input.asList<bigint>(ids).filter((id) => id !== me.id).map((id) => AccountId.make(id))
+        return directPosts(deps, request, me, { people })
+      })
+  )
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   list(deps),

@@ -1,6 +1,6 @@
 /** Parses what clients send about filters, and applies it to a filter. */
-import * as Filters from "@rookery/domain/filters/Filters"
 import type { Filter, FilterKeyword } from "@rookery/domain/filters/Filters"
+import * as Filters from "@rookery/domain/filters/Filters"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import { Effect, Schema } from "effect"
 import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
@@ -47,7 +47,9 @@ const expiryOf = (seconds: string | number | null): number | null =>
   seconds === null || seconds === "" ? null : Date.now() + 1_000 * Math.min(secondsMax, Math.max(0, Number(seconds)))
 
 const withShared = (filter: Filter, { context, expires_in }: Pick<FilterInput, keyof typeof Shared>): Filter => {
-  const sent = context === undefined || context === null ? undefined : new Set(Input.asList<Filters.FilterContext | "">(context))
+  const sent = context === undefined || context === null
+    ? undefined
+    : new Set(Input.asList<Filters.FilterContext | "">(context))
   return {
     ...filter,
     contexts: sent === undefined ? filter.contexts : Filters.filterContexts.filter((one) => sent.has(one)),
@@ -56,18 +58,37 @@ const withShared = (filter: Filter, { context, expires_in }: Pick<FilterInput, k
 }
 
 /** An empty filter, for `withFilterInput`. */
-export const blank = (id: string): Filter => ({ id, title: "", contexts: [], action: "warn", expiresAt: null, keywords: [], posts: [] })
+export const blank = (id: string): Filter => ({
+  id,
+  title: "",
+  contexts: [],
+  action: "warn",
+  expiresAt: null,
+  keywords: [],
+  posts: []
+})
 
-/** Returns a keyword with the values that the client sent. Like in Mastodon, a new keyword is a whole word unless the client says otherwise. */
-export const withKeywordInput = (known: FilterKeyword | string, { keyword, whole_word }: KeywordInput): FilterKeyword => {
+/**
+ * Returns a keyword with the values that the client sent. Like in Mastodon, a new keyword is a whole word unless the
+ * client says otherwise.
+ */
+export const withKeywordInput = (
+  known: FilterKeyword | string,
+  { keyword, whole_word }: KeywordInput
+): FilterKeyword => {
   const before = typeof known === "string" ? { id: known, keyword: "", wholeWord: true } : known
   return { ...before, keyword: keyword ?? before.keyword, wholeWord: whole_word ?? before.wholeWord }
 }
 
 /** Keywords in a request, each new, changed or removed. */
-export const keywordsIn = ({ keywords_attributes }: FilterInput): ReadonlyArray<typeof KeywordRow.Type> => Object.values(keywords_attributes ?? [])
+export const keywordsIn = ({ keywords_attributes }: FilterInput): ReadonlyArray<typeof KeywordRow.Type> =>
+  Object.values(keywords_attributes ?? [])
 
-const withKeywords = (filter: Filter, input: FilterInput, ids: ReadonlyArray<string>): Effect.Effect<Filter, ApiError> => {
+const withKeywords = (
+  filter: Filter,
+  input: FilterInput,
+  ids: ReadonlyArray<string>
+): Effect.Effect<Filter, ApiError> => {
   const keywords = new Map(filter.keywords.map((keyword) => [keyword.id, keyword]))
   for (const [i, row] of keywordsIn(input).entries()) {
     const id = Input.idOf(row.id)?.toString()
@@ -84,17 +105,29 @@ const withKeywords = (filter: Filter, input: FilterInput, ids: ReadonlyArray<str
 }
 
 /** Returns the filter with everything that the client sent. `ids` has an unused id for each of `keywordsIn`. */
-export const withFilterInput = (filter: Filter, input: FilterInput, ids: ReadonlyArray<string>): Effect.Effect<Filter, ApiError> =>
-  withKeywords({ ...withShared(filter, input), title: input.title ?? filter.title, action: input.filter_action || filter.action }, input, ids)
+export const withFilterInput = (
+  filter: Filter,
+  input: FilterInput,
+  ids: ReadonlyArray<string>
+): Effect.Effect<Filter, ApiError> =>
+  withKeywords(
+    { ...withShared(filter, input), title: input.title ?? filter.title, action: input.filter_action || filter.action },
+    input,
+    ids
+  )
 
 const sameSettings = (one: Filter, other: Filter): boolean =>
   one.action === other.action && one.expiresAt === other.expiresAt && one.contexts.join() === other.contexts.join()
 
 /**
- * Changes a filter and one of its keywords through version 1 of the API, in which every keyword is a filter. Refuses to change the settings of
- * a filter with more keywords, because the client does not know them.
+ * Changes a filter and one of its keywords through version 1 of the API, in which every keyword is a filter. Refuses to
+ * change the settings of a filter with more keywords, because the client does not know them.
  */
-export const withV1Input = (filter: Filter, keyword: FilterKeyword, input: V1Input): Effect.Effect<Filter, ApiError> => {
+export const withV1Input = (
+  filter: Filter,
+  keyword: FilterKeyword,
+  input: V1Input
+): Effect.Effect<Filter, ApiError> => {
   const { irreversible, phrase, whole_word } = input
   const changed = withKeywordInput(keyword, { keyword: phrase ?? null, whole_word: whole_word ?? null })
   const action = irreversible === undefined || irreversible === null ? filter.action : irreversible ? "hide" : "warn"
@@ -110,7 +143,11 @@ export const withV1Input = (filter: Filter, keyword: FilterKeyword, input: V1Inp
   }
   return sameSettings(filter, next)
     ? Effect.succeed(next)
-    : Effect.fail(invalid("These parameters cannot be changed from this application because they apply to more than one filter keyword. Use a more recent application."))
+    : Effect.fail(
+      invalid(
+        "These parameters cannot be changed from this application because they apply to more than one filter keyword. Use a more recent application."
+      )
+    )
 }
 
 const refusal = (problem: string) => invalid(`Validation failed: ${problem}`)
@@ -118,23 +155,32 @@ const refusal = (problem: string) => invalid(`Validation failed: ${problem}`)
 /** Fails with 422 if the filter is not complete. */
 export const checkFilter = ({ contexts, keywords, title }: Filter): Effect.Effect<void, ApiError> => {
   if (title.trim() === "") return Effect.fail(refusal("Title can't be blank"))
-  if (!TextLength.fits(title, Filters.titleMax)) return Effect.fail(refusal(`Title is too long (maximum is ${Filters.titleMax} characters)`))
+  if (!TextLength.fits(title, Filters.titleMax)) {
+    return Effect.fail(refusal(`Title is too long (maximum is ${Filters.titleMax} characters)`))
+  }
   if (contexts.length === 0) return Effect.fail(refusal("Context can't be blank"))
   if (keywords.some(({ keyword }) => !TextLength.fits(keyword, Filters.keywordMax))) {
     return Effect.fail(refusal(`Keyword is too long (maximum is ${Filters.keywordMax} characters)`))
   }
-  return keywords.some(({ keyword }) => Filters.isBlank(keyword)) ? Effect.fail(refusal("Keyword can't be blank")) : Effect.void
+  return keywords.some(({ keyword }) => Filters.isBlank(keyword))
+    ? Effect.fail(refusal("Keyword can't be blank"))
+    : Effect.void
 }
 
 type FilterList = ReadonlyArray<Filter>
 
-const sum = (filters: FilterList, count: (filter: Filter) => number): number => filters.reduce((total, filter) => total + count(filter), 0)
+const sum = (filters: FilterList, count: (filter: Filter) => number): number =>
+  filters.reduce((total, filter) => total + count(filter), 0)
 
 /** The limits of one account: their names in errors, the maximum, and how to count. */
 const limits: ReadonlyArray<readonly [what: string, most: number, count: (filters: FilterList) => number]> = [
   ["filters", Filters.filtersMax, (filters) => filters.length],
   ["keywords", Filters.keywordsMax, (filters) => sum(filters, ({ keywords }) => keywords.length)],
-  ["characters in all keywords", Filters.keywordCharactersMax, (filters) => sum(filters, ({ keywords }) => keywords.reduce((total, keyword) => total + Filters.sizeOf(keyword), 0))],
+  [
+    "characters in all keywords",
+    Filters.keywordCharactersMax,
+    (filters) => sum(filters, ({ keywords }) => keywords.reduce((total, keyword) => total + Filters.sizeOf(keyword), 0))
+  ],
   ["filtered posts", Filters.filteredPostsMax, (filters) => sum(filters, ({ posts }) => posts.length)]
 ]
 

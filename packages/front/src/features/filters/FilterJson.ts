@@ -34,8 +34,10 @@ export const v1Entity = (filter: Filter, { id, keyword, wholeWord }: FilterKeywo
 
 /** The `FilterResult` entities of one post, as JSON without the brackets of the list. */
 export const results = (postId: bigint, matches: ReadonlyArray<FilterMatch>): Buffer =>
-  Buffer.from(JSON.stringify(matches.map(({ filter, isNamed, keywords }) => ({
-    filter: outline(filter),
-    keyword_matches: keywords.length === 0 ? null : keywords,
-    status_matches: isNamed ? [String(postId)] : null
-  }))).slice(1, -1))
+  Buffer.from(
+    JSON.stringify(matches.map(({ filter, isNamed, keywords }) => ({
+      filter: outline(filter),
+      keyword_matches: keywords.length === 0 ? null : keywords,
+      status_matches: isNamed ? [String(postId)] : null
+    }))).slice(1, -1)
+  )

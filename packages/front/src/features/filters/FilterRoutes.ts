@@ -1,19 +1,19 @@
 /**
- * Filters, in both versions of the API. In version 1 each keyword is a filter of its own. Every change rewrites the account's whole list. If
- * another request changes the list meanwhile, the change is tried again.
+ * Filters, in both versions of the API. In version 1 each keyword is a filter of its own. Every change rewrites the
+ * account's whole list. If another request changes the list meanwhile, the change is tried again.
  */
 import type { Filter } from "@rookery/domain/filters/Filters"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
+import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, unavailable } from "../../http/Errors.ts"
 import { personal, type Request, type Route } from "../../http/Route.ts"
-import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Account } from "../auth/Identity.ts"
-import * as FilterRendering from "./FilterJson.ts"
-import * as FilterInput from "./FilterInput.ts"
 import { found } from "../RouteSteps.ts"
+import * as FilterInput from "./FilterInput.ts"
+import * as FilterRendering from "./FilterJson.ts"
 
 type Needs = Pick<Deps, "blocksAndMutes" | "bus" | "filters" | "ids" | "reader">
 type FilterList = ReadonlyArray<Filter>
@@ -22,7 +22,8 @@ type Attempt<A> = Effect.Effect<A, ApiError | StoreError>
 /** Maximum attempts of a change, if other requests change the list at the same time. */
 const attemptsMax = 10
 
-const read = (deps: Needs, me: Account): Attempt<FilterList> => Effect.map(deps.filters.read([me.id]), ([list]) => list!.filters)
+const read = (deps: Needs, me: Account): Attempt<FilterList> =>
+  Effect.map(deps.filters.read([me.id]), ([list]) => list!.filters)
 
 /** Drops the caches of all fronts, and tells the person's clients. */
 const announce = (deps: Needs, me: Account) =>
@@ -31,7 +32,12 @@ const announce = (deps: Needs, me: Account) =>
     Invalidations.announce(deps, { _tag: "FiltersChanged", accountIds: [String(me.id)] })
   )
 
-const change = (deps: Needs, me: Account, edit: (filters: FilterList) => Attempt<FilterList>, attempt = 1): Attempt<void> =>
+const change = (
+  deps: Needs,
+  me: Account,
+  edit: (filters: FilterList) => Attempt<FilterList>,
+  attempt = 1
+): Attempt<void> =>
   Effect.gen(function*() {
     const [list] = yield* deps.filters.read([me.id])
     const { filters, version } = list!
@@ -48,7 +54,12 @@ const hasKeyword = (id: string): Test => ({ keywords }) => keywords.some((keywor
 const hasPost = (id: string): Test => ({ posts }) => posts.some((post) => post.id === id)
 
 /** Changes the filter that passes the test, and returns it as it is now; 404 if there is none. */
-const changeOne = (deps: Needs, me: Account, isIt: Test, edit: (filter: Filter) => Attempt<Filter>): Attempt<Filter> => {
+const changeOne = (
+  deps: Needs,
+  me: Account,
+  isIt: Test,
+  edit: (filter: Filter) => Attempt<Filter>
+): Attempt<Filter> => {
   let after: Filter | undefined
   const replaced = (filters: FilterList) =>
     Effect.gen(function*() {
@@ -65,36 +76,57 @@ const idOf = (request: Request): string => request.params[0]!
 const newIds = (deps: Needs, count: number): Attempt<ReadonlyArray<string>> =>
   Effect.mapBoth(deps.ids.mintMany(count), { onSuccess: (ids) => ids.map(String), onFailure: () => unavailable() })
 
-const list = (deps: Needs) => personal("GET", "/api/v2/filters", "read:filters", (_, me) =>
-  Effect.map(read(deps, me), (filters) => Answer.json(filters.map(FilterRendering.entity))))
+const list = (deps: Needs) =>
+  personal(
+    "GET",
+    "/api/v2/filters",
+    "read:filters",
+    (_, me) => Effect.map(read(deps, me), (filters) => Answer.json(filters.map(FilterRendering.entity)))
+  )
 
-const create = (deps: Needs) => personal("POST", "/api/v2/filters", "write:filters", (request, me) =>
-  Effect.gen(function*() {
-    const input = yield* FilterInput.decodeFilter(request.fields)
-    const [id, ...ids] = yield* newIds(deps, 1 + FilterInput.keywordsIn(input).length)
-    const filter = yield* FilterInput.withFilterInput(FilterInput.blank(id!), input, ids)
-    yield* FilterInput.checkFilter(filter)
-    yield* change(deps, me, (filters) => Effect.succeed([...filters, filter]))
-    return Answer.json(FilterRendering.entity(filter))
-  }))
+const create = (deps: Needs) =>
+  personal("POST", "/api/v2/filters", "write:filters", (request, me) =>
+    Effect.gen(function*() {
+      const input = yield* FilterInput.decodeFilter(request.fields)
+      const [id, ...ids] = yield* newIds(deps, 1 + FilterInput.keywordsIn(input).length)
+      const filter = yield* FilterInput.withFilterInput(FilterInput.blank(id!), input, ids)
+      yield* FilterInput.checkFilter(filter)
+      yield* change(deps, me, (filters) => Effect.succeed([...filters, filter]))
+      return Answer.json(FilterRendering.entity(filter))
+    }))
 
-const update = (deps: Needs) => personal("PUT", "/api/v2/filters/:id", "write:filters", (request, me) =>
-  Effect.gen(function*() {
-    const input = yield* FilterInput.decodeFilter(request.fields)
-    const ids = yield* newIds(deps, FilterInput.keywordsIn(input).length)
-    const filter = yield* changeOne(deps, me, hasId(idOf(request)), (before) => FilterInput.withFilterInput(before, input, ids))
-    return Answer.json(FilterRendering.entity(filter))
-  }))
+const update = (deps: Needs) =>
+  personal("PUT", "/api/v2/filters/:id", "write:filters", (request, me) =>
+    Effect.gen(function*() {
+      const input = yield* FilterInput.decodeFilter(request.fields)
+      const ids = yield* newIds(deps, FilterInput.keywordsIn(input).length)
+      const filter = yield* changeOne(
+        deps,
+        me,
+        hasId(idOf(request)),
+        (before) => FilterInput.withFilterInput(before, input, ids)
+      )
+      return Answer.json(FilterRendering.entity(filter))
+    }))
 
 const remove = (deps: Needs) => personal("DELETE", "/api/v2/filters/:id", "write:filters", (request, me) =>
   Effect.as(
-    change(deps, me, (filters) =>
-      Effect.map(found(filters.find(hasId(idOf(request)))), (gone) => filters.filter((filter) => filter !== gone))),
+    change(
+      deps,
+      me,
+      (filters) =>
+        Effect.map(found(filters.find(hasId(idOf(request)))), (gone) => filters.filter((filter) => filter !== gone))
+    ),
     Answer.json({})
   ))
 
 /** Answers with a part of one of the caller's filters; 404 if there is none. */
-const part = (deps: Needs, pattern: string, isIt: (id: string) => Test, render: (filter: Filter, id: string) => unknown) =>
+const part = (
+  deps: Needs,
+  pattern: string,
+  isIt: (id: string) => Test,
+  render: (filter: Filter, id: string) => unknown
+) =>
   personal("GET", pattern, "read:filters", (request, me) =>
     Effect.gen(function*() {
       const id = idOf(request)
@@ -105,74 +137,131 @@ const part = (deps: Needs, pattern: string, isIt: (id: string) => Test, render: 
 const keywordOf = ({ keywords }: Filter, id: string) => keywords.find((keyword) => keyword.id === id)!
 const postOf = ({ posts }: Filter, id: string) => posts.find((post) => post.id === id)!
 
-const addKeyword = (deps: Needs) => personal("POST", "/api/v2/filters/:id/keywords", "write:filters", (request, me) =>
-  Effect.gen(function*() {
-    const [id] = yield* newIds(deps, 1)
-    const keyword = FilterInput.withKeywordInput(id!, yield* FilterInput.decodeKeyword(request.fields))
-    yield* changeOne(deps, me, hasId(idOf(request)), (filter) => Effect.succeed({ ...filter, keywords: [...filter.keywords, keyword] }))
-    return Answer.json(FilterRendering.keywordEntity(keyword))
-  }))
+const addKeyword = (deps: Needs) =>
+  personal("POST", "/api/v2/filters/:id/keywords", "write:filters", (request, me) =>
+    Effect.gen(function*() {
+      const [id] = yield* newIds(deps, 1)
+      const keyword = FilterInput.withKeywordInput(id!, yield* FilterInput.decodeKeyword(request.fields))
+      yield* changeOne(
+        deps,
+        me,
+        hasId(idOf(request)),
+        (filter) => Effect.succeed({ ...filter, keywords: [...filter.keywords, keyword] })
+      )
+      return Answer.json(FilterRendering.keywordEntity(keyword))
+    }))
 
-const updateKeyword = (deps: Needs) => personal("PUT", "/api/v2/filters/keywords/:id", "write:filters", (request, me) =>
-  Effect.gen(function*() {
-    const id = idOf(request)
-    const input = yield* FilterInput.decodeKeyword(request.fields)
-    const filter = yield* changeOne(deps, me, hasKeyword(id), (before) =>
-      Effect.succeed({ ...before, keywords: before.keywords.map((one) => one.id === id ? FilterInput.withKeywordInput(one, input) : one) }))
-    return Answer.json(FilterRendering.keywordEntity(keywordOf(filter, id)))
-  }))
+const updateKeyword = (deps: Needs) =>
+  personal("PUT", "/api/v2/filters/keywords/:id", "write:filters", (request, me) =>
+    Effect.gen(function*() {
+      const id = idOf(request)
+      const input = yield* FilterInput.decodeKeyword(request.fields)
+      const filter = yield* changeOne(
+        deps,
+        me,
+        hasKeyword(id),
+        (before) =>
+          Effect.succeed({
+            ...before,
+            keywords: before.keywords.map((one) => one.id === id ? FilterInput.withKeywordInput(one, input) : one)
+          })
+      )
+      return Answer.json(FilterRendering.keywordEntity(keywordOf(filter, id)))
+    }))
 
-const removeKeyword = (deps: Needs) => personal("DELETE", "/api/v2/filters/keywords/:id", "write:filters", (request, me) =>
-  Effect.as(
-    changeOne(deps, me, hasKeyword(idOf(request)), (filter) =>
-      Effect.succeed({ ...filter, keywords: filter.keywords.filter(({ id }) => id !== idOf(request)) })),
-    Answer.json({})
-  ))
+const removeKeyword = (deps: Needs) =>
+  personal("DELETE", "/api/v2/filters/keywords/:id", "write:filters", (request, me) =>
+    Effect.as(
+      changeOne(
+        deps,
+        me,
+        hasKeyword(idOf(request)),
+        (filter) => Effect.succeed({ ...filter, keywords: filter.keywords.filter(({ id }) => id !== idOf(request)) })
+      ),
+      Answer.json({})
+    ))
 
 /** Adds a post to a filter. For a repost, it adds the reposted post. A post that is there already stays as it is. */
-const addPost = (deps: Needs) => personal("POST", "/api/v2/filters/:id/statuses", "write:filters", (request, me) =>
-  Effect.gen(function*() {
-    const { status_id } = yield* FilterInput.decodePost(request.fields)
-    const item = yield* deps.reader.one(me, status_id)
-    const postId = String((item.inner ?? item).rendered.id)
-    const [id] = yield* newIds(deps, 1)
-    const filter = yield* changeOne(deps, me, hasId(idOf(request)), (before) =>
-      Effect.succeed(before.posts.some((post) => post.postId === postId) ? before : { ...before, posts: [...before.posts, { id: id!, postId }] }))
-    return Answer.json(FilterRendering.postEntity(filter.posts.find((post) => post.postId === postId)!))
-  }))
+const addPost = (deps: Needs) =>
+  personal("POST", "/api/v2/filters/:id/statuses", "write:filters", (request, me) =>
+    Effect.gen(function*() {
+      const { status_id } = yield* FilterInput.decodePost(request.fields)
+      const item = yield* deps.reader.one(me, status_id)
+      const postId = String((item.inner ?? item).rendered.id)
+      const [id] = yield* newIds(deps, 1)
+      const filter = yield* changeOne(
+        deps,
+        me,
+        hasId(idOf(request)),
+        (before) =>
+          Effect.succeed(
+            before.posts.some((post) => post.postId === postId)
+              ? before
+              : { ...before, posts: [...before.posts, { id: id!, postId }] }
+          )
+      )
+      return Answer.json(FilterRendering.postEntity(filter.posts.find((post) => post.postId === postId)!))
+    }))
 
-const removePost = (deps: Needs) => personal("DELETE", "/api/v2/filters/statuses/:id", "write:filters", (request, me) =>
-  Effect.gen(function*() {
-    const id = idOf(request)
-    const { posts } = yield* found((yield* read(deps, me)).find(hasPost(id)))
-    yield* changeOne(deps, me, hasPost(id), (filter) => Effect.succeed({ ...filter, posts: filter.posts.filter((post) => post.id !== id) }))
-    return Answer.json(FilterRendering.postEntity(posts.find((post) => post.id === id)!))
-  }))
+const removePost = (deps: Needs) =>
+  personal("DELETE", "/api/v2/filters/statuses/:id", "write:filters", (request, me) =>
+    Effect.gen(function*() {
+      const id = idOf(request)
+      const { posts } = yield* found((yield* read(deps, me)).find(hasPost(id)))
+      yield* changeOne(
+        deps,
+        me,
+        hasPost(id),
+        (filter) => Effect.succeed({ ...filter, posts: filter.posts.filter((post) => post.id !== id) })
+      )
+      return Answer.json(FilterRendering.postEntity(posts.find((post) => post.id === id)!))
+    }))
 
-const v1List = (deps: Needs) => personal("GET", "/api/v1/filters", "read:filters", (_, me) =>
-  Effect.map(read(deps, me), (filters) =>
-    Answer.json(filters.flatMap((filter) => filter.keywords.map((keyword) => FilterRendering.v1Entity(filter, keyword))))))
+const v1List = (deps: Needs) =>
+  personal(
+    "GET",
+    "/api/v1/filters",
+    "read:filters",
+    (_, me) =>
+      Effect.map(
+        read(deps, me),
+        (filters) =>
+          Answer.json(
+            filters.flatMap((filter) => filter.keywords.map((keyword) => FilterRendering.v1Entity(filter, keyword)))
+          )
+      )
+  )
 
-const v1Create = (deps: Needs) => personal("POST", "/api/v1/filters", "write:filters", (request, me) =>
-  Effect.gen(function*() {
-    const input = yield* FilterInput.decodeV1(request.fields)
-    const [id, keywordId] = yield* newIds(deps, 2)
-    const keyword = { id: keywordId!, keyword: "", wholeWord: false }
-    const filter = yield* FilterInput.withV1Input({ ...FilterInput.blank(id!), keywords: [keyword] }, keyword, input)
-    yield* FilterInput.checkFilter(filter)
-    yield* change(deps, me, (filters) => Effect.succeed([...filters, filter]))
-    return Answer.json(FilterRendering.v1Entity(filter, filter.keywords[0]!))
-  }))
+const v1Create = (deps: Needs) =>
+  personal("POST", "/api/v1/filters", "write:filters", (request, me) =>
+    Effect.gen(function*() {
+      const input = yield* FilterInput.decodeV1(request.fields)
+      const [id, keywordId] = yield* newIds(deps, 2)
+      const keyword = { id: keywordId!, keyword: "", wholeWord: false }
+      const filter = yield* FilterInput.withV1Input({ ...FilterInput.blank(id!), keywords: [keyword] }, keyword, input)
+      yield* FilterInput.checkFilter(filter)
+      yield* change(deps, me, (filters) => Effect.succeed([...filters, filter]))
+      return Answer.json(FilterRendering.v1Entity(filter, filter.keywords[0]!))
+    }))
 
-const v1Update = (deps: Needs) => personal("PUT", "/api/v1/filters/:id", "write:filters", (request, me) =>
-  Effect.gen(function*() {
-    const id = idOf(request)
-    const input = yield* FilterInput.decodeV1(request.fields)
-    const filter = yield* changeOne(deps, me, hasKeyword(id), (before) => FilterInput.withV1Input(before, keywordOf(before, id), input))
-    return Answer.json(FilterRendering.v1Entity(filter, keywordOf(filter, id)))
-  }))
+const v1Update = (deps: Needs) =>
+  personal("PUT", "/api/v1/filters/:id", "write:filters", (request, me) =>
+    Effect.gen(function*() {
+      const id = idOf(request)
+      const input = yield* FilterInput.decodeV1(request.fields)
+      const filter = yield* changeOne(
+        deps,
+        me,
+        hasKeyword(id),
+        (before) => FilterInput.withV1Input(before, keywordOf(before, id), input)
+      )
+      return Answer.json(FilterRendering.v1Entity(filter, keywordOf(filter, id)))
+    }))
 
-/** Removes the keyword. Also removes its filter if nothing is left in it, since clients of version 1 could not see or remove it. */
+/**
+ * Removes the keyword. Also removes its filter if nothing is left in it, since clients of version 1 could not see or
+ * remove it.
+ */
 const v1Remove = (deps: Needs) => personal("DELETE", "/api/v1/filters/:id", "write:filters", (request, me) =>
   Effect.as(
     change(deps, me, (filters) =>
@@ -192,7 +281,12 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   remove(deps),
   part(deps, "/api/v2/filters/:id/keywords", hasId, ({ keywords }) => keywords.map(FilterRendering.keywordEntity)),
   addKeyword(deps),
-  part(deps, "/api/v2/filters/keywords/:id", hasKeyword, (filter, id) => FilterRendering.keywordEntity(keywordOf(filter, id))),
+  part(
+    deps,
+    "/api/v2/filters/keywords/:id",
+    hasKeyword,
+    (filter, id) => FilterRendering.keywordEntity(keywordOf(filter, id))
+  ),
   updateKeyword(deps),
   removeKeyword(deps),
   part(deps, "/api/v2/filters/:id/statuses", hasId, ({ posts }) => posts.map(FilterRendering.postEntity)),
@@ -201,7 +295,12 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   removePost(deps),
   v1List(deps),
   v1Create(deps),
-  part(deps, "/api/v1/filters/:id", hasKeyword, (filter, id) => FilterRendering.v1Entity(filter, keywordOf(filter, id))),
+  part(
+    deps,
+    "/api/v1/filters/:id",
+    hasKeyword,
+    (filter, id) => FilterRendering.v1Entity(filter, keywordOf(filter, id))
+  ),
   v1Update(deps),
   v1Remove(deps)
 ]

@@ -1,11 +1,17 @@
-/** Applies a viewer's filters (domain/filters/Filters.ts) to posts. The viewer's own posts are never filtered. For a repost, the reposted post counts. */
+/**
+ * Applies a viewer's filters (domain/filters/Filters.ts) to posts. The viewer's own posts are never filtered. For a
+ * repost, the reposted post counts.
+ */
 import * as Filters from "@rookery/domain/filters/Filters"
 import * as Limits from "@rookery/domain/Limits"
 import type { DisplayContext } from "@rookery/domain/posts/VisibilityRules"
-import type { Account } from "../auth/Identity.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
+import type { Account } from "../auth/Identity.ts"
 
-/** The default filter context for each kind of page. Null: filters hide nothing, because the viewer opened the post itself. */
+/**
+ * The default filter context for each kind of page. Null: filters hide nothing, because the viewer opened the post
+ * itself.
+ */
 export const usualContexts: Readonly<Record<DisplayContext, Filters.FilterContext | null>> = {
   named: null,
   profile: "account",
@@ -17,22 +23,37 @@ export const usualContexts: Readonly<Record<DisplayContext, Filters.FilterContex
 /** Texts of posts as filters need them. All viewers of a live event share one entry, and so do all steps of a read. */
 const texts = new WeakMap<Hydrated, string>()
 
-/** Cuts a description that folding would make huge: it turns U+FDFA into 18 characters. Ordinary text grows three times at most. */
-const shortened = (description: string): string => description.normalize("NFKD").slice(0, 3 * Limits.mediaDescriptionMax)
+/**
+ * Cuts a description that folding would make huge: it turns U+FDFA into 18 characters. Ordinary text grows three times
+ * at most.
+ */
+const shortened = (description: string): string =>
+  description.normalize("NFKD").slice(0, 3 * Limits.mediaDescriptionMax)
 
 const textOf = (item: Hydrated): string => {
   const known = texts.get(item)
   if (known !== undefined) return known
   const { media, poll, spoiler, text } = item.rendered.post
-  const made = Filters.textOf([spoiler, text, ...(poll?.options ?? []), ...media.map(({ description }) => shortened(description ?? ""))])
+  const made = Filters.textOf([
+    spoiler,
+    text,
+    ...(poll?.options ?? []),
+    ...media.map(({ description }) => shortened(description ?? ""))
+  ])
   texts.set(item, made)
   return made
 }
 
 /** Returns the filters that match a post. */
-export const matchesOf = (matcher: Filters.FilterMatcher, viewer: Account, item: Hydrated): ReadonlyArray<Filters.FilterMatch> => {
+export const matchesOf = (
+  matcher: Filters.FilterMatcher,
+  viewer: Account,
+  item: Hydrated
+): ReadonlyArray<Filters.FilterMatch> => {
   const shown = item.inner ?? item
-  return shown.author.row.id === viewer.id ? [] : Filters.matchesOf(matcher, String(shown.rendered.id), textOf(shown), Date.now())
+  return shown.author.row.id === viewer.id
+    ? []
+    : Filters.matchesOf(matcher, String(shown.rendered.id), textOf(shown), Date.now())
 }
 
 /** Whether the viewer's filters hide the post on pages of this kind. */

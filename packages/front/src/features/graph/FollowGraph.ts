@@ -6,29 +6,42 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { GraphViewer } from "../../ActorCalls.ts"
 import type { Deps } from "../../Deps.ts"
-import type { Account } from "../auth/Identity.ts"
-import * as BlocksAndMutes from "../../read/ViewerContext.ts"
 import * as Rules from "../../read/Rules.ts"
+import * as BlocksAndMutes from "../../read/ViewerContext.ts"
+import type { Account } from "../auth/Identity.ts"
 
 type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "calls">
 
 const isHidden = (bits: number): boolean => BlocksAndMutes.isBlocked(bits) || BlocksAndMutes.isMuted(bits)
 
-/** Returns the viewer as runners need it. People with very many blocks have none here; {@link load} hides those accounts later. */
-export const viewerOf = (deps: Pick<Deps, "blocksAndMutes">, me: Account): Effect.Effect<GraphViewer & { readonly tags: ReadonlyArray<string> }, StoreError> =>
+/**
+ * Returns the viewer as runners need it. People with very many blocks have none here; {@link load} hides those accounts
+ * later.
+ */
+export const viewerOf = (
+  deps: Pick<Deps, "blocksAndMutes">,
+  me: Account
+): Effect.Effect<GraphViewer & { readonly tags: ReadonlyArray<string> }, StoreError> =>
   Effect.map(deps.blocksAndMutes.of(me, () => []), (bits) => {
     const hidden = Uint32Array.from([...bits].flatMap(([no, sum]) => isHidden(sum) ? [no] : []))
     return { id: me.id, no: me.no, hidden: new Uint8Array(hidden.buffer), tags: [...bits.tags ?? []] }
   })
 
 /**
- * Loads accounts by local number. Leaves out suspended people, those whom the viewer must not see, and those who hide their follows. The runners do so
- * too, but may learn a moment later that somebody changed this.
+ * Loads accounts by local number. Leaves out suspended people, those whom the viewer must not see, and those who hide
+ * their follows. The runners do so too, but may learn a moment later that somebody changed this.
  */
-export const load = (deps: Needs, me: Account, nos: ReadonlyArray<LocalNo>, mayHideFollows = false): Effect.Effect<ReadonlyMap<number, AccountRow>, StoreError> =>
+export const load = (
+  deps: Needs,
+  me: Account,
+  nos: ReadonlyArray<LocalNo>,
+  mayHideFollows = false
+): Effect.Effect<ReadonlyMap<number, AccountRow>, StoreError> =>
   nos.length === 0 ? Effect.succeed(new Map()) : Effect.gen(function*() {
     const rows = yield* deps.accounts.byNos([...new Set(nos)])
-    const shown = rows.filter((row) => row.disabledAt === null && (mayHideFollows || !row.hideCollections || row.id === me.id))
+    const shown = rows.filter((row) =>
+      row.disabledAt === null && (mayHideFollows || !row.hideCollections || row.id === me.id)
+    )
     return new Map((yield* Rules.peopleFor(deps, me, shown, Rules.isListed)).map((row) => [row.no, row]))
   })
 

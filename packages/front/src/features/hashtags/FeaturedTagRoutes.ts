@@ -1,21 +1,31 @@
 /** Hashtags that people feature on their profiles. */
-import { Effect, Schema } from "effect"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
 import * as PostParts from "@rookery/domain/text/TextTokens"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import type { FeaturedTag } from "@rookery/store/hashtags/FeaturedTagStore"
+import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { optional, personal, type Request, type Route, route } from "../../http/Route.ts"
-import type { Account } from "../auth/Identity.ts"
 import { profileUrl } from "../accounts/AccountJson.ts"
-import { spelledTagList } from "../search/SearchTags.ts"
+import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
+import type { Account } from "../auth/Identity.ts"
 import { activeAccount, anyAccount, tagList, tagNamed } from "../RouteSteps.ts"
+import { spelledTagList } from "../search/SearchTags.ts"
 
-type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "featuredTags" | "relations" | "savedPosts" | "searchAndTrends" | "settings" | "remoteProfiles">
+type Needs = Pick<
+  Deps,
+  | "accounts"
+  | "blocksAndMutes"
+  | "featuredTags"
+  | "relations"
+  | "savedPosts"
+  | "searchAndTrends"
+  | "settings"
+  | "remoteProfiles"
+>
 
 const suggestionsMax = 10
 
@@ -31,44 +41,63 @@ const entities = ({ settings }: Needs, username: string, tags: ReadonlyArray<Fea
     last_status_at: lastPostAt === null ? null : new Date(lastPostAt).toISOString().slice(0, 10)
   }))
 
-const own = (deps: Needs) => personal("GET", "/api/v1/featured_tags", "read:accounts", (_, me) =>
-  Effect.gen(function*() {
-    const { username } = yield* activeAccount(deps, me.id)
-    return Answer.json(entities(deps, username, yield* deps.featuredTags.list(me.id)))
-  }))
+const own = (deps: Needs) =>
+  personal("GET", "/api/v1/featured_tags", "read:accounts", (_, me) =>
+    Effect.gen(function*() {
+      const { username } = yield* activeAccount(deps, me.id)
+      return Answer.json(entities(deps, username, yield* deps.featuredTags.list(me.id)))
+    }))
 
-const ofAccount = (deps: Needs) => route("GET", "/api/v1/accounts/:id/featured_tags", optional("read:accounts"), (request) =>
-  Effect.gen(function*() {
-    const owner = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
-    const tags = owner.disabledAt === null ? yield* FeaturedProfiles.tagsOf(deps, owner.id) : []
-    return Answer.json(entities(deps, owner.username, tags))
-  }))
+const ofAccount = (deps: Needs) =>
+  route("GET", "/api/v1/accounts/:id/featured_tags", optional("read:accounts"), (request) =>
+    Effect.gen(function*() {
+      const owner = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
+      const tags = owner.disabledAt === null ? yield* FeaturedProfiles.tagsOf(deps, owner.id) : []
+      return Answer.json(entities(deps, owner.username, tags))
+    }))
 
 const feature = (deps: Needs, me: Account, tag: string) =>
   Effect.flatMap(deps.featuredTags.feature(me.id, tag), (featured) =>
     featured === "Full"
-      ? Effect.fail(invalid(`Validation failed: You have already featured the maximum number of hashtags (${Limits.featuredTagsMax})`))
+      ? Effect.fail(
+        invalid(
+          `Validation failed: You have already featured the maximum number of hashtags (${Limits.featuredTagsMax})`
+        )
+      )
       : Effect.succeed(featured))
 
-const add = (deps: Needs) => personal("POST", "/api/v1/featured_tags", "write:accounts", (request, me) =>
-  Effect.gen(function*() {
-    const { name = "" } = yield* decodeName(request.fields)
-    const tag = yield* Effect.mapError(tagNamed(name.trim()), () => invalid("Validation failed: Name is not a hashtag"))
-    const featured = yield* feature(deps, me, tag)
-    const { username } = yield* activeAccount(deps, me.id)
-    return Answer.json(entities(deps, username, [featured])[0])
-  }))
+const add = (deps: Needs) =>
+  personal("POST", "/api/v1/featured_tags", "write:accounts", (request, me) =>
+    Effect.gen(function*() {
+      const { name = "" } = yield* decodeName(request.fields)
+      const tag = yield* Effect.mapError(
+        tagNamed(name.trim()),
+        () => invalid("Validation failed: Name is not a hashtag")
+      )
+      const featured = yield* feature(deps, me, tag)
+      const { username } = yield* activeAccount(deps, me.id)
+      return Answer.json(entities(deps, username, [featured])[0])
+    }))
 
-const remove = (deps: Needs) => personal("DELETE", "/api/v1/featured_tags/:id", "write:accounts", (request, me) =>
-  Effect.gen(function*() {
-    const id = Snowflake.parse(request.params[0]!)
-    const isGone = id !== undefined && (yield* deps.featuredTags.unfeature(me.id, { id }))
-    return isGone ? Answer.json({}) : yield* Effect.fail(notFound())
-  }))
+const remove = (deps: Needs) =>
+  personal("DELETE", "/api/v1/featured_tags/:id", "write:accounts", (request, me) =>
+    Effect.gen(function*() {
+      const id = Snowflake.parse(request.params[0]!)
+      const isGone = id !== undefined && (yield* deps.featuredTags.unfeature(me.id, { id }))
+      return isGone ? Answer.json({}) : yield* Effect.fail(notFound())
+    }))
 
-const suggestions = (deps: Needs) => personal("GET", "/api/v1/featured_tags/suggestions", "read:accounts", (_, me) =>
-  Effect.flatMap(deps.featuredTags.suggestions(me.id, suggestionsMax), (tags) =>
-    Effect.map(spelledTagList(deps, tags, me), (list) => Answer.json(list))))
+const suggestions = (deps: Needs) =>
+  personal(
+    "GET",
+    "/api/v1/featured_tags/suggestions",
+    "read:accounts",
+    (_, me) =>
+      Effect.flatMap(
+        deps.featuredTags.suggestions(me.id, suggestionsMax),
+        (tags) => Effect.map(spelledTagList(deps, tags, me), (list) => Answer.json(list))
+      )
+  )
 
 const setFeatured = (deps: Needs, name: "feature" | "unfeature") =>
   personal("POST", `/api/v1/tags/:id/${name}`, "write:accounts", (request: Request, me) =>

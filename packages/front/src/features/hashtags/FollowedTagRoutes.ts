@@ -1,16 +1,19 @@
 /** Following hashtags. Their public posts are in the follower's home timeline. */
 import * as Limits from "@rookery/domain/Limits"
 import { Effect, Schema } from "effect"
+import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { personal, type Route, withRateClass } from "../../http/Route.ts"
-import * as Invalidations from "../../cache/Invalidations.ts"
 import { addressOf, tagList, tagNamed } from "../RouteSteps.ts"
 
-type Needs = Pick<Deps, "blocksAndMutes" | "bus" | "calls" | "featuredTags" | "followedTags" | "searchAndTrends" | "settings">
+type Needs = Pick<
+  Deps,
+  "blocksAndMutes" | "bus" | "calls" | "featuredTags" | "followedTags" | "searchAndTrends" | "settings"
+>
 
 const pageDefault = 100
 const pageMost = 200
@@ -18,30 +21,41 @@ const pageMost = 200
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 
 const setFollowed = (deps: Needs, following: boolean) =>
-  personal("POST", `/api/v1/tags/:name/${following ? "follow" : "unfollow"}`, "write:follows", (request, me) =>
-    Effect.gen(function*() {
-      const tag = yield* tagNamed(request.params[0]!)
-      const result = yield* deps.followedTags.set(me.id, tag, following)
-      if (result._tag === "Full") {
-        return yield* Effect.fail(invalid(`Validation failed: You already follow the maximum number of hashtags (${Limits.followedTagsMax})`))
-      }
-      if (result._tag === "Changed") {
-        deps.blocksAndMutes.drop(me.id)
-        yield* Invalidations.announce(deps, { _tag: "RelationChanged", accountIds: [String(me.id)] })
-        // If the window does not answer now, the outbox updates it soon.
-        yield* Effect.ignore(deps.calls.resumeRelation(me.id, result.outboxId))
-      }
-      return Answer.json((yield* tagList(deps, [tag], me))[0])
-    }))
+  personal(
+    "POST",
+    `/api/v1/tags/:name/${following ? "follow" : "unfollow"}`,
+    "write:follows",
+    (request, me) =>
+      Effect.gen(function*() {
+        const tag = yield* tagNamed(request.params[0]!)
+        const result = yield* deps.followedTags.set(me.id, tag, following)
+        if (result._tag === "Full") {
+          return yield* Effect.fail(
+            invalid(`Validation failed: You already follow the maximum number of hashtags (${Limits.followedTagsMax})`)
+          )
+        }
+        if (result._tag === "Changed") {
+          deps.blocksAndMutes.drop(me.id)
+          yield* Invalidations.announce(deps, { _tag: "RelationChanged", accountIds: [String(me.id)] })
+          // If the window does not answer now, the outbox updates it soon.
+          yield* Effect.ignore(deps.calls.resumeRelation(me.id, result.outboxId))
+        }
+        return Answer.json((yield* tagList(deps, [tag], me))[0])
+      })
+  )
 
-const list = (deps: Needs) => personal("GET", "/api/v1/followed_tags", "read:follows", (request, me) =>
-  Effect.gen(function*() {
-    const page = yield* deps.followedTags.list(me.id, Input.cursorQuery(yield* decodePage(request.fields), pageDefault, pageMost))
-    const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(page))
-    const tags = yield* tagList(deps, page.map(({ tag }) => tag), me)
-    // The cached relations of the person may be a moment older than this list.
-    return { ...Answer.json(tags.map((tag) => ({ ...tag, following: true }))), link }
-  }))
+const list = (deps: Needs) =>
+  personal("GET", "/api/v1/followed_tags", "read:follows", (request, me) =>
+    Effect.gen(function*() {
+      const page = yield* deps.followedTags.list(
+        me.id,
+        Input.cursorQuery(yield* decodePage(request.fields), pageDefault, pageMost)
+      )
+      const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(page))
+      const tags = yield* tagList(deps, page.map(({ tag }) => tag), me)
+      // The cached relations of the person may be a moment older than this list.
+      return { ...Answer.json(tags.map((tag) => ({ ...tag, following: true }))), link }
+    }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   withRateClass("follow", setFollowed(deps, true)),

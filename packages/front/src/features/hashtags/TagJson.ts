@@ -7,7 +7,11 @@ export const entity = (name: string, days: ReadonlyArray<TagUsageDay>, publicUrl
   id: name,
   name,
   url: Text.tagUrl(publicUrl, name),
-  history: days.map(({ accounts, day, uses }) => ({ day: String(day / 1_000), uses: String(uses), accounts: String(accounts) })),
+  history: days.map(({ accounts, day, uses }) => ({
+    day: String(day / 1_000),
+    uses: String(uses),
+    accounts: String(accounts)
+  })),
   following: false,
   featuring: false
 })

@@ -6,10 +6,10 @@ import * as Answer from "../../http/Answer.ts"
 import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Route } from "../../http/Route.ts"
-import { fieldNames, read } from "./SettingsInput.ts"
 import type { Detail } from "../auth/passwords/NewPassword.ts"
-import { contactOf } from "./InstanceJson.ts"
 import { forRole } from "../moderation/AdminAccess.ts"
+import { contactOf } from "./InstanceJson.ts"
+import { fieldNames, read } from "./SettingsInput.ts"
 
 type Needs = Pick<Deps, "accounts" | "instance" | "settings">
 
@@ -34,8 +34,10 @@ const shown = ({ instance, settings }: Needs) =>
       )
     }))
 
-const fixed = (variable: string): Detail =>
-  ({ error: "ERR_FIXED", description: `is set by the environment variable ${variable}` })
+const fixed = (variable: string): Detail => ({
+  error: "ERR_FIXED",
+  description: `is set by the environment variable ${variable}`
+})
 
 const update = (deps: Needs) =>
   forRole("owner")(deps, "PATCH", "settings", "admin:write", {

@@ -58,8 +58,11 @@ export const start = (
       // A slow read must not undo a faster, later one.
       if (found !== undefined && found.changedAt >= (saved?.changedAt ?? 0)) saved = found
     })
-    const exchange = Effect.flatMap(others.ask, (states) =>
-      Effect.forEach(states.flatMap((state) => state.settings ?? []), store.adoptSettings, { discard: true }))
+    const exchange = Effect.flatMap(
+      others.ask,
+      (states) =>
+        Effect.forEach(states.flatMap((state) => state.settings ?? []), store.adoptSettings, { discard: true })
+    )
 
     yield* orWarn(reload)
     yield* Effect.forkScoped(Effect.schedule(orWarn(reload), Schedule.spaced(reloadInterval)))

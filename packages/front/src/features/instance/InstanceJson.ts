@@ -1,10 +1,10 @@
 /** Renders the server's description of itself. */
-import type { FrontSettings } from "../../Settings.ts"
 import * as Limits from "@rookery/domain/Limits"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { WeekActivity } from "@rookery/store/accounts/AccountStore"
-import { mimeTypes } from "../media/pictures/Picture.ts"
+import type { FrontSettings } from "../../Settings.ts"
 import { headerPath } from "../accounts/AccountJson.ts"
+import { mimeTypes } from "../media/pictures/Picture.ts"
 import * as Text from "../posts/TextHtml.ts"
 
 export interface Totals {
@@ -90,7 +90,13 @@ export const v2 = (settings: FrontSettings, totals: Totals) => ({
   languages: ["en"],
   configuration: {
     ...configuration(settings),
-    urls: { streaming: streamingUrl(settings), status: null, about: null, privacy_policy: null, terms_of_service: null },
+    urls: {
+      streaming: streamingUrl(settings),
+      status: null,
+      about: null,
+      privacy_policy: null,
+      terms_of_service: null
+    },
     vapid: { public_key: "" },
     translation: { enabled: false },
     limited_federation: true
@@ -117,7 +123,10 @@ export const activity = (weeks: ReadonlyArray<WeekActivity>) =>
     registrations: String(registrations)
   }))
 
-/** The extended description. It repeats the short one, and its date is that of the owner's last change, or else the start of this process. */
+/**
+ * The extended description. It repeats the short one, and its date is that of the owner's last change, or else the
+ * start of this process.
+ */
 export const extendedDescription = (settings: FrontSettings, changedAt?: number) => ({
   updated_at: changedAt === undefined ? startedAt : new Date(changedAt).toISOString(),
   content: Text.toHtml(settings.description)

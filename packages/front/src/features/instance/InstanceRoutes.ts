@@ -2,21 +2,23 @@
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { core, withRateClass, open, type Route, route } from "../../http/Route.ts"
+import { core, open, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as Account from "../accounts/AccountJson.ts"
 import * as Instance from "./InstanceJson.ts"
 import { languages } from "./Languages.ts"
 
 type Needs = Pick<Deps, "activity" | "instance" | "settings" | "totals">
 
-const nodeinfoType = "application/json; profile=\"http://nodeinfo.diaspora.software/ns/schema/2.0#\"; charset=utf-8"
+const nodeinfoType = 'application/json; profile="http://nodeinfo.diaspora.software/ns/schema/2.0#"; charset=utf-8'
 
 const picture = (body: string) => Effect.succeed(Answer.text(body, "image/svg+xml; charset=utf-8"))
 
-const avatar = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 120 120\"><rect width=\"120\" height=\"120\" fill=\"#2b3a4a\"/>" +
-  "<circle cx=\"60\" cy=\"48\" r=\"22\" fill=\"#8fa3b8\"/><path d=\"M18 120a42 40 0 0 1 84 0z\" fill=\"#8fa3b8\"/></svg>"
+const avatar =
+  '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 120 120"><rect width="120" height="120" fill="#2b3a4a"/>' +
+  '<circle cx="60" cy="48" r="22" fill="#8fa3b8"/><path d="M18 120a42 40 0 0 1 84 0z" fill="#8fa3b8"/></svg>'
 
-const header = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 600 200\"><rect width=\"600\" height=\"200\" fill=\"#2b3a4a\"/></svg>"
+const header =
+  '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 600 200"><rect width="600" height="200" fill="#2b3a4a"/></svg>'
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const { activity, instance, settings, totals } = deps
@@ -24,13 +26,26 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
     route("GET", pattern, open, () => Effect.map(totals, (now) => Answer.json(render(now))))
   return [
     core(withTotals("/api/v1/instance", (now) => Instance.v1(settings, now))),
-    route("GET", "/api/v1/instance/extended_description", open, () =>
-      Effect.succeed(Answer.json(Instance.extendedDescription(settings, instance.changedAt())))),
+    route(
+      "GET",
+      "/api/v1/instance/extended_description",
+      open,
+      () => Effect.succeed(Answer.json(Instance.extendedDescription(settings, instance.changedAt())))
+    ),
     core(withTotals("/api/v2/instance", (now) => Instance.v2(settings, now))),
-    route("GET", "/api/v1/instance/activity", open, () => Effect.map(activity, (weeks) => Answer.json(Instance.activity(weeks)))),
+    route(
+      "GET",
+      "/api/v1/instance/activity",
+      open,
+      () => Effect.map(activity, (weeks) => Answer.json(Instance.activity(weeks)))
+    ),
     route("GET", "/api/v1/instance/languages", open, () => Effect.succeed(Answer.json(languages))),
-    route("GET", "/nodeinfo/2.0", open, () =>
-      Effect.map(totals, (now) => Answer.text(JSON.stringify(Instance.nodeinfo(settings, now)), nodeinfoType))),
+    route(
+      "GET",
+      "/nodeinfo/2.0",
+      open,
+      () => Effect.map(totals, (now) => Answer.text(JSON.stringify(Instance.nodeinfo(settings, now)), nodeinfoType))
+    ),
     route("GET", "/.well-known/nodeinfo", open, () =>
       Effect.succeed(Answer.json({
         links: [{ rel: "http://nodeinfo.diaspora.software/ns/schema/2.0", href: `${settings.publicUrl}/nodeinfo/2.0` }]

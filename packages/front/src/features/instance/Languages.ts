@@ -1,7 +1,30 @@
 /** The languages that posts can have, with their English names. */
 
 /** Codes with more than two letters that Mastodon's clients offer. */
-const longer = ["ast", "chr", "ckb", "cnr", "csb", "gsw", "jbo", "kab", "ldn", "lfn", "moh", "nds", "pdc", "sco", "sma", "smj", "szl", "tok", "vai", "xal", "zba", "zgh"]
+const longer = [
+  "ast",
+  "chr",
+  "ckb",
+  "cnr",
+  "csb",
+  "gsw",
+  "jbo",
+  "kab",
+  "ldn",
+  "lfn",
+  "moh",
+  "nds",
+  "pdc",
+  "sco",
+  "sma",
+  "smj",
+  "szl",
+  "tok",
+  "vai",
+  "xal",
+  "zba",
+  "zgh"
+]
 
 const letters = Array.from("abcdefghijklmnopqrstuvwxyz")
 

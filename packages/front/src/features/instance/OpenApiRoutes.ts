@@ -1,9 +1,12 @@
-/** Describes Rookery's own additions to the API, `/api/x/`, as OpenAPI and as a page. The description is built from the routes. */
+/**
+ * Describes Rookery's own additions to the API, `/api/x/`, as OpenAPI and as a page. The description is built from the
+ * routes.
+ */
 import { Effect } from "effect"
 import * as Answer from "../../http/Answer.ts"
-import { html, type Markup, page } from "../pages/Html.ts"
 import { type Access, documented, open, type Route, route, type RouteDoc } from "../../http/Route.ts"
 import type { FrontSettings } from "../../Settings.ts"
+import { html, type Markup, page } from "../pages/Html.ts"
 
 const prefix = "/api/x"
 
@@ -29,7 +32,12 @@ const securityOf = (access: Access): ReadonlyArray<Record<string, ReadonlyArray<
 }
 
 const parametersOf = (one: Route) => {
-  const inPath = [...one.pattern.matchAll(/:([A-Za-z_]+)/g)].map(([, name]) => ({ name, in: "path", required: true, schema: text }))
+  const inPath = [...one.pattern.matchAll(/:([A-Za-z_]+)/g)].map(([, name]) => ({
+    name,
+    in: "path",
+    required: true,
+    schema: text
+  }))
   const fields = one.method === "GET" ? Object.entries(docOf(one).fields ?? {}) : []
   return [...inPath, ...fields.map(([name, description]) => ({ name, in: "query", description, schema: text }))]
 }
@@ -97,7 +105,9 @@ const accessText = (access: Access): string => {
 const section = (one: Route): Markup => {
   const { answer, fields = {}, summary } = docOf(one)
   return html`<h2><code>${one.method} ${pathOf(one.pattern)}</code></h2><p>${summary} (${accessText(one.access)})</p>
-<dl>${Object.entries(fields).map(([name, what]) => html`<dt><code>${name}</code></dt><dd>${what}</dd>`)}<dt>Answer</dt><dd>${answer}</dd></dl>`
+<dl>${
+  Object.entries(fields).map(([name, what]) => html`<dt><code>${name}</code></dt><dd>${what}</dd>`)
+}<dt>Answer</dt><dd>${answer}</dd></dl>`
 }
 
 const pageOf = (settings: FrontSettings, routes: ReadonlyArray<Route>) =>
@@ -113,7 +123,10 @@ ${routes.map(section)}`
 /** Makes the routes of the description. `others` are all other routes of the front. */
 export const routes = (settings: FrontSettings, others: ReadonlyArray<Route>): ReadonlyArray<Route> => {
   const own: ReadonlyArray<Route> = [
-    documented(route("GET", prefix, open, () => Effect.sync(() => current().asPage)), { summary: "This description", answer: "A page for people" }),
+    documented(route("GET", prefix, open, () => Effect.sync(() => current().asPage)), {
+      summary: "This description",
+      answer: "A page for people"
+    }),
     documented(route("GET", `${prefix}/openapi.json`, open, () => Effect.sync(() => current().asJson)), {
       summary: "This description for programs",
       answer: "OpenAPI 3.1"

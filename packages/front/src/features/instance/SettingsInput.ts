@@ -5,14 +5,15 @@ import { blank, type Detail } from "../auth/passwords/NewPassword.ts"
 /** The names in forms and in the API. */
 export const fieldNames = { title: "title", description: "description", contactEmail: "contact_email" } as const
 
-const detailOf = (name: InstanceSettings.Name, problem: InstanceSettings.Problem): Detail => ({
-  Blank: blank,
-  TooLong: {
-    error: "ERR_TOO_LONG",
-    description: `is too long (maximum is ${InstanceSettings.lengthMax[name]} characters)`
-  },
-  Invalid: { error: "ERR_INVALID", description: "is not a valid e-mail address" }
-})[problem]
+const detailOf = (name: InstanceSettings.Name, problem: InstanceSettings.Problem): Detail =>
+  ({
+    Blank: blank,
+    TooLong: {
+      error: "ERR_TOO_LONG",
+      description: `is too long (maximum is ${InstanceSettings.lengthMax[name]} characters)`
+    },
+    Invalid: { error: "ERR_INVALID", description: "is not a valid e-mail address" }
+  })[problem]
 
 export interface SettingsInput {
   readonly change: Partial<InstanceSettings.InstanceSettings>

@@ -1,12 +1,12 @@
 /** The pages of a set-up link. They work without scripts. */
 import { type InstanceSettings, lengthMax, type Name } from "@rookery/domain/instance/InstanceSettings"
 import type { Answer } from "../../http/Answer.ts"
-import { html, type Markup, page } from "../pages/Html.ts"
+import type { FrontSettings } from "../../Settings.ts"
 import { field, type Problems } from "../auth/AccountPages.ts"
 import * as Pages from "../auth/AuthorizePages.ts"
 import * as PasswordRules from "../auth/passwords/PasswordRules.ts"
 import type { Words } from "../auth/words/en.ts"
-import type { FrontSettings } from "../../Settings.ts"
+import { html, type Markup, page } from "../pages/Html.ts"
 import { fieldNames } from "./SettingsInput.ts"
 import { path } from "./SetupLink.ts"
 import { setupWordsFor } from "./SetupWords.ts"
@@ -81,22 +81,39 @@ export const form = (
   const texts = setupWordsFor(words)
   const { problems = {} } = refusal
   const setting = (name: Name) => settingField(settings, words, name, typed[name] ?? settings[name], problems)
-  return titled(settings, words, texts.title, html`<p>${texts.intro}</p>
+  return titled(
+    settings,
+    words,
+    texts.title,
+    html`<p>${texts.intro}</p>
 ${Pages.problemLine(refusal.problem)}
 <form method="post" action="${path}">${Pages.hidden("key", values.key)}
 <h2>${texts.account}</h2>
 ${accountFields(words, values, problems)}
 <h2>${texts.server}</h2>
 ${setting("title")}${setting("description")}${setting("contactEmail")}
-<button class="first">${texts.finish}</button></form>`, refusal)
+<button class="first">${texts.finish}</button></form>`,
+    refusal
+  )
 }
 
 /** The same page for every wrong key, so that it does not tell whether the server has an owner. */
 export const expired = (settings: FrontSettings, words: Words): Answer =>
-  titled(settings, words, words.expired, html`<p>${setupWordsFor(words).expiredHint}</p>
-<p><a href="/">${words.backTo(settings.title)}</a></p>`, { status: 410 })
+  titled(
+    settings,
+    words,
+    words.expired,
+    html`<p>${setupWordsFor(words).expiredHint}</p>
+<p><a href="/">${words.backTo(settings.title)}</a></p>`,
+    { status: 410 }
+  )
 
 /** For a server without the web app. */
 export const done = (settings: FrontSettings, words: Words): Answer =>
-  titled(settings, words, setupWordsFor(words).done, html`<p>${setupWordsFor(words).doneHint}</p>
-<code class="code">${settings.publicUrl}</code>`)
+  titled(
+    settings,
+    words,
+    setupWordsFor(words).done,
+    html`<p>${setupWordsFor(words).doneHint}</p>
+<code class="code">${settings.publicUrl}</code>`
+  )

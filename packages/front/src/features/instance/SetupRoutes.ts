@@ -10,25 +10,36 @@ import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, invalid } from "../../http/Errors.ts"
 import { open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import { headersOf, problemOf, textOf } from "../auth/AuthorizeRoutes.ts"
+import * as BrowserSession from "../auth/BrowserSession.ts"
+import { problemsOf } from "../auth/FieldProblems.ts"
+import { logIn } from "../auth/passwords/LogIn.ts"
+import * as Secrets from "../auth/Secrets.ts"
+import { makeSignUp } from "../auth/SignUpRoutes.ts"
+import { enter, firstSteps } from "../auth/WebLogInRoutes.ts"
+import type { Words } from "../auth/words/en.ts"
+import { wordsFor } from "../auth/words/Words.ts"
+import { announceChange, anyAccount } from "../RouteSteps.ts"
 import * as SettingsInput from "./SettingsInput.ts"
 import * as SetupLink from "./SetupLink.ts"
 import * as Pages from "./SetupPages.ts"
 import { setupWordsFor } from "./SetupWords.ts"
-import * as BrowserSession from "../auth/BrowserSession.ts"
-import { logIn } from "../auth/passwords/LogIn.ts"
-import * as Secrets from "../auth/Secrets.ts"
-import type { Words } from "../auth/words/en.ts"
-import { wordsFor } from "../auth/words/Words.ts"
-import { headersOf, problemOf, textOf } from "../auth/AuthorizeRoutes.ts"
-import { problemsOf } from "../auth/FieldProblems.ts"
-import { announceChange, anyAccount } from "../RouteSteps.ts"
-import { makeSignUp } from "../auth/SignUpRoutes.ts"
-import { enter, firstSteps } from "../auth/WebLogInRoutes.ts"
 
 type Needs = Pick<
   Deps,
-  | "accounts" | "bus" | "directory" | "hydration" | "ids" | "instance" | "loginHashes" | "loginThrottle" | "oauth"
-  | "registry" | "settings" | "signUpHashes" | "tokens"
+  | "accounts" |
+  "bus" |
+  "directory" |
+  "hydration" |
+  "ids" |
+  "instance" |
+  "loginHashes" |
+  "loginThrottle" |
+  "oauth"
+  | "registry" |
+  "settings" |
+  "signUpHashes" |
+  "tokens"
 >
 
 /** Longer than a request may take. If its front dies, the link works again after this time. */
@@ -86,8 +97,10 @@ const claim = (
     const keyHash = Secrets.digest(key)
     const reservation = yield* store.reserveSetup(keyHash, reservationMillis)
     if (reservation !== "Reserved") return reservation
-    const release = Effect.catch(store.releaseSetup(keyHash), (error) =>
-      Effect.logWarning("the set-up link stays reserved", error))
+    const release = Effect.catch(
+      store.releaseSetup(keyHash),
+      (error) => Effect.logWarning("the set-up link stays reserved", error)
+    )
     const owner = yield* Effect.onError(getOwner, () => release)
     return (yield* store.completeSetup(keyHash, owner, change)) ? owner : "Invalid"
   })
@@ -99,7 +112,8 @@ const submit = (deps: Needs, hasWebApp: boolean) => (request: Request): Effect.E
     const form = formOf(request)
     if (!(yield* SetupLink.isValid(instance, form.key))) return Pages.expired(settings, words)
     const input = SettingsInput.read((name) =>
-      settings.fixedBy?.[name] === undefined ? textOf(request.fields[SettingsInput.fieldNames[name]]) : undefined)
+      settings.fixedBy?.[name] === undefined ? textOf(request.fields[SettingsInput.fieldNames[name]]) : undefined
+    )
     const again = (refusal: Pages.Refusal) => Pages.form(settings, words, form, input.change, refusal)
     if (input.problems.length > 0) return again({ status: 422, problems: settingsProblems(words, input) })
 
@@ -120,10 +134,15 @@ const submit = (deps: Needs, hasWebApp: boolean) => (request: Request): Effect.E
 
 export const routes = (deps: Needs, hasWebApp: boolean): ReadonlyArray<Route> => [
   // Terminals and chat programs open links for a preview, so only the form uses up the key.
-  route("GET", SetupLink.path, open, (request) =>
-    Effect.map(SetupLink.isValid(deps.instance, formOf(request).key), (isValid) =>
-      isValid
-        ? Pages.form(deps.settings, wordsFor(request), formOf(request))
-        : Pages.expired(deps.settings, wordsFor(request)))),
+  route(
+    "GET",
+    SetupLink.path,
+    open,
+    (request) =>
+      Effect.map(SetupLink.isValid(deps.instance, formOf(request).key), (isValid) =>
+        isValid
+          ? Pages.form(deps.settings, wordsFor(request), formOf(request))
+          : Pages.expired(deps.settings, wordsFor(request)))
+  ),
   withRateClass("log-in", route("POST", SetupLink.path, open, submit(deps, hasWebApp)))
 ]

@@ -18,7 +18,8 @@ const en = {
   finish: "Finish set-up",
   busy: "Another set-up is under way. Try again in a moment.",
   elsewhere: "This account belongs to another datacenter. Run “rookery accounts role NAME owner” there.",
-  expiredHint: "A set-up link works once, and for 24 hours. As long as the server has no owner, it prints a new one when it starts.",
+  expiredHint:
+    "A set-up link works once, and for 24 hours. As long as the server has no owner, it prints a new one when it starts.",
   done: "Your server is ready",
   doneHint: "Log in with any Mastodon app at this address:"
 }
@@ -42,7 +43,8 @@ const de: SetupWords = {
   finish: "Einrichtung abschließen",
   busy: "Gerade läuft eine andere Einrichtung. Versuch es gleich noch einmal.",
   elsewhere: "Dieses Konto gehört zu einem anderen Rechenzentrum. Führe dort „rookery accounts role NAME owner“ aus.",
-  expiredHint: "Ein Einrichtungslink gilt einmal und 24 Stunden lang. Solange der Server niemandem gehört, zeigt er beim Start einen neuen.",
+  expiredHint:
+    "Ein Einrichtungslink gilt einmal und 24 Stunden lang. Solange der Server niemandem gehört, zeigt er beim Start einen neuen.",
   done: "Dein Server ist bereit",
   doneHint: "Melde dich mit einer beliebigen Mastodon-App unter dieser Adresse an:"
 }
@@ -64,7 +66,8 @@ const es: SetupWords = {
   finish: "Terminar la configuración",
   busy: "Hay otra configuración en curso. Inténtalo de nuevo en un momento.",
   elsewhere: "Esta cuenta pertenece a otro centro de datos. Ejecuta allí «rookery accounts role NAME owner».",
-  expiredHint: "El enlace de configuración sirve una vez y durante 24 horas. Mientras no tenga propietario, el servidor muestra uno nuevo al arrancar.",
+  expiredHint:
+    "El enlace de configuración sirve una vez y durante 24 horas. Mientras no tenga propietario, el servidor muestra uno nuevo al arrancar.",
   done: "Tu servidor está listo",
   doneHint: "Inicia sesión con cualquier aplicación de Mastodon en esta dirección:"
 }
@@ -107,8 +110,10 @@ const ja: SetupWords = {
   fixed: (variable) => `環境変数 ${variable} で設定されています。`,
   finish: "設定を完了する",
   busy: "別の初期設定が進行中です。少し待ってからもう一度お試しください。",
-  elsewhere: "このアカウントは別のデータセンターにあります。そちらで「rookery accounts role NAME owner」を実行してください。",
-  expiredHint: "初期設定のリンクは24時間以内に1回だけ使えます。オーナーがいない間は、サーバーの起動時に新しいリンクが表示されます。",
+  elsewhere:
+    "このアカウントは別のデータセンターにあります。そちらで「rookery accounts role NAME owner」を実行してください。",
+  expiredHint:
+    "初期設定のリンクは24時間以内に1回だけ使えます。オーナーがいない間は、サーバーの起動時に新しいリンクが表示されます。",
   done: "サーバーの準備ができました",
   doneHint: "お好きな Mastodon アプリで、次のアドレスにログインしてください。"
 }

@@ -2,8 +2,8 @@
 import type { AccountStore, WeekActivity } from "@rookery/store/accounts/AccountStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
-import type * as Instance from "./InstanceJson.ts"
 import * as SharedCache from "../../cache/SharedCache.ts"
+import type * as Instance from "./InstanceJson.ts"
 
 /** Minimum time between two counts, in milliseconds. */
 const freshMillis = 30_000
@@ -12,12 +12,23 @@ export type Totals = Effect.Effect<Instance.Totals, StoreError>
 export type Activity = Effect.Effect<ReadonlyArray<WeekActivity>, StoreError>
 
 const TotalsSchema = Schema.Struct({ accounts: Schema.Int, posts: Schema.Int, activeMonth: Schema.Int })
-const ActivitySchema = Schema.Array(Schema.Struct({ week: Schema.Int, posts: Schema.Int, logins: Schema.Int, registrations: Schema.Int }))
+const ActivitySchema = Schema.Array(
+  Schema.Struct({ week: Schema.Int, posts: Schema.Int, logins: Schema.Int, registrations: Schema.Int })
+)
 
 /** Total numbers of people and posts. */
 export const make = (accounts: AccountStore["Service"], sharing: SharedCache.Sharing): Effect.Effect<Totals> =>
-  Effect.map(SharedCache.make(sharing, { name: "totals", schema: TotalsSchema, freshMillis, load: () => accounts.totals }), (cache) => cache("now"))
+  Effect.map(
+    SharedCache.make(sharing, { name: "totals", schema: TotalsSchema, freshMillis, load: () => accounts.totals }),
+    (cache) => cache("now")
+  )
 
 /** The numbers of each of the last weeks. */
-export const makeActivity = (accounts: AccountStore["Service"], sharing: SharedCache.Sharing): Effect.Effect<Activity> =>
-  Effect.map(SharedCache.make(sharing, { name: "activity", schema: ActivitySchema, freshMillis, load: () => accounts.activity }), (cache) => cache("now"))
+export const makeActivity = (
+  accounts: AccountStore["Service"],
+  sharing: SharedCache.Sharing
+): Effect.Effect<Activity> =>
+  Effect.map(
+    SharedCache.make(sharing, { name: "activity", schema: ActivitySchema, freshMillis, load: () => accounts.activity }),
+    (cache) => cache("now")
+  )

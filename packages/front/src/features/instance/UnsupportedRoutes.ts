@@ -1,6 +1,6 @@
 /**
- * Empty answers for features that clients expect and Rookery does not have, so that clients keep working. A route belongs here only if
- * Rookery stores no such data; then the empty answer is true.
+ * Empty answers for features that clients expect and Rookery does not have, so that clients keep working. A route
+ * belongs here only if Rookery stores no such data; then the empty answer is true.
  */
 import { Effect } from "effect"
 import * as Answer from "../../http/Answer.ts"

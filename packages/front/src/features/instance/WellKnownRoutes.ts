@@ -5,18 +5,23 @@ import * as Answer from "../../http/Answer.ts"
 import { badRequest, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { core, open, type Route, route } from "../../http/Route.ts"
-import * as Scopes from "../auth/Scopes.ts"
 import * as Account from "../accounts/AccountJson.ts"
-import * as Text from "../posts/TextHtml.ts"
+import * as Scopes from "../auth/Scopes.ts"
 import { grantTypes } from "../auth/TokenRoutes.ts"
+import * as Text from "../posts/TextHtml.ts"
 
 type Needs = Pick<Deps, "accounts" | "settings">
 
 const resourceLengthMax = 2_000
 
-const decodeResource = Input.decoder(Schema.Struct({ resource: Schema.optionalKey(Input.shortText(resourceLengthMax)) }))
+const decodeResource = Input.decoder(
+  Schema.Struct({ resource: Schema.optionalKey(Input.shortText(resourceLengthMax)) })
+)
 
-/** Returns the username in `acct:name@host`, `https://host/@name` or `https://host/users/name`, if `host` is this server. */
+/**
+ * Returns the username in `acct:name@host`, `https://host/@name` or `https://host/users/name`, if `host` is this
+ * server.
+ */
 const usernameIn = (resource: string, publicUrl: string): string | undefined => {
   const host = new URL(publicUrl).host
   const [, name, domain] = /^(?:acct:)?@?([^@\s/:]{1,64})@([^@\s/]+)$/i.exec(resource) ?? []
@@ -44,12 +49,16 @@ const webfinger = (deps: Needs) => route("GET", "/.well-known/webfinger", open, 
 
 const hostMeta = (publicUrl: string): ReadonlyArray<Route> => {
   const template = `${publicUrl}/.well-known/webfinger?resource={uri}`
-  const xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<XRD xmlns=\"http://docs.oasis-open.org/ns/xri/xrd-1.0\">" +
+  const xml = '<?xml version="1.0" encoding="UTF-8"?>\n<XRD xmlns="http://docs.oasis-open.org/ns/xri/xrd-1.0">' +
     `<Link rel="lrdd" template="${Text.escape(template)}"/></XRD>\n`
   const json = Answer.json({ links: [{ rel: "lrdd", template }] })
   return [
-    route("GET", "/.well-known/host-meta", open, () =>
-      Effect.succeed(Answer.text(xml, "application/xrd+xml; charset=utf-8"))),
+    route(
+      "GET",
+      "/.well-known/host-meta",
+      open,
+      () => Effect.succeed(Answer.text(xml, "application/xrd+xml; charset=utf-8"))
+    ),
     route("GET", "/.well-known/host-meta.json", open, () => Effect.succeed(json))
   ]
 }

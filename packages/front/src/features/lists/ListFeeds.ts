@@ -1,7 +1,7 @@
 /**
- * Step one of reading a list timeline: gets post ids. It caches the newest ids of lists that were read recently, with their members. New posts
- * come from the announcements that every front gets (RecentPosts.ts). Later steps remove deleted posts and posts hidden from the viewer. Older
- * pages come from the database.
+ * Step one of reading a list timeline: gets post ids. It caches the newest ids of lists that were read recently, with
+ * their members. New posts come from the announcements that every front gets (RecentPosts.ts). Later steps remove
+ * deleted posts and posts hidden from the viewer. Older pages come from the database.
  */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
@@ -41,7 +41,10 @@ export interface ListFeeds {
 /** Ids of one list in memory. This is enough for ten pages, even if many posts are hidden. */
 const windowEntriesMax = 400
 
-/** Lists in one load, and concurrent loads. Each list of a load is a query, which takes some milliseconds with 500 members. */
+/**
+ * Lists in one load, and concurrent loads. Each list of a load is a query, which takes some milliseconds with 500
+ * members.
+ */
 const listsPerLoad = 8
 const loadsMax = 2
 
@@ -66,9 +69,19 @@ const wantedBy = (key: string): Pick<List, "id" | "owner"> => {
 const newest = { maxId: undefined, sinceId: 0n, minId: 0n, limit: windowEntriesMax }
 
 /** `position` is the one before the load, since `ids` may lack posts that were announced during the load. */
-const feedOf = ({ members: packed, ...list }: ListWithMembers, ids: ReadonlyArray<bigint>, position: number): ListFeed => {
+const feedOf = (
+  { members: packed, ...list }: ListWithMembers,
+  ids: ReadonlyArray<bigint>,
+  position: number
+): ListFeed => {
   const members = idsIn(packed)
-  const feed = { list, members: new Set(members), filter: RecentPosts.filterOf(members), window: Window.make(windowEntriesMax), position }
+  const feed = {
+    list,
+    members: new Set(members),
+    filter: RecentPosts.filterOf(members),
+    window: Window.make(windowEntriesMax),
+    position
+  }
   Window.reserve(feed.window, ids.length)
   for (const id of ids) insert(feed, id)
   const floor = ids.length < windowEntriesMax ? 0n : ids[ids.length - 1]!
@@ -84,7 +97,10 @@ const load = (lists: ListStore["Service"], recent: RecentPosts.RecentPosts) => (
     return new Map(found.map((list, i) => [keyOf(list.owner, list.id), feedOf(list, pages[i]!, position)]))
   })
 
-/** Adds the posts that were announced since the last call. Returns false if some are unknown, so that the list must be loaded again. */
+/**
+ * Adds the posts that were announced since the last call. Returns false if some are unknown, so that the list must be
+ * loaded again.
+ */
 const catchUp = (feed: ListFeed, recent: RecentPosts.RecentPosts): boolean => {
   let isKnown = true
   const position = recent.since(feed.position, feed.filter, (author, post) => {
@@ -120,10 +136,17 @@ export const make = (lists: ListStore["Service"], bytesMax: number, millis: numb
         })
 
       /** Reads the part of a page below the window, or the whole page if `minId` is below it. */
-      const complete = ({ list }: ListFeed, query: TimelinePage.PageQuery, { entries, floor }: TimelinePage.MemoryPage) => {
+      const complete = (
+        { list }: ListFeed,
+        query: TimelinePage.PageQuery,
+        { entries, floor }: TimelinePage.MemoryPage
+      ) => {
         const ids = entries.map((entry) => entry.id)
         const below = query.minId > 0n || (query.maxId !== undefined && query.maxId < floor) ? query.maxId : floor
-        return Effect.map(lists.page(list, { ...query, maxId: below, limit: query.limit - ids.length }), (rest) => [...ids, ...rest])
+        return Effect.map(
+          lists.page(list, { ...query, maxId: below, limit: query.limit - ids.length }),
+          (rest) => [...ids, ...rest]
+        )
       }
 
       return {

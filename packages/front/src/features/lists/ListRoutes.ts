@@ -4,16 +4,16 @@ import * as Lists from "@rookery/domain/lists/Lists"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { List, ListSettings, ListWritten, MemberRefusal } from "@rookery/store/lists/ListStore"
 import { Effect, Schema } from "effect"
+import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { personal, type Request, type Route } from "../../http/Route.ts"
-import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Account } from "../auth/Identity.ts"
-import * as ListTimeline from "./ListTimeline.ts"
 import { accountList, addressOf, anyAccount, found } from "../RouteSteps.ts"
+import * as ListTimeline from "./ListTimeline.ts"
 
 type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "bus" | "calls" | "listFeeds" | "lists" | "reader" | "settings">
 
@@ -25,10 +25,17 @@ const decodeSettings = Input.decoder(Schema.Struct({
   replies_policy: Input.maybe(Schema.Literals(Lists.repliesPolicies)),
   exclusive: Input.maybe(Input.Flag)
 }))
-const decodeMembers = Input.decoder(Schema.Struct({ account_ids: Schema.optionalKey(Input.listOf(Input.Id, Lists.membersMax)) }))
+const decodeMembers = Input.decoder(
+  Schema.Struct({ account_ids: Schema.optionalKey(Input.listOf(Input.Id, Lists.membersMax)) })
+)
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 
-const entity = ({ exclusive, id, repliesPolicy, title }: List) => ({ id: String(id), title, replies_policy: repliesPolicy, exclusive })
+const entity = ({ exclusive, id, repliesPolicy, title }: List) => ({
+  id: String(id),
+  title,
+  replies_policy: repliesPolicy,
+  exclusive
+})
 
 const blankTitle = invalid("Validation failed: Title can't be blank")
 const longTitle = invalid(`Validation failed: Title is too long (maximum is ${Lists.titleMax} characters)`)
@@ -61,8 +68,8 @@ const settingsOf = (request: Request): Effect.Effect<Partial<ListSettings>, ApiE
   })
 
 /**
- * Finishes a change of lists. Fronts load the owner's lists again, and the home timeline too if the change concerns it. The change is
- * committed, so it does not fail if this takes too long; the outbox repeats it then.
+ * Finishes a change of lists. Fronts load the owner's lists again, and the home timeline too if the change concerns it.
+ * The change is committed, so it does not fail if this takes too long; the outbox repeats it then.
  */
 const afterChange = (deps: Needs, me: Account, list: bigint, { outboxId }: ListWritten) =>
   Effect.gen(function*() {
@@ -72,81 +79,112 @@ const afterChange = (deps: Needs, me: Account, list: bigint, { outboxId }: ListW
     if (outboxId !== undefined) yield* Effect.ignore(deps.calls.resumeRelation(me.id, outboxId))
   })
 
-const all = (deps: Needs) => personal("GET", "/api/v1/lists", "read:lists", (_, me) =>
-  Effect.map(deps.lists.ofOwner(me.id), (lists) => Answer.json(lists.map(entity))))
+const all = (deps: Needs) =>
+  personal(
+    "GET",
+    "/api/v1/lists",
+    "read:lists",
+    (_, me) => Effect.map(deps.lists.ofOwner(me.id), (lists) => Answer.json(lists.map(entity)))
+  )
 
-const one = (deps: Needs) => personal("GET", "/api/v1/lists/:id", "read:lists", (request, me) =>
-  Effect.map(ownList(deps, request, me), (list) => Answer.json(entity(list))))
+const one = (deps: Needs) =>
+  personal(
+    "GET",
+    "/api/v1/lists/:id",
+    "read:lists",
+    (request, me) => Effect.map(ownList(deps, request, me), (list) => Answer.json(entity(list)))
+  )
 
-const create = (deps: Needs) => personal("POST", "/api/v1/lists", "write:lists", (request, me) =>
-  Effect.gen(function*() {
-    const { exclusive = false, repliesPolicy = "list", title } = yield* settingsOf(request)
-    if (title === undefined) return yield* Effect.fail(blankTitle)
-    const list = yield* deps.lists.create(me.id, { title, repliesPolicy, exclusive })
-    return list === undefined ? yield* Effect.fail(tooManyLists) : Answer.json(entity(list))
-  }))
+const create = (deps: Needs) =>
+  personal("POST", "/api/v1/lists", "write:lists", (request, me) =>
+    Effect.gen(function*() {
+      const { exclusive = false, repliesPolicy = "list", title } = yield* settingsOf(request)
+      if (title === undefined) return yield* Effect.fail(blankTitle)
+      const list = yield* deps.lists.create(me.id, { title, repliesPolicy, exclusive })
+      return list === undefined ? yield* Effect.fail(tooManyLists) : Answer.json(entity(list))
+    }))
 
-const change = (deps: Needs) => personal("PUT", "/api/v1/lists/:id", "write:lists", (request, me) =>
-  Effect.gen(function*() {
-    const [id, settings] = [yield* listId(request), yield* settingsOf(request)]
-    const changed = yield* found(yield* deps.lists.change(me.id, id, settings))
-    yield* afterChange(deps, me, id, changed)
-    return Answer.json(entity(changed.list))
-  }))
+const change = (deps: Needs) =>
+  personal("PUT", "/api/v1/lists/:id", "write:lists", (request, me) =>
+    Effect.gen(function*() {
+      const [id, settings] = [yield* listId(request), yield* settingsOf(request)]
+      const changed = yield* found(yield* deps.lists.change(me.id, id, settings))
+      yield* afterChange(deps, me, id, changed)
+      return Answer.json(entity(changed.list))
+    }))
 
-const remove = (deps: Needs) => personal("DELETE", "/api/v1/lists/:id", "write:lists", (request, me) =>
-  Effect.gen(function*() {
-    const id = yield* listId(request)
-    yield* afterChange(deps, me, id, yield* found(yield* deps.lists.remove(me.id, id)))
-    return Answer.json({})
-  }))
+const remove = (deps: Needs) =>
+  personal("DELETE", "/api/v1/lists/:id", "write:lists", (request, me) =>
+    Effect.gen(function*() {
+      const id = yield* listId(request)
+      yield* afterChange(deps, me, id, yield* found(yield* deps.lists.remove(me.id, id)))
+      return Answer.json({})
+    }))
 
 const membersIn = (request: Request) =>
-  Effect.map(decodeMembers(request.fields), ({ account_ids: ids }) => Input.asList<bigint>(ids).map((id) => AccountId.make(id)))
+  Effect.map(
+    decodeMembers(request.fields),
+    ({ account_ids: ids }) => Input.asList<bigint>(ids).map((id) => AccountId.make(id))
+  )
 
-const addMembers = (deps: Needs) => personal("POST", "/api/v1/lists/:id/accounts", "write:lists", (request, me) =>
-  Effect.gen(function*() {
-    const id = yield* listId(request)
-    const added = yield* found(yield* deps.lists.addMembers(me.id, id, yield* membersIn(request)))
-    if (typeof added === "string") return yield* Effect.fail(refusals[added])
-    yield* afterChange(deps, me, id, added)
-    return Answer.json({})
-  }))
+const addMembers = (deps: Needs) =>
+  personal("POST", "/api/v1/lists/:id/accounts", "write:lists", (request, me) =>
+    Effect.gen(function*() {
+      const id = yield* listId(request)
+      const added = yield* found(yield* deps.lists.addMembers(me.id, id, yield* membersIn(request)))
+      if (typeof added === "string") return yield* Effect.fail(refusals[added])
+      yield* afterChange(deps, me, id, added)
+      return Answer.json({})
+    }))
 
-const removeMembers = (deps: Needs) => personal("DELETE", "/api/v1/lists/:id/accounts", "write:lists", (request, me) =>
-  Effect.gen(function*() {
-    const id = yield* listId(request)
-    yield* afterChange(deps, me, id, yield* found(yield* deps.lists.removeMembers(me.id, id, yield* membersIn(request))))
-    return Answer.json({})
-  }))
+const removeMembers = (deps: Needs) =>
+  personal("DELETE", "/api/v1/lists/:id/accounts", "write:lists", (request, me) =>
+    Effect.gen(function*() {
+      const id = yield* listId(request)
+      yield* afterChange(
+        deps,
+        me,
+        id,
+        yield* found(yield* deps.lists.removeMembers(me.id, id, yield* membersIn(request)))
+      )
+      return Answer.json({})
+    }))
 
 /** Clients ask for all members with a limit of 0. */
 const isUnlimited = (request: Request): boolean => String(request.fields["limit"]) === "0"
 
-const members = (deps: Needs) => personal("GET", "/api/v1/lists/:id/accounts", "read:lists", (request, me) =>
-  Effect.gen(function*() {
-    const list = yield* ownList(deps, request, me)
-    const bounds = Input.cursorQuery(yield* decodePage(request.fields), pageDefault, pageMost)
-    const isWhole = isUnlimited(request)
-    const { accounts } = yield* deps.lists.members(list.id, isWhole ? { before: undefined, after: undefined, limit: Lists.membersMax } : bounds)
-    const link = isWhole ? undefined : LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(accounts))
-    return { ...Answer.json(yield* accountList(deps, accounts.map((account) => account.id))), link }
-  }))
+const members = (deps: Needs) =>
+  personal("GET", "/api/v1/lists/:id/accounts", "read:lists", (request, me) =>
+    Effect.gen(function*() {
+      const list = yield* ownList(deps, request, me)
+      const bounds = Input.cursorQuery(yield* decodePage(request.fields), pageDefault, pageMost)
+      const isWhole = isUnlimited(request)
+      const { accounts } = yield* deps.lists.members(
+        list.id,
+        isWhole ? { before: undefined, after: undefined, limit: Lists.membersMax } : bounds
+      )
+      const link = isWhole
+        ? undefined
+        : LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(accounts))
+      return { ...Answer.json(yield* accountList(deps, accounts.map((account) => account.id))), link }
+    }))
 
-const containing = (deps: Needs) => personal("GET", "/api/v1/accounts/:id/lists", "read:lists", (request, me) =>
-  Effect.gen(function*() {
-    const account = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
-    return Answer.json((yield* deps.lists.containing(me.id, account.id)).map(entity))
-  }))
+const containing = (deps: Needs) =>
+  personal("GET", "/api/v1/accounts/:id/lists", "read:lists", (request, me) =>
+    Effect.gen(function*() {
+      const account = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
+      return Answer.json((yield* deps.lists.containing(me.id, account.id)).map(entity))
+    }))
 
-const timeline = (deps: Needs) => personal("GET", "/api/v1/timelines/list/:id", "read:lists", (request, me) =>
-  Effect.gen(function*() {
-    const bounds = Input.pageBounds(yield* decodePage(request.fields))
-    const feed = yield* found(yield* deps.listFeeds.of(me.id, yield* listId(request)))
-    const page = yield* ListTimeline.page(deps, me, feed, bounds)
-    const bytes = yield* deps.reader.present(me, page.items)
-    return Answer.page(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))
-  }))
+const timeline = (deps: Needs) =>
+  personal("GET", "/api/v1/timelines/list/:id", "read:lists", (request, me) =>
+    Effect.gen(function*() {
+      const bounds = Input.pageBounds(yield* decodePage(request.fields))
+      const feed = yield* found(yield* deps.listFeeds.of(me.id, yield* listId(request)))
+      const page = yield* ListTimeline.page(deps, me, feed, bounds)
+      const bytes = yield* deps.reader.present(me, page.items)
+      return Answer.page(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))
+    }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   all(deps),

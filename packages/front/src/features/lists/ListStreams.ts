@@ -1,6 +1,7 @@
 /**
- * Streams of list timelines. Every front gets the announcements of new, edited and deleted posts (Invalidations.ts). It sends posts that belong in
- * a list to the streams of the list's owner. If an announcement is lost, clients see the post when they next read the timeline.
+ * Streams of list timelines. Every front gets the announcements of new, edited and deleted posts (Invalidations.ts). It
+ * sends posts that belong in a list to the streams of the list's owner. If an announcement is lost, clients see the
+ * post when they next read the timeline.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
@@ -9,19 +10,22 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
-import type { Account } from "../auth/Identity.ts"
-import * as ListTimeline from "./ListTimeline.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
+import type { Account } from "../auth/Identity.ts"
 import * as Client from "../streaming/Client.ts"
 import * as Frames from "../streaming/Frames.ts"
-import * as HomeEvents from "../timelines/HomeEvents.ts"
 import * as StreamNames from "../streaming/StreamNames.ts"
 import * as Subscriptions from "../streaming/Subscriptions.ts"
+import * as HomeEvents from "../timelines/HomeEvents.ts"
+import * as ListTimeline from "./ListTimeline.ts"
 
 export interface ListStreams {
   /** Fails with 404 for the stream of a list that the person does not have. */
   readonly check: (person: Account, stream: string) => Effect.Effect<void, ApiError | StoreError>
-  /** For the stream of a list, sends the list's posts to the client from now on. Ends the stream if the person has no such list. */
+  /**
+   * For the stream of a list, sends the list's posts to the client from now on. Ends the stream if the person has no
+   * such list.
+   */
   readonly start: (client: Client.Client, stream: string) => void
   readonly posted: (author: bigint, post: bigint) => void
   readonly changed: (kind: "edit" | "delete", author: bigint, post: bigint) => void
@@ -79,7 +83,10 @@ export const make = (deps: ListStreamDeps): ListStreams => {
     }
   }
 
-  /** If the database does not answer, the members stay unknown until the next change or lost message. Then each post is looked up. */
+  /**
+   * If the database does not answer, the members stay unknown until the next change or lost message. Then each post is
+   * looked up.
+   */
   const load = (list: WatchedList): void => {
     const load = ++list.loads
     list.members = undefined
@@ -91,15 +98,16 @@ export const make = (deps: ListStreamDeps): ListStreams => {
   }
 
   /** Sends the post if the timeline of the list has it now. */
-  const sendStatus = (event: "update" | "status.update", post: bigint) => (list: WatchedList): Effect.Effect<void, StoreError> =>
-    Effect.gen(function*() {
-      const feed = yield* deps.listFeeds.of(list.owner, list.id)
-      const [client] = clientsOf(list)
-      if (feed === undefined || client === undefined) return
-      const item = yield* ListTimeline.find(deps, client.account, feed, post)
-      if (item === undefined || isRepostedAgain(item)) return
-      send(list, Frames.status(event, item, yield* deps.viewerStates.of(client.account, [item])))
-    })
+  const sendStatus =
+    (event: "update" | "status.update", post: bigint) => (list: WatchedList): Effect.Effect<void, StoreError> =>
+      Effect.gen(function*() {
+        const feed = yield* deps.listFeeds.of(list.owner, list.id)
+        const [client] = clientsOf(list)
+        if (feed === undefined || client === undefined) return
+        const item = yield* ListTimeline.find(deps, client.account, feed, post)
+        if (item === undefined || isRepostedAgain(item)) return
+        send(list, Frames.status(event, item, yield* deps.viewerStates.of(client.account, [item])))
+      })
 
   /** Runs `use` for each list that may contain the author. Forgets lists without streams. */
   const forLists = (author: bigint, use: (list: WatchedList) => Effect.Effect<void, StoreError>): void => {
@@ -110,16 +118,21 @@ export const make = (deps: ListStreamDeps): ListStreams => {
       else if (list.members?.has(author) !== false) found.push(list)
     }
     if (found.length === 0) return
-    deps.run(Effect.forEach(found, use, { concurrency: listsAtOnce, discard: true }).pipe(
-      Effect.catchCause((cause) => Effect.logWarning(Logs.names.streamDropped, cause))
-    ))
+    deps.run(
+      Effect.forEach(found, use, { concurrency: listsAtOnce, discard: true }).pipe(
+        Effect.catchCause((cause) => Effect.logWarning(Logs.names.streamDropped, cause))
+      )
+    )
   }
 
   return {
     check: (person, stream) => {
       const list = StreamNames.listOf(stream)
       if (list === undefined) return Effect.void
-      return Effect.flatMap(deps.listFeeds.of(person.id, list), (feed) => feed === undefined ? Effect.fail(notFound()) : Effect.void)
+      return Effect.flatMap(
+        deps.listFeeds.of(person.id, list),
+        (feed) => feed === undefined ? Effect.fail(notFound()) : Effect.void
+      )
     },
     start: ({ account: { id: owner } }, stream) => {
       const id = StreamNames.listOf(stream)
@@ -129,13 +142,19 @@ export const make = (deps: ListStreamDeps): ListStreams => {
       load(list)
     },
     posted: (author, post) => {
-      if (watched.size === 0 || Snowflake.millisOf(post) < Date.now() - liveMillis || RecentKeys.isRepeat(recent, post, recentMax)) return
+      if (
+        watched.size === 0 || Snowflake.millisOf(post) < Date.now() - liveMillis ||
+        RecentKeys.isRepeat(recent, post, recentMax)
+      ) return
       forLists(author, sendStatus("update", post))
     },
     changed: (kind, author, post) =>
-      forLists(author, kind === "edit"
-        ? sendStatus("status.update", post)
-        : (list) => Effect.sync(() => send(list, Frames.deleted(post)))),
+      forLists(
+        author,
+        kind === "edit"
+          ? sendStatus("status.update", post)
+          : (list) => Effect.sync(() => send(list, Frames.deleted(post)))
+      ),
     reload: (only) => {
       for (const list of watched.values()) if (only === undefined || list.id === only) load(list)
     }

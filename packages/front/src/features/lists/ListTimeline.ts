@@ -3,11 +3,11 @@ import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import type { Account } from "../auth/Identity.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
-import type { ListFeed } from "./ListFeeds.ts"
 import type { Page } from "../../read/Reader.ts"
 import type { ReadsRepliesTo } from "../../read/Rules.ts"
+import type { Account } from "../auth/Identity.ts"
+import type { ListFeed } from "./ListFeeds.ts"
 
 type Needs = Pick<Deps, "listFeeds" | "reader">
 
@@ -26,9 +26,22 @@ const readsRepliesTo = ({ list, members }: ListFeed): ReadsRepliesTo | undefined
   }
 }
 
-export const page = ({ listFeeds, reader }: Needs, owner: Account, feed: ListFeed, query: PageQuery): Effect.Effect<Page, StoreError> =>
+export const page = (
+  { listFeeds, reader }: Needs,
+  owner: Account,
+  feed: ListFeed,
+  query: PageQuery
+): Effect.Effect<Page, StoreError> =>
   reader.page(owner, query, listFeeds.idsOf(feed), "list", isListed, readsRepliesTo(feed))
 
 /** Returns one post of the list's timeline; undefined if the timeline does not have it. */
-export const find = (deps: Needs, owner: Account, feed: ListFeed, post: bigint): Effect.Effect<Hydrated | undefined, StoreError> =>
-  Effect.map(page(deps, owner, feed, { maxId: post + 1n, sinceId: post - 1n, minId: 0n, limit: 1 }), ({ items: [item] }) => item)
+export const find = (
+  deps: Needs,
+  owner: Account,
+  feed: ListFeed,
+  post: bigint
+): Effect.Effect<Hydrated | undefined, StoreError> =>
+  Effect.map(
+    page(deps, owner, feed, { maxId: post + 1n, sinceId: post - 1n, minId: 0n, limit: 1 }),
+    ({ items: [item] }) => item
+  )

@@ -1,10 +1,13 @@
 /**
- * Remembers which accounts posted last, in the order of the announcements on the bus. Cached lists catch up with it when they are read. So an
- * announcement costs the same, however many lists there are.
+ * Remembers which accounts posted last, in the order of the announcements on the bus. Cached lists catch up with it
+ * when they are read. So an announcement costs the same, however many lists there are.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 
-/** Number of posts that are remembered. Each takes 20 bytes. A list that was read before the oldest of them is loaded again. */
+/**
+ * Number of posts that are remembered. Each takes 20 bytes. A list that was read before the oldest of them is loaded
+ * again.
+ */
 const postsMax = 131_072
 
 export interface RecentPosts {
@@ -12,13 +15,19 @@ export interface RecentPosts {
   readonly position: () => number
   readonly add: (author: bigint, post: bigint) => void
   /**
-   * Visits the posts after a position whose authors may be among `accounts`. Returns the new position; undefined if some of the posts are
-   * forgotten.
+   * Visits the posts after a position whose authors may be among `accounts`. Returns the new position; undefined if
+   * some of the posts are forgotten.
    */
-  readonly since: (position: number, accounts: AccountFilter, visit: (author: bigint, post: bigint) => void) => number | undefined
+  readonly since: (
+    position: number,
+    accounts: AccountFilter,
+    visit: (author: bigint, post: bigint) => void
+  ) => number | undefined
 }
 
-/** A Bloom filter with one hash function. It is true for its accounts, and for about 6 % of all others if it has 500. */
+/**
+ * A Bloom filter with one hash function. It is true for its accounts, and for about 6 % of all others if it has 500.
+ */
 export type AccountFilter = Uint8Array
 
 const filterBits = 13

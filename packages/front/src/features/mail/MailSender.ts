@@ -1,6 +1,6 @@
 /**
- * Sends the mails that wait in the database. Every front does this; each mail is claimed by one. If a front dies, another one sends its mails when
- * their claims expire. So a mail may rarely come twice, but is never lost.
+ * Sends the mails that wait in the database. Every front does this; each mail is claimed by one. If a front dies,
+ * another one sends its mails when their claims expire. So a mail may rarely come twice, but is never lost.
  */
 import * as Logs from "@rookery/observe/Logs"
 import type { Credentials } from "@rookery/store/accounts/AccountStore"
@@ -9,10 +9,10 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Latch, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { forgotPath } from "../auth/AuthorizePages.ts"
-import type { DatacenterUnreachable } from "../auth/Registry.ts"
 import * as ResetLink from "../auth/passwords/ResetLink.ts"
-import type * as Smtp from "./Smtp.ts"
+import type { DatacenterUnreachable } from "../auth/Registry.ts"
 import { textOf } from "./MailTexts.ts"
+import type * as Smtp from "./Smtp.ts"
 
 type Needs = Pick<Deps, "accounts" | "oauth" | "registry" | "settings"> & { readonly mails: MailStore["Service"] }
 
@@ -32,7 +32,12 @@ const ageMillisMax = 3_600_000
 
 type Send = ReturnType<typeof Smtp.make>
 
-const write = ({ oauth, settings }: Needs, send: Send, { kind, language }: DueMail, { email, id, username }: Credentials) =>
+const write = (
+  { oauth, settings }: Needs,
+  send: Send,
+  { kind, language }: DueMail,
+  { email, id, username }: Credentials
+) =>
   Effect.gen(function*() {
     if (email === null) return
     const link = kind === "recovery" ? yield* ResetLink.make(oauth, settings, id) : settings.publicUrl + forgotPath
@@ -40,8 +45,15 @@ const write = ({ oauth, settings }: Needs, send: Send, { kind, language }: DueMa
     yield* send({ to: email, subject, text: `${body}\n`, server: settings.title })
   })
 
-/** Sends one mail. Names and addresses that nobody has get none. Another datacenter may have the account; then it sends the mail. */
-const deliver = (deps: Needs, send: Send, mail: DueMail): Effect.Effect<void, DatacenterUnreachable | Smtp.MailFailed | StoreError> =>
+/**
+ * Sends one mail. Names and addresses that nobody has get none. Another datacenter may have the account; then it sends
+ * the mail.
+ */
+const deliver = (
+  deps: Needs,
+  send: Send,
+  mail: DueMail
+): Effect.Effect<void, DatacenterUnreachable | Smtp.MailFailed | StoreError> =>
   Effect.flatMap(deps.accounts.credentials(mail.login), (found): ReturnType<typeof deliver> => {
     if (found === undefined) return deps.registry.passMail(mail)
     return found.disabledAt === null ? write(deps, send, mail, found) : Effect.void
@@ -72,10 +84,14 @@ export const start = (deps: Needs, settings: Smtp.MailSettings): Effect.Effect<M
       yield* isDue.close
       const mails = yield* deps.mails.claim(mailsAtOnce, claimMillis)
       yield* Effect.forEach(mails, (mail) => process(deps, send, mail), { concurrency: mailsAtOnce, discard: true })
-      if (mails.length < mailsAtOnce) yield* Effect.timeoutOrElse(isDue.await, { duration: pauseMillis, orElse: () => Effect.void })
+      if (mails.length < mailsAtOnce) {
+        yield* Effect.timeoutOrElse(isDue.await, { duration: pauseMillis, orElse: () => Effect.void })
+      }
     })
     yield* round.pipe(
-      Effect.catchCause((cause) => Effect.andThen(Effect.logWarning(Logs.names.mailFailed, cause), Effect.sleep(pauseMillis))),
+      Effect.catchCause((cause) =>
+        Effect.andThen(Effect.logWarning(Logs.names.mailFailed, cause), Effect.sleep(pauseMillis))
+      ),
       Effect.forever,
       Effect.forkScoped
     )

@@ -167,4 +167,5 @@ const languages: Readonly<Record<string, Texts>> = {
 /** Returns the first language of an `Accept-Language` header that we can write. */
 export const languageOf = (header: string | undefined): string => preferredLanguage(header, languages)
 
-export const textOf = (kind: MailKind, language: string, facts: MailFacts): Text => (languages[language] ?? english)[kind](facts)
+export const textOf = (kind: MailKind, language: string, facts: MailFacts): Text =>
+  (languages[language] ?? english)[kind](facts)

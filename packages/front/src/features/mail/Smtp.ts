@@ -38,14 +38,20 @@ const senderOf = (from: MailSettings["from"]): MailSettings["from"] => {
   if (typeof from !== "string" || !from.endsWith(">")) return from
   const start = from.lastIndexOf("<")
   const name = from.slice(0, start).trim()
-  const isQuoted = name.startsWith("\"") && name.endsWith("\"")
+  const isQuoted = name.startsWith('"') && name.endsWith('"')
   return isQuoted ? from : { name, address: from.slice(start + 1, -1) }
 }
 
 /** Earlier versions stored addresses such as `x,victim@example.org`, which mail software reads as somebody else's. */
-const badAddress = new MailFailed({ reason: "the account's e-mail address does not name exactly one mailbox", isFinal: true })
+const badAddress = new MailFailed({
+  reason: "the account's e-mail address does not name exactly one mailbox",
+  isFinal: true
+})
 
-/** Returns a function that sends one mail. A password is only sent over TLS, unless the mail server runs on this machine. */
+/**
+ * Returns a function that sends one mail. A password is only sent over TLS, unless the mail server runs on this
+ * machine.
+ */
 export const make = ({ from, smtpUrl }: MailSettings) => {
   const { hostname, password, port, protocol, username } = new URL(smtpUrl)
   const isSecure = protocol === "smtps:"
@@ -65,7 +71,8 @@ export const make = ({ from, smtpUrl }: MailSettings) => {
   const named = (server?: string) => typeof from === "string" ? from : { ...from, name: server ?? from.name }
   return ({ server, subject, text, to }: Mail): Effect.Effect<void, MailFailed> =>
     !EmailAddress.isValid(to) ? Effect.fail(badAddress) : Effect.tryPromise({
-      try: () => transport.sendMail({ from: senderOf(named(server)), to: { name: "", address: to }, subject, text, headers }),
+      try: () =>
+        transport.sendMail({ from: senderOf(named(server)), to: { name: "", address: to }, subject, text, headers }),
       catch: (error) => new MailFailed({ reason: String(error), isFinal: isFinal(error as object) })
     })
 }

@@ -1,6 +1,6 @@
 /**
- * Decides which pictures are served. A picture's key does not contain its owner, so the owner comes from the picture's row and is cached.
- * Pictures of suspended accounts are refused. Most answers cost two look-ups in memory.
+ * Decides which pictures are served. A picture's key does not contain its owner, so the owner comes from the picture's
+ * row and is cached. Pictures of suspended accounts are refused. Most answers cost two look-ups in memory.
  */
 import type { LocalNo, MediaId } from "@rookery/domain/ids/Ids"
 import type { AttachmentStore } from "@rookery/store/media/AttachmentStore"
@@ -29,7 +29,10 @@ const loadsMax = 2
 export const make = (
   attachments: Pick<AttachmentStore["Service"], "owners">,
   { accounts }: Pick<Hydration, "accounts">,
-  /** Pictures of other datacenters have no row here. Their objects may still be here, in a bucket that all datacenters share. */
+  /**
+   * Pictures of other datacenters have no row here. Their objects may still be here, in a bucket that all datacenters
+   * share.
+   */
   { isRemote }: Pick<RemotePosts, "isRemote">
 ): Effect.Effect<MediaAccess> =>
   Effect.map(

@@ -1,6 +1,6 @@
 /**
- * Serves picture files to browsers and to a CDN in front of this server. URLs cannot be guessed, so anybody who knows one may load the
- * picture. Pictures of suspended accounts and deleted posts are not served.
+ * Serves picture files to browsers and to a CDN in front of this server. URLs cannot be guessed, so anybody who knows
+ * one may load the picture. Pictures of suspended accounts and deleted posts are not served.
  */
 import * as Media from "@rookery/domain/media/Media"
 import type { ByteRange, MediaObject } from "@rookery/store/media/MediaStore"
@@ -8,8 +8,8 @@ import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { notFound, unavailable } from "../../http/Errors.ts"
-import { path } from "./MediaJson.ts"
 import { core, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import { path } from "./MediaJson.ts"
 
 type Needs = Pick<Deps, "mediaAccess" | "objects" | "settings">
 
@@ -60,18 +60,23 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   }
   return [
     // Pictures are a part of the home timeline.
-    core(withRateClass("file", route("GET", path, open, (request) =>
-      Effect.gen(function*() {
-        const [folder, name] = request.params
-        const key = `${folder}/${name}`
-        if (!Media.isKey(key)) return yield* Effect.fail(notFound())
-        if (!(yield* deps.mediaAccess.isAllowed(Media.idOf(key)))) return yield* Effect.fail(notFound())
-        if (isUnchanged(request, tagOf(name!))) return { status: 304, body: "", cache: Media.cacheControl, headers: headersOf(name!) }
-        if (streams >= streamsMax) return yield* Effect.fail(unavailable())
-        const found = yield* deps.objects.get(key, rangeOf(request))
-        if (found === undefined) return yield* Effect.fail(notFound())
-        count(found)
-        return answerOf(name!, found)
-      }))))
+    core(withRateClass(
+      "file",
+      route("GET", path, open, (request) =>
+        Effect.gen(function*() {
+          const [folder, name] = request.params
+          const key = `${folder}/${name}`
+          if (!Media.isKey(key)) return yield* Effect.fail(notFound())
+          if (!(yield* deps.mediaAccess.isAllowed(Media.idOf(key)))) return yield* Effect.fail(notFound())
+          if (isUnchanged(request, tagOf(name!))) {
+            return { status: 304, body: "", cache: Media.cacheControl, headers: headersOf(name!) }
+          }
+          if (streams >= streamsMax) return yield* Effect.fail(unavailable())
+          const found = yield* deps.objects.get(key, rangeOf(request))
+          if (found === undefined) return yield* Effect.fail(notFound())
+          count(found)
+          return answerOf(name!, found)
+        }))
+    ))
   ]
 }

@@ -1,7 +1,7 @@
 /** Parses what clients send about pictures. */
-import type { Focus, MediaEdit } from "@rookery/domain/media/Media"
-import * as Limits from "@rookery/domain/Limits"
 import { MediaId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import type { Focus, MediaEdit } from "@rookery/domain/media/Media"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import { Effect, Schema } from "effect"
 import { type ApiError, invalid } from "../../http/Errors.ts"
@@ -32,7 +32,9 @@ const focusOf = (text: string): Effect.Effect<Focus | null, ApiError> => {
 export const aboutOf = ({ description, focus }: AboutInput): Effect.Effect<Omit<MediaEdit, "id">, ApiError> =>
   Effect.gen(function*() {
     if (description && !TextLength.fits(description, Limits.mediaDescriptionMax)) {
-      return yield* Effect.fail(invalid(`Validation failed: Description is too long (maximum is ${Limits.mediaDescriptionMax} characters)`))
+      return yield* Effect.fail(
+        invalid(`Validation failed: Description is too long (maximum is ${Limits.mediaDescriptionMax} characters)`)
+      )
     }
     return {
       ...(description === undefined ? {} : { description: description?.trim() || null }),
@@ -75,5 +77,8 @@ export const editsOf = (
     const ids = (yield* idsOf(input)) ?? (attributes.length === 0 ? undefined : currentIds)
     if (ids === undefined) return undefined
     const sent = new Map(attributes.map((one) => [one.id, one]))
-    return yield* Effect.forEach(ids, (id) => Effect.map(aboutOf(sent.get(id) ?? {}), (about): MediaEdit => ({ id, ...about })))
+    return yield* Effect.forEach(
+      ids,
+      (id) => Effect.map(aboutOf(sent.get(id) ?? {}), (about): MediaEdit => ({ id, ...about }))
+    )
   })

@@ -2,7 +2,12 @@
 import * as Media from "@rookery/domain/media/Media"
 import type { Addresses } from "../../http/Addresses.ts"
 
-const detail = ({ height, width }: Media.Size) => ({ width, height, size: `${width}x${height}`, aspect: width / height })
+const detail = ({ height, width }: Media.Size) => ({
+  width,
+  height,
+  size: `${width}x${height}`,
+  aspect: width / height
+})
 
 /** The route under which fronts serve pictures. */
 export const path = "/media/:folder/:name"

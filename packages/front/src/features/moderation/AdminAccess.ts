@@ -1,6 +1,6 @@
 /** Helpers for admin routes: access checks, and the reason that an admin gives for an action. */
-import * as Moderation from "@rookery/domain/moderation/Moderation"
 import * as Roles from "@rookery/domain/accounts/Roles"
+import * as Moderation from "@rookery/domain/moderation/Moderation"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { AuditInfo } from "@rookery/store/moderation/ModerationStore"
 import { Effect, Schema } from "effect"
@@ -15,25 +15,32 @@ type Handle = (request: Request, me: Account, role: Roles.Role) => ReturnType<Ha
 export const notAllowed = forbidden("This action is not allowed")
 
 /**
- * Makes routes for a role and those above it. They also need a scope. Each call reads the account's role from the database. They are `core`,
- * since the staff is needed most while many people come.
+ * Makes routes for a role and those above it. They also need a scope. Each call reads the account's role from the
+ * database. They are `core`, since the staff is needed most while many people come.
  */
-export const forRole = (needed: Roles.Role) => (
-  deps: Pick<Deps, "accounts">,
-  method: Route["method"],
-  pattern: string,
-  scope: string,
-  doc: RouteDoc,
-  handle: Handle
-): Route =>
-  core(documented(
-    personal(method, `/api/x/admin/${pattern}`, scope, (request, me) =>
-      Effect.flatMap(deps.accounts.byIds([me.id]), ([row]) => {
-        const role = row === undefined ? "none" : Roles.of(row)
-        return Roles.isAtLeast(role, needed) ? handle(request, me, role) : Effect.fail(notAllowed)
-      })),
-    doc
-  ))
+export const forRole =
+  (needed: Roles.Role) =>
+  (
+    deps: Pick<Deps, "accounts">,
+    method: Route["method"],
+    pattern: string,
+    scope: string,
+    doc: RouteDoc,
+    handle: Handle
+  ): Route =>
+    core(documented(
+      personal(
+        method,
+        `/api/x/admin/${pattern}`,
+        scope,
+        (request, me) =>
+          Effect.flatMap(deps.accounts.byIds([me.id]), ([row]) => {
+            const role = row === undefined ? "none" : Roles.of(row)
+            return Roles.isAtLeast(role, needed) ? handle(request, me, role) : Effect.fail(notAllowed)
+          })
+      ),
+      doc
+    ))
 
 export const administrative = forRole("admin")
 

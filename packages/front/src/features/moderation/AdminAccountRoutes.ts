@@ -10,10 +10,10 @@ import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Route } from "../../http/Route.ts"
 import * as Account from "../accounts/AccountJson.ts"
+import { removed } from "../posts/StatusRoutes.ts"
+import { announceChange, anyAccount } from "../RouteSteps.ts"
 import { actOf, moderating, notAllowed, reasonField } from "./AdminAccess.ts"
 import { linkOf } from "./AdminReportRoutes.ts"
-import { announceChange, anyAccount } from "../RouteSteps.ts"
-import { removed } from "../posts/StatusRoutes.ts"
 
 type Needs = Pick<Deps, "accounts" | "bus" | "calls" | "hydration" | "moderation" | "reader" | "settings" | "tokens">
 
@@ -49,15 +49,26 @@ const entities = (deps: Needs, found: ReadonlyArray<ModeratedAccount>) =>
 
 /** Answers with the current state of the account. */
 const shown = (deps: Needs, id: ModeratedAccount["id"]): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
-  Effect.flatMap(deps.moderation.account(id), (found) =>
-    Effect.flatMap(entities(deps, found === undefined ? [] : [found]), ([one]) =>
-      one === undefined ? Effect.fail(notFound()) : Effect.succeed(Answer.json(one))))
+  Effect.flatMap(
+    deps.moderation.account(id),
+    (found) =>
+      Effect.flatMap(
+        entities(deps, found === undefined ? [] : [found]),
+        ([one]) => one === undefined ? Effect.fail(notFound()) : Effect.succeed(Answer.json(one))
+      )
+  )
 
 const named = (deps: Needs, username: string): Effect.Effect<ReadonlyArray<ModeratedAccount>, StoreError> =>
-  Effect.flatMap(deps.accounts.byUsername(username.replace(/^@/, "")), (row) =>
-    row === undefined ? Effect.succeed([]) : Effect.map(deps.moderation.account(row.id), (one) => one === undefined ? [] : [one]))
+  Effect.flatMap(
+    deps.accounts.byUsername(username.replace(/^@/, "")),
+    (row) =>
+      row === undefined
+        ? Effect.succeed([])
+        : Effect.map(deps.moderation.account(row.id), (one) => one === undefined ? [] : [one])
+  )
 
-const answer = "`{id, username, email, created_at, admin, role, suspended_at, open_reports, account}`; `account` is complete, even if it is suspended"
+const answer =
+  "`{id, username, email, created_at, admin, role, suspended_at, open_reports, account}`; `account` is complete, even if it is suspended"
 
 const list = (deps: Needs) =>
   moderating(deps, "GET", "accounts", "admin:read:accounts", {
@@ -78,8 +89,14 @@ const list = (deps: Needs) =>
     }))
 
 const read = (deps: Needs) =>
-  moderating(deps, "GET", "accounts/:id", "admin:read:accounts", { summary: "One account", answer }, (request) =>
-    Effect.flatMap(Input.accountId(request.params[0]!), (id) => shown(deps, id)))
+  moderating(
+    deps,
+    "GET",
+    "accounts/:id",
+    "admin:read:accounts",
+    { summary: "One account", answer },
+    (request) => Effect.flatMap(Input.accountId(request.params[0]!), (id) => shown(deps, id))
+  )
 
 const setSuspended = (deps: Needs, suspended: boolean) =>
   moderating(deps, "POST", `accounts/:id/${suspended ? "suspend" : "unsuspend"}`, "admin:write:accounts", {

@@ -10,10 +10,10 @@ import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import type { Request, Route } from "../../http/Route.ts"
 import * as Account from "../accounts/AccountJson.ts"
-import { actOf, moderating, reasonField } from "./AdminAccess.ts"
 import { pathId as numberIn } from "../notifications/NotificationRoutes.ts"
-import * as Reports from "./ReportRoutes.ts"
 import { addressOf } from "../RouteSteps.ts"
+import { actOf, moderating, reasonField } from "./AdminAccess.ts"
+import * as Reports from "./ReportRoutes.ts"
 
 type Needs = Pick<Deps, "accounts" | "hydration" | "moderation" | "reader" | "settings">
 
@@ -27,7 +27,11 @@ const accountIn = (value: bigint | "" | null | undefined): AccountId | undefined
 
 /** The `Link` header for a page that is sorted by the ids of its rows. */
 export const linkOf = (deps: Pick<Deps, "settings">, request: Request, rows: ReadonlyArray<{ readonly id: bigint }>) =>
-  LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(rows.map(({ id }) => ({ cursor: id }))))
+  LinkHeader.ofPage(
+    addressOf(deps, request),
+    request.rawQuery,
+    LinkHeader.cursorsOf(rows.map(({ id }) => ({ cursor: id })))
+  )
 
 /** Loads the accounts and posts that reports name. Admins see them complete, without visibility rules. */
 const reportedContent = (deps: Needs, reports: ReadonlyArray<Report>) =>
@@ -53,7 +57,8 @@ const entities = (deps: Needs, reports: ReadonlyArray<Report>): Effect.Effect<Re
       resolved_by: report.resolvedBy === null ? null : String(report.resolvedBy)
     })))
 
-const answer = "A `Report` with the `account` that made it (null if it was deleted), `target_account`, `statuses` (those that are not deleted) and `resolved_by`"
+const answer =
+  "A `Report` with the `account` that made it (null if it was deleted), `target_account`, `statuses` (those that are not deleted) and `resolved_by`"
 
 const list = (deps: Needs) =>
   moderating(deps, "GET", "reports", "admin:read:reports", {
@@ -77,9 +82,18 @@ const shown = (deps: Needs, report: Report | undefined): Effect.Effect<Answer.An
   report === undefined ? Effect.fail(notFound()) : Effect.map(entities(deps, [report]), ([one]) => Answer.json(one))
 
 const read = (deps: Needs) =>
-  moderating(deps, "GET", "reports/:id", "admin:read:reports", { summary: "One report", answer }, (request) =>
-    Effect.flatMap(numberIn(request.params[0]!), (id) =>
-      Effect.flatMap(deps.moderation.reportById(id), (report) => shown(deps, report))))
+  moderating(
+    deps,
+    "GET",
+    "reports/:id",
+    "admin:read:reports",
+    { summary: "One report", answer },
+    (request) =>
+      Effect.flatMap(
+        numberIn(request.params[0]!),
+        (id) => Effect.flatMap(deps.moderation.reportById(id), (report) => shown(deps, report))
+      )
+  )
 
 const setResolved = (deps: Needs, verb: "resolve" | "reopen") =>
   moderating(deps, "POST", `reports/:id/${verb}`, "admin:write:reports", {
@@ -106,8 +120,12 @@ const logEntity = (entry: LogEntry) => ({
 const log = (deps: Needs) =>
   moderating(deps, "GET", "log", "admin:read", {
     summary: "The log of admin actions, newest first",
-    fields: { account_id: "Only actions on this account", max_id: "Only entries below this id; `since_id`, `min_id` and `limit` work as everywhere" },
-    answer: "A list of `{id, at, by, action, account_id, post_id, report_id, reason}`; `by` is null for an operator at the terminal"
+    fields: {
+      account_id: "Only actions on this account",
+      max_id: "Only entries below this id; `since_id`, `min_id` and `limit` work as everywhere"
+    },
+    answer:
+      "A list of `{id, at, by, action, account_id, post_id, report_id, reason}`; `by` is null for an operator at the terminal"
   }, (request) =>
     Effect.gen(function*() {
       const { account_id, ...paging } = yield* decodeFilter(request.fields)

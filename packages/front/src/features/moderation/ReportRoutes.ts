@@ -8,10 +8,10 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { forbidden, invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { withRateClass, personal, type Route } from "../../http/Route.ts"
+import { personal, type Route, withRateClass } from "../../http/Route.ts"
+import * as AccountRendering from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 import { activeAccount } from "../RouteSteps.ts"
-import * as AccountRendering from "../accounts/AccountJson.ts"
 
 type Needs = Pick<Deps, "accounts" | "moderation" | "reader" | "settings">
 
@@ -42,35 +42,40 @@ export const entity = (report: Report) => ({
 /** Checks the reported posts. Each must be by the reported account and visible to the caller. */
 const postsOf = (deps: Needs, me: Account, target: AccountId, ids: ReadonlyArray<bigint>) =>
   Effect.flatMap(deps.reader.visible(me, ids, "named"), (items) => {
-    const posts: ReadonlyArray<PostId> = items.map((item) => item.rendered.post).filter((post) => post.author === target).map((post) => post.id)
+    const posts: ReadonlyArray<PostId> = items.map((item) => item.rendered.post).filter((post) =>
+      post.author === target
+    ).map((post) => post.id)
     return posts.length === ids.length ? Effect.succeed(posts) : Effect.fail(notFound())
   })
 
-const create = (deps: Needs) => personal("POST", "/api/v1/reports", "write:reports", (request, me) =>
-  Effect.gen(function*() {
-    const { account_id, category, comment, rule_ids, status_ids } = yield* decodeReport(request.fields)
-    const id = Input.idOf(account_id)
-    if (id === undefined) return yield* Effect.fail(notFound())
-    const target = yield* activeAccount(deps, AccountId.make(id))
-    if (target.id === me.id) return yield* Effect.fail(forbidden("This action is not allowed"))
-    if (!TextLength.fits(comment ?? "", Moderation.commentMax)) {
-      return yield* Effect.fail(invalid(`Validation failed: Comment is too long (maximum is ${Moderation.commentMax} characters)`))
-    }
-    // This server has no rules, so a report cannot name one.
-    if (category === "violation" || Input.asList<string>(rule_ids ?? undefined).length > 0) {
-      return yield* Effect.fail(invalid("Validation failed: Rules do not refer to valid rules"))
-    }
-    const posts = yield* postsOf(deps, me, target.id, [...new Set(Input.asList<bigint>(status_ids ?? undefined))])
-    const report = yield* deps.moderation.report({
-      reporter: me.id,
-      target: target.id,
-      category: category || "other",
-      comment: comment ?? "",
-      posts
-    })
-    return report === undefined
-      ? yield* Effect.fail(invalid(`Validation failed: You already have ${Moderation.openReportsMax} open reports`))
-      : Answer.json({ ...entity(report), target_account: AccountRendering.entity(target, deps.settings) })
-  }))
+const create = (deps: Needs) =>
+  personal("POST", "/api/v1/reports", "write:reports", (request, me) =>
+    Effect.gen(function*() {
+      const { account_id, category, comment, rule_ids, status_ids } = yield* decodeReport(request.fields)
+      const id = Input.idOf(account_id)
+      if (id === undefined) return yield* Effect.fail(notFound())
+      const target = yield* activeAccount(deps, AccountId.make(id))
+      if (target.id === me.id) return yield* Effect.fail(forbidden("This action is not allowed"))
+      if (!TextLength.fits(comment ?? "", Moderation.commentMax)) {
+        return yield* Effect.fail(
+          invalid(`Validation failed: Comment is too long (maximum is ${Moderation.commentMax} characters)`)
+        )
+      }
+      // This server has no rules, so a report cannot name one.
+      if (category === "violation" || Input.asList<string>(rule_ids ?? undefined).length > 0) {
+        return yield* Effect.fail(invalid("Validation failed: Rules do not refer to valid rules"))
+      }
+      const posts = yield* postsOf(deps, me, target.id, [...new Set(Input.asList<bigint>(status_ids ?? undefined))])
+      const report = yield* deps.moderation.report({
+        reporter: me.id,
+        target: target.id,
+        category: category || "other",
+        comment: comment ?? "",
+        posts
+      })
+      return report === undefined
+        ? yield* Effect.fail(invalid(`Validation failed: You already have ${Moderation.openReportsMax} open reports`))
+        : Answer.json({ ...entity(report), target_account: AccountRendering.entity(target, deps.settings) })
+    }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [withRateClass("report", create(deps))]

@@ -1,8 +1,8 @@
 /** Grouped notifications, as newer clients show them. */
 import type { FilterContext } from "@rookery/domain/filters/Filters"
 import { groupable, type NotificationKind } from "@rookery/domain/notifications/Notification"
-import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { NotificationGroup } from "@rookery/store/notifications/NotificationStore"
+import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -11,11 +11,11 @@ import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { personal, type Route } from "../../http/Route.ts"
-import type { Account } from "../auth/Identity.ts"
-import * as Notifications from "./Notifications.ts"
 import type * as AccountRendering from "../accounts/AccountJson.ts"
-import { countLimit, FilterFields, filterOf, kindsOf, pageOf } from "./NotificationRoutes.ts"
+import type { Account } from "../auth/Identity.ts"
 import { accountList, addressOf } from "../RouteSteps.ts"
+import { countLimit, FilterFields, filterOf, kindsOf, pageOf } from "./NotificationRoutes.ts"
+import * as Notifications from "./Notifications.ts"
 
 type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "hydration" | "notifications" | "reader" | "settings">
 
@@ -47,8 +47,9 @@ const entity = (group: NotificationGroup, withPage: boolean) => ({
   status_id: group.object === null ? null : String(group.object)
 })
 
-const partial = ({ acct, avatar, avatar_static, bot, id, locked, url }: ReturnType<typeof AccountRendering.entity>) =>
-  ({ acct, avatar, avatar_static, bot, id, locked, url })
+const partial = (
+  { acct, avatar, avatar_static, bot, id, locked, url }: ReturnType<typeof AccountRendering.entity>
+) => ({ acct, avatar, avatar_static, bot, id, locked, url })
 
 /** Groups that the viewer may see, with the JSON of their posts. */
 interface VisibleGroups {
@@ -56,11 +57,19 @@ interface VisibleGroups {
   readonly statuses: ReadonlyMap<bigint, Buffer>
 }
 
-const visible = (deps: Needs, me: Account, groups: ReadonlyArray<NotificationGroup>, filterContext?: FilterContext | null): Effect.Effect<VisibleGroups, StoreError> =>
-  Effect.map(Notifications.statuses(deps, me, groups.flatMap((group) => group.object ?? []), filterContext), (statuses) => ({
-    groups: groups.filter((group) => group.object === null || statuses.has(group.object)),
-    statuses
-  }))
+const visible = (
+  deps: Needs,
+  me: Account,
+  groups: ReadonlyArray<NotificationGroup>,
+  filterContext?: FilterContext | null
+): Effect.Effect<VisibleGroups, StoreError> =>
+  Effect.map(
+    Notifications.statuses(deps, me, groups.flatMap((group) => group.object ?? []), filterContext),
+    (statuses) => ({
+      groups: groups.filter((group) => group.object === null || statuses.has(group.object)),
+      statuses
+    })
+  )
 
 /** Maximum number of extra reads to fill one page. */
 const refillsMax = 16
@@ -72,7 +81,12 @@ interface GroupPage extends VisibleGroups {
 /**
  * Reads a page of groups. If some cannot be shown, it reads more. Each group appears only once on the page.
  */
-const readPage = (deps: Needs, me: Account, query: CursorQuery, read: (query: CursorQuery) => Effect.Effect<ReadonlyArray<NotificationGroup>, StoreError>): Effect.Effect<GroupPage, StoreError> =>
+const readPage = (
+  deps: Needs,
+  me: Account,
+  query: CursorQuery,
+  read: (query: CursorQuery) => Effect.Effect<ReadonlyArray<NotificationGroup>, StoreError>
+): Effect.Effect<GroupPage, StoreError> =>
   Effect.gen(function*() {
     const upwards = query.upwards === true
     const seen = new Set<string>()
@@ -118,39 +132,63 @@ const results = (
     return `${JSON.stringify(body).slice(0, -1)},"statuses":[${texts.join(",")}]}`
   })
 
-const list = (deps: Needs) => personal("GET", "/api/v2/notifications", "read:notifications", (request, me) =>
-  Effect.gen(function*() {
-    const input = yield* decodePage(request.fields)
-    const page = yield* readPage(deps, me, pageOf(input), (query) =>
-      deps.notifications.groups(me.id, filterOf(input), query, groupedOf(input.grouped_types)))
-    const body = yield* results(deps, page, { withPage: true, partial: input.expand_accounts === "partial_avatars" })
-    return { status: 200, body, link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors) }
-  }))
+const list = (deps: Needs) =>
+  personal("GET", "/api/v2/notifications", "read:notifications", (request, me) =>
+    Effect.gen(function*() {
+      const input = yield* decodePage(request.fields)
+      const page = yield* readPage(
+        deps,
+        me,
+        pageOf(input),
+        (query) => deps.notifications.groups(me.id, filterOf(input), query, groupedOf(input.grouped_types))
+      )
+      const body = yield* results(deps, page, { withPage: true, partial: input.expand_accounts === "partial_avatars" })
+      return { status: 200, body, link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors) }
+    }))
 
-const read = (deps: Needs) => personal("GET", "/api/v2/notifications/:key", "read:notifications", (request, me) =>
-  Effect.gen(function*() {
-    const group = yield* deps.notifications.group(me.id, request.params[0]!)
-    const found = yield* visible(deps, me, group === undefined ? [] : [group], null)
-    if (found.groups.length === 0) return yield* Effect.fail(notFound())
-    return { status: 200, body: yield* results(deps, found, { withPage: false, partial: false }) }
-  }))
+const read = (deps: Needs) =>
+  personal("GET", "/api/v2/notifications/:key", "read:notifications", (request, me) =>
+    Effect.gen(function*() {
+      const group = yield* deps.notifications.group(me.id, request.params[0]!)
+      const found = yield* visible(deps, me, group === undefined ? [] : [group], null)
+      if (found.groups.length === 0) return yield* Effect.fail(notFound())
+      return { status: 200, body: yield* results(deps, found, { withPage: false, partial: false }) }
+    }))
 
 /** The contract requires a write scope here. This server accepts a read scope too. */
-const accounts = (deps: Needs) => personal("GET", "/api/v2/notifications/:key/accounts", "read:notifications", (request, me) =>
-  Effect.gen(function*() {
-    const ids = yield* deps.notifications.groupAccounts(me.id, request.params[0]!, accountsMax)
-    return ids.length === 0 ? yield* Effect.fail(notFound()) : Answer.json(yield* accountList(deps, ids))
-  }))
+const accounts = (deps: Needs) =>
+  personal("GET", "/api/v2/notifications/:key/accounts", "read:notifications", (request, me) =>
+    Effect.gen(function*() {
+      const ids = yield* deps.notifications.groupAccounts(me.id, request.params[0]!, accountsMax)
+      return ids.length === 0 ? yield* Effect.fail(notFound()) : Answer.json(yield* accountList(deps, ids))
+    }))
 
-const dismiss = (deps: Needs) => personal("POST", "/api/v2/notifications/:key/dismiss", "write:notifications", (request, me) =>
-  Effect.as(deps.notifications.dismissGroup(me.id, request.params[0]!), Answer.json({})))
+const dismiss = (deps: Needs) =>
+  personal(
+    "POST",
+    "/api/v2/notifications/:key/dismiss",
+    "write:notifications",
+    (request, me) => Effect.as(deps.notifications.dismissGroup(me.id, request.params[0]!), Answer.json({}))
+  )
 
-const unread = (deps: Needs) => personal("GET", "/api/v2/notifications/unread_count", "read:notifications", (request, me) =>
-  Effect.gen(function*() {
-    const input = yield* decodePage(request.fields)
-    const limit = countLimit(input)
-    const count = yield* deps.notifications.unreadGroups(me.id, filterOf(input), groupedOf(input.grouped_types), limit)
-    return Answer.json({ count })
-  }))
+const unread = (deps: Needs) =>
+  personal("GET", "/api/v2/notifications/unread_count", "read:notifications", (request, me) =>
+    Effect.gen(function*() {
+      const input = yield* decodePage(request.fields)
+      const limit = countLimit(input)
+      const count = yield* deps.notifications.unreadGroups(
+        me.id,
+        filterOf(input),
+        groupedOf(input.grouped_types),
+        limit
+      )
+      return Answer.json({ count })
+    }))
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => [list(deps), unread(deps), read(deps), accounts(deps), dismiss(deps)]
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  list(deps),
+  unread(deps),
+  read(deps),
+  accounts(deps),
+  dismiss(deps)
+]

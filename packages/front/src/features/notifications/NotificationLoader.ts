@@ -12,11 +12,16 @@ export interface Pair {
 
 export type NotificationLoader = Batcher.Batcher<Pair, NotificationRow | undefined, StoreError>
 
-/** Rows in one query, and rows that may wait. Further ones are dropped; clients get them when they next read the list. */
+/**
+ * Rows in one query, and rows that may wait. Further ones are dropped; clients get them when they next read the list.
+ */
 const rowsAtOnce = 500
 const waitingMax = 65_536
 
-/** Returns rows in the order of the pairs; undefined for a notification that was dismissed or that the person's policy holds back. */
+/**
+ * Returns rows in the order of the pairs; undefined for a notification that was dismissed or that the person's policy
+ * holds back.
+ */
 const load = (store: NotificationStore["Service"]) => (pairs: ReadonlyArray<Pair>) =>
   Effect.map(store.byIds(pairs), (rows) => {
     const byId = new Map(rows.map((row) => [row.id, row]))
@@ -30,12 +35,18 @@ export const make = (store: NotificationStore["Service"]): Effect.Effect<Notific
   Batcher.make<Pair, NotificationRow | undefined, StoreError>({
     inFlightMax: 2,
     batchMax: rowsAtOnce,
-    limit: { waitingMax, full: () => new StoreError({ operation: "notifications", cause: new Error("too many notifications wait") }) },
+    limit: {
+      waitingMax,
+      full: () => new StoreError({ operation: "notifications", cause: new Error("too many notifications wait") })
+    },
     send: load(store)
   })
 
 /** Loads the notifications that still exist. */
-export const loadAll = (rows: NotificationLoader, pairs: ReadonlyArray<Pair>): Effect.Effect<ReadonlyArray<NotificationRow>, StoreError> =>
+export const loadAll = (
+  rows: NotificationLoader,
+  pairs: ReadonlyArray<Pair>
+): Effect.Effect<ReadonlyArray<NotificationRow>, StoreError> =>
   Effect.map(
     Effect.forEach(pairs, (pair) => rows.request(pair), { concurrency: "unbounded" }), // bounded by what a chunk holds
     (found) => found.filter((row) => row !== undefined)

@@ -1,6 +1,10 @@
 /** The notification policy, and the notifications that it filtered out. */
 import { policyActions } from "@rookery/domain/notifications/Notification"
-import type { NotificationPolicy, NotificationRequest, PolicySummary } from "@rookery/store/notifications/NotificationPolicyStore"
+import type {
+  NotificationPolicy,
+  NotificationRequest,
+  PolicySummary
+} from "@rookery/store/notifications/NotificationPolicyStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -8,11 +12,11 @@ import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { personal, type Route } from "../../http/Route.ts"
-import type { Account } from "../auth/Identity.ts"
-import * as Notifications from "./Notifications.ts"
 import * as AccountRendering from "../accounts/AccountJson.ts"
-import { pathId, pageOf } from "./NotificationRoutes.ts"
+import type { Account } from "../auth/Identity.ts"
 import { addressOf } from "../RouteSteps.ts"
+import { pageOf, pathId } from "./NotificationRoutes.ts"
+import * as Notifications from "./Notifications.ts"
 
 type Needs = Pick<Deps, "accounts" | "hydration" | "notificationPolicies" | "reader" | "settings">
 
@@ -38,8 +42,13 @@ const entity = (policy: PolicySummary) => ({
   summary: { pending_requests_count: policy.pendingRequests, pending_notifications_count: policy.pendingNotifications }
 })
 
-const policy = (deps: Needs) => personal("GET", "/api/v2/notifications/policy", "read:notifications", (_, me) =>
-  Effect.map(deps.notificationPolicies.policy(me.id), (found) => Answer.json(entity(found))))
+const policy = (deps: Needs) =>
+  personal(
+    "GET",
+    "/api/v2/notifications/policy",
+    "read:notifications",
+    (_, me) => Effect.map(deps.notificationPolicies.policy(me.id), (found) => Answer.json(entity(found)))
+  )
 
 const setPolicy = (deps: Needs, method: "PUT" | "PATCH") =>
   personal(method, "/api/v2/notifications/policy", "write:notifications", (request, me) =>
@@ -52,7 +61,9 @@ const setPolicy = (deps: Needs, method: "PUT" | "PATCH") =>
         privateMentions: input.for_private_mentions,
         limitedAccounts: input.for_limited_accounts
       }
-      const given = Object.fromEntries(Object.entries(change).filter(([, value]) => value !== undefined && value !== null)) as Partial<NotificationPolicy>
+      const given = Object.fromEntries(
+        Object.entries(change).filter(([, value]) => value !== undefined && value !== null)
+      ) as Partial<NotificationPolicy>
       return Answer.json(entity(yield* deps.notificationPolicies.setPolicy(me.id, given)))
     }))
 
@@ -61,7 +72,12 @@ const present = (deps: Needs, me: Account, requests: ReadonlyArray<NotificationR
   Effect.gen(function*() {
     const rows = yield* deps.accounts.byIds(requests.map((request) => request.from))
     const byId = new Map(rows.map((row) => [row.id, row]))
-    const statuses = yield* Notifications.statuses(deps, me, requests.flatMap((request) => request.lastPost ?? []), null)
+    const statuses = yield* Notifications.statuses(
+      deps,
+      me,
+      requests.flatMap((request) => request.lastPost ?? []),
+      null
+    )
     return requests.flatMap((request) => {
       const account = byId.get(request.from)
       const status = request.lastPost === null ? undefined : statuses.get(request.lastPost)
@@ -76,42 +92,58 @@ const present = (deps: Needs, me: Account, requests: ReadonlyArray<NotificationR
     })
   })
 
-const list = (deps: Needs) => personal("GET", "/api/v1/notifications/requests", "read:notifications", (request, me) =>
-  Effect.gen(function*() {
-    const found = yield* deps.notificationPolicies.requests(me.id, pageOf(yield* decodePage(request.fields)))
-    const [first, last] = [found[0]?.id, found[found.length - 1]?.id]
-    const cursors = first === undefined || last === undefined ? undefined : { first, last }
-    const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
-    return { ...Answer.json(yield* present(deps, me, found)), link }
-  }))
+const list = (deps: Needs) =>
+  personal("GET", "/api/v1/notifications/requests", "read:notifications", (request, me) =>
+    Effect.gen(function*() {
+      const found = yield* deps.notificationPolicies.requests(me.id, pageOf(yield* decodePage(request.fields)))
+      const [first, last] = [found[0]?.id, found[found.length - 1]?.id]
+      const cursors = first === undefined || last === undefined ? undefined : { first, last }
+      const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
+      return { ...Answer.json(yield* present(deps, me, found)), link }
+    }))
 
-const read = (deps: Needs) => personal("GET", "/api/v1/notifications/requests/:id", "read:notifications", (request, me) =>
-  Effect.gen(function*() {
-    const found = yield* deps.notificationPolicies.request(me.id, yield* pathId(request.params[0]!))
-    const [shown] = found === undefined ? [] : yield* present(deps, me, [found])
-    return shown === undefined ? yield* Effect.fail(notFound()) : Answer.json(shown)
-  }))
+const read = (deps: Needs) =>
+  personal("GET", "/api/v1/notifications/requests/:id", "read:notifications", (request, me) =>
+    Effect.gen(function*() {
+      const found = yield* deps.notificationPolicies.request(me.id, yield* pathId(request.params[0]!))
+      const [shown] = found === undefined ? [] : yield* present(deps, me, [found])
+      return shown === undefined ? yield* Effect.fail(notFound()) : Answer.json(shown)
+    }))
 
 type RequestAction = (deps: Needs) => Needs["notificationPolicies"]["acceptRequests"]
 
 const actOnOne = (deps: Needs, verb: "accept" | "dismiss", action: RequestAction) =>
-  personal("POST", `/api/v1/notifications/requests/:id/${verb}`, "write:notifications", (request, me) =>
-    Effect.gen(function*() {
-      const count = yield* action(deps)(me.id, [yield* pathId(request.params[0]!)])
-      return count === 0 ? yield* Effect.fail(notFound()) : Answer.json({})
-    }))
+  personal(
+    "POST",
+    `/api/v1/notifications/requests/:id/${verb}`,
+    "write:notifications",
+    (request, me) =>
+      Effect.gen(function*() {
+        const count = yield* action(deps)(me.id, [yield* pathId(request.params[0]!)])
+        return count === 0 ? yield* Effect.fail(notFound()) : Answer.json({})
+      })
+  )
 
 const actOnMany = (deps: Needs, verb: "accept" | "dismiss", action: RequestAction) =>
-  personal("POST", `/api/v1/notifications/requests/${verb}`, "write:notifications", (request, me) =>
-    Effect.gen(function*() {
-      const { id } = yield* decodeIds(request.fields)
-      yield* action(deps)(me.id, Input.asList<bigint>(id))
-      return Answer.json({})
-    }))
+  personal(
+    "POST",
+    `/api/v1/notifications/requests/${verb}`,
+    "write:notifications",
+    (request, me) =>
+      Effect.gen(function*() {
+        const { id } = yield* decodeIds(request.fields)
+        yield* action(deps)(me.id, Input.asList<bigint>(id))
+        return Answer.json({})
+      })
+  )
 
 /** Accepting a request shows its notifications at once, so nothing is ever waiting to be merged. */
-const merged = personal("GET", "/api/v1/notifications/requests/merged", "read:notifications", () =>
-  Effect.succeed(Answer.json({ merged: true })))
+const merged = personal(
+  "GET",
+  "/api/v1/notifications/requests/merged",
+  "read:notifications",
+  () => Effect.succeed(Answer.json({ merged: true }))
+)
 
 const accept: RequestAction = ({ notificationPolicies }) => notificationPolicies.acceptRequests
 const dismiss: RequestAction = ({ notificationPolicies }) => notificationPolicies.dismissRequests

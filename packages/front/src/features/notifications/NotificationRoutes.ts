@@ -1,7 +1,7 @@
 /** Single notifications, without groups. */
-import { type NotificationKind, kinds as allKinds } from "@rookery/domain/notifications/Notification"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { kinds as allKinds, type NotificationKind } from "@rookery/domain/notifications/Notification"
 import type { NotificationFilter } from "@rookery/store/notifications/NotificationStore"
 import { Effect, Exit, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -10,8 +10,8 @@ import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { personal, type Route } from "../../http/Route.ts"
-import * as Notifications from "./Notifications.ts"
 import { addressOf } from "../RouteSteps.ts"
+import * as Notifications from "./Notifications.ts"
 
 type Needs = Pick<Deps, "hydration" | "notifications" | "reader" | "settings">
 
@@ -52,7 +52,8 @@ export const filterOf = (input: FilterInput): NotificationFilter => {
 }
 
 const decodePage = Input.decoder(Schema.Struct({ ...FilterFields, ...Input.Paging }))
-export const pageOf = (input: Parameters<typeof Input.cursorQuery>[0]) => Input.cursorQuery(input, pageDefault, pageMost)
+export const pageOf = (input: Parameters<typeof Input.cursorQuery>[0]) =>
+  Input.cursorQuery(input, pageDefault, pageMost)
 export const countLimit = (input: Parameters<typeof Input.pageBounds>[0]) =>
   Input.pageBounds(input, countDefault, countMost).limit
 
@@ -62,39 +63,56 @@ export const pathId = (text: string): Exit.Exit<bigint, ApiError> => {
   return id === undefined ? Exit.fail(notFound()) : Exit.succeed(id)
 }
 
-const list = (deps: Needs) => personal("GET", "/api/v1/notifications", "read:notifications", (request, me) =>
-  Effect.gen(function*() {
-    const input = yield* decodePage(request.fields)
-    const notifications = yield* Notifications.page(deps, me, filterOf(input), pageOf(input))
-    const [first, last] = [notifications[0]?.row.id, notifications[notifications.length - 1]?.row.id]
-    const cursors = first === undefined || last === undefined ? undefined : { first, last }
-    return {
-      status: 200,
-      body: `[${notifications.map(Notifications.json).join(",")}]`,
-      link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
-    }
-  }))
+const list = (deps: Needs) =>
+  personal("GET", "/api/v1/notifications", "read:notifications", (request, me) =>
+    Effect.gen(function*() {
+      const input = yield* decodePage(request.fields)
+      const notifications = yield* Notifications.page(deps, me, filterOf(input), pageOf(input))
+      const [first, last] = [notifications[0]?.row.id, notifications[notifications.length - 1]?.row.id]
+      const cursors = first === undefined || last === undefined ? undefined : { first, last }
+      return {
+        status: 200,
+        body: `[${notifications.map(Notifications.json).join(",")}]`,
+        link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
+      }
+    }))
 
-const read = (deps: Needs) => personal("GET", "/api/v1/notifications/:id", "read:notifications", (request, me) =>
-  Effect.gen(function*() {
-    const row = yield* deps.notifications.one(me.id, yield* pathId(request.params[0]!))
-    const [notification] = row === undefined ? [] : yield* Notifications.show(deps, me, [row], null)
-    return notification === undefined ? yield* Effect.fail(notFound()) : { status: 200, body: Notifications.json(notification) }
-  }))
+const read = (deps: Needs) =>
+  personal("GET", "/api/v1/notifications/:id", "read:notifications", (request, me) =>
+    Effect.gen(function*() {
+      const row = yield* deps.notifications.one(me.id, yield* pathId(request.params[0]!))
+      const [notification] = row === undefined ? [] : yield* Notifications.show(deps, me, [row], null)
+      return notification === undefined
+        ? yield* Effect.fail(notFound())
+        : { status: 200, body: Notifications.json(notification) }
+    }))
 
-const dismiss = (deps: Needs) => personal("POST", "/api/v1/notifications/:id/dismiss", "write:notifications", (request, me) =>
-  Effect.gen(function*() {
-    const done = yield* deps.notifications.dismiss(me.id, yield* pathId(request.params[0]!))
-    return done ? Answer.json({}) : yield* Effect.fail(notFound())
-  }))
+const dismiss = (deps: Needs) =>
+  personal("POST", "/api/v1/notifications/:id/dismiss", "write:notifications", (request, me) =>
+    Effect.gen(function*() {
+      const done = yield* deps.notifications.dismiss(me.id, yield* pathId(request.params[0]!))
+      return done ? Answer.json({}) : yield* Effect.fail(notFound())
+    }))
 
-const clear = (deps: Needs) => personal("POST", "/api/v1/notifications/clear", "write:notifications", (_, me) =>
-  Effect.as(deps.notifications.clear(me.id), Answer.json({})))
+const clear = (deps: Needs) =>
+  personal(
+    "POST",
+    "/api/v1/notifications/clear",
+    "write:notifications",
+    (_, me) => Effect.as(deps.notifications.clear(me.id), Answer.json({}))
+  )
 
-const unread = (deps: Needs) => personal("GET", "/api/v1/notifications/unread_count", "read:notifications", (request, me) =>
-  Effect.gen(function*() {
-    const input = yield* decodePage(request.fields)
-    return Answer.json({ count: yield* deps.notifications.unread(me.id, filterOf(input), countLimit(input)) })
-  }))
+const unread = (deps: Needs) =>
+  personal("GET", "/api/v1/notifications/unread_count", "read:notifications", (request, me) =>
+    Effect.gen(function*() {
+      const input = yield* decodePage(request.fields)
+      return Answer.json({ count: yield* deps.notifications.unread(me.id, filterOf(input), countLimit(input)) })
+    }))
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => [list(deps), read(deps), dismiss(deps), clear(deps), unread(deps)]
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  list(deps),
+  read(deps),
+  dismiss(deps),
+  clear(deps),
+  unread(deps)
+]

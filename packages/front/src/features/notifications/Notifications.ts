@@ -1,15 +1,22 @@
-/** Notifications as clients see them, each with its sender. Where a notification has a post, it appears as the viewer may see it. */
+/**
+ * Notifications as clients see them, each with its sender. Where a notification has a post, it appears as the viewer
+ * may see it.
+ */
 import type { FilterContext } from "@rookery/domain/filters/Filters"
+import type {
+  NotificationFilter,
+  NotificationRow,
+  NotificationStore
+} from "@rookery/store/notifications/NotificationStore"
 import type { CursorQuery } from "@rookery/store/relations/FollowStore"
-import type { NotificationFilter, NotificationRow, NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import type { Account } from "../auth/Identity.ts"
-import * as Json from "../../read/JsonBytes.ts"
-import type { Hydration } from "../../read/Hydration.ts"
 import * as ListPages from "../../read/CursorPages.ts"
+import type { Hydration } from "../../read/Hydration.ts"
+import * as Json from "../../read/JsonBytes.ts"
 import type { Reader } from "../../read/Reader.ts"
 import type { RenderedAccount } from "../../read/RenderedAccounts.ts"
+import type { Account } from "../auth/Identity.ts"
 
 export interface NotificationDeps {
   readonly hydration: Hydration
@@ -24,7 +31,10 @@ export interface VisibleNotification {
   readonly status: Buffer | undefined
 }
 
-/** Returns the `Status` JSON of those posts that the viewer may see. With null as the filter context, the viewer's filters hide none of them. */
+/**
+ * Returns the `Status` JSON of those posts that the viewer may see. With null as the filter context, the viewer's
+ * filters hide none of them.
+ */
 export const statuses = (
   deps: NotificationDeps,
   viewer: Account,
@@ -32,15 +42,24 @@ export const statuses = (
   filterContext: FilterContext | null = "notifications"
 ): Effect.Effect<ReadonlyMap<bigint, Buffer>, StoreError> => {
   if (ids.length === 0) return Effect.succeed(new Map())
-  const visible = Effect.flatMap(deps.reader.visible(viewer, [...new Set(ids)], "named", filterContext), (items) =>
-    Effect.forEach(items, (item) =>
-      Effect.map(deps.reader.presentOne(viewer, item), (json) => [item.rendered.id as bigint, json] as const), {
-      concurrency: "unbounded" // they share one query for viewer states
-    }))
+  const visible = Effect.flatMap(
+    deps.reader.visible(viewer, [...new Set(ids)], "named", filterContext),
+    (items) =>
+      Effect.forEach(
+        items,
+        (item) =>
+          Effect.map(deps.reader.presentOne(viewer, item), (json) => [item.rendered.id as bigint, json] as const),
+        {
+          concurrency: "unbounded" // they share one query for viewer states
+        }
+      )
+  )
   return Effect.map(visible, (entries) => new Map(entries))
 }
 
-/** Returns the notifications that can be shown, in order. Notifications without their sender or their post are left out. */
+/**
+ * Returns the notifications that can be shown, in order. Notifications without their sender or their post are left out.
+ */
 export const show = (
   deps: NotificationDeps,
   viewer: Account,
@@ -53,7 +72,9 @@ export const show = (
     return rows.flatMap((row, i): ReadonlyArray<VisibleNotification> => {
       const from = senders[i]
       const status = row.object === null ? undefined : posts.get(row.object)
-      return from === undefined || from.row.disabledAt !== null || (row.object !== null && status === undefined) ? [] : [{ row, from, status }]
+      return from === undefined || from.row.disabledAt !== null || (row.object !== null && status === undefined)
+        ? []
+        : [{ row, from, status }]
     })
   })
 
@@ -75,8 +96,12 @@ export const page = (
   filter: NotificationFilter,
   query: CursorQuery
 ): Effect.Effect<ReadonlyArray<VisibleNotification>, StoreError> =>
-  ListPages.page({
-    read: (bounds) => deps.notifications.page(viewer.id, filter, bounds),
-    cursorOf: (row) => row.id,
-    show: (rows) => show(deps, viewer, rows)
-  }, viewer, query)
+  ListPages.page(
+    {
+      read: (bounds) => deps.notifications.page(viewer.id, filter, bounds),
+      cursorOf: (row) => row.id,
+      show: (rows) => show(deps, viewer, rows)
+    },
+    viewer,
+    query
+  )

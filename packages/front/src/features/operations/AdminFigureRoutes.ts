@@ -1,4 +1,7 @@
-/** Live figures of this front, for a page that operators keep open. `/metrics` on the operators' port has all metrics of every process. */
+/**
+ * Live figures of this front, for a page that operators keep open. `/metrics` on the operators' port has all metrics of
+ * every process.
+ */
 import * as Counters from "@rookery/observe/Counters"
 import * as Metrics from "@rookery/observe/Metrics"
 import { Effect } from "effect"
@@ -27,11 +30,20 @@ const membersOf = (name: string) => {
 const answerSeconds = (): Spread => {
   const histograms = Metrics.httpSeconds.all()
   const bounds = histograms[0]?.bounds ?? []
-  return { bounds, buckets: Array.from({ length: bounds.length + 1 }, (_, i) => histograms.reduce((sum, { buckets }) => sum + buckets[i]!, 0)) }
+  return {
+    bounds,
+    buckets: Array.from(
+      { length: bounds.length + 1 },
+      (_, i) => histograms.reduce((sum, { buckets }) => sum + buckets[i]!, 0)
+    )
+  }
 }
 
 const sumOf = (name: string, isCounted: (labels: ReadonlyArray<string>) => boolean): number =>
-  membersOf(name).reduce((sum, { metric, values }) => "value" in metric && isCounted(values) ? sum + metric.value : sum, 0)
+  membersOf(name).reduce(
+    (sum, { metric, values }) => "value" in metric && isCounted(values) ? sum + metric.value : sum,
+    0
+  )
 
 const figures = () => {
   const memory = process.memoryUsage()
@@ -55,11 +67,22 @@ const figures = () => {
   }
 }
 
-const answer = "Counters since `started_at`, so a client computes rates from two answers with the same `started_at`. `answer_seconds` and " +
+const answer =
+  "Counters since `started_at`, so a client computes rates from two answers with the same `started_at`. `answer_seconds` and " +
   "`fanout_seconds` are histograms: `buckets[i]` counts times up to `bounds[i]`. Posts, deliveries and tasks are 0 unless the front's process " +
   "is also a runner. `away` names the servers that do not respond"
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  administrative(deps, "GET", "figures", "admin:read", { summary: "Live figures of the front that answers", answer }, () =>
-    Effect.map(deps.readiness, ({ degraded, missing }) => Answer.json({ ...figures(), away: [...missing, ...degraded] })))
+  administrative(
+    deps,
+    "GET",
+    "figures",
+    "admin:read",
+    { summary: "Live figures of the front that answers", answer },
+    () =>
+      Effect.map(
+        deps.readiness,
+        ({ degraded, missing }) => Answer.json({ ...figures(), away: [...missing, ...degraded] })
+      )
+  )
 ]

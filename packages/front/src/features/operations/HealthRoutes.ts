@@ -1,4 +1,7 @@
-/** `/health` and `/ready` for load balancers. The operators' port serves the same and the metrics (`cluster/src/telemetry/OpsServer.ts`). */
+/**
+ * `/health` and `/ready` for load balancers. The operators' port serves the same and the metrics
+ * (`cluster/src/telemetry/OpsServer.ts`).
+ */
 import * as Dependencies from "@rookery/observe/Dependencies"
 import { warnOnce } from "@rookery/observe/OldNames"
 import * as Prometheus from "@rookery/observe/Prometheus"
@@ -7,7 +10,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { isAmong } from "../../http/ClientAddress.ts"
 import { notFound } from "../../http/Errors.ts"
-import { withRateClass, open, type Request, type Route, route } from "../../http/Route.ts"
+import { open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 
 type Needs = Pick<Deps, "readiness"> & Partial<Pick<Deps, "settings">>
 
@@ -20,18 +23,24 @@ const isDirectAndLocal = ({ address, headers }: Request): boolean =>
   isLoopback(address()) && !Object.keys(headers).some((name) => proxyHeader.test(name))
 
 /** The first release served metrics only here. */
-const localMetrics = withRateClass("probe", route("GET", "/metrics", open, (request) => {
-  if (!isDirectAndLocal(request)) return Effect.fail(notFound())
-  warnOnce("GET /metrics on PORT")
-  return Effect.map(Prometheus.render, (text) => Answer.text(text, Prometheus.contentType))
-}))
+const localMetrics = withRateClass(
+  "probe",
+  route("GET", "/metrics", open, (request) => {
+    if (!isDirectAndLocal(request)) return Effect.fail(notFound())
+    warnOnce("GET /metrics on PORT")
+    return Effect.map(Prometheus.render, (text) => Answer.text(text, Prometheus.contentType))
+  })
+)
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   withRateClass("probe", route("GET", "/health", open, () => Effect.succeed(Answer.text("OK")))),
-  withRateClass("probe", route("GET", "/ready", open, () =>
-    Effect.map(deps.readiness, (state) => {
-      const { body, status } = Dependencies.answerOf(state)
-      return Answer.json(body, status)
-    }))),
+  withRateClass(
+    "probe",
+    route("GET", "/ready", open, () =>
+      Effect.map(deps.readiness, (state) => {
+        const { body, status } = Dependencies.answerOf(state)
+        return Answer.json(body, status)
+      }))
+  ),
   ...deps.settings?.servesLocalMetrics === true ? [localMetrics] : []
 ]

@@ -15,8 +15,8 @@ const noPages = PageBatch.encodeRequests([])
 const stopping: Dependencies.State = { missing: ["front (stopping)"], degraded: [] }
 
 /**
- * Returns the result of the last probe of the runners at once, and starts the next probe. If it waited for a frozen runner, the load
- * balancer would time out and remove the front.
+ * Returns the result of the last probe of the runners at once, and starts the next probe. If it waited for a frozen
+ * runner, the load balancer would time out and remove the front.
  */
 export const make = (deps: Pick<Deps, "calls" | "directory" | "isDraining">): Effect.Effect<Dependencies.State> => {
   let shard = 0
@@ -37,7 +37,9 @@ export const make = (deps: Pick<Deps, "calls" | "directory" | "isDraining">): Ef
     const now = yield* Clock.currentTimeMillis
     if (now >= nextProbeAt) {
       nextProbeAt = Number.POSITIVE_INFINITY
-      yield* Effect.forkDetach(Effect.andThen(probe, Effect.map(Clock.currentTimeMillis, (end) => void (nextProbeAt = end + apartMillis))))
+      yield* Effect.forkDetach(
+        Effect.andThen(probe, Effect.map(Clock.currentTimeMillis, (end) => void (nextProbeAt = end + apartMillis)))
+      )
     }
     return Dependencies.stateOf([runners])
   })

@@ -1,9 +1,9 @@
 /** Tells everybody whether the server is overloaded. */
 import { Effect } from "effect"
+import { meanings } from "../../admission/Levels.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { core, documented, open, type Route, route, withRateClass } from "../../http/Route.ts"
-import { meanings } from "../../admission/Levels.ts"
 
 type Needs = Pick<Deps, "overload">
 

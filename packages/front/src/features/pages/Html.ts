@@ -1,9 +1,9 @@
 /** Makes pages for browsers. They run no scripts and load nothing from other servers. */
 import { createHash } from "node:crypto"
-import * as Text from "../posts/TextHtml.ts"
 import type { Answer } from "../../http/Answer.ts"
-import { logo, style } from "./PageStyle.ts"
 import type { Request } from "../../http/Route.ts"
+import * as Text from "../posts/TextHtml.ts"
+import { logo, style } from "./PageStyle.ts"
 
 /** Safe HTML. `html` escapes every value that is not `Markup`. */
 export interface Markup {
@@ -49,18 +49,30 @@ export interface Page {
 
 const english = { code: "en", direction: "ltr" }
 
-/** Returns a whole page. Its headers forbid scripts, frames and foreign content, and hide its address from other sites. */
+/**
+ * Returns a whole page. Its headers forbid scripts, frames and foreign content, and hide its address from other sites.
+ */
 export const page = (
   {
-    body, formAction = "'none'", headers = [], language = english, server = "", status = 200, title, wide = false
+    body,
+    formAction = "'none'",
+    headers = [],
+    language = english,
+    server = "",
+    status = 200,
+    title,
+    wide = false
   }: Page
 ): Answer => ({
   status,
   type: "text/html; charset=utf-8",
-  body: `<!doctype html><html lang="${language.code}" dir="${language.direction}"><head><meta charset="utf-8"><title>${Text.escape(title)}</title>` +
+  body:
+    `<!doctype html><html lang="${language.code}" dir="${language.direction}"><head><meta charset="utf-8"><title>${
+      Text.escape(title)
+    }</title>` +
     `<meta name="viewport" content="width=device-width, initial-scale=1"><style>${style}</style></head>` +
     `<body><header>${logo}<bdi>${Text.escape(server)}</bdi></header>` +
-    `<main${wide ? " class=\"wide\"" : ""}>${body.markup}</main></body></html>`,
+    `<main${wide ? ' class="wide"' : ""}>${body.markup}</main></body></html>`,
   headers: [
     "content-security-policy",
     `default-src 'none'; style-src 'sha256-${styleHash}'; font-src 'self'; form-action ${formAction}; ` +

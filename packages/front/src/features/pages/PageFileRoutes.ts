@@ -3,9 +3,9 @@ import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import type { Answer } from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
-import { fontFiles, fontFolder } from "./PageStyle.ts"
 import { core, open, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as DefaultAvatar from "../accounts/DefaultAvatar.ts"
+import { fontFiles, fontFolder } from "./PageStyle.ts"
 
 const cache = "public, max-age=604800"
 
@@ -19,20 +19,23 @@ const files = (
   makerOf: (name: string) => (() => Promise<Uint8Array>) | undefined
 ): Route => {
   const made = new Map<string, Promise<Uint8Array>>()
-  return core(withRateClass("file", route("GET", pattern, open, (request) => {
-    const name = request.params[0]!
-    const make = makerOf(name)
-    if (make === undefined) return Effect.fail(notFound())
-    return Effect.promise(async (): Promise<Answer> => {
-      if (!made.has(name)) made.set(name, make())
-      try {
-        return { status: 200, type, cache, body: await made.get(name)! }
-      } catch (error) {
-        made.delete(name)
-        throw error
-      }
+  return core(withRateClass(
+    "file",
+    route("GET", pattern, open, (request) => {
+      const name = request.params[0]!
+      const make = makerOf(name)
+      if (make === undefined) return Effect.fail(notFound())
+      return Effect.promise(async (): Promise<Answer> => {
+        if (!made.has(name)) made.set(name, make())
+        try {
+          return { status: 200, type, cache, body: await made.get(name)! }
+        } catch (error) {
+          made.delete(name)
+          throw error
+        }
+      })
     })
-  })))
+  ))
 }
 
 const avatarNamed = (name: string) => {

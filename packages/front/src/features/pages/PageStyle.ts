@@ -6,11 +6,14 @@
 export const fontFolder = "/fonts"
 
 /** For each character, browsers try the last file first, and load the other one only if they need it. */
-export const fontFiles: ReadonlyArray<string> =
-  ["figtree-latin-ext-wght-normal.woff2", "figtree-latin-wght-normal.woff2"]
+export const fontFiles: ReadonlyArray<string> = [
+  "figtree-latin-ext-wght-normal.woff2",
+  "figtree-latin-wght-normal.woff2"
+]
 
-const fontFaceOf = (name: string): string =>
-  `@font-face { font-family: "Figtree Variable"; font-weight: 300 900; font-display: swap;
+const fontFaceOf = (
+  name: string
+): string => `@font-face { font-family: "Figtree Variable"; font-weight: 300 900; font-display: swap;
   src: url(${fontFolder}/${name});
   unicode-range: ${name.includes("-ext-") ? "U+100-2FF, U+1E00-1EFF" : "U+0-FF, U+2000-206F, U+20AC"}; }`
 

@@ -1,6 +1,6 @@
 /**
- * Port: the web app. `cluster` gives the front an implementation, since neither package imports the other. Its pages read the public API
- * without a token, so they show only what anybody may see.
+ * Port: the web app. `cluster` gives the front an implementation, since neither package imports the other. Its pages
+ * read the public API without a token, so they show only what anybody may see.
  */
 
 /** An answer of the public API. */
@@ -12,7 +12,9 @@ export interface PublicAnswer {
   readonly link: string | undefined
 }
 
-/** Reads the public API inside this process. `address` is a path with its query, such as `/api/v1/trends/tags?limit=5`. */
+/**
+ * Reads the public API inside this process. `address` is a path with its query, such as `/api/v1/trends/tags?limit=5`.
+ */
 export type ReadPublic = (address: string) => Promise<PublicAnswer>
 
 /** What the pages show about the server. */
@@ -46,6 +48,8 @@ export interface WebApp {
   readonly page: (path: string, rawQuery: string, server: ServerFacts, read: ReadPublic) => Promise<WebPage | undefined>
   /** Patterns of the paths of files, such as `/assets/:name`. */
   readonly files: ReadonlyArray<string>
-  /** Returns a file in an encoding that the client accepts, or undefined. `accepted` is the header `Accept-Encoding`. */
+  /**
+   * Returns a file in an encoding that the client accepts, or undefined. `accepted` is the header `Accept-Encoding`.
+   */
   readonly file: (path: string, accepted: string) => WebFile | undefined
 }

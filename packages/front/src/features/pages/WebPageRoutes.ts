@@ -1,17 +1,17 @@
 /** Serves the pages and files of the web app. */
 import { Effect } from "effect"
-import type { Deps } from "../../Deps.ts"
+import * as ClientQueues from "../../admission/ClientQueues.ts"
 import * as FairQueue from "../../admission/FairQueue.ts"
+import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { networkOf } from "../../http/ClientAddress.ts"
-import * as ClientQueues from "../../admission/ClientQueues.ts"
 import * as Compression from "../../http/Compression.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import { ApiError, notFound } from "../../http/Errors.ts"
-import { wantsPage } from "./Html.ts"
 import { core, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as SecurityHeaders from "../../http/SecurityHeaders.ts"
 import type { FrontSettings } from "../../Settings.ts"
+import { wantsPage } from "./Html.ts"
 import type { PublicAnswer, ReadPublic, WebApp, WebFile, WebPage } from "./WebApp.ts"
 
 type Needs = Pick<Deps, "settings">
@@ -19,14 +19,20 @@ type Needs = Pick<Deps, "settings">
 const year = 31_536_000
 
 /** Browsers ask again each time for files whose names stay the same, and mostly get a 304. */
-const cacheOf = ({ isHashed }: WebFile): string => isHashed ? `public, max-age=${year}, immutable` : "public, max-age=0, must-revalidate"
+const cacheOf = ({ isHashed }: WebFile): string =>
+  isHashed ? `public, max-age=${year}, immutable` : "public, max-age=0, must-revalidate"
 
 const fileAnswer = (file: WebFile, policy: ReadonlyArray<string>): Answer => ({
   status: 200,
   type: file.type,
   body: file.body,
   cache: cacheOf(file),
-  headers: [...policy, "vary", "Accept-Encoding", ...(file.encoding === undefined ? [] : ["content-encoding", file.encoding])]
+  headers: [
+    ...policy,
+    "vary",
+    "Accept-Encoding",
+    ...(file.encoding === undefined ? [] : ["content-encoding", file.encoding])
+  ]
 })
 
 const manifestPath = "/manifest.webmanifest"
@@ -40,8 +46,8 @@ const manifestOf = (file: WebFile, { description, title }: FrontSettings): WebFi
 const originOf = (url: string): string => new URL(url).origin
 
 /**
- * Returns the headers of all pages of the app. They load scripts, styles and fonts only from this server, and pictures also from where the
- * API says that they are. React sets styles from scripts, which `style-src` does not restrict.
+ * Returns the headers of all pages of the app. They load scripts, styles and fonts only from this server, and pictures
+ * also from where the API says that they are. React sets styles from scripts, which `style-src` does not restrict.
  */
 const policyOf = ({ mediaUrl, pictureUrls = [], publicUrl }: FrontSettings): ReadonlyArray<string> => {
   const pictures = [...new Set([publicUrl, mediaUrl ?? publicUrl, ...pictureUrls].map(originOf))].join(" ")
@@ -69,9 +75,16 @@ const patterns = ["/:a", "/:a/:b", "/:a/:b/:c"]
 /** An overloaded front refuses these pages last. `/` starts the app, and `/signed-in` completes a log-in. */
 const corePaths = ["/", "/signed-in"]
 
-/** A page leaves out longer answers of the API, and the app loads them in the browser. The longest thread of ordinary posts is half as long. */
+/**
+ * A page leaves out longer answers of the API, and the app loads them in the browser. The longest thread of ordinary
+ * posts is half as long.
+ */
 const readLengthMax = 1024 * 1024
-const tooLarge: PublicAnswer = { status: 503, body: JSON.stringify({ error: "This is too large for a page" }), link: undefined }
+const tooLarge: PublicAnswer = {
+  status: 503,
+  body: JSON.stringify({ error: "This is too large for a page" }),
+  link: undefined
+}
 
 /** One thread renders all pages. It takes several at a time, since they also wait for the API. */
 const renderBounds: FairQueue.Bounds = { atOnce: 16, waitingMax: 512, waitingPerKey: 128 }
@@ -80,7 +93,9 @@ const renderBounds: FairQueue.Bounds = { atOnce: 16, waitingMax: 512, waitingPer
 const makeRender = (web: WebApp, settings: FrontSettings, reader: (request: Request) => ReadPublic) => {
   const thread = FairQueue.make(renderBounds)
   // Rendering is slow, so a client pauses after every page: 2 ms for each kB that the page read from the API.
-  const clients = ClientQueues.make(({ bytesRead }: { readonly page: WebPage | undefined; readonly bytesRead: number }) => ClientQueues.largeBytes + 2 * bytesRead)
+  const clients = ClientQueues.make((
+    { bytesRead }: { readonly page: WebPage | undefined; readonly bytesRead: number }
+  ) => ClientQueues.largeBytes + 2 * bytesRead)
   return (request: Request) => {
     const network = networkOf(request.address())
     const render = Effect.promise(async () => {
@@ -94,12 +109,18 @@ const makeRender = (web: WebApp, settings: FrontSettings, reader: (request: Requ
       return { page, bytesRead }
     })
     const inTurn = thread(network, render, request.isGone)
-    return request.isExempt === true ? inTurn : clients(`${corePaths.includes(request.path) ? "core" : "normal"} ${network}`, inTurn)
+    return request.isExempt === true
+      ? inTurn
+      : clients(`${corePaths.includes(request.path) ? "core" : "normal"} ${network}`, inTurn)
   }
 }
 
 /** `reader` makes the app's access to the public API, for one request. */
-export const routes = ({ settings }: Needs, web: WebApp, reader: (request: Request) => ReadPublic): ReadonlyArray<Route> => {
+export const routes = (
+  { settings }: Needs,
+  web: WebApp,
+  reader: (request: Request) => ReadPublic
+): ReadonlyArray<Route> => {
   const policy = policyOf(settings)
   const render = makeRender(web, settings, reader)
   const pageAt = (request: Request) =>
@@ -109,7 +130,11 @@ export const routes = ({ settings }: Needs, web: WebApp, reader: (request: Reque
       if (page === undefined || (page.status === 404 && !wantsPage(request))) return yield* Effect.fail(missing)
       const { body, location, status, type } = page
       const headers = [...policy, ...(location === undefined ? [] : ["location", location])]
-      return EdgeCaching.cacheable(request, settings.limits, yield* Compression.gzipped(request, { status, type, body, headers }))
+      return EdgeCaching.cacheable(
+        request,
+        settings.limits,
+        yield* Compression.gzipped(request, { status, type, body, headers })
+      )
     })
   const fileAt = (request: Request) =>
     Effect.suspend(() => {

@@ -4,10 +4,10 @@ import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import { ApiError } from "../../http/Errors.ts"
-import { html, type Markup, page, wantsPage } from "./Html.ts"
 import { open, type Route, route } from "../../http/Route.ts"
-import type * as Instance from "../instance/InstanceJson.ts"
 import type { FrontSettings } from "../../Settings.ts"
+import type * as Instance from "../instance/InstanceJson.ts"
+import { html, type Markup, page, wantsPage } from "./Html.ts"
 
 type Needs = Pick<Deps, "settings" | "totals">
 
@@ -16,13 +16,16 @@ const vary = ["vary", "Accept"]
 
 const nothing = new ApiError({ status: 404, error: "Not found", headers: vary })
 
-const counted = (count: number, one: string, many: string): string => `${count.toLocaleString("en")} ${count === 1 ? one : many}`
+const counted = (count: number, one: string, many: string): string =>
+  `${count.toLocaleString("en")} ${count === 1 ? one : many}`
 
 const totalsText = (totals: Instance.Totals | undefined): Markup | undefined =>
   totals && html`<p>${counted(totals.accounts, "person", "people")}, ${counted(totals.posts, "post", "posts")}.</p>`
 
 const signUpText = (settings: FrontSettings): string =>
-  settings.registrationsOpen ? "Sign up or log in there." : "Log in there. Only the operator of this server creates new accounts."
+  settings.registrationsOpen
+    ? "Sign up or log in there."
+    : "Log in there. Only the operator of this server creates new accounts."
 
 const pageOf = (settings: FrontSettings, totals: Instance.Totals | undefined): Answer =>
   page({
@@ -50,7 +53,14 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     // Monitors and clients send HEAD to check that the server runs.
     if (request.method !== "HEAD" && !wantsPage(request)) return Effect.fail(nothing)
     // Show the page even if the totals are unavailable.
-    return Effect.map(Effect.option(deps.totals), (totals) =>
-      EdgeCaching.cacheable(request, deps.settings.limits, pageOf(deps.settings, totals._tag === "Some" ? totals.value : undefined)))
+    return Effect.map(
+      Effect.option(deps.totals),
+      (totals) =>
+        EdgeCaching.cacheable(
+          request,
+          deps.settings.limits,
+          pageOf(deps.settings, totals._tag === "Some" ? totals.value : undefined)
+        )
+    )
   })
 ]

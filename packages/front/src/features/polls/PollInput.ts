@@ -10,12 +10,17 @@ import * as Input from "../../http/input/Input.ts"
 const optionsSentMax = 100
 
 /** Some clients send an empty text instead of no poll. */
-export const PollInput = Input.maybe(Schema.Union([Schema.Literal(""), Schema.Struct({
-  options: Input.maybe(Input.listOf(Input.Text, optionsSentMax)),
-  expires_in: Input.maybe(Schema.Union([Schema.Int, Schema.String.check(Schema.isPattern(/^[0-9]{1,10}$/)), Schema.Literal("")])),
-  multiple: Input.maybe(Input.Flag),
-  hide_totals: Input.maybe(Input.Flag)
-})]))
+export const PollInput = Input.maybe(Schema.Union([
+  Schema.Literal(""),
+  Schema.Struct({
+    options: Input.maybe(Input.listOf(Input.Text, optionsSentMax)),
+    expires_in: Input.maybe(
+      Schema.Union([Schema.Int, Schema.String.check(Schema.isPattern(/^[0-9]{1,10}$/)), Schema.Literal("")])
+    ),
+    multiple: Input.maybe(Input.Flag),
+    hide_totals: Input.maybe(Input.Flag)
+  })
+]))
 
 type Given = Schema.Struct.Type<{ readonly poll: typeof PollInput }>["poll"]
 
@@ -23,7 +28,9 @@ const problemOf = (options: ReadonlyArray<string>, seconds: number): string | un
   if (options.length < 2) return "Poll options must be at least two"
   if (options.length > Limits.pollOptionsMax) return `Poll options can't be more than ${Limits.pollOptionsMax}`
   if (new Set(options).size < options.length) return "Poll options can't contain duplicates"
-  if (!options.every((option) => TextLength.fits(option, Limits.pollOptionCharactersMax))) return `Poll options can't be longer than ${Limits.pollOptionCharactersMax} characters each`
+  if (!options.every((option) => TextLength.fits(option, Limits.pollOptionCharactersMax))) {
+    return `Poll options can't be longer than ${Limits.pollOptionCharactersMax} characters each`
+  }
   if (seconds < Limits.pollSecondsMin) return "The end of the poll is too soon"
   return seconds > Limits.pollSecondsMax ? "The end of the poll is too far in the future" : undefined
 }
@@ -32,8 +39,8 @@ const optionsOf = ({ options }: NonNullable<Exclude<Given, "">>): ReadonlyArray<
   Input.asList<string>(options ?? undefined).map((option) => option.trim()).filter((option) => option !== "")
 
 /**
- * Whether an edit leaves the poll alone. Clients send the poll again with each edit. If it has ended or soon will, the time that is left is
- * too short for a new poll, so it only says that nothing changes.
+ * Whether an edit leaves the poll alone. Clients send the poll again with each edit. If it has ended or soon will, the
+ * time that is left is too short for a new poll, so it only says that nothing changes.
  */
 export const isKept = (given: Given, current: Poll | undefined): boolean => {
   if (!given || current === undefined || Number(given.expires_in ?? 0) >= Limits.pollSecondsMin) return false
@@ -41,7 +48,10 @@ export const isKept = (given: Given, current: Poll | undefined): boolean => {
   return options.length === current.options.length && options.every((option, i) => option === current.options[i])
 }
 
-/** Returns the poll that the client sent; null if there is none. A post has either pictures or a poll, since clients show only one of them. */
+/**
+ * Returns the poll that the client sent; null if there is none. A post has either pictures or a poll, since clients
+ * show only one of them.
+ */
 export const pollOf = (given: Given, hasMedia: boolean): Effect.Effect<PollDraft | null, ApiError> => {
   if (given === undefined || given === null || given === "") return Effect.succeed(null)
   if (hasMedia) return Effect.fail(invalid("Validation failed: A post cannot have pictures and a poll"))
@@ -76,6 +86,8 @@ export const editOf = (
     hide_totals: given.hide_totals ?? current.hideTotals
   }
   if (!hasMedia && isKept(whole, current)) return Effect.succeed(undefined)
-  return Effect.map(pollOf(whole, hasMedia), (poll) =>
-    poll && seconds === undefined ? { ...poll, endsAt: current.expiresAt } : poll)
+  return Effect.map(
+    pollOf(whole, hasMedia),
+    (poll) => poll && seconds === undefined ? { ...poll, endsAt: current.expiresAt } : poll
+  )
 }

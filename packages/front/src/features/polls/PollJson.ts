@@ -1,8 +1,14 @@
-/** Renders polls. Unlike the rest of a status, a poll depends on the viewer and on the time, so it is rendered for each answer. */
+/**
+ * Renders polls. Unlike the rest of a status, a poll depends on the viewer and on the time, so it is rendered for each
+ * answer.
+ */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Poll } from "@rookery/domain/polls/Poll"
 
-/** The `Poll` entity. A poll has the id of its post. `choices` has the positions that the viewer chose; undefined if they did not vote. */
+/**
+ * The `Poll` entity. A poll has the id of its post. `choices` has the positions that the viewer chose; undefined if
+ * they did not vote.
+ */
 export const entity = (id: PostId, poll: Poll, choices: ReadonlyArray<number> | undefined) => {
   const hasExpired = poll.expiresAt <= Date.now()
   const isHidden = poll.hideTotals && !hasExpired

@@ -7,8 +7,8 @@ import * as Answer from "../../http/Answer.ts"
 import { invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { optional, personal, type Route, route } from "../../http/Route.ts"
-import type { Account } from "../auth/Identity.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
+import type { Account } from "../auth/Identity.ts"
 import * as PopularPosts from "../posts/PopularPosts.ts"
 import { targetOf, viewerOf } from "../RouteSteps.ts"
 
@@ -18,10 +18,18 @@ const decodeVote = Input.decoder(Schema.Struct({ choices: Schema.optionalKey(Inp
 
 /** Answers with the poll of a status, as the viewer sees it; 404 if it has none. */
 const answer = (deps: Needs, viewer: Account | undefined, item: Hydrated) =>
-  Effect.flatMap(deps.reader.poll(viewer, item), (poll) => poll === undefined ? Effect.fail(notFound()) : Effect.succeed(Answer.json(poll)))
+  Effect.flatMap(
+    deps.reader.poll(viewer, item),
+    (poll) => poll === undefined ? Effect.fail(notFound()) : Effect.succeed(Answer.json(poll))
+  )
 
-const read = (deps: Needs) => route("GET", "/api/v1/polls/:id", optional("read:statuses"), (request) =>
-  Effect.flatMap(targetOf(deps, request), (item) => answer(deps, viewerOf(request), item)))
+const read = (deps: Needs) =>
+  route(
+    "GET",
+    "/api/v1/polls/:id",
+    optional("read:statuses"),
+    (request) => Effect.flatMap(targetOf(deps, request), (item) => answer(deps, viewerOf(request), item))
+  )
 
 const vote = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
   personal("POST", "/api/v1/polls/:id/votes", "write:statuses", (request, me) =>
@@ -29,7 +37,9 @@ const vote = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
       const choices = Input.asList<string | number>((yield* decodeVote(request.fields)).choices).map(Number)
       const before = yield* popularPosts.targetOf(request, me)
       if (choices.length === 0) return yield* Effect.fail(invalid("Validation failed: Choices can't be blank"))
-      if (choices.some((choice) => choice < 0 || choice >= Limits.pollOptionsMax)) return yield* Effect.fail(invalid("Validation failed: The chosen vote option does not exist"))
+      if (choices.some((choice) => choice < 0 || choice >= Limits.pollOptionsMax)) {
+        return yield* Effect.fail(invalid("Validation failed: The chosen vote option does not exist"))
+      }
       const post = yield* deps.calls.vote(before.rendered.id, me.id, choicesSum(choices))
       deps.hydration.dropPost(post.id)
       return yield* answer(deps, me, yield* deps.hydration.fromPost(post, before))

@@ -4,12 +4,16 @@ import * as Batcher from "@rookery/protocol/Batcher"
 import type { PollStore, Vote } from "@rookery/store/polls/PollStore"
 import { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
-import type { Account } from "../auth/Identity.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import { emptyState, type ViewerStateByPost } from "../../read/ViewerState.ts"
+import type { Account } from "../auth/Identity.ts"
 
 export interface PollVotes {
-  readonly addTo: (states: ViewerStateByPost, viewer: Account, items: ReadonlyArray<Hydrated>) => Effect.Effect<ViewerStateByPost, StoreError>
+  readonly addTo: (
+    states: ViewerStateByPost,
+    viewer: Account,
+    items: ReadonlyArray<Hydrated>
+  ) => Effect.Effect<ViewerStateByPost, StoreError>
 }
 
 export const hasPoll = ({ inner, rendered }: Hydrated): boolean => (inner?.rendered ?? rendered).poll !== undefined
@@ -27,7 +31,10 @@ export const make = (store: Pick<PollStore["Service"], "votes">): Effect.Effect<
     Batcher.make<Omit<Vote, "choices">, Choices, StoreError>({
       inFlightMax: 2,
       batchMax,
-      limit: { waitingMax, full: () => new StoreError({ operation: "pollVotes", cause: new Error("too many reads are waiting") }) },
+      limit: {
+        waitingMax,
+        full: () => new StoreError({ operation: "pollVotes", cause: new Error("too many reads are waiting") })
+      },
       send: (pairs) =>
         Effect.map(store.votes(pairs), (votes) => {
           const sums = new Map(votes.map(({ account, choices, postId }) => [`${account} ${postId}`, choices]))
@@ -41,19 +48,24 @@ export const make = (store: Pick<PollStore["Service"], "votes">): Effect.Effect<
       const choicesOf = (viewer: Account, { author, rendered }: Hydrated): Effect.Effect<Choices, StoreError> =>
         author.row.id === viewer.id
           ? Effect.succeed(noChoices)
-          : rendered.poll?.voters === 0 ? Effect.succeed(undefined) : lookups.request({ account: viewer.id, postId: rendered.id })
+          : rendered.poll?.voters === 0
+          ? Effect.succeed(undefined)
+          : lookups.request({ account: viewer.id, postId: rendered.id })
       return {
         addTo: (states, viewer, items) => {
           const polls = items.map((item) => item.inner ?? item).filter(({ rendered }) => rendered.poll !== undefined)
           if (polls.length === 0) return Effect.succeed(states)
-          return Effect.map(Effect.forEach(polls, (item) => choicesOf(viewer, item), { concurrency: "unbounded" }), (found) => {
-            const all = new Map(states)
-            polls.forEach(({ rendered }, i) => {
-              const choices = found[i]
-              if (choices !== undefined) all.set(rendered.id, { ...(all.get(rendered.id) ?? emptyState), choices })
-            })
-            return all
-          })
+          return Effect.map(
+            Effect.forEach(polls, (item) => choicesOf(viewer, item), { concurrency: "unbounded" }),
+            (found) => {
+              const all = new Map(states)
+              polls.forEach(({ rendered }, i) => {
+                const choices = found[i]
+                if (choices !== undefined) all.set(rendered.id, { ...(all.get(rendered.id) ?? emptyState), choices })
+              })
+              return all
+            }
+          )
         }
       }
     }

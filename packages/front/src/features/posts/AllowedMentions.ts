@@ -1,6 +1,6 @@
 /**
- * Protects people from mentioning somebody by mistake. The client sends the accounts that it expects in the post. If the text mentions others,
- * the post is refused.
+ * Protects people from mentioning somebody by mistake. The client sends the accounts that it expects in the post. If
+ * the text mentions others, the post is refused.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect, Schema } from "effect"
@@ -13,9 +13,14 @@ import * as AccountRendering from "../accounts/AccountJson.ts"
 const allowedMax = 1_000
 
 /** Forms send an empty list as an empty text. */
-export const AllowedMentions = Schema.optionalKey(Schema.NullOr(Input.listOf(Schema.Union([Schema.Literal(""), Input.Id]), allowedMax)))
+export const AllowedMentions = Schema.optionalKey(
+  Schema.NullOr(Input.listOf(Schema.Union([Schema.Literal(""), Input.Id]), allowedMax))
+)
 
-/** Returns the refusal, which names the unexpected accounts. Undefined if there are none, or if the client did not send the field. */
+/**
+ * Returns the refusal, which names the unexpected accounts. Undefined if there are none, or if the client did not send
+ * the field.
+ */
 export const refusalOf = (
   deps: Pick<Deps, "accounts" | "settings">,
   author: AccountId,
@@ -26,7 +31,11 @@ export const refusalOf = (
     if (allowed === undefined || allowed === null) return undefined
     const ids = new Set<unknown>([author, ...Input.asList<unknown>(allowed)])
     const rows = yield* Effect.forEach(usernames, deps.accounts.byUsername, { concurrency: 4 })
-    const unexpected = rows.flatMap((row) => row === undefined || row.disabledAt !== null || ids.has(row.id) ? [] : [AccountRendering.entity(row, deps.settings)])
+    const unexpected = rows.flatMap((row) =>
+      row === undefined || row.disabledAt !== null || ids.has(row.id)
+        ? []
+        : [AccountRendering.entity(row, deps.settings)]
+    )
     return unexpected.length === 0
       ? undefined
       : Answer.json({ error: "Post would be sent to unexpected accounts", unexpected_accounts: unexpected }, 422)

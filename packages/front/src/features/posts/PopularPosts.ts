@@ -1,4 +1,6 @@
-/** Finds the post that somebody likes or votes on. Caches it for a second, since many people may do so at the same time. */
+/**
+ * Finds the post that somebody likes or votes on. Caches it for a second, since many people may do so at the same time.
+ */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
@@ -6,9 +8,9 @@ import type { Deps } from "../../Deps.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
-import type { Account } from "../auth/Identity.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"
+import type { Account } from "../auth/Identity.ts"
 
 type Needs = Pick<Deps, "blocksAndMutes" | "follows" | "reader">
 
@@ -18,8 +20,9 @@ export interface PopularPosts {
 }
 
 /**
- * How long a post is cached, in milliseconds. Every like and vote changes the post and drops it from the other caches, so a popular post
- * would be read again for each of them. The old copy only serves to check visibility, which hardly ever changes. The answer is checked again.
+ * How long a post is cached, in milliseconds. Every like and vote changes the post and drops it from the other caches,
+ * so a popular post would be read again for each of them. The old copy only serves to check visibility, which hardly
+ * ever changes. The answer is checked again.
  */
 const cachedMillis = 1_000
 const cachedMax = 1_000
@@ -30,7 +33,10 @@ interface CachedPost {
 }
 
 export const ifVisible = (deps: Needs, me: Account, item: Hydrated): Effect.Effect<Hydrated, ApiError | StoreError> =>
-  Effect.flatMap(Rules.visible(deps, me, [item], "named"), ([shown]) => shown === undefined ? Effect.fail(notFound()) : Effect.succeed(shown))
+  Effect.flatMap(
+    Rules.visible(deps, me, [item], "named"),
+    ([shown]) => shown === undefined ? Effect.fail(notFound()) : Effect.succeed(shown)
+  )
 
 export const make = (deps: Needs): PopularPosts => {
   const known = new Map<bigint, CachedPost>()
@@ -47,7 +53,6 @@ export const make = (deps: Needs): PopularPosts => {
     })
   return {
     targetOf: (request, me) =>
-      Effect.flatMap(Input.postId(request.params[0]!), (id) =>
-        Effect.map(itemOf(id, me), (item) => item.inner ?? item))
+      Effect.flatMap(Input.postId(request.params[0]!), (id) => Effect.map(itemOf(id, me), (item) => item.inner ?? item))
   }
 }

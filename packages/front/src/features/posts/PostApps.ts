@@ -3,13 +3,17 @@ import type { AppId } from "@rookery/domain/ids/Ids"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import type { Account } from "../auth/Identity.ts"
-import type { Hydrated } from "../../read/Hydration.ts"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
 import { emptyState, type ViewerStateByPost } from "../../read/ViewerState.ts"
+import type { Account } from "../auth/Identity.ts"
 
 export interface PostApps {
-  readonly addTo: (states: ViewerStateByPost, viewer: Account, items: ReadonlyArray<Hydrated>) => Effect.Effect<ViewerStateByPost, StoreError>
+  readonly addTo: (
+    states: ViewerStateByPost,
+    viewer: Account,
+    items: ReadonlyArray<Hydrated>
+  ) => Effect.Effect<ViewerStateByPost, StoreError>
 }
 
 const bytesMax = 1024 * 1024
@@ -31,8 +35,13 @@ export const make = (oauth: Pick<OAuthStore["Service"], "appById">): Effect.Effe
       batchMax: 1,
       loadsMax: 4,
       load: ([id]) =>
-        Effect.map(oauth.appById(id!), (app) =>
-          new Map(app === undefined ? [] : [[id!, Buffer.from(JSON.stringify({ name: app.name, website: app.website }))]]))
+        Effect.map(
+          oauth.appById(id!),
+          (app) =>
+            new Map(
+              app === undefined ? [] : [[id!, Buffer.from(JSON.stringify({ name: app.name, website: app.website }))]]
+            )
+        )
     }),
     (apps) => ({
       addTo: (states, viewer, items) => {

@@ -6,7 +6,7 @@ import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { documented, optional, type Route, type RouteDoc, route } from "../../http/Route.ts"
+import { documented, optional, type Route, route, type RouteDoc } from "../../http/Route.ts"
 import { viewerOf } from "../RouteSteps.ts"
 import { batch } from "./StatusRoutes.ts"
 
@@ -17,11 +17,15 @@ const idsMax = 128
 /** Maximum length of an id with a comma after it. */
 const idLengthMax = 20
 
-const decodeIds = Input.decoder(Schema.Struct({ ids: Schema.optionalKey(Input.listOf(Input.shortText(idsMax * idLengthMax), idsMax)) }))
+const decodeIds = Input.decoder(
+  Schema.Struct({ ids: Schema.optionalKey(Input.listOf(Input.shortText(idsMax * idLengthMax), idsMax)) })
+)
 
 /** Parses `ids=1,2,3` or `ids[]=1&ids[]=2` and removes duplicates. */
 const idsOf = (given: string | ReadonlyArray<string> | undefined) => {
-  const texts = [...new Set(Input.asList<string>(given).flatMap((text) => text.split(",")).filter((text) => text !== ""))]
+  const texts = [
+    ...new Set(Input.asList<string>(given).flatMap((text) => text.split(",")).filter((text) => text !== ""))
+  ]
   const ids = texts.flatMap((text) => Snowflake.parse(text) ?? [])
   return ids.length < texts.length || ids.length > idsMax
     ? Effect.fail(invalid(`Validation failed: ids: expected at most ${idsMax} ids`))
@@ -35,30 +39,32 @@ const manyDoc: RouteDoc = {
     "shared caches may store the answer for as long as `Cache-Control` says, and revalidate it with its `ETag`"
 }
 
-const many = (deps: Needs) => documented(
-  route("GET", "/api/x/posts", optional("read:statuses"), (request) =>
-    Effect.gen(function*() {
-      const { ids } = yield* decodeIds(request.fields)
-      return yield* batch(deps, request, yield* idsOf(ids))
-    })),
-  manyDoc
-)
+const many = (deps: Needs) =>
+  documented(
+    route("GET", "/api/x/posts", optional("read:statuses"), (request) =>
+      Effect.gen(function*() {
+        const { ids } = yield* decodeIds(request.fields)
+        return yield* batch(deps, request, yield* idsOf(ids))
+      })),
+    manyDoc
+  )
 
 const viewsDoc: RouteDoc = {
   summary: "The number of views of a post",
-  answer: "`{\"id\", \"views\"}`; the count is approximate and some seconds old"
+  answer: '`{"id", "views"}`; the count is approximate and some seconds old'
 }
 
-const views = (deps: Needs) => documented(
-  route("GET", "/api/x/posts/:id/views", optional("read:statuses"), (request) =>
-    Effect.gen(function*() {
-      const id = yield* Input.postId(request.params[0]!)
-      const item = yield* deps.reader.one(viewerOf(request), id)
-      const { post } = (item.inner ?? item).rendered
-      const answer = Answer.json({ id: String(post.id), views: yield* deps.savedPosts.views(post.id) })
-      return EdgeCaching.cacheable(request, deps.settings.limits, answer)
-    })),
-  viewsDoc
-)
+const views = (deps: Needs) =>
+  documented(
+    route("GET", "/api/x/posts/:id/views", optional("read:statuses"), (request) =>
+      Effect.gen(function*() {
+        const id = yield* Input.postId(request.params[0]!)
+        const item = yield* deps.reader.one(viewerOf(request), id)
+        const { post } = (item.inner ?? item).rendered
+        const answer = Answer.json({ id: String(post.id), views: yield* deps.savedPosts.views(post.id) })
+        return EdgeCaching.cacheable(request, deps.settings.limits, answer)
+      })),
+    viewsDoc
+  )
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [many(deps), views(deps)]

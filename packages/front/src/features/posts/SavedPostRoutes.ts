@@ -4,16 +4,16 @@ import * as Limits from "@rookery/domain/Limits"
 import type { SavedPost, SavedPostQuery } from "@rookery/store/posts/SavedPostStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
+import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { personal, type Route } from "../../http/Route.ts"
-import * as Invalidations from "../../cache/Invalidations.ts"
-import type { Account } from "../auth/Identity.ts"
-import type { Hydrated } from "../../read/Hydration.ts"
 import * as ListPages from "../../read/CursorPages.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
+import type { Account } from "../auth/Identity.ts"
 import { addressOf, changedAnswer, targetOf } from "../RouteSteps.ts"
 import { undoneAnswer, undoTargetOf } from "./Undoing.ts"
 
@@ -28,42 +28,55 @@ const changed = (deps: Needs, id: bigint) =>
     Invalidations.announce(deps, { _tag: "PostChanged", postIds: [String(id)] })
   )
 
-const bookmark = (deps: Needs) => personal("POST", "/api/v1/statuses/:id/bookmark", "write:bookmarks", (request, me) =>
-  Effect.gen(function*() {
-    const target = yield* targetOf(deps, request)
-    const { id } = target.rendered
-    if (yield* deps.savedPosts.setBookmark(me.id, id, true)) yield* changed(deps, id)
-    return yield* changedAnswer(deps, me, target)
-  }))
-
-const unbookmark = (deps: Needs) => personal("POST", "/api/v1/statuses/:id/unbookmark", "write:bookmarks", (request, me) =>
-  Effect.gen(function*() {
-    const target = yield* undoTargetOf(deps, request, me, "bookmarked")
-    if (yield* deps.savedPosts.setBookmark(me.id, target.id, false)) yield* changed(deps, target.id)
-    return yield* undoneAnswer(deps, me, target)
-  }))
-
-const setPin = (deps: Needs, wanted: boolean) =>
-  personal("POST", `/api/v1/statuses/:id/${wanted ? "pin" : "unpin"}`, "write:accounts", (request, me) =>
+const bookmark = (deps: Needs) =>
+  personal("POST", "/api/v1/statuses/:id/bookmark", "write:bookmarks", (request, me) =>
     Effect.gen(function*() {
-      const before = yield* targetOf(deps, request)
-      const target = before.rendered.post
-      if (target.author !== me.id) return yield* Effect.fail(invalid("Validation failed: Someone else's post cannot be pinned"))
-      if (wanted && target.visibility === "direct") {
-        return yield* Effect.fail(invalid("Validation failed: Posts that are only visible to mentioned people cannot be pinned"))
-      }
-      const result = yield* deps.savedPosts.setPin(me.id, target.id, wanted)
-      if (result === "NotFound") return yield* Effect.fail(notFound())
-      if (result === "Full") {
-        return yield* Effect.fail(invalid(`Validation failed: You have already pinned the maximum number of posts (${Limits.pinsMax})`))
-      }
-      yield* changed(deps, target.id)
-      return yield* changedAnswer(deps, me, before)
+      const target = yield* targetOf(deps, request)
+      const { id } = target.rendered
+      if (yield* deps.savedPosts.setBookmark(me.id, id, true)) yield* changed(deps, id)
+      return yield* changedAnswer(deps, me, target)
     }))
 
+const unbookmark = (deps: Needs) =>
+  personal("POST", "/api/v1/statuses/:id/unbookmark", "write:bookmarks", (request, me) =>
+    Effect.gen(function*() {
+      const target = yield* undoTargetOf(deps, request, me, "bookmarked")
+      if (yield* deps.savedPosts.setBookmark(me.id, target.id, false)) yield* changed(deps, target.id)
+      return yield* undoneAnswer(deps, me, target)
+    }))
+
+const setPin = (deps: Needs, wanted: boolean) =>
+  personal(
+    "POST",
+    `/api/v1/statuses/:id/${wanted ? "pin" : "unpin"}`,
+    "write:accounts",
+    (request, me) =>
+      Effect.gen(function*() {
+        const before = yield* targetOf(deps, request)
+        const target = before.rendered.post
+        if (target.author !== me.id) {
+          return yield* Effect.fail(invalid("Validation failed: Someone else's post cannot be pinned"))
+        }
+        if (wanted && target.visibility === "direct") {
+          return yield* Effect.fail(
+            invalid("Validation failed: Posts that are only visible to mentioned people cannot be pinned")
+          )
+        }
+        const result = yield* deps.savedPosts.setPin(me.id, target.id, wanted)
+        if (result === "NotFound") return yield* Effect.fail(notFound())
+        if (result === "Full") {
+          return yield* Effect.fail(
+            invalid(`Validation failed: You have already pinned the maximum number of posts (${Limits.pinsMax})`)
+          )
+        }
+        yield* changed(deps, target.id)
+        return yield* changedAnswer(deps, me, before)
+      })
+  )
+
 /**
- * Mutes or unmutes a conversation; a muted one causes no notifications. The cache of blocks and mutes knows whether a viewer mutes any
- * conversation, so all fronts drop the viewer's entry.
+ * Mutes or unmutes a conversation; a muted one causes no notifications. The cache of blocks and mutes knows whether a
+ * viewer mutes any conversation, so all fronts drop the viewer's entry.
  */
 const setMuted = (deps: Needs, me: Account, id: PostId, wanted: boolean) =>
   Effect.gen(function*() {
@@ -72,19 +85,21 @@ const setMuted = (deps: Needs, me: Account, id: PostId, wanted: boolean) =>
     yield* Invalidations.announce(deps, { _tag: "RelationChanged", accountIds: [String(me.id)] })
   })
 
-const mute = (deps: Needs) => personal("POST", "/api/v1/statuses/:id/mute", "write:mutes", (request, me) =>
-  Effect.gen(function*() {
-    const target = yield* targetOf(deps, request)
-    yield* setMuted(deps, me, target.rendered.id, true)
-    return yield* changedAnswer(deps, me, target)
-  }))
+const mute = (deps: Needs) =>
+  personal("POST", "/api/v1/statuses/:id/mute", "write:mutes", (request, me) =>
+    Effect.gen(function*() {
+      const target = yield* targetOf(deps, request)
+      yield* setMuted(deps, me, target.rendered.id, true)
+      return yield* changedAnswer(deps, me, target)
+    }))
 
-const unmute = (deps: Needs) => personal("POST", "/api/v1/statuses/:id/unmute", "write:mutes", (request, me) =>
-  Effect.gen(function*() {
-    const target = yield* undoTargetOf(deps, request, me, "muted")
-    yield* setMuted(deps, me, target.id, false)
-    return yield* undoneAnswer(deps, me, target)
-  }))
+const unmute = (deps: Needs) =>
+  personal("POST", "/api/v1/statuses/:id/unmute", "write:mutes", (request, me) =>
+    Effect.gen(function*() {
+      const target = yield* undoTargetOf(deps, request, me, "muted")
+      yield* setMuted(deps, me, target.id, false)
+      return yield* undoneAnswer(deps, me, target)
+    }))
 
 type Read = (account: AccountId, query: SavedPostQuery) => Effect.Effect<ReadonlyArray<SavedPost>, StoreError>
 
@@ -94,23 +109,36 @@ interface Saved {
 }
 
 /** Returns the posts that the viewer may see, each with its cursor. */
-const show = (deps: Needs, me: Account, rows: ReadonlyArray<SavedPost>): Effect.Effect<ReadonlyArray<Saved>, StoreError> => {
+const show = (
+  deps: Needs,
+  me: Account,
+  rows: ReadonlyArray<SavedPost>
+): Effect.Effect<ReadonlyArray<Saved>, StoreError> => {
   const cursors = new Map<bigint, bigint>(rows.map((row) => [row.postId, row.cursor]))
-  return Effect.map(deps.reader.visible(me, [...cursors.keys()], "named"), (items) =>
-    items.map((item) => ({ item, cursor: cursors.get(item.rendered.id)! })))
+  return Effect.map(
+    deps.reader.visible(me, [...cursors.keys()], "named"),
+    (items) => items.map((item) => ({ item, cursor: cursors.get(item.rendered.id)! }))
+  )
 }
 
 const list = (deps: Needs, name: "bookmarks" | "favourites", read: Read) =>
   personal("GET", `/api/v1/${name}`, `read:${name}`, (request, me) =>
     Effect.gen(function*() {
       const query = Input.cursorQuery(yield* decodePage(request.fields))
-      const page = yield* ListPages.page({
-        read: (bounds) => read(me.id, bounds),
-        cursorOf: (row) => row.cursor,
-        show: (rows) => show(deps, me, rows)
-      }, me, query)
+      const page = yield* ListPages.page(
+        {
+          read: (bounds) => read(me.id, bounds),
+          cursorOf: (row) => row.cursor,
+          show: (rows) => show(deps, me, rows)
+        },
+        me,
+        query
+      )
       const bytes = yield* deps.reader.present(me, page.map(({ item }) => item))
-      return Answer.bytes(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(page)))
+      return Answer.bytes(
+        bytes,
+        LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(page))
+      )
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [

@@ -13,7 +13,9 @@ const paramsOf = ({ app, language, media = [], poll, sensitive, spoiler, text, v
   language,
   media_ids: media.length === 0 ? null : media.map(String),
   in_reply_to_id: null,
-  poll: poll === undefined ? null : { options: poll.options, expires_in: poll.seconds, multiple: poll.multiple, hide_totals: poll.hideTotals },
+  poll: poll === undefined
+    ? null
+    : { options: poll.options, expires_in: poll.seconds, multiple: poll.multiple, hide_totals: poll.hideTotals },
   quoted_status_id: null,
   scheduled_at: null,
   idempotency: null,
@@ -21,11 +23,14 @@ const paramsOf = ({ app, language, media = [], poll, sensitive, spoiler, text, v
   with_rate_limit: false
 })
 
-/** The `ScheduledStatus` entity as JSON. The contract wants `in_reply_to_id` as a number, which `JSON.stringify` would round. */
+/**
+ * The `ScheduledStatus` entity as JSON. The contract wants `in_reply_to_id` as a number, which `JSON.stringify` would
+ * round.
+ */
 export const json = ({ draft, id, media, scheduledAt }: ScheduledPost, addresses: Addresses): string =>
   JSON.stringify({
     id: String(id),
     scheduled_at: new Date(scheduledAt).toISOString(),
     params: paramsOf(draft),
     media_attachments: media.map((one) => Media.entity(one, addresses))
-  }).replace("\"in_reply_to_id\":null", `"in_reply_to_id":${draft.replyTo}`)
+  }).replace('"in_reply_to_id":null', `"in_reply_to_id":${draft.replyTo}`)

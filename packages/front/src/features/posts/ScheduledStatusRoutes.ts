@@ -1,8 +1,11 @@
-/** Scheduled posts. `POST /api/v1/statuses` creates them, and the runners publish them (entities/posts/ScheduledPosts.ts). */
+/**
+ * Scheduled posts. `POST /api/v1/statuses` creates them, and the runners publish them
+ * (entities/posts/ScheduledPosts.ts).
+ */
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
 import { unusable } from "@rookery/domain/media/Media"
 import type { PostDraft } from "@rookery/domain/posts/Post"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { ScheduledPost, ScheduleRefusal } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -12,13 +15,15 @@ import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { personal, type Request, type Route } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
-import * as ScheduledStatus from "./ScheduledStatusJson.ts"
 import { addressOf } from "../RouteSteps.ts"
+import * as ScheduledStatus from "./ScheduledStatusJson.ts"
 
 type Needs = Pick<Deps, "scheduledPosts" | "settings">
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
-const decodeTime = Input.decoder(Schema.Struct({ scheduled_at: Schema.optionalKey(Schema.NullOr(Schema.Union([Schema.Literal(""), Input.Instant]))) }))
+const decodeTime = Input.decoder(
+  Schema.Struct({ scheduled_at: Schema.optionalKey(Schema.NullOr(Schema.Union([Schema.Literal(""), Input.Instant]))) })
+)
 
 const idOf = (request: Request): Effect.Effect<bigint, ApiError> => {
   const id = Snowflake.parse(request.params[0]!)
@@ -27,50 +32,88 @@ const idOf = (request: Request): Effect.Effect<bigint, ApiError> => {
 
 const reasons: Readonly<Record<ScheduleRefusal | "NoMedia", string>> = {
   TooSoon: "Validation failed: Scheduled at must be at least 5 minutes in the future",
-  DayFull: `Validation failed: You have exceeded the limit of ${Limits.scheduledPostsPerDayMax} scheduled posts for that day`,
+  DayFull:
+    `Validation failed: You have exceeded the limit of ${Limits.scheduledPostsPerDayMax} scheduled posts for that day`,
   Full: `Validation failed: You have exceeded the limit of ${Limits.scheduledPostsMax} scheduled posts`,
   NoMedia: unusable
 }
 
 /** Answers with a scheduled post, or with the error. */
-const answer = ({ settings }: Needs, result: ScheduledPost | ScheduleRefusal | "NoMedia" | undefined): Effect.Effect<Answer.Answer, ApiError> => {
+const answer = (
+  { settings }: Needs,
+  result: ScheduledPost | ScheduleRefusal | "NoMedia" | undefined
+): Effect.Effect<Answer.Answer, ApiError> => {
   if (result === undefined) return Effect.fail(notFound())
-  return typeof result === "string" ? Effect.fail(invalid(reasons[result])) : Effect.succeed({ status: 200, body: ScheduledStatus.json(result, settings) })
+  return typeof result === "string"
+    ? Effect.fail(invalid(reasons[result]))
+    : Effect.succeed({ status: 200, body: ScheduledStatus.json(result, settings) })
 }
 
 /** `text` must be valid by `Input.Instant`. */
-const timeOf = ({ settings }: Needs, text: string) => ({ scheduledAt: Input.instantOf(text)!, leadMillis: settings.limits.scheduleLeadMillis })
+const timeOf = ({ settings }: Needs, text: string) => ({
+  scheduledAt: Input.instantOf(text)!,
+  leadMillis: settings.limits.scheduleLeadMillis
+})
 
 /** Schedules a post instead of publishing it. */
 export const create = (
   deps: Needs,
   me: Account,
-  { draft, requestKey, scheduledAt }: { readonly draft: PostDraft; readonly requestKey: string; readonly scheduledAt: string }
+  { draft, requestKey, scheduledAt }: {
+    readonly draft: PostDraft
+    readonly requestKey: string
+    readonly scheduledAt: string
+  }
 ) =>
-  Effect.flatMap(deps.scheduledPosts.create({ account: me.id, draft, requestKey, ...timeOf(deps, scheduledAt) }), (result) => answer(deps, result))
+  Effect.flatMap(
+    deps.scheduledPosts.create({ account: me.id, draft, requestKey, ...timeOf(deps, scheduledAt) }),
+    (result) => answer(deps, result)
+  )
 
-const list = (deps: Needs) => personal("GET", "/api/v1/scheduled_statuses", "read:statuses", (request, me) =>
-  Effect.gen(function*() {
-    const posts = yield* deps.scheduledPosts.page(me.id, Input.cursorQuery(yield* decodePage(request.fields)))
-    const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(posts.map(({ id }) => ({ cursor: id }))))
-    return { status: 200, body: `[${posts.map((post) => ScheduledStatus.json(post, deps.settings)).join(",")}]`, link }
-  }))
+const list = (deps: Needs) =>
+  personal("GET", "/api/v1/scheduled_statuses", "read:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const posts = yield* deps.scheduledPosts.page(me.id, Input.cursorQuery(yield* decodePage(request.fields)))
+      const link = LinkHeader.ofPage(
+        addressOf(deps, request),
+        request.rawQuery,
+        LinkHeader.cursorsOf(posts.map(({ id }) => ({ cursor: id })))
+      )
+      return {
+        status: 200,
+        body: `[${posts.map((post) => ScheduledStatus.json(post, deps.settings)).join(",")}]`,
+        link
+      }
+    }))
 
-const read = (deps: Needs) => personal("GET", "/api/v1/scheduled_statuses/:id", "read:statuses", (request, me) =>
-  Effect.flatMap(idOf(request), (id) => Effect.flatMap(deps.scheduledPosts.find(me.id, id), (post) => answer(deps, post))))
+const read = (deps: Needs) =>
+  personal(
+    "GET",
+    "/api/v1/scheduled_statuses/:id",
+    "read:statuses",
+    (request, me) =>
+      Effect.flatMap(
+        idOf(request),
+        (id) => Effect.flatMap(deps.scheduledPosts.find(me.id, id), (post) => answer(deps, post))
+      )
+  )
 
-const reschedule = (deps: Needs) => personal("PUT", "/api/v1/scheduled_statuses/:id", "write:statuses", (request, me) =>
-  Effect.gen(function*() {
-    const id = yield* idOf(request)
-    const { scheduled_at } = yield* decodeTime(request.fields)
-    const change = scheduled_at ? deps.scheduledPosts.reschedule(me.id, id, timeOf(deps, scheduled_at)) : deps.scheduledPosts.find(me.id, id)
-    return yield* answer(deps, yield* change)
-  }))
+const reschedule = (deps: Needs) =>
+  personal("PUT", "/api/v1/scheduled_statuses/:id", "write:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const id = yield* idOf(request)
+      const { scheduled_at } = yield* decodeTime(request.fields)
+      const change = scheduled_at
+        ? deps.scheduledPosts.reschedule(me.id, id, timeOf(deps, scheduled_at))
+        : deps.scheduledPosts.find(me.id, id)
+      return yield* answer(deps, yield* change)
+    }))
 
-const remove = (deps: Needs) => personal("DELETE", "/api/v1/scheduled_statuses/:id", "write:statuses", (request, me) =>
-  Effect.gen(function*() {
-    const isRemoved = yield* deps.scheduledPosts.remove(me.id, yield* idOf(request))
-    return isRemoved ? Answer.json({}) : yield* Effect.fail(notFound())
-  }))
+const remove = (deps: Needs) =>
+  personal("DELETE", "/api/v1/scheduled_statuses/:id", "write:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const isRemoved = yield* deps.scheduledPosts.remove(me.id, yield* idOf(request))
+      return isRemoved ? Answer.json({}) : yield* Effect.fail(notFound())
+    }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [list(deps), read(deps), reschedule(deps), remove(deps)]

@@ -5,15 +5,18 @@ import { randomUUID } from "node:crypto"
 import type { Deps } from "../../Deps.ts"
 import { forbidden } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { withRateClass, personal, type Route } from "../../http/Route.ts"
-import type { Account } from "../auth/Identity.ts"
+import { personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
-import * as PopularPosts from "./PopularPosts.ts"
+import type { Account } from "../auth/Identity.ts"
 import { statusAnswer, targetOf } from "../RouteSteps.ts"
+import * as PopularPosts from "./PopularPosts.ts"
 import { published } from "./StatusRoutes.ts"
 import { undoneAnswer, undoTargetOf } from "./Undoing.ts"
 
-type Needs = Pick<Deps, "authorPages" | "blocksAndMutes" | "calls" | "follows" | "hydration" | "listFeeds" | "posts" | "reader">
+type Needs = Pick<
+  Deps,
+  "authorPages" | "blocksAndMutes" | "calls" | "follows" | "hydration" | "listFeeds" | "posts" | "reader"
+>
 
 const decodeReblog = Input.decoder(Schema.Struct({
   visibility: Schema.optionalKey(Schema.NullOr(Schema.Literals(["public", "unlisted", "private", ""])))
@@ -24,12 +27,20 @@ const setLike = (deps: Needs, me: Account, before: Hydrated, liked: boolean) =>
   Effect.gen(function*() {
     const post = yield* deps.calls.setLike(before.rendered.id, me.id, liked)
     deps.hydration.dropPost(post.id)
-    return yield* statusAnswer(deps, me, yield* PopularPosts.ifVisible(deps, me, yield* deps.hydration.fromPost(post, before)))
+    return yield* statusAnswer(
+      deps,
+      me,
+      yield* PopularPosts.ifVisible(deps, me, yield* deps.hydration.fromPost(post, before))
+    )
   })
 
 const favourite = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
-  personal("POST", "/api/v1/statuses/:id/favourite", "write:favourites", (request, me) =>
-    Effect.flatMap(popularPosts.targetOf(request, me), (before) => setLike(deps, me, before, true)))
+  personal(
+    "POST",
+    "/api/v1/statuses/:id/favourite",
+    "write:favourites",
+    (request, me) => Effect.flatMap(popularPosts.targetOf(request, me), (before) => setLike(deps, me, before, true))
+  )
 
 const unfavourite = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
   personal("POST", "/api/v1/statuses/:id/unfavourite", "write:favourites", (request, me) =>
@@ -45,43 +56,53 @@ const mayRepost = (me: Account, target: Post): boolean =>
   target.visibility === "public" || target.visibility === "unlisted" ||
   (target.visibility === "private" && target.author === me.id)
 
-const reblog = (deps: Needs) => personal("POST", "/api/v1/statuses/:id/reblog", "write:statuses", (request, me) =>
-  Effect.gen(function*() {
-    const { visibility } = yield* decodeReblog(request.fields)
-    const before = yield* targetOf(deps, request)
-    const target = before.rendered.post
-    if (!mayRepost(me, target)) return yield* Effect.fail(forbidden("This action is not allowed"))
-    const repost = yield* deps.calls.publish(me.id, `r:${randomUUID()}`, {
-      text: "",
-      spoiler: "",
-      sensitive: false,
-      // A repost of a post for followers is for followers too.
-      visibility: target.visibility === "private" ? "private" : visibility || "public",
-      language: null,
-      replyTo: null,
-      repostOf: target.id
-    })
-    published(deps, repost)
-    return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(repost, before))
-  }))
+const reblog = (deps: Needs) =>
+  personal("POST", "/api/v1/statuses/:id/reblog", "write:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const { visibility } = yield* decodeReblog(request.fields)
+      const before = yield* targetOf(deps, request)
+      const target = before.rendered.post
+      if (!mayRepost(me, target)) return yield* Effect.fail(forbidden("This action is not allowed"))
+      const repost = yield* deps.calls.publish(me.id, `r:${randomUUID()}`, {
+        text: "",
+        spoiler: "",
+        sensitive: false,
+        // A repost of a post for followers is for followers too.
+        visibility: target.visibility === "private" ? "private" : visibility || "public",
+        language: null,
+        replyTo: null,
+        repostOf: target.id
+      })
+      published(deps, repost)
+      return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(repost, before))
+    }))
 
-const unreblog = (deps: Needs) => personal("POST", "/api/v1/statuses/:id/unreblog", "write:statuses", (request, me) =>
-  Effect.gen(function*() {
-    const target = yield* undoTargetOf(deps, request, me, "reposted")
-    const { id } = target
-    const repost = yield* deps.posts.repostBy(me.id, id)
-    if (repost !== undefined) {
-      // If another request deleted the repost in the meantime, that is fine.
-      yield* Effect.catchTag(deps.calls.remove(repost, me.id), "ApiError", (error) =>
-        error.status === 404 ? Effect.void : Effect.fail(error))
-      deps.hydration.dropPost(repost)
-    }
-    deps.hydration.dropPost(id)
-    deps.hydration.dropAccountNo(me.no)
-    return yield* undoneAnswer(deps, me, target)
-  }))
+const unreblog = (deps: Needs) =>
+  personal("POST", "/api/v1/statuses/:id/unreblog", "write:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const target = yield* undoTargetOf(deps, request, me, "reposted")
+      const { id } = target
+      const repost = yield* deps.posts.repostBy(me.id, id)
+      if (repost !== undefined) {
+        // If another request deleted the repost in the meantime, that is fine.
+        yield* Effect.catchTag(
+          deps.calls.remove(repost, me.id),
+          "ApiError",
+          (error) => error.status === 404 ? Effect.void : Effect.fail(error)
+        )
+        deps.hydration.dropPost(repost)
+      }
+      deps.hydration.dropPost(id)
+      deps.hydration.dropAccountNo(me.no)
+      return yield* undoneAnswer(deps, me, target)
+    }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const popularPosts = PopularPosts.make(deps)
-  return [favourite(deps, popularPosts), unfavourite(deps, popularPosts), withRateClass("post", reblog(deps)), withRateClass("delete", unreblog(deps))]
+  return [
+    favourite(deps, popularPosts),
+    unfavourite(deps, popularPosts),
+    withRateClass("post", reblog(deps)),
+    withRateClass("delete", unreblog(deps))
+  ]
 }

@@ -1,23 +1,23 @@
 /** Details of a status: its thread, its earlier versions, and who liked and reposted it. */
 import type { PostId } from "@rookery/domain/ids/Ids"
-import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { InteractingAccount, PostEdit } from "@rookery/store/posts/PostStore"
+import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
+import type { Addresses } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { optional, personal, type Route, route } from "../../http/Route.ts"
-import type { Account } from "../auth/Identity.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
-import * as Presentation from "../../read/Presentation.ts"
 import * as Json from "../../read/JsonBytes.ts"
-import type { Addresses } from "../../http/Addresses.ts"
+import * as Presentation from "../../read/Presentation.ts"
+import type { Account } from "../auth/Identity.ts"
 import * as Media from "../media/MediaJson.ts"
+import { accountList, addressOf, targetOf, viewerOf } from "../RouteSteps.ts"
 import { namesOf } from "./StatusJson.ts"
 import * as Text from "./TextHtml.ts"
-import { accountList, addressOf, targetOf, viewerOf } from "../RouteSteps.ts"
 
 type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "posts" | "reader" | "remotePosts" | "settings">
 
@@ -37,25 +37,34 @@ const repliesTo = (deps: Needs, viewer: Account | undefined, id: PostId) =>
       ? Effect.succeed(ids)
       : deps.posts.descendants(id, descendantsMax, { viewer: viewer?.id, context: "offered" }))
 
-const context = (deps: Needs) => route("GET", "/api/v1/statuses/:id/context", optional("read:statuses"), (request) =>
-  Effect.gen(function*() {
-    const viewer = viewerOf(request)
-    const { post } = (yield* targetOf(deps, request)).rendered
-    const [above, below] = yield* Effect.all([
-      deps.posts.ancestors(post.id, ancestorsMax),
-      repliesTo(deps, viewer, post.id)
-    ], { concurrency: 2 })
-    const [older, newer] = yield* Effect.all([above, below].map((ids) => deps.reader.visible(viewer, ids, "offered", "thread")), { concurrency: 2 })
-    const nearest = [Presentation.within(older!.toReversed(), threadBytesMax).toReversed(), Presentation.within(newer!, threadBytesMax)]
-    const [ancestors, descendants] = yield* Effect.all(nearest.map((items) => deps.reader.present(viewer, items)), { concurrency: 2 })
-    return Answer.bytes(Buffer.concat([
-      Buffer.from("{\"ancestors\":"),
-      ancestors!,
-      Buffer.from(",\"descendants\":"),
-      descendants!,
-      Buffer.from("}")
-    ]))
-  }))
+const context = (deps: Needs) =>
+  route("GET", "/api/v1/statuses/:id/context", optional("read:statuses"), (request) =>
+    Effect.gen(function*() {
+      const viewer = viewerOf(request)
+      const { post } = (yield* targetOf(deps, request)).rendered
+      const [above, below] = yield* Effect.all([
+        deps.posts.ancestors(post.id, ancestorsMax),
+        repliesTo(deps, viewer, post.id)
+      ], { concurrency: 2 })
+      const [older, newer] = yield* Effect.all(
+        [above, below].map((ids) => deps.reader.visible(viewer, ids, "offered", "thread")),
+        { concurrency: 2 }
+      )
+      const nearest = [
+        Presentation.within(older!.toReversed(), threadBytesMax).toReversed(),
+        Presentation.within(newer!, threadBytesMax)
+      ]
+      const [ancestors, descendants] = yield* Effect.all(nearest.map((items) => deps.reader.present(viewer, items)), {
+        concurrency: 2
+      })
+      return Answer.bytes(Buffer.concat([
+        Buffer.from('{"ancestors":'),
+        ancestors!,
+        Buffer.from(',"descendants":'),
+        descendants!,
+        Buffer.from("}")
+      ]))
+    }))
 
 const editEntity = (edit: PostEdit, account: unknown, names: Text.Names, addresses: Addresses) => ({
   content: Text.toHtml(edit.text, names),
@@ -69,18 +78,27 @@ const editEntity = (edit: PostEdit, account: unknown, names: Text.Names, address
   emojis: []
 })
 
-const history = (deps: Needs) => route("GET", "/api/v1/statuses/:id/history", optional("read:statuses"), (request) =>
-  Effect.gen(function*() {
-    const { author, rendered }: Hydrated = yield* targetOf(deps, request)
-    const account = JSON.parse(Json.textOf(author.json))
-    const edits = yield* deps.remotePosts.history(rendered.post) ?? deps.posts.history(rendered.post.id)
-    const names = namesOf(rendered.post, deps.settings.publicUrl)
-    return Answer.json(edits.map((edit) => editEntity(edit, account, names, deps.settings)))
-  }))
+const history = (deps: Needs) =>
+  route("GET", "/api/v1/statuses/:id/history", optional("read:statuses"), (request) =>
+    Effect.gen(function*() {
+      const { author, rendered }: Hydrated = yield* targetOf(deps, request)
+      const account = JSON.parse(Json.textOf(author.json))
+      const edits = yield* deps.remotePosts.history(rendered.post) ?? deps.posts.history(rendered.post.id)
+      const names = namesOf(rendered.post, deps.settings.publicUrl)
+      return Answer.json(edits.map((edit) => editEntity(edit, account, names, deps.settings)))
+    }))
 
-const source = (deps: Needs) => personal("GET", "/api/v1/statuses/:id/source", "read:statuses", (request) =>
-  Effect.map(targetOf(deps, request), ({ rendered: { post } }) =>
-    Answer.json({ id: String(post.id), text: post.text, spoiler_text: post.spoiler })))
+const source = (deps: Needs) =>
+  personal(
+    "GET",
+    "/api/v1/statuses/:id/source",
+    "read:statuses",
+    (request) =>
+      Effect.map(
+        targetOf(deps, request),
+        ({ rendered: { post } }) => Answer.json({ id: String(post.id), text: post.text, spoiler_text: post.spoiler })
+      )
+  )
 
 type People = (id: PostId, query: CursorQuery) => Effect.Effect<ReadonlyArray<InteractingAccount>, StoreError>
 
@@ -91,7 +109,10 @@ const people = (deps: Needs, name: string, read: People) =>
       const query = Input.cursorQuery(yield* decodePage(request.fields), peopleDefault, peopleMax)
       const markers = yield* read(post.id, query)
       const list = yield* accountList(deps, markers.map((marker) => marker.id), viewerOf(request))
-      return { ...Answer.json(list), link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(markers)) }
+      return {
+        ...Answer.json(list),
+        link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(markers))
+      }
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [

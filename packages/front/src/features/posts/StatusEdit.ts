@@ -11,9 +11,9 @@ import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Account } from "../auth/Identity.ts"
-import * as AllowedMentions from "./AllowedMentions.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import * as PollInput from "../polls/PollInput.ts"
+import * as AllowedMentions from "./AllowedMentions.ts"
 import * as StatusInput from "./StatusInput.ts"
 
 type Needs = Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">

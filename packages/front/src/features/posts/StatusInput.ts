@@ -6,9 +6,9 @@ import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import { Effect, Schema } from "effect"
 import { type ApiError, invalid, textTooLarge } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { AllowedMentions } from "./AllowedMentions.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import { PollInput } from "../polls/PollInput.ts"
+import { AllowedMentions } from "./AllowedMentions.ts"
 
 const Visibility = Schema.Union([Schema.Literals(visibilities), Schema.Literal("")])
 
@@ -42,13 +42,23 @@ export const withDefaults = (input: StatusInput, defaults: Defaults | undefined)
 const isGiven = (value: unknown): boolean =>
   Array.isArray(value) ? value.some(isGiven) : value !== undefined && value !== null && value !== ""
 
-/** Names an unsupported feature in the input. The request is refused, because ignoring the field would surprise people. */
-const unsupported = ({ quoted_status_id }: StatusInput): string | undefined => isGiven(quoted_status_id) ? "Quotes are not supported" : undefined
+/**
+ * Names an unsupported feature in the input. The request is refused, because ignoring the field would surprise people.
+ */
+const unsupported = ({ quoted_status_id }: StatusInput): string | undefined =>
+  isGiven(quoted_status_id) ? "Quotes are not supported" : undefined
 
 export type StatusContent = Pick<PostDraft, "text" | "spoiler" | "sensitive" | "visibility" | "language">
 
-/** Checks the text and its flags. A content warning without text or pictures becomes the text. A post with pictures needs no text. */
-export const contentOf = (input: StatusInput, charactersMax: number, hasMedia: boolean): Effect.Effect<StatusContent, ApiError> => {
+/**
+ * Checks the text and its flags. A content warning without text or pictures becomes the text. A post with pictures
+ * needs no text.
+ */
+export const contentOf = (
+  input: StatusInput,
+  charactersMax: number,
+  hasMedia: boolean
+): Effect.Effect<StatusContent, ApiError> => {
   const refusal = unsupported(input)
   if (refusal !== undefined) return Effect.fail(invalid(`Validation failed: ${refusal}`))
   const given = input.status ?? ""

@@ -1,15 +1,16 @@
 /**
- * Renders a post as JSON that is the same for every viewer: `head`, then the author's account, then `tail`. The viewer state (liked,
- * reposted and so on) has fixed places in the tail. `true ` is as long as `false`, so setting a value only overwrites five bytes of a copy.
+ * Renders a post as JSON that is the same for every viewer: `head`, then the author's account, then `tail`. The viewer
+ * state (liked, reposted and so on) has fixed places in the tail. `true ` is as long as `false`, so setting a value
+ * only overwrites five bytes of a copy.
  */
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
-import type { Post, Visibility } from "@rookery/domain/posts/Post"
-import type { Poll } from "@rookery/domain/polls/Poll"
-import * as PostParts from "@rookery/domain/text/TextTokens"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Account from "../accounts/AccountJson.ts"
+import type { Poll } from "@rookery/domain/polls/Poll"
+import type { Post, Visibility } from "@rookery/domain/posts/Post"
+import * as PostParts from "@rookery/domain/text/TextTokens"
 import type { Addresses } from "../../http/Addresses.ts"
 import * as Json from "../../read/JsonBytes.ts"
+import * as Account from "../accounts/AccountJson.ts"
 import * as Media from "../media/MediaJson.ts"
 import * as PollEntity from "../polls/PollJson.ts"
 import * as Text from "./TextHtml.ts"
@@ -42,7 +43,8 @@ export interface RenderedPost {
 }
 
 /** The viewer state in the tail. */
-const viewerStateJson = ",\"favourited\":false,\"reblogged\":false,\"bookmarked\":false,\"pinned\":false,\"muted\":false,\"filtered\":[]"
+const viewerStateJson =
+  ',"favourited":false,"reblogged":false,"bookmarked":false,"pinned":false,"muted":false,"filtered":[]'
 const offsetOf = (name: string): number => viewerStateJson.indexOf(`"${name}":`) + name.length + 3
 export const favouritedAt = offsetOf("favourited")
 export const rebloggedAt = offsetOf("reblogged")
@@ -52,7 +54,7 @@ export const mutedAt = offsetOf("muted")
 /** Where the viewer's matching filters are inserted, between the brackets. */
 export const filteredAt = offsetOf("filtered") + 1
 /** Where the app of the author's own post replaces `null`. */
-export const applicationAt = viewerStateJson.length + ",\"application\":".length
+export const applicationAt = viewerStateJson.length + ',"application":'.length
 /** Replaces `false` when a value is set. JSON allows the space. */
 export const trueBytes = Buffer.from("true ")
 export const nullBytes = Buffer.from("null")
@@ -195,7 +197,10 @@ const headOf = (post: Post, username: string, named: Named, addresses: Addresses
   return Json.finish()
 }
 
-/** Begins with `application`, which only the author sees. The others are for features that Rookery does not support, and for polls. */
+/**
+ * Begins with `application`, which only the author sees. The others are for features that Rookery does not support, and
+ * for polls.
+ */
 const rest = JSON.stringify({
   application: null,
   emojis: [],
@@ -208,16 +213,21 @@ const rest = JSON.stringify({
 const plainTail = Buffer.from(`${viewerStateJson},${rest},"reblog":null}`)
 const repostTail = Buffer.from(`${viewerStateJson},${rest},"reblog":`)
 
-export const hasInteractions = ({ bookmarks, likes, reposts }: Post): boolean => likes > 0 || reposts > 0 || bookmarks > 0
+export const hasInteractions = ({ bookmarks, likes, reposts }: Post): boolean =>
+  likes > 0 || reposts > 0 || bookmarks > 0
 
 export const tailOf = (isRepost: boolean): Buffer => isRepost ? repostTail : plainTail
 
-const pollField = "\"poll\":"
+const pollField = '"poll":'
 const pollAt = plainTail.indexOf(`${pollField}null`) + pollField.length
 
 /** The tail of a post with a poll, as one viewer sees it now. */
 export const tailWithPoll = ({ id }: RenderedPost, poll: Poll, choices: ReadonlyArray<number> | undefined): Buffer =>
-  Buffer.concat([plainTail.subarray(0, pollAt), Buffer.from(JSON.stringify(PollEntity.entity(id, poll, choices))), plainTail.subarray(pollAt + "null".length)])
+  Buffer.concat([
+    plainTail.subarray(0, pollAt),
+    Buffer.from(JSON.stringify(PollEntity.entity(id, poll, choices))),
+    plainTail.subarray(pollAt + "null".length)
+  ])
 
 export const render = (post: Post, username: string, addresses: Addresses): RenderedPost => {
   const parts = PostParts.parse(post.text)

@@ -8,18 +8,27 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import * as Input from "../../http/input/Input.ts"
-import { core, withRateClass, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
-import * as AllowedMentions from "./AllowedMentions.ts"
+import { core, optional, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import { pollOf } from "../polls/PollInput.ts"
+import { statusAnswer, viewerOf } from "../RouteSteps.ts"
+import * as AllowedMentions from "./AllowedMentions.ts"
 import * as ScheduledStatuses from "./ScheduledStatusRoutes.ts"
 import { editPost } from "./StatusEdit.ts"
 import * as StatusInput from "./StatusInput.ts"
-import { statusAnswer, viewerOf } from "../RouteSteps.ts"
 
 type Needs = Pick<
   Deps,
-  "accounts" | "attachments" | "authorPages" | "calls" | "hydration" | "listFeeds" | "reader" | "scheduledPosts" | "settings" | "views"
+  | "accounts"
+  | "attachments"
+  | "authorPages"
+  | "calls"
+  | "hydration"
+  | "listFeeds"
+  | "reader"
+  | "scheduledPosts"
+  | "settings"
+  | "views"
 >
 
 const idsMax = 20
@@ -29,15 +38,20 @@ const decodeIds = Input.decoder(Schema.Struct({ id: Schema.optionalKey(Input.lis
 const decodeRemoval = Input.decoder(Schema.Struct({ delete_media: Schema.optionalKey(Input.Flag) }))
 
 /**
- * Returns a key that identifies repeated requests, which get the first result on any front. It comes from the client's `Idempotency-Key`, or
- * is random.
+ * Returns a key that identifies repeated requests, which get the first result on any front. It comes from the client's
+ * `Idempotency-Key`, or is random.
  */
 const requestKeyOf = (request: Request): string => {
   const key = request.headers["idempotency-key"]
-  return typeof key === "string" && key !== "" ? `c:${createHash("sha256").update(key).digest("hex")}` : `r:${randomUUID()}`
+  return typeof key === "string" && key !== ""
+    ? `c:${createHash("sha256").update(key).digest("hex")}`
+    : `r:${randomUUID()}`
 }
 
-/** Drops cached posts that a change of `post` affects. It does not wait for the bus, so that people see their own writes. */
+/**
+ * Drops cached posts that a change of `post` affects. It does not wait for the bus, so that people see their own
+ * writes.
+ */
 const dropAround = (deps: Pick<Deps, "hydration">, post: Post): void => {
   deps.hydration.dropPost(post.id)
   if (post.replyTo !== null) deps.hydration.dropPost(post.replyTo)
@@ -58,45 +72,57 @@ export const removed = (deps: Pick<Deps, "hydration">, post: Post): void => {
   deps.hydration.dropAccountNo(post.authorNo)
 }
 
-const create = (deps: Needs) => personal("POST", "/api/v1/statuses", "write:statuses", (request, me) =>
-  Effect.gen(function*() {
-    const [ownAccount] = yield* deps.hydration.accounts([me.no])
-    const input = StatusInput.withDefaults(yield* StatusInput.decodeStatus(request.fields), ownAccount?.row)
-    const media = (yield* MediaInput.idsOf(input)) ?? []
-    const text = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, media.length > 0)
-    const poll = yield* pollOf(input.poll, media.length > 0)
-    const parentId = Input.idOf(input.in_reply_to_id)
-    const parent = parentId === undefined ? undefined : yield* deps.reader.one(me, parentId)
-    const replyTo = parent === undefined ? null : (parent.inner ?? parent).rendered.id
-    const mentions = PostParts.namesOf(text.text, new URL(deps.settings.publicUrl).host)
-    const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
-    if (refusal !== undefined) return refusal
-    const draft: PostDraft = {
-      ...text,
-      media,
-      replyTo,
-      repostOf: null,
-      mentions,
-      app: AppId.make(request.identity!.appId),
-      ...(poll === null ? {} : { poll })
-    }
-    if (input.scheduled_at) return yield* ScheduledStatuses.create(deps, me, { draft, scheduledAt: input.scheduled_at, requestKey: requestKeyOf(request) })
-    const post = yield* deps.calls.publish(me.id, requestKeyOf(request), draft)
-    published(deps, post)
-    return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))
-  }))
+const create = (deps: Needs) =>
+  personal("POST", "/api/v1/statuses", "write:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const [ownAccount] = yield* deps.hydration.accounts([me.no])
+      const input = StatusInput.withDefaults(yield* StatusInput.decodeStatus(request.fields), ownAccount?.row)
+      const media = (yield* MediaInput.idsOf(input)) ?? []
+      const text = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, media.length > 0)
+      const poll = yield* pollOf(input.poll, media.length > 0)
+      const parentId = Input.idOf(input.in_reply_to_id)
+      const parent = parentId === undefined ? undefined : yield* deps.reader.one(me, parentId)
+      const replyTo = parent === undefined ? null : (parent.inner ?? parent).rendered.id
+      const mentions = PostParts.namesOf(text.text, new URL(deps.settings.publicUrl).host)
+      const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
+      if (refusal !== undefined) return refusal
+      const draft: PostDraft = {
+        ...text,
+        media,
+        replyTo,
+        repostOf: null,
+        mentions,
+        app: AppId.make(request.identity!.appId),
+        ...(poll === null ? {} : { poll })
+      }
+      if (input.scheduled_at) {
+        return yield* ScheduledStatuses.create(deps, me, {
+          draft,
+          scheduledAt: input.scheduled_at,
+          requestKey: requestKeyOf(request)
+        })
+      }
+      const post = yield* deps.calls.publish(me.id, requestKeyOf(request), draft)
+      published(deps, post)
+      return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))
+    }))
 
-const read = (deps: Needs) => route("GET", "/api/v1/statuses/:id", optional("read:statuses"), (request) =>
-  Effect.gen(function*() {
-    const id = yield* Input.postId(request.params[0]!)
-    const viewer = viewerOf(request)
-    const item = yield* deps.reader.one(viewer, id)
-    deps.views.count((item.inner ?? item).rendered.id)
-    return yield* statusAnswer(deps, viewer, item)
-  }))
+const read = (deps: Needs) =>
+  route("GET", "/api/v1/statuses/:id", optional("read:statuses"), (request) =>
+    Effect.gen(function*() {
+      const id = yield* Input.postId(request.params[0]!)
+      const viewer = viewerOf(request)
+      const item = yield* deps.reader.one(viewer, id)
+      deps.views.count((item.inner ?? item).rendered.id)
+      return yield* statusAnswer(deps, viewer, item)
+    }))
 
 /** Answers with many statuses by id, in order. It leaves out those that the viewer may not see. */
-export const batch = (deps: Pick<Deps, "reader" | "settings" | "views">, request: Request, ids: ReadonlyArray<bigint>) =>
+export const batch = (
+  deps: Pick<Deps, "reader" | "settings" | "views">,
+  request: Request,
+  ids: ReadonlyArray<bigint>
+) =>
   Effect.gen(function*() {
     const viewer = viewerOf(request)
     const items = yield* deps.reader.visible(viewer, ids, "named")
@@ -104,38 +130,41 @@ export const batch = (deps: Pick<Deps, "reader" | "settings" | "views">, request
     return EdgeCaching.cacheable(request, deps.settings.limits, Answer.bytes(yield* deps.reader.present(viewer, items)))
   })
 
-const readMany = (deps: Needs) => route("GET", "/api/v1/statuses", optional("read:statuses"), (request) =>
-  Effect.gen(function*() {
-    const { id } = yield* decodeIds(request.fields)
-    const ids = [...new Set(Input.asList<bigint>(id))].slice(0, idsMax)
-    return yield* batch(deps, request, ids)
-  }))
+const readMany = (deps: Needs) =>
+  route("GET", "/api/v1/statuses", optional("read:statuses"), (request) =>
+    Effect.gen(function*() {
+      const { id } = yield* decodeIds(request.fields)
+      const ids = [...new Set(Input.asList<bigint>(id))].slice(0, idsMax)
+      return yield* batch(deps, request, ids)
+    }))
 
-const edit = (deps: Needs) => personal("PUT", "/api/v1/statuses/:id", "write:statuses", (request, me) =>
-  Effect.gen(function*() {
-    const id = yield* Input.postId(request.params[0]!)
-    const input = yield* StatusInput.decodeStatus(request.fields)
-    const post = yield* editPost(deps, me, id, input)
-    if ("status" in post) return post
-    deps.hydration.dropPost(id)
-    return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))
-  }))
+const edit = (deps: Needs) =>
+  personal("PUT", "/api/v1/statuses/:id", "write:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const id = yield* Input.postId(request.params[0]!)
+      const input = yield* StatusInput.decodeStatus(request.fields)
+      const post = yield* editPost(deps, me, id, input)
+      if ("status" in post) return post
+      deps.hydration.dropPost(id)
+      return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))
+    }))
 
 /**
- * Deletes a status and answers with it and its original text, so that the client can draft it again. Its pictures stay available for that,
- * unless the client deletes them too.
+ * Deletes a status and answers with it and its original text, so that the client can draft it again. Its pictures stay
+ * available for that, unless the client deletes them too.
  */
-const remove = (deps: Needs) => personal("DELETE", "/api/v1/statuses/:id", "write:statuses", (request, me) =>
-  Effect.gen(function*() {
-    const id = yield* Input.postId(request.params[0]!)
-    const input = yield* decodeRemoval(request.fields)
-    const post = yield* deps.calls.remove(PostId.make(id), me.id)
-    removed(deps, post)
-    // Otherwise the sweep deletes them after a day.
-    if (input.delete_media === true) yield* deps.attachments.discardUnused(me.id, post.media.map((one) => one.id))
-    const bytes = yield* deps.reader.presentOne(me, yield* deps.hydration.fromPost(post))
-    return Answer.json({ ...JSON.parse(bytes.toString("utf8")), text: post.text })
-  }))
+const remove = (deps: Needs) =>
+  personal("DELETE", "/api/v1/statuses/:id", "write:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const id = yield* Input.postId(request.params[0]!)
+      const input = yield* decodeRemoval(request.fields)
+      const post = yield* deps.calls.remove(PostId.make(id), me.id)
+      removed(deps, post)
+      // Otherwise the sweep deletes them after a day.
+      if (input.delete_media === true) yield* deps.attachments.discardUnused(me.id, post.media.map((one) => one.id))
+      const bytes = yield* deps.reader.presentOne(me, yield* deps.hydration.fromPost(post))
+      return Answer.json({ ...JSON.parse(bytes.toString("utf8")), text: post.text })
+    }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   core(withRateClass("post", create(deps))),

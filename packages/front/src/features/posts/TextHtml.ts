@@ -1,8 +1,11 @@
-/** Converts plain text to the HTML that clients show. It escapes text, makes paragraphs, and links URLs, people and hashtags. */
+/**
+ * Converts plain text to the HTML that clients show. It escapes text, makes paragraphs, and links URLs, people and
+ * hashtags.
+ */
 import * as HashtagScanner from "@rookery/domain/text/HashtagScanner"
 import * as PostParts from "@rookery/domain/text/TextTokens"
 
-const entities: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;", "'": "&#39;" }
+const entities: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "'": "&#39;" }
 
 export const escape = (text: string): string => text.replaceAll(/[&<>"']/g, (character) => entities[character]!)
 
@@ -35,11 +38,19 @@ const nameLink = (part: PostParts.Part, text: string, names: Names | undefined):
   }
   const username = PostParts.isLocal(part, names.host) ? names.people.get(part.name.toLowerCase()) : undefined
   if (username === undefined) return undefined
-  return `<span class="h-card" translate="no"><a href="${escape(profileUrl(names.publicUrl, username))}" class="u-url mention">` +
+  return `<span class="h-card" translate="no"><a href="${
+    escape(profileUrl(names.publicUrl, username))
+  }" class="u-url mention">` +
     `@<span>${escape(username)}</span></a></span>`
 }
 
-const linked = (text: string, names: Names | undefined, parts: ReadonlyArray<PostParts.Part>, from: number, to: number): string => {
+const linked = (
+  text: string,
+  names: Names | undefined,
+  parts: ReadonlyArray<PostParts.Part>,
+  from: number,
+  to: number
+): string => {
   let html = ""
   let at = from
   for (const part of parts) {
@@ -53,13 +64,17 @@ const linked = (text: string, names: Names | undefined, parts: ReadonlyArray<Pos
 }
 
 /** Escapes one line, and links its URLs, people and hashtags. */
-export const linkify = (text: string, names: Names): string => linked(text, names, PostParts.parse(text), 0, text.length)
+export const linkify = (text: string, names: Names): string =>
+  linked(text, names, PostParts.parse(text), 0, text.length)
 
 /** Converts line breaks to HTML. No link, mention or hashtag contains one. */
 const inParagraphs = (html: string): string =>
   html.includes("\n") ? html.replaceAll("\r\n", "\n").replaceAll(/\n{2,}/g, "</p><p>").replaceAll("\n", "<br />") : html
 
-/** Converts a text to HTML paragraphs. Without `names`, only URLs become links. Callers that have parsed the text already can pass its `parts`. */
+/**
+ * Converts a text to HTML paragraphs. Without `names`, only URLs become links. Callers that have parsed the text
+ * already can pass its `parts`.
+ */
 export const toHtml = (text: string, names?: Names, parts = PostParts.parse(text)): string => {
   const from = text.length - text.trimStart().length
   const to = text.trimEnd().length

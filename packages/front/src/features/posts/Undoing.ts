@@ -1,6 +1,6 @@
 /**
- * Undoes likes, reposts, bookmarks and mutes. This always works, even after a block or if the person may not see the post any more. Otherwise
- * their like would stay for ever.
+ * Undoes likes, reposts, bookmarks and mutes. This always works, even after a block or if the person may not see the
+ * post any more. Otherwise their like would stay for ever.
  */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
@@ -12,8 +12,8 @@ import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
-import type { Account } from "../auth/Identity.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
+import type { Account } from "../auth/Identity.ts"
 import { changedAnswer, statusAnswer, targetOf } from "../RouteSteps.ts"
 
 type Needs = Pick<Deps, "hydration" | "posts" | "reader">
@@ -29,18 +29,38 @@ type Interaction = "liked" | "reposted" | "bookmarked" | "muted"
 
 /** Returns the original of a repost, and any other post itself. */
 const originalOf = ({ posts }: Needs, id: PostId): Effect.Effect<Post | undefined, StoreError> =>
-  Effect.flatMap(posts.byIds([id]), ([post]) =>
-    post === undefined || post.repostOf === null ? Effect.succeed(post) : Effect.map(posts.byIds([post.repostOf]), ([original]) => original))
+  Effect.flatMap(
+    posts.byIds([id]),
+    ([post]) =>
+      post === undefined || post.repostOf === null
+        ? Effect.succeed(post)
+        : Effect.map(posts.byIds([post.repostOf]), ([original]) => original)
+  )
 
-/** Finds a hidden post. Fails with `refusal` if the person has done nothing with it, so that nobody learns whether it exists. */
-const hiddenTarget = (deps: Needs, request: Request, me: Account, interaction: Interaction, refusal: ApiError): Effect.Effect<Target, ApiError | StoreError> =>
+/**
+ * Finds a hidden post. Fails with `refusal` if the person has done nothing with it, so that nobody learns whether it
+ * exists.
+ */
+const hiddenTarget = (
+  deps: Needs,
+  request: Request,
+  me: Account,
+  interaction: Interaction,
+  refusal: ApiError
+): Effect.Effect<Target, ApiError | StoreError> =>
   Effect.gen(function*() {
     const post = yield* originalOf(deps, yield* Input.postId(request.params[0]!))
-    const [state]: ReadonlyArray<ViewerStateRow> = post === undefined ? [] : yield* deps.posts.viewerStates([{ viewer: me.id, postId: post.id }])
-    return post === undefined || state?.[interaction] !== true ? yield* Effect.fail(refusal) : { id: post.id, item: undefined }
+    const [state]: ReadonlyArray<ViewerStateRow> = post === undefined
+      ? []
+      : yield* deps.posts.viewerStates([{ viewer: me.id, postId: post.id }])
+    return post === undefined || state?.[interaction] !== true
+      ? yield* Effect.fail(refusal)
+      : { id: post.id, item: undefined }
   })
 
-/** Returns the post in the path, on which the person undoes the `interaction`. `seen` finds the post if they may see it. */
+/**
+ * Returns the post in the path, on which the person undoes the `interaction`. `seen` finds the post if they may see it.
+ */
 export const undoTargetOf = (
   deps: Needs,
   request: Request,
@@ -59,8 +79,14 @@ const withoutContent = (post: Post): Post => {
 }
 
 /** Answers with the post after the action was undone. A hidden post has its counters, but no content. */
-export const undoneAnswer = (deps: Needs, me: Account, { id, item }: Target): Effect.Effect<Answer, ApiError | StoreError> =>
+export const undoneAnswer = (
+  deps: Needs,
+  me: Account,
+  { id, item }: Target
+): Effect.Effect<Answer, ApiError | StoreError> =>
   item !== undefined ? changedAnswer(deps, me, item) : Effect.gen(function*() {
     const [post] = yield* deps.posts.byIds([id])
-    return post === undefined ? yield* Effect.fail(notFound()) : yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(withoutContent(post)))
+    return post === undefined
+      ? yield* Effect.fail(notFound())
+      : yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(withoutContent(post)))
   })

@@ -1,6 +1,6 @@
 /**
- * Counts views of posts in memory and writes them in batches. The counts are approximate: views before a crash, and views that an edge cache
- * answers, are missing.
+ * Counts views of posts in memory and writes them in batches. The counts are approximate: views before a crash, and
+ * views that an edge cache answers, are missing.
  */
 import { PostId } from "@rookery/domain/ids/Ids"
 import type { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
@@ -13,7 +13,10 @@ export interface Views {
 /** Maximum number of posts counted between two writes. Views of further posts are not counted. */
 const postsMax = 10_000
 
-export const make = (savedPosts: Pick<SavedPostStore["Service"], "addViews">, millis: number): Effect.Effect<Views, never, Scope.Scope> =>
+export const make = (
+  savedPosts: Pick<SavedPostStore["Service"], "addViews">,
+  millis: number
+): Effect.Effect<Views, never, Scope.Scope> =>
   Effect.gen(function*() {
     let counts = new Map<PostId, number>()
     const flush = Effect.suspend(() => {
@@ -21,7 +24,9 @@ export const make = (savedPosts: Pick<SavedPostStore["Service"], "addViews">, mi
       const taken = counts
       counts = new Map()
       // Do not retry. An exact count is not worth a second write.
-      return savedPosts.addViews(taken).pipe(Effect.catchCause((cause) => Effect.logWarning("could not save view counts", cause)))
+      return savedPosts.addViews(taken).pipe(
+        Effect.catchCause((cause) => Effect.logWarning("could not save view counts", cause))
+      )
     })
     yield* Effect.addFinalizer(() => flush)
     yield* flush.pipe(Effect.repeat(Schedule.spaced(millis)), Effect.forkScoped)

@@ -1,6 +1,5 @@
 /** Lists of people: followers, followed, blocked, muted and endorsed accounts, and follow requests. */
 import { AccountId } from "@rookery/domain/ids/Ids"
-import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import type { AccountPage, CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { RelationList } from "@rookery/store/relations/RelationStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -11,11 +10,15 @@ import type { ApiError } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { optional, personal, type Request, type Route, route } from "../../http/Route.ts"
+import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import type { Account } from "../auth/Identity.ts"
-import { relationAnswer } from "./RelationshipRoutes.ts"
 import { accountList, addressOf, anyAccount, viewerOf } from "../RouteSteps.ts"
+import { relationAnswer } from "./RelationshipRoutes.ts"
 
-type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "follows" | "hydration" | "relations" | "settings" | "remoteProfiles">
+type Needs = Pick<
+  Deps,
+  "accounts" | "blocksAndMutes" | "calls" | "follows" | "hydration" | "relations" | "settings" | "remoteProfiles"
+>
 
 const pageDefault = 40
 const pageMost = 80
@@ -27,7 +30,10 @@ type Read = (account: AccountId, query: CursorQuery) => Effect.Effect<AccountPag
 /** Reads one page of a list. Its cursors include people who are hidden later. */
 const pageOf = (deps: Needs, request: Request, account: AccountId, read: Read) =>
   Effect.gen(function*() {
-    const { accounts } = yield* read(account, Input.cursorQuery(yield* decodePage(request.fields), pageDefault, pageMost))
+    const { accounts } = yield* read(
+      account,
+      Input.cursorQuery(yield* decodePage(request.fields), pageDefault, pageMost)
+    )
     const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(accounts))
     return { ids: accounts.map((row) => row.id), link }
   })
@@ -35,40 +41,56 @@ const pageOf = (deps: Needs, request: Request, account: AccountId, read: Read) =
 const noPage = { ids: [], link: undefined }
 
 /**
- * Makes a route for a list of any account. The list is empty if the owner is suspended or hides it, or if the viewer or the owner
- * blocks the other.
+ * Makes a route for a list of any account. The list is empty if the owner is suspended or hides it, or if the viewer or
+ * the owner blocks the other.
  */
 const listOf = (deps: Needs, name: "endorsements" | "followers" | "following", read: Read) =>
   route("GET", `/api/v1/accounts/:id/${name}`, optional("read:accounts"), (request) =>
     Effect.gen(function*() {
       const owner = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
       const viewer = viewerOf(request)
-      const isHidden = owner.disabledAt !== null || (owner.hideCollections && name !== "endorsements" && viewer?.id !== owner.id)
-      const { ids, link } = isHidden || (yield* isBlocked(deps, viewer, owner.id)) ? noPage : yield* pageOf(deps, request, owner.id, read)
+      const isHidden = owner.disabledAt !== null ||
+        (owner.hideCollections && name !== "endorsements" && viewer?.id !== owner.id)
+      const { ids, link } = isHidden || (yield* isBlocked(deps, viewer, owner.id))
+        ? noPage
+        : yield* pageOf(deps, request, owner.id, read)
       // Owners see their complete lists.
       const list = yield* accountList(deps, ids, viewer?.id === owner.id ? undefined : viewer)
       return { ...Answer.json(list), link }
     }))
 
-/** Reads the people that an account features. Another datacenter sends its whole list, so positions in it are the cursors. */
+/**
+ * Reads the people that an account features. Another datacenter sends its whole list, so positions in it are the
+ * cursors.
+ */
 const endorsements = (deps: Needs): Read => (account, query) =>
   Effect.flatMap(FeaturedProfiles.remotePeopleOf(deps, account), (people) => {
     if (people === undefined) return deps.relations.list("endorsements", account, query)
     const listed = people.map((id, i) => ({ id, cursor: BigInt(people.length - i) }))
     const { after = 0n, before = BigInt(people.length + 1), limit } = query
-    return Effect.succeed({ accounts: listed.filter(({ cursor }) => cursor > after && cursor < before).slice(0, limit) })
+    return Effect.succeed({
+      accounts: listed.filter(({ cursor }) => cursor > after && cursor < before).slice(0, limit)
+    })
   })
 
 const isBlocked = (deps: Needs, viewer: Account | undefined, owner: AccountId) =>
   viewer === undefined || viewer.id === owner
     ? Effect.succeed(false)
-    : Effect.map(deps.relations.between(viewer.id, [owner]), ([row]) => row !== undefined && (row.blocking || row.blockedBy))
+    : Effect.map(
+      deps.relations.between(viewer.id, [owner]),
+      ([row]) => row !== undefined && (row.blocking || row.blockedBy)
+    )
 
 /** Makes a route for a list of the caller. */
 const ownList = (deps: Needs, list: RelationList, scope: string) =>
   personal("GET", `/api/v1/${list}`, scope, (request, me) =>
     Effect.gen(function*() {
-      const { ids, link } = yield* pageOf(deps, request, me.id, (account, query) => deps.relations.list(list, account, query))
+      const { ids, link } = yield* pageOf(
+        deps,
+        request,
+        me.id,
+        (account, query) => deps.relations.list(list, account, query)
+      )
       const accounts = yield* accountList(deps, ids)
       return { ...Answer.json(list === "mutes" ? yield* withExpiry(deps, me, accounts) : accounts), link }
     }))

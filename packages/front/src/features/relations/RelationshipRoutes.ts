@@ -1,4 +1,7 @@
-/** Reads and changes relations between the caller and others: follows and their flags, blocks, mutes, notes, endorsements. */
+/**
+ * Reads and changes relations between the caller and others: follows and their flags, blocks, mutes, notes,
+ * endorsements.
+ */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import * as TextLength from "@rookery/domain/text/TextLength"
@@ -10,10 +13,10 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, forbidden, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { withRateClass, personal, type Request, type Route } from "../../http/Route.ts"
+import { personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
+import * as AccountRendering from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as FollowGraph from "../graph/FollowGraph.ts"
-import * as AccountRendering from "../accounts/AccountJson.ts"
 import { anyAccount } from "../RouteSteps.ts"
 
 type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "hydration" | "relations" | "settings">
@@ -70,7 +73,11 @@ const inOrder = (ids: ReadonlyArray<AccountId>, rows: ReadonlyArray<FullRelation
 }
 
 /** Drops cached copies after a change and answers with the new relation. */
-export const relationAnswer = (deps: Pick<Deps, "blocksAndMutes" | "hydration" | "relations">, me: Account, other: AccountId) =>
+export const relationAnswer = (
+  deps: Pick<Deps, "blocksAndMutes" | "hydration" | "relations">,
+  me: Account,
+  other: AccountId
+) =>
   Effect.suspend(() => {
     deps.blocksAndMutes.drop(me.id)
     deps.blocksAndMutes.drop(other)
@@ -85,24 +92,34 @@ const requestedIds = (request: Request) =>
     withSuspended
   }))
 
-const relationships = (deps: Needs) => personal("GET", "/api/v1/accounts/relationships", "read:follows", (request, me) =>
-  Effect.gen(function*() {
-    const requested = yield* requestedIds(request)
-    const found = requested.ids.length === 0 ? [] : yield* deps.relations.between(me.id, requested.ids)
-    return Answer.json(inOrder(requested.ids, requested.withSuspended ? found : found.filter((row) => !row.suspended)))
-  }))
+const relationships = (deps: Needs) =>
+  personal("GET", "/api/v1/accounts/relationships", "read:follows", (request, me) =>
+    Effect.gen(function*() {
+      const requested = yield* requestedIds(request)
+      const found = requested.ids.length === 0 ? [] : yield* deps.relations.between(me.id, requested.ids)
+      return Answer.json(
+        inOrder(requested.ids, requested.withSuspended ? found : found.filter((row) => !row.suspended))
+      )
+    }))
 
-const familiar = (deps: Needs) => personal("GET", "/api/v1/accounts/familiar_followers", "read:follows", (request, me) =>
-  Effect.gen(function*() {
-    const { ids: requested } = yield* requestedIds(request)
-    const found = yield* FollowGraph.familiarFollowers(deps, me, requested, familiarMax)
-    const entries = requested.map((id, i) => ({ id: String(id), accounts: found[i]!.people.map((row) => AccountRendering.entity(row, deps.settings)) }))
-    return Answer.json(entries)
-  }))
+const familiar = (deps: Needs) =>
+  personal("GET", "/api/v1/accounts/familiar_followers", "read:follows", (request, me) =>
+    Effect.gen(function*() {
+      const { ids: requested } = yield* requestedIds(request)
+      const found = yield* FollowGraph.familiarFollowers(deps, me, requested, familiarMax)
+      const entries = requested.map((id, i) => ({
+        id: String(id),
+        accounts: found[i]!.people.map((row) => AccountRendering.entity(row, deps.settings))
+      }))
+      return Answer.json(entries)
+    }))
 
 type Change = (me: Account, other: AccountId, request: Request) => Effect.Effect<unknown, ApiError | StoreError>
 
-/** Makes a route that changes the relation to the account in the path, and answers with it. Changes towards oneself are refused. */
+/**
+ * Makes a route that changes the relation to the account in the path, and answers with it. Changes towards oneself are
+ * refused.
+ */
 const change = (deps: Needs, name: string, scope: string, make: Change) =>
   personal("POST", `/api/v1/accounts/:id/${name}`, scope, (request, me) =>
     Effect.gen(function*() {
@@ -114,15 +131,18 @@ const change = (deps: Needs, name: string, scope: string, make: Change) =>
     }))
 
 /** Shortens codes such as `de-AT` to `de` and removes duplicates. Posts and the contract use only the short form. */
-const languagesOf = (codes: string | ReadonlyArray<string>): ReadonlyArray<string> =>
-  [...new Set(Input.asList<string>(codes).map((code) => code.split("-", 1)[0]!.toLowerCase()))]
+const languagesOf = (codes: string | ReadonlyArray<string>): ReadonlyArray<string> => [
+  ...new Set(Input.asList<string>(codes).map((code) => code.split("-", 1)[0]!.toLowerCase()))
+]
 
 /** Returns the flags that the client sent. The others stay unchanged. */
 const flagsOf = (request: Request) =>
   Effect.map(decodeFollow(request.fields), ({ languages, notify, reblogs }) => ({
     ...(reblogs === undefined ? {} : { reblogs }),
     ...(notify === undefined ? {} : { notify }),
-    ...(languages === undefined ? {} : { languages: languages === null || languages === "" ? null : languagesOf(languages) })
+    ...(languages === undefined
+      ? {}
+      : { languages: languages === null || languages === "" ? null : languagesOf(languages) })
   }))
 
 const follow = (deps: Needs): Change => (me, other, request) =>
@@ -139,21 +159,33 @@ const mute = (deps: Needs): Change => (me, other, request) =>
   Effect.gen(function*() {
     const { duration, notifications = true } = yield* decodeMute(request.fields)
     const seconds = Math.min(muteSecondsMax, Math.max(0, Number(duration ?? 0)))
-    yield* deps.calls.setMute(me.id, { other, muted: true, notifications, millis: seconds === 0 ? null : seconds * 1_000 })
+    yield* deps.calls.setMute(me.id, {
+      other,
+      muted: true,
+      notifications,
+      millis: seconds === 0 ? null : seconds * 1_000
+    })
   })
 
 const note = (deps: Needs): Change => (me, other, request) =>
   Effect.gen(function*() {
     const { comment } = yield* decodeNote(request.fields)
     if (!TextLength.fits(comment ?? "", Limits.privateNoteMax)) {
-      return yield* Effect.fail(invalid(`Validation failed: Comment is too long (maximum is ${Limits.privateNoteMax} characters)`))
+      return yield* Effect.fail(
+        invalid(`Validation failed: Comment is too long (maximum is ${Limits.privateNoteMax} characters)`)
+      )
     }
     yield* deps.relations.setNote(me.id, other, comment ?? "")
   })
 
 const endorse = (deps: Needs, endorsed: boolean): Change => (me, other) =>
-  Effect.flatMap(deps.relations.setEndorsed(me.id, other, endorsed), (done) =>
-    done ? Effect.void : Effect.fail(invalid("Validation failed: You must be already following the person you want to endorse")))
+  Effect.flatMap(
+    deps.relations.setEndorsed(me.id, other, endorsed),
+    (done) =>
+      done
+        ? Effect.void
+        : Effect.fail(invalid("Validation failed: You must be already following the person you want to endorse"))
+  )
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   relationships(deps),
@@ -164,8 +196,12 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   change(deps, "block", "write:blocks", (me, other) => deps.calls.setBlock(me.id, other, true)),
   change(deps, "unblock", "write:blocks", (me, other) => deps.calls.setBlock(me.id, other, false)),
   change(deps, "mute", "write:mutes", mute(deps)),
-  change(deps, "unmute", "write:mutes", (me, other) =>
-    deps.calls.setMute(me.id, { other, muted: false, notifications: false, millis: null })),
+  change(
+    deps,
+    "unmute",
+    "write:mutes",
+    (me, other) => deps.calls.setMute(me.id, { other, muted: false, notifications: false, millis: null })
+  ),
   change(deps, "note", "write:accounts", note(deps)),
   change(deps, "endorse", "write:accounts", endorse(deps, true)),
   change(deps, "pin", "write:accounts", endorse(deps, true)),

@@ -1,14 +1,14 @@
 /**
- * Finds pages of posts. A page ends when it is full, when all posts are searched, or when its time is up. After a timeout the search is not
- * complete, and `reached` says where to continue.
+ * Finds pages of posts. A page ends when it is full, when all posts are searched, or when its time is up. After a
+ * timeout the search is not complete, and `reached` says where to continue.
  */
 import type { Condition } from "@rookery/domain/search/SearchQuery"
 import type { SearchStore } from "@rookery/store/search/SearchStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import type { Account } from "../auth/Identity.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Reader } from "../../read/Reader.ts"
+import type { Account } from "../auth/Identity.ts"
 
 /** The search conditions, and the ids between which to search, both exclusive. */
 export interface PostQuestion {
@@ -46,19 +46,34 @@ export const make = (
   millisMax: number,
   now: () => number
 ): PostSearch => {
-  /** Returns the visible hits. It leaves out posts that were edited after they were indexed, because the words may be gone. */
+  /**
+   * Returns the visible hits. It leaves out posts that were edited after they were indexed, because the words may be
+   * gone.
+   */
   const shown = (viewer: Account, hits: ReadonlyArray<{ readonly id: bigint; readonly version: number }>) => {
     const versions = new Map(hits.map(({ id, version }) => [id, version]))
-    return Effect.map(reader.visible(viewer, hits.map(({ id }) => id), "offered", null), (items) =>
-      items.filter(({ rendered: { post } }) => versions.get(post.id) === post.version))
+    return Effect.map(
+      reader.visible(viewer, hits.map(({ id }) => id), "offered", null),
+      (items) => items.filter(({ rendered: { post } }) => versions.get(post.id) === post.version)
+    )
   }
 
-  const fill = (viewer: Account, question: PostQuestion, until: number, found: ReadonlyArray<Hydrated>): Effect.Effect<FoundPosts, StoreError> =>
+  const fill = (
+    viewer: Account,
+    question: PostQuestion,
+    until: number,
+    found: ReadonlyArray<Hydrated>
+  ): Effect.Effect<FoundPosts, StoreError> =>
     Effect.gen(function*() {
       const { limit, upwards } = question
       const left = until - now()
       const asked = Math.min(hitsMax, limit - found.length + spare)
-      const { hits, isWhole, reached } = yield* search.posts({ ...question, viewer: viewer.id, limit: asked, millis: left })
+      const { hits, isWhole, reached } = yield* search.posts({
+        ...question,
+        viewer: viewer.id,
+        limit: asked,
+        millis: left
+      })
       const items = [...found, ...(yield* shown(viewer, hits))]
       if (items.length > limit || (items.length === limit && !isWhole)) {
         const page = items.slice(0, limit)
@@ -70,7 +85,9 @@ export const make = (
 
   return {
     page: (viewer, question) =>
-      Effect.map(Effect.suspend(() => fill(viewer, question, now() + millisMax, [])), (found) =>
-        question.upwards ? { ...found, items: found.items.toReversed() } : found)
+      Effect.map(
+        Effect.suspend(() => fill(viewer, question, now() + millisMax, [])),
+        (found) => question.upwards ? { ...found, items: found.items.toReversed() } : found
+      )
   }
 }

@@ -7,12 +7,12 @@ import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
-import { extra, withRateClass, personal, type Route } from "../../http/Route.ts"
-import type { Account } from "../auth/Identity.ts"
+import { extra, personal, type Route, withRateClass } from "../../http/Route.ts"
 import * as Rules from "../../read/Rules.ts"
-import { foundMax } from "./SearchAndTrends.ts"
 import { localName } from "../accounts/AccountRoutes.ts"
+import type { Account } from "../auth/Identity.ts"
 import { accountPage } from "../RouteSteps.ts"
+import { foundMax } from "./SearchAndTrends.ts"
 
 type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "search" | "searchAndTrends" | "settings">
 
@@ -57,10 +57,19 @@ const decode = Input.decoder(Schema.Struct({
 }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  extra(withRateClass("search", personal("GET", "/api/v1/accounts/search", "read:accounts", (request, me) =>
-    Effect.gen(function*() {
-      const input = yield* decode(request.fields)
-      const question = { text: (input.q ?? "").slice(0, questionMax), following: input.following === true, ...Input.offsetBounds(input, 40, 80) }
-      return Answer.json(yield* namesPage(deps, me, question))
-    }))))
+  extra(
+    withRateClass(
+      "search",
+      personal("GET", "/api/v1/accounts/search", "read:accounts", (request, me) =>
+        Effect.gen(function*() {
+          const input = yield* decode(request.fields)
+          const question = {
+            text: (input.q ?? "").slice(0, questionMax),
+            following: input.following === true,
+            ...Input.offsetBounds(input, 40, 80)
+          }
+          return Answer.json(yield* namesPage(deps, me, question))
+        }))
+    )
+  )
 ]

@@ -1,23 +1,34 @@
 /** Searches people, hashtags and posts. If the text is a URL of this server, the result is what the URL shows. */
-import * as PostParts from "@rookery/domain/text/TextTokens"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as PostParts from "@rookery/domain/text/TextTokens"
 import { Effect, Schema } from "effect"
+import * as OffsetCursors from "../../cache/OffsetCursors.ts"
 import type { Deps } from "../../Deps.ts"
 import type * as Answer from "../../http/Answer.ts"
 import { unauthorized } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { extra, withRateClass, optional, type Request, type Route, route } from "../../http/Route.ts"
-import type { Account } from "../auth/Identity.ts"
+import { extra, optional, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"
-import * as OffsetCursors from "../../cache/OffsetCursors.ts"
+import type { Account } from "../auth/Identity.ts"
 import type { Tag } from "../hashtags/TagJson.ts"
+import { accountList, viewerOf } from "../RouteSteps.ts"
 import * as SearchAccounts from "./SearchAccounts.ts"
 import { statusesPage } from "./SearchStatuses.ts"
 import { spelledTagList, tagsPage } from "./SearchTags.ts"
-import { accountList, viewerOf } from "../RouteSteps.ts"
 
-type Needs = Pick<Deps, "featuredTags" | "accounts" | "blocksAndMutes" | "postSearch" | "reader" | "search" | "searchAndTrends" | "searches" | "settings">
+type Needs = Pick<
+  Deps,
+  | "featuredTags"
+  | "accounts"
+  | "blocksAndMutes"
+  | "postSearch"
+  | "reader"
+  | "search"
+  | "searchAndTrends"
+  | "searches"
+  | "settings"
+>
 
 const kinds = ["accounts", "hashtags", "statuses"] as const
 
@@ -56,7 +67,9 @@ const withoutScheme = (address: string): string => address.replace(/^(?:https?:\
 const ownPath = (deps: Needs, text: string): string | undefined => {
   const host = withoutScheme(deps.settings.publicUrl)
   const address = withoutScheme(text)
-  if (address.slice(0, host.length).toLowerCase() !== host.toLowerCase() || address[host.length] !== "/") return undefined
+  if (address.slice(0, host.length).toLowerCase() !== host.toLowerCase() || address[host.length] !== "/") {
+    return undefined
+  }
   return new URL(address.slice(host.length), "https://host").pathname.replace(/\/$/, "")
 }
 
@@ -69,33 +82,58 @@ const decoded = (part: string): string => {
 }
 
 const statusNamed = (deps: Needs, viewer: Account | undefined, id: bigint, name: string) =>
-  Effect.map(deps.reader.visible(viewer, [id], "named"), (items) =>
-    items.filter((item) => item.author.row.username.toLowerCase() === name.toLowerCase()))
+  Effect.map(
+    deps.reader.visible(viewer, [id], "named"),
+    (items) => items.filter((item) => item.author.row.username.toLowerCase() === name.toLowerCase())
+  )
 
 const atPath = (deps: Needs, viewer: Account | undefined, path: string) =>
   Effect.gen(function*() {
-    const { id, name, tag, user } = urlPatterns.map((pattern) => pattern.exec(path)?.groups).find((groups) => groups !== undefined) ?? {}
+    const { id, name, tag, user } =
+      urlPatterns.map((pattern) => pattern.exec(path)?.groups).find((groups) => groups !== undefined) ?? {}
     const post = Snowflake.parse(id ?? "")
-    if (post !== undefined) return { ...nothing, statuses: yield* statusNamed(deps, viewer, post, decoded(name ?? user ?? "")) }
+    if (post !== undefined) {
+      return { ...nothing, statuses: yield* statusNamed(deps, viewer, post, decoded(name ?? user ?? "")) }
+    }
     const key = tag === undefined ? undefined : PostParts.tagNamed(decoded(tag))
     if (key !== undefined) return { ...nothing, hashtags: yield* spelledTagList(deps, [key], viewer) }
     const account = name === undefined ? undefined : yield* deps.accounts.byUsername(decoded(name))
-    return account === undefined ? nothing : { ...nothing, accounts: yield* accountList(deps, [account.id], viewer, Rules.isFound) }
+    return account === undefined
+      ? nothing
+      : { ...nothing, accounts: yield* accountList(deps, [account.id], viewer, Rules.isFound) }
   })
 
-const makeFind = (deps: Needs, request: Request, input: SearchInput, text: string, offsetCursors: OffsetCursors.OffsetCursors) => {
+const makeFind = (
+  deps: Needs,
+  request: Request,
+  input: SearchInput,
+  text: string,
+  offsetCursors: OffsetCursors.OffsetCursors
+) => {
   const viewer = viewerOf(request)
-  const wants = (kind: typeof kinds[number]): boolean => input.type === undefined || input.type === "" || input.type === kind
+  const wants = (kind: typeof kinds[number]): boolean =>
+    input.type === undefined || input.type === "" || input.type === kind
   const { limit, ...bounds } = Input.pageBounds(input)
   // Without a type the result has three lists, so an offset would be ambiguous.
   const offset = input.type === undefined || input.type === "" ? 0 : Input.offsetBounds(input, limit, limit).offset
   return Effect.gen(function*() {
     const accounts = wants("accounts") && !/^[#\uff03]/.test(text)
-      ? yield* SearchAccounts.namesPage(deps, viewer, { text, following: input.following === true && viewer !== undefined, limit, offset })
+      ? yield* SearchAccounts.namesPage(deps, viewer, {
+        text,
+        following: input.following === true && viewer !== undefined,
+        limit,
+        offset
+      })
       : []
     const hashtags = wants("hashtags") ? yield* tagsPage(deps, viewer, text, offset, limit) : []
     const posts = wants("statuses") && viewer !== undefined
-      ? yield* statusesPage(deps, offsetCursors, request, viewer, { text, author: Input.idOf(input.account_id), ...bounds, limit, offset })
+      ? yield* statusesPage(deps, offsetCursors, request, viewer, {
+        text,
+        author: Input.idOf(input.account_id),
+        ...bounds,
+        limit,
+        offset
+      })
       : { items: [], link: undefined }
     const found: Found = { accounts, hashtags, statuses: posts.items, link: posts.link }
     return found
@@ -105,7 +143,9 @@ const makeFind = (deps: Needs, request: Request, input: SearchInput, text: strin
 /** Refuses further pages and remote lookups to clients without a token, as Mastodon does. Both are expensive. */
 const checkAccess = (viewer: Account | undefined, input: SearchInput) => {
   if (viewer !== undefined) return Effect.void
-  if (Number(input.offset ?? 0) > 0) return Effect.fail(unauthorized("Search queries pagination is not supported without authentication"))
+  if (Number(input.offset ?? 0) > 0) {
+    return Effect.fail(unauthorized("Search queries pagination is not supported without authentication"))
+  }
   return input.resolve === true
     ? Effect.fail(unauthorized("Search queries that resolve remote resources are not supported without authentication"))
     : Effect.void
@@ -122,15 +162,22 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const offsetCursors = OffsetCursors.make(() => performance.now())
   return [
     ...SearchAccounts.routes(deps),
-    extra(withRateClass("search", route("GET", "/api/v2/search", optional("read:search"), (request) =>
-      Effect.gen(function*() {
-        const input = yield* decode(request.fields)
-        const viewer = viewerOf(request)
-        yield* checkAccess(viewer, input)
-        const text = (input.q ?? "").trim().slice(0, SearchAccounts.questionMax)
-        const path = ownPath(deps, text)
-        const find = path === undefined ? makeFind(deps, request, input, text, offsetCursors) : atPath(deps, viewer, path)
-        return yield* answer(deps, viewer, text === "" ? nothing : yield* find)
-      }))))
+    extra(
+      withRateClass(
+        "search",
+        route("GET", "/api/v2/search", optional("read:search"), (request) =>
+          Effect.gen(function*() {
+            const input = yield* decode(request.fields)
+            const viewer = viewerOf(request)
+            yield* checkAccess(viewer, input)
+            const text = (input.q ?? "").trim().slice(0, SearchAccounts.questionMax)
+            const path = ownPath(deps, text)
+            const find = path === undefined
+              ? makeFind(deps, request, input, text, offsetCursors)
+              : atPath(deps, viewer, path)
+            return yield* answer(deps, viewer, text === "" ? nothing : yield* find)
+          }))
+      )
+    )
   ]
 }

@@ -1,19 +1,19 @@
 /** Searches posts by words, for people who are signed in. The newest come first. Clients page by id or by offset. */
 import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as IndexTerms from "@rookery/domain/search/IndexTerms"
 import * as SearchQuery from "@rookery/domain/search/SearchQuery"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
+import type { OffsetCursors } from "../../cache/OffsetCursors.ts"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, invalid, unavailable } from "../../http/Errors.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import type { Request } from "../../http/Route.ts"
-import type { Account } from "../auth/Identity.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
-import type { FoundPosts, PostQuestion } from "./PostSearch.ts"
-import type { OffsetCursors } from "../../cache/OffsetCursors.ts"
+import type { Account } from "../auth/Identity.ts"
 import { addressOf } from "../RouteSteps.ts"
+import type { FoundPosts, PostQuestion } from "./PostSearch.ts"
 
 type Needs = Pick<Deps, "accounts" | "postSearch" | "searches" | "settings">
 
@@ -37,7 +37,10 @@ const nothing: StatusesPage = { items: [], link: undefined }
 /** Maximum offset. Clients that want to go further page by id. */
 const offsetMax = 10_000
 
-/** Replaces usernames in the conditions by account ids. Undefined if the posts must be by an account that does not exist. */
+/**
+ * Replaces usernames in the conditions by account ids. Undefined if the posts must be by an account that does not
+ * exist.
+ */
 const conditionsOf = (deps: Needs, me: Account, terms: ReadonlyArray<SearchQuery.Term>) =>
   Effect.gen(function*() {
     const conditions: Array<SearchQuery.Condition> = []
@@ -90,7 +93,10 @@ const linkOf = (deps: Needs, request: Request, found: FoundPosts, question: Post
   return LinkHeader.ofPage(addressOf(deps, request), query.toString(), cursorsOf(found, question))
 }
 
-/** Returns one page. Fails with 503 if the time runs out before the page begins, because clients take an empty page for the end. */
+/**
+ * Returns one page. Fails with 503 if the time runs out before the page begins, because clients take an empty page for
+ * the end.
+ */
 export const statusesPage = (
   deps: Needs,
   offsetCursors: OffsetCursors,
@@ -102,11 +108,16 @@ export const statusesPage = (
     if (input.offset > offsetMax) return yield* Effect.fail(invalid(`Validation failed: offset: at most ${offsetMax}`))
     const question = yield* questionOf(deps, me, input)
     if (question === undefined) return nothing
-    const keyOf = (offset: number) => [me.id, input.author, input.minId, input.sinceId, input.maxId, offset, input.text].join(" ")
+    const keyOf = (offset: number) =>
+      [me.id, input.author, input.minId, input.sinceId, input.maxId, offset, input.text].join(" ")
     const known = input.offset === 0 ? undefined : offsetCursors.get(keyOf(input.offset))
     const skipped = known === undefined ? input.offset : 0
     const bounds = known === undefined ? {} : question.upwards ? { above: known } : { below: known }
-    const found = yield* deps.searches(String(me.no), deps.postSearch.page(me, { ...question, ...bounds, limit: question.limit + skipped }), request.isGone)
+    const found = yield* deps.searches(
+      String(me.no),
+      deps.postSearch.page(me, { ...question, ...bounds, limit: question.limit + skipped }),
+      request.isGone
+    )
     if (skipped > 0 && found.items.length <= skipped && !found.isWhole) return yield* Effect.fail(unavailable())
     const items = question.upwards
       ? found.items.slice(0, Math.max(0, found.items.length - skipped))

@@ -1,6 +1,7 @@
 /**
- * Sends people the live events that they missed while their shard moved, or while they came from a front that stopped (decision 173).
- * When the shard knows them again, the front reads their recent events from Postgres, and sends those that it has not sent yet.
+ * Sends people the live events that they missed while their shard moved, or while they came from a front that stopped
+ * (decision 173). When the shard knows them again, the front reads their recent events from Postgres, and sends those
+ * that it has not sent yet.
  */
 import * as Logs from "@rookery/observe/Logs"
 import type { ClosedStream } from "@rookery/protocol/BusMessages"
@@ -43,13 +44,16 @@ const usualDeliveryMillisMax = 5_000
 const skewMillis = 1_000
 const roundMillis = 250
 const stopMillisMax = 1_000
-/** People in one query, and events for each of them. One query runs at a time, so that requests keep their connections. */
+/**
+ * People in one query, and events for each of them. One query runs at a time, so that requests keep their connections.
+ */
 const [peopleMax, eventsMax] = [50, 200]
 /** Most sent events of one person that the next front learns of. */
 const handedOverMax = 20
 
 /** A WebSocket may name its streams some time after it opened. */
-const listens = (person: People.Person): boolean => People.clientsOf(person).some(({ streams, wake }) => streams.length > 0 || wake !== undefined)
+const listens = (person: People.Person): boolean =>
+  People.clientsOf(person).some(({ streams, wake }) => streams.length > 0 || wake !== undefined)
 
 export const make = (
   people: People.People,
@@ -58,16 +62,27 @@ export const make = (
 ): Effect.Effect<CatchUp, never, Scope.Scope> =>
   Effect.gen(function*() {
     const shards = new Map<number, ShardState>()
-    /** People who may have missed events. Each interruption makes a new object, so that a running catch-up does not close the new gap. */
+    /**
+     * People who may have missed events. Each interruption makes a new object, so that a running catch-up does not
+     * close the new gap.
+     */
     const gaps = new Map<People.Person, { readonly since: number }>()
 
     const stateOf = (shard: number) => shards.get(shard) ?? shards.set(shard, makeState()).get(shard)!
     const sentTo = (person: People.Person) => stateOf(person.account.shard).sent
-    const expectRepeats = (person: People.Person) => void (stateOf(person.account.shard).repeatsUntil = Date.now() + deliveryMillisMax)
+    const expectRepeats = (person: People.Person) =>
+      void (stateOf(person.account.shard).repeatsUntil = Date.now() + deliveryMillisMax)
 
-    /** Returns where a catch-up starts: at `time` or an earlier gap, as far as the person was here and we know what they got. */
+    /**
+     * Returns where a catch-up starts: at `time` or an earlier gap, as far as the person was here and we know what they
+     * got.
+     */
     const startOf = (person: People.Person, time = Infinity): number =>
-      Math.max(Math.min(time, gaps.get(person)?.since ?? Infinity), person.since, sentTo(person).completeAfter + skewMillis)
+      Math.max(
+        Math.min(time, gaps.get(person)?.since ?? Infinity),
+        person.since,
+        sentTo(person).completeAfter + skewMillis
+      )
 
     const openGap = (person: People.Person, since: number): void => {
       gaps.set(person, { since: startOf(person, since) })
@@ -79,7 +94,10 @@ export const make = (
       return Effect.ensuring(dispatch(events), Effect.sync(() => states.forEach((state) => state.sending--)))
     }
 
-    /** Leaves out people who have the event, and those who would drop it now but get it from their catch-up. A post may have many edits. */
+    /**
+     * Leaves out people who have the event, and those who would drop it now but get it from their catch-up. A post may
+     * have many edits.
+     */
     const withoutRepeats = (sent: SentEvents.SentEvents, event: EventBatch.LiveEvent): EventBatch.LiveEvent => ({
       ...event,
       people: (event.kind === EventBatch.kinds.edit ? event.people : SentEvents.lacking(sent, event)).filter((no) => {
@@ -101,11 +119,16 @@ export const make = (
 
     const catchUp = Effect.fnUntraced(function*(due: ReadonlyArray<readonly [People.Person, unknown]>) {
       const byId = new Map(due.map(([person]) => [person.account.id, person]))
-      const found = yield* store.recent(due.map(([person]) => ({ account: person.account.id, since: startOf(person) })), eventsMax)
+      const found = yield* store.recent(
+        due.map(([person]) => ({ account: person.account.id, since: startOf(person) })),
+        eventsMax
+      )
       const missed = found.flatMap(({ account, id, kind, millis }) => {
         const person = byId.get(account)!
         const event = { kind, postId: id, authorNo: 0, people: [person.account.no] }
-        if (SentEvents.lacking(sentTo(person), event, kind === EventBatch.kinds.edit ? millis : 0).length === 0) return []
+        if (SentEvents.lacking(sentTo(person), event, kind === EventBatch.kinds.edit ? millis : 0).length === 0) {
+          return []
+        }
         SentEvents.add(sentTo(person), event, Date.now())
         return [event]
       })
@@ -135,16 +158,20 @@ export const make = (
 
     return {
       send,
-      interrupted: (shard) => people.byShard.get(shard)?.forEach((person) => openGap(person, Date.now() - deliveryMillisMax)),
+      interrupted: (shard) =>
+        people.byShard.get(shard)?.forEach((person) => openGap(person, Date.now() - deliveryMillisMax)),
       resume: (person, { sent, since }) => {
-        for (const [kind, postId, at] of sent) SentEvents.add(sentTo(person), { kind, postId, people: [person.account.no] }, at)
+        for (const [kind, postId, at] of sent) {
+          SentEvents.add(sentTo(person), { kind, postId, people: [person.account.no] }, at)
+        }
         person.since = Math.min(person.since, since)
         openGap(person, since)
       },
-      stop: (shard) => Effect.sync(() => void (stateOf(shard).isStopped = true)).pipe(
-        Effect.repeat({ until: () => stateOf(shard).sending === 0, schedule: Schedule.spaced(5) }),
-        Effect.timeoutOption(stopMillisMax),
-        Effect.map(() => Array.from(people.byShard.get(shard)?.values() ?? [], closedStreamOf))
-      )
+      stop: (shard) =>
+        Effect.sync(() => void (stateOf(shard).isStopped = true)).pipe(
+          Effect.repeat({ until: () => stateOf(shard).sending === 0, schedule: Schedule.spaced(5) }),
+          Effect.timeoutOption(stopMillisMax),
+          Effect.map(() => Array.from(people.byShard.get(shard)?.values() ?? [], closedStreamOf))
+        )
     }
   })

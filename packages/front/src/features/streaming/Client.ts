@@ -1,4 +1,7 @@
-/** One open stream, as a WebSocket or as server-sent events: its account, and what it listens to. It is small, since there are tens of thousands. */
+/**
+ * One open stream, as a WebSocket or as server-sent events: its account, and what it listens to. It is small, since
+ * there are tens of thousands.
+ */
 import * as Metrics from "@rookery/observe/Metrics"
 import type { ServerResponse } from "node:http"
 import type { WebSocket } from "ws"
@@ -18,7 +21,9 @@ export interface Client {
   alive: boolean
   /** Messages, pings and pongs of a WebSocket since the last sweep. */
   messages: number
-  /** Only for resumable streams: called instead of sending an event. The stream then reads new events from the store. */
+  /**
+   * Only for resumable streams: called instead of sending an event. The stream then reads new events from the store.
+   */
   readonly wake: (() => void) | undefined
 }
 
@@ -41,7 +46,8 @@ const isWebSocket = (socket: Client["socket"]): socket is WebSocket => "ping" in
 const isOpen = (socket: Client["socket"]): boolean =>
   isWebSocket(socket) ? socket.readyState === socket.OPEN : !socket.destroyed && !socket.writableEnded
 
-const buffered = (socket: Client["socket"]): number => isWebSocket(socket) ? socket.bufferedAmount : socket.writableLength
+const buffered = (socket: Client["socket"]): number =>
+  isWebSocket(socket) ? socket.bufferedAmount : socket.writableLength
 
 const text = { binary: false } as const
 
@@ -68,7 +74,9 @@ export const answer = (client: Client, message: string, bufferMax: number): void
 export const endIfClosing = (client: Client): void => {
   if (client.alive) return
   const { socket } = client
-  if (isWebSocket(socket) ? socket.readyState === socket.CLOSING : socket.writableEnded && !socket.destroyed) terminate(client)
+  if (isWebSocket(socket) ? socket.readyState === socket.CLOSING : socket.writableEnded && !socket.destroyed) {
+    terminate(client)
+  }
 }
 
 /** Closes the stream, with a code if it is a WebSocket. If the client does not answer, a sweep ends the connection. */
@@ -88,7 +96,9 @@ export const terminate = (client: Client): void => {
   else client.socket.destroy()
 }
 
-/** Maximum number of messages and pings between two sweeps. Normal clients send a few at the start, and then some pings. */
+/**
+ * Maximum number of messages and pings between two sweeps. Normal clients send a few at the start, and then some pings.
+ */
 const messagesMax = 500
 
 /** Counts `count` messages, pings or pongs. Returns false, and closes the stream, if the client sends too many. */

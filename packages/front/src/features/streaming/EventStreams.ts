@@ -1,21 +1,21 @@
 /** Server-sent events: the streams of the client API, and Rookery's own resumable stream. */
+import type { StoreError } from "@rookery/store/StoreError"
 import { Cause, Effect, Exit } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
-import * as RequestId from "../../http/telemetry/RequestId.ts"
-import * as SecurityHeaders from "../../http/SecurityHeaders.ts"
 import * as Cors from "../../http/Cors.ts"
 import { type ApiError, badRequest, forbidden, unavailable } from "../../http/Errors.ts"
 import type { RequestForwarder } from "../../http/RequestForwarder.ts"
 import { person as personAccess } from "../../http/Route.ts"
+import * as SecurityHeaders from "../../http/SecurityHeaders.ts"
+import * as RequestId from "../../http/telemetry/RequestId.ts"
 import * as Writer from "../../http/Writer.ts"
-import type { StoreError } from "@rookery/store/StoreError"
 import type { Identity } from "../auth/Identity.ts"
-import * as Streams from "./Streams.ts"
-import * as Frames from "./Frames.ts"
 import * as ClientMessages from "./ClientMessages.ts"
+import * as Frames from "./Frames.ts"
 import * as People from "./People.ts"
 import * as ResumableStream from "./ResumableStream.ts"
 import * as StreamRequest from "./StreamRequest.ts"
+import * as Streams from "./Streams.ts"
 
 const resumable = "/api/x/stream"
 const health = `${StreamRequest.root}/health`
@@ -40,7 +40,7 @@ export interface EventStreamDeps {
   readonly run: (
     effect: Effect.Effect<void, ApiError | StoreError>,
     options: { readonly onExit: (exit: Exit.Exit<void, ApiError | StoreError>) => void }
-  ) => (() => void)
+  ) => () => void
 }
 
 /** Ends when the client or this front closes the response. */
@@ -80,7 +80,9 @@ const asConnected = (
       ? Effect.fail(Streams.tooMany)
       : Effect.andThen(events.connect(person), Effect.suspend(() => body(person)))
     return connected.pipe(
-      Effect.ensuring(Effect.suspend(() => People.endEntering(people, person) ? events.disconnect(person) : Effect.void))
+      Effect.ensuring(
+        Effect.suspend(() => People.endEntering(people, person) ? events.disconnect(person) : Effect.void)
+      )
     )
   })
 }
@@ -107,7 +109,12 @@ const resumableStream = (deps: EventStreamDeps, request: IncomingMessage, respon
     const { fields } = StreamRequest.addressOf(request)
     const identity = yield* StreamRequest.identify(deps.authorize, request, fields, personAccess("read:statuses"))
     const from = yield* ResumableStream.cursorOf(deps.resume, request.headers["last-event-id"] ?? fields["cursor"])
-    const reading = ResumableStream.make(deps.resume, identity.account!, response, StreamRequest.permissionsOf(identity).mayReadNotifications)
+    const reading = ResumableStream.make(
+      deps.resume,
+      identity.account!,
+      response,
+      StreamRequest.permissionsOf(identity).mayReadNotifications
+    )
     yield* reading.check(from)
     yield* asConnected(deps, identity, (person) =>
       Effect.suspend(() => {
@@ -150,13 +157,16 @@ export const tryServe = (deps: EventStreamDeps) => (request: IncomingMessage, re
   }
   response.on("error", () => response.destroy())
   const { done } = entering(deps.clients)
-  const interrupt = deps.run(isContract ? contractStream(deps, request, response, done) : resumableStream(deps, request, response, done), {
-    onExit: (exit) => {
-      done()
-      if (!response.headersSent && Exit.isFailure(exit)) Writer.error(response, failureOf(exit), false)
-      else response.end()
+  const interrupt = deps.run(
+    isContract ? contractStream(deps, request, response, done) : resumableStream(deps, request, response, done),
+    {
+      onExit: (exit) => {
+        done()
+        if (!response.headersSent && Exit.isFailure(exit)) Writer.error(response, failureOf(exit), false)
+        else response.end()
+      }
     }
-  })
+  )
   response.once("close", interrupt)
   return true
 }

@@ -1,7 +1,10 @@
-/** Events in the form in which streams receive them. Each frame is encoded once for each format, however many clients get it. */
+/**
+ * Events in the form in which streams receive them. Each frame is encoded once for each format, however many clients
+ * get it.
+ */
 import type { Hydrated } from "../../read/Hydration.ts"
-import type { ViewerStateByPost } from "../../read/ViewerState.ts"
 import * as Presentation from "../../read/Presentation.ts"
+import type { ViewerStateByPost } from "../../read/ViewerState.ts"
 import * as StreamNames from "./StreamNames.ts"
 
 export type EventName = "update" | "status.update" | "delete" | "notification" | "conversation" | "filters_changed"
@@ -35,10 +38,19 @@ const once = (frame: Frame, key: string, text: () => string): Buffer => {
 
 /** Returns the frame as a WebSocket message for `stream`. */
 export const message = (frame: Frame, stream: string): Buffer =>
-  once(frame, stream, () =>
-    `{"stream":${JSON.stringify(StreamNames.wireName(stream))},"event":"${frame.event}"${frame.payload === undefined ? "" : `,"payload":${JSON.stringify(frame.payload)}`}}`)
+  once(
+    frame,
+    stream,
+    () =>
+      `{"stream":${JSON.stringify(StreamNames.wireName(stream))},"event":"${frame.event}"${
+        frame.payload === undefined ? "" : `,"payload":${JSON.stringify(frame.payload)}`
+      }}`
+  )
 
-/** Returns the frame as a server-sent event. Browsers ignore events without data, so Mastodon sends `undefined`, and so do we. */
+/**
+ * Returns the frame as a server-sent event. Browsers ignore events without data, so Mastodon sends `undefined`, and so
+ * do we.
+ */
 export const serverSent = (frame: Frame): Buffer =>
   once(frame, "", () => `event: ${frame.event}\ndata: ${frame.payload}\n\n`)
 

@@ -1,6 +1,7 @@
 /**
- * Receives live events from every timeline shard that has people connected to this front. Each shard has one stream of events, its feed.
- * When a feed ends, the front opens it again, and reports from its own table who is connected. `CatchUp` sends what they missed.
+ * Receives live events from every timeline shard that has people connected to this front. Each shard has one stream of
+ * events, its feed. When a feed ends, the front opens it again, and reports from its own table who is connected.
+ * `CatchUp` sends what they missed.
  */
 import * as Logs from "@rookery/observe/Logs"
 import * as EventBatch from "@rookery/protocol/EventBatch"
@@ -27,7 +28,10 @@ const connectsAtOnce = 16
 /** Time until a feed that ended opens again. It is random, so that not all fronts do it at once. */
 const reopening = Schedule.jittered(Schedule.spaced(150))
 
-/** People are reported to a moved shard at a random time within this many milliseconds. Requests go first, and no event is lost meanwhile. */
+/**
+ * People are reported to a moved shard at a random time within this many milliseconds. Requests go first, and no event
+ * is lost meanwhile.
+ */
 const reconnectMillisMax = 2_000
 
 /** Time between two searches for people who are not reported to their shard yet, in milliseconds. */
@@ -53,8 +57,10 @@ export const make = (
     }
 
     const connectPerson = (person: People.Person): Effect.Effect<void, ApiError> =>
-      Effect.tap(calls.connect(person.account.id, person.account.no, frontId), () =>
-        Effect.sync(() => void (person.connected = true)))
+      Effect.tap(
+        calls.connect(person.account.id, person.account.no, frontId),
+        () => Effect.sync(() => void (person.connected = true))
+      )
 
     /** Reports all people whom the shard does not know. A later sweep tries again if this fails. */
     const connectMissing = (shard: number) =>
@@ -66,7 +72,8 @@ export const make = (
       )
 
     const onChunk = (shard: number, chunk: Uint8Array) => {
-      // Every feed starts with an empty chunk, also when the cluster has moved it to another runner. That runner does not know our people.
+      // Every feed starts with an empty chunk, also when the cluster has moved it to another runner. That runner does
+      // not know our people.
       if (chunk.byteLength === 0) {
         const delay = opened.has(shard) ? Math.random() * reconnectMillisMax : 0
         startOver(shard)
@@ -90,7 +97,11 @@ export const make = (
     const ensureFeed = (shard: number) => FiberMap.run(feeds, shard, feed(shard), { onlyIfMissing: true })
 
     yield* Effect.suspend(() =>
-      Effect.forEach([...people.byShard.keys()].filter((shard) => !FiberMap.hasUnsafe(reconnects, shard)), connectMissing, { discard: true })
+      Effect.forEach(
+        [...people.byShard.keys()].filter((shard) => !FiberMap.hasUnsafe(reconnects, shard)),
+        connectMissing,
+        { discard: true }
+      )
     ).pipe(Effect.repeat(Schedule.spaced(sweepMillis)), Effect.forkScoped)
 
     return {
@@ -98,10 +109,13 @@ export const make = (
       connect: (person) =>
         Effect.suspend(() => {
           arrived(person)
-          return person.connected ? Effect.void : Effect.andThen(ensureFeed(person.account.shard), connectPerson(person))
+          return person.connected
+            ? Effect.void
+            : Effect.andThen(ensureFeed(person.account.shard), connectPerson(person))
         }),
       disconnect: ({ account }) =>
         Effect.suspend(() =>
-          people.byNo.has(account.no) ? Effect.void : Effect.ignore(calls.disconnect(account.id, account.no, frontId)))
+          people.byNo.has(account.no) ? Effect.void : Effect.ignore(calls.disconnect(account.id, account.no, frontId))
+        )
     }
   })

@@ -6,7 +6,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { ApiError, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { core, extra, documented, withRateClass, personal, type Route } from "../../http/Route.ts"
+import { core, documented, extra, personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 
 type Needs = Pick<Deps, "calls" | "notificationPolicies" | "overload">
@@ -21,8 +21,8 @@ const decodeSetting = Input.decoder(Schema.Struct({ visible: Schema.optionalKey(
 type Person = { readonly id: bigint; readonly no: number; readonly shard: number }
 
 /**
- * Returns the people who are online. It asks each shard once. If one does not answer, the whole request fails, because "offline" would be a
- * guess.
+ * Returns the people who are online. It asks each shard once. If one does not answer, the whole request fails, because
+ * "offline" would be a guess.
  */
 const online = (deps: Needs, people: ReadonlyArray<Person>): Effect.Effect<ReadonlyArray<Person>, ApiError> => {
   const shards = Map.groupBy(people, (person) => person.shard)
@@ -39,7 +39,9 @@ const online = (deps: Needs, people: ReadonlyArray<Person>): Effect.Effect<Reado
 /** An overloaded front shows nobody as online. */
 const state = (deps: Needs, me: Account): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
   Effect.gen(function*() {
-    const people = deps.overload.isSaving() ? [] : yield* deps.notificationPolicies.followeesShowingPresence(me.id, peopleMax)
+    const people = deps.overload.isSaving()
+      ? []
+      : yield* deps.notificationPolicies.followeesShowingPresence(me.id, peopleMax)
     const found = yield* online(deps, people)
     return Answer.json({
       visible: yield* deps.notificationPolicies.presenceShown(me.id),
@@ -49,22 +51,28 @@ const state = (deps: Needs, me: Account): Effect.Effect<Answer.Answer, ApiError 
 
 const read = (deps: Needs) => personal("GET", "/api/x/presence", "read:follows", (_, me) => state(deps, me))
 
-const write = (deps: Needs) => personal("PUT", "/api/x/presence", "write:accounts", (request, me) =>
-  Effect.gen(function*() {
-    const { visible } = yield* decodeSetting(request.fields)
-    if (visible === undefined) return yield* Effect.fail(invalid("Validation failed: visible: is missing"))
-    yield* deps.notificationPolicies.setPresenceShown(me.id, visible)
-    return yield* state(deps, me)
-  }))
+const write = (deps: Needs) =>
+  personal("PUT", "/api/x/presence", "write:accounts", (request, me) =>
+    Effect.gen(function*() {
+      const { visible } = yield* decodeSetting(request.fields)
+      if (visible === undefined) return yield* Effect.fail(invalid("Validation failed: visible: is missing"))
+      yield* deps.notificationPolicies.setPresenceShown(me.id, visible)
+      return yield* state(deps, me)
+    }))
 
 /**
- * The streaming server answers valid stream requests before they reach the routes. This route answers invalid ones, and it documents the
- * stream.
+ * The streaming server answers valid stream requests before they reach the routes. This route answers invalid ones, and
+ * it documents the stream.
  */
-const stream = personal("GET", "/api/x/stream", "read:statuses", () =>
-  Effect.fail(new ApiError({ status: 406, error: "This is a stream of server-sent events" })))
+const stream = personal(
+  "GET",
+  "/api/x/stream",
+  "read:statuses",
+  () => Effect.fail(new ApiError({ status: 406, error: "This is a stream of server-sent events" }))
+)
 
-const answer = "`visible`: whether my followers see that I am online. `online`: ids of followed accounts that are online"
+const answer =
+  "`visible`: whether my followers see that I am online. `online`: ids of followed accounts that are online"
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(extra(read(deps)), { summary: "Which accounts that I follow are online", answer }),
@@ -74,8 +82,13 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     answer
   }),
   documented(core(withRateClass("stream", stream)), {
-    summary: "Home timeline and notifications as server-sent events. A client can resume on any front without gaps or repeats",
-    fields: { cursor: "The id of the last event that the client received; the header `Last-Event-ID` works too. Without it, the stream begins now" },
-    answer: "Events `update`, `status.update`, `delete` and `notification`, each with its cursor as `id`. An `id` without an event only moves the cursor"
+    summary:
+      "Home timeline and notifications as server-sent events. A client can resume on any front without gaps or repeats",
+    fields: {
+      cursor:
+        "The id of the last event that the client received; the header `Last-Event-ID` works too. Without it, the stream begins now"
+    },
+    answer:
+      "Events `update`, `status.update`, `delete` and `notification`, each with its cursor as `id`. An `id` without an event only moves the cursor"
   })
 ]

@@ -1,23 +1,27 @@
 /**
- * `/api/x/stream`: home timeline and notifications from any position on, without gap or repeat, on any front. The id of each event is the
- * cursor after it. The stream reads events from the store (StreamEventStore); live events only say when to read. If the content of an event
- * is not available yet, the event is sent later.
+ * `/api/x/stream`: home timeline and notifications from any position on, without gap or repeat, on any front. The id of
+ * each event is the cursor after it. The stream reads events from the store (StreamEventStore); live events only say
+ * when to read. If the content of an event is not available yet, the event is sent later.
  */
 import { PostId } from "@rookery/domain/ids/Ids"
-import { streamEventKinds, type StreamEventPage, type StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
 import type { NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import type { PostStore } from "@rookery/store/posts/PostStore"
 import type { StoreError } from "@rookery/store/StoreError"
+import {
+  streamEventKinds,
+  type StreamEventPage,
+  type StreamEventStore
+} from "@rookery/store/streaming/StreamEventStore"
 import { Effect, Latch } from "effect"
 import type { ServerResponse } from "node:http"
 import { ApiError, badRequest } from "../../http/Errors.ts"
-import type { Account } from "../auth/Identity.ts"
 import type { Hydration } from "../../read/Hydration.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
+import type { Account } from "../auth/Identity.ts"
 import * as Notifications from "../notifications/Notifications.ts"
+import * as HomeEvents from "../timelines/HomeEvents.ts"
 import * as Cursor from "./Cursor.ts"
 import * as Frames from "./Frames.ts"
-import * as HomeEvents from "../timelines/HomeEvents.ts"
 
 export interface ResumableStreamDeps extends HomeEvents.HomeEventDeps {
   readonly streamEvents: StreamEventStore["Service"]
@@ -40,8 +44,13 @@ const idleMillis = 5_000
 const pendingRetryMillis = 1_000
 
 /** Returns the client's cursor, or the current position if there is none. */
-export const cursorOf = (deps: ResumableStreamDeps, text: unknown): Effect.Effect<Cursor.Cursor, ApiError | StoreError> => {
-  if (text === undefined || text === "") return Effect.map(deps.streamEvents.currentPosition, (position) => ({ position, pending: [] }))
+export const cursorOf = (
+  deps: ResumableStreamDeps,
+  text: unknown
+): Effect.Effect<Cursor.Cursor, ApiError | StoreError> => {
+  if (text === undefined || text === "") {
+    return Effect.map(deps.streamEvents.currentPosition, (position) => ({ position, pending: [] }))
+  }
   const cursor = typeof text === "string" ? Cursor.decode(text) : undefined
   return cursor === undefined ? Effect.fail(badRequest("The cursor is invalid")) : Effect.succeed(cursor)
 }
@@ -55,12 +64,22 @@ interface Shown {
 }
 
 /** Returns the ids of posts that exist in the database. */
-const existing = (deps: ResumableStreamDeps, ids: ReadonlyArray<bigint>): Effect.Effect<ReadonlySet<bigint>, StoreError> =>
+const existing = (
+  deps: ResumableStreamDeps,
+  ids: ReadonlyArray<bigint>
+): Effect.Effect<ReadonlySet<bigint>, StoreError> =>
   ids.length === 0
     ? Effect.succeed(new Set())
-    : Effect.map(deps.posts.byIds(ids.map((id) => PostId.make(id))), (posts) => new Set<bigint>(posts.map((post) => post.id)))
+    : Effect.map(
+      deps.posts.byIds(ids.map((id) => PostId.make(id))),
+      (posts) => new Set<bigint>(posts.map((post) => post.id))
+    )
 
-const posts = (deps: ResumableStreamDeps, viewer: Account, events: ReadonlyArray<Cursor.PendingEvent>): Effect.Effect<Shown, StoreError> =>
+const posts = (
+  deps: ResumableStreamDeps,
+  viewer: Account,
+  events: ReadonlyArray<Cursor.PendingEvent>
+): Effect.Effect<Shown, StoreError> =>
   Effect.gen(function*() {
     const frames = new Map<Cursor.PendingEvent, Frames.Frame>()
     const wanted = events.filter(({ kind }) => kind === streamEventKinds.update || kind === streamEventKinds.edit)
@@ -68,9 +87,14 @@ const posts = (deps: ResumableStreamDeps, viewer: Account, events: ReadonlyArray
     const items = yield* deps.hydration.posts(wanted.map(({ id }) => id))
     for (const [i, event] of wanted.entries()) {
       const item = items[i]
-      if (item === undefined || !(yield* HomeEvents.isInHome(deps, viewer, item, event.kind === streamEventKinds.edit))) continue
+      if (
+        item === undefined || !(yield* HomeEvents.isInHome(deps, viewer, item, event.kind === streamEventKinds.edit))
+      ) continue
       const viewerStates = yield* deps.viewerStates.of(viewer, [item])
-      frames.set(event, Frames.status(event.kind === streamEventKinds.edit ? "status.update" : "update", item, viewerStates))
+      frames.set(
+        event,
+        Frames.status(event.kind === streamEventKinds.edit ? "status.update" : "update", item, viewerStates)
+      )
     }
     const missing = wanted.filter((_, i) => items[i] === undefined)
     const stored = yield* existing(deps, missing.map(({ id }) => id))
@@ -79,14 +103,20 @@ const posts = (deps: ResumableStreamDeps, viewer: Account, events: ReadonlyArray
 
 const nothing: Shown = { frames: new Map(), absent: new Set() }
 
-const notifications = (deps: ResumableStreamDeps, viewer: Account, events: ReadonlyArray<Cursor.PendingEvent>): Effect.Effect<Shown, StoreError> =>
+const notifications = (
+  deps: ResumableStreamDeps,
+  viewer: Account,
+  events: ReadonlyArray<Cursor.PendingEvent>
+): Effect.Effect<Shown, StoreError> =>
   Effect.gen(function*() {
     const wanted = events.filter(({ kind }) => kind === streamEventKinds.notification)
     if (wanted.length === 0) return nothing
     const rows = yield* deps.notifications.byIds(wanted.map(({ id }) => ({ account: viewer.id, id })))
     const shown = yield* Notifications.show(deps, viewer, rows)
     const byId = new Map(shown.map((notification) => [notification.row.id, notification]))
-    const left = rows.flatMap((row) => byId.has(row.id) || row.object === null ? [] : [{ id: row.id, object: row.object }])
+    const left = rows.flatMap((row) =>
+      byId.has(row.id) || row.object === null ? [] : [{ id: row.id, object: row.object }]
+    )
     const items = yield* deps.hydration.posts(left.map(({ object }) => object))
     const missing = left.filter((_, i) => items[i] === undefined)
     const stored = yield* existing(deps, missing.map(({ object }) => object))
@@ -94,18 +124,30 @@ const notifications = (deps: ResumableStreamDeps, viewer: Account, events: Reado
     return {
       frames: new Map(wanted.flatMap((event): ReadonlyArray<[Cursor.PendingEvent, Frames.Frame]> => {
         const notification = byId.get(event.id)
-        return notification === undefined ? [] : [[event, Frames.make("notification", Notifications.json(notification))]]
+        return notification === undefined
+          ? []
+          : [[event, Frames.make("notification", Notifications.json(notification))]]
       })),
       absent: new Set(wanted.filter(({ id }) => absent.has(id)))
     }
   })
 
-const show = (deps: ResumableStreamDeps, viewer: Account, events: ReadonlyArray<Cursor.PendingEvent>, withNotifications: boolean): Effect.Effect<Shown, StoreError> =>
+const show = (
+  deps: ResumableStreamDeps,
+  viewer: Account,
+  events: ReadonlyArray<Cursor.PendingEvent>,
+  withNotifications: boolean
+): Effect.Effect<Shown, StoreError> =>
   Effect.gen(function*() {
     const ofPosts = yield* posts(deps, viewer, events)
     const ofNotifications = withNotifications ? yield* notifications(deps, viewer, events) : nothing
-    const deletions = events.filter(({ kind }) => kind === streamEventKinds.delete).map((event) => [event, Frames.deleted(event.id)] as const)
-    return { frames: new Map([...ofPosts.frames, ...ofNotifications.frames, ...deletions]), absent: new Set([...ofPosts.absent, ...ofNotifications.absent]) }
+    const deletions = events.filter(({ kind }) => kind === streamEventKinds.delete).map((event) =>
+      [event, Frames.deleted(event.id)] as const
+    )
+    return {
+      frames: new Map([...ofPosts.frames, ...ofNotifications.frames, ...deletions]),
+      absent: new Set([...ofPosts.absent, ...ofNotifications.absent])
+    }
   })
 
 /** Returns a line that moves the client's cursor without an event. */
@@ -122,10 +164,15 @@ interface Step {
 }
 
 /**
- * Returns the events of a page as text, after those pending events (`due`) that are available now. Events that the reader may not see, and
- * events of deleted posts, only move the cursor.
+ * Returns the events of a page as text, after those pending events (`due`) that are available now. Events that the
+ * reader may not see, and events of deleted posts, only move the cursor.
  */
-const buildStep = (from: Cursor.Cursor, due: ReadonlyArray<Cursor.PendingEvent>, page: StreamEventPage, { absent, frames }: Shown): Step => {
+const buildStep = (
+  from: Cursor.Cursor,
+  due: ReadonlyArray<Cursor.PendingEvent>,
+  page: StreamEventPage,
+  { absent, frames }: Shown
+): Step => {
   let { pending, position } = from
   let text = ""
   for (const one of due) {
@@ -135,7 +182,9 @@ const buildStep = (from: Cursor.Cursor, due: ReadonlyArray<Cursor.PendingEvent>,
   }
   for (const event of page.events) {
     if (absent.has(event)) {
-      if (pending.length >= Cursor.pendingMax) return { text: text + idLine({ position, pending }), cursor: { position, pending }, isHeld: true }
+      if (pending.length >= Cursor.pendingMax) {
+        return { text: text + idLine({ position, pending }), cursor: { position, pending }, isHeld: true }
+      }
       pending = [...pending, { kind: event.kind, id: event.id }]
     }
     position = event.position
@@ -161,7 +210,12 @@ const drained = (response: ServerResponse): Effect.Effect<void> =>
     return Effect.sync(() => response.off("drain", onDrain))
   })
 
-export const make = (deps: ResumableStreamDeps, viewer: Account, response: ServerResponse, withNotifications: boolean): ResumableStream => {
+export const make = (
+  deps: ResumableStreamDeps,
+  viewer: Account,
+  response: ServerResponse,
+  withNotifications: boolean
+): ResumableStream => {
   const newEvents = Latch.makeUnsafe(false)
 
   /** Writes to the client. Returns false if it did not read in time. It gets the rest when it reconnects. */
@@ -180,7 +234,11 @@ export const make = (deps: ResumableStreamDeps, viewer: Account, response: Serve
 
   const pause = (page: StreamEventPage, { cursor, isHeld }: Step): Effect.Effect<void> => {
     if (page.more && !isHeld) return Effect.void
-    const duration = page.hasOpenTransactions ? unsettledMillis : cursor.pending.length > 0 ? pendingRetryMillis : idleMillis
+    const duration = page.hasOpenTransactions
+      ? unsettledMillis
+      : cursor.pending.length > 0
+      ? pendingRetryMillis
+      : idleMillis
     const wait = Effect.timeoutOrElse(newEvents.await, { duration, orElse: () => Effect.void })
     return Effect.andThen(wait, Effect.sleep(isHeld ? pendingRetryMillis : restMillis))
   }
@@ -198,8 +256,14 @@ export const make = (deps: ResumableStreamDeps, viewer: Account, response: Serve
         if (page === undefined) return
         const due = performance.now() - retriedAt >= pendingRetryMillis ? cursor.pending : []
         if (due.length > 0) retriedAt = performance.now()
-        const step = buildStep(cursor, due, page, yield* show(deps, viewer, [...due, ...page.events], withNotifications))
-        // Without events, send the new position only now and then. It keeps the cursor of a quiet stream from growing too old.
+        const step = buildStep(
+          cursor,
+          due,
+          page,
+          yield* show(deps, viewer, [...due, ...page.events], withNotifications)
+        )
+        // Without events, send the new position only now and then. It keeps the cursor of a quiet stream from growing
+        // too old.
         const hasChanged = page.events.length > 0 || step.cursor.pending.length !== cursor.pending.length
         cursor = step.cursor
         if (hasChanged || cursor.position.millis - sentPosition.millis > idleMillis) {
@@ -213,7 +277,10 @@ export const make = (deps: ResumableStreamDeps, viewer: Account, response: Serve
   return {
     wake: () => void newEvents.openUnsafe(),
     check: (from) =>
-      Effect.flatMap(deps.streamEvents.after(viewer.id, from.position, 1), (page) => page === undefined ? Effect.fail(gone) : Effect.void),
+      Effect.flatMap(
+        deps.streamEvents.after(viewer.id, from.position, 1),
+        (page) => page === undefined ? Effect.fail(gone) : Effect.void
+      ),
     follow
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Remembers which live events the people of one shard got recently, so that a catch-up repeats none. Every event is added, but few are
- * looked up. So it is one typed array without an index.
+ * Remembers which live events the people of one shard got recently, so that a catch-up repeats none. Every event is
+ * added, but few are looked up. So it is one typed array without an index.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type * as EventBatch from "@rookery/protocol/EventBatch"
@@ -52,11 +52,17 @@ export const add = (sent: SentEvents, { kind, people, postId }: Event, now: numb
 }
 
 /** Returns those of the event's people who did not get it after the time `after`. */
-export const lacking = ({ slots, used }: SentEvents, { kind, people, postId }: Event, after = 0): ReadonlyArray<number> => {
+export const lacking = (
+  { slots, used }: SentEvents,
+  { kind, people, postId }: Event,
+  after = 0
+): ReadonlyArray<number> => {
   const [low, high] = [Snowflake.low(postId), Snowflake.high(postId)]
   const rest = new Set(people)
   for (let i = 0; i < used; i += width) {
-    if (slots[i] === low && slots[i + highAt] === high && slots[i + kindAt] === kind && slots[i + timeAt]! > after) rest.delete(slots[i + personAt]!)
+    if (slots[i] === low && slots[i + highAt] === high && slots[i + kindAt] === kind && slots[i + timeAt]! > after) {
+      rest.delete(slots[i + personAt]!)
+    }
   }
   return [...rest]
 }
@@ -66,7 +72,11 @@ export const ofPerson = ({ slots, used }: SentEvents, person: number, since: num
   const found: Array<readonly [kind: EventBatch.EventKind, id: bigint, at: number]> = []
   for (let i = 0; i < used; i += width) {
     if (slots[i + personAt] !== person || slots[i + timeAt]! < since) continue
-    found.push([slots[i + kindAt] as EventBatch.EventKind, Snowflake.fromWords(slots[i + highAt]!, slots[i]!), slots[i + timeAt]!])
+    found.push([
+      slots[i + kindAt] as EventBatch.EventKind,
+      Snowflake.fromWords(slots[i + highAt]!, slots[i]!),
+      slots[i + timeAt]!
+    ])
   }
   return found
 }

@@ -1,6 +1,6 @@
 /**
- * Lets streams of the Mastodon API continue at another front, although they have no cursor. A front that stops tells the others how far each
- * person has come. The front that the person reconnects to sends the rest (decision 173).
+ * Lets streams of the Mastodon API continue at another front, although they have no cursor. A front that stops tells
+ * the others how far each person has come. The front that the person reconnects to sends the rest (decision 173).
  */
 import type { Bus } from "@rookery/bus/Bus"
 import * as Logs from "@rookery/observe/Logs"
@@ -23,7 +23,11 @@ const waitingMax = 100_000
 const [closedPerMessage, resumedPerMessage] = [64, 5_000]
 const sweepMillis = 500
 
-export const make = (bus: Bus["Service"], people: People.People, catchUp: CatchUp): Effect.Effect<StreamHandover, never, Scope.Scope> =>
+export const make = (
+  bus: Bus["Service"],
+  people: People.People,
+  catchUp: CatchUp
+): Effect.Effect<StreamHandover, never, Scope.Scope> =>
   Effect.gen(function*() {
     const waiting = new Map<number, { readonly closed: ClosedStream; readonly until: number }>()
     const warn = (error: unknown) => Effect.logWarning(Logs.names.streamsNotHandedOver, error)
@@ -32,7 +36,10 @@ export const make = (bus: Bus["Service"], people: People.People, catchUp: CatchU
     let isStopping = false
 
     const publish = (message: typeof StreamMoves.Type) =>
-      Effect.flatMap(Schema.encodeEffect(StreamMoves)(message), (text) => bus.publish(streamMovesSubject, Buffer.from(text)))
+      Effect.flatMap(
+        Schema.encodeEffect(StreamMoves)(message),
+        (text) => bus.publish(streamMovesSubject, Buffer.from(text))
+      )
 
     const resume = (person: People.Person, closed: ClosedStream): void => {
       waiting.delete(closed.person)
@@ -55,14 +62,17 @@ export const make = (bus: Bus["Service"], people: People.People, catchUp: CatchU
     const sweep = Effect.suspend(() => {
       const now = Date.now()
       for (const [no, { until }] of waiting) if (until < now) waiting.delete(no)
-      return resumed.length === 0 || isStopping ? Effect.void : publish({ closed: [], resumed: resumed.splice(0, resumedPerMessage) })
+      return resumed.length === 0 || isStopping
+        ? Effect.void
+        : publish({ closed: [], resumed: resumed.splice(0, resumedPerMessage) })
     })
 
-    yield* Stream.unwrap(bus.subscribe(streamMovesSubject, { bufferMax: Math.ceil(waitingMax / closedPerMessage) })).pipe(
-      Stream.runForEach((delivery) => delivery._tag === "Message" ? receive(delivery.data) : Effect.void),
-      Effect.catch(warn),
-      Effect.forkScoped
-    )
+    yield* Stream.unwrap(bus.subscribe(streamMovesSubject, { bufferMax: Math.ceil(waitingMax / closedPerMessage) }))
+      .pipe(
+        Stream.runForEach((delivery) => delivery._tag === "Message" ? receive(delivery.data) : Effect.void),
+        Effect.catch(warn),
+        Effect.forkScoped
+      )
     yield* sweep.pipe(Effect.catch(warn), Effect.repeat(Schedule.spaced(sweepMillis)), Effect.forkScoped)
 
     return {
@@ -72,7 +82,9 @@ export const make = (bus: Bus["Service"], people: People.People, catchUp: CatchU
       },
       handOver: Effect.fnUntraced(function*(shard: number) {
         isStopping = true
-        for (const closed of Arr.chunksOf(yield* catchUp.stop(shard), closedPerMessage)) yield* publish({ closed, resumed: [] })
+        for (const closed of Arr.chunksOf(yield* catchUp.stop(shard), closedPerMessage)) {
+          yield* publish({ closed, resumed: [] })
+        }
       }, Effect.catch(warn))
     }
   })

@@ -1,10 +1,10 @@
 /**
- * Names and keys of streams. The key of a stream is its name in the client API. Keys of hashtag streams also have the tag: `hashtag:#cats`. Those
- * of list streams have the list: `list:12`.
+ * Names and keys of streams. The key of a stream is its name in the client API. Keys of hashtag streams also have the
+ * tag: `hashtag:#cats`. Those of list streams have the list: `list:12`.
  */
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as PostParts from "@rookery/domain/text/TextTokens"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 
 /** Streams of one person, with the scope that each needs. */
 const personal: ReadonlyMap<string, string> = new Map([
@@ -18,7 +18,9 @@ const onlyMedia = ":media"
 
 /** Streams with a parameter or with many readers, and the scope that each needs. The names have no parameter here. */
 const shared: ReadonlyMap<string, string> = new Map([
-  ...["public", "public:local", "public:remote"].flatMap((name) => [[name, "read:statuses"], [name + onlyMedia, "read:statuses"]] as const),
+  ...["public", "public:local", "public:remote"].flatMap((name) =>
+    [[name, "read:statuses"], [name + onlyMedia, "read:statuses"]] as const
+  ),
   ["hashtag", "read:statuses"],
   ["hashtag:local", "read:statuses"],
   ["list", "read:statuses"]
@@ -45,7 +47,9 @@ export const isKnown = (name: string): boolean => personal.has(name) || shared.h
 
 /** Returns the key of a stream; undefined if the name is unknown, or its parameter is missing or invalid. */
 export const parse = (name: string, { list, tag }: Parameters): string | undefined => {
-  if (name === "list") return list === undefined || Snowflake.parse(list) === undefined ? undefined : `${listPrefix}${BigInt(list)}`
+  if (name === "list") {
+    return list === undefined || Snowflake.parse(list) === undefined ? undefined : `${listPrefix}${BigInt(list)}`
+  }
   if (tagged.has(name)) {
     return tag === undefined || tag === "" || tag.length > tagMax ? undefined : `${name}:#${PostParts.tagKeyOf(tag)}`
   }
@@ -53,7 +57,8 @@ export const parse = (name: string, { list, tag }: Parameters): string | undefin
 }
 
 /** Returns the list of a list stream; undefined for other streams. */
-export const listOf = (key: string): bigint | undefined => key.startsWith(listPrefix) ? BigInt(key.slice(listPrefix.length)) : undefined
+export const listOf = (key: string): bigint | undefined =>
+  key.startsWith(listPrefix) ? BigInt(key.slice(listPrefix.length)) : undefined
 
 const nameOf = (key: string): string => {
   if (key.startsWith(listPrefix)) return "list"
@@ -61,18 +66,23 @@ const nameOf = (key: string): string => {
   return key
 }
 
-/** Returns the name of the variant that shows only posts with pictures. Only public streams have one; other names stay as they are. */
+/**
+ * Returns the name of the variant that shows only posts with pictures. Only public streams have one; other names stay
+ * as they are.
+ */
 export const withOnlyMedia = (name: string): string => shared.has(name + onlyMedia) ? name + onlyMedia : name
 
 /** Whether the stream shows only posts with pictures. */
 export const isOnlyMedia = (key: string): boolean => key.endsWith(onlyMedia) && shared.has(key)
 
 /**
- * Returns the keys of the streams that show a new post of a public or hashtag timeline. Some of them show it only if it has pictures. Local
- * streams show posts of this datacenter, and remote streams those of other datacenters.
+ * Returns the keys of the streams that show a new post of a public or hashtag timeline. Some of them show it only if it
+ * has pictures. Local streams show posts of this datacenter, and remote streams those of other datacenters.
  */
 export const ofPublicTimeline = (timeline: string, isRemote: boolean): ReadonlyArray<string> => {
-  if (timeline === PublicTimelines.publicTimeline) return ["public", isRemote ? "public:remote" : "public:local"].flatMap((name) => [name, name + onlyMedia])
+  if (timeline === PublicTimelines.publicTimeline) {
+    return ["public", isRemote ? "public:remote" : "public:local"].flatMap((name) => [name, name + onlyMedia])
+  }
   return isRemote ? [`hashtag:${timeline}`] : [`hashtag:${timeline}`, `hashtag:local:${timeline}`]
 }
 

@@ -3,12 +3,12 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
 import { tokenOf } from "../../http/Authorize.ts"
-import * as RequestId from "../../http/telemetry/RequestId.ts"
-import * as RequestLog from "../../http/telemetry/RequestLog.ts"
-import * as SecurityHeaders from "../../http/SecurityHeaders.ts"
 import { type ApiError, badRequest, bodyOf, notFound, unauthorized, unavailable } from "../../http/Errors.ts"
 import * as Fields from "../../http/input/Fields.ts"
 import { type Access, person } from "../../http/Route.ts"
+import * as SecurityHeaders from "../../http/SecurityHeaders.ts"
+import * as RequestId from "../../http/telemetry/RequestId.ts"
+import * as RequestLog from "../../http/telemetry/RequestLog.ts"
 import type { Identity } from "../auth/Identity.ts"
 import * as Scopes from "../auth/Scopes.ts"
 import type { ListStreams } from "../lists/ListStreams.ts"
@@ -74,16 +74,24 @@ export const identify = (
 
 const textOf = (value: unknown): string | undefined => typeof value === "string" && value !== "" ? value : undefined
 
-const isTrue = (value: unknown): boolean => typeof value === "string" && ["true", "1", "on"].includes(value.toLowerCase())
+const isTrue = (value: unknown): boolean =>
+  typeof value === "string" && ["true", "1", "on"].includes(value.toLowerCase())
 
-/** Returns the name of the stream from the path (`…/user/notification`) or from the query. `only_media` changes the name. */
+/**
+ * Returns the name of the stream from the path (`…/user/notification`) or from the query. `only_media` changes the
+ * name.
+ */
 const namedIn = ({ fields, path }: Address): string | undefined => {
   const name = path === root ? textOf(fields["stream"]) : path.slice(root.length + 1).replaceAll("/", ":")
   return name !== undefined && isTrue(fields["only_media"]) ? StreamNames.withOnlyMedia(name) : name
 }
 
 /** Checks a request that opens a stream. Fails with the error that the client gets instead. */
-export const admit = (authorize: AuthorizeStream, lists: Pick<ListStreams, "check">, request: IncomingMessage): Effect.Effect<Admitted, ApiError | StoreError> =>
+export const admit = (
+  authorize: AuthorizeStream,
+  lists: Pick<ListStreams, "check">,
+  request: IncomingMessage
+): Effect.Effect<Admitted, ApiError | StoreError> =>
   Effect.suspend((): Effect.Effect<Admitted, ApiError | StoreError> => {
     const address = addressOf(request)
     if (address.path !== root && !address.path.startsWith(`${root}/`)) return Effect.fail(notFound("Not found"))
@@ -91,7 +99,9 @@ export const admit = (authorize: AuthorizeStream, lists: Pick<ListStreams, "chec
     const { list, tag } = address.fields
     const stream = name === undefined ? undefined : StreamNames.parse(name, { tag: textOf(tag), list: textOf(list) })
     if (name !== undefined && stream === undefined) {
-      if (StreamNames.isKnown(name)) return Effect.fail(badRequest(`Missing ${name === "list" ? "list id" : "tag name"}`))
+      if (StreamNames.isKnown(name)) {
+        return Effect.fail(badRequest(`Missing ${name === "list" ? "list id" : "tag name"}`))
+      }
       return Effect.fail(address.path === root ? badRequest("Unknown stream type") : notFound("Not found"))
     }
     const access = stream === undefined ? anyStream : person(StreamNames.scopeOf(stream))
@@ -125,7 +135,13 @@ export const refusal = (error: ApiError | StoreError, request: IncomingMessage):
   const failure = toApiError(error)
   const body = bodyOf(failure)
   const retry = failure.retryAfter === undefined ? "" : `retry-after: ${failure.retryAfter}\r\n`
-  const more = [...failure.headers ?? [], RequestId.header, RequestId.of(request)].map((text, i) => i % 2 === 0 ? `${text}: ` : `${text}\r\n`).join("")
-  return `HTTP/1.1 ${failure.status} ${phrases[failure.status] ?? "Error"}\r\ncontent-type: application/json; charset=utf-8\r\n` +
-    `${SecurityHeaders.lines}content-length: ${Buffer.byteLength(body)}\r\n${retry}${more}connection: close\r\n\r\n${request.method === "HEAD" ? "" : body}`
+  const more = [...failure.headers ?? [], RequestId.header, RequestId.of(request)].map((text, i) =>
+    i % 2 === 0 ? `${text}: ` : `${text}\r\n`
+  ).join("")
+  return `HTTP/1.1 ${failure.status} ${
+    phrases[failure.status] ?? "Error"
+  }\r\ncontent-type: application/json; charset=utf-8\r\n` +
+    `${SecurityHeaders.lines}content-length: ${Buffer.byteLength(body)}\r\n${retry}${more}connection: close\r\n\r\n${
+      request.method === "HEAD" ? "" : body
+    }`
 }

@@ -3,29 +3,46 @@ import * as Counters from "@rookery/observe/Counters"
 import * as Metrics from "@rookery/observe/Metrics"
 import { Effect, type Scope } from "effect"
 import type { IncomingMessage, Server, ServerResponse } from "node:http"
+import type { StreamCheck } from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import type { RequestForwarder } from "../../http/RequestForwarder.ts"
-import type { StreamCheck } from "../../cache/Invalidations.ts"
 import * as ViewerStates from "../../read/ViewerStates.ts"
+import * as ListStreams from "../lists/ListStreams.ts"
+import * as NotificationLoader from "../notifications/NotificationLoader.ts"
+import * as HomeEvents from "../timelines/HomeEvents.ts"
+import * as PublicTimelineStreams from "../timelines/PublicTimelineStreams.ts"
 import * as Client from "./Client.ts"
-import type * as Streams from "./Streams.ts"
 import * as Dispatch from "./Dispatch.ts"
 import * as EventStreams from "./EventStreams.ts"
-import * as HomeEvents from "../timelines/HomeEvents.ts"
-import * as ListStreams from "../lists/ListStreams.ts"
 import * as LiveEvents from "./LiveEvents.ts"
-import * as NotificationLoader from "../notifications/NotificationLoader.ts"
 import * as People from "./People.ts"
+import type * as StreamRequest from "./StreamRequest.ts"
+import type * as Streams from "./Streams.ts"
+import * as Subscriptions from "./Subscriptions.ts"
 import * as TokenRecheck from "./TokenRecheck.ts"
 import * as WebSockets from "./WebSockets.ts"
-import * as PublicTimelineStreams from "../timelines/PublicTimelineStreams.ts"
-import * as Subscriptions from "./Subscriptions.ts"
-import type * as StreamRequest from "./StreamRequest.ts"
 
 type Needs = Pick<
   Deps,
-  | "accounts" | "blocksAndMutes" | "bus" | "calls" | "conversations" | "follows" | "homePage" | "hydration"
-  | "listFeeds" | "notifications" | "oauth" | "polls" | "posts" | "reader" | "remotePosts" | "settings" | "skeleton" | "streamEvents" | "tokens"
+  | "accounts" |
+  "blocksAndMutes" |
+  "bus" |
+  "calls" |
+  "conversations" |
+  "follows" |
+  "homePage" |
+  "hydration"
+  | "listFeeds" |
+  "notifications" |
+  "oauth" |
+  "polls" |
+  "posts" |
+  "reader" |
+  "remotePosts" |
+  "settings" |
+  "skeleton" |
+  "streamEvents" |
+  "tokens"
 >
 
 export interface StreamingServer {
@@ -79,17 +96,28 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
     return { clients, check }
   })
 
-/** A front that stops spreads the closing of its streams over this many milliseconds for each stream, and at most `spreadMillisMax`. */
+/**
+ * A front that stops spreads the closing of its streams over this many milliseconds for each stream, and at most
+ * `spreadMillisMax`.
+ */
 const [spreadMillis, spreadMillisMax] = [30, 4_000]
 
-/** Hands the streams over to other fronts shard by shard, since clients that all reconnect at once would overload them. */
+/**
+ * Hands the streams over to other fronts shard by shard, since clients that all reconnect at once would overload them.
+ */
 const handOver = Effect.fnUntraced(function*({ events, open, people }: Streams.Streams) {
   const shards = [...people.byShard].filter(([, own]) => own.size > 0)
   const apartMillis = Math.min(spreadMillisMax, spreadMillis * open.size) / shards.length
-  yield* Effect.forEach(shards, ([shard, own], n) =>
-    Effect.map(Effect.delay(events.handOver(shard), n * apartMillis), () => {
-      for (const client of [...own.values()].flatMap(People.clientsOf)) Client.drop(client, Client.closeCodes.restart, "restart")
-    }), { concurrency: "unbounded", discard: true })
+  yield* Effect.forEach(
+    shards,
+    ([shard, own], n) =>
+      Effect.map(Effect.delay(events.handOver(shard), n * apartMillis), () => {
+        for (const client of [...own.values()].flatMap(People.clientsOf)) {
+          Client.drop(client, Client.closeCodes.restart, "restart")
+        }
+      }),
+    { concurrency: "unbounded", discard: true }
+  )
 })
 
 /** Tells all clients to reconnect, and ends connections that do not close in time. */
@@ -118,7 +146,11 @@ const attach = (clients: Streams.Streams, onUpgrade: ReturnType<typeof WebSocket
     )
   })
 
-export const make = (deps: Needs, authorize: StreamRequest.AuthorizeStream, forwarder: RequestForwarder): Effect.Effect<StreamingServer, never, Scope.Scope> =>
+export const make = (
+  deps: Needs,
+  authorize: StreamRequest.AuthorizeStream,
+  forwarder: RequestForwarder
+): Effect.Effect<StreamingServer, never, Scope.Scope> =>
   Effect.gen(function*() {
     const viewerStates = yield* ViewerStates.make(deps, deps.blocksAndMutes)
     const { check, clients } = yield* makeClients(deps, viewerStates)
@@ -137,12 +169,28 @@ export const make = (deps: Needs, authorize: StreamRequest.AuthorizeStream, forw
     const { blocksAndMutes, homePage, hydration, notifications, posts, reader, skeleton, streamEvents } = deps
     const { pingMillis, socketBufferMax } = clients.limits
     const home = { blocksAndMutes, homePage, reader, skeleton }
-    const resume = { ...home, streamEvents, notifications, posts, hydration, viewerStates, bufferMax: socketBufferMax, slowMillisMax: pingMillis }
+    const resume = {
+      ...home,
+      streamEvents,
+      notifications,
+      posts,
+      hydration,
+      viewerStates,
+      bufferMax: socketBufferMax,
+      slowMillisMax: pingMillis
+    }
     return {
-      tryServe: EventStreams.tryServe({ clients, authorize, forwarder, resume, run: (effect, options) => run(effect, options) }),
+      tryServe: EventStreams.tryServe({
+        clients,
+        authorize,
+        forwarder,
+        resume,
+        run: (effect, options) => run(effect, options)
+      }),
       attach: attach(clients, WebSockets.onUpgrade({ clients, authorize, forwarder, run })),
       check,
       lists: clients.lists,
-      sendFiltersChanged: (account) => Dispatch.sendFiltersChanged({ people: clients.people, bufferMax: socketBufferMax }, account)
+      sendFiltersChanged: (account) =>
+        Dispatch.sendFiltersChanged({ people: clients.people, bufferMax: socketBufferMax }, account)
     }
   })

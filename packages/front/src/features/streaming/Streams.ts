@@ -4,18 +4,21 @@ import type { ServerResponse } from "node:http"
 import type { WebSocket } from "ws"
 import { ApiError } from "../../http/Errors.ts"
 import type { FrontLimits } from "../../Settings.ts"
-import * as Client from "./Client.ts"
 import type { ListStreams } from "../lists/ListStreams.ts"
+import * as Client from "./Client.ts"
 import type { LiveEvents } from "./LiveEvents.ts"
 import * as People from "./People.ts"
-import * as Subscriptions from "./Subscriptions.ts"
 import * as StreamRequest from "./StreamRequest.ts"
+import * as Subscriptions from "./Subscriptions.ts"
 
 export interface Streams {
   readonly open: Set<Client.Client>
   /** Number of streams that are still opening. */
   entering: number
-  /** Set when the front closes its streams. Until then it accepts new ones, since the load balancer may not know yet that it stops. */
+  /**
+   * Set when the front closes its streams. Until then it accepts new ones, since the load balancer may not know yet
+   * that it stops.
+   */
   isClosed: boolean
   readonly people: People.People
   readonly subscriptions: Subscriptions.Subscriptions
@@ -36,7 +39,9 @@ export const hasTooMany = ({ limits }: Streams, person: People.Person): boolean 
 
 export const tooMany = new ApiError({ status: 429, error: "This account has too many streams open", retryAfter: 30 })
 
-/** Adds a stream. `StreamRequest.admit` must have accepted it, and the person's shard must know that they are connected. */
+/**
+ * Adds a stream. `StreamRequest.admit` must have accepted it, and the person's shard must know that they are connected.
+ */
 export const enter = (
   clients: Streams,
   socket: WebSocket | ServerResponse,

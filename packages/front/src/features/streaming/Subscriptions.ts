@@ -1,4 +1,6 @@
-/** Which streams each client listens to, and which clients listen to each shared stream. StreamNames.ts makes the keys. */
+/**
+ * Which streams each client listens to, and which clients listen to each shared stream. StreamNames.ts makes the keys.
+ */
 import type { Client } from "./Client.ts"
 import * as StreamNames from "./StreamNames.ts"
 
@@ -20,7 +22,9 @@ const set = (client: Client, streams: ReadonlyArray<string>): void => {
 /** Maximum number of streams of one client. */
 const streamsMax = 32
 
-/** Adds a stream to a client. Returns false if the client has the maximum. Does nothing if it has the stream already. */
+/**
+ * Adds a stream to a client. Returns false if the client has the maximum. Does nothing if it has the stream already.
+ */
 export const add = (table: Subscriptions, client: Client, key: string): boolean => {
   if (listens(client, key)) return true
   const streams = streamsOf(client)

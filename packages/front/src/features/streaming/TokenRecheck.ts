@@ -1,4 +1,6 @@
-/** Checks the tokens of open streams again when they may have changed. Closes a stream if its token is no longer valid. */
+/**
+ * Checks the tokens of open streams again when they may have changed. Closes a stream if its token is no longer valid.
+ */
 import { Effect } from "effect"
 import type { StreamCheck } from "../../cache/Invalidations.ts"
 import type { Tokens } from "../auth/Tokens.ts"

@@ -7,10 +7,10 @@ import { badRequest, unavailable } from "../../http/Errors.ts"
 import type { RequestForwarder } from "../../http/RequestForwarder.ts"
 import * as RequestLog from "../../http/telemetry/RequestLog.ts"
 import * as Client from "./Client.ts"
-import * as Streams from "./Streams.ts"
 import * as ClientMessages from "./ClientMessages.ts"
 import * as People from "./People.ts"
 import * as StreamRequest from "./StreamRequest.ts"
+import * as Streams from "./Streams.ts"
 
 /** Longest message from a client, in bytes. */
 const messageBytesMax = 4_096
@@ -34,7 +34,10 @@ const refusalOf = (cause: Cause.Cause<Refusable>): Refusable => {
   return error._tag === "Some" ? error.value : badRequest("The request could not be read")
 }
 
-/** Answers with an error instead of an upgrade. Reads and discards what else the client sends: unread data would keep the connection open. */
+/**
+ * Answers with an error instead of an upgrade. Reads and discards what else the client sends: unread data would keep
+ * the connection open.
+ */
 export const refuse = (request: IncomingMessage, socket: Duplex, error: Refusable): void => {
   RequestLog.end(request, StreamRequest.toApiError(error).status)
   socket.resume()
@@ -45,7 +48,10 @@ export interface WebSocketDeps {
   readonly clients: Streams.Streams
   readonly authorize: StreamRequest.AuthorizeStream
   readonly forwarder: Pick<RequestForwarder, "tryForwardUpgrade">
-  readonly run: (effect: Effect.Effect<void, Refusable>, options: { onExit: (exit: Exit.Exit<void, Refusable>) => void }) => unknown
+  readonly run: (
+    effect: Effect.Effect<void, Refusable>,
+    options: { onExit: (exit: Exit.Exit<void, Refusable>) => void }
+  ) => unknown
 }
 
 /** Makes the server's listener for upgrades. */
@@ -92,16 +98,24 @@ export const onUpgrade = ({ authorize, clients, forwarder, run }: WebSocketDeps)
       const person = People.beginEntering(people, admitted.identity.account!)
       const connected = Streams.hasTooMany(clients, person)
         ? Effect.fail(Streams.tooMany)
-        : Effect.andThen(clients.events.connect(person), Effect.sync(() =>
-          server.handleUpgrade(request, socket, head, (webSocket) => enter(webSocket, person, admitted))))
+        : Effect.andThen(
+          clients.events.connect(person),
+          Effect.sync(() =>
+            server.handleUpgrade(request, socket, head, (webSocket) => enter(webSocket, person, admitted))
+          )
+        )
       return connected.pipe(
-        Effect.ensuring(Effect.suspend(() => People.endEntering(people, person) ? clients.events.disconnect(person) : Effect.void))
+        Effect.ensuring(
+          Effect.suspend(() => People.endEntering(people, person) ? clients.events.disconnect(person) : Effect.void)
+        )
       )
     })
 
   // The library finds errors in the handshake late, and would answer them in its own format.
-  server.on("wsClientError", (error: Error, socket: Duplex, request: IncomingMessage) =>
-    refuse(request, socket, badRequest(error.message)))
+  server.on(
+    "wsClientError",
+    (error: Error, socket: Duplex, request: IncomingMessage) => refuse(request, socket, badRequest(error.message))
+  )
 
   return (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     socket.on("error", () => socket.destroy())

@@ -1,7 +1,6 @@
 /** The posts of one account. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as PostParts from "@rookery/domain/text/TextTokens"
-import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import type { AuthorQuery } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Schema } from "effect"
@@ -11,11 +10,15 @@ import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { optional, type Route, route } from "../../http/Route.ts"
-import type { Account } from "../auth/Identity.ts"
 import type { Page } from "../../read/Reader.ts"
+import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
+import type { Account } from "../auth/Identity.ts"
 import { addressOf, anyAccount, viewerOf } from "../RouteSteps.ts"
 
-type Needs = Pick<Deps, "accounts" | "authorPages" | "publicTimelines" | "reader" | "savedPosts" | "settings" | "remoteProfiles">
+type Needs = Pick<
+  Deps,
+  "accounts" | "authorPages" | "publicTimelines" | "reader" | "savedPosts" | "settings" | "remoteProfiles"
+>
 
 const decodeQuery = Input.decoder(Schema.Struct({
   ...Input.Paging,
@@ -33,12 +36,20 @@ const emptyPage: Page = { items: [], cursors: undefined }
 
 /** Returns the pinned posts. They are few and have their own order, so there is only one page. */
 const pinned = (deps: Needs, author: AccountId, viewer: Account | undefined, limit: number) =>
-  Effect.flatMap(FeaturedProfiles.pinsOf(deps, author), (ids) =>
-    Effect.map(deps.reader.visible(viewer, ids, "profile"), (items): Page => ({ items: items.slice(0, limit), cursors: undefined })))
+  Effect.flatMap(
+    FeaturedProfiles.pinsOf(deps, author),
+    (ids) =>
+      Effect.map(deps.reader.visible(viewer, ids, "profile"), (items): Page => ({
+        items: items.slice(0, limit),
+        cursors: undefined
+      }))
+  )
 
 const pageOf = (deps: Needs, author: AccountId, viewer: Account | undefined, input: StatusesInput, filter: Filter) => {
   const bounds = Input.pageBounds(input)
-  if (input.pinned === true) return input.max_id ? Effect.succeed(emptyPage) : pinned(deps, author, viewer, bounds.limit)
+  if (input.pinned === true) {
+    return input.max_id ? Effect.succeed(emptyPage) : pinned(deps, author, viewer, bounds.limit)
+  }
   const tag = PostParts.tagKeyOf(input.tagged ?? "")
   return deps.reader.page(viewer, bounds, (query) => {
     const full = { ...query, ...filter }

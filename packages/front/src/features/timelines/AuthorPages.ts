@@ -1,7 +1,7 @@
 /**
- * Step one of reading an account's own timeline: gets post ids. It caches the newest ids of recently read authors, until a front or the bus
- * announces a new post. Later steps remove deleted posts and posts hidden from the viewer. Older pages come from the database, many readers
- * in one query.
+ * Step one of reading an account's own timeline: gets post ids. It caches the newest ids of recently read authors,
+ * until a front or the bus announces a new post. Later steps remove deleted posts and posts hidden from the viewer.
+ * Older pages come from the database, many readers in one query.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Metrics from "@rookery/observe/Metrics"
@@ -36,7 +36,9 @@ interface Newest {
 
 type Filter = Pick<AuthorQuery, "excludeReplies" | "excludeReposts" | "includePrivate">
 
-/** All cached filters, each with its own entry. The `onlyMedia` filter is not cached, because edits change its results. */
+/**
+ * All cached filters, each with its own entry. The `onlyMedia` filter is not cached, because edits change its results.
+ */
 const filters: ReadonlyArray<Filter> = Array.from({ length: 8 }, (_, bits) => ({
   excludeReplies: (bits & 1) !== 0,
   excludeReposts: (bits & 2) !== 0,
@@ -57,7 +59,10 @@ const isCached = ({ limit, minId, onlyMedia, shownTo }: AuthorQuery): boolean =>
   minId === 0n && limit <= newestMax && onlyMedia !== true && shownTo === undefined
 
 /** Returns the page, or undefined if the cached ids do not reach far enough. */
-const pageFromCache = ({ ids, isAll }: Newest, { limit, maxId, sinceId }: AuthorQuery): ReadonlyArray<PostId> | undefined => {
+const pageFromCache = (
+  { ids, isAll }: Newest,
+  { limit, maxId, sinceId }: AuthorQuery
+): ReadonlyArray<PostId> | undefined => {
   const page: Array<PostId> = []
   for (const id of ids) {
     if (maxId !== undefined && id >= maxId) continue
@@ -69,8 +74,11 @@ const pageFromCache = ({ ids, isAll }: Newest, { limit, maxId, sinceId }: Author
 }
 
 const load = (timelines: TimelineStore["Service"]) => (keys: ReadonlyArray<bigint>) =>
-  Effect.map(timelines.authorPages(keys.map(queryOf)), (pages) =>
-    new Map(pages.map((ids, i) => [keys[i]!, { ids: BigInt64Array.from(ids), isAll: ids.length < newestMax }])))
+  Effect.map(
+    timelines.authorPages(keys.map(queryOf)),
+    (pages) =>
+      new Map(pages.map((ids, i) => [keys[i]!, { ids: BigInt64Array.from(ids), isAll: ids.length < newestMax }]))
+  )
 
 const makeNewest = (timelines: TimelineStore["Service"], bytesMax: number, millis: number) =>
   LoadingCache.make<bigint, Newest>({
@@ -89,18 +97,27 @@ const makeOlder = (timelines: TimelineStore["Service"]) =>
   Batcher.make<AuthorPageRequest, ReadonlyArray<PostId>, StoreError>({
     inFlightMax,
     batchMax: pagesMax,
-    limit: { waitingMax, full: () => new StoreError({ operation: "authorPages", cause: new Error("too many reads are waiting") }) },
+    limit: {
+      waitingMax,
+      full: () => new StoreError({ operation: "authorPages", cause: new Error("too many reads are waiting") })
+    },
     send: timelines.authorPages
   })
 
 /** `bytesMax` limits the cache. `millis` is the lifetime of entries if nobody announces a change. */
-export const make = (timelines: TimelineStore["Service"], bytesMax: number, millis: number): Effect.Effect<AuthorPages, never, Scope.Scope> =>
+export const make = (
+  timelines: TimelineStore["Service"],
+  bytesMax: number,
+  millis: number
+): Effect.Effect<AuthorPages, never, Scope.Scope> =>
   Effect.gen(function*() {
     const newest = yield* makeNewest(timelines, bytesMax, millis)
     const older = yield* makeOlder(timelines)
     // Do not batch upward pages, which are rare, nor pages for one viewer.
     const read = (author: AccountId, query: AuthorQuery) =>
-      query.minId > 0n || query.shownTo !== undefined ? timelines.authorPage(author, query) : older.request({ author, query })
+      query.minId > 0n || query.shownTo !== undefined
+        ? timelines.authorPage(author, query)
+        : older.request({ author, query })
     return {
       page: (author, query) => {
         if (!isCached(query)) return read(author, query)

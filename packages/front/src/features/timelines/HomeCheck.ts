@@ -1,17 +1,18 @@
 /**
- * Compares home timelines that people read with a plain join in the database, all the time. So operators see if the timelines in memory are
- * right. Differences count only if they last, since new posts and changes take a moment to arrive everywhere.
+ * Compares home timelines that people read with a plain join in the database, all the time. So operators see if the
+ * timelines in memory are right. Differences count only if they last, since new posts and changes take a moment to
+ * arrive everywhere.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Logs from "@rookery/observe/Logs"
 import * as Metrics from "@rookery/observe/Metrics"
 import { Cause, Effect, Schedule, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
+import type { SkeletonRead } from "../../read/Reader.ts"
+import type { FrontLimits } from "../../Settings.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as HomeExplanation from "./HomeExplanation.ts"
 import * as HomeTimeline from "./HomeTimeline.ts"
-import type { FrontLimits } from "../../Settings.ts"
-import type { SkeletonRead } from "../../read/Reader.ts"
 
 type Needs = Pick<Deps, "blocksAndMutes" | "follows" | "homePage" | "hydration" | "overload" | "reader" | "skeleton">
 
@@ -26,7 +27,11 @@ const entriesMax = 40
 const looksMax = 2
 
 /** They exist from the start. Prometheus sees no increase in a counter that appears with the value 1. */
-const results = { equal: Metrics.homeChecks.at("equal"), different: Metrics.homeChecks.at("different"), failed: Metrics.homeChecks.at("failed") }
+const results = {
+  equal: Metrics.homeChecks.at("equal"),
+  different: Metrics.homeChecks.at("different"),
+  failed: Metrics.homeChecks.at("failed")
+}
 
 interface Difference {
   /** In the database, but not in the timeline that people get. */
@@ -43,8 +48,10 @@ const lackedBy = (page: ReadonlyArray<bigint>, ids: ReadonlyArray<bigint>): Read
 /** Reads the newest entries below `maxId` in both ways. Returns undefined if they are equal. */
 const compare = (deps: Needs, reader: Account, maxId: bigint) => {
   const page = <E>(skeleton: SkeletonRead<E>) =>
-    Effect.map(deps.reader.page(reader, { maxId, sinceId: 0n, minId: 0n, limit: entriesMax }, skeleton, "home"), ({ items }) =>
-      items.map((item) => item.rendered.id))
+    Effect.map(
+      deps.reader.page(reader, { maxId, sinceId: 0n, minId: 0n, limit: entriesMax }, skeleton, "home"),
+      ({ items }) => items.map((item) => item.rendered.id)
+    )
   return Effect.zipWith(
     page(HomeTimeline.idsOf(deps, reader)),
     page(HomeTimeline.idsFromDatabase(deps, reader)),
@@ -57,13 +64,16 @@ const compare = (deps: Needs, reader: Account, maxId: bigint) => {
 
 /** Logs a difference with the reason for the first post. */
 const report = (deps: Needs, reader: Account, { extra, missing }: Difference) =>
-  Effect.flatMap(HomeExplanation.explain(deps, reader, (missing[0] ?? extra[0])!, HomeTimeline.idsOf(deps, reader)), ({ reason }) =>
-    Effect.annotateLogs(Effect.logWarning(Logs.names.homeDiffers), {
-      reader: String(reader.id),
-      missing: missing.map(String).join(" "),
-      extra: extra.map(String).join(" "),
-      reason
-    }))
+  Effect.flatMap(
+    HomeExplanation.explain(deps, reader, (missing[0] ?? extra[0])!, HomeTimeline.idsOf(deps, reader)),
+    ({ reason }) =>
+      Effect.annotateLogs(Effect.logWarning(Logs.names.homeDiffers), {
+        reader: String(reader.id),
+        missing: missing.map(String).join(" "),
+        extra: extra.map(String).join(" "),
+        reason
+      })
+  )
 
 const check = (deps: Needs, reader: Account, settleMillis: number) =>
   Effect.gen(function*() {
@@ -84,16 +94,21 @@ const failed = (cause: Cause.Cause<unknown>): Effect.Effect<void> => {
 }
 
 /**
- * Checks the timeline of the person who read last, every `homeCheckMillis`. Posts younger than `homeSettleMillis` do not count, and looks are that
- * far apart. Pauses while the front saves work.
+ * Checks the timeline of the person who read last, every `homeCheckMillis`. Posts younger than `homeSettleMillis` do
+ * not count, and looks are that far apart. Pauses while the front saves work.
  */
-export const start = (deps: Needs, { homeCheckMillis, homeSettleMillis }: Pick<FrontLimits, "homeCheckMillis" | "homeSettleMillis">): Effect.Effect<HomeCheck, never, Scope.Scope> =>
+export const start = (
+  deps: Needs,
+  { homeCheckMillis, homeSettleMillis }: Pick<FrontLimits, "homeCheckMillis" | "homeSettleMillis">
+): Effect.Effect<HomeCheck, never, Scope.Scope> =>
   Effect.gen(function*() {
     let latest: Account | undefined
     const next = Effect.suspend(() => {
       const reader = latest
       latest = undefined
-      return reader === undefined || deps.overload.isSaving() ? Effect.void : Effect.catchCause(check(deps, reader, homeSettleMillis), failed)
+      return reader === undefined || deps.overload.isSaving()
+        ? Effect.void
+        : Effect.catchCause(check(deps, reader, homeSettleMillis), failed)
     })
     yield* next.pipe(Effect.repeat(Schedule.spaced(homeCheckMillis)), Effect.forkScoped)
     return { read: (reader) => void (latest = reader) }

@@ -3,15 +3,23 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import type { Account } from "../auth/Identity.ts"
-import * as HomeTimeline from "./HomeTimeline.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"
+import type { Account } from "../auth/Identity.ts"
+import * as HomeTimeline from "./HomeTimeline.ts"
 
 export type HomeEventDeps = Pick<Deps, "blocksAndMutes" | "homePage" | "reader" | "skeleton">
 
-/** Whether the post of an event is in the person's home timeline. If the timeline cannot be read, a repost counts as new. */
-export const isInHome = (deps: HomeEventDeps, person: Account, item: Hydrated, isEdit: boolean): Effect.Effect<boolean, StoreError> =>
+/**
+ * Whether the post of an event is in the person's home timeline. If the timeline cannot be read, a repost counts as
+ * new.
+ */
+export const isInHome = (
+  deps: HomeEventDeps,
+  person: Account,
+  item: Hydrated,
+  isEdit: boolean
+): Effect.Effect<boolean, StoreError> =>
   Effect.flatMap(Rules.mayReceive(deps.blocksAndMutes, person, item, isEdit), (isAllowed) => {
     if (!isAllowed || item.inner === undefined) return Effect.succeed(isAllowed)
     const isRepeat = deps.reader.isRepeat(person, item, HomeTimeline.idsOf(deps, person))
@@ -23,7 +31,10 @@ const againMillis = 3_600_000
 /** Maximum number of reposts that are remembered. */
 const rememberedMax = 8_192
 
-/** Makes a function that returns whether a person has reposted the same post shortly before. Followers already got that live event. */
+/**
+ * Makes a function that returns whether a person has reposted the same post shortly before. Followers already got that
+ * live event.
+ */
 export const makeRepostedAgain = () => {
   /** The repost that was announced, by person and post. */
   const announced = new Map<string, bigint>()

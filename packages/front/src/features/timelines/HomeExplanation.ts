@@ -1,16 +1,16 @@
 /** Explains why a post is in a person's home timeline, or why it is not. */
 import * as Filters from "@rookery/domain/filters/Filters"
-import * as TerminalText from "@rookery/domain/text/TerminalText"
 import type { HidingRule } from "@rookery/domain/posts/VisibilityRules"
+import * as TerminalText from "@rookery/domain/text/TerminalText"
 import type { FollowStore } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import type { Account } from "../auth/Identity.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
-import * as PostFilters from "../filters/PostFilters.ts"
 import type { SkeletonRead } from "../../read/Reader.ts"
 import * as Rules from "../../read/Rules.ts"
+import type { Account } from "../auth/Identity.ts"
+import * as PostFilters from "../filters/PostFilters.ts"
 
 /** Why the timeline has a post. */
 type Source = "own" | "followed_account" | "followed_hashtag"
@@ -42,7 +42,11 @@ export interface Explanation {
 
 type Needs = Pick<Deps, "blocksAndMutes" | "hydration" | "reader"> & { readonly follows: FollowStore["Service"] }
 
-const sourceOf = (viewpoint: Rules.Viewpoint, me: Account, item: Hydrated): Pick<Explanation, "hashtag"> & { readonly reason: Source } | undefined => {
+const sourceOf = (
+  viewpoint: Rules.Viewpoint,
+  me: Account,
+  item: Hydrated
+): Pick<Explanation, "hashtag"> & { readonly reason: Source } | undefined => {
   const author = item.author.row.id
   if (author === me.id) return { reason: "own" }
   if (viewpoint.readsRepliesTo(author)) return { reason: "followed_account" }
@@ -54,13 +58,20 @@ const filterOn = ({ blocksAndMutes: { filters } }: Rules.Viewpoint, me: Account,
   filters && PostFilters.matchesOf(filters, me, item).find((match) => Filters.hides(match, "home"))?.filter.title
 
 /**
- * Decides as the home timeline does, and names the first reason. `skeleton` reads the timeline of `me`. If it comes from the runners, the answer
- * also says whether the post has arrived there.
+ * Decides as the home timeline does, and names the first reason. `skeleton` reads the timeline of `me`. If it comes
+ * from the runners, the answer also says whether the post has arrived there.
  */
-export const explain = <E>(deps: Needs, me: Account, id: bigint, skeleton: SkeletonRead<E>): Effect.Effect<Explanation, E | StoreError> =>
+export const explain = <E>(
+  deps: Needs,
+  me: Account,
+  id: bigint,
+  skeleton: SkeletonRead<E>
+): Effect.Effect<Explanation, E | StoreError> =>
   Effect.gen(function*() {
     const [item] = yield* deps.hydration.posts([id])
-    if (item === undefined) return { isShown: false, reason: deps.hydration.isUnavailable(id) ? "unavailable" : "deleted" }
+    if (item === undefined) {
+      return { isShown: false, reason: deps.hydration.isUnavailable(id) ? "unavailable" : "deleted" }
+    }
     const author = item.author.row
     const hidden = (reason: Reason): Explanation => ({ isShown: false, reason, author })
     const viewpoint = yield* Rules.homeViewpointOn(deps, me, item)

@@ -5,47 +5,58 @@ import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { core, documented, personal, type Route } from "../../http/Route.ts"
-import * as HomeExplanation from "./HomeExplanation.ts"
-import * as HomeTimeline from "./HomeTimeline.ts"
 import * as AccountRendering from "../accounts/AccountJson.ts"
 import { addressOf } from "../RouteSteps.ts"
+import * as HomeExplanation from "./HomeExplanation.ts"
+import * as HomeTimeline from "./HomeTimeline.ts"
 
-type Needs = Pick<Deps, "blocksAndMutes" | "follows" | "homeCheck" | "homePage" | "hydration" | "reader" | "settings" | "skeleton">
+type Needs = Pick<
+  Deps,
+  "blocksAndMutes" | "follows" | "homeCheck" | "homePage" | "hydration" | "reader" | "settings" | "skeleton"
+>
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 
 const decodeExplain = Input.decoder(Schema.Struct({ status_id: Input.Id }))
 
-const home = (deps: Needs) => personal("GET", "/api/v1/timelines/home", "read:statuses", (request, me) =>
-  Effect.gen(function*() {
-    const bounds = Input.pageBounds(yield* decodePage(request.fields))
-    const page = yield* deps.reader.page(me, bounds, HomeTimeline.idsOf(deps, me), "home")
-    const bytes = yield* deps.reader.present(me, page.items)
-    deps.homeCheck.read(me)
-    return Answer.page(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))
-  }))
+const home = (deps: Needs) =>
+  personal("GET", "/api/v1/timelines/home", "read:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const bounds = Input.pageBounds(yield* decodePage(request.fields))
+      const page = yield* deps.reader.page(me, bounds, HomeTimeline.idsOf(deps, me), "home")
+      const bytes = yield* deps.reader.present(me, page.items)
+      deps.homeCheck.read(me)
+      return Answer.page(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))
+    }))
 
-const explain = (deps: Needs) => personal("GET", "/api/x/timelines/home/explain", "read:statuses", (request, me) =>
-  Effect.gen(function*() {
-    const { status_id: id } = yield* decodeExplain(request.fields)
-    // Nobody learns here that a post exists which they may not see.
-    yield* deps.reader.one(me, id)
-    const { author, filter, hashtag, isShown, reason } = yield* HomeExplanation.explain(deps, me, id, HomeTimeline.idsOf(deps, me))
-    return Answer.json({
-      shown: isShown,
-      reason,
-      account: author === undefined ? null : AccountRendering.entity(author, deps.settings),
-      hashtag: hashtag ?? null,
-      filter: filter ?? null
-    })
-  }))
+const explain = (deps: Needs) =>
+  personal("GET", "/api/x/timelines/home/explain", "read:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const { status_id: id } = yield* decodeExplain(request.fields)
+      // Nobody learns here that a post exists which they may not see.
+      yield* deps.reader.one(me, id)
+      const { author, filter, hashtag, isShown, reason } = yield* HomeExplanation.explain(
+        deps,
+        me,
+        id,
+        HomeTimeline.idsOf(deps, me)
+      )
+      return Answer.json({
+        shown: isShown,
+        reason,
+        account: author === undefined ? null : AccountRendering.entity(author, deps.settings),
+        hashtag: hashtag ?? null,
+        filter: filter ?? null
+      })
+    }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   core(home(deps)),
   documented(explain(deps), {
     summary: "Why a post is in your home timeline, or why it is not",
     fields: { status_id: "The id of the post, or of the repost" },
-    answer: "`shown`; `reason`, such as `followed_account`, `muted` or `reply_to_stranger`; the `account` that wrote or reposted it; the `hashtag` or " +
+    answer:
+      "`shown`; `reason`, such as `followed_account`, `muted` or `reply_to_stranger`; the `account` that wrote or reposted it; the `hashtag` or " +
       "the title of the `filter` that decides"
   })
 ]

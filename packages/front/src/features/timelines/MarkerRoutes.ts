@@ -23,20 +23,26 @@ const entities = (markers: ReadonlyArray<Marker>) =>
     updated_at: new Date(marker.updatedAt).toISOString()
   }]))
 
-const read = (deps: Needs) => personal("GET", "/api/v1/markers", "read:statuses", (request, me) =>
-  Effect.gen(function*() {
-    const { timeline } = yield* decodeNamed(request.fields)
-    return Answer.json(entities(yield* deps.notificationPolicies.markers(me.id, Input.asList<MarkerTimeline>(timeline))))
-  }))
+const read = (deps: Needs) =>
+  personal("GET", "/api/v1/markers", "read:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const { timeline } = yield* decodeNamed(request.fields)
+      return Answer.json(
+        entities(yield* deps.notificationPolicies.markers(me.id, Input.asList<MarkerTimeline>(timeline)))
+      )
+    }))
 
-const write = (deps: Needs) => personal("POST", "/api/v1/markers", "write:statuses", (request, me) =>
-  Effect.gen(function*() {
-    const input = yield* decodePositions(request.fields)
-    const positions = markerTimelines.flatMap((timeline) => {
-      const lastReadId = Input.idOf(input[timeline]?.last_read_id)
-      return lastReadId === undefined ? [] : [{ timeline, lastReadId }]
-    })
-    return Answer.json(entities(positions.length === 0 ? [] : yield* deps.notificationPolicies.setMarkers(me.id, positions)))
-  }))
+const write = (deps: Needs) =>
+  personal("POST", "/api/v1/markers", "write:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const input = yield* decodePositions(request.fields)
+      const positions = markerTimelines.flatMap((timeline) => {
+        const lastReadId = Input.idOf(input[timeline]?.last_read_id)
+        return lastReadId === undefined ? [] : [{ timeline, lastReadId }]
+      })
+      return Answer.json(
+        entities(positions.length === 0 ? [] : yield* deps.notificationPolicies.setMarkers(me.id, positions))
+      )
+    }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [read(deps), write(deps)]

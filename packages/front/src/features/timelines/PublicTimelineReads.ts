@@ -1,6 +1,9 @@
-/** Step one of reading a public or hashtag timeline: gets ids from the shard that holds it. Waiting reads of one shard share a message. */
-import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+/**
+ * Step one of reading a public or hashtag timeline: gets ids from the shard that holds it. Waiting reads of one shard
+ * share a message.
+ */
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as Batcher from "@rookery/protocol/Batcher"
 import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
 import type { PublicTimelineQuery } from "@rookery/protocol/TimelineShard"
@@ -17,7 +20,10 @@ const inFlightMax = 2
 const batchMax = 64
 const waitingMax = 4_096
 
-export const make = (calls: ActorCalls, directory: ShardDirectory): Effect.Effect<PublicTimelineReads, never, Scope.Scope> =>
+export const make = (
+  calls: ActorCalls,
+  directory: ShardDirectory
+): Effect.Effect<PublicTimelineReads, never, Scope.Scope> =>
   Effect.map(
     Batcher.makeKeyed<number, PublicTimelineQuery, ReadonlyArray<bigint> | null, ApiError>({
       inFlightMax,
@@ -28,7 +34,13 @@ export const make = (calls: ActorCalls, directory: ShardDirectory): Effect.Effec
     (reads) => ({
       page: (timeline, { limit, maxId, minId, sinceId }) =>
         Effect.flatMap(
-          reads.request(PublicTimelines.shardOf(timeline, directory.shardCount), { topic: timeline, maxId: maxId ?? null, sinceId, minId, limit }),
+          reads.request(PublicTimelines.shardOf(timeline, directory.shardCount), {
+            topic: timeline,
+            maxId: maxId ?? null,
+            sinceId,
+            minId,
+            limit
+          }),
           (ids) => ids === null ? Effect.fail(unavailable()) : Effect.succeed(ids)
         )
     })

@@ -2,8 +2,8 @@
 import * as Letters from "@rookery/domain/text/Letters"
 import * as PostParts from "@rookery/domain/text/TextTokens"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
-import type { PublicTimelinePageQuery } from "@rookery/store/timelines/PublicTimelineStore"
 import type { StoreError } from "@rookery/store/StoreError"
+import type { PublicTimelinePageQuery } from "@rookery/store/timelines/PublicTimelineStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -14,7 +14,17 @@ import { optional, type Request, type Route, route } from "../../http/Route.ts"
 import type { Page, SkeletonRead } from "../../read/Reader.ts"
 import { addressOf, tagList, tagNamed, viewerOf } from "../RouteSteps.ts"
 
-type Needs = Pick<Deps, "featuredTags" | "blocksAndMutes" | "publicTimelineReads" | "publicTimelines" | "reader" | "remotePosts" | "searchAndTrends" | "settings">
+type Needs = Pick<
+  Deps,
+  | "featuredTags"
+  | "blocksAndMutes"
+  | "publicTimelineReads"
+  | "publicTimelines"
+  | "reader"
+  | "remotePosts"
+  | "searchAndTrends"
+  | "settings"
+>
 
 /** Maximum number of further hashtags in each of `any`, `all` and `none`. */
 const otherTagsMax = 16
@@ -46,7 +56,10 @@ interface TimelineFilter {
 
 type Ids = SkeletonRead<ApiError | StoreError>
 
-/** Reads ids through a filter for the query parameters. `local` and `remote` together select everything, like neither of them. */
+/**
+ * Reads ids through a filter for the query parameters. `local` and `remote` together select everything, like neither of
+ * them.
+ */
 const filtered = (
   { remotePosts }: Needs,
   { local = false, only_media: onlyMedia = false, remote = false }: TimelineFilter,
@@ -57,46 +70,70 @@ const filtered = (
 }
 
 /**
- * Reads the ids of a timeline. Timelines in memory do not know which posts have pictures or who owns them, so filtered pages come from the
- * database.
+ * Reads the ids of a timeline. Timelines in memory do not know which posts have pictures or who owns them, so filtered
+ * pages come from the database.
  */
 const idsOf = (deps: Needs, timeline: string, input: TimelineFilter): Ids =>
-  filtered(deps, input, (filter) => (query) =>
-    filter.onlyMedia === true || filter.origin !== undefined || query.shownTo !== undefined
-      ? deps.publicTimelines.page(timeline, { ...query, ...filter })
-      : deps.publicTimelineReads.page(timeline, query))
+  filtered(
+    deps,
+    input,
+    (filter) => (query) =>
+      filter.onlyMedia === true || filter.origin !== undefined || query.shownTo !== undefined
+        ? deps.publicTimelines.page(timeline, { ...query, ...filter })
+        : deps.publicTimelineReads.page(timeline, query)
+  )
 
 const answer = (deps: Needs, request: Request, page: Page) =>
-  Effect.map(deps.reader.present(viewerOf(request), page.items), (bytes) =>
-    Answer.bytes(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors)))
+  Effect.map(
+    deps.reader.present(viewerOf(request), page.items),
+    (bytes) => Answer.bytes(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))
+  )
 
-const publicTimeline = (deps: Needs) => route("GET", "/api/v1/timelines/public", optional("read:statuses"), (request) =>
-  Effect.gen(function*() {
-    const input = yield* decodePublic(request.fields)
-    const page = yield* deps.reader.page(viewerOf(request), Input.pageBounds(input), idsOf(deps, PublicTimelines.publicTimeline, input))
-    return yield* answer(deps, request, page)
-  }))
+const publicTimeline = (deps: Needs) =>
+  route("GET", "/api/v1/timelines/public", optional("read:statuses"), (request) =>
+    Effect.gen(function*() {
+      const input = yield* decodePublic(request.fields)
+      const page = yield* deps.reader.page(
+        viewerOf(request),
+        Input.pageBounds(input),
+        idsOf(deps, PublicTimelines.publicTimeline, input)
+      )
+      return yield* answer(deps, request, page)
+    }))
 
 const keysOf = (tags: string | ReadonlyArray<string> | undefined): ReadonlyArray<string> =>
   Input.asList<string>(tags).map((tag) => PostParts.tagKeyOf(tag)).filter((tag) => tag !== "")
 
-const hashtagTimeline = (deps: Needs) => route("GET", "/api/v1/timelines/tag/:hashtag", optional("read:statuses"), (request) =>
-  Effect.gen(function*() {
-    const input = yield* decodeTag(request.fields)
-    const tag = yield* tagNamed(request.params[0]!)
-    const [any, all, none] = [keysOf(input.any), keysOf(input.all), keysOf(input.none)]
-    const isPlain = any.length + all.length + none.length === 0
-    const viewer = viewerOf(request)
-    const bounds = Input.pageBounds(input)
-    const page = isPlain
-      // The timeline in memory may contain a post that lost the hashtag in an edit.
-      // One that is not reindexed yet has the outdated key.
-      ? yield* deps.reader.page(viewer, bounds, idsOf(deps, PublicTimelines.ofTag(tag), input), "offered", (item) =>
-        item.rendered.tags.some((own) => own === tag || Letters.outdatedTagKey(own) === tag))
-      : yield* deps.reader.page(viewer, bounds, filtered(deps, input, (filter) => (query) =>
-        deps.publicTimelines.tagPage({ ...query, ...filter, any: [tag, ...any], all, none })))
-    return yield* answer(deps, request, page)
-  }))
+const hashtagTimeline = (deps: Needs) =>
+  route("GET", "/api/v1/timelines/tag/:hashtag", optional("read:statuses"), (request) =>
+    Effect.gen(function*() {
+      const input = yield* decodeTag(request.fields)
+      const tag = yield* tagNamed(request.params[0]!)
+      const [any, all, none] = [keysOf(input.any), keysOf(input.all), keysOf(input.none)]
+      const isPlain = any.length + all.length + none.length === 0
+      const viewer = viewerOf(request)
+      const bounds = Input.pageBounds(input)
+      const page = isPlain
+        // The timeline in memory may contain a post that lost the hashtag in an edit.
+        // One that is not reindexed yet has the outdated key.
+        ? yield* deps.reader.page(
+          viewer,
+          bounds,
+          idsOf(deps, PublicTimelines.ofTag(tag), input),
+          "offered",
+          (item) => item.rendered.tags.some((own) => own === tag || Letters.outdatedTagKey(own) === tag)
+        )
+        : yield* deps.reader.page(
+          viewer,
+          bounds,
+          filtered(
+            deps,
+            input,
+            (filter) => (query) => deps.publicTimelines.tagPage({ ...query, ...filter, any: [tag, ...any], all, none })
+          )
+        )
+      return yield* answer(deps, request, page)
+    }))
 
 const one = (deps: Needs) => route("GET", "/api/v1/tags/:name", optional("read"), (request) =>
   Effect.gen(function*() {

@@ -1,19 +1,23 @@
 /**
- * Streams of public timelines, hashtags and conversations. Events from the bus become frames for the clients that listen here. If an event
- * is lost, clients see the post when they next read the timeline.
+ * Streams of public timelines, hashtags and conversations. Events from the bus become frames for the clients that
+ * listen here. If an event is lost, clients see the post when they next read the timeline.
  */
 import type { Bus } from "@rookery/bus/Bus"
 import { PostId } from "@rookery/domain/ids/Ids"
 import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import * as Logs from "@rookery/observe/Logs"
-import { decodePublicTimelineEvent, type PublicTimelineEvent, publicTimelineSubject } from "@rookery/protocol/BusMessages"
+import {
+  decodePublicTimelineEvent,
+  type PublicTimelineEvent,
+  publicTimelineSubject
+} from "@rookery/protocol/BusMessages"
 import type { ConversationStore } from "@rookery/store/conversations/ConversationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schedule, type Scope, Stream } from "effect"
-import type { Account } from "../auth/Identity.ts"
 import type { Hydrated, Hydration } from "../../read/Hydration.ts"
-import type { ViewerStates } from "../../read/ViewerStates.ts"
 import * as Rules from "../../read/Rules.ts"
+import type { ViewerStates } from "../../read/ViewerStates.ts"
+import type { Account } from "../auth/Identity.ts"
 import * as Conversation from "../conversations/ConversationJson.ts"
 import * as Client from "../streaming/Client.ts"
 import * as Frames from "../streaming/Frames.ts"
@@ -71,28 +75,58 @@ const listeners = (
 
 /** Removes streams that show only posts with pictures, if the post has none. */
 const wanting = (item: Hydrated, found: Map<Client.Client, Array<string>>): Map<Client.Client, Array<string>> =>
-  item.rendered.post.media.length > 0 ? found : new Map(Array.from(found, ([client, keys]) =>
-    [client, keys.filter((key) => !StreamNames.isOnlyMedia(key))] as const).filter(([, keys]) => keys.length > 0))
+  item.rendered.post.media.length > 0 ?
+    found :
+    new Map(
+      Array.from(found, ([client, keys]) => [client, keys.filter((key) => !StreamNames.isOnlyMedia(key))] as const)
+        .filter(([, keys]) => keys.length > 0)
+    )
 
-const send = (deps: PublicTimelineDeps, found: ReadonlyArray<readonly [Client.Client, ReadonlyArray<string>]>, frame: Frames.Frame): void => {
+const send = (
+  deps: PublicTimelineDeps,
+  found: ReadonlyArray<readonly [Client.Client, ReadonlyArray<string>]>,
+  frame: Frames.Frame
+): void => {
   for (const [client, keys] of found) for (const key of keys) Client.send(client, frame, key, deps.bufferMax)
 }
 
 /** Sends the status to each listener who may see it, with the viewer state of that person. */
-const sendStatus = (deps: PublicTimelineDeps, found: Map<Client.Client, Array<string>>, kind: "update" | "edit", item: Hydrated) => {
+const sendStatus = (
+  deps: PublicTimelineDeps,
+  found: Map<Client.Client, Array<string>>,
+  kind: "update" | "edit",
+  item: Hydrated
+) => {
   const name = kind === "edit" ? "status.update" : "update"
   const byAccount = Map.groupBy(found, ([client]) => client.account.id)
   let plain: Frames.Frame | undefined
   return Effect.forEach(byAccount.values(), (own) => {
     const viewer: Account = own[0]![0].account
-    return Effect.flatMap(Rules.visible(deps.relations, viewer, [item], "offered"), (seen) =>
-      seen.length === 0 ? Effect.void : Effect.map(deps.viewerStates.of(viewer, [item]), (viewerStates) =>
-        send(deps, own, viewerStates.size === 0 ? plain ??= Frames.status(name, item, viewerStates) : Frames.status(name, item, viewerStates))))
+    return Effect.flatMap(
+      Rules.visible(deps.relations, viewer, [item], "offered"),
+      (seen) =>
+        seen.length === 0 ?
+          Effect.void :
+          Effect.map(
+            deps.viewerStates.of(viewer, [item]),
+            (viewerStates) =>
+              send(
+                deps,
+                own,
+                viewerStates.size === 0
+                  ? plain ??= Frames.status(name, item, viewerStates)
+                  : Frames.status(name, item, viewerStates)
+              )
+          )
+    )
   }, { concurrency: peopleAtOnce, discard: true })
 }
 
 /** Sends the conversation to its members who listen at this front. */
-const sendConversations = (deps: PublicTimelineDeps, { people, postId }: PublicTimelineEvent): Effect.Effect<void, StoreError> => {
+const sendConversations = (
+  deps: PublicTimelineDeps,
+  { people, postId }: PublicTimelineEvent
+): Effect.Effect<void, StoreError> => {
   const listening = new Map<bigint, ReadonlyArray<Client.Client>>()
   for (const id of people) {
     const clients = directClients(deps, id)
@@ -100,14 +134,21 @@ const sendConversations = (deps: PublicTimelineDeps, { people, postId }: PublicT
   }
   if (listening.size === 0) return Effect.void
   const accounts = [...listening.values()].map((clients) => clients[0]!.account)
-  return Effect.flatMap(deps.conversations.ofPost(PostId.make(BigInt(postId)), accounts.map((account) => account.id)), (rows) =>
-    Effect.forEach(rows, (row) => {
-      const clients = listening.get(row.account)!
-      return Effect.map(Conversation.entities(deps.conversationDeps, clients[0]!.account, [row]), ([entity]) => {
-        if (entity === undefined) return
-        send(deps, clients.map((client) => [client, ["direct"]] as const), Frames.make("conversation", JSON.stringify(entity)))
-      })
-    }, { concurrency: peopleAtOnce, discard: true }))
+  return Effect.flatMap(
+    deps.conversations.ofPost(PostId.make(BigInt(postId)), accounts.map((account) => account.id)),
+    (rows) =>
+      Effect.forEach(rows, (row) => {
+        const clients = listening.get(row.account)!
+        return Effect.map(Conversation.entities(deps.conversationDeps, clients[0]!.account, [row]), ([entity]) => {
+          if (entity === undefined) return
+          send(
+            deps,
+            clients.map((client) => [client, ["direct"]] as const),
+            Frames.make("conversation", JSON.stringify(entity))
+          )
+        })
+      }, { concurrency: peopleAtOnce, discard: true })
+  )
 }
 
 const apply = (deps: PublicTimelineDeps, event: PublicTimelineEvent): Effect.Effect<void, StoreError> => {
@@ -118,8 +159,10 @@ const apply = (deps: PublicTimelineDeps, event: PublicTimelineEvent): Effect.Eff
   if (found.size === 0) return Effect.void
   const { kind } = event
   if (kind === "delete") return Effect.sync(() => send(deps, [...found], Frames.deleted(id)))
-  return Effect.flatMap(deps.hydration.posts([id]), ([item]) =>
-    item === undefined ? Effect.void : sendStatus(deps, wanting(item, found), kind, item))
+  return Effect.flatMap(
+    deps.hydration.posts([id]),
+    ([item]) => item === undefined ? Effect.void : sendStatus(deps, wanting(item, found), kind, item)
+  )
 }
 
 const listenOnce = (bus: Bus["Service"], deps: PublicTimelineDeps, recent: Set<string>) =>
@@ -129,7 +172,10 @@ const listenOnce = (bus: Bus["Service"], deps: PublicTimelineDeps, recent: Set<s
       if (delivery._tag !== "Message") return Effect.void
       return decodePublicTimelineEvent(utf8.decode(delivery.data)).pipe(
         Effect.flatMap((event) =>
-          event.kind === "update" && RecentKeys.isRepeat(recent, event.postId, recentMax) ? Effect.void : apply(deps, event)),
+          event.kind === "update" && RecentKeys.isRepeat(recent, event.postId, recentMax)
+            ? Effect.void
+            : apply(deps, event)
+        ),
         Effect.catchCause((cause) => Effect.logWarning(Logs.names.streamDropped, cause))
       )
     })
@@ -137,4 +183,9 @@ const listenOnce = (bus: Bus["Service"], deps: PublicTimelineDeps, recent: Set<s
 
 /** Listens for as long as the scope is open; subscribes again when the subscription fails or ends. */
 export const listen = (bus: Bus["Service"], deps: PublicTimelineDeps): Effect.Effect<void, never, Scope.Scope> =>
-  listenOnce(bus, deps, new Set()).pipe(Effect.exit, Effect.repeat(Schedule.spaced(500)), Effect.forkScoped, Effect.asVoid)
+  listenOnce(bus, deps, new Set()).pipe(
+    Effect.exit,
+    Effect.repeat(Schedule.spaced(500)),
+    Effect.forkScoped,
+    Effect.asVoid
+  )

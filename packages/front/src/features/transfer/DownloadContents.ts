@@ -12,11 +12,19 @@ type Entry = readonly [name: string, about: string, content: AsyncIterable<strin
 
 /** Nothing is read until somebody iterates over a content. */
 const entriesOf = (sources: Sources, pictures: Documents.Pictures): ReadonlyArray<Entry> => {
-  const records = (kind: RecordKind, about: string): Entry => [`${kind}.json`, about, Documents.records(sources, kind, pictures)]
+  const records = (kind: RecordKind, about: string): Entry => [
+    `${kind}.json`,
+    about,
+    Documents.records(sources, kind, pictures)
+  ]
   return [
     ["profile.json", "your profile", Documents.profile(sources)],
     ["settings.json", "your settings, and how far you have read", Documents.settings(sources)],
-    ["posts.json", "your posts, messages and reposts, newest first, with all edits", Documents.posts(sources, pictures)],
+    [
+      "posts.json",
+      "your posts, messages and reposts, newest first, with all edits",
+      Documents.posts(sources, pictures)
+    ],
     ["scheduled_posts.json", "posts that you scheduled", Documents.scheduledPosts(sources, pictures)],
     records("unposted_pictures", "pictures that you uploaded and have not posted yet"),
     ["following_accounts.csv", "people you follow", Tables.following(sources)],

@@ -38,7 +38,8 @@ const arrayOf = async function*(parts: AsyncIterable<string>): AsyncGenerator<st
 }
 
 /** Makes a file with one array, from a function that yields its parts. */
-const listing = <Args extends ReadonlyArray<unknown>>(parts: (...args: Args) => AsyncIterable<string>) =>
+const listing =
+  <Args extends ReadonlyArray<unknown>>(parts: (...args: Args) => AsyncIterable<string>) =>
   (...args: Args): AsyncGenerator<string> => arrayOf(parts(...args))
 
 const itemsOf = (values: ReadonlyArray<unknown>): string => values.map((value) => JSON.stringify(value)).join(",\n")
@@ -103,8 +104,9 @@ export const records = listing(async function*(sources: Sources, kind: RecordKin
     const page = await sources.records?.(kind, after) ?? []
     if (page.length === 0) return
     for (const { values } of page) if (values.file !== undefined) addKey(pictures, values.file)
-    yield itemsOf(page.map(({ values }) =>
-      ({ ...values, account: values.account && addressOf(sources, values.account) })))
+    yield itemsOf(
+      page.map(({ values }) => ({ ...values, account: values.account && addressOf(sources, values.account) }))
+    )
     after = page.at(-1)!.cursor
   }
 })

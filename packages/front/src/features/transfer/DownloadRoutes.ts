@@ -1,20 +1,31 @@
 /** Lets people download their data. The app asks for a link, which a browser can open without a token. */
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import { Effect, Exit } from "effect"
-import { contentsOf, type Sources } from "./DownloadContents.ts"
-import { zipOf } from "./Zip.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { networkOf } from "../../http/ClientAddress.ts"
 import { tooMany } from "../../http/Errors.ts"
-import { html, page } from "../pages/Html.ts"
 import type { ReadAs } from "../../http/PublicApi.ts"
 import { documented, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as Scopes from "../auth/Scopes.ts"
 import * as Secrets from "../auth/Secrets.ts"
+import { html, page } from "../pages/Html.ts"
 import { activeAccount } from "../RouteSteps.ts"
+import { contentsOf, type Sources } from "./DownloadContents.ts"
+import { zipOf } from "./Zip.ts"
 
-type Needs = Pick<Deps, "accounts" | "hydration" | "notificationPolicies" | "oauth" | "objects" | "posts" | "rateLimits" | "reader" | "settings">
+type Needs = Pick<
+  Deps,
+  | "accounts"
+  | "hydration"
+  | "notificationPolicies"
+  | "oauth"
+  | "objects"
+  | "posts"
+  | "rateLimits"
+  | "reader"
+  | "settings"
+>
 
 /** Links that a person can get in a day. */
 const linksPerDay = 5
@@ -33,18 +44,29 @@ export const downloadPath = "/archive/:key"
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const links = deps.rateLimits.limiter({ name: "archives of an account", limit: linksPerDay, windowSeconds: 86_400 })
   return [
-    documented(personal("POST", "/api/x/account/archive", "read", (_, me) =>
-      Effect.gen(function*() {
-        const usage = yield* links.take(String(me.id))
-        if (!usage.isAllowed) return yield* Effect.fail(tooMany(usage.limit, usage.resetAt))
-        const secret = Secrets.mint(deps.settings.secretPrefix)
-        const expiresAt = Date.now() + linkMillis
-        yield* deps.oauth.createKey({ keyHash: Secrets.digest(secret), account: me.id, purpose: "archive", expiresAt })
-        return Answer.json({ url: deps.settings.publicUrl + downloadPath.replace(":key", secret), expires_at: new Date(expiresAt).toISOString() })
-      })), {
-      summary: "Get a link to download all my data. Five times a day",
-      answer: "`url` of a ZIP file with posts, pictures and lists, which works without a token until `expires_at`"
-    })
+    documented(
+      personal("POST", "/api/x/account/archive", "read", (_, me) =>
+        Effect.gen(function*() {
+          const usage = yield* links.take(String(me.id))
+          if (!usage.isAllowed) return yield* Effect.fail(tooMany(usage.limit, usage.resetAt))
+          const secret = Secrets.mint(deps.settings.secretPrefix)
+          const expiresAt = Date.now() + linkMillis
+          yield* deps.oauth.createKey({
+            keyHash: Secrets.digest(secret),
+            account: me.id,
+            purpose: "archive",
+            expiresAt
+          })
+          return Answer.json({
+            url: deps.settings.publicUrl + downloadPath.replace(":key", secret),
+            expires_at: new Date(expiresAt).toISOString()
+          })
+        })),
+      {
+        summary: "Get a link to download all my data. Five times a day",
+        answer: "`url` of a ZIP file with posts, pictures and lists, which works without a token until `expires_at`"
+      }
+    )
   ]
 }
 
@@ -60,7 +82,14 @@ const sourcesOf = (deps: Needs, readAs: ReadAs, request: Request, row: AccountRo
       email: (yield* deps.accounts.credentials(row.username))?.email ?? null,
       title,
       host: new URL(publicUrl).host,
-      read: readAs(request, { tokenHash: "", appId: 0n, scopes: new Set(Scopes.all), account: me, suspended: false, isLimited: false }),
+      read: readAs(request, {
+        tokenHash: "",
+        appId: 0n,
+        scopes: new Set(Scopes.all),
+        account: me,
+        suspended: false,
+        isLimited: false
+      }),
       posts: (before) =>
         run(Effect.gen(function*() {
           const ids = yield* deps.posts.ofAuthor(id, before, postsPerPage)
@@ -81,37 +110,81 @@ const problem = (deps: Needs, status: number, title: string, text: string): Answ
 
 /** Sends the archive. `readAs` reads the API for a person. */
 export const downloads = (deps: Needs, readAs: ReadAs): ReadonlyArray<Route> => {
-  const allowed = deps.rateLimits.limiter({ name: "downloads of an account", limit: downloadsPerDay, windowSeconds: 86_400 })
-  /** The network of each download, by account. A network gets half of the places, or one client could hold all of them for hours. */
+  const allowed = deps.rateLimits.limiter({
+    name: "downloads of an account",
+    limit: downloadsPerDay,
+    windowSeconds: 86_400
+  })
+  /**
+   * The network of each download, by account. A network gets half of the places, or one client could hold all of them
+   * for hours.
+   */
   const active = new Map<bigint, string>()
 
   const download = Effect.fnUntraced(function*(request: Request, id: AccountRow["id"]) {
     if (request.method === "GET" && !(yield* allowed.take(String(id))).isAllowed) {
-      return problem(deps, 429, "Too many downloads", `You can download your data ${downloadsPerDay} times a day. Try again tomorrow.`)
+      return problem(
+        deps,
+        429,
+        "Too many downloads",
+        `You can download your data ${downloadsPerDay} times a day. Try again tomorrow.`
+      )
     }
     const row = yield* activeAccount(deps, id)
     const sources = yield* sourcesOf(deps, readAs, request, row)
     const log = Effect.runForkWith(yield* Effect.context<never>())
-    const bytes = zipOf(contentsOf(sources), (error) => void log(Effect.logWarning("a download of somebody's data broke off", error)))
+    const bytes = zipOf(
+      contentsOf(sources),
+      (error) => void log(Effect.logWarning("a download of somebody's data broke off", error))
+    )
     const name = `${row.username}-${new Date().toISOString().slice(0, 10)}.zip`
-    return { status: 200, body: "", type: "application/zip", stream: { size: undefined, bytes }, headers: ["content-disposition", `attachment; filename="${name}"`] }
+    return {
+      status: 200,
+      body: "",
+      type: "application/zip",
+      stream: { size: undefined, bytes },
+      headers: ["content-disposition", `attachment; filename="${name}"`]
+    }
   })
 
   return [
-    withRateClass("file", route("GET", downloadPath, open, (request) =>
-      Effect.gen(function*() {
-        const id = yield* deps.oauth.keyOwner(Secrets.digest(request.params[0]!), "archive")
-        if (id === undefined) return problem(deps, 410, "This link does not work any more", "Get a new one in the settings of your account.")
-        const network = networkOf(request.address())
-        if (active.has(id) || active.size >= downloadsMax || [...active.values()].filter((other) => other === network).length >= downloadsMax / 2) {
-          return problem(deps, 503, "One moment", "The server is busy with other downloads, or with an earlier one of yours. Reload this page in a few minutes.")
-        }
-        // Take the place before anything waits, so that simultaneous requests do not all pass the check.
-        return yield* Effect.acquireUseRelease(Effect.sync(() => active.set(id, network)), () => download(request, id), (_, exit) =>
-          Effect.sync(() => {
-            if (Exit.isSuccess(exit) && exit.value.stream !== undefined) exit.value.stream.bytes.once("close", () => active.delete(id))
-            else active.delete(id)
-          }))
-      })))
+    withRateClass(
+      "file",
+      route("GET", downloadPath, open, (request) =>
+        Effect.gen(function*() {
+          const id = yield* deps.oauth.keyOwner(Secrets.digest(request.params[0]!), "archive")
+          if (id === undefined) {
+            return problem(
+              deps,
+              410,
+              "This link does not work any more",
+              "Get a new one in the settings of your account."
+            )
+          }
+          const network = networkOf(request.address())
+          if (
+            active.has(id) || active.size >= downloadsMax ||
+            [...active.values()].filter((other) => other === network).length >= downloadsMax / 2
+          ) {
+            return problem(
+              deps,
+              503,
+              "One moment",
+              "The server is busy with other downloads, or with an earlier one of yours. Reload this page in a few minutes."
+            )
+          }
+          // Take the place before anything waits, so that simultaneous requests do not all pass the check.
+          return yield* Effect.acquireUseRelease(
+            Effect.sync(() => active.set(id, network)),
+            () => download(request, id),
+            (_, exit) =>
+              Effect.sync(() => {
+                if (Exit.isSuccess(exit) && exit.value.stream !== undefined) {
+                  exit.value.stream.bytes.once("close", () => active.delete(id))
+                } else active.delete(id)
+              })
+          )
+        }))
+    )
   ]
 }

@@ -2,7 +2,15 @@
  * The CSV files of the download. They have the formats of Mastodon's exports, so that other servers can import them.
  */
 import { type Cell, lineOf } from "@rookery/domain/tables/CsvWriter"
-import { addressOf, pagesOf, type Person, relatedPages, type Relationship, type Sources, valueOf } from "./DownloadSources.ts"
+import {
+  addressOf,
+  pagesOf,
+  type Person,
+  relatedPages,
+  type Relationship,
+  type Sources,
+  valueOf
+} from "./DownloadSources.ts"
 
 /** A list of people, one a line, each after the cells of `before`. */
 export const people = async function*(
@@ -30,8 +38,12 @@ const related = async function*(
 const followColumns = ["Show boosts", "Notify on new posts", "Languages"]
 
 export const following = (sources: Sources): AsyncGenerator<string> =>
-  related(sources, `/api/v1/accounts/${sources.id}/following`, followColumns, (one) =>
-    [one.showing_reblogs, one.notifying, (one.languages ?? []).join(", ")])
+  related(
+    sources,
+    `/api/v1/accounts/${sources.id}/following`,
+    followColumns,
+    (one) => [one.showing_reblogs, one.notifying, (one.languages ?? []).join(", ")]
+  )
 
 export const muted = (sources: Sources): AsyncGenerator<string> =>
   related(sources, "/api/v1/mutes", ["Hide notifications"], (one) => [one.muting_notifications])

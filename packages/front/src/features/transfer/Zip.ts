@@ -10,7 +10,10 @@ export interface ArchiveFile {
   readonly isCompressed?: boolean
 }
 
-/** Reads one file after the other, as fast as the archive is read. Calls `onFailure` if a file cannot be read; then the archive breaks off. */
+/**
+ * Reads one file after the other, as fast as the archive is read. Calls `onFailure` if a file cannot be read; then the
+ * archive breaks off.
+ */
 export const zipOf = (files: AsyncIterable<ArchiveFile>, onFailure: (error: unknown) => void): Readable => {
   const zip = new ZipFile()
   const output = zip.outputStream as PassThrough

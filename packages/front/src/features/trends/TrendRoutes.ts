@@ -16,7 +16,11 @@ const tags = (deps: Needs, path: string) => route("GET", path, optional(), (requ
   Effect.gen(function*() {
     const { limit, offset } = Input.offsetBounds(yield* decodePage(request.fields), 10, 20)
     const names = (yield* deps.searchAndTrends.trendingTags).slice(offset, offset + limit)
-    return EdgeCaching.cacheable(request, deps.settings.limits, Answer.json(yield* tagList(deps, names, viewerOf(request))))
+    return EdgeCaching.cacheable(
+      request,
+      deps.settings.limits,
+      Answer.json(yield* tagList(deps, names, viewerOf(request)))
+    )
   }))
 
 /** Answers with a page of trending posts. Hidden posts are removed before the page is cut, so that pages are full. */
@@ -26,19 +30,40 @@ const pageOf = <E>(deps: Needs, request: Request, ids: Effect.Effect<ReadonlyArr
     const viewer = viewerOf(request)
     const shown = yield* deps.reader.visible(viewer, yield* ids, "offered")
     // Posts may have been edited after the trends were computed.
-    const page = shown.filter(({ rendered: { post } }) => !post.sensitive && post.spoiler === "").slice(offset, offset + limit)
+    const page = shown.filter(({ rendered: { post } }) => !post.sensitive && post.spoiler === "").slice(
+      offset,
+      offset + limit
+    )
     return Answer.bytes(yield* deps.reader.present(viewer, page))
   })
 
-const statuses = (deps: Needs) => route("GET", "/api/v1/trends/statuses", optional(), (request) =>
-  Effect.map(pageOf(deps, request, deps.searchAndTrends.trendingPosts), (answer) => EdgeCaching.cacheable(request, deps.settings.limits, answer)))
+const statuses = (deps: Needs) =>
+  route(
+    "GET",
+    "/api/v1/trends/statuses",
+    optional(),
+    (request) =>
+      Effect.map(
+        pageOf(deps, request, deps.searchAndTrends.trendingPosts),
+        (answer) => EdgeCaching.cacheable(request, deps.settings.limits, answer)
+      )
+  )
 
 const community = (deps: Needs) =>
-  documented(personal("GET", "/api/x/trends/community", "read:statuses", (request, me) => pageOf(deps, request, deps.searchAndTrends.communityPosts(me.no))), {
-    summary: "Trending posts by people in your community: a group of people who follow each other a lot",
-    fields: { limit: "How many posts to return; the default is 20", offset: "How many posts to skip" },
-    answer: "A list of `Status`, at most 20 in all. Empty until the server has found your community, which it does once a day"
-  })
+  documented(
+    personal(
+      "GET",
+      "/api/x/trends/community",
+      "read:statuses",
+      (request, me) => pageOf(deps, request, deps.searchAndTrends.communityPosts(me.no))
+    ),
+    {
+      summary: "Trending posts by people in your community: a group of people who follow each other a lot",
+      fields: { limit: "How many posts to return; the default is 20", offset: "How many posts to skip" },
+      answer:
+        "A list of `Status`, at most 20 in all. Empty until the server has found your community, which it does once a day"
+    }
+  )
 
 export const routes = (deps: Needs): ReadonlyArray<Route> =>
   [tags(deps, "/api/v1/trends/tags"), tags(deps, "/api/v1/trends"), statuses(deps), community(deps)].map(extra)

@@ -10,8 +10,17 @@ export const hasBody = (request: IncomingMessage): boolean => {
   return (length !== undefined && length !== "0") || request.headers["transfer-encoding"] !== undefined
 }
 
-const tooLarge = new ApiError({ status: 413, error: "The body is too large, or sent in too many small pieces", close: true })
-const tooManyBytes = new ApiError({ status: 503, error: "The server receives too much data at the moment, try again shortly", retryAfter: 5, close: true })
+const tooLarge = new ApiError({
+  status: 413,
+  error: "The body is too large, or sent in too many small pieces",
+  close: true
+})
+const tooManyBytes = new ApiError({
+  status: 503,
+  error: "The server receives too much data at the moment, try again shortly",
+  retryAfter: 5,
+  close: true
+})
 
 const encoded = new ApiError({ status: 415, error: "Send the body without a content encoding" })
 const notUtf8 = new ApiError({ status: 415, error: "Send the body in UTF-8" })
@@ -27,18 +36,27 @@ export const refusalOf = ({ headers }: IncomingMessage): ApiError | undefined =>
   return charsets.has(charsetPattern.exec((headers["content-type"] ?? "").toLowerCase())?.[1]) ? undefined : notUtf8
 }
 
-/** Returns what a piece of a body counts for, in bytes. Each piece costs some hundred bytes besides its content, and clients choose its size. */
+/**
+ * Returns what a piece of a body counts for, in bytes. Each piece costs some hundred bytes besides its content, and
+ * clients choose its size.
+ */
 export const costOf = (piece: Buffer): number => Math.max(piece.length, 512)
 
 /** Counts the bytes of an arriving body. Returns false if that exceeds a limit. */
 type OnChunk = (bytes: number) => boolean
 
 /**
- * Reads the whole body and passes it to `done`, or an error: 413 over `bytesMax`, 415 for an unsupported encoding or charset, 503 if
- * `onChunk` returns false, 400 if the client disconnects.
+ * Reads the whole body and passes it to `done`, or an error: 413 over `bytesMax`, 415 for an unsupported encoding or
+ * charset, 503 if `onChunk` returns false, 400 if the client disconnects.
  */
-export const receive = (request: IncomingMessage, bytesMax: number, onChunk: OnChunk, done: (body: Buffer | ApiError) => void): void => {
-  const refusal = refusalOf(request) ?? (Number(request.headers["content-length"] ?? 0) > bytesMax ? tooLarge : undefined)
+export const receive = (
+  request: IncomingMessage,
+  bytesMax: number,
+  onChunk: OnChunk,
+  done: (body: Buffer | ApiError) => void
+): void => {
+  const refusal = refusalOf(request) ??
+    (Number(request.headers["content-length"] ?? 0) > bytesMax ? tooLarge : undefined)
   if (refusal !== undefined) return done(refusal)
   const chunks: Array<Buffer> = []
   let size = 0
@@ -63,7 +81,10 @@ export const receive = (request: IncomingMessage, bytesMax: number, onChunk: OnC
 /** Maximum number of bytes that we read and discard of a refused body. */
 const discardedMax = 1024 * 1024
 
-/** Reads and discards the rest of a body. Closing at once would reset the connection before the client has read the answer. */
+/**
+ * Reads and discards the rest of a body. Closing at once would reset the connection before the client has read the
+ * answer.
+ */
 export const discard = (request: IncomingMessage): void => {
   if (request.complete || !hasBody(request)) return
   let left = discardedMax
@@ -74,7 +95,10 @@ export const discard = (request: IncomingMessage): void => {
   request.resume()
 }
 
-/** Parses the fields of a body. Fails with 400 (malformed), 415 (unsupported content type) or 422 (too many values, or nested too deeply). */
+/**
+ * Parses the fields of a body. Fails with 400 (malformed), 415 (unsupported content type) or 422 (too many values, or
+ * nested too deeply).
+ */
 export const parse = (bytes: Buffer, contentType: string): Effect.Effect<Fields.Fields, ApiError> => {
   const type = contentType.split(";", 1)[0]!.trim().toLowerCase()
   if (bytes.length === 0) return Effect.succeed(Fields.empty)
@@ -114,7 +138,9 @@ const hasTooManyParts = (bytes: Buffer, contentType: string): boolean => {
 
 /** Parses the fields with Node's own form parser. Ignores files, since only Upload.ts accepts them. */
 const parseMultipart = (bytes: Buffer, contentType: string): Effect.Effect<Fields.Fields, ApiError> =>
-  Effect.suspend(() => hasTooManyParts(bytes, contentType) ? Effect.fail(unbounded) : Effect.tryPromise({
-    try: () => new Response(new Uint8Array(bytes), { headers: { "content-type": contentType } }).formData(),
-    catch: () => badRequest("The multipart body is malformed")
-  })).pipe(Effect.map((form) => Fields.collect([...form].filter(([, value]) => typeof value === "string"))))
+  Effect.suspend(() =>
+    hasTooManyParts(bytes, contentType) ? Effect.fail(unbounded) : Effect.tryPromise({
+      try: () => new Response(new Uint8Array(bytes), { headers: { "content-type": contentType } }).formData(),
+      catch: () => badRequest("The multipart body is malformed")
+    })
+  ).pipe(Effect.map((form) => Fields.collect([...form].filter(([, value]) => typeof value === "string"))))

@@ -1,6 +1,6 @@
 /**
- * Parses the fields of forms and queries into objects. `id[]=1&id[]=2` makes a list and `source[privacy]=public` an object, up to four
- * levels deep. The objects have no prototype, so every name is an ordinary field.
+ * Parses the fields of forms and queries into objects. `id[]=1&id[]=2` makes a list and `source[privacy]=public` an
+ * object, up to four levels deep. The objects have no prototype, so every name is an ordinary field.
  */
 
 export type Fields = Record<string, unknown>
@@ -12,7 +12,8 @@ const fieldsMax = 1_000
 
 const bracketed = /^([^[\]]+)((?:\[[^[\]]*\]){1,4})$/
 
-const isObject = (value: unknown): value is Fields => typeof value === "object" && value !== null && !Array.isArray(value)
+const isObject = (value: unknown): value is Fields =>
+  typeof value === "object" && value !== null && !Array.isArray(value)
 
 export const collect = (entries: Iterable<readonly [string, unknown]>): Fields => {
   const fields: Fields = Object.create(null)
@@ -38,7 +39,10 @@ const put = (fields: Fields, name: string, path: ReadonlyArray<string>, value: u
   }
 }
 
-/** Adds a value to a list. `a[][x]=1&a[][y]=2&a[][x]=3` makes two objects: a key that the last object already has starts a new one. */
+/**
+ * Adds a value to a list. `a[][x]=1&a[][y]=2&a[][x]=3` makes two objects: a key that the last object already has starts
+ * a new one.
+ */
 const append = (fields: Fields, name: string, path: ReadonlyArray<string>, value: unknown): void => {
   const known = fields[name]
   const list: Array<unknown> = Array.isArray(known) ? known : []

@@ -1,7 +1,7 @@
 /** Schemas and decoders for request parameters. They accept all forms that clients send, and no others. */
-import * as Limits from "@rookery/domain/Limits"
 import { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
 import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import { type Effect, Exit, Schema, SchemaIssue, SchemaTransformation } from "effect"
 import { type ApiError, invalid, notFound } from "../Errors.ts"
@@ -17,7 +17,8 @@ export const Text = Schema.String.pipe(Schema.decodeTo(
 ))
 
 /** A text of at most `lengthMax` UTF-16 code units, for values that are compared, looked up or parsed. */
-export const shortText = (lengthMax: number) => Schema.String.check(Schema.isMaxLength(lengthMax)).pipe(Schema.decodeTo(Text))
+export const shortText = (lengthMax: number) =>
+  Schema.String.check(Schema.isMaxLength(lengthMax)).pipe(Schema.decodeTo(Text))
 
 /** Marks a field that holds no free text although its schema allows any, such as a language. See {@link decoder}. */
 export const noPlaceholder = Schema.makeFilter<unknown>((value) => !placeholders.includes(value) || "expected a value")
@@ -55,9 +56,13 @@ export const maybe = <S extends Schema.Constraint>(schema: S) => Schema.optional
 /** An id that may be left out, null or empty. */
 export const MaybeId = maybe(Schema.Union([Schema.Literal(""), Id]))
 
-const instant = /^([0-9]{4}-[0-9]{2}-[0-9]{2})[T ]([0-9]{2}:[0-9]{2}(?::[0-9]{2}(?:\.[0-9]{1,9})?)?)(Z|[+-][0-9]{2}:?[0-9]{2})?$/i
+const instant =
+  /^([0-9]{4}-[0-9]{2}-[0-9]{2})[T ]([0-9]{2}:[0-9]{2}(?::[0-9]{2}(?:\.[0-9]{1,9})?)?)(Z|[+-][0-9]{2}:?[0-9]{2})?$/i
 
-/** Returns a time in ISO 8601 as milliseconds since 1970. Without an offset it is in UTC. Undefined if the text is not a time. */
+/**
+ * Returns a time in ISO 8601 as milliseconds since 1970. Without an offset it is in UTC. Undefined if the text is not a
+ * time.
+ */
 export const instantOf = (text: string): number | undefined => {
   const [, day = "", time = "", offset = "Z"] = (text.length > 40 ? null : instant.exec(text)) ?? []
   const midnight = Date.parse(`${day}T00:00Z`)
@@ -68,7 +73,9 @@ export const instantOf = (text: string): number | undefined => {
 }
 
 /** A time in ISO 8601, for `instantOf`. */
-export const Instant = Schema.String.check(Schema.makeFilter((text) => instantOf(text) !== undefined || "expected a time such as 2026-01-31T12:00:00Z"))
+export const Instant = Schema.String.check(
+  Schema.makeFilter((text) => instantOf(text) !== undefined || "expected a time such as 2026-01-31T12:00:00Z")
+)
 
 /** Lower bound of a page. Some programs page upwards from 0, which is below every id. */
 const LowerBound = Schema.optionalKey(Schema.NullOr(Schema.Union([Schema.Literals(["", "0", 0]), Id])))
@@ -77,7 +84,9 @@ const LowerBound = Schema.optionalKey(Schema.NullOr(Schema.Union([Schema.Literal
 export const idOf = (value: bigint | string | number | null | undefined): bigint | undefined =>
   typeof value === "bigint" ? value : undefined
 
-/** Replaces `min_id=0`. It is below every post id, but still a lower bound: it selects the oldest posts, not the newest. */
+/**
+ * Replaces `min_id=0`. It is below every post id, but still a lower bound: it selects the oldest posts, not the newest.
+ */
 const lowest = 1n
 
 /** A list of at most `max` items. The length is checked first, since decoding takes some microseconds for each item. */
@@ -85,13 +94,16 @@ const countedList = <S extends Schema.Constraint>(item: S, max: number) =>
   Schema.Array(Schema.Unknown).check(Schema.isMaxLength(max)).pipe(Schema.decodeTo(Schema.Array(item)))
 
 /** One value or a list of them, at most `max`. */
-export const listOf = <S extends Schema.Constraint>(item: S, max: number) => Schema.Union([countedList(item, max), item])
+export const listOf = <S extends Schema.Constraint>(item: S, max: number) =>
+  Schema.Union([countedList(item, max), item])
 
 /** A list of at most `max` objects. Forms may also send it as an object with the positions as keys (`a[0][x]=1`). */
 export const rowsOf = <S extends Schema.Constraint>(row: S, max: number) =>
   Schema.Union([
     countedList(row, max),
-    Schema.Record(Schema.String, Schema.Unknown).check(Schema.isMaxProperties(max)).pipe(Schema.decodeTo(Schema.Record(Schema.String, row)))
+    Schema.Record(Schema.String, Schema.Unknown).check(Schema.isMaxProperties(max)).pipe(
+      Schema.decodeTo(Schema.Record(Schema.String, row))
+    )
   ])
 
 export const asList = <A>(value: A | ReadonlyArray<A> | undefined): ReadonlyArray<A> =>
@@ -135,8 +147,8 @@ export const offsetBounds = (input: Schema.Struct.Type<typeof Offsets>, standard
 })
 
 /**
- * Returns the bounds of a page in a list that has its own cursors instead of post ids. The first cursor of such a list is 1, so `min_id=0`
- * must stay 0 here.
+ * Returns the bounds of a page in a list that has its own cursors instead of post ids. The first cursor of such a list
+ * is 1, so `min_id=0` must stay 0 here.
  */
 export const cursorQuery = (input: PagingInput, standard = Limits.pageDefault, most = Limits.pageMax): CursorQuery => {
   const { limit, maxId, sinceId } = pageBounds(input, standard, most)
@@ -155,11 +167,12 @@ const describe = (issue: SchemaIssue.Issue): ApiError => {
 }
 
 /**
- * Makes a decoder for a request's fields. Call it once for each route, since it compiles the schema. The decoder fails with 422 and names
- * the invalid field.
+ * Makes a decoder for a request's fields. Call it once for each route, since it compiles the schema. The decoder fails
+ * with 422 and names the invalid field.
  *
- * Some clients write the word `undefined` or `null` for a missing value. People may write these words too, so they count as
- * missing only in a request that is invalid with them. There, they do so in every field: the client evidently sends them.
+ * Some clients write the word `undefined` or `null` for a missing value. People may write these words too, so they
+ * count as missing only in a request that is invalid with them. There, they do so in every field: the client evidently
+ * sends them.
  */
 export const decoder = <S extends Schema.ConstraintDecoder<unknown>>(schema: S) => {
   const decode = Schema.decodeUnknownExit(schema)

@@ -21,7 +21,10 @@ const endOfString = (bytes: Uint8Array, start: number): number => {
   return at
 }
 
-/** Whether a body respects {@link depthMax} and {@link valuesMax}. Runs before `JSON.parse`, so the bytes may be invalid JSON. */
+/**
+ * Whether a body respects {@link depthMax} and {@link valuesMax}. Runs before `JSON.parse`, so the bytes may be invalid
+ * JSON.
+ */
 export const isBounded = (bytes: Uint8Array): boolean => {
   let depth = 0
   let values = 1
@@ -38,14 +41,21 @@ export const isBounded = (bytes: Uint8Array): boolean => {
 
 const integer = /^-?[0-9]+$/
 
-/** Only a text with this many digits in a row can contain an integer beyond 2^53. Other texts need no check of each value. */
+/**
+ * Only a text with this many digits in a row can contain an integer beyond 2^53. Other texts need no check of each
+ * value.
+ */
 const manyDigits = /[0-9]{16}/
 
-/** Parses JSON without loss of digits. An integer beyond 2^53 becomes a string, since some clients send ids as numbers. Throws `SyntaxError`. */
+/**
+ * Parses JSON without loss of digits. An integer beyond 2^53 becomes a string, since some clients send ids as numbers.
+ * Throws `SyntaxError`.
+ */
 export const parseLossless = (text: string): unknown =>
   manyDigits.test(text) ? JSON.parse(text, keepDigits) : JSON.parse(text)
 
 const keepDigits = (_key: string, value: unknown, context?: { readonly source?: string }): unknown =>
-  typeof value === "number" && !Number.isSafeInteger(value) && context?.source !== undefined && integer.test(context.source)
+  typeof value === "number" && !Number.isSafeInteger(value) && context?.source !== undefined &&
+    integer.test(context.source)
     ? context.source
     : value

@@ -1,12 +1,12 @@
 /**
- * Parses multipart bodies with files while they arrive. Keeps only the files that the route takes. Memory is limited for each file and for
- * all uploads together.
+ * Parses multipart bodies with files while they arrive. Keeps only the files that the route takes. Memory is limited
+ * for each file and for all uploads together.
  */
 import { Busboy, type BusboyInstance } from "@fastify/busboy"
 import { Effect } from "effect"
 import type { IncomingMessage } from "node:http"
-import { costOf, refusalOf } from "./Body.ts"
 import { ApiError, badRequest } from "../Errors.ts"
+import { costOf, refusalOf } from "./Body.ts"
 import * as Fields from "./Fields.ts"
 
 /** Names of the files that a route takes. Others are discarded while they arrive. */
@@ -50,7 +50,12 @@ const retryAfter = 5
 const megabytes = (bytes: number): string => `${Number((bytes / 1024 / 1024).toFixed(2))} MB`
 const exceeds = (what: string, bytesMax: number): ApiError =>
   new ApiError({ status: 413, error: `${what} too large (maximum is ${megabytes(bytesMax)})`, close: true })
-const full = new ApiError({ status: 503, error: "Too many uploads at once, try again shortly", retryAfter, close: true })
+const full = new ApiError({
+  status: 503,
+  error: "Too many uploads at once, try again shortly",
+  retryAfter,
+  close: true
+})
 const malformed = badRequest("The multipart body is malformed")
 
 export const isMultipart = (request: IncomingMessage): boolean =>
@@ -72,7 +77,13 @@ const parserOf = (request: IncomingMessage, limits: UploadLimits): BusboyInstanc
   try {
     return new Busboy({
       headers: request.headers as { readonly "content-type": string },
-      limits: { fileSize: limits.fileBytesMax, fieldSize: limits.fieldBytesMax, fields: fieldsMax, parts: 2 * fieldsMax, headerPairs: 32 }
+      limits: {
+        fileSize: limits.fileBytesMax,
+        fieldSize: limits.fieldBytesMax,
+        fields: fieldsMax,
+        parts: 2 * fieldsMax,
+        headerPairs: 32
+      }
     })
   } catch {
     return undefined
@@ -87,7 +98,13 @@ export const make = (limits: UploadLimits): Uploads => {
   const bodyBytesMax = (names: FileNames) => names.length * limits.fileBytesMax + limits.fieldBytesMax
 
   /** Collects the files that the route takes. If two have the same name, the first counts. */
-  const collect = (parser: BusboyInstance, names: FileNames, share: Share, parts: Parts, fail: (error: ApiError) => void): void => {
+  const collect = (
+    parser: BusboyInstance,
+    names: FileNames,
+    share: Share,
+    parts: Parts,
+    fail: (error: ApiError) => void
+  ): void => {
     parser.on("file", (name, stream) => {
       // When the parser stops, each of its file streams fails too.
       stream.on("error", () => fail(malformed))

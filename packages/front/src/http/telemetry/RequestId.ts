@@ -1,4 +1,7 @@
-/** The id of a request, for its answer and its log lines. It is stored in the request's headers, so it is forwarded to other datacenters too. */
+/**
+ * The id of a request, for its answer and its log lines. It is stored in the request's headers, so it is forwarded to
+ * other datacenters too.
+ */
 import { randomUUID } from "node:crypto"
 import type { IncomingMessage } from "node:http"
 

@@ -30,7 +30,9 @@ export interface Draft {
   readonly mutations: Array<string>
 }
 
-const { components } = JSON.parse(readFileSync(new URL("../../fixtures/contract/entities.schema.json", import.meta.url), "utf8"))
+const { components } = JSON.parse(
+  readFileSync(new URL("../../fixtures/contract/entities.schema.json", import.meta.url), "utf8")
+)
 
 /** Patterns for names of fields, with likely values. The first match counts. */
 const meanings = (known: Known): ReadonlyArray<readonly [name: RegExp, values: ReadonlyArray<unknown>]> => [
@@ -43,7 +45,10 @@ const meanings = (known: Known): ReadonlyArray<readonly [name: RegExp, values: R
   [/^response_type$/, ["code"]],
   [/^group_key$/, known.ids.map((id) => `favourite-${id}`)],
   [/(^|_)ids?(\[\])?$/, known.ids],
-  [/^(acct|username|email|resource)$/, known.names.flatMap((name) => [name, `${name}@rookery.example`, `acct:${name}@rookery.example`])],
+  [
+    /^(acct|username|email|resource)$/,
+    known.names.flatMap((name) => [name, `${name}@rookery.example`, `acct:${name}@rookery.example`])
+  ],
   [/^password$/, ["correct horse"]],
   [/^agreement$/, [true, "1"]],
   [/^(name|hashtag|tag|any|all|none)(\[\])?$/, ["walk", "#walk", "ａｂｃ", "übung"]],
@@ -69,13 +74,22 @@ export const values = (known: Known): SchemaValues.SchemaValues => {
 const asTexts = (value: unknown): ReadonlyArray<string> => (Array.isArray(value) ? value : [value]).map(String)
 
 /** Makes a request that follows its schema, with a random caller. */
-export const plausible = (random: Seeded, target: Target, known: Known, { value }: SchemaValues.SchemaValues): Draft => {
-  const path = target.path.replaceAll(/\{([^}]*)\}/g, (_, name: string) =>
-    encodeURIComponent(String(value(random, { type: "string" }, name) ?? "").toWellFormed()))
-  const query = target.parameters.filter((one) => one.in === "query" && random.chance(0.6)).flatMap(({ name, schema }) => {
-    const [bare] = name.split("[")
-    return asTexts(value(random, schema, bare!)).map((text): [string, string] => [name, text])
-  })
+export const plausible = (
+  random: Seeded,
+  target: Target,
+  known: Known,
+  { value }: SchemaValues.SchemaValues
+): Draft => {
+  const path = target.path.replaceAll(
+    /\{([^}]*)\}/g,
+    (_, name: string) => encodeURIComponent(String(value(random, { type: "string" }, name) ?? "").toWellFormed())
+  )
+  const query = target.parameters.filter((one) => one.in === "query" && random.chance(0.6)).flatMap(
+    ({ name, schema }) => {
+      const [bare] = name.split("[")
+      return asTexts(value(random, schema, bare!)).map((text): [string, string] => [name, text])
+    }
+  )
   const token = random.chance(0.15) ? undefined : random.pick(known.tokens)
   return {
     method: target.method,
@@ -83,7 +97,9 @@ export const plausible = (random: Seeded, target: Target, known: Known, { value 
     query,
     headers: token === undefined ? {} : { authorization: `Bearer ${token}` },
     body: target.body === undefined ? undefined : value(random, target.body.schema, "body"),
-    encoding: target.body?.type === "multipart/form-data" && random.chance(0.7) ? "multipart" : random.weighted({ json: 5, form: 3, multipart: 2 }),
+    encoding: target.body?.type === "multipart/form-data" && random.chance(0.7)
+      ? "multipart"
+      : random.weighted({ json: 5, form: 3, multipart: 2 }),
     mutations: []
   }
 }

@@ -16,11 +16,15 @@ const frame = (opcode: number, payload: Buffer): Buffer => {
 const messageOf = (random: Seeded): string =>
   random.chance(0.3) ? String(hostile(random)) : JSON.stringify({
     type: random.chance(0.8) ? random.pick(["subscribe", "unsubscribe"]) : hostile(random),
-    stream: random.chance(0.7) ? random.pick(["user", "public", "hashtag", "direct", "list", "__proto__"]) : hostile(random),
+    stream: random.chance(0.7)
+      ? random.pick(["user", "public", "hashtag", "direct", "list", "__proto__"])
+      : hostile(random),
     ...(random.chance(0.5) ? { tag: hostile(random) } : {})
   })
 
-/** Makes some messages, some invalid bytes, and a ping. The server must answer the ping if the connection is still open. */
+/**
+ * Makes some messages, some invalid bytes, and a ping. The server must answer the ping if the connection is still open.
+ */
 export const frames = (random: Seeded): Buffer => {
   const said = Array.from({ length: random.int(4) }, () =>
     random.chance(0.1)

@@ -1,9 +1,12 @@
-/** Makes records for the random requests: people, a program and an administrator, valid and invalid tokens, and some of each kind of record. */
+/**
+ * Makes records for the random requests: people, a program and an administrator, valid and invalid tokens, and some of
+ * each kind of record.
+ */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
-import { IdSource } from "@rookery/store/ids/IdSource"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import { IdSource } from "@rookery/store/ids/IdSource"
 import { Effect } from "effect"
 import * as Scopes from "../../../src/features/auth/Scopes.ts"
 import * as Secrets from "../../../src/features/auth/Secrets.ts"
@@ -23,7 +26,14 @@ const administrator = Effect.gen(function*() {
   const shard = (yield* ShardDirectory.make).shardOf(String(id))
   yield* (yield* AccountStore).create({ id, shard, username: "boss", email: null, passwordHash: null, admin: true })
   const [token, createdAt] = [Secrets.mint(), Date.now()]
-  const app = yield* oauth.createApp({ clientId: Secrets.mint(), secretHash: "", name: "admin", website: null, redirectUris: [], scopes })
+  const app = yield* oauth.createApp({
+    clientId: Secrets.mint(),
+    secretHash: "",
+    name: "admin",
+    website: null,
+    redirectUris: [],
+    scopes
+  })
   yield* oauth.createToken({ tokenHash: Secrets.digest(token), appId: app.id, account: id, scopes, createdAt })
   return token
 })
@@ -34,8 +44,10 @@ const things = (client: Client, [ann, bob, cid]: ReadonlyArray<Someone>) =>
     const act = (by: Someone, path: string) => client.ok("POST", path, { token: by.token })
     yield* act(bob!, `/api/v1/accounts/${ann!.id}/follow`)
     const first = yield* client.post(ann!, "hello #walk")
-    const others = yield* Effect.forEach(["public", "unlisted", "private", "direct"], (visibility) =>
-      client.post(bob!, `@ann @cid ${visibility}`, { visibility, in_reply_to_id: first.id }))
+    const others = yield* Effect.forEach(
+      ["public", "unlisted", "private", "direct"],
+      (visibility) => client.post(bob!, `@ann @cid ${visibility}`, { visibility, in_reply_to_id: first.id })
+    )
     yield* act(cid!, `/api/v1/statuses/${first.id}/favourite`)
     const repost = yield* act(cid!, `/api/v1/statuses/${first.id}/reblog`)
     const notifications = yield* client.ok("GET", "/api/v1/notifications", { token: ann!.token })

@@ -22,15 +22,20 @@ export interface Got {
 const hangMillis = 20_000
 
 const multipart = (entries: ReadonlyArray<readonly [string, unknown]>): Buffer =>
-  Buffer.from(entries.map(([name, value]) =>
-    `--x\r\ncontent-disposition: form-data; name=${JSON.stringify(name)}\r\n\r\n${asText(value)}\r\n`).join("") + "--x--\r\n")
+  Buffer.from(
+    entries.map(([name, value]) =>
+      `--x\r\ncontent-disposition: form-data; name=${JSON.stringify(name)}\r\n\r\n${asText(value)}\r\n`
+    ).join("") + "--x--\r\n"
+  )
 
 const asText = (value: unknown): string => typeof value === "object" ? JSON.stringify(value) : String(value)
 
 const form = (entries: ReadonlyArray<readonly [string, unknown]>): Buffer =>
   Buffer.from(new URLSearchParams(entries.map(([name, value]): [string, string] => [name, asText(value)])).toString())
 
-const encoded = ({ body, encoding, raw }: Draft): { readonly type: string | undefined; readonly bytes: Buffer } | undefined => {
+const encoded = (
+  { body, encoding, raw }: Draft
+): { readonly type: string | undefined; readonly bytes: Buffer } | undefined => {
   if (raw !== undefined || body === undefined) return raw
   const entries = typeof body === "object" && body !== null ? Object.entries(body) : []
   if (encoding === "json") return { type: "application/json", bytes: Buffer.from(JSON.stringify(body)) }
@@ -40,17 +45,21 @@ const encoded = ({ body, encoding, raw }: Draft): { readonly type: string | unde
 }
 
 /**
- * Characters that Node's client cannot put into a request line. `HEAD` allows fewer. If a server cannot read the line, it does not know
- * that the method is `HEAD`. It then sends a body, which breaks the connection.
+ * Characters that Node's client cannot put into a request line. `HEAD` allows fewer. If a server cannot read the line,
+ * it does not know that the method is `HEAD`. It then sends a body, which breaks the connection.
  */
 const unsendable = (method: string): RegExp => method === "HEAD" ? /[^\u0021-\u007e]/g : /[^\u0021-\u00ff]/g
 
 export const finished = (draft: Draft, frames: Buffer): Sent => {
-  const query = draft.rawQuery ?? new URLSearchParams(draft.query.map(([name, value]): [string, string] => [name, value])).toString()
+  const query = draft.rawQuery ??
+    new URLSearchParams(draft.query.map(([name, value]): [string, string] => [name, value])).toString()
   const content = encoded(draft)
   return {
     method: draft.method,
-    path: `${draft.path}${query === "" ? "" : `?${query}`}`.replaceAll(unsendable(draft.method), "%20").slice(0, 12_000),
+    path: `${draft.path}${query === "" ? "" : `?${query}`}`.replaceAll(unsendable(draft.method), "%20").slice(
+      0,
+      12_000
+    ),
     headers: {
       ...(content?.type === undefined ? {} : { "content-type": content.type }),
       ...(content === undefined ? {} : { "content-length": String(content.bytes.length) }),

@@ -34,7 +34,8 @@ const ofServed = (paths: Readonly<Record<string, Readonly<Record<string, Served>
     Object.entries(methods).map(([method, { parameters, requestBody }]) => {
       const [body] = Object.entries(requestBody?.content ?? {}).map(([type, { schema }]) => ({ type, schema }))
       return { method: method.toUpperCase(), path, parameters, body, isStream: path === "/api/x/stream", isThere: true }
-    }))
+    })
+  )
 
 const text: JsonSchema = { type: "string" }
 
@@ -42,7 +43,11 @@ const text: JsonSchema = { type: "string" }
 const ofRoutes: ReadonlyArray<Target> = routed.map(({ method, pattern }) => ({
   method,
   path: pattern.replaceAll(/:([A-Za-z_]+)/g, "{$1}"),
-  parameters: [...pattern.matchAll(/:([A-Za-z_]+)/g)].map(([, name]): Parameter => ({ name: name!, in: "path", schema: text })),
+  parameters: [...pattern.matchAll(/:([A-Za-z_]+)/g)].map(([, name]): Parameter => ({
+    name: name!,
+    in: "path",
+    schema: text
+  })),
   body: undefined,
   isStream: false,
   isThere: true

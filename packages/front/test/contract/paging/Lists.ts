@@ -22,14 +22,21 @@ export interface List {
 /** Fills all lists. Returns them by the name of their operation. */
 export const make = (client: Client) =>
   Effect.gen(function*() {
-    const act = (by: Someone, path: string, json: object = {}) => client.ok("POST", `/api/v1/${path}`, { token: by.token, json })
+    const act = (by: Someone, path: string, json: object = {}) =>
+      client.ok("POST", `/api/v1/${path}`, { token: by.token, json })
     const mona = yield* Moderators.make(client)
     const [hera, sam] = [yield* client.signUp("hera"), yield* client.signUp("sam")]
     const friends = yield* Effect.forEach(["ann", "bob", "cat", "dan", "eve"], (name) => client.signUp(name))
     yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: hera.token, json: { locked: true } })
-    yield* client.ok("PATCH", "/api/v2/notifications/policy", { token: hera.token, json: { for_not_following: "filter" } })
+    yield* client.ok("PATCH", "/api/v2/notifications/policy", {
+      token: hera.token,
+      json: { for_not_following: "filter" }
+    })
 
-    const posts: ReadonlyArray<{ readonly id: string }> = yield* Effect.forEach(friends, (_, n) => client.post(mona, `a #walk on day ${n}`))
+    const posts: ReadonlyArray<{ readonly id: string }> = yield* Effect.forEach(
+      friends,
+      (_, n) => client.post(mona, `a #walk on day ${n}`)
+    )
     for (const { id } of posts) for (const verb of ["favourite", "bookmark"]) yield* act(mona, `statuses/${id}/${verb}`)
     const post = posts[0]!.id
     for (const friend of friends) {
@@ -48,7 +55,9 @@ export const make = (client: Client) =>
       yield* mona.suspend(sam)
       yield* mona.unsuspend(sam)
     }
-    for (let hour = 0; hour < 5; hour++) yield* act(mona, "statuses", { status: "a walk", scheduled_at: `2040-01-01T0${hour}:00:00Z` })
+    for (let hour = 0; hour < 5; hour++) {
+      yield* act(mona, "statuses", { status: "a walk", scheduled_at: `2040-01-01T0${hour}:00:00Z` })
+    }
     for (const tag of ["oak", "elm", "ash", "fir", "yew"]) yield* act(mona, `tags/${tag}/follow`)
     const list = yield* act(mona, "lists", { title: "walkers" })
     yield* act(mona, `lists/${list.id}/accounts`, { account_ids: [mona.id, ...friends.map(({ id }) => id)] })
@@ -73,7 +82,10 @@ export const make = (client: Client) =>
       "GET /api/v1/notifications": monas("/api/v1/notifications"),
       "GET /api/v1/notifications/requests": heras("/api/v1/notifications/requests"),
       "GET /api/v1/scheduled_statuses": monas("/api/v1/scheduled_statuses"),
-      "GET /api/v2/notifications": { ...monas("/api/v2/notifications"), itemsOf: (body) => body["notification_groups"]! },
+      "GET /api/v2/notifications": {
+        ...monas("/api/v2/notifications"),
+        itemsOf: (body) => body["notification_groups"]!
+      },
       "GET /api/v2/search": { ...monas("/api/v2/search?q=walk&type=statuses"), itemsOf: (body) => body["statuses"]! },
       "GET /api/v1/statuses/{id}/favourited_by": monas(`/api/v1/statuses/${post}/favourited_by`),
       "GET /api/v1/statuses/{id}/reblogged_by": monas(`/api/v1/statuses/${post}/reblogged_by`),

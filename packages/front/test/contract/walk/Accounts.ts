@@ -15,14 +15,17 @@ const listAfter = (verb: string) =>
       const { id } = yield* newcomer(fixture.client)
       yield* act(fixture, me, `/api/v1/accounts/${id}/${verb}`)
       return {}
-    }))
+    })
+  )
 
-const followRequest = (fixture: WalkFixture, me: Person) => Effect.map(requested(fixture, me), (id) => ({ path: { account_id: id } }))
+const followRequest = (fixture: WalkFixture, me: Person) =>
+  Effect.map(requested(fixture, me), (id) => ({ path: { account_id: id } }))
 
 const endorsing = (fixture: WalkFixture, me: Person) => act(fixture, me, `/api/v1/accounts/${fixture.fan.id}/endorse`)
 
 /** Features a hashtag on the profile, and returns its entity. */
-const featuring = ({ client }: WalkFixture, me: Person) => client.ok("POST", "/api/v1/featured_tags", { token: me.token, json: { name: "walk" } })
+const featuring = ({ client }: WalkFixture, me: Person) =>
+  client.ok("POST", "/api/v1/featured_tags", { token: me.token, json: { name: "walk" } })
 
 const theHashtag = () => ({ path: { id: "walk" } })
 
@@ -36,12 +39,20 @@ export const rows: Rows = {
   "GET /api/v1/accounts/{id}/statuses": open(theAuthor),
   "GET /api/v1/accounts/{id}/followers": open(theAuthor),
   "GET /api/v1/accounts/{id}/following": open(theAuthor),
-  "GET /api/v1/accounts/{id}/endorsements": open((fixture) => Effect.as(endorsing(fixture, fixture.author), theAuthor(fixture))),
-  "GET /api/v1/accounts/{id}/featured_tags": open((fixture) => Effect.as(featuring(fixture, fixture.author), theAuthor(fixture))),
+  "GET /api/v1/accounts/{id}/endorsements": open((fixture) =>
+    Effect.as(endorsing(fixture, fixture.author), theAuthor(fixture))
+  ),
+  "GET /api/v1/accounts/{id}/featured_tags": open((fixture) =>
+    Effect.as(featuring(fixture, fixture.author), theAuthor(fixture))
+  ),
   "GET /api/v1/featured_tags": personal((fixture, me) => Effect.as(featuring(fixture, me), {})),
-  "GET /api/v1/featured_tags/suggestions": personal((fixture, me) => Effect.as(fixture.client.post(me, "a #stroll"), {})),
+  "GET /api/v1/featured_tags/suggestions": personal((fixture, me) =>
+    Effect.as(fixture.client.post(me, "a #stroll"), {})
+  ),
   "POST /api/v1/featured_tags": personal(() => ({ json: { name: "walk" } })),
-  "DELETE /api/v1/featured_tags/{id}": personal((fixture, me) => Effect.map(featuring(fixture, me), ({ id }) => ({ path: { id } }))),
+  "DELETE /api/v1/featured_tags/{id}": personal((fixture, me) =>
+    Effect.map(featuring(fixture, me), ({ id }) => ({ path: { id } }))
+  ),
   "POST /api/v1/tags/{id}/feature": personal(theHashtag),
   "POST /api/v1/tags/{id}/unfeature": personal(theHashtag),
   "GET /api/v1/accounts/{id}/identity_proofs": open(theAuthor),
@@ -52,7 +63,10 @@ export const rows: Rows = {
   "POST /api/v1/accounts/{id}/unblock": personal(somebodyNew),
   "POST /api/v1/accounts/{id}/mute": personal(somebodyNew),
   "POST /api/v1/accounts/{id}/unmute": personal(somebodyNew),
-  "POST /api/v1/accounts/{id}/note": personal((fixture) => ({ ...theFan(fixture), json: { comment: "met on a walk" } })),
+  "POST /api/v1/accounts/{id}/note": personal((fixture) => ({
+    ...theFan(fixture),
+    json: { comment: "met on a walk" }
+  })),
   "POST /api/v1/accounts/{id}/endorse": personal(theFan),
   "POST /api/v1/accounts/{id}/unendorse": personal(theFan),
   "POST /api/v1/accounts/{id}/pin": personal(theFan),

@@ -19,12 +19,23 @@ const tokenToRevoke = (fixture: WalkFixture) =>
 /** A program creates accounts with its own token. */
 const signUp = ({ program }: WalkFixture, me: Person) => {
   const username = `walker_${signedUp++}`
-  const form = { username, email: `${username}@example.org`, password: "correct horse", agreement: "true", locale: "en" }
+  const form = {
+    username,
+    email: `${username}@example.org`,
+    password: "correct horse",
+    agreement: "true",
+    locale: "en"
+  }
   return me.token === undefined ? { form } : { form, token: program.token }
 }
 
 const authorizePage = ({ program }: WalkFixture) => ({
-  query: new URLSearchParams({ response_type: "code", client_id: program.clientId, redirect_uri: outOfBand, scope: "read" }).toString(),
+  query: new URLSearchParams({
+    response_type: "code",
+    client_id: program.clientId,
+    redirect_uri: outOfBand,
+    scope: "read"
+  }).toString(),
   headers: { accept: "text/html" }
 })
 
@@ -32,10 +43,14 @@ const tagged = { query: "tag=walk" }
 
 export const rows: Rows = {
   "POST /api/v1/accounts": personal(signUp),
-  "POST /api/v1/apps": open(() => ({ json: { client_name: "a walk", redirect_uris: [outOfBand], scopes: "read write" } })),
+  "POST /api/v1/apps": open(() => ({
+    json: { client_name: "a walk", redirect_uris: [outOfBand], scopes: "read write" }
+  })),
   "GET /api/v1/apps/verify_credentials": personal(),
   "GET /oauth/authorize": open(authorizePage),
-  "POST /oauth/token": open((fixture) => ({ form: { ...credentials(fixture), grant_type: "client_credentials", scope: "read" } })),
+  "POST /oauth/token": open((fixture) => ({
+    form: { ...credentials(fixture), grant_type: "client_credentials", scope: "read" }
+  })),
   "POST /oauth/revoke": open(tokenToRevoke),
   "GET /oauth/userinfo": personal(),
   "POST /api/v1/reports": personal(({ fan }) => ({ json: { account_id: fan.id, comment: "a walk" } })),

@@ -34,7 +34,8 @@ export const rows: Rows = {
   "DELETE /api/v2/filters/keywords/{id}": about("keyword"),
   "GET /api/v2/filters/{filter_id}/statuses": about("id", {}, "filter_id"),
   "POST /api/v2/filters/{filter_id}/statuses": personal((fixture, me) =>
-    Effect.map(filter(fixture, me), ({ id }) => ({ path: { filter_id: id }, json: { status_id: fixture.post } }))),
+    Effect.map(filter(fixture, me), ({ id }) => ({ path: { filter_id: id }, json: { status_id: fixture.post } }))
+  ),
   "GET /api/v2/filters/statuses/{id}": about("post"),
   "DELETE /api/v2/filters/statuses/{id}": about("post"),
   "GET /api/v1/filters": personal((fixture, me) => Effect.as(filter(fixture, me), {})),

@@ -15,7 +15,9 @@ const list = (more: object = {}) =>
   personal((fixture, me) => Effect.map(listed(fixture, me), (id) => ({ path: { id, list_id: id }, ...more })))
 
 export const rows: Rows = {
-  "GET /api/v1/accounts/{id}/lists": personal((fixture, me) => Effect.as(listed(fixture, me), { path: { id: fixture.fan.id } })),
+  "GET /api/v1/accounts/{id}/lists": personal((fixture, me) =>
+    Effect.as(listed(fixture, me), { path: { id: fixture.fan.id } })
+  ),
   "GET /api/v1/lists": list(),
   "POST /api/v1/lists": personal(() => ({ json: { title: "a walk", replies_policy: "followed", exclusive: true } })),
   "GET /api/v1/lists/{id}": list(),
@@ -26,9 +28,13 @@ export const rows: Rows = {
     Effect.gen(function*() {
       const [id, other] = [yield* listed(fixture, me), yield* newcomer(fixture.client)]
       return { path: { id }, json: { account_ids: [other.id] } }
-    })),
+    })
+  ),
   "DELETE /api/v1/lists/{id}/accounts": personal((fixture, me) =>
-    Effect.map(listed(fixture, me), (id) => ({ path: { id }, json: { account_ids: [fixture.fan.id] } }))),
-  "GET /api/v1/streaming/list": personal((fixture, me) => Effect.map(listed(fixture, me), (id) => ({ query: `list=${id}` }))),
+    Effect.map(listed(fixture, me), (id) => ({ path: { id }, json: { account_ids: [fixture.fan.id] } }))
+  ),
+  "GET /api/v1/streaming/list": personal((fixture, me) =>
+    Effect.map(listed(fixture, me), (id) => ({ query: `list=${id}` }))
+  ),
   "GET /api/v1/timelines/list/{list_id}": list()
 }

@@ -4,13 +4,16 @@ import { personal, type Rows } from "./Row.ts"
 import { group, heldBack, notified, type Person, type WalkFixture } from "./WalkFixture.ts"
 
 const aNotice = (fixture: WalkFixture, me: Person) => Effect.map(notified(fixture, me), (id) => ({ path: { id } }))
-const aGroup = (fixture: WalkFixture, me: Person) => Effect.map(group(fixture, me), (key) => ({ path: { group_key: key } }))
+const aGroup = (fixture: WalkFixture, me: Person) =>
+  Effect.map(group(fixture, me), (key) => ({ path: { group_key: key } }))
 const aRequest = (fixture: WalkFixture, me: Person) => Effect.map(heldBack(fixture, me), (id) => ({ path: { id } }))
-const requests = (fixture: WalkFixture, me: Person) => Effect.map(heldBack(fixture, me), (id) => ({ json: { id: [id] } }))
+const requests = (fixture: WalkFixture, me: Person) =>
+  Effect.map(heldBack(fixture, me), (id) => ({ json: { id: [id] } }))
 
 const marker = ({ post }: WalkFixture) => ({ home: { last_read_id: post } })
 
-const marked = (fixture: WalkFixture, me: Person) => fixture.client.ok("POST", "/api/v1/markers", { token: me.token, json: marker(fixture) })
+const marked = (fixture: WalkFixture, me: Person) =>
+  fixture.client.ok("POST", "/api/v1/markers", { token: me.token, json: marker(fixture) })
 
 export const rows: Rows = {
   "GET /api/v1/notifications": personal((fixture, me) => Effect.as(notified(fixture, me), {})),

@@ -25,13 +25,19 @@ const talking = (fixture: WalkFixture, me: Person) => Effect.map(conversation(fi
 
 /** Creates a scheduled post of the caller. */
 const scheduled = (fixture: WalkFixture, me: Person) =>
-  Effect.map(own(fixture, me, { scheduled_at: "2040-01-01T12:00:00Z", in_reply_to_id: fixture.post }), (id) => ({ path: { id } }))
+  Effect.map(own(fixture, me, { scheduled_at: "2040-01-01T12:00:00Z", in_reply_to_id: fixture.post }), (id) => ({
+    path: { id }
+  }))
 
 export const rows: Rows = {
   "GET /api/v1/statuses": open(({ post }) => ({ query: `id[]=${post}` })),
-  "POST /api/v1/statuses": personal((_, { name }) => ({ json: { status: `by the ${name} #walk`, spoiler_text: "cw", visibility: "unlisted" } })),
+  "POST /api/v1/statuses": personal((_, { name }) => ({
+    json: { status: `by the ${name} #walk`, spoiler_text: "cw", visibility: "unlisted" }
+  })),
   "GET /api/v1/statuses/{id}": open(thePost),
-  "PUT /api/v1/statuses/{id}": personal((fixture, me) => Effect.map(onesOwn(fixture, me), (given) => ({ ...given, json: { status: "changed" } }))),
+  "PUT /api/v1/statuses/{id}": personal((fixture, me) =>
+    Effect.map(onesOwn(fixture, me), (given) => ({ ...given, json: { status: "changed" } }))
+  ),
   "DELETE /api/v1/statuses/{id}": personal(onesOwn),
   "GET /api/v1/statuses/{id}/context": open((fixture) => Effect.as(replied(fixture), thePost(fixture))),
   "GET /api/v1/statuses/{id}/history": open((fixture) => Effect.as(edited(fixture), thePost(fixture))),
@@ -51,10 +57,13 @@ export const rows: Rows = {
   "GET /api/v1/scheduled_statuses": personal((fixture, me) => Effect.as(scheduled(fixture, me), {})),
   "GET /api/v1/scheduled_statuses/{id}": personal(scheduled),
   "PUT /api/v1/scheduled_statuses/{id}": personal((fixture, me) =>
-    Effect.map(scheduled(fixture, me), (given) => ({ ...given, json: { scheduled_at: "2041-01-01T12:00:00Z" } }))),
+    Effect.map(scheduled(fixture, me), (given) => ({ ...given, json: { scheduled_at: "2041-01-01T12:00:00Z" } }))
+  ),
   "DELETE /api/v1/scheduled_statuses/{id}": personal(scheduled),
   "GET /api/v1/polls/{id}": open(asked),
-  "POST /api/v1/polls/{id}/votes": personal((fixture) => Effect.map(asked(fixture), (given) => ({ ...given, json: { choices: [1] } }))),
+  "POST /api/v1/polls/{id}/votes": personal((fixture) =>
+    Effect.map(asked(fixture), (given) => ({ ...given, json: { choices: [1] } }))
+  ),
   "GET /api/v1/bookmarks": listAfter("bookmark"),
   "GET /api/v1/favourites": listAfter("favourite"),
   "GET /api/v1/timelines/public": open(),

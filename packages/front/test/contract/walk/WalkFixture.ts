@@ -59,7 +59,9 @@ export const make = (client: Client) =>
       yield* follow(client, fan, person)
     }
     const { id: post } = yield* client.post(author, "a #walk through https://example.org", { language: "en" })
-    for (const verb of ["favourite", "reblog"]) yield* client.ok("POST", `/api/v1/statuses/${post}/${verb}`, { token: fan.token })
+    for (const verb of ["favourite", "reblog"]) {
+      yield* client.ok("POST", `/api/v1/statuses/${post}/${verb}`, { token: fan.token })
+    }
     const fixture: WalkFixture = {
       client,
       author,
@@ -76,9 +78,17 @@ export const own = (fixture: WalkFixture, me: Person, more: object = {}) =>
   Effect.map(fixture.client.post(me, `mine, ${me.name}`, more), ({ id }): string => id)
 
 /** Waits until a list has a matching item, and returns its id. */
-const firstOf = (fixture: WalkFixture, me: Person, path: string, isIt: (item: { readonly id: string }) => boolean = () => true) =>
+const firstOf = (
+  fixture: WalkFixture,
+  me: Person,
+  path: string,
+  isIt: (item: { readonly id: string }) => boolean = () => true
+) =>
   Effect.map(
-    eventually(fixture.client.ok("GET", path, { token: me.token }), (list: ReadonlyArray<{ readonly id: string }>) => list.some(isIt)),
+    eventually(
+      fixture.client.ok("GET", path, { token: me.token }),
+      (list: ReadonlyArray<{ readonly id: string }>) => list.some(isIt)
+    ),
     (list) => list.find(isIt)!
   )
 
@@ -97,7 +107,9 @@ export const notified = (fixture: WalkFixture, me: Person) =>
 export const group = (fixture: WalkFixture, me: Person) =>
   Effect.gen(function*() {
     yield* notified(fixture, me)
-    const { notification_groups: groups } = yield* fixture.client.ok("GET", "/api/v2/notifications", { token: me.token })
+    const { notification_groups: groups } = yield* fixture.client.ok("GET", "/api/v2/notifications", {
+      token: me.token
+    })
     return groups[0].group_key as string
   })
 
@@ -111,7 +123,10 @@ export const conversation = (fixture: WalkFixture, me: Person) =>
 /** Returns a notification request: a newcomer wrote to the caller, and the caller's policy holds it back. */
 export const heldBack = (fixture: WalkFixture, me: Person) =>
   Effect.gen(function*() {
-    yield* fixture.client.ok("PATCH", "/api/v2/notifications/policy", { token: me.token, json: { for_not_following: "filter" } })
+    yield* fixture.client.ok("PATCH", "/api/v2/notifications/policy", {
+      token: me.token,
+      json: { for_not_following: "filter" }
+    })
     yield* namedBy(fixture, yield* newcomer(fixture.client), me, "public")
     return (yield* firstOf(fixture, me, "/api/v1/notifications/requests")).id
   })
@@ -119,7 +134,10 @@ export const heldBack = (fixture: WalkFixture, me: Person) =>
 /** Returns the id of a person who asks to follow the caller. */
 export const requested = (fixture: WalkFixture, me: Person) =>
   Effect.gen(function*() {
-    yield* fixture.client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: me.token, json: { locked: true } })
+    yield* fixture.client.ok("PATCH", "/api/v1/accounts/update_credentials", {
+      token: me.token,
+      json: { locked: true }
+    })
     const asking = yield* newcomer(fixture.client)
     yield* follow(fixture.client, asking, me)
     yield* firstOf(fixture, me, "/api/v1/follow_requests", ({ id }) => id === asking.id)

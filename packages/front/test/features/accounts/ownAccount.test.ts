@@ -1,10 +1,10 @@
 /** Tests what people do with their own account: passwords, log-ins, download and deletion. */
 import { assert, describe, it } from "@effect/vitest"
-import { makeBrowser } from "@rookery/testkit/Browser"
 import { MailStore } from "@rookery/store/mail/MailStore"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
-import { downloadsPerDay } from "../../../src/features/transfer/DownloadRoutes.ts"
 import { changesPerHour } from "../../../src/features/accounts/OwnAccountRoutes.ts"
+import { downloadsPerDay } from "../../../src/features/transfer/DownloadRoutes.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
 import { added } from "../../fixtures/Pictures.ts"
 import { nextMail, pathIn, type ReceivedMail, smtpSink } from "../../fixtures/SmtpSink.ts"
@@ -17,15 +17,24 @@ const next = "battery staple 7"
 const logIn = (client: Client, username: string, password: string) =>
   Effect.gen(function*() {
     const { client_id, client_secret } = yield* client.register()
-    return yield* client.call("POST", "/oauth/token", { form: { grant_type: "password", client_id, client_secret, username, password, scope: "read write" } })
+    return yield* client.call("POST", "/oauth/token", {
+      form: { grant_type: "password", client_id, client_secret, username, password, scope: "read write" }
+    })
   })
 
 const statusOf = (client: Client, { token }: Pick<Someone, "token">) =>
   Effect.map(client.call("GET", "/api/v1/accounts/verify_credentials", { token }), ({ status }) => status)
 
 const withMail = <A, E>(use: (client: Client, mails: Array<ReceivedMail>) => Effect.Effect<A, E, MailStore>) =>
-  Effect.scoped(Effect.flatMap(smtpSink, ({ mails, url }) =>
-    withFront((client) => use(client, mails), { settings: { mail: { smtpUrl: url, from: "no-reply@rookery.example" } } })))
+  Effect.scoped(
+    Effect.flatMap(
+      smtpSink,
+      ({ mails, url }) =>
+        withFront((client) => use(client, mails), {
+          settings: { mail: { smtpUrl: url, from: "no-reply@rookery.example" } }
+        })
+    )
+  )
 
 describe("one's own account", () => {
   it.live("gets a new password for the old one, which ends other log-ins and tells the owner", () =>
@@ -33,7 +42,8 @@ describe("one's own account", () => {
       Effect.gen(function*() {
         const ann = yield* client.signUp("ann")
         const phone = { token: (yield* logIn(client, "ann", old)).body.access_token }
-        const change = (password: string, new_password: string) => client.call("POST", "/api/x/account/password", { token: ann.token, json: { password, new_password } })
+        const change = (password: string, new_password: string) =>
+          client.call("POST", "/api/x/account/password", { token: ann.token, json: { password, new_password } })
         const wrong = yield* change("wrong horse", next)
         assert.deepStrictEqual([wrong.status, Object.keys(wrong.body.details)], [422, ["password"]])
         const weak = yield* change(old, "ann12345")
@@ -42,25 +52,35 @@ describe("one's own account", () => {
 
         assert.strictEqual((yield* change(old, next)).status, 200)
         assert.deepStrictEqual([yield* statusOf(client, ann), yield* statusOf(client, phone)], [200, 401])
-        assert.deepStrictEqual([(yield* logIn(client, "ann", old)).status, (yield* logIn(client, "ann", next)).status], [400, 200])
+        assert.deepStrictEqual(
+          [(yield* logIn(client, "ann", old)).status, (yield* logIn(client, "ann", next)).status],
+          [400, 200]
+        )
         const { subject, to } = yield* nextMail(mails)
         assert.deepStrictEqual([to, subject], ["ann@rookery.example", "Your password for Test has changed"])
 
-        const guesses = yield* Effect.forEach(Array.from({ length: 12 }), () => change("wrong horse", next), { concurrency: "unbounded" })
+        const guesses = yield* Effect.forEach(Array.from({ length: 12 }), () => change("wrong horse", next), {
+          concurrency: "unbounded"
+        })
         assert.isTrue(guesses.some(({ status }) => status === 429))
-      })))
+      })
+    ))
 
   it.live("gets a new password by a mail that works once, and strangers get the same answer", () =>
     withMail((client, mails) =>
       Effect.gen(function*() {
         const ann = yield* client.signUp("ann")
         const browser = makeBrowser(client.base, { "accept-language": "fr, de;q=0.8" })
-        const ask = (username: string) => Effect.flatMap(browser.visit("/forgot-password"), (page) => browser.submit(page, { username }))
+        const ask = (username: string) =>
+          Effect.flatMap(browser.visit("/forgot-password"), (page) => browser.submit(page, { username }))
         const unknown = yield* ask("nobody@rookery.example")
         assert.strictEqual(unknown.status, 200)
         assert.strictEqual((yield* ask("ANN@rookery.example")).text, unknown.text)
         const mail = yield* nextMail(mails)
-        assert.deepStrictEqual([mail.to, mail.subject], ["ann@rookery.example", "=?UTF-8?Q?Neues_Passwort_f=C3=BCr_Test?="])
+        assert.deepStrictEqual(
+          [mail.to, mail.subject],
+          ["ann@rookery.example", "=?UTF-8?Q?Neues_Passwort_f=C3=BCr_Test?="]
+        )
 
         const link = pathIn(mail)
         const page = yield* browser.visit(link)
@@ -79,33 +99,58 @@ describe("one's own account", () => {
         // Three mails for one name in an hour, whether it exists or not.
         const answers = yield* Effect.forEach(["ann", "ann", "ann", "ann"], ask)
         assert.deepStrictEqual(answers.map(({ status }) => status), [200, 200, 200, 429])
-      })))
+      })
+    ))
 
   it.live("shows its log-ins, and ends one or all others", () =>
     withFront((client) =>
       Effect.gen(function*() {
         const ann = yield* client.signUp("ann")
-        const others = yield* Effect.forEach([1, 2, 3], () => Effect.map(logIn(client, "ann", old), ({ body }) => ({ token: body.access_token })))
-        const list = Effect.map(client.ok("GET", "/api/x/account/logins", { token: ann.token }), (logins: ReadonlyArray<{ id: string; app: { name: string }; current: boolean; last_used_on: string }>) => logins)
+        const others = yield* Effect.forEach(
+          [1, 2, 3],
+          () => Effect.map(logIn(client, "ann", old), ({ body }) => ({ token: body.access_token }))
+        )
+        const list = Effect.map(
+          client.ok("GET", "/api/x/account/logins", { token: ann.token }),
+          (logins: ReadonlyArray<{ id: string; app: { name: string }; current: boolean; last_used_on: string }>) =>
+            logins
+        )
         const logins = yield* list
-        assert.deepStrictEqual([logins.length, logins.filter(({ current }) => current).length, logins[0]!.app.name], [4, 1, "test"])
+        assert.deepStrictEqual(
+          [logins.length, logins.filter(({ current }) => current).length, logins[0]!.app.name],
+          [4, 1, "test"]
+        )
         assert.strictEqual(logins[0]!.last_used_on, new Date().toISOString().slice(0, 10))
-        const end = (path: string) => Effect.map(client.call("DELETE", `/api/x/account/logins${path}`, { token: ann.token }), ({ status }) => status)
+        const end = (path: string) =>
+          Effect.map(
+            client.call("DELETE", `/api/x/account/logins${path}`, { token: ann.token }),
+            ({ status }) => status
+          )
         assert.strictEqual(yield* end(`/${logins.find(({ current }) => !current)!.id}`), 200)
-        assert.lengthOf((yield* Effect.forEach(others, (other) => statusOf(client, other))).filter((status) => status === 401), 1)
+        assert.lengthOf(
+          (yield* Effect.forEach(others, (other) => statusOf(client, other))).filter((status) => status === 401),
+          1
+        )
         assert.strictEqual(yield* end(`/${"0".repeat(32)}`), 404)
         const { url } = yield* client.ok("POST", "/api/x/account/archive", { token: ann.token })
         assert.strictEqual(yield* end(""), 200)
         assert.strictEqual((yield* Effect.promise(() => fetch(client.base + new URL(url).pathname))).status, 410)
-        assert.deepStrictEqual(yield* Effect.forEach([ann, ...others], (one) => statusOf(client, one)), [200, 401, 401, 401])
+        assert.deepStrictEqual(yield* Effect.forEach([ann, ...others], (one) => statusOf(client, one)), [
+          200,
+          401,
+          401,
+          401
+        ])
         assert.lengthOf(yield* list, 1)
-      })))
+      })
+    ))
 
   it.live("can be downloaded with everything in it", () =>
     withFront((client) =>
       Effect.gen(function*() {
         const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
-        const as = (method: string, path: string, json?: object) => client.ok(method, path, { token: ann.token, ...(json === undefined ? {} : { json }) })
+        const as = (method: string, path: string, json?: object) =>
+          client.ok(method, path, { token: ann.token, ...(json === undefined ? {} : { json }) })
         const picture = yield* added(client, ann)
         const shown = yield* client.post(ann, "with a picture", { media_ids: [picture.id] })
         yield* client.post(ann, "only for @bob", { visibility: "direct" })
@@ -115,7 +160,7 @@ describe("one's own account", () => {
         yield* as("POST", `/api/v1/statuses/${theirs.id}/bookmark`)
         yield* as("POST", `/api/v1/accounts/${bob.id}/follow`, { reblogs: false, languages: ["de", "en"] })
         yield* client.ok("POST", `/api/v1/accounts/${ann.id}/follow`, { token: bob.token })
-        const list = yield* as("POST", "/api/v1/lists", { title: "Near, \"dear\"" })
+        const list = yield* as("POST", "/api/v1/lists", { title: 'Near, "dear"' })
         yield* as("POST", `/api/v1/lists/${list.id}/accounts`, { account_ids: [bob.id] })
         yield* as("POST", `/api/v1/accounts/${bob.id}/mute`, { notifications: false })
 
@@ -127,9 +172,15 @@ describe("one's own account", () => {
         const posts = JSON.parse(text("posts.json")) as ReadonlyArray<{ content: string }>
         assert.deepStrictEqual([posts.length, posts.at(-1)!.content], [112, "<p>with a picture</p>"])
         assert.strictEqual(JSON.parse(text("profile.json")).email, "ann@rookery.example")
-        assert.strictEqual(text("following_accounts.csv"), "Account address,Show boosts,Notify on new posts,Languages\nbob@rookery.example,false,false,\"de, en\"\n")
-        assert.strictEqual(text("muted_accounts.csv"), "Account address,Hide notifications\nbob@rookery.example,false\n")
-        assert.strictEqual(text("lists.csv"), "\"Near, \"\"dear\"\"\",bob@rookery.example\n")
+        assert.strictEqual(
+          text("following_accounts.csv"),
+          'Account address,Show boosts,Notify on new posts,Languages\nbob@rookery.example,false,false,"de, en"\n'
+        )
+        assert.strictEqual(
+          text("muted_accounts.csv"),
+          "Account address,Hide notifications\nbob@rookery.example,false\n"
+        )
+        assert.strictEqual(text("lists.csv"), '"Near, ""dear""",bob@rookery.example\n')
         assert.deepStrictEqual([text("followers.csv"), text("blocked_accounts.csv")], ["bob@rookery.example\n", ""])
         assert.deepStrictEqual([text("bookmarks.csv"), text("likes.csv")], [`${theirs.uri}\n`, `${theirs.uri}\n`])
         const name = shown.media_attachments[0].url.split("/").at(-1)
@@ -137,28 +188,36 @@ describe("one's own account", () => {
 
         const refused = yield* Effect.promise(() => fetch(`${client.base}/archive/${"x".repeat(43)}`))
         assert.strictEqual(refused.status, 410)
-      })))
+      })
+    ))
 
   it.live("is downloaded only a few times a day, also by simultaneous requests", () =>
     withFront((client) =>
       Effect.gen(function*() {
-        const { url } = yield* client.ok("POST", "/api/x/account/archive", { token: (yield* client.signUp("ann")).token })
+        const { url } = yield* client.ok("POST", "/api/x/account/archive", {
+          token: (yield* client.signUp("ann")).token
+        })
         const download = Effect.map(client.call("GET", new URL(url).pathname), ({ status }) => status)
         const together = yield* Effect.replicateEffect(download, 30, { concurrency: "unbounded" })
         let done = together.filter((status) => status === 200).length
         while ((yield* eventually(download, (status) => status !== 503)) === 200 && done < 100) done++
         assert.strictEqual(done, downloadsPerDay)
-      })))
+      })
+    ))
 
   it.live("cannot cause many mails by changing its password again and again", () =>
     withFront((client) =>
       Effect.gen(function*() {
         const { token } = yield* client.signUp("ann")
-        const change = client.call("POST", "/api/x/account/password", { token, json: { password: old, new_password: old } })
+        const change = client.call("POST", "/api/x/account/password", {
+          token,
+          json: { password: old, new_password: old }
+        })
         const replies = yield* Effect.replicateEffect(change, changesPerHour + 1)
         assert.strictEqual(replies.findIndex(({ status }) => status !== 200), changesPerHour)
         assert.strictEqual(replies.at(-1)!.status, 429)
-      })))
+      })
+    ))
 
   it.live("disappears at once when its owner deletes it, and then its data does too", () =>
     withFront((client) =>
@@ -166,15 +225,26 @@ describe("one's own account", () => {
         const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
         const post = yield* client.post(ann, "hello")
         yield* client.ok("POST", `/api/v1/accounts/${ann.id}/follow`, { token: bob.token })
-        const remove = (password: string) => Effect.map(client.call("POST", "/api/x/account/delete", { token: ann.token, json: { password } }), ({ status }) => status)
+        const remove = (password: string) =>
+          Effect.map(
+            client.call("POST", "/api/x/account/delete", { token: ann.token, json: { password } }),
+            ({ status }) => status
+          )
         assert.strictEqual(yield* remove("wrong horse"), 422)
         assert.strictEqual(yield* remove(old), 200)
-        const seen = Effect.map(client.call("GET", `/api/v1/statuses/${post.id}`, { token: bob.token }), ({ status }) => status)
+        const seen = Effect.map(
+          client.call("GET", `/api/v1/statuses/${post.id}`, { token: bob.token }),
+          ({ status }) => status
+        )
         assert.strictEqual(yield* seen, 404)
         assert.notStrictEqual(yield* statusOf(client, ann), 200)
         // Its rows are gone when the follower's count has changed.
-        yield* eventually(client.ok("GET", `/api/v1/accounts/${bob.id}`), ({ following_count }) => following_count === 0)
+        yield* eventually(
+          client.ok("GET", `/api/v1/accounts/${bob.id}`),
+          ({ following_count }) => following_count === 0
+        )
         yield* eventually(statusOf(client, ann), (status) => status === 401)
         assert.strictEqual((yield* logIn(client, "ann", old)).status, 400)
-      })))
+      })
+    ))
 })

@@ -1,4 +1,6 @@
-/** Tests what others see of a profile: texts with links, featured hashtags and people, hidden lists, and the directory. */
+/**
+ * Tests what others see of a profile: texts with links, featured hashtags and people, hidden lists, and the directory.
+ */
 import { assert, describe, it } from "@effect/vitest"
 import * as Limits from "@rookery/domain/Limits"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
@@ -11,9 +13,11 @@ const names = (list: ReadonlyArray<{ readonly name: string }>): ReadonlyArray<st
 
 const three = (client: Client) => Effect.all([client.signUp("Ann"), client.signUp("bob"), client.signUp("eve")])
 
-const change = (client: Client, by: Someone, json: object) => client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: by.token, json })
+const change = (client: Client, by: Someone, json: object) =>
+  client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: by.token, json })
 
-const act = (client: Client, by: Someone, other: Someone, verb: string) => client.ok("POST", `/api/v1/accounts/${other.id}/${verb}`, { token: by.token })
+const act = (client: Client, by: Someone, other: Someone, verb: string) =>
+  client.ok("POST", `/api/v1/accounts/${other.id}/${verb}`, { token: by.token })
 
 const settings = {
   indexable: false,
@@ -35,8 +39,12 @@ describe("a profile", () => {
           fields_attributes: [{ name: "Partner", value: "@ann@rookery.example" }, { name: "@ann", value: "#tea" }]
         })
         assert.deepStrictEqual(problems("CredentialAccount", seen), [])
-        const toAnn = "<span class=\"h-card\" translate=\"no\"><a href=\"https://rookery.example/@Ann\" class=\"u-url mention\">@<span>Ann</span></a></span>"
-        assert.include(seen.note, `With ${toAnn} of <a href="https://rookery.example/tags/lodz" class="mention hashtag" rel="tag">#<span>Łódź</span></a>, not @nobody.<br`)
+        const toAnn =
+          '<span class="h-card" translate="no"><a href="https://rookery.example/@Ann" class="u-url mention">@<span>Ann</span></a></span>'
+        assert.include(
+          seen.note,
+          `With ${toAnn} of <a href="https://rookery.example/tags/lodz" class="mention hashtag" rel="tag">#<span>Łódź</span></a>, not @nobody.<br`
+        )
         assert.match(seen.note, /ann\.example \(<a href="https:\/\/b\.example\/x" [^(]*<\/a>\)\.<\/p>$/)
         assert.deepStrictEqual(seen.fields.map((field: { name: string }) => field.name), ["Partner", "@ann"])
         assert.strictEqual(seen.fields[0].value, toAnn)
@@ -46,7 +54,8 @@ describe("a profile", () => {
         assert.strictEqual(account.note, seen.note)
         const turned = yield* change(client, ann, { display_name: "\u202eevil\u2069 \u2066one" })
         assert.deepStrictEqual([turned.display_name, turned.source.note], ["\u202eevil \u2066one\u2069\u202c", ""])
-      })))
+      })
+    ))
 
   it.live("keeps all its settings, and hides whom it follows and who follows it", () =>
     withFront((client) =>
@@ -54,32 +63,76 @@ describe("a profile", () => {
         const [ann, bob, eve] = yield* three(client)
         for (const [by, other] of [[ann, bob], [bob, eve], [eve, bob]] as const) yield* act(client, by, other, "follow")
         const lists = (viewer: Someone) =>
-          Effect.forEach(["followers", "following"], (name) => Effect.map(client.ok("GET", `/api/v1/accounts/${bob.id}/${name}`, { token: viewer.token }), ids))
-        const familiar = Effect.map(client.ok("GET", `/api/v1/accounts/familiar_followers?id=${eve.id}`, { token: ann.token }), ([row]) => ids(row.accounts))
+          Effect.forEach(
+            ["followers", "following"],
+            (name) => Effect.map(client.ok("GET", `/api/v1/accounts/${bob.id}/${name}`, { token: viewer.token }), ids)
+          )
+        const familiar = Effect.map(
+          client.ok("GET", `/api/v1/accounts/familiar_followers?id=${eve.id}`, { token: ann.token }),
+          ([row]) => ids(row.accounts)
+        )
         assert.deepStrictEqual([yield* lists(ann), yield* familiar], [[[eve.id, ann.id], [eve.id]], [bob.id]])
-        const changed = yield* change(client, bob, { ...settings, attribution_domains: ["https://Example.org/", "*.b.example", "example.org", ""] })
+        const changed = yield* change(client, bob, {
+          ...settings,
+          attribution_domains: ["https://Example.org/", "*.b.example", "example.org", ""]
+        })
         assert.deepInclude(changed, { ...settings, noindex: true })
         assert.deepStrictEqual(problems("CredentialAccount", changed), [])
-        assert.deepInclude(changed.source, { indexable: false, hide_collections: true, attribution_domains: ["example.org", "b.example"] })
-        assert.deepInclude(yield* client.ok("GET", "/api/v1/profile", { token: bob.token }), { ...settings, attribution_domains: ["example.org", "b.example"] })
-        assert.deepStrictEqual([yield* lists(ann), yield* lists(bob), yield* familiar], [[[], []], [[eve.id, ann.id], [eve.id]], []])
-        for (const json of [{ attribution_domains: ["no domain"] }, { attribution_domains: Array.from({ length: 11 }, (_, i) => `a${i}.example`) }, { avatar_description: "x".repeat(1_501) }]) {
-          const refused = yield* client.call("PATCH", "/api/v1/profile", { token: bob.token, json: { indexable: true, ...json } })
-          assert.deepStrictEqual([refused.status, problems("Error", refused.body)], [422, []], JSON.stringify(json).slice(0, 100))
+        assert.deepInclude(changed.source, {
+          indexable: false,
+          hide_collections: true,
+          attribution_domains: ["example.org", "b.example"]
+        })
+        assert.deepInclude(yield* client.ok("GET", "/api/v1/profile", { token: bob.token }), {
+          ...settings,
+          attribution_domains: ["example.org", "b.example"]
+        })
+        assert.deepStrictEqual(
+          [yield* lists(ann), yield* lists(bob), yield* familiar],
+          [[[], []], [[eve.id, ann.id], [eve.id]], []]
+        )
+        for (const json of [
+          { attribution_domains: ["no domain"] },
+          { attribution_domains: Array.from({ length: 11 }, (_, i) => `a${i}.example`) },
+          { avatar_description: "x".repeat(1_501) }
+        ]) {
+          const refused = yield* client.call("PATCH", "/api/v1/profile", {
+            token: bob.token,
+            json: { indexable: true, ...json }
+          })
+          assert.deepStrictEqual(
+            [refused.status, problems("Error", refused.body)],
+            [422, []],
+            JSON.stringify(json).slice(0, 100)
+          )
         }
         assert.isFalse((yield* client.ok("GET", `/api/v1/accounts/${bob.id}`)).indexable)
-      })))
+      })
+    ))
 
   it.live("features hashtags up to a limit, with the posts that others can see, and people", () =>
     withFront((client) =>
       Effect.gen(function*() {
         const [ann, bob] = yield* three(client)
-        for (const [text, visibility] of [["#Tea", "public"], ["#tea two", "unlisted"], ["#tea three", "private"], ["#café", "public"]]) yield* client.post(ann, text!, { visibility })
-        const feature = (name: string) => client.call("POST", "/api/v1/featured_tags", { token: ann.token, json: { name } })
-        assert.deepStrictEqual(names(yield* client.ok("GET", "/api/v1/featured_tags/suggestions", { token: ann.token })), ["tea", "cafe"])
+        for (const [text, visibility] of [
+          ["#Tea", "public"],
+          ["#tea two", "unlisted"],
+          ["#tea three", "private"],
+          ["#café", "public"]
+        ]) yield* client.post(ann, text!, { visibility })
+        const feature = (name: string) =>
+          client.call("POST", "/api/v1/featured_tags", { token: ann.token, json: { name } })
+        assert.deepStrictEqual(
+          names(yield* client.ok("GET", "/api/v1/featured_tags/suggestions", { token: ann.token })),
+          ["tea", "cafe"]
+        )
         const tea = (yield* feature("#TEA")).body
         assert.deepStrictEqual(problems("FeaturedTag", tea), [])
-        assert.deepInclude(tea, { name: "tea", url: "https://rookery.example/@Ann/tagged/tea", last_status_at: new Date().toISOString().slice(0, 10) })
+        assert.deepInclude(tea, {
+          name: "tea",
+          url: "https://rookery.example/@Ann/tagged/tea",
+          last_status_at: new Date().toISOString().slice(0, 10)
+        })
         assert.strictEqual(Number(tea.statuses_count), 2)
         assert.strictEqual((yield* feature("tea")).body.id, tea.id)
         assert.strictEqual((yield* feature("no hashtag")).status, 422)
@@ -88,21 +141,32 @@ describe("a profile", () => {
         const shown = Effect.map(client.ok("GET", `/api/v1/accounts/${ann.id}/featured_tags`), names)
         assert.deepStrictEqual(yield* shown, ["tea", "cafe"])
         assert.isFalse((yield* client.ok("POST", "/api/v1/tags/café/unfeature", { token: ann.token })).featuring)
-        assert.strictEqual((yield* client.call("DELETE", `/api/v1/featured_tags/${tea.id}`, { token: bob.token })).status, 404)
+        assert.strictEqual(
+          (yield* client.call("DELETE", `/api/v1/featured_tags/${tea.id}`, { token: bob.token })).status,
+          404
+        )
         assert.deepStrictEqual(yield* client.ok("DELETE", `/api/v1/featured_tags/${tea.id}`, { token: ann.token }), {})
         assert.deepStrictEqual(yield* shown, [])
         const relations = (verb: string) =>
-          Effect.map(client.ok(verb === "" ? "GET" : "POST", `/api/v1/tags/tea${verb}`, { token: ann.token }), ({ featuring, following }) => [featuring, following])
+          Effect.map(
+            client.ok(verb === "" ? "GET" : "POST", `/api/v1/tags/tea${verb}`, { token: ann.token }),
+            ({ featuring, following }) => [featuring, following]
+          )
         const steps = yield* Effect.forEach(["/feature", "/follow", "", "/unfeature", "/unfollow"], relations)
         assert.deepStrictEqual(steps, [[true, false], [true, true], [true, true], [false, true], [false, false]])
-        const results = yield* Effect.forEach(Array.from({ length: Limits.featuredTagsMax + 2 }, (_, i) => `tag${i}`), feature, { concurrency: "unbounded" })
+        const results = yield* Effect.forEach(
+          Array.from({ length: Limits.featuredTagsMax + 2 }, (_, i) => `tag${i}`),
+          feature,
+          { concurrency: "unbounded" }
+        )
         assert.lengthOf(results.filter(({ status }) => status === 200), Limits.featuredTagsMax)
         assert.lengthOf(yield* shown, Limits.featuredTagsMax)
 
         yield* act(client, ann, bob, "follow")
         yield* act(client, ann, bob, "endorse")
         assert.deepStrictEqual(ids(yield* client.ok("GET", `/api/v1/accounts/${ann.id}/endorsements`)), [bob.id])
-      })))
+      })
+    ))
 })
 
 describe("the directory", () => {
@@ -115,17 +179,21 @@ describe("the directory", () => {
         yield* client.post(bob, "first")
         yield* client.post(ann, "second")
         const read = (query: string, viewer?: Someone) =>
-          Effect.map(client.ok("GET", `/api/v1/directory?${query}`, viewer === undefined ? {} : { token: viewer.token }), (list) => {
-            for (const one of list) assert.deepStrictEqual(problems("Account", one), [])
-            return ids(list)
-          })
+          Effect.map(
+            client.ok("GET", `/api/v1/directory?${query}`, viewer === undefined ? {} : { token: viewer.token }),
+            (list) => {
+              for (const one of list) assert.deepStrictEqual(problems("Account", one), [])
+              return ids(list)
+            }
+          )
         assert.deepStrictEqual(yield* read("order=new&local=true"), [eve.id, bob.id, ann.id])
         yield* eventually(read("local=0"), (found) => found.join() === [ann.id, bob.id, eve.id].join())
         assert.deepStrictEqual(yield* read("offset=1&limit=1"), [bob.id])
         yield* act(client, ann, bob, "block")
         assert.deepStrictEqual([yield* read("", ann), yield* read("offset=1", ann)], [[ann.id, eve.id], [eve.id]])
         assert.strictEqual((yield* client.call("GET", "/api/v1/directory?order=old")).status, 422)
-      })))
+      })
+    ))
 })
 
 describe("the name of a deleted account", () => {
@@ -138,10 +206,20 @@ describe("the name of a deleted account", () => {
         assert.strictEqual(String(row?.id), ann.id)
         yield* accounts.remove(row!.id)
         const token = yield* client.appToken()
-        const json = { username: "ANN", email: "new@rookery.example", password: "correct horse", agreement: true, locale: "en" }
+        const json = {
+          username: "ANN",
+          email: "new@rookery.example",
+          password: "correct horse",
+          agreement: true,
+          locale: "en"
+        }
         const refused = yield* client.call("POST", "/api/v1/accounts", { token, json })
         assert.deepStrictEqual([refused.status, refused.body.details.username[0].error], [422, "ERR_TAKEN"])
-        assert.deepStrictEqual([yield* accounts.freeUsername("aNN"), yield* accounts.freeUsername("ann")], [true, false])
+        assert.deepStrictEqual(
+          [yield* accounts.freeUsername("aNN"), yield* accounts.freeUsername("ann")],
+          [true, false]
+        )
         assert.strictEqual((yield* client.call("POST", "/api/v1/accounts", { token, json })).status, 200)
-      })))
+      })
+    ))
 })

@@ -8,6 +8,9 @@ describe("a password hash", () => {
     Effect.gen(function*() {
       const hash = yield* hashPassword("correct horse")
       assert.match(hash, /^\$argon2id\$v=19\$m=19456,t=2,p=1\$/)
-      assert.deepStrictEqual([yield* verifyPassword("correct horse", hash), yield* verifyPassword("x", hash)], [true, false])
+      assert.deepStrictEqual(
+        [yield* verifyPassword("correct horse", hash), yield* verifyPassword("x", hash)],
+        [true, false]
+      )
     }))
 })

@@ -13,7 +13,9 @@ const token = (tokenHash: string, account: bigint | null, usedAt: number | null 
   usedAt,
   appId: 1n,
   account: account === null ? null : AccountId.make(account),
-  owner: account === null || account >= 100n ? null : { no: LocalNo.make(Number(account)), shard: 1, username: "ann", isSuspended: false },
+  owner: account === null || account >= 100n
+    ? null
+    : { no: LocalNo.make(Number(account)), shard: 1, username: "ann", isSuspended: false },
   scopes: "read",
   createdAt: 0
 })
@@ -24,10 +26,13 @@ const makeStore = (known: ReadonlyArray<TokenInUse>, before: Effect.Effect<void>
   const store = {
     markUsed: (hashes: ReadonlyArray<string>) => Effect.sync(() => void marked.push(...hashes)),
     tokens: (hashes: ReadonlyArray<string>) =>
-      Effect.andThen(before, Effect.sync(() => {
-        batchSizes.push(hashes.length)
-        return known.filter(({ tokenHash }) => hashes.includes(tokenHash))
-      }))
+      Effect.andThen(
+        before,
+        Effect.sync(() => {
+          batchSizes.push(hashes.length)
+          return known.filter(({ tokenHash }) => hashes.includes(tokenHash))
+        })
+      )
   }
   return { batchSizes, marked, store }
 }
@@ -35,14 +40,23 @@ const makeStore = (known: ReadonlyArray<TokenInUse>, before: Effect.Effect<void>
 /** Holds queries until the test opens it. `reached` waits for the first one. */
 const makeGate = () => {
   const [started, open] = [Deferred.makeUnsafe<void>(), Deferred.makeUnsafe<void>()]
-  return { pass: Effect.andThen(Deferred.succeed(started, undefined), Deferred.await(open)), reached: Deferred.await(started), open: Deferred.succeed(open, undefined) }
+  return {
+    pass: Effect.andThen(Deferred.succeed(started, undefined), Deferred.await(open)),
+    reached: Deferred.await(started),
+    open: Deferred.succeed(open, undefined)
+  }
 }
 
 describe("tokens", () => {
   it.live("of people are marked as used when the last mark is more than a day old", () =>
     Effect.gen(function*() {
       const now = Date.now()
-      const { marked, store } = makeStore([token("new", 1n, null), token("old", 2n, now - 90_000_000), token("today", 3n, now - 80_000_000), token("program", null, null)])
+      const { marked, store } = makeStore([
+        token("new", 1n, null),
+        token("old", 2n, now - 90_000_000),
+        token("today", 3n, now - 80_000_000),
+        token("program", null, null)
+      ])
       const tokens = yield* Tokens.make(store, 100, 60_000)
       yield* Effect.forEach(["new", "old", "today", "program"], tokens.resolveHash)
       assert.deepStrictEqual(marked, ["new", "old"])
@@ -50,12 +64,21 @@ describe("tokens", () => {
 
   it.live("of many requests are loaded together, and each gets its own account or none", () =>
     Effect.gen(function*() {
-      const known = [...Array.from({ length: 50 }, (_, i) => token(`t${i}`, BigInt(i + 1))), token("program", null), token("gone", 200n)]
+      const known = [
+        ...Array.from({ length: 50 }, (_, i) => token(`t${i}`, BigInt(i + 1))),
+        token("program", null),
+        token("gone", 200n)
+      ]
       const { batchSizes, store } = makeStore(known)
       const tokens = yield* Tokens.make(store, 100, 60_000)
       const hashes = [...known.map(({ tokenHash }) => tokenHash), "unknown"]
       const found = yield* Effect.forEach(hashes, tokens.resolveHash, { concurrency: "unbounded" })
-      assert.deepStrictEqual(found.map((identity) => identity?.account?.id), [...known.slice(0, 50).map(({ account }) => account!), undefined, undefined, undefined])
+      assert.deepStrictEqual(found.map((identity) => identity?.account?.id), [
+        ...known.slice(0, 50).map(({ account }) => account!),
+        undefined,
+        undefined,
+        undefined
+      ])
       assert.deepStrictEqual([found[50]?.tokenHash, found[51], found[52]], ["program", undefined, undefined])
       assert.deepStrictEqual(batchSizes, [53])
       yield* tokens.resolveHash("t7")
@@ -67,7 +90,9 @@ describe("tokens", () => {
       const gate = makeGate()
       const { batchSizes, store } = makeStore([token("a", 1n), token("b", 2n)], gate.pass)
       const tokens = yield* Tokens.make(store, 100, 60_000)
-      const reading = yield* Effect.forkChild(Effect.all([tokens.resolveHash("a"), tokens.resolveHash("b")], { concurrency: 2 }))
+      const reading = yield* Effect.forkChild(
+        Effect.all([tokens.resolveHash("a"), tokens.resolveHash("b")], { concurrency: 2 })
+      )
       yield* gate.reached
       tokens.dropAccount(1n)
       yield* gate.open

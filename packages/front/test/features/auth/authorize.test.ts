@@ -1,7 +1,7 @@
 /** Tests the authorize page: with a person in a browser, with the program behind it, and with attackers. */
 import { assert, describe, it } from "@effect/vitest"
-import { Effect } from "effect"
 import { formOf, makeBrowser, type Page, pkce } from "@rookery/testkit/Browser"
+import { Effect } from "effect"
 import { problems } from "../../fixtures/Contract.ts"
 import { type Client, withFront } from "../../fixtures/FrontFixture.ts"
 
@@ -9,12 +9,21 @@ const oob = "urn:ietf:wg:oauth:2.0:oob"
 const callback = "https://client.example/cb?from=rookery"
 
 const register = (client: Client, scopes = "read write") =>
-  client.ok("POST", "/api/v1/apps", { json: { client_name: "<Bird>", redirect_uris: [oob, callback, "bird:/cb"], scopes, website: "https://bird.example/x" } })
+  client.ok("POST", "/api/v1/apps", {
+    json: {
+      client_name: "<Bird>",
+      redirect_uris: [oob, callback, "bird:/cb"],
+      scopes,
+      website: "https://bird.example/x"
+    }
+  })
 
 type App = Effect.Success<ReturnType<typeof register>>
 
 const askOf = (app: App, more: Record<string, string> = {}): string =>
-  `/oauth/authorize?${new URLSearchParams({ client_id: app.client_id, response_type: "code", redirect_uri: callback, ...more }).toString()}`
+  `/oauth/authorize?${
+    new URLSearchParams({ client_id: app.client_id, response_type: "code", redirect_uri: callback, ...more }).toString()
+  }`
 
 const tokenFor = (client: Client, app: App, code: string | null, more: Record<string, string> = {}) =>
   client.call("POST", "/oauth/token", {
@@ -31,26 +40,37 @@ const tokenFor = (client: Client, app: App, code: string | null, more: Record<st
 const paramsOf = (page: Page) => new URL(page.location!).searchParams
 
 /** Runs `use` with ann signed up, a program registered, and a browser. */
-const withApp = <A, E>(use: (client: Client, app: App, browser: ReturnType<typeof makeBrowser>) => Effect.Effect<A, E>) =>
+const withApp = <A, E>(
+  use: (client: Client, app: App, browser: ReturnType<typeof makeBrowser>) => Effect.Effect<A, E>
+) =>
   withFront((client) =>
     Effect.gen(function*() {
       yield* client.signUp("ann")
       return yield* use(client, yield* register(client), makeBrowser(client.base))
-    }))
+    })
+  )
 
 describe("the authorize page", () => {
   it.live("gives a program access: the person logs in and allows it, and the code becomes a token", () =>
     withApp((client, app, browser) =>
       Effect.gen(function*() {
         const { challenge, verifier } = pkce()
-        const state = "a b&c=\"<é>"
-        const ask = askOf(app, { scope: "read:statuses write", state, code_challenge: challenge, code_challenge_method: "S256" })
+        const state = 'a b&c="<é>'
+        const ask = askOf(app, {
+          scope: "read:statuses write",
+          state,
+          code_challenge: challenge,
+          code_challenge_method: "S256"
+        })
         const login = yield* browser.visit(ask)
         assert.strictEqual(login.status, 200)
-        assert.match(login.headers.get("set-cookie")!, /^__Host-rookery_authorize=[\w-]{43}; Path=\/; HttpOnly; SameSite=Lax; Max-Age=3600; Secure$/)
+        assert.match(
+          login.headers.get("set-cookie")!,
+          /^__Host-rookery_authorize=[\w-]{43}; Path=\/; HttpOnly; SameSite=Lax; Max-Age=3600; Secure$/
+        )
         const consent = yield* browser.logIn(login, "ann@rookery.example")
         assert.include(consent.text, "@ann")
-        assert.include(consent.text, "<bdi class=\"name\">&lt;Bird&gt;</bdi>")
+        assert.include(consent.text, '<bdi class="name">&lt;Bird&gt;</bdi>')
         assert.include(consent.text, "<code>read:statuses</code>")
         const back = yield* browser.press(consent, "allow")
         assert.strictEqual(back.status, 303)
@@ -59,16 +79,23 @@ describe("the authorize page", () => {
         const code = paramsOf(back).get("code")
         assert.strictEqual((yield* tokenFor(client, app, code)).status, 400)
         const given = yield* tokenFor(client, app, code, { code_verifier: verifier })
-        assert.deepStrictEqual([given.status, given.body.scope, problems("Token", given.body)], [200, "read:statuses write", []])
+        assert.deepStrictEqual(
+          [given.status, given.body.scope, problems("Token", given.body)],
+          [200, "read:statuses write", []]
+        )
         const token = given.body.access_token
         assert.strictEqual((yield* client.call("GET", "/api/v1/timelines/home", { token })).status, 200)
         const beyond = yield* client.call("GET", "/api/v1/accounts/verify_credentials", { token })
-        assert.deepStrictEqual([beyond.status, beyond.body], [403, { error: "This action is outside the authorized scopes" }])
+        assert.deepStrictEqual(
+          [beyond.status, beyond.body],
+          [403, { error: "This action is outside the authorized scopes" }]
+        )
         // A code that is used twice ends its token.
         const again = yield* tokenFor(client, app, code, { code_verifier: verifier })
         assert.deepStrictEqual([again.status, again.body.error], [400, "invalid_grant"])
         assert.strictEqual((yield* client.call("GET", "/api/v1/timelines/home", { token })).status, 401)
-      })))
+      })
+    ))
 
   it.live("shows a code to copy, and remembers the person on the next visit", () =>
     withApp((client, app, browser) =>
@@ -83,39 +110,56 @@ describe("the authorize page", () => {
         assert.strictEqual(given.scope, "read")
         const me = yield* client.ok("GET", "/api/v1/accounts/verify_credentials", { token: given.access_token })
         assert.strictEqual(me.username, "ann")
-        assert.include((yield* browser.visit(ask)).text, "value=\"allow\"")
-        assert.include((yield* browser.visit(`${ask}&force_login=true`)).text, "value=\"log_in\"")
+        assert.include((yield* browser.visit(ask)).text, 'value="allow"')
+        assert.include((yield* browser.visit(`${ask}&force_login=true`)).text, 'value="log_in"')
         const out = yield* browser.press(yield* browser.visit(ask), "log_out")
-        assert.include((yield* browser.visit(out.location!)).text, "value=\"log_in\"")
-      })))
+        assert.include((yield* browser.visit(out.location!)).text, 'value="log_in"')
+      })
+    ))
 
   it.live("tells the program that the person denied", () =>
     withApp((_, app, browser) =>
       Effect.gen(function*() {
-        const consent = yield* browser.logIn(yield* browser.visit(askOf(app, { redirect_uri: "bird:/cb", state: "s" })), "ann")
+        const consent = yield* browser.logIn(
+          yield* browser.visit(askOf(app, { redirect_uri: "bird:/cb", state: "s" })),
+          "ann"
+        )
         assert.include(consent.headers.get("content-security-policy")!, "form-action 'self' bird:;")
         const back = yield* browser.press(consent, "deny")
         assert.isTrue(back.location!.startsWith("bird:/cb?error=access_denied&"))
         assert.strictEqual(paramsOf(back).get("state"), "s")
         const shown = yield* browser.press(yield* browser.visit(askOf(app, { redirect_uri: oob })), "deny")
         assert.include(shown.text, "was not given access")
-      })))
+      })
+    ))
 
   it.live("does not redirect to an address that the program did not register", () =>
     withApp((client, app, browser) =>
       Effect.gen(function*() {
-        for (const redirect_uri of ["https://evil.example/", `${callback}/`, callback.slice(0, -1), "https://CLIENT.example/cb?from=rookery", ""]) {
+        for (const redirect_uri of [
+          "https://evil.example/",
+          `${callback}/`,
+          callback.slice(0, -1),
+          "https://CLIENT.example/cb?from=rookery",
+          ""
+        ]) {
           const page = yield* browser.visit(askOf(app, { redirect_uri }))
           assert.deepStrictEqual([page.status, page.location], [400, null], redirect_uri)
         }
         for (const redirect_uri of ["bird:/cb#here", "javascript:alert(1)", "/cb"]) {
-          const reply = yield* client.call("POST", "/api/v1/apps", { json: { client_name: "x", redirect_uris: [redirect_uri] } })
+          const reply = yield* client.call("POST", "/api/v1/apps", {
+            json: { client_name: "x", redirect_uris: [redirect_uri] }
+          })
           assert.strictEqual(reply.status, 422, redirect_uri)
         }
         assert.strictEqual((yield* browser.visit(askOf({ ...app, client_id: "nobody" }))).status, 400)
         const asJson = yield* client.call("GET", askOf(app, { redirect_uri: "https://evil.example/" }))
-        assert.deepStrictEqual([asJson.status, asJson.body.error, problems("Error", asJson.body)], [400, "invalid_request", []])
-      })))
+        assert.deepStrictEqual(
+          [asJson.status, asJson.body.error, problems("Error", asJson.body)],
+          [400, "invalid_request", []]
+        )
+      })
+    ))
 
   it.live("shows an error page for an invalid request, and does not redirect", () =>
     withApp((_, app, browser) =>
@@ -133,11 +177,16 @@ describe("the authorize page", () => {
         for (const [more, error] of wrong) {
           const page = yield* browser.visit(askOf(app, { ...more, state: "s" }))
           assert.deepStrictEqual([page.status, page.location], [400, null], JSON.stringify(more))
-          const back = new URL(/<a href="([^"]+)">Go back<\/a> to the website .*<strong class="address">client.example</.exec(page.text)![1]!.replaceAll("&amp;", "&"))
+          const back = new URL(
+            /<a href="([^"]+)">Go back<\/a> to the website .*<strong class="address">client.example</.exec(
+              page.text
+            )![1]!.replaceAll("&amp;", "&")
+          )
           assert.deepStrictEqual([back.searchParams.get("error"), back.searchParams.get("state")], [error, "s"])
         }
         assert.strictEqual((yield* browser.visit(askOf(app, { redirect_uri: oob, scope: "push" }))).status, 400)
-      })))
+      })
+    ))
 
   it.live("answers programs that post to it with a JSON error", () =>
     withApp((client, app) =>
@@ -145,7 +194,8 @@ describe("the authorize page", () => {
         const reply = yield* client.call("POST", askOf(app), { form: { step: "allow" } })
         assert.strictEqual(reply.status, 403)
         assert.deepStrictEqual(problems("Error", reply.body), [])
-      })))
+      })
+    ))
 
   it.live("accepts only its own forms, and only from the browser that got them", () =>
     withApp((client, app, browser) =>
@@ -171,23 +221,28 @@ describe("the authorize page", () => {
         yield* fresh.logIn(page, "ann")
         const planted = makeBrowser(client.base)
         for (const [name, value] of before) planted.jar.set(name, value)
-        assert.include((yield* planted.visit(ask)).text, "value=\"log_in\"")
-        // Another host of the same domain, or a page without TLS, can set a cookie, but not with the `__Host-` name that we read.
+        assert.include((yield* planted.visit(ask)).text, 'value="log_in"')
+        // Another host of the same domain, or a page without TLS, can set a cookie, but not with the `__Host-` name
+        // that we read.
         const neighbour = makeBrowser(client.base)
         for (const [name, value] of browser.jar) neighbour.jar.set(name.replace("__Host-", ""), value)
-        assert.include((yield* neighbour.visit(ask)).text, "value=\"log_in\"")
-      })))
+        assert.include((yield* neighbour.visit(ask)).text, 'value="log_in"')
+      })
+    ))
 
   it.live("runs no scripts, loads nothing, and cannot be framed", () =>
     withApp((_, app, browser) =>
       Effect.gen(function*() {
         const login = yield* browser.visit(askOf(app))
-        const wrong = yield* browser.press(login, "log_in", { username: "\"><script>alert(1)</script>", password: "x" })
+        const wrong = yield* browser.press(login, "log_in", { username: '"><script>alert(1)</script>', password: "x" })
         const consent = yield* browser.logIn(login, "ann")
         const code = yield* browser.press(yield* browser.visit(askOf(app, { redirect_uri: oob })), "allow")
         for (const page of [login, wrong, consent, code, yield* browser.visit("/oauth/authorize")]) {
           assert.notMatch(page.text, /<script|<img|<link|<iframe|javascript:|\son\w+=|src=/i)
-          assert.match(page.headers.get("content-security-policy")!, /^default-src 'none'; style-src 'sha256-[^']+'; font-src 'self'; form-action [^;]+; base-uri 'none'; frame-ancestors 'none'$/)
+          assert.match(
+            page.headers.get("content-security-policy")!,
+            /^default-src 'none'; style-src 'sha256-[^']+'; font-src 'self'; form-action [^;]+; base-uri 'none'; frame-ancestors 'none'$/
+          )
           assert.deepInclude(Object.fromEntries(page.headers), {
             "x-frame-options": "DENY",
             "cache-control": "private, no-store",
@@ -195,7 +250,8 @@ describe("the authorize page", () => {
             "referrer-policy": "same-origin"
           })
         }
-        assert.deepStrictEqual([wrong.status, wrong.text.includes("role=\"alert\"")], [422, true])
-        assert.include(login.text, "type=\"password\" autocomplete=\"current-password\"")
-      })))
+        assert.deepStrictEqual([wrong.status, wrong.text.includes('role="alert"')], [422, true])
+        assert.include(login.text, 'type="password" autocomplete="current-password"')
+      })
+    ))
 })

@@ -14,21 +14,28 @@ describe("the log", () => {
           const ann = yield* client.signUp("ann")
           const app = yield* client.register()
           const credentials = { grant_type: "password", client_id: app.client_id, client_secret: app.client_secret }
-          const ask = (username: string, password: string) => client.call("POST", "/oauth/token", { form: { ...credentials, username, password } })
+          const ask = (username: string, password: string) =>
+            client.call("POST", "/oauth/token", { form: { ...credentials, username, password } })
           yield* ask("ann", "correct horse")
           yield* ask("ann", "wrong")
           yield* ask("ann", "wrong")
           yield* ask("ann", "wrong")
           yield* ask("typed into the wrong field", "x")
           const browser = makeBrowser(client.base)
-          const query = new URLSearchParams({ client_id: app.client_id, response_type: "code", redirect_uri: "urn:ietf:wg:oauth:2.0:oob" })
+          const query = new URLSearchParams({
+            client_id: app.client_id,
+            response_type: "code",
+            redirect_uri: "urn:ietf:wg:oauth:2.0:oob"
+          })
           yield* browser.logIn(yield* browser.visit(`/oauth/authorize?${query.toString()}`), "ann")
           const known = { address: "127.0.0.1", account: ann.id }
           const byApp = { way: "password grant", ...known }
-          const lines = logged(Logs.names.loggedIn, Logs.names.logInFailed).map(({ annotations: { requestId, ...details }, message }) => {
-            assert.isString(requestId)
-            return [message, details]
-          })
+          const lines = logged(Logs.names.loggedIn, Logs.names.logInFailed).map(
+            ({ annotations: { requestId, ...details }, message }) => {
+              assert.isString(requestId)
+              return [message, details]
+            }
+          )
           assert.deepStrictEqual(lines, [
             [Logs.names.loggedIn, byApp],
             [Logs.names.logInFailed, { ...byApp, reason: "wrong password" }],
@@ -37,5 +44,6 @@ describe("the log", () => {
             [Logs.names.logInFailed, { way: "password grant", address: "127.0.0.1", reason: "no such account" }],
             [Logs.names.loggedIn, { ...known, way: "page" }]
           ])
-        }), { limits: { loginFailuresPerPlace: 2 } })))
+        }), { limits: { loginFailuresPerPlace: 2 } })
+    ))
 })

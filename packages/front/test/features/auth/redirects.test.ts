@@ -66,9 +66,12 @@ const refused: ReadonlyArray<string> = [
 ]
 
 const ask = (clientId: string, redirectUri: string): string =>
-  `/oauth/authorize?${new URLSearchParams({ client_id: clientId, response_type: "code", redirect_uri: redirectUri }).toString()}`
+  `/oauth/authorize?${
+    new URLSearchParams({ client_id: clientId, response_type: "code", redirect_uri: redirectUri }).toString()
+  }`
 
-const register = (client: Client, json: object) => client.call("POST", "/api/v1/apps", { json: { client_name: "Bird", ...json } })
+const register = (client: Client, json: object) =>
+  client.call("POST", "/api/v1/apps", { json: { client_name: "Bird", ...json } })
 
 describe("redirect URIs", () => {
   it("lead to websites with https, to this computer, to apps, and nowhere else", () => {
@@ -85,20 +88,41 @@ describe("redirect URIs", () => {
         const browser = makeBrowser(client.base)
         const bad = refused.filter((uri) => uri.trim() === uri && uri !== "")
         for (const uri of bad) {
-          if (!/\s/.test(uri)) assert.strictEqual((yield* register(client, { redirect_uris: [uri] })).status, 422, JSON.stringify(uri))
+          if (!/\s/.test(uri)) {
+            assert.strictEqual((yield* register(client, { redirect_uris: [uri] })).status, 422, JSON.stringify(uri))
+          }
         }
-        const app = { clientId: "older", secretHash: "", name: "Older", website: null, scopes: "read", redirectUris: bad }
+        const app = {
+          clientId: "older",
+          secretHash: "",
+          name: "Older",
+          website: null,
+          scopes: "read",
+          redirectUris: bad
+        }
         yield* oauth.createApp(app)
         for (const uri of bad) {
           const page = yield* browser.visit(ask("older", uri))
-          assert.deepStrictEqual([page.status, page.location, page.text.includes("href")], [400, null, false], JSON.stringify(uri))
+          assert.deepStrictEqual(
+            [page.status, page.location, page.text.includes("href")],
+            [400, null, false],
+            JSON.stringify(uri)
+          )
         }
-        for (const [uri] of allowed) assert.strictEqual((yield* register(client, { redirect_uris: [uri] })).status, 200, uri)
-        for (const website of ["javascript:alert(1)", "\u0001https://a.example", "https://a.example@b.example", "https://a.example/\u202e"]) {
+        for (const [uri] of allowed) {
+          assert.strictEqual((yield* register(client, { redirect_uris: [uri] })).status, 200, uri)
+        }
+        for (const website of [
+          "javascript:alert(1)",
+          "\u0001https://a.example",
+          "https://a.example@b.example",
+          "https://a.example/\u202e"
+        ]) {
           const reply = yield* register(client, { redirect_uris: RedirectUri.outOfBand, website })
           assert.strictEqual(reply.status, 422, JSON.stringify(website))
         }
-      })))
+      })
+    ))
 })
 
 describe("the log-in page and the consent page", () => {
@@ -107,25 +131,35 @@ describe("the log-in page and the consent page", () => {
       Effect.gen(function*() {
         yield* client.signUp("ann")
         const shown: ReadonlyArray<readonly [uri: string, place: string]> = [
-          ["https://evil.example/cb", "the website <span class=\"address\"></span><strong class=\"address\">evil.example</strong>"],
-          ["https://xn--80ak6aa92e.com/", "the website <span class=\"address\"></span><strong class=\"address\">xn--80ak6aa92e.com</strong>"],
-          ["icecubesapp://", "the app on this device that opens <strong class=\"address\">icecubesapp:</strong> links"],
-          ["http://127.0.0.1:4000/", "<strong class=\"address\">this computer</strong>"],
-          [RedirectUri.outOfBand, "<strong class=\"address\">you</strong>, as a code to copy"]
+          [
+            "https://evil.example/cb",
+            'the website <span class="address"></span><strong class="address">evil.example</strong>'
+          ],
+          [
+            "https://xn--80ak6aa92e.com/",
+            'the website <span class="address"></span><strong class="address">xn--80ak6aa92e.com</strong>'
+          ],
+          ["icecubesapp://", 'the app on this device that opens <strong class="address">icecubesapp:</strong> links'],
+          ["http://127.0.0.1:4000/", '<strong class="address">this computer</strong>'],
+          [RedirectUri.outOfBand, '<strong class="address">you</strong>, as a code to copy']
         ]
         for (const [uri, place] of shown) {
           const browser = makeBrowser(client.base)
-          const claims = { client_name: "\u202eMastodon\u2066 (joinmastodon.org)\u0007", website: "https://joinmastodon.org" }
+          const claims = {
+            client_name: "\u202eMastodon\u2066 (joinmastodon.org)\u0007",
+            website: "https://joinmastodon.org"
+          }
           const { body: app } = yield* register(client, { ...claims, redirect_uris: [uri] })
           const login = yield* browser.visit(ask(app.client_id, uri))
           const consent = yield* browser.logIn(login, "ann")
           for (const page of [login, consent]) {
             assert.include(page.text, "Access goes to ")
             assert.include(page.text, place)
-            assert.include(page.text, "<bdi class=\"name\">Mastodon (joinmastodon.org)</bdi>")
+            assert.include(page.text, '<bdi class="name">Mastodon (joinmastodon.org)</bdi>')
             for (const unseen of ["\u202e", "\u2066", "\u0007"]) assert.notInclude(page.text, unseen)
           }
-          assert.include(consent.text, "value=\"allow\"")
+          assert.include(consent.text, 'value="allow"')
         }
-      })))
+      })
+    ))
 })

@@ -14,23 +14,42 @@ const makeTokens = (client: Client) =>
     const known = new Map<string, string>()
     return (scope: string) =>
       Effect.gen(function*() {
-        const form = { grant_type: "password", client_id, client_secret, username: "ann", password: "correct horse", scope }
+        const form = {
+          grant_type: "password",
+          client_id,
+          client_secret,
+          username: "ann",
+          password: "correct horse",
+          scope
+        }
         const token: string = known.get(scope) ?? (yield* client.ok("POST", "/oauth/token", { form })).access_token
         known.set(scope, token)
         return token
       })
   })
 
-/** Exceptions. The contract needs `write` to read who is in a group of notifications. We need `read`, as for the group. */
+/**
+ * Exceptions. The contract needs `write` to read who is in a group of notifications. We need `read`, as for the group.
+ */
 const slips = new Set(["/api/v2/notifications/{group_key}/accounts"])
 
 /** Operations that we answer and that need a scope. Streams have their own tests. */
-const guarded = operations.filter((one) => one.scopes.length > 0 && isAnswered(one) && !isStream(one) && !slips.has(one.path))
+const guarded = operations.filter((one) =>
+  one.scopes.length > 0 && isAnswered(one) && !isStream(one) && !slips.has(one.path)
+)
   // The contract lets `read` dismiss a suggestion. We need a scope for writing, since it changes something.
-  .map((one) => one.path === "/api/v1/suggestions/{account_id}" ? Object.assign({}, one, { scopes: ["write:accounts"] }) : one)
+  .map((one) =>
+    one.path === "/api/v1/suggestions/{account_id}" ? Object.assign({}, one, { scopes: ["write:accounts"] }) : one
+  )
 
 /** Runs `use` for each operation. Fails with all problems that it returns. */
-const withEach = (use: (client: Client, one: Operation, tokenOf: Effect.Success<ReturnType<typeof makeTokens>>) => Effect.Effect<ReadonlyArray<string>>) =>
+const withEach = (
+  use: (
+    client: Client,
+    one: Operation,
+    tokenOf: Effect.Success<ReturnType<typeof makeTokens>>
+  ) => Effect.Effect<ReadonlyArray<string>>
+) =>
   withFront((client) =>
     Effect.gen(function*() {
       yield* client.signUp("ann")
@@ -38,39 +57,52 @@ const withEach = (use: (client: Client, one: Operation, tokenOf: Effect.Success<
       assert.isAbove(guarded.length, 40)
       const complaints = yield* Effect.forEach(guarded, (one) => use(client, one, tokenOf))
       assert.deepStrictEqual(complaints.flat(), [])
-    }))
+    })
+  )
 
 const call = (client: Client, { method, path }: Operation, token: string) =>
   client.call(method, exampleOf(path), method === "GET" ? { token } : { token, json: {} })
 
 describe("scopes", () => {
-  it.live("that do not fit are refused, with the contract's message", () =>
-    withEach((client, one, tokenOf) =>
-      Effect.gen(function*() {
-        // Try one with the same root, so that only the name after the colon differs, and one with another root.
-        const [scope] = one.scopes
-        const sibling = scope === "push" || scope === "profile" || scope!.startsWith("read") ? "read:collections" : "write:collections"
-        const others = scope === "read" ? ["write"] : [sibling, scope === "push" ? "read" : "push"]
-        const complaints: Array<string> = []
-        for (const other of others) {
-          const { body, status } = yield* call(client, one, yield* tokenOf(other))
-          const isRefused = status === 403 && body.error === refusal.error && problems("Error", body).length === 0
-          if (!isRefused) complaints.push(`${one.method} ${one.path} with ${other}: ${status}`)
-        }
-        return complaints
-      })), 60_000)
+  it.live(
+    "that do not fit are refused, with the contract's message",
+    () =>
+      withEach((client, one, tokenOf) =>
+        Effect.gen(function*() {
+          // Try one with the same root, so that only the name after the colon differs, and one with another root.
+          const [scope] = one.scopes
+          const sibling = scope === "push" || scope === "profile" || scope!.startsWith("read")
+            ? "read:collections"
+            : "write:collections"
+          const others = scope === "read" ? ["write"] : [sibling, scope === "push" ? "read" : "push"]
+          const complaints: Array<string> = []
+          for (const other of others) {
+            const { body, status } = yield* call(client, one, yield* tokenOf(other))
+            const isRefused = status === 403 && body.error === refusal.error && problems("Error", body).length === 0
+            if (!isRefused) complaints.push(`${one.method} ${one.path} with ${other}: ${status}`)
+          }
+          return complaints
+        })
+      ),
+    60_000
+  )
 
-  it.live("that the contract names are enough, and so are the broader ones", () =>
-    withEach((client, one, tokenOf) =>
-      Effect.gen(function*() {
-        const complaints: Array<string> = []
-        for (const scope of new Set([...one.scopes, ...one.scopes.map((scope) => scope.split(":", 1)[0]!)])) {
-          const { body, status } = yield* call(client, one, yield* tokenOf(scope))
-          const isRefused = status === 401 || (status === 403 && body.error === refusal.error)
-          if (isRefused) complaints.push(`${one.method} ${one.path} with ${scope}: ${status}`)
-        }
-        return complaints
-      })), 60_000)
+  it.live(
+    "that the contract names are enough, and so are the broader ones",
+    () =>
+      withEach((client, one, tokenOf) =>
+        Effect.gen(function*() {
+          const complaints: Array<string> = []
+          for (const scope of new Set([...one.scopes, ...one.scopes.map((scope) => scope.split(":", 1)[0]!)])) {
+            const { body, status } = yield* call(client, one, yield* tokenOf(scope))
+            const isRefused = status === 401 || (status === 403 && body.error === refusal.error)
+            if (isRefused) complaints.push(`${one.method} ${one.path} with ${scope}: ${status}`)
+          }
+          return complaints
+        })
+      ),
+    60_000
+  )
 
   it.live("are needed by Rookery's own routes and stream too", () =>
     withFront((client) =>
@@ -85,7 +117,8 @@ describe("scopes", () => {
           const { body, status } = yield* client.call(method, path, method === "GET" ? { token } : { token, json: {} })
           assert.deepStrictEqual([status, body], [403, refusal], `${method} ${pattern}`)
         }
-      })), 60_000)
+      })
+    ), 60_000)
 
   it.live("of a token are the requested ones, and never more than those of the program", () =>
     withFront((client) =>
@@ -93,7 +126,12 @@ describe("scopes", () => {
         const app = yield* client.register("read write:statuses follow")
         const ask = (scope?: string) =>
           client.call("POST", "/oauth/token", {
-            form: { grant_type: "client_credentials", client_id: app.client_id, client_secret: app.client_secret, ...(scope === undefined ? {} : { scope }) }
+            form: {
+              grant_type: "client_credentials",
+              client_id: app.client_id,
+              client_secret: app.client_secret,
+              ...(scope === undefined ? {} : { scope })
+            }
           })
         const given: ReadonlyArray<readonly [string | undefined, string]> = [
           [undefined, "read"],
@@ -112,9 +150,12 @@ describe("scopes", () => {
           const { body, status } = yield* ask(beyond)
           assert.deepStrictEqual([status, body.error], [400, "invalid_scope"], beyond)
         }
-        const unknown = yield* client.call("POST", "/api/v1/apps", { json: { client_name: "x", redirect_uris: "x:/", scopes: "read:everything" } })
+        const unknown = yield* client.call("POST", "/api/v1/apps", {
+          json: { client_name: "x", redirect_uris: "x:/", scopes: "read:everything" }
+        })
         assert.strictEqual(unknown.status, 422)
         const all = yield* client.register(Scopes.all.join(" "))
         assert.deepStrictEqual(problems("CredentialApplication", all), [])
-      })))
+      })
+    ))
 })

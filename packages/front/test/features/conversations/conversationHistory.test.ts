@@ -38,7 +38,8 @@ describe("the history with some people", () => {
         // The list of conversations no longer names a suspended account, so a client cannot ask for it.
         yield* (yield* Moderators.make(client)).suspend(cat)
         assert.deepStrictEqual(yield* historyOf(client, ann, bob), [otherThread, group, answer, first])
-      })))
+      })
+    ))
 })
 
 describe("the stream of conversations", () => {
@@ -57,5 +58,6 @@ describe("the stream of conversations", () => {
         yield* client.post(ann, "@eve hello", { visibility: "direct" })
         yield* Streams.events(eves, "conversation", 1)
         assert.lengthOf(eves.received, 1)
-      }).pipe(Effect.scoped)))
+      }).pipe(Effect.scoped)
+    ))
 })

@@ -7,16 +7,28 @@ import { type Client, eventually, type Someone, withFront } from "../../fixtures
 
 const speak = (client: Client) => {
   const ask = (by: Someone, path: string) => client.ok("GET", path, { token: by.token })
-  const act = (by: Someone, other: Someone, name: string) => client.ok("POST", `/api/v1/accounts/${other.id}/${name}`, { token: by.token })
-  const change = (by: Someone, json: object) => client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: by.token, json })
-  const path = (by: Someone, from: Someone, to: Someone) => Effect.map(ask(by, `/api/x/accounts/${from.id}/path?to=${to.id}`), ids)
+  const act = (by: Someone, other: Someone, name: string) =>
+    client.ok("POST", `/api/v1/accounts/${other.id}/${name}`, { token: by.token })
+  const change = (by: Someone, json: object) =>
+    client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: by.token, json })
+  const path = (by: Someone, from: Someone, to: Someone) =>
+    Effect.map(ask(by, `/api/x/accounts/${from.id}/path?to=${to.id}`), ids)
   const common = (by: Someone, one: Someone, other: Someone) =>
-    Effect.map(ask(by, `/api/x/accounts/${one.id}/common?with=${other.id}`), ({ accounts, count }) => [count, ids(accounts)])
-  const familiar = (by: Someone, other: Someone) => Effect.map(ask(by, `/api/v1/accounts/familiar_followers?id=${other.id}`), ([{ accounts }]) => ids(accounts))
+    Effect.map(
+      ask(by, `/api/x/accounts/${one.id}/common?with=${other.id}`),
+      ({ accounts, count }) => [count, ids(accounts)]
+    )
+  const familiar = (by: Someone, other: Someone) =>
+    Effect.map(ask(by, `/api/v1/accounts/familiar_followers?id=${other.id}`), ([{ accounts }]) => ids(accounts))
   /** Maps each suggested person to the reason, the count and the people who are named. */
   const suggested = (by: Someone) =>
-    Effect.map(ask(by, "/api/x/suggestions"), (list: ReadonlyArray<Suggested>) =>
-      Object.fromEntries(list.map(({ account, count, followed_by, reason }) => [account.id, [reason, count, ids(followed_by)]])))
+    Effect.map(
+      ask(by, "/api/x/suggestions"),
+      (list: ReadonlyArray<Suggested>) =>
+        Object.fromEntries(
+          list.map(({ account, count, followed_by, reason }) => [account.id, [reason, count, ids(followed_by)]])
+        )
+    )
   return { ask, act, change, path, common, familiar, suggested }
 }
 
@@ -41,22 +53,36 @@ describe("the follow graph", () => {
         yield* eventually(ask(ann, "/api/v1/timelines/home"), (page) => page.length === 1)
         assert.deepStrictEqual(yield* familiar(ann, cat), [bob.id])
         assert.strictEqual(graphLists.value, 3, "only the facts of the three accounts")
-      })))
+      })
+    ))
 
   it.live("answers with suggestions, common follows and chains, right after each change, and keeps hidden follows secret", () =>
     withFront((client) =>
       Effect.gen(function*() {
         const { act, ask, change, common, familiar, path, suggested } = speak(client)
-        const [ann, bob, cat, dan, eve, zoe] = yield* Effect.all(["ann", "bob", "cat", "dan", "eve", "zoe"].map(client.signUp)) as Effect.Effect<[Someone, Someone, Someone, Someone, Someone, Someone]>
-        for (const [by, other] of [[ann, bob], [ann, cat], [bob, dan], [cat, dan], [dan, eve]] as const) yield* act(by, other, "follow")
+        const [ann, bob, cat, dan, eve, zoe] = yield* Effect.all(
+          ["ann", "bob", "cat", "dan", "eve", "zoe"].map(client.signUp)
+        ) as Effect.Effect<[Someone, Someone, Someone, Someone, Someone, Someone]>
+        for (const [by, other] of [[ann, bob], [ann, cat], [bob, dan], [cat, dan], [dan, eve]] as const) {
+          yield* act(by, other, "follow")
+        }
 
         assert.deepStrictEqual((yield* suggested(ann))[dan.id], ["friends", 2, [bob.id, cat.id]])
-        assert.deepStrictEqual([yield* familiar(ann, dan), yield* common(ann, bob, cat)], [[bob.id, cat.id], [1, [dan.id]]])
-        assert.deepStrictEqual([yield* path(ann, ann, bob), yield* path(ann, ann, eve), yield* path(ann, eve, ann)], [[ann.id, bob.id], [ann.id, bob.id, dan.id, eve.id], []])
+        assert.deepStrictEqual(
+          [yield* familiar(ann, dan), yield* common(ann, bob, cat)],
+          [[bob.id, cat.id], [1, [dan.id]]]
+        )
+        assert.deepStrictEqual(
+          [yield* path(ann, ann, bob), yield* path(ann, ann, eve), yield* path(ann, eve, ann)],
+          [[ann.id, bob.id], [ann.id, bob.id, dan.id, eve.id], []]
+        )
 
         // The contract's forms.
         const [first] = yield* ask(ann, "/api/v2/suggestions")
-        assert.deepStrictEqual([problems("Suggestion", first), first.account.id, first.sources], [[], dan.id, ["friends_of_friends"]])
+        assert.deepStrictEqual(
+          [problems("Suggestion", first), first.account.id, first.sources],
+          [[], dan.id, ["friends_of_friends"]]
+        )
         assert.deepStrictEqual(problems("Account", (yield* ask(ann, "/api/v1/suggestions"))[0]), [])
 
         // People without follows.
@@ -79,7 +105,10 @@ describe("the follow graph", () => {
         // Bob's follows are secret now, but not from himself and from those who are part of them.
         yield* change(bob, { hide_collections: true })
         yield* eventually(path(ann, ann, eve), (chain) => chain[1] === cat.id)
-        assert.deepStrictEqual([yield* familiar(ann, dan), yield* common(ann, bob, cat), yield* common(bob, bob, cat)], [[cat.id], [0, []], [1, [dan.id]]])
+        assert.deepStrictEqual(
+          [yield* familiar(ann, dan), yield* common(ann, bob, cat), yield* common(bob, bob, cat)],
+          [[cat.id], [0, []], [1, [dan.id]]]
+        )
         assert.deepStrictEqual([yield* path(ann, bob, dan), yield* path(dan, bob, dan)], [[], [bob.id, dan.id]])
         // Whom a locked account follows is for its followers.
         yield* change(cat, { locked: true })
@@ -87,7 +116,8 @@ describe("the follow graph", () => {
         assert.deepStrictEqual(yield* path(ann, cat, dan), [cat.id, dan.id])
         yield* act(ann, cat, "block")
         assert.deepStrictEqual([yield* familiar(ann, dan), yield* path(ann, ann, eve)], [[], []])
-      })))
+      })
+    ))
 
   it.live("refuses unknown accounts, oneself and wrong parameters", () =>
     withFront((client) =>
@@ -110,5 +140,6 @@ describe("the follow graph", () => {
         }
         assert.strictEqual((yield* client.call("GET", "/api/x/suggestions")).status, 401)
         assert.lengthOf(yield* client.ok("GET", "/api/x/suggestions?limit=0", { token: ann.token }), 0)
-      })))
+      })
+    ))
 })

@@ -22,11 +22,16 @@ describe("the description of /api/x/", () => {
         assert.containsAllKeys(paths, ["/api/x", "/api/x/openapi.json"])
         for (const [path, operations] of Object.entries(paths)) {
           for (const [method, operation] of Object.entries(operations)) {
-            assert.notStrictEqual(operation.summary, "Not described yet", `wrap the route ${method} ${path} in documented(…)`)
+            assert.notStrictEqual(
+              operation.summary,
+              "Not described yet",
+              `wrap the route ${method} ${path} in documented(…)`
+            )
             const named = operation.parameters.filter((parameter) => parameter.in === "path").map(({ name }) => name)
             assert.deepStrictEqual(named, [...path.matchAll(/\{(\w+)\}/g)].map(([, name]) => name!))
             assert.include(page.text, `${method.toUpperCase()} ${path}`)
           }
         }
-      })))
+      })
+    ))
 })

@@ -1,25 +1,41 @@
 /** Tests set-up links, the owner's settings, and roles. */
 import { assert, describe, it } from "@effect/vitest"
-import { AccountId } from "@rookery/domain/ids/Ids"
 import type { Role } from "@rookery/domain/accounts/Roles"
+import { AccountId } from "@rookery/domain/ids/Ids"
 import { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Front from "../../../src/Front.ts"
 import * as OtherDatacenters from "../../../src/OtherDatacenters.ts"
-import { type Client, eventually, makeClient, type Options, settingsOf, withFront, withFronts } from "../../fixtures/FrontFixture.ts"
+import {
+  type Client,
+  eventually,
+  makeClient,
+  type Options,
+  settingsOf,
+  withFront,
+  withFronts
+} from "../../fixtures/FrontFixture.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
 import { keyOf, newAccount, server, submit } from "../../fixtures/SetupForm.ts"
 
 /** Starts one more front on the same database, and returns the link that it would print. */
 const startFront = Effect.fnUntraced(function*(frontId: string, settings: Options["settings"] = {}) {
   const front = yield* Front.serve(settingsOf({ settings: { frontId, ...settings } }), yield* OtherDatacenters.none)
-  return { client: makeClient(`http://${front.host}:${front.port}`), link: yield* front.setupLink, nextLink: front.setupLink }
+  return {
+    client: makeClient(`http://${front.host}:${front.port}`),
+    link: yield* front.setupLink,
+    nextLink: front.setupLink
+  }
 })
 
-const accounts = Effect.flatMap(SqlClient.SqlClient, (sql) => sql`SELECT username, admin, role FROM accounts ORDER BY username`)
+const accounts = Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => sql`SELECT username, admin, role FROM accounts ORDER BY username`
+)
 
-const setRole = (id: string, role: Role) => Effect.flatMap(InstanceStore, (store) => store.setRole(AccountId.make(BigInt(id)), role))
+const setRole = (id: string, role: Role) =>
+  Effect.flatMap(InstanceStore, (store) => store.setRole(AccountId.make(BigInt(id)), role))
 
 const withRole = Effect.fnUntraced(function*(client: Client, name: string, role: Role) {
   const person = yield* client.signUp(name)
@@ -28,7 +44,11 @@ const withRole = Effect.fnUntraced(function*(client: Client, name: string, role:
 })
 
 const described = (client: Client) =>
-  Effect.map(client.ok("GET", "/api/v2/instance"), ({ contact, description, title }) => ({ title, description, contact_email: contact.email }))
+  Effect.map(client.ok("GET", "/api/v2/instance"), ({ contact, description, title }) => ({
+    title,
+    description,
+    contact_email: contact.email
+  }))
 
 describe("a set-up link", () => {
   it.live("creates the owner once, also while sign-ups are closed, and nothing else does", () =>
@@ -40,7 +60,10 @@ describe("a set-up link", () => {
           assert.strictEqual((yield* client.call("GET", `/setup?key=${encodeURIComponent(wrong)}`)).status, 410)
           assert.strictEqual((yield* submit(client, wrong, newAccount("eve"))).status, 410)
         }
-        assert.include((yield* client.call("GET", `/setup?key=${key}`, { headers: { "accept-language": "de" } })).text, "Dein Server")
+        assert.include(
+          (yield* client.call("GET", `/setup?key=${key}`, { headers: { "accept-language": "de" } })).text,
+          "Dein Server"
+        )
 
         const refusals = [
           [{ title: " \u200b" }, "title"],
@@ -51,7 +74,11 @@ describe("a set-up link", () => {
         ] as const
         for (const [change, field] of refusals) {
           const { status, text } = yield* submit(client, key, { ...newAccount("admin"), ...change })
-          assert.deepStrictEqual([status, text.includes(`id="${field}-problem"`), text.includes("<bread>")], [422, true, false], field)
+          assert.deepStrictEqual(
+            [status, text.includes(`id="${field}-problem"`), text.includes("<bread>")],
+            [422, true, false],
+            field
+          )
         }
         assert.deepStrictEqual([yield* accounts, (yield* described(client)).title], [[], "Test"])
 
@@ -67,9 +94,15 @@ describe("a set-up link", () => {
     withFronts(0, () =>
       Effect.gen(function*() {
         const fronts = [yield* startFront("a"), yield* startFront("b")]
-        const answers = yield* Effect.forEach([0, 1, 2, 3, 4, 5], (n) =>
-          submit(fronts[n % 2]!.client, keyOf(fronts[n < 3 ? 0 : 1]!.link), { ...newAccount(`p${n}`), title: `By p${n}` }),
-        { concurrency: "unbounded" })
+        const answers = yield* Effect.forEach(
+          [0, 1, 2, 3, 4, 5],
+          (n) =>
+            submit(fronts[n % 2]!.client, keyOf(fronts[n < 3 ? 0 : 1]!.link), {
+              ...newAccount(`p${n}`),
+              title: `By p${n}`
+            }),
+          { concurrency: "unbounded" }
+        )
         const winner = answers.findIndex(({ status }) => status === 200)
         assert.lengthOf(answers.filter(({ status }) => status === 409 || status === 410), 5)
         assert.deepStrictEqual(yield* accounts, [{ username: `p${winner}`, admin: true, role: "owner" }])
@@ -86,14 +119,19 @@ describe("a set-up link", () => {
         assert.strictEqual((yield* submit(client, keyOf(link), { ...existing, password: "wrong horse" })).status, 422)
         assert.strictEqual((yield* submit(client, keyOf(link), newAccount("ann"))).status, 422)
         assert.strictEqual((yield* submit(client, keyOf(link), { ...existing, password: "correct horse" })).status, 200)
-        assert.deepStrictEqual(yield* accounts, [{ username: "ann", admin: true, role: "owner" }, { username: "mona", admin: true, role: null }])
-      })))
+        assert.deepStrictEqual(yield* accounts, [
+          { username: "ann", admin: true, role: "owner" },
+          { username: "mona", admin: true, role: null }
+        ])
+      })
+    ))
 
   it.live("expires, and stays dead when an owner has come and gone", () =>
     withFronts(0, () =>
       Effect.gen(function*() {
         const { client, link, nextLink } = yield* startFront("a")
-        const statusOf = (one: string | undefined) => Effect.map(client.call("GET", `/setup?key=${keyOf(one)}`), ({ status }) => status)
+        const statusOf = (one: string | undefined) =>
+          Effect.map(client.call("GET", `/setup?key=${keyOf(one)}`), ({ status }) => status)
         const ann = yield* withRole(client, "ann", "owner")
         yield* setRole(ann.id, "admin")
         const second = yield* nextLink
@@ -123,24 +161,49 @@ describe("the server's settings", () => {
         })
 
         const overridden = yield* save(fixed, { title: "Other", description: "Lost" })
-        assert.deepStrictEqual([overridden.status, overridden.body.error], [422, "Validation failed: title is set by the environment variable INSTANCE_TITLE"])
-        assert.hasAllKeys((yield* save(client, { title: "", description: "Lost", contact_email: "nobody" })).body.details, ["title", "contact_email"])
-        assert.deepInclude((yield* save(client, { contact_email: "root@localhost" })).body, { ...server, contact_email: "root@localhost" })
-      })))
+        assert.deepStrictEqual(
+          [overridden.status, overridden.body.error],
+          [422, "Validation failed: title is set by the environment variable INSTANCE_TITLE"]
+        )
+        assert.hasAllKeys(
+          (yield* save(client, { title: "", description: "Lost", contact_email: "nobody" })).body.details,
+          ["title", "contact_email"]
+        )
+        assert.deepInclude((yield* save(client, { contact_email: "root@localhost" })).body, {
+          ...server,
+          contact_email: "root@localhost"
+        })
+      })
+    ))
 })
 
 describe("roles", () => {
   it.live("appear in the API, and each may do what those below it may", () =>
     withFront((client) =>
       Effect.gen(function*() {
-        const people = yield* Effect.forEach(["none", "moderator", "admin", "owner"] as const, (role, n) => withRole(client, `p${n}`, role))
-        const seen = yield* Effect.forEach(people, Effect.fnUntraced(function*({ id, token }) {
-          const { role } = yield* client.ok("GET", "/api/v1/accounts/verify_credentials", { token })
-          const { roles } = yield* client.ok("GET", `/api/v1/accounts/${id}`)
-          const answers = yield* Effect.forEach([["GET", "reports"], ["GET", "figures"], ["GET", "settings"], ["PATCH", "settings"]], ([method, path]) =>
-            client.call(method!, `/api/x/admin/${path}`, { token }))
-          return [role.name, role.permissions, roles.map(({ name }: { name: string }) => name), answers.map(({ status }) => status)]
-        }))
+        const people = yield* Effect.forEach(
+          ["none", "moderator", "admin", "owner"] as const,
+          (role, n) => withRole(client, `p${n}`, role)
+        )
+        const seen = yield* Effect.forEach(
+          people,
+          Effect.fnUntraced(function*({ id, token }) {
+            const { role } = yield* client.ok("GET", "/api/v1/accounts/verify_credentials", { token })
+            const { roles } = yield* client.ok("GET", `/api/v1/accounts/${id}`)
+            const answers = yield* Effect.forEach([
+              ["GET", "reports"],
+              ["GET", "figures"],
+              ["GET", "settings"],
+              ["PATCH", "settings"]
+            ], ([method, path]) => client.call(method!, `/api/x/admin/${path}`, { token }))
+            return [
+              role.name,
+              role.permissions,
+              roles.map(({ name }: { name: string }) => name),
+              answers.map(({ status }) => status)
+            ]
+          })
+        )
         assert.deepStrictEqual(seen, [
           ["", "0", [], [403, 403, 403, 403]],
           ["Moderator", "1044", ["Moderator"], [200, 403, 403, 403]],
@@ -150,9 +213,14 @@ describe("roles", () => {
 
         const targets = [people[0], yield* withRole(client, "other", "moderator"), people[2]!, people[3]!]
         const tryAll = ({ token }: { token: string }, verb: string) =>
-          Effect.forEach(targets, ({ id }) => Effect.map(client.call("POST", `/api/x/admin/accounts/${id}/${verb}`, { token }), ({ status }) => status))
+          Effect.forEach(
+            targets,
+            ({ id }) =>
+              Effect.map(client.call("POST", `/api/x/admin/accounts/${id}/${verb}`, { token }), ({ status }) => status)
+          )
         assert.deepStrictEqual(yield* tryAll(people[1]!, "suspend"), [200, 403, 403, 403])
         assert.deepStrictEqual(yield* tryAll(people[2]!, "suspend"), [200, 200, 403, 403])
         assert.deepStrictEqual(yield* tryAll(people[1]!, "unsuspend"), [200, 403, 403, 403])
-      })))
+      })
+    ))
 })

@@ -17,15 +17,23 @@ const packed = (ids: ReadonlyArray<bigint>): Uint8Array => {
 /** A store with one list of `ann`. Records the pages that are read. `gate` holds up loads. */
 const makeStore = (members: ReadonlyArray<bigint>, posts: Array<bigint>) => {
   const state = { members, read: [] as Array<TimelinePage.PageQuery>, gate: Effect.void as Effect.Effect<unknown> }
-  const row = (): ListWithMembers =>
-    ({ id: list, owner: ann, title: "Tea", repliesPolicy: "list", exclusive: false, members: packed(state.members) })
+  const row = (): ListWithMembers => ({
+    id: list,
+    owner: ann,
+    title: "Tea",
+    repliesPolicy: "list",
+    exclusive: false,
+    members: packed(state.members)
+  })
   const store = {
     withMembers: (wanted: ReadonlyArray<{ id: bigint; owner: bigint }>) =>
       Effect.succeed(wanted.some(({ id, owner }) => id === list && owner === ann) ? [row()] : []),
     page: (_: unknown, query: TimelinePage.PageQuery) =>
       Effect.suspend(() => {
         state.read.push(query)
-        const within = posts.toSorted((a, b) => a < b ? 1 : -1).filter((id) => id > query.sinceId && id > query.minId && (query.maxId === undefined || id < query.maxId))
+        const within = posts.toSorted((a, b) => a < b ? 1 : -1).filter((id) =>
+          id > query.sinceId && id > query.minId && (query.maxId === undefined || id < query.maxId)
+        )
         const page = (query.minId > 0n ? within.slice(-query.limit) : within.slice(0, query.limit)) as Array<PostId>
         return Effect.as(state.gate, page)
       })
@@ -99,7 +107,7 @@ describe("a list in memory", () => {
     Effect.gen(function*() {
       const { page, state } = yield* withFeeds(idsTo(1_000))
       const found: Array<bigint> = []
-      for (let maxId: bigint | undefined; ;) {
+      for (let maxId: bigint | undefined;;) {
         const ids = yield* page({ maxId, limit: 40 })
         found.push(...ids)
         if (ids.length < 40) break

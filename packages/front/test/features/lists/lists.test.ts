@@ -1,4 +1,7 @@
-/** Tests lists of accounts over HTTP: their settings and members, their timelines, and what exclusive lists do to the home timeline. */
+/**
+ * Tests lists of accounts over HTTP: their settings and members, their timelines, and what exclusive lists do to the
+ * home timeline.
+ */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { problems } from "../../fixtures/Contract.ts"
@@ -15,12 +18,16 @@ const speak = (client: Client, me: Someone) => {
       assert.deepStrictEqual(problems("List", list), [])
       return list.id as string
     })
-  const ids = (path: string) => Effect.map(client.ok("GET", path, { token }), (items: ReadonlyArray<Item>) => items.map(({ id }) => id))
+  const ids = (path: string) =>
+    Effect.map(client.ok("GET", path, { token }), (items: ReadonlyArray<Item>) => items.map(({ id }) => id))
   const refusal = (method: string, path: string, json: object = {}) =>
-    Effect.map(client.call(method, path, method === "GET" ? { token } : { token, json }), ({ body, status }): ReadonlyArray<unknown> => {
-      assert.deepStrictEqual(problems("Error", body), [])
-      return [status, body.error]
-    })
+    Effect.map(
+      client.call(method, path, method === "GET" ? { token } : { token, json }),
+      ({ body, status }): ReadonlyArray<unknown> => {
+        assert.deepStrictEqual(problems("Error", body), [])
+        return [status, body.error]
+      }
+    )
   return {
     make,
     ids,
@@ -28,7 +35,10 @@ const speak = (client: Client, me: Someone) => {
     add: (list: string, ...people: ReadonlyArray<Item>) =>
       client.ok("POST", `/api/v1/lists/${list}/accounts`, { token, json: { account_ids: people.map(({ id }) => id) } }),
     drop: (list: string, ...people: ReadonlyArray<Item>) =>
-      client.ok("DELETE", `/api/v1/lists/${list}/accounts`, { token, json: { account_ids: people.map(({ id }) => id) } }),
+      client.ok("DELETE", `/api/v1/lists/${list}/accounts`, {
+        token,
+        json: { account_ids: people.map(({ id }) => id) }
+      }),
     change: (list: string, json: object) => client.ok("PUT", `/api/v1/lists/${list}`, { token, json }),
     timeline: (list: string, query = "") => ids(`/api/v1/timelines/list/${list}${query}`),
     home: ids("/api/v1/timelines/home"),
@@ -47,9 +57,19 @@ describe("lists", () => {
         const [ann, bob, eve] = yield* people(client, "ann", "bob", "eve") as Effect.Effect<[Someone, Someone, Someone]>
         const { add, change, drop, ids, make, refusal } = speak(client, ann)
         const [tea, news] = [yield* make("  Tea "), yield* make("News", { replies_policy: "none", exclusive: "true" })]
-        assert.deepStrictEqual(yield* client.ok("GET", `/api/v1/lists/${tea}`, { token: ann.token }), { id: tea, title: "Tea", replies_policy: "list", exclusive: false })
+        assert.deepStrictEqual(yield* client.ok("GET", `/api/v1/lists/${tea}`, { token: ann.token }), {
+          id: tea,
+          title: "Tea",
+          replies_policy: "list",
+          exclusive: false
+        })
         assert.deepStrictEqual(yield* ids("/api/v1/lists"), [tea, news])
-        assert.deepStrictEqual(yield* change(news, { title: "Papers", exclusive: false }), { id: news, title: "Papers", replies_policy: "none", exclusive: false })
+        assert.deepStrictEqual(yield* change(news, { title: "Papers", exclusive: false }), {
+          id: news,
+          title: "Papers",
+          replies_policy: "none",
+          exclusive: false
+        })
 
         assert.deepStrictEqual(yield* add(tea, bob, eve), {})
         yield* add(news, eve)
@@ -62,7 +82,10 @@ describe("lists", () => {
         assert.deepStrictEqual(yield* ids(`${members}?limit=0`), [eve.id, bob.id])
         assert.deepStrictEqual(yield* ids(`/api/v1/accounts/${eve.id}/lists`), [tea, news])
 
-        assert.deepStrictEqual(yield* refusal("POST", members, { account_ids: [ann.id, bob.id] }), [422, "Validation failed: Account has already been taken"])
+        assert.deepStrictEqual(yield* refusal("POST", members, { account_ids: [ann.id, bob.id] }), [
+          422,
+          "Validation failed: Account has already been taken"
+        ])
         assert.deepStrictEqual(yield* refusal("POST", members, { account_ids: [ann.id, "7"] }), notThere)
         assert.deepStrictEqual(yield* ids(members), [eve.id, bob.id], "a refused request changes nothing")
         yield* drop(tea, eve, ann)
@@ -71,15 +94,29 @@ describe("lists", () => {
         const stranger = speak(client, bob)
         assert.deepStrictEqual(yield* stranger.ids("/api/v1/lists"), [])
         assert.deepStrictEqual(yield* stranger.ids(`/api/v1/accounts/${bob.id}/lists`), [])
-        for (const [method, path] of [["GET", ""], ["PUT", ""], ["DELETE", ""], ["GET", "/accounts"], ["POST", "/accounts"], ["DELETE", "/accounts"]] as const) {
-          assert.deepStrictEqual(yield* stranger.refusal(method, `/api/v1/lists/${tea}${path}`, { title: "mine", account_ids: [bob.id] }), notThere, `${method} ${path}`)
+        for (
+          const [method, path] of [
+            ["GET", ""],
+            ["PUT", ""],
+            ["DELETE", ""],
+            ["GET", "/accounts"],
+            ["POST", "/accounts"],
+            ["DELETE", "/accounts"]
+          ] as const
+        ) {
+          assert.deepStrictEqual(
+            yield* stranger.refusal(method, `/api/v1/lists/${tea}${path}`, { title: "mine", account_ids: [bob.id] }),
+            notThere,
+            `${method} ${path}`
+          )
         }
         assert.deepStrictEqual(yield* stranger.refusal("GET", `/api/v1/timelines/list/${tea}`), notThere)
 
         assert.deepStrictEqual(yield* client.ok("DELETE", `/api/v1/lists/${tea}`, { token: ann.token }), {})
         assert.deepStrictEqual(yield* refusal("GET", members), notThere)
         assert.deepStrictEqual(yield* ids("/api/v1/lists"), [news])
-      })))
+      })
+    ))
 
   it.live("refuse invalid titles and policies, and more lists than the limit", () =>
     withFront((client) =>
@@ -88,28 +125,50 @@ describe("lists", () => {
         const { ids, make, refusal } = speak(client, ann)
         const first = yield* make("t".repeat(256))
         for (const [method, path] of [["POST", "/api/v1/lists"], ["PUT", `/api/v1/lists/${first}`]] as const) {
-          assert.deepStrictEqual(yield* refusal(method, path, { title: " " }), [422, "Validation failed: Title can't be blank"])
-          assert.deepStrictEqual(yield* refusal(method, path, { title: "t".repeat(257) }), [422, "Validation failed: Title is too long (maximum is 256 characters)"])
+          assert.deepStrictEqual(yield* refusal(method, path, { title: " " }), [
+            422,
+            "Validation failed: Title can't be blank"
+          ])
+          assert.deepStrictEqual(yield* refusal(method, path, { title: "t".repeat(257) }), [
+            422,
+            "Validation failed: Title is too long (maximum is 256 characters)"
+          ])
           assert.strictEqual((yield* refusal(method, path, { title: "Tea", replies_policy: "all" }))[0], 422)
         }
-        assert.deepStrictEqual(yield* refusal("POST", "/api/v1/lists"), [422, "Validation failed: Title can't be blank"])
+        assert.deepStrictEqual(yield* refusal("POST", "/api/v1/lists"), [
+          422,
+          "Validation failed: Title can't be blank"
+        ])
         const tooMany = Array.from({ length: 501 }, (_, i) => String(i + 1))
-        assert.strictEqual((yield* refusal("POST", `/api/v1/lists/${first}/accounts`, { account_ids: tooMany }))[0], 422)
-        const calls = yield* Effect.forEach(Array.from({ length: 55 }), (_, i) => client.call("POST", "/api/v1/lists", { token: ann.token, json: { title: `${i}` } }), { concurrency: 8 })
+        assert.strictEqual(
+          (yield* refusal("POST", `/api/v1/lists/${first}/accounts`, { account_ids: tooMany }))[0],
+          422
+        )
+        const calls = yield* Effect.forEach(
+          Array.from({ length: 55 }),
+          (_, i) => client.call("POST", "/api/v1/lists", { token: ann.token, json: { title: `${i}` } }),
+          { concurrency: 8 }
+        )
         assert.lengthOf(calls.filter(({ status }) => status === 200), 49)
-        assert.deepStrictEqual(calls.find(({ status }) => status !== 200)?.body, { error: "Validation failed: You have reached the maximum number of lists (50)" })
+        assert.deepStrictEqual(calls.find(({ status }) => status !== 200)?.body, {
+          error: "Validation failed: You have reached the maximum number of lists (50)"
+        })
         assert.lengthOf(yield* ids("/api/v1/lists"), 50)
-      })))
+      })
+    ))
 
   it.live("show the posts of their members, followed or not, with the replies that the policy names", () =>
     withFront((client) =>
       Effect.gen(function*() {
-        const [ann, bob, eve, zoe] = yield* people(client, "ann", "bob", "eve", "zoe") as Effect.Effect<[Someone, Someone, Someone, Someone]>
+        const [ann, bob, eve, zoe] = yield* people(client, "ann", "bob", "eve", "zoe") as Effect.Effect<
+          [Someone, Someone, Someone, Someone]
+        >
         const { add, change, drop, follow, make, timeline } = speak(client, ann)
         const list = yield* make("Tea")
         yield* add(list, bob, eve)
         yield* follow(eve)
-        const post = (by: Someone, more: object = {}) => Effect.map(client.post(by, "hello", more), ({ id }): string => id)
+        const post = (by: Someone, more: object = {}) =>
+          Effect.map(client.post(by, "hello", more), ({ id }): string => id)
         const mine = yield* post(ann)
         const strange = yield* post(zoe)
         const first = yield* post(bob)
@@ -136,19 +195,28 @@ describe("lists", () => {
         assert.deepStrictEqual(yield* timeline(list, `?limit=2&min_id=${first}`), [toMember, closed])
         yield* drop(list, eve)
         assert.notInclude(yield* timeline(list), closed)
-      })))
+      })
+    ))
 
   it.live("follow the rules of home timelines about reposts, blocks and mutes", () =>
     withFront((client) =>
       Effect.gen(function*() {
-        const [ann, bob, eve, zoe] = yield* people(client, "ann", "bob", "eve", "zoe") as Effect.Effect<[Someone, Someone, Someone, Someone]>
+        const [ann, bob, eve, zoe] = yield* people(client, "ann", "bob", "eve", "zoe") as Effect.Effect<
+          [Someone, Someone, Someone, Someone]
+        >
         const { add, make, timeline } = speak(client, ann)
-        const relate = (other: Item, name: string) => client.ok("POST", `/api/v1/accounts/${other.id}/${name}`, { token: ann.token })
+        const relate = (other: Item, name: string) =>
+          client.ok("POST", `/api/v1/accounts/${other.id}/${name}`, { token: ann.token })
         const list = yield* make("Tea")
         yield* add(list, bob, eve)
-        const stream = yield* Streams.socket(client.base, `/api/v1/streaming?stream=list&list=${list}`, { token: ann.token })
+        const stream = yield* Streams.socket(client.base, `/api/v1/streaming?stream=list&list=${list}`, {
+          token: ann.token
+        })
         const original = yield* client.post(zoe, "look")
-        const [repost] = yield* Effect.forEach([bob, eve], (by) => client.ok("POST", `/api/v1/statuses/${original.id}/reblog`, { token: by.token }))
+        const [repost] = yield* Effect.forEach(
+          [bob, eve],
+          (by) => client.ok("POST", `/api/v1/statuses/${original.id}/reblog`, { token: by.token })
+        )
         const mention = yield* client.post(bob, "@zoe hello")
         const byEve = yield* client.post(eve, "hello")
         assert.deepStrictEqual(yield* timeline(list), [byEve.id, mention.id, repost.id])
@@ -161,11 +229,19 @@ describe("lists", () => {
         assert.deepStrictEqual(yield* timeline(list), [byEve.id, mention.id, repost.id])
 
         const updates = yield* Streams.events(stream, "update", 3)
-        assert.sameMembers(updates.map(({ payload }): string => JSON.parse(payload).id), [repost.id, mention.id, byEve.id])
+        assert.sameMembers(updates.map(({ payload }): string => JSON.parse(payload).id), [
+          repost.id,
+          mention.id,
+          byEve.id
+        ])
         yield* client.ok("DELETE", `/api/v1/statuses/${original.id}`, { token: zoe.token })
-        yield* eventually(Effect.sync(() => stream.received), (messages) => messages.some(({ event, payload }) => event === "delete" && payload === repost.id))
+        yield* eventually(
+          Effect.sync(() => stream.received),
+          (messages) => messages.some(({ event, payload }) => event === "delete" && payload === repost.id)
+        )
         assert.deepStrictEqual(yield* timeline(list), [byEve.id, mention.id])
-      }).pipe(Effect.scoped)))
+      }).pipe(Effect.scoped)
+    ))
 
   it.live("leave the home timeline if they are exclusive", () =>
     withFront((client) =>
@@ -173,7 +249,10 @@ describe("lists", () => {
         const [ann, bob, eve] = yield* people(client, "ann", "bob", "eve") as Effect.Effect<[Someone, Someone, Someone]>
         const { add, change, drop, follow, home, make, timeline } = speak(client, ann)
         for (const other of [bob, eve]) yield* follow(other)
-        const [byBob, byEve, mine] = yield* Effect.forEach([bob, eve, ann], (by) => Effect.map(client.post(by, "hello"), ({ id }): string => id))
+        const [byBob, byEve, mine] = yield* Effect.forEach(
+          [bob, eve, ann],
+          (by) => Effect.map(client.post(by, "hello"), ({ id }): string => id)
+        )
         const everything = [mine, byEve, byBob]
         yield* eventually(home, (ids) => ids.length === 3)
         const list = yield* make("Apart", { exclusive: true })
@@ -188,31 +267,41 @@ describe("lists", () => {
         const byEveToo = yield* client.post(eve, "#tea for me too")
         yield* eventually(home, ([first]) => first === byEveToo.id)
         assert.deepStrictEqual(yield* home, [byEveToo.id, mine, byEve])
-        for (const [by, { id }] of [[bob, tagged], [eve, byEveToo]] as const) yield* client.ok("DELETE", `/api/v1/statuses/${id}`, { token: by.token })
+        for (const [by, { id }] of [[bob, tagged], [eve, byEveToo]] as const) {
+          yield* client.ok("DELETE", `/api/v1/statuses/${id}`, { token: by.token })
+        }
         yield* change(list, { exclusive: false })
         assert.deepStrictEqual(yield* home, [again.id, ...everything])
         yield* change(list, { exclusive: true })
         assert.deepStrictEqual(yield* home, [mine, byEve])
         // The end of another relation must not bring the posts back.
-        for (const name of ["mute", "unmute"]) yield* client.ok("POST", `/api/v1/accounts/${bob.id}/${name}`, { token: ann.token })
+        for (const name of ["mute", "unmute"]) {
+          yield* client.ok("POST", `/api/v1/accounts/${bob.id}/${name}`, { token: ann.token })
+        }
         assert.deepStrictEqual(yield* home, [mine, byEve])
         yield* drop(list, bob)
         assert.deepStrictEqual(yield* home, [again.id, ...everything])
         yield* add(list, bob)
         yield* client.ok("DELETE", `/api/v1/lists/${list}`, { token: ann.token })
         assert.deepStrictEqual(yield* home, [again.id, ...everything])
-      })))
+      })
+    ))
 
   it.live("are the same on every front, right after a change at another one", () =>
     withFronts(2, ([client, other]) =>
       Effect.gen(function*() {
-        const [ann, bob, eve] = yield* people(client!, "ann", "bob", "eve") as Effect.Effect<[Someone, Someone, Someone]>
+        const [ann, bob, eve] = yield* people(client!, "ann", "bob", "eve") as Effect.Effect<
+          [Someone, Someone, Someone]
+        >
         const [here, there] = [speak(client!, ann), speak(other!, ann)]
         const list = yield* here.make("Tea")
         yield* here.add(list, bob)
         const first = yield* client!.post(bob, "hello")
         const inBoth = (ids: ReadonlyArray<string>) =>
-          Effect.forEach([here, there], ({ timeline }) => eventually(timeline(list), (found) => found.join() === ids.join()))
+          Effect.forEach(
+            [here, there],
+            ({ timeline }) => eventually(timeline(list), (found) => found.join() === ids.join())
+          )
         yield* inBoth([first.id])
         const second = yield* other!.post(bob, "hello again")
         const byEve = yield* client!.post(eve, "and I")
@@ -223,61 +312,72 @@ describe("lists", () => {
         yield* inBoth([byEve.id])
       })))
 
-  it.live("stream the posts, edits and deletions of their members to their owner only", () =>
-    withFront((client) =>
-      Effect.gen(function*() {
-        const [ann, bob, eve] = yield* people(client, "ann", "bob", "eve") as Effect.Effect<[Someone, Someone, Someone]>
-        const { add, change, drop, follow, make } = speak(client, ann)
-        const [tea, news] = [yield* make("Tea"), yield* make("News", { replies_policy: "none" })]
-        for (const list of [tea, news]) yield* add(list, bob)
-        const sse = yield* Streams.serverSent(client.base, `/api/v1/streaming/list?list=${tea}`, ann.token)
-        const socket = yield* Streams.socket(client.base, "/api/v1/streaming", { token: ann.token })
-        for (const list of [tea, news]) socket.send({ type: "subscribe", stream: "list", list })
-        const barred = yield* Streams.socket(client.base, "/api/v1/streaming", { token: bob.token })
-        barred.send({ type: "subscribe", stream: "list", list: tea })
-        yield* eventually(Effect.sync(() => barred.received), (messages) => messages.length > 0)
-        assert.deepStrictEqual<unknown>(barred.received, [{ error: "Record not found", status: 400 }])
-        const refused = yield* client.call("GET", `/api/v1/streaming/list?list=${tea}`, { token: bob.token })
-        assert.deepStrictEqual([refused.status, refused.body.error], notThere)
-        assert.strictEqual((yield* client.call("GET", "/api/v1/streaming/list", { token: ann.token })).status, 400)
+  it.live(
+    "stream the posts, edits and deletions of their members to their owner only",
+    () =>
+      withFront((client) =>
+        Effect.gen(function*() {
+          const [ann, bob, eve] = yield* people(client, "ann", "bob", "eve") as Effect.Effect<
+            [Someone, Someone, Someone]
+          >
+          const { add, change, drop, follow, make } = speak(client, ann)
+          const [tea, news] = [yield* make("Tea"), yield* make("News", { replies_policy: "none" })]
+          for (const list of [tea, news]) yield* add(list, bob)
+          const sse = yield* Streams.serverSent(client.base, `/api/v1/streaming/list?list=${tea}`, ann.token)
+          const socket = yield* Streams.socket(client.base, "/api/v1/streaming", { token: ann.token })
+          for (const list of [tea, news]) socket.send({ type: "subscribe", stream: "list", list })
+          const barred = yield* Streams.socket(client.base, "/api/v1/streaming", { token: bob.token })
+          barred.send({ type: "subscribe", stream: "list", list: tea })
+          yield* eventually(Effect.sync(() => barred.received), (messages) => messages.length > 0)
+          assert.deepStrictEqual<unknown>(barred.received, [{ error: "Record not found", status: 400 }])
+          const refused = yield* client.call("GET", `/api/v1/streaming/list?list=${tea}`, { token: bob.token })
+          assert.deepStrictEqual([refused.status, refused.body.error], notThere)
+          assert.strictEqual((yield* client.call("GET", "/api/v1/streaming/list", { token: ann.token })).status, 400)
 
-        const first = yield* client.post(bob, "hello")
-        const got = yield* Streams.events(socket, "update", 2)
-        assert.sameDeepMembers(got.map(({ stream }) => stream), [["list", tea], ["list", news]])
-        assert.deepStrictEqual(problems("Status", JSON.parse(got[0]!.payload)), [])
-        yield* client.post(eve, "not in a list")
-        const closed = yield* client.post(bob, "closed", { visibility: "private" })
-        yield* client.post(bob, "@ann psst", { visibility: "direct" })
-        const reply = yield* client.post(bob, "a reply", { in_reply_to_id: (yield* client.post(eve, "hm")).id })
-        yield* client.ok("PUT", `/api/v1/statuses/${first.id}`, { token: bob.token, json: { status: "hello again" } })
-        const [edited] = yield* Streams.events(sse, "status.update", 1)
-        assert.include(JSON.parse(edited!.payload).content, "hello again")
-        yield* client.ok("DELETE", `/api/v1/statuses/${first.id}`, { token: bob.token })
-        for (const stream of [sse, socket]) assert.strictEqual((yield* Streams.events(stream, "delete", 1))[0]!.payload, first.id)
+          const first = yield* client.post(bob, "hello")
+          const got = yield* Streams.events(socket, "update", 2)
+          assert.sameDeepMembers(got.map(({ stream }) => stream), [["list", tea], ["list", news]])
+          assert.deepStrictEqual(problems("Status", JSON.parse(got[0]!.payload)), [])
+          yield* client.post(eve, "not in a list")
+          const closed = yield* client.post(bob, "closed", { visibility: "private" })
+          yield* client.post(bob, "@ann psst", { visibility: "direct" })
+          const reply = yield* client.post(bob, "a reply", { in_reply_to_id: (yield* client.post(eve, "hm")).id })
+          yield* client.ok("PUT", `/api/v1/statuses/${first.id}`, { token: bob.token, json: { status: "hello again" } })
+          const [edited] = yield* Streams.events(sse, "status.update", 1)
+          assert.include(JSON.parse(edited!.payload).content, "hello again")
+          yield* client.ok("DELETE", `/api/v1/statuses/${first.id}`, { token: bob.token })
+          for (const stream of [sse, socket]) {
+            assert.strictEqual((yield* Streams.events(stream, "delete", 1))[0]!.payload, first.id)
+          }
 
-        // A change of the members reaches open streams.
-        yield* drop(tea, bob)
-        yield* add(tea, eve)
-        yield* client.post(bob, "no longer in this list")
-        const last = yield* client.post(eve, "now in the list")
-        yield* Streams.events(sse, "update", 2)
-        const ids = sse.received.filter(({ event }) => event === "update").map(({ payload }): string => JSON.parse(payload).id)
-        assert.deepStrictEqual(ids, [first.id, last.id])
-        assert.notInclude(ids, closed.id)
-        assert.notInclude(ids, reply.id)
+          // A change of the members reaches open streams.
+          yield* drop(tea, bob)
+          yield* add(tea, eve)
+          yield* client.post(bob, "no longer in this list")
+          const last = yield* client.post(eve, "now in the list")
+          yield* Streams.events(sse, "update", 2)
+          const ids = sse.received.filter(({ event }) => event === "update").map(({ payload }): string =>
+            JSON.parse(payload).id
+          )
+          assert.deepStrictEqual(ids, [first.id, last.id])
+          assert.notInclude(ids, closed.id)
+          assert.notInclude(ids, reply.id)
 
-        // Posts of members of an exclusive list reach the stream of the list, but not that of the home timeline.
-        yield* change(news, { exclusive: true })
-        for (const other of [bob, eve]) yield* follow(other)
-        socket.send({ type: "subscribe", stream: "user" })
-        const before = socket.received.length
-        const apart = yield* client.post(bob, "apart")
-        const home = yield* client.post(eve, "at home")
-        const sent = yield* eventually(Effect.sync(() => socket.received.slice(before)), ({ length }) => length >= 3)
-        assert.sameDeepMembers(sent.map(({ payload, stream }) => [stream, JSON.parse(payload).id]), [
-          [["list", news], apart.id],
-          [["list", tea], home.id],
-          [["user"], home.id]
-        ])
-      }).pipe(Effect.scoped)), 60_000)
+          // Posts of members of an exclusive list reach the stream of the list, but not that of the home timeline.
+          yield* change(news, { exclusive: true })
+          for (const other of [bob, eve]) yield* follow(other)
+          socket.send({ type: "subscribe", stream: "user" })
+          const before = socket.received.length
+          const apart = yield* client.post(bob, "apart")
+          const home = yield* client.post(eve, "at home")
+          const sent = yield* eventually(Effect.sync(() => socket.received.slice(before)), ({ length }) => length >= 3)
+          assert.sameDeepMembers(sent.map(({ payload, stream }) => [stream, JSON.parse(payload).id]), [
+            [["list", news], apart.id],
+            [["list", tea], home.id],
+            [["user"], home.id]
+          ])
+        }).pipe(Effect.scoped)
+      ),
+    60_000
+  )
 })

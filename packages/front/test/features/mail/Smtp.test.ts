@@ -2,11 +2,11 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import PostalMime from "postal-mime"
-import * as Smtp from "../../../src/features/mail/Smtp.ts"
 import { languageOf, textOf } from "../../../src/features/mail/MailTexts.ts"
+import * as Smtp from "../../../src/features/mail/Smtp.ts"
 import { nextMail, smtpSink } from "../../fixtures/SmtpSink.ts"
 
-const title = "Tom & <Jerry> \"鸦\", x@y.z"
+const title = 'Tom & <Jerry> "鸦", x@y.z'
 
 describe("a mail", () => {
   it.live("arrives as it was written, in every language", () =>
@@ -14,7 +14,11 @@ describe("a mail", () => {
       const { mails, url } = yield* smtpSink
       const from = { name: title, address: "no-reply@rookery.example" }
       const send = Smtp.make({ smtpUrl: url, from: { ...from, name: "The name at the start" } })
-      const facts = { server: title, username: "ann", link: `https://rookery.example/reset-password?key=${"k".repeat(80)}` }
+      const facts = {
+        server: title,
+        username: "ann",
+        link: `https://rookery.example/reset-password?key=${"k".repeat(80)}`
+      }
       const subjects = new Set<string>()
       for (const header of ["en", "de", "es", "ar-EG", "ja", "zh-CN,zh;q=0.9"]) {
         for (const kind of ["recovery", "password-changed"] as const) {
@@ -34,10 +38,13 @@ describe("a mail", () => {
   it.live("comes from the configured sender, whose name may have a comma", () =>
     Effect.scoped(Effect.gen(function*() {
       const { mails, url } = yield* smtpSink
-      for (const from of ["Birds, Inc. <hi@rookery.example>", "\"Birds, Inc.\" <hi@rookery.example>"]) {
+      for (const from of ["Birds, Inc. <hi@rookery.example>", '"Birds, Inc." <hi@rookery.example>']) {
         yield* Smtp.make({ smtpUrl: url, from })({ to: "ann@example.org", subject: "s", text: "t" })
         const { source } = yield* nextMail(mails)
-        assert.deepStrictEqual((yield* Effect.promise(() => PostalMime.parse(source))).from, { name: "Birds, Inc.", address: "hi@rookery.example" })
+        assert.deepStrictEqual((yield* Effect.promise(() => PostalMime.parse(source))).from, {
+          name: "Birds, Inc.",
+          address: "hi@rookery.example"
+        })
       }
     })))
 

@@ -95,14 +95,19 @@ describe("sizes", () => {
   })
 
   it.each([[1, 60_000], [60_000, 1]])("of a header are reached from a line of %i×%i", async (width, height) => {
-    const { still } = await Effect.runPromise(Picture.crop(await plain(width, height).png().toBuffer(), 60_000, "header"))
+    const { still } = await Effect.runPromise(
+      Picture.crop(await plain(width, height).png().toBuffer(), 60_000, "header")
+    )
     assert.deepInclude(await sharp(still).metadata(), { width: 1_500, height: 500 })
   })
 
   it("of an animation with many frames stay, with its timing", async () => {
     const { original } = await prepare(await gif(16, 12, 301))
     const { delay, loop, pages } = await sharp(original.bytes).metadata()
-    assert.deepStrictEqual([original.size, pages, loop, new Set(delay)], [{ width: 16, height: 12 }, 301, 3, new Set([40])])
+    assert.deepStrictEqual(
+      [original.size, pages, loop, new Set(delay)],
+      [{ width: 16, height: 12 }, 301, 3, new Set([40])]
+    )
   })
 })
 
@@ -110,9 +115,18 @@ describe("a refusal", () => {
   it.each([
     [{ width: 100, height: 70_000, frames: 1 }, "The picture is 70,000 pixels tall (maximum is 65,500)"],
     [{ width: 20_000, height: 20_000, frames: 1 }, "The picture has 400,000,000 pixels (maximum is 250,000,000)"],
-    [{ width: 5_000, height: 5_000, frames: 2 }, "The animation has 25,000,000 pixels in each frame (maximum is 16,777,216)"],
-    [{ width: 1_000, height: 1_000, frames: 300 }, "300,000,000 pixels in all frames together (maximum is 250,000,000)"],
-    [{ width: 12_000, height: 9_000, frames: 1, decodedWhole: "HEIC" }, "108,000,000 pixels (maximum is 70,000,000 for HEIC)"]
+    [
+      { width: 5_000, height: 5_000, frames: 2 },
+      "The animation has 25,000,000 pixels in each frame (maximum is 16,777,216)"
+    ],
+    [
+      { width: 1_000, height: 1_000, frames: 300 },
+      "300,000,000 pixels in all frames together (maximum is 250,000,000)"
+    ],
+    [
+      { width: 12_000, height: 9_000, frames: 1, decodedWhole: "HEIC" },
+      "108,000,000 pixels (maximum is 70,000,000 for HEIC)"
+    ]
   ])("names the limit for %o", (header, reason) => {
     expect(() => check(header, picturePixelsMax))
       .toThrow(expect.objectContaining({ reason: expect.stringContaining(reason) }))
@@ -121,21 +135,40 @@ describe("a refusal", () => {
   it("names the limit that a file exceeds", async () => {
     const frames = "The animation has 2,001 frames (maximum is 2,000)"
     assert.strictEqual(await reasonFor(await gif(2, 2, 2_001)), frames)
-    assert.strictEqual(await reasonFor(apng(Array.from({ length: 2_001 }, () => ({ grey: 0, left: 0, size: 2, disposal: 0 })))), frames)
-    assert.strictEqual(await reasonFor(heif("tiles.heic"), 1_000), "The picture has 196,608 pixels (maximum is 1,000 for HEIC)")
-    assert.match(await reasonFor(await drawn(40, 40).jpeg({ progressive: true }).toBuffer(), 1_000), /for progressive JPEG/)
+    assert.strictEqual(
+      await reasonFor(apng(Array.from({ length: 2_001 }, () => ({ grey: 0, left: 0, size: 2, disposal: 0 })))),
+      frames
+    )
+    assert.strictEqual(
+      await reasonFor(heif("tiles.heic"), 1_000),
+      "The picture has 196,608 pixels (maximum is 1,000 for HEIC)"
+    )
+    assert.match(
+      await reasonFor(await drawn(40, 40).jpeg({ progressive: true }).toBuffer(), 1_000),
+      /for progressive JPEG/
+    )
   })
 
   it("tells a damaged picture from another kind of file", async () => {
     const jpeg = await drawn(400, 300).jpeg().toBuffer()
-    for (const file of [jpeg.subarray(0, jpeg.length / 2), heif("tiles.heic").subarray(0, 3_000), heif("p3.heic").subarray(0, 380)]) {
+    for (const file of [
+      jpeg.subarray(0, jpeg.length / 2),
+      heif("tiles.heic").subarray(0, 3_000),
+      heif("p3.heic").subarray(0, 380)
+    ]) {
       assert.strictEqual(await reasonFor(file), "The picture is damaged or incomplete")
     }
-    assert.match(await reasonFor(await drawn(9, 9).tiff().toBuffer()), /supported type \(JPEG, PNG, GIF, WebP, AVIF or HEIC\)/)
+    assert.match(
+      await reasonFor(await drawn(9, 9).tiff().toBuffer()),
+      /supported type \(JPEG, PNG, GIF, WebP, AVIF or HEIC\)/
+    )
   })
 
   it("is not given to a JPEG with a video after it, as in a motion photo", async () => {
-    const file = Buffer.concat([await plain(64, 64).jpeg({ quality: 100 }).toBuffer(), Buffer.from("\0\0\0\x18ftypmp42")])
+    const file = Buffer.concat([
+      await plain(64, 64).jpeg({ quality: 100 }).toBuffer(),
+      Buffer.from("\0\0\0\x18ftypmp42")
+    ])
     assert.isAtMost(await errorAt((await prepare(file)).original.bytes, 20, red), 4)
   })
 

@@ -34,15 +34,25 @@ describe("a status with pictures", () => {
         ]
         for (const path of lists) {
           const list = yield* client.ok("GET", path, { token: bob.token })
-          assert.deepStrictEqual(list.find((one: { id: string }) => one.id === post.id)?.media_attachments, [b, a], path)
+          assert.deepStrictEqual(
+            list.find((one: { id: string }) => one.id === post.id)?.media_attachments,
+            [b, a],
+            path
+          )
         }
-        for (const path of [`/api/v1/accounts/${ann.id}/statuses?only_media=1`, "/api/v1/timelines/public?only_media=true"]) {
+        for (
+          const path of [`/api/v1/accounts/${ann.id}/statuses?only_media=1`, "/api/v1/timelines/public?only_media=true"]
+        ) {
           assert.deepStrictEqual(ids(yield* client.ok("GET", path)), [post.id], path)
         }
         const form = yield* added(client, ann)
-        const byForm = yield* client.ok("POST", "/api/v1/statuses", { token: ann.token, form: { status: "x", "media_ids[]": form.id } })
+        const byForm = yield* client.ok("POST", "/api/v1/statuses", {
+          token: ann.token,
+          form: { status: "x", "media_ids[]": form.id }
+        })
         assert.deepStrictEqual(ids(byForm.media_attachments), [form.id])
-      })))
+      })
+    ))
 
   it.live("is refused with pictures of others, unknown ones, those of another post, or more than four", () =>
     withFront((client) =>
@@ -61,8 +71,12 @@ describe("a status with pictures", () => {
         const again = yield* client.ok("POST", "/api/v1/statuses", { token: ann.token, json, headers })
         assert.deepStrictEqual([again.id, ids(again.media_attachments)], [first.id, [mine.id]])
         assert.strictEqual((yield* attempt([mine.id])).status, 422)
-        assert.strictEqual((yield* client.call("POST", "/api/v1/statuses", { token: ann.token, json: { media_ids: [] } })).status, 422)
-      })))
+        assert.strictEqual(
+          (yield* client.call("POST", "/api/v1/statuses", { token: ann.token, json: { media_ids: [] } })).status,
+          422
+        )
+      })
+    ))
 
   it.live("can be edited with other pictures and descriptions, and its history shows the earlier ones", () =>
     withFront((client) =>
@@ -77,7 +91,10 @@ describe("a status with pictures", () => {
         assert.deepInclude(saved.body.media_attachments[0], { id: a.id, description: "new" })
         assert.isNotNull(saved.body.edited_at)
         const both = yield* edit({ status: "", media_ids: [b.id, a.id] })
-        assert.deepStrictEqual([problems("Status", both.body), ids(both.body.media_attachments), both.body.content], [[], [b.id, a.id], ""])
+        assert.deepStrictEqual(
+          [problems("Status", both.body), ids(both.body.media_attachments), both.body.content],
+          [[], [b.id, a.id], ""]
+        )
         assert.strictEqual((yield* edit({ status: "z", media_ids: [his.id] })).status, 422)
         assert.strictEqual((yield* edit({ status: "", media_ids: [] })).status, 422)
         assert.deepStrictEqual((yield* edit({ status: "z", media_ids: [] })).body.media_attachments, [])
@@ -86,10 +103,12 @@ describe("a status with pictures", () => {
         for (const one of history) assert.deepStrictEqual(problems("StatusEdit", one), [])
         assert.deepStrictEqual(
           history.map((one: { media_attachments: ReadonlyArray<{ id: string; description: string | null }> }) =>
-            one.media_attachments.map(({ description, id }) => [id, description])),
+            one.media_attachments.map(({ description, id }) => [id, description])
+          ),
           [[[a.id, null]], [[a.id, null]], [[a.id, "new"]], [[b.id, null], [a.id, "new"]], []]
         )
-      })))
+      })
+    ))
 
   it.live("frees them for another post when it is deleted, or deletes them at once", () =>
     withFront((client) =>
@@ -106,13 +125,17 @@ describe("a status with pictures", () => {
         assert.strictEqual((yield* fetched(client, media.url)).status, 404)
         assert.strictEqual(yield* sweepMedia, 1)
         for (const url of [media.url, media.preview_url]) assert.strictEqual((yield* fetched(client, url)).status, 404)
-      })))
+      })
+    ))
 })
 
 /** Simulates that unused pictures are some minutes older. */
 const passMinutes = (minutes: number) =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    sql`UPDATE media SET expires_at = expires_at - ${minutes}::int * interval '1 minute' WHERE expires_at IS NOT NULL`)
+  Effect.flatMap(
+    SqlClient.SqlClient,
+    (sql) =>
+      sql`UPDATE media SET expires_at = expires_at - ${minutes}::int * interval '1 minute' WHERE expires_at IS NOT NULL`
+  )
 
 describe("a picture of a post that was deleted", () => {
   it.live("is served for a few more minutes, and again if another post shows it", () =>
@@ -128,7 +151,8 @@ describe("a picture of a post that was deleted", () => {
         assert.strictEqual((yield* fetched(client, unposted.url)).status, 200)
         yield* client.post(ann, "again", { media_ids: [b.id] })
         yield* eventually(fetched(client, b.url), ({ status }) => status === 200)
-      })))
+      })
+    ))
 })
 
 describe("pictures of a suspended person", () => {
@@ -153,7 +177,8 @@ describe("pictures of a suspended person", () => {
         assert.strictEqual((yield* fetched(client, others.url)).status, 200)
         yield* moderator.unsuspend(ann)
         assert.deepStrictEqual((yield* answered(200)).map(({ bytes }) => bytes), copies.map(({ bytes }) => bytes))
-      })))
+      })
+    ))
 })
 
 describe("pictures of a profile", () => {
@@ -168,34 +193,64 @@ describe("pictures of a profile", () => {
           { name: "header", bytes: yield* bytesOf(drawn(300, 300).jpeg()) },
           { name: "other", bytes: Buffer.alloc(1_000) }
         ]
-        const saved = yield* send(client, "PATCH", "/api/v1/accounts/update_credentials", ann.token, files, { display_name: "Ann", "source[language]": "de" })
+        const saved = yield* send(client, "PATCH", "/api/v1/accounts/update_credentials", ann.token, files, {
+          display_name: "Ann",
+          "source[language]": "de"
+        })
         assert.deepStrictEqual([saved.status, problems("CredentialAccount", saved.body)], [200, []])
-        assert.deepStrictEqual([saved.body.display_name, saved.body.source.language, saved.body.avatar_static], ["Ann", "de", saved.body.avatar])
+        assert.deepStrictEqual(
+          [saved.body.display_name, saved.body.source.language, saved.body.avatar_static],
+          ["Ann", "de", saved.body.avatar]
+        )
         for (const [url, width, height] of [[saved.body.avatar, 400, 400], [saved.body.header, 1_500, 500]]) {
           assert.deepInclude(yield* metadataOf((yield* fetched(client, url)).bytes), { format: "webp", width, height })
         }
         assert.strictEqual((yield* client.ok("GET", `/api/v1/statuses/${post.id}`)).account.avatar, saved.body.avatar)
         const profile = yield* client.ok("GET", "/api/v1/profile", { token: ann.token })
         assert.deepStrictEqual([problems("Profile", profile), profile.header], [[], saved.body.header])
-        const refused = yield* send(client, "PATCH", "/api/v1/profile", ann.token, [{ name: "avatar", bytes: Buffer.from("no") }], { note: "n" })
+        const refused = yield* send(client, "PATCH", "/api/v1/profile", ann.token, [{
+          name: "avatar",
+          bytes: Buffer.from("no")
+        }], { note: "n" })
         assert.strictEqual(refused.status, 422)
-        const unchanged = yield* client.ok("PATCH", "/api/v1/profile", { token: ann.token, multipart: { display_name: "A" } })
+        const unchanged = yield* client.ok("PATCH", "/api/v1/profile", {
+          token: ann.token,
+          multipart: { display_name: "A" }
+        })
         assert.deepStrictEqual([unchanged.avatar, unchanged.note, unchanged.display_name], [saved.body.avatar, "", "A"])
-        const frames = [{ grey: 0, left: 0, size: 40, disposal: 0 }, { grey: 200, left: 0, size: 40, disposal: 0 }] as const
-        const { body: animated } = yield* send(client, "PATCH", "/api/v1/profile", ann.token, [{ name: "avatar", bytes: apng(frames) }])
+        const frames = [
+          { grey: 0, left: 0, size: 40, disposal: 0 },
+          { grey: 200, left: 0, size: 40, disposal: 0 }
+        ] as const
+        const { body: animated } = yield* send(client, "PATCH", "/api/v1/profile", ann.token, [{
+          name: "avatar",
+          bytes: apng(frames)
+        }])
         for (const [url, pages] of [[animated.avatar, 2], [animated.avatar_static, undefined]]) {
-          assert.deepInclude({ pages: undefined, ...yield* metadataOf((yield* fetched(client, url)).bytes) }, { format: "webp", pages, width: 400, height: 400 })
+          assert.deepInclude(
+            { pages: undefined, ...yield* metadataOf((yield* fetched(client, url)).bytes) },
+            { format: "webp", pages, width: 400, height: 400 }
+          )
         }
         const without = yield* client.ok("DELETE", "/api/v1/profile/avatar", { token: ann.token })
-        assert.deepStrictEqual([problems("CredentialAccount", without), without.avatar, without.header], [[], missing, saved.body.header])
+        assert.deepStrictEqual(
+          [problems("CredentialAccount", without), without.avatar, without.header],
+          [[], missing, saved.body.header]
+        )
         yield* client.ok("DELETE", "/api/v1/profile/header", { token: ann.token })
         yield* client.ok("DELETE", "/api/v1/profile/header", { token: ann.token })
-        assert.deepInclude(yield* client.ok("GET", "/api/v1/profile", { token: ann.token }), { avatar: null, header: null })
+        assert.deepInclude(yield* client.ok("GET", "/api/v1/profile", { token: ann.token }), {
+          avatar: null,
+          header: null
+        })
         const sql = yield* SqlClient.SqlClient
         yield* sql`UPDATE media SET expires_at = now() WHERE expires_at IS NOT NULL`
         assert.strictEqual(yield* sweepMedia, 3)
-        for (const url of [saved.body.avatar, animated.avatar, animated.avatar_static]) assert.strictEqual((yield* fetched(client, url)).status, 404)
-      })))
+        for (const url of [saved.body.avatar, animated.avatar, animated.avatar_static]) {
+          assert.strictEqual((yield* fetched(client, url)).status, 404)
+        }
+      })
+    ))
 })
 
 describe("the server", () => {
@@ -206,11 +261,18 @@ describe("the server", () => {
           const instance = yield* client.ok("GET", path)
           assert.deepStrictEqual(problems(entity, instance), [])
           assert.strictEqual(instance.configuration.statuses.max_media_attachments, 4)
-          assert.deepInclude(instance.configuration.media_attachments, { image_size_limit: 5_000_000, description_limit: 1_500, video_size_limit: 0 })
+          assert.deepInclude(instance.configuration.media_attachments, {
+            image_size_limit: 5_000_000,
+            description_limit: 1_500,
+            video_size_limit: 0
+          })
           assert.include(instance.configuration.media_attachments.supported_mime_types, "image/png")
         }
         const media = yield* added(client, yield* client.signUp("ann"))
         assert.match(media.url, /^https:\/\/cdn\.example\/m\/[0-9a-f]{2}\//)
-        assert.strictEqual((yield* fetched(client, media.url.replace("https://cdn.example/m", "https://rookery.example/media"))).status, 200)
+        assert.strictEqual(
+          (yield* fetched(client, media.url.replace("https://cdn.example/m", "https://rookery.example/media"))).status,
+          200
+        )
       }), { limits: { uploadBytesMax: 5_000_000 }, settings: { mediaUrl: "https://cdn.example/m" } }))
 })

@@ -1,4 +1,7 @@
-/** I9: each event gives one notification, on every connection and front, even if all actions are sent twice at the same time. */
+/**
+ * I9: each event gives one notification, on every connection and front, even if all actions are sent twice at the same
+ * time.
+ */
 import { assert, describe, inject, it } from "@effect/vitest"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
@@ -38,8 +41,10 @@ interface Fixture {
 const join = ([first, second]: ReadonlyArray<Client>, name: string) =>
   Effect.gen(function*() {
     const someone = yield* first!.signUp(name)
-    const sockets = yield* Effect.forEach([first!, second!], ({ base }) =>
-      Streams.socket(base, "/api/v1/streaming?stream=user:notification", { token: someone.token }))
+    const sockets = yield* Effect.forEach(
+      [first!, second!],
+      ({ base }) => Streams.socket(base, "/api/v1/streaming?stream=user:notification", { token: someone.token })
+    )
     return { ...someone, name, sockets, due: new Set<string>() }
   })
 
@@ -47,7 +52,9 @@ const join = ([first, second]: ReadonlyArray<Client>, name: string) =>
 const twice = ({ fronts, random }: Fixture, by: Person, method: string, path: string, json: object = {}) => {
   const headers = { "idempotency-key": `key ${random.int(2 ** 30)}` }
   return Effect.map(
-    Effect.forEach(fronts, (front) => front.ok(method, `/api/v1/${path}`, { token: by.token, json, headers }), { concurrency: "unbounded" }),
+    Effect.forEach(fronts, (front) => front.ok(method, `/api/v1/${path}`, { token: by.token, json, headers }), {
+      concurrency: "unbounded"
+    }),
     ([answer]) => answer
   )
 }
@@ -61,7 +68,11 @@ const note = (on: boolean, who: Person, key: string): void => {
 const step = (fixture: Fixture, me: Person) => {
   const { people, posts, random } = fixture
   const others = people.filter((person) => person !== me)
-  const [on, other, post] = [random.chance(0.7), random.pick(others), random.pick(posts.filter(({ author }) => author !== me))]
+  const [on, other, post] = [
+    random.chance(0.7),
+    random.pick(others),
+    random.pick(posts.filter(({ author }) => author !== me))
+  ]
   const kind = random.weighted({ favourite: 6, reblog: 5, follow: 4, mention: 4, edit: 3 })
   switch (kind) {
     case "favourite":
@@ -72,10 +83,13 @@ const step = (fixture: Fixture, me: Person) => {
       note(on, other, `follow ${me.id} -`)
       return twice(fixture, me, "POST", `accounts/${other.id}/${on ? "follow" : "unfollow"}`)
     case "mention":
-      return Effect.map(twice(fixture, me, "POST", "statuses", { status: `@${other.name} and @${other.name} again` }), ({ id }) => {
-        other.due.add(`mention ${me.id} ${id}`)
-        posts.push({ id, author: me })
-      })
+      return Effect.map(
+        twice(fixture, me, "POST", "statuses", { status: `@${other.name} and @${other.name} again` }),
+        ({ id }) => {
+          other.due.add(`mention ${me.id} ${id}`)
+          posts.push({ id, author: me })
+        }
+      )
     case "edit": {
       const mine = random.pick(posts.filter(({ author }) => author === me))
       const text = `@${other.name} in edition ${random.int(2 ** 30)}`
@@ -100,7 +114,11 @@ const check = (fixture: Fixture, person: Person) =>
     assert.strictEqual(new Set(keys).size, keys.length, `${why}: one for each actor, verb and object`)
     const notified = keys.filter((key) => !key.startsWith("update "))
     assert.isBelow(shown.length, pageMax, "all notifications fit one page")
-    assert.deepStrictEqual(notified.toSorted(byText), [...person.due].toSorted(byText), `${why}: all that are due, and none that was undone`)
+    assert.deepStrictEqual(
+      notified.toSorted(byText),
+      [...person.due].toSorted(byText),
+      `${why}: all that are due, and none that was undone`
+    )
     for (const socket of person.sockets) {
       yield* eventually(Effect.sync(() => idsHeard(socket)), (ids) => shown.every(({ id }) => ids.includes(id)))
       const ids = idsHeard(socket)
@@ -109,16 +127,20 @@ const check = (fixture: Fixture, person: Person) =>
   })
 
 describe("people", () => {
-  it.live(`get each notification once, on every connection (seed ${seed})`, () =>
-    withFronts(2, (fronts) =>
-      Effect.scoped(Effect.gen(function*() {
-        const people = yield* Effect.forEach(names, (name) => join(fronts, name))
-        const fixture: Fixture = { fronts, people, posts: [], random: Seeded.make(seed) }
-        for (const author of people) fixture.posts.push({ id: (yield* fronts[0]!.post(author, "first")).id, author })
-        for (let round = 0; round < rounds; round++) {
-          yield* Effect.all(people.map((person) => step(fixture, person)), { concurrency: "unbounded" })
-        }
-        yield* Effect.forEach(people, (person) => check(fixture, person))
-        assert.isAbove(people.reduce((sum, { due }) => sum + due.size, 0), 20)
-      }))), 120_000)
+  it.live(
+    `get each notification once, on every connection (seed ${seed})`,
+    () =>
+      withFronts(2, (fronts) =>
+        Effect.scoped(Effect.gen(function*() {
+          const people = yield* Effect.forEach(names, (name) => join(fronts, name))
+          const fixture: Fixture = { fronts, people, posts: [], random: Seeded.make(seed) }
+          for (const author of people) fixture.posts.push({ id: (yield* fronts[0]!.post(author, "first")).id, author })
+          for (let round = 0; round < rounds; round++) {
+            yield* Effect.all(people.map((person) => step(fixture, person)), { concurrency: "unbounded" })
+          }
+          yield* Effect.forEach(people, (person) => check(fixture, person))
+          assert.isAbove(people.reduce((sum, { due }) => sum + due.size, 0), 20)
+        }))),
+    120_000
+  )
 })

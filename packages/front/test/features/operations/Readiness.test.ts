@@ -2,8 +2,8 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { TestClock } from "effect/testing"
 import type { Deps } from "../../../src/Deps.ts"
-import { unavailable } from "../../../src/http/Errors.ts"
 import * as Readiness from "../../../src/features/operations/Readiness.ts"
+import { unavailable } from "../../../src/http/Errors.ts"
 
 const makeFront = () => {
   const front = { isDraining: false, runners: Effect.void as Effect.Effect<void, unknown> }

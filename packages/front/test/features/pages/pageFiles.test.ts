@@ -40,7 +40,8 @@ describe("default avatars", () => {
         for (const name of ["4096.png", "01.png", "-1.png", "1.svg"]) {
           assert.strictEqual((yield* fetched(client, `/avatars/default/${name}`)).status, 404, name)
         }
-      })))
+      })
+    ))
 })
 
 describe("the front's own pages, without the web app", () => {
@@ -59,8 +60,8 @@ describe("the front's own pages, without the web app", () => {
           )
         for (const language of ["zh", "zh-CN,zh;q=0.9,en;q=0.8", "zh-Hans"]) {
           const page = yield* pageIn(language)
-          assert.include(page, "<html lang=\"zh\"")
-          assert.include(page, "<bdi class=\"name\">&lt;Bird&gt;</bdi> 请求使用你的账号。")
+          assert.include(page, '<html lang="zh"')
+          assert.include(page, '<bdi class="name">&lt;Bird&gt;</bdi> 请求使用你的账号。')
         }
         const fonts = [...(yield* pageIn("en")).matchAll(/url\(([^)]+)\)/g)].map(([, path]) => path!)
         assert.lengthOf(fonts, 2)
@@ -68,5 +69,6 @@ describe("the front's own pages, without the web app", () => {
           assert.strictEqual((yield* fetched(client, path)).bytes.toString("latin1", 0, 4), "wOF2")
         }
         assert.strictEqual((yield* fetched(client, "/fonts/..%2Fpackage.json")).status, 404)
-      })))
+      })
+    ))
 })

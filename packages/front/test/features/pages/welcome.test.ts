@@ -17,12 +17,20 @@ describe("the root address", () => {
         assert.deepStrictEqual([page.status, page.headers.get("content-type")], [200, "text/html; charset=utf-8"])
         assert.match(page.headers.get("content-security-policy")!, /default-src 'none'/)
         assert.notMatch(page.text, /<script|<img|<link|src=/)
-        for (const part of ["<h1>Test &lt;&amp;&gt;</h1>", "2 people, 1 post.", "https://rookery.example", "href=\"/api/x\"", "Rookery 0.0.0-test"]) {
+        for (const part of [
+          "<h1>Test &lt;&amp;&gt;</h1>",
+          "2 people, 1 post.",
+          "https://rookery.example",
+          'href="/api/x"',
+          "Rookery 0.0.0-test"
+        ]) {
           assert.include(page.text, part)
         }
         assert.match(page.headers.get("cache-control")!, /^public, max-age=\d+/)
         assert.include(page.headers.get("vary"), "Accept")
-        const again = yield* client.call("GET", "/", { headers: { ...browser, "if-none-match": page.headers.get("etag")! } })
+        const again = yield* client.call("GET", "/", {
+          headers: { ...browser, "if-none-match": page.headers.get("etag")! }
+        })
         assert.deepStrictEqual([again.status, again.text], [304, ""])
       }), { settings: { title: "Test <&>" } }))
 
@@ -32,9 +40,13 @@ describe("the root address", () => {
         for (const accept of ["application/json", "*/*"]) {
           const reply = yield* client.call("GET", "/", { headers: { accept } })
           assert.deepStrictEqual([reply.status, reply.body], [404, { error: "Not found" }])
-          assert.deepStrictEqual([reply.headers.get("cache-control"), reply.headers.get("vary")], ["private, no-store", "Accept"])
+          assert.deepStrictEqual(
+            [reply.headers.get("cache-control"), reply.headers.get("vary")],
+            ["private, no-store", "Accept"]
+          )
         }
         const head = yield* client.call("HEAD", "/", { headers: { accept: "*/*" } })
         assert.deepStrictEqual([head.status, head.text], [200, ""])
-      })))
+      })
+    ))
 })

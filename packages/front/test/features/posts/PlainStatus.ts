@@ -1,11 +1,14 @@
-/** Renders a status in the simplest way, with `JSON.stringify` and line by line. Tests compare the fast rendering with it. */
+/**
+ * Renders a status in the simplest way, with `JSON.stringify` and line by line. Tests compare the fast rendering with
+ * it.
+ */
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Post } from "@rookery/domain/posts/Post"
 import * as PostParts from "@rookery/domain/text/TextTokens"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type { Addresses } from "../../../src/http/Addresses.ts"
 import * as Media from "../../../src/features/media/MediaJson.ts"
+import type { Addresses } from "../../../src/http/Addresses.ts"
 
-const entities: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;", "'": "&#39;" }
+const entities: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "'": "&#39;" }
 
 const escaped = (text: string): string => text.replaceAll(/[&<>"']/g, (character) => entities[character]!)
 
@@ -18,12 +21,16 @@ const anchorOf = (part: PostParts.Part, shown: string, post: Post, publicUrl: st
   if (part.kind === "tag") {
     const url = `${publicUrl}/tags/${encodeURIComponent(part.tag)}`
     const closing = shown.length > part.written.length + 1 ? "#" : ""
-    return `<a href="${escaped(url)}" class="mention hashtag" rel="tag">#<span>${escaped(part.written)}</span>${closing}</a>`
+    return `<a href="${escaped(url)}" class="mention hashtag" rel="tag">#<span>${
+      escaped(part.written)
+    }</span>${closing}</a>`
   }
   const isHere = part.domain === undefined || part.domain === new URL(publicUrl).host
   const mention = post.mentions.findLast(({ username }) => username.toLowerCase() === part.name.toLowerCase())
   if (!isHere || mention === undefined) return undefined
-  return `<span class="h-card" translate="no"><a href="${escaped(`${publicUrl}/@${mention.username}`)}" class="u-url mention">` +
+  return `<span class="h-card" translate="no"><a href="${
+    escaped(`${publicUrl}/@${mention.username}`)
+  }" class="u-url mention">` +
     `@<span>${escaped(mention.username)}</span></a></span>`
 }
 
@@ -43,7 +50,8 @@ const contentOf = (post: Post, publicUrl: string): string => {
   const trimmed = post.text.replaceAll("\r\n", "\n").trim()
   if (trimmed === "") return ""
   return trimmed.split(/\n{2,}/)
-    .map((paragraph) => `<p>${paragraph.split("\n").map((line) => lineHtml(line, post, publicUrl)).join("<br />")}</p>`).join("")
+    .map((paragraph) => `<p>${paragraph.split("\n").map((line) => lineHtml(line, post, publicUrl)).join("<br />")}</p>`)
+    .join("")
 }
 
 const textOrNull = (id: bigint | null): string | null => id === null ? null : String(id)
@@ -67,8 +75,12 @@ export const headOf = (post: Post, username: string, addresses: Addresses): stri
     quotes_count: 0,
     edited_at: post.editedAt === null ? null : new Date(post.editedAt).toISOString(),
     content: contentOf(post, publicUrl),
-    mentions: post.mentions.map((mention) =>
-      ({ id: String(mention.id), username: mention.username, url: `${publicUrl}/@${mention.username}`, acct: mention.username })),
+    mentions: post.mentions.map((mention) => ({
+      id: String(mention.id),
+      username: mention.username,
+      url: `${publicUrl}/@${mention.username}`,
+      acct: mention.username
+    })),
     tags: PostParts.tagsOf(post.text).map((name) => ({ name, url: `${publicUrl}/tags/${encodeURIComponent(name)}` })),
     media_attachments: post.media.map((media) => Media.entity(media, addresses))
   }

@@ -1,29 +1,62 @@
 /** Tests that rendered statuses have exactly the same bytes as plain `JSON.stringify`. */
 import { assert, describe, inject, it } from "@effect/vitest"
 import { AccountId, LocalNo, MediaId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Media } from "@rookery/domain/media/Media"
 import { type Post, visibilities } from "@rookery/domain/posts/Post"
 import * as PostParts from "@rookery/domain/text/TextTokens"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Seeded from "@rookery/testkit/Seeded"
-import * as Json from "../../../src/read/JsonBytes.ts"
 import * as Status from "../../../src/features/posts/StatusJson.ts"
+import * as Json from "../../../src/read/JsonBytes.ts"
 import * as Plain from "./PlainStatus.ts"
 
 const runs = 3_000
 
 const usernames = ["ada", "Bob_2", "carl.x", "ANN"]
 const words = [
-  "word", "two words", "don't", "\"quoted\"", "a < b && c > d", "back\\slash", "\b\f\t\v\u0000\u001f\u007f\u0085", "Grüße", "鳥", "🐦", "👩‍👩‍👧", "\u2028\u2029",
-  "\ud83d", "\udc26", "\udc26\ud83d", "\ufeff", "\u00a0", "#cats", "#Cats", "＃ＣＡＴＳ", "#2026", "#x·y·", "#день", "@ada", "@ADA", "@carl.x.", "@nobody",
-  "@bob_2@rookery.example", "@ada@elsewhere.example", "me@ada", "https://a.example/@ada#cats?a=1&b='2'", "(HTTP://b.example/x).", "http://[", "://", "&#39;"
+  "word",
+  "two words",
+  "don't",
+  '"quoted"',
+  "a < b && c > d",
+  "back\\slash",
+  "\b\f\t\v\u0000\u001f\u007f\u0085",
+  "Grüße",
+  "鳥",
+  "🐦",
+  "👩‍👩‍👧",
+  "\u2028\u2029",
+  "\ud83d",
+  "\udc26",
+  "\udc26\ud83d",
+  "\ufeff",
+  "\u00a0",
+  "#cats",
+  "#Cats",
+  "＃ＣＡＴＳ",
+  "#2026",
+  "#x·y·",
+  "#день",
+  "@ada",
+  "@ADA",
+  "@carl.x.",
+  "@nobody",
+  "@bob_2@rookery.example",
+  "@ada@elsewhere.example",
+  "me@ada",
+  "https://a.example/@ada#cats?a=1&b='2'",
+  "(HTTP://b.example/x).",
+  "http://[",
+  "://",
+  "&#39;"
 ]
 const breaks = ["", " ", " ", " ", ", ", "\n", "\n\n", "\n\n\n", "\r\n", "\r\n\r\n", "\r", "\r\r\n", "\n \n", "\t"]
 
 const textOf = (random: Seeded.Seeded, wordsMax: number): string =>
   Array.from({ length: random.int(wordsMax) }, () => random.pick(words) + random.pick(breaks)).join("")
 
-const idOf = (random: Seeded.Seeded): bigint => (BigInt(random.int(2 ** 31)) << 32n) | BigInt(1 + random.int(2 ** 32 - 1))
+const idOf = (random: Seeded.Seeded): bigint =>
+  (BigInt(random.int(2 ** 31)) << 32n) | BigInt(1 + random.int(2 ** 32 - 1))
 
 const mediaOf = (random: Seeded.Seeded): Media => ({
   id: MediaId.make(idOf(random)),
@@ -75,18 +108,20 @@ const shown = (post: Post, username: string, from = addresses) => {
   return { head: Json.textOf(head), tags }
 }
 
-const plain = (post: Post, username: string, from = addresses) =>
-  ({ head: Plain.headOf(post, username, from), tags: PostParts.tagsOf(post.text) })
+const plain = (post: Post, username: string, from = addresses) => ({
+  head: Plain.headOf(post, username, from),
+  tags: PostParts.tagsOf(post.text)
+})
 
 describe("a status", () => {
   const seed = inject("oracleSeed")
 
   it(`has exactly the bytes that JSON.stringify makes of its fields, whatever the post contains (seed ${seed})`, () => {
     const random = Seeded.make(seed)
-    const urls = ["https://rookery.example", "http://localhost:3000", "https://bücher.example/\"under\""]
+    const urls = ["https://rookery.example", "http://localhost:3000", 'https://bücher.example/"under"']
     for (let run = 0; run < runs; run++) {
       const post = postOf(random)
-      const username = random.pick([...usernames, "\"ünsafe\""])
+      const username = random.pick([...usernames, '"ünsafe"'])
       const from = { publicUrl: random.pick(urls) }
       assert.deepStrictEqual(shown(post, username, from), plain(post, username, from), `seed ${seed}, run ${run}`)
     }
@@ -96,11 +131,19 @@ describe("a status", () => {
     const random = Seeded.make(seed)
     const posts = Array.from({ length: 50 }, () => postOf(random))
     const heads = posts.map((post) => Status.render(post, "ada", addresses).head)
-    heads.forEach((head, i) => assert.strictEqual(Json.textOf(head), plain(posts[i]!, "ada").head, `seed ${seed}, post ${i}`))
+    heads.forEach((head, i) =>
+      assert.strictEqual(Json.textOf(head), plain(posts[i]!, "ada").head, `seed ${seed}, post ${i}`)
+    )
   })
 
   it("may be larger than the usual buffer, and the next one is small again", () => {
-    for (const text of ["x".repeat(200_000), "\u0001".repeat(30_000), `${"y".repeat(65_000)}鳥`, "鳥\"".repeat(40_000), "short"]) {
+    for (const text of [
+      "x".repeat(200_000),
+      "\u0001".repeat(30_000),
+      `${"y".repeat(65_000)}鳥`,
+      '鳥"'.repeat(40_000),
+      "short"
+    ]) {
       const post = { ...postOf(Seeded.make(seed)), text, spoiler: text }
       assert.deepStrictEqual(shown(post, "ada"), plain(post, "ada"), `seed ${seed}, ${text.slice(0, 5)}`)
     }
@@ -109,7 +152,10 @@ describe("a status", () => {
   it("has the time from its id, also at the edges of a day", () => {
     const day = Date.UTC(2026, 1, 28)
     for (const offset of [0, 1, 59_999, 60_000, 3_599_999, 3_600_000, 86_399_999, 86_400_000, -1, 86_400_000 * 700]) {
-      const post = { ...postOf(Seeded.make(seed)), id: PostId.make(BigInt(day + offset - Snowflake.epochMillis) << 22n) }
+      const post = {
+        ...postOf(Seeded.make(seed)),
+        id: PostId.make(BigInt(day + offset - Snowflake.epochMillis) << 22n)
+      }
       assert.deepStrictEqual(shown(post, "ada"), plain(post, "ada"), `seed ${seed}, offset ${offset}`)
     }
   })

@@ -8,7 +8,9 @@ import { type Client, eventually, type Someone, withFront } from "../../fixtures
 import * as Moderators from "../../fixtures/Moderators.ts"
 
 const seed = inject("oracleSeed")
-/** Minimum number of rounds. More follow until there are enough posts: with some seeds almost nobody may write for long. */
+/**
+ * Minimum number of rounds. More follow until there are enough posts: with some seeds almost nobody may write for long.
+ */
 const rounds = 60
 const postsMin = 20
 const roundsMax = 600
@@ -28,7 +30,9 @@ interface Fixture {
 const attempt = ({ client, ids }: Fixture, by: string, method: string, path: string, json: object = {}) =>
   Effect.map(client.call(method, path, { token: by, json }), ({ body, status, text }) => {
     assert.isBelow(status, 500, `seed ${seed}: ${method} ${path}: ${text}`)
-    if (method === "POST" && status === 200 && (path.endsWith("statuses") || path.endsWith("/reblog"))) ids.push(body.id)
+    if (method === "POST" && status === 200 && (path.endsWith("statuses") || path.endsWith("/reblog"))) {
+      ids.push(body.id)
+    }
   })
 
 /** Does a random action of a person or moderator. The chances let the sets grow. */
@@ -37,16 +41,37 @@ const step = (fixture: Fixture) => {
   const me = random.pick(people)
   const other = random.pick(people.filter((person) => person !== me))
   const id = ids.length === 0 ? "7" : random.pick(ids.slice(-20))
-  const send = (method: string, path: string, json?: object) => attempt(fixture, me.token, method, `/api/v1/${path}`, json)
+  const send = (method: string, path: string, json?: object) =>
+    attempt(fixture, me.token, method, `/api/v1/${path}`, json)
   const kind = random.weighted({
-    post: 5, reply: 6, reblog: 6, unreblog: 2, favourite: 8, unfavourite: 3, bookmark: 3, remove: 6, moderate: 4,
-    follow: 8, unfollow: 3, block: 1, unblock: 2, dismiss: 1, lock: 1, unlock: 2, suspend: 1, unsuspend: 9
+    post: 5,
+    reply: 6,
+    reblog: 6,
+    unreblog: 2,
+    favourite: 8,
+    unfavourite: 3,
+    bookmark: 3,
+    remove: 6,
+    moderate: 4,
+    follow: 8,
+    unfollow: 3,
+    block: 1,
+    unblock: 2,
+    dismiss: 1,
+    lock: 1,
+    unlock: 2,
+    suspend: 1,
+    unsuspend: 9
   })
   switch (kind) {
     case "post":
       return send("POST", "statuses", { status: "here", visibility: random.pick(["public", "private"]) })
     case "reply":
-      return send("POST", "statuses", { status: "there", in_reply_to_id: id, visibility: random.pick(["public", "private", "direct"]) })
+      return send("POST", "statuses", {
+        status: "there",
+        in_reply_to_id: id,
+        visibility: random.pick(["public", "private", "direct"])
+      })
     case "remove":
       return send("DELETE", `statuses/${id}`)
     case "moderate":
@@ -74,8 +99,7 @@ const step = (fixture: Fixture) => {
   }
 }
 
-const following = Effect.flatMap(SqlClient.SqlClient, (sql) =>
-  sql`
+const following = Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
     SELECT r.account, r.following, (SELECT count(*) FROM follows f WHERE f.follower = r.account AND f.active) AS there FROM readers r
     WHERE r.following <> (SELECT count(*) FROM follows f WHERE f.follower = r.account AND f.active)`)
 
@@ -90,22 +114,39 @@ const shownRight = ({ client, ids, moderator }: Fixture, sql: SqlClient.SqlClien
       yield* client.ok("GET", `/api/x/posts?ids=${ids.slice(-100).join(",")}`, { token: moderator.token })
     return list.every((status) =>
       !byId.has(status.id) ||
-      JSON.stringify(byId.get(status.id)) === JSON.stringify([status.favourites_count, status.reblogs_count, status.replies_count]))
+      JSON.stringify(byId.get(status.id)) ===
+        JSON.stringify([status.favourites_count, status.reblogs_count, status.replies_count])
+    )
   })
 
 describe("counters", () => {
-  it.live(`equal their sets after simultaneous actions (seed ${seed})`, () =>
-    withFront((client) =>
-      Effect.gen(function*() {
-        const people = yield* Effect.forEach(["ann", "bob", "cat", "dan", "eve"], (name) => client.signUp(name))
-        const fixture: Fixture = { client, people, moderator: yield* Moderators.make(client), ids: [], random: Seeded.make(seed) }
-        const isEnough = (round: number) => round >= rounds && fixture.ids.length > postsMin
-        for (let round = 0; !isEnough(round) && round < roundsMax; round++) {
-          const steps = Array.from({ length: atOnce }, () => step(fixture))
-          yield* Effect.all(steps, { concurrency: "unbounded" })
-          assert.deepStrictEqual([yield* CountCheck.differences, yield* following], [[], []], `seed ${seed}, round ${round}`)
-        }
-        yield* eventually(shownRight(fixture, yield* SqlClient.SqlClient), (isRight) => isRight)
-        assert.isAbove(fixture.ids.length, postsMin)
-      })), 120_000)
+  it.live(
+    `equal their sets after simultaneous actions (seed ${seed})`,
+    () =>
+      withFront((client) =>
+        Effect.gen(function*() {
+          const people = yield* Effect.forEach(["ann", "bob", "cat", "dan", "eve"], (name) => client.signUp(name))
+          const fixture: Fixture = {
+            client,
+            people,
+            moderator: yield* Moderators.make(client),
+            ids: [],
+            random: Seeded.make(seed)
+          }
+          const isEnough = (round: number) => round >= rounds && fixture.ids.length > postsMin
+          for (let round = 0; !isEnough(round) && round < roundsMax; round++) {
+            const steps = Array.from({ length: atOnce }, () => step(fixture))
+            yield* Effect.all(steps, { concurrency: "unbounded" })
+            assert.deepStrictEqual(
+              [yield* CountCheck.differences, yield* following],
+              [[], []],
+              `seed ${seed}, round ${round}`
+            )
+          }
+          yield* eventually(shownRight(fixture, yield* SqlClient.SqlClient), (isRight) => isRight)
+          assert.isAbove(fixture.ids.length, postsMin)
+        })
+      ),
+    120_000
+  )
 })

@@ -9,8 +9,10 @@ const ids = (list: ReadonlyArray<{ id: string }>): Array<string> => list.map((it
 const isStatus = (value: unknown): void => assert.deepStrictEqual(problems("Status", value), [])
 
 const act = (client: Client, by: Someone, id: string, what: string) =>
-  Effect.tap(client.ok("POST", `/api/v1/statuses/${id}/${what}`, { token: by.token }), (status) =>
-    Effect.sync(() => isStatus(status)))
+  Effect.tap(
+    client.ok("POST", `/api/v1/statuses/${id}/${what}`, { token: by.token }),
+    (status) => Effect.sync(() => isStatus(status))
+  )
 
 /** Returns the URL of a relation in the `Link` header. */
 const linked = (link: string | null, rel: "next" | "prev"): string => {
@@ -31,23 +33,35 @@ describe("posts", () => {
         isStatus(post)
         assert.strictEqual(
           post.content,
-          "<p>hi <span class=\"h-card\" translate=\"no\"><a href=\"https://rookery.example/@Ann\" class=\"u-url mention\">@<span>Ann</span></a></span> " +
-            "@nobody <a href=\"https://rookery.example/tags/tea\" class=\"mention hashtag\" rel=\"tag\">#<span>Tea</span></a> &lt;b&gt; " +
-            "<a href=\"https://a.example/@bob\" rel=\"nofollow noopener noreferrer\" target=\"_blank\"><span class=\"invisible\">https://</span><span>a.example/@bob</span></a></p>"
+          '<p>hi <span class="h-card" translate="no"><a href="https://rookery.example/@Ann" class="u-url mention">@<span>Ann</span></a></span> ' +
+            '@nobody <a href="https://rookery.example/tags/tea" class="mention hashtag" rel="tag">#<span>Tea</span></a> &lt;b&gt; ' +
+            '<a href="https://a.example/@bob" rel="nofollow noopener noreferrer" target="_blank"><span class="invisible">https://</span><span>a.example/@bob</span></a></p>'
         )
-        assert.deepStrictEqual(post.mentions, [{ id: ann.id, username: "Ann", url: "https://rookery.example/@Ann", acct: "Ann" }])
+        assert.deepStrictEqual(post.mentions, [{
+          id: ann.id,
+          username: "Ann",
+          url: "https://rookery.example/@Ann",
+          acct: "Ann"
+        }])
         assert.deepStrictEqual(post.tags, [{ name: "tea", url: "https://rookery.example/tags/tea" }])
         // Only the author sees which app sent the post.
         assert.deepStrictEqual(yield* client.ok("GET", `/api/v1/statuses/${post.id}`), { ...post, application: null })
-        const edited = yield* client.ok("PUT", `/api/v1/statuses/${post.id}`, { token: bob.token, json: { status: "now @carl@rookery.example and #Coffee" } })
+        const edited = yield* client.ok("PUT", `/api/v1/statuses/${post.id}`, {
+          token: bob.token,
+          json: { status: "now @carl@rookery.example and #Coffee" }
+        })
         isStatus(edited)
-        assert.deepStrictEqual([edited.mentions.map((one: { id: string }) => one.id), edited.tags[0].name], [[carl.id], "coffee"])
+        assert.deepStrictEqual(
+          [edited.mentions.map((one: { id: string }) => one.id), edited.tags[0].name],
+          [[carl.id], "coffee"]
+        )
         const history = yield* client.ok("GET", `/api/v1/statuses/${post.id}/history`)
         assert.lengthOf(history, 2)
         assert.deepStrictEqual(problems("StatusEdit", history[0]), [])
         const source = yield* client.ok("GET", `/api/v1/statuses/${post.id}/source`, { token: bob.token })
         assert.strictEqual(source.text, "now @carl@rookery.example and #Coffee")
-      })))
+      })
+    ))
 
   it.live("for mentioned people can be read and answered only by them", () =>
     withFront((client) =>
@@ -56,13 +70,25 @@ describe("posts", () => {
         const direct = yield* client.post(ann, "@bob psst #secret", { visibility: "direct" })
         const closed = yield* client.post(ann, "@bob for followers", { visibility: "private" })
         for (const { id } of [direct, closed]) {
-          const status = (who?: Someone) => Effect.map(client.call("GET", `/api/v1/statuses/${id}`, who ?? {}), (reply) => reply.status)
-          assert.deepStrictEqual([yield* status(ann), yield* status(bob), yield* status(eve), yield* status()], [200, 200, 404, 404])
-          const answer = (who: Someone) => client.call("POST", "/api/v1/statuses", { token: who.token, json: { status: "re", in_reply_to_id: id, visibility: "direct" } })
+          const status = (who?: Someone) =>
+            Effect.map(client.call("GET", `/api/v1/statuses/${id}`, who ?? {}), (reply) => reply.status)
+          assert.deepStrictEqual(
+            [yield* status(ann), yield* status(bob), yield* status(eve), yield* status()],
+            [200, 200, 404, 404]
+          )
+          const answer = (who: Someone) =>
+            client.call("POST", "/api/v1/statuses", {
+              token: who.token,
+              json: { status: "re", in_reply_to_id: id, visibility: "direct" }
+            })
           assert.deepStrictEqual([(yield* answer(bob)).status, (yield* answer(eve)).status], [200, 404])
         }
-        assert.deepStrictEqual(yield* client.ok("GET", `/api/v1/accounts/${ann.id}/statuses?tagged=secret`, { token: bob.token }), [])
-      })))
+        assert.deepStrictEqual(
+          yield* client.ok("GET", `/api/v1/accounts/${ann.id}/statuses?tagged=secret`, { token: bob.token }),
+          []
+        )
+      })
+    ))
 
   it.live("of an account can be listed by tag", () =>
     withFront((client) =>
@@ -71,16 +97,23 @@ describe("posts", () => {
         const first = yield* client.post(ann, "#Tea one")
         const closed = yield* client.post(ann, "#tea two", { visibility: "private" })
         yield* client.post(ann, "#coffee")
-        const read = (token?: string) => client.ok("GET", `/api/v1/accounts/${ann.id}/statuses?tagged=TEA`, token === undefined ? {} : { token })
+        const read = (token?: string) =>
+          client.ok("GET", `/api/v1/accounts/${ann.id}/statuses?tagged=TEA`, token === undefined ? {} : { token })
         assert.deepStrictEqual(ids(yield* read()), [first.id])
         assert.deepStrictEqual(ids(yield* read(ann.token)), [closed.id, first.id])
         yield* client.ok("DELETE", `/api/v1/statuses/${first.id}`, { token: ann.token })
         assert.deepStrictEqual(yield* read(), [])
-      })))
+      })
+    ))
 })
 
 describe("lists of saved posts", () => {
-  for (const [list, set, flag] of [["bookmarks", "bookmark", "bookmarked"], ["favourites", "favourite", "favourited"]] as const) {
+  for (
+    const [list, set, flag] of [
+      ["bookmarks", "bookmark", "bookmarked"],
+      ["favourites", "favourite", "favourited"]
+    ] as const
+  ) {
     it.live(`${list}: adding a post twice counts once; pages are full, with the latest first; posts can be removed`, () =>
       withFront((client) =>
         Effect.gen(function*() {
@@ -97,7 +130,8 @@ describe("lists of saved posts", () => {
           assert.isFalse((yield* act(client, bob, posts[0].id, `un${set}`))[flag])
           assert.lengthOf(yield* client.ok("GET", `/api/v1/${list}`, { token: bob.token }), 3)
           assert.deepStrictEqual(yield* client.ok("GET", `/api/v1/${list}`, { token: ann.token }), [])
-        })))
+        })
+      ))
   }
 
   it.live("pins: up to five own posts, which come first for those who may see them", () =>
@@ -106,7 +140,8 @@ describe("lists of saved posts", () => {
         const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
         const posts = yield* Effect.forEach([1, 2, 3, 4, 5, 6], (n) => client.post(ann, `post ${n}`))
         const direct = yield* client.post(ann, "@bob", { visibility: "direct" })
-        const pin = (by: Someone, id: string) => Effect.map(client.call("POST", `/api/v1/statuses/${id}/pin`, { token: by.token }), (reply) => reply.status)
+        const pin = (by: Someone, id: string) =>
+          Effect.map(client.call("POST", `/api/v1/statuses/${id}/pin`, { token: by.token }), (reply) => reply.status)
         assert.deepStrictEqual([yield* pin(bob, posts[0].id), yield* pin(ann, direct.id)], [422, 422])
         const results = yield* Effect.all(posts.map((post) => pin(ann, post.id)), { concurrency: "unbounded" })
         assert.deepStrictEqual(results.toSorted((a, b) => a - b), [200, 200, 200, 200, 200, 422])
@@ -117,14 +152,22 @@ describe("lists of saved posts", () => {
         assert.isTrue(own.pinned)
         assert.isFalse((yield* act(client, ann, shown[0].id, "unpin")).pinned)
         yield* client.ok("DELETE", `/api/v1/statuses/${shown[1].id}`, { token: ann.token })
-        const pins = (token?: string) => Effect.map(client.ok("GET", `/api/v1/accounts/${ann.id}/statuses?pinned=1`, token === undefined ? {} : { token }), ids)
+        const pins = (token?: string) =>
+          Effect.map(
+            client.ok("GET", `/api/v1/accounts/${ann.id}/statuses?pinned=1`, token === undefined ? {} : { token }),
+            ids
+          )
         assert.deepStrictEqual(yield* pins(), ids(shown.slice(2)))
         const closed = yield* client.post(ann, "for followers", { visibility: "private" })
         assert.strictEqual(yield* pin(ann, closed.id), 200)
-        assert.deepStrictEqual([yield* pins(bob.token), yield* pins(ann.token)], [ids(shown.slice(2)), ids([closed, ...shown.slice(2)])])
+        assert.deepStrictEqual(
+          [yield* pins(bob.token), yield* pins(ann.token)],
+          [ids(shown.slice(2)), ids([closed, ...shown.slice(2)])]
+        )
         yield* client.ok("POST", `/api/v1/accounts/${ann.id}/follow`, { token: bob.token })
         assert.deepStrictEqual(yield* pins(bob.token), ids([closed, ...shown.slice(2)]))
-      })))
+      })
+    ))
 
   it.live("people who liked or reposted a post are listed in pages", () =>
     withFront((client) =>
@@ -136,9 +179,13 @@ describe("lists of saved posts", () => {
           const first = yield* client.call("GET", `/api/v1/statuses/${post.id}/${list}?limit=2`)
           const next = linked(first.headers.get("link"), "next")
           const second = yield* client.ok("GET", next)
-          assert.deepStrictEqual([...ids(first.body), ...ids(second)], people.slice(1).map((person) => person.id).toReversed())
+          assert.deepStrictEqual(
+            [...ids(first.body), ...ids(second)],
+            people.slice(1).map((person) => person.id).toReversed()
+          )
           const end = yield* client.call("GET", linked((yield* client.call("GET", next)).headers.get("link"), "next"))
           assert.deepStrictEqual([end.body, end.headers.get("link")], [[], null])
         }
-      })))
+      })
+    ))
 })

@@ -1,8 +1,8 @@
 /** Tests scheduled posts: the API, and that each is published once, on time and with everything that belongs to it. */
 import { assert, describe, it } from "@effect/vitest"
 import { AccountId } from "@rookery/domain/ids/Ids"
-import * as Limits from "@rookery/domain/Limits"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
 import { Author } from "@rookery/protocol/Author"
 import { sweepMedia } from "@rookery/store/media/MediaSweep"
 import { ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
@@ -20,10 +20,12 @@ const day = 86_400_000
 const schedule = (client: Client, { token }: Someone, status: string, scheduled_at: string, more: object = {}) =>
   client.call("POST", "/api/v1/statuses", { token, json: { status, scheduled_at, ...more } })
 
-const postsOf = (client: Client, { id, token }: Someone) => client.ok("GET", `/api/v1/accounts/${id}/statuses?limit=40`, { token })
+const postsOf = (client: Client, { id, token }: Someone) =>
+  client.ok("GET", `/api/v1/accounts/${id}/statuses?limit=40`, { token })
 const listOf = (client: Client, { token }: Someone, query = "") => client.ok("GET", `${path}${query}`, { token })
 
-const texts = (statuses: ReadonlyArray<{ readonly content: string }>): Array<string> => statuses.map(({ content }) => content.replaceAll(/<[^>]*>/g, ""))
+const texts = (statuses: ReadonlyArray<{ readonly content: string }>): Array<string> =>
+  statuses.map(({ content }) => content.replaceAll(/<[^>]*>/g, ""))
 
 const picture = (client: Client, by: Someone) =>
   Effect.gen(function*() {
@@ -35,36 +37,79 @@ const changes = (client: Client, ann: Someone, bob: Someone) =>
   Effect.gen(function*() {
     const [at, later] = [inMillis(day), inMillis(2 * day)]
     const parent = yield* client.post(bob, "a question")
-    const more = { in_reply_to_id: parent.id, spoiler_text: "cw", visibility: "unlisted", language: "de", media_ids: [yield* picture(client, ann)] }
+    const more = {
+      in_reply_to_id: parent.id,
+      spoiler_text: "cw",
+      visibility: "unlisted",
+      language: "de",
+      media_ids: [yield* picture(client, ann)]
+    }
     const { body, text } = yield* schedule(client, ann, "an answer", at, more)
     assert.deepStrictEqual(problems("ScheduledStatus", body), [])
-    assert.deepInclude(body.params, { text: "an answer", spoiler_text: "cw", visibility: "unlisted", language: "de", sensitive: true, media_ids: more.media_ids })
+    assert.deepInclude(body.params, {
+      text: "an answer",
+      spoiler_text: "cw",
+      visibility: "unlisted",
+      language: "de",
+      sensitive: true,
+      media_ids: more.media_ids
+    })
     assert.include(text, `"in_reply_to_id":${parent.id},`, "the whole number")
-    assert.deepStrictEqual([body.scheduled_at, body.media_attachments.map(({ id }: { id: string }) => id)], [at, more.media_ids])
+    assert.deepStrictEqual(
+      [body.scheduled_at, body.media_attachments.map(({ id }: { id: string }) => id)],
+      [at, more.media_ids]
+    )
     const one = `${path}/${body.id}`
-    assert.deepStrictEqual([yield* client.ok("GET", one, { token: ann.token }), yield* listOf(client, ann)], [body, [body]])
+    assert.deepStrictEqual(
+      [yield* client.ok("GET", one, { token: ann.token }), yield* listOf(client, ann)],
+      [body, [body]]
+    )
     const moved = yield* client.ok("PUT", one, { token: ann.token, json: { scheduled_at: later } })
     assert.deepStrictEqual(moved, { ...body, scheduled_at: later })
-    for (const method of ["GET", "PUT", "DELETE"]) assert.strictEqual((yield* client.call(method, one, { token: bob.token })).status, 404)
+    for (const method of ["GET", "PUT", "DELETE"]) {
+      assert.strictEqual((yield* client.call(method, one, { token: bob.token })).status, 404)
+    }
 
-    assert.strictEqual((yield* client.call("POST", "/api/v1/statuses", { token: ann.token, json: { status: "x", media_ids: more.media_ids } })).status, 422, "the picture is taken")
-    yield* Effect.flatMap(SqlClient.SqlClient, (sql) => sql`UPDATE media SET expires_at = now() WHERE expires_at IS NOT NULL`)
+    assert.strictEqual(
+      (yield* client.call("POST", "/api/v1/statuses", {
+        token: ann.token,
+        json: { status: "x", media_ids: more.media_ids }
+      })).status,
+      422,
+      "the picture is taken"
+    )
+    yield* Effect.flatMap(
+      SqlClient.SqlClient,
+      (sql) => sql`UPDATE media SET expires_at = now() WHERE expires_at IS NOT NULL`
+    )
     yield* sweepMedia
     assert.deepStrictEqual(yield* client.ok("DELETE", one, { token: ann.token }), {})
-    assert.deepStrictEqual([yield* listOf(client, ann), (yield* client.call("GET", one, { token: ann.token })).status], [[], 404])
+    assert.deepStrictEqual(
+      [yield* listOf(client, ann), (yield* client.call("GET", one, { token: ann.token })).status],
+      [[], 404]
+    )
     const reused = yield* client.post(ann, "with the picture", { media_ids: more.media_ids })
     assert.strictEqual(reused.media_attachments[0].id, more.media_ids[0])
   })
 
 const refusals = (client: Client, ann: Someone) =>
   Effect.gen(function*() {
-    const soon = [inMillis(Limits.scheduleLeadMillis - 2_000), inMillis(-day), "tomorrow", "2030-02-31T12:00:00Z", "2030-13-01T12:00:00Z"]
+    const soon = [
+      inMillis(Limits.scheduleLeadMillis - 2_000),
+      inMillis(-day),
+      "tomorrow",
+      "2030-02-31T12:00:00Z",
+      "2030-13-01T12:00:00Z"
+    ]
     for (const at of soon) assert.strictEqual((yield* schedule(client, ann, "x", at)).status, 422, at)
     assert.strictEqual((yield* schedule(client, ann, "x", inMillis(day), { in_reply_to_id: "7" })).status, 404)
     assert.strictEqual((yield* schedule(client, ann, " ", inMillis(day))).status, 422)
     assert.deepStrictEqual([yield* listOf(client, ann), (yield* postsOf(client, ann)).length], [[], 1])
 
-    for (const [given, meant] of [["2040-01-31 12:00", "2040-01-31T12:00:00.000Z"], ["2040-01-31T12:00:00.5+0900", "2040-01-31T03:00:00.500Z"]]) {
+    for (const [given, meant] of [
+      ["2040-01-31 12:00", "2040-01-31T12:00:00.000Z"],
+      ["2040-01-31T12:00:00.5+0900", "2040-01-31T03:00:00.500Z"]
+    ]) {
       const { body } = yield* schedule(client, ann, "x", given!)
       assert.strictEqual(body.scheduled_at, meant)
       yield* client.ok("DELETE", `${path}/${body.id}`, { token: ann.token })
@@ -74,30 +119,57 @@ const refusals = (client: Client, ann: Someone) =>
     const request = { token: ann.token, headers, json: { status: "once", scheduled_at: "2041-01-01T00:00:00Z" } }
     const first = yield* client.ok("POST", "/api/v1/statuses", request)
     assert.deepStrictEqual(yield* client.ok("POST", "/api/v1/statuses", request), first)
-    const found = yield* Effect.forEach(Array.from({ length: Limits.scheduledPostsPerDayMax }), () => schedule(client, ann, "x", "2041-01-01T23:59:59Z"), { concurrency: 8 })
-    assert.deepStrictEqual(found.filter(({ status }) => status !== 200).map(({ status }) => status), [422], "one more than the limit of a day")
+    const found = yield* Effect.forEach(
+      Array.from({ length: Limits.scheduledPostsPerDayMax }),
+      () => schedule(client, ann, "x", "2041-01-01T23:59:59Z"),
+      { concurrency: 8 }
+    )
+    assert.deepStrictEqual(
+      found.filter(({ status }) => status !== 200).map(({ status }) => status),
+      [422],
+      "one more than the limit of a day"
+    )
     const other = (yield* schedule(client, ann, "x", "2041-01-02T00:00:00Z")).body
-    assert.strictEqual((yield* client.call("PUT", `${path}/${other.id}`, { token: ann.token, json: { scheduled_at: "2041-01-01T12:00:00Z" } })).status, 422)
+    assert.strictEqual(
+      (yield* client.call("PUT", `${path}/${other.id}`, {
+        token: ann.token,
+        json: { scheduled_at: "2041-01-01T12:00:00Z" }
+      })).status,
+      422
+    )
     const sql = yield* SqlClient.SqlClient
     yield* sql`
       INSERT INTO scheduled_posts (account, scheduled_at, attempt_at, draft, media, request_key)
       SELECT account, scheduled_at + n * interval '1 day', attempt_at + n * interval '1 day', draft, media, n::text FROM scheduled_posts
-      CROSS JOIN generate_series(1, ${Limits.scheduledPostsMax - Limits.scheduledPostsPerDayMax - 2}::int) n WHERE id = ${BigInt(first.id)}`
+      CROSS JOIN generate_series(1, ${
+        Limits.scheduledPostsMax - Limits.scheduledPostsPerDayMax - 2
+      }::int) n WHERE id = ${BigInt(first.id)}`
     const last = yield* Effect.forEach([1, 2], (n) => schedule(client, ann, "x", `2090-01-0${n}T00:00:00Z`))
     assert.deepStrictEqual(last.map(({ status }) => status), [200, 422], "one more than the limit of an account")
     const all = (yield* listOf(client, ann, "?limit=40")).map(({ id }: { id: string }) => id)
-    const [top, bottom] = [yield* listOf(client, ann, `?limit=3&max_id=${all[4]}`), yield* listOf(client, ann, `?limit=3&min_id=${all.at(-1)}`)]
-    assert.deepStrictEqual([top, bottom].map((page) => page.map(({ id }: { id: string }) => id)), [all.slice(5, 8), all.slice(-4, -1)])
+    const [top, bottom] = [
+      yield* listOf(client, ann, `?limit=3&max_id=${all[4]}`),
+      yield* listOf(client, ann, `?limit=3&min_id=${all.at(-1)}`)
+    ]
+    assert.deepStrictEqual([top, bottom].map((page) => page.map(({ id }: { id: string }) => id)), [
+      all.slice(5, 8),
+      all.slice(-4, -1)
+    ])
   })
 
 describe("scheduled posts", () => {
-  it.live("can be read, moved and deleted by their author, within limits", () =>
-    withFront((client) =>
-      Effect.gen(function*() {
-        const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
-        yield* changes(client, ann, bob)
-        yield* refusals(client, ann)
-      })), 60_000)
+  it.live(
+    "can be read, moved and deleted by their author, within limits",
+    () =>
+      withFront((client) =>
+        Effect.gen(function*() {
+          const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
+          yield* changes(client, ann, bob)
+          yield* refusals(client, ann)
+        })
+      ),
+    60_000
+  )
 
   it.live("are published once, within a second of their time", () =>
     withFront((client) =>
@@ -108,7 +180,11 @@ describe("scheduled posts", () => {
         const at = inMillis(4_000)
         const poll = { options: ["yes", "no"], expires_in: 300, multiple: true, hide_totals: false }
         const expected = Array.from({ length: 20 }, (_, i) => `post ${i}`)
-        const made = yield* Effect.forEach(expected, (text, i) => schedule(client, ann, text, at, i === 0 ? { media_ids } : i === 1 ? { poll } : {}), { concurrency: 8 })
+        const made = yield* Effect.forEach(
+          expected,
+          (text, i) => schedule(client, ann, text, at, i === 0 ? { media_ids } : i === 1 ? { poll } : {}),
+          { concurrency: 8 }
+        )
         assert.deepStrictEqual(made.filter(({ status }) => status !== 200), [])
         assert.deepStrictEqual([problems("ScheduledStatus", made[1]!.body), made[1]!.body.params.poll], [[], poll])
         const cancelled = yield* schedule(client, ann, "cancelled", at)
@@ -116,23 +192,51 @@ describe("scheduled posts", () => {
         yield* client.ok("DELETE", `${path}/${cancelled.body.id}`, { token: ann.token })
         yield* client.ok("DELETE", `/api/v1/statuses/${parent.id}`, { token: bob.token })
         // Simulates a runner that published this post, and died before it deleted the row.
-        const draft = { text: "post 19", spoiler: "", sensitive: false, visibility: "public", language: null, replyTo: null, repostOf: null } as const
+        const draft = {
+          text: "post 19",
+          spoiler: "",
+          sensitive: false,
+          visibility: "public",
+          language: null,
+          replyTo: null,
+          repostOf: null
+        } as const
         yield* (yield* Author.client)(ann.id).Publish({ requestKey: `s:${made[19]!.body.id}`, draft })
 
-        const left = yield* eventually(listOf(client, ann), (list) => list.length === 1 && Date.parse(list[0].scheduled_at) < Date.now() - 100)
+        const left = yield* eventually(
+          listOf(client, ann),
+          (list) => list.length === 1 && Date.parse(list[0].scheduled_at) < Date.now() - 100
+        )
         const posts = yield* postsOf(client, ann)
         assert.sameMembers(texts(posts), expected)
-        assert.deepStrictEqual(posts.find(({ content }: { content: string }) => content === "<p>post 0</p>").media_attachments.map(({ id }: { id: string }) => id), media_ids)
-        assert.sameMembers(posts.map(({ application }: { application: { name: string } | null }) => application?.name), [...Array.from({ length: 19 }, () => "test"), undefined])
+        assert.deepStrictEqual(
+          posts.find(({ content }: { content: string }) => content === "<p>post 0</p>").media_attachments.map((
+            { id }: { id: string }
+          ) => id),
+          media_ids
+        )
+        assert.sameMembers(
+          posts.map(({ application }: { application: { name: string } | null }) => application?.name),
+          [...Array.from({ length: 19 }, () => "test"), undefined]
+        )
         const asked = posts.find(({ content }: { content: string }) => content === "<p>post 1</p>")
-        assert.strictEqual(Date.parse(asked.poll.expires_at) - Date.parse(asked.created_at), 300_000, "a poll begins when its post appears")
-        const delays = posts.filter(({ content }: { content: string }) => content !== "<p>post 19</p>").map(({ id }: { id: string }) => Snowflake.millisOf(BigInt(id)) - Date.parse(at))
+        assert.strictEqual(
+          Date.parse(asked.poll.expires_at) - Date.parse(asked.created_at),
+          300_000,
+          "a poll begins when its post appears"
+        )
+        const delays = posts.filter(({ content }: { content: string }) => content !== "<p>post 19</p>").map((
+          { id }: { id: string }
+        ) => Snowflake.millisOf(BigInt(id)) - Date.parse(at))
         assert.isAtLeast(Math.min(...delays), 0)
         assert.isBelow(Math.max(...delays), 1_000)
 
         // The answer cannot be published. Its author finds it in the list, and can change its time or delete it.
         assert.strictEqual(left[0].id, orphan.body.id)
-        yield* client.ok("PUT", `${path}/${orphan.body.id}`, { token: ann.token, json: { scheduled_at: inMillis(day) } })
+        yield* client.ok("PUT", `${path}/${orphan.body.id}`, {
+          token: ann.token,
+          json: { scheduled_at: inMillis(day) }
+        })
         const scheduled = yield* ScheduledPostStore
         assert.isAbove((yield* scheduled.untilNext)!, 0)
         assert.isUndefined(yield* scheduled.find(AccountId.make(BigInt(bob.id)), BigInt(orphan.body.id)))

@@ -2,15 +2,15 @@
 import { assert, describe, it } from "@effect/vitest"
 import { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { SharedResults } from "@rookery/store/cache/SharedResults"
 import * as SharedResultsAlone from "@rookery/store/cache/SharedResultsAlone"
 import type { PostHits, PostSearch as Asked } from "@rookery/store/search/SearchStore"
-import { SharedResults } from "@rookery/store/cache/SharedResults"
 import { Deferred, Effect, Fiber } from "effect"
+import * as OffsetCursors from "../../../src/cache/OffsetCursors.ts"
 import type { Account } from "../../../src/features/auth/Identity.ts"
+import * as PostSearch from "../../../src/features/search/PostSearch.ts"
 import * as SearchAndTrends from "../../../src/features/search/SearchAndTrends.ts"
 import type { Hydrated } from "../../../src/read/Hydration.ts"
-import * as OffsetCursors from "../../../src/cache/OffsetCursors.ts"
-import * as PostSearch from "../../../src/features/search/PostSearch.ts"
 import type { Reader } from "../../../src/read/Reader.ts"
 import { defaultLimits } from "../../../src/Settings.ts"
 
@@ -20,7 +20,16 @@ const directories = { directory: () => unused } as unknown as AccountStore["Serv
 
 const stores = (accounts: (words: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<AccountId>>) => ({
   accounts: directories,
-  search: { posts: () => unused, accounts, followees: () => unused, tags: () => unused, hasTag: () => unused, index: unused, postsWithoutText: () => unused, addTexts: () => unused },
+  search: {
+    posts: () => unused,
+    accounts,
+    followees: () => unused,
+    tags: () => unused,
+    hasTag: () => unused,
+    index: unused,
+    postsWithoutText: () => unused,
+    addTexts: () => unused
+  },
   publicTimelines: { page: () => unused, tagPage: () => unused, authorTagPage: () => unused, tagUsage: () => unused },
   trends: { tags: unused, posts: unused, communityPosts: () => unused, refresh: () => unused }
 })
@@ -30,12 +39,23 @@ describe("a result that is the same for all people", () => {
     Effect.gen(function*() {
       let loads = 0
       let isSaving = false
-      const sharing = { results: yield* Effect.provide(SharedResults, SharedResultsAlone.layer), isSaving: () => isSaving }
+      const sharing = {
+        results: yield* Effect.provide(SharedResults, SharedResultsAlone.layer),
+        isSaving: () => isSaving
+      }
       const answer = yield* Deferred.make<ReadonlyArray<AccountId>>()
       const made = (millis: number) =>
-        SearchAndTrends.make(stores(() => Effect.suspend(() => (loads++, Deferred.await(answer)))), "https://a.example", { ...defaultLimits, searchCacheMillis: millis }, sharing)
+        SearchAndTrends.make(
+          stores(() => Effect.suspend(() => (loads++, Deferred.await(answer)))),
+          "https://a.example",
+          { ...defaultLimits, searchCacheMillis: millis },
+          sharing
+        )
       const cached = yield* made(3_600_000)
-      const asks = yield* Effect.forEach(Array.from({ length: 50 }), () => Effect.forkChild(cached.accounts(["ann"]), { startImmediately: true }))
+      const asks = yield* Effect.forEach(
+        Array.from({ length: 50 }),
+        () => Effect.forkChild(cached.accounts(["ann"]), { startImmediately: true })
+      )
       yield* Deferred.succeed(answer, [AccountId.make(7n)])
       for (const ask of asks) assert.deepStrictEqual(yield* Fiber.join(ask), [AccountId.make(7n)])
       assert.strictEqual(loads, 1)
@@ -60,11 +80,19 @@ const question = { conditions: [], above: 0n, below: 1_000n, upwards: false, lim
 
 /** A reader that shows even posts, all of version 1. */
 const reader: Pick<Reader, "visible"> = {
-  visible: (_, ids) => Effect.succeed(ids.filter((id) => id % 2n === 0n).map((id) => ({ rendered: { id, post: { id, version: 1 } } }) as Hydrated))
+  visible: (_, ids) =>
+    Effect.succeed(
+      ids.filter((id) => id % 2n === 0n).map((id) => ({ rendered: { id, post: { id, version: 1 } } }) as Hydrated)
+    )
 }
 
 const searching = (posts: (asked: Asked) => PostHits, now: () => number = () => 0) =>
-  PostSearch.make({ ...stores(() => unused).search, posts: (asked) => Effect.sync(() => posts(asked)) }, reader, 1_000, now)
+  PostSearch.make(
+    { ...stores(() => unused).search, posts: (asked) => Effect.sync(() => posts(asked)) },
+    reader,
+    1_000,
+    now
+  )
 
 const hitsBelow = (below: bigint, count: number) =>
   Array.from({ length: count }, (_, i) => ({ id: PostId.make(below - 1n - BigInt(i)), version: 1 }))
@@ -74,7 +102,11 @@ const idsOf = (page: PostSearch.FoundPosts) => page.items.map(({ rendered }) => 
 describe("a page of search results", () => {
   it.effect("is full although some posts are hidden, and the next page continues after its last post", () =>
     Effect.gen(function*() {
-      const search = searching(({ below, limit }) => ({ hits: hitsBelow(below, Math.min(3, limit)), reached: below - 3n, isWhole: false }))
+      const search = searching(({ below, limit }) => ({
+        hits: hitsBelow(below, Math.min(3, limit)),
+        reached: below - 3n,
+        isWhole: false
+      }))
       const page = yield* search.page(me, question)
       assert.deepStrictEqual([idsOf(page), page.reached, page.isWhole], [[998, 996, 994, 992, 990], 990n, false])
     }))

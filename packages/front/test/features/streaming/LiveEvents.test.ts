@@ -1,23 +1,23 @@
 /** Tests the live events of a front when shards move, and when sockets do not read. */
 import { assert, describe, it } from "@effect/vitest"
 import { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
-import * as EventBatch from "@rookery/protocol/EventBatch"
 import { Unavailable } from "@rookery/protocol/Errors"
+import * as EventBatch from "@rookery/protocol/EventBatch"
 import { Effect, Queue, Stream } from "effect"
 import { TestClock } from "effect/testing"
 import type { WebSocket } from "ws"
 import type { ActorCalls } from "../../../src/ActorCalls.ts"
 import type { Deps } from "../../../src/Deps.ts"
-import { unavailable } from "../../../src/http/Errors.ts"
+import type { Account } from "../../../src/features/auth/Identity.ts"
+import type { NotificationLoader } from "../../../src/features/notifications/NotificationLoader.ts"
 import * as Client from "../../../src/features/streaming/Client.ts"
 import * as LiveEvents from "../../../src/features/streaming/LiveEvents.ts"
-import type { NotificationLoader } from "../../../src/features/notifications/NotificationLoader.ts"
 import * as People from "../../../src/features/streaming/People.ts"
-import type { BlocksAndMutes } from "../../../src/read/ViewerContext.ts"
+import { unavailable } from "../../../src/http/Errors.ts"
+import type { Hydration } from "../../../src/read/Hydration.ts"
 import type { Reader } from "../../../src/read/Reader.ts"
 import type { Skeleton } from "../../../src/read/Skeleton.ts"
-import type { Hydration } from "../../../src/read/Hydration.ts"
-import type { Account } from "../../../src/features/auth/Identity.ts"
+import type { BlocksAndMutes } from "../../../src/read/ViewerContext.ts"
 
 const account = (n: number): Account => ({ id: AccountId.make(BigInt(n)), no: LocalNo.make(n), shard: 1 })
 
@@ -44,8 +44,17 @@ const makeSocket = () => {
 
 const enter = (people: People.People, n: number) => {
   const { sent, socket } = makeSocket()
-  const client: Client.Client = { socket: socket as unknown as WebSocket, account: account(n), tokenHash: "", mayReadStatuses: true, mayReadNotifications: true, streams: "user", alive: true,
-    messages: 0, wake: undefined }
+  const client: Client.Client = {
+    socket: socket as unknown as WebSocket,
+    account: account(n),
+    tokenHash: "",
+    mayReadStatuses: true,
+    mayReadNotifications: true,
+    streams: "user",
+    alive: true,
+    messages: 0,
+    wake: undefined
+  }
   const person = People.beginEntering(people, client.account)
   People.add(person, client)
   People.endEntering(people, person)
@@ -63,7 +72,8 @@ const makeShard = () => {
         feeds.push(queue)
         return Stream.fromQueue(queue)
       })),
-    connect: (id: AccountId) => Effect.suspend(() => (reports.push(`+${id}`), isUp ? Effect.void : Effect.fail(unavailable()))),
+    connect: (id: AccountId) =>
+      Effect.suspend(() => (reports.push(`+${id}`), isUp ? Effect.void : Effect.fail(unavailable()))),
     disconnect: (id: AccountId) => Effect.sync(() => void reports.push(`-${id}`))
   } as unknown as ActorCalls
   return { feeds, reports, calls, setUp: (up: boolean) => void (isUp = up) }

@@ -3,7 +3,11 @@ import { assert, describe, it } from "@effect/vitest"
 import { kinds } from "@rookery/protocol/EventBatch"
 import * as SentEvents from "../../../src/features/streaming/SentEvents.ts"
 
-const update = (n: number, people: ReadonlyArray<number>) => ({ kind: kinds.update, postId: 2n ** 60n + BigInt(n), people })
+const update = (n: number, people: ReadonlyArray<number>) => ({
+  kind: kinds.update,
+  postId: 2n ** 60n + BigInt(n),
+  people
+})
 
 describe("the record of sent events", () => {
   it("forgets the oldest when it is full, and says from when on it is complete", () => {

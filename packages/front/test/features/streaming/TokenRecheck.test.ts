@@ -1,9 +1,9 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
+import type { Account } from "../../../src/features/auth/Identity.ts"
 import type { Client } from "../../../src/features/streaming/Client.ts"
 import * as People from "../../../src/features/streaming/People.ts"
 import * as TokenRecheck from "../../../src/features/streaming/TokenRecheck.ts"
-import type { Account } from "../../../src/features/auth/Identity.ts"
 
 /** A set that throws when code iterates over it. */
 class FailsWhenIterated extends Set<Client> {
@@ -19,10 +19,15 @@ describe("after an account changed", () => {
     for (let no = 1; no <= 3; no++) {
       const account = { id: BigInt(no) * 10n, no, shard: 1 } as Account
       const person = People.beginEntering(people, account)
-      for (const tokenHash of [`phone ${no}`, `desk ${no}`]) People.add(person, { account, tokenHash, socket: {} } as Client)
+      for (const tokenHash of [`phone ${no}`, `desk ${no}`]) {
+        People.add(person, { account, tokenHash, socket: {} } as Client)
+      }
       People.endEntering(people, person)
     }
-    const tokens = { resolveHash: (hash: string) => Effect.sync(() => void hashes.push(hash)).pipe(Effect.as({ suspended: false } as never)) }
+    const tokens = {
+      resolveHash: (hash: string) =>
+        Effect.sync(() => void hashes.push(hash)).pipe(Effect.as({ suspended: false } as never))
+    }
     const check = TokenRecheck.make(new FailsWhenIterated(), people, tokens, Effect.runSync)
     check.ofAccount(20n)
     check.ofAccount(999n)

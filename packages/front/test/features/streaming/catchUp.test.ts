@@ -23,10 +23,14 @@ const namesOf = (events: ReadonlyArray<Streams.Received>) =>
     return `${event} ${status?.id ?? id}`
   }).sort()
 
-/** Bob opens a stream at `base` and gets some events. `writeMore` makes one event of each kind for him, and others that are not for him. */
+/**
+ * Bob opens a stream at `base` and gets some events. `writeMore` makes one event of each kind for him, and others that
+ * are not for him.
+ */
 const setUp = Effect.fnUntraced(function*(client: Client, base: string) {
   const [ann, bob, cat] = [yield* client.signUp("ann"), yield* client.signUp("bob"), yield* client.signUp("cat")]
-  const edit = (id: string, status: string) => client.ok("PUT", `/api/v1/statuses/${id}`, { token: ann.token, json: { status } })
+  const edit = (id: string, status: string) =>
+    client.ok("PUT", `/api/v1/statuses/${id}`, { token: ann.token, json: { status } })
   const remove = (id: string) => client.ok("DELETE", `/api/v1/statuses/${id}`, { token: ann.token })
   yield* client.ok("POST", `/api/v1/accounts/${ann.id}/follow`, { token: bob.token })
   yield* client.ok("POST", "/api/v1/tags/rooks/follow", { token: bob.token })
@@ -43,11 +47,21 @@ const setUp = Effect.fnUntraced(function*(client: Client, base: string) {
   const writeMore = Effect.gen(function*() {
     yield* client.post(cat, "of a stranger")
     yield* remove((yield* client.post(ann, "only for @cat", { visibility: "direct" })).id)
-    const [post, tagged, mention] = [yield* client.post(ann, "missed"), yield* client.post(cat, "#rooks"), yield* client.post(cat, "hello @bob")]
+    const [post, tagged, mention] = [
+      yield* client.post(ann, "missed"),
+      yield* client.post(cat, "#rooks"),
+      yield* client.post(cat, "hello @bob")
+    ]
     yield* edit(seen.id, "second edit")
     yield* remove(old.id)
     yield* delivered
-    return [`update ${post.id}`, `update ${tagged.id}`, `notification ${mention.id}`, `status.update ${seen.id}`, `delete ${old.id}`].sort()
+    return [
+      `update ${post.id}`,
+      `update ${tagged.id}`,
+      `notification ${mention.id}`,
+      `status.update ${seen.id}`,
+      `delete ${old.id}`
+    ].sort()
   })
   return { bob, socket, writeMore }
 })
@@ -71,7 +85,10 @@ describe("a stream without a cursor", () => {
   it.live("continues at another front when its own stops", () =>
     withFront(Effect.fnUntraced(function*(client) {
       const scope = yield* Scope.fork(yield* Effect.scope)
-      const { port } = yield* Scope.provide(Front.serve(settingsOf({ settings: { frontId: "front-2" } }), yield* OtherDatacenters.none), scope)
+      const { port } = yield* Scope.provide(
+        Front.serve(settingsOf({ settings: { frontId: "front-2" } }), yield* OtherDatacenters.none),
+        scope
+      )
       const { bob, socket, writeMore } = yield* setUp(client, `http://127.0.0.1:${port}`)
       const stopping = yield* Effect.forkChild(Scope.close(scope, Exit.void))
       assert.strictEqual((yield* Streams.ended(socket)).code, 1012)

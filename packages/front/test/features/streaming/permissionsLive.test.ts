@@ -2,15 +2,16 @@
 import { assert, describe, it } from "@effect/vitest"
 import { visibilities, type Visibility } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
-import { computeTrends, limits } from "../../fixtures/SearchAndTrends.ts"
 import { eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
-import { makeFixture, relations, type Status, tokenOf, type RelationsFixture } from "../../fixtures/RelationsFixture.ts"
+import { makeFixture, relations, type RelationsFixture, type Status, tokenOf } from "../../fixtures/RelationsFixture.ts"
+import { computeTrends, limits } from "../../fixtures/SearchAndTrends.ts"
 import * as Streams from "../../fixtures/Streams.ts"
 
 /**
- * Each cell has a letter for each path that shows the post, and - for each path that does not. The paths: everybody's timeline, trends, the
- * person's stream (`user`), the public stream (`public`), the resumable stream, and notifications, which followers have turned on.
+ * Each cell has a letter for each path that shows the post, and - for each path that does not. The paths: everybody's
+ * timeline, trends, the person's stream (`user`), the public stream (`public`), the resumable stream, and
+ * notifications, which followers have turned on.
  */
 const table = {
   self: { public: "etspr-", unlisted: "--s-r-", private: "--s-r-", direct: "--s-r-" },
@@ -59,7 +60,9 @@ const publish = ({ author, client, viewers }: RelationsFixture) =>
       const { id } = yield* client.post(author, `for @nan to ${visibility}`, { visibility })
       posts[visibility] = id
       if (visibility === "private" || visibility === "direct") continue
-      for (const by of [viewers.stranger, viewers.follower]) yield* client.ok("POST", `/api/v1/statuses/${id}/favourite`, { token: by.token })
+      for (const by of [viewers.stranger, viewers.follower]) {
+        yield* client.ok("POST", `/api/v1/statuses/${id}/favourite`, { token: by.token })
+      }
     }
     yield* computeTrends
     return posts as Record<Visibility, string>
@@ -72,7 +75,9 @@ const rowOf = ({ client }: RelationsFixture, posts: Row, { everybody, resumable,
   Effect.gen(function*() {
     const get = (path: string) => client.ok("GET", path, tokenOf(viewer))
     const ids = (list: ReadonlyArray<Status>) => list.map(({ id }) => id)
-    const notifications: ReadonlyArray<{ status: Status | null }> = viewer === undefined ? [] : yield* get("/api/v1/notifications?types[]=mention&types[]=status&limit=80")
+    const notifications: ReadonlyArray<{ status: Status | null }> = viewer === undefined
+      ? []
+      : yield* get("/api/v1/notifications?types[]=mention&types[]=status&limit=80")
     const shown = {
       e: ids(yield* get("/api/v1/timelines/public?limit=40")),
       t: ids(yield* get("/api/v1/trends/statuses?limit=40")),
@@ -94,36 +99,57 @@ const rowsOf = (fixture: RelationsFixture, posts: Row, all: Readonly<Record<stri
         if (reader !== undefined) yield* eventually(Effect.sync(() => received(reader)), (ids) => ids.includes(last))
       }
     }
-    return yield* Effect.all(Object.fromEntries(Object.entries(all).map(([relation, listening]) => [relation, rowOf(fixture, posts, listening)])))
+    return yield* Effect.all(
+      Object.fromEntries(
+        Object.entries(all).map(([relation, listening]) => [relation, rowOf(fixture, posts, listening)])
+      )
+    )
   })
 
 const others = relations.filter((one) => one !== "self")
 
 describe("new posts", () => {
-  it.live("reach people as in the table, and nobody while the author is suspended", () =>
-    withFront((client) =>
-      Effect.scoped(Effect.gen(function*() {
-        const fixture = yield* makeFixture(client)
-        const { author, viewers } = fixture
-        const moderator = yield* Moderators.make(client)
-        for (const viewer of [viewers.follower, viewers.muting]) {
-          yield* client.ok("POST", `/api/v1/accounts/${author.id}/follow`, { token: viewer.token, json: { notify: true } })
-        }
-        const all = yield* Effect.all(Object.fromEntries(relations.map((relation) => [relation, listen(fixture, viewers[relation])])))
-        const from = viewers.follower
-        const cursor = all["follower"]!.resumable!.ended.lastId!
-        const posts = yield* publish(fixture)
-        yield* eventually(rowsOf(fixture, posts, all), (rows) => JSON.stringify(rows) === JSON.stringify(table))
-        yield* moderator.suspend(author)
-        // A suspended person's own stream closes too.
-        assert.strictEqual((yield* Streams.ended(all["self"]!.user!)).code, 1008)
-        const resumed = yield* Streams.serverSent(client.base, `/api/x/stream?cursor=${cursor}`, from.token)
-        const afterwards = Object.fromEntries(others.map((relation) => [relation, { ...deaf, viewer: viewers[relation] }]))
-        const rows = yield* rowsOf(fixture, posts, { ...afterwards, follower: { ...deaf, viewer: from, resumable: resumed } })
-        assert.deepStrictEqual(rows, Object.fromEntries(others.map((relation) => [relation, nothing])))
-        yield* moderator.unsuspend(author)
-        const again = yield* Streams.serverSent(client.base, `/api/x/stream?cursor=${cursor}`, from.token)
-        const back = { ...all["follower"]!, resumable: again }
-        yield* eventually(rowOf(fixture, posts, back), (row) => JSON.stringify(row) === JSON.stringify(table.follower))
-      })), { limits }), { timeout: 120_000 })
+  it.live(
+    "reach people as in the table, and nobody while the author is suspended",
+    () =>
+      withFront((client) =>
+        Effect.scoped(Effect.gen(function*() {
+          const fixture = yield* makeFixture(client)
+          const { author, viewers } = fixture
+          const moderator = yield* Moderators.make(client)
+          for (const viewer of [viewers.follower, viewers.muting]) {
+            yield* client.ok("POST", `/api/v1/accounts/${author.id}/follow`, {
+              token: viewer.token,
+              json: { notify: true }
+            })
+          }
+          const all = yield* Effect.all(
+            Object.fromEntries(relations.map((relation) => [relation, listen(fixture, viewers[relation])]))
+          )
+          const from = viewers.follower
+          const cursor = all["follower"]!.resumable!.ended.lastId!
+          const posts = yield* publish(fixture)
+          yield* eventually(rowsOf(fixture, posts, all), (rows) => JSON.stringify(rows) === JSON.stringify(table))
+          yield* moderator.suspend(author)
+          // A suspended person's own stream closes too.
+          assert.strictEqual((yield* Streams.ended(all["self"]!.user!)).code, 1008)
+          const resumed = yield* Streams.serverSent(client.base, `/api/x/stream?cursor=${cursor}`, from.token)
+          const afterwards = Object.fromEntries(
+            others.map((relation) => [relation, { ...deaf, viewer: viewers[relation] }])
+          )
+          const rows = yield* rowsOf(fixture, posts, {
+            ...afterwards,
+            follower: { ...deaf, viewer: from, resumable: resumed }
+          })
+          assert.deepStrictEqual(rows, Object.fromEntries(others.map((relation) => [relation, nothing])))
+          yield* moderator.unsuspend(author)
+          const again = yield* Streams.serverSent(client.base, `/api/x/stream?cursor=${cursor}`, from.token)
+          const back = { ...all["follower"]!, resumable: again }
+          yield* eventually(
+            rowOf(fixture, posts, back),
+            (row) => JSON.stringify(row) === JSON.stringify(table.follower)
+          )
+        })), { limits }),
+    { timeout: 120_000 }
+  )
 })

@@ -15,7 +15,9 @@ const open = (client: Client, path: string, protocol?: string, headers: Record<s
   Effect.acquireRelease(
     Effect.callback<Stream, number>((resume) => {
       const url = client.base.replace("http", "ws") + path
-      const socket = protocol === undefined ? new WebSocket(url, { headers }) : new WebSocket(url, protocol, { headers })
+      const socket = protocol === undefined
+        ? new WebSocket(url, { headers })
+        : new WebSocket(url, protocol, { headers })
       const stream: Stream = { socket, frames: [], closed: { code: undefined } }
       socket.on("message", (data) => stream.frames.push(JSON.parse(String(data))))
       socket.on("close", (code) => void (stream.closed.code = code))
@@ -35,7 +37,10 @@ const frames = (stream: Stream, count: number) =>
 const follow = (client: Client, by: Someone, whom: Someone) =>
   client.ok("POST", `/api/v1/accounts/${whom.id}/follow`, { token: by.token })
 
-/** Follows, and waits until the followed person's actor knows it. Earlier posts appear only in the home timeline, and not in the stream. */
+/**
+ * Follows, and waits until the followed person's actor knows it. Earlier posts appear only in the home timeline, and
+ * not in the stream.
+ */
 const followLive = (client: Client, by: Someone, whom: Someone, stream: Stream) =>
   Effect.gen(function*() {
     yield* follow(client, by, whom)
@@ -115,7 +120,10 @@ describe("the stream user", () => {
         const bob = yield* client.signUp("bob")
         assert.strictEqual(yield* Effect.flip(open(client, "/api/v1/streaming?stream=user&access_token=wrong")), 401)
         assert.strictEqual(yield* Effect.flip(open(client, "/api/v1/streaming?stream=user")), 401)
-        assert.strictEqual(yield* Effect.flip(open(client, `/api/v1/streaming?stream=nonsense&access_token=${bob.token}`)), 400)
+        assert.strictEqual(
+          yield* Effect.flip(open(client, `/api/v1/streaming?stream=nonsense&access_token=${bob.token}`)),
+          400
+        )
         assert.strictEqual(yield* Effect.flip(open(client, `/api/v1/elsewhere?access_token=${bob.token}`)), 404)
         const stream = yield* open(client, `/api/v1/streaming?stream=user&access_token=${bob.token}`)
         yield* followLive(client, bob, ann, stream)
@@ -136,12 +144,14 @@ describe("the stream user", () => {
       }))
     ))
 
-  it.live("closes with a code that means \"reconnect\" when the front stops", () =>
+  it.live('closes with a code that means "reconnect" when the front stops', () =>
     Effect.scoped(Effect.gen(function*() {
       const stream = yield* withFront((client) =>
         Effect.gen(function*() {
           const ann = yield* client.signUp("ann")
-          const socket = new WebSocket(`${client.base.replace("http", "ws")}/api/v1/streaming?stream=user&access_token=${ann.token}`)
+          const socket = new WebSocket(
+            `${client.base.replace("http", "ws")}/api/v1/streaming?stream=user&access_token=${ann.token}`
+          )
           const closed: { code: number | undefined } = { code: undefined }
           socket.on("close", (code) => void (closed.code = code))
           yield* eventually(Effect.sync(() => socket.readyState), (state) => state === WebSocket.OPEN)

@@ -22,7 +22,10 @@ const handshake = (path: string, more: ReadonlyArray<string>, method = "GET"): s
 const answered = (client: Client, bytes: string) =>
   Effect.callback<string>((resume) => {
     const { hostname, port } = new URL(client.base)
-    const socket: Socket = connect({ host: hostname, port: Number(port), allowHalfOpen: true }, () => socket.write(bytes))
+    const socket: Socket = connect(
+      { host: hostname, port: Number(port), allowHalfOpen: true },
+      () => socket.write(bytes)
+    )
     let answer = ""
     socket.on("data", (data) => void (answer += data))
     socket.on("end", () => resume(Effect.succeed(answer)))
@@ -40,29 +43,45 @@ const path = "/api/v1/streaming?stream=user"
 const key = "sec-websocket-key: dGhlIHNhbXBsZSBub25jZQ=="
 
 describe("refused upgrades", () => {
-  it.live("get the same answers as other requests, whichever part refuses them", () =>
-    withFront((client) =>
-      Effect.gen(function*() {
-        const { token } = yield* client.signUp("ann")
-        const authorization = `authorization: Bearer ${token}`
-        isRefusal(yield* answered(client, handshake(path, [key])), 401)
-        isRefusal(yield* answered(client, handshake("/api/v1/elsewhere", [key, authorization])), 404)
-        isRefusal(yield* answered(client, handshake(path, ["sec-websocket-key: short", authorization])), 400)
-        isRefusal(yield* answered(client, handshake(path, [key, authorization, "sec-websocket-protocol: ,"])), 400)
-        const [, body] = (yield* answered(client, handshake(path, [key], "HEAD"))).split("\r\n\r\n")
-        assert.strictEqual(body, "", "a HEAD is answered without a body")
-      })), 60_000)
+  it.live(
+    "get the same answers as other requests, whichever part refuses them",
+    () =>
+      withFront((client) =>
+        Effect.gen(function*() {
+          const { token } = yield* client.signUp("ann")
+          const authorization = `authorization: Bearer ${token}`
+          isRefusal(yield* answered(client, handshake(path, [key])), 401)
+          isRefusal(yield* answered(client, handshake("/api/v1/elsewhere", [key, authorization])), 404)
+          isRefusal(yield* answered(client, handshake(path, ["sec-websocket-key: short", authorization])), 400)
+          isRefusal(yield* answered(client, handshake(path, [key, authorization, "sec-websocket-protocol: ,"])), 400)
+          const [, body] = (yield* answered(client, handshake(path, [key], "HEAD"))).split("\r\n\r\n")
+          assert.strictEqual(body, "", "a HEAD is answered without a body")
+        })
+      ),
+    60_000
+  )
 
-  it.live("get the same answers when another datacenter would have to accept them", () =>
-    withDatacenters(({ all: [, west] }) =>
-      Effect.gen(function*() {
-        const token = `0.${"x".repeat(43)}`
-        const authorization = `authorization: Bearer ${token}`
-        isRefusal(yield* answered(west!.client, handshake(path, [key, authorization, "sec-websocket-protocol: ,"])), 400)
-        isRefusal(yield* answered(west!.client, handshake(path, [key, `sec-websocket-protocol: ${token}, ${token}`])), 400)
-        isRefusal(yield* answered(west!.client, handshake("http://elsewhere.example/", [key, authorization])), 404)
-        isRefusal(yield* answered(west!.client, handshake(path, [key, authorization])), 401)
-      })), 60_000)
+  it.live(
+    "get the same answers when another datacenter would have to accept them",
+    () =>
+      withDatacenters(({ all: [, west] }) =>
+        Effect.gen(function*() {
+          const token = `0.${"x".repeat(43)}`
+          const authorization = `authorization: Bearer ${token}`
+          isRefusal(
+            yield* answered(west!.client, handshake(path, [key, authorization, "sec-websocket-protocol: ,"])),
+            400
+          )
+          isRefusal(
+            yield* answered(west!.client, handshake(path, [key, `sec-websocket-protocol: ${token}, ${token}`])),
+            400
+          )
+          isRefusal(yield* answered(west!.client, handshake("http://elsewhere.example/", [key, authorization])), 404)
+          isRefusal(yield* answered(west!.client, handshake(path, [key, authorization])), 401)
+        })
+      ),
+    60_000
+  )
 
   it.live("leave no connection open, even if the client sent more than we read", () =>
     Effect.gen(function*() {

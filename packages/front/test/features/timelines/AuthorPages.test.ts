@@ -23,7 +23,9 @@ const makeStore = (posts: Map<bigint, Array<bigint>>) => {
   const pageOf = ({ author, query }: AuthorPageRequest): ReadonlyArray<PostId> => {
     read.push({ author, query })
     const ids = (posts.get(author) ?? []).filter((id) =>
-      id > query.sinceId && id > query.minId && (query.maxId === undefined || id < query.maxId) && !(query.excludeReplies && id % 2n === 1n))
+      id > query.sinceId && id > query.minId && (query.maxId === undefined || id < query.maxId) &&
+      !(query.excludeReplies && id % 2n === 1n)
+    )
     const sorted = ids.toSorted((a, b) => a < b ? 1 : -1)
     return (query.minId > 0n ? sorted.slice(-query.limit) : sorted.slice(0, query.limit)) as Array<PostId>
   }
@@ -41,7 +43,8 @@ const withPages = (counts: ReadonlyArray<readonly [AccountId, number]>) =>
     const posts = new Map(counts.map(([author, count]) => [author as bigint, idsUpTo(count)]))
     const { read, store } = makeStore(posts)
     const pages = yield* AuthorPages.make(store, 1_000_000, 60_000)
-    const page = (author: AccountId, query: AuthorQuery) => Effect.map(pages.page(author, query), (ids): ReadonlyArray<bigint> => ids)
+    const page = (author: AccountId, query: AuthorQuery) =>
+      Effect.map(pages.page(author, query), (ids): ReadonlyArray<bigint> => ids)
     return { posts, read, pages: { ...pages, page } }
   })
 
@@ -56,14 +59,22 @@ describe("the cached posts of an author", () => {
       assert.deepStrictEqual(yield* pages.page(ann, { ...newest, sinceId: 97n }), [100n, 99n, 98n])
       assert.deepStrictEqual(yield* pages.page(ann, { ...newest, maxId: 75n, sinceId: 72n, limit: 40 }), [74n, 73n])
       assert.deepStrictEqual(yield* pages.page(bob, newest), [3n, 2n, 1n])
-      assert.deepStrictEqual(yield* pages.page(bob, { ...newest, maxId: 2n, limit: 40 }), [1n], "the cache has all posts, so it knows the end")
+      assert.deepStrictEqual(
+        yield* pages.page(bob, { ...newest, maxId: 2n, limit: 40 }),
+        [1n],
+        "the cache has all posts, so it knows the end"
+      )
       assert.deepStrictEqual(read.map(({ author }) => author), [ann, bob])
     }))
 
   it.live("do not answer pages of older posts, upward pages, and pages of media, which come from the database", () =>
     Effect.gen(function*() {
       const { pages, read } = yield* withPages([[ann, 100]])
-      assert.deepStrictEqual(yield* pages.page(ann, { ...newest, maxId: 70n }), descending(69, 50), "only 61 and above are cached")
+      assert.deepStrictEqual(
+        yield* pages.page(ann, { ...newest, maxId: 70n }),
+        descending(69, 50),
+        "only 61 and above are cached"
+      )
       assert.deepStrictEqual(yield* pages.page(ann, { ...newest, minId: 95n, limit: 2 }), [97n, 96n])
       assert.deepStrictEqual(yield* pages.page(ann, { ...newest, limit: 100 }), descending(100, 1))
       yield* pages.page(ann, { ...newest, onlyMedia: true })
@@ -75,9 +86,15 @@ describe("the cached posts of an author", () => {
       const { pages, read } = yield* withPages([[ann, 6]])
       assert.deepStrictEqual(yield* pages.page(ann, { ...newest, excludeReplies: true }), [6n, 4n, 2n])
       assert.deepStrictEqual(yield* pages.page(ann, newest), descending(6, 1))
-      assert.deepStrictEqual(read.map(({ query }) => [query.excludeReplies, query.excludeReposts, query.includePrivate]), [[true, false, true], [false, false, true]])
+      assert.deepStrictEqual(
+        read.map(({ query }) => [query.excludeReplies, query.excludeReposts, query.includePrivate]),
+        [[true, false, true], [false, false, true]]
+      )
       yield* pages.page(ann, { ...newest, excludeReposts: true, includePrivate: false })
-      assert.deepStrictEqual([read[2]!.author, read[2]!.query.excludeReposts, read[2]!.query.includePrivate], [ann, true, false])
+      assert.deepStrictEqual(
+        [read[2]!.author, read[2]!.query.excludeReposts, read[2]!.query.includePrivate],
+        [ann, true, false]
+      )
     }))
 
   it.live("include a new post after the author is dropped, with every filter; other authors stay cached", () =>

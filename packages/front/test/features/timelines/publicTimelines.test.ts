@@ -31,7 +31,10 @@ describe("public timelines", () => {
         const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
         // Create the cached timeline first, so that fan-out must add the following posts.
         assert.deepStrictEqual(yield* client.ok("GET", "/api/v1/timelines/public"), [])
-        const posts = yield* Effect.forEach(Array.from({ length: 8 }), (_, i) => client.post(i % 2 === 0 ? ann : bob, `post ${i}`))
+        const posts = yield* Effect.forEach(
+          Array.from({ length: 8 }),
+          (_, i) => client.post(i % 2 === 0 ? ann : bob, `post ${i}`)
+        )
         yield* client.post(ann, "quiet", { visibility: "unlisted" })
         yield* client.post(ann, "closed", { visibility: "private" })
         yield* client.post(ann, "@bob direct", { visibility: "direct" })
@@ -40,14 +43,20 @@ describe("public timelines", () => {
         const own = yield* client.post(ann, "and further", { in_reply_to_id: posts[0].id })
         yield* client.ok("DELETE", `/api/v1/statuses/${posts[3].id}`, { token: bob.token })
         const expected = [own.id, ...ids(posts).toReversed().filter((id) => id !== posts[3].id)]
-        yield* eventually(walk(client, "/api/v1/timelines/public?local=true"), (found) => found.join() === expected.join())
+        yield* eventually(
+          walk(client, "/api/v1/timelines/public?local=true"),
+          (found) => found.join() === expected.join()
+        )
         const above = yield* client.ok("GET", `/api/v1/timelines/public?limit=2&min_id=${posts[0].id}`)
         assert.deepStrictEqual(ids(above), [posts[2].id, posts[1].id])
         assert.deepStrictEqual(yield* client.ok("GET", "/api/v1/timelines/public?remote=true"), [])
         yield* client.ok("POST", `/api/v1/accounts/${bob.id}/block`, { token: ann.token })
         const seen = yield* client.ok("GET", "/api/v1/timelines/public", { token: ann.token })
-        assert.isTrue(seen.length > 0 && seen.every((status: { account: { id: string } }) => status.account.id === ann.id))
-      })))
+        assert.isTrue(
+          seen.length > 0 && seen.every((status: { account: { id: string } }) => status.account.id === ann.id)
+        )
+      })
+    ))
 
   it.live("of a tag follow edits and deletions, and can be combined with other tags", () =>
     withFront((client) =>
@@ -73,24 +82,34 @@ describe("public timelines", () => {
         yield* holds("/api/v1/timelines/tag/coffee", [tea])
         const tag = yield* client.ok("GET", "/api/v1/tags/Tea")
         valid("Tag", [tag])
-        assert.deepStrictEqual([tag.name, tag.history.length, tag.history[0].uses, tag.history[0].accounts], ["tea", 7, "2", "1"])
+        assert.deepStrictEqual(
+          [tag.name, tag.history.length, tag.history[0].uses, tag.history[0].accounts],
+          ["tea", 7, "2", "1"]
+        )
         assert.strictEqual((yield* client.call("GET", "/api/v1/timelines/tag/123")).status, 404)
-      })))
+      })
+    ))
 
   it.live("continue in the database where the cached part ends", () =>
     withFront((client) =>
       Effect.gen(function*() {
         const ann = yield* client.signUp("ann")
-        const posts = yield* Effect.forEach(Array.from({ length: 430 }), (_, i) => client.post(ann, `#many ${i}`), { concurrency: 20 })
+        const posts = yield* Effect.forEach(Array.from({ length: 430 }), (_, i) => client.post(ann, `#many ${i}`), {
+          concurrency: 20
+        })
         const expected = ids(posts).toSorted((a, b) => BigInt(a) < BigInt(b) ? 1 : -1)
         const found: Array<string> = []
         while (true) {
-          const page = yield* client.ok("GET", `/api/v1/timelines/tag/many?limit=40${found.length === 0 ? "" : `&max_id=${found.at(-1)}`}`)
+          const page = yield* client.ok(
+            "GET",
+            `/api/v1/timelines/tag/many?limit=40${found.length === 0 ? "" : `&max_id=${found.at(-1)}`}`
+          )
           found.push(...ids(page))
           if (page.length < 40) break
         }
         assert.deepStrictEqual(found, expected)
-      })), 60_000)
+      })
+    ), 60_000)
 })
 
 describe("conversations", () => {
@@ -104,22 +123,38 @@ describe("conversations", () => {
         const answer = yield* client.post(bob, "@ann hello", { visibility: "direct", in_reply_to_id: first.id })
         const conversations = yield* of(ann)
         valid("Conversation", conversations)
-        assert.deepStrictEqual(conversations.map((one: { last_status: { id: string } }) => one.last_status.id), [answer.id, other.id])
+        assert.deepStrictEqual(conversations.map((one: { last_status: { id: string } }) => one.last_status.id), [
+          answer.id,
+          other.id
+        ])
         assert.deepStrictEqual(conversations.map((one: { unread: boolean }) => one.unread), [true, false])
-        assert.deepStrictEqual(conversations.map((one: { accounts: ReadonlyArray<{ id: string }> }) => ids(one.accounts)), [[bob.id], [bob.id]])
+        assert.deepStrictEqual(
+          conversations.map((one: { accounts: ReadonlyArray<{ id: string }> }) => ids(one.accounts)),
+          [[bob.id], [bob.id]]
+        )
         assert.deepStrictEqual(yield* of(eve), [])
         const read = yield* client.ok("POST", `/api/v1/conversations/${conversations[0].id}/read`, { token: ann.token })
         valid("Conversation", [read])
         assert.isFalse(read.unread)
-        assert.isTrue((yield* client.ok("POST", `/api/v1/conversations/${conversations[0].id}/unread`, { token: ann.token })).unread)
+        assert.isTrue(
+          (yield* client.ok("POST", `/api/v1/conversations/${conversations[0].id}/unread`, { token: ann.token })).unread
+        )
         assert.isTrue((yield* of(ann))[0].unread)
-        assert.strictEqual((yield* client.call("POST", `/api/v1/conversations/${conversations[0].id}/read`, { token: eve.token })).status, 404)
+        assert.strictEqual(
+          (yield* client.call("POST", `/api/v1/conversations/${conversations[0].id}/read`, { token: eve.token }))
+            .status,
+          404
+        )
         yield* client.ok("DELETE", `/api/v1/statuses/${answer.id}`, { token: bob.token })
-        assert.deepStrictEqual((yield* of(ann)).map((one: { last_status: { id: string } }) => one.last_status.id), [other.id, first.id])
+        assert.deepStrictEqual((yield* of(ann)).map((one: { last_status: { id: string } }) => one.last_status.id), [
+          other.id,
+          first.id
+        ])
         yield* client.ok("DELETE", `/api/v1/conversations/${conversations[1].id}`, { token: ann.token })
         assert.lengthOf(yield* of(ann), 1)
         assert.lengthOf(yield* of(bob), 2)
         yield* client.ok("POST", `/api/v1/accounts/${ann.id}/block`, { token: bob.token })
         assert.deepStrictEqual(yield* of(bob), [])
-      })))
+      })
+    ))
 })

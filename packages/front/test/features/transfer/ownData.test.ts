@@ -20,20 +20,37 @@ describe("the download of a person's data", () => {
       Effect.gen(function*() {
         const [ann, bob, cat] = [yield* client.signUp("ann"), yield* client.signUp("bob"), yield* client.signUp("cat")]
         const call = as(client, ann)
-        const [replaced, later, unposted] = yield* Effect.replicateEffect(added(client, ann, { description: "a rook" }), 3)
+        const [replaced, later, unposted] = yield* Effect.replicateEffect(
+          added(client, ann, { description: "a rook" }),
+          3
+        )
         const edited = yield* client.post(ann, "first", { media_ids: [replaced.id] })
         yield* call("PUT", `v1/statuses/${edited.id}`, { status: "second", media_ids: [] })
         yield* call("POST", `v1/statuses/${edited.id}/pin`)
         yield* call("POST", `v1/statuses/${edited.id}/mute`)
-        yield* client.post(ann, "later", { scheduled_at: "2099-01-01T00:00:00Z", media_ids: [later.id], in_reply_to_id: edited.id })
+        yield* client.post(ann, "later", {
+          scheduled_at: "2099-01-01T00:00:00Z",
+          media_ids: [later.id],
+          in_reply_to_id: edited.id
+        })
         const theirs = yield* client.post(bob, "tea?", { poll })
         yield* call("POST", `v1/polls/${theirs.id}/votes`, { choices: [1] })
         yield* as(client, cat)("PATCH", "v1/accounts/update_credentials", { locked: true })
-        for (const path of [`accounts/${bob.id}/follow`, `accounts/${cat.id}/follow`, `accounts/${bob.id}/endorse`, "tags/birds/follow"]) yield* call("POST", `v1/${path}`)
+        for (const path of [
+          `accounts/${bob.id}/follow`,
+          `accounts/${cat.id}/follow`,
+          `accounts/${bob.id}/endorse`,
+          "tags/birds/follow"
+        ]) yield* call("POST", `v1/${path}`)
         yield* call("POST", `v1/accounts/${bob.id}/note`, { comment: "met in May" })
         yield* call("POST", `v1/accounts/${cat.id}/mute`, { duration: 3_600 })
         yield* call("POST", "v1/featured_tags", { name: "rooks" })
-        yield* call("POST", "v1/reports", { account_id: bob.id, comment: "too much tea", category: "spam", status_ids: [theirs.id] })
+        yield* call("POST", "v1/reports", {
+          account_id: bob.id,
+          comment: "too much tea",
+          category: "spam",
+          status_ids: [theirs.id]
+        })
         yield* call("DELETE", `v1/suggestions/${cat.id}`)
         yield* call("PUT", "v2/notifications/policy", { for_not_following: "filter" })
         yield* call("POST", "v1/lists", { title: "Empty" })
@@ -48,12 +65,18 @@ describe("the download of a person's data", () => {
         yield* call("POST", `v1/notifications/requests/${request.id}/accept`)
 
         const { url } = yield* call("POST", "x/account/archive")
-        const files = unzip(Buffer.from(yield* Effect.promise(async () => (await fetch(client.base + new URL(url).pathname)).arrayBuffer())))
+        const files = unzip(
+          Buffer.from(
+            yield* Effect.promise(async () => (await fetch(client.base + new URL(url).pathname)).arrayBuffer())
+          )
+        )
         const text = (name: string) => files.get(name)!.toString("utf8")
         const read = (name: string) => name.endsWith(".csv") ? parse(text(name)) : JSON.parse(text(name))
         for (const name of [...files.keys()].filter((one) => one !== "README.txt")) {
           assert.match(name, /^(pictures\/[\w-]+\.\w+|[a-z_]+\.(csv|json))$/)
-          if (!name.startsWith("pictures/")) assert.deepStrictEqual([typeof read(name), text("README.txt").includes(name)], ["object", true], name)
+          if (!name.startsWith("pictures/")) {
+            assert.deepStrictEqual([typeof read(name), text("README.txt").includes(name)], ["object", true], name)
+          }
         }
         const [bobs, cats] = [{ account: "bob@rookery.example" }, { account: "cat@rookery.example" }]
         const only: Record<string, object> = {
@@ -77,14 +100,20 @@ describe("the download of a person's data", () => {
           assert.lengthOf(read(`${name}.json`), 1, name)
           assert.deepInclude(read(`${name}.json`)[0], expected, name)
         }
-        assert.deepStrictEqual(read("posts.json")[0].history.map(({ content }: { content: string }) => content), ["<p>first</p>", "<p>second</p>"])
+        assert.deepStrictEqual(read("posts.json")[0].history.map(({ content }: { content: string }) => content), [
+          "<p>first</p>",
+          "<p>second</p>"
+        ])
         assert.include(text("scheduled_posts.json"), `"in_reply_to_id":${edited.id}`)
-        for (const picture of [replaced, later, unposted]) assert.isTrue(files.has(`pictures/${picture.url.split("/").at(-1)}`))
+        for (const picture of [replaced, later, unposted]) {
+          assert.isTrue(files.has(`pictures/${picture.url.split("/").at(-1)}`))
+        }
         assert.strictEqual(read("settings.json").notification_policy.for_not_following, "filter")
         assert.lengthOf(read("lists.json"), 2)
         assert.deepStrictEqual(read("lists.csv"), [["'=cmd|' /C calc'!A0", "bob@rookery.example"]])
         assert.lengthOf(read("following_accounts.csv"), 1 + 42)
-      })))
+      })
+    ))
 })
 
 describe("a deleted account", () => {
@@ -104,10 +133,26 @@ describe("a deleted account", () => {
         const cats = yield* client.post(cat, "hello")
         yield* call("POST", `v1/accounts/${ann.id}/follow`)
         yield* as(client, cat)("POST", `v1/accounts/${bob.id}/follow`)
-        const counts = Effect.map(Effect.forEach(fronts, (front) =>
-          Effect.map(Effect.forEach([...posts, cats.id], (id) => front.ok("GET", `/api/v1/statuses/${id}`)), ([liked, reposted, replied, voted, other]) =>
-            [liked.favourites_count, reposted.reblogs_count, replied.replies_count, voted.poll.votes_count, liked.account.followers_count, other.account.following_count])),
-        (found) => found.flat().join(""))
+        const counts = Effect.map(
+          Effect.forEach(
+            fronts,
+            (front) =>
+              Effect.map(
+                Effect.forEach([...posts, cats.id], (id) => front.ok("GET", `/api/v1/statuses/${id}`)),
+                (
+                  [liked, reposted, replied, voted, other]
+                ) => [
+                  liked.favourites_count,
+                  reposted.reblogs_count,
+                  replied.replies_count,
+                  voted.poll.votes_count,
+                  liked.account.followers_count,
+                  other.account.following_count
+                ]
+              )
+          ),
+          (found) => found.flat().join("")
+        )
         const drained = eventually((yield* OutboxStore).backlog, ({ rows }) => rows === 0)
         yield* drained
         // A change of the profile loads the accounts afresh on both fronts.
@@ -124,7 +169,11 @@ describe("a sign-up", () => {
     withFront((client) =>
       Effect.gen(function*() {
         const form = { username: "ann", email: "x,victim@example.org", password: "correct horse", agreement: "1" }
-        const { body, status } = yield* client.call("POST", "/api/v1/accounts", { token: yield* client.appToken(), form })
+        const { body, status } = yield* client.call("POST", "/api/v1/accounts", {
+          token: yield* client.appToken(),
+          form
+        })
         assert.deepStrictEqual([status, body.details.email[0].error], [422, "ERR_INVALID"])
-      })))
+      })
+    ))
 })

@@ -3,12 +3,13 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { problems } from "../../fixtures/Contract.ts"
-import { computeTrends, limits } from "../../fixtures/SearchAndTrends.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
+import { computeTrends, limits } from "../../fixtures/SearchAndTrends.ts"
 
 const ids = (list: ReadonlyArray<{ id: string }>): Array<string> => list.map((item) => item.id)
 
-const like = (client: Client, by: Someone, id: string) => client.ok("POST", `/api/v1/statuses/${id}/favourite`, { token: by.token })
+const like = (client: Client, by: Someone, id: string) =>
+  client.ok("POST", `/api/v1/statuses/${id}/favourite`, { token: by.token })
 
 describe("trends", () => {
   it.live("of a community contain posts of its people only, without those who hide their follows", () =>
@@ -16,14 +17,20 @@ describe("trends", () => {
       Effect.gen(function*() {
         const sql = yield* SqlClient.SqlClient
         const people = yield* Effect.forEach(["ann", "bob", "shy", "new"], (name) => client.signUp(name))
-        yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: people[2]!.token, json: { hide_collections: true } })
+        yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", {
+          token: people[2]!.token,
+          json: { hide_collections: true }
+        })
         yield* sql`
           WITH run AS (INSERT INTO graph_runs (published_at) VALUES (now()) RETURNING id)
           INSERT INTO graph_scores SELECT run.id, no, 1, (username = 'bob')::int FROM run, accounts WHERE username <> 'new'`
         const posts = ids(yield* Effect.forEach(people, (author) => client.post(author, "look")))
         for (const post of posts) yield* Effect.forEach(people, (one) => like(client, one, post))
         yield* computeTrends
-        const found = yield* Effect.forEach(people, ({ token }) => client.ok("GET", "/api/x/trends/community", { token }))
+        const found = yield* Effect.forEach(
+          people,
+          ({ token }) => client.ok("GET", "/api/x/trends/community", { token })
+        )
         assert.deepStrictEqual(found.map(ids), [[posts[0]], [posts[1]], [posts[0]], []])
         assert.sameMembers(ids(yield* client.ok("GET", "/api/v1/trends/statuses")), posts)
       }), { limits }))
@@ -40,11 +47,15 @@ describe("trends", () => {
         for (const one of [bob!, eve!, sam!]) yield* like(client, one, first.id)
         for (const one of [ann!, eve!]) yield* like(client, one, second.id)
         assert.isTrue(yield* computeTrends)
-        const get = (path: string, who?: Someone) => client.ok("GET", path, who === undefined ? {} : { token: who.token })
+        const get = (path: string, who?: Someone) =>
+          client.ok("GET", path, who === undefined ? {} : { token: who.token })
         const tags = yield* get("/api/v1/trends/tags")
         assert.deepStrictEqual(tags.map((tag: { name: string }) => tag.name), ["wave"])
         assert.deepStrictEqual(problems("Tag", tags[0]), [])
-        assert.deepStrictEqual([tags[0].history[0].uses, tags[0].history[0].accounts, tags[0].history.length], ["2", "2", 7])
+        assert.deepStrictEqual(
+          [tags[0].history[0].uses, tags[0].history[0].accounts, tags[0].history.length],
+          ["2", "2", 7]
+        )
         assert.deepStrictEqual(yield* get("/api/v1/trends"), tags)
         assert.deepStrictEqual(yield* get("/api/v1/trends/tags?offset=1"), [])
         assert.deepStrictEqual(yield* get("/api/v1/trends/links"), [])
@@ -55,7 +66,10 @@ describe("trends", () => {
         assert.deepStrictEqual(ids(yield* get("/api/v1/trends/statuses?limit=1&offset=1")), [second.id])
         yield* client.ok("POST", `/api/v1/accounts/${ann!.id}/block`, { token: sam!.token })
         yield* eventually(get("/api/v1/trends/statuses", sam), (found) => ids(found).join() === second.id)
-        yield* client.ok("PUT", `/api/v1/statuses/${first.id}`, { token: ann!.token, json: { status: "#wave one", sensitive: true } })
+        yield* client.ok("PUT", `/api/v1/statuses/${first.id}`, {
+          token: ann!.token,
+          json: { status: "#wave one", sensitive: true }
+        })
         yield* client.ok("DELETE", `/api/v1/statuses/${second.id}`, { token: bob!.token })
         // The post disappears before the trends are computed again.
         yield* eventually(get("/api/v1/trends/statuses"), (found) => found.length === 0)

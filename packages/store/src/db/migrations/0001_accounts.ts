@@ -3,8 +3,8 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 /**
- * `no` is the dense local number. `username_key` is the case-folded NFKC name, and `email` is lower-case. `shard` follows from the
- * shard count in `cluster_settings`.
+ * `no` is the dense local number. `username_key` is the case-folded NFKC name, and `email` is lower-case. `shard`
+ * follows from the shard count in `cluster_settings`.
  */
 const accounts = `
 CREATE TABLE accounts (
@@ -24,10 +24,9 @@ CREATE TABLE accounts (
 )`
 
 /**
- * The account as an author. Every post and follow updates this row, so it is separate from the account. Its pages have free space,
- * so that updates do not touch the indexes.
- * The Author actor checks `version` at every commit. `disabled` repeats `accounts.disabled_at`, so that publishing needs only this
- * row.
+ * The account as an author. Every post and follow updates this row, so it is separate from the account. Its pages have
+ * free space, so that updates do not touch the indexes. The Author actor checks `version` at every commit. `disabled`
+ * repeats `accounts.disabled_at`, so that publishing needs only this row.
  */
 const authors = `
 CREATE TABLE authors (

@@ -3,10 +3,10 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 /**
- * Ids contain their time, so ranges of ids are ranges of time.
- * There is no DEFAULT partition: with one, the planner cannot read partitions newest first and stop early. Instead, `posts_tail`
- * (partitions.ts) takes posts after the last month.
- * A deleted post stays as a tombstone (`deleted_at`). A reply to a repost, or a repost of one, refers to the original post.
+ * Ids contain their time, so ranges of ids are ranges of time. There is no DEFAULT partition: with one, the planner
+ * cannot read partitions newest first and stop early. Instead, `posts_tail` (partitions.ts) takes posts after the last
+ * month. A deleted post stays as a tombstone (`deleted_at`). A reply to a repost, or a repost of one, refers to the
+ * original post.
  */
 const posts = `
 CREATE TABLE posts (

@@ -3,8 +3,8 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 /**
- * Rows live only for moments, so vacuum starts after a fixed number of dead rows. Claims scan the primary key, oldest first, and
- * pass only rows in progress. So renewing a claim needs no index update.
+ * Rows live only for moments, so vacuum starts after a fixed number of dead rows. Claims scan the primary key, oldest
+ * first, and pass only rows in progress. So renewing a claim needs no index update.
  */
 const outbox = `
 CREATE TABLE outbox (

@@ -14,8 +14,8 @@ const withoutReblogs =
   "CREATE INDEX follows_without_reblogs ON follows (follower) INCLUDE (followee_no) WHERE active AND NOT reblogs"
 
 /**
- * Columns of a pair of accounts. Windows identify people by local number, so these are stored too. Lists are sorted and paged by
- * `id`, newest first.
+ * Columns of a pair of accounts. Windows identify people by local number, so these are stored too. Lists are sorted and
+ * paged by `id`, newest first.
  */
 const pair = `
   account bigint NOT NULL REFERENCES accounts ON DELETE CASCADE,
@@ -54,5 +54,7 @@ const indexes = [
 
 export default Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  yield* Effect.forEach([followFlags, withoutReblogs, ...tables, ...indexes], (text) => sql.unsafe(text), { discard: true })
+  yield* Effect.forEach([followFlags, withoutReblogs, ...tables, ...indexes], (text) => sql.unsafe(text), {
+    discard: true
+  })
 })

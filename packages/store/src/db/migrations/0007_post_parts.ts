@@ -2,7 +2,10 @@
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
-/** `mentions` is a list of `{"id", "username"}` or NULL. `conversation` is the first post of the thread, and NULL for that post itself. */
+/**
+ * `mentions` is a list of `{"id", "username"}` or NULL. `conversation` is the first post of the thread, and NULL for
+ * that post itself.
+ */
 const parts = "ALTER TABLE posts ADD COLUMN mentions jsonb, ADD COLUMN conversation bigint"
 
 const mentions = [
@@ -14,7 +17,9 @@ const mentions = [
   "CREATE INDEX post_mentions_of_post ON post_mentions (post_id) INCLUDE (account)"
 ]
 
-/** Repeats author and visibility, so that a page of a hashtag, or of an author's posts with it, is a single index scan. */
+/**
+ * Repeats author and visibility, so that a page of a hashtag, or of an author's posts with it, is a single index scan.
+ */
 const tags = [
   `CREATE TABLE post_tags (
      post_id bigint NOT NULL,

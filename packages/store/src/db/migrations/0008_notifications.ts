@@ -3,9 +3,9 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 /**
- * One row for each (account, kind, object, from_account), deleted when its cause is undone. `object` is the post, or 0. `id` is the
- * client's id; it is new when an edit notifies again.
- * `arrived` is the transaction. Below `pg_snapshot_xmin` the rows are complete; at or above it, more can appear.
+ * One row for each (account, kind, object, from_account), deleted when its cause is undone. `object` is the post, or 0.
+ * `id` is the client's id; it is new when an edit notifies again. `arrived` is the transaction. Below
+ * `pg_snapshot_xmin` the rows are complete; at or above it, more can appear.
  */
 const notifications = `
 CREATE TABLE notifications (
@@ -70,8 +70,8 @@ const hidden = `
 CREATE TABLE presence_hidden (account bigint PRIMARY KEY REFERENCES accounts ON DELETE CASCADE)`
 
 /**
- * Recent edits (3) and deletions (2) of posts, and posts that arrived late (1). `/api/x/stream` reads them by `arrived`. They are
- * deleted after a few days.
+ * Recent edits (3) and deletions (2) of posts, and posts that arrived late (1). `/api/x/stream` reads them by
+ * `arrived`. They are deleted after a few days.
  */
 const changes = [
   `CREATE TABLE post_changes (
@@ -111,9 +111,10 @@ BEGIN
 END $$`
 
 /**
- * Decides what happens to a notification: 0 creates it, 1 creates and filters it, 2 drops it. Notifications that people asked for
- * are never filtered: edits, posts of authors they subscribed to, and ends of polls. An author is notified of the end of their own poll.
- * Kinds are those of domain/Notification.ts. `0041_polls` replaces this function in older databases.
+ * Decides what happens to a notification: 0 creates it, 1 creates and filters it, 2 drops it. Notifications that people
+ * asked for are never filtered: edits, posts of authors they subscribed to, and ends of polls. An author is notified of
+ * the end of their own poll. Kinds are those of domain/Notification.ts. `0041_polls` replaces this function in older
+ * databases.
  */
 export const verdict = `
 CREATE OR REPLACE FUNCTION notice_verdict(hearer bigint, other bigint, what smallint, private boolean) RETURNS smallint

@@ -3,9 +3,9 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 /**
- * The row is created before the first object and deleted after the last, so that no object is left behind. mediaRows.ts has the
- * values of `purpose` and `state`.
- * `shown` is the picture as posts contain it. After `expires_at` it may be deleted; NULL while a post or profile shows it.
+ * The row is created before the first object and deleted after the last, so that no object is left behind. mediaRows.ts
+ * has the values of `purpose` and `state`. `shown` is the picture as posts contain it. After `expires_at` it may be
+ * deleted; NULL while a post or profile shows it.
  */
 const media = `
 CREATE TABLE media (

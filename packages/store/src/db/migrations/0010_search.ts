@@ -3,8 +3,8 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 /**
- * One row for each post with text. It is separate from `posts`, since publishing would otherwise have to update the full-text
- * index. `words` has the words with their positions, and index terms (domain/IndexTerms.ts).
+ * One row for each post with text. It is separate from `posts`, since publishing would otherwise have to update the
+ * full-text index. `words` has the words with their positions, and index terms (domain/IndexTerms.ts).
  */
 const posts = [
   `CREATE TABLE post_search (
@@ -61,5 +61,7 @@ const trends = [
 
 export default Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  yield* Effect.forEach([...posts, ...progress, ...tags, ...names, ...trends], (text) => sql.unsafe(text), { discard: true })
+  yield* Effect.forEach([...posts, ...progress, ...tags, ...names, ...trends], (text) => sql.unsafe(text), {
+    discard: true
+  })
 })

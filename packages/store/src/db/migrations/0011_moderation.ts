@@ -2,7 +2,10 @@
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
-/** `resolved_by` is NULL for an operator at the terminal. A report stays when its reporter is deleted, but not when its target is. */
+/**
+ * `resolved_by` is NULL for an operator at the terminal. A report stays when its reporter is deleted, but not when its
+ * target is.
+ */
 const reports = `
 CREATE TABLE reports (
   id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
@@ -24,8 +27,8 @@ const reportIndexes = [
 ]
 
 /**
- * Who did what to whom, when and why. Rows never change. They have no foreign keys, so that they stay when the account or post is
- * deleted. `actor` is NULL for an operator at the terminal.
+ * Who did what to whom, when and why. Rows never change. They have no foreign keys, so that they stay when the account
+ * or post is deleted. `actor` is NULL for an operator at the terminal.
  */
 const log = [
   `CREATE TABLE moderation_log (

@@ -1,4 +1,7 @@
-/** Replication between datacenters: copies of remote accounts, and outgoing and incoming changes. Unused until `gossip_enable` is called. */
+/**
+ * Replication between datacenters: copies of remote accounts, and outgoing and incoming changes. Unused until
+ * `gossip_enable` is called.
+ */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { changes } from "./gossip/changes.ts"

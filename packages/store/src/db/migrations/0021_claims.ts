@@ -2,7 +2,10 @@
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
-/** Names that this datacenter decides. `home` is the number of the datacenter that owns the account. `state` is 0 for reserved and 1 for confirmed. */
+/**
+ * Names that this datacenter decides. `home` is the number of the datacenter that owns the account. `state` is 0 for
+ * reserved and 1 for confirmed.
+ */
 const claims = `
 CREATE TABLE username_claims (
   key text PRIMARY KEY,
@@ -12,7 +15,10 @@ CREATE TABLE username_claims (
   expires_at timestamptz NOT NULL
 )`
 
-/** Accounts that this datacenter is about to create. Without this row the creation fails, so deleting the row abandons it. */
+/**
+ * Accounts that this datacenter is about to create. Without this row the creation fails, so deleting the row abandons
+ * it.
+ */
 const attempts = [
   `
 CREATE TABLE username_attempts (

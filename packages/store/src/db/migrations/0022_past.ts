@@ -3,8 +3,8 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 /**
- * One row for each archived partition of `posts`, and for the one in progress (`live` is false). `copied_to`: the copy has all
- * posts up to this id. `tidied_to`: edit histories up to this id are deleted from `post_edits`.
+ * One row for each archived partition of `posts`, and for the one in progress (`live` is false). `copied_to`: the copy
+ * has all posts up to this id. `tidied_to`: edit histories up to this id are deleted from `post_edits`.
  */
 const parts = `
 CREATE TABLE past_parts (

@@ -2,5 +2,7 @@
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
-export default Effect.flatMap(SqlClient.SqlClient, (sql) =>
-  sql`CREATE INDEX posts_direct ON posts (id) WHERE visibility = 3 AND deleted_at IS NULL`)
+export default Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => sql`CREATE INDEX posts_direct ON posts (id) WHERE visibility = 3 AND deleted_at IS NULL`
+)

@@ -1,4 +1,7 @@
-/** Indexes for deleting an account: its deleted posts, and ended follows of it. Without them, the deletion reads both tables completely. */
+/**
+ * Indexes for deleting an account: its deleted posts, and ended follows of it. Without them, the deletion reads both
+ * tables completely.
+ */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 

@@ -1,4 +1,6 @@
-/** Corrects relations that earlier versions left behind: a follow ends the follow request, and a block ends the follows. */
+/**
+ * Corrects relations that earlier versions left behind: a follow ends the follow request, and a block ends the follows.
+ */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { ends } from "./gossip/changes.ts"
@@ -13,7 +15,8 @@ const requests = `
   WHERE n.account = e.target AND n.from_account = e.account AND n.kind = 3 AND n.object = 0`
 
 /** Ends follows between datacenters if one person blocks the other. Finds none with a single datacenter. */
-const rejected = `SELECT gossip_answered(target, account, 3::smallint) FROM blocks WHERE is_remote(target) AND NOT is_remote(account)`
+const rejected =
+  `SELECT gossip_answered(target, account, 3::smallint) FROM blocks WHERE is_remote(target) AND NOT is_remote(account)`
 const given = `
   SELECT gossip_follow_changed(r.follower, r.followee, false, false)
   FROM remote_follows r JOIN blocks b ON b.account = r.follower AND b.target = r.followee

@@ -1,4 +1,7 @@
-/** Adds devices and networks of earlier logins. From there, owners can log in even while somebody else guesses their password. */
+/**
+ * Adds devices and networks of earlier logins. From there, owners can log in even while somebody else guesses their
+ * password.
+ */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 

@@ -1,11 +1,17 @@
-/** Adds an index and a table for profile pages. With them, a page for a stranger reads no posts that are hidden from them. */
+/**
+ * Adds an index and a table for profile pages. With them, a page for a stranger reads no posts that are hidden from
+ * them.
+ */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { lockWriters } from "./lockWriters.ts"
 
 const open = "CREATE INDEX posts_open_of_author ON posts (author, id DESC) WHERE deleted_at IS NULL AND visibility <= 1"
 
-/** Followers-only posts by the people they mention, who may see them without following. A copy of `posts.mentions`; privateRecount.ts adds older posts. */
+/**
+ * Followers-only posts by the people they mention, who may see them without following. A copy of `posts.mentions`;
+ * privateRecount.ts adds older posts.
+ */
 const mentions = `
 CREATE TABLE private_mentions (
   account bigint NOT NULL,

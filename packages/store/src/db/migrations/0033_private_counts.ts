@@ -1,19 +1,22 @@
 /** Takes private and direct posts out of the counters that everybody can read. */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { lowestIdAt } from "./lowestIdAt.ts"
 import { lockWriters } from "./lockWriters.ts"
+import { lowestIdAt } from "./lowestIdAt.ts"
 
-/** `private`: only followers may see the repost. `private_reposts` is never shown; at 0, no query has to look for such a repost of the viewer. */
+/**
+ * `private`: only followers may see the repost. `private_reposts` is never shown; at 0, no query has to look for such a
+ * repost of the viewer.
+ */
 const columns = [
   "ALTER TABLE post_counts ADD COLUMN private_reposts integer NOT NULL DEFAULT 0",
   "ALTER TABLE reposts ADD COLUMN private boolean NOT NULL DEFAULT false"
 ]
 
 /**
- * The statements that publish and delete count every post. This trigger subtracts private ones, in the same transaction and under the same
- * locks. So counters stay correct while older processes run during an upgrade. It skips posts of other datacenters, which send their
- * own counts.
+ * The statements that publish and delete count every post. This trigger subtracts private ones, in the same transaction
+ * and under the same locks. So counters stay correct while older processes run during an upgrade. It skips posts of
+ * other datacenters, which send their own counts.
  */
 const uncount = `
 CREATE FUNCTION uncount_private() RETURNS trigger LANGUAGE plpgsql AS $$

@@ -13,8 +13,8 @@ CREATE TABLE lists (
 )`
 
 /**
- * `owner` and `exclusive` repeat the list's. With them, home timelines find the accounts that they leave out in one small index, which is
- * empty for most people. Members are paged by `id`.
+ * `owner` and `exclusive` repeat the list's. With them, home timelines find the accounts that they leave out in one
+ * small index, which is empty for most people. Members are paged by `id`.
  */
 const members = `
 CREATE TABLE list_members (

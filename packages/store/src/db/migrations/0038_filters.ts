@@ -1,4 +1,7 @@
-/** Filters of each account, as a list in JSON (domain/Filters.ts). A row stays when its last filter goes, so that versions never repeat. */
+/**
+ * Filters of each account, as a list in JSON (domain/Filters.ts). A row stays when its last filter goes, so that
+ * versions never repeat.
+ */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 

@@ -3,8 +3,9 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 /**
- * `attempt_at` is when to publish next. It is later than `scheduled_at` after a failure or while a runner works on the post, and NULL if the
- * post was refused. `begun` means that the post may exist already, so the row cannot be changed until that is certain.
+ * `attempt_at` is when to publish next. It is later than `scheduled_at` after a failure or while a runner works on the
+ * post, and NULL if the post was refused. `begun` means that the post may exist already, so the row cannot be changed
+ * until that is certain.
  */
 const table = `
 CREATE TABLE scheduled_posts (
@@ -25,5 +26,7 @@ const indexes = [
   "CREATE INDEX scheduled_posts_refused ON scheduled_posts (scheduled_at) WHERE attempt_at IS NULL"
 ]
 
-export default Effect.flatMap(SqlClient.SqlClient, (sql) =>
-  Effect.forEach([table, ...indexes], (text) => sql.unsafe(text), { discard: true }))
+export default Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => Effect.forEach([table, ...indexes], (text) => sql.unsafe(text), { discard: true })
+)

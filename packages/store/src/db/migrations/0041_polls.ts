@@ -5,9 +5,9 @@ import { verdict } from "./0008_notifications.ts"
 import { replicatedPolls } from "./gossip/polls.ts"
 
 /**
- * `ballot` rises when an edit resets the votes. `votes` has the total of each option. `version` is for other datacenters. People with account ids
- * up to `notified_to` have been notified of the end; NULL if all have. The row stays when an edit removes the poll, so that old votes never count
- * in a later poll.
+ * `ballot` rises when an edit resets the votes. `votes` has the total of each option. `version` is for other
+ * datacenters. People with account ids up to `notified_to` have been notified of the end; NULL if all have. The row
+ * stays when an edit removes the poll, so that old votes never count in a later poll.
  */
 const polls = `
 CREATE TABLE polls (
@@ -38,7 +38,10 @@ const votes = [
 
 const ending = "CREATE INDEX polls_ending ON polls (expires_at) WHERE notified_to IS NOT NULL"
 
-/** With `polled`, reads of other posts skip the table of polls. Earlier versions of a post keep the options of their polls. */
+/**
+ * With `polled`, reads of other posts skip the table of polls. Earlier versions of a post keep the options of their
+ * polls.
+ */
 const columns = [
   "ALTER TABLE post_counts ADD COLUMN polled boolean NOT NULL DEFAULT false",
   "ALTER TABLE post_edits ADD COLUMN poll text[]"
@@ -46,5 +49,9 @@ const columns = [
 
 export default Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  yield* Effect.forEach([polls, ...votes, ending, ...columns, verdict, ...replicatedPolls], (text) => sql.unsafe(text), { discard: true })
+  yield* Effect.forEach(
+    [polls, ...votes, ending, ...columns, verdict, ...replicatedPolls],
+    (text) => sql.unsafe(text),
+    { discard: true }
+  )
 })

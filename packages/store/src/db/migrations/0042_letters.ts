@@ -1,6 +1,7 @@
 /**
- * Search and hashtags without accents: "lodz" finds "Łódź", and #cafe is the same hashtag as #café. The functions have the rules of
- * domain/Letters.ts. Triggers correct what older processes write during an upgrade. searchLetters.ts converts the search index afterwards.
+ * Search and hashtags without accents: "lodz" finds "Łódź", and #cafe is the same hashtag as #café. The functions have
+ * the rules of domain/Letters.ts. Triggers correct what older processes write during an upgrade. searchLetters.ts
+ * converts the search index afterwards.
  */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -8,15 +9,22 @@ import { SqlClient } from "effect/sql"
 /** Characters that the new form replaces, and some others. It is a quick test that leaves out most texts. */
 export const mayChange = "[\\u00df-\\u024f\\u0370-\\u03ff\\u0451\\u0591-\\u05c7\\u0610-\\u065f\\u0670\\u1e00-\\u1fff]"
 
-const accents = "[\\u0300-\\u036f\\u0591-\\u05bd\\u05bf\\u05c1\\u05c2\\u05c4\\u05c5\\u05c7\\u0610-\\u061a\\u0640\\u064b-\\u065f\\u0670]"
+const accents =
+  "[\\u0300-\\u036f\\u0591-\\u05bd\\u05bf\\u05c1\\u05c2\\u05c4\\u05c5\\u05c7\\u0610-\\u061a\\u0640\\u064b-\\u065f\\u0670]"
 
-/** SQL for the forms of a text. These contain no functions of ours: when a backup is restored, Postgres does not find them. */
+/**
+ * SQL for the forms of a text. These contain no functions of ours: when a backup is restored, Postgres does not find
+ * them.
+ */
 const plainLetters = (text: string): string =>
   `translate(replace(replace(replace(replace(${text}, 'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'), 'øđðłħıŋŧς', 'oddlhintσ')`
 const lowerCase = (text: string): string => `lower(${text} COLLATE pg_c_utf8)`
-const searchForm = (text: string): string => plainLetters(lowerCase(`regexp_replace(normalize(${text}, NFKD), '${accents}', '', 'g')`))
+const searchForm = (text: string): string =>
+  plainLetters(lowerCase(`regexp_replace(normalize(${text}, NFKD), '${accents}', '', 'g')`))
 const tagKey = (text: string): string =>
-  `normalize(regexp_replace(${plainLetters(lowerCase(`normalize(${text}, NFKD)`))}, '([a-zα-ωе])[\\u0300-\\u036f]+', '\\1', 'g'), NFKC)`
+  `normalize(regexp_replace(${
+    plainLetters(lowerCase(`normalize(${text}, NFKD)`))
+  }, '([a-zα-ωе])[\\u0300-\\u036f]+', '\\1', 'g'), NFKC)`
 
 const forms = [
   `CREATE FUNCTION search_form(word text) RETURNS text LANGUAGE sql IMMUTABLE AS $$ SELECT ${searchForm("word")} $$`,
@@ -44,7 +52,10 @@ CREATE OR REPLACE FUNCTION name_words(username text, display_name text) RETURNS 
   ))
 $$`
 
-/** Earlier processes may write both forms of a hashtag in one statement. So these run after it, when no row can be in its way. */
+/**
+ * Earlier processes may write both forms of a hashtag in one statement. So these run after it, when no row can be in
+ * its way.
+ */
 const triggerFunctions = [
   `CREATE FUNCTION post_tag_written() RETURNS trigger LANGUAGE plpgsql AS $$
    BEGIN
@@ -68,12 +79,19 @@ const triggerFunctions = [
 const isEarlierTag = (row: string): string => `${row}tag ~ '${mayChange}' AND ${row}tag <> tag_key(${row}tag)`
 
 const triggers = [
-  `CREATE TRIGGER post_tag_written AFTER INSERT ON post_tags FOR EACH ROW WHEN (${isEarlierTag("NEW.")}) EXECUTE FUNCTION post_tag_written()`,
-  `CREATE TRIGGER tag_counted AFTER INSERT ON tags FOR EACH ROW WHEN (${isEarlierTag("NEW.")}) EXECUTE FUNCTION tag_counted()`,
+  `CREATE TRIGGER post_tag_written AFTER INSERT ON post_tags FOR EACH ROW WHEN (${
+    isEarlierTag("NEW.")
+  }) EXECUTE FUNCTION post_tag_written()`,
+  `CREATE TRIGGER tag_counted AFTER INSERT ON tags FOR EACH ROW WHEN (${
+    isEarlierTag("NEW.")
+  }) EXECUTE FUNCTION tag_counted()`,
   `CREATE TRIGGER post_words_written BEFORE INSERT ON post_search FOR EACH ROW WHEN (NEW.words::text ~ '${mayChange}') EXECUTE FUNCTION post_words_written()`
 ]
 
-/** Converts the hashtags of posts, and then counts the posts of those that changed. Normalizing is slow, so it is done once for each hashtag. */
+/**
+ * Converts the hashtags of posts, and then counts the posts of those that changed. Normalizing is slow, so it is done
+ * once for each hashtag.
+ */
 const convertTags = [
   `CREATE TEMP TABLE renamed ON COMMIT DROP AS
    SELECT tag, tag_key(tag) AS key FROM (SELECT DISTINCT tag FROM post_tags WHERE tag ~ '${mayChange}') t WHERE tag <> tag_key(tag)`,
@@ -86,7 +104,10 @@ const convertTags = [
    FROM (SELECT DISTINCT key FROM renamed) k ON CONFLICT (tag) DO UPDATE SET posts = excluded.posts`
 ]
 
-/** Computes the stored column `name_words` again where it differs. This is not replicated, since other datacenters do the same. */
+/**
+ * Computes the stored column `name_words` again where it differs. This is not replicated, since other datacenters do
+ * the same.
+ */
 const convertNames = [
   "SET LOCAL rookery.quiet = 'on'",
   `UPDATE accounts SET display_name = display_name
@@ -104,6 +125,15 @@ export default Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   // No process may index posts meanwhile, since that changes the same rows.
   yield* sql`SELECT FROM search_progress FOR UPDATE`
-  const statements = [...forms, searchWords, nameWords, ...triggerFunctions, ...triggers, ...convertTags, ...convertNames, ...progress]
+  const statements = [
+    ...forms,
+    searchWords,
+    nameWords,
+    ...triggerFunctions,
+    ...triggers,
+    ...convertTags,
+    ...convertNames,
+    ...progress
+  ]
   yield* Effect.forEach(statements, (text) => sql.unsafe(text), { discard: true })
 })

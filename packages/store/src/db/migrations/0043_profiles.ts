@@ -1,4 +1,7 @@
-/** Settings of profiles, featured hashtags, names of deleted accounts, the app that wrote a post, and the activity of each week. */
+/**
+ * Settings of profiles, featured hashtags, names of deleted accounts, the app that wrote a post, and the activity of
+ * each week.
+ */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { lowestIdAt } from "./lowestIdAt.ts"
@@ -39,7 +42,10 @@ const retired = [
   "CREATE TRIGGER username_taken AFTER INSERT ON accounts FOR EACH ROW WHEN (NOT NEW.remote) EXECUTE FUNCTION username_taken()"
 ]
 
-/** The number of posts that were written here in each week, deleted ones included. Posts up to `counted_to` are counted (activity.ts). */
+/**
+ * The number of posts that were written here in each week, deleted ones included. Posts up to `counted_to` are counted
+ * (activity.ts).
+ */
 const activity = [
   "CREATE TABLE activity_weeks (week bigint PRIMARY KEY, posts bigint NOT NULL)",
   "CREATE TABLE activity_progress (counted_to bigint NOT NULL)",
@@ -47,8 +53,8 @@ const activity = [
 ]
 
 /**
- * Describes a profile for other datacenters, as in gossip/facts.ts. Settings are left out if they have their default values: a datacenter with an
- * earlier version does not understand them.
+ * Describes a profile for other datacenters, as in gossip/facts.ts. Settings are left out if they have their default
+ * values: a datacenter with an earlier version does not understand them.
  */
 const replicated = `
 CREATE OR REPLACE FUNCTION gossip_account(a accounts) RETURNS jsonb LANGUAGE sql STABLE AS $$
@@ -81,7 +87,9 @@ const weekMillis = 7 * 86_400_000
 
 export default Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  yield* Effect.forEach([featuredTags, ...retired, ...activity, ...settings], (text) => sql.unsafe(text), { discard: true })
+  yield* Effect.forEach([featuredTags, ...retired, ...activity, ...settings], (text) => sql.unsafe(text), {
+    discard: true
+  })
   // Clients show twelve weeks.
   yield* sql`INSERT INTO activity_progress (counted_to) VALUES (${lowestIdAt(Date.now() - 13 * weekMillis)})`
 })

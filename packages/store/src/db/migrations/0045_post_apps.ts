@@ -1,4 +1,7 @@
-/** The client app that sent a post (`oauth_apps.id`). NULL for reposts, remote posts, and posts from before this migration. */
+/**
+ * The client app that sent a post (`oauth_apps.id`). NULL for reposts, remote posts, and posts from before this
+ * migration.
+ */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
@@ -7,5 +10,7 @@ export default Effect.gen(function*() {
   yield* sql`ALTER TABLE posts ADD COLUMN app bigint`
   // While a partition is archived, its copy needs the same columns.
   const copies = yield* sql<{ name: string }>`SELECT name || '_packed' AS name FROM past_parts WHERE NOT live`
-  yield* Effect.forEach(copies, ({ name }) => sql.unsafe(`ALTER TABLE ${name} ADD COLUMN app bigint`), { discard: true })
+  yield* Effect.forEach(copies, ({ name }) => sql.unsafe(`ALTER TABLE ${name} ADD COLUMN app bigint`), {
+    discard: true
+  })
 })

@@ -3,8 +3,8 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 /**
- * Each attempt gives the open run a new `id`. `seen_at` is the last report of the process that works on it, and `retry_at` the earliest time of the next
- * attempt.
+ * Each attempt gives the open run a new `id`. `seen_at` is the last report of the process that works on it, and
+ * `retry_at` the earliest time of the next attempt.
  */
 const runs = `
 CREATE TABLE graph_runs (

@@ -1,4 +1,7 @@
-/** What people need to look after their own accounts: one-time links, mails that wait to be sent, deletions, and the last use of log-ins. */
+/**
+ * What people need to look after their own accounts: one-time links, mails that wait to be sent, deletions, and the
+ * last use of log-ins.
+ */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
@@ -32,5 +35,7 @@ const statements = [
   "ALTER TABLE oauth_tokens ADD COLUMN device text, ADD COLUMN used_at timestamptz"
 ]
 
-export default Effect.flatMap(SqlClient.SqlClient, (sql) =>
-  Effect.forEach(statements, (text) => sql.unsafe(text), { discard: true }))
+export default Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => Effect.forEach(statements, (text) => sql.unsafe(text), { discard: true })
+)

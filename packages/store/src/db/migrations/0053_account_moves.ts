@@ -3,8 +3,8 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 /**
- * Both datacenters have a row. `finished` means that this one has done its part. In the new datacenter, `received` collects a page of data
- * that needs several messages.
+ * Both datacenters have a row. `finished` means that this one has done its part. In the new datacenter, `received`
+ * collects a page of data that needs several messages.
  */
 export default Effect.flatMap(SqlClient.SqlClient, (sql) =>
   sql.unsafe(`

@@ -3,8 +3,8 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 /**
- * `accounts.admin` stays, and is also true for owners. So the previous version treats owners as admins, and moderators as members.
- * `instance_settings` has at most one row. A null value means that the default applies.
+ * `accounts.admin` stays, and is also true for owners. So the previous version treats owners as admins, and moderators
+ * as members. `instance_settings` has at most one row. A null value means that the default applies.
  */
 const statements = [
   "ALTER TABLE accounts ADD COLUMN role text CHECK (role IN ('moderator', 'owner'))",
@@ -23,5 +23,7 @@ const statements = [
   )`
 ]
 
-export default Effect.flatMap(SqlClient.SqlClient, (sql) =>
-  Effect.forEach(statements, (text) => sql.unsafe(text), { discard: true }))
+export default Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => Effect.forEach(statements, (text) => sql.unsafe(text), { discard: true })
+)

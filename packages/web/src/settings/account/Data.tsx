@@ -18,7 +18,16 @@ export const Data = (): ReactNode => {
       <section className="setting">
         <h2>{archive.title}</h2>
         <p className="quiet">{archive.hint}</p>
-        <button type="button" className="button" onClick={() => void download().catch((error: unknown) => say(error instanceof Refused && error.status === 429 ? archive.tooMany : words.notDone))}>{archive.download}</button>
+        <button
+          type="button"
+          className="button"
+          onClick={() =>
+            void download().catch((error: unknown) =>
+              say(error instanceof Refused && error.status === 429 ? archive.tooMany : words.notDone)
+            )}
+        >
+          {archive.download}
+        </button>
       </section>
       <section className="setting">
         <h2>{words.transfer.title}</h2>

@@ -20,7 +20,9 @@ export const DeleteAccount = (): ReactNode => {
   return (
     <section className="setting">
       <h2>{removal.title}</h2>
-      {!isOpen && <button type="button" className="button button-danger" onClick={() => setOpen(true)}>{removal.open}</button>}
+      {!isOpen && (
+        <button type="button" className="button button-danger" onClick={() => setOpen(true)}>{removal.open}</button>
+      )}
       {isOpen && (
         <form className="form account-form" onSubmit={submit}>
           <p>{removal.meaning}</p>

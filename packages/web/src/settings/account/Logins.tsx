@@ -17,14 +17,25 @@ const Row = ({ login: { app, created_at: since, current, device, last_used_on: d
   const { code, words: { account: { logins } } } = useLocale()
   const now = useNow()
   // Several log-ins of one browser look the same otherwise.
-  const about = since.startsWith(day) ? logins.since(Times.short(Date.parse(since), Math.max(now, Date.parse(since)), code)) : logins.lastUsed(Times.dayOf(Date.parse(day), now, code))
+  const about = since.startsWith(day)
+    ? logins.since(Times.short(Date.parse(since), Math.max(now, Date.parse(since)), code))
+    : logins.lastUsed(Times.dayOf(Date.parse(day), now, code))
   return (
     <li>
       <span>
         <bdi className="name">{device ?? app.name}</bdi>
         <span className="quiet">{current ? logins.thisOne : about}</span>
       </span>
-      {!current && <button type="button" className="button-quiet" aria-label={`${logins.end}: ${device ?? app.name}`} onClick={onEnd}>{logins.end}</button>}
+      {!current && (
+        <button
+          type="button"
+          className="button-quiet"
+          aria-label={`${logins.end}: ${device ?? app.name}`}
+          onClick={onEnd}
+        >
+          {logins.end}
+        </button>
+      )}
     </li>
   )
 }
@@ -36,18 +47,26 @@ export const Logins = (): ReactNode => {
   const { words } = useLocale()
   const { logins: texts } = words.account
   const call = useOwnAccount()
-  const { data: logins, isError, refetch } = useQuery({ queryKey: ["own account", "logins"], queryFn: () => call<ReadonlyArray<Login>>("GET", "/logins") })
+  const { data: logins, isError, refetch } = useQuery({
+    queryKey: ["own account", "logins"],
+    queryFn: () => call<ReadonlyArray<Login>>("GET", "/logins")
+  })
   const [showsAll, showAll] = useState(false)
   const sorted = logins?.toSorted((a, b) => Number(b.current) - Number(a.current)) ?? []
   const shown = showsAll ? sorted : sorted.slice(0, few)
-  const end = (path: string): void => void call("DELETE", `/logins${path}`).then(() => refetch(), () => say(words.notDone))
+  const end = (path: string): void =>
+    void call("DELETE", `/logins${path}`).then(() => refetch(), () => say(words.notDone))
   return (
     <section className="setting">
       <h2>{texts.title}</h2>
       {isError && <Failed onRetry={() => void refetch()} />}
-      <ul className="logins">{shown.map((login) => <Row key={login.id} login={login} onEnd={() => end(`/${login.id}`)} />)}</ul>
+      <ul className="logins">
+        {shown.map((login) => <Row key={login.id} login={login} onEnd={() => end(`/${login.id}`)} />)}
+      </ul>
       <div className="form-actions">
-        {shown.length < sorted.length && <button type="button" className="button" onClick={() => showAll(true)}>{texts.showAll(sorted.length)}</button>}
+        {shown.length < sorted.length && (
+          <button type="button" className="button" onClick={() => showAll(true)}>{texts.showAll(sorted.length)}</button>
+        )}
         {sorted.length > 2 && <button type="button" className="button" onClick={() => end("")}>{texts.endAll}</button>}
       </div>
     </section>

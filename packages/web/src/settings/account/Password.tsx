@@ -1,7 +1,7 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import { useMe } from "../../auth/Accounts.ts"
 import { type OwnAccount, useOwnAccount } from "../../api/OwnAccount.ts"
+import { useMe } from "../../auth/Accounts.ts"
 import { say } from "../../parts/Messages.tsx"
 import { useWords } from "../../words/Words.ts"
 import { PasswordField } from "./PasswordField.tsx"
@@ -21,12 +21,24 @@ export const Password = (): ReactNode => {
   return (
     <section className="setting">
       <h2>{passwords.title}</h2>
-      {account !== undefined && <p className="quiet">{account.sends_mail && account.email !== null ? passwords.mailTo(account.email) : passwords.noMail}</p>}
+      {account !== undefined && (
+        <p className="quiet">
+          {account.sends_mail && account.email !== null ? passwords.mailTo(account.email) : passwords.noMail}
+        </p>
+      )}
       <form className="form account-form" onSubmit={submit}>
         <input name="username" defaultValue={me?.acct} autoComplete="username" readOnly hidden />
         <PasswordField name="password" label={passwords.current} problem={problems["password"]} />
-        <PasswordField name="new_password" label={passwords.next} hint={passwords.nextHint} isNew problem={problems["new_password"]} />
-        <div><button type="submit" className="button" disabled={isSending}>{passwords.change}</button></div>
+        <PasswordField
+          name="new_password"
+          label={passwords.next}
+          hint={passwords.nextHint}
+          isNew
+          problem={problems["new_password"]}
+        />
+        <div>
+          <button type="submit" className="button" disabled={isSending}>{passwords.change}</button>
+        </div>
       </form>
     </section>
   )

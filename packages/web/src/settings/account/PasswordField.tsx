@@ -14,8 +14,23 @@ export const PasswordField = ({ hint, isNew = false, label, name, problem }: Pas
   return (
     <div className="field">
       <label htmlFor={id}>{label}</label>
-      <input id={id} name={name} className="input" type="password" autoComplete={isNew ? "new-password" : "current-password"} required aria-invalid={problem !== undefined} aria-describedby={`${id}-about`} />
-      <span id={`${id}-about`} role={problem === undefined ? undefined : "alert"} className={problem === undefined ? "field-hint" : "field-error"}>{problem ?? hint}</span>
+      <input
+        id={id}
+        name={name}
+        className="input"
+        type="password"
+        autoComplete={isNew ? "new-password" : "current-password"}
+        required
+        aria-invalid={problem !== undefined}
+        aria-describedby={`${id}-about`}
+      />
+      <span
+        id={`${id}-about`}
+        role={problem === undefined ? undefined : "alert"}
+        className={problem === undefined ? "field-hint" : "field-error"}
+      >
+        {problem ?? hint}
+      </span>
     </div>
   )
 }

@@ -9,8 +9,15 @@ type Problems = Readonly<Record<string, string>>
 
 const problemsOf = ({ details, status }: Refused, { passwords }: Words["account"]): Problems => {
   if (status === 429) return { password: passwords.tooMany }
-  const texts: Readonly<Record<string, string>> = { ERR_WRONG: passwords.wrong, ERR_INVALID: passwords.easy, ERR_TOO_LONG: passwords.long, ERR_TOO_SHORT: passwords.short }
-  return Object.fromEntries(Object.entries(details).map(([field, [first]]) => [field, texts[first?.error ?? ""] ?? passwords.short]))
+  const texts: Readonly<Record<string, string>> = {
+    ERR_WRONG: passwords.wrong,
+    ERR_INVALID: passwords.easy,
+    ERR_TOO_LONG: passwords.long,
+    ERR_TOO_SHORT: passwords.short
+  }
+  return Object.fromEntries(
+    Object.entries(details).map(([field, [first]]) => [field, texts[first?.error ?? ""] ?? passwords.short])
+  )
 }
 
 /** Posts the fields of a form to `path`, and calls `onDone` after success. */

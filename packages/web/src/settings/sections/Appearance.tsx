@@ -19,7 +19,13 @@ export default function AppearanceSection(): ReactNode {
           <legend>{texts.theme}</legend>
           {[undefined, ...themes].map((one) => (
             <label key={one ?? "system"} className="choice">
-              <input type="radio" name="theme" checked={theme === one} onChange={() => (choose("theme", one), setTheme(one))} /><span>{texts.themes[one ?? "system"]}</span>
+              <input
+                type="radio"
+                name="theme"
+                checked={theme === one}
+                onChange={() => (choose("theme", one), setTheme(one))}
+              />
+              <span>{texts.themes[one ?? "system"]}</span>
             </label>
           ))}
         </fieldset>
@@ -27,12 +33,18 @@ export default function AppearanceSection(): ReactNode {
       <section className="setting">
         <label className="setting-line">
           <span>{texts.size}</span>
-          <select className="input" value={size ?? "normal"} onChange={({ target }) => {
-            const next = textSizes.find((one) => one === target.value)
-            choose("size", next)
-            setSize(next)
-          }}>
-            {(["small", "normal", "large", "larger"] as const).map((one) => <option key={one} value={one}>{texts.sizes[one]}</option>)}
+          <select
+            className="input"
+            value={size ?? "normal"}
+            onChange={({ target }) => {
+              const next = textSizes.find((one) => one === target.value)
+              choose("size", next)
+              setSize(next)
+            }}
+          >
+            {(["small", "normal", "large", "larger"] as const).map((one) => (
+              <option key={one} value={one}>{texts.sizes[one]}</option>
+            ))}
           </select>
         </label>
         <label className="setting-line">
@@ -41,7 +53,12 @@ export default function AppearanceSection(): ReactNode {
             {languages.map(({ code: one, name }) => <option key={one} value={one} lang={one}>{name}</option>)}
           </select>
         </label>
-        <Switch label={texts.motion} hint={texts.motionHint} isOn={isStill} onChange={(isOn) => (choose("motion", isOn ? "less" : undefined), setStill(isOn))} />
+        <Switch
+          label={texts.motion}
+          hint={texts.motionHint}
+          isOn={isStill}
+          onChange={(isOn) => (choose("motion", isOn ? "less" : undefined), setStill(isOn))}
+        />
       </section>
     </>
   )

@@ -23,7 +23,13 @@ const Row = ({ filter, onOpen }: { readonly filter: Filter; readonly onOpen: () 
   return (
     <li>
       <button type="button" className="line-link" onClick={onOpen}>
-        <span><strong dir="auto">{filter.title}</strong><span className="quiet">{new Intl.ListFormat(code).format(filter.context.map((one) => texts.contexts[one]))}{until}</span></span>
+        <span>
+          <strong dir="auto">{filter.title}</strong>
+          <span className="quiet">
+            {new Intl.ListFormat(code).format(filter.context.map((one) => texts.contexts[one]))}
+            {until}
+          </span>
+        </span>
         <Icon name="caretRight" />
       </button>
     </li>
@@ -34,14 +40,27 @@ export default function FiltersSection(): ReactNode {
   const words = useWords()
   const texts = words.preferences.filters
   const query = useQuery(filtersQuery(useApi()))
-  const open = (filter?: Filter): void => openDialog(filter === undefined ? texts.create : texts.edit, (close) => <FilterForm filter={filter} onClose={close} />)
+  const open = (filter?: Filter): void =>
+    openDialog(filter === undefined ? texts.create : texts.edit, (close) => (
+      <FilterForm filter={filter} onClose={close} />
+    ))
   const create = <button type="button" className="button button-main" onClick={() => open()}>{texts.create}</button>
   return (
     <Loaded query={query}>
       {(filters) =>
         filters.length === 0
-          ? <Empty title={texts.empty}><p>{texts.emptyHint}</p>{create}</Empty>
-          : <><ul>{filters.map((filter) => <Row key={filter.id} filter={filter} onOpen={() => open(filter)} />)}</ul><p className="setting">{create}</p></>}
+          ? (
+            <Empty title={texts.empty}>
+              <p>{texts.emptyHint}</p>
+              {create}
+            </Empty>
+          )
+          : (
+            <>
+              <ul>{filters.map((filter) => <Row key={filter.id} filter={filter} onOpen={() => open(filter)} />)}</ul>
+              <p className="setting">{create}</p>
+            </>
+          )}
     </Loaded>
   )
 }

@@ -3,8 +3,8 @@ import type { ReactNode } from "react"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
 import { Switch } from "../../parts/Switch.tsx"
-import { type OwnAccount, type OwnChange, useOwnAccount, useSaveOwn } from "../useOwnAccount.ts"
 import { useWords } from "../../words/Words.ts"
+import { type OwnAccount, type OwnChange, useOwnAccount, useSaveOwn } from "../useOwnAccount.ts"
 
 const visibilities = ["public", "unlisted", "private"] as const
 
@@ -19,19 +19,47 @@ const Choices = ({ own }: { readonly own: OwnAccount }): ReactNode => {
       <section className="setting">
         <h2>{texts.found}</h2>
         <Switch label={texts.locked} hint={texts.lockedHint} isOn={own.locked} onChange={(locked) => set({ locked })} />
-        <Switch label={texts.discoverable} hint={texts.discoverableHint} isOn={source.discoverable === true} onChange={(discoverable) => set({ discoverable })} />
-        <Switch label={texts.indexable} hint={texts.indexableHint} isOn={source.indexable} onChange={(indexable) => set({ indexable })} />
-        <Switch label={texts.hideFollows} hint={texts.hideFollowsHint} isOn={source.hideCollections === true} onChange={(hideCollections) => set({ hideCollections })} />
+        <Switch
+          label={texts.discoverable}
+          hint={texts.discoverableHint}
+          isOn={source.discoverable === true}
+          onChange={(discoverable) => set({ discoverable })}
+        />
+        <Switch
+          label={texts.indexable}
+          hint={texts.indexableHint}
+          isOn={source.indexable}
+          onChange={(indexable) => set({ indexable })}
+        />
+        <Switch
+          label={texts.hideFollows}
+          hint={texts.hideFollowsHint}
+          isOn={source.hideCollections === true}
+          onChange={(hideCollections) => set({ hideCollections })}
+        />
       </section>
       <section className="setting">
         <h2>{texts.posting}</h2>
         <fieldset className="field">
           <legend>{texts.visibility}</legend>
           {visibilities.map((privacy) => (
-            <label key={privacy} className="choice"><input type="radio" name="privacy" checked={source.privacy === privacy} onChange={() => set({ source: { privacy } })} /><span>{words.visibility[privacy]}</span></label>
+            <label key={privacy} className="choice">
+              <input
+                type="radio"
+                name="privacy"
+                checked={source.privacy === privacy}
+                onChange={() => set({ source: { privacy } })}
+              />
+              <span>{words.visibility[privacy]}</span>
+            </label>
           ))}
         </fieldset>
-        <Switch label={texts.sensitive} hint={texts.sensitiveHint} isOn={source.sensitive === true} onChange={(sensitive) => set({ source: { sensitive } })} />
+        <Switch
+          label={texts.sensitive}
+          hint={texts.sensitiveHint}
+          isOn={source.sensitive === true}
+          onChange={(sensitive) => set({ source: { sensitive } })}
+        />
       </section>
     </>
   )

@@ -1,14 +1,14 @@
 /** What others see of the person: name, text, pictures, fields and hashtags. */
 import { profileFieldsMax } from "@rookery/domain/Limits"
 import { type ReactNode, type SubmitEvent, useState } from "react"
+import { FeaturedTags } from "../../hashtags/FeaturedTags.tsx"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
 import { reasonOf } from "../../parts/ReasonOf.ts"
 import { pathOfAccount } from "../../posts/Addresses.ts"
-import { FeaturedTags } from "../../hashtags/FeaturedTags.tsx"
+import { useWords } from "../../words/Words.ts"
 import { ProfilePictures } from "../ProfilePictures.tsx"
 import { type OwnAccount, useOwnAccount, useSaveOwn } from "../useOwnAccount.ts"
-import { useWords } from "../../words/Words.ts"
 
 interface Field {
   readonly name: string
@@ -22,8 +22,10 @@ interface FieldsProps {
 
 const Fields = ({ fields, onChange }: FieldsProps): ReactNode => {
   const texts = useWords().preferences.profile
-  const rows = Array.from({ length: profileFieldsMax }, (_, i) =>
-    ({ name: fields[i]?.name ?? "", value: fields[i]?.value ?? "" }))
+  const rows = Array.from({ length: profileFieldsMax }, (_, i) => ({
+    name: fields[i]?.name ?? "",
+    value: fields[i]?.value ?? ""
+  }))
   const input = (i: number, part: keyof Field, label: string): ReactNode => (
     <input
       className="input"
@@ -80,20 +82,32 @@ const ProfileForm = ({ own }: { readonly own: OwnAccount }): ReactNode => {
       <div className="field">
         <label htmlFor="profile-name">{texts.name}</label>
         <input
-          id="profile-name" className="input" name="name" dir="auto" autoComplete="name"
-          value={displayName} onChange={({ target }) => edit({ displayName: target.value })}
+          id="profile-name"
+          className="input"
+          name="name"
+          dir="auto"
+          autoComplete="name"
+          value={displayName}
+          onChange={({ target }) => edit({ displayName: target.value })}
         />
       </div>
       <div className="field">
         <label htmlFor="profile-note">{texts.note}</label>
         <textarea
-          id="profile-note" className="input" name="note" dir="auto"
-          value={note} onChange={({ target }) => edit({ note: target.value })}
+          id="profile-note"
+          className="input"
+          name="note"
+          dir="auto"
+          value={note}
+          onChange={({ target }) => edit({ note: target.value })}
         />
       </div>
       <Fields fields={fieldsAttributes} onChange={(fields) => edit({ fieldsAttributes: fields })} />
       {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
-      <p className="form-actions"><button className="button button-main" disabled={isSaving}>{words.save}</button><a className="button" href={pathOfAccount(own)}>{texts.see}</a></p>
+      <p className="form-actions">
+        <button className="button button-main" disabled={isSaving}>{words.save}</button>
+        <a className="button" href={pathOfAccount(own)}>{texts.see}</a>
+      </p>
     </form>
   )
 }
@@ -103,7 +117,10 @@ export default function ProfileSection(): ReactNode {
     <Loaded query={useOwnAccount()}>
       {(own) => (
         <>
-          <section className="setting"><ProfilePictures own={own} /><ProfileForm own={own} /></section>
+          <section className="setting">
+            <ProfilePictures own={own} />
+            <ProfileForm own={own} />
+          </section>
           <FeaturedTags />
         </>
       )}

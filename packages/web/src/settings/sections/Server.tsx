@@ -2,16 +2,16 @@
 import { lengthMax } from "@rookery/domain/instance/InstanceSettings"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
-import { isOwner } from "../../auth/Roles.ts"
 import { type ServerSetting, type ServerSettings, serverSettingsQuery, useAdmin } from "../../api/Admin.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { instanceQuery } from "../../api/Queries.ts"
+import { isOwner } from "../../auth/Roles.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
 import { reasonOf } from "../../parts/ReasonOf.ts"
 import { Empty } from "../../parts/States.tsx"
-import { useOwnAccount } from "../useOwnAccount.ts"
 import { useWords } from "../../words/Words.ts"
+import { useOwnAccount } from "../useOwnAccount.ts"
 
 interface FieldProps {
   readonly settings: ServerSettings
@@ -61,8 +61,10 @@ const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactN
     const { contactEmail: email, description, title } = saved
     queries.setQueryData(serverSettingsQuery(call).queryKey, saved)
     // Another front could still answer with the old values.
-    queries.setQueryData(instanceQuery(api).queryKey, (old) =>
-      old && { ...old, title, description, contact: { ...old.contact, email } })
+    queries.setQueryData(
+      instanceQuery(api).queryKey,
+      (old) => old && { ...old, title, description, contact: { ...old.contact, email } }
+    )
     say(words.saved)
   }
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
@@ -81,14 +83,20 @@ const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactN
       <Field settings={settings} name="description" label={texts.description} hint={texts.descriptionHint} />
       <Field settings={settings} name="contactEmail" label={texts.contact} hint={texts.contactHint} />
       {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
-      <p className="form-actions"><button className="button button-main" disabled={isSaving}>{words.save}</button></p>
+      <p className="form-actions">
+        <button className="button button-main" disabled={isSaving}>{words.save}</button>
+      </p>
     </form>
   )
 }
 
 const ForOwner = (): ReactNode => (
   <Loaded query={useQuery(serverSettingsQuery(useAdmin()))}>
-    {(settings) => <section className="setting"><ServerForm settings={settings} /></section>}
+    {(settings) => (
+      <section className="setting">
+        <ServerForm settings={settings} />
+      </section>
+    )}
   </Loaded>
 )
 

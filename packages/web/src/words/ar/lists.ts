@@ -12,7 +12,14 @@ export const lists: Words["lists"] = {
   edit: "تعديل القائمة",
   settings: "الإعدادات",
   members: "الأشخاص",
-  memberCount: counted("ar", { zero: "لا أحد", one: "شخص واحد", two: "شخصان", few: "# أشخاص", many: "# شخصًا", other: "# شخص" }),
+  memberCount: counted("ar", {
+    zero: "لا أحد",
+    one: "شخص واحد",
+    two: "شخصان",
+    few: "# أشخاص",
+    many: "# شخصًا",
+    other: "# شخص"
+  }),
   replies: "أي الردود تظهر؟",
   repliesPolicy: { list: "الردود على من في القائمة", followed: "الردود على متابعاتك", none: "لا شيء" },
   exclusive: "عدم إظهارهم في الرئيسية",

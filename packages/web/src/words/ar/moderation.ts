@@ -13,7 +13,14 @@ export const moderation: Words["moderation"] = {
   deletedAccount: "حساب محذوف",
   reportedBy: (name) => `بلاغ من ${isolated(name)}`,
   categories: { spam: "محتوى مزعج", legal: "مخالفة قانونية", other: "غير ذلك", violation: "مخالفة للقواعد" },
-  posts: counted("ar", { zero: "لا منشورات", one: "منشور واحد", two: "منشوران", few: "# منشورات", many: "# منشورًا", other: "# منشور" }),
+  posts: counted("ar", {
+    zero: "لا منشورات",
+    one: "منشور واحد",
+    two: "منشوران",
+    few: "# منشورات",
+    many: "# منشورًا",
+    other: "# منشور"
+  }),
   reportedPosts: "المنشورات المبلَّغ عنها",
   noPosts: "لا يذكر البلاغ أي منشورات، أو أنها حُذفت.",
   open: "مفتوح",
@@ -28,7 +35,14 @@ export const moderation: Words["moderation"] = {
   deletePost: "حذف المنشور",
   deletePostHint: "سيُحذف المنشور وإعادات نشره. لا يمكن التراجع عن ذلك.",
   reason: "السبب، للسجل",
-  openReports: counted("ar", { zero: "لا بلاغات مفتوحة", one: "بلاغ مفتوح", two: "بلاغان مفتوحان", few: "# بلاغات مفتوحة", many: "# بلاغًا مفتوحًا", other: "# بلاغ مفتوح" }),
+  openReports: counted("ar", {
+    zero: "لا بلاغات مفتوحة",
+    one: "بلاغ مفتوح",
+    two: "بلاغان مفتوحان",
+    few: "# بلاغات مفتوحة",
+    many: "# بلاغًا مفتوحًا",
+    other: "# بلاغ مفتوح"
+  }),
   about: "الحساب",
   email: "البريد الإلكتروني",
   joined: "تاريخ الانضمام",

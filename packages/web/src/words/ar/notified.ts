@@ -2,10 +2,23 @@
 import type { Words } from "../en.ts"
 import { counted, isolated } from "../Grammar.ts"
 
-const others = counted("ar", { one: "شخص آخر", two: "شخصين آخرين", few: "# أشخاص آخرين", many: "# شخصًا آخر", other: "# شخص آخر" })
+const others = counted("ar", {
+  one: "شخص آخر",
+  two: "شخصين آخرين",
+  few: "# أشخاص آخرين",
+  many: "# شخصًا آخر",
+  other: "# شخص آخر"
+})
 
 export const notified: Words["notified"] = {
-  unread: counted("ar", { zero: "لا إشعارات غير مقروءة", one: "إشعار غير مقروء", two: "إشعاران غير مقروءين", few: "# إشعارات غير مقروءة", many: "# إشعارًا غير مقروء", other: "# إشعار غير مقروء" }),
+  unread: counted("ar", {
+    zero: "لا إشعارات غير مقروءة",
+    one: "إشعار غير مقروء",
+    two: "إشعاران غير مقروءين",
+    few: "# إشعارات غير مقروءة",
+    many: "# إشعارًا غير مقروء",
+    other: "# إشعار غير مقروء"
+  }),
   whoAndOthers: (name, count) => `${name} و${others(count)}`,
   // Nouns, since verbs would need to know whether it was a man, a woman or several people.
   what: {
@@ -32,11 +45,24 @@ export const notified: Words["notified"] = {
 
   // Requests
   requestsTitle: "الإشعارات المؤجَّلة",
-  requestsWaiting: counted("ar", { one: "من شخص قد لا يكون من معارفك", two: "من شخصين قد لا يكونان من معارفك", few: "من # أشخاص قد لا يكونون من معارفك", many: "من # شخصًا قد لا يكونون من معارفك", other: "من # شخص قد لا يكونون من معارفك" }),
+  requestsWaiting: counted("ar", {
+    one: "من شخص قد لا يكون من معارفك",
+    two: "من شخصين قد لا يكونان من معارفك",
+    few: "من # أشخاص قد لا يكونون من معارفك",
+    many: "من # شخصًا قد لا يكونون من معارفك",
+    other: "من # شخص قد لا يكونون من معارفك"
+  }),
   requestsEmpty: "لا أحد في الانتظار",
   requestsEmptyHint: "يمكن أن تنتظر هنا الإشعارات من غير معارفك، حسب إعداداتك.",
   requestsSettings: "اختيار ما يُؤجَّل",
-  count: counted("ar", { zero: "لا إشعارات", one: "إشعار واحد", two: "إشعاران", few: "# إشعارات", many: "# إشعارًا", other: "# إشعار" }),
+  count: counted("ar", {
+    zero: "لا إشعارات",
+    one: "إشعار واحد",
+    two: "إشعاران",
+    few: "# إشعارات",
+    many: "# إشعارًا",
+    other: "# إشعار"
+  }),
   accept: "قبول",
   dismiss: "تجاهل",
   accepted: (name) => `ستصلك الآن إشعارات من ${isolated(name)}`

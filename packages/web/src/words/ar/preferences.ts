@@ -91,7 +91,13 @@ export const preferences: Words["preferences"] = {
     name: "الاسم",
     nameHint: "يظهر مكان المنشور المخفي. وإن لم يوجد اسم، ظهرت الكلمات.",
     where: "أين؟",
-    contexts: { home: "الرئيسية والقوائم", notifications: "الإشعارات", public: "الاستكشاف والوسوم", thread: "المحادثات", account: "الملفات الشخصية" },
+    contexts: {
+      home: "الرئيسية والقوائم",
+      notifications: "الإشعارات",
+      public: "الاستكشاف والوسوم",
+      thread: "المحادثات",
+      account: "الملفات الشخصية"
+    },
     action: "ماذا يحدث للمنشورات؟",
     actions: { warn: "تُغطى، وتظهر بالنقر عليها", hide: "تختفي تمامًا", blur: "تُغطى صورها فقط" },
     until: "ما المدة؟",

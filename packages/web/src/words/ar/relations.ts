@@ -2,7 +2,13 @@
 import type { Words } from "../en.ts"
 import { counted, isolated } from "../Grammar.ts"
 
-const others = counted("ar", { one: "شخص آخر", two: "شخصين آخرين", few: "# أشخاص آخرين", many: "# شخصًا آخر", other: "# شخص آخر" })
+const others = counted("ar", {
+  one: "شخص آخر",
+  two: "شخصين آخرين",
+  few: "# أشخاص آخرين",
+  many: "# شخصًا آخر",
+  other: "# شخص آخر"
+})
 const days = counted("ar", { many: "# يومًا", other: "# يوم" })
 
 export const relations: Words["relations"] = {
@@ -21,11 +27,20 @@ export const relations: Words["relations"] = {
   noFollowing: (name) => `لا متابعات لدى ${isolated(name)} بعد`,
   hidden: (name) => `هذه القائمة مخفية لدى ${isolated(name)}`,
   familiar: (names, count) =>
-    `من المتابعين: ${new Intl.ListFormat("ar").format([...names.map(isolated), ...(count === 0 ? [] : [others(count)])])}`,
+    `من المتابعين: ${
+      new Intl.ListFormat("ar").format([...names.map(isolated), ...(count === 0 ? [] : [others(count)])])
+    }`,
 
   // Follow requests
   requests: "طلبات المتابعة",
-  requestsCount: counted("ar", { zero: "لا طلبات متابعة", one: "طلب متابعة واحد", two: "طلبا متابعة", few: "# طلبات متابعة", many: "# طلب متابعة", other: "# طلب متابعة" }),
+  requestsCount: counted("ar", {
+    zero: "لا طلبات متابعة",
+    one: "طلب متابعة واحد",
+    two: "طلبا متابعة",
+    few: "# طلبات متابعة",
+    many: "# طلب متابعة",
+    other: "# طلب متابعة"
+  }),
   noRequests: "لا أحد في الانتظار",
   noRequestsHint: "إذا كانت متابعتك تتطلب موافقتك، تظهر الطلبات هنا.",
   accept: "قبول",
@@ -76,7 +91,8 @@ export const relations: Words["relations"] = {
   muteTimes: { 0: "إلى أن ألغيه", 3600: "ساعة واحدة", 86400: "يوم واحد", 604800: "أسبوع واحد", 2592000: days(30) },
   muteNotifications: "إخفاء الإشعارات أيضًا",
   muteNow: "كتم",
-  blockHint: (name) => `لن يعود بإمكان ${isolated(name)} متابعتك أو مراسلتك، ولا قراءة منشوراتك بعد تسجيل الدخول. ولن يرى أي منكما الآخر.`,
+  blockHint: (name) =>
+    `لن يعود بإمكان ${isolated(name)} متابعتك أو مراسلتك، ولا قراءة منشوراتك بعد تسجيل الدخول. ولن يرى أي منكما الآخر.`,
   blockNow: "حظر",
   noteAbout: (name) => `ملاحظة عن ${isolated(name)}`,
   noteHint: "لا يراها أحد غيرك.",
@@ -85,7 +101,11 @@ export const relations: Words["relations"] = {
 
   reportWhy: "ما المشكلة؟",
   reportReasons: { spam: "محتوى مزعج", legal: "محتوى مخالف للقانون", other: "شيء آخر" },
-  reportReasonHints: { spam: "إعلانات أو حسابات مزيفة أو ردود متكررة", legal: "ما يبدو لك مخالفًا للقانون", other: "إهانات أو تهديدات أو أي شيء ينبغي أن يراه المشرفون" },
+  reportReasonHints: {
+    spam: "إعلانات أو حسابات مزيفة أو ردود متكررة",
+    legal: "ما يبدو لك مخالفًا للقانون",
+    other: "إهانات أو تهديدات أو أي شيء ينبغي أن يراه المشرفون"
+  },
   reportPosts: "أي المنشورات تُظهر ذلك؟",
   reportPostsHint: "يمكنك اختيار أي عدد منها، أو عدم اختيار أي منها.",
   reportComment: "ما الذي ينبغي أن يعرفه المشرفون؟",

@@ -9,8 +9,7 @@ export const setup = {
     next: "التالي",
     done: "تم",
     name: "بأي اسم يناديك الناس؟",
-    nameHint: (username: string) =>
-      `يظهر اسمك بجانب اسم المستخدم ${isolated(username)}. يمكنك تغييره في الإعدادات.`,
+    nameHint: (username: string) => `يظهر اسمك بجانب اسم المستخدم ${isolated(username)}. يمكنك تغييره في الإعدادات.`,
     picture: "إضافة صورة",
     pictureHint: "تساعد الصورة الناس على التعرّف عليك. أي صورة تفي بالغرض.",
     people: "متابعة بعض الأشخاص",

@@ -11,8 +11,7 @@ export const threads: Words["threads"] = {
   continues: counted("ar", {
     other: "ما نُشر من هذه السلسلة حتى الآن: #. سيُنشر الباقي بعده."
   }),
-  postedEarlier:
-    "تبيّن أن نسختك السابقة قد نُشرت. تعديلاتك ما زالت هنا: انشرها أيضًا أو أزلها.",
+  postedEarlier: "تبيّن أن نسختك السابقة قد نُشرت. تعديلاتك ما زالت هنا: انشرها أيضًا أو أزلها.",
   postBy: (name: string) => `منشور ${isolated(name)}`,
   noLikes: "لا إعجابات بعد",
   noReposts: "لا إعادات نشر بعد",

@@ -13,7 +13,11 @@ export const lists = {
   members: "Personen",
   memberCount: counted("de", { one: "# Person", other: "# Personen" }),
   replies: "Welche Antworten erscheinen?",
-  repliesPolicy: { list: "Antworten an Personen in der Liste", followed: "Antworten an Personen, denen du folgst", none: "Keine" },
+  repliesPolicy: {
+    list: "Antworten an Personen in der Liste",
+    followed: "Antworten an Personen, denen du folgst",
+    none: "Keine"
+  },
   exclusive: "Nicht auf der Startseite zeigen",
   exclusiveHint: "Beiträge von Personen in dieser Liste erscheinen nur hier.",
   remove: "Liste löschen",

@@ -25,7 +25,8 @@ export const moderation = {
   unsuspendHint: "Alles von diesem Konto ist wieder sichtbar.",
   suspended: "Gesperrt",
   deletePost: "Beitrag löschen",
-  deletePostHint: "Der Beitrag wird gelöscht, auch überall, wo er geteilt wurde. Das lässt sich nicht rückgängig machen.",
+  deletePostHint:
+    "Der Beitrag wird gelöscht, auch überall, wo er geteilt wurde. Das lässt sich nicht rückgängig machen.",
   reason: "Grund, für das Protokoll",
   openReports: counted("de", { one: "# offene Meldung", other: "# offene Meldungen" }),
   about: "Konto",

@@ -86,9 +86,19 @@ export const preferences = {
     name: "Name",
     nameHint: "Er steht anstelle eines verborgenen Beitrags. Ohne Namen stehen dort die Wörter.",
     where: "Wo?",
-    contexts: { home: "Startseite und Listen", notifications: "Mitteilungen", public: "Entdecken und Hashtags", thread: "Unterhaltungen", account: "Profile" },
+    contexts: {
+      home: "Startseite und Listen",
+      notifications: "Mitteilungen",
+      public: "Entdecken und Hashtags",
+      thread: "Unterhaltungen",
+      account: "Profile"
+    },
     action: "Was passiert mit den Beiträgen?",
-    actions: { warn: "Sie sind verdeckt und öffnen sich beim Tippen", hide: "Sie sind weg", blur: "Nur ihre Bilder sind verdeckt" },
+    actions: {
+      warn: "Sie sind verdeckt und öffnen sich beim Tippen",
+      hide: "Sie sind weg",
+      blur: "Nur ihre Bilder sind verdeckt"
+    },
     until: "Für wie lange?",
     durations: { 0: "Bis ich ihn lösche", 3600: "1 Stunde", 86400: "1 Tag", 604800: "1 Woche", 2592000: "30 Tage" },
     expired: "Beendet",

@@ -13,7 +13,8 @@ export const relations = {
   sameTags: "Schreibt über deine Hashtags",
   popular: "Hier beliebt",
   dismiss: (name: string) => `${name} nicht vorschlagen`,
-  connectedThrough: (names: ReadonlyArray<string>) => `Ihr seid verbunden über ${new Intl.ListFormat("de").format(names)}`,
+  connectedThrough: (names: ReadonlyArray<string>) =>
+    `Ihr seid verbunden über ${new Intl.ListFormat("de").format(names)}`,
 
   noFollowers: (name: string) => `Noch folgt niemand ${name}`,
   noFollowing: (name: string) => `${name} folgt noch niemandem`,
@@ -74,7 +75,8 @@ export const relations = {
   muteTimes: { 0: "Bis ich es ändere", 3600: "1 Stunde", 86400: "1 Tag", 604800: "1 Woche", 2592000: "30 Tage" },
   muteNotifications: "Auch Mitteilungen ausblenden",
   muteNow: "Stummschalten",
-  blockHint: (name: string) => `${name} kann dir nicht mehr folgen, dir nicht mehr schreiben und angemeldet deine Beiträge nicht mehr lesen. Ihr seht einander nicht mehr.`,
+  blockHint: (name: string) =>
+    `${name} kann dir nicht mehr folgen, dir nicht mehr schreiben und angemeldet deine Beiträge nicht mehr lesen. Ihr seht einander nicht mehr.`,
   blockNow: "Blockieren",
   noteAbout: (name: string) => `Notiz über ${name}`,
   noteHint: "Nur du siehst sie.",
@@ -83,7 +85,11 @@ export const relations = {
 
   reportWhy: "Was stimmt nicht?",
   reportReasons: { spam: "Es ist Spam", legal: "Es ist illegal", other: "Etwas anderes" },
-  reportReasonHints: { spam: "Werbung, falsche Konten oder ständig gleiche Antworten", legal: "Du glaubst, dass es gegen das Gesetz verstößt", other: "Beleidigungen, Drohungen oder was die Moderation sonst sehen sollte" },
+  reportReasonHints: {
+    spam: "Werbung, falsche Konten oder ständig gleiche Antworten",
+    legal: "Du glaubst, dass es gegen das Gesetz verstößt",
+    other: "Beleidigungen, Drohungen oder was die Moderation sonst sehen sollte"
+  },
   reportPosts: "Welche Beiträge zeigen es?",
   reportPostsHint: "Wähle so viele aus, wie du willst, oder keinen.",
   reportComment: "Was sollte die Moderation wissen?",

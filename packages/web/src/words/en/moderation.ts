@@ -20,7 +20,8 @@ export const moderation = {
   resolve: "Resolve",
   reopen: "Reopen",
   suspend: "Suspend",
-  suspendHint: "This person won’t be able to log in, and their profile and posts will be hidden. You can undo this at any time.",
+  suspendHint:
+    "This person won’t be able to log in, and their profile and posts will be hidden. You can undo this at any time.",
   unsuspend: "Unsuspend",
   unsuspendHint: "Their profile and posts will be visible again.",
   suspended: "Suspended",

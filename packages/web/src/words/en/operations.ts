@@ -1,7 +1,8 @@
 /** Texts of the page with live figures, for operators. */
 export const operations = {
   title: "Live figures",
-  hint: "Figures for the process that responded, updated every two seconds. Prometheus has the full metrics for every process.",
+  hint:
+    "Figures for the process that responded, updated every two seconds. Prometheus has the full metrics for every process.",
   since: (when: string) => `Running since ${when}`,
   away: (names: string) => `No response from ${names}`,
   requests: "Requests per second",

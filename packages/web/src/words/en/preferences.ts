@@ -86,7 +86,13 @@ export const preferences = {
     name: "Name",
     nameHint: "Shown in place of a hidden post. If you leave it empty, the words are shown.",
     where: "Where to filter",
-    contexts: { home: "Home and lists", notifications: "Notifications", public: "Explore and hashtags", thread: "Threads", account: "Profiles" },
+    contexts: {
+      home: "Home and lists",
+      notifications: "Notifications",
+      public: "Explore and hashtags",
+      thread: "Threads",
+      account: "Profiles"
+    },
     action: "What to do with matching posts",
     actions: { warn: "Hide behind a warning", hide: "Hide completely", blur: "Hide only their pictures" },
     until: "Duration",

@@ -20,7 +20,8 @@ export const relations = {
   sameTags: "Posts about your hashtags",
   popular: "Popular here",
   dismiss: (name: string) => `Don’t suggest ${name}`,
-  connectedThrough: (names: ReadonlyArray<string>) => `You’re connected through ${new Intl.ListFormat("en").format(names)}`,
+  connectedThrough: (names: ReadonlyArray<string>) =>
+    `You’re connected through ${new Intl.ListFormat("en").format(names)}`,
 
   // Follow requests
   requests: "Follow requests",
@@ -75,7 +76,8 @@ export const relations = {
   muteTimes: { 0: "Until I unmute them", 3600: "1 hour", 86400: "1 day", 604800: "1 week", 2592000: "30 days" },
   muteNotifications: "Also hide notifications",
   muteNow: "Mute",
-  blockHint: (name: string) => `${name} won’t be able to follow you, message you or read your posts while logged in. You won’t see each other.`,
+  blockHint: (name: string) =>
+    `${name} won’t be able to follow you, message you or read your posts while logged in. You won’t see each other.`,
   blockNow: "Block",
   noteAbout: (name: string) => `Note about ${name}`,
   noteHint: "Only you can see it.",
@@ -84,7 +86,11 @@ export const relations = {
 
   reportWhy: "What’s the problem?",
   reportReasons: { spam: "It’s spam", legal: "It’s illegal", other: "Something else" },
-  reportReasonHints: { spam: "Advertising, fake accounts or repeated replies", legal: "You believe it breaks the law", other: "Insults, threats, or anything else moderators should see" },
+  reportReasonHints: {
+    spam: "Advertising, fake accounts or repeated replies",
+    legal: "You believe it breaks the law",
+    other: "Insults, threats, or anything else moderators should see"
+  },
   reportPosts: "Which posts show the problem?",
   reportPostsHint: "Choose as many as you like, or none.",
   reportComment: "What should moderators know?",

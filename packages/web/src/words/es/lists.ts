@@ -13,7 +13,11 @@ export const lists = {
   members: "Personas",
   memberCount: counted("es", { one: "# persona", other: "# personas" }),
   replies: "¿Qué respuestas aparecen?",
-  repliesPolicy: { list: "Respuestas a personas de la lista", followed: "Respuestas a personas que sigues", none: "Ninguna" },
+  repliesPolicy: {
+    list: "Respuestas a personas de la lista",
+    followed: "Respuestas a personas que sigues",
+    none: "Ninguna"
+  },
   exclusive: "No mostrar en Inicio",
   exclusiveHint: "Lo que publiquen las personas de esta lista aparecerá solo aquí.",
   remove: "Eliminar lista",

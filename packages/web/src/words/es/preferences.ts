@@ -86,7 +86,13 @@ export const preferences = {
     name: "Nombre",
     nameHint: "Se muestra en lugar de la publicación oculta. Sin nombre, se muestran las palabras.",
     where: "¿Dónde?",
-    contexts: { home: "Inicio y listas", notifications: "Notificaciones", public: "Explorar y hashtags", thread: "Conversaciones", account: "Perfiles" },
+    contexts: {
+      home: "Inicio y listas",
+      notifications: "Notificaciones",
+      public: "Explorar y hashtags",
+      thread: "Conversaciones",
+      account: "Perfiles"
+    },
     action: "¿Qué pasa con las publicaciones?",
     actions: { warn: "Se cubren y se abren al tocarlas", hide: "No aparecen", blur: "Solo se cubren sus imágenes" },
     until: "¿Por cuánto tiempo?",

@@ -19,7 +19,9 @@ export const relations = {
   noFollowing: (name: string) => `${name} aún no sigue a nadie`,
   hidden: (name: string) => `${name} no muestra esta lista`,
   familiar: (names: ReadonlyArray<string>, count: number) =>
-    `${new Intl.ListFormat("es").format(count === 0 ? names : [...names, others(count)])} ${names.length + count === 1 ? "sigue" : "siguen"} esta cuenta`,
+    `${new Intl.ListFormat("es").format(count === 0 ? names : [...names, others(count)])} ${
+      names.length + count === 1 ? "sigue" : "siguen"
+    } esta cuenta`,
 
   // Follow requests
   requests: "Solicitudes de seguimiento",
@@ -74,7 +76,8 @@ export const relations = {
   muteTimes: { 0: "Hasta que lo cambie", 3600: "1 hora", 86400: "1 día", 604800: "1 semana", 2592000: "30 días" },
   muteNotifications: "Ocultar también sus notificaciones",
   muteNow: "Silenciar",
-  blockHint: (name: string) => `${name} ya no podrá seguirte, escribirte ni leer lo que publicas con su sesión iniciada. Tampoco verás lo que publique.`,
+  blockHint: (name: string) =>
+    `${name} ya no podrá seguirte, escribirte ni leer lo que publicas con su sesión iniciada. Tampoco verás lo que publique.`,
   blockNow: "Bloquear",
   noteAbout: (name: string) => `Nota sobre ${name}`,
   noteHint: "Solo la ves tú.",
@@ -83,7 +86,11 @@ export const relations = {
 
   reportWhy: "¿Qué ocurre?",
   reportReasons: { spam: "Es spam", legal: "Es ilegal", other: "Otra cosa" },
-  reportReasonHints: { spam: "Publicidad, cuentas falsas o respuestas repetidas", legal: "Crees que infringe la ley", other: "Insultos, amenazas o cualquier otra cosa que deba ver el equipo de moderación" },
+  reportReasonHints: {
+    spam: "Publicidad, cuentas falsas o respuestas repetidas",
+    legal: "Crees que infringe la ley",
+    other: "Insultos, amenazas o cualquier otra cosa que deba ver el equipo de moderación"
+  },
   reportPosts: "¿En qué publicaciones se ve?",
   reportPostsHint: "Elige todas las que quieras, o ninguna.",
   reportComment: "¿Qué debería saber el equipo de moderación?",

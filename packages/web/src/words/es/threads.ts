@@ -12,8 +12,7 @@ export const threads: Words["threads"] = {
     one: "Ya hay # publicación de este hilo. El resto irá a continuación.",
     other: "Ya hay # publicaciones de este hilo. El resto irá a continuación."
   }),
-  postedEarlier:
-    "Tu versión anterior sí se publicó. Tus cambios siguen aquí: publícalos también o quítalos.",
+  postedEarlier: "Tu versión anterior sí se publicó. Tus cambios siguen aquí: publícalos también o quítalos.",
   postBy: (name: string) => `Publicación de ${name}`,
   noLikes: "Aún no le gusta a nadie",
   noReposts: "Aún no se ha republicado",

@@ -88,7 +88,13 @@ export const preferences: Words["preferences"] = {
     name: "名前",
     nameHint: "隠した投稿の代わりに表示されます。名前がなければ、登録した言葉が表示されます。",
     where: "適用する場所",
-    contexts: { home: "ホームとリスト", notifications: "通知", public: "発見とハッシュタグ", thread: "会話", account: "プロフィール" },
+    contexts: {
+      home: "ホームとリスト",
+      notifications: "通知",
+      public: "発見とハッシュタグ",
+      thread: "会話",
+      account: "プロフィール"
+    },
     action: "投稿の扱い",
     actions: { warn: "隠して、タップで表示する", hide: "まったく表示しない", blur: "画像だけを隠す" },
     until: "期間",

@@ -74,7 +74,8 @@ export const relations: Words["relations"] = {
   muteTimes: { 0: "解除するまで", 3600: "1時間", 86400: "1日", 604800: "1週間", 2592000: "30日" },
   muteNotifications: "通知も隠す",
   muteNow: "ミュート",
-  blockHint: (name) => `${name}は、あなたのフォロー、ログイン中の投稿の閲覧、あなたへのメッセージの送信ができなくなります。お互いの投稿も表示されません。`,
+  blockHint: (name) =>
+    `${name}は、あなたのフォロー、ログイン中の投稿の閲覧、あなたへのメッセージの送信ができなくなります。お互いの投稿も表示されません。`,
   blockNow: "ブロック",
   noteAbout: (name) => `${name}についてのメモ`,
   noteHint: "あなただけに見えます。",
@@ -83,7 +84,11 @@ export const relations: Words["relations"] = {
 
   reportWhy: "どのような問題ですか？",
   reportReasons: { spam: "スパム", legal: "法律に違反している", other: "その他" },
-  reportReasonHints: { spam: "宣伝、偽アカウント、繰り返しの返信など", legal: "法律に違反していると思われる内容", other: "侮辱、脅迫など、モデレーターに見てほしいもの" },
+  reportReasonHints: {
+    spam: "宣伝、偽アカウント、繰り返しの返信など",
+    legal: "法律に違反していると思われる内容",
+    other: "侮辱、脅迫など、モデレーターに見てほしいもの"
+  },
   reportPosts: "問題のある投稿はどれですか？",
   reportPostsHint: "いくつでも選べます。選ばなくてもかまいません。",
   reportComment: "モデレーターに伝えたいことはありますか？",

@@ -7,8 +7,7 @@ export const setup = {
     next: "次へ",
     done: "完了",
     name: "なんとお呼びしましょうか？",
-    nameHint: (username: string) =>
-      `名前はユーザー名 ${username} の横に表示されます。設定でいつでも変更できます。`,
+    nameHint: (username: string) => `名前はユーザー名 ${username} の横に表示されます。設定でいつでも変更できます。`,
     picture: "画像を追加しましょう",
     pictureHint: "画像があると見つけてもらいやすくなります。どんな画像でもかまいません。",
     people: "だれかをフォローしましょう",

@@ -8,7 +8,8 @@ export const relations: Words["relations"] = {
   noFollowers: (name) => `还没有人关注 ${name}`,
   noFollowing: (name) => `${name} 还没有关注任何人`,
   hidden: (name) => `${name} 没有公开此名单`,
-  familiar: (names, count) => `${new Intl.ListFormat("zh").format(count === 0 ? names : [...names, others(count)])}也关注了此人`,
+  familiar: (names, count) =>
+    `${new Intl.ListFormat("zh").format(count === 0 ? names : [...names, others(count)])}也关注了此人`,
 
   // Suggestions
   suggestions: "推荐关注",
@@ -83,7 +84,11 @@ export const relations: Words["relations"] = {
 
   reportWhy: "有什么问题？",
   reportReasons: { spam: "垃圾信息", legal: "违法内容", other: "其他问题" },
-  reportReasonHints: { spam: "广告、虚假账号或重复回复", legal: "你认为它违反了法律", other: "辱骂、威胁，或其他需要管理员查看的内容" },
+  reportReasonHints: {
+    spam: "广告、虚假账号或重复回复",
+    legal: "你认为它违反了法律",
+    other: "辱骂、威胁，或其他需要管理员查看的内容"
+  },
   reportPosts: "哪些帖子有这个问题？",
   reportPostsHint: "可以多选，也可以不选。",
   reportComment: "还有什么需要告诉管理员？",

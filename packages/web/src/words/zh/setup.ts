@@ -7,8 +7,7 @@ export const setup = {
     next: "下一步",
     done: "完成",
     name: "大家该怎么称呼你？",
-    nameHint: (username: string) =>
-      `你的名字会显示在用户名 ${username} 旁边，之后可以在设置中修改。`,
+    nameHint: (username: string) => `你的名字会显示在用户名 ${username} 旁边，之后可以在设置中修改。`,
     picture: "添加头像",
     pictureHint: "头像能让大家更容易认出你，任何图片都可以。",
     people: "关注几个人",
@@ -24,8 +23,7 @@ export const setup = {
     descriptionHint: "一两句话即可，访客和应用都能看到。",
     contact: "联系地址",
     contactHint: "所有人都能看到这个电子邮件地址。",
-    fixed: (variable: string) =>
-      `此项由环境变量 ${variable} 设定。如需在这里修改，请移除该变量并重启服务器。`,
+    fixed: (variable: string) => `此项由环境变量 ${variable} 设定。如需在这里修改，请移除该变量并重启服务器。`,
     ownerOnly: "只有服务器的所有者才能修改这些设置"
   },
   adminsOnly: "只有管理员才能查看此页面",

@@ -11,8 +11,7 @@ export const threads: Words["threads"] = {
   continues: counted("zh", {
     other: "这组串文已发布 # 条，其余的会接在后面。"
   }),
-  postedEarlier:
-    "修改前的版本其实已经发布。修改后的内容还在这里，你可以再发布一条，或将其移除。",
+  postedEarlier: "修改前的版本其实已经发布。修改后的内容还在这里，你可以再发布一条，或将其移除。",
   postBy: (name: string) => `${name} 的帖子`,
   noLikes: "还没有人点赞",
   noReposts: "还没有人转发",

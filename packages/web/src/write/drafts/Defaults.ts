@@ -2,9 +2,9 @@
 import { useQuery } from "@tanstack/react-query"
 import type { Post } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"
+import { preferencesQuery } from "../Queries.ts"
 import { type Draft, type Visibility, visibilityOfReply } from "./Draft.ts"
 import { partsOf, withParts } from "./ThreadParts.ts"
-import { preferencesQuery } from "../Queries.ts"
 
 interface Defaults {
   readonly visibility: Visibility
@@ -12,14 +12,20 @@ interface Defaults {
   readonly isSensitive: boolean
 }
 
-/** Returns who sees the post, its language, and whether its pictures are sensitive, unless the author has chosen that. */
+/**
+ * Returns who sees the post, its language, and whether its pictures are sensitive, unless the author has chosen that.
+ */
 export const useDefaults = (parent: Post | undefined, isTargetGone: boolean): Defaults => {
   const { data: preferences } = useQuery(preferencesQuery(useApi()))
   // If the setting could not be loaded, a post must not become more public than the author wants.
   const preferred = preferences?.["posting:default:visibility"] ?? "private"
   return {
     // A post that is gone may have been a direct message.
-    visibility: isTargetGone ? "direct" : parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
+    visibility: isTargetGone
+      ? "direct"
+      : parent === undefined
+      ? preferred
+      : visibilityOfReply(parent.visibility, preferred),
     language: preferences?.["posting:default:language"] ?? navigator.language.split("-")[0]!,
     isSensitive: preferences?.["posting:default:sensitive"] ?? true
   }

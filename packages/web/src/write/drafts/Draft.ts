@@ -79,8 +79,11 @@ const recipientsOfReply = ({ account, mentions, visibility }: Post): ReadonlyArr
   [account, ...(visibility === "direct" ? mentions : [])].map(({ id }) => id)
 
 /** What a reply starts with. `me` is the name of its author. */
-export const replyTo = (parent: Post, me: string): Draft =>
-  ({ ...empty, text: mentionsOf(parent, me), recipients: recipientsOfReply(parent) })
+export const replyTo = (parent: Post, me: string): Draft => ({
+  ...empty,
+  text: mentionsOf(parent, me),
+  recipients: recipientsOfReply(parent)
+})
 
 export const pictureOf = ({ description, id, meta, previewUrl, url }: mastodon.v1.MediaAttachment): DraftPicture => {
   const focus = (meta as { readonly focus?: DraftPicture["focus"] } | null)?.focus
@@ -114,7 +117,8 @@ export const draftOf = (post: Post, text: string): Draft => ({
 
 export const focusText = ({ x, y }: DraftPicture["focus"]): string => `${x.toFixed(2)},${y.toFixed(2)}`
 
-export const writtenOptions = ({ options }: DraftPoll): ReadonlyArray<string> => options.map((option) => option.trim()).filter((option) => option !== "")
+export const writtenOptions = ({ options }: DraftPoll): ReadonlyArray<string> =>
+  options.map((option) => option.trim()).filter((option) => option !== "")
 
 /** Returns the fields that new and edited posts share. */
 export const fieldsOf = (
@@ -128,5 +132,14 @@ export const fieldsOf = (
   ...(visibility === "direct" ? { allowedMentions: recipients } : {}),
   ...(language === undefined ? {} : { language }),
   ...(pictures.length === 0 ? {} : { mediaIds: pictures.map(({ id }) => id) }),
-  ...(poll === undefined ? {} : { poll: { options: writtenOptions(poll), expiresIn: secondsOf(poll, now), multiple: poll.isMultiple, hideTotals: poll.hidesTotals } })
+  ...(poll === undefined
+    ? {}
+    : {
+      poll: {
+        options: writtenOptions(poll),
+        expiresIn: secondsOf(poll, now),
+        multiple: poll.isMultiple,
+        hideTotals: poll.hidesTotals
+      }
+    })
 })

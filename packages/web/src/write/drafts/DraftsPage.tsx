@@ -1,8 +1,8 @@
 /** Drafts in this browser, and posts that will appear later. */
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
-import { type SignedIn, useMe } from "../../auth/Accounts.ts"
 import { useApi } from "../../api/ApiContext.ts"
+import { type SignedIn, useMe } from "../../auth/Accounts.ts"
 import { ask } from "../../parts/Ask.tsx"
 import { say } from "../../parts/Messages.tsx"
 import { PageHeader } from "../../parts/PageHeader.tsx"
@@ -11,10 +11,10 @@ import { Time, useNow } from "../../parts/Time.tsx"
 import { directionOf } from "../../posts/Direction.ts"
 import * as Times from "../../words/Times.ts"
 import { useLocale, useWords } from "../../words/Words.ts"
-import { keyOf, list, remove } from "./StoredDrafts.ts"
-import { partsOf } from "./ThreadParts.ts"
 import { type ScheduledPost, scheduledQuery } from "../Queries.ts"
 import { isTooSoon, localTime } from "./Schedule.ts"
+import { keyOf, list, remove } from "./StoredDrafts.ts"
+import { partsOf } from "./ThreadParts.ts"
 
 interface RowProps {
   readonly title: ReactNode
@@ -31,7 +31,9 @@ const Row = ({ children, pictures, text, title }: RowProps): ReactNode => {
       <p className="post-text folded" dir={directionOf(text)}>
         {text.trim() === "" ? <span className="quiet">{words.empty}</span> : text}
       </p>
-      {pictures.length > 0 && <p className="draft-row-pictures">{pictures.map((url) => <img key={url} src={url} alt="" />)}</p>}
+      {pictures.length > 0 && (
+        <p className="draft-row-pictures">{pictures.map((url) => <img key={url} src={url} alt="" />)}</p>
+      )}
       <p className="draft-row-buttons">{children}</p>
     </li>
   )
@@ -54,7 +56,11 @@ const SavedDrafts = ({ me }: { readonly me: SignedIn }): ReactNode => {
   return (
     <section>
       <h2 className="section-title">{words.drafts}</h2>
-      {drafts.length === 0 && <Empty title={words.draftsEmpty}><p>{words.draftsEmptyHint}</p></Empty>}
+      {drafts.length === 0 && (
+        <Empty title={words.draftsEmpty}>
+          <p>{words.draftsEmptyHint}</p>
+        </Empty>
+      )}
       <ul>
         {drafts.map(({ at, draft, target }) => (
           <Row
@@ -64,7 +70,9 @@ const SavedDrafts = ({ me }: { readonly me: SignedIn }): ReactNode => {
             pictures={partsOf(draft).flatMap(({ pictures }) => pictures.map(({ url }) => url))}
           >
             <a className="button" href={addressOf(target)}>{words.continue}</a>
-            <button type="button" className="button button-danger" onClick={() => discard(target)}>{words.delete}</button>
+            <button type="button" className="button button-danger" onClick={() => discard(target)}>
+              {words.delete}
+            </button>
           </Row>
         ))}
       </ul>
@@ -78,35 +86,58 @@ const TimeForm = ({ onDone, post }: { readonly post: ScheduledPost; readonly onD
   const now = useNow()
   const [time, setTime] = useState(() => localTime(Date.parse(post.scheduled_at)))
   const save = (): void => {
-    api.v1.scheduledStatuses.$select(post.id).update({ scheduledAt: new Date(time).toISOString() }).then(onDone, () => say(words.notDone))
+    api.v1.scheduledStatuses.$select(post.id).update({ scheduledAt: new Date(time).toISOString() }).then(
+      onDone,
+      () => say(words.notDone)
+    )
   }
   return (
     <>
-      <input type="datetime-local" className="input" aria-label={words.write.time} value={time} min={localTime(now)} onChange={(event) => setTime(event.target.value)} />
-      <button type="button" className="button button-main" disabled={isTooSoon(time, now)} onClick={save}>{words.write.save}</button>
+      <input
+        type="datetime-local"
+        className="input"
+        aria-label={words.write.time}
+        value={time}
+        min={localTime(now)}
+        onChange={(event) => setTime(event.target.value)}
+      />
+      <button type="button" className="button button-main" disabled={isTooSoon(time, now)} onClick={save}>
+        {words.write.save}
+      </button>
     </>
   )
 }
 
-const ScheduledRow = ({ onChange, post }: { readonly post: ScheduledPost; readonly onChange: () => void }): ReactNode => {
+const ScheduledRow = (
+  { onChange, post }: { readonly post: ScheduledPost; readonly onChange: () => void }
+): ReactNode => {
   const { code, words: { notDone, write: words } } = useLocale()
   const api = useApi()
   const [isOpen, setOpen] = useState(false)
   const { id, media_attachments: media, params, scheduled_at: at } = post
-  const target = new URLSearchParams({ ...(params.in_reply_to_id === null ? {} : { reply: params.in_reply_to_id }), scheduled: id })
+  const target = new URLSearchParams({
+    ...(params.in_reply_to_id === null ? {} : { reply: params.in_reply_to_id }),
+    scheduled: id
+  })
   const cancel = (): void =>
     ask({ text: words.cancelQuestion, yes: words.delete, no: words.keep }, () => {
       api.v1.scheduledStatuses.$select(id).remove().then(onChange, () => say(notDone))
     })
   return (
-    <Row title={<time dateTime={at}>{Times.full(Date.parse(at), code)}</time>} text={params.spoiler_text || params.text} pictures={media.map((one) => one.preview_url)}>
+    <Row
+      title={<time dateTime={at}>{Times.full(Date.parse(at), code)}</time>}
+      text={params.spoiler_text || params.text}
+      pictures={media.map((one) => one.preview_url)}
+    >
       {isOpen
         ? <TimeForm post={post} onDone={() => (setOpen(false), onChange())} />
-        : <>
-          <a className="button" href={`/write?${target}`}>{words.edit}</a>
-          <button type="button" className="button" onClick={() => setOpen(true)}>{words.changeTime}</button>
-          <button type="button" className="button button-danger" onClick={cancel}>{words.delete}</button>
-        </>}
+        : (
+          <>
+            <a className="button" href={`/write?${target}`}>{words.edit}</a>
+            <button type="button" className="button" onClick={() => setOpen(true)}>{words.changeTime}</button>
+            <button type="button" className="button button-danger" onClick={cancel}>{words.delete}</button>
+          </>
+        )}
     </Row>
   )
 }
@@ -120,8 +151,20 @@ const Scheduled = ({ me }: { readonly me: SignedIn }): ReactNode => {
     <section>
       <h2 className="section-title">{words.scheduled}</h2>
       {data === undefined && (isError ? <Failed onRetry={() => void refetch()} /> : <Loading />)}
-      {data?.length === 0 && <Empty title={words.scheduledEmpty}><p>{words.scheduledEmptyHint}</p></Empty>}
-      <ul>{data?.map((post) => <ScheduledRow key={post.id} post={post} onChange={() => void queries.invalidateQueries({ queryKey: query.queryKey })} />)}</ul>
+      {data?.length === 0 && (
+        <Empty title={words.scheduledEmpty}>
+          <p>{words.scheduledEmptyHint}</p>
+        </Empty>
+      )}
+      <ul>
+        {data?.map((post) => (
+          <ScheduledRow
+            key={post.id}
+            post={post}
+            onChange={() => void queries.invalidateQueries({ queryKey: query.queryKey })}
+          />
+        ))}
+      </ul>
     </section>
   )
 }
@@ -132,7 +175,12 @@ export default function DraftsPage(): ReactNode {
   return (
     <>
       <PageHeader title={words.draftsTitle} hasBack />
-      {me !== undefined && <><Scheduled me={me} /><SavedDrafts me={me} /></>}
+      {me !== undefined && (
+        <>
+          <Scheduled me={me} />
+          <SavedDrafts me={me} />
+        </>
+      )}
     </>
   )
 }

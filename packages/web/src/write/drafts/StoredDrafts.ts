@@ -1,10 +1,13 @@
 /**
- * Drafts in the browser's storage, so that nothing is lost if the tab closes. Each account has one draft for new posts, and one for each post
- * that it answers or edits.
+ * Drafts in the browser's storage, so that nothing is lost if the tab closes. Each account has one draft for new posts,
+ * and one for each post that it answers or edits.
  */
 import type { Draft } from "./Draft.ts"
 
-/** An attempt to publish. The server publishes one post for each key, so a repeated attempt with the same content does no harm. */
+/**
+ * An attempt to publish. The server publishes one post for each key, so a repeated attempt with the same content does
+ * no harm.
+ */
 export interface Attempt {
   readonly key: string
   readonly content: string

@@ -4,8 +4,14 @@ import type { Draft, Part } from "./Draft.ts"
 /** The most posts of one thread. */
 export const partsMax = 25
 
-export const partsOf = ({ id, isSensitive, more = [], pictures, poll, text, warning }: Draft): ReadonlyArray<Part> =>
-  [{ id, text, warning, pictures, isSensitive, poll }, ...more]
+export const partsOf = ({ id, isSensitive, more = [], pictures, poll, text, warning }: Draft): ReadonlyArray<Part> => [{
+  id,
+  text,
+  warning,
+  pictures,
+  isSensitive,
+  poll
+}, ...more]
 
 /** Replaces the posts of a draft. There must be at least one. */
 export const withParts = (draft: Draft, [first, ...more]: ReadonlyArray<Part>): Draft => {
@@ -18,8 +24,12 @@ export const changePart = (draft: Draft, id: Part["id"], change: (part: Part) =>
 
 /** Adds a post below another. It takes over the content warning, which is usually meant for the whole thread. */
 export const addPart = (draft: Draft, below: Part["id"], id: string): Draft =>
-  withParts(draft, partsOf(draft).flatMap((part) =>
-    part.id === below ? [part, { id, text: "", pictures: [], warning: part.warning }] : [part]))
+  withParts(
+    draft,
+    partsOf(draft).flatMap((part) =>
+      part.id === below ? [part, { id, text: "", pictures: [], warning: part.warning }] : [part]
+    )
+  )
 
 export const removePart = (draft: Draft, id: Part["id"]): Draft =>
   withParts(draft, partsOf(draft).filter((part) => part.id !== id))

@@ -1,8 +1,8 @@
 /** Keeps a draft in the browser's storage while somebody writes it. */
 import { useCallback, useEffect, useRef, useState } from "react"
 import { type Draft, isChanged } from "./Draft.ts"
-import * as Drafts from "./StoredDrafts.ts"
 import { isSending, keep, watch } from "./OpenDrafts.ts"
+import * as Drafts from "./StoredDrafts.ts"
 
 interface DraftState {
   readonly draft: Draft

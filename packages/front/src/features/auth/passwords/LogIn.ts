@@ -6,8 +6,8 @@ import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
 import type { ApiError } from "../../../http/Errors.ts"
-import * as Passwords from "./Passwords.ts"
 import * as Secrets from "../Secrets.ts"
+import * as Passwords from "./Passwords.ts"
 
 type Needs = Pick<Deps, "accounts" | "loginHashes" | "loginThrottle" | "oauth">
 
@@ -15,7 +15,10 @@ const loginMax = 320
 const passwordMax = 1_024
 
 export interface Login {
-  /** For the log: our log-in page, an app that asked for the password itself, or a person who confirms a change of their account. */
+  /**
+   * For the log: our log-in page, an app that asked for the password itself, or a person who confirms a change of their
+   * account.
+   */
   readonly way: "page" | "password grant" | "confirmation"
   /** Where the request came from. */
   readonly address: string
@@ -34,7 +37,8 @@ const nobody = 0n as AccountId
 /** Hash of a network or device. It includes the account, so the table does not show which accounts share one. */
 const placeOf = (account: AccountId, place: string): string => Secrets.digest(`${account} ${place}`)
 
-const networkPlaceOf = (account: AccountId, address: string): string => placeOf(account, `network ${networkOf(address)}`)
+const networkPlaceOf = (account: AccountId, address: string): string =>
+  placeOf(account, `network ${networkOf(address)}`)
 
 const placesOf = (account: AccountId, { address, device }: Pick<Login, "address" | "device">) => ({
   device: placeOf(account, `device ${device}`),
@@ -42,8 +46,11 @@ const placesOf = (account: AccountId, { address, device }: Pick<Login, "address"
 })
 
 /** Remembers the network of a sign-up, so that guesses from other networks cannot lock the person out there. */
-export const rememberNetwork = ({ oauth }: Pick<Deps, "oauth">, account: AccountId, address: string): Effect.Effect<void, StoreError> =>
-  oauth.rememberPlaces(account, [networkPlaceOf(account, address)])
+export const rememberNetwork = (
+  { oauth }: Pick<Deps, "oauth">,
+  account: AccountId,
+  address: string
+): Effect.Effect<void, StoreError> => oauth.rememberPlaces(account, [networkPlaceOf(account, address)])
 
 /** Logs an attempt. Unknown names are left out, since they may be passwords that were typed into the wrong field. */
 const record = ({ address, way }: Login, account: AccountId | undefined, reason?: string): Effect.Effect<void> =>
@@ -54,7 +61,10 @@ const record = ({ address, way }: Login, account: AccountId | undefined, reason?
     ...(reason === undefined ? {} : { reason })
   })
 
-/** Returns the account. Undefined if the name or password is wrong, or the account is suspended. Logs attempts with a name and a password. */
+/**
+ * Returns the account. Undefined if the name or password is wrong, or the account is suspended. Logs attempts with a
+ * name and a password.
+ */
 export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | undefined, ApiError | StoreError> =>
   Effect.gen(function*() {
     const { accounts, loginThrottle, loginHashes, oauth } = deps

@@ -1,6 +1,6 @@
 /**
- * Limits for wrong passwords, shared by all fronts. They count for each name together with the network or device, so that an attacker
- * elsewhere cannot lock out the owner (decision 110). Names that do not exist are counted too.
+ * Limits for wrong passwords, shared by all fronts. They count for each name together with the network or device, so
+ * that an attacker elsewhere cannot lock out the owner (decision 110). Names that do not exist are counted too.
  */
 import type { Limiter, RateLimits, Usage } from "@rookery/store/admission/RateLimits"
 import { Effect } from "effect"
@@ -8,7 +8,10 @@ import { type ApiError, tooMany } from "../../../http/Errors.ts"
 import type { FrontLimits } from "../../../Settings.ts"
 
 export interface LoginAttempt {
-  /** Digest of the username or e-mail address, as typed. The two have separate counts, which hide that they belong to one account. */
+  /**
+   * Digest of the username or e-mail address, as typed. The two have separate counts, which hide that they belong to
+   * one account.
+   */
   readonly name: string
   readonly network: string
   /** The device, if the account has logged in from it before. */
@@ -26,7 +29,10 @@ export interface CountedAttempt {
 }
 
 export interface LoginThrottle {
-  /** Counts a guess before the password is checked, so that simultaneous guesses cannot exceed the limit. Fails with 429 over a limit. */
+  /**
+   * Counts a guess before the password is checked, so that simultaneous guesses cannot exceed the limit. Fails with 429
+   * over a limit.
+   */
   readonly take: (guess: LoginAttempt) => Effect.Effect<CountedAttempt, ApiError>
 }
 
@@ -38,12 +44,33 @@ const giveBack = (counts: ReadonlyArray<Count>): Effect.Effect<void> =>
   Effect.forEach(counts, ([limiter, key]) => limiter.refund(key), { discard: true })
 
 export const make = (rateLimits: RateLimits["Service"], limits: FrontLimits): LoginThrottle => {
-  const { loginFailuresPerAddress, loginFailuresPerName, loginFailuresPerPlace, loginNameWindowSeconds, loginWindowSeconds } = limits
-  const ofNetwork = rateLimits.limiter({ name: "guesses of a network", limit: loginFailuresPerAddress, windowSeconds: loginWindowSeconds })
-  const ofPlace = rateLimits.limiter({ name: "guesses of a place", limit: loginFailuresPerPlace, windowSeconds: loginWindowSeconds })
-  const ofName = rateLimits.limiter({ name: "guesses of a name", limit: loginFailuresPerName, windowSeconds: loginNameWindowSeconds })
+  const {
+    loginFailuresPerAddress,
+    loginFailuresPerName,
+    loginFailuresPerPlace,
+    loginNameWindowSeconds,
+    loginWindowSeconds
+  } = limits
+  const ofNetwork = rateLimits.limiter({
+    name: "guesses of a network",
+    limit: loginFailuresPerAddress,
+    windowSeconds: loginWindowSeconds
+  })
+  const ofPlace = rateLimits.limiter({
+    name: "guesses of a place",
+    limit: loginFailuresPerPlace,
+    windowSeconds: loginWindowSeconds
+  })
+  const ofName = rateLimits.limiter({
+    name: "guesses of a name",
+    limit: loginFailuresPerName,
+    windowSeconds: loginNameWindowSeconds
+  })
 
-  /** Returns the counts for a guess, the one for name and network or device first. A known device has no other, so nobody else can lock it out. */
+  /**
+   * Returns the counts for a guess, the one for name and network or device first. A known device has no other, so
+   * nobody else can lock it out.
+   */
   const countsOf = ({ device, isNetworkKnown, name, network }: LoginAttempt): ReadonlyArray<Count> => {
     if (device !== undefined) return [[ofPlace, `${name} device ${device}`]]
     const here: ReadonlyArray<Count> = [[ofPlace, `${name} ${network}`], [ofNetwork, network]]

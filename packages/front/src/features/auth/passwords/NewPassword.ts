@@ -29,7 +29,10 @@ export const passwordProblem = (password: string, words: ReadonlyArray<string>):
   return problem && problems[problem]
 }
 
-/** Returns the hash of a new password for an existing account. Fails with 422 and the details of `field` if the password is too weak. */
+/**
+ * Returns the hash of a new password for an existing account. Fails with 422 and the details of `field` if the password
+ * is too weak.
+ */
 export const hashFor = (
   { settings, signUpHashes }: Pick<Deps, "settings" | "signUpHashes">,
   request: Request,

@@ -1,4 +1,7 @@
-/** Hashes passwords with Argon2id. Stores them as PHC strings, which contain the parameters. Old hashes stay valid when we raise these. */
+/**
+ * Hashes passwords with Argon2id. Stores them as PHC strings, which contain the parameters. Old hashes stay valid when
+ * we raise these.
+ */
 import { Context, Effect } from "effect"
 import { argon2, randomBytes, timingSafeEqual } from "node:crypto"
 
@@ -17,8 +20,8 @@ interface Parameters {
 }
 
 /**
- * Parameters of new hashes: 19 MiB, two passes, no parallelism, the smallest that OWASP recommends for Argon2id. Only tests that sign up many
- * people replace them.
+ * Parameters of new hashes: 19 MiB, two passes, no parallelism, the smallest that OWASP recommends for Argon2id. Only
+ * tests that sign up many people replace them.
  */
 export const NewHashes = Context.Reference<Parameters>("@rookery/front/Passwords/NewHashes", {
   defaultValue: () => ({ memory: 19_456, passes: 2, parallelism: 1 })
@@ -28,8 +31,11 @@ const derive = (password: string, salt: Uint8Array, parameters: Parameters, leng
   Effect.callback((resume) => {
     // Keyboards may encode the same letter in different ways.
     const message = password.normalize("NFKC")
-    argon2("argon2id", { message, nonce: salt, tagLength: length, ...parameters }, (error, key) =>
-      resume(error === null ? Effect.succeed(Buffer.from(key)) : Effect.die(error)))
+    argon2(
+      "argon2id",
+      { message, nonce: salt, tagLength: length, ...parameters },
+      (error, key) => resume(error === null ? Effect.succeed(Buffer.from(key)) : Effect.die(error))
+    )
   })
 
 const encode = (bytes: Uint8Array): string => Buffer.from(bytes).toString("base64").replaceAll("=", "")
@@ -39,8 +45,10 @@ export const hashPassword = (password: string): Effect.Effect<string> =>
   Effect.flatMap(NewHashes, (parameters) => {
     const salt = randomBytes(saltBytes)
     const { memory, parallelism, passes } = parameters
-    return Effect.map(derive(password, salt, parameters, tagBytes), (key) =>
-      `$argon2id$v=19$m=${memory},t=${passes},p=${parallelism}$${encode(salt)}$${encode(key)}`)
+    return Effect.map(
+      derive(password, salt, parameters, tagBytes),
+      (key) => `$argon2id$v=19$m=${memory},t=${passes},p=${parallelism}$${encode(salt)}$${encode(key)}`
+    )
   })
 
 const phc = /^\$argon2id\$v=19\$m=(\d+),t=(\d+),p=(\d+)\$([A-Za-z0-9+/]+)\$([A-Za-z0-9+/]+)$/
@@ -58,6 +66,12 @@ export const verifyPassword = (password: string, stored: string): Effect.Effect<
   )
 }
 
-/** Takes as long as a real check, and returns false. Used for names that do not exist, so that the time does not reveal this. */
+/**
+ * Takes as long as a real check, and returns false. Used for names that do not exist, so that the time does not reveal
+ * this.
+ */
 export const pretendVerify = (password: string): Effect.Effect<boolean> =>
-  Effect.flatMap(NewHashes, (parameters) => Effect.as(derive(password, Buffer.alloc(saltBytes), parameters, tagBytes), false))
+  Effect.flatMap(
+    NewHashes,
+    (parameters) => Effect.as(derive(password, Buffer.alloc(saltBytes), parameters, tagBytes), false)
+  )

@@ -1,13 +1,13 @@
 /** Pages for people who forgot their password. They work without scripts. */
 import type { Answer } from "../../../http/Answer.ts"
-import { html, type Markup, page } from "../../pages/Html.ts"
-import { contactOf } from "../../instance/InstanceJson.ts"
 import type { FrontSettings } from "../../../Settings.ts"
-import { type BrowserSession, csrfField, csrfToken } from "../BrowserSession.ts"
+import { contactOf } from "../../instance/InstanceJson.ts"
+import { html, type Markup, page } from "../../pages/Html.ts"
 import * as Pages from "../AuthorizePages.ts"
+import { type BrowserSession, csrfField, csrfToken } from "../BrowserSession.ts"
+import type { Words } from "../words/en.ts"
 import * as PasswordRules from "./PasswordRules.ts"
 import * as ResetLink from "./ResetLink.ts"
-import type { Words } from "../words/en.ts"
 
 interface Problem {
   readonly status?: number
@@ -15,7 +15,13 @@ interface Problem {
   readonly headers?: ReadonlyArray<string>
 }
 
-const titled = (settings: FrontSettings, words: Words, title: string, body: Markup, { headers = [], status = 200 }: Problem = {}): Answer =>
+const titled = (
+  settings: FrontSettings,
+  words: Words,
+  title: string,
+  body: Markup,
+  { headers = [], status = 200 }: Problem = {}
+): Answer =>
   page({
     server: settings.title,
     language: words.language,
@@ -27,24 +33,45 @@ const titled = (settings: FrontSettings, words: Words, title: string, body: Mark
   })
 
 /** Asks for a name. Without a mail server, it says who can help. */
-export const forgot = (settings: FrontSettings, words: Words, browser: BrowserSession, options: Problem = {}): Answer => {
+export const forgot = (
+  settings: FrontSettings,
+  words: Words,
+  browser: BrowserSession,
+  options: Problem = {}
+): Answer => {
   const contact = contactOf(settings)
   if (settings.mail === undefined) {
-    return titled(settings, words, words.forgot, html`<p>${words.askOperators(settings.title)}</p>
-<p><a class="address" href="mailto:${contact}">${contact}</a></p>`)
+    return titled(
+      settings,
+      words,
+      words.forgot,
+      html`<p>${words.askOperators(settings.title)}</p>
+<p><a class="address" href="mailto:${contact}">${contact}</a></p>`
+    )
   }
-  return titled(settings, words, words.forgot, html`<p>${words.forgotHint}</p>
+  return titled(
+    settings,
+    words,
+    words.forgot,
+    html`<p>${words.forgotHint}</p>
 ${Pages.problemLine(options.problem)}
 <form method="post" action="${Pages.forgotPath}">${Pages.hidden(csrfField, csrfToken(browser))}
 <label for="name">${words.name}</label>
 <input id="name" name="username" autocomplete="username" autocapitalize="none" spellcheck="false" maxlength="320" dir="ltr" required>
-<button class="first">${words.sendLink}</button></form>`, { ...options, headers: [...browser.headers, ...(options.headers ?? [])] })
+<button class="first">${words.sendLink}</button></form>`,
+    { ...options, headers: [...browser.headers, ...(options.headers ?? [])] }
+  )
 }
 
 /** The answer for every name, so that it does not tell which accounts exist. */
 export const sent = (settings: FrontSettings, words: Words): Answer =>
-  titled(settings, words, words.sent, html`<p>${words.sentHint}</p>
-<p>${words.nothingThere} <a href="${Pages.forgotPath}">${words.tryAnother}</a></p>`)
+  titled(
+    settings,
+    words,
+    words.sent,
+    html`<p>${words.sentHint}</p>
+<p>${words.nothingThere} <a href="${Pages.forgotPath}">${words.tryAnother}</a></p>`
+  )
 
 interface ResetPage extends Problem {
   readonly username: string
@@ -53,21 +80,38 @@ interface ResetPage extends Problem {
 }
 
 export const reset = (settings: FrontSettings, words: Words, { key, username, ...options }: ResetPage): Answer =>
-  titled(settings, words, words.reset, html`<p>${words.resetHint(`@${username}`)}</p>
+  titled(
+    settings,
+    words,
+    words.reset,
+    html`<p>${words.resetHint(`@${username}`)}</p>
 ${Pages.problemLine(options.problem)}
 <form method="post" action="${ResetLink.path}">${Pages.hidden("key", key)}
 <input name="username" value="${username}" autocomplete="username" readonly hidden>
 <label for="password">${words.newPassword}</label>
 <input id="password" name="password" type="password" autocomplete="new-password" aria-describedby="password-hint" dir="ltr" required>
 <p class="hint" id="password-hint">${words.passwordHint(PasswordRules.lengthMin)}</p>
-<button class="first">${words.save}</button></form>`, options)
+<button class="first">${words.save}</button></form>`,
+    options
+  )
 
 export const expired = (settings: FrontSettings, words: Words): Answer =>
-  titled(settings, words, words.expired, html`<p>${words.expiredHint}</p>
-<p><a href="${Pages.forgotPath}">${words.askAgain}</a></p>`, { status: 410 })
+  titled(
+    settings,
+    words,
+    words.expired,
+    html`<p>${words.expiredHint}</p>
+<p><a href="${Pages.forgotPath}">${words.askAgain}</a></p>`,
+    { status: 410 }
+  )
 
 /** `logInPath` is undefined if this server has no web app. */
 export const done = (settings: FrontSettings, words: Words, logInPath: string | undefined): Answer =>
-  titled(settings, words, words.saved, logInPath === undefined
-    ? html`<p>${words.savedHint}</p>`
-    : html`<p><a href="${logInPath}">${words.logIn}</a></p>`)
+  titled(
+    settings,
+    words,
+    words.saved,
+    logInPath === undefined
+      ? html`<p>${words.savedHint}</p>`
+      : html`<p><a href="${logInPath}">${words.logIn}</a></p>`
+  )

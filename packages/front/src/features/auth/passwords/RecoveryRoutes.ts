@@ -1,25 +1,41 @@
-/** Lets people choose a new password when they forgot theirs, with a link that they get by e-mail or from an operator. */
+/**
+ * Lets people choose a new password when they forgot theirs, with a link that they get by e-mail or from an operator.
+ */
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
 import { tooMany } from "../../../http/Errors.ts"
 import { open, type Request, type Route, route, withRateClass } from "../../../http/Route.ts"
 import { languageOf } from "../../mail/MailTexts.ts"
-import * as BrowserSession from "../BrowserSession.ts"
-import { hashFor } from "./NewPassword.ts"
+import { announceChange, anyAccount } from "../../RouteSteps.ts"
 import { forgotPath } from "../AuthorizePages.ts"
-import * as Pages from "./RecoveryPages.ts"
-import * as ResetLink from "./ResetLink.ts"
+import { headersOf, textOf } from "../AuthorizeRoutes.ts"
+import * as BrowserSession from "../BrowserSession.ts"
+import { problemsOf } from "../FieldProblems.ts"
 import * as Secrets from "../Secrets.ts"
 import { wordsFor } from "../words/Words.ts"
-import { headersOf, textOf } from "../AuthorizeRoutes.ts"
-import { problemsOf } from "../FieldProblems.ts"
-import { anyAccount, announceChange } from "../../RouteSteps.ts"
+import { hashFor } from "./NewPassword.ts"
+import * as Pages from "./RecoveryPages.ts"
+import * as ResetLink from "./ResetLink.ts"
 
-type Needs = Pick<Deps, "accounts" | "bus" | "hydration" | "mails" | "mailSender" | "oauth" | "rateLimits" | "settings" | "signUpHashes" | "tokens">
+type Needs = Pick<
+  Deps,
+  | "accounts"
+  | "bus"
+  | "hydration"
+  | "mails"
+  | "mailSender"
+  | "oauth"
+  | "rateLimits"
+  | "settings"
+  | "signUpHashes"
+  | "tokens"
+>
 
 const windowSeconds = 3_600
-/** Mails that one network may ask for in the window, and mails for one name, so that nobody fills a stranger's mailbox. */
+/**
+ * Mails that one network may ask for in the window, and mails for one name, so that nobody fills a stranger's mailbox.
+ */
 const perNetworkMax = 20
 const perNameMax = 3
 
@@ -42,26 +58,40 @@ const askForLink = (deps: Needs) => {
 const forgotRoutes = (deps: Needs): ReadonlyArray<Route> => {
   const ask = askForLink(deps)
   return [
-    route("GET", forgotPath, open, (request) => Effect.map(BrowserSession.read(deps, request), (browser) => Pages.forgot(deps.settings, wordsFor(request), browser))),
-    withRateClass("log-in", route("POST", forgotPath, open, (request) =>
-      Effect.gen(function*() {
-        const words = wordsFor(request)
-        const browser = yield* BrowserSession.read(deps, request)
-        const name = textOf(request.fields["username"]).trim()
-        if (deps.settings.mail === undefined || name === "" || name.length > nameMax) return Pages.forgot(deps.settings, words, browser)
-        if (!BrowserSession.hasCsrfToken(browser, request)) {
-          return Pages.forgot(deps.settings, words, browser, { status: 403, problem: words.outdated })
-        }
-        return yield* ask(request, name).pipe(
-          Effect.as(Pages.sent(deps.settings, words)),
-          Effect.catchTag("ApiError", (error) =>
-            Effect.succeed(Pages.forgot(deps.settings, words, browser, {
-              status: error.status,
-              headers: headersOf(error),
-              problem: words.tooManyMails
-            })))
+    route(
+      "GET",
+      forgotPath,
+      open,
+      (request) =>
+        Effect.map(
+          BrowserSession.read(deps, request),
+          (browser) => Pages.forgot(deps.settings, wordsFor(request), browser)
         )
-      })))
+    ),
+    withRateClass(
+      "log-in",
+      route("POST", forgotPath, open, (request) =>
+        Effect.gen(function*() {
+          const words = wordsFor(request)
+          const browser = yield* BrowserSession.read(deps, request)
+          const name = textOf(request.fields["username"]).trim()
+          if (deps.settings.mail === undefined || name === "" || name.length > nameMax) {
+            return Pages.forgot(deps.settings, words, browser)
+          }
+          if (!BrowserSession.hasCsrfToken(browser, request)) {
+            return Pages.forgot(deps.settings, words, browser, { status: 403, problem: words.outdated })
+          }
+          return yield* ask(request, name).pipe(
+            Effect.as(Pages.sent(deps.settings, words)),
+            Effect.catchTag("ApiError", (error) =>
+              Effect.succeed(Pages.forgot(deps.settings, words, browser, {
+                status: error.status,
+                headers: headersOf(error),
+                problem: words.tooManyMails
+              })))
+          )
+        }))
+    )
   ]
 }
 
@@ -80,25 +110,36 @@ const resetRoutes = (deps: Needs, logInPath: string | undefined): ReadonlyArray<
         row === undefined
           ? Pages.expired(deps.settings, wordsFor(request))
           : Pages.reset(deps.settings, wordsFor(request), { key: keyOf(request), username: row.username }))),
-    withRateClass("log-in", route("POST", ResetLink.path, open, (request) =>
-      Effect.gen(function*() {
-        const words = wordsFor(request)
-        const row = yield* ownerOf(request)
-        const found = row && (yield* deps.accounts.credentials(row.username))
-        if (found === undefined) return Pages.expired(deps.settings, words)
-        return yield* hashFor(deps, request, found, textOf(request.fields["password"]), "password").pipe(
-          Effect.flatMap((hash) => deps.oauth.resetPassword(Secrets.digest(keyOf(request)), hash)),
-          Effect.tap(() => announceChange(deps, row!)),
-          Effect.map((id) => id === undefined ? Pages.expired(deps.settings, words) : Pages.done(deps.settings, words, logInPath)),
-          Effect.catchTag("ApiError", (error) =>
-            Effect.succeed(Pages.reset(deps.settings, words, {
-              key: keyOf(request), username: found.username, status: error.status, headers: headersOf(error),
-              problem: problemsOf(words, error)["password"] ?? words.failed(error.error)
-            })))
-        )
-      })))
+    withRateClass(
+      "log-in",
+      route("POST", ResetLink.path, open, (request) =>
+        Effect.gen(function*() {
+          const words = wordsFor(request)
+          const row = yield* ownerOf(request)
+          const found = row && (yield* deps.accounts.credentials(row.username))
+          if (found === undefined) return Pages.expired(deps.settings, words)
+          return yield* hashFor(deps, request, found, textOf(request.fields["password"]), "password").pipe(
+            Effect.flatMap((hash) => deps.oauth.resetPassword(Secrets.digest(keyOf(request)), hash)),
+            Effect.tap(() => announceChange(deps, row!)),
+            Effect.map((id) =>
+              id === undefined ? Pages.expired(deps.settings, words) : Pages.done(deps.settings, words, logInPath)
+            ),
+            Effect.catchTag("ApiError", (error) =>
+              Effect.succeed(Pages.reset(deps.settings, words, {
+                key: keyOf(request),
+                username: found.username,
+                status: error.status,
+                headers: headersOf(error),
+                problem: problemsOf(words, error)["password"] ?? words.failed(error.error)
+              })))
+          )
+        }))
+    )
   ]
 }
 
 /** `logInPath` is the web app's log-in page, if there is one. */
-export const routes = (deps: Needs, logInPath?: string): ReadonlyArray<Route> => [...forgotRoutes(deps), ...resetRoutes(deps, logInPath)]
+export const routes = (deps: Needs, logInPath?: string): ReadonlyArray<Route> => [
+  ...forgotRoutes(deps),
+  ...resetRoutes(deps, logInPath)
+]

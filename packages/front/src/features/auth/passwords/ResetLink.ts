@@ -11,9 +11,18 @@ const linkMillis = 3_600_000
 
 export const path = "/reset-password"
 
-export const make = (oauth: OAuthStore["Service"], settings: Pick<FrontSettings, "publicUrl" | "secretPrefix">, account: AccountId): Effect.Effect<string, StoreError> =>
+export const make = (
+  oauth: OAuthStore["Service"],
+  settings: Pick<FrontSettings, "publicUrl" | "secretPrefix">,
+  account: AccountId
+): Effect.Effect<string, StoreError> =>
   Effect.suspend(() => {
     const secret = Secrets.mint(settings.secretPrefix)
-    const key = { keyHash: Secrets.digest(secret), account, purpose: "password", expiresAt: Date.now() + linkMillis } as const
+    const key = {
+      keyHash: Secrets.digest(secret),
+      account,
+      purpose: "password",
+      expiresAt: Date.now() + linkMillis
+    } as const
     return Effect.as(oauth.createKey(key), `${settings.publicUrl}${path}?key=${secret}`)
   })

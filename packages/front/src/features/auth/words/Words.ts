@@ -10,4 +10,5 @@ import { zh } from "./zh.ts"
 
 const languages: Readonly<Record<string, Words>> = { en, de, es, ja, ar, zh }
 
-export const wordsFor = ({ headers }: Request): Words => languages[preferredLanguage(headers["accept-language"], languages)]!
+export const wordsFor = ({ headers }: Request): Words =>
+  languages[preferredLanguage(headers["accept-language"], languages)]!

@@ -10,7 +10,8 @@ export const de: Words = {
   newHere: "Neu hier?",
   backTo: (server) => `Zurück zu ${server}`,
   wrongPassword: "Der Benutzername oder das Passwort ist falsch.",
-  tooManyGuesses: "Zu viele falsche Passwörter. Versuche es später, oder mit einem Gerät oder Netz, mit dem du schon angemeldet warst.",
+  tooManyGuesses:
+    "Zu viele falsche Passwörter. Versuche es später, oder mit einem Gerät oder Netz, mit dem du schon angemeldet warst.",
   outdated: "Die Seite war zu lange offen. Versuche es noch einmal.",
   failed: () => "Das geht gerade nicht. Versuche es später noch einmal.",
 
@@ -19,7 +20,8 @@ export const de: Words = {
   username: "Benutzername",
   usernameHint: "Buchstaben, Ziffern und Unterstriche. Du kannst ihn später nicht ändern.",
   email: "E-Mail-Adresse",
-  passwordHint: (min) => `Mindestens ${min} Zeichen. Ein paar zufällige Wörter sind leicht zu merken und schwer zu erraten.`,
+  passwordHint: (min) =>
+    `Mindestens ${min} Zeichen. Ein paar zufällige Wörter sind leicht zu merken und schwer zu erraten.`,
   agreement: "Ich werde andere mit Respekt behandeln",
   create: "Konto erstellen",
   haveAccount: "Du hast schon ein Konto?",
@@ -37,12 +39,15 @@ export const de: Words = {
   badPassword: "Dieses Passwort ist leicht zu erraten: Es ist verbreitet oder kaum mehr als ein Name.",
 
   forgot: "Passwort vergessen?",
-  askOperators: (server) => `Das Team von ${server} kann dir einen Link für ein neues geben. Schreib ihm und nenne deinen Benutzernamen:`,
+  askOperators: (server) =>
+    `Das Team von ${server} kann dir einen Link für ein neues geben. Schreib ihm und nenne deinen Benutzernamen:`,
   forgotHint: "Wir schicken dir einen Link, mit dem du ein neues wählst.",
   sendLink: "Link senden",
-  tooManyMails: "Wir haben schon mehrere E-Mails geschickt. Sieh im Spam-Ordner nach, oder versuche es in einer Stunde.",
+  tooManyMails:
+    "Wir haben schon mehrere E-Mails geschickt. Sieh im Spam-Ordner nach, oder versuche es in einer Stunde.",
   sent: "Sieh in dein Postfach",
-  sentHint: "Wenn es hier ein Konto mit diesem Namen oder dieser Adresse gibt, ist ein Link per E-Mail unterwegs. Er gilt eine Stunde.",
+  sentHint:
+    "Wenn es hier ein Konto mit diesem Namen oder dieser Adresse gibt, ist ein Link per E-Mail unterwegs. Er gilt eine Stunde.",
   nothingThere: "Nach ein paar Minuten noch nichts da? Sieh im Spam-Ordner nach.",
   tryAnother: "Andere Adresse versuchen",
   reset: "Wähle ein neues Passwort",
@@ -70,9 +75,12 @@ export const de: Words = {
     you: "du",
     cautions: {
       website: "Apps wählen ihren Namen selbst. Fahr nur fort, wenn du diese Adresse kennst und ihr vertraust.",
-      app: "Apps wählen ihren Namen selbst. Fahr nur fort, wenn du das gerade in einer App begonnen hast, der du vertraust.",
-      computer: "Apps wählen ihren Namen selbst. Fahr nur fort, wenn du das gerade in einem Programm begonnen hast, dem du vertraust.",
-      person: "Wer den Code hat, kann dein Konto nutzen. Gib ihn nur in eine App ein, der du vertraust, und schick ihn niemandem."
+      app:
+        "Apps wählen ihren Namen selbst. Fahr nur fort, wenn du das gerade in einer App begonnen hast, der du vertraust.",
+      computer:
+        "Apps wählen ihren Namen selbst. Fahr nur fort, wenn du das gerade in einem Programm begonnen hast, dem du vertraust.",
+      person:
+        "Wer den Code hat, kann dein Konto nutzen. Gib ihn nur in eine App ein, der du vertraust, und schick ihn niemandem."
     },
     able: "Die App darf dann:",
     scopes: {

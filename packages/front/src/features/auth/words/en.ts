@@ -9,7 +9,8 @@ export const en = {
   newHere: "New here?",
   backTo: (server: string) => `Back to ${server}`,
   wrongPassword: "Incorrect username or password.",
-  tooManyGuesses: "Too many incorrect passwords. Try again later, or from a device or network you’ve logged in from before.",
+  tooManyGuesses:
+    "Too many incorrect passwords. Try again later, or from a device or network you’ve logged in from before.",
   outdated: "This page has expired. Try again.",
   /** The server gives its reason in English, so other languages have a general sentence. */
   failed: (reason: string) => `${reason}.`,
@@ -19,7 +20,8 @@ export const en = {
   username: "Username",
   usernameHint: "Letters, numbers and underscores. You can’t change it later.",
   email: "E-mail address",
-  passwordHint: (min: number) => `At least ${min} characters. A few random words are easy to remember and hard to guess.`,
+  passwordHint: (min: number) =>
+    `At least ${min} characters. A few random words are easy to remember and hard to guess.`,
   agreement: "I will treat other people with respect",
   create: "Create account",
   haveAccount: "Already have an account?",
@@ -37,7 +39,8 @@ export const en = {
   badPassword: "This password is easy to guess: it’s too common, or too close to your name.",
 
   forgot: "Forgot your password?",
-  askOperators: (server: string) => `The people who run ${server} can send you a link to reset it. Write to them and include your username:`,
+  askOperators: (server: string) =>
+    `The people who run ${server} can send you a link to reset it. Write to them and include your username:`,
   forgotHint: "We’ll send you a link to choose a new one.",
   sendLink: "Send link",
   tooManyMails: "We’ve already sent several e-mails. Check your spam folder, or try again in an hour.",
@@ -73,7 +76,8 @@ export const en = {
       website: "Apps choose their own names. Continue only if you know this address and trust it.",
       app: "Apps choose their own names. Continue only if you have just started this in an app that you trust.",
       computer: "Apps choose their own names. Continue only if you have just started this in a program that you trust.",
-      person: "Anybody who has the code can use your account. Continue only to type it into an app that you trust. Do not send it to anybody."
+      person:
+        "Anybody who has the code can use your account. Continue only to type it into an app that you trust. Do not send it to anybody."
     },
     able: "It will be able to:",
     scopes: {

@@ -10,7 +10,8 @@ export const es: Words = {
   newHere: "¿Primera vez aquí?",
   backTo: (server) => `Volver a ${server}`,
   wrongPassword: "El nombre de usuario o la contraseña no son correctos.",
-  tooManyGuesses: "Demasiadas contraseñas incorrectas. Inténtalo más tarde, o desde un dispositivo o una red donde ya hayas iniciado sesión.",
+  tooManyGuesses:
+    "Demasiadas contraseñas incorrectas. Inténtalo más tarde, o desde un dispositivo o una red donde ya hayas iniciado sesión.",
   outdated: "La página llevaba demasiado tiempo abierta. Inténtalo de nuevo.",
   failed: () => "Ahora no es posible. Inténtalo más tarde.",
 
@@ -19,7 +20,8 @@ export const es: Words = {
   username: "Nombre de usuario",
   usernameHint: "Letras, números y guiones bajos. No podrás cambiarlo después.",
   email: "Correo electrónico",
-  passwordHint: (min) => `Al menos ${min} caracteres. Unas palabras al azar son fáciles de recordar y difíciles de adivinar.`,
+  passwordHint: (min) =>
+    `Al menos ${min} caracteres. Unas palabras al azar son fáciles de recordar y difíciles de adivinar.`,
   agreement: "Trataré a los demás con respeto",
   create: "Crear cuenta",
   haveAccount: "¿Ya tienes una cuenta?",
@@ -37,12 +39,14 @@ export const es: Words = {
   badPassword: "Esta contraseña es fácil de adivinar: es muy común, o poco más que un nombre.",
 
   forgot: "¿Olvidaste tu contraseña?",
-  askOperators: (server) => `Quienes administran ${server} pueden darte un enlace para elegir otra. Escríbeles e indica tu nombre de usuario:`,
+  askOperators: (server) =>
+    `Quienes administran ${server} pueden darte un enlace para elegir otra. Escríbeles e indica tu nombre de usuario:`,
   forgotHint: "Te enviaremos un enlace para elegir otra.",
   sendLink: "Enviar el enlace",
   tooManyMails: "Ya hemos enviado varios correos. Mira en el correo no deseado, o inténtalo dentro de una hora.",
   sent: "Revisa tu correo",
-  sentHint: "Si alguien tiene aquí ese nombre o esa dirección, recibirá un enlace por correo. Funciona durante una hora.",
+  sentHint:
+    "Si alguien tiene aquí ese nombre o esa dirección, recibirá un enlace por correo. Funciona durante una hora.",
   nothingThere: "¿No llega nada en unos minutos? Mira en el correo no deseado.",
   tryAnother: "Probar con otra dirección",
   reset: "Elige una contraseña nueva",
@@ -70,9 +74,12 @@ export const es: Words = {
     you: "tú",
     cautions: {
       website: "Las aplicaciones eligen su propio nombre. Continúa solo si conoces esta dirección y confías en ella.",
-      app: "Las aplicaciones eligen su propio nombre. Continúa solo si acabas de iniciar esto en una aplicación de confianza.",
-      computer: "Las aplicaciones eligen su propio nombre. Continúa solo si acabas de iniciar esto en un programa de confianza.",
-      person: "Quien tenga el código podrá usar tu cuenta. Escríbelo solo en una aplicación de confianza y no se lo envíes a nadie."
+      app:
+        "Las aplicaciones eligen su propio nombre. Continúa solo si acabas de iniciar esto en una aplicación de confianza.",
+      computer:
+        "Las aplicaciones eligen su propio nombre. Continúa solo si acabas de iniciar esto en un programa de confianza.",
+      person:
+        "Quien tenga el código podrá usar tu cuenta. Escríbelo solo en una aplicación de confianza y no se lo envíes a nadie."
     },
     able: "Podrá:",
     scopes: {

@@ -1,6 +1,7 @@
 /**
- * Converts animated PNG, since our decoder sees only a still picture in it. Each frame becomes a PNG of its own, and the frames are drawn on top
- * of each other. Source: the APNG part of "Portable Network Graphics Specification (Third Edition)", W3C.
+ * Converts animated PNG, since our decoder sees only a still picture in it. Each frame becomes a PNG of its own, and
+ * the frames are drawn on top of each other. Source: the APNG part of "Portable Network Graphics Specification (Third
+ * Edition)", W3C.
  */
 import type { Size } from "@rookery/domain/media/Media"
 import sharp from "sharp"
@@ -31,7 +32,9 @@ const controlBytes = 26
 
 const colourTypes: ReadonlySet<string> = new Set(["PLTE", "tRNS", "gAMA", "cHRM", "sRGB", "iCCP", "sBIT"])
 
-/** Limit for all colour chunks, since every frame repeats them. Colour profiles are rarely larger than a few kilobytes. */
+/**
+ * Limit for all colour chunks, since every frame repeats them. Colour profiles are rarely larger than a few kilobytes.
+ */
 const colourBytesMax = 1024 * 1024
 
 /** What happens to a frame's area before the next frame. */
@@ -44,7 +47,12 @@ const broken = (): Error => new Error("the animation is damaged")
 
 const frameOf = (control: Buffer, canvas: Size): Frame => {
   if (control.length !== controlBytes) throw broken()
-  const [width, height, left, top] = [4, 8, 12, 16].map((at) => control.readUInt32BE(at)) as [number, number, number, number]
+  const [width, height, left, top] = [4, 8, 12, 16].map((at) => control.readUInt32BE(at)) as [
+    number,
+    number,
+    number,
+    number
+  ]
   if (width === 0 || height === 0 || left + width > canvas.width || top + height > canvas.height) throw broken()
   const seconds = control.readUInt16BE(20) / (control.readUInt16BE(22) || 100)
   const delay = Math.max(delayMin, Math.round(seconds * 1_000))
@@ -52,7 +60,8 @@ const frameOf = (control: Buffer, canvas: Size): Frame => {
 }
 
 /**
- * Reads the structure of an animation, without its pixels. Returns undefined if the file is not an animated PNG. Throws if it is damaged.
+ * Reads the structure of an animation, without its pixels. Returns undefined if the file is not an animated PNG. Throws
+ * if it is damaged.
  */
 export const parse = (file: Uint8Array): Animation | undefined => {
   const bytes = Buffer.from(file.buffer, file.byteOffset, file.byteLength)
@@ -79,7 +88,9 @@ export const parse = (file: Uint8Array): Animation | undefined => {
       colours.push(chunk)
     }
   }
-  return header === undefined || loop === undefined || frames.length < 2 ? undefined : { ...canvas, frames, loop, header, colours }
+  return header === undefined || loop === undefined || frames.length < 2
+    ? undefined
+    : { ...canvas, frames, loop, header, colours }
 }
 
 /** Makes a PNG of one frame. */
@@ -94,7 +105,11 @@ const pngOf = ({ colours, header }: Animation, { data, height, width }: Frame): 
 const channels = 4
 
 /** Calls `visit` with the start and the end of each row of the frame's area in the canvas. */
-const eachRow = ({ width: canvasWidth }: Size, { height, left, top, width }: Frame, visit: (start: number, end: number, row: number) => void): void => {
+const eachRow = (
+  { width: canvasWidth }: Size,
+  { height, left, top, width }: Frame,
+  visit: (start: number, end: number, row: number) => void
+): void => {
   for (let row = 0; row < height; row++) {
     const start = ((top + row) * canvasWidth + left) * channels
     visit(start, start + width * channels, row)
@@ -108,7 +123,11 @@ const draw = async (canvas: Buffer, animation: Size, frame: Frame, pixels: Buffe
     return sharp(canvas, { raw: { width: animation.width, height: animation.height, channels } })
       .composite([{ input: pixels, raw: { width, height, channels }, left, top }]).raw().toBuffer()
   }
-  eachRow(animation, frame, (start, end, row) => void pixels.copy(canvas, start, row * (end - start), (row + 1) * (end - start)))
+  eachRow(
+    animation,
+    frame,
+    (start, end, row) => void pixels.copy(canvas, start, row * (end - start), (row + 1) * (end - start))
+  )
   return canvas
 }
 
@@ -131,7 +150,9 @@ export const toWebp = async (animation: Animation, size: Size = animation): Prom
       .resize(size.width, size.height, { fit: "fill" }).raw().toBuffer()
     scaled.copy(film, i * frameBytes)
     if (before !== undefined) canvas = before
-    else if (frame.disposal === disposals.clear) eachRow(animation, frame, (start, end) => void canvas.fill(0, start, end))
+    else if (frame.disposal === disposals.clear) {
+      eachRow(animation, frame, (start, end) => void canvas.fill(0, start, end))
+    }
   }
   const raw = { width: size.width, height: size.height * frames.length, channels, pageHeight: size.height } as const
   return sharp(film, { raw, limitInputPixels: false })

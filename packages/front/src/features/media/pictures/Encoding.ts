@@ -89,8 +89,11 @@ const regionOf = (picture: Size, shape: Size): Region => {
 }
 
 export const crop = async (file: Uint8Array, pixelsMax: number, shape: Size): Promise<Cropped> => {
-  const pixels = await decode(file, pixelsMax, (size, frames) =>
-    frames > 1 ? profileFrameSize(size, frames) : originalSize(size, frames))
+  const pixels = await decode(
+    file,
+    pixelsMax,
+    (size, frames) => frames > 1 ? profileFrameSize(size, frames) : originalSize(size, frames)
+  )
   const [first, region] = [firstFrameOf(pixels), regionOf(pixels, shape)]
   const cut = open(first).extract(region).resize({ ...shape, fit: "cover", position: "attention" })
   const still = await bytesOf(asWebp(cut, first))

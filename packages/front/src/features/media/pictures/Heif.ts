@@ -43,7 +43,8 @@ const positionsOf = (item: number, links: Buffer): ReadonlyArray<number> => {
   for (let at = 8; at < links.length;) {
     const [id, count, first] = [links.readUIntBE(at, idBytes), links.readUInt8(at + idBytes), at + idBytes + 1]
     // The highest bit of a link only says whether a reader must understand the property.
-    const position = (i: number): number => links.readUIntBE(first + i * linkBytes, linkBytes) % 2 ** (8 * linkBytes - 1)
+    const position = (i: number): number =>
+      links.readUIntBE(first + i * linkBytes, linkBytes) % 2 ** (8 * linkBytes - 1)
     if (id === item) return Array.from({ length: count }, (_, i) => position(i))
     at = first + count * linkBytes
   }

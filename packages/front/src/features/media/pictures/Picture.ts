@@ -8,8 +8,9 @@ export type { Cropped, Encoded, Prepared } from "./Encoding.ts"
 export { NotAPicture }
 
 /** The accepted formats, as MIME types. Some systems have a type of its own for animated PNG. */
-export const mimeTypes: ReadonlyArray<string> =
-  ["jpeg", "png", "apng", "gif", "webp", "avif", "heic", "heif"].map((format) => `image/${format}`)
+export const mimeTypes: ReadonlyArray<string> = ["jpeg", "png", "apng", "gif", "webp", "avif", "heic", "heif"].map((
+  format
+) => `image/${format}`)
 
 const shapes = { avatar: { width: 400, height: 400 }, header: { width: 1_500, height: 500 } }
 
@@ -22,7 +23,10 @@ const convert = <A>(run: (encoding: typeof Encoding) => Promise<A>): Effect.Effe
     Effect.catch((cause) => cause instanceof NotAPicture ? Effect.fail(cause) : Effect.die(cause))
   )
 
-/** Prepares a picture for a post. It uses one core for up to several seconds, so callers must limit how many run at once. */
+/**
+ * Prepares a picture for a post. It uses one core for up to several seconds, so callers must limit how many run at
+ * once.
+ */
 export const prepare = (input: Uint8Array, pixelsMax: number): Effect.Effect<Encoding.Prepared, NotAPicture> =>
   convert((encoding) => encoding.prepare(input, pixelsMax))
 

@@ -1,4 +1,7 @@
-/** Which pictures are accepted, and the sizes in which they are stored. Together these limits bound the memory of one upload. */
+/**
+ * Which pictures are accepted, and the sizes in which they are stored. Together these limits bound the memory of one
+ * upload.
+ */
 import type { Size } from "@rookery/domain/media/Media"
 import { Schema } from "effect"
 

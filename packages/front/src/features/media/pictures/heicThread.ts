@@ -30,8 +30,11 @@ const decode = async ({ file, pixelsMax }: Task): Promise<Decoded> => {
 
   const channels = heif.heif_image_handle_has_alpha_channel(handle) === 0 ? 3 : 4
   const { heif_chroma_interleaved_RGB: rgb, heif_chroma_interleaved_RGBA: rgba } = heif.heif_chroma
-  const image: Failure & { readonly channels: ReadonlyArray<Plane> } =
-    await heif.heif_js_decode_image2(handle, heif.heif_colorspace.heif_colorspace_RGB, channels === 3 ? rgb : rgba)
+  const image: Failure & { readonly channels: ReadonlyArray<Plane> } = await heif.heif_js_decode_image2(
+    handle,
+    heif.heif_colorspace.heif_colorspace_RGB,
+    channels === 3 ? rgb : rgba
+  )
   if (image.code !== undefined) throw damaged()
 
   const { data: rows, height, stride, width } = image.channels[0]!

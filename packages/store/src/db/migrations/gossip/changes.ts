@@ -1,6 +1,7 @@
 /**
- * Trigger functions for replication. They turn changes by this datacenter's people into outgoing rows, in the same transaction.
- * `gossip_enable` creates the triggers. They do not run while changes from other datacenters are applied (`rookery.quiet`).
+ * Trigger functions for replication. They turn changes by this datacenter's people into outgoing rows, in the same
+ * transaction. `gossip_enable` creates the triggers. They do not run while changes from other datacenters are applied
+ * (`rookery.quiet`).
  */
 import { partsOf } from "./facts.ts"
 
@@ -15,7 +16,10 @@ BEGIN
   RETURN NULL;
 END $$`
 
-/** Edits also go to the datacenters of people who were mentioned before. Tombstones go to all, since they reveal no content. */
+/**
+ * Edits also go to the datacenters of people who were mentioned before. Tombstones go to all, since they reveal no
+ * content.
+ */
 const changed = `
 CREATE FUNCTION gossip_post_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
@@ -45,7 +49,10 @@ CREATE OR REPLACE FUNCTION gossip_follow_changed(f bigint, e bigint, wanted bool
   SELECT gossip_put(home_of(e), 5::smallint, f, gossip_follow(r)) FROM changed
 $$`
 
-/** Records the answer to the latest known version of a follow. For the same version, only a higher verdict replaces an earlier one. */
+/**
+ * Records the answer to the latest known version of a follow. For the same version, only a higher verdict replaces an
+ * earlier one.
+ */
 const answered = `
 CREATE FUNCTION gossip_answered(f bigint, e bigint, said smallint) RETURNS void LANGUAGE sql AS $$
   WITH changed AS (
@@ -79,7 +86,10 @@ BEGIN
   RETURN NULL;
 END $$`
 
-/** Runs at the end of the transaction. If the request became a follow, it was accepted. Otherwise it was withdrawn or rejected. */
+/**
+ * Runs at the end of the transaction. If the request became a follow, it was accepted. Otherwise it was withdrawn or
+ * rejected.
+ */
 const unasked = `
 CREATE FUNCTION gossip_unasked() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
@@ -93,7 +103,10 @@ BEGIN
   RETURN NULL;
 END $$`
 
-/** A block ends the follows in both directions. Some of them have neither an edge nor a request here, because the other person blocks too. */
+/**
+ * A block ends the follows in both directions. Some of them have neither an edge nor a request here, because the other
+ * person blocks too.
+ */
 const blocked = `
 CREATE OR REPLACE FUNCTION gossip_blocked() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
@@ -134,5 +147,13 @@ END $$`
 export const ends: ReadonlyArray<string> = [followChanged, blocked]
 
 export const changes: ReadonlyArray<string> = [
-  posted, changed, followChanged, answered, edgeChanged, asked, unasked, blocked, liked
+  posted,
+  changed,
+  followChanged,
+  answered,
+  edgeChanged,
+  asked,
+  unasked,
+  blocked,
+  liked
 ]

@@ -1,12 +1,16 @@
 /**
- * SQL function that registers the datacenters: which one owns each machine id, and which one this is.
- * Rows contain the numbers of datacenters, so a number never changes its meaning. A repeated call does nothing, or adds new
- * datacenters.
+ * SQL function that registers the datacenters: which one owns each machine id, and which one this is. Rows contain the
+ * numbers of datacenters, so a number never changes its meaning. A repeated call does nothing, or adds new datacenters.
  */
 const unlessQuiet = "WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'')"
 
-const statement = (name: string, event: string, table: string, referencing: string, procedure: string) =>
-  `EXECUTE 'CREATE TRIGGER ${name} AFTER ${event} ON ${table} REFERENCING ${referencing} FOR EACH STATEMENT
+const statement = (
+  name: string,
+  event: string,
+  table: string,
+  referencing: string,
+  procedure: string
+) => `EXECUTE 'CREATE TRIGGER ${name} AFTER ${event} ON ${table} REFERENCING ${referencing} FOR EACH STATEMENT
      ${unlessQuiet} EXECUTE FUNCTION ${procedure}()';`
 
 const row = (name: string, when: string, table: string, procedure: string) =>

@@ -37,8 +37,8 @@ CREATE FUNCTION gossip_post(id bigint, author bigint, version integer, visibilit
 $$`
 
 /**
- * The last arguments of `gossip_post` for a row of posts. Each is a single index lookup. The caller passes them, so that Postgres
- * can inline the function.
+ * The last arguments of `gossip_post` for a row of posts. Each is a single index lookup. The caller passes them, so
+ * that Postgres can inline the function.
  */
 export const partsOf = (row: string): string =>
   `(SELECT jsonb_agg(t.tag ORDER BY t.tag) FROM post_tags t WHERE t.post_id = ${row}.id AND t.visibility < 3), ${row}.media IS NOT NULL`
@@ -96,5 +96,17 @@ CREATE FUNCTION gossip_account_counts(r account_counts) RETURNS jsonb LANGUAGE s
 $$`
 
 export const facts: ReadonlyArray<string> = [
-  put, destinations, millis, post, tombstone, account, goneAccount, follow, answer, block, like, counts, accountCounts
+  put,
+  destinations,
+  millis,
+  post,
+  tombstone,
+  account,
+  goneAccount,
+  follow,
+  answer,
+  block,
+  like,
+  counts,
+  accountCounts
 ]

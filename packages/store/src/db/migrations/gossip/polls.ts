@@ -1,7 +1,7 @@
 /**
- * Replicates polls to other datacenters. The owner of the post counts all votes, and sends the whole poll. A new or edited poll is sent at
- * once. A vote only marks the poll (kind 3 in `gossip_marks`), so a thousand votes are one message. Later the poll gets a new version,
- * which sends it.
+ * Replicates polls to other datacenters. The owner of the post counts all votes, and sends the whole poll. A new or
+ * edited poll is sent at once. A vote only marks the poll (kind 3 in `gossip_marks`), so a thousand votes are one
+ * message. Later the poll gets a new version, which sends it.
  */
 const poll = `
 CREATE FUNCTION gossip_poll(q polls) RETURNS jsonb LANGUAGE sql STABLE AS $$
@@ -34,8 +34,16 @@ BEGIN
 END $$`
 
 /** The triggers do not run while changes from other datacenters are applied. */
-const trigger = (name: string, moment: string) =>
-  `CREATE TRIGGER ${name} ${moment} INSERT OR UPDATE ON polls FOR EACH ROW
+const trigger = (
+  name: string,
+  moment: string
+) => `CREATE TRIGGER ${name} ${moment} INSERT OR UPDATE ON polls FOR EACH ROW
    WHEN (current_setting('rookery.quiet', true) IS DISTINCT FROM 'on') EXECUTE FUNCTION ${name}()`
 
-export const replicatedPolls: ReadonlyArray<string> = [poll, versions, changed, trigger("gossip_poll_version", "BEFORE"), trigger("gossip_polled", "AFTER")]
+export const replicatedPolls: ReadonlyArray<string> = [
+  poll,
+  versions,
+  changed,
+  trigger("gossip_poll_version", "BEFORE"),
+  trigger("gossip_polled", "AFTER")
+]

@@ -1,4 +1,7 @@
-/** Trigger functions for accounts and counters. Counters change often, so the triggers only mark them. They are sent from time to time. */
+/**
+ * Trigger functions for accounts and counters. Counters change often, so the triggers only mark them. They are sent
+ * from time to time.
+ */
 
 const profileVersion = `
 CREATE FUNCTION gossip_profile_version() RETURNS trigger LANGUAGE plpgsql AS $$
@@ -26,8 +29,8 @@ BEGIN
 END $$`
 
 /**
- * The kind of a mark says which row its writer has locked, so that two writers never wait for each other's marks. 0: `post_counts`.
- * 1: `authors`. 2: `readers`.
+ * The kind of a mark says which row its writer has locked, so that two writers never wait for each other's marks. 0:
+ * `post_counts`. 1: `authors`. 2: `readers`.
  */
 const countsChanged = [
   `CREATE FUNCTION gossip_counts_made() RETURNS trigger LANGUAGE plpgsql AS $$

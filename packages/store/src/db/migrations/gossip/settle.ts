@@ -1,8 +1,7 @@
 /**
- * Derives the relation of two accounts from their replicated records.
- * Each record (follow, answer, block) has a single writer. The edge in `follows`, the request, the counters and the windows all
- * result from the records. So the order in which records arrive does not matter.
- * The caller must have locked the reader and author rows of both accounts.
+ * Derives the relation of two accounts from their replicated records. Each record (follow, answer, block) has a single
+ * writer. The edge in `follows`, the request, the counters and the windows all result from the records. So the order in
+ * which records arrive does not matter. The caller must have locked the reader and author rows of both accounts.
  */
 
 /** Returns the answer to the current version of the follow. 0 if the followee's datacenter has not answered it. */
@@ -12,8 +11,8 @@ CREATE FUNCTION gossip_verdict(r remote_follows) RETURNS smallint LANGUAGE sql I
 $$`
 
 /**
- * Answers each version of a follow once, in the followee's datacenter. It uses only its own records, since the follow already
- * includes blocks by the follower. A follow of a locked account waits for that person's decision.
+ * Answers each version of a follow once, in the followee's datacenter. It uses only its own records, since the follow
+ * already includes blocks by the follower. A follow of a locked account waits for that person's decision.
  */
 const decide = `
 CREATE FUNCTION gossip_decide(f bigint, e bigint) RETURNS void LANGUAGE plpgsql AS $$
@@ -30,7 +29,10 @@ BEGIN
   PERFORM gossip_answered(f, e, coalesce(said, 3)::smallint);
 END $$`
 
-/** Queues an update of the reader's window for one other account. Raises the reader's version, unless a changed edge already did. */
+/**
+ * Queues an update of the reader's window for one other account. Raises the reader's version, unless a changed edge
+ * already did.
+ */
 const tellWindow = `
 CREATE FUNCTION gossip_tell_window(who bigint, whom bigint, raise_version boolean) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
@@ -75,7 +77,10 @@ BEGIN
   PERFORM gossip_tell_window(f, e, false);
 END $$`
 
-/** Changes an edge of a remote follower. It exists for lists and counters only: the follower's datacenter delivers the posts. */
+/**
+ * Changes an edge of a remote follower. It exists for lists and counters only: the follower's datacenter delivers the
+ * posts.
+ */
 const farEdge = `
 CREATE FUNCTION gossip_far_edge(f bigint, e bigint, visible boolean) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
@@ -86,7 +91,10 @@ BEGIN
   INSERT INTO gossip_marks (kind, key) VALUES (1, e) ON CONFLICT DO NOTHING;
 END $$`
 
-/** Updates edge and request from the records. Returns the sum of what changed: 1 edge started, 2 edge ended, 4 request started, 8 request ended. */
+/**
+ * Updates edge and request from the records. Returns the sum of what changed: 1 edge started, 2 edge ended, 4 request
+ * started, 8 request ended.
+ */
 const settle = `
 CREATE FUNCTION gossip_settle(f bigint, e bigint) RETURNS integer LANGUAGE plpgsql AS $$
 DECLARE

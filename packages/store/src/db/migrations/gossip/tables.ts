@@ -1,8 +1,8 @@
 /** Tables for replication: copies of remote data, and outgoing changes. */
 
 /**
- * Which datacenter owns an id. With a single datacenter the answers are constants, and `gossip_enable` replaces both functions.
- * Postgres inlines them, so they cost a single datacenter nothing.
+ * Which datacenter owns an id. With a single datacenter the answers are constants, and `gossip_enable` replaces both
+ * functions. Postgres inlines them, so they cost a single datacenter nothing.
  */
 const homes = [
   "CREATE FUNCTION home_of(id bigint) RETURNS smallint LANGUAGE sql IMMUTABLE AS 'SELECT 0::smallint'",
@@ -11,8 +11,8 @@ const homes = [
 ]
 
 /**
- * Remote accounts have a row with a local number and a shard, but no reader row. Version 0 means that the profile has not arrived
- * yet. Such an account counts as suspended, so it is never shown, and its key is not a possible username.
+ * Remote accounts have a row with a local number and a shard, but no reader row. Version 0 means that the profile has
+ * not arrived yet. Such an account counts as suspended, so it is never shown, and its key is not a possible username.
  */
 const shadows = [
   `ALTER TABLE accounts ADD COLUMN remote boolean NOT NULL DEFAULT false, ADD COLUMN gone boolean NOT NULL DEFAULT false,
@@ -29,8 +29,8 @@ const shadows = [
 const versions = "CREATE SEQUENCE gossip_versions START 2"
 
 /**
- * The bucket of each pair of ids, so that datacenters can compare pairs in parts.
- * The follower's datacenter writes the follow, and the followee's datacenter writes the answer to `answer_version` of it.
+ * The bucket of each pair of ids, so that datacenters can compare pairs in parts. The follower's datacenter writes the
+ * follow, and the followee's datacenter writes the answer to `answer_version` of it.
  */
 const bucket = (one: string, other: string) =>
   `bucket integer GENERATED ALWAYS AS ((hashint8extended(${one}, ${other}) & 65535)::integer) STORED`
@@ -91,7 +91,10 @@ const numbers = [
   "CREATE TABLE accounts_gone (id bigint PRIMARY KEY, version bigint NOT NULL)"
 ]
 
-/** Destination -1 means all datacenters. Rows exist only briefly, as in `outbox`. A row with a batch is sent under the number of that batch. */
+/**
+ * Destination -1 means all datacenters. Rows exist only briefly, as in `outbox`. A row with a batch is sent under the
+ * number of that batch.
+ */
 const outgoing = [
   `CREATE TABLE gossip_outbox (
      id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
@@ -121,5 +124,11 @@ CREATE TABLE gossip_refused (
 )`
 
 export const tables: ReadonlyArray<string> = [
-  ...homes, ...shadows, versions, ...pairs, ...numbers, ...outgoing, refused
+  ...homes,
+  ...shadows,
+  versions,
+  ...pairs,
+  ...numbers,
+  ...outgoing,
+  refused
 ]
