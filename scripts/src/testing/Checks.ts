@@ -33,6 +33,7 @@ const CHECKS: ReadonlyArray<Check> = [
     args: ["--noEmit", "-p", "packages/web/tsconfig.source.json"]
   },
   { name: "lint", script: "node_modules/oxlint/bin/oxlint", args: ["--type-aware", "--deny-warnings"] },
+  { name: "format", script: "node_modules/dprint/bin.cjs", args: ["check"] },
   { name: "imports", script: "scripts/src/checkImports.ts", args: [] },
   { name: "cycles", script: KNIP, args: [...KNIP_OPTIONS, "--cycles"] },
   { name: "dead code", script: KNIP, args: [...KNIP_OPTIONS, "--exclude", "cycles"] }
