@@ -9,7 +9,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "No member can reach {{ $labels.datacenter }}"
-          description: "Its users get status 503 here, and its new posts arrive when the link is back. Nothing is lost within 72 hours; see docs/operations.md."
+          description: "Its users get status 503 here, and its new posts arrive when the link is back. Nothing is lost within 72 hours; see docs/operations/alerts.md."
       - alert: RookeryLinkFlapping
         expr: sum by (datacenter) (changes(rookery_link_up[15m])) > 20
         for: 5m

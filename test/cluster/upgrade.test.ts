@@ -1,4 +1,4 @@
-/** Upgrades a running cluster from an older commit, as docs/operations.md describes it, while people use it. */
+/** Upgrades a running cluster from an older commit, as docs/operations/upgrade.md describes it, while people use it. */
 import { assert, describe, inject, it } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as LocalCluster from "@rookery/cluster/local/LocalCluster"

@@ -1,4 +1,4 @@
-/** HAProxy in front of some fronts, as in docs/operations.md, but with faster health checks and shorter timeouts. */
+/** HAProxy in front of some fronts, as in docs/operations/network.md, but with faster health checks and shorter timeouts. */
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import { requireServer } from "@rookery/cluster/servers/Debian"
 import { answers, awaitReady } from "@rookery/cluster/servers/Readiness"

@@ -64,7 +64,7 @@ const promtool = Effect.fnUntraced(function*(args: ReadonlyArray<string>, conten
 
 describe("alerts", () => {
   it("use real metrics and labels, and the guide says what each asks for", () => {
-    const guide = readFileSync(join(root, "docs/operations.md"), "utf8")
+    const guide = readFileSync(join(root, "docs/operations/alerts.md"), "utf8")
     for (const { alert, annotations, expr, labels } of rules) {
       assertReal(expr, annotations.summary)
       assert.isNotEmpty(annotations.description, alert)

@@ -6,7 +6,7 @@
 export const levels = ["normal", "saving", "reduced", "core"] as const
 export type Level = (typeof levels)[number]
 
-/** What each level means for people. `/api/x/status` shows it; `docs/operations.md` has the details. */
+/** What each level means for people. `/api/x/status` shows it; `docs/operations/overload.md` has the details. */
 export const meanings: Readonly<Record<Level, string>> = {
   normal: "Everything works",
   saving: "Search, trends and the directory may be older than usual, and nobody is shown as online",
