@@ -5,7 +5,7 @@ import * as HomeTimeline from "@rookery/front/features/timelines/HomeTimeline"
 import * as Hydration from "@rookery/front/read/Hydration"
 import * as Reader from "@rookery/front/read/Reader"
 import * as RemotePosts from "@rookery/front/read/RemotePosts"
-import * as BlocksAndMutes from "@rookery/front/read/ViewerContext"
+import * as ViewerContext from "@rookery/front/read/ViewerContext"
 import * as ViewerStates from "@rookery/front/read/ViewerStates"
 import { defaultLimits } from "@rookery/front/Settings"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
@@ -23,7 +23,7 @@ import { AdminError } from "./AdminError.ts"
 /** Makes the parts of a front that decide what a person sees. */
 const makeParts = Effect.fnUntraced(function*(publicUrl: string) {
   const [posts, follows, people] = [yield* PostStore, yield* FollowStore, yield* AccountStore]
-  const blocksAndMutes = yield* BlocksAndMutes.make({
+  const blocksAndMutes = yield* ViewerContext.make({
     relations: yield* RelationStore,
     filters: yield* FilterStore,
     follows

@@ -56,7 +56,7 @@ import type { Hydration } from "./read/Hydration.ts"
 import type { Reader } from "./read/Reader.ts"
 import type { RemotePosts } from "./read/RemotePosts.ts"
 import type { Skeleton } from "./read/Skeleton.ts"
-import type { BlocksAndMutes } from "./read/ViewerContext.ts"
+import type { ViewerContext } from "./read/ViewerContext.ts"
 import type { FrontSettings } from "./Settings.ts"
 
 export interface Deps {
@@ -74,7 +74,7 @@ export interface Deps {
   readonly graph: GraphStore["Service"]
   readonly relations: RelationStore["Service"]
   readonly filters: FilterStore["Service"]
-  readonly blocksAndMutes: BlocksAndMutes
+  readonly blocksAndMutes: ViewerContext
   readonly authorPages: AuthorPages
   /** Reads home timelines from the database, for pages that skip many hidden posts. */
   readonly homePage: TimelineStore["Service"]["homePage"]

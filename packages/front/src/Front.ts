@@ -54,7 +54,7 @@ import * as MediaAccess from "./features/media/MediaAccess.ts"
 import * as MediaUpload from "./features/media/MediaUpload.ts"
 import * as Readiness from "./features/operations/Readiness.ts"
 import type { WebApp } from "./features/pages/WebApp.ts"
-import * as WebPages from "./features/pages/WebPageRoutes.ts"
+import * as WebPageRoutes from "./features/pages/WebPageRoutes.ts"
 import * as Views from "./features/posts/Views.ts"
 import * as PostSearch from "./features/search/PostSearch.ts"
 import * as SearchAndTrends from "./features/search/SearchAndTrends.ts"
@@ -63,7 +63,7 @@ import * as StreamingServer from "./features/streaming/StreamingServer.ts"
 import * as AuthorPages from "./features/timelines/AuthorPages.ts"
 import * as HomeCheck from "./features/timelines/HomeCheck.ts"
 import * as PublicTimelineReads from "./features/timelines/PublicTimelineReads.ts"
-import * as Archive from "./features/transfer/DownloadRoutes.ts"
+import * as DownloadRoutes from "./features/transfer/DownloadRoutes.ts"
 import * as ClientAddress from "./http/ClientAddress.ts"
 import * as Upload from "./http/input/Upload.ts"
 import * as PublicApi from "./http/PublicApi.ts"
@@ -76,7 +76,7 @@ import type { OtherDatacenters } from "./OtherDatacenters.ts"
 import * as Hydration from "./read/Hydration.ts"
 import * as Reader from "./read/Reader.ts"
 import * as Skeleton from "./read/Skeleton.ts"
-import * as BlocksAndMutes from "./read/ViewerContext.ts"
+import * as ViewerContext from "./read/ViewerContext.ts"
 import * as ViewerStates from "./read/ViewerStates.ts"
 import type { FrontSettings } from "./Settings.ts"
 
@@ -105,7 +105,7 @@ const makeDeps = (
     const filters = yield* FilterStore
     const lists = yield* ListStore
     const mails = yield* MailStore
-    const blocksAndMutes = yield* BlocksAndMutes.make({ relations, filters, follows })
+    const blocksAndMutes = yield* ViewerContext.make({ relations, filters, follows })
     const directory = yield* ShardDirectory.make
     const calls = yield* ActorCalls.make(directory, limits)
     const hydration = yield* Hydration.make({ posts, accounts }, settings, limits, remotePosts)
@@ -204,14 +204,17 @@ const makeRouter = (deps: Deps, web: WebApp | undefined) =>
   Effect.map(Effect.context<never>(), (services) => {
     const api = Router.make(routes(deps, web !== undefined))
     const { overload } = deps
-    // A page leaves out what an overloaded front refuses. An archive must be complete.
+    // A page leaves out what an overloaded front refuses. A download must be complete.
     const readAdmitted = PublicApi.make(
       api,
       services,
       ({ priority }, from) => !overload.isSaving() || overload.admits(priority, ClientAddress.networkOf(from.address()))
     )
-    const pages = web === undefined ? [] : WebPages.routes(deps, web, readAdmitted)
-    return Router.withPages(api, Router.make([...Archive.downloads(deps, PublicApi.make(api, services)), ...pages]))
+    const pages = web === undefined ? [] : WebPageRoutes.routes(deps, web, readAdmitted)
+    return Router.withPages(
+      api,
+      Router.make([...DownloadRoutes.downloads(deps, PublicApi.make(api, services)), ...pages])
+    )
   })
 
 /**

@@ -10,7 +10,7 @@ import * as ListTimeline from "@rookery/front/features/lists/ListTimeline"
 import * as Hydration from "@rookery/front/read/Hydration"
 import * as Reader from "@rookery/front/read/Reader"
 import * as RemotePosts from "@rookery/front/read/RemotePosts"
-import * as BlocksAndMutes from "@rookery/front/read/ViewerContext"
+import * as ViewerContext from "@rookery/front/read/ViewerContext"
 import { defaultLimits } from "@rookery/front/Settings"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { FilterStore } from "@rookery/store/filters/FilterStore"
@@ -36,7 +36,7 @@ export const make = <E>(skeleton: (reader: Person, query: PageQuery) => Effect.E
   Effect.gen(function*() {
     const follows = yield* FollowStore
     const { homePage } = yield* TimelineStore
-    const blocksAndMutes = yield* BlocksAndMutes.make({
+    const blocksAndMutes = yield* ViewerContext.make({
       relations: yield* RelationStore,
       filters: yield* FilterStore,
       follows

@@ -8,7 +8,7 @@ import type { ListFeeds } from "../features/lists/ListFeeds.ts"
 import type { ListStreams } from "../features/lists/ListStreams.ts"
 import type { AuthorPages } from "../features/timelines/AuthorPages.ts"
 import type { Hydration } from "../read/Hydration.ts"
-import type { BlocksAndMutes } from "../read/ViewerContext.ts"
+import type { ViewerContext } from "../read/ViewerContext.ts"
 
 /** Checks the tokens of open streams again, and closes the streams if their token is no longer valid. */
 export interface StreamCheck {
@@ -22,7 +22,7 @@ export interface InvalidationTargets {
   readonly hydration: Hydration
   readonly authorPages: AuthorPages
   readonly tokens: Tokens
-  readonly blocksAndMutes: BlocksAndMutes
+  readonly blocksAndMutes: ViewerContext
   readonly streams: StreamCheck
   /** Tells the streams of an account that its filters changed. */
   readonly sendFiltersChanged: (account: bigint) => void

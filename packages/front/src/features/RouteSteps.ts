@@ -1,6 +1,6 @@
 /** Steps that several routes share. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
@@ -12,7 +12,7 @@ import * as Input from "../http/input/Input.ts"
 import type { Request } from "../http/Route.ts"
 import type { Hydrated } from "../read/Hydration.ts"
 import * as Rules from "../read/Rules.ts"
-import * as AccountRendering from "./accounts/AccountJson.ts"
+import * as AccountJson from "./accounts/AccountJson.ts"
 import type { Account } from "./auth/Identity.ts"
 import type { Tag } from "./hashtags/TagJson.ts"
 
@@ -72,7 +72,7 @@ export const accountList = (
         const byId = new Map(rows.map((row) => [row.id, row]))
         return ids.flatMap((id) => {
           const row = byId.get(id)
-          return row === undefined || row.disabledAt !== null ? [] : [AccountRendering.entity(row, deps.settings)]
+          return row === undefined || row.disabledAt !== null ? [] : [AccountJson.entity(row, deps.settings)]
         })
       }
     )
@@ -121,7 +121,7 @@ export const changedAnswer = (deps: Pick<Deps, "reader">, viewer: Account, befor
   )
 
 /** Parses a hashtag with or without `#`; 404 if it is invalid. */
-export const tagNamed = (name: string): Effect.Effect<string, ApiError> => found(PostParts.tagNamed(name))
+export const tagNamed = (name: string): Effect.Effect<string, ApiError> => found(TextTokens.tagNamed(name))
 
 /** Returns `Tag` entities, which say whether the viewer follows and features the hashtag. */
 export const tagList = (

@@ -5,11 +5,11 @@
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Post, Visibility } from "@rookery/domain/posts/Post"
-import * as PostParts from "@rookery/domain/text/TextTokens"
-import * as Status from "../features/posts/StatusJson.ts"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
+import * as StatusJson from "../features/posts/StatusJson.ts"
 import * as PostBytes from "./PostBytes.ts"
 
-class CompactPost implements Status.RenderedPost {
+class CompactPost implements StatusJson.RenderedPost {
   /** The packed post, followed by the head from `headAt` on. */
   readonly bytes: string
   readonly headAt: number
@@ -62,13 +62,13 @@ class CompactPost implements Status.RenderedPost {
     return this.unpacked().username
   }
   get tags(): ReadonlyArray<string> {
-    return PostParts.tagsOf(this.post.text)
+    return TextTokens.tagsOf(this.post.text)
   }
   get head(): string {
     return this.bytes.slice(this.headAt)
   }
   get tail(): Buffer {
-    return Status.tailOf(PostBytes.isRepostIn(this.bytes))
+    return StatusJson.tailOf(PostBytes.isRepostIn(this.bytes))
   }
 
   private unpacked() {
@@ -77,7 +77,7 @@ class CompactPost implements Status.RenderedPost {
 }
 
 /** Returns the compact form of a rendering. A post that cannot be packed (PostBytes.ts) is returned unchanged. */
-export const compact = (rendered: Status.RenderedPost): Status.RenderedPost => {
+export const compact = (rendered: StatusJson.RenderedPost): StatusJson.RenderedPost => {
   if (rendered instanceof CompactPost) return rendered
   const packed = PostBytes.pack(rendered.post, rendered.username)
   return packed === undefined ? rendered : new CompactPost(rendered.id, joined(packed, rendered.head), packed.length)
@@ -101,7 +101,7 @@ const objectBytes = 80
 const partsBytes = 600
 
 /** The memory that a rendering takes, objects included, in bytes. */
-export const sizeOf = (rendered: Status.RenderedPost): number =>
+export const sizeOf = (rendered: StatusJson.RenderedPost): number =>
   rendered instanceof CompactPost
     ? rendered.bytes.length + objectBytes
     : rendered.head.length + rendered.post.text.length * 2 + partsBytes

@@ -12,7 +12,7 @@ import type { PostStore } from "@rookery/store/posts/PostStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
-import * as Status from "../features/posts/StatusJson.ts"
+import * as StatusJson from "../features/posts/StatusJson.ts"
 import type { Addresses } from "../http/Addresses.ts"
 import { type ApiError, notFound } from "../http/Errors.ts"
 import type { FrontSettings } from "../Settings.ts"
@@ -23,7 +23,7 @@ import * as UnavailablePosts from "./UnavailablePosts.ts"
 
 /** A post with its author and, if it is a repost, the reposted post. */
 export interface Hydrated {
-  readonly rendered: Status.RenderedPost
+  readonly rendered: StatusJson.RenderedPost
   readonly author: RenderedAccounts.RenderedAccount
   readonly inner: Hydrated | undefined
 }
@@ -83,7 +83,7 @@ const makePosts = (
 ) => {
   const unavailablePosts = UnavailablePosts.make()
   const remember = rememberMissing(limits.missingMillis)
-  const cache = LoadingCache.make<bigint, Status.RenderedPost>({
+  const cache = LoadingCache.make<bigint, StatusJson.RenderedPost>({
     bytesMax: limits.postCacheBytes,
     sizeOf: CompactPosts.sizeOf,
     compact: CompactPosts.compact,
@@ -95,10 +95,10 @@ const makePosts = (
     load: Effect.fnUntraced(function*(ids) {
       const { later, posts } = yield* byIds(ids.map((id) => PostId.make(id)))
       const authors = yield* accounts.all(posts.map((post) => post.authorNo))
-      const rendered = new Map<bigint, Status.RenderedPost>()
+      const rendered = new Map<bigint, StatusJson.RenderedPost>()
       posts.forEach((post, i) => {
         const author = authors[i]
-        if (author !== undefined) rendered.set(post.id, Status.render(post, author.row.username, addresses))
+        if (author !== undefined) rendered.set(post.id, StatusJson.render(post, author.row.username, addresses))
       })
       unavailablePosts.record(ids, later)
       return rendered
@@ -119,7 +119,7 @@ export const make = (
     const accounts = yield* RenderedAccounts.make(stores.accounts, addresses, limits)
     const makeCache = (source: RemotePosts.PostSource) => makePosts(source, accounts, addresses, limits)
     const posts = yield* remotePosts.addTo(yield* makeCache(ownPosts(stores.posts)), makeCache)
-    const withAuthors = (outer: ReadonlyArray<Status.RenderedPost | undefined>, inner: Targets) => {
+    const withAuthors = (outer: ReadonlyArray<StatusJson.RenderedPost | undefined>, inner: Targets) => {
       const nos: Array<number> = []
       for (const rendered of outer) if (rendered !== undefined) nos.push(rendered.authorNo)
       for (const rendered of inner.values()) if (rendered !== undefined) nos.push(rendered.authorNo)
@@ -144,7 +144,7 @@ export const make = (
         const post = yield* remotePosts.fill(returned, before?.rendered.post)
         const [author] = yield* accounts.all([post.authorNo])
         if (author === undefined) return yield* Effect.fail(notFound())
-        const rendered = (one: Post) => Status.render(one, author.row.username, addresses)
+        const rendered = (one: Post) => StatusJson.render(one, author.row.username, addresses)
         if (post.repostOf === null) return { rendered: rendered(post), author, inner: undefined }
         const [target = before?.rendered] = yield* posts.all([post.repostOf])
         const [item] = yield* withAuthors([rendered(post)], new Map([[post.repostOf, target]]))
@@ -165,11 +165,11 @@ export const make = (
   })
 
 /** Reposted posts, by id. */
-type Targets = ReadonlyMap<bigint, Status.RenderedPost | undefined>
+type Targets = ReadonlyMap<bigint, StatusJson.RenderedPost | undefined>
 
 const noTargets: Targets = new Map()
 
-const targetsOf = (outer: ReadonlyArray<Status.RenderedPost | undefined>): Array<bigint> => {
+const targetsOf = (outer: ReadonlyArray<StatusJson.RenderedPost | undefined>): Array<bigint> => {
   const targets: Array<bigint> = []
   for (const rendered of outer) {
     if (rendered !== undefined && rendered.repostOf !== null) targets.push(rendered.repostOf)
@@ -180,7 +180,7 @@ const targetsOf = (outer: ReadonlyArray<Status.RenderedPost | undefined>): Array
 const noInner: ReadonlyMap<bigint, Hydrated | undefined> = new Map()
 
 const joinOne = (
-  rendered: Status.RenderedPost,
+  rendered: StatusJson.RenderedPost,
   author: RenderedAccounts.RenderedAccount | undefined,
   targets: ReadonlyMap<bigint, Hydrated | undefined>
 ): Hydrated | undefined => {
@@ -193,7 +193,7 @@ const joinOne = (
 
 /** `authors` holds the authors of all defined posts of `outer`, then those of `inner`, in order. */
 const join = (
-  outer: ReadonlyArray<Status.RenderedPost | undefined>,
+  outer: ReadonlyArray<StatusJson.RenderedPost | undefined>,
   inner: Targets,
   authors: ReadonlyArray<RenderedAccounts.RenderedAccount | undefined>
 ): Array<Hydrated | undefined> => {

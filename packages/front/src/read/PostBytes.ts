@@ -5,7 +5,7 @@
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { type Post, visibilities, type Visibility, visibilityNumber } from "@rookery/domain/posts/Post"
-import * as Status from "../features/posts/StatusJson.ts"
+import * as StatusJson from "../features/posts/StatusJson.ts"
 
 /**
  * The layout is `flags | mentions | authorNo | version | likes | reposts | replies | bookmarks | author | replyTo? |
@@ -45,7 +45,7 @@ const flagsOf = (post: Post): number =>
   (post.replyTo === null ? 0 : bits.replyTo) | (post.replyToAuthor === null ? 0 : bits.replyToAuthor) |
   (post.repostOf === null ? 0 : bits.repostOf) | (post.editedAt === null ? 0 : bits.editedAt) |
   (post.app === null ? 0 : bits.app) |
-  (Status.hasInteractions(post) ? bits.hasInteractions : 0) | (visibilityNumber(post.visibility) << visibilityShift)
+  (StatusJson.hasInteractions(post) ? bits.hasInteractions : 0) | (visibilityNumber(post.visibility) << visibilityShift)
 
 const isPlain = ({ absent, media, poll }: Post): boolean => media.length === 0 && poll === undefined && absent !== true
 

@@ -1,6 +1,6 @@
 /** Step four of a read: copies renderings, accounts and viewer states once, into the bytes of the answer. */
 import { hasPoll } from "../features/polls/PollVotes.ts"
-import * as Status from "../features/posts/StatusJson.ts"
+import * as StatusJson from "../features/posts/StatusJson.ts"
 import * as BufferPool from "../http/BufferPool.ts"
 import type { Hydrated } from "./Hydration.ts"
 import type { ViewerState, ViewerStateByPost } from "./ViewerState.ts"
@@ -11,12 +11,12 @@ const comma = 0x2c
 
 /** The app in the place of `null`. It belongs to the reposted post, not to the repost. */
 const applicationOf = ({ inner }: Hydrated, state: ViewerState | undefined): Buffer =>
-  inner === undefined && state?.application !== undefined ? state.application : Status.nullBytes
+  inner === undefined && state?.application !== undefined ? state.application : StatusJson.nullBytes
 
 const sizeOf = (item: Hydrated, state: ViewerState | undefined): number => {
-  const inserted = (state?.filtered?.length ?? 0) + applicationOf(item, state).length - Status.nullBytes.length
+  const inserted = (state?.filtered?.length ?? 0) + applicationOf(item, state).length - StatusJson.nullBytes.length
   const own = item.rendered.head.length + item.author.json.length + item.rendered.tail.length + inserted
-  return item.inner === undefined ? own : own + sizeOf(item.inner, state) + Status.repostEnd.length
+  return item.inner === undefined ? own : own + sizeOf(item.inner, state) + StatusJson.repostEnd.length
 }
 
 /** Replaces the bytes of `out` from `from` to `to`, and moves the rest up to `end`. Returns the new end. */
@@ -37,10 +37,10 @@ const insert = (
   application: Buffer,
   filtered: Buffer | undefined
 ): number => {
-  const [filteredAt, applicationAt] = [tailAt + Status.filteredAt, tailAt + Status.applicationAt]
-  const withApp = application === Status.nullBytes
+  const [filteredAt, applicationAt] = [tailAt + StatusJson.filteredAt, tailAt + StatusJson.applicationAt]
+  const withApp = application === StatusJson.nullBytes
     ? end
-    : replace(out, applicationAt, applicationAt + Status.nullBytes.length, end, application)
+    : replace(out, applicationAt, applicationAt + StatusJson.nullBytes.length, end, application)
   return filtered === undefined ? withApp : replace(out, filteredAt, filteredAt, withApp, filtered)
 }
 
@@ -51,25 +51,28 @@ const copy = (out: Buffer, start: number, item: Hydrated, state: ViewerState | u
   at += out.write(head, at, "latin1")
   at += out.write(item.author.json, at, "latin1")
   out.set(tail, at)
-  if (state?.liked === true) out.set(Status.trueBytes, at + Status.favouritedAt)
-  if (state?.reposted === true) out.set(Status.trueBytes, at + Status.rebloggedAt)
-  if (state?.bookmarked === true) out.set(Status.trueBytes, at + Status.bookmarkedAt)
-  if (state?.pinned === true) out.set(Status.trueBytes, at + Status.pinnedAt)
-  if (state?.muted === true) out.set(Status.trueBytes, at + Status.mutedAt)
+  if (state?.liked === true) out.set(StatusJson.trueBytes, at + StatusJson.favouritedAt)
+  if (state?.reposted === true) out.set(StatusJson.trueBytes, at + StatusJson.rebloggedAt)
+  if (state?.bookmarked === true) out.set(StatusJson.trueBytes, at + StatusJson.bookmarkedAt)
+  if (state?.pinned === true) out.set(StatusJson.trueBytes, at + StatusJson.pinnedAt)
+  if (state?.muted === true) out.set(StatusJson.trueBytes, at + StatusJson.mutedAt)
   at = state === undefined
     ? at + tail.length
     : insert(out, at, at + tail.length, applicationOf(item, state), state.filtered)
   if (item.inner === undefined) return at
   at = copy(out, at, item.inner, state)
-  out.set(Status.repostEnd, at)
-  return at + Status.repostEnd.length
+  out.set(StatusJson.repostEnd, at)
+  return at + StatusJson.repostEnd.length
 }
 
 /** Puts the poll, if there is one, into the item's JSON. */
 const withPoll = (item: Hydrated, state: ViewerState | undefined): Hydrated => {
   const { inner, rendered } = item
   if (rendered.poll !== undefined) {
-    return { ...item, rendered: { ...rendered, tail: Status.tailWithPoll(rendered, rendered.poll, state?.choices) } }
+    return {
+      ...item,
+      rendered: { ...rendered, tail: StatusJson.tailWithPoll(rendered, rendered.poll, state?.choices) }
+    }
   }
   return inner === undefined ? item : { ...item, inner: withPoll(inner, state) }
 }

@@ -6,7 +6,7 @@ import type { WithShownTo } from "@rookery/store/posts/ShownTo"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
-import * as Poll from "../features/polls/PollJson.ts"
+import * as PollJson from "../features/polls/PollJson.ts"
 import { type ApiError, notFound, unavailable } from "../http/Errors.ts"
 import type { Hydrated, Hydration } from "./Hydration.ts"
 import * as Presentation from "./Presentation.ts"
@@ -37,7 +37,7 @@ export interface Reader {
   readonly poll: (
     viewer: Account | undefined,
     item: Hydrated
-  ) => Effect.Effect<ReturnType<typeof Poll.entity> | undefined, StoreError>
+  ) => Effect.Effect<ReturnType<typeof PollJson.entity> | undefined, StoreError>
   readonly page: <E>(
     viewer: Account | undefined,
     query: PageQuery,
@@ -189,7 +189,7 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
       const { id, poll } = item.rendered
       return poll === undefined
         ? Effect.succeed(undefined)
-        : Effect.map(viewerStates.of(viewer, [item]), (own) => Poll.entity(id, poll, own.get(id)?.choices))
+        : Effect.map(viewerStates.of(viewer, [item]), (own) => PollJson.entity(id, poll, own.get(id)?.choices))
     },
     page: (viewer, query, skeleton, context = "offered", belongs = always, readsRepliesTo) => {
       const read = isOwnTimeline(context) ? fillWithoutRepeats : fill

@@ -6,10 +6,10 @@ import * as IdIndex from "@rookery/domain/structures/IdIndex"
 import type { AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
 import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
-import * as Account from "../features/accounts/AccountJson.ts"
+import * as AccountJson from "../features/accounts/AccountJson.ts"
 import type { Addresses } from "../http/Addresses.ts"
 import type { FrontSettings } from "../Settings.ts"
-import * as Json from "./JsonBytes.ts"
+import * as JsonBytes from "./JsonBytes.ts"
 
 export interface RenderedAccount {
   readonly row: AccountRow
@@ -22,9 +22,9 @@ const batchMax = 500
 const loadsMax = 1
 
 const render = (row: AccountRow, addresses: Addresses): RenderedAccount => {
-  Json.begin()
-  Json.json(JSON.stringify(Account.entity(row, addresses)))
-  return { row, json: Json.finish() }
+  JsonBytes.begin()
+  JsonBytes.json(JSON.stringify(AccountJson.entity(row, addresses)))
+  return { row, json: JsonBytes.finish() }
 }
 
 /**

@@ -13,13 +13,13 @@ import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
 import * as PostFilters from "../features/filters/PostFilters.ts"
 import type { Hydrated } from "./Hydration.ts"
-import * as BlocksAndMutes from "./ViewerContext.ts"
+import * as ViewerContext from "./ViewerContext.ts"
 import * as WithoutDatabase from "./WithoutDatabase.ts"
 
 /** The sources of relations between people. */
 export interface Relations {
   readonly follows: FollowStore["Service"]
-  readonly blocksAndMutes: BlocksAndMutes.BlocksAndMutes
+  readonly blocksAndMutes: ViewerContext.ViewerContext
 }
 
 /** The accounts that the viewer follows, limited to those that matter for the decision. */
@@ -29,7 +29,7 @@ export type Follows = ReadonlySet<AccountId>
 export interface Viewpoint {
   readonly viewer: Account | undefined
   readonly follows: Follows
-  readonly blocksAndMutes: BlocksAndMutes.Bits
+  readonly blocksAndMutes: ViewerContext.Bits
   readonly readsRepliesTo: ReadsRepliesTo
 }
 
@@ -54,17 +54,17 @@ export const relationshipTo = (
   return {
     self: false,
     follows: follows.has(person.id),
-    blocked: BlocksAndMutes.isBlocked(bits),
-    mutes: BlocksAndMutes.isMuted(bits),
-    withoutReposts: BlocksAndMutes.hidesReposts(bits),
+    blocked: ViewerContext.isBlocked(bits),
+    mutes: ViewerContext.isMuted(bits),
+    withoutReposts: ViewerContext.hidesReposts(bits),
     languages: blocksAndMutes.languages?.get(person.no),
-    inExclusiveList: BlocksAndMutes.isInExclusiveList(bits)
+    inExclusiveList: ViewerContext.isInExclusiveList(bits)
   }
 }
 
 const isMentioned = (viewer: Account, { rendered }: Hydrated): boolean => rendered.mentioned.includes(viewer.id)
 
-const mentionsHidden = ({ hidden }: BlocksAndMutes.Bits, { rendered }: Hydrated): boolean =>
+const mentionsHidden = ({ hidden }: ViewerContext.Bits, { rendered }: Hydrated): boolean =>
   hidden !== undefined && rendered.mentioned.some((id) => hidden.has(id))
 
 const isUnwantedReply = (viewer: Account, { author, rendered }: Hydrated, readsRepliesTo: ReadsRepliesTo): boolean =>
@@ -75,12 +75,12 @@ const isUnwantedReply = (viewer: Account, { author, rendered }: Hydrated, readsR
   )
 
 /** Returns the hashtag that brings the post into the viewer's home timeline. Undefined if none does. */
-export const followedTagOf = ({ tags }: BlocksAndMutes.Bits, { inner, rendered }: Hydrated): string | undefined =>
+export const followedTagOf = ({ tags }: ViewerContext.Bits, { inner, rendered }: Hydrated): string | undefined =>
   tags !== undefined && inner === undefined && rendered.visibility === "public"
     ? rendered.tags.find((tag) => tags.has(tag))
     : undefined
 
-const isInFollowedTag = (bits: BlocksAndMutes.Bits, item: Hydrated): boolean => followedTagOf(bits, item) !== undefined
+const isInFollowedTag = (bits: ViewerContext.Bits, item: Hydrated): boolean => followedTagOf(bits, item) !== undefined
 
 /**
  * Whether a home timeline has the post because of its author or a hashtag. This is always true if the viewer follows no
@@ -115,7 +115,7 @@ const viewedPostOf = (viewpoint: Viewpoint, item: Hydrated): VisibilityRules.Vie
  * Whether everybody may see a post and the viewer has no block, mute or filter for its author or the people it
  * mentions. This holds for nearly all posts and saves the full check.
  */
-const isForAll = (blocksAndMutes: BlocksAndMutes.Bits, item: Hydrated): boolean => {
+const isForAll = (blocksAndMutes: ViewerContext.Bits, item: Hydrated): boolean => {
   const { author: { row }, rendered } = item
   return !blocksAndMutes.has(row.no) && VisibilityRules.isForAll(rendered.visibility, row.disabledAt !== null) &&
     !mentionsHidden(blocksAndMutes, item)
@@ -180,7 +180,7 @@ const followsAmong = (
 const repliesReadBy = (
   { blocksAndMutes }: Pick<Relations, "blocksAndMutes">,
   viewer: Account,
-  { tags }: BlocksAndMutes.Bits,
+  { tags }: ViewerContext.Bits,
   items: ReadonlyArray<Hydrated | undefined>,
   context: VisibilityRules.DisplayContext
 ): Effect.Effect<ReadsRepliesTo, StoreError> =>
@@ -192,7 +192,7 @@ const repliesReadBy = (
 const mentionedIn = (item: Hydrated): ReadonlyArray<AccountId> =>
   item.inner === undefined ? item.rendered.mentioned : item.inner.rendered.mentioned
 
-const blocksAndMutesOn = (
+const contextOn = (
   { blocksAndMutes }: Pick<Relations, "blocksAndMutes">,
   viewer: Account,
   items: ReadonlyArray<Hydrated | undefined>
@@ -211,7 +211,7 @@ const viewpointOn = (
   ownReplies: ReadsRepliesTo | undefined
 ) =>
   Effect.flatMap(
-    blocksAndMutesOn(relations, viewer, items),
+    contextOn(relations, viewer, items),
     (blocksAndMutes) =>
       Effect.flatMap(
         ownReplies === undefined
@@ -281,13 +281,13 @@ export const visible = (
  * tells the client what to do.
  */
 export const mayReceive = (
-  blocksAndMutes: BlocksAndMutes.BlocksAndMutes,
+  blocksAndMutes: ViewerContext.ViewerContext,
   viewer: Account,
   item: Hydrated,
   isEdit: boolean
 ): Effect.Effect<boolean, StoreError> =>
   Effect.flatMap(
-    blocksAndMutesOn({ blocksAndMutes }, viewer, [item]),
+    contextOn({ blocksAndMutes }, viewer, [item]),
     (bits) =>
       Effect.map(repliesReadBy({ blocksAndMutes }, viewer, bits, [item], "home"), (reads) => {
         const author = item.author.row.id
@@ -314,7 +314,7 @@ export const isListed: PeopleRule = (viewpoint, person) => VisibilityRules.isLis
 
 /** For searches. They also find people whom the viewer blocks or mutes, so that the viewer can undo this. */
 export const isFound: PeopleRule = ({ blocksAndMutes }, { no }) =>
-  !BlocksAndMutes.isOnlyBlockedBy(blocksAndMutes.get(no) ?? 0)
+  !ViewerContext.isOnlyBlockedBy(blocksAndMutes.get(no) ?? 0)
 
 /** Returns the people that the viewer may see by this rule. */
 export const peopleFor = <P extends Person>(

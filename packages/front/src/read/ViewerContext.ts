@@ -30,7 +30,7 @@ export interface Bits extends ReadonlyMap<number, number> {
   readonly tags?: ReadonlySet<string>
 }
 
-export interface BlocksAndMutes {
+export interface ViewerContext {
   /**
    * Returns a viewer's relations. `nos` and `ids` return the accounts in question, by local number and by id. They are
    * called only if the whole set is too large to cache.
@@ -132,7 +132,7 @@ interface Stores {
   readonly follows: FollowStore["Service"]
 }
 
-export const make = ({ filters, follows, relations }: Stores): Effect.Effect<BlocksAndMutes> =>
+export const make = ({ filters, follows, relations }: Stores): Effect.Effect<ViewerContext> =>
   Effect.zipWith(
     LoadingCache.make<AccountId, Known>({
       bytesMax,
@@ -166,3 +166,6 @@ export const make = ({ filters, follows, relations }: Stores): Effect.Effect<Blo
       }
     })
   )
+
+/** @public The released name of `ViewerContext`. */
+export type BlocksAndMutes = ViewerContext

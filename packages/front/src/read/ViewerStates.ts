@@ -12,12 +12,12 @@ import type { PostStore } from "@rookery/store/posts/PostStore"
 import { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
-import * as Filter from "../features/filters/FilterJson.ts"
+import * as FilterJson from "../features/filters/FilterJson.ts"
 import * as PostFilters from "../features/filters/PostFilters.ts"
 import * as PollVotes from "../features/polls/PollVotes.ts"
 import * as PostApps from "../features/posts/PostApps.ts"
 import type { Hydrated } from "./Hydration.ts"
-import * as BlocksAndMutes from "./ViewerContext.ts"
+import * as ViewerContext from "./ViewerContext.ts"
 import { emptyState, type ViewerState, type ViewerStateByPost } from "./ViewerState.ts"
 import * as WithoutDatabase from "./WithoutDatabase.ts"
 
@@ -45,7 +45,7 @@ export const make = (
     readonly polls: PollStore["Service"]
     readonly posts: PostStore["Service"]
   },
-  blocksAndMutes: Pick<BlocksAndMutes.BlocksAndMutes, "of">
+  viewerContext: Pick<ViewerContext.ViewerContext, "of">
 ): Effect.Effect<ViewerStates, never, Scope.Scope> =>
   Effect.gen(function*() {
     const pollVotes = yield* PollVotes.make(polls)
@@ -61,8 +61,8 @@ export const make = (
     })
     const of: ViewerStates["of"] = (viewer, items) => {
       if (viewer === undefined) return Effect.succeed(none)
-      const interactions = Effect.flatMap(blocksAndMutes.of(viewer, () => [viewer.no]), (bits) => {
-        const postIds = BlocksAndMutes.mutesAnyConversation(bits, viewer) ? idsOf(items) : withCounts(items)
+      const interactions = Effect.flatMap(viewerContext.of(viewer, () => [viewer.no]), (bits) => {
+        const postIds = ViewerContext.mutesAnyConversation(bits, viewer) ? idsOf(items) : withCounts(items)
         const complete = (states: ViewerStateByPost) => addFiltered(viewer, bits, items, addPins(viewer, items, states))
         if (postIds.length === 0 || WithoutDatabase.isActive()) return Effect.succeed(complete(none))
         if (postIds.length <= postsMax) return Effect.map(lookups.request({ viewer: viewer.id, postIds }), complete)
@@ -113,7 +113,7 @@ const addPins = (viewer: Account, items: ReadonlyArray<Hydrated>, states: Viewer
 /** Adds `filtered` for posts that match the viewer's filters. */
 const addFiltered = (
   viewer: Account,
-  { filters }: BlocksAndMutes.Bits,
+  { filters }: ViewerContext.Bits,
   items: ReadonlyArray<Hydrated>,
   states: ViewerStateByPost
 ): ViewerStateByPost => {
@@ -123,7 +123,7 @@ const addFiltered = (
     const { id } = (item.inner ?? item).rendered
     const matches = PostFilters.matchesOf(filters, viewer, item)
     if (matches.length > 0) {
-      all.set(id, { ...(all.get(id) ?? emptyState), filtered: Filter.results(id, Filters.toReport(matches)) })
+      all.set(id, { ...(all.get(id) ?? emptyState), filtered: FilterJson.results(id, Filters.toReport(matches)) })
     }
   }
   return all

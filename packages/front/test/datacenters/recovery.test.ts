@@ -15,8 +15,8 @@ describe("a link for an account of another datacenter", () => {
           Effect.gen(function*() {
             const [east, west, south] = all as unknown as readonly [Datacenter, Datacenter, Datacenter]
             const ann = yield* east.client.signUp("ann")
-            const archive = yield* west.client.ok("POST", "/api/x/account/archive", { token: ann.token })
-            const reply = yield* Effect.promise(() => fetch(south.client.base + new URL(archive.url).pathname))
+            const download = yield* west.client.ok("POST", "/api/x/account/archive", { token: ann.token })
+            const reply = yield* Effect.promise(() => fetch(south.client.base + new URL(download.url).pathname))
             assert.isTrue(unzip(Buffer.from(yield* Effect.promise(() => reply.arrayBuffer()))).has("posts.json"))
 
             const browser = makeBrowser(west.client.base)

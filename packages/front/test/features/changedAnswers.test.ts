@@ -6,8 +6,8 @@ import { assert, describe, it } from "@effect/vitest"
 import { LocalNo } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { Deps } from "../../src/Deps.ts"
-import * as SavedPosts from "../../src/features/posts/SavedPostRoutes.ts"
-import * as StatusActions from "../../src/features/posts/StatusActionRoutes.ts"
+import * as SavedPostRoutes from "../../src/features/posts/SavedPostRoutes.ts"
+import * as StatusActionRoutes from "../../src/features/posts/StatusActionRoutes.ts"
 import type { Request } from "../../src/http/Route.ts"
 import { announced, readerOf, remotePostFixture, repost, rowOf, target } from "../fixtures/RemotePost.ts"
 
@@ -47,7 +47,7 @@ describe.each(actions)(
     it.effect("shows the post as it was", () =>
       Effect.gen(function*() {
         const deps = yield* makeDeps
-        const route = [...StatusActions.routes(deps), ...SavedPosts.routes(deps)].find(({ pattern }) =>
+        const route = [...StatusActionRoutes.routes(deps), ...SavedPostRoutes.routes(deps)].find(({ pattern }) =>
           pattern === `/api/v1/statuses/:id/${action}`
         )!
         // People can pin only their own posts.

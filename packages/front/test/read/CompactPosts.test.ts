@@ -1,15 +1,15 @@
 import { assert, describe, it } from "@effect/vitest"
 import { AccountId, AppId, PostId } from "@rookery/domain/ids/Ids"
 import { type Post, Post as PostSchema, visibilities } from "@rookery/domain/posts/Post"
-import * as Status from "../../src/features/posts/StatusJson.ts"
+import * as StatusJson from "../../src/features/posts/StatusJson.ts"
 import * as CompactPosts from "../../src/read/CompactPosts.ts"
 import { picture, plain, storable } from "../fixtures/Posts.ts"
 
 const addresses = { publicUrl: "https://rookery.example" }
-const render = (post: Post) => Status.render(post, "ada", addresses)
+const render = (post: Post) => StatusJson.render(post, "ada", addresses)
 
 /** Returns all fields of a rendered post that other code reads. */
-const fieldsOf = (rendered: Status.RenderedPost) => {
+const fieldsOf = (rendered: StatusJson.RenderedPost) => {
   const {
     app,
     authorNo,

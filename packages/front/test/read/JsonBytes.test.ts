@@ -1,10 +1,10 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Json from "../../src/read/JsonBytes.ts"
+import * as JsonBytes from "../../src/read/JsonBytes.ts"
 
 const written = (text: string): string => {
-  Json.begin()
-  Json.string(text)
-  return Json.finish()
+  JsonBytes.begin()
+  JsonBytes.string(text)
+  return JsonBytes.finish()
 }
 
 describe("JSON written into bytes", () => {
@@ -14,7 +14,7 @@ describe("JSON written into bytes", () => {
         const text = letter.repeat(length)
         const whole = written(text)
         assert.strictEqual(whole.length, Buffer.byteLength(text) + 2, `${length} times ${letter}`)
-        assert.strictEqual(Json.textOf(whole), `"${text}"`)
+        assert.strictEqual(JsonBytes.textOf(whole), `"${text}"`)
       }
     }
   })
@@ -23,13 +23,13 @@ describe("JSON written into bytes", () => {
     const first = written("first")
     const long = written('é"\\\u2028'.repeat(40_000))
     written("third")
-    assert.strictEqual(Json.textOf(first), '"first"')
-    assert.strictEqual(JSON.parse(Json.textOf(long)), 'é"\\\u2028'.repeat(40_000))
+    assert.strictEqual(JsonBytes.textOf(first), '"first"')
+    assert.strictEqual(JSON.parse(JsonBytes.textOf(long)), 'é"\\\u2028'.repeat(40_000))
   })
 
   it("does not contain an unfinished earlier write", () => {
-    Json.begin()
-    Json.string("thrown away")
-    assert.strictEqual(Json.textOf(written("whole")), '"whole"')
+    JsonBytes.begin()
+    JsonBytes.string("thrown away")
+    assert.strictEqual(JsonBytes.textOf(written("whole")), '"whole"')
   })
 })

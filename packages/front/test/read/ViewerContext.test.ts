@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import type { Account } from "../../src/features/auth/Identity.ts"
-import * as BlocksAndMutes from "../../src/read/ViewerContext.ts"
+import * as ViewerContext from "../../src/read/ViewerContext.ts"
 import { clockAt } from "../fixtures/Clock.ts"
 import { eventually } from "../fixtures/FrontFixture.ts"
 
@@ -13,7 +13,7 @@ describe("blocks and mutes in use", () => {
       const relations = {
         blocksAndMutes: (viewers: ReadonlyArray<bigint>) => Effect.as(Effect.sync(() => queries.push(viewers)), [])
       }
-      const cache = yield* BlocksAndMutes.make({ relations } as unknown as Parameters<typeof BlocksAndMutes.make>[0])
+      const cache = yield* ViewerContext.make({ relations } as unknown as Parameters<typeof ViewerContext.make>[0])
       for (const now of [0, 20_000, 25_000]) {
         clock.mockReturnValue(now)
         for (const id of [1n, 2n]) yield* cache.of({ id } as Account, () => [])

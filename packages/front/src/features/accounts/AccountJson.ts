@@ -5,11 +5,11 @@ import { stillKeyOf } from "@rookery/domain/media/Media"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { Addresses } from "../../http/Addresses.ts"
 import { urlOf } from "../media/MediaJson.ts"
-import * as Text from "../posts/TextHtml.ts"
+import * as TextHtml from "../posts/TextHtml.ts"
 import * as DefaultAvatar from "./DefaultAvatar.ts"
 import * as Directions from "./Directions.ts"
 
-export const profileUrl = Text.profileUrl
+export const profileUrl = TextHtml.profileUrl
 
 export const actorUri = (publicUrl: string, username: string): string => `${publicUrl}/users/${username}`
 
@@ -50,7 +50,7 @@ const blank = (row: AccountRow): AccountRow => ({
 })
 
 /** The existing accounts that a profile's texts mention. These mentions become links. */
-const namesOf = ({ named }: AccountRow, publicUrl: string): Text.Names => ({
+const namesOf = ({ named }: AccountRow, publicUrl: string): TextHtml.Names => ({
   publicUrl,
   host: new URL(publicUrl).host,
   people: new Map(named.map((username) => [username.toLowerCase(), username]))
@@ -119,7 +119,7 @@ export const whole = (row: AccountRow, addresses: Addresses) => {
     ...settingsOf(row),
     noindex: !row.indexable,
     created_at: new Date(Snowflake.millisOf(row.id)).toISOString(),
-    note: Text.toHtml(row.note, names),
+    note: TextHtml.toHtml(row.note, names),
     url: profileUrl(publicUrl, row.username),
     uri: actorUri(publicUrl, row.username),
     avatar: pictures.avatar ?? publicUrl + DefaultAvatar.pathOf(row.id),
@@ -133,7 +133,7 @@ export const whole = (row: AccountRow, addresses: Addresses) => {
     moved: null,
     roles: badgesOf(row),
     emojis: [],
-    fields: row.fields.map(({ name, value }) => ({ name, value: Text.linkify(value, names), verified_at: null }))
+    fields: row.fields.map(({ name, value }) => ({ name, value: TextHtml.linkify(value, names), verified_at: null }))
   }
 }
 

@@ -8,7 +8,7 @@ import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { optional, type Route, route } from "../../http/Route.ts"
 import { anyAccount } from "../RouteSteps.ts"
-import * as Account from "./AccountJson.ts"
+import * as AccountJson from "./AccountJson.ts"
 
 type Needs = Pick<Deps, "accounts" | "settings">
 
@@ -36,7 +36,7 @@ const lookup = (deps: Needs) => {
       const name = localName(acct, host)
       const row = name === undefined ? undefined : yield* deps.accounts.byUsername(name)
       if (row === undefined) return yield* Effect.fail(notFound())
-      return Answer.json(Account.entity(row, deps.settings))
+      return Answer.json(AccountJson.entity(row, deps.settings))
     }))
 }
 
@@ -48,7 +48,7 @@ const many = (deps: Needs) =>
       const byId = new Map((yield* deps.accounts.byIds(ids)).map((row) => [row.id, row]))
       return Answer.json(ids.flatMap((one) => {
         const row = byId.get(one)
-        return row === undefined ? [] : [Account.entity(row, deps.settings)]
+        return row === undefined ? [] : [AccountJson.entity(row, deps.settings)]
       }))
     }))
 
@@ -56,7 +56,7 @@ const one = (deps: Needs) =>
   route("GET", "/api/v1/accounts/:id", optional("read:accounts"), (request) =>
     Effect.gen(function*() {
       const id = yield* Input.accountId(request.params[0]!)
-      const answer = Answer.json(Account.entity(yield* anyAccount(deps, id), deps.settings))
+      const answer = Answer.json(AccountJson.entity(yield* anyAccount(deps, id), deps.settings))
       return EdgeCaching.cacheable(request, deps.settings.limits, answer)
     }))
 

@@ -10,7 +10,7 @@ import { unauthorized } from "../../http/Errors.ts"
 import { core, personal, type Request, type Route, withFiles, withRateClass } from "../../http/Route.ts"
 import type { Account as Person } from "../auth/Identity.ts"
 import { activeAccount } from "../RouteSteps.ts"
-import * as Account from "./AccountJson.ts"
+import * as AccountJson from "./AccountJson.ts"
 import * as ProfileInput from "./ProfileInput.ts"
 
 type Needs = Pick<Deps, "accounts" | "attachments" | "bus" | "hydration" | "mediaUpload" | "relations" | "settings">
@@ -66,14 +66,14 @@ const removePicture = (deps: Needs, which: ProfilePicture, render: Render) =>
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const credentials: Render = (row) =>
-    Effect.map(deps.relations.requestCount(row.id), (requests) => Account.credentials(row, deps.settings, requests))
-  const profile: Render = (row) => Effect.succeed(Account.profile(row, deps.settings))
+    Effect.map(deps.relations.requestCount(row.id), (requests) => AccountJson.credentials(row, deps.settings, requests))
+  const profile: Render = (row) => Effect.succeed(AccountJson.profile(row, deps.settings))
   return [
     core(read(deps, "/api/v1/accounts/verify_credentials", "profile", credentials)),
     update(deps, "/api/v1/accounts/update_credentials", credentials),
     read(deps, "/api/v1/profile", "profile", profile),
     update(deps, "/api/v1/profile", profile),
     ...pictures.map((which) => removePicture(deps, which, credentials)),
-    read(deps, "/api/v1/preferences", "read:accounts", (row) => Effect.succeed(Account.preferences(row)))
+    read(deps, "/api/v1/preferences", "read:accounts", (row) => Effect.succeed(AccountJson.preferences(row)))
   ]
 }

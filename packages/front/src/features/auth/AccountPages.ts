@@ -1,7 +1,7 @@
 /** Pages to log in to the web app and to sign up. They work without scripts. */
 import type { Answer } from "../../http/Answer.ts"
 import { html, type Markup, page } from "../pages/Html.ts"
-import * as Pages from "./AuthorizePages.ts"
+import * as AuthorizePages from "./AuthorizePages.ts"
 import { type BrowserSession, csrfField, csrfToken } from "./BrowserSession.ts"
 import * as PasswordRules from "./passwords/PasswordRules.ts"
 import type { Words } from "./words/en.ts"
@@ -22,7 +22,7 @@ interface FormPage {
 }
 
 const formFields = (browser: BrowserSession, next: string): Markup =>
-  html`${Pages.hidden(csrfField, csrfToken(browser))}${Pages.hidden("next", next)}`
+  html`${AuthorizePages.hidden(csrfField, csrfToken(browser))}${AuthorizePages.hidden("next", next)}`
 
 const linkTo = (path: string, next: string): string =>
   next === "/" ? path : `${path}?${new URLSearchParams({ next }).toString()}`
@@ -41,9 +41,9 @@ export const logIn = (
     formAction: "'self'",
     headers: [...browser.headers, ...(options.headers ?? [])],
     body: html`<h1>${words.logInTo(server.title)}</h1>
-${Pages.problemLine(options.problem)}
+${AuthorizePages.problemLine(options.problem)}
 <form method="post" action="${logInPath}">${formFields(browser, options.next)}
-${Pages.loginFields(words, options.name ?? "")}
+${AuthorizePages.loginFields(words, options.name ?? "")}
 <button class="first">${words.logIn}</button></form>
 ${
   server.registrationsOpen
@@ -101,7 +101,7 @@ export const signUp = (
     formAction: "'self'",
     headers: [...browser.headers, ...headers],
     body: html`<h1>${words.join(server.title)}</h1>
-${Pages.problemLine(problem)}
+${AuthorizePages.problemLine(problem)}
 <form method="post" action="${signUpPath}">${formFields(browser, next)}
 ${
   field({

@@ -8,7 +8,7 @@ import { type ApiError, oauthError } from "../../http/Errors.ts"
 import { core, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import { wantsPage } from "../pages/Html.ts"
 import { activeAccount } from "../RouteSteps.ts"
-import * as Pages from "./AuthorizePages.ts"
+import * as AuthorizePages from "./AuthorizePages.ts"
 import * as AuthorizeRequest from "./AuthorizeRequest.ts"
 import * as BrowserSession from "./BrowserSession.ts"
 import { logIn } from "./passwords/LogIn.ts"
@@ -32,7 +32,7 @@ export const goTo = (location: string, headers: ReadonlyArray<string> = []): Ans
 /** Answers browsers with a page, and other clients with the JSON error of the contract. */
 const refuse = (deps: Needs, request: Request, { back, description, error }: AuthorizeRequest.Refusal): Answering =>
   wantsPage(request)
-    ? Effect.succeed(Pages.refused(deps.settings, description, back, wordsFor(request)))
+    ? Effect.succeed(AuthorizePages.refused(deps.settings, description, back, wordsFor(request)))
     : Effect.fail(oauthError(error === "invalid_client" ? 401 : 400, error, description))
 
 /** Runs `step` for a valid authorization request and refuses any other. */
@@ -49,10 +49,10 @@ const withAuthRequest = (
 
 const show = (deps: Needs, words: Words, authRequest: AuthRequest, browser: BrowserSession.BrowserSession): Answering =>
   browser.account === undefined || authRequest.forceLogin
-    ? Effect.succeed(Pages.login(deps.settings, authRequest, browser, {}, words))
+    ? Effect.succeed(AuthorizePages.login(deps.settings, authRequest, browser, {}, words))
     : Effect.map(
       activeAccount(deps, browser.account),
-      (row) => Pages.consent(deps.settings, authRequest, browser, row.username, words)
+      (row) => AuthorizePages.consent(deps.settings, authRequest, browser, row.username, words)
     )
 
 /** Returns a field of a form as text. */
@@ -75,7 +75,7 @@ const enter = (
   const name = textOf(request.fields["username"]).trim()
   const password = textOf(request.fields["password"])
   const again = (status: number, problem: string, headers: ReadonlyArray<string> = []) =>
-    Pages.login(deps.settings, authRequest, browser, { status, problem, name, headers }, words)
+    AuthorizePages.login(deps.settings, authRequest, browser, { status, problem, name, headers }, words)
   return logIn(deps, {
     way: "page",
     address: request.address(),
@@ -89,7 +89,7 @@ const enter = (
         ? Effect.succeed(again(422, words.wrongPassword))
         : Effect.map(
           BrowserSession.logIn(deps, browser, account),
-          (headers) => goTo(Pages.addressOf(authRequest), headers)
+          (headers) => goTo(AuthorizePages.addressOf(authRequest), headers)
         )
     ),
     Effect.catchTag(
@@ -113,13 +113,13 @@ const allow = (deps: Needs, words: Words, authRequest: AuthRequest, account: Acc
       expiresAt: Date.now() + deps.settings.limits.codeMillis
     })
     return authRequest.target.kind === "person"
-      ? Pages.code(deps.settings, authRequest, code, words)
+      ? AuthorizePages.code(deps.settings, authRequest, code, words)
       : goTo(AuthorizeRequest.backTo(redirectUri, state, { code }))
   })
 
 const deny = (deps: Needs, words: Words, authRequest: AuthRequest): Answer =>
   authRequest.target.kind === "person"
-    ? Pages.denied(deps.settings, authRequest, words)
+    ? AuthorizePages.denied(deps.settings, authRequest, words)
     : goTo(AuthorizeRequest.backTo(authRequest.redirectUri, authRequest.state, {
       error: "access_denied",
       error_description: "The resource owner or authorization server denied the request."
@@ -134,12 +134,14 @@ const act = (
   const words = wordsFor(request)
   if (!BrowserSession.hasCsrfToken(browser, request)) {
     return wantsPage(request)
-      ? Effect.succeed(Pages.stale(deps.settings, authRequest, browser.headers, words))
+      ? Effect.succeed(AuthorizePages.stale(deps.settings, authRequest, browser.headers, words))
       : Effect.fail(oauthError(403, "invalid_request", "Only the form of this page can send this request."))
   }
   const { step } = request.fields
   if (step === "log_in") return enter(deps, request, authRequest, browser)
-  if (step === "log_out") return Effect.as(BrowserSession.logOut(deps, browser), goTo(Pages.addressOf(authRequest)))
+  if (step === "log_out") {
+    return Effect.as(BrowserSession.logOut(deps, browser), goTo(AuthorizePages.addressOf(authRequest)))
+  }
   if (step === "deny") return Effect.succeed(deny(deps, words, authRequest))
   // The login may have expired while the page was open.
   if (step !== "allow" || browser.account === undefined) return show(deps, words, authRequest, browser)
@@ -150,7 +152,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   core(
     route(
       "GET",
-      Pages.path,
+      AuthorizePages.path,
       open,
       (request) =>
         withAuthRequest(deps, request, (authRequest, browser) => show(deps, wordsFor(request), authRequest, browser))
@@ -161,7 +163,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       "log-in",
       route(
         "POST",
-        Pages.path,
+        AuthorizePages.path,
         open,
         (request) => withAuthRequest(deps, request, (authRequest, browser) => act(deps, request, authRequest, browser))
       )

@@ -14,7 +14,7 @@ import { networkOf } from "../../http/ClientAddress.ts"
 import { type ApiError, oauthError } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { core, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
-import * as Account from "../accounts/AccountJson.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
 import { activeAccount } from "../RouteSteps.ts"
 import * as Clients from "./Clients.ts"
 import { logIn } from "./passwords/LogIn.ts"
@@ -180,7 +180,7 @@ const revoke = (deps: Needs) => route("POST", "/oauth/revoke", open, (request) =
 const userinfo = (deps: Needs, method: "GET" | "POST") =>
   personal(method, "/oauth/userinfo", "profile", (_, me) =>
     Effect.map(activeAccount(deps, me.id), (row) => {
-      const account = Account.entity(row, deps.settings)
+      const account = AccountJson.entity(row, deps.settings)
       return Answer.json({
         iss: `${deps.settings.publicUrl}/`,
         sub: account.uri,

@@ -10,7 +10,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, forbidden, unauthorized } from "../../http/Errors.ts"
 import { core, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
-import * as Pages from "./AccountPages.ts"
+import * as AccountPages from "./AccountPages.ts"
 import { goTo, headersOf, problemOf, textOf } from "./AuthorizeRoutes.ts"
 import * as BrowserSession from "./BrowserSession.ts"
 import { deviceName } from "./DeviceName.ts"
@@ -58,23 +58,23 @@ export const firstSteps = (next: string): string =>
 const logInPages = (deps: Needs): ReadonlyArray<Route> => [
   route(
     "GET",
-    Pages.logInPath,
+    AccountPages.logInPath,
     open,
     (request) =>
       Effect.map(
         BrowserSession.read(deps, request),
-        (browser) => Pages.logIn(deps.settings, wordsFor(request), browser, { next: nextOf(request) })
+        (browser) => AccountPages.logIn(deps.settings, wordsFor(request), browser, { next: nextOf(request) })
       )
   ),
   withRateClass(
     "log-in",
-    route("POST", Pages.logInPath, open, (request) =>
+    route("POST", AccountPages.logInPath, open, (request) =>
       Effect.gen(function*() {
         const words = wordsFor(request)
         const browser = yield* BrowserSession.read(deps, request)
         const name = textOf(request.fields["username"]).trim()
         const again = (status: number, problem: string, headers: ReadonlyArray<string> = []) =>
-          Pages.logIn(deps.settings, words, browser, { next: nextOf(request), name, status, problem, headers })
+          AccountPages.logIn(deps.settings, words, browser, { next: nextOf(request), name, status, problem, headers })
         if (!BrowserSession.hasCsrfToken(browser, request)) return again(403, words.outdated)
         const password = textOf(request.fields["password"])
         return yield* logIn(deps, {
@@ -103,19 +103,19 @@ const signUpPages = (deps: Needs): ReadonlyArray<Route> => {
   const signUp = makeSignUp(deps)
   const { registrationsOpen } = deps.settings
   return [
-    route("GET", Pages.signUpPath, open, (request) =>
+    route("GET", AccountPages.signUpPath, open, (request) =>
       registrationsOpen
         ? Effect.map(
           BrowserSession.read(deps, request),
-          (browser) => Pages.signUp(deps.settings, wordsFor(request), browser, { next: nextOf(request) })
+          (browser) => AccountPages.signUp(deps.settings, wordsFor(request), browser, { next: nextOf(request) })
         )
-        : Effect.succeed(Pages.signUpClosed(deps.settings, wordsFor(request)))),
+        : Effect.succeed(AccountPages.signUpClosed(deps.settings, wordsFor(request)))),
     withRateClass(
       "sign-up",
-      route("POST", Pages.signUpPath, open, (request) =>
+      route("POST", AccountPages.signUpPath, open, (request) =>
         Effect.gen(function*() {
           const words = wordsFor(request)
-          if (!registrationsOpen) return Pages.signUpClosed(deps.settings, words)
+          if (!registrationsOpen) return AccountPages.signUpClosed(deps.settings, words)
           const browser = yield* BrowserSession.read(deps, request)
           const input = {
             username: textOf(request.fields["username"]).trim(),
@@ -127,7 +127,7 @@ const signUpPages = (deps: Needs): ReadonlyArray<Route> => {
           const again = (error: ApiError) => {
             const problems = problemsOf(words, error)
             const isAboutFields = Object.keys(problems).length > 0
-            return Pages.signUp(deps.settings, words, browser, {
+            return AccountPages.signUp(deps.settings, words, browser, {
               ...form,
               status: error.status,
               headers: headersOf(error),
@@ -136,7 +136,7 @@ const signUpPages = (deps: Needs): ReadonlyArray<Route> => {
             })
           }
           if (!BrowserSession.hasCsrfToken(browser, request)) {
-            return Pages.signUp(deps.settings, words, browser, { ...form, status: 403, problem: words.outdated })
+            return AccountPages.signUp(deps.settings, words, browser, { ...form, status: 403, problem: words.outdated })
           }
           return yield* signUp(request, input).pipe(
             Effect.flatMap((account) => BrowserSession.logIn(deps, browser, account)),

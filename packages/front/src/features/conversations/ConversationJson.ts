@@ -2,7 +2,7 @@
 import type { Conversation } from "@rookery/store/conversations/ConversationStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import * as AccountRendering from "../accounts/AccountJson.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 
 type Needs = Pick<Deps, "accounts" | "reader" | "settings">
@@ -33,7 +33,7 @@ export const entities = (deps: Needs, me: Account, conversations: ReadonlyArray<
       if (last === undefined) return []
       const accounts = peopleOf(conversation).flatMap((id) => {
         const row = byId.get(id)
-        return row === undefined || row.disabledAt !== null ? [] : [AccountRendering.entity(row, deps.settings)]
+        return row === undefined || row.disabledAt !== null ? [] : [AccountJson.entity(row, deps.settings)]
       })
       return [{ id: String(conversation.id), unread: conversation.unread, accounts, last_status: last }]
     })

@@ -11,7 +11,7 @@ import * as LinkHeader from "../../http/LinkHeader.ts"
 import { documented, personal, type Request, type Route } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import { addressOf } from "../RouteSteps.ts"
-import * as Conversation from "./ConversationJson.ts"
+import * as ConversationJson from "./ConversationJson.ts"
 
 type Needs = Pick<Deps, "accounts" | "conversations" | "reader" | "settings">
 
@@ -24,7 +24,7 @@ const list = (deps: Needs) =>
       const rows = yield* deps.conversations.list(me.id, query)
       const cursors = LinkHeader.cursorsOf(rows.map((row) => ({ cursor: row.lastPost })))
       const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
-      return { ...Answer.json(yield* Conversation.entities(deps, me, rows)), link }
+      return { ...Answer.json(yield* ConversationJson.entities(deps, me, rows)), link }
     }))
 
 /** Parses the id of a conversation; 404 if it is not a number. */
@@ -37,7 +37,7 @@ const mark = (deps: Needs, name: "read" | "unread") =>
   personal("POST", `/api/v1/conversations/:id/${name}`, "write:conversations", (request, me) =>
     Effect.gen(function*() {
       const row = yield* deps.conversations.setUnread(me.id, yield* idOf(request), name === "unread")
-      const [entity] = row === undefined ? [] : yield* Conversation.entities(deps, me, [row])
+      const [entity] = row === undefined ? [] : yield* ConversationJson.entities(deps, me, [row])
       return entity === undefined ? yield* Effect.fail(notFound()) : Answer.json(entity)
     }))
 

@@ -13,7 +13,7 @@ import { personal, type Request, type Route } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import { found } from "../RouteSteps.ts"
 import * as FilterInput from "./FilterInput.ts"
-import * as FilterRendering from "./FilterJson.ts"
+import * as FilterJson from "./FilterJson.ts"
 
 type Needs = Pick<Deps, "blocksAndMutes" | "bus" | "filters" | "ids" | "reader">
 type FilterList = ReadonlyArray<Filter>
@@ -81,7 +81,7 @@ const list = (deps: Needs) =>
     "GET",
     "/api/v2/filters",
     "read:filters",
-    (_, me) => Effect.map(read(deps, me), (filters) => Answer.json(filters.map(FilterRendering.entity)))
+    (_, me) => Effect.map(read(deps, me), (filters) => Answer.json(filters.map(FilterJson.entity)))
   )
 
 const create = (deps: Needs) =>
@@ -92,7 +92,7 @@ const create = (deps: Needs) =>
       const filter = yield* FilterInput.withFilterInput(FilterInput.blank(id!), input, ids)
       yield* FilterInput.checkFilter(filter)
       yield* change(deps, me, (filters) => Effect.succeed([...filters, filter]))
-      return Answer.json(FilterRendering.entity(filter))
+      return Answer.json(FilterJson.entity(filter))
     }))
 
 const update = (deps: Needs) =>
@@ -106,7 +106,7 @@ const update = (deps: Needs) =>
         hasId(idOf(request)),
         (before) => FilterInput.withFilterInput(before, input, ids)
       )
-      return Answer.json(FilterRendering.entity(filter))
+      return Answer.json(FilterJson.entity(filter))
     }))
 
 const remove = (deps: Needs) => personal("DELETE", "/api/v2/filters/:id", "write:filters", (request, me) =>
@@ -148,7 +148,7 @@ const addKeyword = (deps: Needs) =>
         hasId(idOf(request)),
         (filter) => Effect.succeed({ ...filter, keywords: [...filter.keywords, keyword] })
       )
-      return Answer.json(FilterRendering.keywordEntity(keyword))
+      return Answer.json(FilterJson.keywordEntity(keyword))
     }))
 
 const updateKeyword = (deps: Needs) =>
@@ -166,7 +166,7 @@ const updateKeyword = (deps: Needs) =>
             keywords: before.keywords.map((one) => one.id === id ? FilterInput.withKeywordInput(one, input) : one)
           })
       )
-      return Answer.json(FilterRendering.keywordEntity(keywordOf(filter, id)))
+      return Answer.json(FilterJson.keywordEntity(keywordOf(filter, id)))
     }))
 
 const removeKeyword = (deps: Needs) =>
@@ -200,7 +200,7 @@ const addPost = (deps: Needs) =>
               : { ...before, posts: [...before.posts, { id: id!, postId }] }
           )
       )
-      return Answer.json(FilterRendering.postEntity(filter.posts.find((post) => post.postId === postId)!))
+      return Answer.json(FilterJson.postEntity(filter.posts.find((post) => post.postId === postId)!))
     }))
 
 const removePost = (deps: Needs) =>
@@ -214,7 +214,7 @@ const removePost = (deps: Needs) =>
         hasPost(id),
         (filter) => Effect.succeed({ ...filter, posts: filter.posts.filter((post) => post.id !== id) })
       )
-      return Answer.json(FilterRendering.postEntity(posts.find((post) => post.id === id)!))
+      return Answer.json(FilterJson.postEntity(posts.find((post) => post.id === id)!))
     }))
 
 const v1List = (deps: Needs) =>
@@ -227,7 +227,7 @@ const v1List = (deps: Needs) =>
         read(deps, me),
         (filters) =>
           Answer.json(
-            filters.flatMap((filter) => filter.keywords.map((keyword) => FilterRendering.v1Entity(filter, keyword)))
+            filters.flatMap((filter) => filter.keywords.map((keyword) => FilterJson.v1Entity(filter, keyword)))
           )
       )
   )
@@ -241,7 +241,7 @@ const v1Create = (deps: Needs) =>
       const filter = yield* FilterInput.withV1Input({ ...FilterInput.blank(id!), keywords: [keyword] }, keyword, input)
       yield* FilterInput.checkFilter(filter)
       yield* change(deps, me, (filters) => Effect.succeed([...filters, filter]))
-      return Answer.json(FilterRendering.v1Entity(filter, filter.keywords[0]!))
+      return Answer.json(FilterJson.v1Entity(filter, filter.keywords[0]!))
     }))
 
 const v1Update = (deps: Needs) =>
@@ -255,7 +255,7 @@ const v1Update = (deps: Needs) =>
         hasKeyword(id),
         (before) => FilterInput.withV1Input(before, keywordOf(before, id), input)
       )
-      return Answer.json(FilterRendering.v1Entity(filter, keywordOf(filter, id)))
+      return Answer.json(FilterJson.v1Entity(filter, keywordOf(filter, id)))
     }))
 
 /**
@@ -276,22 +276,22 @@ const v1Remove = (deps: Needs) => personal("DELETE", "/api/v1/filters/:id", "wri
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   list(deps),
   create(deps),
-  part(deps, "/api/v2/filters/:id", hasId, FilterRendering.entity),
+  part(deps, "/api/v2/filters/:id", hasId, FilterJson.entity),
   update(deps),
   remove(deps),
-  part(deps, "/api/v2/filters/:id/keywords", hasId, ({ keywords }) => keywords.map(FilterRendering.keywordEntity)),
+  part(deps, "/api/v2/filters/:id/keywords", hasId, ({ keywords }) => keywords.map(FilterJson.keywordEntity)),
   addKeyword(deps),
   part(
     deps,
     "/api/v2/filters/keywords/:id",
     hasKeyword,
-    (filter, id) => FilterRendering.keywordEntity(keywordOf(filter, id))
+    (filter, id) => FilterJson.keywordEntity(keywordOf(filter, id))
   ),
   updateKeyword(deps),
   removeKeyword(deps),
-  part(deps, "/api/v2/filters/:id/statuses", hasId, ({ posts }) => posts.map(FilterRendering.postEntity)),
+  part(deps, "/api/v2/filters/:id/statuses", hasId, ({ posts }) => posts.map(FilterJson.postEntity)),
   addPost(deps),
-  part(deps, "/api/v2/filters/statuses/:id", hasPost, (filter, id) => FilterRendering.postEntity(postOf(filter, id))),
+  part(deps, "/api/v2/filters/statuses/:id", hasPost, (filter, id) => FilterJson.postEntity(postOf(filter, id))),
   removePost(deps),
   v1List(deps),
   v1Create(deps),
@@ -299,7 +299,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     deps,
     "/api/v1/filters/:id",
     hasKeyword,
-    (filter, id) => FilterRendering.v1Entity(filter, keywordOf(filter, id))
+    (filter, id) => FilterJson.v1Entity(filter, keywordOf(filter, id))
   ),
   v1Update(deps),
   v1Remove(deps)

@@ -7,12 +7,12 @@ import { Effect } from "effect"
 import type { GraphViewer } from "../../ActorCalls.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Rules from "../../read/Rules.ts"
-import * as BlocksAndMutes from "../../read/ViewerContext.ts"
+import * as ViewerContext from "../../read/ViewerContext.ts"
 import type { Account } from "../auth/Identity.ts"
 
 type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "calls">
 
-const isHidden = (bits: number): boolean => BlocksAndMutes.isBlocked(bits) || BlocksAndMutes.isMuted(bits)
+const isHidden = (bits: number): boolean => ViewerContext.isBlocked(bits) || ViewerContext.isMuted(bits)
 
 /**
  * Returns the viewer as runners need it. People with very many blocks have none here; {@link load} hides those accounts

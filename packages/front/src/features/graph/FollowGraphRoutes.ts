@@ -6,7 +6,7 @@ import * as Answer from "../../http/Answer.ts"
 import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, extra, personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
-import * as AccountRendering from "../accounts/AccountJson.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
 import { activeAccount } from "../RouteSteps.ts"
 import * as FollowGraph from "./FollowGraph.ts"
 
@@ -22,7 +22,7 @@ const inPath = (deps: Needs, request: Request) =>
   Effect.flatMap(Input.accountId(request.params[0]!), (id) => activeAccount(deps, id))
 
 const entities = (deps: Needs, people: ReadonlyArray<AccountRow>) =>
-  people.map((row) => AccountRendering.entity(row, deps.settings))
+  people.map((row) => AccountJson.entity(row, deps.settings))
 
 const common = (deps: Needs) =>
   personal("GET", "/api/x/accounts/:id/common", "read:follows", (request, me) =>

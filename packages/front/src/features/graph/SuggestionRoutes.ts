@@ -6,7 +6,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, extra, personal, type Route } from "../../http/Route.ts"
-import * as AccountRendering from "../accounts/AccountJson.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as FollowGraph from "./FollowGraph.ts"
 
@@ -85,7 +85,7 @@ const find = (deps: Needs, me: Account, limit: number) =>
     }).slice(0, limit)
   })
 
-const entity = (deps: Needs, row: AccountRow) => AccountRendering.entity(row, deps.settings)
+const entity = (deps: Needs, row: AccountRow) => AccountJson.entity(row, deps.settings)
 
 const list = (deps: Needs, pattern: string, present: (found: Found) => unknown) =>
   extra(personal("GET", pattern, "read", (request, me) =>

@@ -1,7 +1,7 @@
 /** Hashtags that people feature on their profiles. */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { FeaturedTag } from "@rookery/store/hashtags/FeaturedTagStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -29,7 +29,7 @@ type Needs = Pick<
 
 const suggestionsMax = 10
 
-const decodeName = Input.decoder(Schema.Struct({ name: Schema.optionalKey(Input.shortText(PostParts.nameOfTagMax)) }))
+const decodeName = Input.decoder(Schema.Struct({ name: Schema.optionalKey(Input.shortText(TextTokens.nameOfTagMax)) }))
 
 /** Makes the `FeaturedTag` entities of an account. */
 const entities = ({ settings }: Needs, username: string, tags: ReadonlyArray<FeaturedTag>) =>

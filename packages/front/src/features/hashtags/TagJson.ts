@@ -1,12 +1,12 @@
 /** Renders hashtags as JSON entities of the client API. */
 import type { TagUsageDay } from "@rookery/store/timelines/PublicTimelineStore"
-import * as Text from "../posts/TextHtml.ts"
+import * as TextHtml from "../posts/TextHtml.ts"
 
 /** The `Tag` entity for people who neither follow nor feature the tag. Days are in seconds since 1970. */
 export const entity = (name: string, days: ReadonlyArray<TagUsageDay>, publicUrl: string) => ({
   id: name,
   name,
-  url: Text.tagUrl(publicUrl, name),
+  url: TextHtml.tagUrl(publicUrl, name),
   history: days.map(({ accounts, day, uses }) => ({
     day: String(day / 1_000),
     uses: String(uses),

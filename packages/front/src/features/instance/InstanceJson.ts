@@ -5,7 +5,7 @@ import type { WeekActivity } from "@rookery/store/accounts/AccountStore"
 import type { FrontSettings } from "../../Settings.ts"
 import { headerPath } from "../accounts/AccountJson.ts"
 import { mimeTypes } from "../media/pictures/Picture.ts"
-import * as Text from "../posts/TextHtml.ts"
+import * as TextHtml from "../posts/TextHtml.ts"
 
 export interface Totals {
   readonly accounts: number
@@ -129,7 +129,7 @@ export const activity = (weeks: ReadonlyArray<WeekActivity>) =>
  */
 export const extendedDescription = (settings: FrontSettings, changedAt?: number) => ({
   updated_at: changedAt === undefined ? startedAt : new Date(changedAt).toISOString(),
-  content: Text.toHtml(settings.description)
+  content: TextHtml.toHtml(settings.description)
 })
 
 export const nodeinfo = (settings: FrontSettings, totals: Totals) => ({

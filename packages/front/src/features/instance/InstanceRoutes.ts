@@ -3,8 +3,8 @@ import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { core, open, type Route, route, withRateClass } from "../../http/Route.ts"
-import * as Account from "../accounts/AccountJson.ts"
-import * as Instance from "./InstanceJson.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
+import * as InstanceJson from "./InstanceJson.ts"
 import { languages } from "./Languages.ts"
 
 type Needs = Pick<Deps, "activity" | "instance" | "settings" | "totals">
@@ -22,35 +22,35 @@ const header =
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const { activity, instance, settings, totals } = deps
-  const withTotals = (pattern: string, render: (totals: Instance.Totals) => unknown) =>
+  const withTotals = (pattern: string, render: (totals: InstanceJson.Totals) => unknown) =>
     route("GET", pattern, open, () => Effect.map(totals, (now) => Answer.json(render(now))))
   return [
-    core(withTotals("/api/v1/instance", (now) => Instance.v1(settings, now))),
+    core(withTotals("/api/v1/instance", (now) => InstanceJson.v1(settings, now))),
     route(
       "GET",
       "/api/v1/instance/extended_description",
       open,
-      () => Effect.succeed(Answer.json(Instance.extendedDescription(settings, instance.changedAt())))
+      () => Effect.succeed(Answer.json(InstanceJson.extendedDescription(settings, instance.changedAt())))
     ),
-    core(withTotals("/api/v2/instance", (now) => Instance.v2(settings, now))),
+    core(withTotals("/api/v2/instance", (now) => InstanceJson.v2(settings, now))),
     route(
       "GET",
       "/api/v1/instance/activity",
       open,
-      () => Effect.map(activity, (weeks) => Answer.json(Instance.activity(weeks)))
+      () => Effect.map(activity, (weeks) => Answer.json(InstanceJson.activity(weeks)))
     ),
     route("GET", "/api/v1/instance/languages", open, () => Effect.succeed(Answer.json(languages))),
     route(
       "GET",
       "/nodeinfo/2.0",
       open,
-      () => Effect.map(totals, (now) => Answer.text(JSON.stringify(Instance.nodeinfo(settings, now)), nodeinfoType))
+      () => Effect.map(totals, (now) => Answer.text(JSON.stringify(InstanceJson.nodeinfo(settings, now)), nodeinfoType))
     ),
     route("GET", "/.well-known/nodeinfo", open, () =>
       Effect.succeed(Answer.json({
         links: [{ rel: "http://nodeinfo.diaspora.software/ns/schema/2.0", href: `${settings.publicUrl}/nodeinfo/2.0` }]
       }))),
-    core(withRateClass("file", route("GET", Account.avatarPath, open, () => picture(avatar)))),
-    core(withRateClass("file", route("GET", Account.headerPath, open, () => picture(header))))
+    core(withRateClass("file", route("GET", AccountJson.avatarPath, open, () => picture(avatar)))),
+    core(withRateClass("file", route("GET", AccountJson.headerPath, open, () => picture(header))))
   ]
 }

@@ -3,7 +3,7 @@ import { type InstanceSettings, lengthMax, type Name } from "@rookery/domain/ins
 import type { Answer } from "../../http/Answer.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import { field, type Problems } from "../auth/AccountPages.ts"
-import * as Pages from "../auth/AuthorizePages.ts"
+import * as AuthorizePages from "../auth/AuthorizePages.ts"
 import * as PasswordRules from "../auth/passwords/PasswordRules.ts"
 import type { Words } from "../auth/words/en.ts"
 import { html, type Markup, page } from "../pages/Html.ts"
@@ -58,7 +58,7 @@ const accountFields = (words: Words, { email, hasAccount, key, username }: Form,
   const address = `${path}?${new URLSearchParams({ key }).toString()}`
   if (hasAccount) {
     return html`<p><a href="${address}">${texts.createAccount}</a></p>
-${Pages.hidden("account", "existing")}${Pages.loginFields(words, username)}`
+${AuthorizePages.hidden("account", "existing")}${AuthorizePages.loginFields(words, username)}`
   }
   const passwordHint = words.passwordHint(PasswordRules.lengthMin)
   const fields = [
@@ -86,8 +86,8 @@ export const form = (
     words,
     texts.title,
     html`<p>${texts.intro}</p>
-${Pages.problemLine(refusal.problem)}
-<form method="post" action="${path}">${Pages.hidden("key", values.key)}
+${AuthorizePages.problemLine(refusal.problem)}
+<form method="post" action="${path}">${AuthorizePages.hidden("key", values.key)}
 <h2>${texts.account}</h2>
 ${accountFields(words, values, problems)}
 <h2>${texts.server}</h2>

@@ -22,7 +22,7 @@ import { wordsFor } from "../auth/words/Words.ts"
 import { announceChange, anyAccount } from "../RouteSteps.ts"
 import * as SettingsInput from "./SettingsInput.ts"
 import * as SetupLink from "./SetupLink.ts"
-import * as Pages from "./SetupPages.ts"
+import * as SetupPages from "./SetupPages.ts"
 import { setupWordsFor } from "./SetupWords.ts"
 
 type Needs = Pick<
@@ -45,7 +45,7 @@ type Needs = Pick<
 /** Longer than a request may take. If its front dies, the link works again after this time. */
 const reservationMillis = 30_000
 
-const formOf = ({ fields }: Request): Pages.Form => ({
+const formOf = ({ fields }: Request): SetupPages.Form => ({
   key: textOf(fields["key"]),
   hasAccount: fields["account"] === "existing",
   username: textOf(fields["username"]).trim(),
@@ -53,7 +53,7 @@ const formOf = ({ fields }: Request): Pages.Form => ({
 })
 
 /** Whoever has the link runs the server, so neither closed sign-ups nor reserved names apply. */
-const createOwner = (deps: Needs, request: Request, { email, username }: Pages.Form) =>
+const createOwner = (deps: Needs, request: Request, { email, username }: SetupPages.Form) =>
   makeSignUp({ ...deps, settings: { ...deps.settings, registrationsOpen: true, reservedUsernames: [] } })(request, {
     username,
     email,
@@ -73,7 +73,7 @@ const findOwner = (deps: Needs, request: Request, words: Words, name: string, de
   })
 
 /** Says what is wrong with the account: beside its fields, or above the form. */
-const refusalOf = (words: Words, error: ApiError): Pages.Refusal => {
+const refusalOf = (words: Words, error: ApiError): SetupPages.Refusal => {
   const problems = problemsOf(words, error)
   const refusal = { status: error.status, headers: headersOf(error), problems }
   if (Object.keys(problems).length > 0) return refusal
@@ -110,11 +110,11 @@ const submit = (deps: Needs, hasWebApp: boolean) => (request: Request): Effect.E
     const { instance, settings } = deps
     const words = wordsFor(request)
     const form = formOf(request)
-    if (!(yield* SetupLink.isValid(instance, form.key))) return Pages.expired(settings, words)
+    if (!(yield* SetupLink.isValid(instance, form.key))) return SetupPages.expired(settings, words)
     const input = SettingsInput.read((name) =>
       settings.fixedBy?.[name] === undefined ? textOf(request.fields[SettingsInput.fieldNames[name]]) : undefined
     )
-    const again = (refusal: Pages.Refusal) => Pages.form(settings, words, form, input.change, refusal)
+    const again = (refusal: SetupPages.Refusal) => SetupPages.form(settings, words, form, input.change, refusal)
     if (input.problems.length > 0) return again({ status: 422, problems: settingsProblems(words, input) })
 
     const browser = yield* BrowserSession.read(deps, request)
@@ -122,13 +122,13 @@ const submit = (deps: Needs, hasWebApp: boolean) => (request: Request): Effect.E
       ? findOwner(deps, request, words, form.username, browser.device)
       : createOwner(deps, request, form)
     const owner = yield* Effect.catchTag(claim(deps, form.key, input.change, getOwner), "ApiError", Effect.succeed)
-    if (owner === "Invalid") return Pages.expired(settings, words)
+    if (owner === "Invalid") return SetupPages.expired(settings, words)
     if (owner === "Busy") return again({ status: 409, problem: setupWordsFor(words).busy })
     if (typeof owner === "object") return again(refusalOf(words, owner))
 
     yield* instance.reload
     yield* announceChange(deps, yield* anyAccount(deps, owner))
-    if (!hasWebApp) return Pages.done(settings, words)
+    if (!hasWebApp) return SetupPages.done(settings, words)
     return enter(form.hasAccount ? "/" : firstSteps("/"), yield* BrowserSession.logIn(deps, browser, owner))
   })
 
@@ -141,8 +141,8 @@ export const routes = (deps: Needs, hasWebApp: boolean): ReadonlyArray<Route> =>
     (request) =>
       Effect.map(SetupLink.isValid(deps.instance, formOf(request).key), (isValid) =>
         isValid
-          ? Pages.form(deps.settings, wordsFor(request), formOf(request))
-          : Pages.expired(deps.settings, wordsFor(request)))
+          ? SetupPages.form(deps.settings, wordsFor(request), formOf(request))
+          : SetupPages.expired(deps.settings, wordsFor(request)))
   ),
   withRateClass("log-in", route("POST", SetupLink.path, open, submit(deps, hasWebApp)))
 ]

@@ -3,12 +3,12 @@ import type { AccountStore, WeekActivity } from "@rookery/store/accounts/Account
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import * as SharedCache from "../../cache/SharedCache.ts"
-import type * as Instance from "./InstanceJson.ts"
+import type * as InstanceJson from "./InstanceJson.ts"
 
 /** Minimum time between two counts, in milliseconds. */
 const freshMillis = 30_000
 
-export type Totals = Effect.Effect<Instance.Totals, StoreError>
+export type Totals = Effect.Effect<InstanceJson.Totals, StoreError>
 export type Activity = Effect.Effect<ReadonlyArray<WeekActivity>, StoreError>
 
 const TotalsSchema = Schema.Struct({ accounts: Schema.Int, posts: Schema.Int, activeMonth: Schema.Int })

@@ -5,10 +5,10 @@ import * as Answer from "../../http/Answer.ts"
 import { badRequest, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { core, open, type Route, route } from "../../http/Route.ts"
-import * as Account from "../accounts/AccountJson.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
 import * as Scopes from "../auth/Scopes.ts"
 import { grantTypes } from "../auth/TokenRoutes.ts"
-import * as Text from "../posts/TextHtml.ts"
+import * as TextHtml from "../posts/TextHtml.ts"
 
 type Needs = Pick<Deps, "accounts" | "settings">
 
@@ -38,10 +38,10 @@ const webfinger = (deps: Needs) => route("GET", "/.well-known/webfinger", open, 
     const name = usernameIn(resource, publicUrl)
     const row = name === undefined ? undefined : yield* deps.accounts.byUsername(name)
     if (row === undefined || row.disabledAt !== null) return yield* Effect.fail(notFound())
-    const profile = Account.profileUrl(publicUrl, row.username)
+    const profile = AccountJson.profileUrl(publicUrl, row.username)
     const body = JSON.stringify({
       subject: `acct:${row.username}@${new URL(publicUrl).host}`,
-      aliases: [profile, Account.actorUri(publicUrl, row.username)],
+      aliases: [profile, AccountJson.actorUri(publicUrl, row.username)],
       links: [{ rel: "http://webfinger.net/rel/profile-page", type: "text/html", href: profile }]
     })
     return Answer.text(body, "application/jrd+json; charset=utf-8")
@@ -50,7 +50,7 @@ const webfinger = (deps: Needs) => route("GET", "/.well-known/webfinger", open, 
 const hostMeta = (publicUrl: string): ReadonlyArray<Route> => {
   const template = `${publicUrl}/.well-known/webfinger?resource={uri}`
   const xml = '<?xml version="1.0" encoding="UTF-8"?>\n<XRD xmlns="http://docs.oasis-open.org/ns/xri/xrd-1.0">' +
-    `<Link rel="lrdd" template="${Text.escape(template)}"/></XRD>\n`
+    `<Link rel="lrdd" template="${TextHtml.escape(template)}"/></XRD>\n`
   const json = Answer.json({ links: [{ rel: "lrdd", template }] })
   return [
     route(

@@ -6,7 +6,7 @@
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as TimelinePage from "@rookery/domain/timelines/TimelinePage"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import * as Metrics from "@rookery/observe/Metrics"
 import type { List, ListStore, ListWithMembers } from "@rookery/store/lists/ListStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -21,7 +21,7 @@ export interface ListFeed {
   readonly members: ReadonlySet<bigint>
   readonly filter: RecentPosts.AccountFilter
   /** The newest posts of the members. */
-  readonly window: Window.TimelineWindow
+  readonly window: TimelineWindow.TimelineWindow
   /** Position in the announcements up to which `window` is complete. */
   position: number
 }
@@ -56,7 +56,7 @@ const idsIn = (packed: Uint8Array): ReadonlyArray<bigint> => {
 }
 
 const insert = ({ window }: Pick<ListFeed, "window">, id: bigint): void =>
-  void Window.insert(window, Snowflake.high(id), Snowflake.low(id), 0)
+  void TimelineWindow.insert(window, Snowflake.high(id), Snowflake.low(id), 0)
 
 /** The owner is part of the key. So nobody can make this front load the lists of others, which is expensive. */
 const keyOf = (owner: bigint, list: bigint): string => `${owner} ${list}`
@@ -79,13 +79,13 @@ const feedOf = (
     list,
     members: new Set(members),
     filter: RecentPosts.filterOf(members),
-    window: Window.make(windowEntriesMax),
+    window: TimelineWindow.make(windowEntriesMax),
     position
   }
-  Window.reserve(feed.window, ids.length)
+  TimelineWindow.reserve(feed.window, ids.length)
   for (const id of ids) insert(feed, id)
   const floor = ids.length < windowEntriesMax ? 0n : ids[ids.length - 1]!
-  Window.raiseFloor(feed.window, Snowflake.high(floor), Snowflake.low(floor))
+  TimelineWindow.raiseFloor(feed.window, Snowflake.high(floor), Snowflake.low(floor))
   return feed
 }
 

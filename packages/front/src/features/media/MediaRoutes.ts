@@ -10,7 +10,7 @@ import * as Input from "../../http/input/Input.ts"
 import { personal, type Request, type Route, withFiles, withRateClass } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import { About, aboutOf } from "./MediaInput.ts"
-import * as Media from "./MediaJson.ts"
+import * as MediaJson from "./MediaJson.ts"
 
 type Needs = Pick<Deps, "attachments" | "mediaUpload" | "settings">
 
@@ -34,7 +34,7 @@ const add = (deps: Needs, path: string) =>
           return yield* Effect.fail(invalid("Validation failed: File can't be blank"))
         }
         const media = yield* deps.mediaUpload.add(me.id, file, { description: null, focus: null, ...about })
-        return Answer.json(Media.entity(media, deps.settings))
+        return Answer.json(MediaJson.entity(media, deps.settings))
       }))
   )
 
@@ -49,7 +49,7 @@ const unattached = (deps: Needs, me: Account, id: MediaId) =>
 const read = (deps: Needs) =>
   personal("GET", "/api/v1/media/:id", "write:media", (request, me) =>
     Effect.gen(function*() {
-      return Answer.json(Media.entity(yield* unattached(deps, me, yield* idOf(request)), deps.settings))
+      return Answer.json(MediaJson.entity(yield* unattached(deps, me, yield* idOf(request)), deps.settings))
     }))
 
 const describe = (deps: Needs) =>
@@ -62,7 +62,7 @@ const describe = (deps: Needs) =>
         yield* unattached(deps, me, id)
         const media = yield* deps.attachments.updateDetails(me.id, id, about)
         if (media === undefined) return yield* Effect.fail(notFound())
-        return Answer.json(Media.entity(media, deps.settings))
+        return Answer.json(MediaJson.entity(media, deps.settings))
       }))
   )
 

@@ -9,7 +9,7 @@ import * as Answer from "../../http/Answer.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Route } from "../../http/Route.ts"
-import * as Account from "../accounts/AccountJson.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
 import { removed } from "../posts/StatusRoutes.ts"
 import { announceChange, anyAccount } from "../RouteSteps.ts"
 import { actOf, moderating, notAllowed, reasonField } from "./AdminAccess.ts"
@@ -24,14 +24,14 @@ const decodeFilter = Input.decoder(Schema.Struct({
 }))
 
 const entity = (deps: Needs, { email, openReports }: ModeratedAccount, row: AccountRow) => {
-  const account = Account.whole(row, deps.settings)
+  const account = AccountJson.whole(row, deps.settings)
   return {
     id: account.id,
     username: account.username,
     email,
     created_at: account.created_at,
     admin: row.admin,
-    role: Account.roleOf(row),
+    role: AccountJson.roleOf(row),
     suspended_at: row.disabledAt === null ? null : new Date(row.disabledAt).toISOString(),
     open_reports: openReports,
     account

@@ -9,11 +9,11 @@ import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import type { Request, Route } from "../../http/Route.ts"
-import * as Account from "../accounts/AccountJson.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
 import { pathId as numberIn } from "../notifications/NotificationRoutes.ts"
 import { addressOf } from "../RouteSteps.ts"
 import { actOf, moderating, reasonField } from "./AdminAccess.ts"
-import * as Reports from "./ReportRoutes.ts"
+import * as ReportRoutes from "./ReportRoutes.ts"
 
 type Needs = Pick<Deps, "accounts" | "hydration" | "moderation" | "reader" | "settings">
 
@@ -42,7 +42,7 @@ const reportedContent = (deps: Needs, reports: ReadonlyArray<Report>) =>
     const present = yield* deps.reader.present(undefined, items.filter((item) => item !== undefined))
     const statuses: ReadonlyArray<{ readonly id: string }> = JSON.parse(present.toString("utf8"))
     return {
-      accounts: new Map(rows.map((row) => [row.id, Account.whole(row, deps.settings)])),
+      accounts: new Map(rows.map((row) => [row.id, AccountJson.whole(row, deps.settings)])),
       statuses: new Map(statuses.map((status) => [status.id, status]))
     }
   })
@@ -50,7 +50,7 @@ const reportedContent = (deps: Needs, reports: ReadonlyArray<Report>) =>
 const entities = (deps: Needs, reports: ReadonlyArray<Report>): Effect.Effect<ReadonlyArray<unknown>, StoreError> =>
   Effect.map(reportedContent(deps, reports), ({ accounts, statuses }) =>
     reports.map((report) => ({
-      ...Reports.entity(report),
+      ...ReportRoutes.entity(report),
       account: (report.reporter === null ? undefined : accounts.get(report.reporter)) ?? null,
       target_account: accounts.get(report.target) ?? null,
       statuses: report.posts.flatMap((id) => statuses.get(String(id)) ?? []),

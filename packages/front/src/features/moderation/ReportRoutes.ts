@@ -9,7 +9,7 @@ import * as Answer from "../../http/Answer.ts"
 import { forbidden, invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { personal, type Route, withRateClass } from "../../http/Route.ts"
-import * as AccountRendering from "../accounts/AccountJson.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 import { activeAccount } from "../RouteSteps.ts"
 
@@ -75,7 +75,7 @@ const create = (deps: Needs) =>
       })
       return report === undefined
         ? yield* Effect.fail(invalid(`Validation failed: You already have ${Moderation.openReportsMax} open reports`))
-        : Answer.json({ ...entity(report), target_account: AccountRendering.entity(target, deps.settings) })
+        : Answer.json({ ...entity(report), target_account: AccountJson.entity(target, deps.settings) })
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [withRateClass("report", create(deps))]

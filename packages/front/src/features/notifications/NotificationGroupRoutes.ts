@@ -11,7 +11,7 @@ import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { personal, type Route } from "../../http/Route.ts"
-import type * as AccountRendering from "../accounts/AccountJson.ts"
+import type * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 import { accountList, addressOf } from "../RouteSteps.ts"
 import { countLimit, FilterFields, filterOf, kindsOf, pageOf } from "./NotificationRoutes.ts"
@@ -48,7 +48,7 @@ const entity = (group: NotificationGroup, withPage: boolean) => ({
 })
 
 const partial = (
-  { acct, avatar, avatar_static, bot, id, locked, url }: ReturnType<typeof AccountRendering.entity>
+  { acct, avatar, avatar_static, bot, id, locked, url }: ReturnType<typeof AccountJson.entity>
 ) => ({ acct, avatar, avatar_static, bot, id, locked, url })
 
 /** Groups that the viewer may see, with the JSON of their posts. */

@@ -12,7 +12,7 @@ import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { personal, type Route } from "../../http/Route.ts"
-import * as AccountRendering from "../accounts/AccountJson.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 import { addressOf } from "../RouteSteps.ts"
 import { pageOf, pathId } from "./NotificationRoutes.ts"
@@ -86,7 +86,7 @@ const present = (deps: Needs, me: Account, requests: ReadonlyArray<NotificationR
         created_at: new Date(request.createdAt).toISOString(),
         updated_at: new Date(request.updatedAt).toISOString(),
         notifications_count: String(request.notifications),
-        account: AccountRendering.entity(account, deps.settings),
+        account: AccountJson.entity(account, deps.settings),
         last_status: status === undefined ? null : JSON.parse(status.toString("utf8"))
       }]
     })

@@ -11,9 +11,9 @@ import type {
 import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import * as ListPages from "../../read/CursorPages.ts"
+import * as CursorPages from "../../read/CursorPages.ts"
 import type { Hydration } from "../../read/Hydration.ts"
-import * as Json from "../../read/JsonBytes.ts"
+import * as JsonBytes from "../../read/JsonBytes.ts"
 import type { Reader } from "../../read/Reader.ts"
 import type { RenderedAccount } from "../../read/RenderedAccounts.ts"
 import type { Account } from "../auth/Identity.ts"
@@ -86,7 +86,7 @@ export const json = ({ from, row, status }: VisibleNotification): string => {
     created_at: new Date(row.createdAt).toISOString(),
     group_key: row.groupKey
   })
-  return `${own.slice(0, -1)},"account":${Json.textOf(from.json)},"status":${status?.toString("utf8") ?? "null"}}`
+  return `${own.slice(0, -1)},"account":${JsonBytes.textOf(from.json)},"status":${status?.toString("utf8") ?? "null"}}`
 }
 
 /** Returns a page of a person's notifications. */
@@ -96,7 +96,7 @@ export const page = (
   filter: NotificationFilter,
   query: CursorQuery
 ): Effect.Effect<ReadonlyArray<VisibleNotification>, StoreError> =>
-  ListPages.page(
+  CursorPages.page(
     {
       read: (bounds) => deps.notifications.page(viewer.id, filter, bounds),
       cursorOf: (row) => row.id,

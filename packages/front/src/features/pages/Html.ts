@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto"
 import type { Answer } from "../../http/Answer.ts"
 import type { Request } from "../../http/Route.ts"
-import * as Text from "../posts/TextHtml.ts"
+import * as TextHtml from "../posts/TextHtml.ts"
 import { logo, style } from "./PageStyle.ts"
 
 /** Safe HTML. `html` escapes every value that is not `Markup`. */
@@ -15,7 +15,7 @@ type Part = string | number | undefined | Markup | ReadonlyArray<Markup>
 const partOf = (part: Part): string => {
   if (part === undefined) return ""
   if (typeof part === "object") return "markup" in part ? part.markup : part.map((one) => one.markup).join("")
-  return Text.escape(String(part))
+  return TextHtml.escape(String(part))
 }
 
 export const html = (strings: TemplateStringsArray, ...parts: ReadonlyArray<Part>): Markup => ({
@@ -24,7 +24,7 @@ export const html = (strings: TemplateStringsArray, ...parts: ReadonlyArray<Part
 
 /** Puts markup into a translated sentence, at the place where its language wants it. */
 export const inSentence = (sentence: (part: string) => string, part: Markup): Markup => ({
-  markup: sentence("\0").split("\0").map(Text.escape).join(part.markup)
+  markup: sentence("\0").split("\0").map(TextHtml.escape).join(part.markup)
 })
 
 const styleHash = createHash("sha256").update(style).digest("base64")
@@ -68,10 +68,10 @@ export const page = (
   type: "text/html; charset=utf-8",
   body:
     `<!doctype html><html lang="${language.code}" dir="${language.direction}"><head><meta charset="utf-8"><title>${
-      Text.escape(title)
+      TextHtml.escape(title)
     }</title>` +
     `<meta name="viewport" content="width=device-width, initial-scale=1"><style>${style}</style></head>` +
-    `<body><header>${logo}<bdi>${Text.escape(server)}</bdi></header>` +
+    `<body><header>${logo}<bdi>${TextHtml.escape(server)}</bdi></header>` +
     `<main${wide ? ' class="wide"' : ""}>${body.markup}</main></body></html>`,
   headers: [
     "content-security-policy",

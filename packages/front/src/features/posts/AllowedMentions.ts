@@ -7,7 +7,7 @@ import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
-import * as AccountRendering from "../accounts/AccountJson.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
 
 /** Maximum accounts in the field. No post can mention as many. */
 const allowedMax = 1_000
@@ -34,7 +34,7 @@ export const refusalOf = (
     const unexpected = rows.flatMap((row) =>
       row === undefined || row.disabledAt !== null || ids.has(row.id)
         ? []
-        : [AccountRendering.entity(row, deps.settings)]
+        : [AccountJson.entity(row, deps.settings)]
     )
     return unexpected.length === 0
       ? undefined

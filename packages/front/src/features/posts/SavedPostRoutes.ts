@@ -11,7 +11,7 @@ import { invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { personal, type Route } from "../../http/Route.ts"
-import * as ListPages from "../../read/CursorPages.ts"
+import * as CursorPages from "../../read/CursorPages.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
 import { addressOf, changedAnswer, targetOf } from "../RouteSteps.ts"
@@ -125,7 +125,7 @@ const list = (deps: Needs, name: "bookmarks" | "favourites", read: Read) =>
   personal("GET", `/api/v1/${name}`, `read:${name}`, (request, me) =>
     Effect.gen(function*() {
       const query = Input.cursorQuery(yield* decodePage(request.fields))
-      const page = yield* ListPages.page(
+      const page = yield* CursorPages.page(
         {
           read: (bounds) => read(me.id, bounds),
           cursorOf: (row) => row.cursor,

@@ -2,7 +2,7 @@
 import type { PostDraft } from "@rookery/domain/posts/Post"
 import type { ScheduledPost } from "@rookery/store/posts/ScheduledPostStore"
 import type { Addresses } from "../../http/Addresses.ts"
-import * as Media from "../media/MediaJson.ts"
+import * as MediaJson from "../media/MediaJson.ts"
 
 /** What the client sent, so that it can change the post. Some fields exist only for compatibility. */
 const paramsOf = ({ app, language, media = [], poll, sensitive, spoiler, text, visibility }: PostDraft) => ({
@@ -32,5 +32,5 @@ export const json = ({ draft, id, media, scheduledAt }: ScheduledPost, addresses
     id: String(id),
     scheduled_at: new Date(scheduledAt).toISOString(),
     params: paramsOf(draft),
-    media_attachments: media.map((one) => Media.entity(one, addresses))
+    media_attachments: media.map((one) => MediaJson.entity(one, addresses))
   }).replace('"in_reply_to_id":null', `"in_reply_to_id":${draft.replyTo}`)

@@ -16,7 +16,7 @@ import * as LinkHeader from "../../http/LinkHeader.ts"
 import { personal, type Request, type Route } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import { addressOf } from "../RouteSteps.ts"
-import * as ScheduledStatus from "./ScheduledStatusJson.ts"
+import * as ScheduledStatusJson from "./ScheduledStatusJson.ts"
 
 type Needs = Pick<Deps, "scheduledPosts" | "settings">
 
@@ -46,7 +46,7 @@ const answer = (
   if (result === undefined) return Effect.fail(notFound())
   return typeof result === "string"
     ? Effect.fail(invalid(reasons[result]))
-    : Effect.succeed({ status: 200, body: ScheduledStatus.json(result, settings) })
+    : Effect.succeed({ status: 200, body: ScheduledStatusJson.json(result, settings) })
 }
 
 /** `text` must be valid by `Input.Instant`. */
@@ -81,7 +81,7 @@ const list = (deps: Needs) =>
       )
       return {
         status: 200,
-        body: `[${posts.map((post) => ScheduledStatus.json(post, deps.settings)).join(",")}]`,
+        body: `[${posts.map((post) => ScheduledStatusJson.json(post, deps.settings)).join(",")}]`,
         link
       }
     }))

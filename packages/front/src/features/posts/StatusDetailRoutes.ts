@@ -11,13 +11,13 @@ import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { optional, personal, type Route, route } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
-import * as Json from "../../read/JsonBytes.ts"
+import * as JsonBytes from "../../read/JsonBytes.ts"
 import * as Presentation from "../../read/Presentation.ts"
 import type { Account } from "../auth/Identity.ts"
-import * as Media from "../media/MediaJson.ts"
+import * as MediaJson from "../media/MediaJson.ts"
 import { accountList, addressOf, targetOf, viewerOf } from "../RouteSteps.ts"
 import { namesOf } from "./StatusJson.ts"
-import * as Text from "./TextHtml.ts"
+import * as TextHtml from "./TextHtml.ts"
 
 type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "posts" | "reader" | "remotePosts" | "settings">
 
@@ -66,15 +66,15 @@ const context = (deps: Needs) =>
       ]))
     }))
 
-const editEntity = (edit: PostEdit, account: unknown, names: Text.Names, addresses: Addresses) => ({
-  content: Text.toHtml(edit.text, names),
+const editEntity = (edit: PostEdit, account: unknown, names: TextHtml.Names, addresses: Addresses) => ({
+  content: TextHtml.toHtml(edit.text, names),
   spoiler_text: edit.spoiler,
   sensitive: edit.sensitive,
   created_at: new Date(edit.at).toISOString(),
   account,
   poll: edit.poll === null ? null : { options: edit.poll.map((title) => ({ title })) },
   quote: null,
-  media_attachments: edit.media.map((media) => Media.entity(media, addresses)),
+  media_attachments: edit.media.map((media) => MediaJson.entity(media, addresses)),
   emojis: []
 })
 
@@ -82,7 +82,7 @@ const history = (deps: Needs) =>
   route("GET", "/api/v1/statuses/:id/history", optional("read:statuses"), (request) =>
     Effect.gen(function*() {
       const { author, rendered }: Hydrated = yield* targetOf(deps, request)
-      const account = JSON.parse(Json.textOf(author.json))
+      const account = JSON.parse(JsonBytes.textOf(author.json))
       const edits = yield* deps.remotePosts.history(rendered.post) ?? deps.posts.history(rendered.post.id)
       const names = namesOf(rendered.post, deps.settings.publicUrl)
       return Answer.json(edits.map((edit) => editEntity(edit, account, names, deps.settings)))

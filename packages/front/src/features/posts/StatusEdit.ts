@@ -2,7 +2,7 @@
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import type { Post } from "@rookery/domain/posts/Post"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { editedMeanwhile } from "@rookery/protocol/PostOwner"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
@@ -45,7 +45,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const { language, sensitive, spoiler, text } = yield* StatusInput.contentOf(whole, postCharactersMax, hasMedia)
   // A name in the old text may belong to somebody by now, who must not become a recipient unasked.
   const mentions = typeof input.status === "string"
-    ? PostParts.namesAfterEdit(text, new URL(publicUrl).host, current)
+    ? TextTokens.namesAfterEdit(text, new URL(publicUrl).host, current)
     : current.mentions.map(({ username }) => username.toLowerCase())
   const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
   if (refusal !== undefined) return refusal

@@ -7,13 +7,13 @@ import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Poll } from "@rookery/domain/polls/Poll"
 import type { Post, Visibility } from "@rookery/domain/posts/Post"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { Addresses } from "../../http/Addresses.ts"
-import * as Json from "../../read/JsonBytes.ts"
-import * as Account from "../accounts/AccountJson.ts"
-import * as Media from "../media/MediaJson.ts"
-import * as PollEntity from "../polls/PollJson.ts"
-import * as Text from "./TextHtml.ts"
+import * as JsonBytes from "../../read/JsonBytes.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
+import * as MediaJson from "../media/MediaJson.ts"
+import * as PollJson from "../polls/PollJson.ts"
+import * as TextHtml from "./TextHtml.ts"
 
 export interface RenderedPost {
   readonly id: PostId
@@ -75,8 +75,8 @@ const makeOrigin = (publicUrl: string): Origin => {
   return {
     publicUrl,
     host: new URL(publicUrl).host,
-    uri: Buffer.from(`,"uri":"${Account.actorUri(text, "")}`),
-    url: Buffer.from(`","url":"${Account.profileUrl(text, "")}`)
+    uri: Buffer.from(`,"uri":"${AccountJson.actorUri(text, "")}`),
+    url: Buffer.from(`","url":"${AccountJson.profileUrl(text, "")}`)
   }
 }
 
@@ -89,7 +89,7 @@ const originOf = (publicUrl: string): Origin => {
 }
 
 /** Returns the people and the host to which names in the text can link. */
-export const namesOf = (post: Pick<Post, "mentions">, publicUrl: string): Text.Names => ({
+export const namesOf = (post: Pick<Post, "mentions">, publicUrl: string): TextHtml.Names => ({
   publicUrl,
   host: originOf(publicUrl).host,
   people: new Map(post.mentions.map(({ username }) => [username.toLowerCase(), username]))
@@ -98,13 +98,13 @@ export const namesOf = (post: Pick<Post, "mentions">, publicUrl: string): Text.N
 const mentionEntity = (publicUrl: string) => ({ id, username }: Post["mentions"][number]) => ({
   id: String(id),
   username,
-  url: Account.profileUrl(publicUrl, username),
+  url: AccountJson.profileUrl(publicUrl, username),
   acct: username
 })
 
 /** Parsed links, mentions and hashtags of a text. */
 interface Named {
-  readonly parts: ReadonlyArray<PostParts.Part>
+  readonly parts: ReadonlyArray<TextTokens.Part>
   readonly tags: ReadonlyArray<string>
 }
 
@@ -130,71 +130,71 @@ const pieces = {
   account: Buffer.from(`,"account":`)
 }
 
-const writeId = (id: bigint | null): void => Json.ascii(id === null ? "null" : `"${id}"`)
+const writeId = (id: bigint | null): void => JsonBytes.ascii(id === null ? "null" : `"${id}"`)
 
-const writeOrNull = (text: string | null): void => text === null ? Json.ascii("null") : Json.string(text)
+const writeOrNull = (text: string | null): void => text === null ? JsonBytes.ascii("null") : JsonBytes.string(text)
 
 const writeFacts = (id: string, post: Post): void => {
-  Json.bytes(pieces.id)
-  Json.ascii(id)
-  Json.bytes(pieces.createdAt)
-  Json.instant(Snowflake.millisOf(post.id))
-  Json.bytes(pieces.replyTo)
+  JsonBytes.bytes(pieces.id)
+  JsonBytes.ascii(id)
+  JsonBytes.bytes(pieces.createdAt)
+  JsonBytes.instant(Snowflake.millisOf(post.id))
+  JsonBytes.bytes(pieces.replyTo)
   writeId(post.replyTo)
-  Json.bytes(pieces.replyToAuthor)
+  JsonBytes.bytes(pieces.replyToAuthor)
   writeId(post.replyToAuthor)
-  Json.bytes(post.sensitive ? pieces.sensitive : pieces.notSensitive)
-  Json.string(post.spoiler)
-  Json.bytes(pieces.visibility)
-  Json.ascii(post.visibility)
-  Json.bytes(pieces.language)
+  JsonBytes.bytes(post.sensitive ? pieces.sensitive : pieces.notSensitive)
+  JsonBytes.string(post.spoiler)
+  JsonBytes.bytes(pieces.visibility)
+  JsonBytes.ascii(post.visibility)
+  JsonBytes.bytes(pieces.language)
   writeOrNull(post.language)
 }
 
 /** Writes the URLs of the post. The last string stays open; `writeCounts` closes it. */
 const writeAddresses = (id: string, username: string, { uri, url }: Origin): void => {
-  Json.bytes(uri)
-  Json.inner(username)
-  Json.bytes(pieces.ofUri)
-  Json.ascii(id)
-  Json.bytes(url)
-  Json.inner(username)
-  Json.ascii("/")
-  Json.ascii(id)
+  JsonBytes.bytes(uri)
+  JsonBytes.inner(username)
+  JsonBytes.bytes(pieces.ofUri)
+  JsonBytes.ascii(id)
+  JsonBytes.bytes(url)
+  JsonBytes.inner(username)
+  JsonBytes.ascii("/")
+  JsonBytes.ascii(id)
 }
 
 const writeCounts = ({ editedAt, likes, replies, reposts }: Post): void => {
-  Json.bytes(pieces.replies)
-  Json.ascii(String(replies))
-  Json.bytes(pieces.reposts)
-  Json.ascii(String(reposts))
-  Json.bytes(pieces.likes)
-  Json.ascii(String(likes))
-  Json.bytes(pieces.editedAt)
+  JsonBytes.bytes(pieces.replies)
+  JsonBytes.ascii(String(replies))
+  JsonBytes.bytes(pieces.reposts)
+  JsonBytes.ascii(String(reposts))
+  JsonBytes.bytes(pieces.likes)
+  JsonBytes.ascii(String(likes))
+  JsonBytes.bytes(pieces.editedAt)
   writeOrNull(editedAt === null ? null : new Date(editedAt).toISOString())
 }
 
 const writeList = <A>(items: ReadonlyArray<A>, entity: (item: A) => unknown): void =>
-  items.length === 0 ? Json.ascii("[]") : Json.json(JSON.stringify(items.map(entity)))
+  items.length === 0 ? JsonBytes.ascii("[]") : JsonBytes.json(JSON.stringify(items.map(entity)))
 
 const headOf = (post: Post, username: string, named: Named, addresses: Addresses): string => {
   const { publicUrl } = addresses
   const id = String(post.id)
-  const html = Text.toHtml(post.text, named.parts.length === 0 ? undefined : namesOf(post, publicUrl), named.parts)
-  Json.begin()
+  const html = TextHtml.toHtml(post.text, named.parts.length === 0 ? undefined : namesOf(post, publicUrl), named.parts)
+  JsonBytes.begin()
   writeFacts(id, post)
   writeAddresses(id, username, originOf(publicUrl))
   writeCounts(post)
-  Json.bytes(pieces.content)
-  Json.string(html)
-  Json.bytes(pieces.mentions)
+  JsonBytes.bytes(pieces.content)
+  JsonBytes.string(html)
+  JsonBytes.bytes(pieces.mentions)
   writeList(post.mentions, mentionEntity(publicUrl))
-  Json.bytes(pieces.tags)
-  writeList(named.tags, (name) => ({ name, url: Text.tagUrl(publicUrl, name) }))
-  Json.bytes(pieces.media)
-  writeList(post.media, (media) => Media.entity(media, addresses))
-  Json.bytes(pieces.account)
-  return Json.finish()
+  JsonBytes.bytes(pieces.tags)
+  writeList(named.tags, (name) => ({ name, url: TextHtml.tagUrl(publicUrl, name) }))
+  JsonBytes.bytes(pieces.media)
+  writeList(post.media, (media) => MediaJson.entity(media, addresses))
+  JsonBytes.bytes(pieces.account)
+  return JsonBytes.finish()
 }
 
 /**
@@ -225,13 +225,13 @@ const pollAt = plainTail.indexOf(`${pollField}null`) + pollField.length
 export const tailWithPoll = ({ id }: RenderedPost, poll: Poll, choices: ReadonlyArray<number> | undefined): Buffer =>
   Buffer.concat([
     plainTail.subarray(0, pollAt),
-    Buffer.from(JSON.stringify(PollEntity.entity(id, poll, choices))),
+    Buffer.from(JSON.stringify(PollJson.entity(id, poll, choices))),
     plainTail.subarray(pollAt + "null".length)
   ])
 
 export const render = (post: Post, username: string, addresses: Addresses): RenderedPost => {
-  const parts = PostParts.parse(post.text)
-  const tags = PostParts.tagsAmong(parts)
+  const parts = TextTokens.parse(post.text)
+  const tags = TextTokens.tagsAmong(parts)
   const { app, authorNo, id, pinned, replyToAuthor, repostOf, visibility } = post
   return {
     id,

@@ -1,7 +1,7 @@
 /** Creates, reads, edits and deletes statuses. */
 import { AppId, PostId } from "@rookery/domain/ids/Ids"
 import type { Post, PostDraft } from "@rookery/domain/posts/Post"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { Effect, Schema } from "effect"
 import { createHash, randomUUID } from "node:crypto"
 import type { Deps } from "../../Deps.ts"
@@ -13,7 +13,7 @@ import * as MediaInput from "../media/MediaInput.ts"
 import { pollOf } from "../polls/PollInput.ts"
 import { statusAnswer, viewerOf } from "../RouteSteps.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
-import * as ScheduledStatuses from "./ScheduledStatusRoutes.ts"
+import * as ScheduledStatusRoutes from "./ScheduledStatusRoutes.ts"
 import { editPost } from "./StatusEdit.ts"
 import * as StatusInput from "./StatusInput.ts"
 
@@ -83,7 +83,7 @@ const create = (deps: Needs) =>
       const parentId = Input.idOf(input.in_reply_to_id)
       const parent = parentId === undefined ? undefined : yield* deps.reader.one(me, parentId)
       const replyTo = parent === undefined ? null : (parent.inner ?? parent).rendered.id
-      const mentions = PostParts.namesOf(text.text, new URL(deps.settings.publicUrl).host)
+      const mentions = TextTokens.namesOf(text.text, new URL(deps.settings.publicUrl).host)
       const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
       if (refusal !== undefined) return refusal
       const draft: PostDraft = {
@@ -96,7 +96,7 @@ const create = (deps: Needs) =>
         ...(poll === null ? {} : { poll })
       }
       if (input.scheduled_at) {
-        return yield* ScheduledStatuses.create(deps, me, {
+        return yield* ScheduledStatusRoutes.create(deps, me, {
           draft,
           scheduledAt: input.scheduled_at,
           requestKey: requestKeyOf(request)

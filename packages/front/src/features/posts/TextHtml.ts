@@ -3,7 +3,7 @@
  * hashtags.
  */
 import * as HashtagScanner from "@rookery/domain/text/HashtagScanner"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 
 const entities: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "'": "&#39;" }
 
@@ -29,14 +29,14 @@ export const profileUrl = (publicUrl: string, username: string): string => `${pu
 export const tagUrl = (publicUrl: string, tag: string): string => `${publicUrl}/tags/${encodeURIComponent(tag)}`
 
 /** Links a mention or hashtag. Clients recognise them by these CSS classes. */
-const nameLink = (part: PostParts.Part, text: string, names: Names | undefined): string | undefined => {
+const nameLink = (part: TextTokens.Part, text: string, names: Names | undefined): string | undefined => {
   if (names === undefined || part.kind === "link") return undefined
   if (part.kind === "tag") {
     const closing = HashtagScanner.isSign(text.at(-1)) ? "#" : ""
     return `<a href="${escape(tagUrl(names.publicUrl, part.tag))}" class="mention hashtag" rel="tag">` +
       `#<span>${escape(text.slice(1, text.length - closing.length))}</span>${closing}</a>`
   }
-  const username = PostParts.isLocal(part, names.host) ? names.people.get(part.name.toLowerCase()) : undefined
+  const username = TextTokens.isLocal(part, names.host) ? names.people.get(part.name.toLowerCase()) : undefined
   if (username === undefined) return undefined
   return `<span class="h-card" translate="no"><a href="${
     escape(profileUrl(names.publicUrl, username))
@@ -47,7 +47,7 @@ const nameLink = (part: PostParts.Part, text: string, names: Names | undefined):
 const linked = (
   text: string,
   names: Names | undefined,
-  parts: ReadonlyArray<PostParts.Part>,
+  parts: ReadonlyArray<TextTokens.Part>,
   from: number,
   to: number
 ): string => {
@@ -65,7 +65,7 @@ const linked = (
 
 /** Escapes one line, and links its URLs, people and hashtags. */
 export const linkify = (text: string, names: Names): string =>
-  linked(text, names, PostParts.parse(text), 0, text.length)
+  linked(text, names, TextTokens.parse(text), 0, text.length)
 
 /** Converts line breaks to HTML. No link, mention or hashtag contains one. */
 const inParagraphs = (html: string): string =>
@@ -75,7 +75,7 @@ const inParagraphs = (html: string): string =>
  * Converts a text to HTML paragraphs. Without `names`, only URLs become links. Callers that have parsed the text
  * already can pass its `parts`.
  */
-export const toHtml = (text: string, names?: Names, parts = PostParts.parse(text)): string => {
+export const toHtml = (text: string, names?: Names, parts = TextTokens.parse(text)): string => {
   const from = text.length - text.trimStart().length
   const to = text.trimEnd().length
   return from >= to ? "" : `<p>${inParagraphs(linked(text, names, parts, from, to))}</p>`

@@ -14,7 +14,7 @@ import * as Answer from "../../http/Answer.ts"
 import { type ApiError, forbidden, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
-import * as AccountRendering from "../accounts/AccountJson.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as FollowGraph from "../graph/FollowGraph.ts"
 import { anyAccount } from "../RouteSteps.ts"
@@ -109,7 +109,7 @@ const familiar = (deps: Needs) =>
       const found = yield* FollowGraph.familiarFollowers(deps, me, requested, familiarMax)
       const entries = requested.map((id, i) => ({
         id: String(id),
-        accounts: found[i]!.people.map((row) => AccountRendering.entity(row, deps.settings))
+        accounts: found[i]!.people.map((row) => AccountJson.entity(row, deps.settings))
       }))
       return Answer.json(entries)
     }))

@@ -15,7 +15,7 @@ import * as LoadingCache from "../../cache/LoadingCache.ts"
 import * as SharedCache from "../../cache/SharedCache.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
 import type { FrontSettings } from "../../Settings.ts"
-import * as Tag from "../hashtags/TagJson.ts"
+import * as TagJson from "../hashtags/TagJson.ts"
 
 /** Maximum number of people or tags that one search finds. Pages are cut from this list. */
 export const foundMax = 500
@@ -40,7 +40,7 @@ export interface SearchAndTrends {
   /** Returns how people wrote these normalised tags. A busy front returns none. */
   readonly spellings: (tags: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<SpelledTag>, StoreError>
   /** `Tag` entities, in order. */
-  readonly tagEntities: (names: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<Tag.Tag>, StoreError>
+  readonly tagEntities: (names: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<TagJson.Tag>, StoreError>
   /** Best first. */
   readonly trendingTags: Effect.Effect<ReadonlyArray<string>, StoreError>
   readonly trendingPosts: Effect.Effect<ReadonlyArray<bigint>, StoreError>
@@ -138,7 +138,7 @@ export const make = (
       recentTags: (prefix) => isBusy() ? Effect.succeed([]) : search.recentTags(prefix, recentTagsMax),
       spellings: (names) => isBusy() ? Effect.succeed([]) : search.spellings(names),
       tagEntities: (names) =>
-        Effect.map(days.all(names), (all) => names.map((name, i) => Tag.entity(name, all[i] ?? [], publicUrl))),
+        Effect.map(days.all(names), (all) => names.map((name, i) => TagJson.entity(name, all[i] ?? [], publicUrl))),
       communityPosts: (viewerNo) => isBusy() ? Effect.succeed([]) : trends.communityPosts(viewerNo),
       trendingTags: tagTrends("now"),
       trendingPosts: postTrends("now")

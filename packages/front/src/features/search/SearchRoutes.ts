@@ -1,6 +1,6 @@
 /** Searches people, hashtags and posts. If the text is a URL of this server, the result is what the URL shows. */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { Effect, Schema } from "effect"
 import * as OffsetCursors from "../../cache/OffsetCursors.ts"
 import type { Deps } from "../../Deps.ts"
@@ -95,7 +95,7 @@ const atPath = (deps: Needs, viewer: Account | undefined, path: string) =>
     if (post !== undefined) {
       return { ...nothing, statuses: yield* statusNamed(deps, viewer, post, decoded(name ?? user ?? "")) }
     }
-    const key = tag === undefined ? undefined : PostParts.tagNamed(decoded(tag))
+    const key = tag === undefined ? undefined : TextTokens.tagNamed(decoded(tag))
     if (key !== undefined) return { ...nothing, hashtags: yield* spelledTagList(deps, [key], viewer) }
     const account = name === undefined ? undefined : yield* deps.accounts.byUsername(decoded(name))
     return account === undefined

@@ -3,7 +3,7 @@
  * tag: `hashtag:#cats`. Those of list streams have the list: `list:12`.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
 
 /** Streams of one person, with the scope that each needs. */
@@ -51,7 +51,7 @@ export const parse = (name: string, { list, tag }: Parameters): string | undefin
     return list === undefined || Snowflake.parse(list) === undefined ? undefined : `${listPrefix}${BigInt(list)}`
   }
   if (tagged.has(name)) {
-    return tag === undefined || tag === "" || tag.length > tagMax ? undefined : `${name}:#${PostParts.tagKeyOf(tag)}`
+    return tag === undefined || tag === "" || tag.length > tagMax ? undefined : `${name}:#${TextTokens.tagKeyOf(tag)}`
   }
   return personal.has(name) || shared.has(name) ? name : undefined
 }

@@ -1,6 +1,6 @@
 /** The posts of one account. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import type { AuthorQuery } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Schema } from "effect"
@@ -26,7 +26,7 @@ const decodeQuery = Input.decoder(Schema.Struct({
   exclude_reblogs: Schema.optionalKey(Input.Flag),
   only_media: Schema.optionalKey(Input.Flag),
   pinned: Schema.optionalKey(Input.Flag),
-  tagged: Schema.optionalKey(Input.shortText(PostParts.nameOfTagMax))
+  tagged: Schema.optionalKey(Input.shortText(TextTokens.nameOfTagMax))
 }))
 
 type StatusesInput = Effect.Success<ReturnType<typeof decodeQuery>>
@@ -50,7 +50,7 @@ const pageOf = (deps: Needs, author: AccountId, viewer: Account | undefined, inp
   if (input.pinned === true) {
     return input.max_id ? Effect.succeed(emptyPage) : pinned(deps, author, viewer, bounds.limit)
   }
-  const tag = PostParts.tagKeyOf(input.tagged ?? "")
+  const tag = TextTokens.tagKeyOf(input.tagged ?? "")
   return deps.reader.page(viewer, bounds, (query) => {
     const full = { ...query, ...filter }
     return tag === "" ? deps.authorPages.page(author, full) : deps.publicTimelines.authorTagPage(author, tag, full)

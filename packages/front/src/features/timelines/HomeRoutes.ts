@@ -5,7 +5,7 @@ import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { core, documented, personal, type Route } from "../../http/Route.ts"
-import * as AccountRendering from "../accounts/AccountJson.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
 import { addressOf } from "../RouteSteps.ts"
 import * as HomeExplanation from "./HomeExplanation.ts"
 import * as HomeTimeline from "./HomeTimeline.ts"
@@ -44,7 +44,7 @@ const explain = (deps: Needs) =>
       return Answer.json({
         shown: isShown,
         reason,
-        account: author === undefined ? null : AccountRendering.entity(author, deps.settings),
+        account: author === undefined ? null : AccountJson.entity(author, deps.settings),
         hashtag: hashtag ?? null,
         filter: filter ?? null
       })

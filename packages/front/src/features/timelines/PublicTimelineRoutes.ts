@@ -1,6 +1,6 @@
 /** The public timeline, hashtag timelines, and hashtags. */
 import * as Letters from "@rookery/domain/text/Letters"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { PublicTimelinePageQuery } from "@rookery/store/timelines/PublicTimelineStore"
@@ -29,7 +29,7 @@ type Needs = Pick<
 /** Maximum number of further hashtags in each of `any`, `all` and `none`. */
 const otherTagsMax = 16
 
-const Tags = Schema.optionalKey(Input.listOf(Input.shortText(PostParts.nameOfTagMax), otherTagsMax))
+const Tags = Schema.optionalKey(Input.listOf(Input.shortText(TextTokens.nameOfTagMax), otherTagsMax))
 
 const decodePublic = Input.decoder(Schema.Struct({
   ...Input.Paging,
@@ -102,7 +102,7 @@ const publicTimeline = (deps: Needs) =>
     }))
 
 const keysOf = (tags: string | ReadonlyArray<string> | undefined): ReadonlyArray<string> =>
-  Input.asList<string>(tags).map((tag) => PostParts.tagKeyOf(tag)).filter((tag) => tag !== "")
+  Input.asList<string>(tags).map((tag) => TextTokens.tagKeyOf(tag)).filter((tag) => tag !== "")
 
 const hashtagTimeline = (deps: Needs) =>
   route("GET", "/api/v1/timelines/tag/:hashtag", optional("read:statuses"), (request) =>

@@ -18,7 +18,7 @@ import type { Hydrated, Hydration } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import type { Account } from "../auth/Identity.ts"
-import * as Conversation from "../conversations/ConversationJson.ts"
+import * as ConversationJson from "../conversations/ConversationJson.ts"
 import * as Client from "../streaming/Client.ts"
 import * as Frames from "../streaming/Frames.ts"
 import * as People from "../streaming/People.ts"
@@ -29,7 +29,7 @@ export interface PublicTimelineDeps {
   readonly people: People.People
   readonly subscriptions: Subscriptions.Subscriptions
   readonly conversations: ConversationStore["Service"]
-  readonly conversationDeps: Parameters<typeof Conversation.entities>[0]
+  readonly conversationDeps: Parameters<typeof ConversationJson.entities>[0]
   readonly hydration: Hydration
   readonly viewerStates: ViewerStates
   readonly relations: Rules.Relations
@@ -139,7 +139,7 @@ const sendConversations = (
     (rows) =>
       Effect.forEach(rows, (row) => {
         const clients = listening.get(row.account)!
-        return Effect.map(Conversation.entities(deps.conversationDeps, clients[0]!.account, [row]), ([entity]) => {
+        return Effect.map(ConversationJson.entities(deps.conversationDeps, clients[0]!.account, [row]), ([entity]) => {
           if (entity === undefined) return
           send(
             deps,

@@ -1,59 +1,67 @@
 /** Everything that a person gets with "download my data". */
 import type { RecordKind } from "@rookery/store/transfer/OwnRecords"
 import { Readable } from "node:stream"
-import * as Documents from "./DownloadDocuments.ts"
+import * as DownloadDocuments from "./DownloadDocuments.ts"
 import type { Sources } from "./DownloadSources.ts"
-import * as Tables from "./DownloadTables.ts"
-import type { ArchiveFile } from "./Zip.ts"
+import * as DownloadTables from "./DownloadTables.ts"
+import type { ZipEntry } from "./Zip.ts"
 
 export type { Sources }
 
 type Entry = readonly [name: string, about: string, content: AsyncIterable<string>]
 
 /** Nothing is read until somebody iterates over a content. */
-const entriesOf = (sources: Sources, pictures: Documents.Pictures): ReadonlyArray<Entry> => {
+const entriesOf = (sources: Sources, pictures: DownloadDocuments.Pictures): ReadonlyArray<Entry> => {
   const records = (kind: RecordKind, about: string): Entry => [
     `${kind}.json`,
     about,
-    Documents.records(sources, kind, pictures)
+    DownloadDocuments.records(sources, kind, pictures)
   ]
   return [
-    ["profile.json", "your profile", Documents.profile(sources)],
-    ["settings.json", "your settings, and how far you have read", Documents.settings(sources)],
+    ["profile.json", "your profile", DownloadDocuments.profile(sources)],
+    ["settings.json", "your settings, and how far you have read", DownloadDocuments.settings(sources)],
     [
       "posts.json",
       "your posts, messages and reposts, newest first, with all edits",
-      Documents.posts(sources, pictures)
+      DownloadDocuments.posts(sources, pictures)
     ],
-    ["scheduled_posts.json", "posts that you scheduled", Documents.scheduledPosts(sources, pictures)],
+    ["scheduled_posts.json", "posts that you scheduled", DownloadDocuments.scheduledPosts(sources, pictures)],
     records("unposted_pictures", "pictures that you uploaded and have not posted yet"),
-    ["following_accounts.csv", "people you follow", Tables.following(sources)],
+    ["following_accounts.csv", "people you follow", DownloadTables.following(sources)],
     records("follow_requests", "people you asked to follow"),
-    ["followers.csv", "people who follow you", Tables.people(sources, `/api/v1/accounts/${sources.id}/followers`)],
-    ["blocked_accounts.csv", "people you block", Tables.people(sources, "/api/v1/blocks")],
-    ["muted_accounts.csv", "people you mute", Tables.muted(sources)],
-    ["temporary_mutes.json", "when mutes end", Documents.temporaryMutes(sources)],
+    [
+      "followers.csv",
+      "people who follow you",
+      DownloadTables.people(sources, `/api/v1/accounts/${sources.id}/followers`)
+    ],
+    ["blocked_accounts.csv", "people you block", DownloadTables.people(sources, "/api/v1/blocks")],
+    ["muted_accounts.csv", "people you mute", DownloadTables.muted(sources)],
+    ["temporary_mutes.json", "when mutes end", DownloadDocuments.temporaryMutes(sources)],
     records("muted_conversations", "conversations you mute, by their first post"),
     records("notes", "your private notes about people"),
-    ["lists.csv", "the members of your lists", Tables.listMembers(sources)],
-    ["lists.json", "your lists and their settings", Documents.answer(sources, "/api/v1/lists")],
-    ["followed_hashtags.json", "hashtags you follow", Documents.followedHashtags(sources)],
-    ["featured_hashtags.json", "hashtags featured on your profile", Documents.answer(sources, "/api/v1/featured_tags")],
-    ["featured_accounts.json", "people featured on your profile", Documents.featuredAccounts(sources)],
-    ["bookmarks.csv", "addresses of posts you bookmarked", Tables.savedPosts(sources, "/api/v1/bookmarks")],
-    ["likes.csv", "addresses of posts you liked", Tables.savedPosts(sources, "/api/v1/favourites")],
+    ["lists.csv", "the members of your lists", DownloadTables.listMembers(sources)],
+    ["lists.json", "your lists and their settings", DownloadDocuments.answer(sources, "/api/v1/lists")],
+    ["followed_hashtags.json", "hashtags you follow", DownloadDocuments.followedHashtags(sources)],
+    [
+      "featured_hashtags.json",
+      "hashtags featured on your profile",
+      DownloadDocuments.answer(sources, "/api/v1/featured_tags")
+    ],
+    ["featured_accounts.json", "people featured on your profile", DownloadDocuments.featuredAccounts(sources)],
+    ["bookmarks.csv", "addresses of posts you bookmarked", DownloadTables.savedPosts(sources, "/api/v1/bookmarks")],
+    ["likes.csv", "addresses of posts you liked", DownloadTables.savedPosts(sources, "/api/v1/favourites")],
     records("votes", "your votes in polls"),
-    ["filters.json", "your filters", Documents.answer(sources, "/api/v2/filters")],
+    ["filters.json", "your filters", DownloadDocuments.answer(sources, "/api/v2/filters")],
     records("reports", "reports you sent to the moderators"),
     records("notification_senders", "people whose filtered notifications you accepted or dismissed"),
     records("dismissed_suggestions", "suggested people you dismissed"),
-    ["logins.json", "apps and browsers that are logged in", Documents.answer(sources, "/api/x/account/logins")]
+    ["logins.json", "apps and browsers that are logged in", DownloadDocuments.answer(sources, "/api/x/account/logins")]
   ]
 }
 
 const readme = ({ title }: Sources, entries: ReadonlyArray<Entry>): string => {
   const line = (name: string, about: string): string => `${name.padEnd(29)}${about}\n`
-  const limit = Documents.picturesMax.toLocaleString("en")
+  const limit = DownloadDocuments.picturesMax.toLocaleString("en")
   return `Your data on ${title}, ${new Date().toISOString().slice(0, 10)}\n\n` +
     entries.map(([name, about]) => line(name, about)).join("") +
     line("pictures/", `your pictures (the newest ${limit} at most); each "url" or "file" ends with one's name`) +
@@ -63,7 +71,7 @@ const readme = ({ title }: Sources, entries: ReadonlyArray<Entry>): string => {
 }
 
 /** Returns all files in order. Each is read only when its turn comes. */
-export const contentsOf = async function*(sources: Sources): AsyncGenerator<ArchiveFile> {
+export const contentsOf = async function*(sources: Sources): AsyncGenerator<ZipEntry> {
   const pictures = new Set(sources.profilePictures)
   const entries = entriesOf(sources, pictures)
   yield { name: "README.txt", content: Readable.from([readme(sources, entries)]) }

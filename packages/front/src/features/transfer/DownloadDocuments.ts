@@ -3,8 +3,8 @@ import type { RecordKind } from "@rookery/store/transfer/OwnRecords"
 import { addressOf, pagesOf, type Person, relatedPages, type Sources, textPagesOf, valueOf } from "./DownloadSources.ts"
 
 /**
- * Maximum number of pictures in one archive. The format has a list of all files at the end, which stays in memory until
- * then.
+ * Maximum number of pictures in one download. The format has a list of all files at the end, which stays in memory
+ * until then.
  */
 export const picturesMax = 20_000
 

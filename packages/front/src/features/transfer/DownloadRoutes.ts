@@ -70,7 +70,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   ]
 }
 
-/** Everything that the archive of one person is made from. */
+/** Everything that the download of one person is made from. */
 const sourcesOf = (deps: Needs, readAs: ReadAs, request: Request, row: AccountRow) =>
   Effect.gen(function*() {
     const { id, no, shard } = row
@@ -108,7 +108,7 @@ const sourcesOf = (deps: Needs, readAs: ReadAs, request: Request, row: AccountRo
 const problem = (deps: Needs, status: number, title: string, text: string): Answer.Answer =>
   page({ title: `${title} · ${deps.settings.title}`, status, body: html`<h1>${title}</h1><p>${text}</p>` })
 
-/** Sends the archive. `readAs` reads the API for a person. */
+/** Sends the download. `readAs` reads the API for a person. */
 export const downloads = (deps: Needs, readAs: ReadAs): ReadonlyArray<Route> => {
   const allowed = deps.rateLimits.limiter({
     name: "downloads of an account",

@@ -1,9 +1,9 @@
-/** Writes a ZIP archive of any size as a stream. It keeps only the names of the files in memory. */
+/** Writes a ZIP file of any size as a stream. It keeps only the names of the files in memory. */
 import { type PassThrough, Readable } from "node:stream"
 import { finished } from "node:stream/promises"
 import { ZipFile } from "yazl"
 
-export interface ArchiveFile {
+export interface ZipEntry {
   readonly name: string
   readonly content: AsyncIterable<Uint8Array | string>
   /** Whether compression would be useless, as for pictures. */
@@ -11,10 +11,10 @@ export interface ArchiveFile {
 }
 
 /**
- * Reads one file after the other, as fast as the archive is read. Calls `onFailure` if a file cannot be read; then the
- * archive breaks off.
+ * Reads one file after the other, as fast as the ZIP file is read. Calls `onFailure` if a file cannot be read; then the
+ * ZIP file breaks off.
  */
-export const zipOf = (files: AsyncIterable<ArchiveFile>, onFailure: (error: unknown) => void): Readable => {
+export const zipOf = (files: AsyncIterable<ZipEntry>, onFailure: (error: unknown) => void): Readable => {
   const zip = new ZipFile()
   const output = zip.outputStream as PassThrough
   const addAll = async (): Promise<void> => {
@@ -37,3 +37,6 @@ export const zipOf = (files: AsyncIterable<ArchiveFile>, onFailure: (error: unkn
   })
   return output
 }
+
+/** @public The released name of `ZipEntry`. */
+export type ArchiveFile = ZipEntry

@@ -1,7 +1,7 @@
 import { afterEach, assert, beforeEach, describe, it, vi } from "@effect/vitest"
 import { Effect } from "effect"
 import type { WebApp } from "../../../src/features/pages/WebApp.ts"
-import * as WebPages from "../../../src/features/pages/WebPageRoutes.ts"
+import * as WebPageRoutes from "../../../src/features/pages/WebPageRoutes.ts"
 import type { Request } from "../../../src/http/Route.ts"
 import { settingsOf } from "../../fixtures/FrontFixture.ts"
 
@@ -12,7 +12,7 @@ const setUp = (bytes: number) => {
     seen.push((await read("/api")).status)
     return { status: 200, type: "text/html", body: "" }
   }
-  const routes = WebPages.routes(
+  const routes = WebPageRoutes.routes(
     { settings: settingsOf({}) },
     { page, files: [], file: () => undefined },
     () => () => Promise.resolve({ status: 200, body: "x".repeat(bytes), link: undefined })

@@ -4,15 +4,15 @@
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Post } from "@rookery/domain/posts/Post"
-import * as PostParts from "@rookery/domain/text/TextTokens"
-import * as Media from "../../../src/features/media/MediaJson.ts"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
+import * as MediaJson from "../../../src/features/media/MediaJson.ts"
 import type { Addresses } from "../../../src/http/Addresses.ts"
 
 const entities: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "'": "&#39;" }
 
 const escaped = (text: string): string => text.replaceAll(/[&<>"']/g, (character) => entities[character]!)
 
-const anchorOf = (part: PostParts.Part, shown: string, post: Post, publicUrl: string): string | undefined => {
+const anchorOf = (part: TextTokens.Part, shown: string, post: Post, publicUrl: string): string | undefined => {
   if (part.kind === "link") {
     const [scheme, ...rest] = shown.split(/(?<=^[a-z]+:\/\/)/i) as [string, ...Array<string>]
     return `<a href="${escaped(shown)}" rel="nofollow noopener noreferrer" target="_blank">` +
@@ -37,7 +37,7 @@ const anchorOf = (part: PostParts.Part, shown: string, post: Post, publicUrl: st
 const lineHtml = (line: string, post: Post, publicUrl: string): string => {
   let html = ""
   let at = 0
-  for (const part of PostParts.parse(line)) {
+  for (const part of TextTokens.parse(line)) {
     const anchor = anchorOf(part, line.slice(part.start, part.end), post, publicUrl)
     if (anchor === undefined) continue
     html += escaped(line.slice(at, part.start)) + anchor
@@ -81,8 +81,8 @@ export const headOf = (post: Post, username: string, addresses: Addresses): stri
       url: `${publicUrl}/@${mention.username}`,
       acct: mention.username
     })),
-    tags: PostParts.tagsOf(post.text).map((name) => ({ name, url: `${publicUrl}/tags/${encodeURIComponent(name)}` })),
-    media_attachments: post.media.map((media) => Media.entity(media, addresses))
+    tags: TextTokens.tagsOf(post.text).map((name) => ({ name, url: `${publicUrl}/tags/${encodeURIComponent(name)}` })),
+    media_attachments: post.media.map((media) => MediaJson.entity(media, addresses))
   }
   return `${JSON.stringify(fields).slice(0, -1)},"account":`
 }

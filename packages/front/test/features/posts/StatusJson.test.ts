@@ -4,11 +4,11 @@ import { AccountId, LocalNo, MediaId, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Media } from "@rookery/domain/media/Media"
 import { type Post, visibilities } from "@rookery/domain/posts/Post"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import * as Seeded from "@rookery/testkit/Seeded"
-import * as Status from "../../../src/features/posts/StatusJson.ts"
-import * as Json from "../../../src/read/JsonBytes.ts"
-import * as Plain from "./PlainStatus.ts"
+import * as StatusJson from "../../../src/features/posts/StatusJson.ts"
+import * as JsonBytes from "../../../src/read/JsonBytes.ts"
+import * as PlainStatus from "./PlainStatus.ts"
 
 const runs = 3_000
 
@@ -104,13 +104,13 @@ const addresses = { publicUrl: "https://rookery.example" }
 
 /** Returns the rendered parts as text. Fails if the bytes are not valid UTF-8. */
 const shown = (post: Post, username: string, from = addresses) => {
-  const { head, tags } = Status.render(post, username, from)
-  return { head: Json.textOf(head), tags }
+  const { head, tags } = StatusJson.render(post, username, from)
+  return { head: JsonBytes.textOf(head), tags }
 }
 
 const plain = (post: Post, username: string, from = addresses) => ({
-  head: Plain.headOf(post, username, from),
-  tags: PostParts.tagsOf(post.text)
+  head: PlainStatus.headOf(post, username, from),
+  tags: TextTokens.tagsOf(post.text)
 })
 
 describe("a status", () => {
@@ -130,9 +130,9 @@ describe("a status", () => {
   it("does not change when others are rendered", () => {
     const random = Seeded.make(seed)
     const posts = Array.from({ length: 50 }, () => postOf(random))
-    const heads = posts.map((post) => Status.render(post, "ada", addresses).head)
+    const heads = posts.map((post) => StatusJson.render(post, "ada", addresses).head)
     heads.forEach((head, i) =>
-      assert.strictEqual(Json.textOf(head), plain(posts[i]!, "ada").head, `seed ${seed}, post ${i}`)
+      assert.strictEqual(JsonBytes.textOf(head), plain(posts[i]!, "ada").head, `seed ${seed}, post ${i}`)
     )
   })
 

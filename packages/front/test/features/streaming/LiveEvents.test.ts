@@ -17,7 +17,7 @@ import { unavailable } from "../../../src/http/Errors.ts"
 import type { Hydration } from "../../../src/read/Hydration.ts"
 import type { Reader } from "../../../src/read/Reader.ts"
 import type { Skeleton } from "../../../src/read/Skeleton.ts"
-import type { BlocksAndMutes } from "../../../src/read/ViewerContext.ts"
+import type { ViewerContext } from "../../../src/read/ViewerContext.ts"
 
 const account = (n: number): Account => ({ id: AccountId.make(BigInt(n)), no: LocalNo.make(n), shard: 1 })
 
@@ -93,7 +93,7 @@ const make = (shard: ReturnType<typeof makeShard>, people: People.People) =>
     isRepostedAgain: () => false,
     notificationLoader: {} as NotificationLoader,
     viewerStates: { of: () => Effect.succeed(new Map()) },
-    blocksAndMutes: { of: () => Effect.succeed(new Map()) } as unknown as BlocksAndMutes,
+    blocksAndMutes: { of: () => Effect.succeed(new Map()) } as unknown as ViewerContext,
     bufferMax: 1_000
   })
 

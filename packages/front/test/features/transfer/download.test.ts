@@ -15,7 +15,7 @@ const makeRoute = () => {
   return downloads(deps as unknown as Parameters<typeof downloads>[0], undefined as unknown as ReadAs)[0]!
 }
 
-describe("downloads of archives", () => {
+describe("downloads of a person's data", () => {
   it.effect("give one network only half of the places, and free the place of a download that ends", () =>
     Effect.gen(function*() {
       const route = makeRoute()

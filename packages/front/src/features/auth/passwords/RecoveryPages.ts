@@ -3,7 +3,7 @@ import type { Answer } from "../../../http/Answer.ts"
 import type { FrontSettings } from "../../../Settings.ts"
 import { contactOf } from "../../instance/InstanceJson.ts"
 import { html, type Markup, page } from "../../pages/Html.ts"
-import * as Pages from "../AuthorizePages.ts"
+import * as AuthorizePages from "../AuthorizePages.ts"
 import { type BrowserSession, csrfField, csrfToken } from "../BrowserSession.ts"
 import type { Words } from "../words/en.ts"
 import * as PasswordRules from "./PasswordRules.ts"
@@ -54,8 +54,8 @@ export const forgot = (
     words,
     words.forgot,
     html`<p>${words.forgotHint}</p>
-${Pages.problemLine(options.problem)}
-<form method="post" action="${Pages.forgotPath}">${Pages.hidden(csrfField, csrfToken(browser))}
+${AuthorizePages.problemLine(options.problem)}
+<form method="post" action="${AuthorizePages.forgotPath}">${AuthorizePages.hidden(csrfField, csrfToken(browser))}
 <label for="name">${words.name}</label>
 <input id="name" name="username" autocomplete="username" autocapitalize="none" spellcheck="false" maxlength="320" dir="ltr" required>
 <button class="first">${words.sendLink}</button></form>`,
@@ -70,7 +70,7 @@ export const sent = (settings: FrontSettings, words: Words): Answer =>
     words,
     words.sent,
     html`<p>${words.sentHint}</p>
-<p>${words.nothingThere} <a href="${Pages.forgotPath}">${words.tryAnother}</a></p>`
+<p>${words.nothingThere} <a href="${AuthorizePages.forgotPath}">${words.tryAnother}</a></p>`
   )
 
 interface ResetPage extends Problem {
@@ -85,8 +85,8 @@ export const reset = (settings: FrontSettings, words: Words, { key, username, ..
     words,
     words.reset,
     html`<p>${words.resetHint(`@${username}`)}</p>
-${Pages.problemLine(options.problem)}
-<form method="post" action="${ResetLink.path}">${Pages.hidden("key", key)}
+${AuthorizePages.problemLine(options.problem)}
+<form method="post" action="${ResetLink.path}">${AuthorizePages.hidden("key", key)}
 <input name="username" value="${username}" autocomplete="username" readonly hidden>
 <label for="password">${words.newPassword}</label>
 <input id="password" name="password" type="password" autocomplete="new-password" aria-describedby="password-hint" dir="ltr" required>
@@ -101,7 +101,7 @@ export const expired = (settings: FrontSettings, words: Words): Answer =>
     words,
     words.expired,
     html`<p>${words.expiredHint}</p>
-<p><a href="${Pages.forgotPath}">${words.askAgain}</a></p>`,
+<p><a href="${AuthorizePages.forgotPath}">${words.askAgain}</a></p>`,
     { status: 410 }
   )
 

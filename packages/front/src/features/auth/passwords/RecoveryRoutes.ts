@@ -15,7 +15,7 @@ import { problemsOf } from "../FieldProblems.ts"
 import * as Secrets from "../Secrets.ts"
 import { wordsFor } from "../words/Words.ts"
 import { hashFor } from "./NewPassword.ts"
-import * as Pages from "./RecoveryPages.ts"
+import * as RecoveryPages from "./RecoveryPages.ts"
 import * as ResetLink from "./ResetLink.ts"
 
 type Needs = Pick<
@@ -65,7 +65,7 @@ const forgotRoutes = (deps: Needs): ReadonlyArray<Route> => {
       (request) =>
         Effect.map(
           BrowserSession.read(deps, request),
-          (browser) => Pages.forgot(deps.settings, wordsFor(request), browser)
+          (browser) => RecoveryPages.forgot(deps.settings, wordsFor(request), browser)
         )
     ),
     withRateClass(
@@ -76,15 +76,15 @@ const forgotRoutes = (deps: Needs): ReadonlyArray<Route> => {
           const browser = yield* BrowserSession.read(deps, request)
           const name = textOf(request.fields["username"]).trim()
           if (deps.settings.mail === undefined || name === "" || name.length > nameMax) {
-            return Pages.forgot(deps.settings, words, browser)
+            return RecoveryPages.forgot(deps.settings, words, browser)
           }
           if (!BrowserSession.hasCsrfToken(browser, request)) {
-            return Pages.forgot(deps.settings, words, browser, { status: 403, problem: words.outdated })
+            return RecoveryPages.forgot(deps.settings, words, browser, { status: 403, problem: words.outdated })
           }
           return yield* ask(request, name).pipe(
-            Effect.as(Pages.sent(deps.settings, words)),
+            Effect.as(RecoveryPages.sent(deps.settings, words)),
             Effect.catchTag("ApiError", (error) =>
-              Effect.succeed(Pages.forgot(deps.settings, words, browser, {
+              Effect.succeed(RecoveryPages.forgot(deps.settings, words, browser, {
                 status: error.status,
                 headers: headersOf(error),
                 problem: words.tooManyMails
@@ -108,8 +108,8 @@ const resetRoutes = (deps: Needs, logInPath: string | undefined): ReadonlyArray<
     route("GET", ResetLink.path, open, (request) =>
       Effect.map(ownerOf(request), (row) =>
         row === undefined
-          ? Pages.expired(deps.settings, wordsFor(request))
-          : Pages.reset(deps.settings, wordsFor(request), { key: keyOf(request), username: row.username }))),
+          ? RecoveryPages.expired(deps.settings, wordsFor(request))
+          : RecoveryPages.reset(deps.settings, wordsFor(request), { key: keyOf(request), username: row.username }))),
     withRateClass(
       "log-in",
       route("POST", ResetLink.path, open, (request) =>
@@ -117,15 +117,17 @@ const resetRoutes = (deps: Needs, logInPath: string | undefined): ReadonlyArray<
           const words = wordsFor(request)
           const row = yield* ownerOf(request)
           const found = row && (yield* deps.accounts.credentials(row.username))
-          if (found === undefined) return Pages.expired(deps.settings, words)
+          if (found === undefined) return RecoveryPages.expired(deps.settings, words)
           return yield* hashFor(deps, request, found, textOf(request.fields["password"]), "password").pipe(
             Effect.flatMap((hash) => deps.oauth.resetPassword(Secrets.digest(keyOf(request)), hash)),
             Effect.tap(() => announceChange(deps, row!)),
             Effect.map((id) =>
-              id === undefined ? Pages.expired(deps.settings, words) : Pages.done(deps.settings, words, logInPath)
+              id === undefined
+                ? RecoveryPages.expired(deps.settings, words)
+                : RecoveryPages.done(deps.settings, words, logInPath)
             ),
             Effect.catchTag("ApiError", (error) =>
-              Effect.succeed(Pages.reset(deps.settings, words, {
+              Effect.succeed(RecoveryPages.reset(deps.settings, words, {
                 key: keyOf(request),
                 username: found.username,
                 status: error.status,
