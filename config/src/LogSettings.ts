@@ -41,13 +41,13 @@ export const logs = {
   }),
   homeCheckMillis: integer("HOME_CHECK_MILLIS", 10, 86_400_000, {
     fallback: 10_000,
-    doc: "How often each front compares one home timeline with the database"
+    doc: "How often each front compares one home timeline with the database, in milliseconds"
   }),
   // Node's `fetch` refuses a URL with a password, and its error would bring the password into the log.
   traceEndpoint: { ...collector, read: (text: string) => text.includes("@") ? undefined : collector.read(text) },
   traceHeaders,
   traceShare: fraction("OTEL_TRACES_SAMPLER_ARG", 0, 1, {
     fallback: 0.01,
-    doc: "The share of requests that are traced. Each front traces at most 100 in a second"
+    doc: "The fraction of requests that are traced. Each front traces at most 100 per second"
   })
 }

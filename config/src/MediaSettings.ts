@@ -29,7 +29,7 @@ export const media = {
   }),
   mediaMaxBytes: integer("MEDIA_MAX_BYTES", 65_536, 67_108_864, {
     fallback: 41_943_040,
-    doc: "Most bytes of an uploaded picture"
+    doc: "Maximum size of an uploaded picture, in bytes"
   }),
   s3Endpoint: url("S3_ENDPOINT", ["http:", "https:"], {
     example: "https://s3.example.org",

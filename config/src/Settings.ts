@@ -2,6 +2,7 @@
 import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
 import { reservedByDefault } from "@rookery/domain/accounts/Usernames"
 import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
+import type { Types } from "effect"
 import { isIP } from "node:net"
 import { logs } from "./LogSettings.ts"
 import { media } from "./MediaSettings.ts"
@@ -77,12 +78,12 @@ const serving = {
   }),
   bodyBytesMax: integer("BODY_BYTES_MAX", 1_024, 16_777_216, {
     fallback: 262_144,
-    doc: "Most bytes of a request's body. The default grows if POST_TEXT_MAX needs more"
+    doc: "Maximum size of a request body, in bytes. The default grows if POST_TEXT_MAX needs more"
   }),
   requestWaitMillisMax: integer("REQUEST_WAIT_MILLIS_MAX", 0, 10_000, {
     fallback: 20,
     doc:
-      "How long requests may wait before a front starts them, in milliseconds. Above it, it first gives simpler answers, then refuses the least important requests; 0 never does"
+      "Queueing delay above which a front sheds load, in milliseconds. It first degrades responses, then refuses the least important requests. 0 turns load shedding off"
   })
 }
 
@@ -128,7 +129,7 @@ const product = {
     doc: "What the server is for, in one or two sentences. If set, the owner cannot change it in the web app"
   }),
   instanceContactEmail,
-  postTextMax: integer("POST_TEXT_MAX", 1, 10_000, { fallback: 500, doc: "Most characters of a post" }),
+  postTextMax: integer("POST_TEXT_MAX", 1, 10_000, { fallback: 500, doc: "Maximum length of a post, in characters" }),
   registrationsOpen: boolean("REGISTRATIONS_OPEN", { fallback: true, doc: "Whether anyone may sign up" }),
   webApp: boolean("WEB_APP", {
     fallback: true,
@@ -195,12 +196,12 @@ const dependencies = {
   }),
   databasePoolMax: integer("DATABASE_POOL_MAX", 2, 500, {
     fallback: 10,
-    doc: "Most connections to Postgres for each process"
+    doc: "Size of each process's Postgres connection pool"
   }),
   connectAttemptsMax: integer("CONNECT_ATTEMPTS_MAX", 1, 1_000, {
     fallback: 30,
     doc:
-      "How often a program tries to reach a server when it starts, or to restart the embedded database, before it gives up"
+      "How many times a program tries to reach a server when it starts, or to restart the embedded database, before it gives up"
   }),
   connectPauseMillis: integer("CONNECT_PAUSE_MILLIS", 10, 60_000, {
     fallback: 1_000,
@@ -211,27 +212,28 @@ const dependencies = {
 const fanout = {
   fanoutPushThreshold: integer("FANOUT_PUSH_THRESHOLD", 1, 100_000_000, {
     fallback: 10_000,
-    doc: "From this number of local followers on, an author's posts are pulled by readers instead of pushed to them"
+    doc: "Local follower count at which an author's posts are pulled by readers instead of pushed to them"
   }),
   fanoutDemoteShare: fraction("FANOUT_DEMOTE_SHARE", 0.1, 1, {
     fallback: 0.7,
-    doc: "Below this share of the threshold, an author's posts are pushed again"
+    doc: "Fraction of the threshold below which an author's posts are pushed again"
   }),
   residentTimelinesMax: integer("RESIDENT_TIMELINES_MAX", 100, 10_000_000, {
     fallback: 100_000,
-    doc: "Most home timelines in the memory of one runner. Each takes about 12 kB"
+    doc: "Maximum number of home timelines in the memory of one runner. Each takes about 12 kB"
   }),
   graphMegabytesMax: integer("GRAPH_MEGABYTES_MAX", 2, 8_000, {
     fallback: 256,
-    doc: "Most memory of one runner for follows, which answer who knows whom. A follow takes some 10 bytes"
+    doc: "Memory limit of each runner's follow graph cache, in MB. A follow takes about 10 bytes"
   }),
   residentEntitiesMax: integer("RESIDENT_ENTITIES_MAX", 1_000, 10_000_000, {
     fallback: 100_000,
-    doc: "Most actors in the memory of one runner. Each takes about 17 kB. At the limit, new ones are refused"
+    doc:
+      "Maximum number of actors in the memory of one runner. Each takes about 17 kB. At the limit, new ones are refused"
   })
 }
 
-const cluster = {
+const datacenters = {
   topology: path("TOPOLOGY", {
     fallback: "single",
     allowed: "the name of a file in config/datacenters, without .json, or the absolute path of a .json file",
@@ -255,7 +257,8 @@ const cluster = {
   }),
   remoteContentCacheMax: integer("REMOTE_CONTENT_CACHE_MAX", 100, 100_000_000, {
     fallback: 500_000,
-    doc: "Most remote posts whose content is cached. Each takes about 500 bytes. The least read ones are removed first"
+    doc:
+      "Maximum number of remote posts whose content is cached. Each takes about 500 bytes. The least read ones are removed first"
   }),
   remoteContentCacheDays: integer("REMOTE_CONTENT_CACHE_DAYS", 0, 36_500, {
     fallback: 90,
@@ -263,8 +266,7 @@ const cluster = {
   }),
   remotePrefetchFollowers: integer("REMOTE_PREFETCH_FOLLOWERS", 1, 100_000_000, {
     fallback: 100,
-    doc:
-      "From this number of local followers on, the content of a remote author's posts is fetched before anybody reads it"
+    doc: "Local follower count at which the content of a remote author's posts is prefetched"
   }),
   remoteSearchDays: integer("REMOTE_SEARCH_DAYS", 0, 36_500, {
     fallback: 90,
@@ -278,7 +280,10 @@ const cluster = {
     fallback: 40,
     doc:
       "Days for which deletions are remembered, so that no late message restores a post. Must be the same in all datacenters"
-  }),
+  })
+}
+
+const cluster = {
   shardsPerGroup: prime("SHARDS_PER_GROUP", 2, 9_973, {
     fallback: 127,
     doc: "Number of shards of the cluster. For an existing database, `rookery shards COUNT` changes it"
@@ -333,7 +338,7 @@ const searchAndTrends = {
   searchMillisMax: integer("SEARCH_MILLIS_MAX", 100, 8_000, {
     fallback: 2_000,
     doc:
-      "Longest time for one page of search results, in milliseconds. Then the page shows the posts found so far, and the next page continues"
+      "Time limit for one page of search results, in milliseconds. Then the page shows the posts found so far, and the next page continues"
   }),
   trendsMillis: integer("TRENDS_MILLIS", 1_000, 86_400_000, {
     fallback: 60_000,
@@ -346,7 +351,7 @@ const searchAndTrends = {
   }),
   trendsAccountsMin: integer("TRENDS_ACCOUNTS_MIN", 2, 1_000_000, {
     fallback: 3,
-    doc: "Fewest accounts that must use a tag, or like or repost a post, to make it a trend"
+    doc: "Minimum number of accounts that must use a tag, or like or repost a post, to make it a trend"
   })
 }
 
@@ -361,24 +366,32 @@ const graph = {
   graphFollowsMax: integer("GRAPH_FOLLOWS_MAX", 1_000, 1_000_000_000, {
     fallback: 20_000_000,
     doc:
-      "Most follows for which a runner computes influence and communities. Each million takes up to 70 MB of memory meanwhile"
+      "Maximum number of follows for which a runner computes influence and communities. The job needs up to 70 MB of memory per million"
   })
 }
 
-export const settings = {
-  ...serving,
-  ...limiting,
-  ...caching,
-  ...product,
-  ...mail,
-  ...dependencies,
-  ...fanout,
-  ...cluster,
-  ...searchAndTrends,
-  ...graph,
-  ...media,
-  ...logs
+/** The settings by topic. The keys are the headings of docs/settings.md. */
+export const settingGroups = {
+  "HTTP server": serving,
+  "Rate limits": limiting,
+  Caching: caching,
+  Instance: product,
+  Mail: mail,
+  "Postgres, Redis and NATS": dependencies,
+  "Fan-out and memory": fanout,
+  Datacenters: datacenters,
+  Cluster: cluster,
+  "Search and trends": searchAndTrends,
+  "Graph job": graph,
+  Media: media,
+  "Logs and traces": logs
 }
+
+type Groups = typeof settingGroups
+
+export const settings = Object.fromEntries(
+  Object.values(settingGroups).flatMap((group) => Object.entries(group))
+) as Types.UnionToIntersection<Groups[keyof Groups]>
 
 /** The values of all settings. */
 export type Settings = {
