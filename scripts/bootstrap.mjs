@@ -3,7 +3,7 @@
  * It installs the dependencies if they are missing or older than the lock file. Then it starts the program with the
  * Node that comes with them.
  *
- *   node scripts/bootstrap.mjs start|build|prepare|test|cluster|rookery|bench|soak|dashboards|screenshots [arguments …]
+ *   node scripts/bootstrap.mjs PROGRAM [arguments …]
  */
 import { spawnSync } from "node:child_process"
 import { createHash } from "node:crypto"
@@ -17,6 +17,7 @@ const PROGRAMS = {
   build: "cluster/src/build.ts",
   prepare: "scripts/src/buildPackage.ts",
   test: "scripts/src/test.ts",
+  "test:quick": "scripts/src/testQuick.ts",
   cluster: "scripts/src/localCluster.ts",
   rookery: "cluster/src/rookery.ts",
   bench: "test/bench/main.ts",

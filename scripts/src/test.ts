@@ -1,18 +1,19 @@
 /**
  * `npm test [-- vitest arguments]`: starts servers, runs the checks and all tests, and cleans up.
  *
- * With arguments (a path, `-t name`) it runs only the matching tests, and no checks.
+ * With arguments (a path, `-t name`) it runs only the matching tests with the servers that they need, and no checks.
  */
 import * as NodeRuntime from "@effect/platform-node/NodeRuntime"
-import * as Debian from "@rookery/cluster/servers/Debian"
-import * as LocalServers from "@rookery/cluster/servers/LocalServers"
 import { Effect } from "effect"
 import { chmod, mkdir, mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
 import { fileURLToPath } from "node:url"
+import { parseCLI } from "vitest/node"
 import { report, runChecks, type StepResult } from "./testing/Checks.ts"
 import { killLeftovers, RUN_VARIABLE } from "./testing/Leftovers.ts"
+import { findTests, makeFinder } from "./testing/Needs.ts"
+import * as Servers from "./testing/Servers.ts"
 import { runVitest, type TestCount } from "./testing/VitestRun.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
@@ -38,35 +39,35 @@ const removeFolder = async (folder: string): Promise<void> => {
 
 const startServers = Effect.fnUntraced(function*(folder: string) {
   const started = performance.now()
-  yield* Debian.ensureServers(
-    ["redis-server", "nats-server", "haproxy", "chromium", "prometheus"],
-    (line) => console.log(line)
-  )
-  const servers = yield* LocalServers.start(folder, LocalServers.UNSAFE_BUT_FAST)
-  report("servers: PostgreSQL, Redis, NATS", true, started)
-  return { postgresUrl: servers.postgres.url, redisUrl: servers.redis.url, natsUrl: servers.nats.url }
+  const needs = makeFinder(root)(findTests(root, parseCLI(["vitest", ...args]).filter))
+  const addresses = yield* Servers.start(folder, needs)
+  report(`servers: ${Servers.describe(needs)}`, true, started)
+  return addresses
 })
 
-/**
- * Starts the servers and runs the checks at the same time. The tests wait for both, so that their output is not mixed.
- */
-const runSteps = Effect.fnUntraced(function*(folder: string) {
-  const checks = args.length === 0 ? runChecks(root) : Effect.succeed<Array<StepResult>>([])
-  const [servers, results] = yield* Effect.all([startServers(folder), checks], { concurrency: 2 })
-  const tests = yield* runVitest(root, folder, args, {
-    ROOKERY_TEST_SERVERS: JSON.stringify(servers),
+const runTests = Effect.fnUntraced(function*(folder: string) {
+  return yield* runVitest(root, folder, args, {
+    [Servers.SERVERS_VARIABLE]: JSON.stringify(yield* startServers(folder)),
     // Tests start many Node processes with the same modules. They start with less CPU time if they share the compiled
     // code.
     NODE_COMPILE_CACHE: join(folder, "compiled"),
     TMPDIR: join(folder, "tmp")
   })
+})
+
+/** The checks run beside the tests, in the time that these leave. */
+const runSteps = Effect.fnUntraced(function*(folder: string) {
+  const checks = args.length === 0 ? runChecks(root) : Effect.succeed<Array<StepResult>>([])
+  const [tests, results] = yield* Effect.all([runTests(folder), checks], { concurrency: 2 })
   return { count: tests, results: [...results, { name: "tests", isGood: tests.isGood }] }
 })
 
 /** Prints failed steps first. The last line contains only the counts. */
-const conclude = (results: ReadonlyArray<StepResult>, { failed, passed, skipped }: TestCount): void => {
-  const bad = results.filter(({ isGood }) => !isGood).map(({ name }) => name)
-  if (bad.length > 0) console.error(`\nFailed: ${bad.join(", ")}`)
+const conclude = (results: ReadonlyArray<StepResult>, { failed, passed, reruns, skipped }: TestCount): void => {
+  const bad = results.filter(({ isGood }) => !isGood)
+  for (const { name, output } of bad) if (output !== undefined) console.error(`\n✗ ${name}\n${output}`)
+  if (bad.length > 0) console.error(`\nFailed: ${bad.map(({ name }) => name).join(", ")}`)
+  console.log(`${reruns} ${reruns === 1 ? "rerun" : "reruns"}, ${Math.round(process.uptime())} s`)
   console.log(`${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`)
   process.exitCode = bad.length === 0 ? 0 : 1
 }

@@ -1,5 +1,6 @@
 /** Checks what `npm test` prints on a machine that lacks a server, if the server cannot be downloaded. */
 import { assert, describe, it } from "@effect/vitest"
+import { installAdvice } from "@rookery/cluster/servers/Debian"
 import { spawnSync } from "node:child_process"
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
@@ -14,7 +15,7 @@ const runTests = (hidden: string, path = process.env["PATH"]) => {
   try {
     const { status, stderr, stdout } = spawnSync(
       process.execPath,
-      [fileOf("../bootstrap.mjs"), "test", "no-such-test"],
+      [fileOf("../bootstrap.mjs"), "test", "test/cluster/failover"],
       {
         encoding: "utf8",
         env: {
@@ -83,4 +84,11 @@ describe("a machine without the servers that tests need", () => {
     assert.strictEqual(status, 1)
     assert.deepStrictEqual(left, [])
   })
+})
+
+it("names Homebrew's packages on macOS", () => {
+  assert.strictEqual(
+    installAdvice(["redis-server", "nats-server", "chromium"], "darwin"),
+    "brew install redis nats-server && brew install --cask google-chrome"
+  )
 })

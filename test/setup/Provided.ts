@@ -1,5 +1,6 @@
 /**
- * Values that every test may `inject` from vitest: the servers of this run. Each server is real, private and on
+ * Values that every test may `inject` from vitest: the servers of this run. Only those run that
+ * some test of the run injects. Each server is real, private and on
  * loopback.
  */
 export interface TestServers {
@@ -20,9 +21,6 @@ export interface RandomRun {
   /** `ROOKERY_FUZZ_SECONDS`: duration of random requests, after one of each kind. */
   readonly fuzzSeconds: number
 }
-
-/** Environment variable in which `npm test` passes the addresses of its servers to vitest, as JSON. */
-export const SERVERS_VARIABLE = "ROOKERY_TEST_SERVERS"
 
 declare module "vitest" {
   // eslint-disable-next-line no-empty-object-type -- vitest's own way to type `inject`

@@ -1,16 +1,16 @@
 /** Provides servers for the tests. `npm test` has already started them. If vitest runs directly, this starts them. */
-import { ensureServers } from "@rookery/cluster/servers/Debian"
-import { start, UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
+import { findTests, makeFinder, SHARED_SERVERS } from "@rookery/scripts/testing/Needs"
+import * as Servers from "@rookery/scripts/testing/Servers"
 import { Effect, Exit, Scope } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import type { TestProject } from "vitest/node"
-import { SERVERS_VARIABLE, type TestServers } from "./Provided.ts"
+import type {} from "./Provided.ts"
 
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   provideRandomRun(project)
-  const started = process.env[SERVERS_VARIABLE]
+  const started = process.env[Servers.SERVERS_VARIABLE]
   if (started !== undefined) {
     provideAll(project, JSON.parse(started))
     return async () => {}
@@ -18,7 +18,7 @@ export default async function setup(project: TestProject): Promise<() => Promise
   const scope = await Effect.runPromise(Scope.make())
   const close = () => Effect.runPromise(Scope.close(scope, Exit.void))
   try {
-    provideAll(project, await Effect.runPromise(Scope.provide(startServers, scope)))
+    provideAll(project, await Effect.runPromise(Scope.provide(startServers(project), scope)))
     return close
   } catch (cause) {
     await close()
@@ -26,10 +26,8 @@ export default async function setup(project: TestProject): Promise<() => Promise
   }
 }
 
-const provideAll = (project: TestProject, servers: TestServers): void => {
-  project.provide("postgresUrl", servers.postgresUrl)
-  project.provide("redisUrl", servers.redisUrl)
-  project.provide("natsUrl", servers.natsUrl)
+const provideAll = (project: TestProject, addresses: Servers.Addresses): void => {
+  for (const key of SHARED_SERVERS) if (addresses[key] !== undefined) project.provide(key, addresses[key])
 }
 
 const ORACLE_SECONDS = 16
@@ -56,12 +54,9 @@ const temporaryFolder = Effect.acquireRelease(
   (folder) => Effect.promise(() => rm(folder, { recursive: true, force: true }))
 )
 
-const startServers = Effect.gen(function*() {
-  const folder = yield* temporaryFolder
-  yield* ensureServers(
-    ["redis-server", "nats-server", "haproxy", "chromium", "prometheus"],
-    (line) => console.log(line)
-  )
-  const { nats, postgres, redis } = yield* start(folder, UNSAFE_BUT_FAST)
-  return { postgresUrl: postgres.url, redisUrl: redis.url, natsUrl: nats.url }
-})
+/** In the watch mode, any test may run later. */
+const startServers = ({ vitest }: TestProject) => {
+  const { root, watch } = vitest.config
+  const needs = makeFinder(root)(findTests(root, watch ? [] : vitest.state.getPaths()))
+  return Effect.flatMap(temporaryFolder, (folder) => Servers.start(folder, needs))
+}

@@ -7,6 +7,7 @@
  */
 import { Effect } from "effect"
 import { execFile } from "node:child_process"
+import { existsSync } from "node:fs"
 import { mkdir, readdir, rename, rm } from "node:fs/promises"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
@@ -18,7 +19,8 @@ import { ServerError } from "./ServerProcess.ts"
  * Tests use HAProxy as the load balancer in front of fronts, Chromium for the web app, and Prometheus for the
  * `promtool` beside it.
  */
-export type ServerName = "redis-server" | "nats-server" | "haproxy" | "chromium" | "prometheus"
+export const serverNames = ["redis-server", "nats-server", "haproxy", "chromium", "prometheus"] as const
+export type ServerName = typeof serverNames[number]
 
 /** A binary and the environment variables that it needs. */
 export interface Program {
@@ -33,9 +35,12 @@ const CACHE = fileURLToPath(new URL("../../../node_modules/.cache/rookery/debian
 /** Chromium's file in `usr/bin` is a script that works only where the package is installed. */
 const BINARY_FOLDERS = ["usr/lib/chromium", "usr/bin", "usr/sbin"].map((folder) => join(CACHE, folder))
 
+/** On macOS, browsers are not in PATH. */
+const MAC_BROWSERS = ["Chromium", "Google Chrome"].map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`)
+
 /** Finds a server's binary without installing anything. */
 const locateServer = async (name: ServerName): Promise<Program | undefined> => {
-  const file = findBinary(name, BINARY_FOLDERS)
+  const file = findBinary(name, BINARY_FOLDERS) ?? (name === "chromium" ? MAC_BROWSERS.find(existsSync) : undefined)
   if (file === undefined) return undefined
   return file.startsWith(CACHE)
     ? { file, env: { LD_LIBRARY_PATH: (await libraryFolders()).join(":") } }
@@ -83,19 +88,35 @@ export const ensureServers = Effect.fnUntraced(function*(
   }
   say(`Fetching ${absent.join(" and ")} from Debian (nothing is installed on the system)`)
   yield* Effect.tryPromise({
-    // The cache folder is replaced, so it must contain everything that the system lacks.
-    try: () => fetchPackages(names.filter((name) => findBinary(name) === undefined)),
+    // The cache folder is replaced, so what it has is fetched again.
+    try: () => fetchPackages([...absent, ...serverNames.filter(isCached)]),
     catch: (cause) =>
       missing(absent, `not on this machine, and Debian's packages could not be fetched: ${describe(cause)}`)
   })
   yield* Effect.forEach(absent, requireServer, { discard: true })
 })
 
+const isCached = (name: ServerName): boolean => findBinary(name, BINARY_FOLDERS)?.startsWith(CACHE) === true
+
+/** Homebrew's names, where they differ from Debian's. */
+const FORMULAS: Partial<Record<ServerName, string>> = { "redis-server": "redis" }
+
+/** Says how to install programs on a system. */
+export const installAdvice = (names: ReadonlyArray<ServerName>, platform: NodeJS.Platform): string => {
+  if (platform !== "darwin") {
+    return `sudo apt-get install ${names.join(" ")} (on other systems: put these programs into PATH)`
+  }
+  const formulas = names.filter((name) => name !== "chromium").map((name) => FORMULAS[name] ?? name)
+  return [
+    ...(formulas.length > 0 ? [`brew install ${formulas.join(" ")}`] : []),
+    ...(names.includes("chromium") ? ["brew install --cask google-chrome"] : [])
+  ].join(" && ")
+}
+
 const missing = (names: ReadonlyArray<ServerName>, reason: string): ServerError =>
   new ServerError({
     server: names.join(", "),
-    reason: `${reason}. Install with: sudo apt-get install ${names.join(" ")}` +
-      " (on other systems: put these programs into PATH), then run this again"
+    reason: `${reason}. Install with: ${installAdvice(names, process.platform)}, then run this again`
   })
 
 const fetchPackages = async (names: ReadonlyArray<ServerName>): Promise<void> => {

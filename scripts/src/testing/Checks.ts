@@ -9,6 +9,8 @@ import { run } from "./ChildProgram.ts"
 export interface StepResult {
   readonly name: string
   readonly isGood: boolean
+  /** What the step printed, if that was not shown. */
+  readonly output?: string
 }
 
 interface Check {
@@ -39,16 +41,15 @@ const CHECKS: ReadonlyArray<Check> = [
   { name: "dead code", script: KNIP, args: [...KNIP_OPTIONS, "--exclude", "cycles"] }
 ]
 
-/** Runs all checks, two at a time, and prints each result. Shows a check's output only if it fails. */
+/** Runs all checks one after the other, and prints a line for each. */
 export const runChecks = (root: string): Effect.Effect<Array<StepResult>> =>
-  Effect.forEach(CHECKS, (check) => runCheck(root, check), { concurrency: 2 })
+  Effect.forEach(CHECKS, (check) => runCheck(root, check))
 
 const runCheck = Effect.fnUntraced(function*(root: string, check: Check) {
   const started = performance.now()
-  const { code, output } = yield* run({ ...check, cwd: root, isShown: false })
+  const { code, output } = yield* run({ ...check, cwd: root, isShown: false, hasLowPriority: true })
   report(check.name, code === 0, started)
-  if (code !== 0) console.error(output.trimEnd())
-  return { name: check.name, isGood: code === 0 }
+  return { name: check.name, isGood: code === 0, output: output.trimEnd() }
 })
 
 /** Prints one line for a step that has just ended. */

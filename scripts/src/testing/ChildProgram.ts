@@ -1,6 +1,7 @@
 /** Runs programs as child processes that never outlive this one. */
 import { Effect } from "effect"
 import { type ChildProcess, spawn } from "node:child_process"
+import { constants, setPriority } from "node:os"
 
 export interface Program {
   /** A JavaScript or TypeScript file for the current Node, with its arguments. */
@@ -10,6 +11,7 @@ export interface Program {
   readonly env?: Readonly<Record<string, string>>
   /** True if it writes to this terminal. Otherwise its output is collected. */
   readonly isShown: boolean
+  readonly hasLowPriority?: boolean
 }
 
 export interface Outcome {
@@ -39,6 +41,9 @@ const startProgram = (program: Program) => {
     stdio: program.isShown ? ["ignore", "inherit", "inherit"] : ["ignore", "pipe", "pipe"],
     detached: true
   })
+  if (program.hasLowPriority === true && child.pid !== undefined) {
+    setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL)
+  }
   let output = ""
   const keep = (chunk: Buffer) => {
     output = (output + chunk.toString("utf8")).slice(-OUTPUT_LIMIT)

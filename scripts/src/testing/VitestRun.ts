@@ -15,6 +15,8 @@ export interface TestCount {
   readonly failed: number
   /** Skipped tests and `todo` tests. */
   readonly skipped: number
+  /** Files that failed and ran a second time. */
+  readonly reruns: number
 }
 
 /** The part of vitest's JSON report that this module reads. Times are in milliseconds. */
@@ -62,7 +64,7 @@ export const runVitest = Effect.fnUntraced(function*(
     })
 
   const { code, report: first } = yield* runOnce("vitest", args)
-  if (first === undefined) return { passed: 0, failed: 1, skipped: 0, isGood: false }
+  if (first === undefined) return { passed: 0, failed: 1, skipped: 0, reruns: 0, isGood: false }
   if (args.length === 0) printSlowest(root, first)
   const failed = first.testResults.filter(({ status }) => status === "failed").map(({ name }) => relative(root, name))
   if (failed.length === 0 || failed.length > REPEATED_MAX || args.length > 0) return result(code, [first])
@@ -74,13 +76,13 @@ export const runVitest = Effect.fnUntraced(function*(
     )
     for (const name of failed) console.error(`  ${name}`)
   }
-  return both
+  return { ...both, reruns: failed.length }
 })
 
 /** Needs vitest's exit code too, since it also reports errors outside of tests. */
 const result = (code: number, reports: ReadonlyArray<Pick<Report, "testResults">>) => {
   const count = countOf(reports)
-  return { ...count, isGood: code === 0 && count.failed === 0 && count.passed > 0 }
+  return { ...count, reruns: 0, isGood: code === 0 && count.failed === 0 && count.passed > 0 }
 }
 
 const readReport = async (file: string): Promise<Report | undefined> => {
@@ -94,7 +96,7 @@ const withoutFailed = (report: Report): Pick<Report, "testResults"> => ({
 })
 
 /** Counts the tests of several runs. */
-const countOf = (reports: ReadonlyArray<Pick<Report, "testResults">>): TestCount => {
+const countOf = (reports: ReadonlyArray<Pick<Report, "testResults">>): Omit<TestCount, "reruns"> => {
   const files = reports.flatMap(({ testResults }) => testResults)
   const count = (wanted: (status: string) => boolean) =>
     files.reduce((sum, { assertionResults }) => sum + assertionResults.filter(({ status }) => wanted(status)).length, 0)

@@ -1,0 +1,53 @@
+/** Starts the servers that tests share. */
+import * as Debian from "@rookery/cluster/servers/Debian"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
+import * as NatsServer from "@rookery/cluster/servers/NatsServer"
+import * as RedisServer from "@rookery/cluster/servers/RedisServer"
+import type { ServerError } from "@rookery/cluster/servers/ServerProcess"
+import { Effect, type Scope } from "effect"
+import { join } from "node:path"
+import { type Needs, SHARED_SERVERS, type SharedServer } from "./Needs.ts"
+
+/** Environment variable in which vitest gets the addresses of servers that already run, as JSON. */
+export const SERVERS_VARIABLE = "ROOKERY_TEST_SERVERS"
+
+export type Addresses = Partial<Record<SharedServer, string>>
+
+interface Server {
+  readonly name: string
+  readonly program?: Debian.ServerName
+  readonly start: (folder: string) => Effect.Effect<{ readonly url: string }, ServerError, Scope.Scope>
+}
+
+const SERVERS: Readonly<Record<SharedServer, Server>> = {
+  postgresUrl: {
+    name: "PostgreSQL",
+    start: (folder) => EmbeddedPostgres.start({ folder: join(folder, "postgres"), settings: UNSAFE_BUT_FAST })
+  },
+  redisUrl: {
+    name: "Redis",
+    program: "redis-server",
+    start: (folder) => RedisServer.start({ folder: join(folder, "redis") })
+  },
+  natsUrl: {
+    name: "NATS",
+    program: "nats-server",
+    start: (folder) => NatsServer.start({ folder: join(folder, "nats") })
+  }
+}
+
+const sharedOf = ({ servers }: Needs): Array<SharedServer> => SHARED_SERVERS.filter((key) => servers.has(key))
+
+/** Names the servers for people. */
+export const describe = (needs: Needs): string => sharedOf(needs).map((key) => SERVERS[key].name).join(", ") || "none"
+
+/** Fetches the programs that are missing, and runs the shared servers in `folder` until the scope closes. */
+export const start = (folder: string, needs: Needs): Effect.Effect<Addresses, ServerError, Scope.Scope> =>
+  Effect.gen(function*() {
+    const shared = sharedOf(needs)
+    const programs = new Set([...shared.flatMap((key) => SERVERS[key].program ?? []), ...needs.programs])
+    yield* Debian.ensureServers([...programs], (line) => console.log(line))
+    const started = yield* Effect.forEach(shared, (key) => SERVERS[key].start(folder), { concurrency: "unbounded" })
+    return Object.fromEntries(shared.map((key, index) => [key, started[index]!.url]))
+  })
