@@ -1,4 +1,9 @@
-/** A TCP proxy that simulates the network between two datacenters on one machine: latency, packet loss and cuts. */
+/**
+ * A TCP proxy that simulates the network between two datacenters on one machine: latency, packet loss and cuts.
+ *
+ * `tc netem` would need root. Lost packets become the delays that TCP would cause. Congestion windows and the time to
+ * open a connection are not modelled.
+ */
 import { Effect, type Scope } from "effect"
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net"
 import * as Flow from "./LinkFlow.ts"

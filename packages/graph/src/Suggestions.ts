@@ -8,6 +8,10 @@
  * - Many people follow them. This matters only as long as the first two say little.
  *
  * Only follows that the viewer may learn about count. docs/benchmarks.md has the measured quality.
+ *
+ * Followees of followees alone find little when people follow few others, hence the walk. Long lists are sampled
+ * evenly, which bounds the work. In the bench `relations`, points for following the viewer or for influence found no
+ * more hidden follows. A penalty for popularity helped in a graph of friends, and did much harm in Twitter's.
  */
 import { facts, isFollowVisible } from "@rookery/domain/graph/FollowVisibility"
 import type { PopularAccount } from "@rookery/store/graph/GraphStore"

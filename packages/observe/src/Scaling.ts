@@ -1,6 +1,10 @@
 /**
  * Computes how many processes the load of this one needs. The sum over all fronts is the number of fronts to run, and
- * likewise for runners. So no process must know the others (docs/decisions/0164).
+ * likewise for runners. So no process must know the others.
+ *
+ * CPU time would mislead: it includes threads for pictures and garbage collection, and stops rising when a front sheds
+ * load. Resident timelines are a cache that fills under any load, so only those of connected people count. The outbox
+ * also grows when Postgres is slow, which more runners would make worse.
  */
 import { Effect, Schedule, type Scope } from "effect"
 import * as Counters from "./Counters.ts"

@@ -1,7 +1,10 @@
 /**
  * Traces a sample of requests. Programs run with Effect's tracing off, and this module turns it on only for fibers that
- * work for a sampled request. So all others create no spans (docs/decisions/0165). Like metrics, the state is global to
- * the process.
+ * work for a sampled request. So all others create no spans. Like metrics, the state is global to the process.
+ *
+ * With Effect's tracing on, every message and statement would create a span, sampled or not. A trace follows messages
+ * to actors and forwarded requests in the header `traceparent`. In a batch, the first sampled item gets the details and
+ * the others a link.
  */
 import { Clock, Context, Effect, type Exit, Fiber, Option, References, type Scope, Tracer } from "effect"
 import * as Headers from "effect/http/Headers"

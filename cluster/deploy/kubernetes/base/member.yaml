@@ -29,7 +29,7 @@ spec:
       volumes:
         - name: tmp
           emptyDir: { sizeLimit: 1Gi }
-      # The first pod of a new version migrates, and the others wait for it (docs/decisions/0160).
+      # The first pod of a new version migrates, and the others wait for it. Kustomize cannot order a Job before a Deployment.
       initContainers:
         - name: migrate
           args: [migrate]

@@ -5,6 +5,10 @@
  * the deciding datacenter ask the account's datacenter whether the account exists. If it does not, the name becomes
  * free. Without an answer, the name stays reserved. For a deleted account, the answer is yes until an operator frees
  * its name.
+ *
+ * No clock decides who gets a name: when asked, the account's datacenter either has the account, or deletes the record
+ * of the attempt, so that it can never be created. Every step takes a batch of names. An import reserves a batch
+ * completely or not at all.
  */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"

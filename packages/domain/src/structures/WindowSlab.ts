@@ -4,6 +4,9 @@
  * entries, and would fragment malloc's heap.
  *
  * The owner of a cell must free it exactly once. Cells are not cleared, so a new owner must write before it reads.
+ *
+ * Entries are bytes in Postgres' response, here and in Redis, so loading a window creates no object per entry. Ids keep
+ * all 8 bytes: 6 would save memory, but slow down every comparison.
  */
 
 /**

@@ -1,6 +1,10 @@
 /**
  * Finds where a link in a text ends. Punctuation and brackets inside a link belong to it; those around it belong to the
  * sentence. No rule separates them in every case, so this is a guess. It takes linear time.
+ *
+ * `linkify-it` 6.1 does not do: it misses links between direction marks and hosts with `_`, links
+ * `https://bank.example@evil.example`, and cuts paths such as `Bose–Einstein_condensate`. The length of a post is
+ * counted with the same scanner, so only real links get the fixed length of a link.
  */
 import { isAscii } from "./Letters.ts"
 import * as Scripts from "./Scripts.ts"

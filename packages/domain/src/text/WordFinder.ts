@@ -1,6 +1,9 @@
 /**
  * Finds which words of a list a text contains, in one pass. The time depends on the length of the text, not on the
  * number of words. Source: Aho and Corasick, Efficient String Matching: An Aid to Bibliographic Search, 1975.
+ *
+ * One regular expression for all words is faster for short lists, but does not say which words match, and its time
+ * grows with their length.
  */
 
 /** Each state is a prefix of one or more words. State 0 is the empty prefix. */

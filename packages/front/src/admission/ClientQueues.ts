@@ -1,6 +1,10 @@
 /**
  * Gives each client its own queue for reads. Rate limits only count requests, but one read can cost a thousand times as
- * much as another. So a client runs few reads at a time, and must pause after a large answer (decision 112).
+ * much as another. So a client runs few reads at a time, and must pause after a large answer.
+ *
+ * This needs no list of expensive routes, so it covers new features too. Reads wait instead of failing, since apps send
+ * several when they start. The measure is bytes, because requests share queries and their CPU time is unknown. Queued
+ * reads do not count as load, so a client cannot make the front refuse others.
  */
 import * as Metrics from "@rookery/observe/Metrics"
 import { Effect, Exit } from "effect"

@@ -1,7 +1,10 @@
 /**
- * A cache for expensive results that are the same for all viewers. One front in the cluster loads each key (decision
- * 156). Meanwhile other requests get the previous result; they wait only if there is none. Nothing invalidates these
- * results.
+ * A cache for expensive results that are the same for all viewers. One front in the cluster loads each key. Meanwhile
+ * other requests get the previous result; they wait only if there is none. Nothing invalidates these results.
+ *
+ * This is the lease of Nishtala et al., Scaling Memcache at Facebook (NSDI 2013). The holder waits for the new result,
+ * or a quiet server would always show old ones. Without Redis, each front loads for itself. Timelines need no lease,
+ * since one actor loads each. Posts and accounts load in batches, and would need invalidation.
  */
 import * as ClockCache from "@rookery/domain/structures/ClockCache"
 import * as Metrics from "@rookery/observe/Metrics"

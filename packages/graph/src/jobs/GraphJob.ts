@@ -1,6 +1,10 @@
 /**
  * Computes influence and communities of all accounts, every night and when an operator asks for it. One runner at a
  * time does it. If it dies, another one starts again from the beginning.
+ *
+ * It reads all follows in one transaction into two arrays, and computes in a thread with low priority. The algorithms
+ * are our own: `graphology` needs an object per follow and has only Louvain, whose communities can be disconnected, and
+ * `igraph` would be a second runtime on every runner.
  */
 import * as Logs from "@rookery/observe/Logs"
 import { reasonOf } from "@rookery/observe/ReasonOf"

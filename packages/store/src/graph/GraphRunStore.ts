@@ -3,6 +3,10 @@
  *
  * At most one run is open, and at most one is published. Each attempt gets a new id. So if two processes work on the
  * same run, only the later one can report and publish, and the other one learns that it was replaced.
+ *
+ * There is no lock. After `kill -9`, Postgres keeps a session's advisory lock until its current statement ends, and a
+ * timeout would mistake a long step for a dead process. Attempts are limited and back off, since one that exhausts the
+ * memory of its runner would do so on the next one too.
  */
 import { Context, type Effect } from "effect"
 import type { StoreError } from "../StoreError.ts"

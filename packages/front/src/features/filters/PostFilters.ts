@@ -1,6 +1,10 @@
 /**
  * Applies a viewer's filters (domain/filters/Filters.ts) to posts. The viewer's own posts are never filtered. For a
  * repost, the reposted post counts.
+ *
+ * Fronts apply filters after all caches. They also remove posts with the action `hide`, since older clients do not know
+ * `filtered` and expect this of `irreversible` filters. An edit is sent even if the post now matches: the client may
+ * show the old text, and `filtered` tells it to hide the post.
  */
 import * as Filters from "@rookery/domain/filters/Filters"
 import * as Limits from "@rookery/domain/Limits"

@@ -1,6 +1,9 @@
 /**
  * Decides which pictures are served. A picture's key does not contain its owner, so the owner comes from the picture's
  * row and is cached. Pictures of suspended accounts are refused. Most answers cost two look-ups in memory.
+ *
+ * An owner in the key would save the look-up, but tell everybody whose picture it is. A refusal is a 404 with
+ * `no-store`, since a suspension can end. It precedes `If-None-Match`, so that revalidating caches notice it.
  */
 import type { LocalNo, MediaId } from "@rookery/domain/ids/Ids"
 import type { AttachmentStore } from "@rookery/store/media/AttachmentStore"

@@ -1,4 +1,11 @@
-/** Everything that a person gets with "download my data". */
+/**
+ * Everything that a person gets with "download my data".
+ *
+ * The front reads its own API page by page and streams the ZIP file as fast as the browser takes it. The API already
+ * applies visibility and loads archived and remote posts, which separate queries would have to repeat. Nothing is
+ * stored, so there is no queue or clean-up, but an interrupted download starts again. The number of pictures is limited
+ * because ZIP lists all files at its end.
+ */
 import type { RecordKind } from "@rookery/store/transfer/OwnRecords"
 import { Readable } from "node:stream"
 import * as DownloadDocuments from "./DownloadDocuments.ts"
