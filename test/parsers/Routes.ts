@@ -1,14 +1,11 @@
 /** Tests how routes parse single fields. There are no stores, so each request ends at its first query. */
-import type { Deps } from "@rookery/front/Deps"
-import { routes } from "@rookery/front/features/AllRoutes"
 import type { Identity } from "@rookery/front/features/auth/Identity"
 import { all as scopes } from "@rookery/front/features/auth/Scopes"
-import { ApiError } from "@rookery/front/http/Errors"
-import { defaultLimits } from "@rookery/front/Settings"
+import { defaultLimits, type FrontSettings } from "@rookery/front/Settings"
+import * as FrontRoutes from "@rookery/testkit/FrontRoutes"
 import { Effect } from "effect"
 import type { Parser } from "./Parsers.ts"
 
-const noAnswer = Effect.fail(new ApiError({ status: 503, error: "No store is here" }))
 const settings = {
   publicUrl: "https://a.b",
   title: "",
@@ -16,12 +13,9 @@ const settings = {
   registrationsOpen: true,
   postCharactersMax: 500,
   limits: defaultLimits
-}
-const service = new Proxy({}, { get: () => () => noAnswer })
-const known: Readonly<Record<string, unknown>> = { settings, topology: undefined, totals: noAnswer }
-const deps = new Proxy({}, { get: (_, name: string) => name in known ? known[name] : service }) as Deps
+} as FrontSettings
 
-const all = routes(deps)
+const all = FrontRoutes.make(settings).api
 const identity = {
   tokenHash: "",
   appId: 1n,

@@ -3,11 +3,9 @@ import { assert, describe, expect, it } from "@effect/vitest"
 import { loadFor } from "@rookery/cluster/commands/All"
 import * as derive from "@rookery/cluster/programs/Derive"
 import { load, settingsTable } from "@rookery/config/Load"
-import { routes } from "@rookery/front/features/AllRoutes"
-import * as WebPages from "@rookery/front/features/pages/WebPageRoutes"
 import * as StreamNames from "@rookery/front/features/streaming/StreamNames"
-import { downloads } from "@rookery/front/features/transfer/DownloadRoutes"
 import * as Counters from "@rookery/observe/Counters"
+import * as FrontRoutes from "@rookery/testkit/FrontRoutes"
 import "@rookery/observe/Metrics"
 import { oldNamesOf } from "@rookery/observe/OldNames"
 import * as Prometheus from "@rookery/observe/Prometheus"
@@ -24,16 +22,10 @@ const heading =
 const defaults = Effect.provideService(load, ConfigProvider.ConfigProvider, ConfigProvider.fromEnv({ env: {} }))
 const settings = derive.front(await Effect.runPromise(defaults), "front")
 
-/** Stands for every other part of a front. That is enough to make the routes, but not to call them. */
-const nothing: unknown = new Proxy(() => nothing, { get: () => nothing })
-const deps = new Proxy({}, { get: (_, name) => name === "settings" ? settings : nothing }) as never
+const { api, pages } = FrontRoutes.make(settings, { files: [] })
 
 /** Parameters are `*`, since their names mean nothing to a client. */
-const routeNames = [
-  ...routes(deps, true),
-  ...downloads(deps, nothing as never),
-  ...WebPages.routes(deps, { files: [] } as never, nothing as never)
-].map(({ method, pattern }) => `${method} ${pattern.replaceAll(/:\w+/g, "*")}`)
+const routeNames = [...api, ...pages].map(({ method, pattern }) => `${method} ${pattern.replaceAll(/:\w+/g, "*")}`)
 
 /** Effect offers a command's flags only as the data for its help. */
 const helpOf = (command: Command.Command.Any) =>

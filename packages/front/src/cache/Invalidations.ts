@@ -1,103 +1,41 @@
-/** Drops cached data when the bus says that it changed. Drops all cached data if messages may have been lost. */
+/**
+ * Sends and receives invalidations. What a write invalidates, and what a message drops, is in the `…Changes.ts` file of
+ * each feature.
+ */
 import type { Bus } from "@rookery/bus/Bus"
 import * as Logs from "@rookery/observe/Logs"
 import { decodeInvalidation, type Invalidation, invalidationSubject } from "@rookery/protocol/BusMessages"
 import { Effect, Schedule, type Scope, Stream } from "effect"
-import type { Tokens } from "../features/auth/Tokens.ts"
-import type { ListFeeds } from "../features/lists/ListFeeds.ts"
-import type { ListStreams } from "../features/lists/ListStreams.ts"
-import type { AuthorPages } from "../features/timelines/AuthorPages.ts"
 import type { Hydration } from "../read/Hydration.ts"
-import type { ViewerContext } from "../read/ViewerContext.ts"
 
-/** Checks the tokens of open streams again, and closes the streams if their token is no longer valid. */
-export interface StreamCheck {
-  readonly ofToken: (tokenHash: string) => void
-  readonly ofAccount: (account: bigint) => void
-  readonly all: () => void
-}
+/** What a feature does for each kind of message that concerns it. */
+export type Listener =
+  & { readonly [Message in Invalidation as Message["_tag"]]?: (message: Message) => void }
+  & {
+    /** Runs when messages may have been lost. It must forget everything that a message could have changed. */
+    readonly clear: () => void
+  }
 
-/** Caches and streams that react to invalidations. */
-export interface InvalidationTargets {
-  readonly hydration: Hydration
-  readonly authorPages: AuthorPages
-  readonly tokens: Tokens
-  readonly blocksAndMutes: ViewerContext
-  readonly streams: StreamCheck
-  /** Tells the streams of an account that its filters changed. */
-  readonly sendFiltersChanged: (account: bigint) => void
-  readonly listFeeds: ListFeeds
-  readonly listStreams: ListStreams
-}
+type Listeners = ReadonlyArray<Listener>
 
 const text = new TextDecoder()
 
-const posted = (to: InvalidationTargets, author: bigint, post: bigint): void => {
-  to.authorPages.drop(author)
-  to.listFeeds.posted(author, post)
-  to.listStreams.posted(author, post)
+const apply = (to: Listeners, message: Invalidation): void => {
+  // The compiler does not see that the tag selects the handler of this very message.
+  for (const listener of to) listener[message._tag]?.(message as never)
 }
 
-const listChanged = (to: InvalidationTargets, owner: bigint, list: bigint): void => {
-  to.listFeeds.drop(owner, list)
-  to.listStreams.reload(list)
-}
-
-const apply = (to: InvalidationTargets, message: Invalidation): void => {
-  switch (message._tag) {
-    case "PostChanged":
-      for (const id of message.postIds) to.hydration.dropPost(BigInt(id))
-      if (message.event !== undefined) {
-        to.listStreams.changed(message.event.kind, BigInt(message.event.accountId), BigInt(message.postIds[0]!))
-      }
-      return
-    case "AuthorsPosted":
-      message.accountIds.forEach((id, i) => posted(to, BigInt(id), BigInt(message.postIds?.[i] ?? 0)))
-      return
-    case "Imported":
-      to.authorPages.clear()
-      to.listFeeds.clear()
-      return
-    case "AccountChanged":
-      for (const id of message.accountIds) {
-        to.hydration.dropAccount(BigInt(id))
-        to.tokens.dropAccount(BigInt(id))
-        to.streams.ofAccount(BigInt(id))
-      }
-      return
-    case "RelationChanged":
-      for (const id of message.accountIds) to.blocksAndMutes.drop(BigInt(id))
-      if (message.listId !== undefined) listChanged(to, BigInt(message.accountIds[0]!), BigInt(message.listId))
-      return
-    case "FiltersChanged":
-      for (const id of message.accountIds) {
-        to.blocksAndMutes.drop(BigInt(id))
-        to.sendFiltersChanged(BigInt(id))
-      }
-      return
-    case "TokenRevoked":
-      to.tokens.dropToken(message.tokenHash)
-      to.streams.ofToken(message.tokenHash)
-  }
-}
-
-const receive = (to: InvalidationTargets, data: Uint8Array) =>
+const receive = (to: Listeners, data: Uint8Array) =>
   Effect.matchEffect(decodeInvalidation(text.decode(data)), {
     onSuccess: (message) => message === undefined ? Effect.void : Effect.sync(() => apply(to, message)),
     onFailure: (error) => Effect.logWarning(Logs.names.busMessageBroken, error)
   })
 
-const clear = (to: InvalidationTargets): void => {
-  to.hydration.clear()
-  to.authorPages.clear()
-  to.tokens.clear()
-  to.blocksAndMutes.clear()
-  to.listFeeds.clear()
-  to.listStreams.reload()
-  to.streams.all()
+const clear = (to: Listeners): void => {
+  for (const listener of to) listener.clear()
 }
 
-const dropAll = (to: InvalidationTargets, reason: string) =>
+const dropAll = (to: Listeners, reason: string) =>
   Effect.sync(() => clear(to)).pipe(
     Effect.andThen(Effect.logWarning(Logs.names.busLost)),
     Effect.annotateLogs({ reason })
@@ -107,7 +45,7 @@ const dropAll = (to: InvalidationTargets, reason: string) =>
  * Subscribes, and applies messages until the subscription breaks. Clears the caches first, since it may have missed
  * earlier messages.
  */
-const listenOnce = (bus: Bus["Service"], to: InvalidationTargets) =>
+const listenOnce = (bus: Bus["Service"], to: Listeners) =>
   Effect.scoped(Effect.gen(function*() {
     const deliveries = yield* bus.subscribe(invalidationSubject)
     clear(to)
@@ -117,8 +55,11 @@ const listenOnce = (bus: Bus["Service"], to: InvalidationTargets) =>
     )
   }))
 
-/** Listens for as long as the scope is open; subscribes again when the subscription fails or ends. */
-export const listen = (bus: Bus["Service"], to: InvalidationTargets): Effect.Effect<void, never, Scope.Scope> =>
+/**
+ * Passes each message to the listeners, in their order, for as long as the scope is open. Subscribes again when the
+ * subscription fails or ends.
+ */
+export const listen = (bus: Bus["Service"], to: Listeners): Effect.Effect<void, never, Scope.Scope> =>
   listenOnce(bus, to).pipe(
     Effect.exit,
     Effect.repeat(Schedule.spaced(500)),

@@ -2,9 +2,9 @@
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import * as Invalidations from "../cache/Invalidations.ts"
 import type { Deps } from "../Deps.ts"
 import * as Answer from "../http/Answer.ts"
 import { type ApiError, notFound } from "../http/Errors.ts"
@@ -15,6 +15,7 @@ import * as Rules from "../read/Rules.ts"
 import * as AccountJson from "./accounts/AccountJson.ts"
 import type { Account } from "./auth/Identity.ts"
 import type { Tag } from "./hashtags/TagJson.ts"
+import type { SearchAndTrends } from "./search/SearchAndTrends.ts"
 
 /** Returns a value that was looked up; 404 if there is none. */
 export const found = <A>(value: A | undefined): Effect.Effect<A, ApiError> =>
@@ -38,21 +39,6 @@ export const activeAccount = (
   id: AccountId
 ): Effect.Effect<AccountRow, ApiError | StoreError> =>
   Effect.flatMap(anyAccount(deps, id), (row) => row.disabledAt === null ? Effect.succeed(row) : Effect.fail(notFound()))
-
-/**
- * Drops copies of a changed account here before the answer, and at all other fronts by a message. Its tokens stop
- * working and its streams end. This also runs if nothing changed, because an earlier request may have failed before its
- * message.
- */
-export const announceChange = (
-  deps: Pick<Deps, "bus" | "hydration" | "tokens">,
-  { id, no }: Pick<AccountRow, "id" | "no">
-) =>
-  Effect.suspend(() => {
-    deps.hydration.dropAccountNo(no)
-    deps.tokens.dropAccount(id)
-    return Invalidations.announce(deps, { _tag: "AccountChanged", accountIds: [String(id)] })
-  })
 
 /**
  * Returns accounts in the order of `ids`. It leaves out unknown and suspended accounts, and those that the rule hides
@@ -123,9 +109,14 @@ export const changedAnswer = (deps: Pick<Deps, "reader">, viewer: Account, befor
 /** Parses a hashtag with or without `#`; 404 if it is invalid. */
 export const tagNamed = (name: string): Effect.Effect<string, ApiError> => found(TextTokens.tagNamed(name))
 
+interface TagNeeds extends Pick<Deps, "blocksAndMutes"> {
+  readonly featuredTags: FeaturedTagStore["Service"]
+  readonly searchAndTrends: SearchAndTrends
+}
+
 /** Returns `Tag` entities, which say whether the viewer follows and features the hashtag. */
 export const tagList = (
-  deps: Pick<Deps, "blocksAndMutes" | "featuredTags" | "searchAndTrends">,
+  deps: TagNeeds,
   names: ReadonlyArray<string>,
   viewer: Account | undefined
 ): Effect.Effect<ReadonlyArray<Tag>, StoreError> =>
@@ -144,3 +135,6 @@ export const tagList = (
 /** The absolute URL of a request, for `Link` headers. */
 export const addressOf = (deps: Pick<Deps, "settings">, request: Request): string =>
   deps.settings.publicUrl + request.path
+
+/** @public The released name of `AccountChanges.access`. */
+export { access as announceChange } from "./accounts/AccountChanges.ts"

@@ -5,7 +5,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { LocalNo } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
-import type { Deps } from "../../src/Deps.ts"
 import * as SavedPostRoutes from "../../src/features/posts/SavedPostRoutes.ts"
 import * as StatusActionRoutes from "../../src/features/posts/StatusActionRoutes.ts"
 import type { Request } from "../../src/http/Route.ts"
@@ -25,7 +24,7 @@ const makeDeps = Effect.map(remotePostFixture, ({ hydration, lose }) => {
     posts: { repostBy: () => Effect.succeed(repost.id) },
     calls: { setLike: committed(announced), publish: committed(repost), remove: committed(undefined) },
     savedPosts: { setBookmark: committed(true), setPin: committed("Done"), setConversationMuted: committed(true) }
-  } as unknown as Deps
+  } as never
 })
 
 const actions = [

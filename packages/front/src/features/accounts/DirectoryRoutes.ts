@@ -5,8 +5,11 @@ import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
 import { extra, optional, type Route, route } from "../../http/Route.ts"
 import { accountPage, viewerOf } from "../RouteSteps.ts"
+import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 
-type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "searchAndTrends" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "settings"> {
+  readonly searchAndTrends: SearchAndTrends
+}
 
 const decode = Input.decoder(Schema.Struct({
   ...Input.Offsets,

@@ -3,10 +3,10 @@
  * since it is rarely read. They ask the owner of the account instead.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import type { FeaturedTag } from "@rookery/store/hashtags/FeaturedTagStore"
+import type { FeaturedTag, FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
+import type { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"
 
 export interface Featured {
@@ -26,8 +26,14 @@ export interface RemoteProfiles {
 /** For a single datacenter, which owns all accounts. */
 export const none: RemoteProfiles = { featured: () => undefined }
 
+interface Needs {
+  readonly featuredTags: FeaturedTagStore["Service"]
+  readonly remoteProfiles: RemoteProfiles
+  readonly savedPosts: SavedPostStore["Service"]
+}
+
 const find = <A>(
-  { remoteProfiles }: Pick<Deps, "remoteProfiles">,
+  { remoteProfiles }: Pick<Needs, "remoteProfiles">,
   account: AccountId,
   here: Effect.Effect<A, StoreError>,
   there: (featured: Featured) => A
@@ -36,11 +42,11 @@ const find = <A>(
   return featured === undefined ? here : Effect.map(featured, there)
 }
 
-export const tagsOf = (deps: Pick<Deps, "featuredTags" | "remoteProfiles">, account: AccountId) =>
+export const tagsOf = (deps: Pick<Needs, "featuredTags" | "remoteProfiles">, account: AccountId) =>
   find(deps, account, deps.featuredTags.list(account), ({ tags }) => tags)
 
 /** Returns the pinned posts, the latest pin first. */
-export const pinsOf = (deps: Pick<Deps, "remoteProfiles" | "savedPosts">, account: AccountId) =>
+export const pinsOf = (deps: Pick<Needs, "remoteProfiles" | "savedPosts">, account: AccountId) =>
   find(deps, account, deps.savedPosts.pins(account), ({ pins }) => pins)
 
 /**
@@ -48,7 +54,7 @@ export const pinsOf = (deps: Pick<Deps, "remoteProfiles" | "savedPosts">, accoun
  * datacenter.
  */
 export const remotePeopleOf = (
-  deps: Pick<Deps, "remoteProfiles">,
+  deps: Pick<Needs, "remoteProfiles">,
   account: AccountId
 ): Effect.Effect<ReadonlyArray<AccountId> | undefined, ApiError | StoreError> =>
   find<ReadonlyArray<AccountId> | undefined>(deps, account, Effect.succeed(undefined), ({ people }) => people)

@@ -2,9 +2,13 @@
  * What people can do with their own account: change the password, end log-ins, delete everything. These are Rookery's
  * own additions to the API.
  */
-import type { Login } from "@rookery/store/auth/OAuthStore"
+import type { RateLimits } from "@rookery/store/admission/RateLimits"
+import type { Login, OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { MailStore } from "@rookery/store/mail/MailStore"
+import type { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
+import type { FairQueue } from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, invalid, notFound, tooMany } from "../../http/Errors.ts"
@@ -12,26 +16,23 @@ import * as Input from "../../http/input/Input.ts"
 import { documented, personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import { logIn, rememberNetwork } from "../auth/passwords/LogIn.ts"
+import type { LoginThrottle } from "../auth/passwords/LoginThrottle.ts"
 import { type Detail, hashFor } from "../auth/passwords/NewPassword.ts"
+import type { MailSender } from "../mail/MailSender.ts"
 import { languageOf } from "../mail/MailTexts.ts"
-import { activeAccount, announceChange } from "../RouteSteps.ts"
+import { activeAccount } from "../RouteSteps.ts"
+import * as AccountChanges from "./AccountChanges.ts"
 
-type Needs = Pick<
-  Deps,
-  | "accounts"
-  | "bus"
-  | "hydration"
-  | "loginHashes"
-  | "loginThrottle"
-  | "mails"
-  | "mailSender"
-  | "moderation"
-  | "oauth"
-  | "rateLimits"
-  | "settings"
-  | "signUpHashes"
-  | "tokens"
->
+interface Needs extends Pick<Deps, "accounts" | "bus" | "hydration" | "settings" | "tokens"> {
+  readonly loginHashes: FairQueue
+  readonly loginThrottle: LoginThrottle
+  readonly mails: MailStore["Service"]
+  readonly mailSender: MailSender | undefined
+  readonly moderation: ModerationStore["Service"]
+  readonly oauth: OAuthStore["Service"]
+  readonly rateLimits: RateLimits["Service"]
+  readonly signUpHashes: FairQueue
+}
 
 const path = "/api/x/account"
 
@@ -84,7 +85,7 @@ const changePassword = (deps: Needs) => {
           if (!usage.isAllowed) return yield* Effect.fail(tooMany(usage.limit, usage.resetAt))
           yield* deps.oauth.setPassword(me.id, hash, request.identity!.tokenHash)
           yield* rememberNetwork(deps, me.id, request.address())
-          yield* announceChange(deps, me)
+          yield* AccountChanges.access(deps, me)
           if (deps.mailSender !== undefined) {
             yield* deps.mails.add({
               kind: "password-changed",
@@ -149,7 +150,7 @@ const endLogins = (
       ...(only === undefined ? {} : { only })
     })
     if (only !== undefined && ended === 0) return yield* Effect.fail(notFound())
-    yield* announceChange(deps, me)
+    yield* AccountChanges.access(deps, me)
     return Answer.json({})
   })
 
@@ -179,7 +180,7 @@ const remove = (deps: Needs) =>
           // In this order, a crash in between cannot leave an account that is hidden and never deleted.
           yield* deps.accounts.requestRemoval(me.id)
           yield* deps.moderation.setSuspended(me.id, true, { by: null, reason: "deleted by its owner" })
-          yield* announceChange(deps, me)
+          yield* AccountChanges.access(deps, me)
           return Answer.json({})
         }))
     ),

@@ -1,19 +1,25 @@
 /** Reads and changes the caller's own account and preferences. */
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
-import type { ProfilePicture } from "@rookery/store/media/AttachmentStore"
+import type { AttachmentStore, ProfilePicture } from "@rookery/store/media/AttachmentStore"
+import type { RelationStore } from "@rookery/store/relations/RelationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { unauthorized } from "../../http/Errors.ts"
 import { core, personal, type Request, type Route, withFiles, withRateClass } from "../../http/Route.ts"
 import type { Account as Person } from "../auth/Identity.ts"
+import type { MediaUpload } from "../media/MediaUpload.ts"
 import { activeAccount } from "../RouteSteps.ts"
+import * as AccountChanges from "./AccountChanges.ts"
 import * as AccountJson from "./AccountJson.ts"
 import * as ProfileInput from "./ProfileInput.ts"
 
-type Needs = Pick<Deps, "accounts" | "attachments" | "bus" | "hydration" | "mediaUpload" | "relations" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "bus" | "hydration" | "settings"> {
+  readonly attachments: AttachmentStore["Service"]
+  readonly mediaUpload: MediaUpload
+  readonly relations: RelationStore["Service"]
+}
 
 type Render = (row: AccountRow) => Effect.Effect<unknown, StoreError>
 
@@ -37,8 +43,7 @@ const uploadsOf = (request: Request) =>
 /** Announces that the account changed, and answers with it as its owner sees it. */
 const changed = (deps: Needs, me: Person, row: AccountRow, render: Render) =>
   Effect.gen(function*() {
-    deps.hydration.dropAccountNo(me.no)
-    yield* Invalidations.announce(deps, { _tag: "AccountChanged", accountIds: [String(me.id)] })
+    yield* AccountChanges.profile(deps, me)
     return Answer.json(yield* render(row))
   })
 

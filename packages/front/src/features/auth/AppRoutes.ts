@@ -1,6 +1,6 @@
 /** Registers client apps. */
 import * as TextLength from "@rookery/domain/text/TextLength"
-import type { OAuthApp } from "@rookery/store/auth/OAuthStore"
+import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -11,7 +11,9 @@ import * as RedirectUri from "./RedirectUri.ts"
 import * as Scopes from "./Scopes.ts"
 import * as Secrets from "./Secrets.ts"
 
-type Needs = Pick<Deps, "oauth" | "settings">
+interface Needs extends Pick<Deps, "settings"> {
+  readonly oauth: OAuthStore["Service"]
+}
 
 const nameMax = 60
 const redirectsMax = 10

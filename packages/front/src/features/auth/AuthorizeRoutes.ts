@@ -1,7 +1,9 @@
 /** The OAuth page where a person logs in and then allows or denies an app. It works without scripts. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
+import type { FairQueue } from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, oauthError } from "../../http/Errors.ts"
@@ -12,11 +14,16 @@ import * as AuthorizePages from "./AuthorizePages.ts"
 import * as AuthorizeRequest from "./AuthorizeRequest.ts"
 import * as BrowserSession from "./BrowserSession.ts"
 import { logIn } from "./passwords/LogIn.ts"
+import type { LoginThrottle } from "./passwords/LoginThrottle.ts"
 import * as Secrets from "./Secrets.ts"
 import type { Words } from "./words/en.ts"
 import { wordsFor } from "./words/Words.ts"
 
-type Needs = Pick<Deps, "accounts" | "loginHashes" | "loginThrottle" | "oauth" | "registry" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> {
+  readonly loginHashes: FairQueue
+  readonly loginThrottle: LoginThrottle
+  readonly oauth: OAuthStore["Service"]
+}
 
 type AuthRequest = AuthorizeRequest.AuthorizeRequest
 type Answering = Effect.Effect<Answer, ApiError | StoreError>

@@ -4,7 +4,7 @@
  * this browser before.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import { knownPlaceDays } from "@rookery/store/auth/OAuthStore"
+import { knownPlaceDays, type OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders } from "node:http"
@@ -13,7 +13,9 @@ import type { Request } from "../../http/Route.ts"
 import * as Clients from "./Clients.ts"
 import * as Secrets from "./Secrets.ts"
 
-type Needs = Pick<Deps, "oauth" | "settings">
+interface Needs extends Pick<Deps, "settings"> {
+  readonly oauth: OAuthStore["Service"]
+}
 
 const plain = { login: "rookery_authorize", device: "rookery_device" }
 /** Browsers accept cookies with these names only from this host over TLS, so no other host can set them. */

@@ -3,8 +3,11 @@ import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
 import * as Usernames from "@rookery/domain/accounts/Usernames"
 import { AccountId } from "@rookery/domain/ids/Ids"
 import type { AccountRow, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { IdSource } from "@rookery/store/ids/IdSource"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
+import type { FairQueue } from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { networkOf } from "../../http/ClientAddress.ts"
@@ -17,7 +20,11 @@ import * as PasswordRules from "./passwords/PasswordRules.ts"
 import * as Passwords from "./passwords/Passwords.ts"
 import { giveToken } from "./TokenRoutes.ts"
 
-type Needs = Pick<Deps, "accounts" | "directory" | "ids" | "oauth" | "registry" | "settings" | "signUpHashes">
+interface Needs extends Pick<Deps, "accounts" | "directory" | "registry" | "settings"> {
+  readonly ids: IdSource["Service"]
+  readonly oauth: OAuthStore["Service"]
+  readonly signUpHashes: FairQueue
+}
 
 export const usernameMax = 30
 

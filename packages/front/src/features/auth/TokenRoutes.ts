@@ -3,11 +3,11 @@
  * person's password.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { OAuthApp } from "@rookery/store/auth/OAuthStore"
+import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import { createHash } from "node:crypto"
-import * as Invalidations from "../../cache/Invalidations.ts"
+import type { FairQueue } from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { networkOf } from "../../http/ClientAddress.ts"
@@ -16,11 +16,17 @@ import * as Input from "../../http/input/Input.ts"
 import { core, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import { activeAccount } from "../RouteSteps.ts"
+import * as AuthChanges from "./AuthChanges.ts"
 import * as Clients from "./Clients.ts"
 import { logIn } from "./passwords/LogIn.ts"
+import type { LoginThrottle } from "./passwords/LoginThrottle.ts"
 import * as Secrets from "./Secrets.ts"
 
-type Needs = Pick<Deps, "accounts" | "bus" | "loginHashes" | "loginThrottle" | "oauth" | "registry" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "bus" | "registry" | "settings"> {
+  readonly loginHashes: FairQueue
+  readonly loginThrottle: LoginThrottle
+  readonly oauth: OAuthStore["Service"]
+}
 
 const decodeToken = Input.decoder(Schema.Struct({
   grant_type: Schema.optionalKey(Input.Text),
@@ -51,7 +57,7 @@ const tokenEntity = (token: string, scopes: string, createdAt: number) => ({
 
 /** Creates a token and returns the `Token` entity. */
 export const giveToken = (
-  deps: Pick<Deps, "oauth" | "settings">,
+  deps: Pick<Needs, "oauth" | "settings">,
   appId: bigint,
   account: AccountId | null,
   scopes: string,
@@ -99,7 +105,7 @@ const byCode = (deps: Needs, app: OAuthApp, fields: TokenInput): Granted =>
     })
     if (redeemed._tag === "Granted") return tokenEntity(token, redeemed.scopes, createdAt)
     const revoked = redeemed._tag === "Reused" ? redeemed.revoked : []
-    for (const tokenHash of revoked) yield* Invalidations.announce(deps, { _tag: "TokenRevoked", tokenHash })
+    for (const tokenHash of revoked) yield* AuthChanges.tokenRevoked(deps, tokenHash)
     return yield* Effect.fail(invalidCode)
   })
 
@@ -172,7 +178,7 @@ const revoke = (deps: Needs) => route("POST", "/oauth/revoke", open, (request) =
     const token = yield* deps.oauth.token(tokenHash)
     if (token !== undefined && token.appId !== app.id) return yield* Effect.fail(notYourToken)
     yield* deps.oauth.revoke(tokenHash)
-    yield* Invalidations.announce(deps, { _tag: "TokenRevoked", tokenHash })
+    yield* AuthChanges.tokenRevoked(deps, tokenHash)
     return Answer.json({})
   }))
 

@@ -2,37 +2,34 @@
  * Log-in, sign-up and log-out for the web app. The two pages leave a cookie in the browser. The app exchanges it for a
  * token, and then uses the public API like any other client.
  */
-import { webAppClientId } from "@rookery/store/auth/OAuthStore"
+import { type OAuthStore, webAppClientId } from "@rookery/store/auth/OAuthStore"
+import type { IdSource } from "@rookery/store/ids/IdSource"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import * as Invalidations from "../../cache/Invalidations.ts"
+import type { FairQueue } from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, forbidden, unauthorized } from "../../http/Errors.ts"
 import { core, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as AccountPages from "./AccountPages.ts"
+import * as AuthChanges from "./AuthChanges.ts"
 import { goTo, headersOf, problemOf, textOf } from "./AuthorizeRoutes.ts"
 import * as BrowserSession from "./BrowserSession.ts"
 import { deviceName } from "./DeviceName.ts"
 import { problemsOf } from "./FieldProblems.ts"
 import { logIn } from "./passwords/LogIn.ts"
+import type { LoginThrottle } from "./passwords/LoginThrottle.ts"
 import { makeSignUp } from "./SignUpRoutes.ts"
 import { giveToken } from "./TokenRoutes.ts"
 import { wordsFor } from "./words/Words.ts"
 
-type Needs = Pick<
-  Deps,
-  | "accounts"
-  | "bus"
-  | "directory"
-  | "ids"
-  | "loginHashes"
-  | "loginThrottle"
-  | "oauth"
-  | "registry"
-  | "settings"
-  | "signUpHashes"
->
+interface Needs extends Pick<Deps, "accounts" | "bus" | "directory" | "registry" | "settings"> {
+  readonly ids: IdSource["Service"]
+  readonly loginHashes: FairQueue
+  readonly loginThrottle: LoginThrottle
+  readonly oauth: OAuthStore["Service"]
+  readonly signUpHashes: FairQueue
+}
 
 /** The app's page that gets the token, and then opens `next`. */
 const signedInPath = "/signed-in"
@@ -183,7 +180,7 @@ const logOut = (deps: Needs) => personal("POST", "/log-out", "read", (request) =
   Effect.gen(function*() {
     const { tokenHash } = request.identity!
     yield* deps.oauth.revoke(tokenHash)
-    yield* Invalidations.announce(deps, { _tag: "TokenRevoked", tokenHash })
+    yield* AuthChanges.tokenRevoked(deps, tokenHash)
     yield* BrowserSession.logOut(deps, yield* BrowserSession.read(deps, request))
     return Answer.json({})
   }))

@@ -1,7 +1,7 @@
 /** Direct posts, grouped into conversations. */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { mentionsMax } from "@rookery/domain/text/TextTokens"
-import type { WithPeople } from "@rookery/store/conversations/ConversationStore"
+import type { ConversationStore, WithPeople } from "@rookery/store/conversations/ConversationStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -13,7 +13,9 @@ import type { Account } from "../auth/Identity.ts"
 import { addressOf } from "../RouteSteps.ts"
 import * as ConversationJson from "./ConversationJson.ts"
 
-type Needs = Pick<Deps, "accounts" | "conversations" | "reader" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "reader" | "settings"> {
+  readonly conversations: ConversationStore["Service"]
+}
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 

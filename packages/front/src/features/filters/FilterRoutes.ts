@@ -3,19 +3,24 @@
  * account's whole list. If another request changes the list meanwhile, the change is tried again.
  */
 import type { Filter } from "@rookery/domain/filters/Filters"
+import type { FilterStore } from "@rookery/store/filters/FilterStore"
+import type { IdSource } from "@rookery/store/ids/IdSource"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, unavailable } from "../../http/Errors.ts"
 import { personal, type Request, type Route } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import { found } from "../RouteSteps.ts"
+import * as FilterChanges from "./FilterChanges.ts"
 import * as FilterInput from "./FilterInput.ts"
 import * as FilterJson from "./FilterJson.ts"
 
-type Needs = Pick<Deps, "blocksAndMutes" | "bus" | "filters" | "ids" | "reader">
+interface Needs extends Pick<Deps, "blocksAndMutes" | "bus" | "reader"> {
+  readonly filters: FilterStore["Service"]
+  readonly ids: IdSource["Service"]
+}
 type FilterList = ReadonlyArray<Filter>
 type Attempt<A> = Effect.Effect<A, ApiError | StoreError>
 
@@ -24,13 +29,6 @@ const attemptsMax = 10
 
 const read = (deps: Needs, me: Account): Attempt<FilterList> =>
   Effect.map(deps.filters.read([me.id]), ([list]) => list!.filters)
-
-/** Drops the caches of all fronts, and tells the person's clients. */
-const announce = (deps: Needs, me: Account) =>
-  Effect.andThen(
-    Effect.sync(() => deps.blocksAndMutes.drop(me.id)),
-    Invalidations.announce(deps, { _tag: "FiltersChanged", accountIds: [String(me.id)] })
-  )
 
 const change = (
   deps: Needs,
@@ -43,7 +41,7 @@ const change = (
     const { filters, version } = list!
     const changed = yield* edit(filters)
     yield* FilterInput.checkLimits(filters, changed)
-    if (yield* deps.filters.replace(me.id, version, changed)) return yield* announce(deps, me)
+    if (yield* deps.filters.replace(me.id, version, changed)) return yield* FilterChanges.replaced(deps, me)
     return yield* attempt < attemptsMax ? change(deps, me, edit, attempt + 1) : Effect.fail(unavailable())
   })
 

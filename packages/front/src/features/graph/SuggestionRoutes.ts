@@ -1,6 +1,8 @@
 /** Suggests people to follow, with the reason. */
 import type { Suggestion } from "@rookery/protocol/Relationships"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { GraphStore } from "@rookery/store/graph/GraphStore"
+import type { RelationStore } from "@rookery/store/relations/RelationStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -8,12 +10,14 @@ import * as Input from "../../http/input/Input.ts"
 import { documented, extra, personal, type Route } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
+import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 import * as FollowGraph from "./FollowGraph.ts"
 
-type Needs = Pick<
-  Deps,
-  "accounts" | "blocksAndMutes" | "calls" | "graph" | "overload" | "relations" | "searchAndTrends" | "settings"
->
+interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "overload" | "settings"> {
+  readonly graph: GraphStore["Service"]
+  readonly relations: RelationStore["Service"]
+  readonly searchAndTrends: SearchAndTrends
+}
 
 const pageDefault = 40
 const pageMost = 80

@@ -2,7 +2,9 @@
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
-import type { FeaturedTag } from "@rookery/store/hashtags/FeaturedTagStore"
+import type { FeaturedTag, FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
+import type { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
+import type { RelationStore } from "@rookery/store/relations/RelationStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -13,19 +15,15 @@ import { profileUrl } from "../accounts/AccountJson.ts"
 import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import type { Account } from "../auth/Identity.ts"
 import { activeAccount, anyAccount, tagList, tagNamed } from "../RouteSteps.ts"
+import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 import { spelledTagList } from "../search/SearchTags.ts"
 
-type Needs = Pick<
-  Deps,
-  | "accounts"
-  | "blocksAndMutes"
-  | "featuredTags"
-  | "relations"
-  | "savedPosts"
-  | "searchAndTrends"
-  | "settings"
-  | "remoteProfiles"
->
+interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "settings" | "remoteProfiles"> {
+  readonly featuredTags: FeaturedTagStore["Service"]
+  readonly relations: RelationStore["Service"]
+  readonly savedPosts: SavedPostStore["Service"]
+  readonly searchAndTrends: SearchAndTrends
+}
 
 const suggestionsMax = 10
 

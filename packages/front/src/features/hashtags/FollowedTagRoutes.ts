@@ -1,7 +1,8 @@
 /** Following hashtags. Their public posts are in the follower's home timeline. */
 import * as Limits from "@rookery/domain/Limits"
+import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
+import type { FollowedTagStore } from "@rookery/store/hashtags/FollowedTagStore"
 import { Effect, Schema } from "effect"
-import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid } from "../../http/Errors.ts"
@@ -9,11 +10,14 @@ import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { personal, type Route, withRateClass } from "../../http/Route.ts"
 import { addressOf, tagList, tagNamed } from "../RouteSteps.ts"
+import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
+import * as HashtagChanges from "./HashtagChanges.ts"
 
-type Needs = Pick<
-  Deps,
-  "blocksAndMutes" | "bus" | "calls" | "featuredTags" | "followedTags" | "searchAndTrends" | "settings"
->
+interface Needs extends Pick<Deps, "blocksAndMutes" | "bus" | "calls" | "settings"> {
+  readonly featuredTags: FeaturedTagStore["Service"]
+  readonly followedTags: FollowedTagStore["Service"]
+  readonly searchAndTrends: SearchAndTrends
+}
 
 const pageDefault = 100
 const pageMost = 200
@@ -35,8 +39,7 @@ const setFollowed = (deps: Needs, following: boolean) =>
           )
         }
         if (result._tag === "Changed") {
-          deps.blocksAndMutes.drop(me.id)
-          yield* Invalidations.announce(deps, { _tag: "RelationChanged", accountIds: [String(me.id)] })
+          yield* HashtagChanges.followed(deps, me)
           // If the window does not answer now, the outbox updates it soon.
           yield* Effect.ignore(deps.calls.resumeRelation(me.id, result.outboxId))
         }

@@ -8,10 +8,13 @@ import * as Input from "../../http/input/Input.ts"
 import type { Route } from "../../http/Route.ts"
 import type { Detail } from "../auth/passwords/NewPassword.ts"
 import { forRole } from "../moderation/AdminAccess.ts"
+import type { Instance } from "./Instance.ts"
 import { contactOf } from "./InstanceJson.ts"
 import { fieldNames, read } from "./SettingsInput.ts"
 
-type Needs = Pick<Deps, "accounts" | "instance" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "settings"> {
+  readonly instance: Instance
+}
 
 const decode = Input.decoder(Schema.Struct({
   title: Schema.optionalKey(Input.Text),

@@ -4,10 +4,16 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { core, open, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
+import type { Instance } from "./Instance.ts"
 import * as InstanceJson from "./InstanceJson.ts"
 import { languages } from "./Languages.ts"
+import type { Activity, Totals } from "./Totals.ts"
 
-type Needs = Pick<Deps, "activity" | "instance" | "settings" | "totals">
+interface Needs extends Pick<Deps, "settings"> {
+  readonly activity: Activity
+  readonly instance: Instance
+  readonly totals: Totals
+}
 
 const nodeinfoType = 'application/json; profile="http://nodeinfo.diaspora.software/ns/schema/2.0#"; charset=utf-8'
 

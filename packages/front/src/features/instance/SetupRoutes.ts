@@ -4,43 +4,43 @@
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { IdSource } from "@rookery/store/ids/IdSource"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
+import type { FairQueue } from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, invalid } from "../../http/Errors.ts"
 import { open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as AccountChanges from "../accounts/AccountChanges.ts"
 import { headersOf, problemOf, textOf } from "../auth/AuthorizeRoutes.ts"
 import * as BrowserSession from "../auth/BrowserSession.ts"
 import { problemsOf } from "../auth/FieldProblems.ts"
 import { logIn } from "../auth/passwords/LogIn.ts"
+import type { LoginThrottle } from "../auth/passwords/LoginThrottle.ts"
 import * as Secrets from "../auth/Secrets.ts"
 import { makeSignUp } from "../auth/SignUpRoutes.ts"
 import { enter, firstSteps } from "../auth/WebLogInRoutes.ts"
 import type { Words } from "../auth/words/en.ts"
 import { wordsFor } from "../auth/words/Words.ts"
-import { announceChange, anyAccount } from "../RouteSteps.ts"
+import { anyAccount } from "../RouteSteps.ts"
+import type { Instance } from "./Instance.ts"
 import * as SettingsInput from "./SettingsInput.ts"
 import * as SetupLink from "./SetupLink.ts"
 import * as SetupPages from "./SetupPages.ts"
 import { setupWordsFor } from "./SetupWords.ts"
 
-type Needs = Pick<
-  Deps,
-  | "accounts" |
-  "bus" |
-  "directory" |
-  "hydration" |
-  "ids" |
-  "instance" |
-  "loginHashes" |
-  "loginThrottle" |
-  "oauth"
-  | "registry" |
-  "settings" |
-  "signUpHashes" |
-  "tokens"
->
+interface Needs
+  extends Pick<Deps, "accounts" | "bus" | "directory" | "hydration" | "registry" | "settings" | "tokens">
+{
+  readonly ids: IdSource["Service"]
+  readonly instance: Instance
+  readonly loginHashes: FairQueue
+  readonly loginThrottle: LoginThrottle
+  readonly oauth: OAuthStore["Service"]
+  readonly signUpHashes: FairQueue
+}
 
 /** Longer than a request may take. If its front dies, the link works again after this time. */
 const reservationMillis = 30_000
@@ -127,7 +127,7 @@ const submit = (deps: Needs, hasWebApp: boolean) => (request: Request): Effect.E
     if (typeof owner === "object") return again(refusalOf(words, owner))
 
     yield* instance.reload
-    yield* announceChange(deps, yield* anyAccount(deps, owner))
+    yield* AccountChanges.access(deps, yield* anyAccount(deps, owner))
     if (!hasWebApp) return SetupPages.done(settings, words)
     return enter(form.hasAccount ? "/" : firstSteps("/"), yield* BrowserSession.logIn(deps, browser, owner))
   })

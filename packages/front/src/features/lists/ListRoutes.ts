@@ -2,9 +2,8 @@
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Lists from "@rookery/domain/lists/Lists"
 import * as TextLength from "@rookery/domain/text/TextLength"
-import type { List, ListSettings, ListWritten, MemberRefusal } from "@rookery/store/lists/ListStore"
+import type { List, ListSettings, ListStore, ListWritten, MemberRefusal } from "@rookery/store/lists/ListStore"
 import { Effect, Schema } from "effect"
-import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
@@ -13,9 +12,14 @@ import * as LinkHeader from "../../http/LinkHeader.ts"
 import { personal, type Request, type Route } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import { accountList, addressOf, anyAccount, found } from "../RouteSteps.ts"
+import * as ListChanges from "./ListChanges.ts"
+import type { ListFeeds } from "./ListFeeds.ts"
 import * as ListTimeline from "./ListTimeline.ts"
 
-type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "bus" | "calls" | "listFeeds" | "lists" | "reader" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "bus" | "calls" | "reader" | "settings"> {
+  readonly listFeeds: ListFeeds
+  readonly lists: ListStore["Service"]
+}
 
 const pageDefault = 40
 const pageMost = 80
@@ -73,9 +77,7 @@ const settingsOf = (request: Request): Effect.Effect<Partial<ListSettings>, ApiE
  */
 const afterChange = (deps: Needs, me: Account, list: bigint, { outboxId }: ListWritten) =>
   Effect.gen(function*() {
-    deps.listFeeds.drop(me.id, list)
-    deps.blocksAndMutes.drop(me.id)
-    yield* Invalidations.announce(deps, { _tag: "RelationChanged", accountIds: [String(me.id)], listId: String(list) })
+    yield* ListChanges.changed(deps, me, list)
     if (outboxId !== undefined) yield* Effect.ignore(deps.calls.resumeRelation(me.id, outboxId))
   })
 

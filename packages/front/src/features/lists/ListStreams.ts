@@ -1,5 +1,5 @@
 /**
- * Streams of list timelines. Every front gets the announcements of new, edited and deleted posts (Invalidations.ts). It
+ * Streams of list timelines. Every front gets the announcements of new, edited and deleted posts (StreamChanges.ts). It
  * sends posts that belong in a list to the streams of the list's owner. If an announcement is lost, clients see the
  * post when they next read the timeline.
  */
@@ -17,6 +17,7 @@ import * as Frames from "../streaming/Frames.ts"
 import * as StreamNames from "../streaming/StreamNames.ts"
 import * as Subscriptions from "../streaming/Subscriptions.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
+import type { ListFeeds } from "./ListFeeds.ts"
 import * as ListTimeline from "./ListTimeline.ts"
 
 export interface ListStreams {
@@ -33,7 +34,8 @@ export interface ListStreams {
   readonly reload: (list?: bigint) => void
 }
 
-interface ListStreamDeps extends Pick<Deps, "hydration" | "listFeeds" | "reader"> {
+interface ListStreamDeps extends Pick<Deps, "hydration" | "reader"> {
+  readonly listFeeds: ListFeeds
   readonly subscriptions: Subscriptions.Subscriptions
   readonly viewerStates: ViewerStates
   readonly bufferMax: number

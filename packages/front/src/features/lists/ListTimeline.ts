@@ -7,9 +7,11 @@ import type { Hydrated } from "../../read/Hydration.ts"
 import type { Page } from "../../read/Reader.ts"
 import type { ReadsRepliesTo } from "../../read/Rules.ts"
 import type { Account } from "../auth/Identity.ts"
-import type { ListFeed } from "./ListFeeds.ts"
+import type { ListFeed, ListFeeds } from "./ListFeeds.ts"
 
-type Needs = Pick<Deps, "listFeeds" | "reader">
+interface Needs extends Pick<Deps, "reader"> {
+  readonly listFeeds: ListFeeds
+}
 
 /** Lists never show direct posts, even if they mention the owner of the list. */
 const isListed = ({ rendered }: Hydrated): boolean => rendered.visibility !== "direct"

@@ -4,6 +4,7 @@
  */
 import * as Logs from "@rookery/observe/Logs"
 import type { Credentials } from "@rookery/store/accounts/AccountStore"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { DueMail, MailStore } from "@rookery/store/mail/MailStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Latch, type Scope } from "effect"
@@ -14,7 +15,10 @@ import type { DatacenterUnreachable } from "../auth/Registry.ts"
 import { textOf } from "./MailTexts.ts"
 import type * as Smtp from "./Smtp.ts"
 
-type Needs = Pick<Deps, "accounts" | "oauth" | "registry" | "settings"> & { readonly mails: MailStore["Service"] }
+interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> {
+  readonly oauth: OAuthStore["Service"]
+  readonly mails: MailStore["Service"]
+}
 
 export interface MailSender {
   /** Sends a new mail now. Without it, the mail waits for some seconds. */

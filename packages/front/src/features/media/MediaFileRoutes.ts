@@ -3,15 +3,19 @@
  * one may load the picture. Pictures of suspended accounts and deleted posts are not served.
  */
 import * as Media from "@rookery/domain/media/Media"
-import type { ByteRange, MediaObject } from "@rookery/store/media/MediaStore"
+import type { ByteRange, MediaObject, MediaStore } from "@rookery/store/media/MediaStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { notFound, unavailable } from "../../http/Errors.ts"
 import { core, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import type { MediaAccess } from "./MediaAccess.ts"
 import { path } from "./MediaJson.ts"
 
-type Needs = Pick<Deps, "mediaAccess" | "objects" | "settings">
+interface Needs extends Pick<Deps, "settings"> {
+  readonly mediaAccess: MediaAccess
+  readonly objects: MediaStore["Service"]
+}
 
 /** Parses a range with a start. For other ranges the answer is the whole file, as HTTP allows. */
 const rangeOf = (request: Request): ByteRange | undefined => {

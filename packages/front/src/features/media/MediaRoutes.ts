@@ -1,6 +1,7 @@
 /** Uploads, reads, describes and deletes pictures before they are posted. */
 import { MediaId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { AttachmentStore } from "@rookery/store/media/AttachmentStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -11,8 +12,12 @@ import { personal, type Request, type Route, withFiles, withRateClass } from "..
 import type { Account } from "../auth/Identity.ts"
 import { About, aboutOf } from "./MediaInput.ts"
 import * as MediaJson from "./MediaJson.ts"
+import type { MediaUpload } from "./MediaUpload.ts"
 
-type Needs = Pick<Deps, "attachments" | "mediaUpload" | "settings">
+interface Needs extends Pick<Deps, "settings"> {
+  readonly attachments: AttachmentStore["Service"]
+  readonly mediaUpload: MediaUpload
+}
 
 const decodeAbout = Input.decoder(Schema.Struct(About))
 

@@ -1,7 +1,7 @@
 /** Admin routes for accounts and posts. They are Rookery's own addition to the API. */
 import * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
-import type { ModeratedAccount } from "@rookery/store/moderation/ModerationStore"
+import type { ModeratedAccount, ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -9,13 +9,16 @@ import * as Answer from "../../http/Answer.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Route } from "../../http/Route.ts"
+import * as AccountChanges from "../accounts/AccountChanges.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
-import { removed } from "../posts/StatusRoutes.ts"
-import { announceChange, anyAccount } from "../RouteSteps.ts"
+import * as PostChanges from "../posts/PostChanges.ts"
+import { anyAccount } from "../RouteSteps.ts"
 import { actOf, moderating, notAllowed, reasonField } from "./AdminAccess.ts"
 import { linkOf } from "./AdminReportRoutes.ts"
 
-type Needs = Pick<Deps, "accounts" | "bus" | "calls" | "hydration" | "moderation" | "reader" | "settings" | "tokens">
+interface Needs extends Pick<Deps, "accounts" | "bus" | "calls" | "hydration" | "reader" | "settings" | "tokens"> {
+  readonly moderation: ModerationStore["Service"]
+}
 
 const decodeFilter = Input.decoder(Schema.Struct({
   suspended: Schema.optionalKey(Input.Flag),
@@ -110,7 +113,7 @@ const setSuspended = (deps: Needs, suspended: boolean) =>
       const row = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
       if (!Roles.maySetSuspended(role, Roles.of(row), suspended)) return yield* Effect.fail(notAllowed)
       yield* deps.moderation.setSuspended(row.id, suspended, yield* actOf(request, me))
-      yield* announceChange(deps, row)
+      yield* AccountChanges.access(deps, row)
       return yield* shown(deps, row.id)
     }))
 
@@ -123,7 +126,7 @@ const removePost = (deps: Needs) =>
     Effect.gen(function*() {
       const { by, reason } = yield* actOf(request, me)
       const post = yield* deps.calls.moderate(yield* Input.postId(request.params[0]!), by!, reason)
-      removed(deps, post)
+      PostChanges.removed(deps, post)
       const bytes = yield* deps.reader.presentOne(undefined, yield* deps.hydration.fromPost(post))
       return Answer.json({ ...JSON.parse(bytes.toString("utf8")), text: post.text })
     }))

@@ -1,6 +1,6 @@
 /** Admin routes for reports and for the log of admin actions. They are Rookery's own addition to the API. */
 import { AccountId } from "@rookery/domain/ids/Ids"
-import type { LogEntry, Report } from "@rookery/store/moderation/ModerationStore"
+import type { LogEntry, ModerationStore, Report } from "@rookery/store/moderation/ModerationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -15,7 +15,9 @@ import { addressOf } from "../RouteSteps.ts"
 import { actOf, moderating, reasonField } from "./AdminAccess.ts"
 import * as ReportRoutes from "./ReportRoutes.ts"
 
-type Needs = Pick<Deps, "accounts" | "hydration" | "moderation" | "reader" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "hydration" | "reader" | "settings"> {
+  readonly moderation: ModerationStore["Service"]
+}
 
 const Filter = { account_id: Input.MaybeId, target_account_id: Input.MaybeId, resolved: Schema.optionalKey(Input.Flag) }
 const decodeFilter = Input.decoder(Schema.Struct({ ...Filter, ...Input.Paging }))

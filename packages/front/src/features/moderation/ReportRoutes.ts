@@ -2,7 +2,7 @@
 import { AccountId, type PostId } from "@rookery/domain/ids/Ids"
 import * as Moderation from "@rookery/domain/moderation/Moderation"
 import * as TextLength from "@rookery/domain/text/TextLength"
-import type { Report } from "@rookery/store/moderation/ModerationStore"
+import type { ModerationStore, Report } from "@rookery/store/moderation/ModerationStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -13,7 +13,9 @@ import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 import { activeAccount } from "../RouteSteps.ts"
 
-type Needs = Pick<Deps, "accounts" | "moderation" | "reader" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "reader" | "settings"> {
+  readonly moderation: ModerationStore["Service"]
+}
 
 /** `forward` has no effect, because there are no other servers. */
 const decodeReport = Input.decoder(Schema.Struct({

@@ -1,7 +1,7 @@
 /** Grouped notifications, as newer clients show them. */
 import type { FilterContext } from "@rookery/domain/filters/Filters"
 import { groupable, type NotificationKind } from "@rookery/domain/notifications/Notification"
-import type { NotificationGroup } from "@rookery/store/notifications/NotificationStore"
+import type { NotificationGroup, NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
@@ -17,7 +17,9 @@ import { accountList, addressOf } from "../RouteSteps.ts"
 import { countLimit, FilterFields, filterOf, kindsOf, pageOf } from "./NotificationRoutes.ts"
 import * as Notifications from "./Notifications.ts"
 
-type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "hydration" | "notifications" | "reader" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "hydration" | "reader" | "settings"> {
+  readonly notifications: NotificationStore["Service"]
+}
 
 const accountsMax = 80
 

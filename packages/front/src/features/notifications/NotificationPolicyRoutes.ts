@@ -2,6 +2,7 @@
 import { policyActions } from "@rookery/domain/notifications/Notification"
 import type {
   NotificationPolicy,
+  NotificationPolicyStore,
   NotificationRequest,
   PolicySummary
 } from "@rookery/store/notifications/NotificationPolicyStore"
@@ -18,7 +19,9 @@ import { addressOf } from "../RouteSteps.ts"
 import { pageOf, pathId } from "./NotificationRoutes.ts"
 import * as Notifications from "./Notifications.ts"
 
-type Needs = Pick<Deps, "accounts" | "hydration" | "notificationPolicies" | "reader" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "hydration" | "reader" | "settings"> {
+  readonly notificationPolicies: NotificationPolicyStore["Service"]
+}
 
 const idsMax = 200
 

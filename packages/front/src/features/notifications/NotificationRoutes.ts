@@ -2,7 +2,7 @@
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { kinds as allKinds, type NotificationKind } from "@rookery/domain/notifications/Notification"
-import type { NotificationFilter } from "@rookery/store/notifications/NotificationStore"
+import type { NotificationFilter, NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import { Effect, Exit, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -13,7 +13,9 @@ import { personal, type Route } from "../../http/Route.ts"
 import { addressOf } from "../RouteSteps.ts"
 import * as Notifications from "./Notifications.ts"
 
-type Needs = Pick<Deps, "hydration" | "notifications" | "reader" | "settings">
+interface Needs extends Pick<Deps, "hydration" | "reader" | "settings"> {
+  readonly notifications: NotificationStore["Service"]
+}
 
 const pageDefault = 40
 const pageMost = 80

@@ -3,6 +3,7 @@
  * every process.
  */
 import * as Counters from "@rookery/observe/Counters"
+import type { State } from "@rookery/observe/Dependencies"
 import * as Metrics from "@rookery/observe/Metrics"
 import { Effect } from "effect"
 import { performance } from "node:perf_hooks"
@@ -11,7 +12,9 @@ import * as Answer from "../../http/Answer.ts"
 import type { Route } from "../../http/Route.ts"
 import { administrative } from "../moderation/AdminAccess.ts"
 
-type Needs = Pick<Deps, "accounts" | "readiness">
+interface Needs extends Pick<Deps, "accounts"> {
+  readonly readiness: Effect.Effect<State>
+}
 
 interface Spread {
   /** Upper bounds in seconds. The last bucket has everything above. */

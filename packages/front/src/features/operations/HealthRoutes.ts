@@ -12,7 +12,9 @@ import { isAmong } from "../../http/ClientAddress.ts"
 import { notFound } from "../../http/Errors.ts"
 import { open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 
-type Needs = Pick<Deps, "readiness"> & Partial<Pick<Deps, "settings">>
+interface Needs extends Partial<Pick<Deps, "settings">> {
+  readonly readiness: Effect.Effect<Dependencies.State>
+}
 
 const isLoopback = isAmong(["127.0.0.0/8", "::1"])
 

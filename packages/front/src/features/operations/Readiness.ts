@@ -6,6 +6,11 @@ import * as PageBatch from "@rookery/protocol/PageBatch"
 import { Clock, Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 
+interface Needs extends Pick<Deps, "calls" | "directory"> {
+  /** Whether the front is stopping and accepts no new clients. */
+  readonly isDraining: () => boolean
+}
+
 const probeMillis = 2_000
 /** Minimum time between two probes, however often `/ready` is called. */
 const apartMillis = 1_000
@@ -18,7 +23,7 @@ const stopping: Dependencies.State = { missing: ["front (stopping)"], degraded: 
  * Returns the result of the last probe of the runners at once, and starts the next probe. If it waited for a frozen
  * runner, the load balancer would time out and remove the front.
  */
-export const make = (deps: Pick<Deps, "calls" | "directory" | "isDraining">): Effect.Effect<Dependencies.State> => {
+export const make = (deps: Needs): Effect.Effect<Dependencies.State> => {
   let shard = 0
   let nextProbeAt = 0
   let areRunnersAway = false

@@ -7,9 +7,12 @@ import { ApiError } from "../../http/Errors.ts"
 import { open, type Route, route } from "../../http/Route.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import type * as Instance from "../instance/InstanceJson.ts"
+import type { Totals } from "../instance/Totals.ts"
 import { html, type Markup, page, wantsPage } from "./Html.ts"
 
-type Needs = Pick<Deps, "settings" | "totals">
+interface Needs extends Pick<Deps, "settings"> {
+  readonly totals: Totals
+}
 
 /** Caches must store the two answers of this address separately. */
 const vary = ["vary", "Accept"]

@@ -1,5 +1,6 @@
 /** Reads many posts at once for edge caches, and view counts. Both are Rookery's own additions to the API. */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -9,8 +10,12 @@ import * as Input from "../../http/input/Input.ts"
 import { documented, optional, type Route, route, type RouteDoc } from "../../http/Route.ts"
 import { viewerOf } from "../RouteSteps.ts"
 import { batch } from "./StatusRoutes.ts"
+import type { Views } from "./Views.ts"
 
-type Needs = Pick<Deps, "reader" | "savedPosts" | "settings" | "views">
+interface Needs extends Pick<Deps, "reader" | "settings"> {
+  readonly savedPosts: SavedPostStore["Service"]
+  readonly views: Views
+}
 
 const idsMax = 128
 

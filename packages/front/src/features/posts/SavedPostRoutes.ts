@@ -1,10 +1,10 @@
 /** Bookmarks, favourites, pins and muted conversations. */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
-import type { SavedPost, SavedPostQuery } from "@rookery/store/posts/SavedPostStore"
+import type { PostStore } from "@rookery/store/posts/PostStore"
+import type { SavedPost, SavedPostQuery, SavedPostStore } from "@rookery/store/posts/SavedPostStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
-import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid, notFound } from "../../http/Errors.ts"
@@ -15,25 +15,22 @@ import * as CursorPages from "../../read/CursorPages.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
 import { addressOf, changedAnswer, targetOf } from "../RouteSteps.ts"
+import * as PostChanges from "./PostChanges.ts"
 import { undoneAnswer, undoTargetOf } from "./Undoing.ts"
 
-type Needs = Pick<Deps, "blocksAndMutes" | "bus" | "hydration" | "posts" | "reader" | "savedPosts" | "settings">
+interface Needs extends Pick<Deps, "blocksAndMutes" | "bus" | "hydration" | "reader" | "settings"> {
+  readonly posts: PostStore["Service"]
+  readonly savedPosts: SavedPostStore["Service"]
+}
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
-
-/** Drops the cached post on all fronts. The cached rendering says whether the post has any interactions. */
-const changed = (deps: Needs, id: bigint) =>
-  Effect.andThen(
-    Effect.sync(() => deps.hydration.dropPost(id)),
-    Invalidations.announce(deps, { _tag: "PostChanged", postIds: [String(id)] })
-  )
 
 const bookmark = (deps: Needs) =>
   personal("POST", "/api/v1/statuses/:id/bookmark", "write:bookmarks", (request, me) =>
     Effect.gen(function*() {
       const target = yield* targetOf(deps, request)
       const { id } = target.rendered
-      if (yield* deps.savedPosts.setBookmark(me.id, id, true)) yield* changed(deps, id)
+      if (yield* deps.savedPosts.setBookmark(me.id, id, true)) yield* PostChanges.saved(deps, id)
       return yield* changedAnswer(deps, me, target)
     }))
 
@@ -41,7 +38,7 @@ const unbookmark = (deps: Needs) =>
   personal("POST", "/api/v1/statuses/:id/unbookmark", "write:bookmarks", (request, me) =>
     Effect.gen(function*() {
       const target = yield* undoTargetOf(deps, request, me, "bookmarked")
-      if (yield* deps.savedPosts.setBookmark(me.id, target.id, false)) yield* changed(deps, target.id)
+      if (yield* deps.savedPosts.setBookmark(me.id, target.id, false)) yield* PostChanges.saved(deps, target.id)
       return yield* undoneAnswer(deps, me, target)
     }))
 
@@ -69,20 +66,16 @@ const setPin = (deps: Needs, wanted: boolean) =>
             invalid(`Validation failed: You have already pinned the maximum number of posts (${Limits.pinsMax})`)
           )
         }
-        yield* changed(deps, target.id)
+        yield* PostChanges.saved(deps, target.id)
         return yield* changedAnswer(deps, me, before)
       })
   )
 
-/**
- * Mutes or unmutes a conversation; a muted one causes no notifications. The cache of blocks and mutes knows whether a
- * viewer mutes any conversation, so all fronts drop the viewer's entry.
- */
+/** Mutes or unmutes a conversation; a muted one causes no notifications. */
 const setMuted = (deps: Needs, me: Account, id: PostId, wanted: boolean) =>
   Effect.gen(function*() {
     if (!(yield* deps.savedPosts.setConversationMuted(me.id, id, wanted))) return yield* Effect.fail(notFound())
-    deps.blocksAndMutes.drop(me.id)
-    yield* Invalidations.announce(deps, { _tag: "RelationChanged", accountIds: [String(me.id)] })
+    yield* PostChanges.conversationMuted(deps, me)
   })
 
 const mute = (deps: Needs) =>

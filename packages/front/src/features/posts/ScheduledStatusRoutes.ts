@@ -6,7 +6,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
 import { unusable } from "@rookery/domain/media/Media"
 import type { PostDraft } from "@rookery/domain/posts/Post"
-import type { ScheduledPost, ScheduleRefusal } from "@rookery/store/posts/ScheduledPostStore"
+import type { ScheduledPost, ScheduledPostStore, ScheduleRefusal } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -18,7 +18,9 @@ import type { Account } from "../auth/Identity.ts"
 import { addressOf } from "../RouteSteps.ts"
 import * as ScheduledStatusJson from "./ScheduledStatusJson.ts"
 
-type Needs = Pick<Deps, "scheduledPosts" | "settings">
+interface Needs extends Pick<Deps, "settings"> {
+  readonly scheduledPosts: ScheduledPostStore["Service"]
+}
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 const decodeTime = Input.decoder(

@@ -1,5 +1,6 @@
 /** Likes and reposts. On a repost, they act on the reposted post. */
 import type { Post } from "@rookery/domain/posts/Post"
+import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Schema } from "effect"
 import { randomUUID } from "node:crypto"
 import type { Deps } from "../../Deps.ts"
@@ -8,15 +9,18 @@ import * as Input from "../../http/input/Input.ts"
 import { personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
+import type { ListFeeds } from "../lists/ListFeeds.ts"
 import { statusAnswer, targetOf } from "../RouteSteps.ts"
+import type { AuthorPages } from "../timelines/AuthorPages.ts"
 import * as PopularPosts from "./PopularPosts.ts"
-import { published } from "./StatusRoutes.ts"
+import * as PostChanges from "./PostChanges.ts"
 import { undoneAnswer, undoTargetOf } from "./Undoing.ts"
 
-type Needs = Pick<
-  Deps,
-  "authorPages" | "blocksAndMutes" | "calls" | "follows" | "hydration" | "listFeeds" | "posts" | "reader"
->
+interface Needs extends Pick<Deps, "blocksAndMutes" | "calls" | "follows" | "hydration" | "reader"> {
+  readonly authorPages: AuthorPages
+  readonly listFeeds: ListFeeds
+  readonly posts: PostStore["Service"]
+}
 
 const decodeReblog = Input.decoder(Schema.Struct({
   visibility: Schema.optionalKey(Schema.NullOr(Schema.Literals(["public", "unlisted", "private", ""])))
@@ -26,7 +30,7 @@ const decodeReblog = Input.decoder(Schema.Struct({
 const setLike = (deps: Needs, me: Account, before: Hydrated, liked: boolean) =>
   Effect.gen(function*() {
     const post = yield* deps.calls.setLike(before.rendered.id, me.id, liked)
-    deps.hydration.dropPost(post.id)
+    PostChanges.liked(deps, post.id)
     return yield* statusAnswer(
       deps,
       me,
@@ -48,7 +52,7 @@ const unfavourite = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
       const target = yield* undoTargetOf(deps, request, me, "liked", popularPosts.targetOf(request, me))
       if (target.item !== undefined) return yield* setLike(deps, me, target.item, false)
       yield* deps.calls.setLike(target.id, me.id, false)
-      deps.hydration.dropPost(target.id)
+      PostChanges.liked(deps, target.id)
       return yield* undoneAnswer(deps, me, target)
     }))
 
@@ -73,7 +77,7 @@ const reblog = (deps: Needs) =>
         replyTo: null,
         repostOf: target.id
       })
-      published(deps, repost)
+      PostChanges.published(deps, repost)
       return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(repost, before))
     }))
 
@@ -90,10 +94,8 @@ const unreblog = (deps: Needs) =>
           "ApiError",
           (error) => error.status === 404 ? Effect.void : Effect.fail(error)
         )
-        deps.hydration.dropPost(repost)
       }
-      deps.hydration.dropPost(id)
-      deps.hydration.dropAccountNo(me.no)
+      PostChanges.repostUndone(deps, me, id, repost)
       return yield* undoneAnswer(deps, me, target)
     }))
 

@@ -1,6 +1,6 @@
 /** Details of a status: its thread, its earlier versions, and who liked and reposted it. */
 import type { PostId } from "@rookery/domain/ids/Ids"
-import type { InteractingAccount, PostEdit } from "@rookery/store/posts/PostStore"
+import type { InteractingAccount, PostEdit, PostStore } from "@rookery/store/posts/PostStore"
 import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
@@ -19,7 +19,9 @@ import { accountList, addressOf, targetOf, viewerOf } from "../RouteSteps.ts"
 import { namesOf } from "./StatusJson.ts"
 import * as TextHtml from "./TextHtml.ts"
 
-type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "posts" | "reader" | "remotePosts" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "reader" | "remotePosts" | "settings"> {
+  readonly posts: PostStore["Service"]
+}
 
 const ancestorsMax = 100
 const descendantsMax = 200

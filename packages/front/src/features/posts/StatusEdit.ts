@@ -14,6 +14,7 @@ import type { Account } from "../auth/Identity.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import * as PollInput from "../polls/PollInput.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
+import * as PostChanges from "./PostChanges.ts"
 import * as StatusInput from "./StatusInput.ts"
 
 type Needs = Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">
@@ -77,6 +78,6 @@ export const editPost = (
   input: StatusInput.StatusInput
 ): Effect.Effect<Post | Answer, ApiError | StoreError> =>
   editOnce(deps, me, id, input).pipe(
-    Effect.tapError((error) => isStale(error) ? Effect.sync(() => deps.hydration.dropPost(id)) : Effect.void),
+    Effect.tapError((error) => isStale(error) ? Effect.sync(() => PostChanges.edited(deps, id)) : Effect.void),
     Effect.retry({ while: isStale, times: Limits.editsMax })
   )

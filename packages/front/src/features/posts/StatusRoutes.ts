@@ -1,7 +1,9 @@
 /** Creates, reads, edits and deletes statuses. */
 import { AppId, PostId } from "@rookery/domain/ids/Ids"
-import type { Post, PostDraft } from "@rookery/domain/posts/Post"
+import type { PostDraft } from "@rookery/domain/posts/Post"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
+import type { AttachmentStore } from "@rookery/store/media/AttachmentStore"
+import type { ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
 import { createHash, randomUUID } from "node:crypto"
 import type { Deps } from "../../Deps.ts"
@@ -9,27 +11,25 @@ import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import * as Input from "../../http/input/Input.ts"
 import { core, optional, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import type { ListFeeds } from "../lists/ListFeeds.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import { pollOf } from "../polls/PollInput.ts"
 import { statusAnswer, viewerOf } from "../RouteSteps.ts"
+import type { AuthorPages } from "../timelines/AuthorPages.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
+import * as PostChanges from "./PostChanges.ts"
 import * as ScheduledStatusRoutes from "./ScheduledStatusRoutes.ts"
 import { editPost } from "./StatusEdit.ts"
 import * as StatusInput from "./StatusInput.ts"
+import type { Views } from "./Views.ts"
 
-type Needs = Pick<
-  Deps,
-  | "accounts"
-  | "attachments"
-  | "authorPages"
-  | "calls"
-  | "hydration"
-  | "listFeeds"
-  | "reader"
-  | "scheduledPosts"
-  | "settings"
-  | "views"
->
+interface Needs extends Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings"> {
+  readonly attachments: AttachmentStore["Service"]
+  readonly authorPages: AuthorPages
+  readonly listFeeds: ListFeeds
+  readonly scheduledPosts: ScheduledPostStore["Service"]
+  readonly views: Views
+}
 
 const idsMax = 20
 
@@ -46,30 +46,6 @@ const requestKeyOf = (request: Request): string => {
   return typeof key === "string" && key !== ""
     ? `c:${createHash("sha256").update(key).digest("hex")}`
     : `r:${randomUUID()}`
-}
-
-/**
- * Drops cached posts that a change of `post` affects. It does not wait for the bus, so that people see their own
- * writes.
- */
-const dropAround = (deps: Pick<Deps, "hydration">, post: Post): void => {
-  deps.hydration.dropPost(post.id)
-  if (post.replyTo !== null) deps.hydration.dropPost(post.replyTo)
-  if (post.repostOf !== null) deps.hydration.dropPost(post.repostOf)
-}
-
-/** Updates the caches after a new post. */
-export const published = (deps: Pick<Deps, "authorPages" | "hydration" | "listFeeds">, post: Post): void => {
-  dropAround(deps, post)
-  deps.authorPages.drop(post.author)
-  deps.listFeeds.posted(post.author, post.id)
-  deps.hydration.published(post)
-}
-
-/** Updates the caches after a post was deleted. */
-export const removed = (deps: Pick<Deps, "hydration">, post: Post): void => {
-  dropAround(deps, post)
-  deps.hydration.dropAccountNo(post.authorNo)
 }
 
 const create = (deps: Needs) =>
@@ -103,7 +79,7 @@ const create = (deps: Needs) =>
         })
       }
       const post = yield* deps.calls.publish(me.id, requestKeyOf(request), draft)
-      published(deps, post)
+      PostChanges.published(deps, post)
       return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))
     }))
 
@@ -119,7 +95,7 @@ const read = (deps: Needs) =>
 
 /** Answers with many statuses by id, in order. It leaves out those that the viewer may not see. */
 export const batch = (
-  deps: Pick<Deps, "reader" | "settings" | "views">,
+  deps: Pick<Needs, "reader" | "settings" | "views">,
   request: Request,
   ids: ReadonlyArray<bigint>
 ) =>
@@ -145,7 +121,7 @@ const edit = (deps: Needs) =>
       const input = yield* StatusInput.decodeStatus(request.fields)
       const post = yield* editPost(deps, me, id, input)
       if ("status" in post) return post
-      deps.hydration.dropPost(id)
+      PostChanges.edited(deps, id)
       return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))
     }))
 
@@ -159,7 +135,7 @@ const remove = (deps: Needs) =>
       const id = yield* Input.postId(request.params[0]!)
       const input = yield* decodeRemoval(request.fields)
       const post = yield* deps.calls.remove(PostId.make(id), me.id)
-      removed(deps, post)
+      PostChanges.removed(deps, post)
       // Otherwise the sweep deletes them after a day.
       if (input.delete_media === true) yield* deps.attachments.discardUnused(me.id, post.media.map((one) => one.id))
       const bytes = yield* deps.reader.presentOne(me, yield* deps.hydration.fromPost(post))
@@ -174,3 +150,6 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   withRateClass("post", edit(deps)),
   withRateClass("delete", remove(deps))
 ]
+
+/** @public These were released in this module. */
+export { published, removed } from "./PostChanges.ts"

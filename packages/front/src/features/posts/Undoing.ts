@@ -4,7 +4,7 @@
  */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
-import type { ViewerStateRow } from "@rookery/store/posts/PostStore"
+import type { PostStore, ViewerStateRow } from "@rookery/store/posts/PostStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -16,7 +16,9 @@ import type { Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
 import { changedAnswer, statusAnswer, targetOf } from "../RouteSteps.ts"
 
-type Needs = Pick<Deps, "hydration" | "posts" | "reader">
+interface Needs extends Pick<Deps, "hydration" | "reader"> {
+  readonly posts: PostStore["Service"]
+}
 
 /** The post of the action. */
 export interface Target {

@@ -1,7 +1,7 @@
 /** Lists of people: followers, followed, blocked, muted and endorsed accounts, and follow requests. */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import type { AccountPage, CursorQuery } from "@rookery/store/relations/FollowStore"
-import type { RelationList } from "@rookery/store/relations/RelationStore"
+import type { RelationList, RelationStore } from "@rookery/store/relations/RelationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -15,10 +15,11 @@ import type { Account } from "../auth/Identity.ts"
 import { accountList, addressOf, anyAccount, viewerOf } from "../RouteSteps.ts"
 import { relationAnswer } from "./RelationshipRoutes.ts"
 
-type Needs = Pick<
-  Deps,
-  "accounts" | "blocksAndMutes" | "calls" | "follows" | "hydration" | "relations" | "settings" | "remoteProfiles"
->
+interface Needs
+  extends Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "follows" | "hydration" | "settings" | "remoteProfiles">
+{
+  readonly relations: RelationStore["Service"]
+}
 
 const pageDefault = 40
 const pageMost = 80

@@ -6,7 +6,7 @@ import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import { languagesMax } from "@rookery/protocol/UserTimeline"
-import type { FullRelation } from "@rookery/store/relations/RelationStore"
+import type { FullRelation, RelationStore } from "@rookery/store/relations/RelationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -18,8 +18,11 @@ import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as FollowGraph from "../graph/FollowGraph.ts"
 import { anyAccount } from "../RouteSteps.ts"
+import * as RelationChanges from "./RelationChanges.ts"
 
-type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "hydration" | "relations" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "hydration" | "settings"> {
+  readonly relations: RelationStore["Service"]
+}
 
 const idsMax = 40
 const familiarMax = 10
@@ -74,15 +77,12 @@ const inOrder = (ids: ReadonlyArray<AccountId>, rows: ReadonlyArray<FullRelation
 
 /** Drops cached copies after a change and answers with the new relation. */
 export const relationAnswer = (
-  deps: Pick<Deps, "blocksAndMutes" | "hydration" | "relations">,
+  deps: Pick<Needs, "blocksAndMutes" | "hydration" | "relations">,
   me: Account,
   other: AccountId
 ) =>
   Effect.suspend(() => {
-    deps.blocksAndMutes.drop(me.id)
-    deps.blocksAndMutes.drop(other)
-    deps.hydration.dropAccountNo(me.no)
-    deps.hydration.dropAccount(other)
+    RelationChanges.between(deps, me, other)
     return Effect.map(deps.relations.between(me.id, [other]), (rows) => Answer.json(inOrder([other], rows)[0]))
   })
 

@@ -3,6 +3,7 @@
  * others. Each group is sorted by followers.
  */
 import * as SearchText from "@rookery/domain/search/SearchText"
+import type { SearchStore } from "@rookery/store/search/SearchStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -12,9 +13,12 @@ import * as Rules from "../../read/Rules.ts"
 import { localName } from "../accounts/AccountRoutes.ts"
 import type { Account } from "../auth/Identity.ts"
 import { accountPage } from "../RouteSteps.ts"
-import { foundMax } from "./SearchAndTrends.ts"
+import { foundMax, type SearchAndTrends } from "./SearchAndTrends.ts"
 
-type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "search" | "searchAndTrends" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "settings"> {
+  readonly search: SearchStore["Service"]
+  readonly searchAndTrends: SearchAndTrends
+}
 
 /** Longer search texts are cut to this number of characters. */
 export const questionMax = 500

@@ -1,7 +1,10 @@
 /** Searches people, hashtags and posts. If the text is a URL of this server, the result is what the URL shows. */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
+import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
+import type { SearchStore } from "@rookery/store/search/SearchStore"
 import { Effect, Schema } from "effect"
+import type { FairQueue } from "../../admission/FairQueue.ts"
 import * as OffsetCursors from "../../cache/OffsetCursors.ts"
 import type { Deps } from "../../Deps.ts"
 import type * as Answer from "../../http/Answer.ts"
@@ -13,22 +16,19 @@ import * as Rules from "../../read/Rules.ts"
 import type { Account } from "../auth/Identity.ts"
 import type { Tag } from "../hashtags/TagJson.ts"
 import { accountList, viewerOf } from "../RouteSteps.ts"
+import type { PostSearch } from "./PostSearch.ts"
 import * as SearchAccounts from "./SearchAccounts.ts"
+import type { SearchAndTrends } from "./SearchAndTrends.ts"
 import { statusesPage } from "./SearchStatuses.ts"
 import { spelledTagList, tagsPage } from "./SearchTags.ts"
 
-type Needs = Pick<
-  Deps,
-  | "featuredTags"
-  | "accounts"
-  | "blocksAndMutes"
-  | "postSearch"
-  | "reader"
-  | "search"
-  | "searchAndTrends"
-  | "searches"
-  | "settings"
->
+interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "reader" | "settings"> {
+  readonly featuredTags: FeaturedTagStore["Service"]
+  readonly postSearch: PostSearch
+  readonly search: SearchStore["Service"]
+  readonly searchAndTrends: SearchAndTrends
+  readonly searches: FairQueue
+}
 
 const kinds = ["accounts", "hashtags", "statuses"] as const
 

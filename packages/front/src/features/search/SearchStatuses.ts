@@ -5,6 +5,7 @@ import * as IndexTerms from "@rookery/domain/search/IndexTerms"
 import * as SearchQuery from "@rookery/domain/search/SearchQuery"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
+import type { FairQueue } from "../../admission/FairQueue.ts"
 import type { OffsetCursors } from "../../cache/OffsetCursors.ts"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, invalid, unavailable } from "../../http/Errors.ts"
@@ -13,9 +14,12 @@ import type { Request } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
 import { addressOf } from "../RouteSteps.ts"
-import type { FoundPosts, PostQuestion } from "./PostSearch.ts"
+import type { FoundPosts, PostQuestion, PostSearch } from "./PostSearch.ts"
 
-type Needs = Pick<Deps, "accounts" | "postSearch" | "searches" | "settings">
+interface Needs extends Pick<Deps, "accounts" | "settings"> {
+  readonly postSearch: PostSearch
+  readonly searches: FairQueue
+}
 
 export interface StatusesQuestion {
   readonly text: string

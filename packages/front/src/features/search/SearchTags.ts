@@ -4,13 +4,18 @@
  */
 import * as HashtagScanner from "@rookery/domain/text/HashtagScanner"
 import * as Letters from "@rookery/domain/text/Letters"
+import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
 import type { SpelledTag } from "@rookery/store/search/SearchStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Account } from "../auth/Identity.ts"
 import { tagList } from "../RouteSteps.ts"
+import type { SearchAndTrends } from "./SearchAndTrends.ts"
 
-type Needs = Pick<Deps, "blocksAndMutes" | "featuredTags" | "searchAndTrends">
+interface Needs extends Pick<Deps, "blocksAndMutes"> {
+  readonly featuredTags: FeaturedTagStore["Service"]
+  readonly searchAndTrends: SearchAndTrends
+}
 
 const otherCharacters = new RegExp(`[^${HashtagScanner.characters}]`, "gu")
 

@@ -5,6 +5,7 @@
  */
 import * as Logs from "@rookery/observe/Logs"
 import * as EventBatch from "@rookery/protocol/EventBatch"
+import type { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
 import { Effect, FiberMap, Schedule, type Scope, Stream } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"
@@ -38,7 +39,7 @@ const reconnectMillisMax = 2_000
 const sweepMillis = 2_000
 
 export const make = (
-  { bus, calls, streamEvents }: Pick<Deps, "bus" | "calls" | "streamEvents">,
+  { bus, calls, streamEvents }: Pick<Deps, "bus" | "calls"> & { readonly streamEvents: StreamEventStore["Service"] },
   frontId: string,
   dispatching: Dispatch.DispatchDeps
 ): Effect.Effect<LiveEvents, never, Scope.Scope> =>

@@ -1,5 +1,6 @@
 /** Shows which followed accounts are online. This is Rookery's own addition to the API. */
 import * as WordCodec from "@rookery/protocol/WordCodec"
+import type { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -9,7 +10,9 @@ import * as Input from "../../http/input/Input.ts"
 import { core, documented, extra, personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 
-type Needs = Pick<Deps, "calls" | "notificationPolicies" | "overload">
+interface Needs extends Pick<Deps, "calls" | "overload"> {
+  readonly notificationPolicies: NotificationPolicyStore["Service"]
+}
 
 /** Maximum number of followed accounts to check, latest followed first. */
 const peopleMax = 2_000

@@ -1,12 +1,19 @@
 /** The streaming part of the front: opens streams, sends events to them, and closes them. */
 import * as Counters from "@rookery/observe/Counters"
 import * as Metrics from "@rookery/observe/Metrics"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { ConversationStore } from "@rookery/store/conversations/ConversationStore"
+import type { NotificationStore } from "@rookery/store/notifications/NotificationStore"
+import type { PollStore } from "@rookery/store/polls/PollStore"
+import type { PostStore } from "@rookery/store/posts/PostStore"
+import type { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
+import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, type Scope } from "effect"
 import type { IncomingMessage, Server, ServerResponse } from "node:http"
-import type { StreamCheck } from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import type { RequestForwarder } from "../../http/RequestForwarder.ts"
 import * as ViewerStates from "../../read/ViewerStates.ts"
+import type { ListFeeds } from "../lists/ListFeeds.ts"
 import * as ListStreams from "../lists/ListStreams.ts"
 import * as NotificationLoader from "../notifications/NotificationLoader.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
@@ -22,28 +29,31 @@ import * as Subscriptions from "./Subscriptions.ts"
 import * as TokenRecheck from "./TokenRecheck.ts"
 import * as WebSockets from "./WebSockets.ts"
 
-type Needs = Pick<
-  Deps,
-  | "accounts" |
-  "blocksAndMutes" |
-  "bus" |
-  "calls" |
-  "conversations" |
-  "follows" |
-  "homePage" |
-  "hydration"
-  | "listFeeds" |
-  "notifications" |
-  "oauth" |
-  "polls" |
-  "posts" |
-  "reader" |
-  "remotePosts" |
-  "settings" |
-  "skeleton" |
-  "streamEvents" |
-  "tokens"
->
+interface Needs extends
+  Pick<
+    Deps,
+    | "accounts"
+    | "blocksAndMutes"
+    | "bus"
+    | "calls"
+    | "follows"
+    | "hydration"
+    | "reader"
+    | "remotePosts"
+    | "settings"
+    | "skeleton"
+    | "tokens"
+  >
+{
+  readonly conversations: ConversationStore["Service"]
+  readonly homePage: TimelineStore["Service"]["homePage"]
+  readonly listFeeds: ListFeeds
+  readonly notifications: NotificationStore["Service"]
+  readonly oauth: OAuthStore["Service"]
+  readonly polls: PollStore["Service"]
+  readonly posts: PostStore["Service"]
+  readonly streamEvents: StreamEventStore["Service"]
+}
 
 export interface StreamingServer {
   /** Serves a request that opens an event stream. Returns false for any other request. */
@@ -51,7 +61,7 @@ export interface StreamingServer {
   /** Serves WebSocket upgrades until the scope closes. Then tells all clients to reconnect. */
   readonly attach: (server: Server) => Effect.Effect<void, never, Scope.Scope>
   /** Checks the tokens of open streams again. */
-  readonly check: StreamCheck
+  readonly check: TokenRecheck.StreamCheck
   /** Tells the streams of an account that its filters changed. */
   readonly sendFiltersChanged: (account: bigint) => void
   readonly lists: ListStreams.ListStreams

@@ -2,10 +2,15 @@
  * Checks the tokens of open streams again when they may have changed. Closes a stream if its token is no longer valid.
  */
 import { Effect } from "effect"
-import type { StreamCheck } from "../../cache/Invalidations.ts"
 import type { Tokens } from "../auth/Tokens.ts"
 import * as Client from "./Client.ts"
 import * as People from "./People.ts"
+
+export interface StreamCheck {
+  readonly ofToken: (tokenHash: string) => void
+  readonly ofAccount: (account: bigint) => void
+  readonly all: () => void
+}
 
 /** Tokens that are checked at the same time. */
 const checksAtOnce = 4

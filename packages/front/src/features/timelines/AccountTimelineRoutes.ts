@@ -2,6 +2,8 @@
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import type { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
+import type { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import type { AuthorQuery } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -14,11 +16,13 @@ import type { Page } from "../../read/Reader.ts"
 import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import type { Account } from "../auth/Identity.ts"
 import { addressOf, anyAccount, viewerOf } from "../RouteSteps.ts"
+import type { AuthorPages } from "./AuthorPages.ts"
 
-type Needs = Pick<
-  Deps,
-  "accounts" | "authorPages" | "publicTimelines" | "reader" | "savedPosts" | "settings" | "remoteProfiles"
->
+interface Needs extends Pick<Deps, "accounts" | "reader" | "settings" | "remoteProfiles"> {
+  readonly authorPages: AuthorPages
+  readonly publicTimelines: PublicTimelineStore["Service"]
+  readonly savedPosts: SavedPostStore["Service"]
+}
 
 const decodeQuery = Input.decoder(Schema.Struct({
   ...Input.Paging,

@@ -6,6 +6,7 @@
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Logs from "@rookery/observe/Logs"
 import * as Metrics from "@rookery/observe/Metrics"
+import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Cause, Effect, Schedule, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { SkeletonRead } from "../../read/Reader.ts"
@@ -14,7 +15,9 @@ import type { Account } from "../auth/Identity.ts"
 import * as HomeExplanation from "./HomeExplanation.ts"
 import * as HomeTimeline from "./HomeTimeline.ts"
 
-type Needs = Pick<Deps, "blocksAndMutes" | "follows" | "homePage" | "hydration" | "overload" | "reader" | "skeleton">
+interface Needs extends Pick<Deps, "blocksAndMutes" | "follows" | "hydration" | "overload" | "reader" | "skeleton"> {
+  readonly homePage: TimelineStore["Service"]["homePage"]
+}
 
 export interface HomeCheck {
   /** Notes that a person read their home timeline. */

@@ -1,6 +1,7 @@
 /** Decides which posts reach the open home stream of a person. The rules are those of the home timeline. */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { StoreError } from "@rookery/store/StoreError"
+import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
@@ -8,7 +9,9 @@ import * as Rules from "../../read/Rules.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as HomeTimeline from "./HomeTimeline.ts"
 
-export type HomeEventDeps = Pick<Deps, "blocksAndMutes" | "homePage" | "reader" | "skeleton">
+export interface HomeEventDeps extends Pick<Deps, "blocksAndMutes" | "reader" | "skeleton"> {
+  readonly homePage: TimelineStore["Service"]["homePage"]
+}
 
 /**
  * Whether the post of an event is in the person's home timeline. If the timeline cannot be read, a repost counts as

@@ -2,7 +2,6 @@
 import * as Filters from "@rookery/domain/filters/Filters"
 import type { HidingRule } from "@rookery/domain/posts/VisibilityRules"
 import * as TerminalText from "@rookery/domain/text/TerminalText"
-import type { FollowStore } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -40,7 +39,7 @@ export interface Explanation {
   readonly filter?: string
 }
 
-type Needs = Pick<Deps, "blocksAndMutes" | "hydration" | "reader"> & { readonly follows: FollowStore["Service"] }
+type Needs = Pick<Deps, "blocksAndMutes" | "hydration" | "reader" | "follows">
 
 const sourceOf = (
   viewpoint: Rules.Viewpoint,

@@ -1,4 +1,5 @@
 /** The home timeline, and why it has a post. */
+import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -7,13 +8,14 @@ import * as LinkHeader from "../../http/LinkHeader.ts"
 import { core, documented, personal, type Route } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import { addressOf } from "../RouteSteps.ts"
+import type { HomeCheck } from "./HomeCheck.ts"
 import * as HomeExplanation from "./HomeExplanation.ts"
 import * as HomeTimeline from "./HomeTimeline.ts"
 
-type Needs = Pick<
-  Deps,
-  "blocksAndMutes" | "follows" | "homeCheck" | "homePage" | "hydration" | "reader" | "settings" | "skeleton"
->
+interface Needs extends Pick<Deps, "blocksAndMutes" | "follows" | "hydration" | "reader" | "settings" | "skeleton"> {
+  readonly homeCheck: HomeCheck
+  readonly homePage: TimelineStore["Service"]["homePage"]
+}
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 

@@ -1,26 +1,28 @@
 /** Reads the ids of a person's home timeline. */
 import type { Entry } from "@rookery/domain/timelines/TimelinePage"
 import type { StoreError } from "@rookery/store/StoreError"
+import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import type { SkeletonRead } from "../../read/Reader.ts"
 import type { Account } from "../auth/Identity.ts"
 
+interface Needs extends Pick<Deps, "blocksAndMutes" | "skeleton"> {
+  readonly homePage: TimelineStore["Service"]["homePage"]
+}
+
 /** Reads from the database, as a plain join. */
-export const idsFromDatabase =
-  (deps: Pick<Deps, "blocksAndMutes" | "homePage">, me: Account): SkeletonRead<StoreError> => (query) =>
-    Effect.flatMap(
-      deps.blocksAndMutes.of(me, () => []),
-      ({ tags = [] }) => Effect.map(deps.homePage(me.id, { ...query, tags: [...tags] }), idsOfEntries)
-    )
+export const idsFromDatabase = (deps: Omit<Needs, "skeleton">, me: Account): SkeletonRead<StoreError> => (query) =>
+  Effect.flatMap(
+    deps.blocksAndMutes.of(me, () => []),
+    ({ tags = [] }) => Effect.map(deps.homePage(me.id, { ...query, tags: [...tags] }), idsOfEntries)
+  )
 
 /** Reads from the runners, or from the database if it must leave out many hidden posts. */
-export const idsOf =
-  (deps: Pick<Deps, "blocksAndMutes" | "homePage" | "skeleton">, me: Account): SkeletonRead<ApiError | StoreError> =>
-  (query) =>
-    query.shownTo === undefined
-      ? Effect.map(deps.skeleton.home(me, query), idsOfEntries)
-      : idsFromDatabase(deps, me)(query)
+export const idsOf = (deps: Needs, me: Account): SkeletonRead<ApiError | StoreError> => (query) =>
+  query.shownTo === undefined
+    ? Effect.map(deps.skeleton.home(me, query), idsOfEntries)
+    : idsFromDatabase(deps, me)(query)
 
 const idsOfEntries = (entries: ReadonlyArray<Entry>): ReadonlyArray<bigint> => entries.map((entry) => entry.id)

@@ -1,13 +1,14 @@
 /** Markers: how far people have read their timelines. */
 import { type MarkerTimeline, markerTimelines } from "@rookery/domain/notifications/Notification"
-import type { Marker } from "@rookery/store/notifications/NotificationPolicyStore"
+import type { Marker, NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
 import { Effect, Schema } from "effect"
-import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
 import { personal, type Route } from "../../http/Route.ts"
 
-type Needs = Pick<Deps, "notificationPolicies">
+interface Needs {
+  readonly notificationPolicies: NotificationPolicyStore["Service"]
+}
 
 const decodeNamed = Input.decoder(Schema.Struct({
   timeline: Schema.optionalKey(Input.listOf(Schema.Literals(markerTimelines), markerTimelines.length))

@@ -2,8 +2,9 @@
 import * as Letters from "@rookery/domain/text/Letters"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
 import type { StoreError } from "@rookery/store/StoreError"
-import type { PublicTimelinePageQuery } from "@rookery/store/timelines/PublicTimelineStore"
+import type { PublicTimelinePageQuery, PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -13,18 +14,15 @@ import * as LinkHeader from "../../http/LinkHeader.ts"
 import { optional, type Request, type Route, route } from "../../http/Route.ts"
 import type { Page, SkeletonRead } from "../../read/Reader.ts"
 import { addressOf, tagList, tagNamed, viewerOf } from "../RouteSteps.ts"
+import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
+import type { PublicTimelineReads } from "./PublicTimelineReads.ts"
 
-type Needs = Pick<
-  Deps,
-  | "featuredTags"
-  | "blocksAndMutes"
-  | "publicTimelineReads"
-  | "publicTimelines"
-  | "reader"
-  | "remotePosts"
-  | "searchAndTrends"
-  | "settings"
->
+interface Needs extends Pick<Deps, "blocksAndMutes" | "reader" | "remotePosts" | "settings"> {
+  readonly featuredTags: FeaturedTagStore["Service"]
+  readonly publicTimelineReads: PublicTimelineReads
+  readonly publicTimelines: PublicTimelineStore["Service"]
+  readonly searchAndTrends: SearchAndTrends
+}
 
 /** Maximum number of further hashtags in each of `any`, `all` and `none`. */
 const otherTagsMax = 16

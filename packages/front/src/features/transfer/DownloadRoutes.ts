@@ -1,5 +1,10 @@
 /** Lets people download their data. The app asks for a link, which a browser can open without a token. */
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { RateLimits } from "@rookery/store/admission/RateLimits"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { MediaStore } from "@rookery/store/media/MediaStore"
+import type { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
+import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Exit } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -14,18 +19,13 @@ import { activeAccount } from "../RouteSteps.ts"
 import { contentsOf, type Sources } from "./DownloadContents.ts"
 import { zipOf } from "./Zip.ts"
 
-type Needs = Pick<
-  Deps,
-  | "accounts"
-  | "hydration"
-  | "notificationPolicies"
-  | "oauth"
-  | "objects"
-  | "posts"
-  | "rateLimits"
-  | "reader"
-  | "settings"
->
+interface Needs extends Pick<Deps, "accounts" | "hydration" | "reader" | "settings"> {
+  readonly notificationPolicies: NotificationPolicyStore["Service"]
+  readonly oauth: OAuthStore["Service"]
+  readonly objects: MediaStore["Service"]
+  readonly posts: PostStore["Service"]
+  readonly rateLimits: RateLimits["Service"]
+}
 
 /** Links that a person can get in a day. */
 const linksPerDay = 5

@@ -1,4 +1,5 @@
 /** Trending hashtags and posts. */
+import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -6,8 +7,12 @@ import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, extra, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
 import { tagList, viewerOf } from "../RouteSteps.ts"
+import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 
-type Needs = Pick<Deps, "featuredTags" | "blocksAndMutes" | "reader" | "searchAndTrends" | "settings">
+interface Needs extends Pick<Deps, "blocksAndMutes" | "reader" | "settings"> {
+  readonly featuredTags: FeaturedTagStore["Service"]
+  readonly searchAndTrends: SearchAndTrends
+}
 
 const decodePage = Input.decoder(Schema.Struct(Input.Offsets))
 

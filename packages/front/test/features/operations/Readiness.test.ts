@@ -1,7 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { TestClock } from "effect/testing"
-import type { Deps } from "../../../src/Deps.ts"
 import * as Readiness from "../../../src/features/operations/Readiness.ts"
 import { unavailable } from "../../../src/http/Errors.ts"
 
@@ -12,7 +11,7 @@ const makeFront = () => {
     isDraining: () => front.isDraining,
     directory: { shardCount: 3 },
     calls: { readPages: (shard: number) => Effect.suspend(() => (probed.push(shard), front.runners)) }
-  } as unknown as Deps
+  } as never
   return { front, probed, state: Readiness.make(deps) }
 }
 

@@ -81,7 +81,7 @@ const makeShard = () => {
 
 const hydration = { dropPost: () => {}, posts: () => Effect.succeed([]) } as unknown as Hydration
 const bus = { subscribe: () => Effect.succeed(Stream.never) } as unknown as Deps["bus"]
-const streamEvents = { recent: () => Effect.succeed([]) } as unknown as Deps["streamEvents"]
+const streamEvents = { recent: () => Effect.succeed([]) } as never
 
 const make = (shard: ReturnType<typeof makeShard>, people: People.People) =>
   LiveEvents.make({ calls: shard.calls, bus, streamEvents }, "front-1", {

@@ -1,15 +1,22 @@
 /** Checks a name and a password. Names that do not exist get the same answer after the same time. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Logs from "@rookery/observe/Logs"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
+import type { FairQueue } from "../../../admission/FairQueue.ts"
 import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
 import type { ApiError } from "../../../http/Errors.ts"
 import * as Secrets from "../Secrets.ts"
+import type { LoginThrottle } from "./LoginThrottle.ts"
 import * as Passwords from "./Passwords.ts"
 
-type Needs = Pick<Deps, "accounts" | "loginHashes" | "loginThrottle" | "oauth">
+interface Needs extends Pick<Deps, "accounts"> {
+  readonly loginHashes: FairQueue
+  readonly loginThrottle: LoginThrottle
+  readonly oauth: OAuthStore["Service"]
+}
 
 const loginMax = 320
 const passwordMax = 1_024
@@ -47,7 +54,7 @@ const placesOf = (account: AccountId, { address, device }: Pick<Login, "address"
 
 /** Remembers the network of a sign-up, so that guesses from other networks cannot lock the person out there. */
 export const rememberNetwork = (
-  { oauth }: Pick<Deps, "oauth">,
+  { oauth }: Pick<Needs, "oauth">,
   account: AccountId,
   address: string
 ): Effect.Effect<void, StoreError> => oauth.rememberPlaces(account, [networkPlaceOf(account, address)])

@@ -1,6 +1,7 @@
 /** Checks and hashes new passwords. */
 import type { Credentials } from "@rookery/store/accounts/AccountStore"
 import { Effect } from "effect"
+import type { FairQueue } from "../../../admission/FairQueue.ts"
 import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
 import { type ApiError, invalid } from "../../../http/Errors.ts"
@@ -34,7 +35,7 @@ export const passwordProblem = (password: string, words: ReadonlyArray<string>):
  * is too weak.
  */
 export const hashFor = (
-  { settings, signUpHashes }: Pick<Deps, "settings" | "signUpHashes">,
+  { settings, signUpHashes }: Pick<Deps, "settings"> & { readonly signUpHashes: FairQueue },
   request: Request,
   { email, username }: Pick<Credentials, "email" | "username">,
   password: string,

@@ -1,13 +1,19 @@
 /**
  * Lets people choose a new password when they forgot theirs, with a link that they get by e-mail or from an operator.
  */
+import type { RateLimits } from "@rookery/store/admission/RateLimits"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { MailStore } from "@rookery/store/mail/MailStore"
 import { Effect } from "effect"
+import type { FairQueue } from "../../../admission/FairQueue.ts"
 import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
 import { tooMany } from "../../../http/Errors.ts"
 import { open, type Request, type Route, route, withRateClass } from "../../../http/Route.ts"
+import * as AccountChanges from "../../accounts/AccountChanges.ts"
+import type { MailSender } from "../../mail/MailSender.ts"
 import { languageOf } from "../../mail/MailTexts.ts"
-import { announceChange, anyAccount } from "../../RouteSteps.ts"
+import { anyAccount } from "../../RouteSteps.ts"
 import { forgotPath } from "../AuthorizePages.ts"
 import { headersOf, textOf } from "../AuthorizeRoutes.ts"
 import * as BrowserSession from "../BrowserSession.ts"
@@ -18,19 +24,13 @@ import { hashFor } from "./NewPassword.ts"
 import * as RecoveryPages from "./RecoveryPages.ts"
 import * as ResetLink from "./ResetLink.ts"
 
-type Needs = Pick<
-  Deps,
-  | "accounts"
-  | "bus"
-  | "hydration"
-  | "mails"
-  | "mailSender"
-  | "oauth"
-  | "rateLimits"
-  | "settings"
-  | "signUpHashes"
-  | "tokens"
->
+interface Needs extends Pick<Deps, "accounts" | "bus" | "hydration" | "settings" | "tokens"> {
+  readonly mails: MailStore["Service"]
+  readonly mailSender: MailSender | undefined
+  readonly oauth: OAuthStore["Service"]
+  readonly rateLimits: RateLimits["Service"]
+  readonly signUpHashes: FairQueue
+}
 
 const windowSeconds = 3_600
 /**
@@ -120,7 +120,7 @@ const resetRoutes = (deps: Needs, logInPath: string | undefined): ReadonlyArray<
           if (found === undefined) return RecoveryPages.expired(deps.settings, words)
           return yield* hashFor(deps, request, found, textOf(request.fields["password"]), "password").pipe(
             Effect.flatMap((hash) => deps.oauth.resetPassword(Secrets.digest(keyOf(request)), hash)),
-            Effect.tap(() => announceChange(deps, row!)),
+            Effect.tap(() => AccountChanges.access(deps, row!)),
             Effect.map((id) =>
               id === undefined
                 ? RecoveryPages.expired(deps.settings, words)

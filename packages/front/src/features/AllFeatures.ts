@@ -1,0 +1,101 @@
+/** The list of the front's features. */
+import type { State } from "@rookery/observe/Dependencies"
+import { Effect } from "effect"
+import type { Listener } from "../cache/Invalidations.ts"
+import type { Deps } from "../Deps.ts"
+import type { Route } from "../http/Route.ts"
+import * as AccountFeature from "./accounts/AccountFeature.ts"
+import * as AuthFeature from "./auth/AuthFeature.ts"
+import * as ConversationFeature from "./conversations/ConversationFeature.ts"
+import type { ApiReaders, Feature } from "./Feature.ts"
+import * as FilterFeature from "./filters/FilterFeature.ts"
+import * as GraphFeature from "./graph/GraphFeature.ts"
+import * as HashtagFeature from "./hashtags/HashtagFeature.ts"
+import type { Instance } from "./instance/Instance.ts"
+import * as InstanceFeature from "./instance/InstanceFeature.ts"
+import * as OpenApiRoutes from "./instance/OpenApiRoutes.ts"
+import * as ListFeature from "./lists/ListFeature.ts"
+import * as MailFeature from "./mail/MailFeature.ts"
+import * as MediaFeature from "./media/MediaFeature.ts"
+import * as ModerationFeature from "./moderation/ModerationFeature.ts"
+import * as NotificationFeature from "./notifications/NotificationFeature.ts"
+import * as OperationsFeature from "./operations/OperationsFeature.ts"
+import * as PageFeature from "./pages/PageFeature.ts"
+import type { WebApp } from "./pages/WebApp.ts"
+import * as PollFeature from "./polls/PollFeature.ts"
+import * as PostFeature from "./posts/PostFeature.ts"
+import * as RelationFeature from "./relations/RelationFeature.ts"
+import * as SearchFeature from "./search/SearchFeature.ts"
+import * as StreamingFeature from "./streaming/StreamingFeature.ts"
+import * as TimelineFeature from "./timelines/TimelineFeature.ts"
+import * as TransferFeature from "./transfer/TransferFeature.ts"
+import * as TrendFeature from "./trends/TrendFeature.ts"
+
+/** What only a few features need to know of the front that runs them. */
+export interface Host {
+  readonly instance: Instance
+  /** Undefined if the front serves no web app. */
+  readonly web: WebApp | undefined
+  /** Whether the front is stopping and accepts no new clients. */
+  readonly isDraining: () => boolean
+}
+
+export interface AllFeatures {
+  readonly routes: ReadonlyArray<Route>
+  readonly pages: (api: ApiReaders) => ReadonlyArray<Route>
+  readonly listeners: ReadonlyArray<Listener>
+  readonly startStreams: StreamingFeature.StartStreams
+  readonly readiness: Effect.Effect<State>
+}
+
+/** Makes all features. It requires every store that one of them takes; the compiler infers that long list. */
+export const make = (deps: Deps, { instance, isDraining, web }: Host) =>
+  Effect.gen(function*() {
+    const hasWebApp = web !== undefined
+
+    // These have a name, because something below needs a part of them.
+    const mail = yield* MailFeature.make(deps)
+    const auth = yield* AuthFeature.make({ ...deps, ...mail.shared }, hasWebApp)
+    const server = yield* InstanceFeature.make({ ...deps, ...auth.shared, instance }, hasWebApp)
+    const media = yield* MediaFeature.make(deps)
+    const search = yield* SearchFeature.make(deps)
+    const lists = yield* ListFeature.make(deps)
+    const timelines = yield* TimelineFeature.make({ ...deps, ...search.shared })
+    const streaming = yield* StreamingFeature.make({ ...deps, ...lists.shared })
+    const operations = OperationsFeature.make(deps, isDraining)
+
+    const features: ReadonlyArray<Feature> = [
+      mail,
+      auth,
+      server,
+      media,
+      search,
+      lists,
+      timelines,
+      streaming,
+      operations,
+      yield* AccountFeature.make({ ...deps, ...auth.shared, ...mail.shared, ...media.shared, ...search.shared }),
+      yield* ConversationFeature.make(deps),
+      yield* FilterFeature.make(deps),
+      yield* GraphFeature.make({ ...deps, ...search.shared }),
+      yield* HashtagFeature.make({ ...deps, ...search.shared }),
+      yield* ModerationFeature.make(deps),
+      yield* NotificationFeature.make(deps),
+      PageFeature.make({ ...deps, ...server.shared }, web),
+      PollFeature.make(deps),
+      yield* PostFeature.make({ ...deps, ...lists.shared, ...timelines.shared }),
+      yield* RelationFeature.make(deps),
+      yield* TransferFeature.make(deps),
+      yield* TrendFeature.make({ ...deps, ...search.shared })
+    ]
+
+    const routes = features.flatMap((feature) => feature.routes ?? [])
+    const all: AllFeatures = {
+      routes: [...routes, ...OpenApiRoutes.routes(deps.settings, routes)],
+      pages: (api) => features.flatMap((feature) => feature.pages?.(api) ?? []),
+      listeners: features.flatMap((feature) => feature.listener ?? []),
+      startStreams: streaming.startStreams,
+      readiness: operations.readiness
+    }
+    return all
+  })

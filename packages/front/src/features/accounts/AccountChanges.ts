@@ -1,0 +1,28 @@
+/** What changes of accounts invalidate: at this front before the answer, and at all others by a message. */
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import { Effect } from "effect"
+import * as Invalidations from "../../cache/Invalidations.ts"
+import type { Deps } from "../../Deps.ts"
+
+type Changed = Pick<AccountRow, "id" | "no">
+
+export const profile = (deps: Pick<Deps, "bus" | "hydration">, { id, no }: Changed): Effect.Effect<void> =>
+  Effect.suspend(() => {
+    deps.hydration.dropAccountNo(no)
+    return Invalidations.announce(deps, { _tag: "AccountChanged", accountIds: [String(id)] })
+  })
+
+/**
+ * The account's password, sessions, role or suspension changed. Its tokens are read again, and streams without a valid
+ * one end. Call it also if nothing changed, because an earlier request may have failed before its message.
+ */
+export const access = (deps: Pick<Deps, "bus" | "hydration" | "tokens">, account: Changed): Effect.Effect<void> =>
+  Effect.suspend(() => {
+    deps.tokens.dropAccount(account.id)
+    return profile(deps, account)
+  })
+
+export const listener = ({ hydration }: Pick<Deps, "hydration">): Invalidations.Listener => ({
+  AccountChanged: ({ accountIds }) => accountIds.forEach((id) => hydration.dropAccount(BigInt(id))),
+  clear: () => hydration.clear()
+})

@@ -1,0 +1,56 @@
+/** Apps, OAuth, sign-up, log-in and password recovery. */
+import { RateLimits } from "@rookery/store/admission/RateLimits"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import { Effect } from "effect"
+import * as FairQueue from "../../admission/FairQueue.ts"
+import type { Deps } from "../../Deps.ts"
+import type { Feature } from "../Feature.ts"
+import type * as MailFeature from "../mail/MailFeature.ts"
+import { logInPath } from "./AccountPages.ts"
+import * as AppRoutes from "./AppRoutes.ts"
+import * as AuthChanges from "./AuthChanges.ts"
+import * as AuthorizeRoutes from "./AuthorizeRoutes.ts"
+import * as LoginThrottle from "./passwords/LoginThrottle.ts"
+import * as RecoveryRoutes from "./passwords/RecoveryRoutes.ts"
+import * as SignUpRoutes from "./SignUpRoutes.ts"
+import * as TokenRoutes from "./TokenRoutes.ts"
+import * as WebLogInRoutes from "./WebLogInRoutes.ts"
+
+/** What every route needs that checks or sets a password. */
+export interface Shared {
+  readonly oauth: OAuthStore["Service"]
+  /** Queues for password hashes: one for log-ins, one for sign-ups. */
+  readonly loginHashes: FairQueue.FairQueue
+  readonly signUpHashes: FairQueue.FairQueue
+  readonly loginThrottle: LoginThrottle.LoginThrottle
+}
+
+export const make = (
+  deps: Deps & MailFeature.Shared,
+  hasWebApp: boolean
+): Effect.Effect<Feature & { readonly shared: Shared }, never, IdSource | OAuthStore | RateLimits> =>
+  Effect.gen(function*() {
+    const { limits } = deps.settings
+    const rateLimits = yield* RateLimits
+    const hashes = { waitingMax: limits.hashesWaiting, waitingPerKey: limits.hashesWaitingPerNetwork }
+    const shared = {
+      oauth: yield* OAuthStore,
+      loginHashes: FairQueue.make({ ...hashes, atOnce: limits.loginHashesAtOnce }),
+      signUpHashes: FairQueue.make({ ...hashes, atOnce: limits.signUpHashesAtOnce }),
+      loginThrottle: LoginThrottle.make(rateLimits, limits)
+    }
+    const needs = { ...deps, ...shared, ids: yield* IdSource, rateLimits }
+    return {
+      routes: [
+        ...AppRoutes.routes(needs),
+        ...TokenRoutes.routes(needs),
+        ...AuthorizeRoutes.routes(needs),
+        ...SignUpRoutes.routes(needs),
+        ...RecoveryRoutes.routes(needs, hasWebApp ? logInPath : undefined),
+        ...hasWebApp ? WebLogInRoutes.routes(needs) : []
+      ],
+      listener: AuthChanges.listener(deps),
+      shared
+    }
+  })

@@ -1,0 +1,39 @@
+/** What the server says about itself, its set-up, and its owner's settings. */
+import { SharedResults } from "@rookery/store/cache/SharedResults"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type * as AuthFeature from "../auth/AuthFeature.ts"
+import type { Feature } from "../Feature.ts"
+import * as AdminSettingsRoutes from "./AdminSettingsRoutes.ts"
+import type { Instance } from "./Instance.ts"
+import * as InstanceRoutes from "./InstanceRoutes.ts"
+import * as SetupRoutes from "./SetupRoutes.ts"
+import * as Totals from "./Totals.ts"
+import * as UnsupportedRoutes from "./UnsupportedRoutes.ts"
+import * as WellKnownRoutes from "./WellKnownRoutes.ts"
+
+export interface Shared {
+  readonly totals: Totals.Totals
+}
+
+export const make = (
+  deps: Deps & AuthFeature.Shared & { readonly instance: Instance },
+  hasWebApp: boolean
+): Effect.Effect<Feature & { readonly shared: Shared }, never, IdSource | SharedResults> =>
+  Effect.gen(function*() {
+    const sharing = { results: yield* SharedResults, isSaving: deps.overload.isSaving }
+    const totals = yield* Totals.make(deps.accounts, sharing)
+    const activity = yield* Totals.makeActivity(deps.accounts, sharing)
+    const needs = { ...deps, activity, ids: yield* IdSource, totals }
+    return {
+      routes: [
+        ...InstanceRoutes.routes(needs),
+        ...AdminSettingsRoutes.routes(needs),
+        ...SetupRoutes.routes(needs, hasWebApp),
+        ...WellKnownRoutes.routes(needs),
+        ...UnsupportedRoutes.routes
+      ],
+      shared: { totals }
+    }
+  })

@@ -1,0 +1,23 @@
+/** Mails that the server sends. Other features queue them. */
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import { MailStore } from "@rookery/store/mail/MailStore"
+import { Effect, type Scope } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Feature } from "../Feature.ts"
+import * as MailSender from "./MailSender.ts"
+
+export interface Shared {
+  readonly mails: MailStore["Service"]
+  /** Undefined if this server sends no mails. */
+  readonly mailSender: MailSender.MailSender | undefined
+}
+
+export const make = (
+  deps: Deps
+): Effect.Effect<Feature & { readonly shared: Shared }, never, MailStore | OAuthStore | Scope.Scope> =>
+  Effect.gen(function*() {
+    const { mail } = deps.settings
+    const mails = yield* MailStore
+    const mailSender = mail && (yield* MailSender.start({ ...deps, mails, oauth: yield* OAuthStore }, mail))
+    return { shared: { mails, mailSender } }
+  })

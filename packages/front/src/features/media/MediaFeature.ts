@@ -1,0 +1,26 @@
+/** Media uploads and media access. */
+import { IdSource } from "@rookery/store/ids/IdSource"
+import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
+import { MediaStore } from "@rookery/store/media/MediaStore"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Feature } from "../Feature.ts"
+import * as MediaAccess from "./MediaAccess.ts"
+import * as MediaFileRoutes from "./MediaFileRoutes.ts"
+import * as MediaRoutes from "./MediaRoutes.ts"
+import * as MediaUpload from "./MediaUpload.ts"
+
+export interface Shared {
+  readonly mediaUpload: MediaUpload.MediaUpload
+}
+
+export const make = (
+  deps: Deps
+): Effect.Effect<Feature & { readonly shared: Shared }, never, AttachmentStore | IdSource | MediaStore> =>
+  Effect.gen(function*() {
+    const stores = { attachments: yield* AttachmentStore, ids: yield* IdSource, objects: yield* MediaStore }
+    const mediaUpload = MediaUpload.make(stores, deps.settings.limits)
+    const mediaAccess = yield* MediaAccess.make(stores.attachments, deps.hydration, deps.remotePosts)
+    const needs = { ...deps, ...stores, mediaAccess, mediaUpload }
+    return { routes: [...MediaRoutes.routes(needs), ...MediaFileRoutes.routes(needs)], shared: { mediaUpload } }
+  })

@@ -1,0 +1,25 @@
+/** Notifications, their groups, and the notification policy. */
+import { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
+import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Feature } from "../Feature.ts"
+import * as NotificationGroupRoutes from "./NotificationGroupRoutes.ts"
+import * as NotificationPolicyRoutes from "./NotificationPolicyRoutes.ts"
+import * as NotificationRoutes from "./NotificationRoutes.ts"
+
+export const make = (deps: Deps): Effect.Effect<Feature, never, NotificationPolicyStore | NotificationStore> =>
+  Effect.gen(function*() {
+    const needs = {
+      ...deps,
+      notificationPolicies: yield* NotificationPolicyStore,
+      notifications: yield* NotificationStore
+    }
+    return {
+      routes: [
+        ...NotificationRoutes.routes(needs),
+        ...NotificationGroupRoutes.routes(needs),
+        ...NotificationPolicyRoutes.routes(needs)
+      ]
+    }
+  })

@@ -1,0 +1,23 @@
+/** Health checks, the server's status, and figures for administrators. */
+import type { State } from "@rookery/observe/Dependencies"
+import type { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Feature } from "../Feature.ts"
+import * as AdminFigureRoutes from "./AdminFigureRoutes.ts"
+import * as HealthRoutes from "./HealthRoutes.ts"
+import * as Readiness from "./Readiness.ts"
+import * as ServerStatusRoutes from "./ServerStatusRoutes.ts"
+
+interface Operations extends Feature {
+  /** The state that `/ready` shows. It is cheap, because it reads memory only. */
+  readonly readiness: Effect.Effect<State>
+}
+
+export const make = (deps: Deps, isDraining: () => boolean): Operations => {
+  const readiness = Readiness.make({ ...deps, isDraining })
+  const needs = { ...deps, readiness }
+  return {
+    routes: [...HealthRoutes.routes(needs), ...ServerStatusRoutes.routes(needs), ...AdminFigureRoutes.routes(needs)],
+    readiness
+  }
+}

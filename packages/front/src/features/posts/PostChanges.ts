@@ -1,0 +1,65 @@
+/**
+ * What changes of posts invalidate. This front drops its copies before it answers, so that people see their own writes.
+ * If the write went through an actor, the actor tells the other fronts.
+ */
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import { Effect } from "effect"
+import * as Invalidations from "../../cache/Invalidations.ts"
+import type { Deps } from "../../Deps.ts"
+import type { Account } from "../auth/Identity.ts"
+import type { ListFeeds } from "../lists/ListFeeds.ts"
+import * as RelationChanges from "../relations/RelationChanges.ts"
+import type { AuthorPages } from "../timelines/AuthorPages.ts"
+
+type Needs = Pick<Deps, "hydration">
+
+/** A reply or repost also changes the counters of the post that it refers to. */
+const dropAround = ({ hydration }: Needs, post: Post): void => {
+  hydration.dropPost(post.id)
+  if (post.replyTo !== null) hydration.dropPost(post.replyTo)
+  if (post.repostOf !== null) hydration.dropPost(post.repostOf)
+}
+
+export const published = (
+  deps: Needs & { readonly authorPages: AuthorPages; readonly listFeeds: ListFeeds },
+  post: Post
+): void => {
+  dropAround(deps, post)
+  deps.authorPages.drop(post.author)
+  deps.listFeeds.posted(post.author, post.id)
+  deps.hydration.published(post)
+}
+
+export const edited = (deps: Needs, id: PostId): void => deps.hydration.dropPost(id)
+
+export const removed = (deps: Needs, post: Post): void => {
+  dropAround(deps, post)
+  deps.hydration.dropAccountNo(post.authorNo)
+}
+
+/** A like was set or taken back. */
+export const liked = (deps: Needs, id: PostId): void => deps.hydration.dropPost(id)
+
+/** `repost` is undefined if it was gone already. The cache may not know that yet. */
+export const repostUndone = (deps: Needs, me: Account, original: PostId, repost: PostId | undefined): void => {
+  if (repost !== undefined) deps.hydration.dropPost(repost)
+  deps.hydration.dropPost(original)
+  deps.hydration.dropAccountNo(me.no)
+}
+
+/** A bookmark or pin was set or taken back. The cached rendering says whether the post has any interactions. */
+export const saved = (deps: Pick<Deps, "bus" | "hydration">, id: PostId): Effect.Effect<void> =>
+  Effect.suspend(() => {
+    deps.hydration.dropPost(id)
+    return Invalidations.announce(deps, { _tag: "PostChanged", postIds: [String(id)] })
+  })
+
+/** A conversation was muted or unmuted. The viewer context says whether a person mutes any. */
+export const conversationMuted = (deps: Pick<Deps, "blocksAndMutes" | "bus">, me: Account): Effect.Effect<void> =>
+  RelationChanges.viewerContext(deps, me)
+
+export const listener = ({ hydration }: Needs): Invalidations.Listener => ({
+  PostChanged: ({ postIds }) => postIds.forEach((id) => hydration.dropPost(BigInt(id))),
+  clear: () => hydration.clear()
+})

@@ -1,0 +1,46 @@
+/** Writing, reading and scheduling posts; likes, reposts, bookmarks and pins. */
+import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
+import { ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
+import { Effect, type Scope } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Feature } from "../Feature.ts"
+import type * as ListFeature from "../lists/ListFeature.ts"
+import type * as TimelineFeature from "../timelines/TimelineFeature.ts"
+import * as PostChanges from "./PostChanges.ts"
+import * as PostRoutes from "./PostRoutes.ts"
+import * as SavedPostRoutes from "./SavedPostRoutes.ts"
+import * as ScheduledStatusRoutes from "./ScheduledStatusRoutes.ts"
+import * as StatusActionRoutes from "./StatusActionRoutes.ts"
+import * as StatusDetailRoutes from "./StatusDetailRoutes.ts"
+import * as StatusRoutes from "./StatusRoutes.ts"
+import * as Views from "./Views.ts"
+
+type Stores = AttachmentStore | PostStore | SavedPostStore | ScheduledPostStore
+
+export const make = (
+  deps: Deps & ListFeature.Shared & TimelineFeature.Shared
+): Effect.Effect<Feature, never, Stores | Scope.Scope> =>
+  Effect.gen(function*() {
+    const savedPosts = yield* SavedPostStore
+    const needs = {
+      ...deps,
+      attachments: yield* AttachmentStore,
+      posts: yield* PostStore,
+      savedPosts,
+      scheduledPosts: yield* ScheduledPostStore,
+      views: yield* Views.make(savedPosts, deps.settings.limits.viewCountFlushMillis)
+    }
+    return {
+      routes: [
+        ...StatusRoutes.routes(needs),
+        ...ScheduledStatusRoutes.routes(needs),
+        ...StatusActionRoutes.routes(needs),
+        ...StatusDetailRoutes.routes(needs),
+        ...SavedPostRoutes.routes(needs),
+        ...PostRoutes.routes(needs)
+      ],
+      listener: PostChanges.listener(deps)
+    }
+  })

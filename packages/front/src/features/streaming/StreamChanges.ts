@@ -1,0 +1,23 @@
+/** What open streams do when something changes. */
+import type { Listener } from "../../cache/Invalidations.ts"
+import type { StreamingServer } from "./StreamingServer.ts"
+
+export const listener = (
+  { check, lists, sendFiltersChanged }: Pick<StreamingServer, "check" | "lists" | "sendFiltersChanged">
+): Listener => ({
+  PostChanged: ({ event, postIds }) => {
+    if (event !== undefined) lists.changed(event.kind, BigInt(event.accountId), BigInt(postIds[0]!))
+  },
+  AuthorsPosted: ({ accountIds, postIds }) =>
+    accountIds.forEach((id, i) => lists.posted(BigInt(id), BigInt(postIds?.[i] ?? 0))),
+  AccountChanged: ({ accountIds }) => accountIds.forEach((id) => check.ofAccount(BigInt(id))),
+  RelationChanged: ({ listId }) => {
+    if (listId !== undefined) lists.reload(BigInt(listId))
+  },
+  FiltersChanged: ({ accountIds }) => accountIds.forEach((id) => sendFiltersChanged(BigInt(id))),
+  TokenRevoked: ({ tokenHash }) => check.ofToken(tokenHash),
+  clear: () => {
+    lists.reload()
+    check.all()
+  }
+})

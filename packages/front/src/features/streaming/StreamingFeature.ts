@@ -1,0 +1,58 @@
+/** Streams over WebSocket and server-sent events, and presence. */
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import { ConversationStore } from "@rookery/store/conversations/ConversationStore"
+import { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
+import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
+import { PollStore } from "@rookery/store/polls/PollStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
+import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
+import { Effect, type Scope } from "effect"
+import type { Listener } from "../../cache/Invalidations.ts"
+import type { Deps } from "../../Deps.ts"
+import type { RequestForwarder } from "../../http/RequestForwarder.ts"
+import type { Feature } from "../Feature.ts"
+import type * as ListFeature from "../lists/ListFeature.ts"
+import * as PresenceRoutes from "./PresenceRoutes.ts"
+import * as StreamChanges from "./StreamChanges.ts"
+import * as StreamingServer from "./StreamingServer.ts"
+import type { AuthorizeStream } from "./StreamRequest.ts"
+
+/** Streams are served beside the router. The front starts them once it has the throttle that admits them. */
+export type StartStreams = (
+  authorize: AuthorizeStream,
+  forwarder: RequestForwarder
+) => Effect.Effect<StreamingServer.StreamingServer & { readonly listener: Listener }, never, Scope.Scope>
+
+type Stores =
+  | ConversationStore
+  | NotificationPolicyStore
+  | NotificationStore
+  | OAuthStore
+  | PollStore
+  | PostStore
+  | StreamEventStore
+  | TimelineStore
+
+export const make = (
+  deps: Deps & ListFeature.Shared
+): Effect.Effect<Feature & { readonly startStreams: StartStreams }, never, Stores> =>
+  Effect.gen(function*() {
+    const needs = {
+      ...deps,
+      conversations: yield* ConversationStore,
+      homePage: (yield* TimelineStore).homePage,
+      notificationPolicies: yield* NotificationPolicyStore,
+      notifications: yield* NotificationStore,
+      oauth: yield* OAuthStore,
+      polls: yield* PollStore,
+      posts: yield* PostStore,
+      streamEvents: yield* StreamEventStore
+    }
+    const startStreams: StartStreams = (authorize, forwarder) =>
+      Effect.map(
+        StreamingServer.make(needs, authorize, forwarder),
+        (server) => ({ ...server, listener: StreamChanges.listener(server) })
+      )
+    return { routes: PresenceRoutes.routes(needs), startStreams }
+  })

@@ -1,0 +1,14 @@
+/** The type `Deps` for programs that were written against a release. The front does not use it. */
+import type { PollStore } from "@rookery/store/polls/PollStore"
+import type { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
+import type { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
+import type { Deps as Shared } from "../Deps.ts"
+import type { Needs } from "./AllRoutes.ts"
+
+/** @public */
+export type Deps = Shared & Needs & {
+  readonly isDraining: () => boolean
+  readonly polls: PollStore["Service"]
+  readonly snapshots: SnapshotStore["Service"]
+  readonly streamEvents: StreamEventStore["Service"]
+}

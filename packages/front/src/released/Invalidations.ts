@@ -1,0 +1,43 @@
+/** `Invalidations` for programs that were written against a release. The front does not use it. */
+import type { Bus } from "@rookery/bus/Bus"
+import type { Effect, Scope } from "effect"
+import * as Invalidations from "../cache/Invalidations.ts"
+import type { Deps } from "../Deps.ts"
+import * as AccountChanges from "../features/accounts/AccountChanges.ts"
+import * as AuthChanges from "../features/auth/AuthChanges.ts"
+import * as FilterChanges from "../features/filters/FilterChanges.ts"
+import * as ListChanges from "../features/lists/ListChanges.ts"
+import type { ListFeeds } from "../features/lists/ListFeeds.ts"
+import type { ListStreams } from "../features/lists/ListStreams.ts"
+import * as PostChanges from "../features/posts/PostChanges.ts"
+import * as RelationChanges from "../features/relations/RelationChanges.ts"
+import * as StreamChanges from "../features/streaming/StreamChanges.ts"
+import type { StreamCheck } from "../features/streaming/TokenRecheck.ts"
+import type { AuthorPages } from "../features/timelines/AuthorPages.ts"
+import * as TimelineChanges from "../features/timelines/TimelineChanges.ts"
+
+/** @public */
+export { announce, revalidateWhenProcessesEnd } from "../cache/Invalidations.ts"
+/** @public */
+export type { StreamCheck } from "../features/streaming/TokenRecheck.ts"
+
+export interface InvalidationTargets extends Pick<Deps, "blocksAndMutes" | "hydration" | "tokens"> {
+  readonly authorPages: AuthorPages
+  readonly listFeeds: ListFeeds
+  readonly listStreams: ListStreams
+  readonly streams: StreamCheck
+  readonly sendFiltersChanged: (account: bigint) => void
+}
+
+/** @public */
+export const listen = (bus: Bus["Service"], to: InvalidationTargets): Effect.Effect<void, never, Scope.Scope> =>
+  Invalidations.listen(bus, [
+    PostChanges.listener(to),
+    AccountChanges.listener(to),
+    AuthChanges.listener(to),
+    RelationChanges.listener(to),
+    FilterChanges.listener(to),
+    ListChanges.listener(to),
+    TimelineChanges.listener(to),
+    StreamChanges.listener({ check: to.streams, lists: to.listStreams, sendFiltersChanged: to.sendFiltersChanged })
+  ])
