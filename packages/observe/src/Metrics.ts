@@ -51,6 +51,22 @@ export const poolWaitSeconds = counter(
   "rookery_postgres_pool_wait_seconds_total",
   "Estimated time that operations waited for a connection"
 )
+export const heavyReads = counters(
+  "rookery_postgres_heavy_reads_total",
+  "Reads that may use a replica, by the server that answered and the reason. Only counted with replicas",
+  ["server", "reason"]
+)
+export const replicaUp = gauges("rookery_postgres_replica_up", "1 while a read replica takes reads", ["replica"])
+export const replicaLagSeconds = gauges(
+  "rookery_postgres_replica_lag_seconds",
+  "Age of the last commit on a read replica that is behind; otherwise 0",
+  ["replica"]
+)
+export const replicaLagBytes = gauges(
+  "rookery_postgres_replica_lag_bytes",
+  "Log of the primary that a read replica has not replayed",
+  ["replica"]
+)
 
 // Fan-out
 export const deliveries = counter("rookery_deliveries_total", "Posts added to home timelines in memory")
