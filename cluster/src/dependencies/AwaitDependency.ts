@@ -32,7 +32,7 @@ const whatToDo = (reason: string, name: string, setting: string): string => {
   return `start ${name}, or correct ${setting}`
 }
 
-export interface Dependency<R> {
+export interface Dependency<R, E = unknown> {
   /** "Postgres" */
   readonly name: string
   /** Name of the setting with its address. */
@@ -40,7 +40,7 @@ export interface Dependency<R> {
   /** May contain a password, so only host and port are ever shown. */
   readonly url: string
   /** Fails while the server does not answer. `awaitDependency` limits the time of each attempt. */
-  readonly probe: Effect.Effect<unknown, unknown, R>
+  readonly probe: Effect.Effect<unknown, E, R>
   readonly retryPolicy: RetryPolicy
 }
 

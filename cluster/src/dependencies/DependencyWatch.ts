@@ -11,13 +11,13 @@ import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Cause, Clock, Effect, Layer } from "effect"
 import { addressOf } from "./AwaitDependency.ts"
 
-export interface Watched<R> {
+export interface Watched<R, E = unknown> {
   readonly name: Outages.Dependency
   /** Its name in `/ready`. */
   readonly part: "postgres" | "snapshots" | "bus"
   /** May contain a password, so only host and port are ever shown. */
   readonly url: string
-  readonly probe: Effect.Effect<unknown, unknown, R>
+  readonly probe: Effect.Effect<unknown, E, R>
   /** Effect of the outage on users. */
   readonly meanwhile: string
   /** Opens when the server has been away for two seconds, or is slow. */

@@ -4,13 +4,13 @@
  */
 import { isLevel, type Level } from "@rookery/front/admission/Levels"
 import { Effect, Schedule, Stream } from "effect"
-import { SqlClient } from "effect/sql"
+import { SqlClient, type SqlError } from "effect/sql"
 
 const name = "overloadLevel"
 const lookInterval = "2 seconds"
 
 /** `normal` leaves the decision to each front. */
-export const read: Effect.Effect<Level, unknown, SqlClient.SqlClient> = Effect.gen(function*() {
+export const read: Effect.Effect<Level, SqlError.SqlError, SqlClient.SqlClient> = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const [row] = yield* sql<{ value: string }>`SELECT value FROM cluster_settings WHERE name = ${name}`
   return row !== undefined && isLevel(row.value) ? row.value : "normal"

@@ -23,9 +23,9 @@ export interface RunnerBreaker {
   readonly watch: Effect.Effect<void>
 }
 
-export interface Options {
+export interface Options<E = unknown> {
   readonly address: RunnerAddress.RunnerAddress
-  readonly ping: Effect.Effect<void, unknown>
+  readonly ping: Effect.Effect<void, E>
   /** Milliseconds after which the cluster has given the shards of a silent runner to others. */
   readonly failoverMillis: number
   readonly now: () => number

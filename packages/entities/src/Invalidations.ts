@@ -38,6 +38,25 @@ export const authorsPosted = (bus: Bus["Service"], posts: ReadonlyArray<NewPost>
 
 export const imported = (bus: Bus["Service"]): Effect.Effect<void> => send(bus, { _tag: "Imported" })
 
+/** The invalidations that follow writes of posts. */
+export interface PostInvalidations {
+  /** Tells the fronts that these posts changed. */
+  readonly postsChanged: (ids: ReadonlyArray<PostId>) => Effect.Effect<void>
+  /** Tells the fronts about an edit or a deletion, and that the counters of `parents` changed with it. */
+  readonly postEvent: (kind: "edit" | "delete", post: NewPost, parents?: ReadonlyArray<PostId>) => Effect.Effect<void>
+  /** Tells the fronts about new posts. */
+  readonly authorsPosted: (posts: ReadonlyArray<NewPost>) => Effect.Effect<void>
+  /** Tells the fronts that a bulk import may have changed anything. */
+  readonly imported: Effect.Effect<void>
+}
+
+export const make = (bus: Bus["Service"]): PostInvalidations => ({
+  postsChanged: (ids) => postsChanged(bus, ids),
+  postEvent: (kind, post, parents) => postEvent(bus, kind, post, parents),
+  authorsPosted: (posts) => authorsPosted(bus, posts),
+  imported: imported(bus)
+})
+
 export const accountsChanged = (bus: Bus["Service"], accounts: ReadonlyArray<AccountId>): Effect.Effect<void> =>
   send(bus, { _tag: "AccountChanged", accountIds: accounts.map(String) })
 

@@ -21,7 +21,7 @@ export interface Replication {
   /**
    * Sends votes to the datacenter that owns their polls, which counts them. Returns results in the order of the votes.
    */
-  readonly vote: (owner: number, votes: ReadonlyArray<Vote>) => Effect.Effect<ReadonlyArray<VoteResult>, unknown>
+  readonly vote: (owner: number, votes: ReadonlyArray<Vote>) => Effect.Effect<ReadonlyArray<VoteResult>, Error>
   /**
    * Asks the owners of remote accounts whom these follow (graph/RemoteFollowees.ts). Undefined for a single datacenter.
    */

@@ -1,6 +1,9 @@
 /** Turns any error inside an actor into `Unavailable` for its caller, and logs it. */
 import { Unavailable } from "@rookery/protocol/Errors"
-import { Effect } from "effect"
+import { Data, Effect } from "effect"
+
+/** Other work is in the way: a limit is reached, or another owner writes. A later attempt may succeed. */
+export class Busy extends Data.TaggedError("Busy")<{ readonly message: string }> {}
 
 const reasonOf = (error: unknown): string =>
   error instanceof Error && error.message !== ""
@@ -9,7 +12,7 @@ const reasonOf = (error: unknown): string =>
     ? String(error._tag)
     : String(error)
 
-export const orUnavailable = <A, R>(effect: Effect.Effect<A, unknown, R>): Effect.Effect<A, Unavailable, R> =>
+export const orUnavailable = <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, Unavailable, R> =>
   Effect.catch(effect, (error) =>
     Effect.andThen(
       Effect.logDebug("an actor could not answer", error),

@@ -8,8 +8,11 @@ import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
 import * as WordCodec from "@rookery/protocol/WordCodec"
 import { Effect } from "effect"
 
-/** Sends one batch to one shard, and ends when the shard has processed it. Needs its own timeout. */
-export type SendBatch = (shard: number, batch: Uint8Array) => Effect.Effect<void, unknown>
+/**
+ * Sends one batch to one shard, and ends when the shard has processed it. Needs its own timeout. The queues report only
+ * that it failed, not why.
+ */
+export type SendBatch<E = unknown> = (shard: number, batch: Uint8Array) => Effect.Effect<void, E>
 
 /**
  * Delivers a record directly to a shard in this process. Returns false if the record needs a message instead. Must

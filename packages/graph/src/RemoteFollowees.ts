@@ -4,6 +4,7 @@
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { GraphStore, LatestFollowees } from "@rookery/store/graph/GraphStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 
 /**
@@ -12,14 +13,14 @@ import { Effect } from "effect"
  */
 export type FolloweesElsewhere = (
   accounts: ReadonlyArray<AccountId>
-) => Effect.Effect<ReadonlyArray<LatestFollowees>, unknown>
+) => Effect.Effect<ReadonlyArray<LatestFollowees>>
 
 /** Returns the followees of those accounts that are remote, as ascending local numbers. */
 export const find = (
   store: GraphStore["Service"],
   ask: FolloweesElsewhere,
   nos: ReadonlyArray<number>
-): Effect.Effect<ReadonlyMap<number, Uint32Array>, unknown> =>
+): Effect.Effect<ReadonlyMap<number, Uint32Array>, StoreError> =>
   Effect.gen(function*() {
     const remote = yield* store.remoteAmong(nos)
     if (remote.length === 0) return new Map()

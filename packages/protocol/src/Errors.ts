@@ -1,5 +1,5 @@
 /** Errors that actors return. */
-import { Schema } from "effect"
+import { type Cause, Schema } from "effect"
 import { ClusterError } from "effect/cluster"
 
 /**
@@ -25,3 +25,12 @@ export class Refused extends Schema.TaggedError<Refused>()("Refused", {
  * cluster passes only its own errors to callers.
  */
 export class NotSent extends ClusterError.MailboxFull {}
+
+/** How any message with a time limit can fail. The actor may have handled it all the same. */
+export type CallError =
+  | Unavailable
+  | Cause.TimeoutError
+  | ClusterError.MailboxFull
+  | ClusterError.AlreadyProcessingMessage
+  | ClusterError.PersistenceError
+  | ClusterError.EntityNotAssignedToRunner

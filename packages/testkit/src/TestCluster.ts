@@ -58,7 +58,7 @@ export interface Options<E> {
   /** The machine number in new ids; 0 by default. */
   readonly machine?: number
   /** For tests with several datacenters. */
-  readonly replication?: Effect.Effect<Replication.Replication, unknown, ReplicationServices>
+  readonly replication?: Effect.Effect<Replication.Replication, E, ReplicationServices>
 }
 
 /** Makes an empty database with Rookery's schema. Drops it when the scope closes. */

@@ -6,6 +6,7 @@
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Metrics from "@rookery/observe/Metrics"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Queue, Semaphore, Stream } from "effect"
 import type { IncomingMessage } from "../links/Links.ts"
 import * as GossipMessage from "../messages/GossipMessage.ts"
@@ -54,7 +55,7 @@ const read = (
   context: GossipContext,
   origin: number,
   arrivals: ReadonlyArray<IncomingMessage>
-): Effect.Effect<ReadonlyArray<Message>, unknown> =>
+): Effect.Effect<ReadonlyArray<Message>, StoreError> =>
   Effect.gen(function*() {
     const messages: Array<Message> = []
     for (const arrival of arrivals) {
@@ -120,7 +121,7 @@ const applySome = (
   origin: number,
   deps: ApplierDeps,
   messages: ReadonlyArray<Message>
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, StoreError> =>
   applyBatch(context, origin, deps, messages).pipe(
     Effect.catch(() =>
       Effect.forEach(messages, (message) => applyAlone(context, origin, deps, message), { discard: true }).pipe(
@@ -150,7 +151,7 @@ export const applyAll = (
   origin: number,
   deps: ApplierDeps,
   arrivals: ReadonlyArray<IncomingMessage>
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, StoreError> =>
   Effect.flatMap(
     read(context, origin, arrivals),
     (messages) =>

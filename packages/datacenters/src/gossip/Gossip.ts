@@ -36,7 +36,7 @@ const questionsMax = 256
 
 /** Runs requests one by one in the background. */
 const asker = Effect.gen(function*() {
-  const waiting = yield* Queue.dropping<Effect.Effect<void, unknown>>(questionsMax)
+  const waiting = yield* Queue.dropping<Effect.Effect<void, OwnerRequests.RequestError>>(questionsMax)
   yield* Queue.take(waiting).pipe(
     Effect.flatten,
     Effect.catchCause((cause) =>
@@ -45,7 +45,7 @@ const asker = Effect.gen(function*() {
     Effect.forever,
     Effect.forkScoped
   )
-  return (question: Effect.Effect<void, unknown>): void => void Queue.offerUnsafe(waiting, question)
+  return (question: Effect.Effect<void, OwnerRequests.RequestError>): void => void Queue.offerUnsafe(waiting, question)
 })
 
 /** Fetches contents through the same actors as fronts do, so that parallel requests for a post are sent once. */

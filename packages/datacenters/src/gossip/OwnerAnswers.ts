@@ -77,10 +77,10 @@ const reason = (failure: unknown): string =>
   typeof failure === "string" ? failure : `not available now (${String(failure)})`
 
 /** Answers requests with this name until the scope closes. `asker` is the number of the datacenter that asks. */
-export const answer = (
+export const answer = <E>(
   context: GossipContext,
   name: string,
-  handle: (asker: number, data: Uint8Array) => Effect.Effect<Uint8Array, unknown>
+  handle: (asker: number, data: Uint8Array) => Effect.Effect<Uint8Array, E>
 ) =>
   context.links.answer(
     name,

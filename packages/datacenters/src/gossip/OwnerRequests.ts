@@ -3,8 +3,10 @@
  * themselves.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import * as Datacenters from "../Datacenters.ts"
+import type { AskError } from "../links/Links.ts"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
@@ -16,9 +18,12 @@ import { gossipKinds, type GossipRange } from "./GossipStore.ts"
 const askMillis = 10_000
 
 /** The answer is invalid, or contains records that the owner may not send. */
-class WrongAnswer
+export class WrongAnswer
   extends Schema.TaggedError<WrongAnswer>()("WrongAnswer", { datacenter: Schema.String, reason: Schema.String })
 {}
+
+/** How a request to an owner, and applying its answer here, can fail. */
+export type RequestError = AskError | WrongAnswer | StoreError
 
 const request = <T>(context: GossipContext, owner: number, kind: string, codec: Schema.Codec<T, string>, value: T) =>
   context.links.ask(nameOf(context, owner), kind, JsonMessage.encode(codec, value), askMillis)
@@ -70,7 +75,7 @@ const requestChanges = (
 export const changesOfRange = (
   context: GossipContext,
   range: GossipRange
-): Effect.Effect<ReadonlyArray<ReplicatedChange>, unknown> =>
+): Effect.Effect<ReadonlyArray<ReplicatedChange>, AskError | WrongAnswer> =>
   requestChanges(context, range.origin, { _tag: "Range", range: rangeOf(range) })
 
 /** Maximum changes in one transaction. It takes some 60 ms, and changes that arrive by themselves wait for it. */
@@ -85,7 +90,7 @@ export const applyAnswer = (
   listener: ApplyListener,
   origin: number,
   changes: ReadonlyArray<ReplicatedChange>
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, StoreError> =>
   Effect.gen(function*() {
     for (let from = 0; from < changes.length; from += appliedMax) {
       const some = changes.slice(from, from + appliedMax)
@@ -94,10 +99,10 @@ export const applyAnswer = (
     }
   })
 
-const inParts = <A>(
+const inParts = <A, E>(
   ids: ReadonlyArray<A>,
-  run: (part: ReadonlyArray<A>) => Effect.Effect<void, unknown>
-): Effect.Effect<void, unknown> =>
+  run: (part: ReadonlyArray<A>) => Effect.Effect<void, E>
+): Effect.Effect<void, E> =>
   Effect.gen(function*() {
     for (let from = 0; from < ids.length; from += ReplicationRequests.idsMax) {
       yield* run(ids.slice(from, from + ReplicationRequests.idsMax))
@@ -110,7 +115,7 @@ export const posts = (
   listener: ApplyListener,
   origin: number,
   ids: ReadonlyArray<PostId>
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, RequestError> =>
   inParts(
     ids,
     (part) =>
@@ -125,7 +130,7 @@ export const accounts = (
   context: GossipContext,
   listener: ApplyListener,
   ids: ReadonlyArray<AccountId>
-): Effect.Effect<void, unknown> => {
+): Effect.Effect<void, RequestError> => {
   const byOwner = Map.groupBy(ids, (id) => Datacenters.ownerOf(context.datacenters, id))
   return Effect.forEach(
     byOwner,

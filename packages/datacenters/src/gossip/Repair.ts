@@ -5,8 +5,10 @@
  */
 import * as Metrics from "@rookery/observe/Metrics"
 import { Effect, Semaphore } from "effect"
+import type { SqlError } from "effect/sql"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
+import type { Refused } from "../Refused.ts"
 import { nameOf } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
@@ -39,12 +41,17 @@ const questionsAtOnce = 4
 /** Ranges that are fetched in parallel. Each holds two pages in memory: one is applied while the next one arrives. */
 const fetchesAtOnce = 3
 
+/** A rejoin compares too. It refuses unreadable copies, and writes its pages with SQL of its own. */
+export type RepairError = OwnerRequests.RequestError | Refused | SqlError.SqlError
+
 /** The other side of a comparison. */
 export interface Source {
-  readonly digests: (ranges: ReadonlyArray<GossipRange>) => Effect.Effect<ReadonlyArray<GossipDigest>, unknown>
-  readonly changes: (range: GossipRange) => Effect.Effect<ReadonlyArray<ReplicatedChange>, unknown>
+  readonly digests: (
+    ranges: ReadonlyArray<GossipRange>
+  ) => Effect.Effect<ReadonlyArray<GossipDigest>, OwnerRequests.RequestError>
+  readonly changes: (range: GossipRange) => Effect.Effect<ReadonlyArray<ReplicatedChange>, RepairError>
   /** Handles a page of a range that differs. `ours` is the digest of the whole range here. */
-  readonly onPage: (page: RangePages.Page, ours: GossipDigest) => Effect.Effect<void, unknown>
+  readonly onPage: (page: RangePages.Page, ours: GossipDigest) => Effect.Effect<void, RepairError>
 }
 
 /**
@@ -128,17 +135,20 @@ const isLeaf = ({ ours, range, theirs }: Differing): boolean => {
   return isSmall || (RangePages.isPaged(range) && ours.count * lackingShare <= theirs.count)
 }
 
-const ask = (state: Pass, range: GossipRange): Effect.Effect<ReadonlyArray<ReplicatedChange>, unknown> =>
+const ask = (
+  state: Pass,
+  range: GossipRange
+): Effect.Effect<ReadonlyArray<ReplicatedChange>, RepairError> =>
   Effect.suspend(() => {
     state.asks++
     return state.questions.withPermits(1)(state.source.changes(range))
   })
 
-const applyPage = (state: Pass, { ours }: Differing, page: RangePages.Page): Effect.Effect<void, unknown> =>
+const applyPage = (state: Pass, { ours }: Differing, page: RangePages.Page): Effect.Effect<void, RepairError> =>
   state.applying.withPermits(1)(state.source.onPage(page, ours))
 
 /** Requests and applies a range. While one page is applied, the next one is requested. */
-const repair = (state: Pass, found: Differing): Effect.Effect<void, unknown> =>
+const repair = (state: Pass, found: Differing): Effect.Effect<void, RepairError> =>
   Effect.gen(function*() {
     state.repaired++
     let page = RangePages.first(found.range, found.theirs.count, yield* ask(state, found.range))
@@ -165,14 +175,14 @@ const differing = (state: Pass, ranges: ReadonlyArray<GossipRange>) =>
     })
   })
 
-const repairOrSplit = (state: Pass, found: Differing): Effect.Effect<void, unknown> =>
+const repairOrSplit = (state: Pass, found: Differing): Effect.Effect<void, RepairError> =>
   Effect.suspend(() => {
     if (state.asks >= state.asksMax) return Effect.void
     return isLeaf(found) ? state.fetches.withPermits(1)(repair(state, found)) : compare(state, split(found))
   })
 
 /** Compares ranges and repairs the differences, until the pass has used up its requests. */
-export const compare = (state: Pass, ranges: ReadonlyArray<GossipRange>): Effect.Effect<void, unknown> =>
+export const compare = (state: Pass, ranges: ReadonlyArray<GossipRange>): Effect.Effect<void, RepairError> =>
   Effect.gen(function*() {
     for (let from = 0; from < ranges.length && state.asks < state.asksMax; from += rangesMax) {
       const found = yield* state.questions.withPermits(1)(differing(state, ranges.slice(from, from + rangesMax)))
@@ -184,7 +194,7 @@ export const compare = (state: Pass, ranges: ReadonlyArray<GossipRange>): Effect
 const placeholdersMax = ReplicationRequests.idsMax
 
 /** Requests the profiles of accounts that are only known by id, starting with the lowest id. */
-export const placeholders = ({ listener, context }: Pass): Effect.Effect<void, unknown> =>
+export const placeholders = ({ listener, context }: Pass): Effect.Effect<void, OwnerRequests.RequestError> =>
   Effect.gen(function*() {
     const waiting = yield* context.gossip.placeholders(undefined, placeholdersMax)
     if (waiting.length > 0) yield* OwnerRequests.accounts(context, listener, waiting)

@@ -100,14 +100,14 @@ const isQuiet = ({ links }: GossipContext, name: string): boolean => {
 }
 
 /** Retries after `pauseMillis` if the other datacenter is unreachable or becomes so. */
-const retryWhenDown = (round: Effect.Effect<number, unknown>, pauseMillis: number): Effect.Effect<number, unknown> =>
+const retryWhenDown = <E>(round: Effect.Effect<number, E>, pauseMillis: number): Effect.Effect<number, E> =>
   Effect.catch(round, (error) => error instanceof LinkDown ? Effect.succeed(pauseMillis) : Effect.fail(error))
 
 /** How often a pass waits for the end of a backlog before it runs anyway. */
 const quietChecksMax = 40
 
 /** Runs one comparison at a time for each origin, so that two loops do not fetch the same records. */
-type Compare = (pass: Repair.Pass, ranges: ReadonlyArray<GossipRange>) => Effect.Effect<void, unknown>
+type Compare = (pass: Repair.Pass, ranges: ReadonlyArray<GossipRange>) => Effect.Effect<void, Repair.RepairError>
 
 const inTurn = (turn: Semaphore.Semaphore): Compare => (pass, ranges) =>
   turn.withPermits(1)(Repair.compare(pass, ranges))

@@ -4,8 +4,9 @@
  * database.
  */
 import * as Metrics from "@rookery/observe/Metrics"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Latch } from "effect"
-import { type OutgoingMessage, toAll, toOne } from "../links/Links.ts"
+import { type LinkError, type OutgoingMessage, toAll, toOne } from "../links/Links.ts"
 import * as GossipMessage from "../messages/GossipMessage.ts"
 import { nameOf } from "../Topology.ts"
 import type { GossipContext } from "./GossipContext.ts"
@@ -51,7 +52,7 @@ const measure = (
 }
 
 /** Sends the waiting changes once. Returns how many were sent. */
-export const ship = (context: GossipContext): Effect.Effect<number, unknown> =>
+export const ship = (context: GossipContext): Effect.Effect<number, StoreError | LinkError> =>
   Effect.gen(function*() {
     const batches = yield* context.gossip.nextBatches(rowsMax, batchesMax)
     if (batches.length === 0) return 0

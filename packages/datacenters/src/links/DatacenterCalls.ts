@@ -34,10 +34,10 @@ export const askPatiently = <Q, A>(
 ) => ask(topology, to, kind, question, commandMillis)
 
 /** Answers questions of one kind until the scope closes. `from` is the number of the datacenter that asks. */
-export const answer = <Q, A>(
+export const answer = <Q, A, E>(
   topology: Topology.Linked,
   kind: JsonMessage.RequestKind<Q, A>,
-  handle: (question: Q, from: number) => Effect.Effect<A, unknown>
+  handle: (question: Q, from: number) => Effect.Effect<A, E | string>
 ): Effect.Effect<void, LinkError, Scope.Scope> =>
   topology.links.answer(kind.name, (data, from) =>
     Effect.gen(function*() {

@@ -85,11 +85,11 @@ const sources = [
 ]
 
 /** Calls `use` with the followers or followees of the former account, oldest first, in groups of one datacenter. */
-const forEachGroup = Effect.fnUntraced(function*(
+const forEachGroup = Effect.fnUntraced(function*<E>(
   { datacenters, sql }: Step.MoveContext,
   { former, successor }: Step.Move,
   side: "follower" | "followee",
-  use: (datacenter: number, people: ReadonlyArray<Other>, isAccepted: boolean) => Effect.Effect<void, unknown>
+  use: (datacenter: number, people: ReadonlyArray<Other>, isAccepted: boolean) => Effect.Effect<void, E>
 ) {
   for (const { isAccepted, rows } of sources) {
     for (let after = 0n;;) {

@@ -6,6 +6,7 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import { int8s } from "@rookery/store/db/Statement"
 import { reloadWindow } from "@rookery/store/timelines/WindowReload"
 import { Effect } from "effect"
+import type { SqlError } from "effect/sql"
 import * as MoveRequests from "../messages/MoveRequests.ts"
 import * as Step from "./Step.ts"
 
@@ -16,7 +17,7 @@ interface Table {
     context: Step.StepContext,
     move: Step.Move,
     owners: ReadonlyArray<AccountId>
-  ) => Effect.Effect<unknown, unknown>
+  ) => Effect.Effect<unknown, SqlError.SqlError>
 }
 
 /** The old row stays, since the posts of the former account do. */

@@ -1,5 +1,6 @@
 /** A step of a move. It runs in one transaction, in the datacenter that has the rows. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import type { Invalidation } from "@rookery/protocol/BusMessages"
 import { Effect } from "effect"
 import { type SqlClient, SqlError } from "effect/sql"
@@ -32,10 +33,10 @@ const retriesMax = 5
 const isDeadlock = (error: unknown): boolean => SqlError.isSqlError(error) && error.reason._tag === "DeadlockError"
 
 /** Runs a transaction here, and again after a deadlock with the writes of people. */
-export const here = <A>(
+export const here = <A, E>(
   context: MoveContext,
-  run: (context: StepContext) => Effect.Effect<A, unknown>
-): Effect.Effect<A, unknown> =>
+  run: (context: StepContext) => Effect.Effect<A, E>
+): Effect.Effect<A, E | SqlError.SqlError> =>
   Effect.gen(function*() {
     const invalidations: Array<Invalidation> = []
     const result = yield* context.sql.withTransaction(run({ ...context, invalidations }))
@@ -44,9 +45,9 @@ export const here = <A>(
   }).pipe(Effect.retry({ while: isDeadlock, times: retriesMax }))
 
 /** Makes a step that any datacenter can run. Only the owner of the former account may ask for it. */
-export const make = <Q extends Move, A>(
+export const make = <Q extends Move, A, E>(
   kind: RequestKind<Q, A>,
-  handle: (context: StepContext, request: Q) => Effect.Effect<NoInfer<A>, unknown>
+  handle: (context: StepContext, request: Q) => Effect.Effect<NoInfer<A>, E>
 ) => {
   // The successor may not be replicated yet.
   const run = (context: MoveContext, request: Q) =>
@@ -55,7 +56,11 @@ export const make = <Q extends Move, A>(
       (step) => Effect.andThen(RemoteAccounts.ensure(step.sql, step, [request.successor]), handle(step, request))
     )
   return {
-    at: (context: MoveContext, datacenter: number, request: Q): Effect.Effect<A, unknown> =>
+    at: (
+      context: MoveContext,
+      datacenter: number,
+      request: Q
+    ): Effect.Effect<A, E | DatacenterUnreachable | SqlError.SqlError> =>
       datacenter === context.datacenters.own
         ? run(context, request)
         : DatacenterCalls.askPatiently(context, datacenter, kind, request),

@@ -52,8 +52,8 @@ const makeReaders = (authors: AuthorStore["Service"], least: number) => {
 
 const notFetched = (cause: Cause.Cause<unknown>) => Effect.logDebug("contents were not prefetched", cause)
 
-/** Fetches contents of posts from their owner, and caches them. */
-export type Fetch = (owner: number, wants: ReadonlyArray<Want>) => Effect.Effect<void, unknown>
+/** Fetches contents of posts from their owner, and caches them. A failure is only logged. */
+export type Fetch<E = unknown> = (owner: number, wants: ReadonlyArray<Want>) => Effect.Effect<void, E>
 
 export const make = (context: GossipContext, authors: AuthorStore["Service"], fetch: Fetch) =>
   Effect.gen(function*() {

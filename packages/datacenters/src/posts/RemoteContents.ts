@@ -8,15 +8,23 @@ import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Metrics from "@rookery/observe/Metrics"
 import * as Batcher from "@rookery/protocol/Batcher"
-import { type Cause, Deferred, Effect, type Scope } from "effect"
+import type { StoreError } from "@rookery/store/StoreError"
+import { type Cause, Data, Deferred, Effect, type Scope } from "effect"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import * as OwnerRequests from "../gossip/OwnerRequests.ts"
+import type { AskError } from "../links/Links.ts"
 import * as PostContentCodec from "../messages/PostContentCodec.ts"
 import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
 import { nameOf } from "../Topology.ts"
 import type { PostContent } from "./PostContent.ts"
 import type { CachedContent } from "./RemotePostCache.ts"
+
+class UnreadableAnswer
+  extends Data.TaggedError("UnreadableAnswer")<{ readonly message: string; readonly cause: unknown }>
+{}
+
+export type AskOwnerError = AskError | UnreadableAnswer | StoreError
 
 export type Fetched = CachedContent | "later"
 
@@ -48,7 +56,7 @@ const ask = (context: GossipContext, origin: number, wants: ReadonlyArray<PostCo
     Effect.flatMap((data) =>
       Effect.try({
         try: () => PostContentCodec.decodeOwnerAnswer(context.datacenters, origin, data),
-        catch: (error) => error
+        catch: (error) => new UnreadableAnswer({ message: String(error), cause: error })
       })
     )
   )
@@ -104,7 +112,7 @@ export const askOwner = (
   listener: ApplyListener,
   origin: number,
   wants: ReadonlyArray<PostContentCodec.Want>
-): Effect.Effect<OwnerAnswer, unknown> =>
+): Effect.Effect<OwnerAnswer, AskOwnerError> =>
   Effect.gen(function*() {
     const { answer, changes } = yield* ask(context, origin, wants)
     const later = new Set(answer.later)

@@ -17,7 +17,7 @@ export const fetch = (
   context: GossipContext,
   listener: ApplyListener,
   origin: number
-): Effect.Effect<number, unknown> =>
+): Effect.Effect<number, RemoteContents.AskOwnerError> =>
   Effect.gen(function*() {
     const { searchAgeMillis, searchTextMillis } = context.settings
     if (!context.links.state(nameOf(context, origin)).connected) return searchTextMillis

@@ -5,14 +5,18 @@
 import type { Bus } from "@rookery/bus/Bus"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Invalidations from "@rookery/entities/Invalidations"
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import type { PollStore, Vote, VoteResult } from "@rookery/store/polls/PollStore"
-import { Effect } from "effect"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Data, Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
 import * as VoteRequests from "../messages/VoteRequests.ts"
 import { nameOf } from "../Topology.ts"
+
+class WrongVotes extends Data.TaggedError("WrongVotes")<{ readonly message: string }> {}
 
 const keyOf = ({ account, postId }: Pick<Vote, "account" | "postId">): string => `${postId} ${account}`
 
@@ -24,7 +28,7 @@ const ask = (context: GossipContext, owner: number, votes: ReadonlyArray<Vote>) 
     const { polls, votes: answers } = yield* DatacenterCalls.ask(context, owner, VoteRequests.votes, question)
     const decoded = ReplicationRequests.decodeChanges(context.datacenters, owner, polls)
     return decoded._tag === "Refused" || answers.length !== votes.length
-      ? yield* Effect.fail(new Error(`${nameOf(context, owner)} gave a wrong answer to votes`))
+      ? yield* Effect.fail(new WrongVotes({ message: `${nameOf(context, owner)} gave a wrong answer to votes` }))
       : { answers, changes: decoded.changes }
   })
 
@@ -36,7 +40,7 @@ export const send = (
   context: GossipContext,
   owner: number,
   votes: ReadonlyArray<Vote>
-): Effect.Effect<ReadonlyArray<VoteResult>, unknown> =>
+): Effect.Effect<ReadonlyArray<VoteResult>, DatacenterUnreachable | WrongVotes | StoreError> =>
   Effect.gen(function*() {
     const { answers, changes } = yield* ask(context, owner, votes)
     yield* context.gossip.apply(owner, changes, true)

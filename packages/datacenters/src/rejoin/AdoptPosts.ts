@@ -20,7 +20,7 @@ import type { PostContent } from "../posts/PostContent.ts"
 /** What became of a post. */
 export type Outcome = "postsDeleted" | "postsRecovered" | "postsLost" | "editsRecovered" | "editsLost"
 
-type FetchContents = (posts: ReadonlyArray<ReplicatedPost>) => Effect.Effect<ReadonlyMap<PostId, PostContent>, unknown>
+type FetchContents<E> = (posts: ReadonlyArray<ReplicatedPost>) => Effect.Effect<ReadonlyMap<PostId, PostContent>, E>
 
 const repostsPerStep = 1_000
 
@@ -75,7 +75,7 @@ const editAgain = Effect.fnUntraced(function*(copy: ReplicatedPost, content: Pos
 
 /** Adopts a page of posts and tombstones. Pages must come in the order of ids, so that a repost finds its original. */
 export const adoptPosts = Effect.fnUntraced(
-  function*(sql: SqlClient.SqlClient, copies: ChangeSet, fetchContents: FetchContents) {
+  function*<E>(sql: SqlClient.SqlClient, copies: ChangeSet, fetchContents: FetchContents<E>) {
     const versions = yield* standingOf(sql, copies)
     const outcomes: Array<Outcome> = []
     for (const { id } of copies.Tombstone.filter(({ id }) => (versions.get(id) ?? 0) > 0)) {

@@ -88,9 +88,11 @@ export const contents = Effect.fnUntraced(
 )
 
 /** Reads all pages of votes, usernames or moves. */
-export const forEachPage = Effect.fnUntraced(function*<Key, Row>(
-  read: (after: Key | null) => Effect.Effect<{ readonly rows: ReadonlyArray<Row>; readonly next: Key | null }, unknown>,
-  use: (rows: ReadonlyArray<Row>) => Effect.Effect<unknown, unknown>
+export const forEachPage = Effect.fnUntraced(function*<Key, Row, ReadError, UseError>(
+  read: (
+    after: Key | null
+  ) => Effect.Effect<{ readonly rows: ReadonlyArray<Row>; readonly next: Key | null }, ReadError>,
+  use: (rows: ReadonlyArray<Row>) => Effect.Effect<unknown, UseError>
 ) {
   let page = yield* read(null)
   yield* use(page.rows)

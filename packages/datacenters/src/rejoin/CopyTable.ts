@@ -53,7 +53,7 @@ export const make = Effect.gen(function*() {
 
   /** Reads the copies of one kind in pages, oldest id first. Many of them are not newer than the backup. */
   const forEachPage = Effect.fnUntraced(
-    function*<R>(kind: Kind, use: (page: ChangeSet.ChangeSet) => Effect.Effect<unknown, unknown, R>) {
+    function*<E, R>(kind: Kind, use: (page: ChangeSet.ChangeSet) => Effect.Effect<unknown, E, R>) {
       for (let after = { key: 0n, other: 0n };;) {
         const rows = yield* sql<{ key: bigint; other: bigint; data: Uint8Array }>`
         SELECT key, other, data FROM rejoin_copies WHERE kind = ${kind} AND (key, other) > (${after.key}, ${after.other})

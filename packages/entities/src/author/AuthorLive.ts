@@ -11,14 +11,13 @@ import { kinds } from "@rookery/protocol/DeliveryBatch"
 import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Effect } from "effect"
 import { Entity } from "effect/cluster"
-import type { Runner } from "../Runner.ts"
 import { orUnavailable } from "../Unavailability.ts"
 import * as AuthorState from "./AuthorState.ts"
 import * as FanoutDriver from "./FanoutDriver.ts"
 import * as Transitions from "./ModeTransitions.ts"
 import type { Committed, Publishing } from "./Publishing.ts"
 
-export const AuthorLive = (runner: Runner, publishing: Publishing) =>
+export const AuthorLive = (runner: FanoutDriver.Needs, publishing: Publishing) =>
   Author.toLayer(
     Effect.gen(function*() {
       const { entityId } = yield* Entity.CurrentAddress

@@ -6,6 +6,7 @@ import * as FollowerSet from "@rookery/fanout/FollowerSet"
 import type { Edge, ModeRow } from "@rookery/protocol/Author"
 import { NotFound } from "@rookery/protocol/Errors"
 import type { AuthorRow } from "@rookery/store/author/AuthorStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Semaphore } from "effect"
 import type { CachedFollowers, FollowerCache } from "./FollowerCache.ts"
 
@@ -66,7 +67,7 @@ export const learn = (state: AuthorState, row: AuthorRow, generation: number): v
 }
 
 /** Reads the row. The caller must hold `loading`. The row may be cleared at any time. */
-const readRow = (state: AuthorState): Effect.Effect<AuthorRow, unknown> =>
+const readRow = (state: AuthorState): Effect.Effect<AuthorRow, StoreError | NotFound> =>
   Effect.gen(function*() {
     if (state.row !== undefined) return state.row
     const loaded = yield* state.source.row(state.account)
@@ -75,21 +76,21 @@ const readRow = (state: AuthorState): Effect.Effect<AuthorRow, unknown> =>
     return state.row = newer(state.row, loaded)
   })
 
-const readFollowers = (state: AuthorState): Effect.Effect<FollowerSet.FollowerSet, unknown> =>
+const readFollowers = (state: AuthorState): Effect.Effect<FollowerSet.FollowerSet, StoreError | NotFound> =>
   Effect.gen(function*() {
     state.cachedFollowers ??= yield* state.source.followers(state.account, (yield* readRow(state)).edgeSequence)
     return state.cachedFollowers.followers
   })
 
 /** Returns the row, and loads it if needed. */
-export const row = (state: AuthorState): Effect.Effect<AuthorRow, unknown> =>
+export const row = (state: AuthorState): Effect.Effect<AuthorRow, StoreError | NotFound> =>
   Effect.suspend(() => {
     forgetOutdated(state)
     return state.row !== undefined ? Effect.succeed(state.row) : state.loading.withPermits(1)(readRow(state))
   })
 
 /** Returns the followers, and loads them if needed. */
-export const followers = (state: AuthorState): Effect.Effect<FollowerSet.FollowerSet, unknown> =>
+export const followers = (state: AuthorState): Effect.Effect<FollowerSet.FollowerSet, StoreError | NotFound> =>
   Effect.suspend(() => {
     forgetOutdated(state)
     return state.cachedFollowers !== undefined

@@ -8,13 +8,31 @@ import * as FollowerSet from "@rookery/fanout/FollowerSet"
 import * as ShardBitmap from "@rookery/fanout/ShardBitmap"
 import { fanoutSeconds } from "@rookery/observe/Metrics"
 import { type Kind, kinds, type RecordHeader } from "@rookery/protocol/DeliveryBatch"
+import type { CallError, NotFound } from "@rookery/protocol/Errors"
 import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import type { OutboxRow } from "@rookery/store/outbox/OutboxStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Deferred, Effect } from "effect"
-import type { Runner } from "../Runner.ts"
+import type { ActorClients } from "../ActorClients.ts"
+import type { PostInvalidations } from "../Invalidations.ts"
+import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
+import type { Runtime } from "../Runtime.ts"
 import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
+import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
+import { Busy } from "../Unavailability.ts"
 import * as AuthorState from "./AuthorState.ts"
 import * as Transitions from "./ModeTransitions.ts"
+import type { PostDelivery } from "./PostDelivery.ts"
+
+export type Needs =
+  & Runtime
+  & ActorClients
+  & PostDelivery
+  & OutboxClaims
+  & PostInvalidations
+  & Pick<TimelineMemory, "guard" | "shards">
+
+type DriveError = StoreError | NotFound | CallError | Busy | Fanout.FanoutIncomplete
 
 /** `progress` is updated while the row is processed. */
 type Task = Pick<OutboxRow, "id" | "task" | "progress"> & {
@@ -39,7 +57,7 @@ const shardsWithoutReaders = (followers: FollowerSet.FollowerSet): Fanout.Recipi
  * author would.
  */
 const deliverToFollowers = (
-  runner: Runner,
+  runner: Needs,
   state: AuthorState.AuthorState,
   row: Task,
   postId: bigint,
@@ -63,7 +81,7 @@ const deliverToFollowers = (
  * Adds a post to its public and hashtag timelines. Does nothing if the post was deleted meanwhile. Replication does
  * this for remote posts.
  */
-const toPublicTimelines = (runner: Runner, row: Task, postId: PostId) =>
+const toPublicTimelines = (runner: Needs, row: Task, postId: PostId) =>
   Effect.gen(function*() {
     const post = row.post ?? (yield* runner.readPost(postId))
     if (post === undefined || post.absent === true) return
@@ -75,7 +93,7 @@ const toPublicTimelines = (runner: Runner, row: Task, postId: PostId) =>
  * Tells the fronts that the counters of the replied or reposted post changed. Only the front that took the new post
  * knows it already.
  */
-const invalidateParents = (runner: Runner, task: Extract<Task["task"], { readonly _tag: "Fanout" }>) => {
+const invalidateParents = (runner: Needs, task: Extract<Task["task"], { readonly _tag: "Fanout" }>) => {
   const parents = parentsOf(task)
   return parents.length === 0 ? Effect.void : runner.postsChanged(parents)
 }
@@ -84,7 +102,7 @@ const invalidateParents = (runner: Runner, task: Extract<Task["task"], { readonl
  * Tells the fronts about the new post, if the row comes from the outbox. The runner that committed it may have died
  * before it did so.
  */
-const invalidateAuthor = (runner: Runner, { account: author }: AuthorState.AuthorState, row: Task, id: PostId) =>
+const invalidateAuthor = (runner: Needs, { account: author }: AuthorState.AuthorState, row: Task, id: PostId) =>
   row.post === undefined ? runner.authorsPosted([{ id, author }]) : Effect.void
 
 /**
@@ -96,7 +114,7 @@ const invalidateAuthor = (runner: Runner, { account: author }: AuthorState.Autho
  * delivery queue finds it.
  */
 export const startOwnDelivery = (
-  runner: Runner,
+  runner: Needs,
   kind: Kind,
   author: bigint,
   authorNo: number,
@@ -118,7 +136,7 @@ export const startOwnDelivery = (
 }
 
 /** Delivers a post, or a change of one, to the author's own home timeline. Fails if their shard does not accept it. */
-const toOwnWindow = (runner: Runner, state: AuthorState.AuthorState, kind: Kind, postId: PostId) =>
+const toOwnWindow = (runner: Needs, state: AuthorState.AuthorState, kind: Kind, postId: PostId) =>
   Effect.gen(function*() {
     const author = yield* AuthorState.row(state)
     const delivered = yield* startOwnDelivery(runner, kind, state.account, author.authorNo, postId)
@@ -129,21 +147,21 @@ const toOwnWindow = (runner: Runner, state: AuthorState.AuthorState, kind: Kind,
  * Makes sure that a new post is in its author's own window. Writes there only if the first delivery failed, or if the
  * row comes from the outbox: the runner that committed the post may have died before it wrote there.
  */
-const ensureInOwnWindow = (runner: Runner, state: AuthorState.AuthorState, row: Task, postId: PostId) =>
+const ensureInOwnWindow = (runner: Needs, state: AuthorState.AuthorState, row: Task, postId: PostId) =>
   Effect.flatMap(
     row.inOwnWindow ?? Effect.succeed(false),
     (isThere) => isThere ? Effect.void : toOwnWindow(runner, state, kinds.push, postId)
   )
 
 /** Runs all effects at the same time and waits for all of them. Fails if one has failed. */
-const runAll = (effects: ReadonlyArray<Effect.Effect<unknown, unknown>>) =>
+const runAll = (effects: ReadonlyArray<Effect.Effect<void, DriveError>>) =>
   Effect.all(effects.map(Effect.exit), { concurrency: "unbounded" }).pipe(
     Effect.flatMap((exits) => Effect.all(exits, { discard: true }))
   )
 
 /** Delivers a new post to everybody who gets it. */
 const deliverPost = (
-  runner: Runner,
+  runner: Needs,
   state: AuthorState.AuthorState,
   row: Task,
   task: Extract<Task["task"], { readonly _tag: "Fanout" }>
@@ -158,7 +176,7 @@ const deliverPost = (
 
 /** Delivers an edit or a deletion to the windows that got the post. */
 const deliverChange = (
-  runner: Runner,
+  runner: Needs,
   state: AuthorState.AuthorState,
   row: Task,
   change: "remove" | "edit",
@@ -171,11 +189,11 @@ const deliverChange = (
 }
 
 const perform = (
-  runner: Runner,
+  runner: Needs,
   state: AuthorState.AuthorState,
   authors: AuthorStore["Service"],
   row: Task
-) => {
+): Effect.Effect<void, DriveError> => {
   // Edits and deletions invalidate the fronts' caches again. The runner that committed may have died before it did so,
   // and a cached copy must not outlive its post.
   const author = state.account
@@ -214,14 +232,14 @@ const perform = (
  * next runner that claims it.
  */
 export const drive = (
-  runner: Runner,
+  runner: Needs,
   state: AuthorState.AuthorState,
   authors: AuthorStore["Service"],
   row: Task
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, DriveError> =>
   Effect.suspend(() => {
     if (runner.driving.size >= runner.settings.fanoutsMax) {
-      const full = Effect.fail(new Error("too many fan-outs on this runner"))
+      const full = Effect.fail(new Busy({ message: "too many fan-outs on this runner" }))
       return Effect.andThen(Effect.ignore(runner.releaseOutboxRow(row.id, row.progress)), full)
     }
     state.backlog++

@@ -13,6 +13,7 @@ import { followerCacheHits, followerCacheLoads } from "@rookery/observe/Metrics"
 import * as Batcher from "@rookery/protocol/Batcher"
 import { NotFound } from "@rookery/protocol/Errors"
 import { type AuthorRow, AuthorStore } from "@rookery/store/author/AuthorStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 
 /** Shared by the actor and this cache, and changed in place. */
@@ -23,9 +24,9 @@ export interface CachedFollowers {
 }
 
 export interface FollowerCache {
-  readonly row: (author: AccountId) => Effect.Effect<AuthorRow | undefined, unknown>
+  readonly row: (author: AccountId) => Effect.Effect<AuthorRow | undefined, StoreError>
   /** Returns the followers as of `edgeSequence` or later. `edgeSequence` must just have been read from the database. */
-  readonly followers: (author: AccountId, edgeSequence: number) => Effect.Effect<CachedFollowers, unknown>
+  readonly followers: (author: AccountId, edgeSequence: number) => Effect.Effect<CachedFollowers, StoreError | NotFound>
   /** Returns the set in memory, which may be stale. Loads nothing. */
   readonly peek: (author: AccountId) => CachedFollowers | undefined
   /** Stores a follower set again after a change, with its new size. */

@@ -5,11 +5,18 @@
 import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
 import * as FollowerSet from "@rookery/fanout/FollowerSet"
 import { fanoutModeChanges } from "@rookery/observe/Metrics"
+import type { CallError, NotFound } from "@rookery/protocol/Errors"
 import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { type AuthorRow } from "@rookery/store/author/AuthorStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schedule } from "effect"
-import type { Runner } from "../Runner.ts"
+import type { ActorClients } from "../ActorClients.ts"
+import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
+import type { Runtime } from "../Runtime.ts"
+import { Busy } from "../Unavailability.ts"
 import * as AuthorState from "./AuthorState.ts"
+
+type Needs = Runtime & ActorClients & Pick<OutboxClaims, "finishOutboxRow">
 
 const staleMax = 5
 /** Shards that get the mode in parallel. */
@@ -19,6 +26,8 @@ const shardsAtOnce = 16
  * transition.
  */
 const sendTries = 6
+
+type TransitionError = StoreError | NotFound | CallError | Busy
 
 type Change = Parameters<AuthorStore["Service"]["setMode"]>[2]
 
@@ -42,13 +51,13 @@ const write = (
   return attempt.pipe(
     Effect.repeat({ while: (written) => written === undefined, times: staleMax }),
     Effect.flatMap((written) =>
-      written === undefined ? Effect.fail(new Error("another owner is writing")) : Effect.succeed(written)
+      written === undefined ? Effect.fail(new Busy({ message: "another owner is writing" })) : Effect.succeed(written)
     )
   )
 }
 
 /** Sends the mode to every shard with followers. Ends when all have acknowledged it. */
-const sendMode = (runner: Runner, state: AuthorState.AuthorState, row: AuthorRow) =>
+const sendMode = (runner: Needs, state: AuthorState.AuthorState, row: AuthorRow) =>
   Effect.gen(function*() {
     const followers = yield* AuthorState.followers(state)
     const modes = [AuthorState.modeRow(row)]
@@ -60,11 +69,11 @@ const sendMode = (runner: Runner, state: AuthorState.AuthorState, row: AuthorRow
     yield* Effect.forEach(FollowerSet.shardsOf(followers), sendToShard, { concurrency: shardsAtOnce, discard: true })
   })
 
-const goalOf = (runner: Runner, row: AuthorRow): "push" | "pull" =>
+const goalOf = (runner: Needs, row: AuthorRow): "push" | "pull" =>
   FanoutMode.target(row.mode, row.heading, row.override, row.followers, runner.settings.threshold)
 
 /** Completes a transition that is in mode `both`. */
-const finish = (runner: Runner, state: AuthorState.AuthorState, authors: AuthorStore["Service"]) =>
+const finish = (runner: Needs, state: AuthorState.AuthorState, authors: AuthorStore["Service"]) =>
   Effect.gen(function*() {
     const both = yield* AuthorState.row(state)
     if (both.mode === "both") {
@@ -80,7 +89,7 @@ const finish = (runner: Runner, state: AuthorState.AuthorState, authors: AuthorS
     fanoutModeChanges.at(settled.mode).value++
   })
 
-const move = (runner: Runner, state: AuthorState.AuthorState, authors: AuthorStore["Service"]) =>
+const move = (runner: Needs, state: AuthorState.AuthorState, authors: AuthorStore["Service"]) =>
   Effect.gen(function*() {
     const row = yield* AuthorState.row(state)
     if (row.mode === goalOf(runner, row)) return
@@ -98,17 +107,17 @@ const move = (runner: Runner, state: AuthorState.AuthorState, authors: AuthorSto
 
 /** Moves the author to the mode that follower count and override require. Ends when the move is complete. */
 export const reconsider = (
-  runner: Runner,
+  runner: Needs,
   state: AuthorState.AuthorState,
   authors: AuthorStore["Service"]
-): Effect.Effect<void, unknown> => state.transition.withPermits(1)(move(runner, state, authors))
+): Effect.Effect<void, TransitionError> => state.transition.withPermits(1)(move(runner, state, authors))
 
 /** Continues a transition from its outbox row. */
 export const resume = (
-  runner: Runner,
+  runner: Needs,
   state: AuthorState.AuthorState,
   authors: AuthorStore["Service"]
-): Effect.Effect<void, unknown> => {
+): Effect.Effect<void, TransitionError> => {
   const whole = Effect.gen(function*() {
     state.row = undefined // An operator may have changed the row.
     yield* finish(runner, state, authors)

@@ -2,9 +2,12 @@
 import type { ModeRow } from "@rookery/store/author/AuthorStore"
 import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Effect, Schedule } from "effect"
-import type { Runner } from "../Runner.ts"
+import type { Runtime } from "../Runtime.ts"
 import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
+import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
 import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+
+type Needs = Runtime & Pick<TimelineMemory, "pulled" | "shards">
 
 /**
  * If the database no longer lists an author as pulled, and no message says so, pulling stops after this time.
@@ -17,7 +20,7 @@ const absentMax = 60_000
  * removes the author from the table in the same step. Newer posts are already pushed, since the author was in mode
  * `both` before.
  */
-const stopPulling = (runner: Runner, authorNo: number, epoch: number): Effect.Effect<void, unknown> =>
+const stopPulling = (runner: Needs, authorNo: number, epoch: number): Effect.Effect<void, PulledAuthors.RefreshError> =>
   Effect.gen(function*() {
     const pulled = runner.pulled.byNo.get(authorNo)
     if (pulled === undefined) return PulledAuthors.leave(runner.pulled, authorNo, epoch)
@@ -28,7 +31,7 @@ const stopPulling = (runner: Runner, authorNo: number, epoch: number): Effect.Ef
   })
 
 /** Applies fan-out modes to this runner. Rows with an older epoch than the known one are ignored. */
-export const apply = (runner: Runner, rows: ReadonlyArray<ModeRow>): Effect.Effect<void, unknown> =>
+export const apply = (runner: Needs, rows: ReadonlyArray<ModeRow>): Effect.Effect<void, PulledAuthors.RefreshError> =>
   Effect.forEach(
     rows,
     (row) => {
@@ -39,7 +42,10 @@ export const apply = (runner: Runner, rows: ReadonlyArray<ModeRow>): Effect.Effe
     { discard: true }
   )
 
-const stopPullingUnlisted = (runner: Runner, listed: ReadonlySet<number>): Effect.Effect<void, unknown> => {
+const stopPullingUnlisted = (
+  runner: Needs,
+  listed: ReadonlySet<number>
+): Effect.Effect<void, PulledAuthors.RefreshError> => {
   const now = runner.now()
   const expired: Array<PulledAuthors.PulledAuthor> = []
   for (const pulled of runner.pulled.byNo.values()) {
@@ -54,7 +60,7 @@ const stopPullingUnlisted = (runner: Runner, listed: ReadonlySet<number>): Effec
   )
 }
 
-const readAgain = (runner: Runner) =>
+const readAgain = (runner: Needs) =>
   Effect.gen(function*() {
     const rows = yield* (yield* AuthorStore).notInPushMode
     yield* apply(runner, rows)
@@ -62,7 +68,7 @@ const readAgain = (runner: Runner) =>
   })
 
 /** Reads the modes before the runner serves anything, and again every `modesIntervalMillis`. */
-export const keepFresh = (runner: Runner) =>
+export const keepFresh = (runner: Needs) =>
   Effect.gen(function*() {
     yield* readAgain(runner)
     yield* readAgain(runner).pipe(

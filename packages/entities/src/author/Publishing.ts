@@ -8,8 +8,9 @@ import type { Post, PostDraft } from "@rookery/domain/posts/Post"
 import { published, publishGroupSize } from "@rookery/observe/Metrics"
 import * as Batcher from "@rookery/protocol/Batcher"
 import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
-import { IdSource } from "@rookery/store/ids/IdSource"
+import { IdSource, type IdsUnavailable } from "@rookery/store/ids/IdSource"
 import { PostStore, type PublishResult } from "@rookery/store/posts/PostStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as AuthorState from "./AuthorState.ts"
 
@@ -88,7 +89,9 @@ export const make = (claimMillis: number, hooks: PublishHooks) =>
     const ids = yield* IdSource
     const posts = yield* PostStore
 
-    const write = (submissions: ReadonlyArray<Submission>): Effect.Effect<ReadonlyArray<PublishResult>, unknown> =>
+    const write = (
+      submissions: ReadonlyArray<Submission>
+    ): Effect.Effect<ReadonlyArray<PublishResult>, StoreError | IdsUnavailable> =>
       Effect.gen(function*() {
         const minted = yield* ids.mintMany(submissions.length)
         const results = yield* posts.publish(submissions.map(({ draft, requestKey, state }, i) => ({

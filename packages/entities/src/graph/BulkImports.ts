@@ -5,16 +5,27 @@
 import * as Logs from "@rookery/observe/Logs"
 import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Effect, Schedule } from "effect"
-import type { Runner } from "../Runner.ts"
+import type { PostDelivery } from "../author/PostDelivery.ts"
+import type { PostInvalidations } from "../Invalidations.ts"
+import type { Runtime } from "../Runtime.ts"
 import * as Residency from "../timelines/memory/Residency.ts"
+import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
 import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
 import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+import type { GraphMemory } from "./SharedFollows.ts"
+
+type Needs =
+  & Runtime
+  & TimelineMemory
+  & GraphMemory
+  & Pick<PostDelivery, "followerCache">
+  & Pick<PostInvalidations, "imported">
 
 /** The import version rises with every batch. During a long import, caches are dropped this often, in milliseconds. */
 const ongoingMillis = 10_000
 
 /** Drops all caches. Windows of online readers are loaded again at once, others when they are read. */
-const forgetAll = (runner: Runner): void => {
+const forgetAll = (runner: Needs): void => {
   runner.followerCache.raiseGeneration()
   runner.graph.lists.clear()
   PulledAuthors.dropFeedCaches(runner.pulled)
@@ -26,7 +37,7 @@ const forgetAll = (runner: Runner): void => {
 }
 
 /** Reads the import version before the runner serves anything, so that all later reads are at least as new. */
-export const watch = (runner: Runner) =>
+export const watch = (runner: Needs) =>
   Effect.gen(function*() {
     const { importVersion } = yield* AuthorStore
     let handled = yield* importVersion

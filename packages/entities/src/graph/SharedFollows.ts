@@ -1,8 +1,12 @@
 /** Shares the followees of home timelines and the follower sets of authors with the follow graph. */
 import * as FollowerSet from "@rookery/fanout/FollowerSet"
 import type { ActorLists } from "@rookery/graph/ActorLists"
+import * as FollowGraph from "@rookery/graph/FollowGraph"
+import type { FolloweesElsewhere } from "@rookery/graph/RemoteFollowees"
 import { graphListMax } from "@rookery/store/graph/GraphStore"
+import { Effect } from "effect"
 import type { FollowerCache } from "../author/FollowerCache.ts"
+import type { Settings } from "../Settings.ts"
 import type { ShardWindows } from "../timelines/memory/ShardWindows.ts"
 
 /** Leave out `followerCache` if its sets are incomplete. They lack followers in other datacenters. */
@@ -18,3 +22,18 @@ export const make = (shards: ReadonlyMap<number, ShardWindows>, followerCache?: 
     return { version: cached.edgeSequence, numbers: FollowerSet.numbersOf(cached.followers) }
   }
 })
+
+export interface GraphMemory {
+  readonly graph: FollowGraph.FollowGraph
+}
+
+/** Makes the follow graph of a runner. It uses the lists that windows and authors have in memory anyway. */
+export const makeGraph = (
+  { graphBytesMax }: Settings,
+  shards: ReadonlyMap<number, ShardWindows>,
+  followerCache: FollowerCache,
+  followeesElsewhere: FolloweesElsewhere | undefined
+) => {
+  const lists = make(shards, followeesElsewhere === undefined ? followerCache : undefined)
+  return Effect.map(FollowGraph.make(graphBytesMax, lists, followeesElsewhere), (graph): GraphMemory => ({ graph }))
+}

@@ -16,9 +16,9 @@ import {
   publicTimelineSubject
 } from "@rookery/protocol/BusMessages"
 import { kinds } from "@rookery/protocol/EventBatch"
+import type { StoreError } from "@rookery/store/StoreError"
 import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import { Effect, Latch, Schedule, Stream } from "effect"
-import type { Runner } from "../Runner.ts"
 import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
 import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
 
@@ -36,6 +36,11 @@ export interface FollowedTags {
   readonly options: PublicTimelineCache.CacheOptions
   /** Opens when the first reader who follows a hashtag arrives. */
   readonly isNeeded: Latch.Latch
+}
+
+interface Needs {
+  readonly followedTags: FollowedTags
+  readonly shards: ReadonlyMap<number, ShardWindows.ShardWindows>
 }
 
 export const make = (options: Omit<PublicTimelineCache.CacheOptions, "page">) =>
@@ -66,7 +71,7 @@ const loadsMax = 16
 export const ensureLoaded = (
   { cache, options }: FollowedTags,
   tags: ReadonlyArray<string>
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, StoreError> =>
   Effect.forEach(tags, (tag) => PublicTimelineCache.ensureLoaded(cache, options, PublicTimelines.ofTag(tag)), {
     concurrency: loadsMax,
     discard: true
@@ -76,7 +81,7 @@ export const ensureLoaded = (
 const namesTag = (data: Buffer): boolean => data.includes(`"${PublicTimelines.ofTag("")}`)
 
 const apply = (
-  runner: Runner,
+  runner: Needs,
   recent: Set<bigint>,
   { authorNo, kind, postId, topics: timelines }: PublicTimelineEvent
 ): void => {
@@ -95,7 +100,7 @@ const apply = (
 }
 
 /** Clears the cache whenever messages may have been lost. */
-const listenOnce = (runner: Runner, bus: Bus["Service"]) =>
+const listenOnce = (runner: Needs, bus: Bus["Service"]) =>
   Effect.scoped(Effect.gen(function*() {
     const { cache } = runner.followedTags
     const recent = new Set<bigint>()
@@ -113,7 +118,7 @@ const listenOnce = (runner: Runner, bus: Bus["Service"]) =>
   }))
 
 /** Receives new posts of hashtags, once a reader follows one. Runs until the scope closes. */
-export const listen = (runner: Runner) =>
+export const listen = (runner: Needs) =>
   Effect.flatMap(Bus, (bus) =>
     runner.followedTags.isNeeded.await.pipe(
       Effect.andThen(listenOnce(runner, bus)),

@@ -5,11 +5,22 @@
  * Code that commits something with notifications calls `wake`. The outbox sweeper delivers what is missed or fails.
  */
 import { notificationsDelivered } from "@rookery/observe/Metrics"
+import type { CallError } from "@rookery/protocol/Errors"
 import * as EventBatch from "@rookery/protocol/EventBatch"
 import { type OutboxRow, OutboxStore } from "@rookery/store/outbox/OutboxStore"
-import { Effect } from "effect"
-import type { Runner } from "../Runner.ts"
+import { type Cause, Effect, Latch } from "effect"
+import type { ActorClients } from "../ActorClients.ts"
+import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
+import type { Runtime } from "../Runtime.ts"
 import * as SessionTable from "../streaming/SessionTable.ts"
+import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
+
+export type Needs =
+  & Runtime
+  & ActorClients
+  & NotificationSignal
+  & Pick<TimelineMemory, "guard" | "shards">
+  & Pick<OutboxClaims, "finishOutboxRow">
 
 /** Rows in one claim, and shards that get messages in parallel. */
 const rowsMax = 512
@@ -21,8 +32,16 @@ const deliveriesMax = 8
 /** Pause after a failed claim, in milliseconds. */
 const failedPauseMillis = 500
 
+export interface NotificationSignal {
+  /** Opened when a commit may have created notifications. */
+  readonly notificationsDue: Latch.Latch
+}
+
+/** It starts open, since notifications may have been left from before the start. */
+export const makeSignal = (): NotificationSignal => ({ notificationsDue: Latch.makeUnsafe(true) })
+
 /** Starts a delivery round. Call it after a commit that may have created notifications. */
-export const wake = (runner: Runner): void => {
+export const wake = (runner: NotificationSignal): void => {
   runner.notificationsDue.openUnsafe()
 }
 
@@ -52,11 +71,11 @@ const byShard = (rows: ReadonlyArray<OutboxRow>): Map<number, ForShard> => {
 
 /** Sends notifications to one shard: directly if the shard is on this runner, otherwise as a message. */
 const sendToShard = (
-  runner: Runner,
+  runner: Needs,
   shard: number,
   events: ReadonlyArray<EventBatch.LiveEvent>
-): Effect.Effect<void, unknown> =>
-  Effect.suspend((): Effect.Effect<void, unknown> => {
+): Effect.Effect<void, CallError | Cause.UnknownError> =>
+  Effect.suspend((): Effect.Effect<void, CallError | Cause.UnknownError> => {
     const own = runner.shards.get(shard)
     if (own !== undefined && runner.guard.trusted()) return Effect.try(() => SessionTable.notify(own.sessions, events))
     return runner.actors.timelineShard(runner.directory.timelineShardId(shard)).Notify({
@@ -70,7 +89,7 @@ const sendToShard = (
  * Delivers the notifications of these rows, and deletes the rows. If a shard does not accept them, their rows stay in
  * the outbox.
  */
-export const deliver = (runner: Runner, rows: ReadonlyArray<OutboxRow>): Effect.Effect<void> => {
+export const deliver = (runner: Needs, rows: ReadonlyArray<OutboxRow>): Effect.Effect<void> => {
   const deliverToShard = ([shard, { events, rows: ids }]: readonly [number, ForShard]) =>
     sendToShard(runner, shard, events).pipe(
       Effect.tap(() => Effect.sync(() => void (notificationsDelivered.value += events.length))),
@@ -82,7 +101,7 @@ export const deliver = (runner: Runner, rows: ReadonlyArray<OutboxRow>): Effect.
   return Effect.forEach(byShard(rows), deliverToShard, { concurrency: shardsAtOnce, discard: true })
 }
 
-export const start = (runner: Runner) =>
+export const start = (runner: Needs) =>
   Effect.gen(function*() {
     const outbox = yield* OutboxStore
     let delivering = 0

@@ -13,7 +13,9 @@ import { Effect, Schedule } from "effect"
 import { ShardId, Sharding } from "effect/cluster"
 import * as Invalidations from "../Invalidations.ts"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
-import type { Runner } from "../Runner.ts"
+import type { OutboxClaims } from "./OutboxClaims.ts"
+
+type Needs = OutboxClaims & NotificationDelivery.Needs
 
 /** Maximum rows that one runner has sent to actors and that are not finished. */
 const dispatchedMax = 512
@@ -21,7 +23,7 @@ const dispatchedMax = 512
 /** Tasks for the UserTimeline actor. The Author actor gets the others. */
 const readerTasks: ReadonlySet<OutboxRow["task"]["_tag"]> = new Set(["Edge", "Relation", "Unlocked"])
 
-const dispatch = (runner: Runner, bus: Bus["Service"], row: OutboxRow) => {
+const dispatch = (runner: Needs, bus: Bus["Service"], row: OutboxRow) => {
   if (row.task._tag === "Notify") return NotificationDelivery.deliver(runner, [row])
   if (row.task._tag === "Account") return invalidateAccount(runner, bus, row, row.task)
   const resumed = readerTasks.has(row.task._tag)
@@ -37,7 +39,7 @@ type AccountTask = Extract<OutboxRow["task"], { readonly _tag: "Account" }>
 
 /** Tells the fronts what changed with an account. The process that changed it may have died, or have no bus. */
 const invalidateAccount = (
-  runner: Runner,
+  runner: Needs,
   bus: Bus["Service"],
   { id, owner }: OutboxRow,
   { accounts = [], posts }: AccountTask
@@ -52,7 +54,7 @@ const invalidateAccount = (
  * Claims rows and sends them to actors in parallel, so that a stuck row does not delay others. It claims only as many
  * rows as it may send.
  */
-const makeSweep = (runner: Runner, bus: Bus["Service"]) => {
+const makeSweep = (runner: Needs, bus: Bus["Service"]) => {
   let dispatched = 0
   let isFull = false
   const dispatchLater = (row: OutboxRow) => {
@@ -80,7 +82,7 @@ const makeSweep = (runner: Runner, bus: Bus["Service"]) => {
 }
 
 /** Returns the shards that this runner gained since the last call. */
-const makeGained = ({ directory: { shardCount } }: Runner, sharding: Sharding.Sharding["Service"]) => {
+const makeGained = ({ directory: { shardCount } }: Needs, sharding: Sharding.Sharding["Service"]) => {
   let previous = new Set<number>()
   return (): ReadonlyArray<number> => {
     const current = new Set<number>()
@@ -97,7 +99,7 @@ const makeGained = ({ directory: { shardCount } }: Runner, sharding: Sharding.Sh
  * Releases the claims on rows of gained shards. If this runner already processes such a row, the next claim notices it
  * and does nothing.
  */
-const makeTakeover = (runner: Runner, sharding: Sharding.Sharding["Service"]) => {
+const makeTakeover = (runner: Needs, sharding: Sharding.Sharding["Service"]) => {
   const gained = makeGained(runner, sharding)
   let pending: ReadonlyArray<number> = []
   return Effect.gen(function*() {
@@ -111,7 +113,7 @@ const makeTakeover = (runner: Runner, sharding: Sharding.Sharding["Service"]) =>
 /** Maximum claims that the store renews in one write. */
 const renewedMax = 512
 
-const keepClaims = (runner: Runner) =>
+const keepClaims = (runner: Needs) =>
   Effect.gen(function*() {
     const outbox = yield* OutboxStore
     const rows = Array.from(runner.driving, ([id, progress]) => ({ id, progress }))
@@ -134,15 +136,15 @@ const every = <E, R>(millis: number, what: string, effect: Effect.Effect<void, E
   )
 
 /** Starts a sweep now. Call it after writing outbox rows that no runner processes yet. */
-export const wake = (runner: Runner): void => {
+export const wake = (runner: Pick<OutboxClaims, "outboxDue">): void => {
   runner.outboxDue.openUnsafe()
 }
 
 /** Waits until `wake` is called, or until it is time for the next sweep. */
-const awaitDue = ({ outboxDue, settings }: Runner) =>
+const awaitDue = ({ outboxDue, settings }: Needs) =>
   outboxDue.await.pipe(Effect.timeoutOption(settings.sweepMillis), Effect.andThen(outboxDue.close))
 
-export const start = (runner: Runner) =>
+export const start = (runner: Needs) =>
   Effect.gen(function*() {
     const sweep = makeSweep(runner, yield* Bus)
     const takeOver = makeTakeover(runner, yield* Sharding.Sharding)

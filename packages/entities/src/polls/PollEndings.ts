@@ -6,11 +6,10 @@ import { PollStore } from "@rookery/store/polls/PollStore"
 import { Effect, Schedule } from "effect"
 import { Sharding } from "effect/cluster"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
-import type { Runner } from "../Runner.ts"
 
 const intervalMillis = 1_000
 
-export const start = (runner: Runner) =>
+export const start = (runner: NotificationDelivery.NotificationSignal) =>
   Effect.gen(function*() {
     const { notifyEnded } = yield* PollStore
     const sharding = yield* Sharding.Sharding

@@ -9,6 +9,7 @@ import type { Post } from "@rookery/domain/posts/Post"
 import * as Batcher from "@rookery/protocol/Batcher"
 import { PollStore, type Vote, type VoteResult } from "@rookery/store/polls/PollStore"
 import { type LikeChange, PostStore } from "@rookery/store/posts/PostStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Invalidations from "../Invalidations.ts"
 import type { Replication } from "../Replication.ts"
@@ -29,8 +30,8 @@ export interface Committed<R> {
 type Committer = number | undefined
 
 /** `write` commits the changes, and returns one result for each, in order. Each datacenter has its own batches. */
-const makeBatches = <A extends { readonly postId: PostId }, R>(
-  write: (committer: Committer, changes: ReadonlyArray<A>) => Effect.Effect<ReadonlyArray<R>, unknown>
+const makeBatches = <A extends { readonly postId: PostId }, R, E>(
+  write: (committer: Committer, changes: ReadonlyArray<A>) => Effect.Effect<ReadonlyArray<R>, E>
 ) =>
   Effect.gen(function*() {
     const posts = yield* PostStore
@@ -38,7 +39,7 @@ const makeBatches = <A extends { readonly postId: PostId }, R>(
     const send = (
       committer: Committer,
       changes: ReadonlyArray<A>
-    ): Effect.Effect<ReadonlyArray<Committed<R>>, unknown> =>
+    ): Effect.Effect<ReadonlyArray<Committed<R>>, E | StoreError> =>
       Effect.gen(function*() {
         const results = yield* write(committer, changes)
         const ids = [...new Set(changes.map(({ postId }) => postId))]
@@ -50,8 +51,8 @@ const makeBatches = <A extends { readonly postId: PostId }, R>(
   })
 
 export interface InteractionBatches {
-  readonly setLike: (change: LikeChange) => Effect.Effect<Committed<void>, unknown>
-  readonly vote: (vote: Vote) => Effect.Effect<Committed<VoteResult>, unknown>
+  readonly setLike: (change: LikeChange) => Effect.Effect<Committed<void>, StoreError>
+  readonly vote: (vote: Vote) => Effect.Effect<Committed<VoteResult>, Error>
 }
 
 /**

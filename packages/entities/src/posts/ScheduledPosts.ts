@@ -7,7 +7,10 @@ import { scheduledPosts } from "@rookery/observe/Metrics"
 import type { NotFound, Refused } from "@rookery/protocol/Errors"
 import { type DuePost, ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect } from "effect"
-import type { Runner } from "../Runner.ts"
+import type { ActorClients } from "../ActorClients.ts"
+import type { Runtime } from "../Runtime.ts"
+
+type Needs = Runtime & ActorClients
 
 /** Maximum posts that one runner publishes at the same time. Many posts are due on the hour. */
 const inFlightMax = 512
@@ -31,7 +34,7 @@ const isFinal = (error: unknown): error is NotFound | Refused =>
   typeof error === "object" && error !== null && "_tag" in error &&
   (error._tag === "NotFound" || error._tag === "Refused")
 
-const publish = (runner: Runner, store: ScheduledPostStore["Service"], { account, draft, id }: DuePost) =>
+const publish = (runner: Needs, store: ScheduledPostStore["Service"], { account, draft, id }: DuePost) =>
   runner.actors.author(String(account)).Publish({ requestKey: `s:${id}`, draft }).pipe(
     Effect.timeout(runner.settings.messageTimeoutMillis),
     Effect.matchEffect({
@@ -48,7 +51,7 @@ const publish = (runner: Runner, store: ScheduledPostStore["Service"], { account
   )
 
 /** Publishes posts until the scope closes. */
-export const start = (runner: Runner) =>
+export const start = (runner: Needs) =>
   Effect.gen(function*() {
     const store = yield* ScheduledPostStore
     let inFlight = 0

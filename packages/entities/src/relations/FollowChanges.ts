@@ -6,13 +6,16 @@ import type { ModeRow } from "@rookery/store/author/AuthorStore"
 import type { EdgeRow } from "@rookery/store/relations/FollowStore"
 import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
-import type { Runner } from "../Runner.ts"
+import type { Runtime } from "../Runtime.ts"
 import * as PendingLiveEvents from "../streaming/PendingLiveEvents.ts"
 import * as SessionTable from "../streaming/SessionTable.ts"
 import * as Residency from "../timelines/memory/Residency.ts"
 import * as Resident from "../timelines/memory/ResidentWindow.ts"
 import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
+import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
 import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+
+type Needs = Runtime & TimelineMemory
 
 export interface FollowChange {
   readonly readerNo: number
@@ -22,6 +25,8 @@ export interface FollowChange {
   readonly following: boolean
 }
 
+type BackfillError = Resident.LoadError | PulledAuthors.RefreshError
+
 type NewestOf = TimelineStore["Service"]["newestOf"]
 
 /**
@@ -29,7 +34,7 @@ type NewestOf = TimelineStore["Service"]["newestOf"]
  * in it.
  */
 const fill = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows.ShardWindows,
   resident: Resident.ResidentWindow,
   authorNo: number,
@@ -49,13 +54,13 @@ const fill = (
 
 /** Reads the followee's newest posts into the reader's window, if it is resident. */
 export const backfill = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows.ShardWindows,
   newestOf: NewestOf,
   readerNo: number,
   followee: { readonly no: number; readonly id: bigint },
   mode: ModeRow | undefined
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, BackfillError> =>
   Effect.gen(function*() {
     const pulled = enterMode(runner, mode)
     const resident = shard.byNo.get(readerNo)
@@ -70,7 +75,7 @@ export const backfill = (
     fill(runner, shard, resident, followee.no, newest.get(author) ?? [], limit)
   })
 
-const enterMode = (runner: Runner, mode: ModeRow | undefined): PulledAuthors.PulledAuthor | undefined => {
+const enterMode = (runner: Needs, mode: ModeRow | undefined): PulledAuthors.PulledAuthor | undefined => {
   if (mode === undefined || mode.mode === "push") return undefined
   PulledAuthors.enter(runner.pulled, mode)
   return runner.pulled.byNo.get(mode.authorNo)
@@ -81,7 +86,7 @@ const enterMode = (runner: Runner, mode: ModeRow | undefined): PulledAuthors.Pul
  * whole follow set.
  */
 const inOrder = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows.ShardWindows,
   change: { readonly readerNo: number; readonly followVersion: number }
 ): Resident.ResidentWindow | undefined => {
@@ -104,7 +109,7 @@ const inOrder = (
  * Loads the reader's window again if it lacks a committed change. That happens when Postgres commits, but its answer is
  * lost.
  */
-export const reloadIfBehind = (runner: Runner, { followerNo, followerShard, followVersion }: EdgeRow): void => {
+export const reloadIfBehind = (runner: Needs, { followerNo, followerShard, followVersion }: EdgeRow): void => {
   const shard = runner.shards.get(followerShard)
   const resident = shard?.byNo.get(followerNo)
   if (shard === undefined || resident === undefined) return
@@ -126,11 +131,11 @@ export interface RelationChange {
  * Applies the reader's current relation to another account: whether they follow it, and whether its posts are hidden.
  */
 export const applyRelation = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows.ShardWindows,
   newestOf: NewestOf,
   change: RelationChange
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, BackfillError> =>
   Effect.suspend(() => {
     const resident = inOrder(runner, shard, change)
     if (resident === undefined) return Effect.void
@@ -150,11 +155,11 @@ export const applyRelation = (
 
 /** Applies a follow or an unfollow, in order of version. */
 export const apply = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows.ShardWindows,
   newestOf: NewestOf,
   change: FollowChange
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, BackfillError> =>
   Effect.suspend(() => {
     const resident = inOrder(runner, shard, change)
     if (resident === undefined) return Effect.void

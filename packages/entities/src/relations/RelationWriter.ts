@@ -4,7 +4,7 @@
  */
 import type { Bus } from "@rookery/bus/Bus"
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
+import { type CallError, NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
 import type { EdgeRow } from "@rookery/store/relations/FollowStore"
 import type {
   RelationChange,
@@ -12,19 +12,26 @@ import type {
   RelationStore,
   WindowChange
 } from "@rookery/store/relations/RelationStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
+import type { ActorClients } from "../ActorClients.ts"
 import * as Invalidations from "../Invalidations.ts"
-import type { Runner } from "../Runner.ts"
+import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
+import type { Runtime } from "../Runtime.ts"
+
+type Needs = Runtime & ActorClients & Pick<OutboxClaims, "finishOutboxRow">
 
 /** How often a change is retried with a reloaded version, after another owner has written. */
 const staleMax = 5
+
+export type ChangeError = StoreError | NotFound | Refused | CallError
 
 export interface RelationWriter {
   /**
    * Ends when this account's window shows the change. The other account's window follows at once, or later from the
    * outbox. Returns this account's new follow version, if the change touched its window.
    */
-  readonly change: (other: AccountId, change: RelationChange) => Effect.Effect<number | undefined, unknown>
+  readonly change: (other: AccountId, change: RelationChange) => Effect.Effect<number | undefined, ChangeError>
 }
 
 export interface RelationWriterDeps {
@@ -32,12 +39,12 @@ export interface RelationWriterDeps {
   readonly bus: Bus["Service"]
   readonly reader: AccountId
   /** The follow version that a commit expects. It is read again after a stale write. */
-  readonly loadReader: Effect.Effect<{ readonly followVersion: number }, unknown>
+  readonly loadReader: Effect.Effect<{ readonly followVersion: number }, StoreError | NotFound>
   readonly forgetReader: () => void
   readonly deliverEdgeLater: (edge: EdgeRow, outboxId: bigint) => Effect.Effect<void>
 }
 
-const updateWindow = (runner: Runner, { readerShard, ...change }: WindowChange) =>
+const updateWindow = (runner: Needs, { readerShard, ...change }: WindowChange) =>
   runner.actors.timelineShard(runner.directory.timelineShardId(readerShard)).ChangeRelation({
     readerNo: change.readerNo,
     followVersion: change.followVersion,
@@ -50,16 +57,16 @@ const updateWindow = (runner: Runner, { readerShard, ...change }: WindowChange) 
 
 /** Updates the windows and deletes the outbox row. Repeats are harmless, since a window applies each version once. */
 export const deliver = (
-  runner: Runner,
+  runner: Needs,
   windows: ReadonlyArray<WindowChange>,
   outboxId: bigint
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, StoreError | CallError> =>
   Effect.andThen(
     Effect.forEach(windows, (window) => updateWindow(runner, window), { concurrency: "unbounded", discard: true }),
     runner.finishOutboxRow(outboxId)
   )
 
-export const make = (runner: Runner, deps: RelationWriterDeps): RelationWriter => {
+export const make = (runner: Needs, deps: RelationWriterDeps): RelationWriter => {
   const { reader, relations } = deps
 
   const commitOnce = (other: AccountId, change: RelationChange) =>
@@ -98,7 +105,7 @@ export const make = (runner: Runner, deps: RelationWriterDeps): RelationWriter =
     )
   }
 
-  const finish = (result: RelationResult, other: AccountId): Effect.Effect<number | undefined, unknown> => {
+  const finish = (result: RelationResult, other: AccountId): Effect.Effect<number | undefined, ChangeError> => {
     switch (result._tag) {
       case "Changed":
       case "Same":

@@ -4,20 +4,33 @@
  */
 import { Bus } from "@rookery/bus/Bus"
 import { AccountId, type LocalNo } from "@rookery/domain/ids/Ids"
-import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
+import { type CallError, NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
 import { type FollowFlags, UserTimeline } from "@rookery/protocol/UserTimeline"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { type EdgeRow, type FollowResult, FollowStore } from "@rookery/store/relations/FollowStore"
 import { type RelationChange, RelationStore } from "@rookery/store/relations/RelationStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Latch, Semaphore } from "effect"
 import { Entity } from "effect/cluster"
+import type { ActorClients } from "../ActorClients.ts"
+import type { GraphMemory } from "../graph/SharedFollows.ts"
 import * as Invalidations from "../Invalidations.ts"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
-import type { Runner } from "../Runner.ts"
+import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
+import type { Runtime } from "../Runtime.ts"
+import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
 import { orUnavailable } from "../Unavailability.ts"
 import * as FollowChanges from "./FollowChanges.ts"
 import * as PendingFollowRequests from "./PendingFollowRequests.ts"
 import * as RelationWriter from "./RelationWriter.ts"
+
+type Needs =
+  & Runtime
+  & ActorClients
+  & TimelineMemory
+  & OutboxClaims
+  & GraphMemory
+  & NotificationDelivery.NotificationSignal
 
 const staleMax = 5
 
@@ -33,11 +46,11 @@ const applyMillisMax = 250
  * Repeats are harmless.
  */
 const deliverEdge = (
-  runner: Runner,
+  runner: Needs,
   edge: EdgeRow,
   outboxId: bigint,
   onApplied = () => {}
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, StoreError | CallError> =>
   Effect.gen(function*() {
     const mode = yield* runner.actors.author(String(edge.followee)).ApplyEdge({
       edge: {
@@ -60,7 +73,7 @@ const deliverEdge = (
     yield* runner.finishOutboxRow(outboxId)
   }).pipe(Effect.timeout(runner.settings.claimMillis))
 
-export const UserTimelineLive = (runner: Runner) =>
+export const UserTimelineLive = (runner: Needs) =>
   UserTimeline.toLayer(
     Effect.gen(function*() {
       const { entityId } = yield* Entity.CurrentAddress
@@ -122,7 +135,11 @@ export const UserTimelineLive = (runner: Runner) =>
           if (account !== undefined) yield* updateOwnWindow(followVersion, followee, account.no, following)
         })
 
-      const finish = (result: FollowResult, followee: AccountId, following: boolean): Effect.Effect<void, unknown> => {
+      const finish = (
+        result: FollowResult,
+        followee: AccountId,
+        following: boolean
+      ): Effect.Effect<void, RelationWriter.ChangeError> => {
         switch (result._tag) {
           case "Changed":
             NotificationDelivery.wake(runner)
@@ -182,7 +199,7 @@ export const UserTimelineLive = (runner: Runner) =>
           )
         )
 
-      const inTurn = <A>(change: Effect.Effect<A, unknown>) =>
+      const inTurn = <A, E>(change: Effect.Effect<A, E>) =>
         Effect.mapError(Effect.asVoid(turn.withPermits(1)(change)), asAnswer)
 
       const resumeEdge = (outboxId: bigint) =>

@@ -3,14 +3,18 @@ import { Unavailable } from "@rookery/protocol/Errors"
 import { Session } from "@rookery/protocol/Session"
 import { Effect } from "effect"
 import { Entity } from "effect/cluster"
-import type { Runner } from "../Runner.ts"
+import type { ActorClients } from "../ActorClients.ts"
+import type { Runtime } from "../Runtime.ts"
 import * as Residency from "../timelines/memory/Residency.ts"
+import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
 import { orUnavailable } from "../Unavailability.ts"
 import * as SessionTable from "./SessionTable.ts"
 
+type Needs = Runtime & TimelineMemory & Pick<ActorClients, "directory">
+
 const noFeed = new Unavailable({ reason: "the front has no event feed from this shard yet" })
 
-export const SessionLive = (runner: Runner) =>
+export const SessionLive = (runner: Needs) =>
   Session.toLayer(
     Effect.gen(function*() {
       const { entityId } = yield* Entity.CurrentAddress

@@ -4,6 +4,7 @@
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
+import type { StoreError } from "@rookery/store/StoreError"
 import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 
@@ -14,7 +15,7 @@ export interface FeedCacheIds {
 }
 
 /** Reads the ids at or above `since`. Without `since`, it reads as many as a feed cache holds. */
-export type ReadFeedCache = (author: bigint, since: bigint | undefined) => Effect.Effect<FeedCacheIds, unknown>
+export type ReadFeedCache = (author: bigint, since: bigint | undefined) => Effect.Effect<FeedCacheIds, StoreError>
 
 /**
  * Returns the id below which no post can be committed any more at `now`, since no transaction lasts longer than the

@@ -10,6 +10,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as TimelinePage from "@rookery/domain/timelines/TimelinePage"
 import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import { feedCacheHits, feedCacheLoads } from "@rookery/observe/Metrics"
+import type { StoreError } from "@rookery/store/StoreError"
 import type { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import { Deferred, Effect, type Exit } from "effect"
 import { committedBelow } from "./FeedCacheReader.ts"
@@ -28,7 +29,7 @@ interface CachedTimeline {
   window: Window.TimelineWindow | undefined
   /** During a load, new posts go in here. */
   arriving: Window.TimelineWindow | undefined
-  loading: Deferred.Deferred<void, unknown> | undefined
+  loading: Deferred.Deferred<void, StoreError> | undefined
   /** Start of the last read from Postgres, and of the last one that read the whole timeline. Milliseconds. */
   readAt: number
   wholeAt: number
@@ -108,7 +109,7 @@ const renew = (
   timeline: string,
   cached: CachedTimeline,
   window: Window.TimelineWindow
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, StoreError> =>
   Effect.gen(function*() {
     const startedAt = options.now()
     const ids = yield* options.page(timeline, {
@@ -123,12 +124,12 @@ const renew = (
   })
 
 /** Reads the timeline from Postgres. Parallel callers share one load. */
-const refresh = (options: CacheOptions, timeline: string, cached: CachedTimeline): Effect.Effect<void, unknown> =>
+const refresh = (options: CacheOptions, timeline: string, cached: CachedTimeline): Effect.Effect<void, StoreError> =>
   Effect.suspend(() => {
     if (cached.loading !== undefined) return Deferred.await(cached.loading)
-    const loading = Deferred.makeUnsafe<void, unknown>()
+    const loading = Deferred.makeUnsafe<void, StoreError>()
     cached.loading = loading
-    const finish = (exit: Exit.Exit<void, unknown>) =>
+    const finish = (exit: Exit.Exit<void, StoreError>) =>
       Effect.sync(() => {
         cached.loading = undefined
         cached.arriving = undefined
@@ -180,7 +181,7 @@ export const ensureLoaded = (
   cache: PublicTimelineCache,
   options: CacheOptions,
   timeline: string
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, StoreError> =>
   Effect.suspend(() => {
     const cached = touch(cache, timeline)
     return cached.window === undefined ? refresh(options, timeline, cached) : Effect.void
@@ -192,7 +193,7 @@ export const read = (
   options: CacheOptions,
   timeline: string,
   query: TimelinePage.PageQuery
-): Effect.Effect<ReadonlyArray<bigint>, unknown> =>
+): Effect.Effect<ReadonlyArray<bigint>, StoreError> =>
   Effect.gen(function*() {
     const known = windowOf(cache, options, timeline)
     if (known !== undefined) return yield* complete(options, timeline, known, query)

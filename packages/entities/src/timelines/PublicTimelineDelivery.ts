@@ -3,10 +3,12 @@ import type { Bus } from "@rookery/bus/Bus"
 import type { Post } from "@rookery/domain/posts/Post"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
 import * as Batcher from "@rookery/protocol/Batcher"
+import type { CallError } from "@rookery/protocol/Errors"
 import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
 import { Effect, type Scope } from "effect"
+import type { Actors } from "../ActorClients.ts"
 import * as Invalidations from "../Invalidations.ts"
-import type { Actors } from "../Runner.ts"
+import { Busy } from "../Unavailability.ts"
 import * as PublicTimelineCache from "./PublicTimelineCache.ts"
 
 /** One post for one shard. */
@@ -20,7 +22,7 @@ const waitingMax = 65_536
 
 export interface PublicTimelineDelivery {
   /** Adds a post to the cached timelines. Ends when every shard has it. Repeats are harmless. */
-  readonly toCaches: (postId: bigint, timelines: ReadonlyArray<string>) => Effect.Effect<void, unknown>
+  readonly toCaches: (postId: bigint, timelines: ReadonlyArray<string>) => Effect.Effect<void, CallError | Busy>
   /** Sends the live event for a new post. Best effort. */
   readonly toStreams: (post: Post) => Effect.Effect<void>
 }
@@ -34,9 +36,12 @@ export const make = (
   localCache: (shard: number) => PublicTimelineCache.PublicTimelineCache | undefined
 ): Effect.Effect<PublicTimelineDelivery, never, Scope.Scope> =>
   Effect.map(
-    Batcher.makeKeyed<number, Delivery, void, unknown>({
+    Batcher.makeKeyed<number, Delivery, void, CallError | Busy>({
       batchMax,
-      limit: { waitingMax, full: () => new Error("too many posts wait for the shard of a public timeline") },
+      limit: {
+        waitingMax,
+        full: () => new Busy({ message: "too many posts wait for the shard of a public timeline" })
+      },
       send: (shard, posts) =>
         actors.timelineShard(directory.timelineShardId(shard)).PublicTimelinePosts({ posts }).pipe(
           Effect.timeout(timeoutMillis),
@@ -51,7 +56,9 @@ export const make = (
             const shard = PublicTimelines.shardOf(timeline, directory.shardCount)
             byShard.set(shard, [...(byShard.get(shard) ?? []), timeline])
           }
-          const send = ([shard, own]: readonly [number, ReadonlyArray<string>]): Effect.Effect<void, unknown> => {
+          const send = (
+            [shard, own]: readonly [number, ReadonlyArray<string>]
+          ): Effect.Effect<void, CallError | Busy> => {
             const cache = localCache(shard)
             return cache === undefined
               ? shards.request(shard, { postId, topics: own })

@@ -6,8 +6,13 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import { feedCacheHits, feedCacheLoads } from "@rookery/observe/Metrics"
 import type { ModeRow } from "@rookery/store/author/AuthorStore"
-import { Deferred, Effect, type Exit } from "effect"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Data, Deferred, Effect, type Exit } from "effect"
 import { committedBelow, type FeedCacheIds, type ReadFeedCache } from "./FeedCacheReader.ts"
+
+class FeedCacheDropped extends Data.TaggedError("FeedCacheDropped")<{ readonly message: string }> {}
+
+export type RefreshError = StoreError | FeedCacheDropped
 
 export interface PulledAuthor {
   readonly authorNo: number
@@ -16,7 +21,7 @@ export interface PulledAuthor {
   feedCache: Window.TimelineWindow | undefined
   /** During a load, new posts go in here. */
   arriving: Window.TimelineWindow | undefined
-  loading: Deferred.Deferred<void, unknown> | undefined
+  loading: Deferred.Deferred<void, RefreshError> | undefined
   /** Start of the last load, in milliseconds. */
   readAt: number
   /** When the database stopped listing this author as pulled. 0 while it lists them. */
@@ -94,7 +99,7 @@ const fill = (feedCache: Window.TimelineWindow, authorNo: number, { floor, ids }
   Window.raiseFloor(feedCache, Snowflake.high(floor), Snowflake.low(floor))
 }
 
-const load = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effect<void, unknown> =>
+const load = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effect<void, RefreshError> =>
   Effect.gen(function*() {
     feedCacheLoads.value++
     const arriving = Window.make(table.feedCacheEntriesMax)
@@ -102,7 +107,7 @@ const load = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effect<void, u
     pulled.arriving = arriving
     const read = yield* table.readFeedCache(pulled.author, undefined)
     if (pulled.arriving !== arriving) {
-      return yield* Effect.fail(new Error("the feed cache was dropped while it was loading"))
+      return yield* Effect.fail(new FeedCacheDropped({ message: "the feed cache was dropped while it was loading" }))
     }
     fill(arriving, pulled.authorNo, read)
     pulled.feedCache = arriving
@@ -115,26 +120,26 @@ const renew = (
   table: PulledAuthors,
   pulled: PulledAuthor,
   feedCache: Window.TimelineWindow
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, RefreshError> =>
   Effect.gen(function*() {
     const startedAt = table.now()
     const since = committedBelow(pulled.readAt)
     const read = yield* table.readFeedCache(pulled.author, since)
     if (read.floor > since) return yield* load(table, pulled)
     if (pulled.feedCache !== feedCache) {
-      return yield* Effect.fail(new Error("the feed cache was dropped while it was updated"))
+      return yield* Effect.fail(new FeedCacheDropped({ message: "the feed cache was dropped while it was updated" }))
     }
     fill(feedCache, pulled.authorNo, { ids: read.ids, floor: 0n })
     pulled.readAt = startedAt
   })
 
 /** Updates the feed cache. Parallel callers share one load. It continues if a caller is interrupted. */
-export const refresh = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effect<void, unknown> =>
+export const refresh = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effect<void, RefreshError> =>
   Effect.suspend(() => {
     if (pulled.loading !== undefined) return Deferred.await(pulled.loading)
-    const loading = Deferred.makeUnsafe<void, unknown>()
+    const loading = Deferred.makeUnsafe<void, RefreshError>()
     pulled.loading = loading
-    const finish = (exit: Exit.Exit<void, unknown>) =>
+    const finish = (exit: Exit.Exit<void, RefreshError>) =>
       Effect.sync(() => {
         pulled.loading = undefined
         Deferred.doneUnsafe(loading, exit)

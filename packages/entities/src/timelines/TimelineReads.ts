@@ -9,11 +9,14 @@ import * as PageBatch from "@rookery/protocol/PageBatch"
 import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 import * as FollowedTags from "../hashtags/FollowedTags.ts"
-import type { Runner } from "../Runner.ts"
+import type { Runtime } from "../Runtime.ts"
 import * as Residency from "./memory/Residency.ts"
 import * as Resident from "./memory/ResidentWindow.ts"
 import type { ShardWindows } from "./memory/ShardWindows.ts"
+import type { TimelineMemory } from "./memory/TimelineMemory.ts"
 import * as PulledAuthors from "./PulledAuthors.ts"
+
+type Needs = Runtime & TimelineMemory
 
 type ReadHomePage = TimelineStore["Service"]["homePage"]
 
@@ -25,7 +28,7 @@ const abandonedMax = 3
 
 /** Reads the page from memory. Returns undefined if a feed cache or a followed hashtag must be loaded first. */
 const fromMemory = (
-  runner: Runner,
+  runner: Needs,
   resident: Resident.ResidentWindow,
   request: PageBatch.PageRequest
 ): TimelinePage.MemoryPage | undefined => {
@@ -43,7 +46,10 @@ const fromMemory = (
   return TimelinePage.read(sources, request)
 }
 
-const loadFeedCaches = (runner: Runner, resident: Resident.ResidentWindow): Effect.Effect<void, unknown> =>
+const loadFeedCaches = (
+  runner: Needs,
+  resident: Resident.ResidentWindow
+): Effect.Effect<void, PulledAuthors.RefreshError> =>
   Effect.forEach(
     Resident.pulledOf(resident, runner.pulled).filter((pulled) => pulled.feedCache === undefined),
     (pulled) => PulledAuthors.refresh(runner.pulled, pulled),
@@ -85,11 +91,11 @@ const ok = (entries: ReadonlyArray<TimelinePage.Entry>): PageBatch.PageAnswer =>
 
 /** Loads the missing data, then reads the page. */
 const readSlowly = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows,
   readHomePage: ReadHomePage,
   request: PageBatch.PageRequest
-): Effect.Effect<PageBatch.PageAnswer, unknown> =>
+): Effect.Effect<PageBatch.PageAnswer, Resident.LoadError | PulledAuthors.RefreshError> =>
   Effect.gen(function*() {
     const resident = Residency.touch(runner, shard, request.readerNo, request.reader)
     yield* Residency.ready(resident)
@@ -111,7 +117,7 @@ const statusOf = (error: unknown): PageBatch.PageStatus =>
     : PageBatch.statuses.unavailable
 
 const answerSlowly = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows,
   readHomePage: ReadHomePage,
   request: PageBatch.PageRequest
@@ -127,7 +133,7 @@ const answerSlowly = (
   )
 
 const readAtOnce = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows,
   request: PageBatch.PageRequest,
   isAfterLoad = false
@@ -146,7 +152,7 @@ const readAtOnce = (
 
 /** Answers many reads, in order. If memory can answer all, it runs no Effect for each of them. */
 export const readBatch = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows,
   readHomePage: ReadHomePage,
   requests: ReadonlyArray<PageBatch.PageRequest>
@@ -172,7 +178,7 @@ const notInMemory: PageBatch.PageAnswer = { status: PageBatch.statuses.notInMemo
  * others.
  */
 export const readMemory = (
-  runner: Runner,
+  runner: Needs,
   shards: Uint32Array,
   requests: ReadonlyArray<PageBatch.PageRequest>,
   isAfterLoad: boolean
@@ -187,7 +193,7 @@ export const readMemory = (
  * reports them.
  */
 export const loadWindows = (
-  runner: Runner,
+  runner: Needs,
   shards: Uint32Array,
   requests: ReadonlyArray<PageBatch.PageRequest>
 ): Effect.Effect<void> =>

@@ -8,17 +8,21 @@ import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStor
 import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Stream } from "effect"
 import { Entity } from "effect/cluster"
+import type { ActorClients } from "../ActorClients.ts"
 import * as Modes from "../author/Modes.ts"
 import * as FollowChanges from "../relations/FollowChanges.ts"
-import type { Runner } from "../Runner.ts"
+import type { Runtime } from "../Runtime.ts"
 import * as SessionTable from "../streaming/SessionTable.ts"
 import { orUnavailable } from "../Unavailability.ts"
 import * as ShardWindows from "./memory/ShardWindows.ts"
+import type { TimelineMemory } from "./memory/TimelineMemory.ts"
 import * as PublicTimelineCache from "./PublicTimelineCache.ts"
 import * as TimelineReads from "./TimelineReads.ts"
 
+type Needs = Runtime & TimelineMemory & Pick<ActorClients, "directory">
+
 /** Creates the windows of this shard. The runner holds them while the actor lives. */
-const acquire = (runner: Runner, shardNo: number) =>
+const acquire = (runner: Needs, shardNo: number) =>
   Effect.acquireRelease(
     Effect.sync(() => {
       const shard = ShardWindows.make(shardNo, runner.pulled, runner.slab)
@@ -45,7 +49,7 @@ const onlyIf =
   (isAllowed: () => boolean) => <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E | Unavailable, R> =>
     Effect.suspend((): Effect.Effect<A, E | Unavailable, R> => isAllowed() ? effect : Effect.fail(untrusted))
 
-export const TimelineShardLive = (runner: Runner) =>
+export const TimelineShardLive = (runner: Needs) =>
   TimelineShard.toLayer(
     Effect.gen(function*() {
       const { entityId } = yield* Entity.CurrentAddress

@@ -5,7 +5,7 @@
  */
 import type { Fiber } from "effect"
 
-export interface Options<K> {
+export interface Options<K, E = unknown> {
   /** Lifetime of an entry, in milliseconds. */
   readonly millis: number
   /** Maximum number of keys in one reload. */
@@ -14,7 +14,7 @@ export interface Options<K> {
    * Starts to load the keys and to cache their values. If it fails, the entries expire, and their next reader gets the
    * error.
    */
-  readonly reload: (keys: ReadonlyArray<K>) => Fiber.Fiber<unknown, unknown>
+  readonly reload: (keys: ReadonlyArray<K>) => Fiber.Fiber<unknown, E>
 }
 
 /**

@@ -26,9 +26,9 @@ export const refuseEarly = (server: WithBlockList, isRefused: (address: string) 
   server.blockList = Object.assign(new BlockList(), { check: isRefused })
 }
 
-const listen = (server: Server, options: ListenOptions): Effect.Effect<Server, unknown> =>
+const listen = (server: Server, options: ListenOptions): Effect.Effect<Server, Error> =>
   Effect.callback((resume) => {
-    const onError = (cause: unknown) => resume(Effect.fail(cause))
+    const onError = (cause: Error) => resume(Effect.fail(cause))
     server.once("error", onError)
     server.listen(options, () => {
       server.off("error", onError)
@@ -40,7 +40,7 @@ const close = (server: Server): Effect.Effect<void> =>
   Effect.callback((resume) => void server.close(() => resume(Effect.void)))
 
 /** Returns the port. Fails if another process uses it. Sockets that share a port do not notice that by themselves. */
-const findPort = (host: string, port: number): Effect.Effect<number, unknown> =>
+const findPort = (host: string, port: number): Effect.Effect<number, Error> =>
   Effect.gen(function*() {
     const server = yield* listen(createServer(), { host, port })
     const found = (server.address() as AddressInfo).port
@@ -53,7 +53,7 @@ export const open = (
   server: WithBlockList,
   host: string,
   port: number
-): Effect.Effect<ReadonlyArray<Server>, unknown> => {
+): Effect.Effect<ReadonlyArray<Server>, Error> => {
   if (socketsMax === 1) return Effect.map(listen(server, { host, port, backlog: waitingMax }), (only) => [only])
   return Effect.gen(function*() {
     const shared = { host, port: yield* findPort(host, port), backlog: waitingMax / socketsMax, reusePort: true }

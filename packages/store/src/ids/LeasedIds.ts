@@ -11,6 +11,7 @@ import { idMintRefusals } from "@rookery/observe/Metrics"
 import * as Outages from "@rookery/observe/Outages"
 import { Clock, Deferred, Effect, Latch, Layer, type Scope } from "effect"
 import { randomUUID } from "node:crypto"
+import type { StoreError } from "../StoreError.ts"
 import { IdSource, idsPerCallMax, IdsUnavailable } from "./IdSource.ts"
 import * as LeaseClock from "./LeaseClock.ts"
 import { LeaseStore, type MachineLease } from "./LeaseStore.ts"
@@ -69,7 +70,7 @@ const makeLeasing = (options: LeasedIdsOptions, state: State) =>
     const holder = `${options.process}/${randomUUID()}`
 
     /** Calls the lease store and uses the lease that it returns. Returns false if there is none. */
-    const take = (call: Effect.Effect<MachineLease | undefined, unknown>) =>
+    const take = (call: Effect.Effect<MachineLease | undefined, StoreError>) =>
       Effect.gen(function*() {
         const askedAt = state.clock.read()
         const lease = yield* Effect.timeout(call, options.callMillisMax)

@@ -6,38 +6,40 @@ import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Window from "@rookery/domain/timelines/TimelineWindow"
 import { residentTimelines, windowEvictions, windowExtensions, windowsOfAwayPeople } from "@rookery/observe/Metrics"
 import { NotFound } from "@rookery/protocol/Errors"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Cause, Deferred, Effect, Option, Schedule } from "effect"
-import type { Runner } from "../../Runner.ts"
+import type { Runtime } from "../../Runtime.ts"
 import * as PendingLiveEvents from "../../streaming/PendingLiveEvents.ts"
 import * as SessionTable from "../../streaming/SessionTable.ts"
 import * as PulledAuthors from "../PulledAuthors.ts"
 import * as Resident from "./ResidentWindow.ts"
 import * as ShardWindows from "./ShardWindows.ts"
+import type { TimelineMemory } from "./TimelineMemory.ts"
+
+type Needs = Runtime & TimelineMemory
 
 /** How often a load runs again because the follow set changed meanwhile. */
 const loadsMax = 5
 
-/** The window was dropped during its load, by a pause, an eviction or a move of the shard. The caller should retry. */
-export class LoadAbandoned {
-  readonly _tag = "LoadAbandoned"
-}
+export const LoadAbandoned = Resident.LoadAbandoned
+export type LoadAbandoned = Resident.LoadAbandoned
 
 /** Shortest time until a window is loaded again because a mute ends. Milliseconds. */
 const hiddenMillisMin = 250
 
 /** Records when a mute ends. An earlier end stays. */
-export const hideUntil = (runner: Runner, resident: Resident.ResidentWindow, millis: number | null): void => {
+export const hideUntil = (runner: Needs, resident: Resident.ResidentWindow, millis: number | null): void => {
   if (millis === null) return
   resident.hiddenUntil = Math.min(resident.hiddenUntil, runner.now() + Math.max(millis, hiddenMillisMin))
 }
 
 /** Whether a mute has ended since the load. Then the window lacks posts of the account that was muted. */
-export const isOutdated = (runner: Runner, resident: Resident.ResidentWindow): boolean =>
+export const isOutdated = (runner: Needs, resident: Resident.ResidentWindow): boolean =>
   resident.hiddenUntil <= runner.now()
 
 /** Remembers loaded posts whose fan-out has not arrived, so that online readers still get the live event. */
 const addPendingEvents = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows.ShardWindows,
   resident: Resident.ResidentWindow,
   parts: ReadonlyArray<Uint8Array>
@@ -55,7 +57,7 @@ const addPendingEvents = (
   }
 }
 
-const loadOnce = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow) =>
+const loadOnce = (runner: Needs, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow) =>
   Effect.gen(function*() {
     const loaded = yield* runner.loader.load(
       AccountId.make(resident.reader),
@@ -74,7 +76,7 @@ const loadOnce = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Re
     return true
   })
 
-const load = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow) =>
+const load = (runner: Needs, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow) =>
   loadOnce(runner, shard, resident).pipe(
     Effect.repeat({ until: (isLoaded) => isLoaded, times: loadsMax }),
     Effect.flatMap((isLoaded) => (isLoaded ? Effect.void : Effect.fail(new LoadAbandoned())))
@@ -84,12 +86,12 @@ const load = (runner: Runner, shard: ShardWindows.ShardWindows, resident: Reside
 const retryMillis = 250
 
 const startLoad = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows.ShardWindows,
   resident: Resident.ResidentWindow,
   pauseMillis = 0
 ): void => {
-  const loading = Deferred.makeUnsafe<void, unknown>()
+  const loading = Deferred.makeUnsafe<void, Resident.LoadError>()
   resident.loading = loading
   const loaded = load(runner, shard, resident)
   const loadAndReport = (pauseMillis === 0 ? loaded : Effect.delay(loaded, pauseMillis)).pipe(
@@ -112,10 +114,10 @@ const startLoad = (
  * window.
  */
 const failed = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows.ShardWindows,
   resident: Resident.ResidentWindow,
-  cause: Cause.Cause<unknown>
+  cause: Cause.Cause<Resident.LoadError>
 ): void => {
   const isEnd = Cause.hasInterrupts(cause) ||
     Option.exists(Cause.findErrorOption(cause), (error) => error instanceof NotFound)
@@ -127,7 +129,7 @@ const isHeld = (shard: ShardWindows.ShardWindows, { loading, readerNo }: Residen
   loading !== undefined || SessionTable.isOnline(shard.sessions, readerNo)
 
 /** Evicts the least recently read windows, down to 90 % of the limit. Windows of online readers stay. */
-const evict = (runner: Runner): void => {
+const evict = (runner: Needs): void => {
   const candidates: Array<[shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow]> = []
   for (const shard of runner.shards.values()) {
     for (const resident of shard.byNo.values()) {
@@ -143,7 +145,7 @@ const evict = (runner: Runner): void => {
 }
 
 const register = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows.ShardWindows,
   { reader, readerNo }: Pick<Resident.ResidentWindow, "reader" | "readerNo">,
   pauseMillis?: number
@@ -160,7 +162,7 @@ const register = (
 
 /** Returns the reader's window, and registers it if needed. It is loaded unless `loading` is set. */
 export const touch = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows.ShardWindows,
   readerNo: number,
   reader: bigint
@@ -179,10 +181,10 @@ export const touch = (
  * the load, the window stays as it is, and a later read tries again.
  */
 export const extend = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows.ShardWindows,
   resident: Resident.ResidentWindow
-): Effect.Effect<void, unknown> =>
+): Effect.Effect<void, StoreError> =>
   Effect.suspend(() => {
     if (!resident.isPartial || resident.latePosts !== undefined) return Effect.void
     const { followVersion, window } = resident
@@ -208,7 +210,7 @@ export const extend = (
  * events without a window.
  */
 export const reload = (
-  runner: Runner,
+  runner: Needs,
   shard: ShardWindows.ShardWindows,
   resident: Resident.ResidentWindow,
   pauseMillis?: number
@@ -229,7 +231,7 @@ const currentMillis = 1_000
  * Loads the window of an online reader again when one of their mutes has ended, so that they get live events of that
  * account.
  */
-export const keepCurrent = (runner: Runner) =>
+export const keepCurrent = (runner: Needs) =>
   Effect.sync(() => {
     for (const shard of runner.shards.values()) {
       PendingLiveEvents.prune(
@@ -248,7 +250,7 @@ export const keepCurrent = (runner: Runner) =>
  * Stops the fan-out to people who are away, while `mustSave` is true. It drops their windows, so they get no deliveries
  * and no snapshots. Their next read loads the window with everything that they missed (decision 151).
  */
-export const dropAwayPeople = <R>(runner: Runner, mustSave: Effect.Effect<boolean, never, R>) => {
+export const dropAwayPeople = <R>(runner: Needs, mustSave: Effect.Effect<boolean, never, R>) => {
   const dropIn = (shard: ShardWindows.ShardWindows): void => {
     const awaySince = runner.now() - runner.settings.awayMillis
     for (const resident of shard.byNo.values()) {
@@ -270,5 +272,5 @@ export const dropAwayPeople = <R>(runner: Runner, mustSave: Effect.Effect<boolea
 }
 
 /** Waits until the window is loaded. */
-export const ready = (resident: Resident.ResidentWindow): Effect.Effect<void, unknown> =>
+export const ready = (resident: Resident.ResidentWindow): Effect.Effect<void, Resident.LoadError> =>
   resident.loading === undefined ? Effect.void : Deferred.await(resident.loading)

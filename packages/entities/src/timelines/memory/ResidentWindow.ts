@@ -6,8 +6,17 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Slab } from "@rookery/domain/structures/WindowSlab"
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import type { NotFound } from "@rookery/protocol/Errors"
+import type { StoreError } from "@rookery/store/StoreError"
 import type { Deferred } from "effect"
 import type { PulledAuthor, PulledAuthors } from "../PulledAuthors.ts"
+
+/** The window was dropped during its load, by a pause, an eviction or a move of the shard. The caller should retry. */
+export class LoadAbandoned {
+  readonly _tag = "LoadAbandoned"
+}
+
+export type LoadError = StoreError | NotFound | LoadAbandoned
 
 /** The fields that a delivery reads come first, so that they share one or two cache lines. */
 export interface ResidentWindow {
@@ -32,7 +41,7 @@ export interface ResidentWindow {
   /** Hashtags that the reader follows. Their posts are not in `window`. */
   tags: ReadonlyArray<string>
   /** Ends with the load. Undefined once the window is loaded. */
-  loading: Deferred.Deferred<void, unknown> | undefined
+  loading: Deferred.Deferred<void, LoadError> | undefined
   /** Whether only the newest entries were loaded. The first read below them extends the window. */
   isPartial: boolean
   /**

@@ -10,9 +10,12 @@ import { snapshotFailures } from "@rookery/observe/Metrics"
 import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { SnapshotStore, type WindowSnapshot } from "@rookery/store/timelines/SnapshotStore"
 import { Effect, Schedule } from "effect"
-import type { Runner } from "../../Runner.ts"
+import type { Runtime } from "../../Runtime.ts"
 import { floorOf, pulledOf, type ResidentWindow } from "./ResidentWindow.ts"
 import type { ShardWindows } from "./ShardWindows.ts"
+import type { TimelineMemory } from "./TimelineMemory.ts"
+
+type Needs = Runtime & Pick<TimelineMemory, "guard" | "pulled" | "shards">
 
 /** Windows in one write. The runner does nothing else while it copies them, so readers notice large batches. */
 const batchMax = 8
@@ -44,7 +47,7 @@ const snapshotOf = (resident: ResidentWindow, below: bigint): WindowSnapshot => 
  * Whether a snapshot of the window would be complete. It is not if the reader follows pulled authors, if a backfill is
  * running, or if a mute will end by itself. The end of a mute adds posts without a new follow version.
  */
-const isWhole = (runner: Runner, resident: ResidentWindow): boolean =>
+const isWhole = (runner: Needs, resident: ResidentWindow): boolean =>
   resident.followees !== undefined && resident.filling === 0 && resident.hiddenUntil === Number.POSITIVE_INFINITY &&
   pulledOf(resident, runner.pulled).length === 0
 
@@ -53,7 +56,7 @@ interface DirtyWindow {
   readonly resident: ResidentWindow
 }
 
-const dirtyWindows = (runner: Runner): Array<DirtyWindow> => {
+const dirtyWindows = (runner: Needs): Array<DirtyWindow> => {
   const dirty: Array<DirtyWindow> = []
   for (const shard of runner.shards.values()) {
     for (const resident of shard.byNo.values()) {
@@ -64,10 +67,10 @@ const dirtyWindows = (runner: Runner): Array<DirtyWindow> => {
 }
 
 /** Whether the window is still in memory. A dropped window gets no more deliveries, so its copy may be incomplete. */
-const isResident = (runner: Runner, { resident, shard }: DirtyWindow): boolean =>
+const isResident = (runner: Needs, { resident, shard }: DirtyWindow): boolean =>
   runner.shards.get(shard.shard) === shard && shard.byNo.get(resident.readerNo) === resident
 
-const saveBatch = (runner: Runner, batch: ReadonlyArray<DirtyWindow>) =>
+const saveBatch = (runner: Needs, batch: ReadonlyArray<DirtyWindow>) =>
   Effect.gen(function*() {
     const snapshots = yield* SnapshotStore
     const below = yield* completeBelow(runner.now())
@@ -83,7 +86,7 @@ const saveBatch = (runner: Runner, batch: ReadonlyArray<DirtyWindow>) =>
   })
 
 /** Saves all windows that have changed. Pauses between writes keep the load on the runner small. */
-export const save = (runner: Runner) =>
+export const save = (runner: Needs) =>
   Effect.gen(function*() {
     const dirty = dirtyWindows(runner)
     for (let at = 0; at < dirty.length; at += batchMax) {
@@ -93,7 +96,7 @@ export const save = (runner: Runner) =>
     }
   })
 
-export const start = (runner: Runner) =>
+export const start = (runner: Needs) =>
   save(runner).pipe(
     Effect.catch((error) => {
       snapshotFailures.value++

@@ -6,6 +6,7 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import { windowLoads } from "@rookery/observe/Metrics"
 import * as Batcher from "@rookery/protocol/Batcher"
 import type { ModeRow } from "@rookery/store/author/AuthorStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { SnapshotStore, type WindowSnapshot } from "@rookery/store/timelines/SnapshotStore"
 import { TimelineStore, type WindowRows } from "@rookery/store/timelines/TimelineStore"
 import { Effect, type Scope } from "effect"
@@ -29,9 +30,9 @@ export interface WindowLoader {
    * Loads the snapshot and the newest entries, enough for a first page. People who are online have their own queue,
    * since they get no live events until then. Undefined if the account does not exist.
    */
-  readonly load: (reader: AccountId, isOnline: boolean) => Effect.Effect<Loaded | undefined, unknown>
+  readonly load: (reader: AccountId, isOnline: boolean) => Effect.Effect<Loaded | undefined, StoreError>
   /** Loads as many entries as a window can hold. */
-  readonly loadWhole: (reader: AccountId) => Effect.Effect<WindowRows | undefined, unknown>
+  readonly loadWhole: (reader: AccountId) => Effect.Effect<WindowRows | undefined, StoreError>
 }
 
 interface Wanted {

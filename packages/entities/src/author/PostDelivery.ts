@@ -1,0 +1,75 @@
+/** What the authors of one runner share to deliver posts: their followers, and the ways to the timelines. */
+import { Bus } from "@rookery/bus/Bus"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as DeliveryQueues from "@rookery/fanout/DeliveryQueues"
+import * as Batcher from "@rookery/protocol/Batcher"
+import type { CallError } from "@rookery/protocol/Errors"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { type Cause, Effect, FiberSet } from "effect"
+import type { ActorClients } from "../ActorClients.ts"
+import type { Settings } from "../Settings.ts"
+import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
+import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
+import * as PublicTimelineDelivery from "../timelines/PublicTimelineDelivery.ts"
+import * as FollowerCache from "./FollowerCache.ts"
+import * as LocalDeliveries from "./LocalDeliveries.ts"
+
+/** Maximum posts in one query. After an outage of other datacenters, thousands arrive together. */
+const readMax = 256
+
+export interface PostDelivery {
+  readonly followerCache: FollowerCache.FollowerCache
+  readonly deliveryQueues: DeliveryQueues.DeliveryQueues
+  readonly publicTimelines: PublicTimelineDelivery.PublicTimelineDelivery
+  /** Loads the current version of a post. Calls are batched. Undefined if the post was deleted. */
+  readonly readPost: (id: PostId) => Effect.Effect<Post | undefined, StoreError>
+}
+
+const readPosts = (posts: PostStore["Service"]) => (ids: ReadonlyArray<PostId>) =>
+  Effect.map(posts.byIds(ids), (found) => {
+    const byId = new Map(found.map((post) => [post.id, post]))
+    return ids.map((id) => byId.get(id))
+  })
+
+export const make = (
+  { followerCacheBytesMax, lingerMillis, messageTimeoutMillis, queueBytesMax }: Settings,
+  { actors, directory }: ActorClients,
+  { guard, shards }: Pick<TimelineMemory, "guard" | "shards">
+) =>
+  Effect.gen(function*() {
+    // Delivery queues serve all authors for as long as posts come, so they must not join the trace of the first.
+    const runUntraced = yield* FiberSet.makeRuntime<never, void, never>()
+
+    /** Sends a batch to one shard: directly if the shard is on this runner, otherwise as a message. */
+    const send = (shardNo: number, batch: Uint8Array) =>
+      Effect.suspend((): Effect.Effect<void, CallError | Cause.UnknownError> => {
+        const shard = shards.get(shardNo)
+        if (shard !== undefined && guard.trusted()) return Effect.try(() => ShardWindows.deliverBatch(shard, batch))
+        return actors.timelineShard(directory.timelineShardId(shardNo)).Deliver({ batch }).pipe(
+          Effect.timeout(messageTimeoutMillis)
+        )
+      })
+
+    const reads = yield* Batcher.make({ batchMax: readMax, send: readPosts(yield* PostStore) })
+    return {
+      followerCache: yield* FollowerCache.make(followerCacheBytesMax),
+      deliveryQueues: DeliveryQueues.make({
+        send,
+        deliverLocally: LocalDeliveries.make({ shards, guard, lingerMillis, runFork: runUntraced }),
+        prefetch: LocalDeliveries.prefetch(shards),
+        lingerMillis,
+        queueBytesMax,
+        runFork: runUntraced
+      }),
+      publicTimelines: yield* PublicTimelineDelivery.make(
+        actors,
+        directory,
+        yield* Bus,
+        messageTimeoutMillis,
+        (shard) => guard.trusted() ? shards.get(shard)?.publicTimelines : undefined
+      ),
+      readPost: reads.request
+    } satisfies PostDelivery
+  })

@@ -1,0 +1,66 @@
+/** The outbox rows that this runner has claimed. Calls to the store are batched. */
+import * as Batcher from "@rookery/protocol/Batcher"
+import { type OutboxRow, OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect, Latch, type Scope } from "effect"
+import type { Settings } from "../Settings.ts"
+
+/** Maximum rows that one query claims. After an outage of other datacenters, thousands arrive together. */
+const claimedMax = 256
+
+/** Maximum rows that one write deletes. */
+const deletedMax = 1_000
+
+/**
+ * How long a finished row waits for others before it is deleted, in milliseconds. This is far less than its claim
+ * lasts.
+ */
+const deleteWaitMillis = 50
+
+/** Maximum rows that the store releases in one write. */
+const releasedMax = 512
+
+export interface OutboxClaims {
+  /** Claims a row for this runner. Undefined if the row is finished. */
+  readonly claimOutboxRow: (outboxId: bigint) => Effect.Effect<OutboxRow | undefined, StoreError>
+  /** Deletes a finished row. */
+  readonly finishOutboxRow: (outboxId: bigint) => Effect.Effect<void, StoreError>
+  /**
+   * Releases a row, with the shards that it has reached. It can be claimed again after `retryMillis`; the wait doubles
+   * each time.
+   */
+  readonly releaseOutboxRow: (outboxId: bigint, progress: Uint8Array) => Effect.Effect<void, StoreError>
+  /** Rows that this runner processes now, with the shards that each has reached. */
+  readonly driving: Map<bigint, Uint8Array>
+  /** Opened when there are rows that no runner processes. */
+  readonly outboxDue: Latch.Latch
+}
+
+export const make = (settings: Settings): Effect.Effect<OutboxClaims, never, OutboxStore | Scope.Scope> =>
+  Effect.gen(function*() {
+    const outbox = yield* OutboxStore
+    const deletions = yield* Batcher.make({
+      batchMax: deletedMax,
+      waitMillis: deleteWaitMillis,
+      send: (ids: ReadonlyArray<bigint>) => Effect.as(outbox.complete(ids), ids.map(() => undefined))
+    })
+    const claims = yield* Batcher.make({
+      batchMax: claimedMax,
+      send: (ids: ReadonlyArray<bigint>) => outbox.claimByIds(ids, settings.claimMillis)
+    })
+    const releases = yield* Batcher.make({
+      batchMax: releasedMax,
+      send: (rows: ReadonlyArray<{ readonly id: bigint; readonly progress: Uint8Array }>) =>
+        Effect.as(
+          outbox.releaseForRetry(rows, { firstMillis: settings.retryMillis, maxMillis: settings.retryMillisMax }),
+          rows.map(() => undefined)
+        )
+    })
+    return {
+      claimOutboxRow: claims.request,
+      finishOutboxRow: deletions.request,
+      releaseOutboxRow: (id, progress) => releases.request({ id, progress }),
+      driving: new Map(),
+      outboxDue: Latch.makeUnsafe(false)
+    }
+  })

@@ -1,0 +1,61 @@
+/** The timelines in a runner's memory: the windows of its shards, and the caches that their pages merge in. */
+import * as WindowSlab from "@rookery/domain/structures/WindowSlab"
+import * as ClusterHealth from "@rookery/observe/ClusterHealth"
+import { pauses } from "@rookery/observe/Metrics"
+import { Effect } from "effect"
+import * as FollowedTags from "../../hashtags/FollowedTags.ts"
+import * as PauseGuard from "../../PauseGuard.ts"
+import type { Runtime } from "../../Runtime.ts"
+import * as SessionTable from "../../streaming/SessionTable.ts"
+import * as FeedCacheReader from "../FeedCacheReader.ts"
+import * as PublicTimelineCache from "../PublicTimelineCache.ts"
+import * as PulledAuthors from "../PulledAuthors.ts"
+import * as ShardWindows from "./ShardWindows.ts"
+import * as WindowLoader from "./WindowLoader.ts"
+
+export interface TimelineMemory {
+  /** The shards that are on this runner now. */
+  readonly shards: Map<number, ShardWindows.ShardWindows>
+  /** Memory for the windows of all shards. */
+  readonly slab: WindowSlab.Slab
+  readonly pulled: PulledAuthors.PulledAuthors
+  readonly followedTags: FollowedTags.FollowedTags
+  /** Says whether this runner certainly still owns its shards. */
+  readonly guard: PauseGuard.PauseGuard
+  readonly loader: WindowLoader.WindowLoader
+}
+
+/** Drops all windows and feed caches after a pause, since another runner may own the shards by now. */
+const drop = ({ followedTags, pulled, shards }: Pick<TimelineMemory, "followedTags" | "pulled" | "shards">): void => {
+  pauses.value++
+  PublicTimelineCache.clear(followedTags.cache)
+  for (const shard of shards.values()) {
+    ShardWindows.clear(shard)
+    // People get no live events without a window. Their fronts now connect them again, which loads it.
+    SessionTable.closeAll(shard.sessions)
+  }
+  PulledAuthors.dropFeedCaches(pulled)
+}
+
+export const make = ({ now, runFork, settings }: Runtime) =>
+  Effect.gen(function*() {
+    const shards: TimelineMemory["shards"] = new Map()
+    const pulled = PulledAuthors.make({
+      feedCacheEntriesMax: settings.windowEntriesMax,
+      readFeedCache: yield* FeedCacheReader.make(settings.windowEntriesMax),
+      now,
+      runFork
+    })
+    const followedTags = yield* FollowedTags.make({ maxAgeMillis: settings.feedCacheMaxAgeMillis, now, runFork })
+    const guard = yield* PauseGuard.make({
+      pauseMaxMillis: settings.pauseMaxMillis,
+      confirmMillis: settings.confirmMillis,
+      now: () => performance.now(),
+      access: ClusterHealth.shardAccess,
+      // Fronts must look for the owner again: perhaps only this runner has lost Postgres.
+      onLocksLost: () => shards.forEach((shard) => SessionTable.closeAll(shard.sessions)),
+      onPause: () => drop({ followedTags, pulled, shards })
+    })
+    const loader = yield* WindowLoader.make(settings)
+    return { shards, slab: WindowSlab.make(), pulled, followedTags, guard, loader } satisfies TimelineMemory
+  })
