@@ -72,7 +72,8 @@ export const make = <E>(skeleton: (reader: Person, query: PageQuery) => Effect.E
       )
 
     const made: HomeReader<E> = {
-      home: (me, query) => withoutCaches(reader.page(accountOf(me), query, idsOf(me), "home")),
+      home: (me, query) =>
+        withoutCaches(reader.readPage({ viewer: accountOf(me), context: "home", skeleton: idsOf(me) }, query)),
       list: (me, list, query) => withoutCaches(readList(me, list, query))
     }
     return made

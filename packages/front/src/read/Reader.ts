@@ -1,4 +1,8 @@
-/** Combines the four steps of a read: skeleton, hydration, rules, presentation. */
+/**
+ * The read pipeline. A read has four steps: skeleton (ids), hydration (content), rules (what this viewer may see) and
+ * presentation (JSON). `readPage` runs the first three, and repeats them until the page is full. A route then passes
+ * the page to `present`.
+ */
 import type { FilterContext } from "@rookery/domain/filters/Filters"
 import { type DisplayContext, isOwnTimeline } from "@rookery/domain/posts/VisibilityRules"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
@@ -6,10 +10,12 @@ import type { WithShownTo } from "@rookery/store/posts/ShownTo"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
+import { usualContexts } from "../features/filters/PostFilters.ts"
 import * as PollJson from "../features/polls/PollJson.ts"
 import { type ApiError, notFound, unavailable } from "../http/Errors.ts"
 import type { Hydrated, Hydration } from "./Hydration.ts"
 import * as Presentation from "./Presentation.ts"
+import * as Refill from "./Refill.ts"
 import * as RepeatedReposts from "./RepeatedReposts.ts"
 import * as Rules from "./Rules.ts"
 import type { ViewerStates } from "./ViewerStates.ts"
@@ -38,17 +44,15 @@ export interface Reader {
     viewer: Account | undefined,
     item: Hydrated
   ) => Effect.Effect<ReturnType<typeof PollJson.entity> | undefined, StoreError>
+  /** Returns a page of the posts that the viewer may see. */
+  readonly readPage: <E>(timeline: Timeline<E>, query: PageQuery) => Effect.Effect<Page, E | StoreError>
+  /** `readPage` with the parameters of release `cfd37728`. */
   readonly page: <E>(
     viewer: Account | undefined,
     query: PageQuery,
     skeleton: SkeletonRead<E>,
     context?: DisplayContext,
-    /** Chooses which visible posts belong on the page. Default: all. */
     belongs?: (item: Hydrated) => boolean,
-    /**
-     * Which replies to others the page shows. Lists pass their own rule. Default: replies to people whom the viewer
-     * follows.
-     */
     readsRepliesTo?: Rules.ReadsRepliesTo
   ) => Effect.Effect<Page, E | StoreError>
   /**
@@ -68,6 +72,20 @@ export interface Reader {
  */
 export type SkeletonRead<E> = (query: PageQuery & WithShownTo) => Effect.Effect<ReadonlyArray<bigint>, E>
 
+/** A timeline, as one viewer sees it. */
+export interface Timeline<E> {
+  readonly viewer: Account | undefined
+  readonly skeleton: SkeletonRead<E>
+  readonly context: DisplayContext
+  /** Chooses which visible posts belong on the page. Default: all. */
+  readonly belongs?: ((item: Hydrated) => boolean) | undefined
+  /**
+   * Which replies to others the page shows. Lists pass their own rule. Default: replies to people whom the viewer
+   * follows.
+   */
+  readonly readsRepliesTo?: Rules.ReadsRepliesTo | undefined
+}
+
 export interface Page {
   readonly items: ReadonlyArray<Hydrated>
   /**
@@ -77,101 +95,64 @@ export interface Page {
   readonly cursors: { readonly first: bigint; readonly last: bigint } | undefined
 }
 
-/** Maximum number of extra reads to fill one page, and the number of ids in each. */
-const refillsMax = 16
-const refillLimit = 100
-
 /**
  * Number of reads for one page that do not name the viewer. They usually come from memory and fill small gaps. In later
  * reads the database leaves out hidden posts, however many there are.
  */
 const plainReadsMax = 2
 
-/** The timeline that a page belongs to, as one viewer sees it. */
-interface Timeline<E> {
-  readonly viewer: Account | undefined
-  readonly skeleton: SkeletonRead<E>
-  readonly context: DisplayContext
-  readonly belongs: (item: Hydrated) => boolean
-  readonly readsRepliesTo?: Rules.ReadsRepliesTo | undefined
-}
-
 export const make = (hydration: Hydration, viewerStates: ViewerStates, relations: Rules.Relations): Reader => {
-  const visibleIn = (
-    viewer: Account | undefined,
-    ids: ReadonlyArray<bigint>,
-    context: DisplayContext,
-    filterContext?: FilterContext | null,
-    readsRepliesTo?: Rules.ReadsRepliesTo
-  ) =>
-    Effect.flatMap(
-      hydration.posts(ids),
-      (items) => Rules.visible(relations, viewer, items, context, filterContext, readsRepliesTo)
-    )
-  const visible: Reader["visible"] = (viewer, ids, context = "offered", filterContext) =>
-    visibleIn(viewer, ids, context, filterContext)
-
-  /**
-   * Fills the gaps that deleted and hidden posts leave. It reads on beyond the last id until the page is full or the
-   * timeline ends.
-   */
-  const fill = <E>(
-    timeline: Timeline<E>,
-    limit: number,
-    query: PageQuery,
-    found: ReadonlyArray<Hydrated> = [],
-    round = 0
-  ): Effect.Effect<Filled, E | StoreError> => {
+  /** Steps one to three. */
+  const readOnce = Effect.fnUntraced(function*<E>(timeline: Timeline<E>, query: PageQuery, round: number) {
     const { belongs, context, readsRepliesTo, skeleton, viewer } = timeline
-    return Effect.flatMap(
-      skeleton(round < plainReadsMax ? query : { ...query, shownTo: { viewer: viewer?.id, context } }),
-      (ids) =>
-        Effect.flatMap(visibleIn(viewer, ids, context, undefined, readsRepliesTo), (visibleItems) => {
-          const all = joined(query, found, visibleItems.filter(belongs))
-          const isEnd = ids.length < query.limit
-          if (isEnd || all.length >= limit) return Effect.succeed({ items: all, reached: undefined })
-          if (round >= refillsMax) {
-            return Effect.succeed({ items: all, reached: query.minId > 0n ? ids[0] : ids[ids.length - 1] })
-          }
-          return fill(timeline, limit, nextQuery(query, ids[0]!, ids[ids.length - 1]!), all, round + 1)
-        })
+    const ids = yield* skeleton(round < plainReadsMax ? query : { ...query, shownTo: { viewer: viewer?.id, context } })
+    const posts = yield* hydration.posts(ids)
+    const shown = yield* Rules.visible(relations, viewer, posts, context, usualContexts[context], readsRepliesTo)
+    return {
+      items: belongs === undefined ? shown : shown.filter(belongs),
+      newest: ids[0],
+      oldest: ids.at(-1),
+      isLast: ids.length < query.limit,
+      stoppedAt: undefined
+    } satisfies Refill.Part
+  })
+
+  /** Step four. */
+  const present: Reader["present"] = (viewer, items) =>
+    Effect.map(viewerStates.of(viewer, items), (own) => Presentation.list(items, own))
+
+  const fillVisible = <E>(timeline: Timeline<E>, query: PageQuery) =>
+    Refill.untilFull({ query, read: (part, round) => readOnce(timeline, part, round), expectsSmallGaps: false })
+
+  const hideRepeats = <E>(timeline: Timeline<E>, items: ReadonlyArray<Hydrated>) =>
+    RepeatedReposts.hide(
+      items,
+      (maxId, limit) =>
+        Effect.map(fillVisible(timeline, { maxId, sinceId: 0n, minId: 0n, limit }), (older) => older.items)
     )
+
+  /** Whether a repost is a repeat depends on the visible entries below it. So this rule runs on filled pages. */
+  const readWithoutRepeats = Effect.fnUntraced(function*<E>(timeline: Timeline<E>, query: PageQuery) {
+    const { items, stoppedAt } = yield* fillVisible(timeline, query)
+    return {
+      items: yield* hideRepeats(timeline, items),
+      newest: items[0]?.rendered.id,
+      oldest: items.at(-1)?.rendered.id,
+      isLast: items.length < query.limit,
+      stoppedAt
+    } satisfies Refill.Part
+  })
+
+  const readPage: Reader["readPage"] = (timeline, query) => {
+    const filled = isOwnTimeline(timeline.context)
+      // Usually one or two entries are missing. They were read before, to look for repeats.
+      ? Refill.untilFull({ query, read: (part) => readWithoutRepeats(timeline, part), expectsSmallGaps: true })
+      : fillVisible(timeline, query)
+    return Effect.map(filled, (found) => pageOf(found, query))
   }
 
-  const readOlder = <E>(timeline: Timeline<E>): RepeatedReposts.ReadOlder<E | StoreError> => (below, limit) => {
-    const query = { maxId: below, sinceId: 0n, minId: 0n, limit }
-    return Effect.map(fill(timeline, limit, query), ({ items }) => cut(items, query))
-  }
-
-  /** Fills a page without repeated reposts. If it hides some, it reads on. */
-  const fillWithoutRepeats = <E>(
-    timeline: Timeline<E>,
-    limit: number,
-    query: PageQuery,
-    found: ReadonlyArray<Hydrated> = [],
-    round = 0
-  ): Effect.Effect<Filled, E | StoreError> =>
-    Effect.flatMap(fill(timeline, query.limit, query), (filled) => {
-      const items = cut(filled.items, query)
-      return Effect.flatMap(RepeatedReposts.hide(items, readOlder(timeline)), (shown) => {
-        const all = joined(query, found, shown)
-        const isEnd = items.length < query.limit
-        if (isEnd || all.length >= limit) {
-          return Effect.succeed({ items: all, reached: all.length >= limit ? undefined : filled.reached })
-        }
-        const [first, last] = [items[0]!.rendered.id, items[items.length - 1]!.rendered.id]
-        if (round >= refillsMax) return Effect.succeed({ items: all, reached: query.minId > 0n ? first : last })
-        const next = nextQuery(query, first, last)
-        // Usually one or two entries are missing. They were read before, to look for repeats.
-        return fillWithoutRepeats(
-          timeline,
-          limit,
-          round === 0 ? { ...next, limit: limit - all.length } : next,
-          all,
-          round + 1
-        )
-      })
-    })
+  const visible: Reader["visible"] = (viewer, ids, context = "offered", filterContext) =>
+    Effect.flatMap(hydration.posts(ids), (posts) => Rules.visible(relations, viewer, posts, context, filterContext))
 
   return {
     visible,
@@ -183,7 +164,7 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
             ? Effect.fail(hydration.isUnavailable(id) ? ownerUnreachable : notFound())
             : Effect.succeed(item)
       ),
-    present: (viewer, items) => Effect.map(viewerStates.of(viewer, items), (own) => Presentation.list(items, own)),
+    present,
     presentOne: (viewer, item) => Effect.map(viewerStates.of(viewer, [item]), (own) => Presentation.one(item, own)),
     poll: (viewer, item) => {
       const { id, poll } = item.rendered
@@ -191,18 +172,11 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
         ? Effect.succeed(undefined)
         : Effect.map(viewerStates.of(viewer, [item]), (own) => PollJson.entity(id, poll, own.get(id)?.choices))
     },
-    page: (viewer, query, skeleton, context = "offered", belongs = always, readsRepliesTo) => {
-      const read = isOwnTimeline(context) ? fillWithoutRepeats : fill
-      return Effect.map(
-        read({ viewer, skeleton, context, belongs, readsRepliesTo }, query.limit, query),
-        (filled) => pageOf(filled, query)
-      )
-    },
+    readPage,
+    page: (viewer, query, skeleton, context = "offered", belongs, readsRepliesTo) =>
+      readPage({ viewer, skeleton, context, belongs, readsRepliesTo }, query),
     isRepeat: (viewer, item, skeleton) =>
-      Effect.map(
-        RepeatedReposts.hide([item], readOlder({ viewer, skeleton, context: "home", belongs: always })),
-        (shown) => shown.length === 0
-      )
+      Effect.map(hideRepeats({ viewer, skeleton, context: "home" }, [item]), (shown) => shown.length === 0)
   }
 }
 
@@ -211,32 +185,8 @@ const ownerUnreachable = unavailable(
   1
 )
 
-const always = (): boolean => true
-
-/** Adds the items of the next read to those found before, newest first. */
-const joined = (
-  { minId }: PageQuery,
-  found: ReadonlyArray<Hydrated>,
-  next: ReadonlyArray<Hydrated>
-): ReadonlyArray<Hydrated> => found.length === 0 ? next : minId > 0n ? [...next, ...found] : [...found, ...next]
-
-/** Continues a query after the entries from `first` to `last`, newest first. */
-const nextQuery = (query: PageQuery, first: bigint, last: bigint): PageQuery =>
-  query.minId > 0n ? { ...query, minId: first, limit: refillLimit } : { ...query, maxId: last, limit: refillLimit }
-
-/** Returns at most `limit` of the items: those right above `minId` if it is set, else the newest. */
-const cut = (items: ReadonlyArray<Hydrated>, { limit, minId }: PageQuery): ReadonlyArray<Hydrated> =>
-  items.length <= limit ? items : minId > 0n ? items.slice(-limit) : items.slice(0, limit)
-
-interface Filled {
-  readonly items: ReadonlyArray<Hydrated>
-  /** Where reading stopped, if the page is not full and the timeline goes on. */
-  readonly reached: bigint | undefined
-}
-
-const pageOf = ({ items, reached }: Filled, query: PageQuery): Page => {
-  const shown = cut(items, query)
-  const first = (query.minId > 0n ? reached : undefined) ?? shown[0]?.rendered.id ?? reached
-  const last = (query.minId > 0n ? undefined : reached) ?? shown[shown.length - 1]?.rendered.id ?? reached
-  return { items: shown, cursors: first === undefined || last === undefined ? undefined : { first, last } }
+const pageOf = ({ items, stoppedAt }: Refill.Filled, { minId }: PageQuery): Page => {
+  const first = (minId > 0n ? stoppedAt : undefined) ?? items[0]?.rendered.id ?? stoppedAt
+  const last = (minId > 0n ? undefined : stoppedAt) ?? items.at(-1)?.rendered.id ?? stoppedAt
+  return { items, cursors: first === undefined || last === undefined ? undefined : { first, last } }
 }

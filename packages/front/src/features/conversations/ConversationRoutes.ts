@@ -53,11 +53,11 @@ const remove = (deps: Needs) =>
 const directPosts = (deps: Needs, request: Request, me: Account, chosen: WithPeople) =>
   Effect.gen(function*() {
     const bounds = Input.pageBounds(yield* decodePage(request.fields))
-    const page = yield* deps.reader.page(
-      me,
-      bounds,
-      (query) => deps.conversations.posts(me.id, { ...query, ...chosen })
-    )
+    const page = yield* deps.reader.readPage({
+      viewer: me,
+      context: "offered",
+      skeleton: (query) => deps.conversations.posts(me.id, { ...query, ...chosen })
+    }, bounds)
     const bytes = yield* deps.reader.present(me, page.items)
     return Answer.bytes(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))
   })

@@ -34,7 +34,13 @@ export const page = (
   feed: ListFeed,
   query: PageQuery
 ): Effect.Effect<Page, StoreError> =>
-  reader.page(owner, query, listFeeds.idsOf(feed), "list", isListed, readsRepliesTo(feed))
+  reader.readPage({
+    viewer: owner,
+    context: "list",
+    skeleton: listFeeds.idsOf(feed),
+    belongs: isListed,
+    readsRepliesTo: readsRepliesTo(feed)
+  }, query)
 
 /** Returns one post of the list's timeline; undefined if the timeline does not have it. */
 export const find = (

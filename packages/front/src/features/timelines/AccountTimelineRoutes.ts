@@ -55,10 +55,14 @@ const pageOf = (deps: Needs, author: AccountId, viewer: Account | undefined, inp
     return input.max_id ? Effect.succeed(emptyPage) : pinned(deps, author, viewer, bounds.limit)
   }
   const tag = TextTokens.tagKeyOf(input.tagged ?? "")
-  return deps.reader.page(viewer, bounds, (query) => {
-    const full = { ...query, ...filter }
-    return tag === "" ? deps.authorPages.page(author, full) : deps.publicTimelines.authorTagPage(author, tag, full)
-  }, "profile")
+  return deps.reader.readPage({
+    viewer,
+    context: "profile",
+    skeleton: (query) => {
+      const full = { ...query, ...filter }
+      return tag === "" ? deps.authorPages.page(author, full) : deps.publicTimelines.authorTagPage(author, tag, full)
+    }
+  }, bounds)
 }
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [

@@ -52,7 +52,10 @@ const lackedBy = (page: ReadonlyArray<bigint>, ids: ReadonlyArray<bigint>): Read
 const compare = (deps: Needs, reader: Account, maxId: bigint) => {
   const page = <E>(skeleton: SkeletonRead<E>) =>
     Effect.map(
-      deps.reader.page(reader, { maxId, sinceId: 0n, minId: 0n, limit: entriesMax }, skeleton, "home"),
+      deps.reader.readPage(
+        { viewer: reader, context: "home", skeleton },
+        { maxId, sinceId: 0n, minId: 0n, limit: entriesMax }
+      ),
       ({ items }) => items.map((item) => item.rendered.id)
     )
   return Effect.zipWith(

@@ -25,7 +25,10 @@ const home = (deps: Needs) =>
   personal("GET", "/api/v1/timelines/home", "read:statuses", (request, me) =>
     Effect.gen(function*() {
       const bounds = Input.pageBounds(yield* decodePage(request.fields))
-      const page = yield* deps.reader.page(me, bounds, HomeTimeline.idsOf(deps, me), "home")
+      const page = yield* deps.reader.readPage(
+        { viewer: me, context: "home", skeleton: HomeTimeline.idsOf(deps, me) },
+        bounds
+      )
       const bytes = yield* deps.reader.present(me, page.items)
       deps.homeCheck.read(me)
       return Answer.page(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))

@@ -91,11 +91,11 @@ const publicTimeline = (deps: Needs) =>
   route("GET", "/api/v1/timelines/public", optional("read:statuses"), (request) =>
     Effect.gen(function*() {
       const input = yield* decodePublic(request.fields)
-      const page = yield* deps.reader.page(
-        viewerOf(request),
-        Input.pageBounds(input),
-        idsOf(deps, PublicTimelines.publicTimeline, input)
-      )
+      const page = yield* deps.reader.readPage({
+        viewer: viewerOf(request),
+        context: "offered",
+        skeleton: idsOf(deps, PublicTimelines.publicTimeline, input)
+      }, Input.pageBounds(input))
       return yield* answer(deps, request, page)
     }))
 
@@ -114,22 +114,21 @@ const hashtagTimeline = (deps: Needs) =>
       const page = isPlain
         // The timeline in memory may contain a post that lost the hashtag in an edit.
         // One that is not reindexed yet has the outdated key.
-        ? yield* deps.reader.page(
+        ? yield* deps.reader.readPage({
           viewer,
-          bounds,
-          idsOf(deps, PublicTimelines.ofTag(tag), input),
-          "offered",
-          (item) => item.rendered.tags.some((own) => own === tag || Letters.outdatedTagKey(own) === tag)
-        )
-        : yield* deps.reader.page(
+          context: "offered",
+          skeleton: idsOf(deps, PublicTimelines.ofTag(tag), input),
+          belongs: (item) => item.rendered.tags.some((own) => own === tag || Letters.outdatedTagKey(own) === tag)
+        }, bounds)
+        : yield* deps.reader.readPage({
           viewer,
-          bounds,
-          filtered(
+          context: "offered",
+          skeleton: filtered(
             deps,
             input,
             (filter) => (query) => deps.publicTimelines.tagPage({ ...query, ...filter, any: [tag, ...any], all, none })
           )
-        )
+        }, bounds)
       return yield* answer(deps, request, page)
     }))
 

@@ -1,0 +1,62 @@
+/** Fills the gaps that deleted and hidden posts leave in a page, by reading on until the page is full. */
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import { Effect } from "effect"
+import type { Hydrated } from "./Hydration.ts"
+
+/** Maximum number of extra reads to fill one page, and the number of ids in each. */
+const refillsMax = 16
+const refillLimit = 100
+
+/** What one read has found. */
+export interface Part {
+  /** The entries that belong on the page, newest first. */
+  readonly items: ReadonlyArray<Hydrated>
+  /** The newest and the oldest id that were read, including hidden ones. Undefined if there was none. */
+  readonly newest: bigint | undefined
+  readonly oldest: bigint | undefined
+  /** Whether another read would find nothing: the timeline ends here, or the read gave up at `stoppedAt`. */
+  readonly isLast: boolean
+  readonly stoppedAt: bigint | undefined
+}
+
+export interface Filled {
+  /** Newest first. At most as many as the limit of the query. */
+  readonly items: ReadonlyArray<Hydrated>
+  /** Where reading stopped, if the page is not full and the timeline goes on. */
+  readonly stoppedAt: bigint | undefined
+}
+
+export interface Job<E> {
+  readonly query: PageQuery
+  /** `round` is 0 for the first read. */
+  readonly read: (query: PageQuery, round: number) => Effect.Effect<Part, E>
+  /** Whether the second read asks only for the missing number of entries. All other refills ask for many. */
+  readonly expectsSmallGaps: boolean
+}
+
+/** Reads until the page is full, the timeline ends, or the number of reads reaches its limit. */
+export const untilFull = Effect.fnUntraced(
+  function*<E>({ expectsSmallGaps, query, read }: Job<E>): Effect.fn.Return<Filled, E> {
+    // With `minId`, a page begins at its oldest entry and grows towards newer ones.
+    const isUpwards = query.minId > 0n
+    let items: ReadonlyArray<Hydrated> = []
+    let next = query
+    for (let round = 0;; round++) {
+      const part = yield* read(next, round)
+      items = round === 0 ? part.items : isUpwards ? [...part.items, ...items] : [...items, ...part.items]
+      const missing = query.limit - items.length
+      if (missing <= 0) return { items: withoutSurplus(items, query), stoppedAt: undefined }
+
+      const edge = isUpwards ? part.newest : part.oldest
+      if (part.isLast || edge === undefined) return { items, stoppedAt: part.stoppedAt }
+      if (round >= refillsMax) return { items, stoppedAt: edge }
+
+      const limit = expectsSmallGaps && round === 0 ? missing : refillLimit
+      next = isUpwards ? { ...query, minId: edge, limit } : { ...query, maxId: edge, limit }
+    }
+  }
+)
+
+/** Returns at most `limit` of the items: those right above `minId` if it is set, else the newest. */
+const withoutSurplus = (items: ReadonlyArray<Hydrated>, { limit, minId }: PageQuery): ReadonlyArray<Hydrated> =>
+  items.length <= limit ? items : minId > 0n ? items.slice(-limit) : items.slice(0, limit)
