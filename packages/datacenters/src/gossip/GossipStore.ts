@@ -161,7 +161,7 @@ export class GossipStore extends Context.Service<GossipStore, {
   ) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
   /** Saves a message that could not be applied. Deletes the oldest saved ones beyond a limit. */
   readonly saveRefused: (origin: string, reason: string, data: Uint8Array) => Effect.Effect<void, StoreError>
-  /** Latest first. */
+  /** Latest first. No command calls it; it stays because release `cfd37728` exports it. */
   readonly refusedMessages: (limit: number) => Effect.Effect<ReadonlyArray<RefusedMessage>, StoreError>
   /**
    * Returns a digest of a range. The origin's own rows and a receiver's copies give the same one if they agree. Reads

@@ -90,7 +90,11 @@ export class TimelineStore extends Context.Service<TimelineStore, {
     authors: ReadonlyArray<{ readonly author: AccountId; readonly since: bigint }>,
     limit: number
   ) => Effect.Effect<ReadonlyMap<AccountId, ReadonlyArray<PostId>>, StoreError>
-  /** Returns the current follow-set version of each reader. Snapshots with another version are out of date. */
+  /**
+   * Returns the current follow-set version of each reader. Snapshots with another version are out of date.
+   *
+   * Runners get the version from `loadWindows` instead. This method stays because the releases export it.
+   */
   readonly followVersions: (
     readers: ReadonlyArray<AccountId>
   ) => Effect.Effect<ReadonlyMap<AccountId, number>, StoreError>
