@@ -5,8 +5,8 @@ import "effect/schema/SchemaJITCompiler/enable"
 import * as NodeServices from "@effect/platform-node/NodeServices"
 import { Effect } from "effect"
 import { Command } from "effect/cli"
-import * as commands from "./commands/All.ts"
-import * as main from "./programs/Main.ts"
+import * as All from "./commands/All.ts"
+import * as Main from "./programs/Main.ts"
 import { describeVersion } from "./programs/Version.ts"
 
 const description =
@@ -14,7 +14,7 @@ const description =
   "cluster or server that runs on DATA_DIR, or else the embedded database there."
 
 const program = Effect.flatMap(
-  Effect.promise(() => commands.loadFor(process.argv[2])),
+  Effect.promise(() => All.loadFor(process.argv[2])),
   (subcommands) =>
     Command.make("rookery").pipe(
       Command.withDescription(description),
@@ -23,4 +23,4 @@ const program = Effect.flatMap(
     )
 )
 
-main.run(Effect.provide(program, NodeServices.layer))
+Main.run(Effect.provide(program, NodeServices.layer))

@@ -2,7 +2,7 @@
 import "./programs/NodeVersion.ts"
 import "./programs/Threads.ts"
 import "effect/schema/SchemaJITCompiler/enable"
-import * as main from "./programs/Main.ts"
+import * as Main from "./programs/Main.ts"
 import { refuseArguments } from "./programs/NoArguments.ts"
 import { program } from "./programs/Start.ts"
 
@@ -17,4 +17,4 @@ All settings and their allowed values: npm run rookery -- config. More: docs/ope
 
 refuseArguments(usage)
 
-main.run(program)
+Main.run(program)

@@ -9,11 +9,11 @@ import * as NodeServices from "@effect/platform-node/NodeServices"
 import { clusterFolder } from "@rookery/cluster/admin/Database"
 import type * as ClusterFile from "@rookery/cluster/local/ClusterFile"
 import type * as ControlServer from "@rookery/cluster/local/ControlServer"
-import * as dataFolder from "@rookery/cluster/local/DataFolder"
+import * as DataFolder from "@rookery/cluster/local/DataFolder"
 import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
 import { datacentersMax } from "@rookery/cluster/local/LocalDatacenters"
-import * as operator from "@rookery/cluster/local/Operator"
-import * as main from "@rookery/cluster/programs/Main"
+import * as Operator from "@rookery/cluster/local/Operator"
+import * as Main from "@rookery/cluster/programs/Main"
 import { ensureServers } from "@rookery/cluster/servers/Debian"
 import type { ServerError } from "@rookery/cluster/servers/ServerProcess"
 import * as Paths from "@rookery/config/Paths"
@@ -58,10 +58,10 @@ const flags = {
 
 const run = Effect.fnUntraced(function*(options: localDatacenters.Options) {
   const folder = resolve(Paths.expand(options.folder))
-  yield* dataFolder.lock(folder)
+  yield* DataFolder.lock(folder)
   yield* ensureServers(["redis-server", "nats-server"], say)
   const lost = yield* Deferred.make<never, ServerError>()
-  const onGivenUp = (error: ServerError) => Effect.andThen(main.exitWithError(error), Deferred.fail(lost, error))
+  const onGivenUp = (error: ServerError) => Effect.andThen(Main.exitWithError(error), Deferred.fail(lost, error))
   const supervised = { ...options, folder, supervision: { attemptsMax: 10, pauseMillis: 500, onGivenUp } }
   yield* Effect.raceFirst(
     options.datacenters > 1 ? localDatacenters.run(supervised) : runOne(supervised),
@@ -79,7 +79,7 @@ const runOne = Effect.fnUntraced(function*(options: localDatacenters.Supervised)
   })
   const operatorConsole = yield* startConsole({
     folder,
-    execute: (line) => operator.execute(cluster, line),
+    execute: (line) => Operator.execute(cluster, line),
     members: () => cluster.members().map((member) => ({ name: member.name, member })),
     entry: (control) => entryOf(cluster, control)
   })
@@ -115,7 +115,7 @@ const describe = (cluster: LocalCluster.LocalCluster, file: string): string => {
     `  Postgres  ${cluster.postgresUrl}`,
     `  Redis     ${cluster.redisUrl}`,
     `  NATS      ${cluster.natsUrl}`,
-    ...cluster.members().map((member) => `  ${operator.describe(member)}`),
+    ...cluster.members().map((member) => `  ${Operator.describe(member)}`),
     `  All addresses are in ${file}`,
     "",
     ...(front === undefined ? [] : [`Try: curl ${front.url}/api/v2/instance`]),
@@ -130,4 +130,4 @@ const command = Command.make("cluster", flags, (options) => Effect.scoped(run(op
   )
 )
 
-main.run(Command.run(command, { version: "0.1.0" }).pipe(Effect.provide(NodeServices.layer)))
+Main.run(Command.run(command, { version: "0.1.0" }).pipe(Effect.provide(NodeServices.layer)))

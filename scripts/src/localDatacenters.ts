@@ -5,7 +5,7 @@
 import { datacentersFolder } from "@rookery/cluster/admin/Database"
 import type * as ClusterFile from "@rookery/cluster/local/ClusterFile"
 import type * as ControlServer from "@rookery/cluster/local/ControlServer"
-import * as datacentersOperator from "@rookery/cluster/local/DatacentersOperator"
+import * as DatacentersOperator from "@rookery/cluster/local/DatacentersOperator"
 import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
 import type { Supervision } from "@rookery/cluster/servers/Supervise"
 import { Effect } from "effect"
@@ -40,7 +40,7 @@ export const run = Effect.fnUntraced(function*(options: Supervised) {
   })
   const operatorConsole = yield* startConsole({
     folder,
-    execute: (line) => datacentersOperator.execute(local, line),
+    execute: (line) => DatacentersOperator.execute(local, line),
     members: () => membersOf(local).map(({ datacenter, member }) => ({ name: `${datacenter} ${member.name}`, member })),
     entry: (control) => entryOf(local, control)
   })
@@ -78,7 +78,7 @@ const describe = (local: LocalDatacenters.LocalDatacenters, { latencyMillis, los
   return [
     "",
     "The datacenters run.",
-    datacentersOperator.describe(local),
+    DatacentersOperator.describe(local),
     `Between them: ${latencyMillis} ms one way, ${loss * 100} % of the packets lost. All addresses are in ${file}`,
     "",
     `To administer ${first!.name}: env $(cat ${first!.envFile}) npm run rookery -- status`,

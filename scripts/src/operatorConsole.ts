@@ -2,7 +2,7 @@
 import * as ClusterFile from "@rookery/cluster/local/ClusterFile"
 import * as ControlServer from "@rookery/cluster/local/ControlServer"
 import type * as LocalCluster from "@rookery/cluster/local/LocalCluster"
-import type * as operator from "@rookery/cluster/local/Operator"
+import type * as Operator from "@rookery/cluster/local/Operator"
 import { Deferred, Effect, Schedule, Semaphore } from "effect"
 import { createInterface } from "node:readline"
 
@@ -13,7 +13,7 @@ export interface ConsoleOptions {
   /** Folder of `cluster.json`. */
   readonly folder: string
   /** Executes one command. */
-  readonly execute: (line: string) => Effect.Effect<operator.Answer>
+  readonly execute: (line: string) => Effect.Effect<Operator.Answer>
   /** All running members, each with a unique name. */
   readonly members: () => ReadonlyArray<{ readonly name: string; readonly member: LocalCluster.Member }>
   readonly entry: (control: ControlServer.Control) => ClusterFile.ClusterEntry
@@ -33,7 +33,7 @@ export const startConsole = Effect.fnUntraced(function*({ entry, execute, folder
     written = text
   }
   const scope = yield* Effect.scope
-  const line = (text: string): Effect.Effect<operator.Answer> =>
+  const line = (text: string): Effect.Effect<Operator.Answer> =>
     execute(text).pipe(
       Effect.tap(() => announce),
       Effect.tap((answer) => answer.quit === true ? Deferred.succeed(quit, undefined) : Effect.void),
@@ -78,7 +78,7 @@ export const memberEntry = (member: LocalCluster.Member): ClusterFile.ClusterEnt
 })
 
 /** The end of the terminal's input, such as a script's closed stdin, does not stop the cluster. */
-const readTerminal = (execute: (line: string) => Effect.Effect<operator.Answer>): Effect.Effect<void> =>
+const readTerminal = (execute: (line: string) => Effect.Effect<Operator.Answer>): Effect.Effect<void> =>
   Effect.callback<never>(() => {
     const lines = createInterface({ input: process.stdin })
     lines.on("line", (line) => void Effect.runPromise(execute(line)).then((answer) => say(answer.text)))

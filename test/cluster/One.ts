@@ -1,11 +1,11 @@
 /** Helpers that start the single process, and use it like people and operators. */
 import { assert } from "@effect/vitest"
 import { Effect } from "effect"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 /** Starts it on a folder with its own database, and returns its address. */
 export const startOne = Effect.fnUntraced(function*(dataDir: string, env: Readonly<Record<string, string>> = {}) {
-  const one = yield* program.start("one", [], { DATA_DIR: dataDir, PORT: "0", ...env })
+  const one = yield* Program.start("one", [], { DATA_DIR: dataDir, PORT: "0", ...env })
   const [, url] = yield* one.says(/is running at (http:\S+)/, 120_000)
   const [, opsUrl] = yield* one.says(/Metrics, for operators: (http:\S+)\/metrics/)
   return { one, url: url!, opsUrl: opsUrl! }
@@ -28,9 +28,9 @@ export const ask = (url: string, token: string, body?: Record<string, string>) =
 export const makeToken = Effect.fnUntraced(
   function*(env: Readonly<Record<string, string>>, name: string, ...flags: ReadonlyArray<string>) {
     const person = ["--email", `${name}@example.org`, "--password", "correct-horse", ...flags]
-    const created = yield* program.run("rookery", ["accounts", "create", name, ...person], env)
+    const created = yield* Program.run("rookery", ["accounts", "create", name, ...person], env)
     assert.strictEqual(created.code, 0, created.output)
-    return (yield* program.run("rookery", ["accounts", "token", name], env)).stdout.trim()
+    return (yield* Program.run("rookery", ["accounts", "token", name], env)).stdout.trim()
   }
 )
 
@@ -38,7 +38,7 @@ export const makeToken = Effect.fnUntraced(
 export const commandOn = (dataDir: string) =>
   Effect.fnUntraced(
     function*(args: ReadonlyArray<string>, code: number, says: RegExp, env: Readonly<Record<string, string>> = {}) {
-      const ended = yield* program.run("rookery", args, { DATA_DIR: dataDir, ...env })
+      const ended = yield* Program.run("rookery", args, { DATA_DIR: dataDir, ...env })
       assert.match(ended.output, says)
       assert.strictEqual(ended.code, code, ended.output)
     }

@@ -3,7 +3,7 @@ import { inject } from "@effect/vitest"
 import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 /**
  * Starts without members. `env` applies only to members. So a test can tell whether a member or the CLI made a
@@ -15,8 +15,8 @@ export const startOperated = Effect.fnUntraced(function*(env: Readonly<Record<st
     redisUrl: inject("redisUrl"),
     natsUrl: inject("natsUrl")
   }
-  const cluster = yield* LocalCluster.make({ folder: yield* program.folder, servers, env })
+  const cluster = yield* LocalCluster.make({ folder: yield* Program.folder, servers, env })
   const urls = { DATABASE_URL: servers.postgresUrl, REDIS_URL: servers.redisUrl, NATS_URL: servers.natsUrl }
-  const rookery = (...args: ReadonlyArray<string>) => program.run("rookery", args, urls)
+  const rookery = (...args: ReadonlyArray<string>) => Program.run("rookery", args, urls)
   return { cluster, rookery, urls }
 })

@@ -3,17 +3,17 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { soon } from "./Actors.ts"
 import { ask, makeToken, startOne } from "./One.ts"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 const setUp = Effect.gen(function*() {
-  const env = { DATA_DIR: yield* program.folder }
+  const env = { DATA_DIR: yield* Program.folder }
   const { one, url } = yield* startOne(env.DATA_DIR)
   return {
     env,
     one,
     url,
     signUp: (name: string, ...flags: ReadonlyArray<string>) => makeToken(env, name, ...flags),
-    accounts: (...args: ReadonlyArray<string>) => program.run("rookery", ["accounts", ...args], env),
+    accounts: (...args: ReadonlyArray<string>) => Program.run("rookery", ["accounts", ...args], env),
     check: (token: string) =>
       Effect.map(ask(`${url}/api/v1/accounts/verify_credentials`, token), ({ status }) => status)
   }
@@ -99,7 +99,7 @@ describe("accounts", () => {
       const { id } = posted.body as { readonly id: string }
       const statusOf = (path: string) => Effect.map(ask(url + path, bob), ({ status }) => status)
       assert.strictEqual(yield* statusOf(`/api/v1/statuses/${id}`), 200)
-      const explained = yield* program.run("rookery", ["timeline", "explain", "bob", `${url}/@eve/${id}`], env)
+      const explained = yield* Program.run("rookery", ["timeline", "explain", "bob", `${url}/@eve/${id}`], env)
       assert.strictEqual(
         explained.stdout,
         "The home timeline does not have the post: @bob follows neither @eve nor a hashtag of the post.\n"

@@ -5,14 +5,14 @@ import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } f
 import { join } from "node:path"
 import { ask, commandOn, homeAt, makeToken, startOne } from "./One.ts"
 import { typeAt, upload } from "./Pictures.ts"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 describe("a backup of the running server", () => {
   it.live(
     "brings back posts, pictures and tokens; a restore that is refused or fails changes nothing",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const folder = yield* program.folder
+        const folder = yield* Program.folder
         const [dataDir, file] = [join(folder, "data"), join(folder, "backup")]
         const rookery = commandOn(dataDir)
         yield* rookery(["media", "usage"], 1, /has no database/)

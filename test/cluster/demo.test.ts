@@ -3,15 +3,15 @@ import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { readdirSync } from "node:fs"
 import { makeCall } from "../web/Seed.ts"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 it.live(
   "the demo prints a log-in to a living timeline, and touches nothing of a real server",
   () =>
     Effect.scoped(Effect.gen(function*() {
-      const [dataDir, temporary] = [yield* program.folder, yield* program.folder]
+      const [dataDir, temporary] = [yield* Program.folder, yield* Program.folder]
       const real = { DATA_DIR: dataDir, DATABASE_URL: "postgres://127.0.0.1:1/real", INSTANCE_TITLE: "Real" }
-      const demo = yield* program.start("rookery", ["demo"], { ...real, PORT: "0", TMPDIR: temporary })
+      const demo = yield* Program.start("rookery", ["demo"], { ...real, PORT: "0", TMPDIR: temporary })
       const [, url, username, password] = yield* demo.says(
         /is running at (http:\S+)[^]*Username: (\S+)\s+Password: (\S+)\n/,
         120_000

@@ -18,7 +18,7 @@ import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Context, Effect, Latch, Layer, Redacted, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 const startCluster = Effect.gen(function*() {
   const postgresUrl = yield* TestDatabase.make({
@@ -27,7 +27,7 @@ const startCluster = Effect.gen(function*() {
     migrate: () => Effect.void
   })
   return yield* LocalCluster.make({
-    folder: yield* program.folder,
+    folder: yield* Program.folder,
     servers: { postgresUrl, redisUrl: inject("redisUrl"), natsUrl: inject("natsUrl") }
   })
 })

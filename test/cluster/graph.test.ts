@@ -5,7 +5,7 @@ import { PgClient } from "@effect/sql-pg"
 import { assert, describe, it } from "@effect/vitest"
 import { exportGraph } from "@rookery/cluster/admin/graph/ExportGraph"
 import { importScores } from "@rookery/cluster/admin/graph/ImportScores"
-import * as Stores from "@rookery/store/db/AllStores"
+import * as AllStores from "@rookery/store/db/AllStores"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Layer, Redacted, Schedule } from "effect"
 import { Reactivity } from "effect/reactivity"
@@ -13,7 +13,7 @@ import { readFile, writeFile } from "node:fs/promises"
 import { join } from "node:path"
 import { gunzipSync } from "node:zlib"
 import { inject } from "vitest"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 const client = (url: string) =>
   PgClient.layerFrom(PgClient.make({ url: Redacted.make(url), maxConnections: 1 })).pipe(
@@ -55,7 +55,7 @@ const until = (isTrue: (now: State) => boolean) =>
 const setUp = Effect.gen(function*() {
   const url = yield* TestCluster.database(inject("postgresUrl"))
   yield* Effect.provide(fill, client(url))
-  return { url, folder: yield* program.folder }
+  return { url, folder: yield* Program.folder }
 })
 
 describe("rookery graph", () => {
@@ -70,7 +70,7 @@ describe("rookery graph", () => {
           // Saving then takes seconds, so that the process dies between two parts of the result.
           yield* sql`CREATE FUNCTION wait() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(1); RETURN NULL; END'`
           yield* sql`CREATE TRIGGER wait AFTER INSERT ON graph_scores FOR EACH STATEMENT EXECUTE FUNCTION wait()`
-          const first = yield* program.start("rookery", ["graph", "run"], env)
+          const first = yield* Program.start("rookery", ["graph", "run"], env)
           yield* until(({ saved }) => saved.length > 0)
           first.kill("SIGKILL")
           yield* first.ended
@@ -80,7 +80,7 @@ describe("rookery graph", () => {
           yield* sql`DROP TRIGGER wait ON graph_scores`
 
           // Nobody asks again: the server finds the run.
-          yield* program.start("one", [], env)
+          yield* Program.start("one", [], env)
           const done = yield* until(({ runs, saved }) => runs[0]?.isPublished === true && saved.length === 1)
           const { id } = done.runs[0]!
           assert.deepStrictEqual(done, {
@@ -88,7 +88,7 @@ describe("rookery graph", () => {
             saved: [{ run: id, accounts }]
           })
           assert.notStrictEqual(id, killed.runs[0]!.id)
-          const again = yield* program.run("rookery", ["graph", "run"], env)
+          const again = yield* Program.run("rookery", ["graph", "run"], env)
           assert.match(
             again.stdout,
             /last result: .* 12,000 accounts in \d+ communities, modularity 0\.9\d+, 36,000 follows/,
@@ -140,6 +140,6 @@ describe("rookery graph", () => {
           assert.match(error.message, message)
         }
         assert.deepStrictEqual(yield* scores, imported)
-      }).pipe(Effect.provide(Layer.provideMerge(Stores.layer, client(url))))
+      }).pipe(Effect.provide(Layer.provideMerge(AllStores.layer, client(url))))
     })), 60_000)
 })

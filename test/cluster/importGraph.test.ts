@@ -2,8 +2,8 @@
 import { PgClient } from "@effect/sql-pg"
 import { assert, describe, it } from "@effect/vitest"
 import { exportGraph } from "@rookery/cluster/admin/graph/ExportGraph"
-import * as graphFile from "@rookery/cluster/admin/graph/GraphFile"
-import * as progressBar from "@rookery/cluster/admin/ProgressBar"
+import * as GraphFile from "@rookery/cluster/admin/graph/GraphFile"
+import * as ProgressBar from "@rookery/cluster/admin/ProgressBar"
 import { migrate } from "@rookery/store/db/Migrate"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Layer, Redacted, Schedule } from "effect"
@@ -12,7 +12,7 @@ import { writeFile } from "node:fs/promises"
 import { join } from "node:path"
 import { gzipSync } from "node:zlib"
 import { inject } from "vitest"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 const client = (url: string) =>
   PgClient.layerFrom(PgClient.make({ url: Redacted.make(url), maxConnections: 1 })).pipe(
@@ -28,10 +28,10 @@ const database = Effect.suspend(() => TestDatabase.make({
 /** Prepares a folder with a file, an empty database, and the import command for both. */
 const setUp = Effect.fnUntraced(function*(name: string, content: string | Uint8Array) {
   const url = yield* database
-  const file = join(yield* program.folder, name)
+  const file = join(yield* Program.folder, name)
   yield* Effect.promise(() => writeFile(file, content))
   const run = (...args: ReadonlyArray<string>) =>
-    program.run("rookery", ["import-graph", file, ...args], { DATABASE_URL: url })
+    Program.run("rookery", ["import-graph", file, ...args], { DATABASE_URL: url })
   const counts = Effect.gen(function*() {
     const sql = yield* PgClient.PgClient
     const rows = yield* sql<{ accounts: bigint; edges: bigint; posts: bigint; followers: bigint; statuses: bigint }>`
@@ -106,11 +106,11 @@ describe("import-graph", () => {
       Effect.scoped(Effect.gen(function*() {
         const { file, run, url } = yield* setUp("graph.txt", "1 2\n3 4\n")
         assert.strictEqual((yield* run()).code, 0)
-        const one = yield* program.start("one", [], { DATABASE_URL: url, DATA_DIR: yield* program.folder, PORT: "0" })
+        const one = yield* Program.start("one", [], { DATABASE_URL: url, DATA_DIR: yield* Program.folder, PORT: "0" })
         const [, front] = yield* one.says(/is running at (http:\S+)/, 120_000)
         const token = (name: string) =>
           Effect.map(
-            program.run("rookery", ["accounts", "token", name], { DATABASE_URL: url }),
+            Program.run("rookery", ["accounts", "token", name], { DATABASE_URL: url }),
             ({ stdout }) => stdout.trim()
           )
         const [u1, u2, u3] = yield* Effect.forEach(["u1", "u2", "u3"], token)
@@ -137,7 +137,7 @@ describe("import-graph", () => {
       // 40,000 edges in four batches.
       const lines = Array.from({ length: 40_000 }, (_, i) => `${i % 2000} ${2000 + Math.floor(i / 2000)}`)
       const { counts, file, run, url } = yield* setUp("graph.txt", lines.join("\n"))
-      const first = yield* program.start("rookery", ["import-graph", file], { DATABASE_URL: url })
+      const first = yield* Program.start("rookery", ["import-graph", file], { DATABASE_URL: url })
       const some = Effect.flatMap(counts, ({ edges }) => edges! > 0 ? Effect.void : Effect.fail("none yet"))
       yield* Effect.retry(some, { times: 600 })
       first.kill("SIGKILL")
@@ -157,7 +157,7 @@ describe("import-graph", () => {
           Array.from({ length: 5_992 }, (_, i) => `${i} ${i + 1}`).join("\n")
         )
         const flags = ["--posts-per-account", "12", "--post-text-bytes", "30"]
-        const first = yield* program.start("rookery", ["import-graph", file, ...flags], { DATABASE_URL: url })
+        const first = yield* Program.start("rookery", ["import-graph", file, ...flags], { DATABASE_URL: url })
         const some = Effect.flatMap(counts, ({ posts }) => posts! > 0 ? Effect.void : Effect.fail("none yet"))
         yield* Effect.retry(some, { times: 3_000 })
         first.kill("SIGKILL")
@@ -217,7 +217,7 @@ describe("import-graph", () => {
       Effect.scoped(Effect.gen(function*() {
         const { counts, run, url } = yield* setUp("graph.csv", "\uFEFFFollowee;Follower\r\n1;2\r\n3;2\r\n")
         const person = ["accounts", "create", "U3", "--email", "three@example.org", "--password", "correct-horse"]
-        assert.strictEqual((yield* program.run("rookery", person, { DATABASE_URL: url })).code, 0)
+        assert.strictEqual((yield* Program.run("rookery", person, { DATABASE_URL: url })).code, 0)
         const refused = yield* run("--posts-per-account", "1", "--skip-bad-lines")
         assert.strictEqual(refused.code, 1)
         assert.match(refused.output, /U3: these accounts belong to people.*--prefix; nothing was imported/)
@@ -235,9 +235,9 @@ describe("import-graph", () => {
       Effect.scoped(Effect.gen(function*() {
         const { run, url } = yield* setUp("graph.csv", "follower,followee\nAda,bob\ncyd,bob\nbob,ada\n")
         assert.strictEqual((yield* run()).code, 0)
-        const [folder, other] = [yield* program.folder, yield* database]
+        const [folder, other] = [yield* Program.folder, yield* database]
         yield* Effect.provide(exportGraph({ folder, format: "neo4j", gzip: true }), client(url))
-        const { code, output } = yield* program.run("rookery", ["import-graph", folder], { DATABASE_URL: other })
+        const { code, output } = yield* Program.run("rookery", ["import-graph", folder], { DATABASE_URL: other })
         assert.strictEqual(code, 0, output)
         const follows = yield* Effect.flatMap(PgClient.PgClient, (sql) => sql<{ follow: string }>`
           SELECT a.username || '>' || b.username AS follow
@@ -261,20 +261,20 @@ describe("import-graph", () => {
 
 describe("a line of a graph file", () => {
   it("is an edge, a comment, or an error with a reason", () => {
-    assert.deepStrictEqual(graphFile.parseLine(7, " 12\t0 \r"), { line: 7, follower: 12, followee: 0 })
-    assert.isUndefined(graphFile.parseLine(1, "   "))
-    assert.isUndefined(graphFile.parseLine(1, "#1 2"))
+    assert.deepStrictEqual(GraphFile.parseLine(7, " 12\t0 \r"), { line: 7, follower: 12, followee: 0 })
+    assert.isUndefined(GraphFile.parseLine(1, "   "))
+    assert.isUndefined(GraphFile.parseLine(1, "#1 2"))
     for (const text of ["1", "1 2 3", "1.5 2", "1 -2", "99999999999999999 1", "1e3 2", "5 5"]) {
-      assert.property(graphFile.parseLine(1, text), "reason", text)
+      assert.property(GraphFile.parseLine(1, text), "reason", text)
     }
   })
 })
 
 describe("the progress bar", () => {
   it("shows percentage, rate and remaining time", () => {
-    const line = progressBar.render("edges", 50, 200, 10)
+    const line = ProgressBar.render("edges", 50, 200, 10)
     assert.match(line, /^edges █+░+ 25 % {2}50 of 200 {2}10\/s {2}15 s left$/)
-    assert.match(progressBar.render("edges", 0, 9000, 0), / … left$/)
-    assert.match(progressBar.render("edges", 0, 9000, 100), / 1 min 30 s left$/)
+    assert.match(ProgressBar.render("edges", 0, 9000, 0), / … left$/)
+    assert.match(ProgressBar.render("edges", 0, 9000, 100), / 1 min 30 s left$/)
   })
 })

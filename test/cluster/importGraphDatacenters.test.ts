@@ -1,7 +1,7 @@
 /** Tests the graph import with several datacenters. It reserves many usernames at a time, or imports nothing. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as importGraph from "@rookery/cluster/admin/graph/ImportGraph"
-import * as importReserved from "@rookery/cluster/admin/graph/ImportReserved"
+import * as ImportGraph from "@rookery/cluster/admin/graph/ImportGraph"
+import * as ImportReserved from "@rookery/cluster/admin/graph/ImportReserved"
 import * as Datacenters from "@rookery/datacenters/Datacenters"
 import * as UsernameReservations from "@rookery/datacenters/identity/UsernameReservations"
 import { Links } from "@rookery/datacenters/links/Links"
@@ -16,7 +16,7 @@ import { Context, Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import { writeFile } from "node:fs/promises"
 import { join } from "node:path"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 const names = ["east", "west", "south"]
 const blocks = names.map((name, i) => ({ name, machines: { first: 10 * i, last: 10 * i + 9 } }))
@@ -53,8 +53,8 @@ const datacenter = (links: LinksMemory.Network, own: string) =>
       requests,
       import: (file: string) =>
         Effect.flatMap(
-          importReserved.make(topology),
-          (importAccounts) => importGraph.importGraph({ ...options, file }, importAccounts)
+          ImportReserved.make(topology),
+          (importAccounts) => ImportGraph.importGraph({ ...options, file }, importAccounts)
         ).pipe(
           Effect.provideContext(context),
           Effect.scoped
@@ -80,7 +80,7 @@ const setUp = Effect.gen(function*() {
     Datacenter
   ]
   yield* Effect.forEach([east, south], (front) => UsernameReservations.serve(front))
-  const file = join(yield* program.folder, "graph.txt")
+  const file = join(yield* Program.folder, "graph.txt")
   yield* Effect.promise(() => writeFile(file, Array.from({ length: people - 1 }, (_, i) => `${i} ${i + 1}`).join("\n")))
   return { links, east, west, south, file }
 })

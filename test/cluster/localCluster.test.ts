@@ -6,7 +6,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect, Schedule } from "effect"
 import { readFile } from "node:fs/promises"
 import { join } from "node:path"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 interface ClusterFile {
   readonly members: ReadonlyArray<
@@ -27,7 +27,7 @@ const readCluster = (dataDir: string) =>
   Effect.promise(async () => JSON.parse(await readFile(join(dataDir, "cluster.json"), "utf8")) as ClusterFile)
 
 const startCluster = Effect.fnUntraced(function*(dataDir: string, runners: number) {
-  const cluster = yield* program.start("cluster", ["--runners", `${runners}`, "--fronts", "1"], { DATA_DIR: dataDir })
+  const cluster = yield* Program.start("cluster", ["--runners", `${runners}`, "--fronts", "1"], { DATA_DIR: dataDir })
   yield* cluster.says(/The cluster runs\./, 90_000)
   return cluster
 })
@@ -53,9 +53,9 @@ describe("the local cluster", () => {
     "serves clients, accepts commands from terminal and CLI, and stops everything on Ctrl-C",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const dataDir = yield* program.folder
+        const dataDir = yield* Program.folder
         const env = { DATA_DIR: dataDir }
-        const cli = (...args: ReadonlyArray<string>) => program.run("rookery", args, env)
+        const cli = (...args: ReadonlyArray<string>) => Program.run("rookery", args, env)
         const cluster = yield* startCluster(dataDir, 2)
         const entry = yield* readCluster(dataDir)
         assert.deepStrictEqual(entry.members.map(({ kind, number }) => `${kind} ${number}`).sort(), [
@@ -114,7 +114,7 @@ describe("the local cluster", () => {
     "restarts crashed servers and members at the same address, but not those that an operator stopped",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const dataDir = yield* program.folder
+        const dataDir = yield* Program.folder
         const cluster = yield* startCluster(dataDir, 2)
         const before = yield* readCluster(dataDir)
         cluster.tell("kill runner 2")
@@ -131,7 +131,7 @@ describe("the local cluster", () => {
         const { again, members } = yield* Effect.retry(isBack, { schedule: Schedule.spaced(200), times: 400 })
         assert.deepStrictEqual({ ...again, pid: 0 }, { ...runner, pid: 0 })
         assert.deepStrictEqual(members.map(({ kind, number }) => `${kind} ${number}`).sort(), ["front 1", "runner 1"])
-        const create = program.run("rookery", [
+        const create = Program.run("rookery", [
           "accounts",
           "create",
           "eve",
@@ -149,7 +149,7 @@ describe("the local cluster", () => {
     "leaves no process behind when it is killed, not even a paused one",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const dataDir = yield* program.folder
+        const dataDir = yield* Program.folder
         const cluster = yield* startCluster(dataDir, 1)
         const { members } = yield* readCluster(dataDir)
         const pids = yield* processTree(cluster.pid)

@@ -5,11 +5,11 @@ import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import { join } from "node:path"
 import { typeAt, upload } from "./Pictures.ts"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 const makeToken = Effect.fnUntraced(function*(dataDir: string) {
   const env = { DATA_DIR: dataDir }
-  const created = yield* program.run("rookery", [
+  const created = yield* Program.run("rookery", [
     "accounts",
     "create",
     "ada",
@@ -19,7 +19,7 @@ const makeToken = Effect.fnUntraced(function*(dataDir: string) {
     "correct-horse"
   ], env)
   assert.strictEqual(created.code, 0, created.output)
-  return (yield* program.run("rookery", ["accounts", "token", "ada"], env)).stdout.trim()
+  return (yield* Program.run("rookery", ["accounts", "token", "ada"], env)).stdout.trim()
 })
 
 describe("pictures", () => {
@@ -27,8 +27,8 @@ describe("pictures", () => {
     Effect.scoped(Effect.gen(function*() {
       const access = { bucket: "pictures", region: "eu-test-1", accessKeyId: "AKIATEST", secretAccessKey: "a/secret+" }
       const server = yield* TestObjectServer.make(access)
-      const dataDir = yield* program.folder
-      const one = yield* program.start("one", [], {
+      const dataDir = yield* Program.folder
+      const one = yield* Program.start("one", [], {
         DATA_DIR: dataDir,
         PORT: "0",
         MEDIA_STORE: "s3",
@@ -56,8 +56,8 @@ describe("pictures", () => {
     "can be uploaded to one front, posted through another, and served by both",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const dataDir = yield* program.folder
-        const cluster = yield* program.start("cluster", ["--runners", "1", "--fronts", "2"], { DATA_DIR: dataDir })
+        const dataDir = yield* Program.folder
+        const cluster = yield* Program.start("cluster", ["--runners", "1", "--fronts", "2"], { DATA_DIR: dataDir })
         yield* cluster.says(/The cluster runs\./)
         const { members }: { readonly members: ReadonlyArray<{ readonly kind: string; readonly url: string }> } = JSON
           .parse(yield* Effect.promise(() => readFile(join(dataDir, "cluster.json"), "utf8")))

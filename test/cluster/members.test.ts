@@ -7,7 +7,7 @@ import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Layer, Redacted } from "effect"
 import { Reactivity } from "effect/reactivity"
 import { inject } from "vitest"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 const client = (url: string) =>
   PgClient.layerFrom(PgClient.make({ url: Redacted.make(url), maxConnections: 1 })).pipe(
@@ -25,7 +25,7 @@ const impatient = { CONNECT_ATTEMPTS_MAX: "2", CONNECT_PAUSE_MILLIS: "50", LOG_F
 describe("a member of a cluster", () => {
   it.live("names the missing settings", () =>
     Effect.gen(function*() {
-      const { code, output } = yield* program.run("rookery", ["runner"], { REDIS_URL: inject("redisUrl") })
+      const { code, output } = yield* Program.run("rookery", ["runner"], { REDIS_URL: inject("redisUrl") })
       assert.strictEqual(code, 1)
       assert.include(output, "a runner needs DATABASE_URL, NATS_URL to be set")
     }))
@@ -39,7 +39,7 @@ describe("a member of a cluster", () => {
     it.live(`waits for ${name} for a limited time, and logs that`, () =>
       Effect.scoped(Effect.gen(function*() {
         const urls = { DATABASE_URL: yield* database, REDIS_URL: inject("redisUrl"), NATS_URL: inject("natsUrl") }
-        const { code, output } = yield* program.run("rookery", ["runner"], { ...urls, ...impatient, [variable]: url })
+        const { code, output } = yield* Program.run("rookery", ["runner"], { ...urls, ...impatient, [variable]: url })
         assert.strictEqual(code, 1, output)
         assert.include(output, "a dependency does not answer yet")
         assert.match(
@@ -59,13 +59,13 @@ describe("a member of a cluster", () => {
           migrate: () => Effect.void
         })
         const urls = { REDIS_URL: inject("redisUrl"), NATS_URL: inject("natsUrl"), ...impatient }
-        const unmigrated = yield* program.run("rookery", ["runner"], { DATABASE_URL: empty, ...urls })
+        const unmigrated = yield* Program.run("rookery", ["runner"], { DATABASE_URL: empty, ...urls })
         assert.strictEqual(unmigrated.code, 1)
         assert.match(unmigrated.output, /rookery: .*run "npm run rookery -- migrate"/)
 
         const url = yield* database
-        yield* program.run("rookery", ["migrate"], { DATABASE_URL: url })
-        const other = yield* program.run("rookery", ["runner"], { DATABASE_URL: url, ...urls, SHARDS_PER_GROUP: "131" })
+        yield* Program.run("rookery", ["migrate"], { DATABASE_URL: url })
+        const other = yield* Program.run("rookery", ["runner"], { DATABASE_URL: url, ...urls, SHARDS_PER_GROUP: "131" })
         assert.strictEqual(other.code, 1)
         assert.match(other.output, /has 127 shards, but SHARDS_PER_GROUP is 131/)
       })),
@@ -77,10 +77,10 @@ describe("a member of a cluster", () => {
     () =>
       Effect.scoped(Effect.gen(function*() {
         const postgresUrl = yield* database
-        const one = yield* program.start("one", [], { DATABASE_URL: postgresUrl, ...impatient })
+        const one = yield* Program.start("one", [], { DATABASE_URL: postgresUrl, ...impatient })
         yield* one.says(/is running at/)
         const cluster = yield* LocalCluster.make({
-          folder: yield* program.folder,
+          folder: yield* Program.folder,
           servers: { postgresUrl, redisUrl: inject("redisUrl"), natsUrl: inject("natsUrl") }
         })
         const refused = yield* Effect.flip(cluster.startRunner())
@@ -88,7 +88,7 @@ describe("a member of a cluster", () => {
         one.kill("SIGTERM")
         yield* one.ended
         yield* cluster.startRunner()
-        const second = yield* program.run("one", [], { DATABASE_URL: postgresUrl, ...impatient })
+        const second = yield* Program.run("one", [], { DATABASE_URL: postgresUrl, ...impatient })
         assert.strictEqual(second.code, 1)
         assert.match(second.output, /another Rookery serves this database/)
       })),

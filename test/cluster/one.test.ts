@@ -5,7 +5,7 @@ import { mkdir, readdir } from "node:fs/promises"
 import { createServer } from "node:net"
 import { join } from "node:path"
 import { ask, makeToken, startOne } from "./One.ts"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 const textsOf = (answer: { readonly body: unknown }): Array<string> =>
   (answer.body as Array<{ content: string }>).map(({ content }) => content.replaceAll(/<[^>]*>/g, ""))
@@ -15,7 +15,7 @@ describe("the single process", () => {
     "keeps all data after kill -9 and with another number of shards, and stops cleanly on Ctrl-C",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const dataDir = yield* program.folder
+        const dataDir = yield* Program.folder
         const { one, url } = yield* startOne(dataDir)
         const token = yield* makeToken({ DATA_DIR: dataDir }, "ada")
         const posted = yield* ask(`${url}/api/v1/statuses`, token, { status: "kept" })
@@ -23,7 +23,7 @@ describe("the single process", () => {
         one.kill("SIGKILL")
         assert.strictEqual((yield* one.ended).signal, "SIGKILL")
 
-        const changed = yield* program.run("rookery", ["shards", "131"], { DATA_DIR: dataDir })
+        const changed = yield* Program.run("rookery", ["shards", "131"], { DATA_DIR: dataDir })
         assert.include(changed.output, "SHARDS_PER_GROUP=131")
         const again = yield* startOne(dataDir, { SHARDS_PER_GROUP: "131" })
         const home = yield* ask(`${again.url}/api/v1/timelines/home`, token)
@@ -39,7 +39,7 @@ describe("the single process", () => {
         assert.strictEqual((yield* again.one.ended).code, 0)
 
         // If no server is running, the CLI starts the database itself.
-        const { code, output } = yield* program.run("rookery", ["accounts", "list"], {
+        const { code, output } = yield* Program.run("rookery", ["accounts", "list"], {
           DATA_DIR: dataDir,
           SHARDS_PER_GROUP: "131"
         })
@@ -53,7 +53,7 @@ describe("the single process", () => {
     "suspends and reinstates an account at once, deletes posts, and lists reports",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const dataDir = yield* program.folder
+        const dataDir = yield* Program.folder
         const { url } = yield* startOne(dataDir)
         const token = yield* makeToken({ DATA_DIR: dataDir }, "bob")
         const check = ask(`${url}/api/v1/accounts/verify_credentials`, token)
@@ -64,7 +64,7 @@ describe("the single process", () => {
           "password"
         )
         const posted = yield* ask(`${url}/api/v1/statuses`, token, { status: "soon gone" })
-        const rookery = (...args: ReadonlyArray<string>) => program.run("rookery", args, { DATA_DIR: dataDir })
+        const rookery = (...args: ReadonlyArray<string>) => Program.run("rookery", args, { DATA_DIR: dataDir })
         const answers = (code: number) =>
           Effect.retry(Effect.flatMap(check, ({ status }) => status === code ? Effect.void : Effect.fail(status)), {
             schedule: Schedule.spaced(50),
@@ -91,22 +91,22 @@ describe("the single process", () => {
     "refuses a second instance on its data, and a port in use, with a clear error",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const dataDir = yield* program.folder
+        const dataDir = yield* Program.folder
         yield* startOne(dataDir)
-        const second = yield* program.run("one", [], { DATA_DIR: dataDir, PORT: "0" })
+        const second = yield* Program.run("one", [], { DATA_DIR: dataDir, PORT: "0" })
         assert.strictEqual(second.code, 1)
         assert.match(second.output, /rookery: DATA_DIR: another Rookery \(process \d+\) uses/)
 
-        const cluster = yield* program.run("cluster", [], { DATA_DIR: dataDir })
+        const cluster = yield* Program.run("cluster", [], { DATA_DIR: dataDir })
         assert.strictEqual(cluster.code, 1)
         assert.match(cluster.output, /rookery: DATA_DIR: another Rookery \(process \d+\) uses/)
-        const missing = yield* program.run("rookery", ["import-graph", "/nonexistent"], { DATA_DIR: dataDir })
+        const missing = yield* Program.run("rookery", ["import-graph", "/nonexistent"], { DATA_DIR: dataDir })
         assert.strictEqual(missing.code, 1)
         assert.match(missing.output, /cannot read \/nonexistent: no such file/)
         assert.notInclude(missing.output, "    at ")
 
         const port = yield* listenSomewhere
-        const other = yield* program.run("one", [], { DATA_DIR: yield* program.folder, PORT: `${port}` })
+        const other = yield* Program.run("one", [], { DATA_DIR: yield* Program.folder, PORT: `${port}` })
         assert.strictEqual(other.code, 1)
         assert.include(other.output, `127.0.0.1:${port} is taken`)
         assert.notInclude(other.output, "    at ")
@@ -116,18 +116,18 @@ describe("the single process", () => {
 
   it.live("refuses the data of a running local cluster", () =>
     Effect.scoped(Effect.gen(function*() {
-      const dataDir = yield* program.folder
-      const cluster = yield* program.start("cluster", ["--runners", "0", "--fronts", "0"], { DATA_DIR: dataDir })
+      const dataDir = yield* Program.folder
+      const cluster = yield* Program.start("cluster", ["--runners", "0", "--fronts", "0"], { DATA_DIR: dataDir })
       yield* cluster.says(/The cluster runs\./, 90_000)
-      const one = yield* program.run("one", [], { DATA_DIR: dataDir, PORT: "0" })
+      const one = yield* Program.run("one", [], { DATA_DIR: dataDir, PORT: "0" })
       assert.strictEqual(one.code, 1)
       assert.match(one.output, new RegExp(`rookery: DATA_DIR: another Rookery \\(process ${cluster.pid}\\) uses`))
     })), 180_000)
 
   it.live("explains why a media folder cannot be used", () =>
     Effect.scoped(Effect.gen(function*() {
-      const { code, output } = yield* program.run("one", [], {
-        DATA_DIR: yield* program.folder,
+      const { code, output } = yield* Program.run("one", [], {
+        DATA_DIR: yield* Program.folder,
         PORT: "0",
         MEDIA_FOLDER: "/etc/passwd"
       })
@@ -140,11 +140,11 @@ describe("the single process", () => {
     "prints commands that work unchanged, for any data folder and port",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const dataDir = join(yield* program.folder, "it's here")
-        const one = yield* program.start("one", [], { DATA_DIR: dataDir, PORT: "0", SHARDS_PER_GROUP: "31" })
+        const dataDir = join(yield* Program.folder, "it's here")
+        const one = yield* Program.start("one", [], { DATA_DIR: dataDir, PORT: "0", SHARDS_PER_GROUP: "31" })
         const [, url] = yield* one.says(/is running at (http:\S+)/, 120_000)
         const [, commands] = yield* one.says(/in another terminal:\n((?:  .+\n)+)/)
-        const { code, output } = yield* program.shell(commands!)
+        const { code, output } = yield* Program.shell(commands!)
         assert.strictEqual(code, 0, output)
         // The answer to the post, and the timeline that contains it.
         assert.strictEqual(output.match(/<p>Hello, Rookery<\/p>/g)?.length, 2, output)
@@ -155,7 +155,7 @@ describe("the single process", () => {
 
   it.live("lists every invalid setting, with the allowed values", () =>
     Effect.gen(function*() {
-      const { code, output } = yield* program.run("one", [], { PORT: "eighty", FANOUT_PUSH_THRESHOLD: "-1" })
+      const { code, output } = yield* Program.run("one", [], { PORT: "eighty", FANOUT_PUSH_THRESHOLD: "-1" })
       assert.strictEqual(code, 1)
       assert.match(output, /PORT is "eighty"; allowed is a whole number/)
       assert.match(output, /FANOUT_PUSH_THRESHOLD is "-1"; allowed is/)
@@ -165,7 +165,7 @@ describe("the single process", () => {
     "stops in order when npm gets the signal, as from a service manager or a script",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const npm = yield* program.startByNpm("start", [], { DATA_DIR: yield* program.folder, PORT: "0" })
+        const npm = yield* Program.startByNpm("start", [], { DATA_DIR: yield* Program.folder, PORT: "0" })
         const [, url] = yield* npm.says(/is running at (http:\S+)/, 120_000)
         assert.strictEqual(
           yield* Effect.promise(() => fetch(`${url}/health`).then((response) => response.text())),
@@ -183,18 +183,18 @@ describe("the single process", () => {
 
   it.live("rejects arguments", () =>
     Effect.gen(function*() {
-      const refused = yield* program.run("one", ["--port", "9000"], {})
+      const refused = yield* Program.run("one", ["--port", "9000"], {})
       assert.strictEqual(refused.code, 2)
       assert.match(refused.output, /"--port" is not understood[^]*PORT=9000 npm start/)
-      const help = yield* program.run("one", ["--help"], {})
+      const help = yield* Program.run("one", ["--help"], {})
       assert.deepStrictEqual([help.code, help.stdout.includes("DATA_DIR=")], [0, true])
     }), 60_000)
 
   it.live("creates no new database next to the data of a stopped cluster", () =>
     Effect.scoped(Effect.gen(function*() {
-      const dataDir = yield* program.folder
+      const dataDir = yield* Program.folder
       yield* Effect.promise(() => mkdir(join(dataDir, "cluster")))
-      const { code, output } = yield* program.run("rookery", ["accounts", "list"], { DATA_DIR: dataDir })
+      const { code, output } = yield* Program.run("rookery", ["accounts", "list"], { DATA_DIR: dataDir })
       assert.strictEqual(code, 1)
       assert.match(output, /has the data of a local cluster that is not running: start it with "npm run cluster" first/)
       assert.deepStrictEqual(yield* Effect.promise(() => readdir(dataDir)), ["cluster"])
@@ -202,7 +202,7 @@ describe("the single process", () => {
 
   it.live("waits for a database for a limited time, and logs that", () =>
     Effect.gen(function*() {
-      const { code, output } = yield* program.run("one", [], {
+      const { code, output } = yield* Program.run("one", [], {
         DATABASE_URL: "postgres://nobody:secret@127.0.0.1:1/none",
         CONNECT_ATTEMPTS_MAX: "3",
         CONNECT_PAUSE_MILLIS: "50",

@@ -7,7 +7,7 @@ import { Effect } from "effect"
 import { soon } from "./Actors.ts"
 import { ask, makeToken } from "./One.ts"
 import { startOperated } from "./OperatedCluster.ts"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 /** Returns an author's fan-out mode as stored in the database. */
 const modeOf = (databaseUrl: string, name: string) =>
@@ -92,7 +92,7 @@ describe("deleting a post", () => {
         assert.strictEqual(yield* status, 200)
         // Without the actor, the CLI would have to notify the fronts over NATS, which it cannot reach here.
         const cutOff = (...args: ReadonlyArray<string>) =>
-          program.run("rookery", args, { ...urls, NATS_URL: "nats://127.0.0.1:1" })
+          Program.run("rookery", args, { ...urls, NATS_URL: "nats://127.0.0.1:1" })
         const { code, output } = yield* cutOff("posts", "delete", id, "--reason", "a test")
         assert.deepStrictEqual({ code, output }, { code: 0, output: `deleted ${id}: "soon gone"\n` })
         yield* soon(status, (answer) => answer === 404)

@@ -5,7 +5,7 @@ import { Effect } from "effect"
 import { soon } from "./Actors.ts"
 import { ask, makeToken, startOne } from "./One.ts"
 import { startOperated } from "./OperatedCluster.ts"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 /** Adds up the numbers before `word` in all lines that start with `start`. */
 const sumOf = (text: string, start: string, word: string): number =>
@@ -66,10 +66,10 @@ describe("status", () => {
     "shows the shards and resident timelines of a single process, and reports if it does not answer",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const env = { DATA_DIR: yield* program.folder }
+        const env = { DATA_DIR: yield* Program.folder }
         const { one, opsUrl, url } = yield* startOne(env.DATA_DIR)
         const reader = yield* makeToken(env, "reader")
-        const status = Effect.map(program.run("rookery", ["status"], env), ({ output }) => output)
+        const status = Effect.map(Program.run("rookery", ["status"], env), ({ output }) => output)
         assert.include(
           yield* status,
           `a single process serves this database: 127 shards  0 resident timelines ${opsUrl}\n`

@@ -9,8 +9,8 @@ import { join } from "node:path"
 import { tokenOf } from "../bench/load/Tokens.ts"
 import * as Balancer from "../faults/Balancer.ts"
 import * as Traffic from "../faults/Traffic.ts"
-import * as previousVersion from "./PreviousVersion.ts"
-import * as program from "./Program.ts"
+import * as PreviousVersion from "./PreviousVersion.ts"
+import * as Program from "./Program.ts"
 
 const plan: Traffic.Plan = { people: 80, streams: 12, rate: 20, seed: 1 }
 const env = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false" }
@@ -47,13 +47,13 @@ const useActors = (url: string, one: number, other: number) =>
 describe("a cluster of the previous version", () => {
   it.live("is upgraded under load, and clients see no error", ({ skip }) =>
     Effect.scoped(Effect.gen(function*() {
-      if (!(yield* previousVersion.isInHistory)) {
+      if (!(yield* PreviousVersion.isInHistory)) {
         const reason =
-          `the upgrade is NOT tested: git does not have commit ${previousVersion.commit}. Use a full clone, or run "git fetch --unshallow"`
+          `the upgrade is NOT tested: git does not have commit ${PreviousVersion.commit}. Use a full clone, or run "git fetch --unshallow"`
         console.warn(reason)
         skip(reason)
       }
-      const folder = yield* program.folder
+      const folder = yield* Program.folder
       const postgresUrl = yield* TestDatabase.make({
         serverUrl: inject("postgresUrl"),
         template: "empty",
@@ -69,7 +69,7 @@ describe("a cluster of the previous version", () => {
         onLine: (member, line) => lines.push(`${version} ${member}: ${line}`)
       })
 
-      const old = yield* LocalCluster.make({ ...optionsOf("old"), checkout: yield* previousVersion.checkout })
+      const old = yield* LocalCluster.make({ ...optionsOf("old"), checkout: yield* PreviousVersion.checkout })
       const graph = yield* Traffic.populate(postgresUrl, plan)
       const [oldRunner, oldFront] = yield* Effect.all([
         old.startRunner(),

@@ -7,14 +7,14 @@ import { existsSync } from "node:fs"
 import { join } from "node:path"
 import { ask, commandOn, homeAt, makeToken, startOne } from "./One.ts"
 import { upload } from "./Pictures.ts"
-import * as program from "./Program.ts"
+import * as Program from "./Program.ts"
 
 describe("an operator", () => {
   it.live(
     "rebuilds timelines, repairs counters and deletes orphaned pictures while the server runs",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const dataDir = yield* program.folder
+        const dataDir = yield* Program.folder
         const rookery = commandOn(dataDir)
         const { url } = yield* startOne(dataDir)
         const token = yield* makeToken({ DATA_DIR: dataDir }, "ada")

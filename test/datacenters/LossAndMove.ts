@@ -4,13 +4,13 @@ import type { LocalDatacenter } from "@rookery/cluster/local/LocalDatacenter"
 import { Effect } from "effect"
 import { rm } from "node:fs/promises"
 import { dirname, join } from "node:path"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 import * as People from "./People.ts"
 
 const { at, call, soon, until } = People
 
 const rookery = (datacenter: LocalDatacenter, args: ReadonlyArray<string>) =>
-  Effect.map(program.run("rookery", args, datacenter.env()!), (ended) => {
+  Effect.map(Program.run("rookery", args, datacenter.env()!), (ended) => {
     assert.equal(ended.code, 0, ended.output)
     return ended.output
   })
@@ -42,7 +42,7 @@ const replaceMachines = Effect.fnUntraced(function*(datacenter: LocalDatacenter)
 export const recoverEast = Effect.fnUntraced(function*(east: LocalDatacenter, west: LocalDatacenter) {
   const { author, avatarStatus, reader } = yield* authorAndReader(east, west, "dora")
   const regretted = yield* at(author).post("regretted")
-  const file = join(yield* program.folder, "east.backup")
+  const file = join(yield* Program.folder, "east.backup")
   yield* rookery(east, ["backup", file])
   yield* at(author).remove(regretted.id)
   const newcomer = yield* People.signUp(east.frontsUrl, "newcomer")

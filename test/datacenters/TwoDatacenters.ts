@@ -2,11 +2,11 @@
 import type { LocalDatacenter } from "@rookery/cluster/local/LocalDatacenter"
 import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
 import { Effect } from "effect"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 
 /** Starts both with one runner and one front each, and waits until their links are up. */
 export const twoDatacenters = Effect.gen(function*() {
-  const folder = yield* program.folder
+  const folder = yield* Program.folder
   const names = LocalDatacenters.namesOf(2)
   const datacenters = yield* LocalDatacenters.make({
     folder,

@@ -6,7 +6,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect, Schedule } from "effect"
 import { readFile } from "node:fs/promises"
 import { join } from "node:path"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 
 interface ClusterFile {
   readonly datacenters: ReadonlyArray<
@@ -42,7 +42,7 @@ const linkIs = (url: string, datacenter: string, up: 0 | 1) =>
   )
 
 const tokenOf = (env: Readonly<Record<string, string>>, dataDir: string, name: string) =>
-  Effect.map(program.run("rookery", ["accounts", "token", name], { DATA_DIR: dataDir, ...env }), ({ output }) => {
+  Effect.map(Program.run("rookery", ["accounts", "token", name], { DATA_DIR: dataDir, ...env }), ({ output }) => {
     const token = /^0\.[\w-]{43}$/m.exec(output)?.[0]
     return token ?? assert.fail(`no token of datacenter 0 in: ${output}`)
   })
@@ -52,14 +52,14 @@ describe("the local datacenters", () => {
     "connect, survive cut links and restarts, and create different ids",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const dataDir = yield* program.folder
+        const dataDir = yield* Program.folder
         const cli = (env: Readonly<Record<string, string>>, ...args: ReadonlyArray<string>) =>
           Effect.tap(
-            program.run("rookery", args, { DATA_DIR: dataDir, ...env }),
+            Program.run("rookery", args, { DATA_DIR: dataDir, ...env }),
             ({ code, output }) => Effect.sync(() => assert.strictEqual(code, 0, output))
           )
         const args = ["--datacenters", "2", "--runners", "1", "--fronts", "1", "--latency-ms", "20"]
-        const cluster = yield* program.start("cluster", args, { DATA_DIR: dataDir })
+        const cluster = yield* Program.start("cluster", args, { DATA_DIR: dataDir })
         yield* cluster.says(/The datacenters run\./, startLimitMillis)
         const { datacenters, members } = yield* readCluster(dataDir)
         assert.deepStrictEqual(datacenters.map(({ name }) => name), ["east", "west"])
@@ -75,7 +75,7 @@ describe("the local datacenters", () => {
         yield* linkIs(eastFront.opsUrl, "west", 1)
 
         assert.match(
-          (yield* program.run("rookery", ["accounts", "list"], { DATA_DIR: dataDir })).output,
+          (yield* Program.run("rookery", ["accounts", "list"], { DATA_DIR: dataDir })).output,
           /several datacenters run here/
         )
         for (const { envFile, frontsUrl, name } of [east, west]) {
@@ -106,7 +106,7 @@ describe("the local datacenters", () => {
           "the west's front forwards requests of the east's users"
         )
         const again = ["accounts", "create", "West", "--email", "other@example.org", "--password", "correct-horse"]
-        const refused = yield* program.run("rookery", again, { DATA_DIR: dataDir, ...eastEnv })
+        const refused = yield* Program.run("rookery", again, { DATA_DIR: dataDir, ...eastEnv })
         assert.match(refused.output, /the name is taken/, "only one datacenter decides about a name")
 
         // The command waits at most 2 s for metrics, so a busy machine may need a second attempt.

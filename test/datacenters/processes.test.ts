@@ -4,7 +4,7 @@ import * as Replay from "@rookery/testkit/Replay"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, References } from "effect"
 import { inject } from "vitest"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 import * as Faults from "./processes/Faults.ts"
 import * as Fixture from "./processes/Fixture.ts"
 import * as Round from "./processes/Round.ts"
@@ -18,7 +18,7 @@ describe("three datacenters as processes", () => {
   it.live("answer in time during faults, and agree with the oracle after a repair", () =>
     Effect.gen(function*() {
       const random = Seeded.make(seed)
-      const fixture = yield* Fixture.make(yield* program.folder, { datacenters: 3, runners: 1, fronts: 1 }, random)
+      const fixture = yield* Fixture.make(yield* Program.folder, { datacenters: 3, runners: 1, fronts: 1 }, random)
       const tokens = yield* Scenario.programs(fixture)
       const report = yield* Round.run(fixture, tokens, {
         run: "one",

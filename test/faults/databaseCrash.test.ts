@@ -7,7 +7,7 @@ import { readFile, rename, rm, writeFile } from "node:fs/promises"
 import { join } from "node:path"
 import { setTimeout as delay } from "node:timers/promises"
 import { ask, makeToken, startOne } from "../cluster/One.ts"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 
 const databaseFolder = (dataDir: string): string => join(dataDir, "postgres", "data")
 
@@ -44,10 +44,10 @@ const isThere = (url: string, token: string, id: string) =>
 
 /** A folder on a disk of its own, in memory. Undefined if this user may not mount one. */
 const smallDisk = Effect.gen(function*() {
-  const folder = yield* program.folder
+  const folder = yield* Program.folder
   const { code } = yield* Effect.acquireRelease(
-    program.shell(`mount -t tmpfs -o size=200m,mode=700 tmpfs '${folder}'`),
-    () => program.shell(`umount -l '${folder}'`)
+    Program.shell(`mount -t tmpfs -o size=200m,mode=700 tmpfs '${folder}'`),
+    () => Program.shell(`umount -l '${folder}'`)
   )
   return code === 0 ? folder : undefined
 })
@@ -60,7 +60,7 @@ function* zeros() {
 describe("the single process after its database crashed", () => {
   it.live("serves again without a restart, with all acknowledged posts", () =>
     Effect.scoped(Effect.gen(function*() {
-      const dataDir = yield* program.folder
+      const dataDir = yield* Program.folder
       const { one, url } = yield* startOne(dataDir)
       const token = yield* makeToken({ DATA_DIR: dataDir }, "ada")
       let done = false
@@ -139,7 +139,7 @@ describe("the single process after its database crashed", () => {
     "ends with code 1 and says why, if the database cannot be restarted",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const dataDir = yield* program.folder
+        const dataDir = yield* Program.folder
         const { one } = yield* startOne(dataDir, { CONNECT_ATTEMPTS_MAX: "3", CONNECT_PAUSE_MILLIS: "100" })
         yield* Effect.promise(() => rename(join(databaseFolder(dataDir), "PG_VERSION"), join(dataDir, "PG_VERSION")))
         yield* killDatabase(dataDir)
@@ -157,7 +157,7 @@ describe("the single process after its database crashed", () => {
     "stops on Ctrl-C while the database restarts, and leaves no database running",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const dataDir = yield* program.folder
+        const dataDir = yield* Program.folder
         const { one } = yield* startOne(dataDir)
         const killed = yield* killDatabase(dataDir)
         yield* one.says(new RegExp(Logs.names.serverEnded))

@@ -5,7 +5,7 @@ import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import * as Logs from "@rookery/observe/Logs"
 import { Effect, Fiber } from "effect"
 import { join } from "node:path"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 import * as Fixture from "./Fixture.ts"
 
 const awayMillis = 10_000
@@ -54,16 +54,16 @@ describe("while Postgres is away", () => {
     "writes get an answer in time with a time to retry, and the log stays short",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const folder = yield* program.folder
+        const folder = yield* Program.folder
         const postgres = yield* Fixture.restartable((port) =>
           EmbeddedPostgres.start({ folder: join(folder, "postgres"), port, settings: UNSAFE_BUT_FAST })
         )
         const env = { DATABASE_URL: postgres.now().url, DATA_DIR: folder, PORT: "0", LOG_FORMAT: "json" }
-        const one = yield* program.start("one", [], env)
+        const one = yield* Program.start("one", [], env)
         const [, url] = yield* one.says(/is running at (http:\S+)/, 120_000)
         const person = ["--email", "ada@example.org", "--password", "correct-horse"]
-        assert.strictEqual((yield* program.run("rookery", ["accounts", "create", "ada", ...person], env)).code, 0)
-        const token = (yield* program.run("rookery", ["accounts", "token", "ada"], env)).stdout.trim()
+        assert.strictEqual((yield* Program.run("rookery", ["accounts", "create", "ada", ...person], env)).code, 0)
+        const token = (yield* Program.run("rookery", ["accounts", "token", "ada"], env)).stdout.trim()
 
         let done = false
         const posting = yield* Effect.forkChild(keepPosting(url!, token, () => done))

@@ -23,7 +23,7 @@ import { Cause, Effect, References } from "effect"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
 import * as OverNats from "../datacenters/inProcess/OverNats.ts"
-import * as Processes from "../datacenters/processes/Soak.ts"
+import * as Soak from "../datacenters/processes/Soak.ts"
 import { env, faults, underFault } from "./Faults.ts"
 import * as Fixture from "./Fixture.ts"
 import { killDuringFanout, prepare, type Stage, warm } from "./KillDuringFanout.ts"
@@ -158,7 +158,7 @@ const datacenters = Math.floor(numberOf("datacenters", values.datacenters, 1))
 const processesSoak = Effect.gen(function*() {
   const folder = yield* OverNats.temporaryFolder
   yield* ensureServers(["redis-server", "nats-server"], say)
-  yield* Processes.soak({ folder, datacenters, seed, commandOf, millis: minutes * 60_000, say })
+  yield* Soak.soak({ folder, datacenters, seed, commandOf, millis: minutes * 60_000, say })
 }).pipe(Effect.provideService(References.MinimumLogLevel, "Error"))
 
 if (only !== undefined && datacenters > 1) refuse("--only cannot be used with --datacenters")

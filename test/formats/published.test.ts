@@ -5,7 +5,7 @@ import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { startOne } from "../cluster/One.ts"
 import { upload } from "../cluster/Pictures.ts"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 import { makeCall, password } from "../web/Seed.ts"
 import { type Element, findAll, readHtml, readXml, textOf } from "./Parsers.ts"
 
@@ -48,7 +48,7 @@ describe("a server", () => {
     () =>
       Effect.scoped(Effect.gen(function*() {
         const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
-        const { url } = yield* startOne(yield* program.folder, {
+        const { url } = yield* startOne(yield* Program.folder, {
           RATE_LIMITS: "off",
           INSTANCE_TITLE: title,
           DATABASE_URL: databaseUrl

@@ -1,6 +1,6 @@
 /** Tests what operators see of a real cluster: traces, logs, and the metrics of its processes. */
 import { assert, describe, it } from "@effect/vitest"
-import * as scrape from "@rookery/cluster/admin/Scrape"
+import * as Scrape from "@rookery/cluster/admin/Scrape"
 import * as Logs from "@rookery/observe/Logs"
 import { Effect } from "effect"
 import { randomBytes } from "node:crypto"
@@ -72,11 +72,11 @@ describe("a watched cluster", () => {
 
         for (const [member, own, other] of [[front, "fronts", "runners"], [runner, "runners", "fronts"]] as const) {
           const samples = yield* soon(
-            scrape.member(member.opsUrl),
-            (all) => scrape.sumOf(all, `rookery_${own}_needed`) > 0
+            Scrape.member(member.opsUrl),
+            (all) => Scrape.sumOf(all, `rookery_${own}_needed`) > 0
           )
           for (const name of [`${other}_needed`, "http_requests_active", "http_requests_waiting"]) {
-            assert.deepStrictEqual(scrape.valuesOf(samples, `rookery_${name}`), [0], name)
+            assert.deepStrictEqual(Scrape.valuesOf(samples, `rookery_${name}`), [0], name)
           }
           for (const name of [
             "process_cpu_seconds_total",
@@ -84,7 +84,7 @@ describe("a watched cluster", () => {
             "event_loop_delay_seconds_count",
             "postgres_seconds_total"
           ]) {
-            assert.isAbove(scrape.sumOf(samples, `rookery_${name}`), 0, name)
+            assert.isAbove(Scrape.sumOf(samples, `rookery_${name}`), 0, name)
           }
         }
 

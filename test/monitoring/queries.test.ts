@@ -10,7 +10,7 @@ import { spawnSync } from "node:child_process"
 import { readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { parse } from "yaml"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 import { incidents } from "./Incidents.ts"
 
 interface Rule {
@@ -54,7 +54,7 @@ const assertReal = (query: string, caption: string): void => {
 /** Runs promtool on a file with this content. JSON is YAML too. */
 const promtool = Effect.fnUntraced(function*(args: ReadonlyArray<string>, content: object) {
   const { file: prometheus } = yield* requireServer("prometheus")
-  const file = join(yield* program.folder, "input.yml")
+  const file = join(yield* Program.folder, "input.yml")
   writeFileSync(file, JSON.stringify(content))
   const { error, status, stderr, stdout } = spawnSync(join(dirname(prometheus), "promtool"), [...args, file], {
     encoding: "utf8"

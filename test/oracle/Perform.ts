@@ -1,7 +1,7 @@
 /** Performs one planned operation on an actor, then on the oracle. Then checks what the person must see at once. */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { PostDraft } from "@rookery/domain/posts/Post"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as Oracle from "@rookery/testkit/Oracle"
 import { Effect } from "effect"
@@ -27,7 +27,7 @@ const draftOf = (
   repostOf: PostId | null
 ): PostDraft => ({
   text,
-  mentions: PostParts.namesOf(text, ""),
+  mentions: TextTokens.namesOf(text, ""),
   spoiler: "",
   sensitive: false,
   visibility: operation.visibility,

@@ -2,7 +2,7 @@
 import { AccountId, type PostId } from "@rookery/domain/ids/Ids"
 import { repliesPolicies } from "@rookery/domain/lists/Lists"
 import type { Post } from "@rookery/domain/posts/Post"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { defaultThreshold, type Override, type Threshold } from "@rookery/domain/timelines/FanoutMode"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
@@ -196,7 +196,7 @@ const flaw = (
       return "members of exclusive lists are not in a home timeline"
     }
     const isFollowed = scenario.oracle.follows.get(reader.id)!.has(post.author)
-    if (!isFollowed && PostParts.tagsOf(post.text).length === 0) {
+    if (!isFollowed && TextTokens.tagsOf(post.text).length === 0) {
       return "only followed authors and hashtags are in a timeline (I4)"
     }
     if (post.visibility === "direct") return "nobody else sees a direct post"

@@ -13,14 +13,14 @@ import * as Media from "@rookery/domain/media/Media"
 import * as SearchQuery from "@rookery/domain/search/SearchQuery"
 import * as SearchText from "@rookery/domain/search/SearchText"
 import * as TextLength from "@rookery/domain/text/TextLength"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { localName } from "@rookery/front/features/accounts/AccountRoutes"
 import * as ProfileInput from "@rookery/front/features/accounts/ProfileInput"
 import * as BrowserSession from "@rookery/front/features/auth/BrowserSession"
 import { deviceName } from "@rookery/front/features/auth/DeviceName"
 import * as Scopes from "@rookery/front/features/auth/Scopes"
 import * as StatusInput from "@rookery/front/features/posts/StatusInput"
-import * as Text from "@rookery/front/features/posts/TextHtml"
+import * as TextHtml from "@rookery/front/features/posts/TextHtml"
 import type { Client } from "@rookery/front/features/streaming/Client"
 import * as ClientMessages from "@rookery/front/features/streaming/ClientMessages"
 import * as Cursor from "@rookery/front/features/streaming/Cursor"
@@ -99,11 +99,11 @@ const form = "application/x-www-form-urlencoded"
 const multipart = "multipart/form-data; boundary=x"
 
 export const parsers: ReadonlyArray<Parser> = [
-  { name: "mentions, hashtags and links of a post", lengthMax: post, read: (text) => PostParts.parse(text) },
+  { name: "mentions, hashtags and links of a post", lengthMax: post, read: (text) => TextTokens.parse(text) },
   {
     name: "a post as HTML",
     lengthMax: post,
-    read: (text) => Text.toHtml(text, { publicUrl: "https://a.b", host: "a.b", people: new Map([["a", "a"]]) })
+    read: (text) => TextHtml.toHtml(text, { publicUrl: "https://a.b", host: "a.b", people: new Map([["a", "a"]]) })
   },
   { name: "the length check of a text", lengthMax: body, read: (text) => TextLength.fits(text, 500) },
   { name: "the length check of a post", lengthMax: body, read: (text) => TextLength.fitsInPost(text, 5_000) },

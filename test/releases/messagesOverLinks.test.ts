@@ -4,8 +4,8 @@ import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
 import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import { longestEmoji } from "@rookery/testkit/AwkwardText"
 import { Effect } from "effect"
-import * as previousVersion from "../cluster/PreviousVersion.ts"
-import * as program from "../cluster/Program.ts"
+import * as PreviousVersion from "../cluster/PreviousVersion.ts"
+import * as Program from "../cluster/Program.ts"
 import { at, call, type Person, signUp, soon, type Status, until } from "../datacenters/People.ts"
 
 const env = { RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false", POST_TEXT_MAX: "2000" }
@@ -58,14 +58,14 @@ const readsLongTexts = Effect.fnUntraced(function*(reader: Person, author: Perso
 it.live("a datacenter of the last release and a current one work together", ({ skip }) =>
   Effect.gen(function*() {
     skip(
-      !(yield* previousVersion.isInHistory),
-      `NOT tested: git does not have commit ${previousVersion.commit}. Use a full clone`
+      !(yield* PreviousVersion.isInHistory),
+      `NOT tested: git does not have commit ${PreviousVersion.commit}. Use a full clone`
     )
-    const checkout = yield* previousVersion.checkout
+    const checkout = yield* PreviousVersion.checkout
     const lines: Array<string> = []
     yield* Effect.addFinalizer((exit) => Effect.sync(() => exit._tag === "Failure" && console.log(lines.join("\n"))))
     const { datacenter, datacenters } = yield* LocalDatacenters.make({
-      folder: yield* program.folder,
+      folder: yield* Program.folder,
       datacenters: ["current", "released"],
       checkoutOf: (name) => name === "released" ? checkout : undefined,
       postgresSettings: UNSAFE_BUT_FAST,

@@ -1,7 +1,7 @@
 /** Every route, command, flag, setting and metric in `names.txt` keeps existing. Other people's programs use them. */
 import { assert, describe, expect, it } from "@effect/vitest"
 import { loadFor } from "@rookery/cluster/commands/All"
-import * as derive from "@rookery/cluster/programs/Derive"
+import * as Derive from "@rookery/cluster/programs/Derive"
 import { load, settingsTable } from "@rookery/config/Load"
 import * as StreamNames from "@rookery/front/features/streaming/StreamNames"
 import * as Counters from "@rookery/observe/Counters"
@@ -20,7 +20,7 @@ const heading =
   `# What programs may rely on. "npm test -- test/releases/names -u" adds new names. Never remove one that was released.`
 
 const defaults = Effect.provideService(load, ConfigProvider.ConfigProvider, ConfigProvider.fromEnv({ env: {} }))
-const settings = derive.front(await Effect.runPromise(defaults), "front")
+const settings = Derive.front(await Effect.runPromise(defaults), "front")
 
 const { api, pages } = FrontRoutes.make(settings, { files: [] })
 

@@ -1,18 +1,18 @@
 /** Names of the first release still work, each with one warning. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as derive from "@rookery/cluster/programs/Derive"
+import * as Derive from "@rookery/cluster/programs/Derive"
 import { load } from "@rookery/config/Load"
 import { oldNames } from "@rookery/observe/OldNames"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { ConfigProvider, Effect } from "effect"
 import { readFileSync } from "node:fs"
 import { startOne } from "../cluster/One.ts"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 
 const loadFrom = (env: Record<string, string>) =>
   Effect.provideService(load, ConfigProvider.ConfigProvider, ConfigProvider.fromEnv({ env }))
 
-const warningsIn = ({ output }: program.Ended) => output.split("\n").filter((line) => line.includes("deprecated"))
+const warningsIn = ({ output }: Program.Ended) => output.split("\n").filter((line) => line.includes("deprecated"))
 
 describe("an old name", () => {
   it.effect.each(Object.entries(oldNames.settings))(
@@ -30,7 +30,7 @@ describe("an old name", () => {
   it.effect("does not put the metrics on the port of a server that has a public address or a proxy", () =>
     Effect.gen(function*() {
       for (const env of [{ PUBLIC_URL: "https://example.org" }, { TRUSTED_PROXIES: "127.0.0.1" }]) {
-        assert.isFalse(derive.front(yield* loadFrom(env), "front").servesLocalMetrics)
+        assert.isFalse(Derive.front(yield* loadFrom(env), "front").servesLocalMetrics)
       }
     }))
 
@@ -43,7 +43,7 @@ describe("an old name", () => {
           PAST_DAYS: "0",
           WEB_APP: "false"
         }
-        const { one, url } = yield* startOne(yield* program.folder, env)
+        const { one, url } = yield* startOne(yield* Program.folder, env)
         const metrics = (headers = {}) => Effect.promise(async () => {
           const response = await fetch(`${url}/metrics`, { headers })
           return { status: response.status, text: await response.text() }
@@ -56,7 +56,7 @@ describe("an old name", () => {
           assert.strictEqual((yield* metrics({ [header]: "192.0.2.1" })).status, 404)
         }
 
-        const past = yield* program.run("rookery", ["past", "status"], env)
+        const past = yield* Program.run("rookery", ["past", "status"], env)
         assert.match(past.stdout, /^no month is compressed yet\nARCHIVE_AFTER_DAYS is 0: nothing more is compressed\n$/)
         const setting = "rookery: PAST_DAYS is deprecated: use ARCHIVE_AFTER_DAYS"
         assert.sameMembers(warningsIn(past), [setting, "rookery: rookery past is deprecated: use rookery archive"])

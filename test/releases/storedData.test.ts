@@ -8,7 +8,7 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { ask, startOne } from "../cluster/One.ts"
 import { checkoutOf, hasCommit } from "../cluster/PreviousVersion.ts"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 import { fill, type Filled, read } from "./Community.ts"
 import { type Release, releases } from "./Releases.ts"
 import { onDatabase, schemaFile, schemaText } from "./SchemaText.ts"
@@ -22,7 +22,7 @@ const settingsFor = (port: number) => ({
   RATE_LIMITS: "off"
 })
 
-const succeeds = (ended: program.Ended) => assert.strictEqual(ended.code, 0, ended.output)
+const succeeds = (ended: Program.Ended) => assert.strictEqual(ended.code, 0, ended.output)
 
 /** Returns what the release showed of its data. A release without a command for backups is backed up by today's. */
 const runRelease = Effect.fnUntraced(function*(release: Release, dataDir: string, backup: string) {
@@ -30,7 +30,7 @@ const runRelease = Effect.fnUntraced(function*(release: Release, dataDir: string
   const port = yield* findFreePort
   const [url, env] = [`http://127.0.0.1:${port}`, { ...settingsFor(port), DATA_DIR: dataDir }]
   const start = (file: string, ...args: ReadonlyArray<string>) =>
-    program.startCommand(process.execPath, [join(checkout, file), ...args], env)
+    Program.startCommand(process.execPath, [join(checkout, file), ...args], env)
   const server = yield* start(release.start)
   yield* server.says(/is running at/, 120_000)
   const filled = yield* fill(url)
@@ -38,7 +38,7 @@ const runRelease = Effect.fnUntraced(function*(release: Release, dataDir: string
   succeeds(
     yield* release.hasBackup
       ? (yield* start("cluster/src/rookery.ts", "backup", backup)).ended
-      : program.run("rookery", ["backup", backup], { DATA_DIR: dataDir })
+      : Program.run("rookery", ["backup", backup], { DATA_DIR: dataDir })
   )
   server.kill("SIGTERM")
   succeeds(yield* server.ended)
@@ -70,7 +70,7 @@ describe.each(releases)("what $commit stored", (release) => {
         if (!(yield* hasCommit(release.commit))) {
           skip(`git does not have ${release.commit}: run "git fetch --unshallow"`)
         }
-        const [dataDir, other] = [yield* program.folder, yield* program.folder]
+        const [dataDir, other] = [yield* Program.folder, yield* Program.folder]
         const backup = join(other, "backup")
         const { filled, shown } = yield* runRelease(release, dataDir, backup)
         // Today's answers may have more fields.
@@ -79,7 +79,7 @@ describe.each(releases)("what $commit stored", (release) => {
 
         const empty = { serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }
         const restored = { DATA_DIR: other, DATABASE_URL: yield* TestDatabase.make(empty) }
-        succeeds(yield* program.run("rookery", ["restore", backup], restored))
+        succeeds(yield* Program.run("rookery", ["restore", backup], restored))
         expect(yield* open(restored, filled)).toMatchObject(whole)
       }))),
     300_000

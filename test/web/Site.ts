@@ -4,7 +4,7 @@ import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Exit, Scope } from "effect"
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core"
 import { startOne } from "../cluster/One.ts"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 import { logIn, startBrowser } from "./Browser.ts"
 import { makeCall, seed, type Seeded } from "./Seed.ts"
 
@@ -22,7 +22,7 @@ const nobody: Seeded = { people: new Map(), posts: [] }
 
 const start = Effect.fnUntraced(function*(isEmpty: boolean) {
   const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
-  const { url } = yield* startOne(yield* program.folder, { ...settings, DATABASE_URL: databaseUrl })
+  const { url } = yield* startOne(yield* Program.folder, { ...settings, DATABASE_URL: databaseUrl })
   const browser = yield* startBrowser
   return { url, databaseUrl, browser, seeded: isEmpty ? nobody : yield* Effect.promise(() => seed(url)) }
 })

@@ -5,7 +5,7 @@ import { assert, beforeAll, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import type { Page, Request } from "playwright-core"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { password } from "./Seed.ts"
 import { callAs, hasTitle, postWith, soon, useSite, type Visit, visit, visitAs } from "./Site.ts"
@@ -16,7 +16,7 @@ const call = (name: string, path: string, body: object = {}) => callAs(site(), n
 
 beforeAll(async () => {
   await Effect.runPromise(
-    program.run("rookery", [
+    Program.run("rookery", [
       "accounts",
       "create",
       "mona",

@@ -12,7 +12,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 import { logIn, startBrowser } from "./Browser.ts"
 import { landscape } from "./Pictures.ts"
 import { makeCall, seed, type Seeded } from "./Seed.ts"
@@ -105,8 +105,8 @@ const take = async (page: Page, { name, path, prepare, view }: Shot, folder: str
 
 const main = Effect.gen(function*() {
   const folder = process.argv[2]
-  const one = yield* program.start("one", [], {
-    DATA_DIR: yield* program.folder,
+  const one = yield* Program.start("one", [], {
+    DATA_DIR: yield* Program.folder,
     PORT: "0",
     RATE_LIMITS: "off",
     TRENDS_MILLIS: "1000",

@@ -4,7 +4,7 @@ import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import type { Browser } from "playwright-core"
 import { makeToken, startOne } from "../cluster/One.ts"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { startBrowser } from "./Browser.ts"
 import { password } from "./Seed.ts"
@@ -57,7 +57,7 @@ it.live(
   () =>
     Effect.scoped(Effect.gen(function*() {
       const env = { DATABASE_URL: yield* TestCluster.database(inject("postgresUrl")), INSTANCE_DESCRIPTION: "Fixed" }
-      const { one, url } = yield* startOne(yield* program.folder, env)
+      const { one, url } = yield* startOne(yield* Program.folder, env)
       const [link] = yield* one.says(/http:\S+\/setup\?key=\S+/)
       yield* makeToken(env, "ann")
       const browser = yield* startBrowser

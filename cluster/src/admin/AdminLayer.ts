@@ -1,7 +1,7 @@
 /** Provides the stores and the id source for an operator's command. */
 import { type Configuration, load } from "@rookery/config/Load"
 import * as Logs from "@rookery/observe/Logs"
-import * as client from "@rookery/store/db/Client"
+import * as Client from "@rookery/store/db/Client"
 import { checkShardCount, migrate, requireSchema } from "@rookery/store/db/Migrate"
 import * as LeasedIds from "@rookery/store/ids/LeasedIds"
 import { Effect, Latch, Layer, Redacted } from "effect"
@@ -10,27 +10,27 @@ import { isatty } from "node:tty"
 import { awaitPostgres } from "../dependencies/AwaitPostgres.ts"
 import * as MediaStorage from "../dependencies/MediaStorage.ts"
 import { findFreePort } from "../local/FreePort.ts"
-import * as derive from "../programs/Derive.ts"
-import * as database from "./Database.ts"
+import * as Derive from "../programs/Derive.ts"
+import * as Database from "./Database.ts"
 
 const NAME = "rookery cli"
 
 /** The database that the command works on. An embedded one is started if necessary. `prepare` runs when it answers. */
 const layerPool = <E>(
   mustExist: boolean,
-  prepare: (found: database.Database) => Effect.Effect<unknown, E, SqlClient.SqlClient>
+  prepare: (found: Database.Database) => Effect.Effect<unknown, E, SqlClient.SqlClient>
 ) =>
   Layer.unwrap(Effect.gen(function*() {
     const configuration = yield* load
-    const found = yield* database.find(configuration, mustExist)
+    const found = yield* Database.find(configuration, mustExist)
     // No time limits: imports take long, and their query plans depend on the sizes of their arguments.
-    const pool = client.operatorLayer({ url: Redacted.make(found.url), applicationName: NAME })
-    const ready = Effect.andThen(awaitPostgres(found.url, derive.retryPolicy(configuration), NAME), prepare(found))
+    const pool = Client.operatorLayer({ url: Redacted.make(found.url), applicationName: NAME })
+    const ready = Effect.andThen(awaitPostgres(found.url, Derive.retryPolicy(configuration), NAME), prepare(found))
     return Layer.provideMerge(Layer.effectDiscard(ready), pool)
   }))
 
 /** Our own embedded database is migrated here. Other databases are only migrated by "rookery migrate". */
-const prepareSchema = Effect.fnUntraced(function*({ isOurs }: database.Database) {
+const prepareSchema = Effect.fnUntraced(function*({ isOurs }: Database.Database) {
   if (isOurs) yield* migrate
   else yield* requireSchema
 })
@@ -45,7 +45,7 @@ const layerPostgres = Layer.unwrap(Effect.promise(async () => (await import("@ro
 
 const layerSharding = (configuration: Configuration) =>
   Layer.unwrap(
-    Effect.promise(async () => (await import("../sharding/LocalSharding.ts")).layer(derive.knobs(configuration)))
+    Effect.promise(async () => (await import("../sharding/LocalSharding.ts")).layer(Derive.knobs(configuration)))
   )
 
 const layerIds = (configuration: Configuration) =>
@@ -82,7 +82,7 @@ export const withAnySchema = (options: { readonly mustExist: boolean }) => <A, E
 
 /** Provides the store of pictures. */
 export const withMedia = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
-  Effect.provide(effect, Layer.unwrap(Effect.map(Effect.flatMap(load, database.findMedia), MediaStorage.layer)))
+  Effect.provide(effect, Layer.unwrap(Effect.map(Effect.flatMap(load, Database.findMedia), MediaStorage.layer)))
 
 /**
  * For commands that create accounts. They may run before the first start, so they create a missing embedded database.
@@ -99,7 +99,7 @@ export const asMember = (configuration: Configuration) => <A, E, R>(effect: Effe
       // Nobody connects to this port: members answer on the connection that the request came from.
       const member = { host: "127.0.0.1", port, holdsShards: false }
       return Effect.andThen(Effect.timeout(registered.await, "15 seconds"), effect).pipe(
-        Effect.provide(ClusterSockets.layer(derive.knobs(configuration), member, registered))
+        Effect.provide(ClusterSockets.layer(Derive.knobs(configuration), member, registered))
       )
     }
   )

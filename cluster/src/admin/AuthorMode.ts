@@ -4,7 +4,7 @@ import { Author } from "@rookery/protocol/Author"
 import { type AuthorRow, AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Effect, Schedule } from "effect"
 import { Sharding } from "effect/cluster"
-import * as accounts from "./Accounts.ts"
+import * as Accounts from "./Accounts.ts"
 import { AdminError } from "./AdminError.ts"
 
 const ATTEMPTS_MAX = 5
@@ -12,7 +12,7 @@ const CALL_LIMIT = "15 seconds"
 
 /** Changes the mode through the author's actor. Needs a runner. */
 export const throughActor = Effect.fnUntraced(function*(username: string, override: FanoutMode.Override) {
-  const account = yield* accounts.find(username)
+  const account = yield* Accounts.find(username)
   const client = yield* (yield* Sharding.Sharding).makeClient(Author)
   return yield* client(`${account.id}`).SetOverride({ override }).pipe(
     Effect.retry({ times: ATTEMPTS_MAX, schedule: Schedule.spaced("500 millis") }),
@@ -32,7 +32,7 @@ export const throughStore = Effect.fnUntraced(function*(
   override: FanoutMode.Override,
   threshold: FanoutMode.Threshold
 ) {
-  const account = yield* accounts.find(username)
+  const account = yield* Accounts.find(username)
   const authors = yield* AuthorStore
   const attempt = Effect.gen(function*() {
     const row = yield* authors.load(account.id)

@@ -9,7 +9,7 @@ import { existsSync } from "node:fs"
 import { join } from "node:path"
 import * as ClusterFile from "../local/ClusterFile.ts"
 import * as SingleProcessFile from "../local/SingleProcessFile.ts"
-import * as derive from "../programs/Derive.ts"
+import * as Derive from "../programs/Derive.ts"
 import { packaged } from "../programs/Packaged.ts"
 import * as EmbeddedPostgres from "../servers/EmbeddedPostgres.ts"
 import { AdminError } from "./AdminError.ts"
@@ -61,16 +61,16 @@ export const findNats = Effect.fnUntraced(function*({ dataDir, databaseUrl, nats
  */
 export const findPublicUrl = Effect.fnUntraced(function*(configuration: Configuration) {
   const { dataDir, databaseUrl, publicUrl } = configuration
-  if (publicUrl !== undefined || databaseUrl !== undefined) return derive.publicUrlOf(configuration)
+  if (publicUrl !== undefined || databaseUrl !== undefined) return Derive.publicUrlOf(configuration)
   const front = (yield* stateOf(() => ClusterFile.read(dataDir)))?.members.find(({ kind }) => kind === "front")
-  return (front ?? (yield* stateOf(() => SingleProcessFile.read(dataDir))))?.url ?? derive.publicUrlOf(configuration)
+  return (front ?? (yield* stateOf(() => SingleProcessFile.read(dataDir))))?.url ?? Derive.publicUrlOf(configuration)
 })
 
 /** Where the pictures of this database are. A local cluster has its own folder for them. */
 export const findMedia = Effect.fnUntraced(function*(configuration: Configuration) {
   const { dataDir, databaseUrl } = configuration
   const isCluster = databaseUrl === undefined && (yield* stateOf(() => ClusterFile.read(dataDir))) !== undefined
-  return derive.mediaPlace(
+  return Derive.mediaPlace(
     isCluster ? { ...configuration, dataDir: clusterFolder(dataDir), mediaFolder: "" } : configuration
   )
 })

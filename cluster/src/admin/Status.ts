@@ -1,13 +1,13 @@
 /** Reads the state of a cluster: its members, their shards, and the outbox backlog. */
-import * as Accounts from "@rookery/store/accounts/AccountStorePostgres"
-import * as Outbox from "@rookery/store/outbox/OutboxStorePostgres"
+import * as AccountStorePostgres from "@rookery/store/accounts/AccountStorePostgres"
+import * as OutboxStorePostgres from "@rookery/store/outbox/OutboxStorePostgres"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { get, type IncomingMessage } from "node:http"
 import { text } from "node:stream/consumers"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
 import { MEMBERS_PREFIX } from "../dependencies/Prefix.ts"
-import * as processName from "../dependencies/ProcessName.ts"
+import * as ProcessName from "../dependencies/ProcessName.ts"
 
 const ANSWER_LIMIT_MS = 2000
 
@@ -55,7 +55,7 @@ export const members = Effect.gen(function*() {
     kind: kindOf(row.runner),
     shards: Number(row.shards),
     heartbeatSeconds: row.age,
-    opsUrl: row.name === null ? undefined : processName.parse(row.name)?.opsUrl
+    opsUrl: row.name === null ? undefined : ProcessName.parse(row.name)?.opsUrl
   }))
 })
 
@@ -65,7 +65,7 @@ export const members = Effect.gen(function*() {
  */
 export const singleProcess = Effect.map(
   DatabaseLock.singleProcessSession,
-  (session) => session === undefined ? undefined : { opsUrl: processName.parse(session)?.opsUrl }
+  (session) => session === undefined ? undefined : { opsUrl: ProcessName.parse(session)?.opsUrl }
 )
 
 /** Reads one gauge or counter of a member. Undefined if the member does not answer. */
@@ -99,5 +99,5 @@ export const hangs = (opsUrl: string): Effect.Effect<boolean> =>
     )
   })
 
-export const backlog = Effect.flatMap(Outbox.make, (outbox) => outbox.backlog)
-export const totals = Effect.flatMap(Accounts.make, (accounts) => accounts.totals)
+export const backlog = Effect.flatMap(OutboxStorePostgres.make, (outbox) => outbox.backlog)
+export const totals = Effect.flatMap(AccountStorePostgres.make, (accounts) => accounts.totals)

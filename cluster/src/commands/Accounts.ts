@@ -4,11 +4,11 @@ import * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import { Console, Effect, Option, Redacted, Stream } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
-import * as accounts from "../admin/Accounts.ts"
-import * as adminInvalidations from "../admin/AdminInvalidations.ts"
-import * as adminLayer from "../admin/AdminLayer.ts"
-import * as database from "../admin/Database.ts"
-import * as otherDatacenters from "../admin/datacenters/OtherDatacenters.ts"
+import * as Accounts from "../admin/Accounts.ts"
+import * as AdminInvalidations from "../admin/AdminInvalidations.ts"
+import * as AdminLayer from "../admin/AdminLayer.ts"
+import * as Database from "../admin/Database.ts"
+import * as OtherDatacenters from "../admin/datacenters/OtherDatacenters.ts"
 import { secretPrefix } from "../dependencies/OtherDatacenters.ts"
 
 const name = Argument.String("name").pipe(Argument.withDescription("the account's name, without @"))
@@ -27,13 +27,13 @@ const create = Command.make("create", {
   admin: Flag.Boolean("admin").pipe(Flag.withDefault(false), Flag.withDescription("may administer the server"))
 }, ({ admin, email, name, password }) => {
   const person = { username: name, email, password: Redacted.value(password), admin }
-  return Effect.flatMap(otherDatacenters.registry, (registry) => accounts.create(person, registry)).pipe(
+  return Effect.flatMap(OtherDatacenters.registry, (registry) => Accounts.create(person, registry)).pipe(
     Effect.scoped,
     Effect.tap(() =>
-      accounts.hasCommonPassword(person) ? Console.error(`warning: ${accounts.easyToGuess}`) : Effect.void
+      Accounts.hasCommonPassword(person) ? Console.error(`warning: ${Accounts.easyToGuess}`) : Effect.void
     ),
     Effect.tap((account) => Console.log(`created ${account.username} (id ${account.id}), who can log in now`)),
-    adminLayer.withIds
+    AdminLayer.withIds
   )
 }).pipe(Command.withDescription("Create an account that can log in at once"))
 
@@ -45,7 +45,7 @@ const roleNames: Readonly<Record<Roles.Role, string>> = {
 }
 
 const setRole = Effect.fnUntraced(function*(name: string, role: Roles.Role) {
-  const { account, before, hasOwner } = yield* accounts.setRole(name, role)
+  const { account, before, hasOwner } = yield* Accounts.setRole(name, role)
   yield* notifyServers(account)
   yield* Console.log(`${account.username} is ${before === role ? "already" : "now"} ${roleNames[role]}`)
   if (before === "owner" && !hasOwner) {
@@ -58,7 +58,7 @@ const role = Command.make("role", {
   role: Argument.Literals("role", Roles.all.toReversed()).pipe(
     Argument.withDescription("owner, admin, moderator or none")
   )
-}, (input) => adminLayer.withStores(setRole(input.name, input.role))).pipe(
+}, (input) => AdminLayer.withStores(setRole(input.name, input.role))).pipe(
   Command.withDescription(
     "Change a role. Moderators handle reports, admins also see the server's figures, owners also change its settings"
   )
@@ -68,24 +68,24 @@ const token = Command.make(
   "token",
   { name },
   ({ name }) =>
-    Effect.flatMap(load, (configuration) => accounts.token(name, secretPrefix(configuration))).pipe(
+    Effect.flatMap(load, (configuration) => Accounts.token(name, secretPrefix(configuration))).pipe(
       Effect.tap((secret) => Console.log(secret)),
-      adminLayer.withStores
+      AdminLayer.withStores
     )
 ).pipe(
   Command.withDescription("Print a new access token for an account")
 )
 
 const setPassword = (name: string, password: string) =>
-  accounts.setPassword(name, password).pipe(
+  Accounts.setPassword(name, password).pipe(
     Effect.tap(notifyServers),
     Effect.flatMap(({ username }) => Console.log(`${username} has a new password, and is logged out everywhere`))
   )
 
 const printResetLink = Effect.fnUntraced(function*(name: string) {
   const configuration = yield* load
-  const link = yield* accounts.resetLink(name, {
-    publicUrl: yield* database.findPublicUrl(configuration),
+  const link = yield* Accounts.resetLink(name, {
+    publicUrl: yield* Database.findPublicUrl(configuration),
     secretPrefix: secretPrefix(configuration)
   })
   yield* Console.log(`${link}\n\nGive this link to ${name}, and to nobody else. It works once, within an hour.`)
@@ -98,7 +98,7 @@ const password = Command.make(
     Option.match(input.password, {
       onNone: () => printResetLink(input.name),
       onSome: (secret) => setPassword(input.name, Redacted.value(secret))
-    }).pipe(adminLayer.withStores)
+    }).pipe(AdminLayer.withStores)
 ).pipe(
   Command.withDescription(
     "Print a link with which a person can choose a new password; or, with --password, set it and end all log-ins"
@@ -110,8 +110,8 @@ const list = Command.make(
   {},
   () =>
     Console.log(columns("id", "name", "state", "posts", "followers", "following")).pipe(
-      Effect.andThen(Stream.runForEach(accounts.list, (account) => Console.log(describe(account)))),
-      adminLayer.withStores
+      Effect.andThen(Stream.runForEach(Accounts.list, (account) => Console.log(describe(account)))),
+      AdminLayer.withStores
     )
 ).pipe(Command.withDescription("List all accounts"))
 
@@ -127,35 +127,35 @@ const unsuspend = Command.make("unsuspend", { name, reason }, (input) => setSusp
 
 const remove = Command.make("delete", { name }, ({ name }) =>
   lockOut(name).pipe(
-    Effect.andThen(accounts.remove(name)),
+    Effect.andThen(Accounts.remove(name)),
     Effect.tap(notifyServers),
     Effect.tap((account) => Console.log(`deleted ${account.username}, posts: ${account.statuses}`)),
-    adminLayer.withStores
+    AdminLayer.withStores
   )).pipe(Command.withDescription("Delete an account and all its content for ever; its name stays taken"))
 
 const freeName = Command.make("free-name", { name }, ({ name }) =>
-  accounts.freeName(name).pipe(
+  Accounts.freeName(name).pipe(
     Effect.tap(() => Console.log(`${name} can be chosen again`)),
-    adminLayer.withStores
+    AdminLayer.withStores
   )).pipe(Command.withDescription("Free the name of a deleted account, so that somebody else can choose it"))
 
 const setSuspended = ({ name, reason }: { readonly name: string; readonly reason: string }, suspended: boolean) =>
-  accounts.setSuspended(name, suspended, reason).pipe(
+  Accounts.setSuspended(name, suspended, reason).pipe(
     Effect.tap(({ account }) => notifyServers(account)),
     Effect.tap(({ account: { username }, changed }) =>
       Console.log(`${username} is ${changed ? "" : "already "}${suspended ? "suspended" : "not suspended"}`)
     ),
-    adminLayer.withStores
+    AdminLayer.withStores
   )
 
 /** Deleting a large account takes long. Suspending it first hides it meanwhile. */
 const lockOut = (name: string) =>
-  Effect.flatMap(accounts.setSuspended(name, true, "deleted by an operator"), ({ account }) => notifyServers(account))
+  Effect.flatMap(Accounts.setSuspended(name, true, "deleted by an operator"), ({ account }) => notifyServers(account))
 
 /** Ends the account's tokens and streams on running servers at once. */
 const notifyServers = Effect.fnUntraced(function*(account: AccountRow) {
-  const natsUrl = yield* database.findNats(yield* load)
-  yield* adminInvalidations.announce({ _tag: "AccountChanged", accountIds: [`${account.id}`] }, natsUrl)
+  const natsUrl = yield* Database.findNats(yield* load)
+  yield* AdminInvalidations.announce({ _tag: "AccountChanged", accountIds: [`${account.id}`] }, natsUrl)
 })
 
 const columns = (...[id, name, state, posts, followers, following]: ReadonlyArray<string>): string =>

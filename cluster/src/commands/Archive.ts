@@ -5,9 +5,9 @@ import { type PartStatus, status } from "@rookery/store/archive/Status"
 import { Console, Effect } from "effect"
 import { Command } from "effect/cli"
 import { AdminError } from "../admin/AdminError.ts"
-import * as adminLayer from "../admin/AdminLayer.ts"
+import * as AdminLayer from "../admin/AdminLayer.ts"
 import { count } from "../admin/Figures.ts"
-import * as progressBar from "../admin/ProgressBar.ts"
+import * as ProgressBar from "../admin/ProgressBar.ts"
 import { archiveCutoff } from "../jobs/Archive.ts"
 
 /**
@@ -58,7 +58,7 @@ const show = Effect.gen(function*() {
 
 /** Shows one bar at a time, for the month that the last step worked on. */
 const bars = () => {
-  let bar: { readonly name: string; readonly progress: progressBar.Progress } | undefined
+  let bar: { readonly name: string; readonly progress: ProgressBar.Progress } | undefined
   const end = () => {
     bar?.progress.end()
     bar = undefined
@@ -67,7 +67,7 @@ const bars = () => {
     if (part === undefined) return
     if (bar?.name !== part.name) {
       end()
-      bar = { name: part.name, progress: progressBar.start(monthOf(part.name).trim(), part.total, 0) }
+      bar = { name: part.name, progress: ProgressBar.start(monthOf(part.name).trim(), part.total, 0) }
     }
     bar.progress.at(part.posts)
   }
@@ -100,11 +100,11 @@ const runAll = Effect.gen(function*() {
   yield* show
 })
 
-const statusCommand = Command.make("status", {}, () => adminLayer.withStores(show)).pipe(
+const statusCommand = Command.make("status", {}, () => AdminLayer.withStores(show)).pipe(
   Command.withDescription("Show which months are compressed and how much space that saves")
 )
 
-const run = Command.make("run", {}, () => adminLayer.withStores(runAll)).pipe(
+const run = Command.make("run", {}, () => AdminLayer.withStores(runAll)).pipe(
   Command.withDescription(
     "Compress the months older than ARCHIVE_AFTER_DAYS now; the server may keep running, and an interrupted run can be started again"
   )

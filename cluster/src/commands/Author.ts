@@ -3,10 +3,10 @@ import { load } from "@rookery/config/Load"
 import { overrides } from "@rookery/domain/timelines/FanoutMode"
 import { Console, Effect } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
-import * as adminLayer from "../admin/AdminLayer.ts"
-import * as authorMode from "../admin/AuthorMode.ts"
-import * as status from "../admin/Status.ts"
-import * as derive from "../programs/Derive.ts"
+import * as AdminLayer from "../admin/AdminLayer.ts"
+import * as AuthorMode from "../admin/AuthorMode.ts"
+import * as Status from "../admin/Status.ts"
+import * as Derive from "../programs/Derive.ts"
 
 const flags = {
   name: Argument.String("name").pipe(Argument.withDescription("the author's name, without @")),
@@ -23,12 +23,12 @@ const modeText = { push: "push", pull: "pull", both: "both push and pull, until 
 export const command = Command.make("author", flags, ({ fanout, name }) =>
   Effect.gen(function*() {
     const configuration = yield* load
-    const members = yield* status.members
+    const members = yield* Status.members
     const hasRunner = members.some((member) => member.kind === "runner" && member.healthy)
     const { mode } = hasRunner
-      ? yield* authorMode.throughActor(name, fanout).pipe(adminLayer.asMember(configuration))
-      : yield* authorMode.throughStore(name, fanout, derive.entities(configuration).threshold)
+      ? yield* AuthorMode.throughActor(name, fanout).pipe(AdminLayer.asMember(configuration))
+      : yield* AuthorMode.throughStore(name, fanout, Derive.entities(configuration).threshold)
     yield* Console.log(`${name} is set to ${fanout}; now: ${modeText[mode]}`)
-  }).pipe(adminLayer.withStores)).pipe(
+  }).pipe(AdminLayer.withStores)).pipe(
     Command.withDescription("Set how an author's posts reach their followers")
   )

@@ -3,7 +3,7 @@ import { checkCounters } from "@rookery/store/db/CounterRepair"
 import { Console, Effect, Stream } from "effect"
 import { Command } from "effect/cli"
 import { AdminError } from "../admin/AdminError.ts"
-import * as adminLayer from "../admin/AdminLayer.ts"
+import * as AdminLayer from "../admin/AdminLayer.ts"
 import { count } from "../admin/Figures.ts"
 import { withSteps } from "../admin/ProgressBar.ts"
 
@@ -28,7 +28,7 @@ const run = Effect.fnUntraced(function*(repair: boolean) {
     return yield* new AdminError({ message: `wrong: ${count(total)}. Run "npm run rookery -- counters repair"` })
   }
   yield* Console.log(`corrected: ${count(total)}. Fronts show the new numbers when their caches expire`)
-}, adminLayer.withStores)
+}, AdminLayer.withStores)
 
 export const command = Command.make("counters").pipe(
   Command.withDescription("Check and repair the numbers of followers, posts, likes, reposts, replies and votes"),

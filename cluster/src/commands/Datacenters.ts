@@ -3,11 +3,11 @@ import { load } from "@rookery/config/Load"
 import type { Summary } from "@rookery/datacenters/rejoin/Rejoin"
 import { Console, Effect, Option } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
-import * as adminLayer from "../admin/AdminLayer.ts"
-import * as datacenters from "../admin/datacenters/LinkStatus.ts"
+import * as AdminLayer from "../admin/AdminLayer.ts"
+import * as LinkStatus from "../admin/datacenters/LinkStatus.ts"
 import { moveAccount } from "../admin/datacenters/MoveAccount.ts"
 import { rejoin } from "../admin/datacenters/Rejoin.ts"
-import * as derive from "../programs/Derive.ts"
+import * as Derive from "../programs/Derive.ts"
 import * as LocalSharding from "../sharding/LocalSharding.ts"
 
 const number = (value: number): string => value.toLocaleString("en-US")
@@ -15,13 +15,13 @@ const number = (value: number): string => value.toLocaleString("en-US")
 /** The last bucket of a histogram has no upper bound. */
 const seconds = (within: number): string => Number.isFinite(within) ? `${within} s` : "longer than the largest bucket"
 
-const connectionOf = ({ connected, members }: datacenters.LinkStatus): string => {
+const connectionOf = ({ connected, members }: LinkStatus.LinkStatus): string => {
   if (members === 0) return "no member answered"
   if (connected === members) return "connected"
   return connected === 0 ? "disconnected" : `connected to ${connected} of ${members}`
 }
 
-const describe = (link: datacenters.LinkStatus): string => {
+const describe = (link: LinkStatus.LinkStatus): string => {
   const { applied, delay, differed, lastReason, pending, refused, repaired } = link
   const late = delay === undefined ? "" : `, half within ${seconds(delay.p50)}, 99 % within ${seconds(delay.p99)}`
   return [
@@ -35,7 +35,7 @@ const describe = (link: datacenters.LinkStatus): string => {
 }
 
 const show = Effect.gen(function*() {
-  const found = yield* datacenters.read
+  const found = yield* LinkStatus.read
   if (found === undefined) return yield* Console.log("there is only one datacenter")
   const { backlog, cacheHitRate, links, own } = found
   yield* Console.log([
@@ -48,7 +48,7 @@ const show = Effect.gen(function*() {
   ].join("\n"))
 })
 
-const status = Command.make("status", {}, () => adminLayer.withStores(show)).pipe(
+const status = Command.make("status", {}, () => AdminLayer.withStores(show)).pipe(
   Command.withDescription(
     "Show the links to other datacenters: waiting messages, repairs, refused messages, and the cache hit rate of remote posts"
   )
@@ -56,8 +56,8 @@ const status = Command.make("status", {}, () => adminLayer.withStores(show)).pip
 
 /** Provides the stores and the shards of accounts, without a lease of ids. */
 const withShards = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
-  adminLayer.withStores(
-    Effect.flatMap(load, (configuration) => Effect.provide(effect, LocalSharding.layer(derive.knobs(configuration))))
+  AdminLayer.withStores(
+    Effect.flatMap(load, (configuration) => Effect.provide(effect, LocalSharding.layer(Derive.knobs(configuration))))
   )
 
 const describeRejoin = (summary: Summary): string =>

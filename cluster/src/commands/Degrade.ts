@@ -2,7 +2,7 @@
 import { levels, meanings } from "@rookery/front/admission/Levels"
 import { Console, Effect } from "effect"
 import { Argument, Command } from "effect/cli"
-import * as adminLayer from "../admin/AdminLayer.ts"
+import * as AdminLayer from "../admin/AdminLayer.ts"
 import * as OverloadLevel from "../jobs/OverloadLevel.ts"
 
 const [normal, ...degraded] = levels
@@ -15,7 +15,7 @@ const flags = {
 }
 
 export const command = Command.make("degrade", flags, ({ level }) =>
-  adminLayer.withStores(Effect.gen(function*() {
+  AdminLayer.withStores(Effect.gen(function*() {
     yield* OverloadLevel.write(level === auto ? normal : level)
     yield* Console.log(
       level === auto

@@ -2,11 +2,11 @@
 import { load } from "@rookery/config/Load"
 import { Console, Effect, Option, Schema } from "effect"
 import { Command, Flag } from "effect/cli"
-import * as adminLayer from "../admin/AdminLayer.ts"
-import * as otherDatacenters from "../admin/datacenters/OtherDatacenters.ts"
-import * as importGraph from "../admin/graph/ImportGraph.ts"
+import * as AdminLayer from "../admin/AdminLayer.ts"
+import * as OtherDatacenters from "../admin/datacenters/OtherDatacenters.ts"
+import * as ImportGraph from "../admin/graph/ImportGraph.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
-import * as derive from "../programs/Derive.ts"
+import * as Derive from "../programs/Derive.ts"
 
 const between = (minimum: number, maximum: number) =>
   Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum, maximum })))
@@ -44,7 +44,7 @@ const flags = {
 
 const number = (value: number): string => value.toLocaleString("en-US")
 
-const describe = ({ accounts, edges, newEdges, posts, skippedLines }: importGraph.Imported, example: string): string =>
+const describe = ({ accounts, edges, newEdges, posts, skippedLines }: ImportGraph.Imported, example: string): string =>
   [
     `${number(edges)} edges, of which ${number(newEdges)} were new`,
     `${number(accounts)} accounts, such as ${example}`,
@@ -56,15 +56,15 @@ export const command = Command.make(
   "import-graph",
   flags,
   Effect.fnUntraced(function*(options) {
-    const { threshold } = derive.entities(yield* load)
+    const { threshold } = Derive.entities(yield* load)
     // The file comes first, so that a bad one does not even create a database.
-    const source = yield* importGraph.check(options)
+    const source = yield* ImportGraph.check(options)
     yield* Effect.forEach(source.notes, (note) => Console.log(note))
-    yield* otherDatacenters.importAccounts.pipe(
-      Effect.flatMap((importAccounts) => importGraph.importGraph({ ...options, threshold }, importAccounts, source)),
+    yield* OtherDatacenters.importAccounts.pipe(
+      Effect.flatMap((importAccounts) => ImportGraph.importGraph({ ...options, threshold }, importAccounts, source)),
       Effect.scoped,
       Effect.tap((imported) => Console.log(describe(imported, source.usernames.values().next().value!))),
-      adminLayer.withIds
+      AdminLayer.withIds
     )
   })
 ).pipe(

@@ -6,7 +6,7 @@ import { Console, Effect, Stream } from "effect"
 import { Command, Flag } from "effect/cli"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"
-import * as adminLayer from "../admin/AdminLayer.ts"
+import * as AdminLayer from "../admin/AdminLayer.ts"
 import { bytes, count } from "../admin/Figures.ts"
 import { withSteps } from "../admin/ProgressBar.ts"
 
@@ -58,7 +58,7 @@ const usage = Command.make("usage", {}, () =>
     yield* Console.log(
       byUse.size === 0 ? "there are no pictures" : `${largest(byUse)}\n\n${largest(byAccount)}`.trimEnd()
     )
-  }).pipe(adminLayer.withMedia, adminLayer.withDatabase)).pipe(
+  }).pipe(AdminLayer.withMedia, AdminLayer.withDatabase)).pipe(
     Command.withDescription("Show the space that pictures take, by their use and for the largest accounts")
   )
 
@@ -91,7 +91,7 @@ const clean = Command.make("clean", {
     for (let deleted = yield* sweepMedia; deleted > 0; deleted = yield* sweepMedia) total += deleted
     yield* Console.log(`deleted expired pictures: ${count(total)}`)
     if (orphans) yield* deleteOrphans
-  }).pipe(adminLayer.withMedia, adminLayer.withStores)).pipe(Command.withDescription("Delete expired pictures now"))
+  }).pipe(AdminLayer.withMedia, AdminLayer.withStores)).pipe(Command.withDescription("Delete expired pictures now"))
 
 export const command = Command.make("media").pipe(
   Command.withDescription("Show and free the space that pictures take"),

@@ -6,11 +6,11 @@ import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import type { Report } from "@rookery/store/moderation/ModerationStore"
 import { Console, Effect } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
-import * as adminInvalidations from "../admin/AdminInvalidations.ts"
-import * as adminLayer from "../admin/AdminLayer.ts"
-import * as database from "../admin/Database.ts"
-import * as moderation from "../admin/Moderation.ts"
-import * as status from "../admin/Status.ts"
+import * as AdminInvalidations from "../admin/AdminInvalidations.ts"
+import * as AdminLayer from "../admin/AdminLayer.ts"
+import * as Database from "../admin/Database.ts"
+import * as Moderation from "../admin/Moderation.ts"
+import * as Status from "../admin/Status.ts"
 import { reason } from "./Accounts.ts"
 
 const id = Argument.String("id").pipe(Argument.withDescription("the id, a number"))
@@ -18,19 +18,19 @@ const id = Argument.String("id").pipe(Argument.withDescription("the id, a number
 const remove = Command.make("delete", { id, reason }, ({ id, reason }) =>
   Effect.gen(function*() {
     const configuration = yield* load
-    const members = yield* status.members
+    const members = yield* Status.members
     const hasRunner = members.some((member) => member.kind === "runner" && member.healthy)
     const post = hasRunner
-      ? yield* moderation.deleteThroughActor(id, reason).pipe(adminLayer.asMember(configuration))
-      : yield* moderation.deleteFromStore(id, reason)
+      ? yield* Moderation.deleteThroughActor(id, reason).pipe(AdminLayer.asMember(configuration))
+      : yield* Moderation.deleteFromStore(id, reason)
     if (!hasRunner) {
-      yield* adminInvalidations.announce(
+      yield* AdminInvalidations.announce(
         { _tag: "PostChanged", postIds: [`${post.id}`] },
-        yield* database.findNats(configuration)
+        yield* Database.findNats(configuration)
       )
     }
     yield* Console.log(`deleted ${post.id}: ${TerminalText.quoted(TextLength.cut(post.text, 80))}`)
-  }).pipe(adminLayer.withStores)).pipe(Command.withDescription("Delete any post and its reposts for ever"))
+  }).pipe(AdminLayer.withStores)).pipe(Command.withDescription("Delete any post and its reposts for ever"))
 
 export const posts = Command.make("posts").pipe(
   Command.withDescription("Delete posts"),
@@ -54,19 +54,19 @@ const list = Command.make("list", {
   )
 }, ({ resolved }) =>
   Effect.gen(function*() {
-    const reports = yield* moderation.reports(resolved)
+    const reports = yield* Moderation.reports(resolved)
     const people = new Set(reports.flatMap(({ reporter, target }) => reporter === null ? [target] : [reporter, target]))
     const rows = people.size === 0 ? [] : yield* (yield* AccountStore).byIds([...people])
     const names = new Map(rows.map((row) => [row.id as bigint, row.username]))
     yield* Console.log(
       reports.length === 0 ? "no reports" : reports.map((report) => describe(names, report)).join("\n")
     )
-  }).pipe(adminLayer.withStores)).pipe(Command.withDescription("List the newest open reports"))
+  }).pipe(AdminLayer.withStores)).pipe(Command.withDescription("List the newest open reports"))
 
 const resolve = Command.make("resolve", { id, reason }, ({ id, reason }) =>
-  moderation.resolve(id, reason).pipe(
+  Moderation.resolve(id, reason).pipe(
     Effect.tap((report) => Console.log(`report ${report.id} is resolved`)),
-    adminLayer.withStores
+    AdminLayer.withStores
   )).pipe(Command.withDescription("Resolve a report"))
 
 export const reports = Command.make("reports").pipe(

@@ -2,11 +2,11 @@
 import { warnOnce } from "@rookery/observe/OldNames"
 import { Effect } from "effect"
 import { Command } from "effect/cli"
-import * as archive from "./Archive.ts"
+import * as Archive from "./Archive.ts"
 
 export const command = Command.make("past").pipe(
   Command.withDescription("The old name of the command archive"),
-  Command.withSubcommands(archive.subcommands),
+  Command.withSubcommands(Archive.subcommands),
   Command.provideEffectDiscard(Effect.sync(() => warnOnce("rookery past"))),
   Command.unlisted
 )

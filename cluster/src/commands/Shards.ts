@@ -6,18 +6,18 @@ import { changeShardCount } from "@rookery/store/db/ShardCount"
 import { Console, Effect } from "effect"
 import { Argument, Command } from "effect/cli"
 import { AdminError } from "../admin/AdminError.ts"
-import * as adminLayer from "../admin/AdminLayer.ts"
-import * as progressBar from "../admin/ProgressBar.ts"
+import * as AdminLayer from "../admin/AdminLayer.ts"
+import * as ProgressBar from "../admin/ProgressBar.ts"
 import { LOCK } from "../dependencies/DatabaseLock.ts"
-import * as derive from "../programs/Derive.ts"
+import * as Derive from "../programs/Derive.ts"
 import * as LocalSharding from "../sharding/LocalSharding.ts"
 
 const name = settings.shardsPerGroup.name
 
 const change = Effect.fnUntraced(function*(count: number) {
-  const knobs = derive.knobs({ ...(yield* load), shardsPerGroup: count })
+  const knobs = Derive.knobs({ ...(yield* load), shardsPerGroup: count })
   const { shardOf } = yield* Effect.provide(ShardDirectory.make, LocalSharding.layer(knobs))
-  const progress = progressBar.start("accounts", 1, 0)
+  const progress = ProgressBar.start("accounts", 1, 0)
   const isDone = yield* changeShardCount({
     count,
     lock: LOCK,
@@ -42,5 +42,5 @@ export const command = Command.make("shards", {
         message: `${count} cannot be the number of shards: ${settings.shardsPerGroup.allowed}`
       })
     }
-    yield* adminLayer.withAnyShardCount(change(count))
+    yield* AdminLayer.withAnyShardCount(change(count))
   })).pipe(Command.withDescription("Change the number of shards of the stopped database, for more runners"))

@@ -4,11 +4,11 @@ import { reloadAllWindows, reloadWindow } from "@rookery/store/timelines/WindowR
 import { Console, Effect, Option } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import { SqlClient } from "effect/sql"
-import * as accounts from "../admin/Accounts.ts"
+import * as Accounts from "../admin/Accounts.ts"
 import { AdminError } from "../admin/AdminError.ts"
-import * as adminLayer from "../admin/AdminLayer.ts"
+import * as AdminLayer from "../admin/AdminLayer.ts"
 import * as database from "../admin/Database.ts"
-import * as explainTimeline from "../admin/ExplainTimeline.ts"
+import * as ExplainTimeline from "../admin/ExplainTimeline.ts"
 import { count } from "../admin/Figures.ts"
 import { withSteps } from "../admin/ProgressBar.ts"
 
@@ -19,7 +19,7 @@ const explain = Command.make("explain", {
   post: Argument.String("post").pipe(Argument.withDescription("id or address of the post"))
 }, ({ post, reader }) =>
   Effect.gen(function*() {
-    const { isShown, sentence } = yield* explainTimeline.explain(
+    const { isShown, sentence } = yield* ExplainTimeline.explain(
       reader,
       post,
       yield* database.findPublicUrl(yield* load)
@@ -27,12 +27,12 @@ const explain = Command.make("explain", {
     yield* Console.log(
       `${isShown ? "The home timeline has the post" : "The home timeline does not have the post"}: ${sentence}.`
     )
-  }).pipe(Effect.scoped, adminLayer.withStores)).pipe(
+  }).pipe(Effect.scoped, AdminLayer.withStores)).pipe(
     Command.withDescription("Say why a post is in a person's home timeline, or why it is not")
   )
 
 const rebuildOne = Effect.fnUntraced(function*(name: string) {
-  const { id, remote, username } = yield* accounts.find(name)
+  const { id, remote, username } = yield* Accounts.find(name)
   if (remote) {
     return yield* new AdminError({
       message: `the account ${username} belongs to another datacenter: rebuild its timeline there`
@@ -61,7 +61,7 @@ const rebuild = Command.make(
   },
   Effect.fnUntraced(function*({ all, reader }) {
     if (all === Option.isSome(reader)) return yield* new AdminError({ message: "give either a name or --all" })
-    yield* adminLayer.withStores(Option.isSome(reader) ? rebuildOne(reader.value) : rebuildAll)
+    yield* AdminLayer.withStores(Option.isSome(reader) ? rebuildOne(reader.value) : rebuildAll)
   })
 ).pipe(Command.withDescription("Drop home timelines from memory and from snapshots, and load them from the database"))
 

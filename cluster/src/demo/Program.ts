@@ -6,11 +6,11 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import { isFree } from "../local/FreePort.ts"
-import * as commandLine from "../programs/CommandLine.ts"
+import * as CommandLine from "../programs/CommandLine.ts"
 import type { OnReady } from "../programs/SingleProcess.ts"
-import * as start from "../programs/Start.ts"
+import * as Start from "../programs/Start.ts"
 import { version } from "../programs/Version.ts"
-import * as logs from "../telemetry/Logs.ts"
+import * as Logs from "../telemetry/Logs.ts"
 import { laterPosts, visitor } from "./Community.ts"
 import { drawAll, seed } from "./Seed.ts"
 
@@ -62,7 +62,7 @@ Open ${url}/log-in in a browser, or use any Mastodon client:
   Password: ${password}
 
 This account owns the demo. All people and posts are sample data.
-Ctrl-C stops the demo and deletes its data. To run your own server: ${commandLine.start}
+Ctrl-C stops the demo and deletes its data. To run your own server: ${CommandLine.start}
 `
 
 const failed = (cause: unknown): AdminError =>
@@ -90,5 +90,5 @@ export const program = Effect.scoped(Effect.gen(function*() {
     )
     yield* Effect.forkIn(later, scope)
   })
-  yield* Effect.provide(start.run(configuration, fill), logs.layer(configuration))
+  yield* Effect.provide(Start.run(configuration, fill), Logs.layer(configuration))
 }))

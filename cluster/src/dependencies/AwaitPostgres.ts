@@ -1,5 +1,5 @@
 /** Waits for Postgres when a program starts. Fails if the server's version is too old. */
-import * as client from "@rookery/store/db/Client"
+import * as Client from "@rookery/store/db/Client"
 import { requireVersion } from "@rookery/store/db/ServerVersion"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
@@ -11,4 +11,4 @@ export const awaitPostgres = (url: string, retryPolicy: RetryPolicy, application
     const sql = yield* SqlClient.SqlClient
     yield* awaitDependency({ name: "Postgres", setting: "DATABASE_URL", url, probe: sql`SELECT 1`, retryPolicy })
     yield* requireVersion
-  }).pipe(Effect.provide(client.operatorLayer({ url: Redacted.make(url), applicationName })))
+  }).pipe(Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName })))

@@ -4,7 +4,7 @@ import * as GraphJob from "@rookery/graph/jobs/GraphJob"
 import type { GraphRunStore } from "@rookery/store/graph/GraphRunStore"
 import { Layer } from "effect"
 import type { Sharding } from "effect/cluster"
-import * as derive from "../programs/Derive.ts"
+import * as Derive from "../programs/Derive.ts"
 
 export const layer = (configuration: Configuration): Layer.Layer<never, never, GraphRunStore | Sharding.Sharding> =>
-  Layer.effectDiscard(GraphJob.start(derive.graphJob(configuration)))
+  Layer.effectDiscard(GraphJob.start(Derive.graphJob(configuration)))

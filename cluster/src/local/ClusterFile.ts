@@ -1,7 +1,7 @@
 /** `cluster.json` describes a running local cluster for the CLI, for scripts and for people. */
 import { Schema } from "effect"
 import { join } from "node:path"
-import * as stateFile from "./StateFile.ts"
+import * as StateFile from "./StateFile.ts"
 
 const MemberEntry = Schema.Struct({
   /** Only with several datacenters. */
@@ -46,11 +46,11 @@ const pathIn = (folder: string): string => join(folder, "cluster.json")
 
 /** Writes the file and returns its path. */
 export const write = async (folder: string, entry: ClusterEntry): Promise<string> => {
-  await stateFile.write(pathIn(folder), entry)
+  await StateFile.write(pathIn(folder), entry)
   return pathIn(folder)
 }
 
-export const remove = (folder: string): Promise<void> => stateFile.remove(pathIn(folder))
+export const remove = (folder: string): Promise<void> => StateFile.remove(pathIn(folder))
 
 /** Undefined if no local cluster runs on this folder. */
-export const read = (folder: string): Promise<ClusterEntry | undefined> => stateFile.read(pathIn(folder), ClusterEntry)
+export const read = (folder: string): Promise<ClusterEntry | undefined> => StateFile.read(pathIn(folder), ClusterEntry)

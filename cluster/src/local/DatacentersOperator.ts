@@ -5,22 +5,22 @@
 import { Effect } from "effect"
 import type { LocalDatacenter } from "./LocalDatacenter.ts"
 import type { LocalDatacenters } from "./LocalDatacenters.ts"
-import * as operator from "./Operator.ts"
+import * as Operator from "./Operator.ts"
 
 const HELP = `cut A B [--one-way]        cut the link between A and B, or only from A to B
 heal A B                   restore the link; delayed data continues
 stop-datacenter NAME       stop its members and servers
 start-datacenter NAME      start it again, with the same addresses and data
 NAME COMMAND               run one of these commands in that datacenter:
-${operator.HELP.split("\n").slice(0, 5).map((line) => `  ${line}`).join("\n")}
+${Operator.HELP.split("\n").slice(0, 5).map((line) => `  ${line}`).join("\n")}
 status                     show the datacenters, members and addresses
 help                       show this help
 quit                       stop everything`
 
-const answer = (ok: boolean, text: string): Effect.Effect<operator.Answer> => Effect.succeed({ ok, text })
+const answer = (ok: boolean, text: string): Effect.Effect<Operator.Answer> => Effect.succeed({ ok, text })
 
 /** Executes one command line. Never fails; the answer contains the error. */
-export const execute = (local: LocalDatacenters, line: string): Effect.Effect<operator.Answer> => {
+export const execute = (local: LocalDatacenters, line: string): Effect.Effect<Operator.Answer> => {
   const [verb = "", ...rest] = line.trim().toLowerCase().split(/\s+/)
   if (verb === "help" || verb === "") return answer(true, HELP)
   if ((verb === "quit" || verb === "exit") && rest.length === 0) {
@@ -42,7 +42,7 @@ const changeLink = (
   { network }: LocalDatacenters,
   verb: "cut" | "heal",
   words: ReadonlyArray<string>
-): Effect.Effect<operator.Answer> => {
+): Effect.Effect<Operator.Answer> => {
   const [from = "", to = "", option, ...rest] = words
   const isOneWay = verb === "cut" && option === "--one-way"
   const known = network.datacenters.includes(from) && network.datacenters.includes(to) && from !== to
@@ -63,7 +63,7 @@ const changeDatacenter = (
   local: LocalDatacenters,
   verb: "stop-datacenter" | "start-datacenter",
   [name, ...rest]: ReadonlyArray<string>
-): Effect.Effect<operator.Answer> => {
+): Effect.Effect<Operator.Answer> => {
   const datacenter = find(local, name)
   if (datacenter === undefined || rest.length > 0) {
     return answer(false, `"${verb}" needs one of ${local.network.datacenters.join(", ")}`)
@@ -76,13 +76,13 @@ const changeDatacenter = (
 }
 
 /** `quit` and `help` are excluded, since they concern all datacenters. */
-const inDatacenter = (datacenter: LocalDatacenter, line: string): Effect.Effect<operator.Answer> => {
+const inDatacenter = (datacenter: LocalDatacenter, line: string): Effect.Effect<Operator.Answer> => {
   const cluster = datacenter.cluster()
   if (cluster === undefined) {
     return answer(false, `${datacenter.name} is stopped; start it with: start-datacenter ${datacenter.name}`)
   }
   return /^(add|stop|kill|pause|continue|status)\b/.test(line)
-    ? operator.execute(cluster, line)
+    ? Operator.execute(cluster, line)
     : answer(false, `not understood: ${datacenter.name} ${line}\n${HELP}`)
 }
 
@@ -101,7 +101,7 @@ export const describeDatacenter = (datacenter: LocalDatacenter): string => {
     `  Postgres  ${cluster.postgresUrl}`,
     `  Redis     ${cluster.redisUrl}`,
     `  NATS      ${cluster.natsUrl}`,
-    ...cluster.members().map((member) => `  ${operator.describe(member)}`)
+    ...cluster.members().map((member) => `  ${Operator.describe(member)}`)
   ].join("\n")
 }
 

@@ -1,6 +1,6 @@
 /** Simulates the network between datacenters on one machine: latency, packet loss and cuts. */
 import type { Effect, Scope } from "effect"
-import * as Flow from "../servers/LinkFlow.ts"
+import * as LinkFlow from "../servers/LinkFlow.ts"
 import * as LinkProxy from "../servers/LinkProxy.ts"
 
 export interface LinkNetwork {
@@ -34,11 +34,11 @@ export const make = (options: Options): LinkNetwork => {
   const directions = new Map(
     datacenters.flatMap((from) =>
       datacenters.filter((to) => to !== from).map((to) =>
-        [`${from}>${to}`, Flow.makeDirection(latencyMillis, loss)] as const
+        [`${from}>${to}`, LinkFlow.makeDirection(latencyMillis, loss)] as const
       )
     )
   )
-  const directionOf = (from: string, to: string): Flow.LinkDirection => {
+  const directionOf = (from: string, to: string): LinkFlow.LinkDirection => {
     const found = directions.get(`${from}>${to}`)
     if (found === undefined) throw new RangeError(`there is no link from ${from} to ${to}`)
     return found
@@ -46,15 +46,15 @@ export const make = (options: Options): LinkNetwork => {
   return {
     datacenters,
     cut: (from, to, oneWay = false) => {
-      Flow.change(directionOf(from, to), { isCut: true })
-      if (!oneWay) Flow.change(directionOf(to, from), { isCut: true })
+      LinkFlow.change(directionOf(from, to), { isCut: true })
+      if (!oneWay) LinkFlow.change(directionOf(to, from), { isCut: true })
     },
     heal: (one, other) => {
-      Flow.change(directionOf(one, other), { isCut: false })
-      Flow.change(directionOf(other, one), { isCut: false })
+      LinkFlow.change(directionOf(one, other), { isCut: false })
+      LinkFlow.change(directionOf(other, one), { isCut: false })
     },
     isCut: (from, to) => directionOf(from, to).isCut,
-    setConditions: (conditions) => directions.forEach((each) => Flow.change(each, conditions)),
+    setConditions: (conditions) => directions.forEach((each) => LinkFlow.change(each, conditions)),
     proxy: (from, to, target) =>
       LinkProxy.start({ target, conditions: { forth: directionOf(from, to), back: directionOf(to, from) }, random })
   }

@@ -3,8 +3,8 @@
  * users and passwords.
  */
 import type { LinkCredentials } from "@rookery/config/LinkCredentials"
-import * as linkNames from "@rookery/datacenters/nats/LinkNames"
-import * as serverConfiguration from "@rookery/datacenters/nats/ServerConfiguration"
+import * as LinkNames from "@rookery/datacenters/nats/LinkNames"
+import * as ServerConfiguration from "@rookery/datacenters/nats/ServerConfiguration"
 import { Effect, type Scope } from "effect"
 import { randomBytes } from "node:crypto"
 import { rm } from "node:fs/promises"
@@ -57,7 +57,7 @@ export const make = Effect.fnUntraced(
 
 interface Plan {
   readonly datacenters: ReadonlyArray<string>
-  readonly passwords: serverConfiguration.NatsLinks["passwords"]
+  readonly passwords: ServerConfiguration.NatsLinks["passwords"]
   readonly ports: ReadonlyMap<string, { readonly port: number; readonly leafPort: number }>
   readonly folderOf: (datacenter: string) => string
   readonly network: LinkNetwork
@@ -71,7 +71,7 @@ const makeOne = Effect.fnUntraced(function*(plan: Plan, own: string) {
     const target = () => ({ host: "127.0.0.1", port: plan.ports.get(origin)!.leafPort })
     leafRemotes[origin] = `127.0.0.1:${(yield* plan.network.proxy(own, origin, target)).port}`
   }
-  const links: serverConfiguration.NatsLinks = {
+  const links: ServerConfiguration.NatsLinks = {
     own,
     datacenters: plan.datacenters,
     passwords: plan.passwords,
@@ -88,14 +88,14 @@ const makeOne = Effect.fnUntraced(function*(plan: Plan, own: string) {
     url: `nats://127.0.0.1:${port}`,
     leafUrl: `nats-leaf://127.0.0.1:${leafPort}`,
     credentials: credentialsOf(plan, own),
-    start: NatsServer.start({ folder, port, configuration: serverConfiguration.make(links, ".") }, plan.supervision),
+    start: NatsServer.start({ folder, port, configuration: ServerConfiguration.make(links, ".") }, plan.supervision),
     wipe: Effect.promise(() => rm(join(folder, "jetstream"), { recursive: true, force: true }))
   }
   return one
 })
 
 const credentialsOf = ({ datacenters, passwords }: Plan, own: string): LinkCredentials => {
-  const userIn = (origin: string) => ({ user: linkNames.user(origin, own), password: passwords[origin]![own]! })
+  const userIn = (origin: string) => ({ user: LinkNames.user(origin, own), password: passwords[origin]![own]! })
   const others = datacenters.filter((name) => name !== own)
   return { own: userIn(own), others: Object.fromEntries(others.map((origin) => [origin, userIn(origin)])) }
 }

@@ -7,7 +7,7 @@ import { Effect, Exit, Scope } from "effect"
 import { writeFile } from "node:fs/promises"
 import { join, resolve } from "node:path"
 import * as EmbeddedPostgres from "../servers/EmbeddedPostgres.ts"
-import * as Flow from "../servers/LinkFlow.ts"
+import * as LinkFlow from "../servers/LinkFlow.ts"
 import * as LinkProxy from "../servers/LinkProxy.ts"
 import * as RedisServer from "../servers/RedisServer.ts"
 import type { ServerError } from "../servers/ServerProcess.ts"
@@ -15,7 +15,7 @@ import { findFreePort } from "./FreePort.ts"
 import type { LinkedNats } from "./LinkedNats.ts"
 import type { LinkNetwork } from "./LinkNetwork.ts"
 import * as LocalCluster from "./LocalCluster.ts"
-import * as stateFile from "./StateFile.ts"
+import * as StateFile from "./StateFile.ts"
 
 export interface Members {
   readonly runners: number
@@ -117,7 +117,7 @@ const startFrontProxies = Effect.fnUntraced(function*({ name, shared }: State) {
   const frontUrls = new Map<string, string>()
   for (const to of shared.names) {
     const target = () => anyFront(shared, to)
-    const inside = { target, conditions: { forth: Flow.makeDirection(0, 0), back: Flow.makeDirection(0, 0) } }
+    const inside = { target, conditions: { forth: LinkFlow.makeDirection(0, 0), back: LinkFlow.makeDirection(0, 0) } }
     const proxy = to === name ? LinkProxy.start(inside) : shared.network.proxy(name, to, target)
     frontUrls.set(to, `http://127.0.0.1:${(yield* proxy).port}`)
   }
@@ -150,8 +150,8 @@ const writeFiles = async (state: State, frontUrls: ReadonlyMap<string, string>):
       }
     })
   }
-  await stateFile.write(topologyFile(state), topology)
-  await stateFile.write(credentialsFile(state), shared.nats.get(name)!.credentials)
+  await StateFile.write(topologyFile(state), topology)
+  await StateFile.write(credentialsFile(state), shared.nats.get(name)!.credentials)
 }
 
 const start = (state: State, members: Members): Effect.Effect<void, StartError> =>

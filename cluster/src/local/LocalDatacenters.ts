@@ -8,7 +8,7 @@ import { join } from "node:path"
 import * as LinkedNats from "./LinkedNats.ts"
 import * as LinkNetwork from "./LinkNetwork.ts"
 import type * as LocalCluster from "./LocalCluster.ts"
-import * as Datacenter from "./LocalDatacenter.ts"
+import * as LocalDatacenter from "./LocalDatacenter.ts"
 
 export interface Options extends Pick<LocalCluster.Options, "folder" | "postgresSettings" | "env" | "supervision"> {
   /** In the order of the topology. See {@link namesOf}. */
@@ -27,9 +27,9 @@ export interface Options extends Pick<LocalCluster.Options, "folder" | "postgres
 }
 
 export interface LocalDatacenters {
-  readonly datacenters: ReadonlyArray<Datacenter.LocalDatacenter>
+  readonly datacenters: ReadonlyArray<LocalDatacenter.LocalDatacenter>
   /** Throws `RangeError` if there is no datacenter with this name. */
-  readonly datacenter: (name: string) => Datacenter.LocalDatacenter
+  readonly datacenter: (name: string) => LocalDatacenter.LocalDatacenter
   /** Cuts and restores the links between datacenters. */
   readonly network: LinkNetwork.LinkNetwork
 }
@@ -58,11 +58,11 @@ export const make = Effect.fnUntraced(function*(options: Options) {
   })
   const nats = yield* LinkedNats.make((name) => join(folder, name, "nats"), network, options.supervision)
   const machines = new Map(names.map((name, i) => [name, machinesOf(i, names.length)]))
-  const shared: Datacenter.SharedParts = { names, network, nats, machines, all: new Map() }
+  const shared: LocalDatacenter.SharedParts = { names, network, nats, machines, all: new Map() }
   for (const name of names) {
     shared.all.set(
       name,
-      yield* Datacenter.make(shared, name, {
+      yield* LocalDatacenter.make(shared, name, {
         folder: join(folder, name),
         checkout: options.checkoutOf?.(name),
         postgresSettings: options.postgresSettings,

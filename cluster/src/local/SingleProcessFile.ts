@@ -1,7 +1,7 @@
 /** `one.json` says where the single process runs, so that the CLI can share its embedded database. */
 import { Schema } from "effect"
 import { join } from "node:path"
-import * as stateFile from "./StateFile.ts"
+import * as StateFile from "./StateFile.ts"
 
 const SingleProcessEntry = Schema.Struct({
   pid: Schema.Int,
@@ -14,10 +14,10 @@ export type SingleProcessEntry = typeof SingleProcessEntry.Type
 const pathIn = (folder: string): string => join(folder, "one.json")
 
 export const write = (folder: string, entry: SingleProcessEntry): Promise<void> =>
-  stateFile.write(pathIn(folder), entry)
+  StateFile.write(pathIn(folder), entry)
 
-export const remove = (folder: string): Promise<void> => stateFile.remove(pathIn(folder))
+export const remove = (folder: string): Promise<void> => StateFile.remove(pathIn(folder))
 
 /** Undefined if no single process runs on this folder. */
 export const read = (folder: string): Promise<SingleProcessEntry | undefined> =>
-  stateFile.read(pathIn(folder), SingleProcessEntry)
+  StateFile.read(pathIn(folder), SingleProcessEntry)

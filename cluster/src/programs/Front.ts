@@ -7,9 +7,9 @@ import type { OtherDatacenters } from "../dependencies/OtherDatacenters.ts"
 import * as WebApp from "../dependencies/WebApp.ts"
 import { withPorts } from "../local/FreePort.ts"
 import * as MemberExits from "../sharding/MemberExits.ts"
-import * as logs from "../telemetry/Logs.ts"
-import * as derive from "./Derive.ts"
-import * as member from "./Member.ts"
+import * as Logs from "../telemetry/Logs.ts"
+import * as Derive from "./Derive.ts"
+import * as Member from "./Member.ts"
 import { serveClients } from "./ServeClients.ts"
 
 const logSetupLink = (setupLink: Effect.Effect<string | undefined, StoreError>): Effect.Effect<void> =>
@@ -26,8 +26,8 @@ const logSetupLink = (setupLink: Effect.Effect<string | undefined, StoreError>):
 
 export const program = Effect.gen(function*() {
   const configuration = yield* Effect.flatMap(load, withPorts)
-  const settings = derive.front(configuration, member.addressOf(configuration))
-  const web = yield* Effect.provide(WebApp.load(configuration), logs.layer(configuration))
+  const settings = Derive.front(configuration, Member.addressOf(configuration))
+  const web = yield* Effect.provide(WebApp.load(configuration), Logs.layer(configuration))
   const serve = Effect.fnUntraced(function*(others: OtherDatacenters) {
     const ended = Stream.provideService(MemberExits.stream, SqlClient.SqlClient, yield* SqlClient.SqlClient)
     const { readiness, setupLink } = yield* serveClients(settings, yield* others.connectFront(settings), ended, web)
@@ -35,5 +35,5 @@ export const program = Effect.gen(function*() {
     yield* Effect.forkScoped(logSetupLink(setupLink))
     return readiness
   })
-  yield* member.run(configuration, "front", serve)
+  yield* Member.run(configuration, "front", serve)
 })

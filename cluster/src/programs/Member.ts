@@ -8,14 +8,14 @@ import { RunnerAddress } from "effect/cluster"
 import { AdminError } from "../admin/AdminError.ts"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
 import * as OtherDatacenters from "../dependencies/OtherDatacenters.ts"
-import * as processName from "../dependencies/ProcessName.ts"
+import * as ProcessName from "../dependencies/ProcessName.ts"
 import * as Storage from "../dependencies/Storage.ts"
 import * as ClusterSockets from "../sharding/ClusterSockets.ts"
 import { Handover } from "../sharding/Handover.ts"
 import * as SilentRunners from "../sharding/SilentRunners.ts"
 import * as logs from "../telemetry/Logs.ts"
 import * as OpsServer from "../telemetry/OpsServer.ts"
-import * as signals from "../telemetry/ScalingSignals.ts"
+import * as ScalingSignals from "../telemetry/ScalingSignals.ts"
 import * as TraceExport from "../telemetry/TraceExport.ts"
 import * as derive from "./Derive.ts"
 import { announceReady } from "./Main.ts"
@@ -35,7 +35,7 @@ const storageOptions = (configuration: derive.WithPorts, kind: string): Effect.E
   if (postgresUrl === undefined || missing.length > 0) {
     return Effect.fail(new AdminError({ message: `a ${kind} needs ${missing.join(", ")} to be set` }))
   }
-  const name = processName.make(kind, addressOf(configuration), derive.opsUrl(configuration))
+  const name = ProcessName.make(kind, addressOf(configuration), derive.opsUrl(configuration))
   return Effect.succeed({ ...derive.storage(configuration, name), postgresUrl, redisUrl, natsUrl })
 }
 
@@ -94,7 +94,7 @@ export const run = <E>(
     }))
     const others = yield* OtherDatacenters.make(configuration, storage.processName, storage.retryPolicy)
     const readiness = yield* Effect.provideContext(serve(others), infrastructure)
-    yield* signals.start(configuration, [kind])
+    yield* ScalingSignals.start(configuration, [kind])
     yield* Layer.build(OpsServer.layer({ ...configuration, readiness }))
     yield* Effect.provideContext(
       SilentRunners.watch(RunnerAddress.make(configuration.runnerHost, configuration.runnerPort)),

@@ -1,7 +1,7 @@
 /** Updates a database to the schema of this version. */
 import { load } from "@rookery/config/Load"
 import { reasonOf } from "@rookery/observe/ReasonOf"
-import * as client from "@rookery/store/db/Client"
+import * as Client from "@rookery/store/db/Client"
 import { checkShardCount, migrate, replaceSharedSettings, requireSchema } from "@rookery/store/db/Migrate"
 import { Console, Effect, Redacted } from "effect"
 import type { SqlClient } from "effect/sql"
@@ -10,17 +10,17 @@ import * as database from "../admin/Database.ts"
 import { awaitPostgres } from "../dependencies/AwaitPostgres.ts"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
 import { enableReplication } from "../dependencies/OtherDatacenters.ts"
-import * as derive from "./Derive.ts"
+import * as Derive from "./Derive.ts"
 
 export const program = Effect.scoped(Effect.gen(function*() {
   const configuration = yield* load
   const found = yield* database.find(configuration)
   yield* on(
     found.url,
-    derive.retryPolicy(configuration),
+    Derive.retryPolicy(configuration),
     configuration.shardsPerGroup,
     Effect.andThen(
-      replaceSharedSettings(derive.clusterWideSettings(configuration), DatabaseLock.LOCK),
+      replaceSharedSettings(Derive.clusterWideSettings(configuration), DatabaseLock.LOCK),
       enableReplication(configuration)
     )
   )
@@ -38,7 +38,7 @@ const cannotMigrate = (error: Error) => {
 /** Waits for the server, migrates, and checks that the database has the same shard count. Then runs `more`. */
 export const on = <E = never>(
   url: string,
-  retryPolicy: ReturnType<typeof derive.retryPolicy>,
+  retryPolicy: ReturnType<typeof Derive.retryPolicy>,
   shardsPerGroup: number,
   more: Effect.Effect<void, E, SqlClient.SqlClient> = Effect.void
 ) =>
@@ -49,4 +49,4 @@ export const on = <E = never>(
     yield* requireSchema
     yield* checkShardCount(shardsPerGroup)
     yield* more
-  }).pipe(Effect.provide(client.operatorLayer({ url: Redacted.make(url), applicationName: "rookery migrate" })))
+  }).pipe(Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName: "rookery migrate" })))

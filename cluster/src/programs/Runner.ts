@@ -12,8 +12,8 @@ import * as OverloadLevel from "../jobs/OverloadLevel.ts"
 import * as SearchAndTrends from "../jobs/SearchAndTrends.ts"
 import { withPorts } from "../local/FreePort.ts"
 import * as TracedActors from "../telemetry/TracedActors.ts"
-import * as derive from "./Derive.ts"
-import * as member from "./Member.ts"
+import * as Derive from "./Derive.ts"
+import * as Member from "./Member.ts"
 
 export const program = Effect.gen(function*() {
   const configuration = yield* Effect.flatMap(load, withPorts)
@@ -26,11 +26,11 @@ export const program = Effect.gen(function*() {
       SearchAndTrends.layer(configuration)
     )
     const actors = Layer.provide(
-      Entities.layer(derive.entities(configuration), yield* others.replication, OverloadLevel.forRunner()),
+      Entities.layer(Derive.entities(configuration), yield* others.replication, OverloadLevel.forRunner()),
       TracedActors.layer
     )
     yield* Layer.build(Layer.mergeAll(actors, tables))
     return Effect.sync(() => Dependencies.stateOf())
   })
-  yield* member.run(configuration, "runner", serve)
+  yield* Member.run(configuration, "runner", serve)
 })

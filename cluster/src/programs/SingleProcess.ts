@@ -9,10 +9,10 @@ import { refuseNewerSchema } from "@rookery/store/db/Migrate"
 import { Effect, Layer, Stream } from "effect"
 import { join } from "node:path"
 import type { AdminError } from "../admin/AdminError.ts"
-import * as adminInvalidations from "../admin/AdminInvalidations.ts"
+import * as AdminInvalidations from "../admin/AdminInvalidations.ts"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
 import * as OtherDatacenters from "../dependencies/OtherDatacenters.ts"
-import * as processName from "../dependencies/ProcessName.ts"
+import * as ProcessName from "../dependencies/ProcessName.ts"
 import * as Storage from "../dependencies/Storage.ts"
 import * as WebApp from "../dependencies/WebApp.ts"
 import * as Archive from "../jobs/Archive.ts"
@@ -25,17 +25,17 @@ import { withPorts } from "../local/FreePort.ts"
 import * as SingleProcessFile from "../local/SingleProcessFile.ts"
 import * as LocalSharding from "../sharding/LocalSharding.ts"
 import * as OpsServer from "../telemetry/OpsServer.ts"
-import * as signals from "../telemetry/ScalingSignals.ts"
+import * as ScalingSignals from "../telemetry/ScalingSignals.ts"
 import * as TracedActors from "../telemetry/TracedActors.ts"
 import * as TraceExport from "../telemetry/TraceExport.ts"
 import * as derive from "./Derive.ts"
 import { announceReady } from "./Main.ts"
-import * as migrate from "./Migrate.ts"
+import * as Migrate from "./Migrate.ts"
 import { serveClients } from "./ServeClients.ts"
 import { type Addresses, welcome } from "./Welcome.ts"
 
 const nameOf = (configuration: derive.WithPorts): string =>
-  processName.make("one", "alone", derive.opsUrl(configuration))
+  ProcessName.make("one", "alone", derive.opsUrl(configuration))
 
 const layerInfrastructure = (configuration: derive.WithPorts, postgresUrl: string) => {
   const { natsUrl, redisUrl } = configuration
@@ -75,7 +75,7 @@ export type OnReady = (addresses: Addresses) => Effect.Effect<void, AdminError>
 export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boolean, onReady?: OnReady) =>
   Effect.gen(function*() {
     const configuration = yield* withPorts(given)
-    yield* migrate.on(postgresUrl, derive.retryPolicy(configuration), configuration.shardsPerGroup, refuseNewerSchema)
+    yield* Migrate.on(postgresUrl, derive.retryPolicy(configuration), configuration.shardsPerGroup, refuseNewerSchema)
     yield* TraceExport.start(configuration, { serviceName: "rookery", serviceVersion: derive.version })
     const infrastructure = yield* Layer.build(layerInfrastructure(configuration, postgresUrl))
     const others = yield* OtherDatacenters.make(configuration, nameOf(configuration), derive.retryPolicy(configuration))
@@ -91,7 +91,7 @@ export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boo
         Archive.layer(configuration),
         GraphJob.layer(configuration),
         SearchAndTrends.layer(configuration),
-        adminInvalidations.layerListener
+        AdminInvalidations.layerListener
       ).pipe(
         Layer.provide(Layer.succeedContext(infrastructure))
       )
@@ -105,7 +105,7 @@ export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boo
       Effect.provideContext(infrastructure),
       Effect.provideContext(actors)
     )
-    yield* signals.start(configuration, ["front", "runner"])
+    yield* ScalingSignals.start(configuration, ["front", "runner"])
     yield* Layer.build(OpsServer.layer({ ...configuration, readiness: listening.readiness }))
     const url = derive.urlOf(configuration.host, listening.port)
     if (isEmbedded) yield* noteWhere(configuration.dataDir, { pid: process.pid, postgresUrl, url })

@@ -8,10 +8,10 @@ import { existsSync } from "node:fs"
 import { resolve } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import { embeddedFolder } from "../admin/Database.ts"
-import * as dataFolder from "../local/DataFolder.ts"
+import * as DataFolder from "../local/DataFolder.ts"
 import * as EmbeddedPostgres from "../servers/EmbeddedPostgres.ts"
-import * as logs from "../telemetry/Logs.ts"
-import * as main from "./Main.ts"
+import * as Logs from "../telemetry/Logs.ts"
+import * as Main from "./Main.ts"
 import type { OnReady } from "./SingleProcess.ts"
 
 const loadServer = () => import("./SingleProcess.ts")
@@ -36,13 +36,13 @@ export const run = Effect.fnUntraced(function*(configuration: Configuration, onR
 const startEmbedded = (configuration: Configuration, lost: Deferred.Deferred<never, AdminError>) => {
   const { connectAttemptsMax: attemptsMax, connectPauseMillis: pauseMillis, dataDir } = configuration
   const onGivenUp = (error: Error) =>
-    Effect.andThen(main.exitWithError(error), Deferred.fail(lost, new AdminError({ message: error.message })))
+    Effect.andThen(Main.exitWithError(error), Deferred.fail(lost, new AdminError({ message: error.message })))
   const folder = embeddedFolder(dataDir)
   // Loading blocks this thread, so PostgreSQL is spawned first. Only the creation of a database takes longer than
   // loading.
   if (!existsSync(folder)) preloadServer()
   return Effect.andThen(
-    dataFolder.lock(dataDir),
+    DataFolder.lock(dataDir),
     EmbeddedPostgres.start({ folder, onSpawned: preloadServer }, { attemptsMax, pauseMillis, onGivenUp }).pipe(
       Effect.map(({ socketUrl }) => socketUrl),
       Effect.mapError((error) => new AdminError({ message: error.message }))
@@ -51,5 +51,5 @@ const startEmbedded = (configuration: Configuration, lost: Deferred.Deferred<nev
 }
 
 export const program = Effect.scoped(
-  Effect.flatMap(load, (configuration) => Effect.provide(run(configuration), logs.layer(configuration)))
+  Effect.flatMap(load, (configuration) => Effect.provide(run(configuration), Logs.layer(configuration)))
 )

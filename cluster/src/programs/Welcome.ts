@@ -3,7 +3,7 @@ import type { Configuration } from "@rookery/config/Load"
 import { withoutPassword } from "@rookery/config/Setting"
 import { settings } from "@rookery/config/Settings"
 import { resolve } from "node:path"
-import * as commandLine from "./CommandLine.ts"
+import * as CommandLine from "./CommandLine.ts"
 
 /** Settings that the CLI needs with the same values as the server, to find its database and to create ids. */
 const commandLineSettings = [
@@ -72,10 +72,10 @@ export const welcome = (version: string, { opsUrl, setupLink, url }: Addresses, 
   return `
 Rookery ${version} is running at ${url}
 ${waysIn(url, where)}
-${setup(setupLink, prefix + commandLine.rookery)}
+${setup(setupLink, prefix + CommandLine.rookery)}
 For scripts, in another terminal${hiddenPassword(where)}:
-  ${prefix}${commandLine.rookery} accounts create ada --email ada@example.org --password correct-horse
-  TOKEN=$(${prefix}${commandLine.quietRookery} accounts token ada)
+  ${prefix}${CommandLine.rookery} accounts create ada --email ada@example.org --password correct-horse
+  TOKEN=$(${prefix}${CommandLine.quietRookery} accounts token ada)
   curl ${at("/api/v1/statuses")} -H "Authorization: Bearer $TOKEN" -d status="Hello, Rookery"
   curl ${at("/api/v1/timelines/home")} -H "Authorization: Bearer $TOKEN"
 

@@ -6,7 +6,7 @@
  */
 import { Effect, type Scope } from "effect"
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net"
-import * as Flow from "./LinkFlow.ts"
+import * as LinkFlow from "./LinkFlow.ts"
 
 export interface Options {
   /** Returns the address to connect to, for each new connection. If it returns undefined, the connection is closed. */
@@ -20,8 +20,8 @@ export interface Options {
  */
 export interface Conditions {
   /** From the caller to the target, and back. */
-  readonly forth: Flow.LinkDirection
-  readonly back: Flow.LinkDirection
+  readonly forth: LinkFlow.LinkDirection
+  readonly back: LinkFlow.LinkDirection
 }
 
 export interface LinkProxy {
@@ -86,7 +86,7 @@ const carry = (options: Options, caller: Socket, onEnd: () => void): () => void 
   }
   // A reset is passed on without delay. It carries no data, and the connection ends anyway.
   for (const socket of [caller, called]) socket.on("error", end).on("close", end)
-  const stopForth = Flow.pump(caller, called, conditions.forth, conditions.back, random)
-  const stopBack = Flow.pump(called, caller, conditions.back, conditions.forth, random)
+  const stopForth = LinkFlow.pump(caller, called, conditions.forth, conditions.back, random)
+  const stopBack = LinkFlow.pump(called, caller, conditions.back, conditions.forth, random)
   return end
 }

@@ -6,7 +6,7 @@ import { Effect, Layer, Redacted } from "effect"
 import { inject } from "vitest"
 import { type AccountRow, AccountStore } from "../src/accounts/AccountStore.ts"
 import { AuthorStore } from "../src/author/AuthorStore.ts"
-import * as Stores from "../src/db/AllStores.ts"
+import * as AllStores from "../src/db/AllStores.ts"
 import * as Client from "../src/db/Client.ts"
 import { migrate } from "../src/db/Migrate.ts"
 import { ModerationStore } from "../src/moderation/ModerationStore.ts"
@@ -27,7 +27,7 @@ const url = () =>
 export const makeLayer = () =>
   Layer.unwrap(Effect.map(url(), (address) => {
     const settings = { url: Redacted.make(address), maxConnections: 16, applicationName: "store tests" }
-    return Layer.provideMerge(Stores.layer, Client.layer(settings))
+    return Layer.provideMerge(AllStores.layer, Client.layer(settings))
   }))
 
 /** The same with the connections of an operator's command, which have no time limits. */
@@ -37,7 +37,7 @@ export const makeOperatorLayer = () =>
       url(),
       (address) =>
         Layer.provideMerge(
-          Stores.layer,
+          AllStores.layer,
           Client.operatorLayer({ url: Redacted.make(address), applicationName: "store tests" })
         )
     )

@@ -4,7 +4,7 @@
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Post, PostDraft } from "@rookery/domain/posts/Post"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { Override } from "@rookery/domain/timelines/FanoutMode"
 import type { Entry, PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Author } from "@rookery/protocol/Author"
@@ -127,7 +127,7 @@ export const make = Effect.fnUntraced(function*(options: Options) {
   const edit = (by: AccountId, post: PostId, change: EditText) =>
     withRetries(
       `edit of ${post}`,
-      postOwner(String(post)).Edit({ by, ...change, mentions: PostParts.namesOf(change.text, "") })
+      postOwner(String(post)).Edit({ by, ...change, mentions: TextTokens.namesOf(change.text, "") })
     )
 
   const remove = (by: AccountId, post: PostId) =>

@@ -5,7 +5,7 @@
  */
 import type { RepliesPolicy } from "@rookery/domain/lists/Lists"
 import { isVisibleToAnyone, reachesFollowers, type Visibility } from "@rookery/domain/posts/Post"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 
 export interface OraclePost {
@@ -165,7 +165,7 @@ const isFiltered = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =
 
 /** The people whom a post mentions. For a repost, those whom the original mentions. */
 const mentionedIn = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigint> =>
-  PostParts.namesOf((originalOf(oracle, post) ?? post).text, "").flatMap((name) => oracle.names.get(name) ?? [])
+  TextTokens.namesOf((originalOf(oracle, post) ?? post).text, "").flatMap((name) => oracle.names.get(name) ?? [])
 
 const answeredBy = (oracle: Oracle, post: OraclePost): bigint | undefined =>
   post.replyTo === null ? undefined : oracle.posts.get(post.replyTo)?.author
@@ -193,7 +193,7 @@ const comesFromFollowee = (oracle: Oracle, reader: bigint, post: OraclePost): bo
 
 const comesFromTag = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
   post.visibility === "public" && post.repostOf === null &&
-  PostParts.tagsOf(post.text).some((tag) => oracle.tags.get(reader)!.has(tag))
+  TextTokens.tagsOf(post.text).some((tag) => oracle.tags.get(reader)!.has(tag))
 
 /** Whether an exclusive list of the reader keeps the author's posts out of the home timeline. */
 export const isInExclusiveList = (oracle: Oracle, reader: bigint, author: bigint): boolean =>

@@ -10,8 +10,8 @@ import type { Settings } from "@rookery/entities/Settings"
 import * as RateLimitsMemory from "@rookery/store/admission/RateLimitsMemory"
 import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import * as SharedResultsAlone from "@rookery/store/cache/SharedResultsAlone"
-import * as PostgresStores from "@rookery/store/db/AllStores"
-import * as Postgres from "@rookery/store/db/Client"
+import * as AllStores from "@rookery/store/db/AllStores"
+import * as Client from "@rookery/store/db/Client"
 import * as Migrate from "@rookery/store/db/Migrate"
 import type { GraphStore } from "@rookery/store/graph/GraphStore"
 import type { IdSource } from "@rookery/store/ids/IdSource"
@@ -68,7 +68,7 @@ export const database = (serverUrl: string) =>
     template: "cluster",
     migrate: (url) =>
       Migrate.migrate.pipe(
-        Effect.provide(Postgres.operatorLayer({ url: Redacted.make(url), applicationName: "test migration" }))
+        Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName: "test migration" }))
       )
   })
 
@@ -86,8 +86,8 @@ const sharding = (entityIdleMillis: number) =>
 
 /** The Postgres stores, with their own connection pool. */
 export const stores = (databaseUrl: string, applicationName: string) =>
-  PostgresStores.layer.pipe(
-    Layer.provideMerge(Postgres.layer({ url: Redacted.make(databaseUrl), maxConnections: 8, applicationName }))
+  AllStores.layer.pipe(
+    Layer.provideMerge(Client.layer({ url: Redacted.make(databaseUrl), maxConnections: 8, applicationName }))
   )
 
 /** The stores and the shards of accounts, as an operator's command has them. */

@@ -1,17 +1,23 @@
 import { describe, it } from "@effect/vitest"
 import { assert } from "@effect/vitest"
-import * as Graph from "../src/GraphGenerator.ts"
+import * as GraphGenerator from "../src/GraphGenerator.ts"
 import { higgsFollowerCounts, higgsFollowers } from "../src/GraphShape.ts"
 
-const followeesOf = (graph: Graph.FollowGraph, account: number) =>
+const followeesOf = (graph: GraphGenerator.FollowGraph, account: number) =>
   graph.followees.subarray(graph.starts[account], graph.starts[account + 1])
 
 describe("a generated graph", () => {
-  const social = Graph.socialGraph({ accounts: 2_000, followsMin: 100, followsMax: 400, seed: 7 })
+  const social = GraphGenerator.socialGraph({ accounts: 2_000, followsMin: 100, followsMax: 400, seed: 7 })
 
   it("is the same for the same seed, and differs for another", () => {
-    assert.deepStrictEqual(Graph.socialGraph({ accounts: 2_000, followsMin: 100, followsMax: 400, seed: 7 }), social)
-    assert.notDeepEqual(Graph.socialGraph({ accounts: 2_000, followsMin: 100, followsMax: 400, seed: 8 }), social)
+    assert.deepStrictEqual(
+      GraphGenerator.socialGraph({ accounts: 2_000, followsMin: 100, followsMax: 400, seed: 7 }),
+      social
+    )
+    assert.notDeepEqual(
+      GraphGenerator.socialGraph({ accounts: 2_000, followsMin: 100, followsMax: 400, seed: 8 }),
+      social
+    )
   })
 
   it("has the right number of follows for everybody, without duplicates or self-follows", () => {
@@ -23,7 +29,7 @@ describe("a generated graph", () => {
   })
 
   it("gives the most popular tenth a large share of the followers", () => {
-    const counts = Graph.followerCounts(social)
+    const counts = GraphGenerator.followerCounts(social)
     const top = counts.subarray(0, 200).reduce((sum, count) => sum + count, 0)
     assert.isAbove(top / social.followees.length, 0.3)
     assert.isAbove(counts[0]!, 10 * counts[1_999]!)
@@ -32,8 +38,8 @@ describe("a generated graph", () => {
 
 describe("authors with readers", () => {
   it("have followers only among the readers, with the given mean", () => {
-    const graph = Graph.authorsWithReaders({ authors: 410, readers: 25_000, mean: 403, seed: 3 })
-    const counts = Graph.followerCounts(graph)
+    const graph = GraphGenerator.authorsWithReaders({ authors: 410, readers: 25_000, mean: 403, seed: 3 })
+    const counts = GraphGenerator.followerCounts(graph)
     assert.isTrue(graph.followees.every((followee) => followee < 410))
     assert.strictEqual(graph.starts[410], 0)
     assert.isTrue(counts.subarray(410).every((count) => count === 0))
@@ -41,15 +47,15 @@ describe("authors with readers", () => {
   })
 
   it("can have given follower counts", () => {
-    const graph = Graph.nested([1, 3], 4)
-    assert.deepStrictEqual([...Graph.followerCounts(graph)], [1, 3, 0, 0, 0, 0])
+    const graph = GraphGenerator.nested([1, 3], 4)
+    assert.deepStrictEqual([...GraphGenerator.followerCounts(graph)], [1, 3, 0, 0, 0, 0])
     assert.deepStrictEqual([...followeesOf(graph, 2)], [0, 1])
   })
 })
 
 describe("the union of two graphs", () => {
   it("keeps all follows, and adds none between the two", () => {
-    const graph = Graph.disjointUnion(Graph.nested([1, 3], 4), Graph.nested([2], 2))
+    const graph = GraphGenerator.disjointUnion(GraphGenerator.nested([1, 3], 4), GraphGenerator.nested([2], 2))
     assert.strictEqual(graph.accounts, 9)
     const all = Array.from({ length: graph.accounts }, (_, account) => [...followeesOf(graph, account)])
     assert.deepStrictEqual(all, [[], [], [0, 1], [1], [1], [], [], [6], [6]])

@@ -4,7 +4,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { step } from "@rookery/store/archive/Archive"
 import { readerOf } from "@rookery/store/archive/Reader"
 import { status } from "@rookery/store/archive/Status"
-import * as Stores from "@rookery/store/db/AllStores"
+import * as AllStores from "@rookery/store/db/AllStores"
 import { int8s, texts } from "@rookery/store/db/Statement"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import * as Seeded from "@rookery/testkit/Seeded"
@@ -22,7 +22,7 @@ const batch = 5_000
 
 const database = Effect.gen(function*() {
   const client = yield* Embedded.database
-  return yield* Layer.build(Layer.provideMerge(Stores.layer, client))
+  return yield* Layer.build(Layer.provideMerge(AllStores.layer, client))
 })
 
 /** Inserts posts in the order of their ids, evenly spread over the month. Returns the mean length of a text. */

@@ -1,6 +1,6 @@
 /** Fills timelines in Redis up to their limit, before a measurement. */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type * as Resp from "./RespClient.ts"
+import type * as RespClient from "./RespClient.ts"
 import type { Way } from "./TimelinesInRedis.ts"
 
 /** Entries in one write, about 2 MB. */
@@ -14,7 +14,7 @@ export const timelineOf = (reader: number): string => `t:${reader}`
 export const idAt = (millis: number, i: number): string => String(Snowflake.make(millis, 1 + (i >> 12), i & 4095))
 
 /** Writes each timeline separately, as feed servers do. Deliveries to timelines made with COPY cost about 10 % more. */
-export const fillTimelines = async (client: Resp.RespClient, way: Way, timelines: number): Promise<void> => {
+export const fillTimelines = async (client: RespClient.RespClient, way: Way, timelines: number): Promise<void> => {
   const start = Date.now() - dayMillis
   const fill = way.fill(Array.from({ length: way.entries }, (_, i) => idAt(start, i)))
   const atOnce = Math.ceil(entriesAtOnce / way.entries)

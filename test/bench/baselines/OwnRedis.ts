@@ -2,7 +2,7 @@
 import * as RedisServer from "@rookery/cluster/servers/RedisServer"
 import { Effect } from "effect"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"
-import * as Resp from "./RespClient.ts"
+import * as RespClient from "./RespClient.ts"
 
 /** Starts Redis with additional arguments. It stops when the scope ends, and its data is deleted. */
 export const start = (args: ReadonlyArray<string> = []) =>
@@ -11,6 +11,6 @@ export const start = (args: ReadonlyArray<string> = []) =>
 /** Opens a connection until the scope ends. */
 export const connect = (port: number) =>
   Effect.acquireRelease(
-    Effect.promise(() => Resp.open(port)),
+    Effect.promise(() => RespClient.open(port)),
     (client) => Effect.sync(client.close)
   )

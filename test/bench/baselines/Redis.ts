@@ -6,7 +6,7 @@ import { Effect } from "effect"
 import { type Bench, type BenchOptions, whole } from "../harness/Bench.ts"
 import { fillTimelines, idAt, timelineOf } from "./FillTimelines.ts"
 import * as OwnRedis from "./OwnRedis.ts"
-import * as Resp from "./RespClient.ts"
+import * as RespClient from "./RespClient.ts"
 import { listScript, type Way, zaddPipelined, zaddScript } from "./TimelinesInRedis.ts"
 
 /** The result of one method. */
@@ -24,7 +24,7 @@ const timelinesAtFull = 20_000
 const postsInFlight = 8
 
 /** Delivers posts for `seconds`. The authors have 403 followers on average. */
-const deliver = async (client: Resp.RespClient, way: Way, timelines: number, seconds: number, seed: number) => {
+const deliver = async (client: RespClient.RespClient, way: Way, timelines: number, seconds: number, seed: number) => {
   const random = Seeded.make(seed)
   const counts = higgsFollowerCounts(403).map((count) => Math.min(count, timelines >> 1))
   const until = performance.now() + seconds * 1000
@@ -49,7 +49,7 @@ const deliver = async (client: Resp.RespClient, way: Way, timelines: number, sec
 const measureWay = Effect.fnUntraced(function*(port: number, way: Way, timelines: number, options: BenchOptions) {
   const client = yield* OwnRedis.connect(port)
   return yield* Effect.promise(async () => {
-    await client.ask(Resp.command("FLUSHALL"))
+    await client.ask(RespClient.command("FLUSHALL"))
     await fillTimelines(client, way, timelines)
     return deliver(client, way, timelines, options.seconds, options.seed)
   })

@@ -3,7 +3,7 @@
  */
 import { PgClient } from "@effect/sql-pg"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
-import * as derive from "@rookery/cluster/programs/Derive"
+import * as Derive from "@rookery/cluster/programs/Derive"
 import * as ClusterSockets from "@rookery/cluster/sharding/ClusterSockets"
 import { load } from "@rookery/config/Load"
 import type { AccountId } from "@rookery/domain/ids/Ids"
@@ -32,7 +32,7 @@ export const join = Effect.fnUntraced(function*(postgresUrl: string) {
   const port = yield* findFreePort
   const registered = Latch.makeUnsafe()
   const knobs = {
-    ...derive.knobs(yield* load),
+    ...Derive.knobs(yield* load),
     // The interval must match the other members' settings. Otherwise this member would consider them gone.
     lockRefreshMillis: lockMillis.refresh,
     lockExpirationMillis: lockMillis.expiration

@@ -1,5 +1,5 @@
 /** Measures deliveries per second, from publishing through Author to the last timeline with the post. */
-import * as Graph from "@rookery/testkit/GraphGenerator"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect } from "effect"
 import { measureRedis, redisTable } from "../baselines/Redis.ts"
 import * as BenchCluster from "../cluster/BenchCluster.ts"
@@ -17,7 +17,7 @@ const sampleSize = 200
 const prepare = Effect.fnUntraced(function*(options: BenchOptions) {
   const readers = whole(options, "readers", Math.round(full.readers * options.scale))
   const authors = Math.max(10, Math.round((full.authors * readers) / full.readers))
-  const graph = Graph.authorsWithReaders({ authors, readers, mean: full.mean, seed: options.seed })
+  const graph = GraphGenerator.authorsWithReaders({ authors, readers, mean: full.mean, seed: options.seed })
   const cluster = yield* BenchCluster.make(options)
   const postsPerAuthor = whole(options, "history", full.postsPerAuthor)
   yield* BenchCluster.say(
@@ -46,7 +46,7 @@ const prepare = Effect.fnUntraced(function*(options: BenchOptions) {
 
 const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const { authors, cluster, graph, loaded, member, people, readers, runners } = yield* prepare(options)
-  const counts = Graph.followerCounts(graph).subarray(0, authors)
+  const counts = GraphGenerator.followerCounts(graph).subarray(0, authors)
   const publishing = publishAll({
     member,
     runners,

@@ -1,5 +1,5 @@
 /** Measures a whole server over HTTP with a typical workload, at increasing arrival rates until it cannot keep up. */
-import * as Graph from "@rookery/testkit/GraphGenerator"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect } from "effect"
 import { type LateralFigure, measureLateral } from "../baselines/LateralSql.ts"
 import * as BenchCluster from "../cluster/BenchCluster.ts"
@@ -65,8 +65,8 @@ export const prepare = Effect.fnUntraced(
   function*(options: BenchOptions, withBaseline: boolean, runnerEnv: Readonly<Record<string, string>> = {}) {
     const accounts = whole(options, "accounts", Math.round(full.accounts * options.scale))
     const { followsMax, followsMin } = full
-    const graph = Graph.socialGraph({ accounts, followsMin, followsMax, seed: options.seed })
-    const followers = Graph.followerCounts(graph)
+    const graph = GraphGenerator.socialGraph({ accounts, followsMin, followsMax, seed: options.seed })
+    const followers = GraphGenerator.followerCounts(graph)
     const pulled = followers.filter((count) => count >= 10_000).length
     const cluster = yield* BenchCluster.make(options)
     yield* BenchCluster.say(

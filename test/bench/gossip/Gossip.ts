@@ -2,7 +2,7 @@
 import * as Datacenters from "@rookery/datacenters/Datacenters"
 import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
 import * as GossipMessage from "@rookery/datacenters/messages/GossipMessage"
-import * as Gossip from "@rookery/datacenters/postgres/GossipStorePostgres"
+import * as GossipStorePostgres from "@rookery/datacenters/postgres/GossipStorePostgres"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
@@ -33,7 +33,7 @@ const tombstoneMillis = 90 * 86_400_000
 
 const database = Effect.gen(function*() {
   const client = yield* Embedded.database
-  const gossip = Gossip.layer({
+  const gossip = GossipStorePostgres.layer({
     datacenters: topology,
     shardOf: (id) => 1 + Number(BigInt(id) % 127n),
     tombstoneMillis

@@ -4,7 +4,7 @@
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { work } from "@rookery/graph/jobs/GraphJob"
-import * as Stores from "@rookery/store/db/AllStores"
+import * as AllStores from "@rookery/store/db/AllStores"
 import * as Client from "@rookery/store/db/Client"
 import { int4s } from "@rookery/store/db/Statement"
 import { exportFollows } from "@rookery/store/graph/FollowExport"
@@ -126,7 +126,7 @@ export const graphJobs: Bench = {
       yield* Effect.provide(fill(follows, options.seed), Client.operatorLayer(server))
       return yield* Effect.provide(
         measure(follows),
-        Layer.provideMerge(Stores.layer, Client.layer({ ...server, maxConnections: 4 }))
+        Layer.provideMerge(AllStores.layer, Client.layer({ ...server, maxConnections: 4 }))
       )
     })
 }

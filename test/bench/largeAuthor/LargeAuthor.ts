@@ -1,7 +1,7 @@
 /** Measures one post by authors with a thousand to a million followers, with push and pull, compared with Redis. */
 import { windowEntriesMax } from "@rookery/domain/Limits"
 import type { Mode } from "@rookery/domain/timelines/FanoutMode"
-import * as Graph from "@rookery/testkit/GraphGenerator"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect } from "effect"
 import * as BenchCluster from "../cluster/BenchCluster.ts"
 import { loadGraph } from "../cluster/LoadGraph.ts"
@@ -55,7 +55,7 @@ const prepare = Effect.fnUntraced(function*(options: BenchOptions) {
   const sizes = sizesOf(largest)
   const readers = sizes.at(-1)
   if (readers === undefined) return yield* Effect.fail(new RangeError(`--largest must be at least ${smallest}`))
-  const graph = Graph.nested(sizes, readers)
+  const graph = GraphGenerator.nested(sizes, readers)
   const cluster = yield* BenchCluster.make(options)
   yield* BenchCluster.say(`loading ${readers} accounts and ${graph.followees.length} follows`)
   const loaded = yield* loadGraph(cluster.postgresUrl, graph, { postsPerAccount: () => 0, seed: options.seed })

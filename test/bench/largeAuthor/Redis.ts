@@ -3,7 +3,7 @@ import { windowEntriesMax } from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { fillTimelines, idAt, timelineOf } from "../baselines/FillTimelines.ts"
 import * as OwnRedis from "../baselines/OwnRedis.ts"
-import * as Resp from "../baselines/RespClient.ts"
+import * as RespClient from "../baselines/RespClient.ts"
 import { type Way, zaddPipelined, zaddScript } from "../baselines/TimelinesInRedis.ts"
 import * as BenchCluster from "../cluster/BenchCluster.ts"
 import { processCpu } from "../harness/ProcessCpu.ts"
@@ -32,7 +32,7 @@ const entriesOf = (followers: number): number =>
   Math.min(windowEntriesMax, Math.floor((memoryMax / followers - timelineBytes) / entryBytes))
 
 /** Resolves with the last answer. */
-const push = async (client: Resp.RespClient, way: Way, id: string, followers: number): Promise<void> => {
+const push = async (client: RespClient.RespClient, way: Way, id: string, followers: number): Promise<void> => {
   let at = 0
   const next = async (): Promise<void> => {
     while (at < followers) {
@@ -46,10 +46,10 @@ const push = async (client: Resp.RespClient, way: Way, id: string, followers: nu
 }
 
 /** Checks that the last timeline contains the post and respects the maximum length. */
-const check = async (client: Resp.RespClient, way: Way, id: string, followers: number): Promise<void> => {
+const check = async (client: RespClient.RespClient, way: Way, id: string, followers: number): Promise<void> => {
   const key = timelineOf(followers - 1)
-  const length = await client.ask(Resp.command("ZCARD", key))
-  const newest = await client.ask(Resp.command("ZRANGE", key, "-1", "-1"))
+  const length = await client.ask(RespClient.command("ZCARD", key))
+  const newest = await client.ask(RespClient.command("ZRANGE", key, "-1", "-1"))
   if (length === `:${way.entries}\r\n` && newest.includes(id)) return
   throw new Error(
     `${way.name}: the last timeline has ${length.trim()} entries, and its newest is ${
@@ -60,7 +60,7 @@ const check = async (client: Resp.RespClient, way: Way, id: string, followers: n
 
 let posts = 0
 
-const pushOnce = (client: Resp.RespClient, pid: number, way: Way, followers: number) =>
+const pushOnce = (client: RespClient.RespClient, pid: number, way: Way, followers: number) =>
   Effect.gen(function*() {
     const id = idAt(Date.now(), posts++)
     const watched = [{ name: "redis", pid }]
@@ -75,7 +75,7 @@ const pushOnce = (client: Resp.RespClient, pid: number, way: Way, followers: num
 
 /** Returns the median of as many posts as the time allows. The first one only warms up, if there are several. */
 const measureWay = Effect.fnUntraced(
-  function*(client: Resp.RespClient, pid: number, way: Way, followers: number, repeats: number) {
+  function*(client: RespClient.RespClient, pid: number, way: Way, followers: number, repeats: number) {
     const runs = [yield* pushOnce(client, pid, way, followers)]
     let spent = runs[0]!.seconds
     while (runs.length <= repeats && spent < secondsMax) {

@@ -5,7 +5,7 @@
  */
 import * as Seeded from "@rookery/testkit/Seeded"
 import * as Histogram from "../harness/Histogram.ts"
-import * as Http from "./HttpConnection.ts"
+import * as HttpConnection from "./HttpConnection.ts"
 import { type Kind, type KindResult, kinds, type LoadPlan, type LoadResult } from "./Plan.ts"
 import { faultOf, makeRequests } from "./Requests.ts"
 
@@ -41,7 +41,7 @@ interface Run {
   readonly tallies: Readonly<Record<Kind, Tally>>
   readonly statuses: Record<string, number>
   readonly faults: Set<string>
-  readonly idle: Array<Http.HttpConnection>
+  readonly idle: Array<HttpConnection.HttpConnection>
   readonly queue: Array<Due>
   /** Index of the first unused entry in the queue. */
   head: number
@@ -64,7 +64,7 @@ const makeRun = (plan: LoadPlan): Run => {
     tallies: { home: newTally(), user: newTally(), post: newTally(), list: newTally() },
     statuses: {},
     faults: new Set(),
-    idle: Array.from({ length: plan.connections }, () => Http.open(plan.port)),
+    idle: Array.from({ length: plan.connections }, () => HttpConnection.open(plan.port)),
     queue: [],
     head: 0,
     underWay: 0,
@@ -80,7 +80,7 @@ const look = (run: Run, kind: Kind, body: Buffer): void => {
   if (fault !== undefined) run.faults.add(fault)
 }
 
-const recordAnswer = (run: Run, due: Due, answer: Http.HttpAnswer | undefined): void => {
+const recordAnswer = (run: Run, due: Due, answer: HttpConnection.HttpAnswer | undefined): void => {
   const now = performance.now()
   const status = answer?.status ?? 0
   const isGood = status >= 200 && status < 300
@@ -104,7 +104,7 @@ const takeNext = (run: Run): Due | undefined => {
 }
 
 /** Sends queued requests one after the other until the queue is empty. */
-const sendFrom = (run: Run, connection: Http.HttpConnection): void => {
+const sendFrom = (run: Run, connection: HttpConnection.HttpConnection): void => {
   const due = takeNext(run)
   if (due === undefined) {
     run.idle.push(connection)

@@ -1,6 +1,6 @@
 /** Makes the requests of a typical workload, and checks their answers. */
 import type { Seeded } from "@rookery/testkit/Seeded"
-import * as Http from "./HttpConnection.ts"
+import * as HttpConnection from "./HttpConnection.ts"
 import type { Kind, LoadPlan } from "./Plan.ts"
 
 const pageLength = 20
@@ -15,24 +15,37 @@ export const makeRequests = (plan: LoadPlan, random: Seeded): () => { readonly k
     const { token } = random.pick(plan.people)
     switch (kind) {
       case "home":
-        return { kind, bytes: Http.request("GET", `/api/v1/timelines/home?limit=${pageLength}`, host, token) }
+        return { kind, bytes: HttpConnection.request("GET", `/api/v1/timelines/home?limit=${pageLength}`, host, token) }
       case "user": {
         const { accountId } = random.pick(plan.people)
         return {
           kind,
-          bytes: Http.request("GET", `/api/v1/accounts/${accountId}/statuses?limit=${pageLength}`, host, token)
+          bytes: HttpConnection.request(
+            "GET",
+            `/api/v1/accounts/${accountId}/statuses?limit=${pageLength}`,
+            host,
+            token
+          )
         }
       }
       case "list": {
         const list = random.pick(plan.lists!)
         return {
           kind,
-          bytes: Http.request("GET", `/api/v1/timelines/list/${list.id}?limit=${pageLength}`, host, list.token)
+          bytes: HttpConnection.request(
+            "GET",
+            `/api/v1/timelines/list/${list.id}?limit=${pageLength}`,
+            host,
+            list.token
+          )
         }
       }
       case "post": {
         const status = `${plan.seed} ${posts++} `.padEnd(textBytes, "the quick brown fox jumps over the lazy dog ")
-        return { kind, bytes: Http.request("POST", "/api/v1/statuses", host, token, JSON.stringify({ status })) }
+        return {
+          kind,
+          bytes: HttpConnection.request("POST", "/api/v1/statuses", host, token, JSON.stringify({ status }))
+        }
       }
     }
   }

@@ -8,7 +8,7 @@ import * as BareSockets from "../baselines/BareSockets.ts"
 import { fillTimelines, idAt } from "../baselines/FillTimelines.ts"
 import * as OwnRedis from "../baselines/OwnRedis.ts"
 import { addedBytes } from "../baselines/RedisMemory.ts"
-import * as Resp from "../baselines/RespClient.ts"
+import * as RespClient from "../baselines/RespClient.ts"
 import { listScript, zaddPipelined } from "../baselines/TimelinesInRedis.ts"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 import * as Probing from "./Probing.ts"
@@ -47,7 +47,7 @@ const followersIn = Effect.fnUntraced(function*(port: number, followers: Readonl
   const bytes = yield* addedBytes(port, async (client) => {
     for (const [author, number] of followers.entries()) {
       if (number > 0) {
-        await client.send(Resp.command("SADD", `followers:${idAt(start, author)}`, ...ids.slice(0, number)), 1)
+        await client.send(RespClient.command("SADD", `followers:${idAt(start, author)}`, ...ids.slice(0, number)), 1)
       }
     }
   })

@@ -3,7 +3,7 @@
  * after. Compares them with other software.
  */
 import { windowEntriesMax } from "@rookery/domain/Limits"
-import * as Graph from "@rookery/testkit/GraphGenerator"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect } from "effect"
 import * as BenchCluster from "../cluster/BenchCluster.ts"
 import { loadGraph } from "../cluster/LoadGraph.ts"
@@ -28,13 +28,13 @@ const prepare = Effect.fnUntraced(function*(options: BenchOptions) {
   // Each reader follows sixteen authors with sixty posts each, which fills the timeline.
   const authors = Math.round(readers / 25)
   const mean = full.meanFollowers
-  const read = Graph.authorsWithReaders({ authors, readers, mean, seed: options.seed })
+  const read = GraphGenerator.authorsWithReaders({ authors, readers, mean, seed: options.seed })
   // Other people follow the `crowd` authors, so that the measured readers follow only enough authors to fill their
   // timelines.
   const crowd = Math.round(full.crowdAuthors * options.scale)
-  const graph = Graph.disjointUnion(
+  const graph = GraphGenerator.disjointUnion(
     read,
-    Graph.authorsWithReaders({ authors: crowd, readers, mean, seed: options.seed + 1 })
+    GraphGenerator.authorsWithReaders({ authors: crowd, readers, mean, seed: options.seed + 1 })
   )
   const cluster = yield* BenchCluster.make(options)
   yield* BenchCluster.say(
@@ -49,7 +49,7 @@ const prepare = Effect.fnUntraced(function*(options: BenchOptions) {
   const front = yield* cluster.startFront()
   const member = yield* Member.join(cluster.postgresUrl)
   const account = (i: number) => ({ id: loaded.ids[i]!, no: loaded.nos[i]! })
-  const followers = Graph.followerCounts(graph)
+  const followers = GraphGenerator.followerCounts(graph)
   const authorsFrom = (first: number, count: number) =>
     Array.from({ length: count }, (_, i) => ({ ...account(first + i), followers: followers[first + i]! }))
   return {

@@ -2,7 +2,7 @@
  * The process of the other client. It abuses the server. For the baseline it uses the same CPU time, but sends nothing.
  */
 import { setTimeout as wait } from "node:timers/promises"
-import * as childTask from "../harness/ChildTask.ts"
+import * as ChildTask from "../harness/ChildTask.ts"
 import { type AbuserAccess, makeTally, type Outcome } from "./abuse/AbuserAccess.ts"
 import { crowds } from "./abuse/Crowd.ts"
 import { floods } from "./abuse/Flood.ts"
@@ -81,4 +81,4 @@ const run = async (plan: ClientPlan): Promise<ClientResult> => {
   return { ...tally.outcome(), cores: (cpuMillis() - cpuBefore) / 1_000 / seconds, seconds }
 }
 
-export const runClientChild = (): Promise<number> => childTask.serve(run)
+export const runClientChild = (): Promise<number> => ChildTask.serve(run)

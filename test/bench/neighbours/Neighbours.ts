@@ -7,7 +7,7 @@ import { mkdir } from "node:fs/promises"
 import { say } from "../cluster/BenchCluster.ts"
 import type { Bench, BenchOptions } from "../harness/Bench.ts"
 import { requireOpenFiles } from "../harness/OpenFiles.ts"
-import * as Http from "../load/HttpConnection.ts"
+import * as HttpConnection from "../load/HttpConnection.ts"
 import type { AbuserAccess } from "./abuse/AbuserAccess.ts"
 import { type Kind, kinds } from "./Client.ts"
 import * as Phase from "./Phase.ts"
@@ -28,8 +28,8 @@ const only = (options: BenchOptions): ReadonlyArray<Kind> => {
 
 const ask = <A>(port: number, path: string, body: unknown, token = "", method = "POST"): Effect.Effect<A, Error> =>
   Effect.callback((resume) => {
-    const connection = Http.open(port)
-    connection.send(Http.request(method, path, "127.0.0.1", token, JSON.stringify(body)), (answer) => {
+    const connection = HttpConnection.open(port)
+    connection.send(HttpConnection.request(method, path, "127.0.0.1", token, JSON.stringify(body)), (answer) => {
       connection.close()
       const text = answer?.body.toString() ?? ""
       resume(

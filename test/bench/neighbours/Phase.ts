@@ -1,6 +1,6 @@
 /** One phase of the bench: the reader reads while the other client runs. */
 import { Effect } from "effect"
-import * as childTask from "../harness/ChildTask.ts"
+import * as ChildTask from "../harness/ChildTask.ts"
 import { coresOf, processCpu } from "../harness/ProcessCpu.ts"
 import { clientChild, type ClientPlan, type ClientResult } from "./Client.ts"
 import { read, type Reading } from "./Reader.ts"
@@ -29,7 +29,7 @@ export const run = (testData: TestData, server: Server, seconds: number, plan: C
   const measure = Effect.gen(function*() {
     const before = yield* processCpu(watched)
     const started = performance.now()
-    const result = yield* childTask.start<ClientResult>(
+    const result = yield* ChildTask.start<ClientResult>(
       clientChild,
       { ...plan, seconds: seconds + leadSeconds } satisfies ClientPlan
     )

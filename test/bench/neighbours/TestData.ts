@@ -1,6 +1,6 @@
 /** The database at the start of the bench: a reader, an abuser, and other people. */
 import * as Client from "@rookery/store/db/Client"
-import * as Graph from "@rookery/testkit/GraphGenerator"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { loadGraph, usernameOf } from "../cluster/LoadGraph.ts"
@@ -41,7 +41,7 @@ const postsOf = (postgresUrl: string, author: bigint) =>
  */
 export const prepare = Effect.fnUntraced(function*({ seed }: BenchOptions, checkout?: string) {
   const postgres = yield* Embedded.postgresFor(checkout)
-  const graph = Graph.socialGraph({ accounts, followsMin, followsMax, seed })
+  const graph = GraphGenerator.socialGraph({ accounts, followsMin, followsMax, seed })
   const reader = accounts - 1
   const followed = new Set(graph.followees.subarray(graph.starts[reader], graph.starts[reader + 1]))
   let abuser = reader - 1

@@ -6,8 +6,8 @@
 import { PgClient } from "@effect/sql-pg"
 import { Effect, Redacted } from "effect"
 import { Reactivity } from "effect/reactivity"
-import * as Bare from "../baselines/BareServer.ts"
-import * as Resp from "../baselines/RespClient.ts"
+import * as BareServer from "../baselines/BareServer.ts"
+import * as RespClient from "../baselines/RespClient.ts"
 import * as Sockets from "../live/Sockets.ts"
 import * as Probing from "../memory/Probing.ts"
 import { makeLedger, type Pair, pairs } from "./Likes.ts"
@@ -70,10 +70,10 @@ export const bareSide = Effect.fnUntraced(function*(setup: Setup, sample: string
   const sql = yield* connectPostgres(cluster.postgresUrl).pipe(Effect.provide(Reactivity.layer))
   const redisPort = cluster.servers!.redis.port
   const redis = yield* Effect.acquireRelease(
-    Effect.promise(() => Resp.open(redisPort)),
+    Effect.promise(() => RespClient.open(redisPort)),
     (client) => Effect.sync(client.close)
   )
-  const server = yield* Bare.start(redisPort, Probing.environment(cluster.probeFolder))
+  const server = yield* BareServer.start(redisPort, Probing.environment(cluster.probeFolder))
   const ledger = makeLedger()
   const onText = (frame: Buffer) => ledger.take(frame, collector.seen, collector.from, collector.to)
   const path = (i: number) => `/timeline:${setup.recipients[i]!}:notifications`
@@ -82,7 +82,10 @@ export const bareSide = Effect.fnUntraced(function*(setup: Setup, sample: string
   const messageOf = template(sample)
   const run = Effect.runCallbackWith(yield* Effect.context<never>())
   const publish = (pair: Pair, made: Made) =>
-    redis.send(Resp.command("PUBLISH", `timeline:${authors.get(pair.post)!}:notifications`, messageOf(pair, made)), 1)
+    redis.send(
+      RespClient.command("PUBLISH", `timeline:${authors.get(pair.post)!}:notifications`, messageOf(pair, made)),
+      1
+    )
   const side: Side = {
     watched: [
       { name: "ws", pid: server.pid },

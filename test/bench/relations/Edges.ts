@@ -1,5 +1,5 @@
 /** Reads a follow graph from a file, and hides some of its follows, so that suggestions can be tested with them. */
-import * as graphSource from "@rookery/cluster/admin/graph/GraphSource"
+import * as GraphSource from "@rookery/cluster/admin/graph/GraphSource"
 import type { FollowGraph } from "@rookery/testkit/GraphGenerator"
 import type { Seeded } from "@rookery/testkit/Seeded"
 
@@ -28,9 +28,9 @@ export const read = async (file: string, share: number, random: Seeded): Promise
     numbers.set(name, lists.length)
     return lists.push([]) - 1
   }
-  for await (const batch of (await graphSource.read(file)).follows(1, 10_000)) {
+  for await (const batch of (await GraphSource.read(file)).follows(1, 10_000)) {
     for (const { followee, follower } of batch) {
-      const [from, to] = [numberOf(graphSource.keyOf(follower)), numberOf(graphSource.keyOf(followee))]
+      const [from, to] = [numberOf(GraphSource.keyOf(follower)), numberOf(GraphSource.keyOf(followee))]
       if (random.chance(share)) hidden.set(from, (hidden.get(from) ?? new Set()).add(to))
       else lists[from]!.push(to)
     }

@@ -3,7 +3,7 @@
  * suggestions are.
  */
 import type { ActorLists, VersionedList } from "@rookery/graph/ActorLists"
-import * as RunnerGraph from "@rookery/graph/FollowGraph"
+import * as FollowGraph from "@rookery/graph/FollowGraph"
 import * as Client from "@rookery/store/db/Client"
 import { factWords, GraphStore } from "@rookery/store/graph/GraphStore"
 import * as GraphStorePostgres from "@rookery/store/graph/GraphStorePostgres"
@@ -40,7 +40,7 @@ const makeGraph = (options: BenchOptions, random: Seeded.Seeded): Effect.Effect<
 /** Loads all lists, and returns the bytes for one follow in one direction. */
 const bytesPerEdge = ({ followees }: GraphGenerator.FollowGraph, { nos }: LoadedGraph) =>
   Effect.scoped(Effect.gen(function*() {
-    const { lists } = yield* RunnerGraph.make(memoryMax)
+    const { lists } = yield* FollowGraph.make(memoryMax)
     for (let at = 0; at < nos.length; at += listsAtOnce) {
       for (const kind of ["followees", "followers"] as const) {
         yield* lists.read(kind, nos.subarray(at, at + listsAtOnce))
@@ -51,7 +51,7 @@ const bytesPerEdge = ({ followees }: GraphGenerator.FollowGraph, { nos }: Loaded
 
 /** Stands in for actors that hold the lists of every second account, as on one of two runners. */
 const actorsOf = Effect.fnUntraced(function*({ ids, nos }: LoadedGraph) {
-  const { lists } = yield* RunnerGraph.make(memoryMax)
+  const { lists } = yield* FollowGraph.make(memoryMax)
   const [followees, followers] = [new Map<number, VersionedList>(), new Map<bigint, VersionedList>()]
   const held = nos.filter((_, i) => i % 2 === 0)
   for (let at = 0; at < held.length; at += listsAtOnce) {
@@ -153,7 +153,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   return yield* Effect.gen(function*() {
     yield* say("loading all lists")
     const edgeBytes = yield* bytesPerEdge(graph, loaded)
-    const runner = yield* RunnerGraph.make(memoryMax, yield* actorsOf(loaded))
+    const runner = yield* FollowGraph.make(memoryMax, yield* actorsOf(loaded))
     yield* say("asking")
     const questions = Questions.draw(graph, random, whole(options, "questions", full.questions))
     const answers = yield* Questions.measure(runner, loaded, questions, whole(options, "sql", full.sql))

@@ -3,7 +3,7 @@
  */
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as Client from "@rookery/store/db/Client"
-import * as Graph from "@rookery/testkit/GraphGenerator"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect, Fiber, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { mkdir } from "node:fs/promises"
@@ -13,7 +13,7 @@ import * as Embedded from "../Embedded.ts"
 import { type Bench, type BenchOptions, whole } from "../harness/Bench.ts"
 import { microsOf, processCpu, type Watched } from "../harness/ProcessCpu.ts"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"
-import * as Http from "../load/HttpConnection.ts"
+import * as HttpConnection from "../load/HttpConnection.ts"
 import type { Person } from "../load/Plan.ts"
 import { tokenOf } from "../load/Tokens.ts"
 import * as Probing from "../memory/Probing.ts"
@@ -32,7 +32,7 @@ const readAll = Effect.fnUntraced(
   function*(name: string, port: number, people: ReadonlyArray<Person>, watched: ReadonlyArray<Watched>) {
     const waiting = [...people]
     const work = Effect.callback<void, Error>((resume) => {
-      const connection = Http.open(port)
+      const connection = HttpConnection.open(port)
       const end = (result: Effect.Effect<void, Error>): void => {
         connection.close()
         resume(result)
@@ -40,10 +40,15 @@ const readAll = Effect.fnUntraced(
       const next = (): void => {
         const person = waiting.pop()
         if (person === undefined) return end(Effect.void)
-        connection.send(Http.request("GET", "/api/v1/timelines/home?limit=20", "127.0.0.1", person.token), (answer) => {
-          if (answer?.status !== 200) return end(Effect.fail(new Error(`a home timeline got status ${answer?.status}`)))
-          next()
-        })
+        connection.send(
+          HttpConnection.request("GET", "/api/v1/timelines/home?limit=20", "127.0.0.1", person.token),
+          (answer) => {
+            if (answer?.status !== 200) {
+              return end(Effect.fail(new Error(`a home timeline got status ${answer?.status}`)))
+            }
+            next()
+          }
+        )
       }
       next()
     })
@@ -72,7 +77,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   yield* Effect.promise(() => mkdir(options.out, { recursive: true }))
   yield* say("preparing the database")
   const postgres = yield* Embedded.postgresFor(checkout)
-  const graph = Graph.socialGraph({ ...full, accounts: Math.round(full.accounts * options.scale), seed })
+  const graph = GraphGenerator.socialGraph({ ...full, accounts: Math.round(full.accounts * options.scale), seed })
   const { ids } = yield* loadGraph(postgres.url, graph, { postsPerAccount: () => full.history, token: tokenOf, seed })
   yield* skipSearchIndex(postgres.url)
   const people = Array.from(ids, (id, i) => ({ accountId: String(id), token: tokenOf(i) }))

@@ -3,9 +3,9 @@
  * favours the baseline.
  */
 import { Effect } from "effect"
-import * as Bare from "../baselines/BareServer.ts"
+import * as BareServer from "../baselines/BareServer.ts"
 import * as BareSockets from "../baselines/BareSockets.ts"
-import * as Resp from "../baselines/RespClient.ts"
+import * as RespClient from "../baselines/RespClient.ts"
 import type { BenchOptions } from "../harness/Bench.ts"
 import * as Probing from "../memory/Probing.ts"
 import { makeClock, postSteps, retimed } from "./Posts.ts"
@@ -21,9 +21,9 @@ export const measureBare = Effect.fnUntraced(function*(
   options: BenchOptions
 ) {
   const { redis } = cluster.servers!
-  const server = yield* Bare.start(redis.port, Probing.environment(cluster.probeFolder))
+  const server = yield* BareServer.start(redis.port, Probing.environment(cluster.probeFolder))
   const publisher = yield* Effect.acquireRelease(
-    Effect.promise(() => Resp.open(redis.port)),
+    Effect.promise(() => RespClient.open(redis.port)),
     (client) => Effect.sync(client.close)
   )
   const clock = makeClock()
@@ -37,7 +37,7 @@ export const measureBare = Effect.fnUntraced(function*(
   const { payload } = JSON.parse(sample) as { readonly payload: string }
   const message = JSON.stringify({ stream: "user", event: "update", payload: JSON.parse(payload) as unknown })
   const publish = (text: string) =>
-    Effect.promise(() => publisher.send(Resp.command("PUBLISH", activeChannel, retimed(message, text)), 1))
+    Effect.promise(() => publisher.send(RespClient.command("PUBLISH", activeChannel, retimed(message, text)), 1))
   const watched = [{ name: "ws", pid: server.pid }, { name: "redis", pid: redis.pid }]
   const bareSteps = yield* postSteps({ watched, clock, active, publish }, rates, options)
   return { bareSocket, bareSteps }

@@ -1,5 +1,5 @@
 /** Prepares the cluster for `stream`: authors that the active people follow, a runner and a front. */
-import * as Graph from "@rookery/testkit/GraphGenerator"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect } from "effect"
 import * as BenchCluster from "../cluster/BenchCluster.ts"
 import { loadGraph } from "../cluster/LoadGraph.ts"
@@ -19,7 +19,7 @@ export const prepare = Effect.fnUntraced(function*(options: BenchOptions) {
   yield* requireOpenFiles(idle + active)
   const { authors } = full
   // The active people follow every author, and nobody else does.
-  const graph = Graph.nested(Array.from({ length: authors }, () => active), idle + active)
+  const graph = GraphGenerator.nested(Array.from({ length: authors }, () => active), idle + active)
   const cluster = yield* BenchCluster.make(options)
   const loaded = yield* loadGraph(cluster.postgresUrl, graph, {
     postsPerAccount: () => 0,

@@ -4,9 +4,9 @@
  */
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
-import * as childTask from "../harness/ChildTask.ts"
+import * as ChildTask from "../harness/ChildTask.ts"
 import * as Histogram from "../harness/Histogram.ts"
-import * as Http from "../load/HttpConnection.ts"
+import * as HttpConnection from "../load/HttpConnection.ts"
 import { type Kind, kinds, type Phase, type SurgePlan, type SurgeResult, type Tallies } from "./Plan.ts"
 
 /** `main.ts` runs the generator when it gets this name. */
@@ -74,14 +74,14 @@ const makeRequests = ({ only, people, port, seed }: SurgePlan) => {
   return (name: Name = random.weighted(weights)): Omit<Due, "at"> => {
     const { token } = random.pick(people)
     const bytes = name === "post"
-      ? Http.request(
+      ? HttpConnection.request(
         "POST",
         "/api/v1/statuses",
         host,
         token,
         JSON.stringify({ status: `${seed} ${posts++} the quick brown fox` })
       )
-      : Http.request("GET", paths[name](), host, token)
+      : HttpConnection.request("GET", paths[name](), host, token)
     return { kind: kindOf[name], bytes }
   }
 }
@@ -102,7 +102,7 @@ const execute = (plan: SurgePlan): Promise<SurgeResult> =>
     const byPhase = phases.map(newCounts)
     const bySecond = Array.from({ length: total }, newCounts)
     const start = performance.now() + connectMillis
-    const idle = Array.from({ length: plan.connections }, () => Http.open(plan.port))
+    const idle = Array.from({ length: plan.connections }, () => HttpConnection.open(plan.port))
     const connections = new Set(idle)
     let queue: Array<Due> = []
     let head = 0
@@ -110,7 +110,7 @@ const execute = (plan: SurgePlan): Promise<SurgeResult> =>
     let dueAt = start
     let newAt = start
 
-    const record = ({ at, kind }: Due, answer: Http.HttpAnswer | undefined): void => {
+    const record = ({ at, kind }: Due, answer: HttpConnection.HttpAnswer | undefined): void => {
       const seconds = (at - start) / 1_000
       const status = answer?.status ?? 0
       for (const counts of [bySecond[Math.floor(seconds)], byPhase[phaseAt(phases, seconds)]]) {
@@ -124,7 +124,7 @@ const execute = (plan: SurgePlan): Promise<SurgeResult> =>
         }
       }
     }
-    const send = (connection: Http.HttpConnection, due: Due, done: () => void): void => {
+    const send = (connection: HttpConnection.HttpConnection, due: Due, done: () => void): void => {
       underWay++
       connection.send(due.bytes, (answer) => {
         underWay--
@@ -132,7 +132,7 @@ const execute = (plan: SurgePlan): Promise<SurgeResult> =>
         done()
       })
     }
-    const sendFrom = (connection: Http.HttpConnection): void => {
+    const sendFrom = (connection: HttpConnection.HttpConnection): void => {
       const due = queue[head]
       if (due === undefined) return void idle.push(connection)
       if (++head > 4_096) {
@@ -142,7 +142,7 @@ const execute = (plan: SurgePlan): Promise<SurgeResult> =>
       send(connection, due, () => sendFrom(connection))
     }
     const sendAnew = (at: number): void => {
-      const connection = Http.open(plan.port)
+      const connection = HttpConnection.open(plan.port)
       connections.add(connection)
       send(connection, { ...next("home"), kind: "new", at }, () => {
         connections.delete(connection)
@@ -179,6 +179,6 @@ const execute = (plan: SurgePlan): Promise<SurgeResult> =>
 
 /** Runs the plan in a separate process. */
 export const runPlan = (plan: SurgePlan): Effect.Effect<SurgeResult, Error> =>
-  Effect.scoped(Effect.flatten(childTask.start<SurgeResult>(surgeChild, plan)))
+  Effect.scoped(Effect.flatten(ChildTask.start<SurgeResult>(surgeChild, plan)))
 
-export const runSurgeChild = (): Promise<number> => childTask.serve(execute)
+export const runSurgeChild = (): Promise<number> => ChildTask.serve(execute)

@@ -5,7 +5,7 @@
 import { requireServer } from "@rookery/cluster/servers/Debian"
 import { Effect } from "effect"
 import type { Browser, CDPSession } from "playwright-core"
-import * as program from "../../cluster/Program.ts"
+import * as Program from "../../cluster/Program.ts"
 import { logIn, startBrowser } from "../../web/Browser.ts"
 import { seed, type Seeded } from "../../web/Seed.ts"
 import { say } from "../cluster/BenchCluster.ts"
@@ -107,7 +107,7 @@ const report = ({ failed, scores, scriptBytes }: Audit, heap: Awaited<ReturnType
 
 const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const posts = whole(options, "posts", postsDefault)
-  const one = yield* program.start("one", [], { DATA_DIR: yield* program.folder, PORT: "0", RATE_LIMITS: "off" })
+  const one = yield* Program.start("one", [], { DATA_DIR: yield* Program.folder, PORT: "0", RATE_LIMITS: "off" })
   const [, url] = yield* one.says(/is running at (http:\S+)/, 120_000)
   const { env, file } = yield* requireServer("chromium")
   const seeded = yield* Effect.promise(() => seed(url!))

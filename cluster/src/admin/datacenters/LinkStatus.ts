@@ -1,7 +1,7 @@
 /** Reads the state of the links to other datacenters: what waits on each side, and what went wrong. */
-import * as database from "@rookery/datacenters/postgres/Status"
+import * as Status from "@rookery/datacenters/postgres/Status"
 import { Effect } from "effect"
-import * as scrape from "../Scrape.ts"
+import * as Scrape from "../Scrape.ts"
 import * as status from "../Status.ts"
 
 export interface LinkStatus {
@@ -34,29 +34,29 @@ export interface DatacentersStatus {
   readonly cacheHitRate: number | undefined
 }
 
-const delayOf = (samples: ReadonlyArray<scrape.Sample>, datacenter: string): LinkStatus["delay"] => {
-  const at = (share: number) => scrape.quantileOf(samples, "rookery_gossip_delay_seconds", { datacenter }, share)
+const delayOf = (samples: ReadonlyArray<Scrape.Sample>, datacenter: string): LinkStatus["delay"] => {
+  const at = (share: number) => Scrape.quantileOf(samples, "rookery_gossip_delay_seconds", { datacenter }, share)
   const [p50, p99] = [at(0.5), at(0.99)]
   return p50 === undefined || p99 === undefined ? undefined : { p50, p99 }
 }
 
 const linkOf = (
-  samples: ReadonlyArray<scrape.Sample>,
-  refused: ReadonlyArray<database.Refusals>,
+  samples: ReadonlyArray<Scrape.Sample>,
+  refused: ReadonlyArray<Status.Refusals>,
   name: string
 ): LinkStatus => {
   const labels = { datacenter: name }
-  const up = scrape.valuesOf(samples, "rookery_link_up", labels)
+  const up = Scrape.valuesOf(samples, "rookery_link_up", labels)
   const refusals = refused.find((row) => row.origin === name)
   return {
     name,
     connected: up.filter((value) => value === 1).length,
     members: up.length,
-    pending: Math.max(0, ...scrape.valuesOf(samples, "rookery_link_pending", labels)),
-    applied: scrape.sumOf(samples, "rookery_gossip_applied_total", labels),
+    pending: Math.max(0, ...Scrape.valuesOf(samples, "rookery_link_pending", labels)),
+    applied: Scrape.sumOf(samples, "rookery_gossip_applied_total", labels),
     delay: delayOf(samples, name),
-    differed: scrape.sumOf(samples, "rookery_gossip_compared_total", { ...labels, result: "different" }),
-    repaired: scrape.sumOf(samples, "rookery_gossip_repaired_total", labels),
+    differed: Scrape.sumOf(samples, "rookery_gossip_compared_total", { ...labels, result: "different" }),
+    repaired: Scrape.sumOf(samples, "rookery_gossip_repaired_total", labels),
     refused: Number(refusals?.count ?? 0n),
     lastReason: refusals?.reason
   }
@@ -64,15 +64,15 @@ const linkOf = (
 
 /** Undefined if there are no others. */
 export const read = Effect.gen(function*() {
-  const { others, own, refusals, waiting } = yield* database.read
+  const { others, own, refusals, waiting } = yield* Status.read
   if (others.length === 0) return undefined
   const members = yield* status.members
   const samples =
-    (yield* Effect.forEach(members, ({ opsUrl }) => opsUrl === undefined ? Effect.succeed([]) : scrape.member(opsUrl), {
+    (yield* Effect.forEach(members, ({ opsUrl }) => opsUrl === undefined ? Effect.succeed([]) : Scrape.member(opsUrl), {
       concurrency: 8
     })).flat()
-  const hits = scrape.sumOf(samples, "rookery_remote_content_cache_hits_total")
-  const requests = hits + scrape.sumOf(samples, "rookery_remote_content_cache_misses_total")
+  const hits = Scrape.sumOf(samples, "rookery_remote_content_cache_hits_total")
+  const requests = hits + Scrape.sumOf(samples, "rookery_remote_content_cache_misses_total")
   const found: DatacentersStatus = {
     own,
     links: others.map((name) => linkOf(samples, refusals, name)),

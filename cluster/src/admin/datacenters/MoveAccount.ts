@@ -7,15 +7,15 @@ import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { Console, Effect } from "effect"
 import { usernameProblem } from "../Accounts.ts"
 import { AdminError } from "../AdminError.ts"
-import * as adminInvalidations from "../AdminInvalidations.ts"
-import * as database from "../Database.ts"
-import * as otherDatacenters from "./OtherDatacenters.ts"
+import * as AdminInvalidations from "../AdminInvalidations.ts"
+import * as Database from "../Database.ts"
+import * as OtherDatacenters from "./OtherDatacenters.ts"
 
 /** Returns the line that tells the operator the result. */
 export const moveAccount = Effect.fnUntraced(
   function*(name: string, datacenter: string, chosenName: string | undefined) {
-    const linked = yield* otherDatacenters.requireLinks
-    const to = yield* otherDatacenters.numberOf(linked, datacenter)
+    const linked = yield* OtherDatacenters.requireLinks
+    const to = yield* OtherDatacenters.numberOf(linked, datacenter)
     const username = name.replace(/^@/, "")
     const formerName = chosenName ?? `${username}_${linked.links.own.replaceAll("-", "_")}`
     const problem = usernameProblem(formerName)
@@ -24,17 +24,17 @@ export const moveAccount = Effect.fnUntraced(
     }
 
     const sql = yield* PgClient.PgClient
-    const natsUrl = yield* database.findNats(yield* load)
+    const natsUrl = yield* Database.findNats(yield* load)
     const context: MoveContext = {
       ...linked,
       sql,
       shardOf: (yield* ShardDirectory.make).shardOf,
       announce: (message) =>
-        Effect.provideService(adminInvalidations.announce(message, natsUrl), PgClient.PgClient, sql)
+        Effect.provideService(AdminInvalidations.announce(message, natsUrl), PgClient.PgClient, sql)
     }
     const former = yield* Effect.mapError(
       Moves.run(context, { username, to, formerName, report: Console.log }),
-      otherDatacenters.explainFailure
+      OtherDatacenters.explainFailure
     )
     return former === undefined
       ? `${username} belongs to ${datacenter} already`

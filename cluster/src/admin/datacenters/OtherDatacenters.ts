@@ -9,14 +9,14 @@ import * as FrontPorts from "@rookery/front/OtherDatacenters"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Effect } from "effect"
 import * as OtherDatacenters from "../../dependencies/OtherDatacenters.ts"
-import * as derive from "../../programs/Derive.ts"
+import * as Derive from "../../programs/Derive.ts"
 import { AdminError } from "../AdminError.ts"
 import { importHere } from "../graph/ImportPeople.ts"
-import * as importReserved from "../graph/ImportReserved.ts"
+import * as ImportReserved from "../graph/ImportReserved.ts"
 
 const link = Effect.flatMap(
   load,
-  (configuration) => OtherDatacenters.link(configuration, "rookery cli", derive.retryPolicy(configuration))
+  (configuration) => OtherDatacenters.link(configuration, "rookery cli", Derive.retryPolicy(configuration))
 )
 
 /** For single accounts. The links stay open until the scope closes. */
@@ -28,7 +28,7 @@ export const registry = Effect.gen(function*() {
 /** For many accounts. The links stay open until the scope closes. */
 export const importAccounts = Effect.gen(function*() {
   const linked = yield* link
-  return linked === undefined ? importHere : yield* importReserved.make(linked)
+  return linked === undefined ? importHere : yield* ImportReserved.make(linked)
 })
 
 /** For commands that need other datacenters. The links stay open until the scope closes. */

@@ -3,7 +3,7 @@
  * Rookery itself uses `GraphSource.ts`.
  */
 import type { BrokenLine } from "../tables/BrokenLines.ts"
-import * as graphSource from "./GraphSource.ts"
+import * as GraphSource from "./GraphSource.ts"
 
 export type { BrokenLine } from "../tables/BrokenLines.ts"
 
@@ -15,18 +15,18 @@ export interface Edge {
 }
 
 /** Result of a first pass through the whole file. */
-export type Survey = Pick<graphSource.Source, "hash" | "lines" | "edges" | "broken" | "firstBroken">
+export type Survey = Pick<GraphSource.Source, "hash" | "lines" | "edges" | "broken" | "firstBroken">
 
 /** Larger numbers are not exact integers. */
 const NUMBER_MAX = Number.MAX_SAFE_INTEGER
 const SHOWN_MAX = 80
 const BATCH = 10_000
 
-export const survey = (file: string): Promise<Survey> => graphSource.read(file)
+export const survey = (file: string): Promise<Survey> => GraphSource.read(file)
 
 /** Yields the edges in order, starting at line `from`. Skips comments, empty lines and broken lines. */
 export async function* edges(file: string, from: number): AsyncGenerator<Edge> {
-  for await (const batch of (await graphSource.read(file)).follows(from, BATCH)) {
+  for await (const batch of (await GraphSource.read(file)).follows(from, BATCH)) {
     for (const { followee, follower, line } of batch) {
       const parsed = parseLine(line, `${follower} ${followee}`)
       if (parsed !== undefined && "follower" in parsed) yield parsed

@@ -3,8 +3,8 @@ import { type Settings, work } from "@rookery/graph/jobs/GraphJob"
 import { type GraphPhase, GraphRunStore, type OpenGraphRun } from "@rookery/store/graph/GraphRunStore"
 import { Console, Effect, Schedule } from "effect"
 import { AdminError } from "../AdminError.ts"
-import * as progressBar from "../ProgressBar.ts"
-import * as status from "../Status.ts"
+import * as ProgressBar from "../ProgressBar.ts"
+import * as Status from "../Status.ts"
 
 const LOOK_INTERVAL = "250 millis"
 
@@ -16,21 +16,21 @@ export const phases: Readonly<Record<GraphPhase, string>> = {
 }
 
 const isServed = Effect.gen(function*() {
-  if ((yield* status.singleProcess) !== undefined) return true
-  return (yield* status.members).some(({ healthy, kind }) => healthy && kind === "runner")
+  if ((yield* Status.singleProcess) !== undefined) return true
+  return (yield* Status.members).some(({ healthy, kind }) => healthy && kind === "runner")
 })
 
 /** One bar for each phase. */
 const makeBars = () => {
   let phase: GraphPhase | undefined
-  let bar: progressBar.Progress | undefined
+  let bar: ProgressBar.Progress | undefined
   return {
     at: (run: OpenGraphRun) => {
       if (run.startedAt === undefined) return
       if (phase !== run.phase) {
         bar?.end()
         phase = run.phase
-        bar = progressBar.start(phases[phase], 1, 0)
+        bar = ProgressBar.start(phases[phase], 1, 0)
       }
       bar?.at(run.share)
     },

@@ -10,8 +10,8 @@ import { createHash } from "node:crypto"
 import { readdir, stat } from "node:fs/promises"
 import { join } from "node:path"
 import { AdminError } from "../AdminError.ts"
-import * as brokenLines from "../tables/BrokenLines.ts"
-import * as tableFile from "../tables/TableFile.ts"
+import * as BrokenLines from "../tables/BrokenLines.ts"
+import * as TableFile from "../tables/TableFile.ts"
 import { accountColumns, type Layout, layoutOf, shape, usernameIn } from "./GraphLayout.ts"
 import { type Follow, makeReadRow, NAME_RULE, type ReadRow } from "./GraphRows.ts"
 
@@ -22,7 +22,7 @@ export interface Options {
   readonly prefix?: string | undefined
 }
 
-export interface Source extends brokenLines.BrokenLines {
+export interface Source extends BrokenLines.BrokenLines {
   /** The file with the follows. */
   readonly path: string
   /** Differs for each content and each way to read it. A resumed import recognises its progress by it. */
@@ -45,20 +45,20 @@ export const keyOf = (account: string): string => account.toLowerCase()
 
 /** Runs something that reads `path`, and puts the path into its error. */
 const reading = <A>(path: string, run: () => Promise<A>): Promise<A> =>
-  run().catch((cause: unknown) => Promise.reject(tableFile.cannotRead(path, cause)))
+  run().catch((cause: unknown) => Promise.reject(TableFile.cannotRead(path, cause)))
 
 const remember = (usernames: Map<string, string>, account: string, username: string): void => {
   if (usernames.size === ACCOUNTS_MAX) throw new Error(`it has more than ${ACCOUNTS_MAX} accounts; import it in parts`)
-  usernames.set(tableFile.detached(keyOf(account)), tableFile.detached(username))
+  usernames.set(TableFile.detached(keyOf(account)), TableFile.detached(username))
 }
 
 const isUsername = (name: string): boolean => usernameIn(name) === name
 
-const notUsername = (name: string): string => `${brokenLines.shown(name)} is not a username (${NAME_RULE})`
+const notUsername = (name: string): string => `${BrokenLines.shown(name)} is not a username (${NAME_RULE})`
 
 /** Reads a list of accounts. Undefined if the file is none. */
-const readAccounts = async (file: tableFile.TableFile, prefix: string): Promise<Map<string, string> | undefined> => {
-  const start = (await tableFile.startOf(file, shape)).rows.filter(({ isComment }) => !isComment)
+const readAccounts = async (file: TableFile.TableFile, prefix: string): Promise<Map<string, string> | undefined> => {
+  const start = (await TableFile.startOf(file, shape)).rows.filter(({ isComment }) => !isComment)
   const at = start.findIndex(({ cells }) => accountColumns(cells) !== undefined)
   const header = start[at]
   if (header === undefined) return undefined
@@ -66,26 +66,26 @@ const readAccounts = async (file: tableFile.TableFile, prefix: string): Promise<
   const usernames = new Map<string, string>()
   const taken = new Set<string>()
   const add = (row: Row): string | undefined => {
-    if (row.cells.length === 0) return brokenLines.WRONG_QUOTES
-    if (overflows(header, start[at + 1] ?? row, row)) return brokenLines.TOO_MANY_CELLS
+    if (row.cells.length === 0) return BrokenLines.WRONG_QUOTES
+    if (overflows(header, start[at + 1] ?? row, row)) return BrokenLines.TOO_MANY_CELLS
     const [cell = "", name = ""] = [row.cells[idAt], row.cells[usernameAt]]
     const id = idIn(cell)
-    if (id === undefined) return brokenLines.roundingOf(cell) ?? `${brokenLines.shown(cell)} is not an id`
+    if (id === undefined) return BrokenLines.roundingOf(cell) ?? `${BrokenLines.shown(cell)} is not an id`
     if (name === "" || !isUsername(prefix + name)) return notUsername(name && prefix + name)
     if (usernames.has(id) || taken.has(keyOf(name))) return "this id or username is in an earlier line too"
     remember(usernames, id, prefix + name)
-    taken.add(tableFile.detached(keyOf(name)))
+    taken.add(TableFile.detached(keyOf(name)))
     return undefined
   }
-  const broken = brokenLines.none()
-  for await (const { rows } of tableFile.partsOf(file, shape)) {
+  const broken = BrokenLines.none()
+  for await (const { rows } of TableFile.partsOf(file, shape)) {
     for (const row of rows) {
       const reason = row.isComment || row.line < header.line || repeats(header, row) ? undefined : add(row)
-      if (reason !== undefined) brokenLines.add(broken, row, reason)
+      if (reason !== undefined) BrokenLines.add(broken, row, reason)
     }
   }
   if (broken.broken === 0) return usernames
-  throw new AdminError({ message: brokenLines.describe(`${file.path} has errors; nothing was imported:`, broken) })
+  throw new AdminError({ message: BrokenLines.describe(`${file.path} has errors; nothing was imported:`, broken) })
 }
 
 /** A spreadsheet that shows long ids in full has replaced their last digits by zeros. That merges accounts. */
@@ -101,7 +101,7 @@ const refuseRounded = (ids: Iterable<string>): void => {
   }
   if (zeros < 6) return
   throw new Error(
-    `all its long ids end in zeros, such as ${example}: a spreadsheet has rounded them; ${brokenLines.KEEP_IDS_AS_TEXT}`
+    `all its long ids end in zeros, such as ${example}: a spreadsheet has rounded them; ${BrokenLines.KEEP_IDS_AS_TEXT}`
   )
 }
 
@@ -122,7 +122,7 @@ const withUsernames = (
     if (typeof follows === "string" || follows.length === 0) return follows
     const fresh = [follows[0]!.follower, follows[0]!.followee].filter((account) => !usernames.has(keyOf(account)))
     for (const account of fresh) {
-      if (isClosed) return brokenLines.roundingOf(account) ?? `nodes.csv has no account ${account}`
+      if (isClosed) return BrokenLines.roundingOf(account) ?? `nodes.csv has no account ${account}`
       if (!isUsername(start + account)) return notUsername(start + account)
     }
     for (const account of fresh) remember(usernames, account, start + account)
@@ -131,19 +131,19 @@ const withUsernames = (
 }
 
 const readFollows = async (
-  file: tableFile.TableFile,
+  file: TableFile.TableFile,
   accounts: Map<string, string> | undefined,
   options: Options
 ): Promise<Source> => {
-  const layout = layoutOf(await tableFile.startOf(file, shape), options.columns)
+  const layout = layoutOf(await TableFile.startOf(file, shape), options.columns)
   const usernames = accounts ?? new Map<string, string>()
   const readRow = layout === undefined ? () => [] : withUsernames(layout, usernames, accounts !== undefined, options)
-  const broken = brokenLines.none()
+  const broken = BrokenLines.none()
   let [lines, entries, edges] = [0, 0, 0]
-  for await (const { rows } of tableFile.partsOf(file, shape)) {
+  for await (const { rows } of TableFile.partsOf(file, shape)) {
     for (const row of rows) {
       const read = readRow(row)
-      if (typeof read === "string") brokenLines.add(broken, row, read)
+      if (typeof read === "string") BrokenLines.add(broken, row, read)
       else edges += read.length
       if (read.length > 0) entries++
       lines = row.line
@@ -154,7 +154,7 @@ const readFollows = async (
   }
   if (layout?.hasNames === false) refuseRounded(usernames.keys())
   const follows: Source["follows"] = (from, size) =>
-    tableFile.batchesOf(tableFile.partsOf(file, shape), size, (row) => {
+    TableFile.batchesOf(TableFile.partsOf(file, shape), size, (row) => {
       const read = row.line < from ? [] : readRow(row)
       return typeof read === "string" ? [] : read
     })
@@ -180,24 +180,24 @@ const withHashOf = (source: Source, ...parts: ReadonlyArray<string | undefined>)
 const readExport = async (folder: string, options: Options): Promise<Source> => {
   const names = await readdir(folder)
   const [edgesPath, nodesPath] = [fileOfExport(folder, names, "edges.csv"), fileOfExport(folder, names, "nodes.csv")]
-  const nodes = await reading(nodesPath, () => tableFile.open(nodesPath))
+  const nodes = await reading(nodesPath, () => TableFile.open(nodesPath))
   const accounts = await reading(nodesPath, () => readAccounts(nodes, options.prefix ?? ""))
   if (accounts === undefined) {
     throw new AdminError({ message: `${nodesPath} has no header with the columns id and username` })
   }
-  const source = await reading(edgesPath, async () => readFollows(await tableFile.open(edgesPath), accounts, options))
+  const source = await reading(edgesPath, async () => readFollows(await TableFile.open(edgesPath), accounts, options))
   return withHashOf(source, options.columns, options.prefix, nodes.hash)
 }
 
 const readFile = async (path: string, options: Options): Promise<Source> => {
-  const file = await tableFile.open(path)
+  const file = await TableFile.open(path)
   const usernames = options.columns === undefined ? await readAccounts(file, options.prefix ?? "") : undefined
   if (usernames === undefined) {
     return withHashOf(await readFollows(file, undefined, options), options.columns, options.prefix)
   }
   const notes = ["this file has only accounts; name the folder of the export to import their follows too"]
   return {
-    ...brokenLines.none(),
+    ...BrokenLines.none(),
     path,
     hash: file.hash,
     lines: 0,

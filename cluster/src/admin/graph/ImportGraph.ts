@@ -8,20 +8,20 @@
  */
 import { type AccountId, type LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import type { Threshold } from "@rookery/domain/timelines/FanoutMode"
-import * as bulk from "@rookery/store/graph/BulkImport"
+import * as BulkImport from "@rookery/store/graph/BulkImport"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../AdminError.ts"
-import * as authorMode from "../AuthorMode.ts"
-import * as progressBar from "../ProgressBar.ts"
-import * as brokenLines from "../tables/BrokenLines.ts"
+import * as AuthorMode from "../AuthorMode.ts"
+import * as ProgressBar from "../ProgressBar.ts"
+import * as BrokenLines from "../tables/BrokenLines.ts"
 import { attempt, forEachBatch } from "../tables/TableFile.ts"
-import * as graphSource from "./GraphSource.ts"
-import * as importPeople from "./ImportPeople.ts"
+import * as GraphSource from "./GraphSource.ts"
+import * as ImportPeople from "./ImportPeople.ts"
 import { makeText } from "./ImportText.ts"
 
-export interface Options extends graphSource.Options {
+export interface Options extends GraphSource.Options {
   /** A table of follows, or the folder of an export. */
   readonly file: string
   readonly postsPerAccount: number
@@ -51,34 +51,34 @@ interface Run {
   readonly sql: SqlClient.SqlClient
   readonly ids: IdSource["Service"]
   readonly options: Options
-  readonly source: graphSource.Source
-  /** By `graphSource.keyOf`. */
+  readonly source: GraphSource.Source
+  /** By `GraphSource.keyOf`. */
   readonly accounts: ReadonlyMap<string, Account>
 }
 
 /** Reads the whole graph, and fails unless it can be imported. Needs no database. */
 export const check = Effect.fnUntraced(function*(
-  options: graphSource.Options & Pick<Options, "file" | "skipBadLines">
+  options: GraphSource.Options & Pick<Options, "file" | "skipBadLines">
 ) {
-  const source = yield* attempt(options.file, () => graphSource.read(options.file, options))
+  const source = yield* attempt(options.file, () => GraphSource.read(options.file, options))
   const { broken, edges, path, usernames } = source
   if (broken === 0 ? usernames.size > 0 : edges > 0 && options.skipBadLines) return source
   const lines = `${broken} broken ${broken === 1 ? "line" : "lines"}`
   const head = edges > 0
     ? `${path} has ${lines}; nothing was imported (--skip-bad-lines leaves them out):`
     : `${path} has no line "follower followee"${broken > 0 ? `, but ${lines}:` : ""}`
-  return yield* new AdminError({ message: brokenLines.describe(head, source) })
+  return yield* new AdminError({ message: BrokenLines.describe(head, source) })
 })
 
 /** Imports what {@link check} returned, or else checks the file first. */
 export const importGraph = Effect.fnUntraced(function*(
   options: Options,
-  importAccounts: importPeople.ImportAccounts,
-  checked?: graphSource.Source
+  importAccounts: ImportPeople.ImportAccounts,
+  checked?: GraphSource.Source
 ) {
   const source = checked ?? (yield* check(options))
-  yield* importPeople.requireUsable([...source.usernames.values()], "nothing was imported")
-  const accounts = yield* resolveAccounts(yield* importPeople.make(importAccounts), source)
+  yield* ImportPeople.requireUsable([...source.usernames.values()], "nothing was imported")
+  const accounts = yield* resolveAccounts(yield* ImportPeople.make(importAccounts), source)
   const run: Run = { sql: yield* SqlClient.SqlClient, ids: yield* IdSource, options, source, accounts }
   const newEdges = yield* importEdges(run)
   yield* promoteCrowded(run)
@@ -93,13 +93,13 @@ export const importGraph = Effect.fnUntraced(function*(
 })
 
 /** Creates the missing accounts, and returns all. */
-const resolveAccounts = Effect.fnUntraced(function*(people: importPeople.People, { usernames }: graphSource.Source) {
+const resolveAccounts = Effect.fnUntraced(function*(people: ImportPeople.People, { usernames }: GraphSource.Source) {
   const accounts = new Map<string, Account>()
-  const bar = progressBar.start("accounts", usernames.size, 0)
+  const bar = ProgressBar.start("accounts", usernames.size, 0)
   const entries = usernames.entries()
   while (accounts.size < usernames.size) {
     const part = Array.from({ length: Math.min(BATCH, usernames.size - accounts.size) }, () => entries.next().value!)
-    const found = yield* importPeople.resolve(people, part.map(([, username]) => username))
+    const found = yield* ImportPeople.resolve(people, part.map(([, username]) => username))
     const byName = new Map(found.map((account) => [account.username.toLowerCase(), account]))
     for (const [key, username] of part) {
       const { id, no } = byName.get(username.toLowerCase())!
@@ -114,9 +114,9 @@ const resolveAccounts = Effect.fnUntraced(function*(people: importPeople.People,
 /** Does not write edges again that an earlier run committed. */
 const importEdges = Effect.fnUntraced(function*({ accounts, source, sql }: Run) {
   const { hash, lines } = source
-  const firstNew = (yield* bulk.importProgress(hash))?.nextLine ?? 1
-  const bar = progressBar.start("edges", lines, Math.min(lines, firstNew - 1))
-  const idOf = (account: string): AccountId => accounts.get(graphSource.keyOf(account))!.id
+  const firstNew = (yield* BulkImport.importProgress(hash))?.nextLine ?? 1
+  const bar = ProgressBar.start("edges", lines, Math.min(lines, firstNew - 1))
+  const idOf = (account: string): AccountId => accounts.get(GraphSource.keyOf(account))!.id
   let changed = 0
   yield* forEachBatch(
     source.path,
@@ -125,14 +125,14 @@ const importEdges = Effect.fnUntraced(function*({ accounts, source, sql }: Run) 
       const nextLine = batch.at(-1)!.line + 1
       const edges = batch.map(({ followee, follower }) => ({ follower: idOf(follower), followee: idOf(followee) }))
       const write = Effect.tap(
-        bulk.importEdges(edges),
-        () => bulk.saveImportProgress(hash, { nextLine, finished: false })
+        BulkImport.importEdges(edges),
+        () => BulkImport.saveImportProgress(hash, { nextLine, finished: false })
       )
       changed += yield* sql.withTransaction(write)
       bar.at(nextLine - 1)
     })
   )
-  yield* bulk.saveImportProgress(hash, { nextLine: lines + 1, finished: true })
+  yield* BulkImport.saveImportProgress(hash, { nextLine: lines + 1, finished: true })
   bar.at(lines)
   bar.end()
   return changed
@@ -146,7 +146,7 @@ const promoteCrowded = Effect.fnUntraced(function*({ options: { threshold }, sql
   const rows = yield* sql<{ username: string }>`
     SELECT username FROM authors JOIN accounts ON id = account
     WHERE followers >= ${threshold.promoteAt} AND mode = 0 AND override = 0`
-  yield* Effect.forEach(rows, ({ username }) => authorMode.throughStore(username, "auto", threshold), { discard: true })
+  yield* Effect.forEach(rows, ({ username }) => AuthorMode.throughStore(username, "auto", threshold), { discard: true })
 })
 
 const importPosts = Effect.fnUntraced(function*(run: Run) {
@@ -156,8 +156,8 @@ const importPosts = Effect.fnUntraced(function*(run: Run) {
   const everyone = [...accounts].sort(([one], [other]) => one.length - other.length || (one < other ? -1 : 1))
   const total = everyone.length * options.postsPerAccount
   const key = `${source.hash} posts ${options.postsPerAccount} ${options.postTextBytes}`
-  const done = yield* bulk.importProgress(key)
-  const bar = progressBar.start("posts", total, done?.nextLine ?? 0)
+  const done = yield* BulkImport.importProgress(key)
+  const bar = ProgressBar.start("posts", total, done?.nextLine ?? 0)
   for (let at = done?.nextLine ?? 0; at < total; at += BATCH) {
     const count = Math.min(BATCH, total - at)
     const ids = yield* run.ids.mintMany(count)
@@ -168,17 +168,19 @@ const importPosts = Effect.fnUntraced(function*(run: Run) {
       return { id: PostId.make(id), author, authorNo, text: makeText(seed, round, options.postTextBytes, username) }
     })
     const progress = { nextLine: at + count, finished: false }
-    yield* sql.withTransaction(Effect.andThen(bulk.importPosts(posts), bulk.saveImportProgress(key, progress)))
+    yield* sql.withTransaction(
+      Effect.andThen(BulkImport.importPosts(posts), BulkImport.saveImportProgress(key, progress))
+    )
     bar.at(at + count)
   }
   bar.end()
   if (done?.finished === true) return 0
-  const timelines = progressBar.start("timelines", everyone.length, 0)
+  const timelines = ProgressBar.start("timelines", everyone.length, 0)
   for (let at = 0; at < everyone.length; at += BATCH) {
-    yield* bulk.invalidateWindows(everyone.slice(at, at + BATCH).map(([, { id }]) => id))
+    yield* BulkImport.invalidateWindows(everyone.slice(at, at + BATCH).map(([, { id }]) => id))
     timelines.at(Math.min(everyone.length, at + BATCH))
   }
   timelines.end()
-  yield* bulk.saveImportProgress(key, { nextLine: total, finished: true })
+  yield* BulkImport.saveImportProgress(key, { nextLine: total, finished: true })
   return total - (done?.nextLine ?? 0)
 })

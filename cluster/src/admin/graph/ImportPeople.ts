@@ -1,7 +1,7 @@
 /** Finds or creates the accounts of an import. */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
-import * as bulk from "@rookery/store/graph/BulkImport"
+import * as BulkImport from "@rookery/store/graph/BulkImport"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
@@ -10,8 +10,8 @@ import { AdminError } from "../AdminError.ts"
 
 /** Creates accounts for new usernames, at most 10,000. Returns all accounts with these names, in any order. */
 export type ImportAccounts = (
-  accounts: ReadonlyArray<bulk.ImportAccount>
-) => Effect.Effect<ReadonlyArray<bulk.ImportedAccount>, AdminError | StoreError, SqlClient.SqlClient>
+  accounts: ReadonlyArray<BulkImport.ImportAccount>
+) => Effect.Effect<ReadonlyArray<BulkImport.ImportedAccount>, AdminError | StoreError, SqlClient.SqlClient>
 
 export interface People {
   readonly ids: IdSource["Service"]
@@ -47,9 +47,9 @@ const BATCH = 10_000
 
 /** Fails if an import must not use some of these usernames. `outcome` ends the message. */
 export const requireUsable = Effect.fnUntraced(function*(usernames: ReadonlyArray<string>, outcome: string) {
-  const found: Array<bulk.UnusableName> = []
+  const found: Array<BulkImport.UnusableName> = []
   for (let at = 0; at < usernames.length; at += BATCH) {
-    found.push(...yield* bulk.unusableNames(usernames.slice(at, at + BATCH)))
+    found.push(...yield* BulkImport.unusableNames(usernames.slice(at, at + BATCH)))
   }
   if (found.length === 0) return
   const problems = [...Map.groupBy(found, ({ reason }) => reason)].map(([reason, names]) =>
@@ -61,7 +61,7 @@ export const requireUsable = Effect.fnUntraced(function*(usernames: ReadonlyArra
 /** Creates accounts of a single datacenter. */
 export const importHere: ImportAccounts = (accounts) =>
   Effect.gen(function*() {
-    const made = yield* bulk.importAccounts(accounts)
+    const made = yield* BulkImport.importAccounts(accounts)
     if (made.length === accounts.length) return made
     const named = new Set(made.map(({ username }) => username.toLowerCase()))
     const names = accounts.map(({ username }) => username).filter((username) => !named.has(username.toLowerCase()))
@@ -70,7 +70,7 @@ export const importHere: ImportAccounts = (accounts) =>
 
 const mint = ({ directory, ids }: People, usernames: ReadonlyArray<string>) =>
   Effect.map(ids.mintMany(usernames.length), (minted) =>
-    usernames.map((username, i): bulk.ImportAccount => ({
+    usernames.map((username, i): BulkImport.ImportAccount => ({
       id: AccountId.make(minted[i]!),
       shard: directory.shardOf(`${minted[i]!}`),
       username
@@ -79,7 +79,7 @@ const mint = ({ directory, ids }: People, usernames: ReadonlyArray<string>) =>
 /** Returns the accounts with these usernames, in any order. Takes at most 10,000 different names. */
 export const resolve = (people: People, usernames: ReadonlyArray<string>) =>
   Effect.gen(function*() {
-    const known = yield* bulk.accountsNamed(usernames)
+    const known = yield* BulkImport.accountsNamed(usernames)
     const standing = new Set(known.map(({ username }) => username.toLowerCase()))
     const fresh = usernames.filter((username) => !standing.has(username.toLowerCase()))
     const made = fresh.length === 0 ? [] : yield* people.importAccounts(yield* mint(people, fresh))

@@ -5,7 +5,7 @@
 import * as UsernameReservations from "@rookery/datacenters/identity/UsernameReservations"
 import * as UsernameReservationStorePostgres from "@rookery/datacenters/postgres/UsernameReservationStorePostgres"
 import type { Linked } from "@rookery/datacenters/Topology"
-import * as bulk from "@rookery/store/graph/BulkImport"
+import * as BulkImport from "@rookery/store/graph/BulkImport"
 import { Effect } from "effect"
 import { AdminError } from "../AdminError.ts"
 import { type ImportAccounts, some, STAYS } from "./ImportPeople.ts"
@@ -36,7 +36,7 @@ export const make = (topology: Linked) =>
         const creating = UsernameReservations.createAccounts(
           reservations,
           accounts,
-          bulk.importReservedAccounts(accounts)
+          BulkImport.importReservedAccounts(accounts)
         )
         const made = yield* Effect.catchTag(creating, "DatacenterUnreachable", unreachable)
         if ("_tag" in made) return yield* areTaken(made.usernames)

@@ -8,10 +8,10 @@ import { addScores, type ImportedScore, newRun, publishImported } from "@rookery
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../AdminError.ts"
-import * as progressBar from "../ProgressBar.ts"
-import * as brokenLines from "../tables/BrokenLines.ts"
+import * as ProgressBar from "../ProgressBar.ts"
+import * as BrokenLines from "../tables/BrokenLines.ts"
 import { attempt, forEachBatch } from "../tables/TableFile.ts"
-import * as scoresFile from "./ScoresFile.ts"
+import * as ScoresFile from "./ScoresFile.ts"
 
 /** Rows in one statement. */
 const BATCH = 10_000
@@ -23,21 +23,21 @@ export interface Imported {
   readonly unknown: number
 }
 
-const problemOf = (file: string, scores: scoresFile.Scores): string | undefined => {
-  if (scores.broken > 0) return brokenLines.describe(`${file} has errors; nothing was imported:`, scores)
+const problemOf = (file: string, scores: ScoresFile.Scores): string | undefined => {
+  if (scores.broken > 0) return BrokenLines.describe(`${file} has errors; nothing was imported:`, scores)
   if (scores.rows === 0) return `${file} has no scores; nothing was imported`
   return scores.influence > 0 ? undefined : `in ${file} the influence of all accounts is 0; nothing was imported`
 }
 
-const refuseRepeated = Effect.fnUntraced(function*(file: string, scores: scoresFile.Scores) {
-  const found = yield* attempt(file, () => scoresFile.findRepeated(scores))
+const refuseRepeated = Effect.fnUntraced(function*(file: string, scores: ScoresFile.Scores) {
+  const found = yield* attempt(file, () => ScoresFile.findRepeated(scores))
   const where = found === undefined ? "" : `: ${found.id}, in lines ${found.lines.join(" and ")}`
   return yield* new AdminError({ message: `an account comes twice in ${file}${where}; nothing was imported` })
 })
 
-const insert = Effect.fnUntraced(function*(file: string, { batches, communities, influence, rows }: scoresFile.Scores) {
+const insert = Effect.fnUntraced(function*(file: string, { batches, communities, influence, rows }: ScoresFile.Scores) {
   const run = yield* newRun
-  const bar = progressBar.start("scores", rows, 0)
+  const bar = ProgressBar.start("scores", rows, 0)
   let [added, done] = [0, 0]
   yield* forEachBatch(
     file,
@@ -67,7 +67,7 @@ const insert = Effect.fnUntraced(function*(file: string, { batches, communities,
 
 /** Without `decimal`, the numbers of the file must show which decimal mark they have. */
 export const importScores = Effect.fnUntraced(function*(file: string, decimal?: DecimalMark) {
-  const scores = yield* attempt(file, () => scoresFile.read(file, decimal))
+  const scores = yield* attempt(file, () => ScoresFile.read(file, decimal))
   const problem = problemOf(file, scores)
   if (problem !== undefined) return yield* new AdminError({ message: problem })
   const sql = yield* SqlClient.SqlClient
@@ -88,13 +88,13 @@ interface Broken {
  * Returns a function that reads a line of CSV, or an error if `head` lacks a column.
  * @deprecated Use `read` of `ScoresFile.ts`, which finds the separator and the number format.
  */
-export const parser = (head: string): ((line: number, text: string) => scoresFile.Score | Broken) | Broken => {
+export const parser = (head: string): ((line: number, text: string) => ScoresFile.Score | Broken) | Broken => {
   const rowsIn = (text: string) => rowsOfLines([text], ",")
   try {
-    const layout = scoresFile.layoutOf(rowsIn(head))
+    const layout = ScoresFile.layoutOf(rowsIn(head))
     return (line, text) => {
       const row = { text, isComment: false, cells: rowsIn(text)[0]?.cells ?? [], line }
-      const score = scoresFile.scoreIn(layout, { mark: "point", reason: "the default" }, row)
+      const score = ScoresFile.scoreIn(layout, { mark: "point", reason: "the default" }, row)
       return typeof score === "string" ? { line, reason: score } : score
     }
   } catch (error) {

@@ -3,8 +3,8 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { type DecimalMark, decimalMarkOf, idIn, numberIn } from "@rookery/domain/tables/Cells"
 import { isSpreadsheetError, type Row } from "@rookery/domain/tables/Records"
 import { columnsNamed, overflows, repeats, type Table } from "@rookery/domain/tables/Table"
-import * as brokenLines from "../tables/BrokenLines.ts"
-import * as tableFile from "../tables/TableFile.ts"
+import * as BrokenLines from "../tables/BrokenLines.ts"
+import * as TableFile from "../tables/TableFile.ts"
 
 export interface Score {
   readonly line: number
@@ -14,7 +14,7 @@ export interface Score {
   readonly community: string
 }
 
-export interface Scores extends brokenLines.BrokenLines {
+export interface Scores extends BrokenLines.BrokenLines {
   readonly rows: number
   /** The sum of all influences. */
   readonly influence: number
@@ -113,54 +113,54 @@ const findDecimal = async (parts: AsyncIterable<Table>, layout: Layout): Promise
 
 /** Returns the score of a row, or what is wrong with it. */
 export const scoreIn = ({ first, header, positions }: Layout, decimal: Decimal, row: Row): Score | string => {
-  if (row.cells.length === 0) return brokenLines.WRONG_QUOTES
-  if (overflows(header, first, row)) return brokenLines.TOO_MANY_CELLS
+  if (row.cells.length === 0) return BrokenLines.WRONG_QUOTES
+  if (overflows(header, first, row)) return BrokenLines.TOO_MANY_CELLS
   const [idCell = "", number = "", label = ""] = [
     row.cells[positions.id],
     row.cells[positions.influence],
     row.cells[positions.community]
   ]
   const id = Snowflake.parse(idIn(idCell) ?? "")
-  if (id === undefined) return brokenLines.roundingOf(idCell) ?? `${brokenLines.shown(idCell)} is not an account id`
+  if (id === undefined) return BrokenLines.roundingOf(idCell) ?? `${BrokenLines.shown(idCell)} is not an account id`
   const influence = numberIn(number, decimal.mark)
   if (influence === undefined && decimalMarkOf(number) !== undefined) {
     return `the influence ${
-      brokenLines.shown(number)
+      BrokenLines.shown(number)
     } is not written with a decimal ${decimal.mark} (${decimal.reason})`
   }
   if (influence === undefined || influence < 0 || influence > INFLUENCE_MAX) {
-    return `the influence ${brokenLines.shown(number)} is not a number of 0 or more`
+    return `the influence ${BrokenLines.shown(number)} is not a number of 0 or more`
   }
   const community = label.normalize("NFKC").trim()
   if (community === "" || isSpreadsheetError(community)) return "the community is missing"
   // Some programs name a community by the id of a member. Rounding merges such communities.
-  return brokenLines.roundingOf(community) ??
+  return BrokenLines.roundingOf(community) ??
     { line: row.line, id, influence, community: community.replace(/^(\d+)\.0$/, "$1") }
 }
 
 /** Checks the whole file. Without `mark`, its numbers must show which decimal mark they have. */
 export const read = async (path: string, mark?: DecimalMark): Promise<Scores> => {
-  const file = await tableFile.open(path)
-  const parts = (): AsyncGenerator<Table, void> => tableFile.partsOf(file, { isHeader })
-  const layout = layoutOf((await tableFile.startOf(file, { isHeader })).rows)
+  const file = await TableFile.open(path)
+  const parts = (): AsyncGenerator<Table, void> => TableFile.partsOf(file, { isHeader })
+  const layout = layoutOf((await TableFile.startOf(file, { isHeader })).rows)
   const decimal = mark === undefined ? await findDecimal(parts(), layout) : { mark, reason: "--decimal" }
   const communities = new Map<string, number>()
-  const broken = brokenLines.none()
+  const broken = BrokenLines.none()
   let [count, influence] = [0, 0]
   for await (const { rows } of parts()) {
     for (const row of rows.filter((one) => isScore(layout, one))) {
       const score = scoreIn(layout, decimal, row)
       if (typeof score === "string") {
-        brokenLines.add(broken, row, score)
+        BrokenLines.add(broken, row, score)
         continue
       }
       count++
       influence += score.influence
-      if (!communities.has(score.community)) communities.set(tableFile.detached(score.community), communities.size)
+      if (!communities.has(score.community)) communities.set(TableFile.detached(score.community), communities.size)
     }
   }
   const batches: Scores["batches"] = (size) =>
-    tableFile.batchesOf(parts(), size, (row) => {
+    TableFile.batchesOf(parts(), size, (row) => {
       const score = isScore(layout, row) ? scoreIn(layout, decimal, row) : ""
       return typeof score === "string" ? [] : [score]
     })

@@ -3,8 +3,8 @@ import { createHash } from "node:crypto"
 import { appendFileSync } from "node:fs"
 import { gzipSync } from "node:zlib"
 import { describe, expect, it } from "vitest"
-import * as graphFile from "../../../src/admin/graph/GraphFile.ts"
-import * as graphSource from "../../../src/admin/graph/GraphSource.ts"
+import * as GraphFile from "../../../src/admin/graph/GraphFile.ts"
+import * as GraphSource from "../../../src/admin/graph/GraphSource.ts"
 import { check } from "../../../src/admin/graph/ImportGraph.ts"
 import * as textFile from "../../../src/admin/tables/TextFile.ts"
 import { useFiles } from "../Files.ts"
@@ -12,9 +12,9 @@ import { useFiles } from "../Files.ts"
 const { fileWith, folderWith } = useFiles()
 
 /** The follows as `follower>followee`, by username. */
-const followsIn = async (file: string, options: graphSource.Options = {}): Promise<string> => {
+const followsIn = async (file: string, options: GraphSource.Options = {}): Promise<string> => {
   const source = await Effect.runPromise(check({ file, skipBadLines: false, ...options }))
-  const nameOf = (account: string) => source.usernames.get(graphSource.keyOf(account))
+  const nameOf = (account: string) => source.usernames.get(GraphSource.keyOf(account))
   const follows = (await Array.fromAsync(source.follows(1, 2))).flat()
   return follows.map(({ followee, follower }) => `${nameOf(follower)}>${nameOf(followee)}`).join(" ")
 }
@@ -46,7 +46,7 @@ describe("a graph file", () => {
     expect(await followsIn(fileWith(content))).toBe("u1>u2 u3>u2 u2>u1")
   })
 
-  it.each<[string, graphSource.Options, string]>([
+  it.each<[string, GraphSource.Options, string]>([
     ["1234567890123456781 1234567890123456782", {}, "u1234567890123456781>u1234567890123456782"],
     ["follower,followee\n@Ada,bob\nBOB,ada", {}, "Ada>bob bob>Ada"],
     ["ada bob\ncyd bob", { prefix: "x_" }, "x_ada>x_bob x_cyd>x_bob"],
@@ -100,7 +100,7 @@ describe("a graph file", () => {
     await expect(followsIn(folderWith({}))).rejects.toThrow(/it is a folder without edges\.csv/)
     await expect(followsIn("/dev/null")).rejects.toThrow(/it is a pipe or a device/)
     const file = fileWith("1 2\n")
-    const source = await graphSource.read(file)
+    const source = await GraphSource.read(file)
     appendFileSync(file, "3 4\n")
     await expect(source.follows(1, 10).next()).rejects.toThrow("it changed while it was read")
   })
@@ -108,7 +108,7 @@ describe("a graph file", () => {
   it("keeps the hash under which earlier releases saved their progress, unless it is read in another way", async () => {
     const file = fileWith(gzipSync("1 2\n"))
     const hashes = await Promise.all(
-      [{}, { prefix: "x" }, { columns: "2,1" }].map(async (how) => (await graphSource.read(file, how)).hash)
+      [{}, { prefix: "x" }, { columns: "2,1" }].map(async (how) => (await GraphSource.read(file, how)).hash)
     )
     expect(hashes[0]).toBe(createHash("sha256").update("1 2\n").digest("hex"))
     expect(new Set(hashes).size).toBe(3)
@@ -116,8 +116,8 @@ describe("a graph file", () => {
 
   it("is still read by the functions of earlier releases", async () => {
     const file = fileWith("# talk\n1 2\n3\n4 5\n")
-    expect(await graphFile.survey(file)).toMatchObject({ lines: 4, edges: 2, broken: 1 })
-    expect(await Array.fromAsync(graphFile.edges(file, 3))).toEqual([{ line: 4, follower: 4, followee: 5 }])
+    expect(await GraphFile.survey(file)).toMatchObject({ lines: 4, edges: 2, broken: 1 })
+    expect(await Array.fromAsync(GraphFile.edges(file, 3))).toEqual([{ line: 4, follower: 4, followee: 5 }])
     const lines = await Effect.runPromise(textFile.attempt(file, () => textFile.take(textFile.readLines(file), 1)))
     expect(lines).toEqual([{ line: 1, text: "# talk" }])
   })
@@ -129,11 +129,11 @@ describe("the folder of an export", () => {
   it("gives the accounts their usernames, also those without follows", async () => {
     const folder = folderWith({ "nodes.csv": nodes, "edges.csv.gz": gzipSync("src,dst\n10,20\n30,10\n") })
     expect(await followsIn(folder)).toBe("Ada>bob 1984>Ada")
-    expect([...(await graphSource.read(folder)).usernames.values()]).toContain("alone")
+    expect([...(await GraphSource.read(folder)).usernames.values()]).toContain("alone")
   })
 
   it("has a file of accounts, which is never taken for follows", async () => {
-    const source = await graphSource.read(fileWith(nodes.replace("id,", "id:ID,")))
+    const source = await GraphSource.read(fileWith(nodes.replace("id,", "id:ID,")))
     expect([source.edges, source.usernames.size]).toEqual([0, 4])
   })
 

@@ -1,16 +1,16 @@
 import type { DecimalMark } from "@rookery/domain/tables/Cells"
 import { describe, expect, it } from "vitest"
 import { parser } from "../../../src/admin/graph/ImportScores.ts"
-import * as scoresFile from "../../../src/admin/graph/ScoresFile.ts"
-import * as brokenLines from "../../../src/admin/tables/BrokenLines.ts"
+import * as ScoresFile from "../../../src/admin/graph/ScoresFile.ts"
+import * as BrokenLines from "../../../src/admin/tables/BrokenLines.ts"
 import { useFiles } from "../Files.ts"
 
 const { fileWith } = useFiles()
 
 /** Each score as `id:influence:number of the community`. */
 const scoresIn = async (content: string | Uint8Array, mark?: DecimalMark): Promise<string> => {
-  const scores = await scoresFile.read(fileWith(content), mark)
-  if (scores.broken > 0) throw new Error(brokenLines.describe("", scores))
+  const scores = await ScoresFile.read(fileWith(content), mark)
+  if (scores.broken > 0) throw new Error(BrokenLines.describe("", scores))
   const rows = (await Array.fromAsync(scores.batches(1))).flat()
   return rows.map(({ community, id, influence }) => `${id}:${influence}:${scores.communities.get(community)}`).join(
     " "

@@ -4,12 +4,12 @@
  */
 import * as Media from "@rookery/domain/media/Media"
 import { logInPath } from "@rookery/front/features/auth/AccountPages"
-import * as Pages from "@rookery/front/features/auth/AuthorizePages"
+import * as AuthorizePages from "@rookery/front/features/auth/AuthorizePages"
 import * as BrowserSession from "@rookery/front/features/auth/BrowserSession"
 import * as ResetLink from "@rookery/front/features/auth/passwords/ResetLink"
 import { tokenPath } from "@rookery/front/features/auth/WebLogInRoutes"
 import * as SetupLink from "@rookery/front/features/instance/SetupLink"
-import * as Pictures from "@rookery/front/features/media/MediaJson"
+import * as MediaJson from "@rookery/front/features/media/MediaJson"
 import { downloadPath } from "@rookery/front/features/transfer/DownloadRoutes"
 import { tokenOf } from "@rookery/front/http/Authorize"
 import { type ApiError, unavailable } from "@rookery/front/http/Errors"
@@ -62,11 +62,12 @@ export const ofRoute = (
   { headers, url }: IncomingMessage,
   rawQuery: string
 ): Destination => {
-  if (route.pattern === Pictures.path) return ofPicture(topology, url ?? "")
+  if (route.pattern === MediaJson.path) return ofPicture(topology, url ?? "")
   if (route.access.kind !== "open") return ofHead(topology, headers, rawQuery)
   if (keyPaths.has(route.pattern)) return ofKey(topology, Fields.ofQuery(rawQuery))
   if (route.pattern === downloadPath) return ofSecret(topology, (url ?? "").split(/[/?]/)[2])
-  const isForBrowserLogin = (route.pattern === Pages.path && route.method === "GET") || route.pattern === tokenPath
+  const isForBrowserLogin = (route.pattern === AuthorizePages.path && route.method === "GET") ||
+    route.pattern === tokenPath
   return isForBrowserLogin ? ofSecret(topology, BrowserSession.secretIn(headers)) : undefined
 }
 
@@ -135,7 +136,7 @@ export const ofFields = (
   if (route.pattern === "/oauth/revoke") return Effect.succeed(ofSecret(topology, fields["token"]))
   if (keyPaths.has(route.pattern)) return Effect.succeed(ofKey(topology, fields))
   if (route.pattern === logInPath) return ofLogin(deps, fields["username"])
-  if (route.pattern === Pages.path) {
+  if (route.pattern === AuthorizePages.path) {
     // The cookie may still belong to an account in another datacenter. Only the new name counts.
     return fields["step"] === "log_in"
       ? ofLogin(deps, fields["username"])

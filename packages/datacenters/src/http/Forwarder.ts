@@ -1,5 +1,5 @@
 /** Implements the port `RequestForwarder` of fronts: decides which requests to forward, and to which datacenter. */
-import * as Pictures from "@rookery/front/features/media/MediaJson"
+import * as MediaJson from "@rookery/front/features/media/MediaJson"
 import * as EventStreams from "@rookery/front/features/streaming/EventStreams"
 import { networkOf } from "@rookery/front/http/ClientAddress"
 import { tooMany } from "@rookery/front/http/Errors"
@@ -40,7 +40,7 @@ const streamOwner = (topology: Topology.Topology, request: IncomingMessage): Sec
  * is in the query, since this datacenter would check it.
  */
 const isForAnybody = (route: Route, request: IncomingMessage): boolean =>
-  (request.method === "GET" || request.method === "HEAD") && route.pattern !== Pictures.path &&
+  (request.method === "GET" || request.method === "HEAD") && route.pattern !== MediaJson.path &&
   !Body.hasBody(request) &&
   (route.access.kind === "open" || (route.access.kind === "optional" && request.headers.authorization !== undefined))
 

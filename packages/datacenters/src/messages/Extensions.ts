@@ -3,7 +3,7 @@
  * `field | item | length | value`. `item` counts from 1, and 0 means the whole message. Each format numbers its own
  * fields. A receiver skips those that it does not know, so a format without any fields just stops after its last item.
  */
-import * as Bytes from "./ByteCodec.ts"
+import * as ByteCodec from "./ByteCodec.ts"
 
 export const wholeMessage = 0
 
@@ -13,18 +13,18 @@ export interface Extension {
   readonly value: Uint8Array
 }
 
-export const put = (out: Bytes.ByteWriter, { field, item, value }: Extension): void => {
-  Bytes.putNumber(out, field)
-  Bytes.putNumber(out, item)
-  Bytes.putBlock(out, value)
+export const put = (out: ByteCodec.ByteWriter, { field, item, value }: Extension): void => {
+  ByteCodec.putNumber(out, field)
+  ByteCodec.putNumber(out, item)
+  ByteCodec.putBlock(out, value)
 }
 
 /** Reads the rest of a message, and returns the values of one field by item. An unreadable rest counts as unknown. */
-export const take = (from: Bytes.ByteReader, wanted: number): ReadonlyMap<number, Uint8Array> => {
+export const take = (from: ByteCodec.ByteReader, wanted: number): ReadonlyMap<number, Uint8Array> => {
   const values = new Map<number, Uint8Array>()
   try {
-    while (!Bytes.isAtEnd(from)) {
-      const [field, item, value] = [Bytes.takeNumber(from), Bytes.takeNumber(from), Bytes.takeBlock(from)]
+    while (!ByteCodec.isAtEnd(from)) {
+      const [field, item, value] = [ByteCodec.takeNumber(from), ByteCodec.takeNumber(from), ByteCodec.takeBlock(from)]
       if (field === wanted) values.set(item, value)
     }
   } catch (error) {

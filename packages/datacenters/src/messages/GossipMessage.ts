@@ -4,7 +4,7 @@
  * fault. Changes of unknown kinds are skipped and counted. Whatever follows the last change is ignored (Extensions.ts).
  */
 import type { Datacenters } from "../Datacenters.ts"
-import * as Bytes from "./ByteCodec.ts"
+import * as ByteCodec from "./ByteCodec.ts"
 import { ownershipViolation, type ReplicatedChange } from "./ReplicatedChange.ts"
 import * as ReplicatedChangeCodec from "./ReplicatedChangeCodec.ts"
 
@@ -31,11 +31,11 @@ export type Decoded =
   | { readonly _tag: "Changes"; readonly changes: ReadonlyArray<ReplicatedChange>; readonly unknown?: number }
   | { readonly _tag: "Refused"; readonly reason: Refusal }
 
-const headerOf = (origin: string, count: number): Bytes.ByteWriter => {
-  const out = Bytes.writer(2048)
-  Bytes.putByte(out, version)
-  Bytes.putText(out, origin)
-  Bytes.putNumber(out, count)
+const headerOf = (origin: string, count: number): ByteCodec.ByteWriter => {
+  const out = ByteCodec.writer(2048)
+  ByteCodec.putByte(out, version)
+  ByteCodec.putText(out, origin)
+  ByteCodec.putNumber(out, count)
   return out
 }
 
@@ -43,7 +43,7 @@ const headerOf = (origin: string, count: number): Bytes.ByteWriter => {
 export const encode = (origin: string, changes: ReadonlyArray<ReplicatedChange>): Uint8Array => {
   const out = headerOf(origin, changes.length)
   for (const change of changes) ReplicatedChangeCodec.put(out, change)
-  return Bytes.bytesOf(out)
+  return ByteCodec.bytesOf(out)
 }
 
 /**
@@ -73,8 +73,8 @@ export const accepted = (changes: ReadonlyArray<ReplicatedChange>, unknown: numb
 
 const refused = (reason: Refusal): Decoded => ({ _tag: "Refused", reason })
 
-const takeAll = (datacenters: Datacenters, origin: number, from: Bytes.ByteReader): Decoded => {
-  const count = Bytes.takeNumber(from)
+const takeAll = (datacenters: Datacenters, origin: number, from: ByteCodec.ByteReader): Decoded => {
+  const count = ByteCodec.takeNumber(from)
   if (count > changesMax) throw new RangeError("too many changes")
   const changes: Array<ReplicatedChange> = []
   for (let i = 0; i < count; i++) {
@@ -89,11 +89,11 @@ const takeAll = (datacenters: Datacenters, origin: number, from: Bytes.ByteReade
 
 /** Decodes and checks a message that came over the link to `origin`. */
 export const decode = (datacenters: Datacenters, origin: number, bytes: Uint8Array): Decoded => {
-  const from = Bytes.reader(bytes)
+  const from = ByteCodec.reader(bytes)
   try {
     if (bytes.length > bytesMax) return refused("malformed")
-    if (Bytes.takeByte(from) !== version) return refused("version")
-    const name = Bytes.takeText(from, nameBytesMax)
+    if (ByteCodec.takeByte(from) !== version) return refused("version")
+    const name = ByteCodec.takeText(from, nameBytesMax)
     if (name !== datacenters.names[origin] || origin === datacenters.own) return refused("datacenter")
     return takeAll(datacenters, origin, from)
   } catch (error) {

@@ -5,7 +5,7 @@
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Datacenters } from "../Datacenters.ts"
 import type { PostContent } from "../posts/PostContent.ts"
-import * as Bytes from "./ByteCodec.ts"
+import * as ByteCodec from "./ByteCodec.ts"
 import * as Extensions from "./Extensions.ts"
 import type * as GossipMessage from "./GossipMessage.ts"
 import * as MediaCodec from "./MediaCodec.ts"
@@ -48,26 +48,26 @@ export interface Request {
 }
 
 export const encodeWants = (wants: ReadonlyArray<Want>): Uint8Array => {
-  const out = Bytes.writer(16 + wants.length * 12)
-  Bytes.putNumber(out, wants.length)
+  const out = ByteCodec.writer(16 + wants.length * 12)
+  ByteCodec.putNumber(out, wants.length)
   for (const { id, version } of wants) {
-    Bytes.putId(out, id)
-    Bytes.putNumber(out, version)
+    ByteCodec.putId(out, id)
+    ByteCodec.putNumber(out, version)
   }
   Extensions.put(out, { field: requestFields.longTexts, item: Extensions.wholeMessage, value: new Uint8Array() })
-  return Bytes.bytesOf(out)
+  return ByteCodec.bytesOf(out)
 }
 
-const takeMany = <A>(from: Bytes.ByteReader, max: number, take: () => A): Array<A> => {
-  const count = Bytes.takeNumber(from)
+const takeMany = <A>(from: ByteCodec.ByteReader, max: number, take: () => A): Array<A> => {
+  const count = ByteCodec.takeNumber(from)
   if (count > max) throw new RangeError("too many in one message")
   return Array.from({ length: count }, take)
 }
 
 /** Throws `RangeError` if the bytes are not a valid request. */
 export const decodeRequest = (bytes: Uint8Array): Request => {
-  const from = Bytes.reader(bytes)
-  const wants = takeMany(from, wantsMax, () => ({ id: Bytes.takePost(from), version: Bytes.takeCount(from) }))
+  const from = ByteCodec.reader(bytes)
+  const wants = takeMany(from, wantsMax, () => ({ id: ByteCodec.takePost(from), version: ByteCodec.takeCount(from) }))
   return { wants, readsLongTexts: Extensions.take(from, requestFields.longTexts).has(Extensions.wholeMessage) }
 }
 
@@ -75,31 +75,31 @@ export const decodeRequest = (bytes: Uint8Array): Request => {
 export const decodeWants = (bytes: Uint8Array): ReadonlyArray<Want> => decodeRequest(bytes).wants
 
 export const putContent = (
-  out: Bytes.ByteWriter,
+  out: ByteCodec.ByteWriter,
   { id, language, media, mentions, spoiler, text, version }: PostContent
 ): void => {
-  Bytes.putId(out, id)
-  Bytes.putNumber(out, version)
-  Bytes.putText(out, text)
-  Bytes.putText(out, spoiler)
-  Bytes.putText(out, language ?? "")
-  Bytes.putNumber(out, mentions.length)
+  ByteCodec.putId(out, id)
+  ByteCodec.putNumber(out, version)
+  ByteCodec.putText(out, text)
+  ByteCodec.putText(out, spoiler)
+  ByteCodec.putText(out, language ?? "")
+  ByteCodec.putNumber(out, mentions.length)
   for (const mention of mentions) {
-    Bytes.putId(out, mention.id)
-    Bytes.putText(out, mention.username)
+    ByteCodec.putId(out, mention.id)
+    ByteCodec.putText(out, mention.username)
   }
   MediaCodec.putAll(out, media)
 }
 
-export const takeContent = (from: Bytes.ByteReader): PostContent => {
-  const id = Bytes.takePost(from)
-  const version = Bytes.takeCount(from)
-  const text = Bytes.takeText(from, textBytesMax)
-  const spoiler = Bytes.takeText(from, textBytesMax)
-  const language = Bytes.takeText(from, textBytesMax)
+export const takeContent = (from: ByteCodec.ByteReader): PostContent => {
+  const id = ByteCodec.takePost(from)
+  const version = ByteCodec.takeCount(from)
+  const text = ByteCodec.takeText(from, textBytesMax)
+  const spoiler = ByteCodec.takeText(from, textBytesMax)
+  const language = ByteCodec.takeText(from, textBytesMax)
   const mentions = takeMany(from, mentionsMax, () => ({
-    id: Bytes.takeId(from) as AccountId,
-    username: Bytes.takeText(from, textBytesMax)
+    id: ByteCodec.takeId(from) as AccountId,
+    username: ByteCodec.takeText(from, textBytesMax)
   }))
   return {
     id,
@@ -122,7 +122,7 @@ const withShortTexts = (content: PostContent): PostContent => ({
  * Encodes an answer. If a content does not fit, only its id is sent, in `later`. `readsLongTexts` is from the request.
  */
 export const encodeAnswer = ({ contents, later }: Answer, readsLongTexts = false): Uint8Array => {
-  const out = Bytes.writer(8 * 1024)
+  const out = ByteCodec.writer(8 * 1024)
   const notSent: Array<PostId> = [...later]
   let count = 0
   for (const content of contents) {
@@ -134,17 +134,17 @@ export const encodeAnswer = ({ contents, later }: Answer, readsLongTexts = false
       notSent.push(content.id)
     }
   }
-  const head = Bytes.writer(64 + notSent.length * 8)
-  Bytes.putNumber(head, notSent.length)
-  for (const id of notSent) Bytes.putId(head, id)
-  Bytes.putNumber(head, count)
-  return Buffer.concat([Bytes.bytesOf(head), Bytes.bytesOf(out)])
+  const head = ByteCodec.writer(64 + notSent.length * 8)
+  ByteCodec.putNumber(head, notSent.length)
+  for (const id of notSent) ByteCodec.putId(head, id)
+  ByteCodec.putNumber(head, count)
+  return Buffer.concat([ByteCodec.bytesOf(head), ByteCodec.bytesOf(out)])
 }
 
 /** Throws `RangeError` if the bytes are not a valid answer. */
 export const decodeAnswer = (bytes: Uint8Array): Answer => {
-  const from = Bytes.reader(bytes)
-  const later = takeMany(from, wantsMax, () => Bytes.takePost(from))
+  const from = ByteCodec.reader(bytes)
+  const later = takeMany(from, wantsMax, () => ByteCodec.takePost(from))
   const contents = takeMany(from, wantsMax, () => takeContent(from))
   return { contents, later }
 }
@@ -156,9 +156,9 @@ export const encodeOwnerAnswer = (
   answer: Answer,
   readsLongTexts = false
 ): Uint8Array => {
-  const head = Bytes.writer(8)
-  Bytes.putBlock(head, ReplicationRequests.encodeChanges(origin, changes))
-  return Buffer.concat([Bytes.bytesOf(head), encodeAnswer(answer, readsLongTexts)])
+  const head = ByteCodec.writer(8)
+  ByteCodec.putBlock(head, ReplicationRequests.encodeChanges(origin, changes))
+  return Buffer.concat([ByteCodec.bytesOf(head), encodeAnswer(answer, readsLongTexts)])
 }
 
 /** Throws `RangeError` if the bytes are not a valid answer. */
@@ -167,7 +167,7 @@ export const decodeOwnerAnswer = (
   origin: number,
   bytes: Uint8Array
 ): { readonly changes: GossipMessage.Decoded; readonly answer: Answer } => {
-  const from = Bytes.reader(bytes)
-  const changes = ReplicationRequests.decodeChanges(datacenters, origin, Bytes.takeBlock(from))
+  const from = ByteCodec.reader(bytes)
+  const changes = ReplicationRequests.decodeChanges(datacenters, origin, ByteCodec.takeBlock(from))
   return { changes, answer: decodeAnswer(bytes.subarray(from.at)) }
 }

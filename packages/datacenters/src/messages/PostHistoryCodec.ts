@@ -4,7 +4,7 @@
  */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { PostEdit } from "@rookery/store/posts/PostStore"
-import * as Bytes from "./ByteCodec.ts"
+import * as ByteCodec from "./ByteCodec.ts"
 import * as MediaCodec from "./MediaCodec.ts"
 import { shortened } from "./Shortened.ts"
 
@@ -19,29 +19,29 @@ const optionsMax = 100
 const bytesMax = 300 * 1024
 
 export const encodeRequest = (id: PostId): Uint8Array => {
-  const out = Bytes.writer(8)
-  Bytes.putId(out, id)
-  return Bytes.bytesOf(out)
+  const out = ByteCodec.writer(8)
+  ByteCodec.putId(out, id)
+  return ByteCodec.bytesOf(out)
 }
 
 /** Throws `RangeError` if the bytes are not a valid request. */
-export const decodeRequest = (bytes: Uint8Array): PostId => Bytes.takePost(Bytes.reader(bytes))
+export const decodeRequest = (bytes: Uint8Array): PostId => ByteCodec.takePost(ByteCodec.reader(bytes))
 
 /** Values of the flags of a version, which are added up. Unknown ones are ignored. */
 const flags = { sensitive: 1, poll: 2 } as const
 
 const encodeRevision = ({ at, media, poll, sensitive, spoiler, text }: PostEdit): Uint8Array => {
-  const out = Bytes.writer(1024)
-  Bytes.putNumber(out, at)
-  Bytes.putByte(out, (sensitive ? flags.sensitive : 0) + (poll === null ? 0 : flags.poll))
-  Bytes.putText(out, shortened(text, sentTextBytesMax))
-  Bytes.putText(out, shortened(spoiler, sentTextBytesMax))
+  const out = ByteCodec.writer(1024)
+  ByteCodec.putNumber(out, at)
+  ByteCodec.putByte(out, (sensitive ? flags.sensitive : 0) + (poll === null ? 0 : flags.poll))
+  ByteCodec.putText(out, shortened(text, sentTextBytesMax))
+  ByteCodec.putText(out, shortened(spoiler, sentTextBytesMax))
   MediaCodec.putAll(out, media)
   if (poll !== null) {
-    Bytes.putNumber(out, poll.length)
-    for (const option of poll) Bytes.putText(out, option)
+    ByteCodec.putNumber(out, poll.length)
+    for (const option of poll) ByteCodec.putText(out, option)
   }
-  return Bytes.bytesOf(out)
+  return ByteCodec.bytesOf(out)
 }
 
 /**
@@ -57,25 +57,25 @@ export const encodeAnswer = (revisions: ReadonlyArray<PostEdit>): Uint8Array => 
     if (size > bytesMax && parts.length > 0) break
     parts.push(part)
   }
-  const head = Bytes.writer(8)
-  Bytes.putNumber(head, parts.length)
-  return Buffer.concat([Bytes.bytesOf(head), ...parts.toReversed()])
+  const head = ByteCodec.writer(8)
+  ByteCodec.putNumber(head, parts.length)
+  return Buffer.concat([ByteCodec.bytesOf(head), ...parts.toReversed()])
 }
 
-const takeOptions = (from: Bytes.ByteReader): ReadonlyArray<string> => {
-  const count = Bytes.takeNumber(from)
+const takeOptions = (from: ByteCodec.ByteReader): ReadonlyArray<string> => {
+  const count = ByteCodec.takeNumber(from)
   if (count > optionsMax) throw new RangeError("too many options")
-  return Array.from({ length: count }, () => Bytes.takeText(from, textBytesMax))
+  return Array.from({ length: count }, () => ByteCodec.takeText(from, textBytesMax))
 }
 
-const takeRevision = (from: Bytes.ByteReader): PostEdit => {
-  const at = Bytes.takeNumber(from)
-  const sum = Bytes.takeByte(from)
+const takeRevision = (from: ByteCodec.ByteReader): PostEdit => {
+  const at = ByteCodec.takeNumber(from)
+  const sum = ByteCodec.takeByte(from)
   return {
     at,
     sensitive: (sum & flags.sensitive) !== 0,
-    text: Bytes.takeText(from, textBytesMax),
-    spoiler: Bytes.takeText(from, textBytesMax),
+    text: ByteCodec.takeText(from, textBytesMax),
+    spoiler: ByteCodec.takeText(from, textBytesMax),
     media: MediaCodec.takeAll(from),
     poll: (sum & flags.poll) === 0 ? null : takeOptions(from)
   }
@@ -83,8 +83,8 @@ const takeRevision = (from: Bytes.ByteReader): PostEdit => {
 
 /** Throws `RangeError` if the bytes are not a valid answer. */
 export const decodeAnswer = (bytes: Uint8Array): ReadonlyArray<PostEdit> => {
-  const from = Bytes.reader(bytes)
-  const count = Bytes.takeNumber(from)
+  const from = ByteCodec.reader(bytes)
+  const count = ByteCodec.takeNumber(from)
   if (count > revisionsMax) throw new RangeError("too many versions")
   return Array.from({ length: count }, () => takeRevision(from))
 }

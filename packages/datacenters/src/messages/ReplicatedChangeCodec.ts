@@ -1,7 +1,7 @@
 /** Encodes replicated changes: a byte for the kind, then the fields. A flag says whether an optional field follows. */
 import * as Media from "@rookery/domain/media/Media"
 import type { ProfileSettings } from "@rookery/store/accounts/AccountStore"
-import * as Bytes from "./ByteCodec.ts"
+import * as ByteCodec from "./ByteCodec.ts"
 import { fitted } from "./FittedProfile.ts"
 import { flagsOf, takeFlags } from "./FlagCodec.ts"
 import {
@@ -42,10 +42,10 @@ const fieldsMax = 16
 /** Maximum options of a poll. A vote is a 32-bit number with one bit for each option. */
 const optionsMax = 31
 
-const putReplicatedAccount = (out: Bytes.ByteWriter, change: ReplicatedAccount): void => {
-  Bytes.putId(out, change.id)
-  Bytes.putNumber(out, change.version)
-  Bytes.putByte(
+const putReplicatedAccount = (out: ByteCodec.ByteWriter, change: ReplicatedAccount): void => {
+  ByteCodec.putId(out, change.id)
+  ByteCodec.putNumber(out, change.version)
+  ByteCodec.putByte(
     out,
     flagsOf(
       change.locked,
@@ -58,27 +58,27 @@ const putReplicatedAccount = (out: Bytes.ByteWriter, change: ReplicatedAccount):
       change.settings !== undefined
     )
   )
-  Bytes.putText(out, change.username)
-  Bytes.putText(out, change.displayName)
-  Bytes.putText(out, change.note)
-  Bytes.putNumber(out, change.fields.length)
+  ByteCodec.putText(out, change.username)
+  ByteCodec.putText(out, change.displayName)
+  ByteCodec.putText(out, change.note)
+  ByteCodec.putNumber(out, change.fields.length)
   for (const { name, value } of change.fields) {
-    Bytes.putText(out, name)
-    Bytes.putText(out, value)
+    ByteCodec.putText(out, name)
+    ByteCodec.putText(out, value)
   }
-  if (change.avatar !== null) Bytes.putText(out, change.avatar)
-  if (change.header !== null) Bytes.putText(out, change.header)
+  if (change.avatar !== null) ByteCodec.putText(out, change.avatar)
+  if (change.header !== null) ByteCodec.putText(out, change.header)
   if (change.settings !== undefined) putSettings(out, change.settings)
 }
 
-const putSettings = (out: Bytes.ByteWriter, settings: ProfileSettings): void => {
+const putSettings = (out: ByteCodec.ByteWriter, settings: ProfileSettings): void => {
   const { hideCollections, indexable, showFeatured, showMedia, showMediaReplies } = settings
-  Bytes.putByte(out, flagsOf(indexable, hideCollections, showMedia, showMediaReplies, showFeatured))
-  Bytes.putText(out, settings.avatarDescription)
-  Bytes.putText(out, settings.headerDescription)
+  ByteCodec.putByte(out, flagsOf(indexable, hideCollections, showMedia, showMediaReplies, showFeatured))
+  ByteCodec.putText(out, settings.avatarDescription)
+  ByteCodec.putText(out, settings.headerDescription)
 }
 
-const takeSettings = (from: Bytes.ByteReader): ProfileSettings => {
+const takeSettings = (from: ByteCodec.ByteReader): ProfileSettings => {
   const [indexable, hideCollections, showMedia, showMediaReplies, showFeatured] = takeFlags(from, 5) as [
     boolean,
     boolean,
@@ -87,30 +87,30 @@ const takeSettings = (from: Bytes.ByteReader): ProfileSettings => {
     boolean
   ]
   const [avatarDescription, headerDescription] = [
-    Bytes.takeText(from, textBytesMax),
-    Bytes.takeText(from, textBytesMax)
+    ByteCodec.takeText(from, textBytesMax),
+    ByteCodec.takeText(from, textBytesMax)
   ]
   return { indexable, hideCollections, showMedia, showMediaReplies, showFeatured, avatarDescription, headerDescription }
 }
 
-const takeFields = (from: Bytes.ByteReader): ReplicatedAccount["fields"] => {
-  const count = Bytes.takeNumber(from)
+const takeFields = (from: ByteCodec.ByteReader): ReplicatedAccount["fields"] => {
+  const count = ByteCodec.takeNumber(from)
   if (count > fieldsMax) throw new RangeError("too many profile fields")
   return Array.from({ length: count }, () => ({
-    name: Bytes.takeText(from, textBytesMax),
-    value: Bytes.takeText(from, textBytesMax)
+    name: ByteCodec.takeText(from, textBytesMax),
+    value: ByteCodec.takeText(from, textBytesMax)
   }))
 }
 
-const takeKey = (from: Bytes.ByteReader): string => {
-  const key = Bytes.takeText(from, nameBytesMax)
+const takeKey = (from: ByteCodec.ByteReader): string => {
+  const key = ByteCodec.takeText(from, nameBytesMax)
   if (!Media.isKey(key)) throw new RangeError("invalid key of a picture")
   return key
 }
 
-const takeReplicatedAccount = (from: Bytes.ByteReader): ReplicatedAccount => {
-  const id = Bytes.takeAccount(from)
-  const version = Bytes.takeNumber(from)
+const takeReplicatedAccount = (from: ByteCodec.ByteReader): ReplicatedAccount => {
+  const id = ByteCodec.takeAccount(from)
+  const version = ByteCodec.takeNumber(from)
   const [locked, bot, discoverable, suspended, gone, hasAvatar, hasHeader, hasSettings] = takeFlags(from, 8) as [
     boolean,
     boolean,
@@ -125,9 +125,9 @@ const takeReplicatedAccount = (from: Bytes.ByteReader): ReplicatedAccount => {
     _tag: "Account",
     id,
     version,
-    username: Bytes.takeText(from, nameBytesMax),
-    displayName: Bytes.takeText(from, textBytesMax),
-    note: Bytes.takeText(from, textBytesMax),
+    username: ByteCodec.takeText(from, nameBytesMax),
+    displayName: ByteCodec.takeText(from, textBytesMax),
+    note: ByteCodec.takeText(from, textBytesMax),
     locked,
     bot,
     discoverable,
@@ -140,32 +140,32 @@ const takeReplicatedAccount = (from: Bytes.ByteReader): ReplicatedAccount => {
   }
 }
 
-const putPoll = (out: Bytes.ByteWriter, change: ReplicatedPoll): void => {
-  Bytes.putId(out, change.id)
-  Bytes.putId(out, change.author)
+const putPoll = (out: ByteCodec.ByteWriter, change: ReplicatedPoll): void => {
+  ByteCodec.putId(out, change.id)
+  ByteCodec.putId(out, change.author)
   putNumbers(out, change.version, change.expiresAt, change.ballot, change.voters)
-  Bytes.putByte(out, flagsOf(change.multiple, change.hideTotals))
-  Bytes.putNumber(out, change.options.length)
+  ByteCodec.putByte(out, flagsOf(change.multiple, change.hideTotals))
+  ByteCodec.putNumber(out, change.options.length)
   change.options.forEach((option, i) => {
-    Bytes.putText(out, option)
-    Bytes.putNumber(out, change.votes[i] ?? 0)
+    ByteCodec.putText(out, option)
+    ByteCodec.putNumber(out, change.votes[i] ?? 0)
   })
 }
 
-const takePoll = (from: Bytes.ByteReader): ReplicatedPoll => {
-  const ids = { id: Bytes.takePost(from), author: Bytes.takeAccount(from) }
+const takePoll = (from: ByteCodec.ByteReader): ReplicatedPoll => {
+  const ids = { id: ByteCodec.takePost(from), author: ByteCodec.takeAccount(from) }
   const numbers = {
-    version: Bytes.takeNumber(from),
-    expiresAt: Bytes.takeNumber(from),
-    ballot: Bytes.takeCount(from),
-    voters: Bytes.takeCount(from)
+    version: ByteCodec.takeNumber(from),
+    expiresAt: ByteCodec.takeNumber(from),
+    ballot: ByteCodec.takeCount(from),
+    voters: ByteCodec.takeCount(from)
   }
   const [multiple, hideTotals] = takeFlags(from, 2) as [boolean, boolean]
-  const count = Bytes.takeNumber(from)
+  const count = ByteCodec.takeNumber(from)
   if (count > optionsMax) throw new RangeError("too many options")
   const options = Array.from(
     { length: count },
-    () => [Bytes.takeText(from, textBytesMax), Bytes.takeCount(from)] as const
+    () => [ByteCodec.takeText(from, textBytesMax), ByteCodec.takeCount(from)] as const
   )
   return {
     _tag: "Poll",
@@ -179,23 +179,23 @@ const takePoll = (from: Bytes.ByteReader): ReplicatedPoll => {
 }
 
 /** A verdict of a later version outranks all of ours. It counts as `removed`, which lets the follower see nothing. */
-const takeVerdict = (from: Bytes.ByteReader): Verdict => {
-  const verdict = Bytes.takeByte(from)
+const takeVerdict = (from: ByteCodec.ByteReader): Verdict => {
+  const verdict = ByteCodec.takeByte(from)
   if (verdict < verdicts.pending) throw new RangeError(`${verdict} is not a verdict`)
   return Math.min(verdict, verdicts.removed) as Verdict
 }
 
-const putIds = (out: Bytes.ByteWriter, one: bigint, other: bigint): void => {
-  Bytes.putId(out, one)
-  Bytes.putId(out, other)
+const putIds = (out: ByteCodec.ByteWriter, one: bigint, other: bigint): void => {
+  ByteCodec.putId(out, one)
+  ByteCodec.putId(out, other)
 }
 
-const putNumbers = (out: Bytes.ByteWriter, ...numbers: ReadonlyArray<number>): void => {
-  for (const number of numbers) Bytes.putNumber(out, number)
+const putNumbers = (out: ByteCodec.ByteWriter, ...numbers: ReadonlyArray<number>): void => {
+  for (const number of numbers) ByteCodec.putNumber(out, number)
 }
 
-export const put = (out: Bytes.ByteWriter, change: ReplicatedChange): void => {
-  Bytes.putByte(
+export const put = (out: ByteCodec.ByteWriter, change: ReplicatedChange): void => {
+  ByteCodec.putByte(
     out,
     change._tag === "Post" && ReplicatedPostCodec.hasParts(change) ? kinds.PostWithParts : kinds[change._tag]
   )
@@ -203,7 +203,7 @@ export const put = (out: Bytes.ByteWriter, change: ReplicatedChange): void => {
     case "Account":
       return putReplicatedAccount(out, fitted(change))
     case "AccountCounts":
-      Bytes.putId(out, change.id)
+      ByteCodec.putId(out, change.id)
       return putNumbers(out, change.version, change.followers, change.following, change.statuses, change.lastStatusAt)
     case "Post":
       ReplicatedPostCodec.put(out, change)
@@ -214,28 +214,28 @@ export const put = (out: Bytes.ByteWriter, change: ReplicatedChange): void => {
     case "Follow":
       putIds(out, change.follower, change.followee)
       putNumbers(out, change.version)
-      return Bytes.putByte(out, flagsOf(change.active, change.asked))
+      return ByteCodec.putByte(out, flagsOf(change.active, change.asked))
     case "Answer":
       putIds(out, change.follower, change.followee)
       putNumbers(out, change.version)
-      return Bytes.putByte(out, change.verdict)
+      return ByteCodec.putByte(out, change.verdict)
     case "Block":
       putIds(out, change.account, change.target)
       putNumbers(out, change.version)
-      return Bytes.putByte(out, flagsOf(change.active))
+      return ByteCodec.putByte(out, flagsOf(change.active))
     case "Like":
       putIds(out, change.account, change.post)
       putNumbers(out, change.version)
-      return Bytes.putByte(out, flagsOf(change.active))
+      return ByteCodec.putByte(out, flagsOf(change.active))
     case "Counts":
-      Bytes.putId(out, change.post)
+      ByteCodec.putId(out, change.post)
       return putNumbers(out, change.version, change.likes, change.reposts, change.replies)
     case "Poll":
       return putPoll(out, change)
   }
 }
 
-const scratch = Bytes.writer(4096)
+const scratch = ByteCodec.writer(4096)
 
 /** The size of an encoded change, in bytes. */
 export const bytesOf = (change: ReplicatedChange): number => {
@@ -244,78 +244,78 @@ export const bytesOf = (change: ReplicatedChange): number => {
   return scratch.length
 }
 
-const takers: Readonly<Record<number, (from: Bytes.ByteReader) => ReplicatedChange>> = {
+const takers: Readonly<Record<number, (from: ByteCodec.ByteReader) => ReplicatedChange>> = {
   [kinds.Account]: takeReplicatedAccount,
   [kinds.AccountCounts]: (from) => ({
     _tag: "AccountCounts",
-    id: Bytes.takeAccount(from),
-    version: Bytes.takeNumber(from),
-    followers: Bytes.takeCount(from),
-    following: Bytes.takeCount(from),
-    statuses: Bytes.takeCount(from),
-    lastStatusAt: Bytes.takeNumber(from)
+    id: ByteCodec.takeAccount(from),
+    version: ByteCodec.takeNumber(from),
+    followers: ByteCodec.takeCount(from),
+    following: ByteCodec.takeCount(from),
+    statuses: ByteCodec.takeCount(from),
+    lastStatusAt: ByteCodec.takeNumber(from)
   }),
   [kinds.Post]: ReplicatedPostCodec.take,
   [kinds.PostWithParts]: ReplicatedPostCodec.takeWithParts,
   [kinds.Tombstone]: (from) => ({
     _tag: "Tombstone",
-    id: Bytes.takePost(from),
-    author: Bytes.takeAccount(from),
-    deletedAt: Bytes.takeNumber(from)
+    id: ByteCodec.takePost(from),
+    author: ByteCodec.takeAccount(from),
+    deletedAt: ByteCodec.takeNumber(from)
   }),
   [kinds.Follow]: (from) => {
     const pair = {
-      follower: Bytes.takeAccount(from),
-      followee: Bytes.takeAccount(from),
-      version: Bytes.takeNumber(from)
+      follower: ByteCodec.takeAccount(from),
+      followee: ByteCodec.takeAccount(from),
+      version: ByteCodec.takeNumber(from)
     }
     const [active, asked] = takeFlags(from, 2) as [boolean, boolean]
     return { _tag: "Follow", ...pair, active, asked }
   },
   [kinds.Answer]: (from) => ({
     _tag: "Answer",
-    follower: Bytes.takeAccount(from),
-    followee: Bytes.takeAccount(from),
-    version: Bytes.takeNumber(from),
+    follower: ByteCodec.takeAccount(from),
+    followee: ByteCodec.takeAccount(from),
+    version: ByteCodec.takeNumber(from),
     verdict: takeVerdict(from)
   }),
   [kinds.Block]: (from) => ({
     _tag: "Block",
-    account: Bytes.takeAccount(from),
-    target: Bytes.takeAccount(from),
-    version: Bytes.takeNumber(from),
+    account: ByteCodec.takeAccount(from),
+    target: ByteCodec.takeAccount(from),
+    version: ByteCodec.takeNumber(from),
     active: takeFlags(from, 1)[0]!
   }),
   [kinds.Like]: (from) => ({
     _tag: "Like",
-    account: Bytes.takeAccount(from),
-    post: Bytes.takePost(from),
-    version: Bytes.takeNumber(from),
+    account: ByteCodec.takeAccount(from),
+    post: ByteCodec.takePost(from),
+    version: ByteCodec.takeNumber(from),
     active: takeFlags(from, 1)[0]!
   }),
   [kinds.Counts]: (from) => ({
     _tag: "Counts",
-    post: Bytes.takePost(from),
-    version: Bytes.takeNumber(from),
-    likes: Bytes.takeCount(from),
-    reposts: Bytes.takeCount(from),
-    replies: Bytes.takeCount(from)
+    post: ByteCodec.takePost(from),
+    version: ByteCodec.takeNumber(from),
+    likes: ByteCodec.takeCount(from),
+    reposts: ByteCodec.takeCount(from),
+    replies: ByteCodec.takeCount(from)
   }),
   [kinds.Poll]: takePoll
 }
 
 /** Skips the next change if only a later version knows its kind. Throws `RangeError` if it is cut off. */
-export const skipUnknown = (from: Bytes.ByteReader): boolean => {
+export const skipUnknown = (from: ByteCodec.ByteReader): boolean => {
   const kind = from.bytes[from.at] ?? 0
   if (kind < firstKindWithLength || kind in takers) return false
   from.at++
-  Bytes.takeBlock(from)
+  ByteCodec.takeBlock(from)
   return true
 }
 
 /** Reads one change. Throws `RangeError` if it is invalid. */
-export const take = (from: Bytes.ByteReader): ReplicatedChange => {
-  const taker = takers[Bytes.takeByte(from)]
+export const take = (from: ByteCodec.ByteReader): ReplicatedChange => {
+  const taker = takers[ByteCodec.takeByte(from)]
   if (taker === undefined) throw new RangeError("a change of an unknown kind")
   return taker(from)
 }

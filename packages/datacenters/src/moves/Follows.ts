@@ -7,16 +7,16 @@ import { int8s } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import * as MoveRequests from "../messages/MoveRequests.ts"
-import * as RemoteAccounts from "../postgres/ApplyAccounts.ts"
+import * as ApplyAccounts from "../postgres/ApplyAccounts.ts"
 import { lock } from "../postgres/ApplyEdges.ts"
-import * as Rows from "./FollowRows.ts"
+import * as FollowRows from "./FollowRows.ts"
 import * as Step from "./Step.ts"
 
 const acceptFollowers = Step.make(
   MoveRequests.acceptFollowers,
   Effect.fnUntraced(function*({ sql }, request) {
     yield* Step.lockArrival(sql, request)
-    yield* Rows.acceptInAdvance(sql, request.people.map((follower) => [follower, request.successor]))
+    yield* FollowRows.acceptInAdvance(sql, request.people.map((follower) => [follower, request.successor]))
     return {}
   })
 )
@@ -29,7 +29,7 @@ const acceptSuccessor = Step.make(
     SELECT followee FROM follows WHERE follower = ${former} AND followee = ANY(${
       int8s(people)
     }) AND active AND NOT is_remote(followee)`
-    yield* Rows.acceptInAdvance(sql, rows.map(({ followee }) => [successor, followee]))
+    yield* FollowRows.acceptInAdvance(sql, rows.map(({ followee }) => [successor, followee]))
     return { accepted: rows.map(({ followee }) => followee) }
   })
 )
@@ -44,8 +44,8 @@ const switchFollowers = Step.make(
     if (Datacenters.isOwn(datacenters, successor)) yield* Step.lockArrival(sql, request)
     yield* lock(sql, [former, successor, ...people])
     for (const follower of people) {
-      const flags = yield* Rows.end(sql, [follower, former])
-      if (flags !== undefined) yield* Rows.start(sql, [follower, successor], flags, isAccepted)
+      const flags = yield* FollowRows.end(sql, [follower, former])
+      if (flags !== undefined) yield* FollowRows.start(sql, [follower, successor], flags, isAccepted)
     }
     invalidations.push(Step.relationsChanged([former, successor, ...people]))
     return {}
@@ -58,10 +58,10 @@ const follow = Step.make(
     const { invalidations, sql } = context
     const ids = [request.successor, ...request.people.map(({ id }) => id)]
     if ((yield* Step.lockArrival(sql, request)).isOpen) return yield* Effect.fail("the new account is in use already")
-    yield* RemoteAccounts.ensure(sql, context, ids)
+    yield* ApplyAccounts.ensure(sql, context, ids)
     yield* lock(sql, ids)
     for (const { id, isAccepted, ...flags } of request.people) {
-      yield* Rows.start(sql, [request.successor, id], flags, isAccepted)
+      yield* FollowRows.start(sql, [request.successor, id], flags, isAccepted)
     }
     invalidations.push(Step.relationsChanged(ids))
     return {}
@@ -125,7 +125,7 @@ export const moveFollowees = (context: Step.MoveContext, move: Step.Move, to: nu
         context,
         Effect.fnUntraced(function*({ invalidations, sql }) {
           yield* lock(sql, [move.former, ...ids])
-          for (const id of ids) yield* Rows.end(sql, [move.former, id])
+          for (const id of ids) yield* FollowRows.end(sql, [move.former, id])
           invalidations.push(Step.relationsChanged([move.former, ...ids]))
         })
       )

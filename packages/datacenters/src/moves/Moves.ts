@@ -16,7 +16,7 @@ import * as Datacenters from "../Datacenters.ts"
 import { runStep } from "../identity/ReservationSteps.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as MoveRequests from "../messages/MoveRequests.ts"
-import * as Reservations from "../postgres/UsernameReservationStorePostgres.ts"
+import * as UsernameReservationStorePostgres from "../postgres/UsernameReservationStorePostgres.ts"
 import { Refused } from "../Refused.ts"
 import { type Linked, nameOf, others } from "../Topology.ts"
 import * as Accounts from "./Accounts.ts"
@@ -54,7 +54,7 @@ const find = Effect.fnUntraced(function*({ sql }: MoveContext, username: string)
 })
 
 const reserveName = Effect.fnUntraced(function*(context: MoveContext, { id, username }: AccountRow, name: string) {
-  const deps = { topology: context, usernameReservations: yield* Reservations.make }
+  const deps = { topology: context, usernameReservations: yield* UsernameReservationStorePostgres.make }
   const key = usernameKey(name)
   const reservations = [{ key, account: id, datacenter: context.datacenters.own }]
   if (key === usernameKey(username) || !(yield* runStep(deps, "reserve", reservations)).has(id)) {

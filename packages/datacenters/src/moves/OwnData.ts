@@ -5,7 +5,7 @@
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import * as MoveRequests from "../messages/MoveRequests.ts"
-import * as RemoteAccounts from "../postgres/ApplyAccounts.ts"
+import * as ApplyAccounts from "../postgres/ApplyAccounts.ts"
 import * as Step from "./Step.ts"
 
 interface Table {
@@ -118,7 +118,7 @@ const write = Effect.fnUntraced(function*(context: Step.StepContext, successor: 
     { id: AccountId }
   >`SELECT DISTINCT id::bigint FROM jsonb_path_query(${json}::text::jsonb, '$.**.target') id`
   const targets = rows.map(({ id }) => id)
-  yield* RemoteAccounts.ensure(sql, context, targets)
+  yield* ApplyAccounts.ensure(sql, context, targets)
   yield* sql.unsafe(table.write, [successor, json])
   if (name !== "blocks") return
   for (const target of targets) yield* sql`SELECT gossip_tell_window(${target}, ${successor}, true)`

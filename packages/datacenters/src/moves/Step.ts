@@ -7,7 +7,7 @@ import { type SqlClient, SqlError } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import type { RequestKind } from "../messages/JsonMessage.ts"
-import * as RemoteAccounts from "../postgres/ApplyAccounts.ts"
+import * as ApplyAccounts from "../postgres/ApplyAccounts.ts"
 import type { Linked } from "../Topology.ts"
 
 /** The account that stays behind, and the one that takes its name in the new datacenter. */
@@ -53,7 +53,7 @@ export const make = <Q extends Move, A, E>(
   const run = (context: MoveContext, request: Q) =>
     here(
       context,
-      (step) => Effect.andThen(RemoteAccounts.ensure(step.sql, step, [request.successor]), handle(step, request))
+      (step) => Effect.andThen(ApplyAccounts.ensure(step.sql, step, [request.successor]), handle(step, request))
     )
   return {
     at: (

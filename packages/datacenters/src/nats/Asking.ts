@@ -9,7 +9,7 @@ import { Effect, Option, type Scope, Semaphore } from "effect"
 import * as Answering from "../links/Answering.ts"
 import { asksUnderWayMax, checkKind } from "../links/LinkBounds.ts"
 import { type AskError, type AskHandler, AskRefused, LinkDown, LinkError, type LinkState } from "../links/Links.ts"
-import * as linkNames from "./LinkNames.ts"
+import * as LinkNames from "./LinkNames.ts"
 
 /** The first byte of an answer. After a refusal, the rest is its reason in UTF-8. */
 const okByte = 0
@@ -54,7 +54,7 @@ export const asker = (connection: NatsConnection, datacenter: string, state: () 
   }
   const send = (kind: string, data: Uint8Array, timeout: number) =>
     Effect.tryPromise({
-      try: () => connection.request(linkNames.question(datacenter, kind), data, { timeout }),
+      try: () => connection.request(LinkNames.question(datacenter, kind), data, { timeout }),
       catch: (cause) => errorOf(datacenter, state().connected)(cause)
     }).pipe(
       (request) => breakerOf(kind).guard(request, ({ reason }) => reason === "timeout"),
@@ -91,7 +91,7 @@ export const answering =
       const context = yield* Effect.context<never>()
       const answer = Answering.bounded(handler)
       const reply = (message: Msg): void => {
-        const from = linkNames.asker(message.reply)
+        const from = LinkNames.asker(message.reply)
         if (from === undefined || !others.includes(from)) return
         const send = Effect.map(answer(message.data.slice(), from), (outcome) => {
           if (!connection.isClosed()) message.respond(encode(outcome))
@@ -100,7 +100,7 @@ export const answering =
       }
       const subscribe = Effect.try({
         try: () =>
-          connection.subscribe(linkNames.question(own, kind), {
+          connection.subscribe(LinkNames.question(own, kind), {
             queue: "answering",
             callback: (error, message) => {
               if (error === null) reply(message)

@@ -4,7 +4,7 @@ import * as Logs from "@rookery/observe/Logs"
 import { linkPending, linkUp } from "@rookery/observe/Metrics"
 import { Effect, Schedule, type Scope } from "effect"
 import type { LinkState } from "../links/Links.ts"
-import * as linkNames from "./LinkNames.ts"
+import * as LinkNames from "./LinkNames.ts"
 
 /** Milliseconds. The timeout allows for a round trip between continents with a lost packet. */
 const checkMillis = 1_000
@@ -42,11 +42,11 @@ export const run = (
       })
     const ask = (consumer: string) =>
       Effect.tryPromise(async () => {
-        const call = linkNames.api(origin, "INFO", consumer)
+        const call = LinkNames.api(origin, "INFO", consumer)
         const message = await connection.request(call, new Uint8Array(), { timeout: answerMillisMax })
         return pendingOf(message.json<ConsumerInfo>())
       })
-    const check = Effect.forEach(linkNames.consumers(own), ({ name }) => ask(name), { concurrency: "unbounded" }).pipe(
+    const check = Effect.forEach(LinkNames.consumers(own), ({ name }) => ask(name), { concurrency: "unbounded" }).pipe(
       Effect.matchEffect({
         onSuccess: (counts) => set(true, counts.reduce((sum, count) => sum + count, 0)),
         onFailure: () => set(false, state.pending)

@@ -9,7 +9,7 @@ import * as Logs from "@rookery/observe/Logs"
 import { linkMessages, linkRefused } from "@rookery/observe/Metrics"
 import { Effect, Queue, Schedule, type Scope } from "effect"
 import type { IncomingMessage } from "../links/Links.ts"
-import * as linkNames from "./LinkNames.ts"
+import * as LinkNames from "./LinkNames.ts"
 import * as PullWindow from "./PullWindow.ts"
 
 const tickMillis = 250
@@ -33,7 +33,7 @@ const request = (state: State): void => {
   const batch = PullWindow.nextBatchSize(state.window, performance.now(), Queue.sizeUnsafe(state.arrivals))
   if (batch === 0) return
   const body = JSON.stringify({ batch, expires: PullWindow.holdMillis * 1_000_000 })
-  state.connection.publish(linkNames.api(state.origin, "MSG.NEXT", state.consumer), body, { reply: state.inbox })
+  state.connection.publish(LinkNames.api(state.origin, "MSG.NEXT", state.consumer), body, { reply: state.inbox })
 }
 
 /** Returns the number of deliveries. The server puts it into the reply subject: `$JS.ACK.stream.consumer.count.…`. */
@@ -86,7 +86,7 @@ export const run = (
   arrivals: Queue.Queue<IncomingMessage>
 ): Effect.Effect<void, never, Scope.Scope> =>
   Effect.gen(function*() {
-    const inbox = createInbox(linkNames.inboxPrefix(own))
+    const inbox = createInbox(LinkNames.inboxPrefix(own))
     const state: State = { connection, origin, consumer, inbox, arrivals, window: PullWindow.make() }
     const subscribe = Effect.sync(() =>
       connection.subscribe(inbox, {

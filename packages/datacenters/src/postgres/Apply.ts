@@ -6,7 +6,7 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { AppliedChanges } from "../gossip/GossipStore.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
-import * as Accounts from "./ApplyAccounts.ts"
+import * as ApplyAccounts from "./ApplyAccounts.ts"
 import { counts } from "./ApplyCounts.ts"
 import { edges } from "./ApplyEdges.ts"
 import { polls } from "./ApplyPolls.ts"
@@ -35,10 +35,10 @@ const within = (
   Effect.gen(function*() {
     const set = ChangeSet.make(changes)
     yield* begin(sql, origin)
-    const missing = yield* Accounts.ensure(sql, settings, ChangeSet.accountsOf(set))
+    const missing = yield* ApplyAccounts.ensure(sql, settings, ChangeSet.accountsOf(set))
     const relations = yield* edges(sql, set)
-    const reappeared = yield* Accounts.profiles(sql, set.Account)
-    yield* Accounts.numbers(sql, set.AccountCounts)
+    const reappeared = yield* ApplyAccounts.profiles(sql, set.Account)
+    yield* ApplyAccounts.numbers(sql, set.AccountCounts)
     const posted = yield* posts(sql, settings, set, confirmed)
     yield* counts(sql, origin, set.Counts)
     yield* polls(sql, set.Poll)

@@ -16,7 +16,7 @@ import type { SqlClient, SqlError } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
 import type { RemotePostEvent } from "../gossip/GossipStore.ts"
 import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
-import * as Tags from "./ApplyTags.ts"
+import * as ApplyTags from "./ApplyTags.ts"
 import type { ChangeSet } from "./ChangeSet.ts"
 import { ageMarginMillis, type Settings } from "./Settings.ts"
 
@@ -257,21 +257,21 @@ export const posts = (
     const sorted = classify(set, yield* standingOf(sql, set), oldBelowOf(settings, confirmed))
     const { early, edited, ended, fresh, unknownOld } = sorted
     if (early.length > 0) yield* insertTombstones(sql, early)
-    const goneFrom = yield* Tags.deletionEventsOf(sql, ended)
+    const goneFrom = yield* ApplyTags.deletionEventsOf(sql, ended)
     if (ended.length > 0) yield* markDeleted(sql, ended)
     const fanned = fresh.length > 0 ? yield* insert(sql, fresh) : []
     yield* leaveConversations(sql, edited)
     if (edited.length > 0) yield* update(sql, edited)
-    yield* Tags.updateTags(sql, fresh, edited)
+    yield* ApplyTags.updateTags(sql, fresh, edited)
     const mentioning = yield* updateMentions(sql, settings, [...fresh, ...edited], edited)
     const isOwn = (id: bigint | null): boolean => id !== null && Datacenters.isOwn(settings.datacenters, id)
     const reposting = fresh.filter((change) => isOwn(change.repostOf)).map((change) => change.id)
     const changed = [...edited, ...ended].map((change) => change.id)
     const notifiable = [...new Set([...fanned, ...mentioning, ...reposting])]
-    const authors = yield* Tags.taggedAuthors(sql, [...fresh, ...edited])
+    const authors = yield* ApplyTags.taggedAuthors(sql, [...fresh, ...edited])
     const liveEvents = [
-      ...fresh.flatMap(Tags.eventsOf("update", isOwn, authors)),
-      ...edited.flatMap(Tags.eventsOf("edit", isOwn, authors)),
+      ...fresh.flatMap(ApplyTags.eventsOf("update", isOwn, authors)),
+      ...edited.flatMap(ApplyTags.eventsOf("edit", isOwn, authors)),
       ...goneFrom
     ]
     return {

@@ -1,7 +1,7 @@
 /** Username reservations in Postgres. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { AccountRow, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
-import * as Accounts from "@rookery/store/accounts/AccountStorePostgres"
+import * as AccountStorePostgres from "@rookery/store/accounts/AccountStorePostgres"
 import { int2s, int8s, operation, texts } from "@rookery/store/db/Statement"
 import { StoreError } from "@rookery/store/StoreError"
 import { Data, Effect } from "effect"
@@ -118,7 +118,7 @@ const beginCreation = (sql: SqlClient.SqlClient, accounts: ReadonlyArray<Account
 
 export const make = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  const accounts = yield* Accounts.make
+  const accounts = yield* AccountStorePostgres.make
 
   const createReserved = (
     account: NewAccount
@@ -144,7 +144,7 @@ export const make = Effect.gen(function*() {
     confirm: (reservations) => operation("UsernameReservationStore.confirm", confirm(sql, reservations)),
     release: (reservations) => operation("UsernameReservationStore.release", release(sql, reservations)),
     beginCreation: (people) => {
-      const keys = people.map(({ username }) => Accounts.usernameKey(username))
+      const keys = people.map(({ username }) => AccountStorePostgres.usernameKey(username))
       return operation(
         "UsernameReservationStore.beginCreation",
         Effect.as(beginCreation(sql, people.map(({ id }) => id)), keys)

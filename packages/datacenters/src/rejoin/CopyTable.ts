@@ -5,10 +5,10 @@
 import { byteas, int8s, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import * as Bytes from "../messages/ByteCodec.ts"
+import * as ByteCodec from "../messages/ByteCodec.ts"
 import { wantsMax } from "../messages/PostContentCodec.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
-import * as Codec from "../messages/ReplicatedChangeCodec.ts"
+import * as ReplicatedChangeCodec from "../messages/ReplicatedChangeCodec.ts"
 import * as ChangeSet from "../postgres/ChangeSet.ts"
 
 /** A tombstone is the last version of a post. */
@@ -28,9 +28,9 @@ const keyOf = (change: ReplicatedChange): readonly [bigint, bigint] => {
 }
 
 const bytesOf = (change: ReplicatedChange): Uint8Array => {
-  const out = Bytes.writer(64)
-  Codec.put(out, change)
-  return Bytes.bytesOf(out)
+  const out = ByteCodec.writer(64)
+  ReplicatedChangeCodec.put(out, change)
+  return ByteCodec.bytesOf(out)
 }
 
 /** Creates the table `rejoin_copies`, and drops it when the scope closes. */
@@ -59,7 +59,7 @@ export const make = Effect.gen(function*() {
         SELECT key, other, data FROM rejoin_copies WHERE kind = ${kind} AND (key, other) > (${after.key}, ${after.other})
         ORDER BY key, other LIMIT ${wantsMax}`
         if (rows.length === 0) return
-        yield* use(ChangeSet.make(rows.map(({ data }) => Codec.take(Bytes.reader(data)))))
+        yield* use(ChangeSet.make(rows.map(({ data }) => ReplicatedChangeCodec.take(ByteCodec.reader(data)))))
         after = rows.at(-1)!
       }
     }

@@ -11,14 +11,14 @@ import type { GossipContext } from "../gossip/GossipContext.ts"
 import { gossipKinds } from "../gossip/GossipStore.ts"
 import { ask, askPatiently } from "../links/DatacenterCalls.ts"
 import * as RejoinRequests from "../messages/RejoinRequests.ts"
-import * as RemoteAccounts from "../postgres/ApplyAccounts.ts"
+import * as ApplyAccounts from "../postgres/ApplyAccounts.ts"
 import { saveVotes } from "../postgres/ApplyPolls.ts"
 import { assignUsernames } from "../postgres/AssignUsernames.ts"
 import * as ChangeSet from "../postgres/ChangeSet.ts"
 import { ageMarginMillis, type Settings } from "../postgres/Settings.ts"
 import { Refused } from "../Refused.ts"
 import { nameOf } from "../Topology.ts"
-import * as OwnAccounts from "./AdoptAccounts.ts"
+import * as AdoptAccounts from "./AdoptAccounts.ts"
 import { adoptPosts, type Outcome, recountPolls } from "./AdoptPosts.ts"
 import { adoptRecords } from "./AdoptRecords.ts"
 import * as CopyAnswers from "./CopyAnswers.ts"
@@ -89,7 +89,7 @@ const fetchMoves = (sql: SqlClient.SqlClient, context: GossipContext, other: num
   CopyRequests.forEachPage(
     (after: AccountId | null) => askPatiently(context, other, RejoinRequests.moves, { after }),
     Effect.fnUntraced(function*(rows) {
-      for (const { username } of yield* OwnAccounts.moves(sql, rows)) {
+      for (const { username } of yield* AdoptAccounts.moves(sql, rows)) {
         yield* report(
           `  ${username} has moved since the backup. When the servers run, repeat: rookery datacenters move ${username} ${
             nameOf(context, other)
@@ -104,8 +104,8 @@ const adoptQuietly = (sql: SqlClient.SqlClient, settings: Settings, copies: Chan
   sql.withTransaction(Effect.gen(function*() {
     const accounts = ChangeSet.accountsOf(copies)
     yield* sql`SELECT set_config('rookery.quiet', 'on', true)`
-    yield* RemoteAccounts.ensure(sql, settings, accounts)
-    yield* OwnAccounts.ensure(sql, settings, accounts)
+    yield* ApplyAccounts.ensure(sql, settings, accounts)
+    yield* AdoptAccounts.ensure(sql, settings, accounts)
     yield* adoptRecords(sql, settings.datacenters.own, copies)
   }))
 
@@ -147,7 +147,7 @@ export const run = Effect.fnUntraced(function*(context: GossipContext, options: 
     "Account",
     Effect.fnUntraced(function*(copies) {
       yield* adoptQuietly(sql, settings, copies)
-      const created = yield* sql.withTransaction(OwnAccounts.profiles(sql, copies.Account))
+      const created = yield* sql.withTransaction(AdoptAccounts.profiles(sql, copies.Account))
       for (const { username } of created) {
         yield* report(`  ${username} is newer than the backup, and has no password now`)
       }
@@ -182,7 +182,7 @@ export const run = Effect.fnUntraced(function*(context: GossipContext, options: 
 
   // A deletion raises the versions of follows, so it comes after they are adopted.
   yield* report("deleting accounts that were deleted since the backup")
-  summary.accountsDeleted = yield* OwnAccounts.removeQueued
+  summary.accountsDeleted = yield* AdoptAccounts.removeQueued
   for (const other of others) yield* fetchMoves(sql, context, other, report)
   yield* Restored.unmark
   return summary

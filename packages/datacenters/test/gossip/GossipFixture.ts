@@ -13,7 +13,7 @@ import { type IncomingMessage, Links } from "../../src/links/Links.ts"
 import type * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as RemotePostCacheMemory from "../../src/memory/RemotePostCacheMemory.ts"
 import type { ReplicatedChange, ReplicatedPost } from "../../src/messages/ReplicatedChange.ts"
-import * as Copies from "../../src/posts/RemotePostCache.ts"
+import * as RemotePostCache from "../../src/posts/RemotePostCache.ts"
 
 export const names = ["east", "west"] as const
 
@@ -70,8 +70,8 @@ export const make = (links: LinksMemory.Network, own: number, gossip: Partial<Go
       links: Context.get(yield* Layer.build(Layer.fresh(links.layer(names[own]!))), Links),
       gossip: store(gossip),
       copies: Context.get(
-        yield* Layer.build(Layer.fresh(RemotePostCacheMemory.layer(Copies.defaults))),
-        Copies.RemotePostCache
+        yield* Layer.build(Layer.fresh(RemotePostCacheMemory.layer(RemotePostCache.defaults))),
+        RemotePostCache.RemotePostCache
       ),
       settings: defaults
     }

@@ -10,7 +10,7 @@ import * as PostHistoryCodec from "../../src/messages/PostHistoryCodec.ts"
 import type { ReplicatedPost } from "../../src/messages/ReplicatedChange.ts"
 import * as ContentAnswers from "../../src/posts/ContentAnswers.ts"
 import * as RemoteContents from "../../src/posts/RemoteContents.ts"
-import * as Fixture from "./GossipFixture.ts"
+import * as GossipFixture from "./GossipFixture.ts"
 
 const picture: Media = {
   id: 7n as MediaId,
@@ -54,9 +54,9 @@ const setup = (
   copyAgeMillis?: number
 ) =>
   Effect.gen(function*() {
-    const links = LinksMemory.make(Fixture.names)
+    const links = LinksMemory.make(GossipFixture.names)
     const questions: Array<number> = []
-    const east = yield* Fixture.make(links, 0, {
+    const east = yield* GossipFixture.make(links, 0, {
       postsOf: (ids) =>
         Effect.as(
           Effect.andThen(Effect.sync(() => void questions.push(ids.length)), gate),
@@ -73,10 +73,10 @@ const setup = (
         )
     } as unknown as PostStore["Service"]
     yield* ContentAnswers.start(east, posts)
-    const { apply, calls } = Fixture.applied()
-    const made = yield* Fixture.make(links, 1, { apply })
+    const { apply, calls } = GossipFixture.applied()
+    const made = yield* GossipFixture.make(links, 1, { apply })
     const west = copyAgeMillis === undefined ? made : { ...made, settings: { ...made.settings, copyAgeMillis } }
-    return { calls, fetcher: yield* RemoteContents.make(west, Fixture.noListener), links, questions, west }
+    return { calls, fetcher: yield* RemoteContents.make(west, GossipFixture.noListener), links, questions, west }
   })
 
 const want = ({ id, version }: ReplicatedPost) => ({ id, version })
@@ -84,7 +84,7 @@ const want = ({ id, version }: ReplicatedPost) => ({ id, version })
 describe("contents of remote posts", () => {
   it.live("are requested from the owner once for many callers, and cached", () =>
     Effect.scoped(Effect.gen(function*() {
-      const changes = [Fixture.post(0), Fixture.post(0)]
+      const changes = [GossipFixture.post(0), GossipFixture.post(0)]
       const gate = yield* Deferred.make<void>()
       const { calls, fetcher, questions } = yield* setup(changes, Deferred.await(gate))
       const waiting = yield* Effect.forEach(
@@ -112,8 +112,8 @@ describe("contents of remote posts", () => {
 
   it.live("come with the announcement if it is unknown, or with the tombstone of a deleted post", () =>
     Effect.scoped(Effect.gen(function*() {
-      const change = Fixture.post(0, { version: 3 })
-      const deleted = Fixture.post(0)
+      const change = GossipFixture.post(0, { version: 3 })
+      const deleted = GossipFixture.post(0)
       const { calls, fetcher, questions } = yield* setup([change])
       const fetched = yield* fetcher.fetch(0, [{ id: change.id, version: 0 }, want(deleted)])
       assert.deepInclude(fetched[0], { id: change.id, version: 3, text: "text 3", language: "en", media: [picture] })
@@ -125,7 +125,7 @@ describe("contents of remote posts", () => {
 
   it.live("return `later` at once while the owner is unreachable, and arrive afterwards", () =>
     Effect.scoped(Effect.gen(function*() {
-      const change = Fixture.post(0)
+      const change = GossipFixture.post(0)
       const { fetcher, links, west } = yield* setup([change])
       links.cut("east", "west")
       const started = performance.now()
@@ -143,9 +143,9 @@ describe("contents of remote posts", () => {
 
   it.live("of posts that were not requested are not cached, since another datacenter may own them", () =>
     Effect.scoped(Effect.gen(function*() {
-      const links = LinksMemory.make(Fixture.names)
-      const [own, others] = [Fixture.post(0), Fixture.post(1)]
-      const east = yield* Fixture.make(links, 0)
+      const links = LinksMemory.make(GossipFixture.names)
+      const [own, others] = [GossipFixture.post(0), GossipFixture.post(1)]
+      const east = yield* GossipFixture.make(links, 0)
       const contents = [own, others].map(({ id }) => ({
         id,
         version: 1,
@@ -159,15 +159,15 @@ describe("contents of remote posts", () => {
         "content",
         () => Effect.succeed(PostContentCodec.encodeOwnerAnswer("east", [], { contents, later: [] }))
       )
-      const west = yield* Fixture.make(links, 1)
-      const fetcher = yield* RemoteContents.make(west, Fixture.noListener)
+      const west = yield* GossipFixture.make(links, 1)
+      const fetcher = yield* RemoteContents.make(west, GossipFixture.noListener)
       assert.deepStrictEqual(yield* fetcher.fetch(0, [want(own)]), [contents[0]!])
       assert.deepStrictEqual([...(yield* west.copies.get([own.id, others.id])).keys()], [own.id])
     })))
 
   it.live("are requested again if the cached copy is older than the announcement, and are not cached for old posts", () =>
     Effect.scoped(Effect.gen(function*() {
-      const change = Fixture.post(0, { version: 2 })
+      const change = GossipFixture.post(0, { version: 2 })
       const { fetcher, west } = yield* setup([change])
       yield* west.copies.put([{
         id: change.id,
@@ -181,7 +181,7 @@ describe("contents of remote posts", () => {
       assert.deepInclude((yield* fetcher.fetch(0, [{ id: change.id, version: 1 }]))[0], { text: "old" })
       assert.deepInclude((yield* fetcher.fetch(0, [want(change)]))[0], { text: "text 2" })
 
-      const old = Fixture.post(0, { id: Fixture.idOf(0, Date.now() - 91 * 86_400_000) as PostId })
+      const old = GossipFixture.post(0, { id: GossipFixture.idOf(0, Date.now() - 91 * 86_400_000) as PostId })
       const other = yield* setup([old])
       assert.deepInclude((yield* other.fetcher.fetch(0, [want(old)]))[0], { text: "text 1" })
       assert.strictEqual(yield* other.west.copies.size, 0)
@@ -189,8 +189,8 @@ describe("contents of remote posts", () => {
 
   it.live("include the edit history, but none for posts that are deleted or hidden from the asker", () =>
     Effect.scoped(Effect.gen(function*() {
-      const links = LinksMemory.make(Fixture.names)
-      const [edited, deleted, hidden] = [Fixture.post(0), Fixture.post(0), Fixture.post(0)]
+      const links = LinksMemory.make(GossipFixture.names)
+      const [edited, deleted, hidden] = [GossipFixture.post(0), GossipFixture.post(0), GossipFixture.post(0)]
       const versions = Array.from({ length: 500 }, (_, n) => ({
         text: `text ${n} ${"x".repeat(1_000)}`,
         spoiler: "",
@@ -199,7 +199,7 @@ describe("contents of remote posts", () => {
         media: n === 499 ? [picture] : [],
         poll: n === 498 ? ["yes", "no"] : null
       }))
-      const east = yield* Fixture.make(links, 0, {
+      const east = yield* GossipFixture.make(links, 0, {
         postsOf: ([id]) =>
           Effect.succeed(
             id === edited.id
@@ -210,7 +210,7 @@ describe("contents of remote posts", () => {
           )
       })
       yield* ContentAnswers.start(east, { history: () => Effect.succeed(versions) } as unknown as PostStore["Service"])
-      const west = yield* Fixture.make(links, 1)
+      const west = yield* GossipFixture.make(links, 1)
       const ask = (id: PostId) =>
         Effect.map(
           west.links.ask("east", "history", PostHistoryCodec.encodeRequest(id), 3_000),

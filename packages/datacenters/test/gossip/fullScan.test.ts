@@ -6,7 +6,7 @@ import type { GossipRange } from "../../src/gossip/GossipStore.ts"
 import * as OwnerAnswers from "../../src/gossip/OwnerAnswers.ts"
 import * as RepairLoop from "../../src/gossip/RepairLoop.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
-import * as Fixture from "./GossipFixture.ts"
+import * as GossipFixture from "./GossipFixture.ts"
 
 /** Records singletons, so that a test can start them as a runner does that gets their shard. */
 const registry = () => {
@@ -22,18 +22,18 @@ const same = { count: 0, hash: 0n, isWhole: true }
 describe("the full scan", () => {
   it.effect("runs one fast round whenever a runner takes over, and then continues slowly", () =>
     Effect.scoped(Effect.gen(function*() {
-      const links = LinksMemory.make(Fixture.names)
+      const links = LinksMemory.make(GossipFixture.names)
       const compared: Array<GossipRange> = []
-      const west = yield* Fixture.make(links, 1, {
+      const west = yield* GossipFixture.make(links, 1, {
         digest: (range) => Effect.sync(() => {
           if (range.kind === "blocks") compared.push(range)
           return same
         }),
         placeholders: () => Effect.succeed([])
       })
-      yield* OwnerAnswers.start(yield* Fixture.make(links, 0, { digest: () => Effect.succeed(same) }))
+      yield* OwnerAnswers.start(yield* GossipFixture.make(links, 0, { digest: () => Effect.succeed(same) }))
       const { runs, sharding } = registry()
-      yield* Effect.provideService(RepairLoop.start(west, Fixture.noListener), Sharding.Sharding, sharding)
+      yield* Effect.provideService(RepairLoop.start(west, GossipFixture.noListener), Sharding.Sharding, sharding)
       const seconds = (count: number) =>
         Effect.repeat(TestClock.adjust(west.settings.fastFullScanMillis), {
           times: count * 1_000 / west.settings.fastFullScanMillis - 1

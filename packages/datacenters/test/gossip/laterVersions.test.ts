@@ -9,7 +9,7 @@ import * as OwnerAnswers from "../../src/gossip/OwnerAnswers.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as GossipMessage from "../../src/messages/GossipMessage.ts"
 import type { ReplicatedChange } from "../../src/messages/ReplicatedChange.ts"
-import * as Databases from "../postgres/GossipFixture.ts"
+import * as GossipFixture from "../postgres/GossipFixture.ts"
 import * as Loops from "./GossipFixture.ts"
 
 /** A message of the east that ends with a change of kind 200, which has two bytes. */
@@ -59,8 +59,8 @@ describe("beside a later version", () => {
 
   it.live("rows of new kinds wait in both outboxes, and hold up no others", () =>
     Effect.gen(function*() {
-      const north = yield* Databases.datacenter(0)
-      const ann = yield* Databases.account(north, "ann")
+      const north = yield* GossipFixture.datacenter(0)
+      const ann = yield* GossipFixture.account(north, "ann")
       yield* north.run(Effect.gen(function*() {
         const [sql, outbox, gossip] = [yield* SqlClient.SqlClient, yield* OutboxStore, yield* GossipStore]
         const rows = yield* sql<{ id: bigint }>`

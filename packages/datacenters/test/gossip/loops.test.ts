@@ -9,27 +9,27 @@ import * as Shipper from "../../src/gossip/Shipper.ts"
 import { LinkError } from "../../src/links/Links.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as GossipMessage from "../../src/messages/GossipMessage.ts"
-import * as Fixture from "./GossipFixture.ts"
+import * as GossipFixture from "./GossipFixture.ts"
 
-const deps: Applier.ApplierDeps = { listener: Fixture.noListener, askPosts: () => {} }
+const deps: Applier.ApplierDeps = { listener: GossipFixture.noListener, askPosts: () => {} }
 const broken = new StoreError({ operation: "test", cause: "broken" })
 
 describe("the applier", () => {
   it.effect("applies waiting messages together, and saves invalid ones without stopping", () =>
     Effect.scoped(Effect.gen(function*() {
-      const { apply, calls } = Fixture.applied()
+      const { apply, calls } = GossipFixture.applied()
       const saved: Array<string> = []
-      const context = yield* Fixture.make(LinksMemory.make(Fixture.names), 1, {
+      const context = yield* GossipFixture.make(LinksMemory.make(GossipFixture.names), 1, {
         apply,
         saveRefused: (origin, reason) => Effect.sync(() => void saved.push(`${origin} ${reason}`))
       })
-      const [one, two] = [Fixture.post(0), Fixture.post(0)]
-      const good = [one, two].map((change) => Fixture.arrival(GossipMessage.encode("east", [change])))
+      const [one, two] = [GossipFixture.post(0), GossipFixture.post(0)]
+      const good = [one, two].map((change) => GossipFixture.arrival(GossipMessage.encode("east", [change])))
       const bad = [
-        Fixture.arrival(new Uint8Array([9, 9])),
-        Fixture.arrival(new Uint8Array([1])),
-        Fixture.arrival(GossipMessage.encode("south", [one])),
-        Fixture.arrival(GossipMessage.encode("east", [Fixture.post(1)]))
+        GossipFixture.arrival(new Uint8Array([9, 9])),
+        GossipFixture.arrival(new Uint8Array([1])),
+        GossipFixture.arrival(GossipMessage.encode("south", [one])),
+        GossipFixture.arrival(GossipMessage.encode("east", [GossipFixture.post(1)]))
       ]
       yield* Applier.applyAll(context, 0, deps, [good[0]!, ...bad, good[1]!].map(({ message }) => message))
       assert.deepStrictEqual(calls, [[one, two]])
@@ -45,13 +45,15 @@ describe("the applier", () => {
 
   it.effect("applies many small messages in one transaction, and splits large ones into several", () =>
     Effect.scoped(Effect.gen(function*() {
-      const { apply, calls } = Fixture.applied()
-      const context = yield* Fixture.make(LinksMemory.make(Fixture.names), 1, { apply })
+      const { apply, calls } = GossipFixture.applied()
+      const context = yield* GossipFixture.make(LinksMemory.make(GossipFixture.names), 1, { apply })
       const messagesOf = (count: number, changes: number) =>
         Array.from(
           { length: count },
           () =>
-            Fixture.arrival(GossipMessage.encode("east", Array.from({ length: changes }, () => Fixture.post(0))))
+            GossipFixture.arrival(
+              GossipMessage.encode("east", Array.from({ length: changes }, () => GossipFixture.post(0)))
+            )
               .message
         )
       yield* Applier.applyAll(context, 0, deps, messagesOf(300, 2))
@@ -62,31 +64,31 @@ describe("the applier", () => {
 
   it.live("retries a failed message, refuses it after several attempts, but never while the database is unavailable", () =>
     Effect.scoped(Effect.gen(function*() {
-      const poison = Fixture.post(0)
-      const good = Fixture.post(0)
+      const poison = GossipFixture.post(0)
+      const good = GossipFixture.post(0)
       const saved: Array<string> = []
       let isAway = false
-      const context = yield* Fixture.make(LinksMemory.make(Fixture.names), 1, {
+      const context = yield* GossipFixture.make(LinksMemory.make(GossipFixture.names), 1, {
         apply: (_, changes) =>
           isAway || changes.includes(poison) ||
             changes.some((change) => change._tag === "Post" && change.id === poison.id) ?
             Effect.fail(broken) :
-            Effect.succeed(Fixture.nothingApplied),
+            Effect.succeed(GossipFixture.nothingApplied),
         backlog: Effect.suspend(() => isAway ? Effect.fail(broken) : Effect.succeed({ rows: 0, oldestMillis: 0 })),
         saveRefused: (_, reason) => Effect.sync(() => void saved.push(reason.split(":")[0]!))
       })
       const first = [
-        Fixture.arrival(GossipMessage.encode("east", [poison])),
-        Fixture.arrival(GossipMessage.encode("east", [good]))
+        GossipFixture.arrival(GossipMessage.encode("east", [poison])),
+        GossipFixture.arrival(GossipMessage.encode("east", [good]))
       ]
       yield* Applier.applyAll(context, 0, deps, first.map(({ message }) => message))
       assert.deepStrictEqual(first.map(({ fate }) => fate.acked), [0, 1])
       isAway = true
-      const away = Fixture.arrival(GossipMessage.encode("east", [poison]), 99)
+      const away = GossipFixture.arrival(GossipMessage.encode("east", [poison]), 99)
       yield* Effect.flip(Applier.applyAll(context, 0, deps, [away.message]))
       assert.deepStrictEqual([away.fate, saved], [{ acked: 0, refused: [] }, []])
       isAway = false
-      const last = Fixture.arrival(GossipMessage.encode("east", [poison]), 4)
+      const last = GossipFixture.arrival(GossipMessage.encode("east", [poison]), 4)
       yield* Applier.applyAll(context, 0, deps, [last.message])
       assert.deepStrictEqual(saved, ["failed"])
       assert.strictEqual(last.fate.refused.length, 1)
@@ -97,11 +99,11 @@ describe("the shipper", () => {
   it.effect("repeats a batch with the same message ids, and deletes it only when the stream has it", () =>
     Effect.scoped(Effect.gen(function*() {
       const batches: Array<GossipBatch> = [
-        { id: 7n, destination: -1, changes: [Fixture.post(0), Fixture.post(0)] },
-        { id: 8n, destination: 1, changes: [Fixture.post(0)] }
+        { id: 7n, destination: -1, changes: [GossipFixture.post(0), GossipFixture.post(0)] },
+        { id: 8n, destination: 1, changes: [GossipFixture.post(0)] }
       ]
       const shipped: Array<bigint> = []
-      const made = yield* Fixture.make(LinksMemory.make(Fixture.names), 0, {
+      const made = yield* GossipFixture.make(LinksMemory.make(GossipFixture.names), 0, {
         nextBatches: () => Effect.succeed(batches),
         acknowledgeBatches: (ids) => Effect.sync(() => void shipped.push(...ids))
       })
@@ -130,10 +132,10 @@ describe("the shipper", () => {
 describe("repair", () => {
   it.effect("splits different ranges until they are small, and requests only those", () =>
     Effect.scoped(Effect.gen(function*() {
-      const links = LinksMemory.make(Fixture.names)
+      const links = LinksMemory.make(GossipFixture.names)
       const posts = Array.from(
         { length: 3_000 },
-        (_, i) => Fixture.post(0, { id: Fixture.idOf(0, 1_760_000_000_000 + i * 60_000) as never })
+        (_, i) => GossipFixture.post(0, { id: GossipFixture.idOf(0, 1_760_000_000_000 + i * 60_000) as never })
       )
       const there = new Set(posts.map((change) => change.id as bigint))
       const here = new Set(there)
@@ -148,20 +150,20 @@ describe("repair", () => {
             isWhole: true
           }
         })
-      const east = yield* Fixture.make(links, 0, {
+      const east = yield* GossipFixture.make(links, 0, {
         digest: digestOf(there),
         changes: ({ from, to }, limit) =>
           Effect.sync(() => posts.filter(({ id }) => id >= from && id < to).slice(0, limit))
       })
       const requested: Array<number> = []
-      const west = yield* Fixture.make(links, 1, {
+      const west = yield* GossipFixture.make(links, 1, {
         digest: digestOf(here),
         keys: ({ from, to }) =>
           Effect.sync(() => [...here].filter((id) => id >= from && id < to).map((key) => ({ key, other: 0n }))),
         apply: (_, changes) => Effect.sync(() => {
           requested.push(changes.length)
           for (const change of changes) if (change._tag === "Post") here.add(change.id)
-          return Fixture.nothingApplied
+          return GossipFixture.nothingApplied
         })
       })
       yield* OwnerAnswers.start(east)
@@ -173,26 +175,26 @@ describe("repair", () => {
         to: posts.at(-1)!.id + 1n,
         deletedAfter: 0
       }
-      const pass = Repair.pass(west, Fixture.noListener, 0)
+      const pass = Repair.pass(west, GossipFixture.noListener, 0)
       yield* Repair.compare(pass, [range])
       assert.deepStrictEqual(here, there)
       assert.strictEqual(pass.repaired, 2)
       assert.isBelow(requested.reduce((a, b) => a + b, 0), 2_001)
-      const again = Repair.pass(west, Fixture.noListener, 0)
+      const again = Repair.pass(west, GossipFixture.noListener, 0)
       yield* Repair.compare(again, [range])
       assert.deepStrictEqual([again.asks, again.repaired], [1, 0])
     })))
 
   it.effect("requests a range page by page if nearly all of it is missing here, and the tombstones of posts that only this datacenter has", () =>
     Effect.scoped(Effect.gen(function*() {
-      const links = LinksMemory.make(Fixture.names)
+      const links = LinksMemory.make(GossipFixture.names)
       const posts = Array.from(
         { length: 12_000 },
-        (_, i) => Fixture.post(0, { id: Fixture.idOf(0, 1_760_000_000_000 + i * 1_000) as never })
+        (_, i) => GossipFixture.post(0, { id: GossipFixture.idOf(0, 1_760_000_000_000 + i * 1_000) as never })
       )
-      const stray = Fixture.idOf(0, 1_760_000_000_000 + 7_000_500)
+      const stray = GossipFixture.idOf(0, 1_760_000_000_000 + 7_000_500)
       const here = new Map<bigint, string>([[stray, "Post"], [posts[3]!.id, "Post"]])
-      const east = yield* Fixture.make(links, 0, {
+      const east = yield* GossipFixture.make(links, 0, {
         digest: () => Effect.succeed({ count: posts.length, hash: 1n, isWhole: true }),
         changes: ({ from, to }, limit) =>
           Effect.sync(() => posts.filter(({ id }) => id >= from && id < to).slice(0, limit)),
@@ -200,7 +202,7 @@ describe("repair", () => {
           Effect.succeed(ids.map((id) => ({ _tag: "Tombstone", id, author: id as never, deletedAt: 1 }) as const))
       })
       const pages: Array<number> = []
-      const west = yield* Fixture.make(links, 1, {
+      const west = yield* GossipFixture.make(links, 1, {
         digest: () => Effect.sync(() => ({ count: here.size, hash: 2n, isWhole: true })),
         keys: ({ from, to }) =>
           Effect.sync(() => [...here.keys()].filter((id) => id >= from && id < to).map((key) => ({ key, other: 0n }))),
@@ -209,11 +211,11 @@ describe("repair", () => {
           for (const change of changes) {
             if (change._tag === "Post" || change._tag === "Tombstone") here.set(change.id, change._tag)
           }
-          return Fixture.nothingApplied
+          return GossipFixture.nothingApplied
         })
       })
       yield* OwnerAnswers.start(east)
-      const pass = Repair.pass(west, Fixture.noListener, 0)
+      const pass = Repair.pass(west, GossipFixture.noListener, 0)
       yield* Repair.compare(pass, [{
         kind: "posts",
         origin: 0,
@@ -230,7 +232,7 @@ describe("repair", () => {
 
   it.effect("compares the parts of a range that is too large to scan", () =>
     Effect.scoped(Effect.gen(function*() {
-      const links = LinksMemory.make(Fixture.names)
+      const links = LinksMemory.make(GossipFixture.names)
       const ids = Array.from({ length: 4_000 }, (_, i) => BigInt(i))
       const digestOf = (lacking: bigint | undefined) => ({ from, to }: GossipRange) =>
         Effect.sync(() => {
@@ -238,16 +240,16 @@ describe("repair", () => {
           return { count: found.length, hash: found.reduce((sum, id) => sum + id, 0n), isWhole: to - from <= 1_000n }
         })
       const requested: Array<GossipRange> = []
-      const east = yield* Fixture.make(links, 0, {
+      const east = yield* GossipFixture.make(links, 0, {
         digest: digestOf(undefined),
         changes: (range) => Effect.sync(() => {
           requested.push(range)
           return []
         })
       })
-      const west = yield* Fixture.make(links, 1, { digest: digestOf(1_234n), keys: () => Effect.succeed([]) })
+      const west = yield* GossipFixture.make(links, 1, { digest: digestOf(1_234n), keys: () => Effect.succeed([]) })
       yield* OwnerAnswers.start(east)
-      yield* Repair.compare(Repair.pass(west, Fixture.noListener, 0), [
+      yield* Repair.compare(Repair.pass(west, GossipFixture.noListener, 0), [
         { kind: "posts", origin: 0, asker: 1, from: 0n, to: 4_000n, deletedAfter: 0 }
       ])
       assert.strictEqual(requested.length, 1)

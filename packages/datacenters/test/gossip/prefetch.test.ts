@@ -5,14 +5,14 @@ import { Effect, Schedule } from "effect"
 import { TestClock } from "effect/testing"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as ContentPrefetch from "../../src/posts/ContentPrefetch.ts"
-import * as Fixture from "./GossipFixture.ts"
+import * as GossipFixture from "./GossipFixture.ts"
 
 describe("changes of remote posts", () => {
   it.live("prefetch the contents of authors with many local readers, and drop outdated copies", () =>
     Effect.scoped(Effect.gen(function*() {
-      const context = yield* Fixture.make(LinksMemory.make(Fixture.names), 1)
-      const [read, unread] = [Fixture.post(0), Fixture.post(0)]
-      const deleted = Fixture.idOf(0) as PostId
+      const context = yield* GossipFixture.make(LinksMemory.make(GossipFixture.names), 1)
+      const [read, unread] = [GossipFixture.post(0), GossipFixture.post(0)]
+      const deleted = GossipFixture.idOf(0) as PostId
       const authors = {
         load: (author: bigint) => Effect.succeed({ followers: author === read.author ? 100 : 99 })
       } as unknown as AuthorStore["Service"]
@@ -42,13 +42,13 @@ describe("changes of remote posts", () => {
 
   it.effect("are prefetched even after a fetch that never ends", () =>
     Effect.scoped(Effect.gen(function*() {
-      const context = yield* Fixture.make(LinksMemory.make(Fixture.names), 1)
+      const context = yield* GossipFixture.make(LinksMemory.make(GossipFixture.names), 1)
       const authors = { load: () => Effect.succeed({ followers: 1_000 }) } as unknown as AuthorStore["Service"]
       const requested: Array<bigint> = []
       const fetch: ContentPrefetch.Fetch = (_, wants) =>
         Effect.suspend(() => requested.push(...wants.map(({ id }) => id)) === 1 ? Effect.never : Effect.void)
       const posted = yield* ContentPrefetch.make(context, authors, fetch)
-      const [stuck, next] = [Fixture.post(0), Fixture.post(0)]
+      const [stuck, next] = [GossipFixture.post(0), GossipFixture.post(0)]
       yield* posted([stuck])
       yield* posted([next])
       yield* TestClock.adjust("9 seconds")

@@ -5,7 +5,7 @@ import { PublicTimelineEvent, publicTimelineSubject } from "@rookery/protocol/Bu
 import { Effect, Queue, Schema, Stream } from "effect"
 import type { RemotePostEvent } from "../../src/gossip/GossipStore.ts"
 import * as RemotePostDelivery from "../../src/gossip/RemotePostDelivery.ts"
-import * as Fixture from "./GossipFixture.ts"
+import * as GossipFixture from "./GossipFixture.ts"
 
 const decode = Schema.decodeSync(Schema.fromJsonString(PublicTimelineEvent))
 const utf8 = new TextDecoder()
@@ -15,7 +15,7 @@ const postOf = (
   topics: ReadonlyArray<string>,
   millis = Date.now()
 ): RemotePostEvent => ({
-  id: Fixture.idOf(0, millis) as RemotePostEvent["id"],
+  id: GossipFixture.idOf(0, millis) as RemotePostEvent["id"],
   kind,
   timelines: topics,
   recipients: []

@@ -4,12 +4,12 @@ import { connect, type NatsConnection } from "@nats-io/transport-node"
 import { Effect, Layer, Schedule } from "effect"
 import { connect as connectSocket } from "node:net"
 import { toAll, toOne } from "../../src/links/Links.ts"
-import * as linkNames from "../../src/nats/LinkNames.ts"
+import * as LinkNames from "../../src/nats/LinkNames.ts"
 import * as LinksNats from "../../src/nats/LinksNats.ts"
 import { type Name, names, overNats, until } from "./LinksSetup.ts"
 import { bytes, connected, describeWith, reading } from "./LinksSuite.ts"
 
-const consumersOfEast = ["west", "south"].flatMap(linkNames.consumers).length
+const consumersOfEast = ["west", "south"].flatMap(LinkNames.consumers).length
 
 describeWith("Links over NATS servers", overNats, (test, setup) => {
   /** A connection to the server of `at`, with the credentials of `who` for the account of `origin`. */
@@ -23,7 +23,7 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
           servers: setup().servers.get(at)!.url,
           user,
           pass: password,
-          inboxPrefix: linkNames.inboxPrefix(who),
+          inboxPrefix: LinkNames.inboxPrefix(who),
           reconnect: false
         })
       }),
@@ -44,8 +44,8 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
     Effect.tryPromise(async () => {
       const manager = await jetstreamManager(owner, { checkAPI: false })
       const [info, consumer] = [
-        await manager.streams.info(linkNames.stream),
-        await manager.consumers.info(linkNames.stream, "south_all")
+        await manager.streams.info(LinkNames.stream),
+        await manager.consumers.info(LinkNames.stream, "south_all")
       ]
       if (info.state.consumer_count < consumersOfEast) {
         throw new Error(`${info.state.consumer_count} consumers of ${consumersOfEast}`)
@@ -77,15 +77,15 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
       const owner = yield* intruder("east", "east", "east")
       const before = yield* streamState(owner)
       const attempts = [
-        linkNames.toAll,
-        linkNames.toOne("south"),
-        `$JS.API.STREAM.DELETE.${linkNames.stream}`,
-        `$JS.east.API.STREAM.PURGE.${linkNames.stream}`,
-        `$JS.east.API.CONSUMER.DELETE.${linkNames.stream}.south_all`,
-        `$JS.east.API.CONSUMER.DURABLE.CREATE.${linkNames.stream}.mine`,
-        linkNames.api("east", "MSG.NEXT", "south_to"),
-        `$JS.ACK.${linkNames.stream}.south_all.1.1.1.1.0`,
-        `${linkNames.inboxPrefix("south")}.guess`
+        LinkNames.toAll,
+        LinkNames.toOne("south"),
+        `$JS.API.STREAM.DELETE.${LinkNames.stream}`,
+        `$JS.east.API.STREAM.PURGE.${LinkNames.stream}`,
+        `$JS.east.API.CONSUMER.DELETE.${LinkNames.stream}.south_all`,
+        `$JS.east.API.CONSUMER.DURABLE.CREATE.${LinkNames.stream}.mine`,
+        LinkNames.api("east", "MSG.NEXT", "south_to"),
+        `$JS.ACK.${LinkNames.stream}.south_all.1.1.1.1.0`,
+        `${LinkNames.inboxPrefix("south")}.guess`
       ]
       for (const at of ["east", "west"] as const) {
         const west = yield* intruder(at, "east", "west")
@@ -104,11 +104,11 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
     Effect.gen(function*() {
       const west = yield* intruder("east", "east", "west")
       for (const subject of [
-        linkNames.toAll,
-        linkNames.toOne("south"),
+        LinkNames.toAll,
+        LinkNames.toOne("south"),
         ">",
-        `${linkNames.inboxPrefix("south")}.>`,
-        linkNames.question("east", "content")
+        `${LinkNames.inboxPrefix("south")}.>`,
+        LinkNames.question("east", "content")
       ]) {
         assert.match(yield* violation(west, () => void west.subscribe(subject)), /permissions violation/i, subject)
       }
@@ -137,10 +137,10 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
       const owner = yield* intruder("east", "east", "east")
       const before = yield* streamState(owner)
       const west = yield* intruder("east", "east", "west")
-      for (const reply of [linkNames.toAll, "_INBOX_atlantis.x", "_INBOX_.x"]) {
-        west.publish(linkNames.question("east", "count"), bytes("?"), { reply })
+      for (const reply of [LinkNames.toAll, "_INBOX_atlantis.x", "_INBOX_.x"]) {
+        west.publish(LinkNames.question("east", "count"), bytes("?"), { reply })
       }
-      yield* Effect.promise(() => west.request(linkNames.question("east", "count"), bytes("?"), { timeout: 20_000 }))
+      yield* Effect.promise(() => west.request(LinkNames.question("east", "count"), bytes("?"), { timeout: 20_000 }))
       assert.strictEqual(asked, 1)
       assert.deepStrictEqual(yield* streamState(owner), before)
     }))
@@ -178,7 +178,7 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
       const atWest = yield* reading(west, "east")
       const owner = yield* intruder("east", "east", "east")
       yield* Effect.promise(async () =>
-        (await jetstreamManager(owner, { checkAPI: false })).streams.delete(linkNames.stream)
+        (await jetstreamManager(owner, { checkAPI: false })).streams.delete(LinkNames.stream)
       )
       yield* Effect.eventually(east.send([{ id: "deleted", to: toAll, data: bytes("again") }]))
       yield* until("it came", () => atWest.includes("again"))
@@ -226,10 +226,10 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
 describe("linkNames", () => {
   it("finds the datacenter that owns a reply subject", () => {
     for (const name of [...names, "eu-1", "a_b"]) {
-      assert.strictEqual(linkNames.asker(`${linkNames.inboxPrefix(name)}.XYZ.1`), name)
+      assert.strictEqual(LinkNames.asker(`${LinkNames.inboxPrefix(name)}.XYZ.1`), name)
     }
     for (const reply of [undefined, "", "_INBOX.XYZ", "gossip.all", "x_INBOX_east.1", "_INBOX_east", "_INBOX_east.>"]) {
-      assert.isUndefined(linkNames.asker(reply))
+      assert.isUndefined(LinkNames.asker(reply))
     }
   })
 })

@@ -15,7 +15,7 @@ import { Effect, Layer } from "effect"
 import * as Datacenters from "../../src/Datacenters.ts"
 import { type AppliedChanges, GossipStore } from "../../src/gossip/GossipStore.ts"
 import { ownershipViolation, type ReplicatedChange } from "../../src/messages/ReplicatedChange.ts"
-import * as Gossip from "../../src/postgres/GossipStorePostgres.ts"
+import * as GossipStorePostgres from "../../src/postgres/GossipStorePostgres.ts"
 import * as Database from "./Database.ts"
 
 const names = ["north", "south", "west"] as const
@@ -47,7 +47,7 @@ export interface Datacenter {
 export const datacenter = (number: number) =>
   Effect.gen(function*() {
     const settings = { datacenters: topology(number), shardOf: () => 7, tombstoneMillis }
-    const layer = Layer.provideMerge(Gossip.layer(settings), Layer.fresh(Database.makeLayer()))
+    const layer = Layer.provideMerge(GossipStorePostgres.layer(settings), Layer.fresh(Database.makeLayer()))
     const context = yield* Layer.build(layer)
     const run: Datacenter["run"] = (effect) => Effect.provideContext(effect, context)
     yield* run(Effect.flatMap(GossipStore, (gossip) => gossip.enable))

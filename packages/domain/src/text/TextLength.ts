@@ -2,7 +2,7 @@
  * Counts the characters of a text as people do, and as Mastodon does. The API checks the limits with it, and the web
  * app shows how many are left.
  */
-import * as PostParts from "./TextTokens.ts"
+import * as TextTokens from "./TextTokens.ts"
 
 const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" })
 
@@ -76,7 +76,7 @@ const urlPlaceholder = "x".repeat(charactersPerUrl)
  * Returns a text of the length that counts, as in Mastodon: a URL has {@link charactersPerUrl} characters, and a
  * mention has no host.
  */
-const countedPartsOf = (text: string, parts = PostParts.parse(text)): string => {
+const countedPartsOf = (text: string, parts = TextTokens.parse(text)): string => {
   let counted = ""
   let at = 0
   for (const part of parts) {
@@ -89,7 +89,7 @@ const countedPartsOf = (text: string, parts = PostParts.parse(text)): string => 
 
 const fitsLinked = (text: string, warning: string, max: number, bytesMax: number): boolean => {
   if (!isSmall(warning + text, max, bytesMax)) return false
-  const parts = PostParts.parse(text)
+  const parts = TextTokens.parse(text)
   // A link has its text twice: as the target, and to show it.
   const markupBytes = parts.reduce((sum, { end, start }) => sum + linkBytes + bytesOf(text.slice(start, end)), 0)
   return isSmall(warning + text, max, bytesMax, markupBytes) && hasAtMost(warning + countedPartsOf(text, parts), max)

@@ -4,7 +4,7 @@
  * object for an entry: a window has hundreds of entries, and thousands of windows are loaded and stored.
  */
 import type { Entry } from "./TimelinePage.ts"
-import * as Window from "./TimelineWindow.ts"
+import * as TimelineWindow from "./TimelineWindow.ts"
 
 export const entryBytes = 12
 
@@ -29,22 +29,22 @@ export const above = (bytes: Uint8Array, floor: bigint, most: number): Uint8Arra
   return bytes.subarray(0, at)
 }
 
-export const pack = (window: Window.TimelineWindow): Uint8Array => {
+export const pack = (window: TimelineWindow.TimelineWindow): Uint8Array => {
   const bytes = new Uint8Array(window.length * entryBytes)
   const view = viewOf(bytes)
   for (let rank = window.length - 1, at = 0; rank >= 0; rank--, at += entryBytes) {
-    view.setUint32(at, Window.hiAt(window, rank))
-    view.setUint32(at + 4, Window.loAt(window, rank))
-    view.setUint32(at + 8, Window.authorAt(window, rank))
+    view.setUint32(at, TimelineWindow.hiAt(window, rank))
+    view.setUint32(at + 4, TimelineWindow.loAt(window, rank))
+    view.setUint32(at + 8, TimelineWindow.authorAt(window, rank))
   }
   return bytes
 }
 
 /** Inserts the entries into a window, oldest first, because appending an entry is the cheapest insertion. */
-export const insertInto = (window: Window.TimelineWindow, bytes: Uint8Array): void => {
+export const insertInto = (window: TimelineWindow.TimelineWindow, bytes: Uint8Array): void => {
   const view = viewOf(bytes)
   for (let at = bytes.byteLength - entryBytes; at >= 0; at -= entryBytes) {
-    Window.insert(window, view.getUint32(at), view.getUint32(at + 4), view.getUint32(at + 8))
+    TimelineWindow.insert(window, view.getUint32(at), view.getUint32(at + 4), view.getUint32(at + 8))
   }
 }
 

@@ -3,7 +3,7 @@
  * and hashtags that they follow. Memory is only complete from the highest floor of these sources up; older entries come
  * from the database.
  */
-import * as Window from "./TimelineWindow.ts"
+import * as TimelineWindow from "./TimelineWindow.ts"
 
 /** Bounds of a page, all exclusive. A missing bound is 0n (`sinceId`, `minId`) or undefined (`maxId`). */
 export interface PageQuery {
@@ -30,16 +30,16 @@ export interface MemoryPage {
 
 const wordsOf = (id: bigint): readonly [hi: number, lo: number] => [Number(id >> 32n), Number(id & 0xffff_ffffn)]
 
-const idAt = (window: Window.TimelineWindow, rank: number): bigint =>
-  (BigInt(Window.hiAt(window, rank)) << 32n) | BigInt(Window.loAt(window, rank))
+const idAt = (window: TimelineWindow.TimelineWindow, rank: number): bigint =>
+  (BigInt(TimelineWindow.hiAt(window, rank)) << 32n) | BigInt(TimelineWindow.loAt(window, rank))
 
-export const highestFloor = (sources: ReadonlyArray<Window.TimelineWindow>): bigint => {
+export const highestFloor = (sources: ReadonlyArray<TimelineWindow.TimelineWindow>): bigint => {
   let hi = 0
   let lo = 0
   for (const source of sources) {
-    if (source.floorHi > hi || (source.floorHi === hi && Window.floorLo(source) > lo)) {
+    if (source.floorHi > hi || (source.floorHi === hi && TimelineWindow.floorLo(source) > lo)) {
       hi = source.floorHi
-      lo = Window.floorLo(source)
+      lo = TimelineWindow.floorLo(source)
     }
   }
   return (BigInt(hi) << 32n) | BigInt(lo)
@@ -49,14 +49,14 @@ const emptyPage = (floor: bigint, complete: boolean): MemoryPage => ({ entries: 
 
 /** Merges the sources from `maxId` down to `lowest`, inclusive. */
 const newest = (
-  sources: ReadonlyArray<Window.TimelineWindow>,
+  sources: ReadonlyArray<TimelineWindow.TimelineWindow>,
   maxId: bigint | undefined,
   lowest: bigint,
   limit: number
 ): Array<Entry> => {
   const entries: Array<Entry> = []
   const ranks = sources.map((source) =>
-    maxId === undefined ? source.length - 1 : Window.rankOf(source, ...wordsOf(maxId)) - 1
+    maxId === undefined ? source.length - 1 : TimelineWindow.rankOf(source, ...wordsOf(maxId)) - 1
   )
   let last = -1n
   while (entries.length < limit) {
@@ -71,7 +71,7 @@ const newest = (
       }
     }
     if (best === -1 || bestId < lowest) break
-    if (bestId !== last) entries.push({ id: bestId, authorNo: Window.authorAt(sources[best]!, ranks[best]!) })
+    if (bestId !== last) entries.push({ id: bestId, authorNo: TimelineWindow.authorAt(sources[best]!, ranks[best]!) })
     last = bestId
     ranks[best]!--
   }
@@ -80,12 +80,12 @@ const newest = (
 
 /** Merges the sources upwards from `above`. Returns the newest entry first, like {@link newest}. */
 const rightAbove = (
-  sources: ReadonlyArray<Window.TimelineWindow>,
+  sources: ReadonlyArray<TimelineWindow.TimelineWindow>,
   above: bigint,
   query: PageQuery
 ): Array<Entry> => {
   const entries: Array<Entry> = []
-  const ranks = sources.map((source) => Window.rankOf(source, ...wordsOf(above + 1n)))
+  const ranks = sources.map((source) => TimelineWindow.rankOf(source, ...wordsOf(above + 1n)))
   let last = -1n
   while (entries.length < query.limit) {
     let best = -1
@@ -99,7 +99,7 @@ const rightAbove = (
       }
     }
     if (best === -1 || (query.maxId !== undefined && bestId >= query.maxId)) break
-    if (bestId !== last) entries.push({ id: bestId, authorNo: Window.authorAt(sources[best]!, ranks[best]!) })
+    if (bestId !== last) entries.push({ id: bestId, authorNo: TimelineWindow.authorAt(sources[best]!, ranks[best]!) })
     last = bestId
     ranks[best]!++
   }
@@ -110,7 +110,7 @@ const rightAbove = (
  * Reads the part of a page that is in memory. Source 0 is the reader's window, the others are author feed caches and
  * followed hashtags.
  */
-export const read = (sources: ReadonlyArray<Window.TimelineWindow>, query: PageQuery): MemoryPage => {
+export const read = (sources: ReadonlyArray<TimelineWindow.TimelineWindow>, query: PageQuery): MemoryPage => {
   const floor = highestFloor(sources)
   if (query.minId > 0n) {
     const above = query.minId > query.sinceId ? query.minId : query.sinceId

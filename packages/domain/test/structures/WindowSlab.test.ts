@@ -1,22 +1,22 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Slab from "@rookery/domain/structures/WindowSlab"
+import * as WindowSlab from "@rookery/domain/structures/WindowSlab"
 
 const words = 2_400
 const cellsPerChunk = 16
 
-const take = (slab: Slab.Slab) => {
-  const chunk = Slab.chunkFor(slab, words)
-  return { chunk, at: Slab.allocate(slab, chunk) }
+const take = (slab: WindowSlab.Slab) => {
+  const chunk = WindowSlab.chunkFor(slab, words)
+  return { chunk, at: WindowSlab.allocate(slab, chunk) }
 }
 
-const give = (slab: Slab.Slab, cells: ReadonlyArray<ReturnType<typeof take>>) =>
-  cells.forEach(({ at, chunk }) => Slab.free(slab, chunk, at))
+const give = (slab: WindowSlab.Slab, cells: ReadonlyArray<ReturnType<typeof take>>) =>
+  cells.forEach(({ at, chunk }) => WindowSlab.free(slab, chunk, at))
 
-const takeMany = (slab: Slab.Slab, count: number) => Array.from({ length: count }, () => take(slab))
+const takeMany = (slab: WindowSlab.Slab, count: number) => Array.from({ length: count }, () => take(slab))
 
 describe("WindowSlab", () => {
   it("allocates cells that do not overlap, in as few chunks as possible", () => {
-    const slab = Slab.make()
+    const slab = WindowSlab.make()
     const cells = takeMany(slab, 3 * cellsPerChunk)
     cells.forEach(({ at, chunk }, i) => chunk.words.fill(i, at, at + words))
     cells.forEach(({ at, chunk }, i) => assert.isTrue(chunk.words.subarray(at, at + words).every((word) => word === i)))
@@ -25,7 +25,7 @@ describe("WindowSlab", () => {
   })
 
   it("reuses freed cells before it allocates more memory", () => {
-    const slab = Slab.make()
+    const slab = WindowSlab.make()
     const cells = takeMany(slab, 3 * cellsPerChunk)
     const { bytes } = slab
     for (let round = 0; round < 50; round++) {
@@ -39,16 +39,16 @@ describe("WindowSlab", () => {
   })
 
   it("frees all unused chunks except one", () => {
-    const slab = Slab.make()
+    const slab = WindowSlab.make()
     give(slab, takeMany(slab, 10 * cellsPerChunk))
     assert.strictEqual(slab.bytes, cellsPerChunk * words * 4)
     assert.strictEqual(slab.open.get(words)!.length, 1)
   })
 
   it("allocates cells that are larger than a normal chunk", () => {
-    const slab = Slab.make()
-    const chunk = Slab.chunkFor(slab, 100_000)
-    assert.strictEqual(Slab.allocate(slab, chunk), 0)
-    assert.notStrictEqual(Slab.chunkFor(slab, 100_000), chunk)
+    const slab = WindowSlab.make()
+    const chunk = WindowSlab.chunkFor(slab, 100_000)
+    assert.strictEqual(WindowSlab.allocate(slab, chunk), 0)
+    assert.notStrictEqual(WindowSlab.chunkFor(slab, 100_000), chunk)
   })
 })

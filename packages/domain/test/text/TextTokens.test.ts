@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { readFileSync } from "node:fs"
-import * as PostParts from "../../src/text/TextTokens.ts"
+import * as TextTokens from "../../src/text/TextTokens.ts"
 
 /** Texts from public bug reports, with the links and hashtags that readers expect in them. */
 const cases: {
@@ -10,17 +10,17 @@ const cases: {
 
 const host = "rookery.example"
 const linksIn = (text: string) =>
-  PostParts.parse(text).filter(({ kind }) => kind === "link").map(({ end, start }) => text.slice(start, end))
-const shown = (text: string) => PostParts.parse(text).map((part) => `${part.kind}:${text.slice(part.start, part.end)}`)
+  TextTokens.parse(text).filter(({ kind }) => kind === "link").map(({ end, start }) => text.slice(start, end))
+const shown = (text: string) => TextTokens.parse(text).map((part) => `${part.kind}:${text.slice(part.start, part.end)}`)
 
 describe("PostParts", () => {
   it("finds local people by name, with or without our host, and nobody on other hosts", () => {
     const text = "hi @Ann, @bob_2! (@carl.x) @ann@Rookery.example and @dora@elsewhere.example; mail me@eve.example"
-    assert.deepStrictEqual(PostParts.namesOf(text, host), ["ann", "bob_2", "carl.x"])
+    assert.deepStrictEqual(TextTokens.namesOf(text, host), ["ann", "bob_2", "carl.x"])
   })
 
   it("finds hashtags with at least one letter, and normalizes them", () => {
-    assert.deepStrictEqual(PostParts.tagsOf("#Cats #cats #ＣＡＴＳ #2026 #a1 #день #x·y· a#no /#no &#39;"), [
+    assert.deepStrictEqual(TextTokens.tagsOf("#Cats #cats #ＣＡＴＳ #2026 #a1 #день #x·y· a#no /#no &#39;"), [
       "cats",
       "a1",
       "день",
@@ -40,7 +40,7 @@ describe("PostParts", () => {
   })
 
   it("finds at most `tagsMax` tags", () => {
-    assert.lengthOf(PostParts.tagsOf(Array.from({ length: 200 }, (_, i) => `#t${i}`).join(" ")), PostParts.tagsMax)
+    assert.lengthOf(TextTokens.tagsOf(Array.from({ length: 200 }, (_, i) => `#t${i}`).join(" ")), TextTokens.tagsMax)
   })
 
   it("takes only the part before a dot if the whole is not a valid mention", () => {
@@ -57,7 +57,7 @@ describe("PostParts", () => {
 
   it("finds the links and hashtags of the collected cases", () => {
     for (const [text, links] of cases.links) assert.deepStrictEqual(linksIn(text), links, text)
-    for (const [text, hashtags] of cases.hashtags) assert.deepStrictEqual(PostParts.tagsOf(text), hashtags, text)
+    for (const [text, hashtags] of cases.hashtags) assert.deepStrictEqual(TextTokens.tagsOf(text), hashtags, text)
   })
 
   it("ends a link where the address ends, in every script and inside any markup", () => {
@@ -129,7 +129,7 @@ describe("PostParts", () => {
 
   it("finds tags after emoji and direction marks, but not after a letter with an accent", () => {
     assert.deepStrictEqual(
-      PostParts.tagsOf("1\ufe0f\u20e3#one \u2764\ufe0f#two \u200f#three e\u0301#no #\ufe0f\u20e3no"),
+      TextTokens.tagsOf("1\ufe0f\u20e3#one \u2764\ufe0f#two \u200f#three e\u0301#no #\ufe0f\u20e3no"),
       ["one", "two", "three"]
     )
   })
@@ -144,10 +144,10 @@ describe("PostParts", () => {
       ["\u0130zm\u0131r", "izmir"]
     ]
     for (const names of same) {
-      assert.lengthOf(PostParts.tagsOf(names.map((name) => `#${name}`).join(" ")), 1, names.join(" "))
+      assert.lengthOf(TextTokens.tagsOf(names.map((name) => `#${name}`).join(" ")), 1, names.join(" "))
     }
     // May, the month, and the institute MAI; "ga" and "ka".
-    assert.deepStrictEqual(PostParts.tagsOf("#\u043c\u0430\u0439 #\u041c\u0410\u0418 #\u304c #\u304b #\ud55c\uad6d"), [
+    assert.deepStrictEqual(TextTokens.tagsOf("#\u043c\u0430\u0439 #\u041c\u0410\u0418 #\u304c #\u304b #\ud55c\uad6d"), [
       "\u043c\u0430\u0439",
       "\u043c\u0430\u0438",
       "\u304c",
@@ -157,6 +157,6 @@ describe("PostParts", () => {
   })
 
   it("ignores a tag that is too long", () => {
-    assert.deepStrictEqual(PostParts.tagsOf(`#${"a".repeat(101)} #${"b".repeat(100)}`), ["b".repeat(100)])
+    assert.deepStrictEqual(TextTokens.tagsOf(`#${"a".repeat(101)} #${"b".repeat(100)}`), ["b".repeat(100)])
   })
 })

@@ -6,7 +6,7 @@ import * as SearchQuery from "../../src/search/SearchQuery.ts"
 import * as SearchText from "../../src/search/SearchText.ts"
 import * as Letters from "../../src/text/Letters.ts"
 import * as TextLength from "../../src/text/TextLength.ts"
-import * as PostParts from "../../src/text/TextTokens.ts"
+import * as TextTokens from "../../src/text/TextTokens.ts"
 
 const collected = JSON.parse(readFileSync(new URL("../cases/languages.json", import.meta.url), "utf8"))
 
@@ -17,7 +17,7 @@ const wrong = (read: (text: string) => ReadonlyArray<string>, cases: Cases) =>
   cases.flatMap(([text, expected]) => isDeepStrictEqual(read(text), expected) ? [] : [[text, read(text)]])
 
 describe("a mention", () => {
-  const names = (text: string) => PostParts.namesOf(text, host)
+  const names = (text: string) => TextTokens.namesOf(text, host)
 
   it("needs no space in scripts that have none, or that attach words", () =>
     assert.deepStrictEqual(
@@ -56,7 +56,7 @@ describe("a mention", () => {
       mentions: [{ username: "Ada" }]
     }
     const after = (text: string, visibility = "direct") =>
-      PostParts.namesAfterEdit(text, host, { ...before, visibility })
+      TextTokens.namesAfterEdit(text, host, { ...before, visibility })
     assert.deepStrictEqual([after(`${before.text}!`), after(before.text, "private")], [["ada"], ["ada"]])
     assert.deepStrictEqual(after("问@ada 告诉 @bob 和@cat"), ["ada", "bob", "cat"])
     assert.deepStrictEqual(after(before.text, "public"), ["ada", "bob", "eve"])
@@ -66,7 +66,7 @@ describe("a mention", () => {
 describe("a hashtag", () => {
   it("may be closed by a second sign, in scripts without spaces", () =>
     assert.deepStrictEqual(
-      wrong(PostParts.tagsOf, [
+      wrong(TextTokens.tagsOf, [
         ...collected.hashtags,
         ["今天#北京马拉松#开跑了", ["北京马拉松"]],
         ["#北京 马拉松# 好", ["北京 马拉松"]],
@@ -90,7 +90,7 @@ describe("a hashtag", () => {
 
   it("may follow a word of such a script without a space", () =>
     assert.deepStrictEqual(
-      wrong(PostParts.tagsOf, [
+      wrong(TextTokens.tagsOf, [
         ["今日は#猫 です", ["猫"]],
         ["#맛집#서울", ["맛집", "서울"]],
         ["ไปเที่ยว#เชียงใหม่", ["เชียงใหม่"]],
@@ -124,12 +124,12 @@ describe("a hashtag", () => {
     ]
     for (const word of words) {
       assert.deepStrictEqual(
-        [PostParts.tagsOf(`(#${word}#)`), PostParts.tagNamed(word), PostParts.tagNamed(`#${word}#`)],
+        [TextTokens.tagsOf(`(#${word}#)`), TextTokens.tagNamed(word), TextTokens.tagNamed(`#${word}#`)],
         [[word], word, word]
       )
     }
     assert.deepStrictEqual(
-      wrong(PostParts.tagsOf, [
+      wrong(TextTokens.tagsOf, [
         ["#сім'я #сім’я", ["сімʼя"]],
         ['#צה"ל', ["צה״ל"]],
         ["#すご～い～", ["すご〜い"]],
@@ -138,7 +138,7 @@ describe("a hashtag", () => {
       ]),
       []
     )
-    for (const name of ["", "#", "two words", "a#b", "a,b", "2026"]) assert.isUndefined(PostParts.tagNamed(name), name)
+    for (const name of ["", "#", "two words", "a#b", "a,b", "2026"]) assert.isUndefined(TextTokens.tagNamed(name), name)
   })
 
   it("differs from one with another letter", () => {
@@ -154,15 +154,15 @@ describe("a hashtag", () => {
       "ปู ปู่",
       "कम काम"
     ]
-    for (const pair of pairs) assert.lengthOf(PostParts.tagsOf(`#${pair.replace(" ", " #")}`), 2, pair)
-    assert.deepStrictEqual(wrong(PostParts.tagsOf, [["#AÑO #an\u0303o #Compañía", ["año", "compañia"]]]), [])
+    for (const pair of pairs) assert.lengthOf(TextTokens.tagsOf(`#${pair.replace(" ", " #")}`), 2, pair)
+    assert.deepStrictEqual(wrong(TextTokens.tagsOf, [["#AÑO #an\u0303o #Compañía", ["año", "compañia"]]]), [])
     assert.strictEqual(Letters.outdatedTagKey("añoåäöøй"), "anoaaooй")
   })
 })
 
 describe("a link", () => {
   const links = (text: string) =>
-    PostParts.parse(text).filter(({ kind }) => kind === "link").map(({ end, start }) => text.slice(start, end))
+    TextTokens.parse(text).filter(({ kind }) => kind === "link").map(({ end, start }) => text.slice(start, end))
 
   it("ends before the words that follow it without a space", () =>
     assert.deepStrictEqual(

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { Schema } from "effect"
 
 const between = (minimum: number, maximum: number) => Schema.Int.check(Schema.isBetween({ minimum, maximum }))
@@ -12,8 +12,8 @@ const idOf = (n: number): bigint => n < 40 ? 0x5_ffff_ffecn + BigInt(n) : Snowfl
 const entriesOf = (numbers: ReadonlyArray<number>) =>
   [...new Set(numbers)].map((n) => ({ id: idOf(n), authorNo: 0xffff_ffff - n })).sort((a, b) => (a.id < b.id ? 1 : -1))
 
-const windowOf = (capacity: number, bytes: Uint8Array): Window.TimelineWindow => {
-  const window = Window.make(capacity)
+const windowOf = (capacity: number, bytes: Uint8Array): TimelineWindow.TimelineWindow => {
+  const window = TimelineWindow.make(capacity)
   EntryBytes.insertInto(window, bytes)
   return window
 }

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Page from "@rookery/domain/timelines/TimelinePage"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelinePage from "@rookery/domain/timelines/TimelinePage"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { Schema } from "effect"
 
 const between = (minimum: number, maximum: number) => Schema.Int.check(Schema.isBetween({ minimum, maximum }))
@@ -20,10 +20,10 @@ const idOf = (n: number): bigint => base + BigInt(n)
 const hi = (id: bigint) => Number(id >> 32n)
 const lo = (id: bigint) => Number(id & 0xffff_ffffn)
 
-const windowOf = (source: typeof Source.Type): Window.TimelineWindow => {
-  const window = Window.make(source.capacity)
-  for (const n of source.posts) Window.insert(window, hi(idOf(n)), lo(idOf(n)), n)
-  if (source.floor > 0) Window.raiseFloor(window, hi(idOf(source.floor)), lo(idOf(source.floor)))
+const windowOf = (source: typeof Source.Type): TimelineWindow.TimelineWindow => {
+  const window = TimelineWindow.make(source.capacity)
+  for (const n of source.posts) TimelineWindow.insert(window, hi(idOf(n)), lo(idOf(n)), n)
+  if (source.floor > 0) TimelineWindow.raiseFloor(window, hi(idOf(source.floor)), lo(idOf(source.floor)))
   return window
 }
 
@@ -31,7 +31,7 @@ const windowOf = (source: typeof Source.Type): Window.TimelineWindow => {
 const everything = (sources: ReadonlyArray<typeof Source.Type>): Array<bigint> =>
   [...new Set(sources.flatMap((source) => source.posts))].map(idOf).sort((a, b) => (a < b ? 1 : -1))
 
-const query = (part: Partial<Page.PageQuery>): Page.PageQuery => ({
+const query = (part: Partial<TimelinePage.PageQuery>): TimelinePage.PageQuery => ({
   maxId: undefined,
   sinceId: 0n,
   minId: 0n,
@@ -40,14 +40,14 @@ const query = (part: Partial<Page.PageQuery>): Page.PageQuery => ({
 })
 
 /** The expected page, by a simple filter over all posts. */
-const naive = (ids: Array<bigint>, { limit, maxId, minId, sinceId }: Page.PageQuery): Array<bigint> => {
+const naive = (ids: Array<bigint>, { limit, maxId, minId, sinceId }: TimelinePage.PageQuery): Array<bigint> => {
   const within = ids.filter((id) => (maxId === undefined || id < maxId) && id > minId && id > sinceId)
   return minId > 0n ? within.slice(Math.max(0, within.length - limit)) : within.slice(0, limit)
 }
 
 const Bound = Schema.Literals([0, 1, 15, 34, 36, 59])
 const Query = Schema.Struct({ maxId: Bound, sinceId: Bound, minId: Bound, limit: between(1, 12) })
-const queryOf = (parts: typeof Query.Type): Page.PageQuery => ({
+const queryOf = (parts: typeof Query.Type): TimelinePage.PageQuery => ({
   maxId: parts.maxId === 0 ? undefined : idOf(parts.maxId),
   sinceId: parts.sinceId === 0 ? 0n : idOf(parts.sinceId),
   minId: parts.minId === 0 ? 0n : idOf(parts.minId),
@@ -62,7 +62,7 @@ describe("TimelinePage", () => {
       query: Query
     },
     ({ query: parts, sources }) => {
-      const page = Page.read(sources.map(windowOf), queryOf(parts))
+      const page = TimelinePage.read(sources.map(windowOf), queryOf(parts))
       const ids = page.entries.map((entry) => entry.id)
       const expected = naive(everything(sources), queryOf(parts))
       for (const id of ids) assert.isTrue(id >= page.floor, `${id} below the floor ${page.floor}`)
@@ -82,7 +82,7 @@ describe("TimelinePage", () => {
     const seen: Array<bigint> = []
     let maxId: bigint | undefined
     for (let pages = 0; pages < 70; pages++) {
-      const memory = Page.read(windows, query({ maxId, limit }))
+      const memory = TimelinePage.read(windows, query({ maxId, limit }))
       const page = memory.entries.map((entry) => entry.id)
       if (!memory.complete) {
         const below = page.at(-1) ?? (maxId !== undefined && maxId < memory.floor ? maxId : undefined)
@@ -100,12 +100,12 @@ describe("TimelinePage", () => {
     limit: between(1, 7)
   }, ({ limit, sources }) => {
     const windows = sources.map(windowOf)
-    const floor = Page.highestFloor(windows)
+    const floor = TimelinePage.highestFloor(windows)
     const start = floor === 0n ? 1n : floor
     const seen: Array<bigint> = []
     let minId = start - (floor === 0n ? 0n : 1n)
     for (let pages = 0; pages < 70; pages++) {
-      const memory = Page.read(windows, query({ minId, limit }))
+      const memory = TimelinePage.read(windows, query({ minId, limit }))
       assert.isTrue(memory.complete)
       seen.unshift(...memory.entries.map((entry) => entry.id))
       if (memory.entries.length < limit) break
@@ -116,19 +116,19 @@ describe("TimelinePage", () => {
 
   it("cannot answer a page right above an id below the floor", () => {
     const window = windowOf({ capacity: 2, posts: [1, 2, 3], floor: 0 })
-    assert.isFalse(Page.read([window], query({ minId: idOf(0) })).complete)
-    assert.isTrue(Page.read([window], query({ minId: idOf(1) })).complete)
+    assert.isFalse(TimelinePage.read([window], query({ minId: idOf(0) })).complete)
+    assert.isTrue(TimelinePage.read([window], query({ minId: idOf(1) })).complete)
   })
 
   it("is empty and complete without sources", () => {
-    assert.deepStrictEqual(Page.read([], query({})), { entries: [], complete: true, floor: 0n })
+    assert.deepStrictEqual(TimelinePage.read([], query({})), { entries: [], complete: true, floor: 0n })
   })
 
   it("leaves every page to the database after the window was released", () => {
     const window = windowOf({ capacity: 25, posts: [1, 2, 3], floor: 0 })
-    Window.release(window)
+    TimelineWindow.release(window)
     for (const part of [{}, { maxId: idOf(3) }, { sinceId: idOf(1) }, { minId: idOf(1) }]) {
-      const page = Page.read([window], query(part))
+      const page = TimelinePage.read([window], query(part))
       assert.deepStrictEqual([page.entries, page.complete], [[], false])
       assert.isAtMost(Number(page.floor - Snowflake.idMax), 0, "the floor must fit into Postgres' bigint")
     }

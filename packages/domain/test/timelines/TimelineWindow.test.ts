@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as WindowSlab from "@rookery/domain/structures/WindowSlab"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { Schema } from "effect"
 
 const between = (minimum: number, maximum: number) => Schema.Int.check(Schema.isBetween({ minimum, maximum }))
@@ -38,36 +38,42 @@ const removeWhere = (model: Model, isRemoved: (id: number, author: number) => bo
   return before - model.entries.length
 }
 
-const apply = (window: Window.TimelineWindow, model: Model, step: typeof Step.Type): void => {
+const apply = (window: TimelineWindow.TimelineWindow, model: Model, step: typeof Step.Type): void => {
   const { author, id } = step
   if (step.what === "insert") {
     assert.strictEqual(
-      Window.insert(window, hiOf(id), loOf(id), author),
+      TimelineWindow.insert(window, hiOf(id), loOf(id), author),
       insertInto(model, window.capacityMax, id, author)
     )
   }
   if (step.what === "remove") {
-    assert.strictEqual(Window.remove(window, hiOf(id), loOf(id)), removeWhere(model, (other) => other === id) === 1)
+    assert.strictEqual(
+      TimelineWindow.remove(window, hiOf(id), loOf(id)),
+      removeWhere(model, (other) => other === id) === 1
+    )
   }
   if (step.what === "removeAuthor") {
-    assert.strictEqual(Window.removeAuthor(window, author), removeWhere(model, (_, other) => other === author))
+    assert.strictEqual(TimelineWindow.removeAuthor(window, author), removeWhere(model, (_, other) => other === author))
   }
   if (step.what === "raiseFloor") {
-    Window.raiseFloor(window, hiOf(id), loOf(id))
+    TimelineWindow.raiseFloor(window, hiOf(id), loOf(id))
     model.floor = Math.max(model.floor, id)
     removeWhere(model, (other) => other < model.floor)
   }
 }
 
-const entriesOf = (window: Window.TimelineWindow) =>
+const entriesOf = (window: TimelineWindow.TimelineWindow) =>
   Array.from(
     { length: window.length },
     (_, rank) =>
-      [numberOf(Window.hiAt(window, rank), Window.loAt(window, rank)), Window.authorAt(window, rank)] as const
+      [
+        numberOf(TimelineWindow.hiAt(window, rank), TimelineWindow.loAt(window, rank)),
+        TimelineWindow.authorAt(window, rank)
+      ] as const
   )
 
-const floorOf = (window: Window.TimelineWindow) =>
-  window.floorHi === 0 ? 0 : Math.max(0, numberOf(window.floorHi, Window.floorLo(window)))
+const floorOf = (window: TimelineWindow.TimelineWindow) =>
+  window.floorHi === 0 ? 0 : Math.max(0, numberOf(window.floorHi, TimelineWindow.floorLo(window)))
 
 describe("TimelineWindow", () => {
   it.prop("equals its model after random inserts, removals and floor changes", {
@@ -75,40 +81,43 @@ describe("TimelineWindow", () => {
     capacity: between(1, 20),
     reserved: between(0, 30)
   }, ({ capacity, reserved, steps }) => {
-    const window = Window.make(capacity)
-    Window.reserve(window, reserved)
+    const window = TimelineWindow.make(capacity)
+    TimelineWindow.reserve(window, reserved)
     const model: Model = { entries: [], floor: 0 }
     for (const step of steps) {
       apply(window, model, step)
       assert.deepStrictEqual(entriesOf(window), model.entries)
       assert.strictEqual(floorOf(window), model.floor)
       for (let id = 0; id < 64; id++) {
-        assert.strictEqual(Window.has(window, hiOf(id), loOf(id)), model.entries.some(([other]) => other === id))
+        assert.strictEqual(
+          TimelineWindow.has(window, hiOf(id), loOf(id)),
+          model.entries.some(([other]) => other === id)
+        )
       }
     }
     assert.isAtMost(window.slots, Math.max(capacity, 1))
   }, { arbitrary: { runs: 150, size: 80 } })
 
   it("holds the newest entries after its circular buffer wrapped around many times", () => {
-    const window = Window.make(10)
-    for (let id = 1; id <= 1_000; id++) Window.insert(window, 1, id, id % 7)
+    const window = TimelineWindow.make(10)
+    for (let id = 1; id <= 1_000; id++) TimelineWindow.insert(window, 1, id, id % 7)
     assert.deepStrictEqual(
-      Array.from({ length: 10 }, (_, rank) => Window.loAt(window, rank)),
+      Array.from({ length: 10 }, (_, rank) => TimelineWindow.loAt(window, rank)),
       [991, 992, 993, 994, 995, 996, 997, 998, 999, 1_000]
     )
-    assert.deepStrictEqual([window.floorHi, Window.floorLo(window)], [1, 991])
-    assert.strictEqual(Window.byteLength(window), 120)
+    assert.deepStrictEqual([window.floorHi, TimelineWindow.floorLo(window)], [1, 991])
+    assert.strictEqual(TimelineWindow.byteLength(window), 120)
   })
 
   it("takes no memory while it is empty, little more than it needs, and 9,600 bytes for 800 entries", () => {
-    const window = Window.make(800)
-    assert.strictEqual(Window.byteLength(window), 0)
+    const window = TimelineWindow.make(800)
+    assert.strictEqual(TimelineWindow.byteLength(window), 0)
     for (let id = 1; id <= 800; id++) {
-      Window.insert(window, 1, id, 1)
-      assert.isAtMost(Window.byteLength(window), Math.max(12 * 8, 12 * (id + 31)))
+      TimelineWindow.insert(window, 1, id, 1)
+      assert.isAtMost(TimelineWindow.byteLength(window), Math.max(12 * 8, 12 * (id + 31)))
     }
-    for (let id = 801; id <= 5_000; id++) Window.insert(window, 1, id, 1)
-    assert.strictEqual(Window.byteLength(window), 9_600)
+    for (let id = 801; id <= 5_000; id++) TimelineWindow.insert(window, 1, id, 1)
+    assert.strictEqual(TimelineWindow.byteLength(window), 9_600)
   })
 
   it.prop("equals its model if several windows share a slab, while some are released and replaced", {
@@ -116,13 +125,13 @@ describe("TimelineWindow", () => {
     capacity: between(1, 50)
   }, ({ capacity, steps }) => {
     const slab = WindowSlab.make()
-    const begin = () => ({ window: Window.make(capacity, slab), model: { entries: [], floor: 0 } as Model })
+    const begin = () => ({ window: TimelineWindow.make(capacity, slab), model: { entries: [], floor: 0 } as Model })
     const all = Array.from({ length: 6 }, begin)
     for (const step of steps) {
       const { model, window } = all[step.which]!
       if (step.ends > 0) apply(window, model, step)
       else {
-        Window.release(window)
+        TimelineWindow.release(window)
         all[step.which] = begin()
       }
       for (const each of all) assert.deepStrictEqual(entriesOf(each.window), each.model.entries)
@@ -132,9 +141,9 @@ describe("TimelineWindow", () => {
   it("frees its old memory when it grows", () => {
     const slab = WindowSlab.make()
     for (let round = 0; round < 40; round++) {
-      const window = Window.make(800, slab)
-      for (let id = 1; id <= 900; id++) Window.insert(window, 1, id, 1)
-      Window.release(window)
+      const window = TimelineWindow.make(800, slab)
+      for (let id = 1; id <= 900; id++) TimelineWindow.insert(window, 1, id, 1)
+      TimelineWindow.release(window)
     }
     for (const chunks of slab.open.values()) {
       assert.deepStrictEqual(
@@ -147,24 +156,27 @@ describe("TimelineWindow", () => {
 
   it("is empty after its release, refuses entries, and has the highest floor", () => {
     const slab = WindowSlab.make()
-    const window = Window.make(10, slab)
-    for (let id = 1; id <= 10; id++) Window.insert(window, 1, id, 1)
-    Window.release(window)
-    const other = Window.make(10, slab)
-    Window.insert(other, 1, 5, 9)
-    assert.isFalse(Window.insert(window, 1, 6, 1))
-    assert.isFalse(Window.remove(window, 1, 5))
-    Window.raiseFloor(window, 1, 3)
-    Window.release(window)
-    assert.deepStrictEqual([window.length, Window.has(window, 1, 5), Window.byteLength(window)], [0, false, 0])
-    assert.deepStrictEqual([window.floorHi, Window.floorLo(window)], [0x7fff_ffff, 0xffff_ffff])
+    const window = TimelineWindow.make(10, slab)
+    for (let id = 1; id <= 10; id++) TimelineWindow.insert(window, 1, id, 1)
+    TimelineWindow.release(window)
+    const other = TimelineWindow.make(10, slab)
+    TimelineWindow.insert(other, 1, 5, 9)
+    assert.isFalse(TimelineWindow.insert(window, 1, 6, 1))
+    assert.isFalse(TimelineWindow.remove(window, 1, 5))
+    TimelineWindow.raiseFloor(window, 1, 3)
+    TimelineWindow.release(window)
+    assert.deepStrictEqual(
+      [window.length, TimelineWindow.has(window, 1, 5), TimelineWindow.byteLength(window)],
+      [0, false, 0]
+    )
+    assert.deepStrictEqual([window.floorHi, TimelineWindow.floorLo(window)], [0x7fff_ffff, 0xffff_ffff])
     assert.deepStrictEqual(entriesOf(other), [[numberOf(1, 5), 9]])
   })
 
   it("raises the floor correctly if its lower word overflows", () => {
-    const window = Window.make(1)
-    Window.insert(window, 1, 0xffff_ffff, 1)
-    Window.insert(window, 2, 7, 1)
-    assert.deepStrictEqual([window.floorHi, Window.floorLo(window)], [2, 0])
+    const window = TimelineWindow.make(1)
+    TimelineWindow.insert(window, 1, 0xffff_ffff, 1)
+    TimelineWindow.insert(window, 2, 7, 1)
+    assert.deepStrictEqual([window.floorHi, TimelineWindow.floorLo(window)], [2, 0])
   })
 })

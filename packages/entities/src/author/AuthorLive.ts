@@ -14,7 +14,7 @@ import { Entity } from "effect/cluster"
 import { orUnavailable } from "../Unavailability.ts"
 import * as AuthorState from "./AuthorState.ts"
 import * as FanoutDriver from "./FanoutDriver.ts"
-import * as Transitions from "./ModeTransitions.ts"
+import * as ModeTransitions from "./ModeTransitions.ts"
 import type { Committed, Publishing } from "./Publishing.ts"
 
 export const AuthorLive = (runner: FanoutDriver.Needs, publishing: Publishing) =>
@@ -37,7 +37,7 @@ export const AuthorLive = (runner: FanoutDriver.Needs, publishing: Publishing) =
       const reconsiderLater = Effect.sync(() =>
         runner.runFork(
           Effect.catch(
-            Transitions.reconsider(runner, state, authors),
+            ModeTransitions.reconsider(runner, state, authors),
             (error) => Effect.logDebug("a fan-out mode change failed; the outbox will retry it", error)
           )
         )
@@ -88,7 +88,7 @@ export const AuthorLive = (runner: FanoutDriver.Needs, publishing: Publishing) =
           })),
         SetOverride: ({ payload }) =>
           orUnavailable(Effect.gen(function*() {
-            const { outboxId, row } = yield* Transitions.setOverride(state, authors, payload.override)
+            const { outboxId, row } = yield* ModeTransitions.setOverride(state, authors, payload.override)
             // An override set during a transition writes its own outbox row. Drive it now, or it waits for the next
             // sweep.
             yield* outboxId === undefined

@@ -21,7 +21,7 @@ import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
 import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
 import { Busy } from "../Unavailability.ts"
 import * as AuthorState from "./AuthorState.ts"
-import * as Transitions from "./ModeTransitions.ts"
+import * as ModeTransitions from "./ModeTransitions.ts"
 import type { PostDelivery } from "./PostDelivery.ts"
 
 export type Needs =
@@ -209,7 +209,7 @@ const perform = (
         deliverChange(runner, state, row, "remove", row.task)
       )
     case "Transition":
-      return Transitions.resume(runner, state, authors)
+      return ModeTransitions.resume(runner, state, authors)
     case "Edited":
       return Effect.andThen(
         Effect.andThen(

@@ -1,7 +1,7 @@
 /** Applies follows, unfollows, blocks and mutes to the reader's window in memory. */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import type { ModeRow } from "@rookery/store/author/AuthorStore"
 import type { EdgeRow } from "@rookery/store/relations/FollowStore"
 import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
@@ -10,7 +10,7 @@ import type { Runtime } from "../Runtime.ts"
 import * as PendingLiveEvents from "../streaming/PendingLiveEvents.ts"
 import * as SessionTable from "../streaming/SessionTable.ts"
 import * as Residency from "../timelines/memory/Residency.ts"
-import * as Resident from "../timelines/memory/ResidentWindow.ts"
+import * as ResidentWindow from "../timelines/memory/ResidentWindow.ts"
 import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
 import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
 import * as PulledAuthors from "../timelines/PulledAuthors.ts"
@@ -25,7 +25,7 @@ export interface FollowChange {
   readonly following: boolean
 }
 
-type BackfillError = Resident.LoadError | PulledAuthors.RefreshError
+type BackfillError = ResidentWindow.LoadError | PulledAuthors.RefreshError
 
 type NewestOf = TimelineStore["Service"]["newestOf"]
 
@@ -36,19 +36,19 @@ type NewestOf = TimelineStore["Service"]["newestOf"]
 const fill = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
-  resident: Resident.ResidentWindow,
+  resident: ResidentWindow.ResidentWindow,
   authorNo: number,
   ids: ReadonlyArray<bigint>,
   limit: number
 ): void => {
-  if (resident.followees === undefined || !Resident.accepts(resident, authorNo)) return
-  const taken = ids.filter((id) => Resident.deliver(resident, Snowflake.high(id), Snowflake.low(id), authorNo))
+  if (resident.followees === undefined || !ResidentWindow.accepts(resident, authorNo)) return
+  const taken = ids.filter((id) => ResidentWindow.deliver(resident, Snowflake.high(id), Snowflake.low(id), authorNo))
   if (SessionTable.isOnline(shard.sessions, resident.readerNo)) {
     PendingLiveEvents.add(shard.pendingEvents, resident.readerNo, taken, runner.now())
   }
   const oldest = ids.at(-1)
   if (ids.length === limit && oldest !== undefined) {
-    Window.raiseFloor(resident.window, Snowflake.high(oldest), Snowflake.low(oldest))
+    TimelineWindow.raiseFloor(resident.window, Snowflake.high(oldest), Snowflake.low(oldest))
   }
 }
 
@@ -71,7 +71,7 @@ export const backfill = (
     if (pulled?.feedCache !== undefined) yield* PulledAuthors.refresh(runner.pulled, pulled)
     const author = AccountId.make(followee.id)
     const limit = runner.settings.windowEntriesMax
-    const newest = yield* newestOf([{ author, since: Resident.floorOf(resident.window) }], limit)
+    const newest = yield* newestOf([{ author, since: ResidentWindow.floorOf(resident.window) }], limit)
     fill(runner, shard, resident, followee.no, newest.get(author) ?? [], limit)
   })
 
@@ -89,7 +89,7 @@ const inOrder = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
   change: { readonly readerNo: number; readonly followVersion: number }
-): Resident.ResidentWindow | undefined => {
+): ResidentWindow.ResidentWindow | undefined => {
   const resident = shard.byNo.get(change.readerNo)
   if (resident === undefined) return undefined
   if (resident.followees === undefined) {
@@ -140,16 +140,16 @@ export const applyRelation = (
     const resident = inOrder(runner, shard, change)
     if (resident === undefined) return Effect.void
     const { otherNo } = change
-    const accepted = Resident.accepts(resident, otherNo)
-    if (change.following) Resident.follow(resident, otherNo)
-    else Resident.unfollow(resident, otherNo)
+    const accepted = ResidentWindow.accepts(resident, otherNo)
+    if (change.following) ResidentWindow.follow(resident, otherNo)
+    else ResidentWindow.unfollow(resident, otherNo)
     if (change.hidden) {
-      Resident.hide(resident, otherNo)
+      ResidentWindow.hide(resident, otherNo)
       Residency.hideUntil(runner, resident, change.hiddenMillis)
       return Effect.void
     }
-    Resident.unhide(resident, otherNo)
-    if (accepted || !Resident.accepts(resident, otherNo)) return Effect.void
+    ResidentWindow.unhide(resident, otherNo)
+    if (accepted || !ResidentWindow.accepts(resident, otherNo)) return Effect.void
     return backfill(runner, shard, newestOf, change.readerNo, { no: otherNo, id: change.other }, undefined)
   })
 
@@ -164,10 +164,10 @@ export const apply = (
     const resident = inOrder(runner, shard, change)
     if (resident === undefined) return Effect.void
     if (!change.following) {
-      Resident.unfollow(resident, change.followeeNo)
+      ResidentWindow.unfollow(resident, change.followeeNo)
       return Effect.void
     }
-    Resident.follow(resident, change.followeeNo)
+    ResidentWindow.follow(resident, change.followeeNo)
     resident.filling++
     const followee = { no: change.followeeNo, id: change.followee }
     return backfill(runner, shard, newestOf, change.readerNo, followee, undefined).pipe(

@@ -4,7 +4,7 @@
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 
 interface PendingPosts {
   readonly ids: Set<bigint>
@@ -53,20 +53,20 @@ export const prune = (events: PendingLiveEvents, isOnline: (readerNo: number) =>
 }
 
 /** Returns the newest entries that the window does not contain, newest first. */
-export const missingIn = (window: Window.TimelineWindow, entries: Uint8Array): Array<bigint> => {
+export const missingIn = (window: TimelineWindow.TimelineWindow, entries: Uint8Array): Array<bigint> => {
   const missing: Array<bigint> = []
   for (let i = 0; i < Math.min(idsMax, EntryBytes.countOf(entries)); i++) {
     const id = EntryBytes.idAt(entries, i)
-    if (!Window.has(window, Snowflake.high(id), Snowflake.low(id))) missing.push(id)
+    if (!TimelineWindow.has(window, Snowflake.high(id), Snowflake.low(id))) missing.push(id)
   }
   return missing
 }
 
 /** Returns the newest ids of a window. */
-export const newestOf = (window: Window.TimelineWindow): ReadonlySet<bigint> => {
+export const newestOf = (window: TimelineWindow.TimelineWindow): ReadonlySet<bigint> => {
   const ids = new Set<bigint>()
   for (let rank = window.length - 1; rank >= Math.max(0, window.length - idsMax); rank--) {
-    ids.add(Snowflake.fromWords(Window.hiAt(window, rank), Window.loAt(window, rank)))
+    ids.add(Snowflake.fromWords(TimelineWindow.hiAt(window, rank), TimelineWindow.loAt(window, rank)))
   }
   return ids
 }

@@ -3,7 +3,7 @@
  * shards of the runner share them. Readers that wait for the same feed cache share one load.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { feedCacheHits, feedCacheLoads } from "@rookery/observe/Metrics"
 import type { ModeRow } from "@rookery/store/author/AuthorStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -18,9 +18,9 @@ export interface PulledAuthor {
   readonly authorNo: number
   readonly author: bigint
   /** Undefined until the first load. */
-  feedCache: Window.TimelineWindow | undefined
+  feedCache: TimelineWindow.TimelineWindow | undefined
   /** During a load, new posts go in here. */
-  arriving: Window.TimelineWindow | undefined
+  arriving: TimelineWindow.TimelineWindow | undefined
   loading: Deferred.Deferred<void, RefreshError> | undefined
   /** Start of the last load, in milliseconds. */
   readAt: number
@@ -76,14 +76,14 @@ export const leave = (table: PulledAuthors, authorNo: number, epoch: number): vo
 
 /** Adds a new post to the author's feed cache. */
 export const publish = (pulled: PulledAuthor, hi: number, lo: number): void => {
-  if (pulled.arriving !== undefined) Window.insert(pulled.arriving, hi, lo, pulled.authorNo)
-  if (pulled.feedCache !== undefined) Window.insert(pulled.feedCache, hi, lo, pulled.authorNo)
+  if (pulled.arriving !== undefined) TimelineWindow.insert(pulled.arriving, hi, lo, pulled.authorNo)
+  if (pulled.feedCache !== undefined) TimelineWindow.insert(pulled.feedCache, hi, lo, pulled.authorNo)
 }
 
 /** Removes a deleted post from the author's feed cache. */
 export const removePost = (pulled: PulledAuthor, hi: number, lo: number): void => {
-  if (pulled.arriving !== undefined) Window.remove(pulled.arriving, hi, lo)
-  if (pulled.feedCache !== undefined) Window.remove(pulled.feedCache, hi, lo)
+  if (pulled.arriving !== undefined) TimelineWindow.remove(pulled.arriving, hi, lo)
+  if (pulled.feedCache !== undefined) TimelineWindow.remove(pulled.feedCache, hi, lo)
 }
 
 /** Drops all feed caches. The modes stay. */
@@ -94,15 +94,15 @@ export const dropFeedCaches = (table: PulledAuthors): void => {
   }
 }
 
-const fill = (feedCache: Window.TimelineWindow, authorNo: number, { floor, ids }: FeedCacheIds): void => {
-  for (const id of ids) Window.insert(feedCache, Snowflake.high(id), Snowflake.low(id), authorNo)
-  Window.raiseFloor(feedCache, Snowflake.high(floor), Snowflake.low(floor))
+const fill = (feedCache: TimelineWindow.TimelineWindow, authorNo: number, { floor, ids }: FeedCacheIds): void => {
+  for (const id of ids) TimelineWindow.insert(feedCache, Snowflake.high(id), Snowflake.low(id), authorNo)
+  TimelineWindow.raiseFloor(feedCache, Snowflake.high(floor), Snowflake.low(floor))
 }
 
 const load = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effect<void, RefreshError> =>
   Effect.gen(function*() {
     feedCacheLoads.value++
-    const arriving = Window.make(table.feedCacheEntriesMax)
+    const arriving = TimelineWindow.make(table.feedCacheEntriesMax)
     const startedAt = table.now()
     pulled.arriving = arriving
     const read = yield* table.readFeedCache(pulled.author, undefined)
@@ -119,7 +119,7 @@ const load = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effect<void, R
 const renew = (
   table: PulledAuthors,
   pulled: PulledAuthor,
-  feedCache: Window.TimelineWindow
+  feedCache: TimelineWindow.TimelineWindow
 ): Effect.Effect<void, RefreshError> =>
   Effect.gen(function*() {
     const startedAt = table.now()

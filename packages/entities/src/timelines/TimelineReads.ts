@@ -11,7 +11,7 @@ import { Effect } from "effect"
 import * as FollowedTags from "../hashtags/FollowedTags.ts"
 import type { Runtime } from "../Runtime.ts"
 import * as Residency from "./memory/Residency.ts"
-import * as Resident from "./memory/ResidentWindow.ts"
+import * as ResidentWindow from "./memory/ResidentWindow.ts"
 import type { ShardWindows } from "./memory/ShardWindows.ts"
 import type { TimelineMemory } from "./memory/TimelineMemory.ts"
 import * as PulledAuthors from "./PulledAuthors.ts"
@@ -29,11 +29,11 @@ const abandonedMax = 3
 /** Reads the page from memory. Returns undefined if a feed cache or a followed hashtag must be loaded first. */
 const fromMemory = (
   runner: Needs,
-  resident: Resident.ResidentWindow,
+  resident: ResidentWindow.ResidentWindow,
   request: PageBatch.PageRequest
 ): TimelinePage.MemoryPage | undefined => {
   const sources = [resident.window]
-  for (const pulled of Resident.pulledOf(resident, runner.pulled)) {
+  for (const pulled of ResidentWindow.pulledOf(resident, runner.pulled)) {
     if (!PulledAuthors.isReady(pulled)) return undefined
     if (runner.now() - pulled.readAt > runner.settings.feedCacheMaxAgeMillis && pulled.loading === undefined) {
       runner.runFork(Effect.ignore(PulledAuthors.refresh(runner.pulled, pulled)))
@@ -48,10 +48,10 @@ const fromMemory = (
 
 const loadFeedCaches = (
   runner: Needs,
-  resident: Resident.ResidentWindow
+  resident: ResidentWindow.ResidentWindow
 ): Effect.Effect<void, PulledAuthors.RefreshError> =>
   Effect.forEach(
-    Resident.pulledOf(resident, runner.pulled).filter((pulled) => pulled.feedCache === undefined),
+    ResidentWindow.pulledOf(resident, runner.pulled).filter((pulled) => pulled.feedCache === undefined),
     (pulled) => PulledAuthors.refresh(runner.pulled, pulled),
     { concurrency: "unbounded", discard: true }
   ).pipe(Effect.andThen(FollowedTags.ensureLoaded(runner.followedTags, resident.tags)))
@@ -62,7 +62,7 @@ const loadFeedCaches = (
  */
 const completeFrom = (
   readHomePage: ReadHomePage,
-  { tags }: Resident.ResidentWindow,
+  { tags }: ResidentWindow.ResidentWindow,
   request: PageBatch.PageRequest,
   page: TimelinePage.MemoryPage
 ) => {
@@ -95,7 +95,7 @@ const readSlowly = (
   shard: ShardWindows,
   readHomePage: ReadHomePage,
   request: PageBatch.PageRequest
-): Effect.Effect<PageBatch.PageAnswer, Resident.LoadError | PulledAuthors.RefreshError> =>
+): Effect.Effect<PageBatch.PageAnswer, ResidentWindow.LoadError | PulledAuthors.RefreshError> =>
   Effect.gen(function*() {
     const resident = Residency.touch(runner, shard, request.readerNo, request.reader)
     yield* Residency.ready(resident)

@@ -1,12 +1,12 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { kinds } from "@rookery/protocol/DeliveryBatch"
 import * as EventBatch from "@rookery/protocol/EventBatch"
 import { Effect, Queue } from "effect"
 import { TestClock } from "effect/testing"
 import * as LocalDeliveries from "../../src/author/LocalDeliveries.ts"
 import * as SessionTable from "../../src/streaming/SessionTable.ts"
-import * as Resident from "../../src/timelines/memory/ResidentWindow.ts"
+import * as ResidentWindow from "../../src/timelines/memory/ResidentWindow.ts"
 import * as ShardWindows from "../../src/timelines/memory/ShardWindows.ts"
 import * as PulledAuthors from "../../src/timelines/PulledAuthors.ts"
 
@@ -25,8 +25,8 @@ const pulled = PulledAuthors.make({
 const makeLocal = Effect.fnUntraced(function*(trusted = true) {
   const shard = ShardWindows.make(1, pulled)
   const addReader = (no: number) => {
-    const resident = Resident.make(no, BigInt(no), 8, 0)
-    Resident.mergeLoaded(resident, {
+    const resident = ResidentWindow.make(no, BigInt(no), 8, 0)
+    ResidentWindow.mergeLoaded(resident, {
       followees: Uint32Array.of(author, no),
       hidden: new Uint32Array(0),
       entries: [],
@@ -47,8 +47,8 @@ const makeLocal = Effect.fnUntraced(function*(trusted = true) {
   return { shard, readers, deliver }
 })
 
-const posts = ({ window }: Resident.ResidentWindow) =>
-  Array.from({ length: window.length }, (_, rank) => Window.loAt(window, rank))
+const posts = ({ window }: ResidentWindow.ResidentWindow) =>
+  Array.from({ length: window.length }, (_, rank) => TimelineWindow.loAt(window, rank))
 
 const numbers = Uint32Array.of(10, 11, 12)
 
@@ -76,7 +76,7 @@ describe("LocalDeliveries", () => {
     Effect.gen(function*() {
       const { readers, shard } = yield* makeLocal()
       const looked: Array<number> = []
-      class Watched extends Map<number, Resident.ResidentWindow> {
+      class Watched extends Map<number, ResidentWindow.ResidentWindow> {
         override get(no: number) {
           looked.push(no)
           return super.get(no)

@@ -2,7 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import * as PendingLiveEvents from "../../src/streaming/PendingLiveEvents.ts"
 
 const minute = 60_000
@@ -45,9 +45,9 @@ describe("posts that were loaded before their fan-out", () => {
   })
 
   it("are the loaded posts that the window did not have", () => {
-    const window = Window.make(8)
+    const window = TimelineWindow.make(8)
     const [old, held, fresh] = [idOf(30), idOf(20), idOf(10)]
-    Window.insert(window, Snowflake.high(held), Snowflake.low(held), 5)
+    TimelineWindow.insert(window, Snowflake.high(held), Snowflake.low(held), 5)
     const entries = EntryBytes.of([fresh, held, old].map((id) => ({ id: PostId.make(id), authorNo: LocalNo.make(5) })))
     assert.deepStrictEqual(PendingLiveEvents.missingIn(window, entries), [fresh, old])
     assert.deepStrictEqual([...PendingLiveEvents.newestOf(window)], [held])

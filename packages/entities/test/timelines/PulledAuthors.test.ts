@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { Deferred, Effect, Fiber } from "effect"
 import { TestClock } from "effect/testing"
 import * as PulledAuthors from "../../src/timelines/PulledAuthors.ts"
@@ -33,8 +33,8 @@ const makeTable = Effect.gen(function*() {
 })
 
 const settle = TestClock.adjust("1 millis")
-const ids = (window: Window.TimelineWindow | undefined): Array<number> =>
-  Array.from({ length: window?.length ?? 0 }, (_, rank) => Window.loAt(window!, rank))
+const ids = (window: TimelineWindow.TimelineWindow | undefined): Array<number> =>
+  Array.from({ length: window?.length ?? 0 }, (_, rank) => TimelineWindow.loAt(window!, rank))
 
 describe("PulledAuthors", () => {
   it.effect("loads a feed cache once for many readers, with posts published meanwhile", () =>
@@ -49,7 +49,7 @@ describe("PulledAuthors", () => {
       Deferred.doneUnsafe(reads[0]!, Effect.succeed({ ids: [20n, 10n], floor: 10n }))
       yield* Effect.forEach(waiting, Fiber.join)
       assert.deepStrictEqual(ids(pulled.feedCache), [10, 20, 30])
-      assert.strictEqual(Window.floorLo(pulled.feedCache!), 10)
+      assert.strictEqual(TimelineWindow.floorLo(pulled.feedCache!), 10)
     }))
 
   it.effect("continues a load when the first caller is interrupted, and fails all callers when it fails", () =>
@@ -108,7 +108,7 @@ describe("PulledAuthors", () => {
       assert.strictEqual(Snowflake.millisOf(since), now - Limits.overlapMillis)
       Deferred.doneUnsafe(reads[1]!, Effect.succeed({ ids: [30n], floor: since }))
       yield* Fiber.join(again)
-      assert.deepStrictEqual([ids(pulled.feedCache), Window.floorLo(pulled.feedCache!)], [[10, 20, 30], 10])
+      assert.deepStrictEqual([ids(pulled.feedCache), TimelineWindow.floorLo(pulled.feedCache!)], [[10, 20, 30], 10])
       const tooMuch = yield* read
       Deferred.doneUnsafe(reads[2]!, Effect.succeed({ ids: [90n, 80n], floor: since + 1n }))
       yield* settle

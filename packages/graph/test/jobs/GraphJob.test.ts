@@ -1,6 +1,6 @@
 /** Tests runs of the whole-graph job against a real database. */
 import { assert, describe, it, layer } from "@effect/vitest"
-import * as Stores from "@rookery/store/db/AllStores"
+import * as AllStores from "@rookery/store/db/AllStores"
 import * as Client from "@rookery/store/db/Client"
 import { GraphRunStore } from "@rookery/store/graph/GraphRunStore"
 import * as TestCluster from "@rookery/testkit/TestCluster"
@@ -15,7 +15,7 @@ const stores = Layer.unwrap(
     TestCluster.database(inject("postgresUrl")),
     (url) =>
       Layer.provideMerge(
-        Stores.layer,
+        AllStores.layer,
         Client.layer({ url: Redacted.make(url), maxConnections: 4, applicationName: "graph tests" })
       )
   )

@@ -4,7 +4,7 @@ import { SqlClient } from "effect/sql"
 import { operation, storable, texts } from "../db/Statement.ts"
 import * as KnownPlaces from "./KnownPlaces.ts"
 import * as Logins from "./Logins.ts"
-import * as Codes from "./OAuthCodes.ts"
+import * as OAuthCodes from "./OAuthCodes.ts"
 import type { OAuthApp, OAuthStore, TokenInUse } from "./OAuthStore.ts"
 
 interface TokenRow extends Omit<TokenInUse, "createdAt" | "usedAt"> {
@@ -70,7 +70,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): OAuthStore["Service"]
           (rows) => rows.length > 0
         )
       ),
-    ...Codes.make(sql),
+    ...OAuthCodes.make(sql),
     ...KnownPlaces.make(sql),
     ...Logins.make(sql)
   }

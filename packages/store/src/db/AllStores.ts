@@ -1,93 +1,93 @@
 /** All stores that use Postgres, from one connection pool. */
 import { Layer } from "effect"
 import { AccountStore } from "../accounts/AccountStore.ts"
-import * as Accounts from "../accounts/AccountStorePostgres.ts"
+import * as AccountStorePostgres from "../accounts/AccountStorePostgres.ts"
 import { OAuthStore } from "../auth/OAuthStore.ts"
-import * as OAuth from "../auth/OAuthStorePostgres.ts"
+import * as OAuthStorePostgres from "../auth/OAuthStorePostgres.ts"
 import { AuthorStore } from "../author/AuthorStore.ts"
-import * as Authors from "../author/AuthorStorePostgres.ts"
+import * as AuthorStorePostgres from "../author/AuthorStorePostgres.ts"
 import { ConversationStore } from "../conversations/ConversationStore.ts"
-import * as Conversations from "../conversations/ConversationStorePostgres.ts"
+import * as ConversationStorePostgres from "../conversations/ConversationStorePostgres.ts"
 import { FilterStore } from "../filters/FilterStore.ts"
-import * as Filters from "../filters/FilterStorePostgres.ts"
+import * as FilterStorePostgres from "../filters/FilterStorePostgres.ts"
 import { GraphRunStore } from "../graph/GraphRunStore.ts"
-import * as GraphRuns from "../graph/GraphRunStorePostgres.ts"
+import * as GraphRunStorePostgres from "../graph/GraphRunStorePostgres.ts"
 import { GraphStore } from "../graph/GraphStore.ts"
-import * as Graph from "../graph/GraphStorePostgres.ts"
+import * as GraphStorePostgres from "../graph/GraphStorePostgres.ts"
 import { FeaturedTagStore } from "../hashtags/FeaturedTagStore.ts"
-import * as FeaturedTags from "../hashtags/FeaturedTagStorePostgres.ts"
+import * as FeaturedTagStorePostgres from "../hashtags/FeaturedTagStorePostgres.ts"
 import { FollowedTagStore } from "../hashtags/FollowedTagStore.ts"
-import * as FollowedTags from "../hashtags/FollowedTagStorePostgres.ts"
+import * as FollowedTagStorePostgres from "../hashtags/FollowedTagStorePostgres.ts"
 import { LeaseStore } from "../ids/LeaseStore.ts"
-import * as Leases from "../ids/LeaseStorePostgres.ts"
+import * as LeaseStorePostgres from "../ids/LeaseStorePostgres.ts"
 import { InstanceStore } from "../instance/InstanceStore.ts"
-import * as Instance from "../instance/InstanceStorePostgres.ts"
+import * as InstanceStorePostgres from "../instance/InstanceStorePostgres.ts"
 import { ListStore } from "../lists/ListStore.ts"
-import * as Lists from "../lists/ListStorePostgres.ts"
+import * as ListStorePostgres from "../lists/ListStorePostgres.ts"
 import { MailStore } from "../mail/MailStore.ts"
-import * as Mails from "../mail/MailStorePostgres.ts"
+import * as MailStorePostgres from "../mail/MailStorePostgres.ts"
 import { AttachmentStore } from "../media/AttachmentStore.ts"
-import * as Attachments from "../media/AttachmentStorePostgres.ts"
+import * as AttachmentStorePostgres from "../media/AttachmentStorePostgres.ts"
 import { ModerationStore } from "../moderation/ModerationStore.ts"
-import * as Moderation from "../moderation/ModerationStorePostgres.ts"
+import * as ModerationStorePostgres from "../moderation/ModerationStorePostgres.ts"
 import { NotificationPolicyStore } from "../notifications/NotificationPolicyStore.ts"
-import * as NotificationPolicies from "../notifications/NotificationPolicyStorePostgres.ts"
+import * as NotificationPolicyStorePostgres from "../notifications/NotificationPolicyStorePostgres.ts"
 import { NotificationStore } from "../notifications/NotificationStore.ts"
-import * as Notifications from "../notifications/NotificationStorePostgres.ts"
+import * as NotificationStorePostgres from "../notifications/NotificationStorePostgres.ts"
 import { OutboxStore } from "../outbox/OutboxStore.ts"
-import * as Outbox from "../outbox/OutboxStorePostgres.ts"
+import * as OutboxStorePostgres from "../outbox/OutboxStorePostgres.ts"
 import { PollStore } from "../polls/PollStore.ts"
-import * as Polls from "../polls/PollStorePostgres.ts"
+import * as PollStorePostgres from "../polls/PollStorePostgres.ts"
 import { PostStore } from "../posts/PostStore.ts"
-import * as Posts from "../posts/PostStorePostgres.ts"
+import * as PostStorePostgres from "../posts/PostStorePostgres.ts"
 import { SavedPostStore } from "../posts/SavedPostStore.ts"
-import * as SavedPosts from "../posts/SavedPostStorePostgres.ts"
+import * as SavedPostStorePostgres from "../posts/SavedPostStorePostgres.ts"
 import { ScheduledPostStore } from "../posts/ScheduledPostStore.ts"
-import * as ScheduledPosts from "../posts/ScheduledPostStorePostgres.ts"
+import * as ScheduledPostStorePostgres from "../posts/ScheduledPostStorePostgres.ts"
 import { FollowStore } from "../relations/FollowStore.ts"
-import * as Follows from "../relations/FollowStorePostgres.ts"
+import * as FollowStorePostgres from "../relations/FollowStorePostgres.ts"
 import { RelationStore } from "../relations/RelationStore.ts"
-import * as Relations from "../relations/RelationStorePostgres.ts"
+import * as RelationStorePostgres from "../relations/RelationStorePostgres.ts"
 import { SearchStore } from "../search/SearchStore.ts"
-import * as Search from "../search/SearchStorePostgres.ts"
+import * as SearchStorePostgres from "../search/SearchStorePostgres.ts"
 import { StreamEventStore } from "../streaming/StreamEventStore.ts"
-import * as StreamEvents from "../streaming/StreamEventStorePostgres.ts"
+import * as StreamEventStorePostgres from "../streaming/StreamEventStorePostgres.ts"
 import { PublicTimelineStore } from "../timelines/PublicTimelineStore.ts"
-import * as PublicTimelines from "../timelines/PublicTimelineStorePostgres.ts"
+import * as PublicTimelineStorePostgres from "../timelines/PublicTimelineStorePostgres.ts"
 import { TimelineStore } from "../timelines/TimelineStore.ts"
-import * as Timelines from "../timelines/TimelineStorePostgres.ts"
+import * as TimelineStorePostgres from "../timelines/TimelineStorePostgres.ts"
 import { TrendStore } from "../trends/TrendStore.ts"
-import * as Trends from "../trends/TrendStorePostgres.ts"
+import * as TrendStorePostgres from "../trends/TrendStorePostgres.ts"
 
 /** Needs the `SqlClient` of a pool (Client.ts) on a migrated database. */
 export const layer = Layer.mergeAll(
-  Layer.effect(AccountStore, Accounts.make),
-  Layer.effect(StreamEventStore, StreamEvents.make),
-  Layer.effect(AttachmentStore, Attachments.make),
-  Layer.effect(NotificationPolicyStore, NotificationPolicies.make),
-  Layer.effect(AuthorStore, Authors.make),
-  Layer.effect(FilterStore, Filters.make),
-  Layer.effect(FollowedTagStore, FollowedTags.make),
-  Layer.effect(FeaturedTagStore, FeaturedTags.make),
-  Layer.effect(FollowStore, Follows.make),
-  Layer.effect(GraphStore, Graph.make),
-  Layer.effect(GraphRunStore, GraphRuns.make),
-  Layer.effect(InstanceStore, Instance.make),
-  Layer.effect(LeaseStore, Leases.make),
-  Layer.effect(ListStore, Lists.make),
-  Layer.effect(MailStore, Mails.make),
-  Layer.effect(ModerationStore, Moderation.make),
-  Layer.effect(NotificationStore, Notifications.make),
-  Layer.effect(OAuthStore, OAuth.make),
-  Layer.effect(OutboxStore, Outbox.make),
-  Layer.effect(PollStore, Polls.make),
-  Layer.effect(PostStore, Posts.make),
-  Layer.effect(RelationStore, Relations.make),
-  Layer.effect(TimelineStore, Timelines.make),
-  Layer.effect(ConversationStore, Conversations.make),
-  Layer.effect(SavedPostStore, SavedPosts.make),
-  Layer.effect(ScheduledPostStore, ScheduledPosts.make),
-  Layer.effect(SearchStore, Search.make),
-  Layer.effect(TrendStore, Trends.make),
-  Layer.effect(PublicTimelineStore, PublicTimelines.make)
+  Layer.effect(AccountStore, AccountStorePostgres.make),
+  Layer.effect(StreamEventStore, StreamEventStorePostgres.make),
+  Layer.effect(AttachmentStore, AttachmentStorePostgres.make),
+  Layer.effect(NotificationPolicyStore, NotificationPolicyStorePostgres.make),
+  Layer.effect(AuthorStore, AuthorStorePostgres.make),
+  Layer.effect(FilterStore, FilterStorePostgres.make),
+  Layer.effect(FollowedTagStore, FollowedTagStorePostgres.make),
+  Layer.effect(FeaturedTagStore, FeaturedTagStorePostgres.make),
+  Layer.effect(FollowStore, FollowStorePostgres.make),
+  Layer.effect(GraphStore, GraphStorePostgres.make),
+  Layer.effect(GraphRunStore, GraphRunStorePostgres.make),
+  Layer.effect(InstanceStore, InstanceStorePostgres.make),
+  Layer.effect(LeaseStore, LeaseStorePostgres.make),
+  Layer.effect(ListStore, ListStorePostgres.make),
+  Layer.effect(MailStore, MailStorePostgres.make),
+  Layer.effect(ModerationStore, ModerationStorePostgres.make),
+  Layer.effect(NotificationStore, NotificationStorePostgres.make),
+  Layer.effect(OAuthStore, OAuthStorePostgres.make),
+  Layer.effect(OutboxStore, OutboxStorePostgres.make),
+  Layer.effect(PollStore, PollStorePostgres.make),
+  Layer.effect(PostStore, PostStorePostgres.make),
+  Layer.effect(RelationStore, RelationStorePostgres.make),
+  Layer.effect(TimelineStore, TimelineStorePostgres.make),
+  Layer.effect(ConversationStore, ConversationStorePostgres.make),
+  Layer.effect(SavedPostStore, SavedPostStorePostgres.make),
+  Layer.effect(ScheduledPostStore, ScheduledPostStorePostgres.make),
+  Layer.effect(SearchStore, SearchStorePostgres.make),
+  Layer.effect(TrendStore, TrendStorePostgres.make),
+  Layer.effect(PublicTimelineStore, PublicTimelineStorePostgres.make)
 )

@@ -6,7 +6,7 @@ import { SqlClient } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operation } from "../db/Statement.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
-import * as Groups from "./NotificationGroups.ts"
+import * as NotificationGroups from "./NotificationGroups.ts"
 import {
   allowedCondition,
   matchesFilter,
@@ -100,21 +100,22 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
   return {
     page,
     groups: (account, filter, query, grouped) =>
-      operation("NotificationStore.groups", Groups.groups(sql, account, filter, query, grouped)),
-    group: (account, groupKey) => operation("NotificationStore.group", Groups.group(sql, account, groupKey)),
+      operation("NotificationStore.groups", NotificationGroups.groups(sql, account, filter, query, grouped)),
+    group: (account, groupKey) =>
+      operation("NotificationStore.group", NotificationGroups.group(sql, account, groupKey)),
     groupAccounts: (account, groupKey, limit) =>
-      operation("NotificationStore.groupAccounts", Groups.groupAccounts(sql, account, groupKey, limit)),
+      operation("NotificationStore.groupAccounts", NotificationGroups.groupAccounts(sql, account, groupKey, limit)),
     one: (account, id) => operation("NotificationStore.one", one(account, id)),
     byIds,
     dismiss: (account, id) => operation("NotificationStore.dismiss", dismiss(account, id)),
     dismissGroup: (account, groupKey) =>
-      operation("NotificationStore.dismissGroup", Groups.dismissGroup(sql, account, groupKey)),
+      operation("NotificationStore.dismissGroup", NotificationGroups.dismissGroup(sql, account, groupKey)),
     clear: (account) => operation("NotificationStore.clear", clear(account)),
     unread,
     unreadGroups: (account, filter, grouped, limit) =>
       operation(
         "NotificationStore.unreadGroups",
-        Groups.unreadGroups(sql, account, filter, readUpTo(account), grouped, limit)
+        NotificationGroups.unreadGroups(sql, account, filter, readUpTo(account), grouped, limit)
       )
   }
 })

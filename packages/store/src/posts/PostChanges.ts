@@ -2,7 +2,7 @@
 import type { PgTypes } from "@effect/sql-pg"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { MediaEdit } from "@rookery/domain/media/Media"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
@@ -120,7 +120,7 @@ export const mediaUnavailable = "no media"
 export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, change: EditChange) =>
   Effect.gen(function*() {
     const names = texts((change.mentions ?? []).map(storable))
-    const tags = texts(PostParts.tagsOf(storable(change.text)))
+    const tags = texts(TextTokens.tagsOf(storable(change.text)))
     const [queued] = yield* sql<OutboxId>`
       WITH fence AS MATERIALIZED (
         SELECT id, author, version, text, spoiler, sensitive, media, coalesce(edited_at, to_timestamp(0)) AS at FROM posts

@@ -9,7 +9,7 @@ import { int8s, operation } from "../db/Statement.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import { setLikes } from "./Likes.ts"
-import * as Changes from "./PostChanges.ts"
+import * as PostChanges from "./PostChanges.ts"
 import { publish } from "./PostPublish.ts"
 import { postsOf } from "./PostRows.ts"
 import { type InteractingAccount, NoMedia, type PostStore, type ViewerStateRow } from "./PostStore.ts"
@@ -95,8 +95,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): PostStore["Service"] 
 
   const remove = (id: PostId, audit: AuditInfo | undefined) =>
     Effect.tap(
-      Changes.remove(sql, id, audit),
-      (removed) => removed === undefined ? Effect.void : Changes.removeReposts(sql, id, repostsPerStep)
+      PostChanges.remove(sql, id, audit),
+      (removed) => removed === undefined ? Effect.void : PostChanges.removeReposts(sql, id, repostsPerStep)
     )
 
   return {
@@ -128,7 +128,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): PostStore["Service"] 
     edit: (id, version, change) =>
       Effect.flatMap(
         operation("PostStore.edit", editAnywhere(sql, id, version, change)),
-        (written) => written === Changes.mediaUnavailable ? Effect.fail(new NoMedia()) : Effect.succeed(written)
+        (written) => written === PostChanges.mediaUnavailable ? Effect.fail(new NoMedia()) : Effect.succeed(written)
       ),
     remove: (id, audit) => operation("PostStore.remove", remove(id, audit)),
     deleted: (id) =>

@@ -1,5 +1,5 @@
 /** Parts of the publishing statement for mentions, hashtags and direct conversations. */
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { SqlClient, Statement } from "effect/sql"
 import { int8s, storable, texts } from "../db/Statement.ts"
 import type { PublishRow } from "./PostStore.ts"
@@ -29,7 +29,7 @@ export const insertMentionsAndTags = (
   rows: ReadonlyArray<PublishRow>
 ): Statement.Fragment => {
   const people = pairsOf(rows, (row) => row.draft.mentions ?? [])
-  const tags = pairsOf(rows, (row) => PostParts.tagsOf(textOf(row)))
+  const tags = pairsOf(rows, (row) => TextTokens.tagsOf(textOf(row)))
   return sql`
     named_people AS MATERIALIZED (
       SELECT DISTINCT a.id AS post_id, k.id AS account, k.username

@@ -2,7 +2,7 @@
  * Reads posts for the search index, and writes their rows in `post_search`. The caller holds the lock on
  * `search_progress`.
  */
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { chunkColumn, restoreTexts, textLocations } from "../archive/Reader.ts"
@@ -76,7 +76,7 @@ const searched = (row: Row) => ({
   ...row,
   otherTexts: [...(row.pollOptions ?? []), ...(row.media ?? []).map(({ description }) => description ?? "")],
   storedTags: row.storedTags ?? null,
-  tags: row.isGone ? [] : row.announcedTags ?? PostParts.tagsOf(row.text),
+  tags: row.isGone ? [] : row.announcedTags ?? TextTokens.tagsOf(row.text),
   mentioned: (row.mentions ?? []).map(({ username }) => username)
 })
 

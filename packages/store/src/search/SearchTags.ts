@@ -1,7 +1,7 @@
 /**
  * The table `tags`, which counts the public posts of each hashtag and keeps its spelling, and the search for hashtags.
  */
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s, texts } from "../db/Statement.ts"
@@ -23,7 +23,9 @@ const prefixEnd = "\u{10ffff}"
 /** Returns how a text writes each of its hashtags, the first time. */
 const spellingsIn = (text: string): ReadonlyMap<string, string> =>
   new Map(
-    PostParts.parse(text).toReversed().flatMap((part) => part.kind === "tag" ? [[part.tag, part.written] as const] : [])
+    TextTokens.parse(text).toReversed().flatMap((part) =>
+      part.kind === "tag" ? [[part.tag, part.written] as const] : []
+    )
   )
 
 /** A public post. Its text is empty if it is not in this datacenter. */

@@ -7,7 +7,7 @@ import type { Condition } from "@rookery/domain/search/SearchQuery"
 import * as SearchText from "@rookery/domain/search/SearchText"
 import * as Alphabets from "@rookery/domain/text/Alphabets"
 import * as Letters from "@rookery/domain/text/Letters"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { SqlClient, Statement } from "effect/sql"
 import { storable } from "../db/Statement.ts"
 
@@ -50,7 +50,7 @@ const termsOf = (post: SearchedPost): ReadonlyArray<string> => [
   ...post.tags.map(IndexTerms.tag),
   ...post.mentioned.map(IndexTerms.mention),
   ...languagesOf(post.language).map(IndexTerms.language),
-  ...(PostParts.parse(post.text).some((part) => part.kind === "link") ? [IndexTerms.link] : []),
+  ...(TextTokens.parse(post.text).some((part) => part.kind === "link") ? [IndexTerms.link] : []),
   ...(post.hasMedia ? [IndexTerms.media] : []),
   ...(post.isReply ? [IndexTerms.reply] : []),
   ...(post.sensitive ? [IndexTerms.sensitive] : [])

@@ -4,7 +4,7 @@
  */
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Clock, Effect, Layer } from "effect"
-import * as snapshotFile from "./SnapshotFile.ts"
+import * as SnapshotFile from "./SnapshotFile.ts"
 import { SnapshotStore, type WindowSnapshot } from "./SnapshotStore.ts"
 
 export interface Settings {
@@ -67,12 +67,12 @@ const keepIn = (cache: Cache, file: string) => {
     )
   const read = attempt("read", async () => {
     // Copy the entries, or a single snapshot would keep the whole file in memory.
-    for (const [key, held] of await snapshotFile.take<[bigint, Held]>(file)) {
+    for (const [key, held] of await SnapshotFile.take<[bigint, Held]>(file)) {
       put(cache, key, { ...held, snapshot: { ...held.snapshot, entries: new Uint8Array(held.snapshot.entries) } })
     }
   })
   const write = attempt("written", async () => {
-    if (cache.held.size > 0) await snapshotFile.write(file, [...cache.held])
+    if (cache.held.size > 0) await SnapshotFile.write(file, [...cache.held])
   })
   return Effect.acquireRelease(read, () => write)
 }

@@ -3,11 +3,11 @@ import { Context, Effect, Layer, Redacted } from "effect"
 import { randomBytes } from "node:crypto"
 import { inject } from "vitest"
 import { type Limiter, RateLimits } from "../../src/admission/RateLimits.ts"
-import * as Memory from "../../src/admission/RateLimitsMemory.ts"
-import * as InRedis from "../../src/admission/RateLimitsRedis.ts"
+import * as RateLimitsMemory from "../../src/admission/RateLimitsMemory.ts"
+import * as RateLimitsRedis from "../../src/admission/RateLimitsRedis.ts"
 
 const keyPrefix = `test ${randomBytes(6).toString("hex")} `
-const inRedis = (url = inject("redisUrl")) => InRedis.layer({ url: Redacted.make(url), keyPrefix })
+const inRedis = (url = inject("redisUrl")) => RateLimitsRedis.layer({ url: Redacted.make(url), keyPrefix })
 
 const takeMany = (limiter: Limiter, key: string, times: number) =>
   Effect.map(Effect.forEach(Array.from({ length: times }), () => limiter.take(key)), (all) => ({
@@ -15,7 +15,7 @@ const takeMany = (limiter: Limiter, key: string, times: number) =>
     last: all.at(-1)!
   }))
 
-describe.each([{ name: "Redis", layer: inRedis }, { name: "memory", layer: () => Memory.layer }])(
+describe.each([{ name: "Redis", layer: inRedis }, { name: "memory", layer: () => RateLimitsMemory.layer }])(
   "RateLimits in $name",
   ({ layer }) => {
     it.live("count each key separately, and reset after the window", () =>

@@ -3,7 +3,7 @@ import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"
 import { AuthorStore } from "../../src/author/AuthorStore.ts"
-import * as Import from "../../src/graph/BulkImport.ts"
+import * as BulkImport from "../../src/graph/BulkImport.ts"
 import { TimelineStore } from "../../src/timelines/TimelineStore.ts"
 import * as Database from "../Database.ts"
 
@@ -13,13 +13,13 @@ layer(Database.layer, { excludeTestServices: true })("bulk import", (it) => {
       const names = ["u1", "u2", "u3"]
       const wanted = (all: ReadonlyArray<string>) =>
         all.map((username) => ({ id: Database.newId() as AccountId, shard: 7, username }))
-      const first = yield* Import.importAccounts(wanted(names))
-      const second = yield* Import.importAccounts(wanted([...names, "u4"]))
+      const first = yield* BulkImport.importAccounts(wanted(names))
+      const second = yield* BulkImport.importAccounts(wanted([...names, "u4"]))
       assert.deepStrictEqual(first.map((each) => each.username).sort(), names)
       assert.includeDeepMembers([...second], [...first])
       assert.strictEqual(second.length, 4)
       yield* (yield* AccountStore).remove(first[0]!.id)
-      const third = yield* Import.importAccounts(wanted(names))
+      const third = yield* BulkImport.importAccounts(wanted(names))
       assert.sameDeepMembers([...third], first.slice(1))
     }))
 
@@ -27,12 +27,12 @@ layer(Database.layer, { excludeTestServices: true })("bulk import", (it) => {
     Effect.gen(function*() {
       const count = 5_000
       const names = Array.from({ length: count }, (_, i) => `crowd${i}`)
-      const followers = yield* Import.importAccounts(
+      const followers = yield* BulkImport.importAccounts(
         names.map((username) => ({ id: Database.newId() as AccountId, shard: 7, username }))
       )
       const [famous] = yield* Database.people(1)
       assert.strictEqual(
-        yield* Import.importEdges(followers.map(({ id }) => ({ follower: id, followee: famous!.id }))),
+        yield* BulkImport.importEdges(followers.map(({ id }) => ({ follower: id, followee: famous!.id }))),
         count
       )
     }))
@@ -49,8 +49,8 @@ layer(Database.layer, { excludeTestServices: true })("bulk import", (it) => {
         follower: follower!.id,
         followee: followee!.id
       }))
-      assert.strictEqual(yield* Import.importEdges(edges), 2)
-      assert.strictEqual(yield* Import.importEdges(edges), 0)
+      assert.strictEqual(yield* BulkImport.importEdges(edges), 2)
+      assert.strictEqual(yield* BulkImport.importEdges(edges), 0)
       const rows = yield* accounts.byIds([ann!.id, bob!.id, cleo!.id])
       const counts = Object.fromEntries(rows.map((row) => [row.id, [row.following, row.followers]]))
       assert.deepStrictEqual(counts, { [`${ann!.id}`]: [2, 0], [`${bob!.id}`]: [0, 2], [`${cleo!.id}`]: [1, 1] })
@@ -64,15 +64,15 @@ layer(Database.layer, { excludeTestServices: true })("bulk import", (it) => {
       const accounts = yield* AccountStore
       const timelines = yield* TimelineStore
       const [ann, bob] = yield* Database.people(2)
-      yield* Import.importEdges([{ follower: ann!.id, followee: bob!.id }])
+      yield* BulkImport.importEdges([{ follower: ann!.id, followee: bob!.id }])
       const posts = [1, 2, 3].map(() => ({
         id: Database.newId() as PostId,
         author: bob!.id,
         authorNo: bob!.no,
         text: "x"
       }))
-      assert.strictEqual(yield* Import.importPosts(posts.slice(0, 2)), 2)
-      assert.strictEqual(yield* Import.importPosts(posts), 1)
+      assert.strictEqual(yield* BulkImport.importPosts(posts.slice(0, 2)), 2)
+      assert.strictEqual(yield* BulkImport.importPosts(posts), 1)
       const page = yield* timelines.homePage(ann!.id, { maxId: undefined, sinceId: 0n, minId: 0n, limit: 9 })
       assert.deepStrictEqual(page.map((entry) => entry.id), posts.map((post) => post.id).reverse())
       assert.strictEqual((yield* accounts.byIds([bob!.id]))[0]?.statuses, 3)
@@ -80,9 +80,9 @@ layer(Database.layer, { excludeTestServices: true })("bulk import", (it) => {
 
   it.effect("saves the progress of a file", () =>
     Effect.gen(function*() {
-      assert.isUndefined(yield* Import.importProgress("hash"))
-      yield* Import.saveImportProgress("hash", { nextLine: 10, finished: false })
-      yield* Import.saveImportProgress("hash", { nextLine: 20, finished: true })
-      assert.deepStrictEqual(yield* Import.importProgress("hash"), { nextLine: 20, finished: true })
+      assert.isUndefined(yield* BulkImport.importProgress("hash"))
+      yield* BulkImport.saveImportProgress("hash", { nextLine: 10, finished: false })
+      yield* BulkImport.saveImportProgress("hash", { nextLine: 20, finished: true })
+      assert.deepStrictEqual(yield* BulkImport.importProgress("hash"), { nextLine: 20, finished: true })
     }))
 })

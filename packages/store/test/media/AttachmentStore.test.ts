@@ -11,7 +11,7 @@ import { join } from "node:path"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"
 import { AttachmentStore, unattachedMax } from "../../src/media/AttachmentStore.ts"
 import { MediaStore } from "../../src/media/MediaStore.ts"
-import * as Folder from "../../src/media/MediaStoreFolder.ts"
+import * as MediaStoreFolder from "../../src/media/MediaStoreFolder.ts"
 import { sweepMedia } from "../../src/media/MediaSweep.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 import { PublicTimelineStore } from "../../src/timelines/PublicTimelineStore.ts"
@@ -23,7 +23,7 @@ const folder = Layer.unwrap(Effect.map(
     Effect.sync(() => mkdtempSync(join(tmpdir(), "rookery-media-"))),
     (path) => Effect.sync(() => rmSync(path, { recursive: true, force: true }))
   ),
-  Folder.layer
+  MediaStoreFolder.layer
 ))
 
 const newMedia = (description: string | null = null): Media.Media => {

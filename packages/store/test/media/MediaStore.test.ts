@@ -9,8 +9,8 @@ import { join } from "node:path"
 import type { Readable } from "node:stream"
 import { buffer } from "node:stream/consumers"
 import { MediaStore } from "../../src/media/MediaStore.ts"
-import * as Folder from "../../src/media/MediaStoreFolder.ts"
-import * as S3 from "../../src/media/MediaStoreS3.ts"
+import * as MediaStoreFolder from "../../src/media/MediaStoreFolder.ts"
+import * as MediaStoreS3 from "../../src/media/MediaStoreS3.ts"
 
 const access = {
   bucket: "pictures",
@@ -19,7 +19,7 @@ const access = {
   secretAccessKey: "a secret/with+signs"
 }
 
-const settingsFor = (server: TestObjectServer.TestObjectServer): S3.Settings => ({
+const settingsFor = (server: TestObjectServer.TestObjectServer): MediaStoreS3.Settings => ({
   ...access,
   endpoint: server.endpoint,
   secretAccessKey: Redacted.make(access.secretAccessKey),
@@ -31,8 +31,12 @@ const tempFolder = Effect.acquireRelease(
   (folder) => Effect.promise(() => rm(folder, { recursive: true, force: true }))
 )
 
-const folderLayer = Layer.unwrap(Effect.map(tempFolder, (folder) => Folder.layer(join(folder, "below", "media"))))
-const s3Layer = Layer.unwrap(Effect.map(TestObjectServer.make(access), (server) => S3.layer(settingsFor(server))))
+const folderLayer = Layer.unwrap(
+  Effect.map(tempFolder, (folder) => MediaStoreFolder.layer(join(folder, "below", "media")))
+)
+const s3Layer = Layer.unwrap(
+  Effect.map(TestObjectServer.make(access), (server) => MediaStoreS3.layer(settingsFor(server)))
+)
 
 const keyOf = (id: bigint, form: Media.Form = "original") =>
   Media.keyOf(Media.stemOf(id, "0123456789abcdef".repeat(2)), form, "webp")
@@ -108,19 +112,19 @@ describe("the folder", () => {
         assert.isUndefined(yield* store.get(keyOf(8n)))
         yield* store.remove([key, keyOf(8n)])
         assert.deepStrictEqual(yield* Effect.promise(() => readdir(join(folder, "01"))), [])
-      }).pipe(Effect.provide(Folder.layer(folder)))
+      }).pipe(Effect.provide(MediaStoreFolder.layer(folder)))
     })))
 })
 
 describe("the bucket", () => {
   const withServer = <A, E>(
     use: (server: TestObjectServer.TestObjectServer) => Effect.Effect<A, E, MediaStore>,
-    change: Partial<S3.Settings> = {}
+    change: Partial<MediaStoreS3.Settings> = {}
   ) =>
     Effect.scoped(
       Effect.flatMap(
         TestObjectServer.make(access),
-        (server) => use(server).pipe(Effect.provide(S3.layer({ ...settingsFor(server), ...change })))
+        (server) => use(server).pipe(Effect.provide(MediaStoreS3.layer({ ...settingsFor(server), ...change })))
       )
     )
 

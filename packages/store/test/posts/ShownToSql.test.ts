@@ -2,7 +2,7 @@ import { assert, inject, layer } from "@effect/vitest"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { type Post, visibilities } from "@rookery/domain/posts/Post"
 import * as VisibilityRules from "@rookery/domain/posts/VisibilityRules"
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import * as TimelineRules from "@rookery/domain/timelines/TimelineRules"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
@@ -68,7 +68,7 @@ const insertPost = (post: Post) =>
         visibilities.indexOf(post.visibility)
       }, ${post.language}, ${post.repostOf},
         ${post.replyToAuthor}, ${post.replyToAuthor}, ${mentions}::jsonb)`
-    for (const tag of PostParts.tagsOf(post.text)) {
+    for (const tag of TextTokens.tagsOf(post.text)) {
       yield* sql`INSERT INTO post_tags (post_id, tag, author, visibility) VALUES (${post.id}, ${tag}, ${post.author}, ${
         visibilities.indexOf(post.visibility)
       })`

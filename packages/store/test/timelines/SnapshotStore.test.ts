@@ -11,13 +11,13 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { inject } from "vitest"
 import { SnapshotStore, type WindowSnapshot } from "../../src/timelines/SnapshotStore.ts"
-import * as Memory from "../../src/timelines/SnapshotStoreMemory.ts"
-import * as InRedis from "../../src/timelines/SnapshotStoreRedis.ts"
+import * as SnapshotStoreMemory from "../../src/timelines/SnapshotStoreMemory.ts"
+import * as SnapshotStoreRedis from "../../src/timelines/SnapshotStoreRedis.ts"
 
 const keyPrefix = `test ${randomBytes(6).toString("hex")} `
 const inRedis = (ttlSeconds: number, url = inject("redisUrl")) =>
-  InRedis.layer({ url: Redacted.make(url), keyPrefix, ttlSeconds })
-const inMemory = (ttlSeconds: number) => Memory.layer({ entriesMax: 10_000, ttlSeconds })
+  SnapshotStoreRedis.layer({ url: Redacted.make(url), keyPrefix, ttlSeconds })
+const inMemory = (ttlSeconds: number) => SnapshotStoreMemory.layer({ entriesMax: 10_000, ttlSeconds })
 
 const reader = 77n as AccountId
 
@@ -45,7 +45,7 @@ describe("snapshots in memory with a file", () => {
         (made) => Effect.sync(() => made.remove())
       )
       const file = join(folder.path, "snapshots.bin")
-      const run = Effect.provide(Memory.layer({ entriesMax: 10_000, ttlSeconds: 60, file }))
+      const run = Effect.provide(SnapshotStoreMemory.layer({ entriesMax: 10_000, ttlSeconds: 60, file }))
       const load = run(SnapshotStore.use((store) => store.loadWindow(reader)))
       yield* run(SnapshotStore.use((store) => store.saveWindows([{ reader, snapshot: window(100) }])))
       assert.deepStrictEqual(yield* load, window(100))
@@ -102,7 +102,7 @@ describe("SnapshotStore in memory", () => {
       yield* isHeld(1n)
       yield* save(3n)
       assert.deepStrictEqual(yield* Effect.forEach([1n, 2n, 3n], isHeld), [true, false, true])
-    }).pipe(Effect.provide(Memory.layer({ entriesMax: 100, ttlSeconds: 60 }))))
+    }).pipe(Effect.provide(SnapshotStoreMemory.layer({ entriesMax: 100, ttlSeconds: 60 }))))
 })
 
 /** Starts a proxy to Redis that can cut connections, or never answers. */

@@ -1,5 +1,5 @@
 /** Abuse with many requests: each connection sends the next one as soon as it has an answer. */
-import * as Http from "../../load/HttpConnection.ts"
+import * as HttpConnection from "../../load/HttpConnection.ts"
 import { type Abuse, type AbuserAccess, address } from "./AbuserAccess.ts"
 import { picture } from "./Picture.ts"
 
@@ -11,9 +11,9 @@ type Requests = (access: AbuserAccess) => (number: number) => Buffer | undefined
 
 const flood = (requests: Requests): Abuse => (access, tally) => {
   const requestOf = requests(access)
-  const connections = Array.from({ length: atOnce }, () => Http.open(access.port, address))
+  const connections = Array.from({ length: atOnce }, () => HttpConnection.open(access.port, address))
   let [next, isOver] = [0, false]
-  const send = (connection: Http.HttpConnection): void => {
+  const send = (connection: HttpConnection.HttpConnection): void => {
     const request = isOver ? undefined : requestOf(next++)
     if (request === undefined) return
     connection.send(request, (answer) => {
@@ -32,7 +32,7 @@ const flood = (requests: Requests): Abuse => (access, tally) => {
 const host = "127.0.0.1"
 
 const post = (access: AbuserAccess, path: string, body: unknown, token = access.token): Buffer =>
-  Http.request("POST", path, host, token, JSON.stringify(body))
+  HttpConnection.request("POST", path, host, token, JSON.stringify(body))
 
 const anonymous = (path: string): Buffer => Buffer.from(`GET ${path} HTTP/1.1\r\nHost: ${host}\r\n\r\n`)
 
@@ -43,12 +43,12 @@ const hostileTexts: Requests = (access) => {
   const depth = 100_000
   const nested = `{"status":"x","poll":${"[".repeat(depth)}${"]".repeat(depth)}}`
   const requests = [
-    Http.request("GET", `/api/v1/tags/-@${"a".repeat(15_000)}@`, host, access.token),
+    HttpConnection.request("GET", `/api/v1/tags/-@${"a".repeat(15_000)}@`, host, access.token),
     post(access, "/api/v1/statuses", { status: `#a${"\u200c".repeat(7_900)}b` }),
     // The longest such text that is still valid.
     post(access, "/api/v1/statuses", { status: `#a${"\u200c".repeat(2_600)}b` }),
     post(access, "/api/v1/statuses", { status: "x", media_ids: Array.from({ length: 64_000 }, () => 1) }),
-    Http.request("POST", "/api/v1/statuses", host, access.token, nested)
+    HttpConnection.request("POST", "/api/v1/statuses", host, access.token, nested)
   ]
   return (number) => at(requests, number)
 }
@@ -80,7 +80,7 @@ const posts: Requests = (access) => (number) =>
 
 const deletions: Requests = (access) => (number) => {
   const id = access.posts[number]
-  return id === undefined ? undefined : Http.request("DELETE", `/api/v1/statuses/${id}`, host, access.token)
+  return id === undefined ? undefined : HttpConnection.request("DELETE", `/api/v1/statuses/${id}`, host, access.token)
 }
 
 /** Follows everybody, then unfollows everybody, and so on. */
@@ -93,7 +93,12 @@ const searches: Requests = (access) => {
   const words = "the quick brown fox jumps over the lazy dog old post".split(" ")
   return (number) => {
     const question = `${at(words, number)} ${at(words, Math.floor(number / 3))} ${number % 1_000}`
-    return Http.request("GET", `/api/v2/search?limit=40&q=${encodeURIComponent(question)}`, host, access.token)
+    return HttpConnection.request(
+      "GET",
+      `/api/v2/search?limit=40&q=${encodeURIComponent(question)}`,
+      host,
+      access.token
+    )
   }
 }
 
@@ -115,7 +120,7 @@ const largeAnswers: Requests = ({ accountId, thread, token }) => {
     `/api/x/posts?ids=${thread.slice(0, 128).join(",")}`,
     `/api/v1/accounts/${accountId}/statuses?limit=40`
   ]
-  const requests = paths.flatMap((path) => [Http.request("GET", path, host, token), anonymous(path)])
+  const requests = paths.flatMap((path) => [HttpConnection.request("GET", path, host, token), anonymous(path)])
   return (number) => at(requests, number)
 }
 

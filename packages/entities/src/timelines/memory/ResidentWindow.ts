@@ -5,7 +5,7 @@
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Slab } from "@rookery/domain/structures/WindowSlab"
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import type { NotFound } from "@rookery/protocol/Errors"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { Deferred } from "effect"
@@ -27,7 +27,7 @@ export interface ResidentWindow {
    * has none of their posts.
    */
   hidden: Uint32Array
-  readonly window: Window.TimelineWindow
+  readonly window: TimelineWindow.TimelineWindow
   /** Changed since the last snapshot. */
   dirty: boolean
   readonly readerNo: number
@@ -47,7 +47,7 @@ export interface ResidentWindow {
   /**
    * Set while older entries load. Posts that arrive below the floor meanwhile wait here, since the load may miss them.
    */
-  latePosts: Window.TimelineWindow | undefined
+  latePosts: TimelineWindow.TimelineWindow | undefined
   /** A load that read an older follow set than this version must run again. */
   followVersionMin: number
   /** Number of new followees whose older posts are still being loaded. Until then no snapshot is saved. */
@@ -71,7 +71,7 @@ export const make = (
 ): ResidentWindow => ({
   followees: undefined,
   hidden: nobody,
-  window: Window.make(entriesMax, slab),
+  window: TimelineWindow.make(entriesMax, slab),
   dirty: true,
   readerNo,
   reader,
@@ -150,8 +150,8 @@ export const accepts = (resident: ResidentWindow, authorNo: number): boolean =>
 /** Adds a pushed post. Returns false if it is not for this reader, or is in the window already. */
 export const deliver = (resident: ResidentWindow, hi: number, lo: number, authorNo: number): boolean => {
   if (!accepts(resident, authorNo)) return false
-  if (!Window.insert(resident.window, hi, lo, authorNo)) {
-    if (resident.latePosts !== undefined) Window.insert(resident.latePosts, hi, lo, authorNo)
+  if (!TimelineWindow.insert(resident.window, hi, lo, authorNo)) {
+    if (resident.latePosts !== undefined) TimelineWindow.insert(resident.latePosts, hi, lo, authorNo)
     return false
   }
   resident.dirty = true
@@ -177,7 +177,7 @@ export const follow = (resident: ResidentWindow, authorNo: number): void => {
 export const unfollow = (resident: ResidentWindow, authorNo: number): void => {
   resident.followees = resident.followees!.filter((no) => no !== authorNo)
   resident.pulledVersion = -1
-  Window.removeAuthor(resident.window, authorNo)
+  TimelineWindow.removeAuthor(resident.window, authorNo)
   resident.dirty = true
 }
 
@@ -185,7 +185,7 @@ export const unfollow = (resident: ResidentWindow, authorNo: number): void => {
 export const hide = (resident: ResidentWindow, authorNo: number): void => {
   resident.hidden = withMember(resident.hidden, authorNo)
   resident.pulledVersion = -1
-  Window.removeAuthor(resident.window, authorNo)
+  TimelineWindow.removeAuthor(resident.window, authorNo)
   resident.dirty = true
 }
 
@@ -199,8 +199,8 @@ export const unhide = (resident: ResidentWindow, authorNo: number): boolean => {
 }
 
 /** Returns the floor of a window as an id. */
-export const floorOf = (window: Window.TimelineWindow): bigint =>
-  Snowflake.fromWords(window.floorHi, Window.floorLo(window))
+export const floorOf = (window: TimelineWindow.TimelineWindow): bigint =>
+  Snowflake.fromWords(window.floorHi, TimelineWindow.floorLo(window))
 
 export interface Loaded {
   readonly followees: Uint32Array
@@ -218,10 +218,10 @@ export const mergeLoaded = (resident: ResidentWindow, { entries, floor, followee
   resident.followees = followees
   resident.hidden = hidden
   resident.tags = tags
-  Window.keepAuthors(window, (authorNo) => accepts(resident, authorNo))
-  Window.reserve(window, entries.reduce((sum, part) => sum + EntryBytes.countOf(part), window.length))
+  TimelineWindow.keepAuthors(window, (authorNo) => accepts(resident, authorNo))
+  TimelineWindow.reserve(window, entries.reduce((sum, part) => sum + EntryBytes.countOf(part), window.length))
   for (const part of entries) EntryBytes.insertInto(window, part)
-  Window.raiseFloor(window, Snowflake.high(floor), Snowflake.low(floor))
+  TimelineWindow.raiseFloor(window, Snowflake.high(floor), Snowflake.low(floor))
   resident.isPartial = floor > 0n && window.length < window.capacityMax
   resident.pulledVersion = -1
   resident.dirty = true
@@ -235,7 +235,7 @@ export const extend = (
   resident: ResidentWindow,
   entries: Uint8Array,
   floor: bigint,
-  latePosts: Window.TimelineWindow
+  latePosts: TimelineWindow.TimelineWindow
 ): void => {
   const { window } = resident
   resident.isPartial = false
@@ -243,17 +243,17 @@ export const extend = (
   const older = entries.subarray(EntryBytes.above(entries, floorOf(window), window.capacityMax).byteLength)
   const parts = [older, EntryBytes.pack(window), EntryBytes.pack(latePosts)]
   // Appending is much cheaper than inserting at the old end.
-  Window.clear(window)
-  Window.raiseFloor(window, Snowflake.high(floor), Snowflake.low(floor))
-  Window.raiseFloor(window, latePosts.floorHi, Window.floorLo(latePosts))
-  Window.reserve(window, EntryBytes.countOf(entries))
+  TimelineWindow.clear(window)
+  TimelineWindow.raiseFloor(window, Snowflake.high(floor), Snowflake.low(floor))
+  TimelineWindow.raiseFloor(window, latePosts.floorHi, TimelineWindow.floorLo(latePosts))
+  TimelineWindow.reserve(window, EntryBytes.countOf(entries))
   for (const part of parts) EntryBytes.insertInto(window, part)
   resident.dirty = true
 }
 
 /** Whether the post may be in the part of the window that is not loaded yet. */
 export const isInUnloadedPart = (resident: ResidentWindow, hi: number, lo: number, authorNo: number): boolean =>
-  resident.isPartial && Window.isBelowFloor(resident.window, hi, lo) && accepts(resident, authorNo)
+  resident.isPartial && TimelineWindow.isBelowFloor(resident.window, hi, lo) && accepts(resident, authorNo)
 
 /**
  * Returns the pulled authors whom the reader follows and does not hide. The list is computed again only after a change

@@ -1,6 +1,6 @@
 /** The windows of one shard, and how deliveries change them. Plain code over maps and typed arrays. */
 import type { Slab } from "@rookery/domain/structures/WindowSlab"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { deliveries, residentTimelines } from "@rookery/observe/Metrics"
 import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
 import * as EventBatch from "@rookery/protocol/EventBatch"
@@ -9,18 +9,18 @@ import * as SessionTable from "../../streaming/SessionTable.ts"
 import * as PublicTimelineCache from "../PublicTimelineCache.ts"
 import * as PulledAuthors from "../PulledAuthors.ts"
 import * as Prefetch from "./Prefetch.ts"
-import * as Resident from "./ResidentWindow.ts"
+import * as ResidentWindow from "./ResidentWindow.ts"
 
 export interface ShardWindows {
   readonly shard: number
-  readonly byNo: Map<number, Resident.ResidentWindow>
+  readonly byNo: Map<number, ResidentWindow.ResidentWindow>
   readonly sessions: SessionTable.SessionTable
   readonly publicTimelines: PublicTimelineCache.PublicTimelineCache
   /** The readers who follow each hashtag, by local number. Only those with a loaded window. */
   readonly tagReaders: Map<string, Set<number>>
   readonly pulled: PulledAuthors.PulledAuthors
   /** The newest posts of pulled authors that were sent as live events. Fan-out may repeat, but the event must not. */
-  readonly announced: Window.TimelineWindow
+  readonly announced: TimelineWindow.TimelineWindow
   /** Posts that windows contained before their fan-out arrived. */
   readonly pendingEvents: PendingLiveEvents.PendingLiveEvents
   /** Memory for the windows. */
@@ -36,7 +36,7 @@ export const make = (shard: number, pulled: PulledAuthors.PulledAuthors, slab?: 
   publicTimelines: PublicTimelineCache.make(),
   tagReaders: new Map(),
   pulled,
-  announced: Window.make(announcedMax),
+  announced: TimelineWindow.make(announcedMax),
   pendingEvents: PendingLiveEvents.make(),
   slab
 })
@@ -50,12 +50,12 @@ export const forget = (shard: ShardWindows, readerNo: number): void => {
     const readers = shard.tagReaders.get(tag)
     if (readers?.delete(readerNo) === true && readers.size === 0) shard.tagReaders.delete(tag)
   }
-  Window.release(resident.window)
+  TimelineWindow.release(resident.window)
   residentTimelines.value--
 }
 
 /** Records which hashtags the reader of a loaded window follows. */
-export const addTagReader = (shard: ShardWindows, { readerNo, tags }: Resident.ResidentWindow): void => {
+export const addTagReader = (shard: ShardWindows, { readerNo, tags }: ResidentWindow.ResidentWindow): void => {
   for (const tag of tags) {
     const readers = shard.tagReaders.get(tag)
     if (readers === undefined) shard.tagReaders.set(tag, new Set([readerNo]))
@@ -74,12 +74,12 @@ const idOf = (record: DeliveryBatch.RecordView): bigint => (BigInt(record.hi) <<
 /** Whether the post is in the timeline already, but its reader has not got the live event yet. */
 const isEventPending = (
   shard: ShardWindows,
-  resident: Resident.ResidentWindow,
+  resident: ResidentWindow.ResidentWindow,
   record: DeliveryBatch.RecordView
 ): boolean => {
   const { readerNo, window } = resident
-  if (Resident.isInUnloadedPart(resident, record.hi, record.lo, record.authorNo)) return true
-  return shard.pendingEvents.has(readerNo) && Window.has(window, record.hi, record.lo) &&
+  if (ResidentWindow.isInUnloadedPart(resident, record.hi, record.lo, record.authorNo)) return true
+  return shard.pendingEvents.has(readerNo) && TimelineWindow.has(window, record.hi, record.lo) &&
     PendingLiveEvents.take(shard.pendingEvents, readerNo, idOf(record))
 }
 
@@ -96,7 +96,7 @@ const pushTo = (shard: ShardWindows, record: DeliveryBatch.RecordView, from: num
     const readerNo = words[i]!
     const resident = shard.byNo.get(readerNo)
     if (resident === undefined) continue
-    const isNew = Resident.deliver(resident, hi, lo, authorNo)
+    const isNew = ResidentWindow.deliver(resident, hi, lo, authorNo)
     if (isNew) delivered++
     if (
       anyoneOnline && (isNew || isEventPending(shard, resident, record)) &&
@@ -137,12 +137,12 @@ const lookAhead = (shard: ShardWindows, { authorNo, from, kind, to, words }: Del
 /** Queues one live event for each online follower of a pulled author. Their windows do not change. */
 const announce = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
   const { authorNo, hi, lo } = record
-  if (shard.sessions.frontsOf.size === 0 || !Window.insert(shard.announced, hi, lo, authorNo)) return
+  if (shard.sessions.frontsOf.size === 0 || !TimelineWindow.insert(shard.announced, hi, lo, authorNo)) return
   for (const person of shard.sessions.frontsOf.keys()) {
     const resident = shard.byNo.get(person)
-    if (resident?.followees === undefined || !Resident.accepts(resident, authorNo)) continue
+    if (resident?.followees === undefined || !ResidentWindow.accepts(resident, authorNo)) continue
     // The post was pushed, and the live event was sent then.
-    if (Window.has(resident.window, hi, lo) && !isEventPending(shard, resident, record)) continue
+    if (TimelineWindow.has(resident.window, hi, lo) && !isEventPending(shard, resident, record)) continue
     SessionTable.enqueue(shard.sessions, person, EventBatch.kinds.update, idOf(record), authorNo)
   }
 }
@@ -150,7 +150,7 @@ const announce = (shard: ShardWindows, record: DeliveryBatch.RecordView): void =
 /** Adds a post to all followers' windows, for an author whom this runner no longer pulls. */
 const pushToFollowers = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
   for (const resident of shard.byNo.values()) {
-    Resident.deliver(resident, record.hi, record.lo, record.authorNo)
+    ResidentWindow.deliver(resident, record.hi, record.lo, record.authorNo)
   }
 }
 
@@ -162,13 +162,17 @@ const refresh = (shard: ShardWindows, record: DeliveryBatch.RecordView): void =>
 }
 
 /** Whether the reader follows the author. True while the window is loading, since the reader may follow them. */
-const followsAuthor = ({ followees }: Resident.ResidentWindow, authorNo: number): boolean =>
-  followees === undefined || Resident.follows(followees, authorNo)
+const followsAuthor = ({ followees }: ResidentWindow.ResidentWindow, authorNo: number): boolean =>
+  followees === undefined || ResidentWindow.follows(followees, authorNo)
 
 /** Removes a deleted post from one window, and records the live event for a reader who is online. */
-const removeFrom = (shard: ShardWindows, resident: Resident.ResidentWindow, record: DeliveryBatch.RecordView): void => {
+const removeFrom = (
+  shard: ShardWindows,
+  resident: ResidentWindow.ResidentWindow,
+  record: DeliveryBatch.RecordView
+): void => {
   const { authorNo, hi, lo } = record
-  if (Window.remove(resident.window, hi, lo)) resident.dirty = true
+  if (TimelineWindow.remove(resident.window, hi, lo)) resident.dirty = true
   if (!SessionTable.isOnline(shard.sessions, resident.readerNo) || !followsAuthor(resident, authorNo)) return
   SessionTable.enqueue(shard.sessions, resident.readerNo, EventBatch.kinds.delete, idOf(record), authorNo)
 }
@@ -198,7 +202,10 @@ const edit = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
     if (!SessionTable.isOnline(shard.sessions, readerNo)) continue
     const resident = shard.byNo.get(readerNo)
     if (resident?.followees === undefined || !followsAuthor(resident, authorNo)) continue
-    if (!isPulled && !Window.has(resident.window, hi, lo) && !Resident.isInUnloadedPart(resident, hi, lo, authorNo)) {
+    if (
+      !isPulled && !TimelineWindow.has(resident.window, hi, lo) &&
+      !ResidentWindow.isInUnloadedPart(resident, hi, lo, authorNo)
+    ) {
       continue
     }
     SessionTable.enqueue(shard.sessions, readerNo, EventBatch.kinds.edit, idOf(record), authorNo)
@@ -215,7 +222,11 @@ export const announceToTagReaders = (
   for (const readerNo of readers) {
     const resident = shard.byNo.get(readerNo)
     if (resident === undefined || !SessionTable.isOnline(shard.sessions, readerNo)) continue
-    if (kind === EventBatch.kinds.delete ? followsAuthor(resident, authorNo) : Resident.accepts(resident, authorNo)) {
+    if (
+      kind === EventBatch.kinds.delete
+        ? followsAuthor(resident, authorNo)
+        : ResidentWindow.accepts(resident, authorNo)
+    ) {
       continue
     }
     SessionTable.enqueue(shard.sessions, readerNo, kind, id, authorNo)
@@ -251,13 +262,22 @@ export const deliverOne = (shard: ShardWindows, record: DeliveryBatch.RecordView
  * Copies the posts of an author's feed cache into every follower's window, and raises the windows' floors to that of
  * the feed cache. After this, the windows contain the author's posts without the feed cache.
  */
-export const absorbFeedCache = (shard: ShardWindows, authorNo: number, feedCache: Window.TimelineWindow): void => {
+export const absorbFeedCache = (
+  shard: ShardWindows,
+  authorNo: number,
+  feedCache: TimelineWindow.TimelineWindow
+): void => {
   for (const resident of shard.byNo.values()) {
-    if (!Resident.accepts(resident, authorNo)) continue
+    if (!ResidentWindow.accepts(resident, authorNo)) continue
     for (let rank = 0; rank < feedCache.length; rank++) {
-      Resident.deliver(resident, Window.hiAt(feedCache, rank), Window.loAt(feedCache, rank), authorNo)
+      ResidentWindow.deliver(
+        resident,
+        TimelineWindow.hiAt(feedCache, rank),
+        TimelineWindow.loAt(feedCache, rank),
+        authorNo
+      )
     }
-    Window.raiseFloor(resident.window, feedCache.floorHi, Window.floorLo(feedCache))
+    TimelineWindow.raiseFloor(resident.window, feedCache.floorHi, TimelineWindow.floorLo(feedCache))
     resident.dirty = true
   }
 }

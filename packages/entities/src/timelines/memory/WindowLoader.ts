@@ -11,14 +11,14 @@ import { SnapshotStore, type WindowSnapshot } from "@rookery/store/timelines/Sna
 import { TimelineStore, type WindowRows } from "@rookery/store/timelines/TimelineStore"
 import { Effect, type Scope } from "effect"
 import type { Settings } from "../../Settings.ts"
-import type * as Resident from "./ResidentWindow.ts"
+import type * as ResidentWindow from "./ResidentWindow.ts"
 
 /** Maximum readers in one query, for first loads and for whole windows, and number of parallel queries. */
 const readersMax = 256
 const wholeReadersMax = 64
 const queriesMax = 2
 
-export interface Loaded extends Resident.Loaded {
+export interface Loaded extends ResidentWindow.Loaded {
   readonly followVersion: number
   /** As in `WindowRows`. */
   readonly hiddenMillis: number | null

@@ -1,12 +1,12 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { Effect } from "effect"
-import * as Resident from "../../../src/timelines/memory/ResidentWindow.ts"
+import * as ResidentWindow from "../../../src/timelines/memory/ResidentWindow.ts"
 import * as PulledAuthors from "../../../src/timelines/PulledAuthors.ts"
 
-const ids = (window: Window.TimelineWindow): Array<number> =>
-  Array.from({ length: window.length }, (_, rank) => Window.loAt(window, rank))
+const ids = (window: TimelineWindow.TimelineWindow): Array<number> =>
+  Array.from({ length: window.length }, (_, rank) => TimelineWindow.loAt(window, rank))
 
 type Posts = ReadonlyArray<readonly [id: number, author: number]>
 
@@ -14,7 +14,12 @@ const packed = (posts: Posts) =>
   EntryBytes.of(posts.map(([id, authorNo]) => ({ id: BigInt(id), authorNo })).toReversed())
 
 /** The result of a load. Posts are listed oldest first. */
-const loaded = (followees: ReadonlyArray<number>, posts: Posts, floor = 0, older: Posts = []): Resident.Loaded => ({
+const loaded = (
+  followees: ReadonlyArray<number>,
+  posts: Posts,
+  floor = 0,
+  older: Posts = []
+): ResidentWindow.Loaded => ({
   followees: Uint32Array.from(followees),
   hidden: new Uint32Array(0),
   entries: [packed(older), packed(posts)],
@@ -23,17 +28,17 @@ const loaded = (followees: ReadonlyArray<number>, posts: Posts, floor = 0, older
 })
 
 const resident = (followees: ReadonlyArray<number>) => {
-  const made = Resident.make(1, 1n, 10, 0)
-  Resident.mergeLoaded(made, loaded([1, ...followees], []))
+  const made = ResidentWindow.make(1, 1n, 10, 0)
+  ResidentWindow.mergeLoaded(made, loaded([1, ...followees], []))
   return made
 }
 
 describe("ResidentWindow", () => {
   it("accepts posts of followees and of the reader only", () => {
     const reader = resident([5, 9])
-    assert.isTrue(Resident.deliver(reader, 0, 100, 5))
-    assert.isTrue(Resident.deliver(reader, 0, 101, 1))
-    assert.isFalse(Resident.deliver(reader, 0, 102, 6))
+    assert.isTrue(ResidentWindow.deliver(reader, 0, 100, 5))
+    assert.isTrue(ResidentWindow.deliver(reader, 0, 101, 1))
+    assert.isFalse(ResidentWindow.deliver(reader, 0, 102, 6))
     assert.deepStrictEqual(ids(reader.window), [100, 101])
   })
 
@@ -47,44 +52,44 @@ describe("ResidentWindow", () => {
         no >= 0 && no < 2 ** 32
       )
       for (const no of near) {
-        assert.strictEqual(Resident.follows(numbers, no), followees.includes(no), `${no} of ${followees.length}`)
+        assert.strictEqual(ResidentWindow.follows(numbers, no), followees.includes(no), `${no} of ${followees.length}`)
       }
     }
   })
 
   it("merges posts delivered during the load, if the loaded follow set has their authors", () => {
-    const reader = Resident.make(1, 1n, 10, 0)
-    Resident.deliver(reader, 0, 50, 5)
-    Resident.deliver(reader, 0, 51, 6)
-    Resident.deliver(reader, 0, 3, 5)
-    Resident.mergeLoaded(reader, loaded([1, 5], [[40, 5], [50, 5]], 30))
+    const reader = ResidentWindow.make(1, 1n, 10, 0)
+    ResidentWindow.deliver(reader, 0, 50, 5)
+    ResidentWindow.deliver(reader, 0, 51, 6)
+    ResidentWindow.deliver(reader, 0, 3, 5)
+    ResidentWindow.mergeLoaded(reader, loaded([1, 5], [[40, 5], [50, 5]], 30))
     assert.deepStrictEqual(ids(reader.window), [40, 50], "3 lies below the floor, 51 is a stranger's")
   })
 
   it("raises the floor above posts that were evicted during the load", () => {
-    const reader = Resident.make(1, 1n, 4, 0)
-    for (let id = 11; id <= 16; id++) Resident.deliver(reader, 0, id, 5)
-    Resident.mergeLoaded(reader, loaded([1, 5], [[10, 5]]))
+    const reader = ResidentWindow.make(1, 1n, 4, 0)
+    for (let id = 11; id <= 16; id++) ResidentWindow.deliver(reader, 0, id, 5)
+    ResidentWindow.mergeLoaded(reader, loaded([1, 5], [[10, 5]]))
     assert.deepStrictEqual(ids(reader.window), [13, 14, 15, 16])
-    assert.strictEqual(Window.floorLo(reader.window), 13)
+    assert.strictEqual(TimelineWindow.floorLo(reader.window), 13)
   })
 
   it("joins a snapshot with overlapping newer posts, and keeps the newest", () => {
-    const reader = Resident.make(1, 1n, 4, 0)
-    Resident.deliver(reader, 0, 35, 5)
-    Resident.mergeLoaded(reader, loaded([1, 5, 9], [[30, 5], [40, 9]], 0, [[10, 5], [20, 9], [30, 5]]))
+    const reader = ResidentWindow.make(1, 1n, 4, 0)
+    ResidentWindow.deliver(reader, 0, 35, 5)
+    ResidentWindow.mergeLoaded(reader, loaded([1, 5, 9], [[30, 5], [40, 9]], 0, [[10, 5], [20, 9], [30, 5]]))
     assert.deepStrictEqual(ids(reader.window), [20, 30, 35, 40])
-    assert.strictEqual(Window.floorLo(reader.window), 11)
+    assert.strictEqual(TimelineWindow.floorLo(reader.window), 11)
   })
 
   it("removes an author's posts after an unfollow, and keeps the floor", () => {
     const reader = resident([5, 9])
-    for (const [id, author] of [[20, 5], [21, 9], [22, 5]] as const) Resident.deliver(reader, 0, id, author)
-    Window.raiseFloor(reader.window, 0, 20)
-    Resident.unfollow(reader, 5)
+    for (const [id, author] of [[20, 5], [21, 9], [22, 5]] as const) ResidentWindow.deliver(reader, 0, id, author)
+    TimelineWindow.raiseFloor(reader.window, 0, 20)
+    ResidentWindow.unfollow(reader, 5)
     assert.deepStrictEqual(ids(reader.window), [21])
-    assert.strictEqual(Window.floorLo(reader.window), 20)
-    assert.isFalse(Resident.deliver(reader, 0, 23, 5), "a late push from an unfollowed author")
+    assert.strictEqual(TimelineWindow.floorLo(reader.window), 20)
+    assert.isFalse(ResidentWindow.deliver(reader, 0, 23, 5), "a late push from an unfollowed author")
   })
 
   it("lists the pulled authors whom the reader follows, also after changes on either side", () => {
@@ -95,13 +100,13 @@ describe("ResidentWindow", () => {
       runFork: () => {}
     })
     const reader = resident([5])
-    const pulled = () => Resident.pulledOf(reader, table).map((author) => author.authorNo)
+    const pulled = () => ResidentWindow.pulledOf(reader, table).map((author) => author.authorNo)
     assert.deepStrictEqual(pulled(), [])
     for (const authorNo of [5, 6]) {
       PulledAuthors.enter(table, { author: BigInt(authorNo) as never, authorNo: authorNo as never, epoch: 1 })
     }
     assert.deepStrictEqual(pulled(), [5])
-    Resident.follow(reader, 6)
+    ResidentWindow.follow(reader, 6)
     assert.deepStrictEqual(pulled(), [5, 6])
     PulledAuthors.leave(table, 5, 2)
     assert.deepStrictEqual(pulled(), [6])

@@ -1,13 +1,13 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as WindowSlab from "@rookery/domain/structures/WindowSlab"
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
 import * as EventBatch from "@rookery/protocol/EventBatch"
 import * as WordCodec from "@rookery/protocol/WordCodec"
 import { Effect, Queue } from "effect"
 import * as SessionTable from "../../../src/streaming/SessionTable.ts"
-import * as Resident from "../../../src/timelines/memory/ResidentWindow.ts"
+import * as ResidentWindow from "../../../src/timelines/memory/ResidentWindow.ts"
 import * as ShardWindows from "../../../src/timelines/memory/ShardWindows.ts"
 import * as PulledAuthors from "../../../src/timelines/PulledAuthors.ts"
 
@@ -30,8 +30,8 @@ const addReader = (
   followees: ReadonlyArray<number> = [author],
   floor = 0n
 ) => {
-  const resident = Resident.make(no, BigInt(no), 8, 0, shard.slab)
-  Resident.mergeLoaded(resident, {
+  const resident = ResidentWindow.make(no, BigInt(no), 8, 0, shard.slab)
+  ResidentWindow.mergeLoaded(resident, {
     followees: Uint32Array.from([no, ...followees]).sort(),
     hidden: new Uint32Array(0),
     entries: [],
@@ -54,10 +54,10 @@ const deliver = (
   ShardWindows.deliverBatch(shard, WordCodec.bytes(out))
 }
 
-const ids = (resident: Resident.ResidentWindow): Array<number> =>
-  Array.from({ length: resident.window.length }, (_, rank) => Window.loAt(resident.window, rank))
+const ids = (resident: ResidentWindow.ResidentWindow): Array<number> =>
+  Array.from({ length: resident.window.length }, (_, rank) => TimelineWindow.loAt(resident.window, rank))
 
-const pull = (shard: ShardWindows.ShardWindows, feedCache?: Window.TimelineWindow) => {
+const pull = (shard: ShardWindows.ShardWindows, feedCache?: TimelineWindow.TimelineWindow) => {
   PulledAuthors.enter(shard.pulled, { author: 5n as never, authorNo: author as never, epoch: 1 })
   const pulled = shard.pulled.byNo.get(author)!
   pulled.feedCache = feedCache
@@ -65,13 +65,13 @@ const pull = (shard: ShardWindows.ShardWindows, feedCache?: Window.TimelineWindo
 }
 
 /** Counts how many windows are read. */
-class CountedWindows extends Map<number, Resident.ResidentWindow> {
+class CountedWindows extends Map<number, ResidentWindow.ResidentWindow> {
   looks = 0
-  override get(no: number): Resident.ResidentWindow | undefined {
+  override get(no: number): ResidentWindow.ResidentWindow | undefined {
     this.looks++
     return super.get(no)
   }
-  override values(): MapIterator<Resident.ResidentWindow> {
+  override values(): MapIterator<ResidentWindow.ResidentWindow> {
     this.looks += this.size
     return super.values()
   }
@@ -91,17 +91,17 @@ describe("ShardWindows", () => {
       const feed = yield* SessionTable.open(shard.sessions, "f1")
       const reader = addReader(shard, 10, [author], 50n)
       SessionTable.connect(shard.sessions, 10, "f1")
-      reader.latePosts = Window.make(8)
+      reader.latePosts = TimelineWindow.make(8)
       for (const [kind, post] of [["push", 60], ["push", 30], ["edit", 40]] as const) deliver(shard, kind, post, [10])
       assert.deepStrictEqual((yield* received(feed)).map(([, post]) => post), [60, 30, 40])
       // The window no longer has 55, so it was deleted during the load.
-      Resident.extend(
+      ResidentWindow.extend(
         reader,
         EntryBytes.of([55n, 40n, 20n].map((id) => ({ id, authorNo: author }))),
         20n,
         reader.latePosts
       )
-      assert.deepStrictEqual([ids(reader), Resident.floorOf(reader.window)], [[20, 30, 40, 60], 20n])
+      assert.deepStrictEqual([ids(reader), ResidentWindow.floorOf(reader.window)], [[20, 30, 40, 60], 20n])
     }))
 
   it.effect("sends one live event for a post that was loaded before its fan-out, if the window still has it", () =>
@@ -113,10 +113,10 @@ describe("ShardWindows", () => {
       const [hi, lo] = [1_000_000, 7]
       const id = (BigInt(hi) << 32n) | BigInt(lo)
       for (const resident of [reader, leaver]) {
-        Window.insert(resident.window, hi, lo, author)
+        TimelineWindow.insert(resident.window, hi, lo, author)
         shard.pendingEvents.set(resident.readerNo, { ids: new Set([id]), until: Number.POSITIVE_INFINITY })
       }
-      Resident.unfollow(leaver, author)
+      ResidentWindow.unfollow(leaver, author)
       const record = {
         kind: DeliveryBatch.kinds.push,
         hi,
@@ -142,7 +142,7 @@ describe("ShardWindows", () => {
       ShardWindows.forget(shard, no)
       assert.deepStrictEqual(ids(reader), [])
       assert.isFalse(
-        Resident.deliver(reader, 0, no * 100 + 13, author),
+        ResidentWindow.deliver(reader, 0, no * 100 + 13, author),
         "a stale reference cannot write into another window"
       )
     }
@@ -198,10 +198,10 @@ describe("ShardWindows", () => {
   it("adds a refresh to the feed cache of a pulled author, loaded or still loading", () => {
     const shard = makeShard()
     const reader = addReader(shard, 10)
-    const pulled = pull(shard, Window.make(8))
-    pulled.arriving = Window.make(8)
+    const pulled = pull(shard, TimelineWindow.make(8))
+    pulled.arriving = TimelineWindow.make(8)
     deliver(shard, "refresh", 100)
-    assert.isTrue(Window.has(pulled.feedCache!, 0, 100) && Window.has(pulled.arriving, 0, 100))
+    assert.isTrue(TimelineWindow.has(pulled.feedCache!, 0, 100) && TimelineWindow.has(pulled.arriving, 0, 100))
     assert.deepStrictEqual(ids(reader), [])
   })
 
@@ -215,8 +215,8 @@ describe("ShardWindows", () => {
   it("removes a deleted post from windows and the feed cache", () => {
     const shard = makeShard()
     const reader = addReader(shard, 10)
-    const feedCache = Window.make(8)
-    Window.insert(feedCache, 0, 100, author)
+    const feedCache = TimelineWindow.make(8)
+    TimelineWindow.insert(feedCache, 0, 100, author)
     pull(shard, feedCache)
     deliver(shard, "push", 100, [10])
     deliver(shard, "remove", 100, [10])
@@ -244,11 +244,11 @@ describe("ShardWindows", () => {
     const shard = makeShard()
     const [follower, stranger] = [addReader(shard, 10), addReader(shard, 11, [])]
     deliver(shard, "push", 3, [10])
-    const feedCache = Window.make(2)
-    for (const id of [5, 6, 7]) Window.insert(feedCache, 0, id, author)
+    const feedCache = TimelineWindow.make(2)
+    for (const id of [5, 6, 7]) TimelineWindow.insert(feedCache, 0, id, author)
     ShardWindows.absorbFeedCache(shard, author, feedCache)
     assert.deepStrictEqual([ids(follower), ids(stranger)], [[6, 7], []])
-    assert.strictEqual(Window.floorLo(follower.window), 6)
+    assert.strictEqual(TimelineWindow.floorLo(follower.window), 6)
   })
 
   it("rejects invalid bytes", () => {
@@ -264,7 +264,7 @@ describe("ShardWindows", () => {
       for (const no of [10, 11]) assert.isTrue(SessionTable.connect(shard.sessions, no, "front"))
       deliver(shard, "push", 100, [10, 11])
       deliver(shard, "refresh", 100)
-      pull(shard, Window.make(8))
+      pull(shard, TimelineWindow.make(8))
       deliver(shard, "refresh", 101)
       deliver(shard, "refresh", 101)
       deliver(shard, "remove", 101)
