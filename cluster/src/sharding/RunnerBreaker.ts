@@ -1,5 +1,5 @@
 /**
- * A front's circuit breaker and throttles for one runner (decision 154).
+ * A front's circuit breaker and throttles for one runner (decision 153).
  *
  * It judges the runner by pings. An actor's answer may also wait for Postgres or for the lock of a shard, but a ping
  * waits only for the runner's event loop. It counts time in ticks, so a pause of this front is one tick, however long

@@ -5,6 +5,9 @@
  * An Author actor stops some seconds after its last message. Its follower set takes only a few bytes for each follower,
  * while loading it again costs more than the post. A cached set is used only if its sequence equals that of the
  * author's row.
+ *
+ * An idle actor takes as much memory as thousands of followers, mostly for Effect's latches, scopes and contexts.
+ * Keeping actors longer instead costs memory and saves no CPU time.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as ClockCache from "@rookery/domain/structures/ClockCache"

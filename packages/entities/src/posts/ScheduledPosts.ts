@@ -2,6 +2,9 @@
  * Publishes scheduled posts when their time comes. Every runner does this, so a crash delays only the posts that this
  * runner had claimed. Each post is claimed in Postgres by one runner, and has a request key. So it is published once,
  * even if the runner dies before it stores the result.
+ *
+ * A singleton would take seconds to move after a crash, and all posts due in that time would be late. The database's
+ * clock decides when a post is due.
  */
 import { scheduledPosts } from "@rookery/observe/Metrics"
 import type { NotFound, Refused } from "@rookery/protocol/Errors"

@@ -5,6 +5,9 @@
  *
  * A cached timeline is a window with a floor. It is loaded once, however many readers wait. Fan-out adds new posts, and
  * newer posts are read from Postgres when it is old. Pages below its floor come from Postgres.
+ *
+ * There is no actor per hashtag: each would cost as much memory as a home timeline or more, and a post with ten
+ * hashtags would wake ten. A deleted post stays cached until the next load; fronts leave it out and fill the page.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as TimelinePage from "@rookery/domain/timelines/TimelinePage"

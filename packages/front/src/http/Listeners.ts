@@ -2,6 +2,9 @@
  * Listens on one port with several sockets. Node accepts one connection of each socket in a turn of the event loop. A
  * busy front has 25 turns a second or fewer. With a single socket, new clients waited for seconds, and the kernel
  * refused some.
+ *
+ * A surge opens a thousand connections in its first second, for which eight sockets are too few. Sockets that share a
+ * port do not notice another process of the same user on it, so the port is first probed without sharing.
  */
 import { Effect } from "effect"
 import { type AddressInfo, BlockList, createServer, type ListenOptions, type Server } from "node:net"
