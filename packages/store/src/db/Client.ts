@@ -1,11 +1,18 @@
-/** The connection pool for Postgres, with limits that the server enforces for every session. */
+/** The connection pools for Postgres, with limits that the server enforces for every session. */
 import { PgClient } from "@effect/sql-pg"
 import * as Limits from "@rookery/domain/Limits"
-import { Cause, Effect, type Redacted } from "effect"
-import { SqlError } from "effect/sql"
+import * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
+import { Cause, Effect, type Layer, Redacted, type Scope } from "effect"
+import { type SqlClient, SqlError } from "effect/sql"
+import * as Durability from "./connections/Durability.ts"
+import * as Hosts from "./connections/Hosts.ts"
+import * as PooledClient from "./connections/PooledClient.ts"
+import * as Primary from "./connections/Primary.ts"
+import * as PrimaryWatch from "./connections/PrimaryWatch.ts"
+import * as Session from "./connections/Session.ts"
 
 export interface Settings {
-  /** `postgres://user:password@host:port/database`. */
+  /** As for `psql`, such as `postgres://user:password@host:port/database`. */
   readonly url: Redacted.Redacted
   /** Maximum number of connections. Further callers wait for a free one until their operation times out. */
   readonly maxConnections: number
@@ -28,7 +35,7 @@ const keepAlive = { idle: 15, interval: 5, count: 3 }
  * The settings of every session. `transaction_timeout` needs PostgreSQL 17; an older server refuses the connection
  * and names the parameter.
  */
-const startupParameters: Readonly<Record<string, string>> = {
+const sessionSettings: Readonly<Record<string, string>> = {
   transaction_timeout: String(Limits.transactionMillisMax),
   statement_timeout: String(Limits.transactionMillisMax),
   idle_in_transaction_session_timeout: String(idleInTransactionMillis),
@@ -69,22 +76,89 @@ const failLostTransactions = (client: PgClient.PgClient): PgClient.PgClient => {
   })
 }
 
-const makePool = (config: Parameters<typeof PgClient.make>[0]) =>
-  PgClient.layerFrom(Effect.map(PgClient.make(config), failLostTransactions))
+type Outcome<A> = Effect.Effect<A, SqlError.SqlError, Scope.Scope>
+type PoolLayer = Layer.Layer<PgClient.PgClient | SqlClient.SqlClient, SqlError.SqlError>
 
-/**
- * Provides one pool as `PgClient` and `SqlClient`. Connections open on first use, so the server may be down at the
- * start.
- */
-export const layer = (settings: Settings) =>
+const optionsOf = ({ applicationName, url }: Omit<Settings, "maxConnections">, hasLimits: boolean) =>
+  Effect.fromResult(PostgresUrl.parse(Redacted.value(url))).pipe(
+    Effect.mapError((reason) => Session.connectionError(`the URL cannot be used: ${reason}`)),
+    Effect.map((parsed): Session.Options => ({
+      url: parsed,
+      applicationName,
+      settings: hasLimits ? sessionSettings : {}
+    }))
+  )
+
+const makePool = (options: PooledClient.Options) => Effect.map(PooledClient.make(options), failLostTransactions)
+
+const poolOn = (primary: Primary.Primary, maxConnections: number) =>
   makePool({
-    url: settings.url,
-    maxConnections: settings.maxConnections,
-    applicationName: settings.applicationName,
-    connectTimeout: "5 seconds",
-    startupParameters
+    open: primary.open,
+    maxConnections,
+    isSynchronous: () => primary.isSynchronous,
+    commitMillisMax: Limits.transactionMillisMax,
+    gate: primary.gate
   })
 
+/**
+ * Provides one pool as `PgClient` and `SqlClient`, on the server that takes writes. Connections open on first use, so
+ * the server may be down at the start.
+ */
+export const layer = (settings: Settings): PoolLayer =>
+  PgClient.layerFrom(
+    Effect.flatMap(optionsOf(settings, true), (options) => poolOn(Primary.make(options), settings.maxConnections))
+  )
+
+/** A statement that waits this long at the closed gate has the reason. It is below the limit of a health check. */
+const heldMillisMax = 1_500
+
+export interface WatchedPool {
+  readonly sql: PgClient.PgClient
+  /** Succeeds if the pool has a server that takes writes. */
+  readonly probe: Effect.Effect<unknown, SqlError.SqlError>
+}
+
+/** The pool of a server process: like `layer`, and one more connection follows the primary through failovers. */
+export const makeWatched = (settings: Settings): Outcome<WatchedPool> =>
+  Effect.gen(function*() {
+    const primary = Primary.make(yield* optionsOf(settings, true))
+    const sql = yield* poolOn(primary, settings.maxConnections)
+    yield* PrimaryWatch.start(primary)
+    const held = Effect.suspend(() =>
+      primary.gate.isOpen()
+        ? Effect.never
+        : Effect.fail(Session.connectionError(`${Durability.unconfirmed}, or the primary does not answer`))
+    )
+    return { sql, probe: Effect.raceFirst(sql`SELECT 1`, Effect.delay(held, heldMillisMax)) }
+  })
+
+/** A pool for reads, on any server that the URL allows. With `hasLimits: false`, statements may take any time. */
+export const makeStandby = (settings: Settings & { readonly hasLimits?: boolean }): Outcome<PgClient.PgClient> =>
+  Effect.flatMap(optionsOf(settings, settings.hasLimits ?? true), (options) =>
+    makePool({
+      open: Hosts.open(options, options.url.target ?? "any"),
+      maxConnections: settings.maxConnections,
+      isSynchronous: () => false,
+      keepsReserved: true
+    }))
+
+/** Backups also work on a standby. So if the URL does not say what it wants, any server is the second choice. */
+const openForOperator = (options: Session.Options): Outcome<Session.Session> => {
+  const { hosts, target = "any" } = options.url
+  if (target !== "any") return Hosts.open(options, target)
+  const any = Hosts.open(options, "any")
+  const writable = Effect.catch(Hosts.open(options, "read-write"), () => any)
+  if (hosts.length > 1) return writable
+  // One name may have several addresses. But if the first server that answers takes writes, one attempt is enough.
+  const first = Effect.tap(any, ({ server }) => server.isReadOnly ? Effect.fail(undefined) : Effect.void)
+  return Effect.catch(Hosts.closedOnFailure(first), (error) => error === undefined ? writable : Effect.fail(error))
+}
+
 /** A small pool without time limits, for migrations and imports that an operator watches. */
-export const operatorLayer = (settings: Pick<Settings, "url" | "applicationName">) =>
-  makePool({ ...settings, maxConnections: 2, connectTimeout: "5 seconds" })
+export const operatorLayer = (settings: Pick<Settings, "url" | "applicationName">): PoolLayer =>
+  PgClient.layerFrom(Effect.flatMap(optionsOf(settings, false), (options) =>
+    makePool({
+      open: openForOperator(options),
+      maxConnections: 2,
+      isSynchronous: ({ server }) => server.isSynchronous
+    })))

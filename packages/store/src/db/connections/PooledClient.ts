@@ -1,0 +1,128 @@
+/** A `PgClient` on a pool of our own sessions. The driver's pool can only connect to one fixed address. */
+import { PgClient } from "@effect/sql-pg"
+import { Effect, Exit, type Latch, Pool, Scope } from "effect"
+import { Reactivity } from "effect/reactivity"
+import { SqlClient, type SqlConnection, type SqlError, Statement } from "effect/sql"
+import * as Durability from "./Durability.ts"
+import type { Session } from "./Session.ts"
+
+type Outcome<A, R = never> = Effect.Effect<A, SqlError.SqlError, R>
+
+export interface Options {
+  readonly open: Outcome<Session, Scope.Scope>
+  readonly maxConnections: number
+  /** Whether the commits of a session wait for standbys. */
+  readonly isSynchronous: (session: Session) => boolean
+  /** Limit of that wait. */
+  readonly commitMillisMax?: number
+  /** Sessions are handed out only while it is open. */
+  readonly gate?: Latch.Latch
+  /** Returns the sessions of `reserve` to the pool. Its users must then leave no settings or locks behind. */
+  readonly keepsReserved?: boolean
+}
+
+interface Connection extends SqlConnection.Connection {
+  readonly session: Session
+}
+
+interface Item {
+  readonly session: Session
+  /** For single statements. */
+  readonly alone: Connection
+  /** For callers that begin and end transactions themselves. */
+  readonly reserved: Connection
+}
+
+const idleMillisMax = 60_000
+const unusable = Symbol("unusable")
+
+/** We transform no names, so the connections ignore that argument. */
+const connectionOf = (session: Session, wrap: <A>(text: string, statement: Outcome<A>) => Outcome<A>): Connection => {
+  const { driver } = session
+  const rows = (prepare: boolean) => (text: string, values: ReadonlyArray<unknown>) =>
+    Effect.flatMap(wrap(text, driver.query(text, values, prepare)), (all) => Durability.confirmed(session, all.rows))
+  const checked = <A>(text: string, statement: Outcome<A>) =>
+    Effect.flatMap(wrap(text, statement), (result) => Durability.confirmed(session, result))
+  return {
+    session,
+    execute: rows(true),
+    executeUnprepared: rows(false),
+    executeRaw: (text, values) => checked(text, driver.query(text, values)),
+    executeValues: (text, values) => checked(text, driver.queryValues(text, values)),
+    executeValuesUnprepared: (text, values) => checked(text, driver.queryValues(text, values, false)),
+    executeStream: (text, values) => driver.stream(text, values)
+  }
+}
+
+/** Connections open on first use. */
+export const make = Effect.fnUntraced(function*(options: Options) {
+  const { commitMillisMax, gate, isSynchronous } = options
+  const run = Effect.runForkWith(yield* Effect.context())
+  const pool: Pool.Pool<Item, SqlError.SqlError> = yield* Pool.makeWithTTL({
+    acquire: Effect.map(options.open, (session) => {
+      const alone = connectionOf(session, (text, statement) =>
+        isSynchronous(session) && Durability.mayWrite(text)
+          ? Durability.inTransaction(session, statement, commitMillisMax)
+          : statement)
+      const item = { session, alone, reserved: connectionOf(session, (_, statement) => statement) }
+      session.onEnd(() => void run(Pool.invalidate(pool, item)))
+      return item
+    }),
+    min: 0,
+    max: options.maxConnections,
+    timeToLive: idleMillisMax,
+    timeToLiveStrategy: "usage"
+  })
+
+  /** The wait comes after connecting, so that a server that is down gives an error at once. */
+  const ifUsable = <A, E, R>(item: Item, use: (item: Item) => Effect.Effect<A, E, R>) => {
+    const go = (): Effect.Effect<A | typeof unusable, E, R> =>
+      item.session.isUsable() ? use(item) : Effect.as(Pool.invalidate(pool, item), unusable)
+    if (gate === undefined || gate.isOpen()) return go()
+    return Effect.flatMap(Effect.race(gate.await, item.session.ended), go)
+  }
+
+  const borrower: SqlConnection.Borrower = (use) =>
+    Effect.flatMap(
+      Pool.use(pool, (item) => ifUsable(item, ({ alone }) => use(alone))),
+      (result) => result === unusable ? borrower(use) : Effect.succeed(result)
+    )
+
+  const get: Outcome<Item, Scope.Scope> = Effect.gen(function*() {
+    const scope = yield* Scope.fork(yield* Effect.scope)
+    const item = yield* Effect.flatMap(Scope.provide(Pool.get(pool), scope), (got) => ifUsable(got, Effect.succeed))
+    return item === unusable ? yield* Effect.andThen(Scope.close(scope, Exit.void), get) : item
+  })
+
+  /** Its user may change settings or take locks. `RESET` would not bring our settings back. */
+  const reserve = options.keepsReserved === true
+    ? get
+    : Effect.tap(get, (item) => Effect.addFinalizer(() => Pool.invalidate(pool, item)))
+
+  const sql = yield* SqlClient.make({
+    driver: "pg",
+    compiler: PgClient.makeCompiler(),
+    acquirer: Effect.map(get, ({ alone }) => alone),
+    borrower,
+    transactionAcquirer: Effect.map(get, ({ reserved }) => reserved),
+    prepareTransactionControls: true,
+    releaseSavepoint: (name) => `RELEASE SAVEPOINT ${name}`,
+    commit: (connection) => {
+      const { session } = connection as Partial<Connection>
+      // A read that was sent to a replica.
+      if (session === undefined) return Effect.asVoid(connection.executeRaw("COMMIT", []))
+      return isSynchronous(session) ? Durability.commit(session, commitMillisMax) : Durability.commitLocally(session)
+    },
+    spanAttributes: [["db.system.name", "postgresql"]]
+  }).pipe(Effect.provide(Reactivity.layer))
+
+  const client: PgClient.PgClient = Object.assign(sql, {
+    [PgClient.TypeId]: PgClient.TypeId,
+    config: {},
+    reserve: Effect.map(reserve, ({ reserved }) => reserved),
+    json: (value: unknown) => Statement.fragment([Statement.custom<PgClient.PgCustom>("PgJson")(value)]),
+    listen: (channel: string) => Effect.flatMap(reserve, ({ session }) => session.driver.listen(channel)),
+    notify: (channel: string, payload: string) => Effect.asVoid(sql`SELECT pg_notify(${channel}, ${payload})`)
+  })
+  return client
+})

@@ -1,0 +1,81 @@
+/**
+ * Keeps the sessions of a pool on one server, the primary. When a new session finds another server that takes writes,
+ * there was a failover, and all sessions on the earlier one are closed.
+ */
+import type { Host } from "@rookery/domain/servers/PostgresUrl"
+import { Deferred, Effect, Latch, type Scope } from "effect"
+import type { SqlError } from "effect/sql"
+import * as Hosts from "./Hosts.ts"
+import type * as Session from "./Session.ts"
+
+export interface Primary {
+  /** Opens a session on the server that takes writes now. */
+  readonly open: Effect.Effect<Session.Session, SqlError.SqlError, Scope.Scope>
+  /** Closes sessions, and starts anew those that are still connecting. */
+  readonly drop: (reason: string, which?: (session: Session.Session) => boolean) => void
+  /** Whether commits wait for standbys, by the latest answer. */
+  isSynchronous: boolean
+  /** Open when the server may show commits that the standbys lack. `PrimaryWatch` closes it. */
+  readonly doubt: Latch.Latch
+  /** Statements wait while it is closed. Only `PrimaryWatch` sets `isWatched`, and opens it again. */
+  readonly gate: Latch.Latch
+  isWatched: boolean
+}
+
+export const make = (options: Session.Options): Primary => {
+  const sessions = new Set<Session.Session>()
+  let current: { readonly id: string; readonly host: Host } | undefined
+  let dropped = Deferred.makeUnsafe<void>()
+
+  const drop: Primary["drop"] = (reason, which = () => true) => {
+    for (const session of sessions) if (which(session)) session.drop(reason)
+    const earlier = dropped
+    dropped = Deferred.makeUnsafe()
+    Deferred.doneUnsafe(earlier, Effect.void)
+  }
+
+  const raiseDoubt = () => {
+    if (!primary.isWatched) return
+    primary.gate.closeUnsafe()
+    primary.doubt.openUnsafe()
+  }
+
+  const admit = Effect.fnUntraced(function*(session: Session.Session) {
+    const { endpoint, server } = session
+    const previous = current
+    current = { id: server.id, host: endpoint.host }
+    primary.isSynchronous = server.isSynchronous
+    if (previous?.id !== server.id) {
+      // After a restart, all local commits are visible, whether or not the standbys have them.
+      if (server.isSynchronous) raiseDoubt()
+      if (previous !== undefined) drop("another server is the primary now")
+    }
+    sessions.add(session)
+    yield* Effect.addFinalizer(() => Effect.sync(() => sessions.delete(session)))
+    session.onEnd(() => {
+      if (session.wasCutShort()) primary.isSynchronous = true
+      // If the server ended it, that may have been in the middle of a wait.
+      if (session.wasCutShort() || primary.isSynchronous && sessions.has(session)) raiseDoubt()
+    })
+    return session
+  })
+
+  const open: Primary["open"] = Effect.suspend(() => {
+    const since = dropped
+    const attempt = Effect.raceFirst(Hosts.open(options, "read-write", current?.host), Deferred.await(since)).pipe(
+      // An answer from before a failover says nothing about the primary.
+      Effect.flatMap((session) => session === undefined || since !== dropped ? Effect.fail(undefined) : admit(session))
+    )
+    return Effect.catch(Hosts.closedOnFailure(attempt), (error) => error === undefined ? open : Effect.fail(error))
+  })
+
+  const primary: Primary = {
+    open,
+    drop,
+    isSynchronous: false,
+    doubt: Latch.makeUnsafe(false),
+    gate: Latch.makeUnsafe(true),
+    isWatched: false
+  }
+  return primary
+}
