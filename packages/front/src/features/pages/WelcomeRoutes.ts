@@ -6,7 +6,7 @@ import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import { ApiError } from "../../http/Errors.ts"
 import { open, type Route, route } from "../../http/Route.ts"
 import type { FrontSettings } from "../../Settings.ts"
-import type * as Instance from "../instance/InstanceJson.ts"
+import type * as InstanceJson from "../instance/InstanceJson.ts"
 import type { Totals } from "../instance/Totals.ts"
 import { html, type Markup, page, wantsPage } from "./Html.ts"
 
@@ -22,7 +22,7 @@ const nothing = new ApiError({ status: 404, error: "Not found", headers: vary })
 const counted = (count: number, one: string, many: string): string =>
   `${count.toLocaleString("en")} ${count === 1 ? one : many}`
 
-const totalsText = (totals: Instance.Totals | undefined): Markup | undefined =>
+const totalsText = (totals: InstanceJson.Totals | undefined): Markup | undefined =>
   totals && html`<p>${counted(totals.accounts, "person", "people")}, ${counted(totals.posts, "post", "posts")}.</p>`
 
 const signUpText = (settings: FrontSettings): string =>
@@ -30,7 +30,7 @@ const signUpText = (settings: FrontSettings): string =>
     ? "Sign up or log in there."
     : "Log in there. Only the operator of this server creates new accounts."
 
-const pageOf = (settings: FrontSettings, totals: Instance.Totals | undefined): Answer =>
+const pageOf = (settings: FrontSettings, totals: InstanceJson.Totals | undefined): Answer =>
   page({
     title: settings.title,
     headers: vary,
