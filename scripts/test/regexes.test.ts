@@ -45,6 +45,15 @@ describe("the check of regular expressions", () => {
   it("accepts slow patterns in tests, but not exponential ones", async () => {
     assert.lengthOf(await problemsOf(test, "/x[^]*y[^]*z/.test(output)", "new RegExp(`^runner ${port}`)"), 0)
     assert.lengthOf(await problemsOf(code, "/x[^]*y[^]*z/.test(output)"), 1)
-    assert.lengthOf(await problemsOf(test, "/^(a+)+$/.test(output)"), 1)
+    for (const pattern of ["^(a+)+$", "^(?:a|a)*$", "^(a|aa){2,}$"]) {
+      assert.lengthOf(await problemsOf(test, `/${pattern}/.test(output)`), 1, pattern)
+    }
+  })
+
+  it("remembers only linear patterns, and judges a pattern again when it changes", async () => {
+    const { linear } = await checkRegexes([{ path: code, text: "[/^a+$/, /^(a+)+$/]" }, { path: test, text: "/a+$/" }])
+    assert.lengthOf(linear, 1)
+    const again = await checkRegexes([{ path: code, text: "[/^a+$/, /^(a+)+$/, /a+$/]" }], new Set(linear))
+    assert.deepStrictEqual([again.linear, again.problems.length], [linear, 2])
   })
 })

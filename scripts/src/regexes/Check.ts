@@ -1,6 +1,7 @@
 /** Checks all regular expressions in source files for very slow texts. Checks each pattern once. */
+import { hash } from "node:crypto"
 import { findRegexes } from "./Find.ts"
-import { type Kind, problemOf } from "./Judge.ts"
+import { judge, type Kind, problemOf } from "./Judge.ts"
 
 interface Place {
   readonly path: string
@@ -16,11 +17,24 @@ interface SourceText {
   readonly text: string
 }
 
-/** Returns problems as `path:line: /pattern/ reason`, and the number of patterns. */
+interface Result {
+  /** The number of different patterns. */
+  readonly patterns: number
+  /** As `path:line: /pattern/ reason`. */
+  readonly problems: ReadonlyArray<string>
+  /** Digests of the patterns in code that have no problem. */
+  readonly linear: ReadonlyArray<string>
+}
+
+const digestOf = (key: string): string => hash("sha256", `${judge} ${key}`).slice(0, 16)
+
+/** Patterns whose digests are in `known` were found linear before, and are not judged again. */
 export const checkRegexes = async (
-  files: ReadonlyArray<SourceText>
-): Promise<{ readonly patterns: number; readonly problems: ReadonlyArray<string> }> => {
+  files: ReadonlyArray<SourceText>,
+  known: ReadonlySet<string> = new Set()
+): Promise<Result> => {
   const problems: Array<string> = []
+  const linear: Array<string> = []
   const patterns = new Map<
     string,
     { readonly source: string; readonly flags: string; readonly kind: Kind; readonly places: Array<Place> }
@@ -37,16 +51,16 @@ export const checkRegexes = async (
         continue
       }
       const key = `${kind} /${source}/${flags}`
-      const known = patterns.get(key) ?? { source, flags, kind, places: [] }
-      known.places.push({ path, line })
-      patterns.set(key, known)
+      const pattern = patterns.get(key) ?? { source, flags, kind, places: [] }
+      pattern.places.push({ path, line })
+      patterns.set(key, pattern)
     }
   }
-  for (const { flags, kind, places, source } of patterns.values()) {
-    const problem = await problemOf(source, flags, kind)
+  for (const [key, { flags, kind, places, source }] of patterns) {
+    const problem = known.has(digestOf(key)) ? undefined : await problemOf(source, flags, kind)
     if (problem !== undefined) {
       problems.push(...places.map(({ line, path }) => `${path}:${line}: /${source}/${flags} ${problem}`))
-    }
+    } else if (kind === "code") linear.push(digestOf(key))
   }
-  return { patterns: patterns.size, problems }
+  return { patterns: patterns.size, problems, linear: linear.sort() }
 }

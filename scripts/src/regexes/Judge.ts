@@ -1,4 +1,7 @@
 /** Uses `recheck` to find out whether the time of a regular expression can grow faster than the length of the text. */
+import { existsSync } from "node:fs"
+import { createRequire } from "node:module"
+import { dirname, join } from "node:path"
 import { check, type Diagnostics, type Parameters } from "recheck"
 
 /**
@@ -16,6 +19,19 @@ const limits: Readonly<Record<Kind, Parameters>> = {
   test: { timeout: 1_000 }
 }
 
+const manifest = createRequire(import.meta.url).resolve("recheck/package.json")
+
+/** Another version may come to other verdicts. */
+export const judge = `recheck ${createRequire(import.meta.url)(manifest).version}`
+
+// Where Java is installed, recheck would prefer it to its native program, which needs much less CPU time.
+if (existsSync(join(dirname(manifest), `../recheck-${process.platform.replace("darwin", "macos")}-${process.arch}`))) {
+  process.env["RECHECK_BACKEND"] ??= "native"
+}
+
+/** Exponential time needs a choice inside a repetition, and only a group can contain a choice. */
+const repeatsGroup = (source: string): boolean => [")*", ")+", "){"].some((end) => source.includes(end))
+
 const ADVICE = "two repeated parts next to each other must not match the same characters; or use plain string functions"
 
 const problemIn = (kind: Kind, found: Diagnostics): string | undefined => {
@@ -30,4 +46,4 @@ const problemIn = (kind: Kind, found: Diagnostics): string | undefined => {
 
 /** Returns the problem of a pattern and how to solve it; undefined for a good pattern. */
 export const problemOf = async (source: string, flags: string, kind: Kind): Promise<string | undefined> =>
-  problemIn(kind, await check(source, flags, limits[kind]))
+  kind === "test" && !repeatsGroup(source) ? undefined : problemIn(kind, await check(source, flags, limits[kind]))
