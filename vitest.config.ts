@@ -6,7 +6,9 @@ const shared = {
   maxWorkers: 2,
   testTimeout: 60_000,
   hookTimeout: 60_000,
-  teardownTimeout: 30_000
+  teardownTimeout: 30_000,
+  // Node loads the modules itself, as in production, and uses its cache of compiled code. So there is no `vi.mock`.
+  experimental: { viteModuleRunner: false, nodeLoader: false }
 } as const
 
 export default defineConfig({
