@@ -12,7 +12,8 @@ import { fileURLToPath } from "node:url"
 import { parseCLI } from "vitest/node"
 import { report, runChecks, type StepResult } from "./testing/Checks.ts"
 import { killLeftovers, RUN_VARIABLE } from "./testing/Leftovers.ts"
-import { findTests, makeFinder } from "./testing/Needs.ts"
+import { findTests, makeFinder, type Needs } from "./testing/Needs.ts"
+import { buildPrograms } from "./testing/Programs.ts"
 import * as Servers from "./testing/Servers.ts"
 import { runVitest, type TestCount } from "./testing/VitestRun.ts"
 
@@ -37,17 +38,23 @@ const removeFolder = async (folder: string): Promise<void> => {
   await rm(folder, { recursive: true, force: true, maxRetries: 5 })
 }
 
-const startServers = Effect.fnUntraced(function*(folder: string) {
+const startServers = Effect.fnUntraced(function*(folder: string, needs: Needs) {
   const started = performance.now()
-  const needs = makeFinder(root)(findTests(root, parseCLI(["vitest", ...args]).filter))
   const addresses = yield* Servers.start(folder, needs)
   report(`servers: ${Servers.describe(needs)}`, true, started)
   return addresses
 })
 
 const runTests = Effect.fnUntraced(function*(folder: string) {
+  const [tests, needsOf] = [findTests(root, parseCLI(["vitest", ...args]).filter), makeFinder(root)]
+  const addresses = yield* startServers(folder, needsOf(tests))
+  // For a single file, the bundle costs more time than it saves.
+  const program = tests.filter((test) => needsOf([test]).startsRookery).length > 1
+    ? { ROOKERY_PROGRAM: yield* Effect.promise(() => buildPrograms(root, join(folder, "package"))) }
+    : {}
   return yield* runVitest(root, folder, args, {
-    [Servers.SERVERS_VARIABLE]: JSON.stringify(yield* startServers(folder)),
+    ...program,
+    [Servers.SERVERS_VARIABLE]: JSON.stringify(addresses),
     // Tests start many Node processes with the same modules. They start with less CPU time if they share the compiled
     // code.
     NODE_COMPILE_CACHE: join(folder, "compiled"),

@@ -14,6 +14,17 @@ const programs = {
   cluster: fileOf("scripts/src/localCluster.ts")
 }
 
+/**
+ * Uses the bundle if `npm test` has built one. `startByNpm` and `shell` always run the sources. So does the
+ * single process with arguments, since only `npm start` has its usage text.
+ */
+const commandOf = (name: keyof typeof programs, args: ReadonlyArray<string>): ReadonlyArray<string> => {
+  const bundle = process.env["ROOKERY_PROGRAM"]
+  if (bundle !== undefined && name === "rookery") return [bundle, ...args]
+  if (bundle !== undefined && name === "one" && args.length === 0) return [bundle, "start"]
+  return [programs[name], ...args]
+}
+
 export interface Ended {
   readonly code: number | null
   readonly signal: NodeJS.Signals | null
@@ -51,7 +62,7 @@ export const start = (
   name: keyof typeof programs,
   args: ReadonlyArray<string>,
   env: Readonly<Record<string, string>>
-): Effect.Effect<Program, never, Scope.Scope> => startCommand(process.execPath, [programs[name], ...args], env)
+): Effect.Effect<Program, never, Scope.Scope> => startCommand(process.execPath, commandOf(name, args), env)
 
 /** Starts a program through npm, as a person does. */
 export const startByNpm = (

@@ -71,9 +71,10 @@ export interface LocalCluster extends ServerUrls {
   readonly members: () => ReadonlyArray<Member>
 }
 
+/** `npm test` sets `ROOKERY_PROGRAM` to a bundle of this version, which starts faster than the sources. */
 const programOf = ({ checkout }: Options): string =>
   checkout === undefined
-    ? fileURLToPath(new URL("../rookery.ts", import.meta.url))
+    ? process.env["ROOKERY_PROGRAM"] ?? fileURLToPath(new URL("../rookery.ts", import.meta.url))
     : resolve(checkout, "cluster/src/rookery.ts")
 
 /**

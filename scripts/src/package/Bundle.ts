@@ -53,7 +53,7 @@ const lateExternals = (isOutside: (id: string) => boolean): Plugin => {
 }
 
 /** Bundles one program into one file. */
-const bundleOne = async (root: string, input: string, name: string, options: BuildOptions): Promise<OutputChunk> => {
+const bundleOne = async (root: string, input: string, file: string, options: BuildOptions): Promise<OutputChunk> => {
   const { output } = await build({
     cwd: root,
     input,
@@ -62,7 +62,7 @@ const bundleOne = async (root: string, input: string, name: string, options: Bui
     onLog: (level, log, handle) => handle(log.code === "UNRESOLVED_IMPORT" ? "error" : level, log),
     ...options,
     output: {
-      file: join(root, "dist", name),
+      file,
       codeSplitting: false,
       // Some modules must run before all others, such as the one that turns on Effect's compiler of schemas.
       strictExecutionOrder: true,
@@ -75,15 +75,15 @@ const bundleOne = async (root: string, input: string, name: string, options: Bui
   return output[0]
 }
 
-/** Returns the paths of all modules that went into the files. */
-export const bundle = async (root: string, facts: Facts): Promise<ReadonlyArray<string>> => {
+/** Writes the files into `dist`, and returns the paths of all modules that went into them. */
+export const bundle = async (root: string, facts: Facts, dist = join(root, "dist")): Promise<ReadonlyArray<string>> => {
   const { dependencies, files }: Manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
   const outside = [...Object.keys(dependencies), ...OPTIONAL]
   const isOutside = (id: string): boolean => outside.some((name) => id === name || id.startsWith(`${name}/`))
   const threads = new Map<string, string>()
   const plugins = [packagedModule(root, facts), sourceLocations(root, files, threads)]
 
-  const commands = await bundleOne(root, "cluster/src/installed.ts", "rookery.cjs", {
+  const commands = await bundleOne(root, "cluster/src/installed.ts", join(dist, "rookery.cjs"), {
     plugins: [...plugins, lateExternals(isOutside)],
     transform: { define: { "import.meta": "importMeta" } },
     // Otherwise V8 compiles all modules at once, also those that a command never runs.
@@ -96,9 +96,12 @@ export const bundle = async (root: string, facts: Facts): Promise<ReadonlyArray<
     }
   })
   const define = { BUNDLE_DIGEST: JSON.stringify(hash("sha256", commands.code)) }
-  const chunks = [commands, await bundleOne(root, "scripts/src/package/main.ts", "main.js", { transform: { define } })]
+  const chunks = [
+    commands,
+    await bundleOne(root, "scripts/src/package/main.ts", join(dist, "main.js"), { transform: { define } })
+  ]
   for (const [name, source] of threads) {
-    chunks.push(await bundleOne(root, source, name, { plugins, external: isOutside }))
+    chunks.push(await bundleOne(root, source, join(dist, name), { plugins, external: isOutside }))
   }
   return chunks.flatMap(({ modules }) => Object.keys(modules).filter((id) => modules[id]!.renderedLength > 0))
 }

@@ -16,7 +16,11 @@ export interface Needs {
   readonly programs: ReadonlySet<ServerName>
   /** Whether the test starts servers or other processes by itself. */
   readonly startsProcesses: boolean
+  /** Whether it starts Rookery's own programs. */
+  readonly startsRookery: boolean
 }
+
+const STARTERS = ["test/cluster/Program.ts", "cluster/src/local/LocalCluster.ts"]
 
 const TEST_FILES = ["{packages/*,cluster,config,scripts}/test/**/*.test.ts", "test/**/*.test.ts"]
 
@@ -44,7 +48,8 @@ export const makeFinder = (root: string): (tests: ReadonlyArray<string>) => Need
     return {
       servers: new Set(all.flatMap(({ servers }) => servers)),
       programs: new Set(all.flatMap(({ programs }) => programs)),
-      startsProcesses: all.some(({ startsProcesses }) => startsProcesses)
+      startsProcesses: all.some(({ startsProcesses }) => startsProcesses),
+      startsRookery: STARTERS.some((path) => reached.has(path))
     }
   }
 }
