@@ -6,6 +6,7 @@ import * as Votes from "@rookery/datacenters/posts/Votes"
 import * as Restored from "@rookery/datacenters/rejoin/Restored"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { PollStore } from "@rookery/store/polls/PollStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
@@ -13,6 +14,8 @@ import { Context, Effect, Layer } from "effect"
 import { inject } from "vitest"
 import { agreed, named, postAt, query, rejoin, serveUsernames, signUp, threeDatacenters } from "./inProcess/People.ts"
 import { until } from "./People.ts"
+
+const parts = PartsBlob.ofJson({ later: "a field of a later version" })!
 
 const untilBackup = Effect.gen(function*() {
   const { deployment, east, south, west } = yield* threeDatacenters(inject("postgresUrl"), 2_000)
@@ -29,7 +32,7 @@ const untilBackup = Effect.gen(function*() {
   const posts = yield* Effect.all({
     kept: ann.post("kept"),
     deleted: ann.post("deleted"),
-    edited: ann.post("first"),
+    edited: ann.post("first", { parts }),
     editLost: ann.post("first"),
     ofLeaver: leaver.post("bye"),
     poll: ann.post("which?", { poll: { options: ["a", "b"], multiple: false, hideTotals: false, seconds: 3_600 } }),
@@ -122,7 +125,7 @@ const untilLoss = Effect.gen(function*() {
 
   deployment.network.cut("east", "south")
   const later = yield* Effect.all({
-    read: newcomer.post("an answer", { replyTo: question, mentions: ["bob"] }),
+    read: newcomer.post("an answer", { replyTo: question, mentions: ["bob"], parts }),
     unread: ann.post("unread", { replyTo: question }),
     repost: ann.post("", { repostOf: ofBob })
   })
@@ -211,9 +214,9 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
       "recovers cached texts and reposts, and withdraws the other posts and edits",
       Effect.fnUntraced(function*() {
         const { east, edited, editLost, ofBob, question, read, repost, unread, west } = yield* Story
-        assert.deepInclude(yield* postAt(east, read), { text: "an answer", replyTo: question })
+        assert.deepInclude(yield* postAt(east, read), { text: "an answer", replyTo: question, parts })
         assert.deepInclude(yield* postAt(east, repost), { repostOf: ofBob })
-        assert.deepInclude(yield* postAt(east, edited), { text: "second" })
+        assert.deepInclude(yield* postAt(east, edited), { text: "second", parts })
         assert.deepInclude(yield* postAt(east, editLost), { text: "first", version: 4 })
         assert.isUndefined(yield* postAt(west, unread))
       })

@@ -6,6 +6,9 @@ import type * as Gossip from "@rookery/datacenters/messages/GossipMessage"
 import type * as Contents from "@rookery/datacenters/messages/PostContentCodec"
 import type * as Histories from "@rookery/datacenters/messages/PostHistoryCodec"
 import type { ReplicatedChange } from "@rookery/datacenters/messages/ReplicatedChange"
+import * as Copies from "@rookery/datacenters/posts/RemotePostCache"
+import type * as CopiesRedis from "@rookery/datacenters/redis/RemotePostCacheRedis"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { entryBytes } from "@rookery/domain/timelines/EntryBytes"
 import type * as Cursor from "@rookery/front/features/streaming/Cursor"
 import type * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
@@ -248,6 +251,43 @@ describe(`cfd37728 and the current code (seed ${seed})`, () => {
       )
     }
   })
+
+  it("the release gets posts without their parts, and the current code gets them with", () => {
+    const { content, revision } = makeValues()
+    const { contents, histories } = codecsOf(current)
+    const parts = PartsBlob.ofJson({ later: "🐦" })!
+    const [first, second] = [content(), content()]
+    const sent = [first, { ...second, parts }]
+    for (const [asker, expected] of [[codecsOf(old), [first, second]], [codecsOf(current), sent]] as const) {
+      const { readsLongTexts, readsParts } = contents.decodeRequest(asker.contents.encodeWants(sent))
+      const bytes = contents.encodeAnswer({ contents: sent, later: [] }, readsLongTexts, readsParts)
+      assert.deepStrictEqual(asker.contents.decodeAnswer(bytes).contents, expected)
+    }
+    const [version, released] = [revision(), codecsOf(old).histories]
+    const answer = histories.encodeAnswer(
+      [{ ...version, parts }],
+      histories.asksForParts(released.encodeRequest(first.id))
+    )
+    assert.deepStrictEqual(released.decodeAnswer(answer), [version])
+    // So the asker must repeat its request without the flag.
+    assert.throws(() => released.decodeRequest(histories.encodeRequest(first.id, true)), RangeError)
+  })
+
+  it.live("the release reads copies with parts in Redis", () =>
+    Effect.gen(function*() {
+      const settings = {
+        ...Copies.defaults,
+        url: Redacted.make(inject("redisUrl")),
+        keyPrefix: `${crypto.randomUUID()}:`
+      }
+      const cacheOf = (load: Load) =>
+        load<typeof CopiesRedis>("@rookery/datacenters/redis/RemotePostCacheRedis").layer(settings)
+      const content = makeValues().content()
+      const withParts = { ...content, parts: PartsBlob.ofJson({ later: 1 })! }
+      yield* Effect.provide(Copies.RemotePostCache.use((cache) => cache.put([withParts])), cacheOf(current))
+      const read = yield* Effect.provide(Copies.RemotePostCache.use((cache) => cache.get([content.id])), cacheOf(old))
+      assert.deepStrictEqual(read.get(content.id), content)
+    }))
 
   it("the release gets the longest post shortened, and the current code gets it whole", () => {
     const { content, revision } = makeValues()

@@ -64,7 +64,8 @@ describe(`between datacenters (seed ${seed})`, () => {
       })
       assert.deepStrictEqual(Contents.decodeRequest(later(Contents.encodeWants(wants))), {
         wants,
-        readsLongTexts: true
+        readsLongTexts: true,
+        readsParts: true
       })
       assert.deepStrictEqual(Contents.decodeAnswer(later(Contents.encodeAnswer(answer))), answer)
       assert.deepStrictEqual(

@@ -5,6 +5,7 @@
 import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import type { MediaEdit } from "@rookery/domain/media/Media"
 import type { PollDraft } from "@rookery/domain/polls/Poll"
+import type * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import type { Post, PostDraft } from "@rookery/domain/posts/Post"
 import * as Metrics from "@rookery/observe/Metrics"
 import * as Outages from "@rookery/observe/Outages"
@@ -124,6 +125,7 @@ export interface ActorCalls {
       readonly mentions: ReadonlyArray<string>
       readonly media?: ReadonlyArray<MediaEdit>
       readonly poll?: PollDraft | null
+      readonly parts?: PartsBlob.Patch
       readonly basedOn?: number
     }
   ) => Effect.Effect<Post, ApiError>

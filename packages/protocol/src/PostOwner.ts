@@ -6,6 +6,7 @@
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { MediaEdit } from "@rookery/domain/media/Media"
 import { PollDraft } from "@rookery/domain/polls/Poll"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { Post } from "@rookery/domain/posts/Post"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
@@ -18,8 +19,8 @@ const PostError = Schema.Union([Unavailable, NotFound, Refused])
 export const editedMeanwhile = "The post was edited meanwhile"
 
 /**
- * Replaces the post's text, content warning, sensitivity, language, pictures and poll. Fails with `NotFound` if `by` is
- * not the author. Repeating the same edit adds nothing to the history.
+ * Replaces the post's text, content warning, sensitivity, language, pictures and poll, and changes its parts. Fails
+ * with `NotFound` if `by` is not the author. Repeating the same edit adds nothing to the history.
  */
 export const Edit = Rpc.make("Edit", {
   payload: {
@@ -34,6 +35,8 @@ export const Edit = Rpc.make("Edit", {
     media: Schema.optionalKey(Schema.Array(MediaEdit)),
     /** Null removes the poll. If left out, it does not change. */
     poll: Schema.optionalKey(Schema.NullOr(PollDraft)),
+    /** Changes of the optional content. Keys that it does not name stay, also those that the sender does not know. */
+    parts: Schema.optionalKey(PartsBlob.Patch),
     /** The version from which the unchanged fields were copied. If the post has another one, the edit is refused. */
     basedOn: Schema.optionalKey(Schema.Int)
   },

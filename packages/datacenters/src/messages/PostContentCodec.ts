@@ -9,6 +9,7 @@ import * as ByteCodec from "./ByteCodec.ts"
 import * as Extensions from "./Extensions.ts"
 import type * as GossipMessage from "./GossipMessage.ts"
 import * as MediaCodec from "./MediaCodec.ts"
+import * as PartsCodec from "./PartsCodec.ts"
 import type { ReplicatedChange } from "./ReplicatedChange.ts"
 import * as ReplicationRequests from "./ReplicationRequests.ts"
 import { shortened } from "./Shortened.ts"
@@ -39,12 +40,13 @@ const mentionsMax = 1_000
 /** Most bytes of contents in one answer, unless it has only one. */
 const bytesMax = 300 * 1024
 
-/** Extensions of a request. `longTexts` has no value: the asker reads texts of up to `textBytesMax`. */
-const requestFields = { longTexts: 1 } as const
+/** Extensions of a request, without values: the asker reads texts of up to `textBytesMax`, and it reads parts. */
+const requestFields = { longTexts: 1, parts: 2 } as const
 
 export interface Request {
   readonly wants: ReadonlyArray<Want>
   readonly readsLongTexts: boolean
+  readonly readsParts: boolean
 }
 
 export const encodeWants = (wants: ReadonlyArray<Want>): Uint8Array => {
@@ -54,7 +56,8 @@ export const encodeWants = (wants: ReadonlyArray<Want>): Uint8Array => {
     ByteCodec.putId(out, id)
     ByteCodec.putNumber(out, version)
   }
-  Extensions.put(out, { field: requestFields.longTexts, item: Extensions.wholeMessage, value: new Uint8Array() })
+  Extensions.putFlag(out, requestFields.longTexts)
+  Extensions.putFlag(out, requestFields.parts)
   return ByteCodec.bytesOf(out)
 }
 
@@ -68,7 +71,11 @@ const takeMany = <A>(from: ByteCodec.ByteReader, max: number, take: () => A): Ar
 export const decodeRequest = (bytes: Uint8Array): Request => {
   const from = ByteCodec.reader(bytes)
   const wants = takeMany(from, wantsMax, () => ({ id: ByteCodec.takePost(from), version: ByteCodec.takeCount(from) }))
-  return { wants, readsLongTexts: Extensions.take(from, requestFields.longTexts).has(Extensions.wholeMessage) }
+  return {
+    wants,
+    readsLongTexts: Extensions.hasFlag(from, requestFields.longTexts),
+    readsParts: Extensions.hasFlag(from, requestFields.parts)
+  }
 }
 
 /** @public */
@@ -119,25 +126,30 @@ const withShortTexts = (content: PostContent): PostContent => ({
 })
 
 /**
- * Encodes an answer. If a content does not fit, only its id is sent, in `later`. `readsLongTexts` is from the request.
+ * Encodes an answer. If a content does not fit, only its id is sent, in `later`. The flags are from the request.
  */
-export const encodeAnswer = ({ contents, later }: Answer, readsLongTexts = false): Uint8Array => {
+export const encodeAnswer = ({ contents, later }: Answer, readsLongTexts = false, readsParts = false): Uint8Array => {
   const out = ByteCodec.writer(8 * 1024)
   const notSent: Array<PostId> = [...later]
-  let count = 0
+  const sent: Array<PostContent> = []
+  let partsBytes = 0
   for (const content of contents) {
     const before = out.length
     if (before < bytesMax) putContent(out, readsLongTexts ? content : withShortTexts(content))
-    if (before < bytesMax && (out.length <= bytesMax || count === 0)) count++
-    else {
+    const withParts = partsBytes + (readsParts ? PartsCodec.sizeOf(content) : 0)
+    if (before < bytesMax && (out.length + withParts <= bytesMax || sent.length === 0)) {
+      sent.push(content)
+      partsBytes = withParts
+    } else {
       out.length = before
       notSent.push(content.id)
     }
   }
+  if (readsParts) PartsCodec.putAll(out, sent)
   const head = ByteCodec.writer(64 + notSent.length * 8)
   ByteCodec.putNumber(head, notSent.length)
   for (const id of notSent) ByteCodec.putId(head, id)
-  ByteCodec.putNumber(head, count)
+  ByteCodec.putNumber(head, sent.length)
   return Buffer.concat([ByteCodec.bytesOf(head), ByteCodec.bytesOf(out)])
 }
 
@@ -146,7 +158,7 @@ export const decodeAnswer = (bytes: Uint8Array): Answer => {
   const from = ByteCodec.reader(bytes)
   const later = takeMany(from, wantsMax, () => ByteCodec.takePost(from))
   const contents = takeMany(from, wantsMax, () => takeContent(from))
-  return { contents, later }
+  return { contents: PartsCodec.takeAll(from, contents), later }
 }
 
 /** Encodes an owner's answer: the replicated changes that the requesting datacenter lacks, and the contents. */
@@ -154,11 +166,12 @@ export const encodeOwnerAnswer = (
   origin: string,
   changes: ReadonlyArray<ReplicatedChange>,
   answer: Answer,
-  readsLongTexts = false
+  readsLongTexts = false,
+  readsParts = false
 ): Uint8Array => {
   const head = ByteCodec.writer(8)
   ByteCodec.putBlock(head, ReplicationRequests.encodeChanges(origin, changes))
-  return Buffer.concat([ByteCodec.bytesOf(head), encodeAnswer(answer, readsLongTexts)])
+  return Buffer.concat([ByteCodec.bytesOf(head), encodeAnswer(answer, readsLongTexts, readsParts)])
 }
 
 /** Throws `RangeError` if the bytes are not a valid answer. */

@@ -5,7 +5,9 @@
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { PostEdit } from "@rookery/store/posts/PostStore"
 import * as ByteCodec from "./ByteCodec.ts"
+import * as Extensions from "./Extensions.ts"
 import * as MediaCodec from "./MediaCodec.ts"
+import * as PartsCodec from "./PartsCodec.ts"
 import { shortened } from "./Shortened.ts"
 
 /** Enough for the highest `POST_TEXT_MAX`, in the longest emoji. */
@@ -18,14 +20,25 @@ const optionsMax = 100
 /** Most bytes of versions in one answer. */
 const bytesMax = 300 * 1024
 
-export const encodeRequest = (id: PostId): Uint8Array => {
-  const out = ByteCodec.writer(8)
+/** Extensions of a request. `parts` has no value: the asker reads parts. The releases refuse such a request. */
+const requestFields = { parts: 1 } as const
+
+export const encodeRequest = (id: PostId, readsParts = false): Uint8Array => {
+  const out = ByteCodec.writer(16)
   ByteCodec.putId(out, id)
+  if (readsParts) Extensions.putFlag(out, requestFields.parts)
   return ByteCodec.bytesOf(out)
 }
 
 /** Throws `RangeError` if the bytes are not a valid request. */
 export const decodeRequest = (bytes: Uint8Array): PostId => ByteCodec.takePost(ByteCodec.reader(bytes))
+
+/** Whether a valid request asks for parts. */
+export const asksForParts = (bytes: Uint8Array): boolean => {
+  const from = ByteCodec.reader(bytes)
+  ByteCodec.takePost(from)
+  return Extensions.hasFlag(from, requestFields.parts)
+}
 
 /** Values of the flags of a version, which are added up. Unknown ones are ignored. */
 const flags = { sensitive: 1, poll: 2 } as const
@@ -48,18 +61,20 @@ const encodeRevision = ({ at, media, poll, sensitive, spoiler, text }: PostEdit)
  * Encodes the versions of a post, oldest first. If they do not all fit, the oldest are left out. An empty answer means
  * that the post does not exist, or that the requesting datacenter may not see it.
  */
-export const encodeAnswer = (revisions: ReadonlyArray<PostEdit>): Uint8Array => {
-  const parts: Array<Uint8Array> = []
+export const encodeAnswer = (revisions: ReadonlyArray<PostEdit>, readsParts = false): Uint8Array => {
+  const encoded: Array<Uint8Array> = []
   let size = 0
   for (const revision of revisions.toReversed()) {
-    const part = encodeRevision(revision)
-    size += part.length
-    if (size > bytesMax && parts.length > 0) break
-    parts.push(part)
+    const bytes = encodeRevision(revision)
+    size += bytes.length + (readsParts ? PartsCodec.sizeOf(revision) : 0)
+    if (size > bytesMax && encoded.length > 0) break
+    encoded.push(bytes)
   }
   const head = ByteCodec.writer(8)
-  ByteCodec.putNumber(head, parts.length)
-  return Buffer.concat([ByteCodec.bytesOf(head), ...parts.toReversed()])
+  ByteCodec.putNumber(head, encoded.length)
+  const extensions = ByteCodec.writer(0)
+  if (readsParts) PartsCodec.putAll(extensions, revisions.slice(revisions.length - encoded.length))
+  return Buffer.concat([ByteCodec.bytesOf(head), ...encoded.toReversed(), ByteCodec.bytesOf(extensions)])
 }
 
 const takeOptions = (from: ByteCodec.ByteReader): ReadonlyArray<string> => {
@@ -86,5 +101,5 @@ export const decodeAnswer = (bytes: Uint8Array): ReadonlyArray<PostEdit> => {
   const from = ByteCodec.reader(bytes)
   const count = ByteCodec.takeNumber(from)
   if (count > revisionsMax) throw new RangeError("too many versions")
-  return Array.from({ length: count }, () => takeRevision(from))
+  return PartsCodec.takeAll(from, Array.from({ length: count }, () => takeRevision(from)))
 }

@@ -19,7 +19,7 @@ import * as PostContent from "./PostContent.ts"
  */
 const contents = (context: GossipContext, posts: PostStore["Service"], asker: number, data: Uint8Array) =>
   Effect.gen(function*() {
-    const { readsLongTexts, wants } = yield* Effect.try({
+    const { readsLongTexts, readsParts, wants } = yield* Effect.try({
       try: () => PostContentCodec.decodeRequest(data),
       catch: String
     })
@@ -30,10 +30,16 @@ const contents = (context: GossipContext, posts: PostStore["Service"], asker: nu
     const newer = changes.filter((change) =>
       change._tag === "Tombstone" || change._tag === "Post" && change.version !== known.get(change.id)
     )
-    return PostContentCodec.encodeOwnerAnswer(nameOf(context, context.datacenters.own), newer, {
-      contents: found.map(PostContent.ofPost),
-      later: []
-    }, readsLongTexts)
+    return PostContentCodec.encodeOwnerAnswer(
+      nameOf(context, context.datacenters.own),
+      newer,
+      {
+        contents: found.map(PostContent.ofPost),
+        later: []
+      },
+      readsLongTexts,
+      readsParts
+    )
   })
 
 /** Returns the edit history of a post. It is empty for posts that count as missing. */
@@ -41,7 +47,10 @@ const history = (context: GossipContext, posts: PostStore["Service"], asker: num
   Effect.gen(function*() {
     const id = yield* Effect.try({ try: () => PostHistoryCodec.decodeRequest(data), catch: String })
     const [change] = yield* context.gossip.postsOf([id], asker)
-    return PostHistoryCodec.encodeAnswer(change?._tag === "Post" ? yield* posts.history(id) : [])
+    return PostHistoryCodec.encodeAnswer(
+      change?._tag === "Post" ? yield* posts.history(id) : [],
+      PostHistoryCodec.asksForParts(data)
+    )
   })
 
 /** Answers requests until the scope closes. */

@@ -1,5 +1,6 @@
 /** Earlier versions of remote posts. The owner is asked when somebody opens the history. */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import type { Post } from "@rookery/domain/posts/Post"
 import { type ApiError, notFound, unavailable } from "@rookery/front/http/Errors"
 import type { PostEdit } from "@rookery/store/posts/PostStore"
@@ -24,16 +25,23 @@ const ask = (
   topology: Topology.Topology,
   owner: number,
   { id }: Post
-): Effect.Effect<ReadonlyArray<PostEdit>, ApiError> =>
-  topology.links.ask(Topology.nameOf(topology, owner), names.history, PostHistoryCodec.encodeRequest(id), askMillis)
-    .pipe(
-      Effect.flatMap((bytes) =>
-        Effect.try({ try: () => PostHistoryCodec.decodeAnswer(bytes), catch: (error) => error })
-      ),
-      Effect.tapError((error) => Effect.logDebug("the history of a remote post is unavailable", error)),
-      Effect.mapError(() => unreachable),
-      Effect.flatMap((versions) => versions.length > 0 ? Effect.succeed(versions) : Effect.fail(notFound()))
+): Effect.Effect<ReadonlyArray<PostEdit>, ApiError> => {
+  const send = (readsParts: boolean) =>
+    topology.links.ask(
+      Topology.nameOf(topology, owner),
+      names.history,
+      PostHistoryCodec.encodeRequest(id, readsParts),
+      askMillis
     )
+  return send(true).pipe(
+    // The releases refuse a request that asks for parts.
+    Effect.catchTag("AskRefused", () => send(false)),
+    Effect.flatMap((bytes) => Effect.try({ try: () => PostHistoryCodec.decodeAnswer(bytes), catch: (error) => error })),
+    Effect.tapError((error) => Effect.logDebug("the history of a remote post is unavailable", error)),
+    Effect.mapError(() => unreachable),
+    Effect.flatMap((versions) => versions.length > 0 ? Effect.succeed(versions) : Effect.fail(notFound()))
+  )
+}
 
 /**
  * Returns all versions, oldest first; the last is the current text. Undefined for local posts. Fails with 503 if the
@@ -45,8 +53,13 @@ export const of = (
 ): Effect.Effect<ReadonlyArray<PostEdit>, ApiError> | undefined => {
   const owner = Topology.remoteOwnerOf(topology, post.id)
   if (owner === undefined) return undefined
-  const { editedAt, id, media, poll, sensitive, spoiler, text } = post
+  const { editedAt, id, media, parts, poll, sensitive, spoiler, text } = post
   return editedAt === null
-    ? Effect.succeed([{ text, spoiler, sensitive, media, poll: poll?.options ?? null, at: Snowflake.millisOf(id) }])
+    ? Effect.succeed([
+      PartsBlob.attach(
+        { text, spoiler, sensitive, media, poll: poll?.options ?? null, at: Snowflake.millisOf(id) },
+        parts
+      )
+    ])
     : ask(topology, owner, post)
 }

@@ -4,6 +4,7 @@
  * soon.
  */
 import type { PostId } from "@rookery/domain/ids/Ids"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import type { Post } from "@rookery/domain/posts/Post"
 import type { PostSource } from "@rookery/front/read/RemotePosts"
 import * as Metrics from "@rookery/observe/Metrics"
@@ -25,10 +26,12 @@ export interface PostContents {
 /** Adds the content to a post that was announced without it. Returns any other post unchanged. */
 export const withContent = (
   announced: Post,
-  { language, media, mentions, spoiler, text, version }: Omit<PostContent, "id">
+  { language, media, mentions, parts, spoiler, text, version }: Omit<PostContent, "id">
 ): Post => {
   const { absent, ...post } = announced
-  return absent === true ? { ...post, language, media, mentions, spoiler, text, version } : announced
+  return absent === true
+    ? PartsBlob.attach({ ...post, language, media, mentions, spoiler, text, version }, parts)
+    : announced
 }
 
 type Found = ReadonlyMap<PostId, CachedContent>

@@ -6,11 +6,18 @@ import * as PostContentCodec from "../messages/PostContentCodec.ts"
 import { RemoteContentFetcher } from "./RemoteContentFetcher.ts"
 import type { Fetched, Fetcher } from "./RemoteContents.ts"
 
-const answerOf = ({ readsLongTexts, wants }: PostContentCodec.Request, fetched: ReadonlyArray<Fetched>): Uint8Array =>
-  PostContentCodec.encodeAnswer({
-    contents: fetched.filter((one) => typeof one === "object"),
-    later: wants.flatMap(({ id }, i) => fetched[i] === "later" ? [id] : [])
-  }, readsLongTexts)
+const answerOf = (
+  { readsLongTexts, readsParts, wants }: PostContentCodec.Request,
+  fetched: ReadonlyArray<Fetched>
+): Uint8Array =>
+  PostContentCodec.encodeAnswer(
+    {
+      contents: fetched.filter((one) => typeof one === "object"),
+      later: wants.flatMap(({ id }, i) => fetched[i] === "later" ? [id] : [])
+    },
+    readsLongTexts,
+    readsParts
+  )
 
 export const RemoteContentFetcherLive = (fetcher: Fetcher) =>
   RemoteContentFetcher.toLayer(

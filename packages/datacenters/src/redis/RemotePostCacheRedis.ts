@@ -5,6 +5,7 @@
  */
 import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
 import type { Media } from "@rookery/domain/media/Media"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { acquire, attempt, attemptAlways, type Connection, settled } from "@rookery/store/redis/Connection"
 import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
@@ -37,23 +38,25 @@ type StoredContent = [
   spoiler: string,
   language: string | null,
   mentions: ReadonlyArray<[id: string, username: string]>,
-  media: ReadonlyArray<Omit<Media, "id"> & { readonly id: string }>
+  media: ReadonlyArray<Omit<Media, "id"> & { readonly id: string }>,
+  parts?: string
 ]
 
-const textOf = ({ language, media, mentions, spoiler, text }: PostContent): string =>
+const textOf = ({ language, media, mentions, parts, spoiler, text }: PostContent): string =>
   JSON.stringify(
     [
       text,
       spoiler,
       language,
       mentions.map(({ id, username }) => [String(id), username]),
-      media.map((one) => ({ ...one, id: String(one.id) }))
+      media.map((one) => ({ ...one, id: String(one.id) })),
+      ...(parts === undefined ? [] as const : [parts] as const)
     ] satisfies StoredContent
   )
 
 const contentOf = (id: PostId, version: number, stored: string): PostContent => {
-  const [text, spoiler, language, mentions, media]: StoredContent = JSON.parse(stored)
-  return {
+  const [text, spoiler, language, mentions, media, parts]: StoredContent = JSON.parse(stored)
+  const content = {
     id,
     version,
     text,
@@ -62,6 +65,7 @@ const contentOf = (id: PostId, version: number, stored: string): PostContent => 
     mentions: mentions.map(([person, username]) => ({ id: BigInt(person) as AccountId, username })),
     media: media.map((one) => ({ ...one, id: BigInt(one.id) as MediaId }))
   }
+  return parts === undefined ? content : PartsBlob.attach(content, PartsBlob.parse(parts))
 }
 
 const make = (redis: Redis, settings: Settings): RemotePostCache["Service"] => {

@@ -3,6 +3,7 @@
  * it is in their cache. Replication must be on, so that they learn the result.
  */
 import type { PostId } from "@rookery/domain/ids/Ids"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { visibilities } from "@rookery/domain/posts/Post"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { usernameKey } from "@rookery/store/accounts/AccountStorePostgres"
@@ -38,11 +39,15 @@ const addTombstones = (sql: SqlClient.SqlClient, tombstones: ReadonlyArray<Repli
     FROM posts WHERE id = ANY(${int8s(tombstones.map(({ id }) => id))})`
   )
 
-/** Finds mentioned people by id, since a name in the text may belong to another account by now. */
+/**
+ * Finds mentioned people by id, since a name in the text may belong to another account by now. A copy without parts
+ * does not remove those of the backup: a process that knows no parts may have cached it.
+ */
 const textOf = Effect.fnUntraced(function*({ mentions, sensitive }: ReplicatedPost, content: PostContent | undefined) {
   const mentioned = mentions.length === 0 ? [] : yield* (yield* AccountStore).byIds(mentions)
-  const { language = null, spoiler = "", text = "" } = content ?? {}
-  return { text, spoiler, language, sensitive, mentions: mentioned.map(({ username }) => usernameKey(username)) }
+  const { language = null, parts, spoiler = "", text = "" } = content ?? {}
+  const names = mentioned.map(({ username }) => usernameKey(username))
+  return PartsBlob.attach({ text, spoiler, language, sensitive, mentions: names }, parts)
 })
 
 /** Makes the post here newer than every copy, so that the others drop the texts in their caches. */

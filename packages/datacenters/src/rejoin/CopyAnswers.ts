@@ -29,7 +29,7 @@ const changes = Effect.fnUntraced(function*(context: GossipContext, owner: numbe
 })
 
 const contents = Effect.fnUntraced(function*({ copies, datacenters }: GossipContext, owner: number, data: Uint8Array) {
-  const { readsLongTexts, wants } = yield* Effect.try({
+  const { readsLongTexts, readsParts, wants } = yield* Effect.try({
     try: () => PostContentCodec.decodeRequest(data),
     catch: String
   })
@@ -40,7 +40,7 @@ const contents = Effect.fnUntraced(function*({ copies, datacenters }: GossipCont
     const copy = cached.get(id)
     return typeof copy === "object" && copy.version === version ? [copy] : []
   })
-  return PostContentCodec.encodeAnswer({ contents: found, later: [] }, readsLongTexts)
+  return PostContentCodec.encodeAnswer({ contents: found, later: [] }, readsLongTexts, readsParts)
 })
 
 /** If the asker's stream has survived, it may have changes that the backup lacks. They must be among the copies. */

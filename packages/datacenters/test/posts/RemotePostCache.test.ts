@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { Effect, type Layer, Redacted, Schedule } from "effect"
 import { randomBytes } from "node:crypto"
 import { inject } from "vitest"
@@ -25,6 +26,7 @@ const content = (n: number, version = 1, text = `text ${n} of version ${version}
   spoiler: n % 2 === 0 ? "" : "careful",
   language: n % 2 === 0 ? null : "en",
   mentions: n % 2 === 0 ? [] : [{ id: 77n as AccountId, username: "ann" }],
+  ...(n % 2 === 0 ? {} : { parts: PartsBlob.ofJson({ later: ["✓", n] })! }),
   media: n % 2 === 0 ? [] : [{
     id: 78n as MediaId,
     stem: `00/78-${"0".repeat(32)}`,

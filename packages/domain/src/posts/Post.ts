@@ -3,6 +3,7 @@ import { Effect, Schema } from "effect"
 import { AccountId, AppId, LocalNo, MediaId, PostId } from "../ids/Ids.ts"
 import { Media } from "../media/Media.ts"
 import { Poll, PollDraft } from "../polls/Poll.ts"
+import * as PartsBlob from "./PartsBlob.ts"
 
 /** Who may see a post. The names are those of the client API. The database stores the index, so never reorder these. */
 export const visibilities = ["public", "unlisted", "private", "direct"] as const
@@ -20,11 +21,13 @@ export const PostDraft = Schema.Struct({
   language: Schema.NullOr(Schema.String),
   replyTo: Schema.NullOr(PostId),
   repostOf: Schema.NullOr(PostId),
-  /** Usernames of the people mentioned, from PostParts.namesOf. Unknown names are ignored. */
+  /** Usernames of the people mentioned, from TextTokens.namesOf. Unknown names are ignored. */
   mentions: Schema.optionalKey(Schema.Array(Schema.String)),
   /** The pictures, in order. All must belong to the author, and to no other post. */
   media: Schema.optionalKey(Schema.Array(MediaId)),
   poll: Schema.optionalKey(PollDraft),
+  /** Optional content (Parts.ts). A repost has none. */
+  parts: Schema.optionalKey(PartsBlob.Checked),
   /** The app that sent the post. */
   app: Schema.optionalKey(AppId)
 })
@@ -63,6 +66,8 @@ export const Post = Schema.Struct({
   mentions: Schema.Array(Mention),
   media: Schema.Array(Media),
   poll: Schema.optionalKey(Poll),
+  /** Optional content. `Parts.read` returns its fields. */
+  parts: Schema.optionalKey(PartsBlob.PartsBlob),
   /**
    * The app that sent the post, if this datacenter owns it. Only the author sees it. Processes of earlier versions
    * leave it out.

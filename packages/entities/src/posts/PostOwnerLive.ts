@@ -7,12 +7,13 @@ import { type AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import * as Media from "@rookery/domain/media/Media"
 import * as Poll from "@rookery/domain/polls/Poll"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { parentsOf, type Post } from "@rookery/domain/posts/Post"
 import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
 import { editedMeanwhile, PostOwner } from "@rookery/protocol/PostOwner"
 import type { AuditInfo } from "@rookery/store/moderation/ModerationStore"
 import { type EditChange, PostStore } from "@rookery/store/posts/PostStore"
-import { Effect, Semaphore } from "effect"
+import { Effect, Result, Semaphore } from "effect"
 import { Entity } from "effect/cluster"
 import * as Invalidations from "../Invalidations.ts"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
@@ -21,6 +22,9 @@ import type { Runner } from "../Runner.ts"
 import type { InteractionBatches } from "./InteractionBatches.ts"
 
 const staleMax = 5
+
+/** An edit as the message has it: with changes of the parts, not their new value. */
+type RequestedEdit = Omit<EditChange, "parts"> & { readonly parts?: PartsBlob.Patch }
 
 const asAnswer = (error: unknown): NotFound | Refused | Unavailable =>
   error instanceof NotFound || error instanceof Refused || error instanceof Unavailable
@@ -31,6 +35,13 @@ const gone = new NotFound({ what: "post" })
 
 const staleEdit = new Refused({ reason: editedMeanwhile })
 const tooManyEdits = new Refused({ reason: `Validation failed: A post can be edited ${Limits.editsMax} times at most` })
+
+/** Applies the changes of the parts to those that the post has now. */
+const changeOf = (post: Post, { parts, ...change }: RequestedEdit): Effect.Effect<EditChange, Refused> =>
+  parts === undefined ? Effect.succeed(change) : Result.match(PartsBlob.patched(post.parts, parts), {
+    onSuccess: (blob) => Effect.succeed(blob === post.parts ? change : { ...change, parts: blob ?? null }),
+    onFailure: (reason) => Effect.fail(new Refused({ reason: `Validation failed: ${reason}` }))
+  })
 
 /** The error texts of Mastodon. */
 const voteRefusals = {
@@ -84,13 +95,14 @@ export const PostOwnerLive = (runner: Runner, interactions: InteractionBatches) 
 
       const isSame = (post: Post, change: EditChange): boolean =>
         post.text === change.text && post.spoiler === change.spoiler && post.sensitive === change.sensitive &&
-        post.language === change.language &&
+        post.language === change.language && change.parts === undefined &&
         (change.media === undefined || Media.isUnchanged(post.media, change.media)) &&
         (change.poll === undefined || Poll.isSame(post.poll, change.poll, Date.now()))
 
-      const editOnce = (by: AccountId, change: EditChange, basedOn: number | undefined) =>
+      const editOnce = (by: AccountId, requested: RequestedEdit, basedOn: number | undefined) =>
         Effect.gen(function*() {
           const post = yield* owned(by)
+          const change = yield* changeOf(post, requested)
           if (isSame(post, change)) return post
           if (basedOn !== undefined && basedOn !== post.version) return yield* Effect.fail(staleEdit)
           if (post.version > Limits.editsMax) return yield* Effect.fail(tooManyEdits)
@@ -105,8 +117,8 @@ export const PostOwnerLive = (runner: Runner, interactions: InteractionBatches) 
           return written.post
         })
 
-      const edit = (by: AccountId, change: EditChange, basedOn: number | undefined) =>
-        editOnce(by, change, basedOn).pipe(
+      const edit = (by: AccountId, requested: RequestedEdit, basedOn: number | undefined) =>
+        editOnce(by, requested, basedOn).pipe(
           Effect.repeat({ while: (post) => post === undefined, times: staleMax }),
           Effect.flatMap((post) =>
             post === undefined

@@ -68,7 +68,7 @@ class CompactPost implements StatusJson.RenderedPost {
     return this.bytes.slice(this.headAt)
   }
   get tail(): Buffer {
-    return StatusJson.tailOf(PostBytes.isRepostIn(this.bytes))
+    return StatusJson.tailOf(PostBytes.isRepostIn(this.bytes), PostBytes.hasPartsIn(this.bytes))
   }
 
   private unpacked() {
@@ -97,11 +97,11 @@ const joined = (packed: Buffer, head: string): string => {
 
 /** Overhead of a compact post: the object and the string's header. */
 const objectBytes = 80
-/** Overhead of a post that is not packed: its parts. */
-const partsBytes = 600
+/** Overhead of a post that is not packed: its objects. */
+const unpackedBytes = 600
 
 /** The memory that a rendering takes, objects included, in bytes. */
 export const sizeOf = (rendered: StatusJson.RenderedPost): number =>
   rendered instanceof CompactPost
     ? rendered.bytes.length + objectBytes
-    : rendered.head.length + rendered.post.text.length * 2 + partsBytes
+    : rendered.head.length + (rendered.post.text.length + (rendered.post.parts?.length ?? 0)) * 2 + unpackedBytes

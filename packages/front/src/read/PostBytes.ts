@@ -4,13 +4,14 @@
  */
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { type Post, visibilities, type Visibility, visibilityNumber } from "@rookery/domain/posts/Post"
 import * as StatusJson from "../features/posts/StatusJson.ts"
 
 /**
  * The layout is `flags | mentions | authorNo | version | likes | reposts | replies | bookmarks | author | replyTo? |
  * replyToAuthor? | repostOf? | editedAt? | app? | mentions × id | texts`. The texts are username, language, spoiler,
- * text and mentioned names, separated by NUL, which none of them contains.
+ * text, mentioned names and the blob of the parts if there is one, separated by NUL, which none of them contains.
  */
 const bits = {
   sensitive: 1,
@@ -21,7 +22,8 @@ const bits = {
   repostOf: 32,
   editedAt: 64,
   hasInteractions: 512,
-  app: 1024
+  app: 1024,
+  parts: 2048
 } as const
 /** The visibility takes two bits of the flags. */
 const visibilityShift = 7
@@ -44,7 +46,7 @@ const flagsOf = (post: Post): number =>
   (post.language === null ? 0 : bits.language) |
   (post.replyTo === null ? 0 : bits.replyTo) | (post.replyToAuthor === null ? 0 : bits.replyToAuthor) |
   (post.repostOf === null ? 0 : bits.repostOf) | (post.editedAt === null ? 0 : bits.editedAt) |
-  (post.app === null ? 0 : bits.app) |
+  (post.app === null ? 0 : bits.app) | (post.parts === undefined ? 0 : bits.parts) |
   (StatusJson.hasInteractions(post) ? bits.hasInteractions : 0) | (visibilityNumber(post.visibility) << visibilityShift)
 
 const isPlain = ({ absent, media, poll }: Post): boolean => media.length === 0 && poll === undefined && absent !== true
@@ -53,6 +55,7 @@ const isPlain = ({ absent, media, poll }: Post): boolean => media.length === 0 &
 const sizeMax = (post: Post, username: string): number => {
   let units = username.length + (post.language?.length ?? 0) + post.spoiler.length + post.text.length + 3
   for (const mention of post.mentions) units += mention.username.length + 1
+  if (post.parts !== undefined) units += post.parts.length + 1
   return fixedBytes + (5 + post.mentions.length) * wordBytes + units * 3
 }
 
@@ -97,6 +100,7 @@ export const pack = (post: Post, username: string): Buffer | undefined => {
   at = putNextText(post.spoiler, at)
   at = putNextText(post.text, at)
   for (const mention of post.mentions) at = putNextText(mention.username, at)
+  if (post.parts !== undefined) at = putNextText(post.parts, at)
   return scratch.subarray(0, at)
 }
 
@@ -118,7 +122,9 @@ export const unpack = (id: bigint, bytes: Buffer): { readonly post: Post; readon
   if (editedAt !== null) at += wordBytes
   const app = take(bits.app) as AppId | null
   const idsAt = at
-  const texts = bytes.toString("utf8", idsAt + mentioned * wordBytes)
+  const hasParts = (flags & bits.parts) !== 0
+  const textsEnd = hasParts ? bytes.lastIndexOf(separator) : bytes.length
+  const texts = bytes.toString("utf8", idsAt + mentioned * wordBytes, textsEnd)
   const languageAt = texts.indexOf("\0") + 1
   const spoilerAt = texts.indexOf("\0", languageAt) + 1
   const textAt = texts.indexOf("\0", spoilerAt) + 1
@@ -151,7 +157,8 @@ export const unpack = (id: bigint, bytes: Buffer): { readonly post: Post; readon
     media: none,
     app
   }
-  return { post, username: texts.slice(0, languageAt - 1) }
+  const parts = hasParts ? bytes.toString("utf8", textsEnd + 1) as PartsBlob.PartsBlob : undefined
+  return { post: PartsBlob.attach(post, parts), username: texts.slice(0, languageAt - 1) }
 }
 
 /**
@@ -168,6 +175,7 @@ export const authorNoIn = (packed: string): LocalNo => (wordAt(packed, authorNoA
 export const visibilityIn = (packed: string): Visibility => visibilities[(flagsIn(packed) >> visibilityShift) & 3]!
 export const isPinnedIn = (packed: string): boolean => (flagsIn(packed) & bits.pinned) !== 0
 export const hasInteractionsIn = (packed: string): boolean => (flagsIn(packed) & bits.hasInteractions) !== 0
+export const hasPartsIn = (packed: string): boolean => (flagsIn(packed) & bits.parts) !== 0
 export const isRepostIn = (packed: string): boolean => (flagsIn(packed) & bits.repostOf) !== 0
 
 const idAt = (packed: string, at: number): bigint =>

@@ -1,8 +1,10 @@
 import { assert, describe, it } from "@effect/vitest"
 import { AccountId, AppId, PostId } from "@rookery/domain/ids/Ids"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { type Post, Post as PostSchema, visibilities } from "@rookery/domain/posts/Post"
 import * as StatusJson from "../../src/features/posts/StatusJson.ts"
 import * as CompactPosts from "../../src/read/CompactPosts.ts"
+import * as PostBytes from "../../src/read/PostBytes.ts"
 import { picture, plain, storable } from "../fixtures/Posts.ts"
 
 const addresses = { publicUrl: "https://rookery.example" }
@@ -78,6 +80,16 @@ describe("a compacted rendered post", () => {
     }))
     const compacted = posts.map((post) => CompactPosts.compact(render(post)))
     compacted.forEach((one, n) => assert.deepStrictEqual(fieldsOf(one), fieldsOf(render(posts[n]!))))
+  })
+
+  it("keeps parts in its one string, and takes no byte for them if there are none", () => {
+    const parts = PartsBlob.ofJson({ later: "鳥" })!
+    const sizeOf = (post: Post) => PostBytes.pack(post, "ada")!.length
+    assert.strictEqual(sizeOf(plain), 36 + Buffer.byteLength(`ada\0\0\0${plain.text}`))
+    assert.strictEqual(sizeOf({ ...plain, parts }), sizeOf(plain) + 1 + Buffer.byteLength(parts))
+    const rendered = render({ ...plain, parts, mentions: [{ id: AccountId.make(6n), username: "bob" }] })
+    assert.notStrictEqual(CompactPosts.compact(rendered), rendered)
+    assert.deepStrictEqual(fieldsOf(CompactPosts.compact(rendered)), fieldsOf(rendered))
   })
 
   it("knows its size, and is not compacted twice", () => {

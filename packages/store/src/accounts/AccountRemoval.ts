@@ -158,9 +158,10 @@ const postTexts = (sql: SqlClient.SqlClient, id: AccountId): Step => {
         ), unedited AS (
           DELETE FROM post_edits e USING part WHERE e.post_id = part.id
         ), gone AS (
-          UPDATE posts p SET text = '', spoiler = '', media = NULL, app = NULL, content = ${textLocations.inRow} FROM part
+          UPDATE posts p SET text = '', spoiler = '', media = NULL, app = NULL, parts = NULL, content = ${textLocations.inRow} FROM part
           WHERE ${sql.literal(unprunedMatch("p.id", "part.id"))}
-            AND (p.text <> '' OR p.spoiler <> '' OR p.media IS NOT NULL OR p.content <> ${textLocations.inRow}) RETURNING p.id
+            AND (p.text <> '' OR p.spoiler <> '' OR p.media IS NOT NULL OR p.parts IS NOT NULL
+              OR p.content <> ${textLocations.inRow}) RETURNING p.id
         ), loosened AS (
           INSERT INTO past_loose (id) SELECT id FROM gone WHERE past_chunk_of(id) IS NOT NULL
         )

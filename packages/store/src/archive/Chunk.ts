@@ -15,11 +15,16 @@ export interface ArchivedEdit {
   readonly media: StoredMedia
   /** Options of the poll. Missing in chunks of older versions. */
   readonly poll?: ReadonlyArray<string> | null
+  /** As in the column. Missing in chunks of older versions. */
+  readonly parts?: unknown
   /** ISO 8601 with microseconds, as Postgres writes it in JSON. */
   readonly at: string
 }
 
-/** The archived parts of a post. */
+/**
+ * What a chunk has of a post. Its current parts stay in the row: a runner of `cfd37728` drops unknown columns when it
+ * rewrites a chunk, and restores only these fields for an edit.
+ */
 export interface ArchivedText {
   readonly text: string
   readonly spoiler: string

@@ -23,10 +23,10 @@ const unpack = (sql: SqlClient.SqlClient, id: PostId, version: number, { edits, 
     yield* sql`INSERT INTO past_loose (id) VALUES (${id})`
     if (edits.length === 0) return
     yield* sql`
-      INSERT INTO post_edits (post_id, version, text, spoiler, sensitive, media, at, poll)
-      SELECT ${id}, version, text, spoiler, sensitive, nullif(media, 'null'), at, poll
+      INSERT INTO post_edits (post_id, version, text, spoiler, sensitive, media, at, poll, parts)
+      SELECT ${id}, version, text, spoiler, sensitive, nullif(media, 'null'), at, poll, parts
       FROM jsonb_to_recordset(${JSON.stringify(edits)}::text::jsonb)
-        AS e (version integer, text text, spoiler text, sensitive boolean, media jsonb, at timestamptz, poll text[])
+        AS e (version integer, text text, spoiler text, sensitive boolean, media jsonb, at timestamptz, poll text[], parts jsonb)
       ON CONFLICT DO NOTHING`
   })
 

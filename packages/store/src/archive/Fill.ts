@@ -66,8 +66,7 @@ interface Row {
 
 const nextRows = (sql: SqlClient.SqlClient, part: Part) => sql<Row>`
     SELECT id, text, spoiler, media, ${sql.literal(packable)} AS packed, (
-      SELECT json_agg(json_build_object('version', version, 'text', text, 'spoiler', spoiler, 'sensitive', sensitive,
-        'media', media, 'poll', poll, 'at', at) ORDER BY version) FROM post_edits WHERE post_id = o.id
+      SELECT json_agg(to_jsonb(e) - 'post_id' ORDER BY version) FROM post_edits e WHERE post_id = o.id
     ) AS edits
     FROM ${sql.literal(part.name)} o WHERE id > ${part.copiedTo} ORDER BY id LIMIT ${batchMax}`
 
@@ -126,6 +125,7 @@ const narrowed: Readonly<Record<string, string>> = {
   text: `CASE WHEN ${packable} OR deleted_at IS NOT NULL THEN '' ELSE text END`,
   spoiler: `CASE WHEN ${packable} OR deleted_at IS NOT NULL THEN '' ELSE spoiler END`,
   media: `CASE WHEN ${packable} AND media IS NOT NULL THEN '[]'::jsonb ELSE media END`,
+  parts: "CASE WHEN deleted_at IS NULL THEN parts END",
   content: `CASE WHEN ${packable} THEN ${textLocations.archived} ELSE content END`
 }
 

@@ -1,6 +1,7 @@
 /** Reads all versions of a post, from the tables or from the archive. */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { mediaOf, type StoredMedia } from "../media/MediaRows.ts"
@@ -14,6 +15,7 @@ interface Version {
   readonly sensitive: boolean
   readonly media: StoredMedia
   readonly poll?: ReadonlyArray<string> | null
+  readonly parts?: unknown
   /** When this version replaced the previous one. Null for the first. */
   readonly at: Date | null
 }
@@ -26,11 +28,12 @@ interface Current extends Version, PostTextRow {
 
 /** Reads everything in one statement, so that a concurrent edit is included completely or not at all. */
 const readCurrent = (sql: SqlClient.SqlClient) => (ids: ReadonlyArray<bigint>) => sql<Current>`
-    SELECT p.id, p.text, p.spoiler, p.sensitive, p.media, ${
+    SELECT p.id, p.text, p.spoiler, p.sensitive, p.media, p.parts, ${
       sql.literal(pollOptionsOf("p"))
     } AS poll, p.edited_at AS at, p.content, ${sql.literal(chunkColumn)},
       coalesce((
-        SELECT json_agg(json_build_object('text', text, 'spoiler', spoiler, 'sensitive', sensitive, 'media', media, 'poll', poll, 'at', at) ORDER BY version)
+        SELECT json_agg(json_build_object('text', text, 'spoiler', spoiler, 'sensitive', sensitive, 'media', media, 'poll', poll,
+          'parts', parts, 'at', at) ORDER BY version)
         FROM post_edits WHERE post_id = p.id
       ), '[]') AS edits
     FROM posts p WHERE p.id = ${ids[0]!} AND p.deleted_at IS NULL`
@@ -59,8 +62,11 @@ export const history = (sql: SqlClient.SqlClient, id: PostId) =>
       read
     )
     return rows.flatMap(([row, packed]) => versionsOf(row, packed)).map((
-      { at, media, poll = null, sensitive, spoiler, text }
-    ) => (
-      { text, spoiler, sensitive, media: mediaOf(media), poll, at: at?.getTime() ?? Snowflake.millisOf(id) }
-    ))
+      { at, media, parts, poll = null, sensitive, spoiler, text }
+    ) =>
+      PartsBlob.attach(
+        { text, spoiler, sensitive, media: mediaOf(media), poll, at: at?.getTime() ?? Snowflake.millisOf(id) },
+        PartsBlob.ofJson(parts)
+      )
+    )
   })

@@ -40,6 +40,7 @@ import latePosts from "./migrations/0052_late_posts.ts"
 import accountMoves from "./migrations/0053_account_moves.ts"
 import scripts from "./migrations/0054_scripts.ts"
 import owner from "./migrations/0055_owner.ts"
+import optionalContent from "./migrations/0056_optional_content.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -81,7 +82,8 @@ const migrations = {
   "0052_late_posts": latePosts,
   "0053_account_moves": accountMoves,
   "0054_scripts": scripts,
-  "0055_owner": owner
+  "0055_owner": owner,
+  "0056_optional_content": optionalContent
 }
 
 const table = "rookery_migrations"

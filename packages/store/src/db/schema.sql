@@ -737,7 +737,8 @@ CREATE TABLE post_edits (
   sensitive boolean NOT NULL,
   at timestamp with time zone NOT NULL,
   media jsonb,
-  poll text[]
+  poll text[],
+  parts jsonb
 );
 ALTER TABLE post_edits ADD CONSTRAINT post_edits_pkey PRIMARY KEY (post_id, version);
 
@@ -799,7 +800,8 @@ CREATE TABLE posts (
   arrived xid8 DEFAULT pg_current_xact_id(),
   media jsonb,
   content smallint DEFAULT 0 NOT NULL,
-  app bigint
+  app bigint,
+  parts jsonb
 ) PARTITION BY RANGE (id);
 ALTER TABLE posts ADD CONSTRAINT posts_pkey PRIMARY KEY (id);
 CREATE INDEX posts_deleted ON posts USING btree (deleted_at) WHERE deleted_at IS NOT NULL;
@@ -811,6 +813,8 @@ CREATE INDEX posts_public ON posts USING btree (id DESC) WHERE deleted_at IS NUL
 CREATE INDEX posts_public_with_media ON posts USING btree (id DESC) WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author) AND media IS NOT NULL;
 CREATE INDEX posts_replies ON posts USING btree (reply_to, id) WHERE reply_to IS NOT NULL;
 CREATE INDEX posts_with_media_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND media IS NOT NULL;
+CREATE TRIGGER parts_edited AFTER UPDATE OF version ON posts FOR EACH ROW WHEN (old.parts IS NOT NULL) EXECUTE FUNCTION parts_edited();
+CREATE TRIGGER parts_erased BEFORE UPDATE OF text ON posts FOR EACH ROW WHEN (new.parts IS NOT NULL AND new.deleted_at IS NOT NULL AND new.text = ''::text) EXECUTE FUNCTION parts_erased();
 CREATE TRIGGER private_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (new.visibility >= 2 AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION uncount_private();
 CREATE TRIGGER private_mentioned AFTER INSERT ON posts FOR EACH ROW WHEN (new.visibility = 2 AND new.mentions IS NOT NULL) EXECUTE FUNCTION private_mentioned();
 CREATE TRIGGER private_mentioned_anew AFTER UPDATE OF mentions, deleted_at ON posts FOR EACH ROW WHEN (new.visibility = 2 AND (new.mentions IS NOT NULL OR old.mentions IS NOT NULL)) EXECUTE FUNCTION private_mentioned();
@@ -1672,6 +1676,24 @@ AS $function$
      DO UPDATE SET above = least(r.above, excluded.above), below = greatest(r.below, excluded.below);
      RETURN NULL;
    END $function$;
+
+CREATE FUNCTION parts_edited()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  UPDATE post_edits SET parts = OLD.parts WHERE post_id = OLD.id AND version = OLD.version;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION parts_erased()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  NEW.parts := NULL;
+  RETURN NEW;
+END $function$;
 
 CREATE FUNCTION past_changed()
  RETURNS trigger

@@ -114,8 +114,8 @@ const replaceMedia = (sql: SqlClient.SqlClient, media: ReadonlyArray<MediaEdit>)
 export const mediaUnavailable = "no media"
 
 /**
- * Edits a post and saves the previous version in its history. Does not change remote posts. Archived posts must be
- * restored first (archive/EditArchived.ts).
+ * Edits a post and saves the previous version in its history; the trigger `parts_edited` adds its parts. Does not
+ * change remote posts. Archived posts must be restored first (archive/EditArchived.ts).
  */
 export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, change: EditChange) =>
   Effect.gen(function*() {
@@ -132,6 +132,7 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
         UPDATE posts p SET text = ${storable(change.text)}, spoiler = ${storable(change.spoiler)},
           sensitive = ${change.sensitive}, language = ${change.language}, edited_at = now(), version = p.version + 1,
           mentions = (SELECT ${sql.literal(mentionsOf)} FROM named_people n),
+          parts = CASE WHEN ${change.parts === undefined} THEN p.parts ELSE ${change.parts ?? null}::text::jsonb END,
           media = CASE WHEN ${change.media === undefined} THEN p.media ELSE (SELECT media FROM carried) END
         FROM replaced r WHERE p.id = ${id} AND p.id = r.id RETURNING p.id, p.author, p.visibility
       ), kept AS (

@@ -13,6 +13,7 @@
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Poll from "@rookery/domain/polls/Poll"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import type { Post } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
@@ -27,7 +28,7 @@ import { mentionsOf, type StoredMentions, unprunedMatch } from "./PostRows.ts"
 import type { PublishResult, PublishRow } from "./PostStore.ts"
 import { insertConversations, insertMentionsAndTags } from "./PublishMentionsAndTags.ts"
 import { refuse } from "./PublishRefusal.ts"
-import { appOf, columnsOf, mayReply, mayRepost, target, textOf } from "./PublishRows.ts"
+import { appOf, columnsOf, mayReply, mayRepost, partsOf, target, textOf } from "./PublishRows.ts"
 
 interface PublishedRow extends StoredAuthor {
   readonly ord: bigint
@@ -75,8 +76,8 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules
     WITH input AS MATERIALIZED (
       SELECT * FROM unnest(${columns.ids}, ${columns.authors}, ${columns.versions}, ${columns.keys},
         ${columns.texts}, ${columns.spoilers}, ${columns.sensitive}, ${columns.visibility}, ${columns.languages},
-        ${columns.replies}, ${columns.reposts}, ${columns.apps}, ${columns.claims}) WITH ORDINALITY
-      AS i (id, author, version, key, text, spoiler, sensitive, visibility, language, reply_to, repost_of, app, claim, ord)
+        ${columns.replies}, ${columns.reposts}, ${columns.apps}, ${columns.parts}, ${columns.claims}) WITH ORDINALITY
+      AS i (id, author, version, key, text, spoiler, sensitive, visibility, language, reply_to, repost_of, app, parts, claim, ord)
     ), known AS MATERIALIZED (
       SELECT DISTINCT i.author, coalesce(i.version, a.version) AS version FROM input i JOIN authors a ON a.account = i.author
     ), fence AS MATERIALIZED (
@@ -106,9 +107,9 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules
       JOIN (SELECT min(ord) AS ord, id FROM reposted GROUP BY author, id) r ON r.ord = c.ord
     ), ${insertMentionsAndTags(sql, rows)}, ${attachMedia(sql, rows)} ${insertPolls(sql, rows)} posted AS (
       INSERT INTO posts (id, author, author_no, visibility, sensitive, reply_to, reply_to_author, repost_of, text, spoiler, language,
-        mentions, conversation, media, app)
+        mentions, conversation, media, app, parts)
       SELECT id, author, no, visibility, sensitive, answered, answered_author, wrapped, text, spoiler, language, n.mentions, thread,
-        m.media, app
+        m.media, app, parts::jsonb
       FROM accepted LEFT JOIN named_of n ON n.post_id = accepted.id LEFT JOIN media_of m ON m.ord = accepted.ord
     ), keyed AS (
       INSERT INTO write_keys (account, key, post_id) SELECT author, key, id FROM accepted
@@ -168,7 +169,7 @@ const publishedOf = (input: PublishRow, row: PublishedRow): PublishResult => {
   }
   return {
     _tag: "Published",
-    post,
+    post: PartsBlob.attach(post, partsOf(input)),
     author: authorOf(row),
     outboxId: row.outboxId,
     mayHaveNotified: row.mayHaveNotified

@@ -1,6 +1,7 @@
 /** Columns of posts, and their conversion. */
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import type { Poll } from "@rookery/domain/polls/Poll"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { type Post, visibilities } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
@@ -37,6 +38,7 @@ interface PostRow {
   readonly media: StoredMedia
   readonly app: AppId | null
   readonly poll: Poll | null
+  readonly parts: unknown
   /** Where the text is (archive/Reader.ts). */
   readonly content: number
   readonly chunk: bigint | null
@@ -57,7 +59,7 @@ const postColumns = `
   p.reply_to AS "replyTo", p.reply_to_author AS "replyToAuthor", p.repost_of AS "repostOf",
   p.edited_at AS "editedAt", p.version,
   coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts, coalesce(c.replies, 0) AS replies,
-  coalesce(c.bookmarks + c.private_reposts, 0) AS bookmarks, coalesce(c.pinned, false) AS pinned, p.mentions, p.media, p.app, p.content, ${chunkColumn},
+  coalesce(c.bookmarks + c.private_reposts, 0) AS bookmarks, coalesce(c.pinned, false) AS pinned, p.mentions, p.media, p.app, p.parts, p.content, ${chunkColumn},
   CASE WHEN c.polled THEN (${pollOf}) END AS poll`
 
 const selectPosts = `SELECT ${postColumns} FROM posts p LEFT JOIN post_counts c ON c.post_id = p.id`
@@ -88,7 +90,8 @@ const wholeOf = (row: PostRow): Post => ({
 })
 
 const postOf = (row: PostRow): Post => {
-  const post = row.poll === null ? wholeOf(row) : { ...wholeOf(row), poll: row.poll }
+  const core = row.poll === null ? wholeOf(row) : { ...wholeOf(row), poll: row.poll }
+  const post = row.parts === null ? core : PartsBlob.attach(core, PartsBlob.ofJson(row.parts))
   return row.content === textLocations.remote && row.chunk === null ? { ...post, absent: true } : post
 }
 

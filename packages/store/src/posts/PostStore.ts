@@ -2,6 +2,7 @@
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Media, MediaEdit } from "@rookery/domain/media/Media"
 import type { PollDraft } from "@rookery/domain/polls/Poll"
+import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
 import type { Post, PostDraft } from "@rookery/domain/posts/Post"
 import { Context, type Effect, Schema } from "effect"
 import type { AuthorRow } from "../author/AuthorStore.ts"
@@ -60,6 +61,8 @@ export interface EditChange {
   readonly media?: ReadonlyArray<MediaEdit>
   /** Null removes the poll. If missing, it stays. */
   readonly poll?: PollDraft | null
+  /** All parts of the edited post, unknown keys included. Null removes them. If missing, they stay. */
+  readonly parts?: PartsBlob | null
 }
 
 /** Nothing was written, because a picture belongs to somebody else, is not stored, or is in another post. */
@@ -81,6 +84,7 @@ export interface PostEdit {
   readonly media: ReadonlyArray<Media>
   /** Options of its poll; null if it had none. */
   readonly poll: ReadonlyArray<string> | null
+  readonly parts?: PartsBlob
 }
 
 /** What a viewer did with a post. */

@@ -1,5 +1,6 @@
 /** Rows to publish as columns, and the rules for replying and reposting. */
 import type { AppId } from "@rookery/domain/ids/Ids"
+import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
 import { visibilities } from "@rookery/domain/posts/Post"
 import { bools, int2s, int4s, int8s, storable, texts } from "../db/Statement.ts"
 import { blockedText } from "../relations/RelationRules.ts"
@@ -20,11 +21,15 @@ export const columnsOf = (rows: ReadonlyArray<PublishRow>) => ({
   replies: int8s(rows.map((row) => row.draft.repostOf === null ? row.draft.replyTo : null)),
   reposts: int8s(rows.map((row) => row.draft.repostOf)),
   apps: int8s(rows.map(appOf)),
+  parts: texts(rows.map((row) => partsOf(row) ?? null)),
   claims: int4s(rows.map((row) => row.claimMillis))
 })
 
 /** A repost has no app, as in Mastodon. */
 export const appOf = ({ draft }: PublishRow): AppId | null => draft.repostOf === null ? draft.app ?? null : null
+
+export const partsOf = ({ draft }: PublishRow): PartsBlob | undefined =>
+  draft.repostOf === null ? draft.parts : undefined
 
 export const textOf = (row: PublishRow): string => row.draft.repostOf === null ? storable(row.draft.text) : ""
 

@@ -1,5 +1,6 @@
 /** Copies one database into another, as a backup and a restore do. */
 import { assert, describe, it } from "@effect/vitest"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { Effect, Layer, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { step } from "../../src/archive/Archive.ts"
@@ -61,7 +62,7 @@ describe("a restored database", () => {
       ])
       const [ada, bob] = [yield* account(), yield* account()]
       yield* follow(bob, ada)
-      const old = yield* post(ada)
+      const old = yield* post(ada, { parts: PartsBlob.ofJson({ later: '\\N "🐦"' })! })
       yield* archiveAll
       for (const text of ['tab\t line\n \\N "quote" 🐦 \u2028', "", "NULL"]) {
         yield* postAt(ada, Date.now(), text, { visibility: "private" })

@@ -3,6 +3,7 @@ import type { PostDraft } from "@rookery/domain/posts/Post"
 import type { ScheduledPost } from "@rookery/store/posts/ScheduledPostStore"
 import type { Addresses } from "../../http/Addresses.ts"
 import * as MediaJson from "../media/MediaJson.ts"
+import * as PartsJson from "./PartsJson.ts"
 
 /** What the client sent, so that it can change the post. Some fields exist only for compatibility. */
 const paramsOf = ({ app, language, media = [], poll, sensitive, spoiler, text, visibility }: PostDraft) => ({
@@ -16,7 +17,6 @@ const paramsOf = ({ app, language, media = [], poll, sensitive, spoiler, text, v
   poll: poll === undefined
     ? null
     : { options: poll.options, expires_in: poll.seconds, multiple: poll.multiple, hide_totals: poll.hideTotals },
-  quoted_status_id: null,
   scheduled_at: null,
   idempotency: null,
   application_id: Number(app ?? 0),
@@ -31,6 +31,6 @@ export const json = ({ draft, id, media, scheduledAt }: ScheduledPost, addresses
   JSON.stringify({
     id: String(id),
     scheduled_at: new Date(scheduledAt).toISOString(),
-    params: paramsOf(draft),
+    params: { ...paramsOf(draft), ...PartsJson.ofScheduled(draft.parts, addresses) },
     media_attachments: media.map((one) => MediaJson.entity(one, addresses))
   }).replace('"in_reply_to_id":null', `"in_reply_to_id":${draft.replyTo}`)

@@ -16,6 +16,7 @@ import * as Presentation from "../../read/Presentation.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import { accountList, addressOf, targetOf, viewerOf } from "../RouteSteps.ts"
+import * as PartsJson from "./PartsJson.ts"
 import { namesOf } from "./StatusJson.ts"
 import * as TextHtml from "./TextHtml.ts"
 
@@ -75,7 +76,7 @@ const editEntity = (edit: PostEdit, account: unknown, names: TextHtml.Names, add
   created_at: new Date(edit.at).toISOString(),
   account,
   poll: edit.poll === null ? null : { options: edit.poll.map((title) => ({ title })) },
-  quote: null,
+  ...PartsJson.ofVersion(edit.parts, addresses),
   media_attachments: edit.media.map((media) => MediaJson.entity(media, addresses)),
   emojis: []
 })

@@ -14,6 +14,7 @@ import type { Account } from "../auth/Identity.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import * as PollInput from "../polls/PollInput.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
+import * as PartsInput from "./PartsInput.ts"
 import * as PostChanges from "./PostChanges.ts"
 import * as StatusInput from "./StatusInput.ts"
 
@@ -42,6 +43,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const media = yield* MediaInput.editsOf(input, current.media.map((one) => one.id))
   const hasMedia = (media ?? current.media).length > 0
   const poll = yield* PollInput.editOf(input.poll, current.poll, hasMedia, Date.now())
+  const parts = yield* PartsInput.patchOf(input)
   const whole = completed(input, current, hasMedia)
   const { language, sensitive, spoiler, text } = yield* StatusInput.contentOf(whole, postCharactersMax, hasMedia)
   // A name in the old text may belong to somebody by now, who must not become a recipient unasked.
@@ -59,7 +61,8 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
     language,
     mentions,
     ...(media === undefined ? {} : { media }),
-    ...(poll === undefined ? {} : { poll })
+    ...(poll === undefined ? {} : { poll }),
+    ...(parts === undefined ? {} : { parts })
   })
 })
 

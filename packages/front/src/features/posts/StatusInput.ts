@@ -9,6 +9,7 @@ import * as Input from "../../http/input/Input.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import { PollInput } from "../polls/PollInput.ts"
 import { AllowedMentions } from "./AllowedMentions.ts"
+import * as PartsInput from "./PartsInput.ts"
 
 const Visibility = Schema.Union([Schema.Literals(visibilities), Schema.Literal("")])
 
@@ -23,7 +24,7 @@ export const decodeStatus = Input.decoder(Schema.Struct({
   ...MediaInput.Attached,
   poll: PollInput,
   scheduled_at: Input.maybe(Schema.Union([Schema.Literal(""), Input.Instant])),
-  quoted_status_id: Input.maybe(Schema.Unknown.check(Input.noPlaceholder))
+  ...PartsInput.parameters
 }))
 
 export type StatusInput = Effect.Success<ReturnType<typeof decodeStatus>>
@@ -39,15 +40,6 @@ export const withDefaults = (input: StatusInput, defaults: Defaults | undefined)
     language: input.language || defaults.defaultLanguage
   }
 
-const isGiven = (value: unknown): boolean =>
-  Array.isArray(value) ? value.some(isGiven) : value !== undefined && value !== null && value !== ""
-
-/**
- * Names an unsupported feature in the input. The request is refused, because ignoring the field would surprise people.
- */
-const unsupported = ({ quoted_status_id }: StatusInput): string | undefined =>
-  isGiven(quoted_status_id) ? "Quotes are not supported" : undefined
-
 export type StatusContent = Pick<PostDraft, "text" | "spoiler" | "sensitive" | "visibility" | "language">
 
 /**
@@ -59,8 +51,6 @@ export const contentOf = (
   charactersMax: number,
   hasMedia: boolean
 ): Effect.Effect<StatusContent, ApiError> => {
-  const refusal = unsupported(input)
-  if (refusal !== undefined) return Effect.fail(invalid(`Validation failed: ${refusal}`))
   const given = input.status ?? ""
   const isBlank = given.trim() === ""
   const isWarningOnly = isBlank && !hasMedia

@@ -13,6 +13,7 @@ import * as JsonBytes from "../../read/JsonBytes.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import * as PollJson from "../polls/PollJson.ts"
+import * as PartsJson from "./PartsJson.ts"
 import * as TextHtml from "./TextHtml.ts"
 
 export interface RenderedPost {
@@ -34,7 +35,7 @@ export interface RenderedPost {
   readonly post: Post
   /** The author's username, which never changes. */
   readonly username: string
-  /** Hashtags, normalised as in PostParts. */
+  /** Hashtags, normalised as in TextTokens. */
   readonly tags: ReadonlyArray<string>
   /** UTF-8 JSON, with one character for each byte. */
   readonly head: string
@@ -104,7 +105,7 @@ const mentionEntity = (publicUrl: string) => ({ id, username }: Post["mentions"]
 
 /** Parsed links, mentions and hashtags of a text. */
 interface Named {
-  readonly parts: ReadonlyArray<TextTokens.Part>
+  readonly tokens: ReadonlyArray<TextTokens.Part>
   readonly tags: ReadonlyArray<string>
 }
 
@@ -180,7 +181,11 @@ const writeList = <A>(items: ReadonlyArray<A>, entity: (item: A) => unknown): vo
 const headOf = (post: Post, username: string, named: Named, addresses: Addresses): string => {
   const { publicUrl } = addresses
   const id = String(post.id)
-  const html = TextHtml.toHtml(post.text, named.parts.length === 0 ? undefined : namesOf(post, publicUrl), named.parts)
+  const html = TextHtml.toHtml(
+    post.text,
+    named.tokens.length === 0 ? undefined : namesOf(post, publicUrl),
+    named.tokens
+  )
   JsonBytes.begin()
   writeFacts(id, post)
   writeAddresses(id, username, originOf(publicUrl))
@@ -193,45 +198,50 @@ const headOf = (post: Post, username: string, named: Named, addresses: Addresses
   writeList(named.tags, (name) => ({ name, url: TextHtml.tagUrl(publicUrl, name) }))
   JsonBytes.bytes(pieces.media)
   writeList(post.media, (media) => MediaJson.entity(media, addresses))
+  if (post.parts !== undefined && post.repostOf === null) {
+    JsonBytes.json(`,${JSON.stringify(PartsJson.ofStatus(post.parts, addresses)).slice(1, -1)}`)
+  }
   JsonBytes.bytes(pieces.account)
   return JsonBytes.finish()
 }
 
-/**
- * Begins with `application`, which only the author sees. The others are for features that Rookery does not support, and
- * for polls.
- */
-const rest = JSON.stringify({
-  application: null,
-  emojis: [],
-  card: null,
-  poll: null,
-  quote: null,
-  quote_approval: null
-}).slice(1, -1)
+/** `application`, which only the author sees, must follow the viewer state. `poll` has one place in all tails. */
+const makeTail = (more: object, end: string): Buffer =>
+  Buffer.from(
+    `${viewerStateJson},${
+      JSON.stringify({ application: null, emojis: [], poll: null, ...more }).slice(1, -1)
+    },"reblog":${end}`
+  )
 
-const plainTail = Buffer.from(`${viewerStateJson},${rest},"reblog":null}`)
-const repostTail = Buffer.from(`${viewerStateJson},${rest},"reblog":`)
+const plainTail = makeTail(PartsJson.statusDefaults, "null}")
+const repostTail = makeTail(PartsJson.statusDefaults, "")
+/** A post with parts has their keys in its head. So all posts still share their tails. */
+const tailBesideParts = makeTail({}, "null}")
 
 export const hasInteractions = ({ bookmarks, likes, reposts }: Post): boolean =>
   likes > 0 || reposts > 0 || bookmarks > 0
 
-export const tailOf = (isRepost: boolean): Buffer => isRepost ? repostTail : plainTail
+export const tailOf = (isRepost: boolean, hasParts = false): Buffer =>
+  isRepost ? repostTail : hasParts ? tailBesideParts : plainTail
 
 const pollField = '"poll":'
 const pollAt = plainTail.indexOf(`${pollField}null`) + pollField.length
 
 /** The tail of a post with a poll, as one viewer sees it now. */
-export const tailWithPoll = ({ id }: RenderedPost, poll: Poll, choices: ReadonlyArray<number> | undefined): Buffer =>
+export const tailWithPoll = (
+  { id, tail }: RenderedPost,
+  poll: Poll,
+  choices: ReadonlyArray<number> | undefined
+): Buffer =>
   Buffer.concat([
-    plainTail.subarray(0, pollAt),
+    tail.subarray(0, pollAt),
     Buffer.from(JSON.stringify(PollJson.entity(id, poll, choices))),
-    plainTail.subarray(pollAt + "null".length)
+    tail.subarray(pollAt + "null".length)
   ])
 
 export const render = (post: Post, username: string, addresses: Addresses): RenderedPost => {
-  const parts = TextTokens.parse(post.text)
-  const tags = TextTokens.tagsAmong(parts)
+  const tokens = TextTokens.parse(post.text)
+  const tags = TextTokens.tagsAmong(tokens)
   const { app, authorNo, id, pinned, replyToAuthor, repostOf, visibility } = post
   return {
     id,
@@ -247,7 +257,7 @@ export const render = (post: Post, username: string, addresses: Addresses): Rend
     post,
     username,
     tags,
-    head: headOf(post, username, { parts, tags }, addresses),
-    tail: tailOf(repostOf !== null)
+    head: headOf(post, username, { tokens, tags }, addresses),
+    tail: tailOf(repostOf !== null, post.parts !== undefined)
   }
 }

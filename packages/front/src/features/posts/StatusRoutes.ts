@@ -17,6 +17,7 @@ import { pollOf } from "../polls/PollInput.ts"
 import { statusAnswer, viewerOf } from "../RouteSteps.ts"
 import type { AuthorPages } from "../timelines/AuthorPages.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
+import * as PartsInput from "./PartsInput.ts"
 import * as PostChanges from "./PostChanges.ts"
 import * as ScheduledStatusRoutes from "./ScheduledStatusRoutes.ts"
 import { editPost } from "./StatusEdit.ts"
@@ -54,6 +55,7 @@ const create = (deps: Needs) =>
       const [ownAccount] = yield* deps.hydration.accounts([me.no])
       const input = StatusInput.withDefaults(yield* StatusInput.decodeStatus(request.fields), ownAccount?.row)
       const media = (yield* MediaInput.idsOf(input)) ?? []
+      const parts = yield* PartsInput.blobOf(input)
       const text = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, media.length > 0)
       const poll = yield* pollOf(input.poll, media.length > 0)
       const parentId = Input.idOf(input.in_reply_to_id)
@@ -69,7 +71,8 @@ const create = (deps: Needs) =>
         repostOf: null,
         mentions,
         app: AppId.make(request.identity!.appId),
-        ...(poll === null ? {} : { poll })
+        ...(poll === null ? {} : { poll }),
+        ...(parts === undefined ? {} : { parts })
       }
       if (input.scheduled_at) {
         return yield* ScheduledStatusRoutes.create(deps, me, {

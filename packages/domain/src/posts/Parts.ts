@@ -1,0 +1,58 @@
+/**
+ * Describes the optional content of a post. Stores, caches and messages carry it as a blob (PartsBlob.ts), so a new
+ * field needs no change there. docs/post-parts.md has the steps.
+ */
+import { Exit, Result, Schema } from "effect"
+import * as PartsBlob from "./PartsBlob.ts"
+
+/**
+ * One line for each field, as in `Schema.Struct`. Every field is optional by itself: do not use `Schema.optionalKey`.
+ * The key is stored, so never rename one, or use it for another type.
+ */
+const fields = {} satisfies Fields
+
+type Fields = Record<string, Schema.Codec<unknown, unknown>>
+
+type Values<F extends Fields> = object & { readonly [Key in keyof F]?: F[Key]["Type"] }
+
+/** Null removes a field. Undefined leaves it as it is. */
+type ChangesOf<F extends Fields> = object & { readonly [Key in keyof F]?: F[Key]["Type"] | null | undefined }
+
+export type Parts = Values<typeof fields>
+export type Changes = ChangesOf<typeof fields>
+
+interface Codec<F extends Fields> {
+  /** Returns the known fields. It leaves out one that fails its Schema, so that the post can still be shown. */
+  readonly read: (blob: PartsBlob.PartsBlob | undefined) => Values<F>
+  /** Fails with a sentence that names the field, if a value fails its Schema. */
+  readonly patchOf: (changes: ChangesOf<F>) => Result.Result<PartsBlob.Patch, string>
+}
+
+export const codecOf = <F extends Fields>(described: F): Codec<F> => {
+  const codecs = Object.entries(described).map(([key, schema]) => {
+    const json = Schema.toCodecJson(schema)
+    return { key, decode: Schema.decodeUnknownExit(json), encode: Schema.encodeUnknownResult(json) }
+  })
+  return {
+    read: (blob) => {
+      const stored = PartsBlob.toJson(blob)
+      return Object.fromEntries(codecs.flatMap(({ decode, key }) => {
+        const exit = Object.hasOwn(stored, key) ? decode(stored[key]) : undefined
+        return exit !== undefined && Exit.isSuccess(exit) ? [[key, exit.value]] : []
+      })) as Values<F>
+    },
+    patchOf: (changes) => {
+      const patch: Record<string, Schema.Json> = {}
+      for (const { encode, key } of codecs) {
+        const value: unknown = changes[key]
+        if (value === undefined) continue
+        const encoded = value === null ? Result.succeed(null) : encode(value)
+        if (Result.isFailure(encoded)) return Result.fail(`${key} is invalid: ${encoded.failure.message}`)
+        patch[key] = encoded.success
+      }
+      return Result.succeed(patch)
+    }
+  }
+}
+
+export const { patchOf, read }: Codec<typeof fields> = codecOf(fields)

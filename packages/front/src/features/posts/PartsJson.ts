@@ -1,0 +1,24 @@
+/**
+ * Turns the optional content of a post into keys of the client API (docs/post-parts.md). All viewers get the same
+ * JSON. Keys whose value is undefined are left out.
+ */
+import * as Parts from "@rookery/domain/posts/Parts"
+import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
+import type { Addresses } from "../../http/Addresses.ts"
+
+/** One line for each field: what a status, a version in its history and the `params` of a scheduled status show. */
+const shown = (_parts: Parts.Parts, _addresses: Addresses) => ({})
+
+/** Keys that every status has, with their values for a post without parts. */
+export const statusDefaults = { card: null, quote: null, quote_approval: null }
+
+/** Keeps a default unless the field has a value. */
+const over = (defaults: object) => (blob: PartsBlob | undefined, addresses: Addresses): object => {
+  if (blob === undefined) return defaults
+  const entries = Object.entries<unknown>(shown(Parts.read(blob), addresses))
+  return { ...defaults, ...Object.fromEntries(entries.filter(([, value]) => value !== undefined)) }
+}
+
+export const ofStatus = over(statusDefaults)
+export const ofVersion = over({ quote: null })
+export const ofScheduled = over({ quoted_status_id: null })
