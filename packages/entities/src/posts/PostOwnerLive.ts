@@ -15,11 +15,15 @@ import type { AuditInfo } from "@rookery/store/moderation/ModerationStore"
 import { type EditChange, PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Result, Semaphore } from "effect"
 import { Entity } from "effect/cluster"
+import type { ActorClients } from "../ActorClients.ts"
 import * as Invalidations from "../Invalidations.ts"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
+import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import * as OutboxSweeper from "../outbox/OutboxSweeper.ts"
-import type { Runner } from "../Runner.ts"
+import type { Runtime } from "../Runtime.ts"
 import type { InteractionBatches } from "./InteractionBatches.ts"
+
+type Needs = Runtime & ActorClients & NotificationDelivery.NotificationSignal & Pick<OutboxClaims, "outboxDue">
 
 const staleMax = 5
 
@@ -51,7 +55,7 @@ const voteRefusals = {
   Own: "Validation failed: You cannot vote in your own polls"
 }
 
-export const PostOwnerLive = (runner: Runner, interactions: InteractionBatches) =>
+export const PostOwnerLive = (runner: Needs, interactions: InteractionBatches) =>
   PostOwner.toLayer(
     Effect.gen(function*() {
       const { entityId } = yield* Entity.CurrentAddress
