@@ -80,7 +80,7 @@ const bytesMax = 64 * 1024 * 1024
 
 /**
  * Maximum age of a cached set, in milliseconds. A mute that expires ends here up to this much later. A front that
- * missed a message drops all sets (../Invalidations.ts). Home timelines check blocks and mutes on their own.
+ * missed a message drops all sets (cache/Invalidations.ts). Home timelines check blocks and mutes on their own.
  */
 const knownMillis = 30_000
 
