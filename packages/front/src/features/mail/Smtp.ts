@@ -1,6 +1,7 @@
 /** Sends mails to a mail server over SMTP. */
 import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
 import { Effect, Schema } from "effect"
+import { isIP } from "node:net"
 import { createTransport } from "nodemailer"
 
 export interface MailSettings {
@@ -8,6 +9,8 @@ export interface MailSettings {
   readonly smtpUrl: string
   /** The sender, such as `Rookery <no-reply@example.org>`. */
   readonly from: string | { readonly name: string; readonly address: string }
+  /** The host of the server's public URL, with which it greets. By default the name of this machine. */
+  readonly host?: string
 }
 
 export interface Mail {
@@ -24,14 +27,37 @@ export class MailFailed extends Schema.TaggedError<MailFailed>()("MailFailed", {
   isFinal: Schema.Boolean
 }) {}
 
-const loopback = new Set(["localhost", "127.0.0.1", "[::1]"])
+const isLoopback = (host: string): boolean =>
+  host.toLowerCase() === "localhost" || host === "::1" || (isIP(host) === 4 && host.startsWith("127."))
+
+const withoutBrackets = (host: string): string => host.replace(/^\[|\]$/g, "")
+
+/** RFC 5321, 4.1.3. */
+const greetingOf = (host: string): string => {
+  const family = isIP(host)
+  return family === 0 ? host : family === 4 ? `[${host}]` : `[IPv6:${host}]`
+}
 
 /** Maximum time for each step of a delivery, in milliseconds. */
 const stepMillisMax = 15_000
 
-/** SMTP codes from 500 are final, except those that say that our settings are wrong: an operator may correct them. */
-const isFinal = ({ code, responseCode }: { readonly code?: string; readonly responseCode?: number }): boolean =>
-  code === "EENVELOPE" && responseCode !== undefined && responseCode >= 500
+/** Enhanced status codes (RFC 3463, 7505) that say that the recipient does not exist, or takes no mail. */
+const badRecipient = /^5\.(1\.(1|2|3|6|10)|2\.1)$/
+/** For servers without such codes, such as Exim. */
+const badRecipientText = /unknown user|user unknown|no such (user|mailbox)|unrouteable address/i
+
+/**
+ * Only a refusal of the recipient is final. Servers also answer `RCPT TO` with codes from 500 if they refuse our
+ * sender, want a login or do not relay for us, and an operator may correct that.
+ */
+const isFinal = ({ command, response = "" }: { readonly command?: string; readonly response?: string }): boolean => {
+  if (command !== "RCPT TO" || !response.startsWith("5") || /sender (address|verify)/i.test(response)) return false
+  const enhanced = /^5[0-9]{2}[ -](5\.[0-9]{1,3}\.[0-9]{1,3})/.exec(response)?.[1]
+  return enhanced === undefined ? badRecipientText.test(response) : badRecipient.test(enhanced)
+}
+
+const failureOf = (error: unknown): MailFailed =>
+  new MailFailed({ reason: String(error), isFinal: isFinal(error as object) })
 
 /** Splits `Name <address>`. As one text, a name such as `Birds, Inc.` would be read as a list of senders. */
 const senderOf = (from: MailSettings["from"]): MailSettings["from"] => {
@@ -48,18 +74,20 @@ const badAddress = new MailFailed({
   isFinal: true
 })
 
-/**
- * Returns a function that sends one mail. A password is only sent over TLS, unless the mail server runs on this
- * machine.
- */
-export const make = ({ from, smtpUrl }: MailSettings) => {
+/** A password is only sent over TLS, unless the mail server runs on this machine. */
+const transportOf = ({ host: ownHost, smtpUrl }: MailSettings) => {
   const { hostname, password, port, protocol, username } = new URL(smtpUrl)
+  const host = withoutBrackets(hostname)
   const isSecure = protocol === "smtps:"
-  const transport = createTransport({
-    host: hostname.replace(/^\[|\]$/g, ""),
+  return createTransport({
+    host,
     port: port === "" ? (isSecure ? 465 : 587) : Number(port),
     secure: isSecure,
-    requireTLS: !isSecure && username !== "" && !loopback.has(hostname),
+    // A server on this machine usually offers TLS with a self-signed certificate, and may want it before a login.
+    ...(isLoopback(host)
+      ? { opportunisticTLS: true, tls: { rejectUnauthorized: false } }
+      : { requireTLS: !isSecure && username !== "" }),
+    ...(ownHost === undefined ? {} : { name: greetingOf(withoutBrackets(ownHost)) }),
     ...(username === "" ? {} : { auth: { user: decodeURIComponent(username), pass: decodeURIComponent(password) } }),
     connectionTimeout: stepMillisMax,
     greetingTimeout: stepMillisMax,
@@ -67,12 +95,22 @@ export const make = ({ from, smtpUrl }: MailSettings) => {
     disableFileAccess: true,
     disableUrlAccess: true
   })
+}
+
+/** Connects, greets, starts TLS and logs in as for a mail, but sends none. */
+export const verify = (settings: MailSettings): Effect.Effect<void, MailFailed> =>
+  Effect.asVoid(Effect.tryPromise({ try: () => transportOf(settings).verify(), catch: failureOf }))
+
+/** Returns a function that sends one mail. */
+export const make = (settings: MailSettings) => {
+  const { from } = settings
+  const transport = transportOf(settings)
   const headers = { "Auto-Submitted": "auto-generated" }
   const named = (server?: string) => typeof from === "string" ? from : { ...from, name: server ?? from.name }
   return ({ server, subject, text, to }: Mail): Effect.Effect<void, MailFailed> =>
     !EmailAddress.isValid(to) ? Effect.fail(badAddress) : Effect.tryPromise({
       try: () =>
         transport.sendMail({ from: senderOf(named(server)), to: { name: "", address: to }, subject, text, headers }),
-      catch: (error) => new MailFailed({ reason: String(error), isFinal: isFinal(error as object) })
+      catch: failureOf
     })
 }
