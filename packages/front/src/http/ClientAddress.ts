@@ -31,6 +31,12 @@ const listOf = (networks: ReadonlyArray<string>): BlockList => {
 export const unmapIpv4 = (address: string): string =>
   address.startsWith("::ffff:") && address.includes(".") ? address.slice(7) : address
 
+/** Some proxies, such as Azure's, write `1.2.3.4:5678` and `[2001:db8::1]:5678`. */
+const withoutPort = (hop: string): string => {
+  const found = /^(?:([0-9.]{7,15}):[0-9]{1,5}|\[([0-9A-Fa-f:.]{2,45})\](?::[0-9]{1,5})?)$/.exec(hop)
+  return found?.[1] ?? found?.[2] ?? hop
+}
+
 const knownAddressesMax = 1_000
 
 /**
@@ -63,7 +69,7 @@ export const make = (trusted: ReadonlyArray<string>): ClientAddress => {
     if (header === undefined || !isProxy(address)) return address
     const hops = String(header).split(",").slice(-hopsMax)
     for (let hop = hops.pop(); hop !== undefined && isProxy(address); hop = hops.pop()) {
-      const next = unmapIpv4(hop.trim())
+      const next = unmapIpv4(withoutPort(hop.trim()))
       if (isIP(next) === 0) break
       address = next
     }

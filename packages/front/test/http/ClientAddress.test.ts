@@ -20,4 +20,18 @@ describe("a client's address", () => {
     assert.strictEqual(ClientAddress.networkOf("::1"), "0:0:0:0")
     assert.strictEqual(ClientAddress.networkOf("203.0.113.1"), "203.0.113.1")
   })
+
+  it("may come with a port", () => {
+    const addressOf = ClientAddress.make(["10.0.0.0/8"])
+    for (const [header, address] of [
+      ["203.0.113.1:50123", "203.0.113.1"],
+      ["1.1.1.1, 203.0.113.1:1, 10.0.0.2:443", "203.0.113.1"],
+      ["[2001:db8::1]:50123", "2001:db8::1"],
+      ["[2001:db8::1]", "2001:db8::1"],
+      ["[::ffff:203.0.113.1]:80", "203.0.113.1"],
+      ["2001:db8::1:443", "2001:db8::1:443"],
+      ["999.0.113.1:80", "10.0.0.1"],
+      ["203.0.113.1:http", "10.0.0.1"]
+    ]) assert.strictEqual(addressOf(requestFrom("10.0.0.1", header)), address)
+  })
 })

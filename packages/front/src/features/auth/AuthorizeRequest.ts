@@ -115,21 +115,24 @@ const judge = (app: OAuthApp, redirectUri: string, target: RedirectUri.Target, i
   return { _tag: "Refused", ...problem, back: { location: backTo(redirectUri, state, answer), target } }
 }
 
+/** A parameter without a value counts as left out (RFC 6749, 3.1). A program may still expect its empty state back. */
+const withoutEmpty = (fields: Fields): Fields =>
+  Object.fromEntries(Object.entries(fields).filter(([name, value]) => value !== "" || name === "state"))
+
 /** Reads and checks the request. Every step of the page does this again, since the fields come from the browser. */
 export const read = (
   deps: Pick<Deps, "registry" | "settings">,
   fields: Fields
 ): Effect.Effect<Outcome, ApiError | StoreError> =>
   Effect.gen(function*() {
-    const input = yield* decode(fields)
+    const input = yield* decode(withoutEmpty(fields))
     const app = yield* Clients.find(deps, input.client_id ?? "")
     if (app === undefined) {
       return refused("invalid_client", "Client authentication failed due to unknown client.")
     }
     const { redirect_uri: redirectUri = "" } = input
-    // Compare exactly: looser rules have let attackers steal codes. Check the rule again too, since older registrations
-    // had a weaker one.
-    const target = app.redirectUris.includes(redirectUri)
+    // Check the rule again, since older registrations had a weaker one.
+    const target = RedirectUri.isAmong(app.redirectUris, redirectUri)
       ? RedirectUri.targetOf(redirectUri, deps.settings.publicUrl)
       : undefined
     if (target === undefined) {

@@ -3,8 +3,9 @@ import type { OAuthApp } from "@rookery/store/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { timingSafeEqual } from "node:crypto"
+import { unescape } from "node:querystring"
 import type { Deps } from "../../Deps.ts"
-import { type ApiError, oauthError, unavailable } from "../../http/Errors.ts"
+import { ApiError, oauthError, unavailable } from "../../http/Errors.ts"
 import type { Request } from "../../http/Route.ts"
 import * as Scopes from "./Scopes.ts"
 import * as Secrets from "./Secrets.ts"
@@ -18,22 +19,40 @@ interface ClientFields {
   readonly client_secret?: string
 }
 
-/** Returns the client's id and secret, from the fields or from HTTP Basic. */
-const clientOf = (request: Request, fields: ClientFields): readonly [id: string, secret: string] => {
+/** Returns the id and the secret in HTTP Basic. Clients may encode them as in a URL (RFC 6749, 2.3.1). */
+const basicOf = (request: Request): readonly [id: string, secret: string] | undefined => {
   const basic = /^basic +([A-Za-z0-9+/=_-]+) *$/i.exec(request.headers.authorization ?? "")
-  if (fields.client_id !== undefined || basic === null) return [fields.client_id ?? "", fields.client_secret ?? ""]
-  const [id = "", ...secret] = Buffer.from(basic[1]!, "base64").toString("utf8").replaceAll("\0", "").split(":")
-  return [id, secret.join(":")]
+  if (basic === null) return undefined
+  const [id = "", ...secret] = Buffer.from(basic[1]!, "base64").toString("utf8").split(":")
+  const decode = (text: string) => unescape(text).replaceAll("\0", "")
+  return [decode(id), decode(secret.join(":"))]
+}
+
+/** Returns the client's id and secret. With HTTP Basic, many clients repeat their id in the fields. */
+const clientOf = (basic: ReturnType<typeof basicOf>, fields: ClientFields): readonly [id: string, secret: string] => {
+  const { client_id: id = "", client_secret: secret = "" } = fields
+  return basic !== undefined && (id === "" || (id === basic[0] && secret === "")) ? basic : [id, secret]
 }
 
 export const sameHash = (a: string, b: string): boolean =>
   a.length === b.length && timingSafeEqual(Buffer.from(a), Buffer.from(b))
 
+/** @public */
 export const invalidClient = oauthError(
   401,
   "invalid_client",
   "Client authentication failed due to unknown client or a wrong secret."
 )
+
+/** The challenge names the scheme that the client used (RFC 6749, 5.2). */
+const invalidBasicClient = new ApiError({
+  status: invalidClient.status,
+  error: invalidClient.error,
+  description: invalidClient.description!,
+  headers: ["www-authenticate", 'Basic realm="Rookery"']
+})
+
+export const isInvalidClient = (error: unknown): boolean => error === invalidClient || error === invalidBasicClient
 
 /** Finds an app. Fails with 503 if it was registered in a datacenter that is unreachable. */
 export const find = (deps: Needs, clientId: string): Effect.Effect<OAuthApp | undefined, ApiError | StoreError> =>
@@ -51,19 +70,20 @@ export const find = (deps: Needs, clientId: string): Effect.Effect<OAuthApp | un
         )
     )
 
-/** Returns the calling program if its secret is right. Fails with `invalidClient` otherwise. */
+/** Returns the calling program if its secret is right. Fails with `invalid_client` otherwise. */
 export const authenticate = (
   deps: Needs,
   request: Request,
   fields: ClientFields
 ): Effect.Effect<OAuthApp, ApiError | StoreError> => {
-  const [id, secret] = clientOf(request, fields)
+  const basic = basicOf(request)
+  const [id, secret] = clientOf(basic, fields)
   return Effect.flatMap(
     find(deps, id),
     (app) =>
       app !== undefined && sameHash(app.secretHash, Secrets.digest(secret))
         ? Effect.succeed(app)
-        : Effect.fail(invalidClient)
+        : Effect.fail(basic === undefined ? invalidClient : invalidBasicClient)
   )
 }
 

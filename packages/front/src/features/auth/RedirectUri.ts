@@ -73,3 +73,13 @@ export const isWebsite = (text: string): boolean => {
   const protocol = parsed(text)?.protocol
   return protocol === "https:" || protocol === "http:"
 }
+
+const withoutLoopbackPort = (uri: string): string =>
+  uri.replace(/^(http:\/\/(?:127\.0\.0\.1|\[::1\]|localhost)):[0-9]{1,5}(?=[/?]|$)/, "$1")
+
+/**
+ * Whether a program registered `uri`. It compares exactly, since looser rules have let attackers steal codes. Only the
+ * port on the person's own machine may differ: a program there takes any that is free (RFC 8252, 7.3).
+ */
+export const isAmong = (registered: ReadonlyArray<string>, uri: string): boolean =>
+  registered.map(withoutLoopbackPort).includes(withoutLoopbackPort(uri))

@@ -169,7 +169,7 @@ const revoke = (deps: Needs) => route("POST", "/oauth/revoke", open, (request) =
     const fields = yield* decodeRevoke(request.fields)
     const app = yield* Effect.mapError(
       Clients.authenticate(deps, request, fields),
-      (error) => error === Clients.invalidClient ? notYourToken : error
+      (error) => Clients.isInvalidClient(error) ? notYourToken : error
     )
     if (fields.token === undefined) {
       return yield* Effect.fail(oauthError(400, "invalid_request", "Missing required parameter: token."))
