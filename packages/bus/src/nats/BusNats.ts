@@ -16,7 +16,7 @@ import * as Envelope from "./Envelope.ts"
 import * as SequenceNumbers from "./SequenceNumbers.ts"
 
 export interface NatsOptions {
-  /** `nats://host:port` or `nats://user:password@host:port`, also several separated by commas. */
+  /** One URL or several, as `NatsUrl` reads them. */
   readonly url: string
   /** Shown by the server. */
   readonly name: string

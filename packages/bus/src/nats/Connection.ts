@@ -1,18 +1,22 @@
 /** Opens connections to NATS. They reconnect forever, and late writes to a closed socket do not crash the process. */
-import { connect, type NatsConnection } from "@nats-io/transport-node"
+import { AuthorizationError, connect, type NatsConnection } from "@nats-io/transport-node"
+import * as NatsUrl from "@rookery/domain/servers/NatsUrl"
+import * as UrlParts from "@rookery/domain/servers/UrlParts"
 import * as Logs from "@rookery/observe/Logs"
 import { Effect, type Scope } from "effect"
+import { isIP } from "node:net"
+import { checkServerIdentity, type PeerCertificate } from "node:tls"
 import * as EndedSockets from "./EndedSockets.ts"
 
 export interface ConnectionOptions {
-  /** `nats://host:port`, or several separated by commas. `user:password@` in the first one applies to all. */
+  /** One URL or several, as `NatsUrl` reads them. */
   readonly url: string
   /** Shown by the server. */
   readonly name: string
-  /** Overrides the user in `url`. */
+  /** Overrides the login in `url`. */
   readonly user?: string | undefined
   readonly password?: string | undefined
-  /** Paths of PEM files. */
+  /** Paths of PEM files. If it is set, TLS is required. */
   readonly tls?: {
     readonly ca?: string | undefined
     readonly cert?: string | undefined
@@ -23,47 +27,61 @@ export interface ConnectionOptions {
 
 /** Milliseconds. */
 const connectMillisMax = 5_000
+const connectMillisMaxOfSeveral = 2_000
 const closeMillisMax = 2_000
 export const reconnectWaitMillis = 250
 const pingMillis = 5_000
 
-/** Separates the user from the URL, since the client does not accept it there. */
-const split = (url: string) => {
-  const found = /^([a-z+-]+:\/\/)?([^/@]*)@/i.exec(url)
-  const [user, password] = (found?.[2] ?? "").split(":").map(decodeURIComponent)
-  return {
-    servers: url.split(",").map((server) => server.replace(/^([a-z+-]+:\/\/)?[^/@]*@/i, "$1")),
-    user: user === "" ? undefined : user,
-    password
-  }
+/**
+ * The client gives Node no name for a server that it reaches by an IP address, and Node then expects a certificate for
+ * `localhost`. So accept one for the configured addresses too.
+ */
+const identityCheck = ({ addresses }: NatsUrl.NatsUrl) => (name: string, certificate: PeerCertificate) => {
+  const ips = name === "localhost" ? addresses.map(({ host }) => host).filter((host) => isIP(host) !== 0) : []
+  const errors = [...ips, name].map((host) => checkServerIdentity(host, certificate))
+  return errors.includes(undefined) ? undefined : errors[0]
 }
 
-const tlsOf = (tls: ConnectionOptions["tls"]) =>
-  tls === undefined ? {} : {
+/** Without the option `tls`, the client uses TLS if the server offers it, whatever the URL says. */
+const tlsOf = (url: NatsUrl.NatsUrl, files: ConnectionOptions["tls"]) =>
+  files === undefined && !url.requiresTls ? {} : {
     tls: {
-      ...(tls.ca === undefined ? {} : { caFile: tls.ca }),
-      ...(tls.cert === undefined ? {} : { certFile: tls.cert }),
-      ...(tls.key === undefined ? {} : { keyFile: tls.key })
+      ...(files?.ca === undefined ? {} : { caFile: files.ca }),
+      ...(files?.cert === undefined ? {} : { certFile: files.cert }),
+      ...(files?.key === undefined ? {} : { keyFile: files.key }),
+      ...{ checkServerIdentity: identityCheck(url) }
     }
   }
 
-const open = (options: ConnectionOptions): Promise<NatsConnection> => {
-  const { password, servers, user } = split(options.url)
-  const login = { user: options.user ?? user, pass: options.password ?? password }
-  return connect({
-    servers,
+const logIn = (options: ConnectionOptions, url: NatsUrl.NatsUrl, login: NatsUrl.Login | undefined) =>
+  connect({
+    servers: url.addresses.map(UrlParts.format),
     name: options.name,
-    timeout: connectMillisMax,
+    // The client tries one server after the other, so one that is silent must not use up all the time.
+    timeout: url.addresses.length === 1 ? connectMillisMax : connectMillisMaxOfSeveral,
     maxReconnectAttempts: -1,
     reconnectTimeWait: reconnectWaitMillis,
     reconnectJitter: reconnectWaitMillis,
+    reconnectJitterTLS: reconnectWaitMillis,
     pingInterval: pingMillis,
     // A server that comes back may not know its users yet.
     ignoreAuthErrorAbort: true,
-    ...(login.user === undefined ? {} : { user: login.user, pass: login.pass ?? "" }),
+    ...(login === undefined || "token" in login ? login : { user: login.user, pass: login.password }),
     ...(options.inboxPrefix === undefined ? {} : { inboxPrefix: options.inboxPrefix }),
-    ...tlsOf(options.tls)
+    ...tlsOf(url, options.tls)
   })
+
+const open = async (options: ConnectionOptions): Promise<NatsConnection> => {
+  const url = NatsUrl.parse(options.url)
+  if (url === undefined) throw new Error("the URL of NATS is not valid")
+  const login = options.user === undefined ? url.login : { user: options.user, password: options.password ?? "" }
+  try {
+    return await logIn(options, url, login)
+  } catch (cause) {
+    if (!(cause instanceof AuthorizationError && login !== undefined && "token" in login)) throw cause
+    // A user without a password looks like a token in a URL.
+    return await logIn(options, url, { user: login.token, password: "" })
+  }
 }
 
 const close = (connection: NatsConnection) =>

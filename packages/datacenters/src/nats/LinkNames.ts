@@ -51,7 +51,9 @@ export const readerPermissions = (origin: string, reader: string): Permissions =
     ...consumers(reader).flatMap(({ name }) => [
       api(origin, "INFO", name),
       api(origin, "MSG.NEXT", name),
-      `$JS.ACK.${stream}.${name}.>`
+      `$JS.ACK.${stream}.${name}.>`,
+      // Newer servers put the domain and a hash of the account first: 2.14 with the feature flag `js_ack_fc_v2`.
+      `$JS.ACK.${origin}.*.${stream}.${name}.>`
     ])
   ],
   subscribe: [`${inboxPrefix(reader)}.>`]

@@ -13,7 +13,7 @@ import * as OwnStream from "./OwnStream.ts"
 import * as Puller from "./Puller.ts"
 
 export interface LinksNatsOptions {
-  /** URL of the NATS server in this datacenter. */
+  /** URL of the NATS server in this datacenter, or of the servers of its cluster. */
   readonly url: string
   /** Shown by the server. */
   readonly name: string

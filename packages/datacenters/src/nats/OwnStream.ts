@@ -27,6 +27,8 @@ export interface StreamOptions {
   readonly keepMillis: number
   /** Maximum size of the stream. Beyond it, the oldest messages are deleted. */
   readonly bytesMax: number
+  /** Servers of a NATS cluster that store the stream. If undefined, a new stream has one, and others keep theirs. */
+  readonly replicas?: number | undefined
 }
 
 export const streamDefaults = { keepMillis: 72 * 3_600_000, bytesMax: 2 * 1_024 ** 3 }
@@ -40,7 +42,8 @@ const publishesAtOnce = 64
 
 const fail = (reason: string) => (cause: unknown) => new LinkError({ reason, cause })
 
-const makeStream = async (manager: JetStreamManager, options: StreamOptions): Promise<void> => {
+/** Returns the number of replicas that the stream has. */
+const makeStream = async (manager: JetStreamManager, options: StreamOptions): Promise<number> => {
   const config = {
     subjects: [...linkNames.streamSubjects],
     storage: StorageType.File,
@@ -54,10 +57,15 @@ const makeStream = async (manager: JetStreamManager, options: StreamOptions): Pr
     if (cause instanceof JetStreamApiError && cause.status === 404) return undefined
     throw cause
   })
-  if (found === undefined) await manager.streams.add({ name: linkNames.stream, ...config })
-  else if (found.config.max_age !== config.max_age || found.config.max_bytes !== config.max_bytes) {
+  if (found === undefined) {
+    const replicas = options.replicas ?? 1
+    await manager.streams.add({ name: linkNames.stream, ...config, num_replicas: replicas })
+    return replicas
+  }
+  if (found.config.max_age !== config.max_age || found.config.max_bytes !== config.max_bytes) {
     await manager.streams.update(linkNames.stream, config)
   }
+  return found.config.num_replicas
 }
 
 /**
@@ -98,12 +106,22 @@ export const make = (
     const client = jetstream(connection, { timeout: callMillisMax })
     const ensure = Effect.tryPromise({
       try: async () => {
-        await makeStream(manager, options)
+        const replicas = await makeStream(manager, options)
         for (const reader of readers) await makeConsumers(manager, reader, options)
+        return replicas
       },
       catch: fail("the stream of this datacenter cannot be created")
     })
+    // A step of its own, so that messages still flow if the cluster has too few servers. Consumers follow the stream.
+    const replicate = (present: number) => {
+      const { replicas = present } = options
+      return replicas === present ? Effect.void : Effect.tryPromise({
+        try: () => manager.streams.update(linkNames.stream, { num_replicas: replicas }),
+        catch: fail(`the stream of this datacenter cannot get ${replicas} replicas`)
+      })
+    }
     yield* ensure.pipe(
+      Effect.flatMap(replicate),
       Effect.catchCause((cause) => Effect.logWarning(Logs.names.linkBroken, cause)),
       Effect.repeat(Schedule.jittered(Schedule.spaced(checkMillis))),
       Effect.forkScoped

@@ -27,11 +27,22 @@ export interface NatsLinks {
    * that refuses connections.
    */
   readonly leafAdvertise: string
-  /** Host and port of the leaf connection to each other datacenter. */
+  /** Host and port of the leaf connection to each other datacenter. For a cluster, several, separated by commas. */
   readonly leafRemotes: Readonly<Record<string, string>>
+  /** If the datacenter has several servers. Each of them gets a configuration of its own. */
+  readonly cluster?: {
+    /** Differs for each server, and never changes. */
+    readonly serverName: string
+    /** Host and port where the other servers of this datacenter connect. */
+    readonly listen: string
+    /** That address of all of them. */
+    readonly routes: ReadonlyArray<string>
+    /** The same for all of them. */
+    readonly password: string
+  }
   /** User for connections to the bus without a login. If undefined, a login is required. */
   readonly busUser?: { readonly user: string; readonly password: string }
-  /** Paths of PEM files, for clients and for leaf connections. */
+  /** Paths of PEM files, for clients, for leaf connections and within the cluster. */
   readonly tls?: { readonly cert: string; readonly key: string; readonly ca: string }
 }
 
@@ -66,13 +77,25 @@ const accountBlock = (links: NatsLinks, origin: string): string => {
 const tlsBlock = ({ ca, cert, key }: NonNullable<NatsLinks["tls"]>): string =>
   `tls { cert_file: ${quote(cert)}, key_file: ${quote(key)}, ca_file: ${quote(ca)}, verify: true }`
 
-const remoteLine = (links: NatsLinks, origin: string, address: string): string => {
+const remoteLine = (links: NatsLinks, origin: string, addresses: string): string => {
   const password = links.passwords[origin]?.[links.own] ?? ""
   const login = [linkNames.user(origin, links.own), password].map(encodeURIComponent).join(":")
   const scheme = links.tls === undefined ? "nats-leaf" : "tls"
   const tls = links.tls === undefined ? "" : `, ${tlsBlock(links.tls)}`
-  return `    { url: ${quote(`${scheme}://${login}@${address}`)}, account: ${linkNames.account(origin)}${tls} }`
+  const urls = addresses.split(",").map((address) => `${scheme}://${login}@${address}`)
+  return `    { urls: ${list(urls)}, account: ${linkNames.account(origin)}${tls} }`
 }
+
+const clusterLines = ({ cluster, own, tls }: NatsLinks): ReadonlyArray<string> =>
+  cluster === undefined ? [] : [
+    "cluster {",
+    `  name: ${quote(own)}`,
+    `  listen: ${quote(cluster.listen)}`,
+    `  authorization { user: "route", password: ${quote(cluster.password)} }`,
+    `  routes: ${list(cluster.routes.map((route) => `nats://route:${encodeURIComponent(cluster.password)}@${route}`))}`,
+    ...(tls === undefined ? [] : [`  ${tlsBlock(tls)}`]),
+    "}"
+  ]
 
 /** Returns the text of the configuration file. It contains passwords. `storeFolder` is JetStream's data folder. */
 export const make = (links: NatsLinks, storeFolder: string): string => {
@@ -81,7 +104,8 @@ export const make = (links: NatsLinks, storeFolder: string): string => {
     ? []
     : [`  BUS { users: [ { user: ${quote(busUser.user)}, password: ${quote(busUser.password)} } ] }`]
   return [
-    `server_name: ${quote(links.own)}`,
+    `server_name: ${quote(links.cluster?.serverName ?? links.own)}`,
+    ...clusterLines(links),
     `jetstream { domain: ${links.own}, store_dir: ${quote(storeFolder)} }`,
     "accounts {",
     ...bus,
