@@ -6,6 +6,7 @@ import { oldNamesOf, warnOnce } from "@rookery/observe/OldNames"
 import { Config, Effect, Option, Schema } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import * as LinkCredentials from "./LinkCredentials.ts"
+import { roleKindOf } from "./MediaSettings.ts"
 import { type Setting, withoutPassword } from "./Setting.ts"
 import { type Settings, settings } from "./Settings.ts"
 import * as TlsFiles from "./TlsFiles.ts"
@@ -92,10 +93,16 @@ const crossProblems = (values: Settings): Array<Problem> => [...lockProblems(val
 /** S3 needs a bucket and credentials. */
 const mediaProblems = (values: Settings): Array<Problem> => {
   if (values.mediaStore === "folder") return []
-  const needed = ["s3Bucket", "s3AccessKeyId", "s3SecretAccessKey"] as const
-  return needed.filter((key) => (values[key] ?? "") === "").map((key) =>
-    problem(settings[key].name, "", `${settings[key].allowed}, since ${settings.mediaStore.name} is s3`)
-  )
+  const needed = roleKindOf(values) === undefined
+    ? ["s3Bucket", "s3AccessKeyId", "s3SecretAccessKey"] as const
+    : ["s3Bucket"] as const
+  return needed.filter((key) => (values[key] ?? "") === "").map((key) => {
+    const { allowed, name } = settings[key]
+    const otherwise = key === "s3AccessKeyId"
+      ? `. For the role of an EC2 instance, set ${settings.s3InstanceRole.name}`
+      : ""
+    return problem(name, "", `${allowed}, since ${settings.mediaStore.name} is s3${otherwise}`)
+  })
 }
 
 const lockProblems = (values: Settings): Array<Problem> => {

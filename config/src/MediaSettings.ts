@@ -1,5 +1,5 @@
 /** Settings for pictures: where they are stored, and how large they may be. */
-import { boolean, integer, oneOf, path, secret, text, url } from "./Setting.ts"
+import { boolean, integer, oneOf, optional, path, secret, type Setting, text, url } from "./Setting.ts"
 
 const word = (name: string, doc: string, fallback = "") =>
   text(name, {
@@ -9,6 +9,9 @@ const word = (name: string, doc: string, fallback = "") =>
     pattern: /^[A-Za-z0-9._+=-]+$/,
     lengthMax: 255
   })
+
+/** Characters. Amazon promises no limit; its tokens usually have under 4,096. */
+const tokenMax = 16_384
 
 export const media = {
   mediaStore: oneOf("MEDIA_STORE", ["folder", "s3"], {
@@ -39,11 +42,53 @@ export const media = {
   s3Region: word("S3_REGION", "Region of the S3 service", "us-east-1"),
   s3AccessKeyId: word(
     "S3_ACCESS_KEY_ID",
-    "Access key of the S3 service. It must allow reading, writing and deleting objects"
+    "Access key of the S3 service. It must allow reading, writing and deleting objects. Leave it out to use a role"
   ),
   s3SecretAccessKey: secret("S3_SECRET_ACCESS_KEY", "Secret of the access key"),
+  s3SessionToken: secret("S3_SESSION_TOKEN", "Session token, if the access key is a temporary one", tokenMax),
   s3PathStyle: boolean("S3_PATH_STYLE", {
     fallback: false,
     doc: "Whether the bucket is in the path of URLs instead of the host name. Most self-hosted S3 services need this"
   })
+}
+
+/** A platform sets these for all its programs, also for a Rookery without S3. So almost any text is allowed. */
+const line = (name: string, doc: string, fallback = ""): Setting<string> =>
+  text(name, { fallback, doc, allowed: "one line", pattern: /^\P{Cc}+$/u, lengthMax: 4_096 })
+
+const announced = (name: string, doc: string): Setting<string | undefined> => optional(line(name, doc), "")
+
+/** All but the first have the names that Amazon's platforms set. */
+export const roles = {
+  s3InstanceRole: boolean("S3_INSTANCE_ROLE", {
+    fallback: false,
+    doc: "Whether to ask the metadata service of an EC2 instance for the credentials of its role"
+  }),
+  awsMetadataEndpoint: announced("AWS_EC2_METADATA_SERVICE_ENDPOINT", "URL of that service. Default: its IPv4 address"),
+  awsRoleArn: announced("AWS_ROLE_ARN", "The role to assume with a web identity"),
+  awsWebIdentityTokenFile: announced("AWS_WEB_IDENTITY_TOKEN_FILE", "The file with the token of the web identity"),
+  awsRoleSessionName: line("AWS_ROLE_SESSION_NAME", "The name under which Amazon logs the use of that role", "rookery"),
+  awsStsEndpoint: announced(
+    "AWS_ENDPOINT_URL_STS",
+    "URL of STS, which checks the token. Default: Amazon's in S3_REGION"
+  ),
+  awsContainerPath: announced("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI", "Path of the credentials at the agent of ECS"),
+  awsContainerUrl: announced("AWS_CONTAINER_CREDENTIALS_FULL_URI", "URL of the credentials of a container"),
+  awsContainerToken: secret("AWS_CONTAINER_AUTHORIZATION_TOKEN", "Authorization header for that URL", tokenMax),
+  awsContainerTokenFile: announced(
+    "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE",
+    "A file with that header, which wins over it"
+  )
+}
+
+type Values<Group> = { readonly [K in keyof Group]: Group[K] extends Setting<infer A> ? A : never }
+
+/** Which kind of role gives the credentials for S3. Undefined if any part of an access key is set, or no role is. */
+export const roleKindOf = (
+  given: Values<typeof media & typeof roles>
+): "web identity" | "container" | "instance" | undefined => {
+  if (given.s3AccessKeyId !== "" || (given.s3SecretAccessKey ?? given.s3SessionToken) !== undefined) return undefined
+  if (given.awsRoleArn !== undefined && given.awsWebIdentityTokenFile !== undefined) return "web identity"
+  if ((given.awsContainerPath ?? given.awsContainerUrl) !== undefined) return "container"
+  return given.s3InstanceRole ? "instance" : undefined
 }

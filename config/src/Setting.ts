@@ -112,13 +112,13 @@ export const path: typeof text = (name, about) => {
 }
 
 /** A password or key. Optional. */
-export const secret = (name: string, doc: string): Setting<Redacted.Redacted | undefined> => ({
+export const secret = (name: string, doc: string, lengthMax = 512): Setting<Redacted.Redacted | undefined> => ({
   name,
   doc,
   isSecret: true,
   fallback: undefined,
-  allowed: "1 to 512 characters in one line",
-  read: (text) => /^\P{Cc}{1,512}$/u.test(text) ? Redacted.make(text) : undefined,
+  allowed: `1 to ${lengthMax} characters in one line`,
+  read: (text) => /^\P{Cc}+$/u.test(text) && Array.from(text).length <= lengthMax ? Redacted.make(text) : undefined,
   show: () => ""
 })
 

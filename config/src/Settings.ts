@@ -5,7 +5,8 @@ import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
 import type { Types } from "effect"
 import { isIP } from "node:net"
 import { logs } from "./LogSettings.ts"
-import { media } from "./MediaSettings.ts"
+import { media, roles } from "./MediaSettings.ts"
+import { natsStreamReplicas, natsUrl, redisUrl } from "./ServerSettings.ts"
 import { boolean, fraction, integer, list, optional, origin, path, prime, type Setting, text, url } from "./Setting.ts"
 
 const hostPattern = /^[A-Za-z0-9.:_-]+$/
@@ -186,14 +187,8 @@ const dependencies = {
     example: "postgres://user:password@host:5432/rookery",
     doc: "URL of the Postgres server. Default: an embedded server"
   }),
-  redisUrl: url("REDIS_URL", ["redis:", "rediss:"], {
-    example: "redis://host:6379",
-    doc: "URL of the Redis server. Without it, timeline snapshots are in memory only"
-  }),
-  natsUrl: url("NATS_URL", ["nats:", "tls:"], {
-    example: "nats://host:4222",
-    doc: "URL of the NATS server. Without it, the bus works only within one process"
-  }),
+  redisUrl,
+  natsUrl,
   databasePoolMax: integer("DATABASE_POOL_MAX", 2, 500, {
     fallback: 10,
     doc: "Size of each process's Postgres connection pool"
@@ -255,6 +250,7 @@ const datacenters = {
     lengthMax: 4_096,
     doc: "Users and passwords for the links between datacenters"
   }),
+  natsStreamReplicas,
   remoteContentCacheMax: integer("REMOTE_CONTENT_CACHE_MAX", 100, 100_000_000, {
     fallback: 500_000,
     doc:
@@ -384,6 +380,7 @@ export const settingGroups = {
   "Search and trends": searchAndTrends,
   "Graph job": graph,
   Media: media,
+  "Roles for S3": roles,
   "Logs and traces": logs
 }
 

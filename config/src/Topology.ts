@@ -15,6 +15,16 @@ const Slot = Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: UsernameSl
 
 const address = (pattern: RegExp) => Schema.String.check(Schema.isPattern(pattern), Schema.isMaxLength(500))
 
+/** One address, or those of a cluster's servers, separated by commas. */
+const addresses = (pattern: RegExp) =>
+  Schema.String.check(
+    Schema.isMaxLength(2_000),
+    Schema.makeFilter((text) =>
+      text.split(/,(?=[a-z-]{1,9}:\/\/)/).every((one) => pattern.test(one)) ||
+      `Expected addresses matching ${pattern.source}, separated by commas`
+    )
+  )
+
 export const datacentersMax = 64
 /** Most addresses in one list. */
 const addressesMax = 32
@@ -24,11 +34,14 @@ export const Datacenter = Schema.Struct({
   /** The machine ids, both ends inclusive. */
   machines: Schema.Struct({ first: Machine, last: Machine }),
   /**
-   * Its NATS server. Its own processes connect to `url`; the NATS servers of other datacenters connect to `leafUrl` as
-   * leaf nodes.
+   * Its NATS server, or several. Its own processes connect to `url`; the NATS servers of other datacenters connect to
+   * `leafUrl` as leaf nodes.
    */
   nats: Schema.optionalKey(
-    Schema.Struct({ url: address(/^(nats|tls):\/\/[^/?#\s@]+$/), leafUrl: address(/^(nats-leaf|tls):\/\/[^/?#\s@]+$/) })
+    Schema.Struct({
+      url: addresses(/^(nats|tls):\/\/[^/?#\s@]+$/),
+      leafUrl: addresses(/^(nats-leaf|tls):\/\/[^/?#\s@]+$/)
+    })
   ),
   /** Its fronts, for requests from the fronts of other datacenters. Any of them can answer any request. */
   fronts: Schema.optionalKey(

@@ -39,7 +39,13 @@ describe("The configuration", () => {
       )
       assert.sameMembers(
         values.filter(({ isDefault }) => !isDefault).map(({ value }) => value),
-        ["9000", "postgres://db/rookery?password=***&sslmode=require", "redis://:***@cache", "nats:***@bus:4222", "***"]
+        [
+          "9000",
+          "postgres://db/rookery?password=***&sslmode=require",
+          "redis://:***@cache",
+          "nats://***@bus:4222",
+          "***"
+        ]
       )
     }))
 

@@ -1,4 +1,7 @@
 /** Waits for a server that may still be starting. It logs each attempt and gives up after the last. */
+import * as NatsUrl from "@rookery/domain/servers/NatsUrl"
+import * as SentinelUrl from "@rookery/domain/servers/SentinelUrl"
+import * as UrlParts from "@rookery/domain/servers/UrlParts"
 import * as Logs from "@rookery/observe/Logs"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Data, Effect, Schedule } from "effect"
@@ -22,6 +25,8 @@ export class DependencyError extends Data.TaggedError("DependencyError")<{
 /** Advice for an operator, chosen by the error text of the server or its client library. */
 const whatToDo = (reason: string, name: string, setting: string): string => {
   if (/database "[^"]*" does not exist/i.test(reason)) return `create the database, or name another in ${setting}`
+  if (/NoSuchBucket/.test(reason)) return `create the bucket, or correct ${setting}`
+  if (/No such master/.test(reason)) return `correct the name of the primary in ${setting}`
   if (/password|authenti|authoriz|noauth|noperm|wrongpass|role "|sasl|pg_hba/i.test(reason)) {
     return `correct the user or the password in ${setting}`
   }
@@ -74,5 +79,8 @@ export const awaitDependency = <R>(dependency: Dependency<R>): Effect.Effect<voi
   )
 }
 
-/** Host and port of a server's URL. */
-export const addressOf = (url: string): string => URL.canParse(url) ? new URL(url).host : "an invalid URL"
+/** Host and port of a server's URL, or of all servers that it names. */
+export const addressOf = (url: string): string => {
+  const several = /^(nats|tls):/i.test(url) ? NatsUrl.parse(url)?.addresses : SentinelUrl.parse(url)?.sentinels
+  return several?.map(UrlParts.format).join(",") ?? URL.parse(url)?.host ?? "an invalid URL"
+}

@@ -14,7 +14,7 @@ import { addressOf } from "./AwaitDependency.ts"
 export interface Watched<R, E = unknown> {
   readonly name: Outages.Dependency
   /** Its name in `/ready`. */
-  readonly part: "postgres" | "snapshots" | "bus"
+  readonly part: "postgres" | "snapshots" | "bus" | "media"
   /** May contain a password, so only host and port are ever shown. */
   readonly url: string
   readonly probe: Effect.Effect<unknown, E, R>
@@ -24,10 +24,13 @@ export interface Watched<R, E = unknown> {
   readonly breaker?: Breaker
   /** For a server that the process can work without: it is slow if probes take longer than this, in milliseconds. */
   readonly slowMillis?: number
+  /** Milliseconds between probes while the server is up, and the time limit of one. */
+  readonly lookMillis?: number
+  readonly probeMillis?: number
 }
 
-const lookMillis = 1_000
-const probeMillis = 2_000
+const lookMillisDefault = 1_000
+const probeMillisDefault = 2_000
 /** A probe that exceeds its limit by this much means that this process was paused. It says nothing about the server. */
 const standstillMillis = 1_000
 /** Slow probes in a row that make a server slow. */
@@ -44,9 +47,9 @@ const seconds = (millis: number): number => Math.round(millis / 1_000)
 const todo = "bring it back; this process reconnects by itself"
 
 /** Probes the server once. Logs changes of its state, and reminders during an outage. */
-const makeLook = <R>(
-  { breaker, meanwhile, name, part, probe, slowMillis = Number.POSITIVE_INFINITY, url }: Watched<R>
-) => {
+const makeLook = <R>(watched: Watched<R>) => {
+  const { breaker, meanwhile, name, part, probe, url } = watched
+  const { probeMillis = probeMillisDefault, slowMillis = Number.POSITIVE_INFINITY } = watched
   const state = Outages.stateOf(name)
   let goneAt = 0
   let slowProbes = 0
@@ -116,7 +119,10 @@ const makeLook = <R>(
 /** Probes the server until the layer closes. */
 export const layer = <R>(watched: Watched<R>): Layer.Layer<never, never, R> => {
   const state = Outages.stateOf(watched.name)
-  const due = state.due.await.pipe(Effect.timeoutOption(lookMillis), Effect.andThen(state.due.close))
+  const due = Effect.suspend(() => {
+    const millis = state.goneSince === undefined ? watched.lookMillis : undefined
+    return Effect.andThen(Effect.timeoutOption(state.due.await, millis ?? lookMillisDefault), state.due.close)
+  })
   return Layer.effectDiscard(Effect.gen(function*() {
     yield* Effect.acquireRelease(
       Effect.sync(() => void (state.isWatched = true)),

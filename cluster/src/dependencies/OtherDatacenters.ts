@@ -44,7 +44,8 @@ export const link = (configuration: Configuration, processName: string, retryPol
       own: names[own]!,
       others: names.filter((_, i) => i !== own),
       users: links.credentials,
-      tls: links.credentials.tls
+      tls: links.credentials.tls,
+      stream: { replicas: configuration.natsStreamReplicas }
     })
     const probe = Effect.scoped(Layer.build(Layer.fresh(layer)))
     yield* awaitDependency({

@@ -76,7 +76,7 @@ export const layerPostgres = (options: Options) => {
 const layerIds = (options: Options) =>
   LeasedIds.layer({ ...LeasedIds.defaults, block: options.machineBlock, process: options.processName })
 
-const layerSnapshots = (options: Options) => {
+export const layerSnapshots = (options: Pick<Options, "redisUrl" | "retryPolicy" | "snapshotFile">) => {
   const { retryPolicy, redisUrl } = options
   if (redisUrl === undefined) {
     return SnapshotStoreMemory.layer({
@@ -90,8 +90,8 @@ const layerSnapshots = (options: Options) => {
     return layer({ url: Redacted.make(redisUrl), keyPrefix: PREFIX, ttlSeconds: SNAPSHOT_TTL_S })
   })
   const check = Effect.flatMap(
-    SnapshotStore,
-    ({ ping }) => awaitDependency({ name: "Redis", setting: "REDIS_URL", url: redisUrl, probe: ping, retryPolicy })
+    Effect.promise(() => import("./AwaitRedis.ts")),
+    ({ awaitRedis }) => awaitRedis(redisUrl, retryPolicy)
   )
   const watch = Layer.unwrap(Effect.map(SnapshotStore, ({ ping }) =>
     DependencyWatch.layer({
@@ -101,9 +101,9 @@ const layerSnapshots = (options: Options) => {
       probe: ping,
       breaker: Outages.breakers.Redis,
       slowMillis: REDIS_SLOW_MS,
-      meanwhile: "timelines load from Postgres, which is slower"
+      meanwhile: "timelines load from Postgres, which is slower, and each front counts rate limits alone"
     })))
-  return Layer.provideMerge(watch, Layer.provideMerge(Layer.effectDiscard(check), redis))
+  return Layer.provideMerge(watch, Layer.provide(redis, Layer.effectDiscard(check)))
 }
 
 const layerRateLimits = ({ redisUrl }: Options) =>
@@ -155,6 +155,6 @@ export const layer = (options: Options) =>
     layerSnapshots(options),
     layerRateLimits(options),
     layerSharedResults(options),
-    MediaStorage.layer(options.media),
+    MediaStorage.layerWatched(options.media, options.retryPolicy),
     Layer.provideMerge(layerIds(options), postgres.layer)
   )

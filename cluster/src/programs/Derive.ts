@@ -9,6 +9,7 @@ import type { RetryPolicy } from "../dependencies/AwaitDependency.ts"
 import type { MediaPlace } from "../dependencies/MediaStorage.ts"
 import type * as Storage from "../dependencies/Storage.ts"
 import type { Knobs, Member } from "../sharding/ShardingSettings.ts"
+import { bucket } from "./DeriveBucket.ts"
 import { instanceSettings } from "./InstanceSettings.ts"
 import { version } from "./Version.ts"
 
@@ -50,22 +51,11 @@ export const retryPolicy = (configuration: Configuration): RetryPolicy => ({
 const withoutSlash = (address: string): string => address.replace(/\/$/, "")
 
 export const mediaPlace = (configuration: Configuration): MediaPlace => {
-  const { dataDir, mediaFolder, mediaStore, s3Endpoint, s3Region, s3SecretAccessKey } = configuration
+  const { dataDir, mediaFolder, mediaStore } = configuration
   if (mediaStore === "folder") {
     return { kind: "folder", folder: resolve(mediaFolder === "" ? join(dataDir, "media") : mediaFolder) }
   }
-  return {
-    kind: "s3",
-    settings: {
-      endpoint: withoutSlash(s3Endpoint ?? `https://s3.${s3Region}.amazonaws.com`),
-      bucket: configuration.s3Bucket,
-      region: s3Region,
-      accessKeyId: configuration.s3AccessKeyId,
-      // The settings were validated: the secret key exists if the bucket does.
-      secretAccessKey: s3SecretAccessKey!,
-      pathStyle: configuration.s3PathStyle
-    }
-  }
+  return { kind: "s3", settings: bucket(configuration) }
 }
 
 /** Settings that must be equal in all members of a cluster, by name. They decide when a member counts as gone. */
@@ -143,7 +133,7 @@ const mailOf = (configuration: Configuration): FrontSettings["mail"] => {
   const { instanceTitle, smtpFrom: from, smtpUrl } = configuration
   if (smtpUrl === undefined) return undefined
   const host = new URL(publicUrlOf(configuration)).hostname
-  return { smtpUrl, from: from === "" ? { name: instanceTitle, address: `no-reply@${host}` } : from }
+  return { smtpUrl, host, from: from === "" ? { name: instanceTitle, address: `no-reply@${host}` } : from }
 }
 
 export const front = (configuration: Configuration, frontId: string): FrontSettings => ({

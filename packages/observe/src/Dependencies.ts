@@ -35,7 +35,9 @@ const servers: ReadonlyArray<Part> = [
 export const stateOf = (others: ReadonlyArray<Part> = []): State => {
   const parts = [...servers, ...others]
   const away = parts.filter(({ isAway }) => isAway()).map(({ name }) => name)
-  return away.length === parts.length ? { missing: away, degraded: [] } : { missing: [], degraded: away }
+  // Many servers have no bucket, so it cannot be one of the parts that must all be away.
+  const all = Outages.isDown("S3") ? [...away, "media"] : away
+  return away.length === parts.length ? { missing: all, degraded: [] } : { missing: [], degraded: all }
 }
 
 /** The answer of `/ready`: 503 while anything is missing. */

@@ -6,7 +6,7 @@
 import { type Cause, Latch } from "effect"
 import * as Breaker from "./Breaker.ts"
 
-export type Dependency = "Postgres" | "Redis" | "NATS"
+export type Dependency = "Postgres" | "Redis" | "NATS" | "S3"
 
 interface State {
   /** Start of the current outage; undefined while the server responds. All times here are from `performance.now()`. */
@@ -33,7 +33,12 @@ const makeState = (): State => ({
   due: Latch.makeUnsafe(false)
 })
 
-const states: Readonly<Record<Dependency, State>> = { Postgres: makeState(), Redis: makeState(), NATS: makeState() }
+const states: Readonly<Record<Dependency, State>> = {
+  Postgres: makeState(),
+  Redis: makeState(),
+  NATS: makeState(),
+  S3: makeState()
+}
 
 /** Circuit breakers that the loops open and close. NATS needs none, since requests do not wait for it. */
 export const breakers = { Postgres: Breaker.make("postgres"), Redis: Breaker.make("redis") } as const
@@ -80,10 +85,13 @@ const outageCodes: ReadonlySet<unknown> = new Set(["ECONNREFUSED", "ECONNRESET",
 const outageMessage =
   /^(Connection is closed|Command timed out|Stream isn't writeable|the database system is |terminating connection due to )/
 
+/** Answers of a Redis that takes no writes. */
+const refusedWrite = /^(READONLY|OOM|MOVED|MISCONF|NOREPLICAS|MASTERDOWN|LOADING) /
+
 const isOutageError = (error: object): boolean =>
   "_tag" in error && outageTags.has(error._tag) ||
   "code" in error && outageCodes.has(error.code) ||
-  error instanceof Error && outageMessage.test(error.message)
+  error instanceof Error && (outageMessage.test(error.message) || refusedWrite.test(error.message))
 
 /**
  * Postgres may run and still refuse connections, for example when its disk is full. The driver's error then has this

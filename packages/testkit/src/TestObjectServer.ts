@@ -13,6 +13,10 @@ export interface Options {
   readonly region: string
   readonly accessKeyId: string
   readonly secretAccessKey: string
+  /** If set, requests need it. */
+  readonly sessionToken?: string
+  /** What the key may not do. As at Amazon, a key that may not list gets 403 for a missing object. */
+  readonly denied?: ReadonlyArray<"list" | "get" | "put" | "delete">
 }
 
 interface StoredObject {
@@ -59,6 +63,7 @@ const refusalOf = (request: IncomingMessage, body: Buffer, options: Options): st
   if (!["host", "x-amz-content-sha256", "x-amz-date"].every((name) => signed!.split(";").includes(name))) {
     return "AccessDenied"
   }
+  if (request.headers["x-amz-security-token"] !== options.sessionToken) return "ExpiredToken"
   if (request.headers["x-amz-content-sha256"] !== sha256(body)) return "XAmzContentSHA256Mismatch"
   return signatureOf(request, body, day!, signed!, options) === signature ? undefined : "SignatureDoesNotMatch"
 }
@@ -126,6 +131,11 @@ const makeHandler =
     if (refusal !== undefined) return refuse(response, 403, refusal)
     const key = keyOf(request, options.bucket)
     if (key === undefined) return refuse(response, 404, "NoSuchBucket")
+    const action = key === "" ? "list" : request.method!.toLowerCase()
+    const isHidden = (denied: string) => denied === "list" && action === "get" && !objects.has(key)
+    if (options.denied?.some((denied) => denied === action || isHidden(denied)) === true) {
+      return refuse(response, 403, "AccessDenied")
+    }
     if (request.method === "PUT") {
       const headers = Object.fromEntries(storedHeaders.map((name) => [name, request.headers[name] ?? ""]))
       objects.set(key, { bytes: body, headers })
@@ -149,7 +159,7 @@ const close = (server: Server) =>
     server.closeAllConnections()
   })
 
-/** Starts the server. It stops when the scope closes. */
+/** Starts the server. It stops when the scope closes. Later changes of `options` take effect. */
 export const make = (options: Options): Effect.Effect<TestObjectServer, never, Scope.Scope> =>
   Effect.gen(function*() {
     const objects = new Map<string, StoredObject>()

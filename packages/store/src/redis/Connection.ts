@@ -1,31 +1,68 @@
 /** A connection to Redis that fails fast while the server is down, and reconnects by itself. */
+import * as SentinelUrl from "@rookery/domain/servers/SentinelUrl"
 import * as Outages from "@rookery/observe/Outages"
 import { Effect, Redacted } from "effect"
-import { Redis } from "ioredis"
+import { Redis, type RedisOptions } from "ioredis"
+import { isIP } from "node:net"
 import { StoreError } from "../StoreError.ts"
 
 export interface Connection {
-  /** `redis://host:port/database`. */
+  /** `redis://host:port/database`, `rediss:` for TLS, or what `SentinelUrl` reads. */
   readonly url: Redacted.Redacted
 }
 
 const commandMillisMax = 2_000
 const connectMillisMax = 2_000
 const reconnectMillisMax = 1_000
-
-const open = (settings: Connection): Redis =>
-  new Redis(Redacted.value(settings.url), {
-    lazyConnect: true,
-    connectTimeout: connectMillisMax,
-    commandTimeout: commandMillisMax,
-    enableOfflineQueue: false,
-    autoResendUnfulfilledCommands: false,
-    maxRetriesPerRequest: 0,
-    retryStrategy: (attempt) => Math.min(reconnectMillisMax, 20 * 2 ** Math.min(attempt, 10))
-  })
+/** A server that sends nothing for this long after a command may be gone for good, and its address may have moved. */
+const silenceMillisMax = 5_000
 
 /** The error that ended each connection. Commands during an outage report only that there is no connection. */
 const reasons = new WeakMap<Redis, Error>()
+
+const sentinelOptions = (url: SentinelUrl.SentinelUrl) => ({
+  sentinels: [...url.sentinels],
+  name: url.name,
+  db: url.database,
+  username: url.username ?? "",
+  password: url.password ?? "",
+  sentinelUsername: url.sentinelUsername ?? "",
+  sentinelPassword: url.sentinelPassword ?? "",
+  sentinelCommandTimeout: commandMillisMax,
+  ...(url.usesTls ? { enableTLSForSentinelMode: true, tls: {}, sentinelTLS: {} } : {})
+})
+
+/** Hosts that serve many databases on one address choose by SNI. The client sends none by itself. */
+const tlsOptions = (url: string) => {
+  const { hostname = "", protocol } = URL.parse(url) ?? {}
+  if (protocol !== "rediss:") return {}
+  return { tls: isIP(hostname) !== 0 || hostname.startsWith("[") ? {} : { servername: hostname } }
+}
+
+const open = (settings: Connection): Redis => {
+  const url = Redacted.value(settings.url)
+  const options = {
+    lazyConnect: true,
+    connectTimeout: connectMillisMax,
+    commandTimeout: commandMillisMax,
+    socketTimeout: silenceMillisMax,
+    enableOfflineQueue: false,
+    autoResendUnfulfilledCommands: false,
+    maxRetriesPerRequest: 0,
+    retryStrategy: (attempt) => Math.min(reconnectMillisMax, 20 * 2 ** Math.min(attempt, 10)),
+    // After a failover, the address leads to the new primary, while open connections stay with the old one.
+    reconnectOnError: (error): boolean => {
+      const isReplica = error.message.includes("READONLY")
+      if (isReplica) reasons.set(redis, error)
+      return isReplica
+    }
+  } satisfies RedisOptions
+  const sentinel = SentinelUrl.parse(url)
+  const redis: Redis = sentinel === undefined
+    ? new Redis(url, { ...options, ...tlsOptions(url) })
+    : new Redis({ ...options, ...sentinelOptions(sentinel) })
+  return redis
+}
 
 /** Asks for a check of Redis. The client reports every failed attempt, but the check logs an outage only once. */
 const requestCheck = (): void => Outages.requestCheck("Redis")
@@ -67,12 +104,13 @@ export const attempt = <A>(operation: string, run: () => Promise<A>): Effect.Eff
       : attemptAlways(operation, run)
   })
 
-/** Checks whether the server answers. A failure includes the reason for the lost connection. */
+/** Runs a check. A failure includes the reason for the lost connection. */
+export const check = <A>(operation: string, redis: Redis, run: () => Promise<A>): Effect.Effect<A, StoreError> =>
+  Effect.tryPromise({ try: run, catch: (cause) => new StoreError({ operation, cause: reasons.get(redis) ?? cause }) })
+
+/** Checks whether the server answers. @public */
 export const ping = (operation: string, redis: Redis): Effect.Effect<void, StoreError> =>
-  Effect.tryPromise({
-    try: () => redis.ping(),
-    catch: (cause) => new StoreError({ operation, cause: reasons.get(redis) ?? cause })
-  }).pipe(Effect.asVoid)
+  Effect.asVoid(check(operation, redis, () => redis.ping()))
 
 type Replies = Awaited<ReturnType<ReturnType<Redis["pipeline"]>["exec"]>>
 

@@ -5,7 +5,8 @@
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
-import { acquire, attempt, type Connection, ping, settled } from "../redis/Connection.ts"
+import { acquire, attempt, type Connection, settled } from "../redis/Connection.ts"
+import { takesWrites } from "../redis/Probes.ts"
 import { SnapshotStore, type WindowSnapshot } from "./SnapshotStore.ts"
 
 export interface Settings extends Connection {
@@ -62,7 +63,7 @@ const make = (redis: Redis, { keyPrefix, ttlSeconds }: Settings): SnapshotStore[
         const bytes = await redis.getBuffer(keyOf(reader))
         return bytes === null ? undefined : decode(bytes)
       }),
-    ping: ping("SnapshotStore.ping", redis)
+    ping: takesWrites("SnapshotStore.ping", redis, keyPrefix)
   }
 }
 

@@ -1,0 +1,62 @@
+/** SeaweedFS, a real S3 server. Debian does not have it, so it comes from conda-forge if `micromamba` is there. */
+import { Effect } from "effect"
+import { execFile } from "node:child_process"
+import { writeFile } from "node:fs/promises"
+import { join } from "node:path"
+import { fileURLToPath } from "node:url"
+import { promisify } from "node:util"
+import { findFreePort } from "../../src/local/FreePort.ts"
+import { findBinary } from "../../src/servers/Binaries.ts"
+import { answers, awaitReady } from "../../src/servers/Readiness.ts"
+import { spawn } from "../../src/servers/ServerProcess.ts"
+import { folder } from "./Servers.ts"
+
+const cache = fileURLToPath(new URL("../../../node_modules/.cache/rookery/seaweedfs", import.meta.url))
+const find = () => findBinary("weed", [join(cache, "bin")])
+const micromamba = findBinary("micromamba")
+
+export const isAvailable = (find() ?? micromamba) !== undefined
+
+const install = Effect.promise(async () => {
+  const args = [
+    "create",
+    "--yes",
+    "--prefix",
+    cache,
+    "--override-channels",
+    "--channel",
+    "conda-forge",
+    "seaweedfs=4.18"
+  ]
+  if (find() === undefined) await promisify(execFile)(micromamba!, args, { timeout: 240_000 })
+  return find()!
+})
+
+/** Buckets are also under `NAME.` and this. */
+export const domain = "s3.test"
+
+/** Keys by name; the secret of each is "secret". */
+const identities = Object.entries({ admin: ["Admin", "Read", "Write", "List"], unlisted: ["Read", "Write"] }).map((
+  [name, actions]
+) => ({ name, actions, credentials: [{ accessKey: name, secretKey: "secret" }] }))
+
+/** Returns the port of S3. */
+export const start = Effect.gen(function*() {
+  const [file, cwd] = [yield* install, yield* folder]
+  yield* Effect.promise(() => writeFile(join(cwd, "s3.json"), JSON.stringify({ identities })))
+  const port = yield* findFreePort
+  const others = ["master", "volume", "filer"].flatMap((part) => [`${part}.port`, `${part}.port.grpc`])
+  const ports = yield* Effect.forEach(
+    [...others, "s3.port.grpc"],
+    (name) => Effect.map(findFreePort, (free) => `-${name}=${free}`)
+  )
+  const args = [
+    ["server", "-dir=.", "-ip=127.0.0.1", "-ip.bind=127.0.0.1", ...ports, "-master.telemetry=false"],
+    ["-master.peers=none", "-master.volumeSizeLimitMB=8", "-volume.max=30", "-volume.minFreeSpace=0"],
+    ["-filer.localSocket=filer.sock", "-s3.localSocket=s3.sock"],
+    ["-s3", `-s3.port=${port}`, "-s3.port.iceberg=0", "-s3.config=s3.json", `-s3.domainName=${domain}`]
+  ].flat()
+  const server = yield* spawn({ name: "SeaweedFS", file, args, cwd, stop: [["SIGKILL", 5_000]] })
+  yield* awaitReady(server, () => answers(port, "GET /status HTTP/1.0\r\n\r\n", " 200 "), 60_000)
+  return port
+})

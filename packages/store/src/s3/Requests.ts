@@ -1,0 +1,144 @@
+/** Sends requests to an S3-compatible store, signed by `aws4fetch`, with time limits and retries. */
+import * as Breaker from "@rookery/observe/Breaker"
+import { AwsClient } from "aws4fetch"
+import { Effect, Schedule } from "effect"
+import { createHash } from "node:crypto"
+import { isIP } from "node:net"
+import { StoreError } from "../StoreError.ts"
+import * as Credentials from "./Credentials.ts"
+import { textOf } from "./Xml.ts"
+
+interface Bucket {
+  /** URL without the bucket and without a slash at the end, such as `https://s3.eu-central-1.amazonaws.com`. */
+  readonly endpoint: string
+  readonly bucket: string
+  readonly region: string
+  /** Whether the bucket is part of the path. Otherwise it is part of the host name, where that is possible. */
+  readonly pathStyle: boolean
+}
+
+export type Settings = Bucket & Credentials.Source
+
+/** Timeouts in milliseconds: until the response headers of one request arrive, and for the whole operation. */
+const attemptMillisMax = 10_000
+export const operationMillisMax = 30_000
+const retriesMax = 2
+const backoff = Schedule.jittered(Schedule.exponential("100 millis"))
+
+/** Maximum number of characters to keep of the store's error message. */
+const reasonMax = 300
+
+/** The store's answer to a request that failed. Both are undefined if it did not answer. */
+export interface Refusal {
+  readonly status?: number
+  /** Such as `NoSuchKey`. The status alone does not tell a missing key from a missing bucket or a wrong endpoint. */
+  readonly code?: string | undefined
+}
+
+/** A failed request. `isTemporary` means that a retry may help. */
+class S3Failure extends Error {
+  readonly isTemporary: boolean
+  readonly refusal: Refusal
+  constructor(reason: string, isTemporary: boolean, details: { cause?: unknown; refusal?: Refusal } = {}) {
+    super(reason, { cause: details.cause })
+    this.isTemporary = isTemporary
+    this.refusal = details.refusal ?? {}
+  }
+}
+
+export const refusalOf = ({ cause }: StoreError): Refusal => cause instanceof S3Failure ? cause.refusal : {}
+
+interface S3Request {
+  readonly method: "GET" | "PUT" | "DELETE"
+  /** The key of an object, or a query about the bucket. */
+  readonly key: string
+  readonly headers?: Record<string, string>
+  readonly body?: Uint8Array<ArrayBuffer>
+}
+
+/** Fails unless the status means success. The caller must read or discard the body. */
+export type Ask = (operation: string, request: S3Request) => Effect.Effect<Response, StoreError>
+
+/** Returns the URL of the bucket. */
+export const urlOf = ({ bucket, endpoint, pathStyle }: Bucket): string => {
+  const { host, hostname, protocol } = new URL(endpoint)
+  const isAddress = isIP(hostname) !== 0 || hostname.startsWith("[")
+  // Amazon's certificates cover only one more label.
+  const lacksCertificate = bucket.includes(".") && hostname.endsWith(".amazonaws.com")
+  return pathStyle || isAddress || lacksCertificate ? `${endpoint}/${bucket}` : `${protocol}//${bucket}.${host}`
+}
+
+const sha256 = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex")
+
+/** Codes that say that temporary credentials have ended, possibly before their time. */
+const endedCredentials = new Set(["ExpiredToken", "InvalidToken", "TokenRefreshRequired", "InvalidAccessKeyId"])
+
+const sender = (settings: Settings) => {
+  const base = urlOf(settings)
+  const credentials = Credentials.make(settings)
+  // A client keeps the signing keys that it derives.
+  const clients = new WeakMap<Credentials.Credentials, AwsClient>()
+  return async ({ body, headers, key, method }: S3Request, signal: AbortSignal): Promise<Response> => {
+    const current = await credentials.get()
+    const client = clients.get(current) ??
+      new AwsClient({ ...current, region: settings.region, service: "s3", retries: 0 })
+    clients.set(current, client)
+    const hash = { "x-amz-content-sha256": sha256(body ?? new Uint8Array()) }
+    const response = await client.fetch(`${base}/${key}`, {
+      method,
+      signal,
+      headers: { ...headers, ...hash },
+      ...(body === undefined ? {} : { body })
+    })
+    if (response.ok) return response
+    const { status } = response
+    const text = await response.text()
+    const code = textOf(text, "Code")
+    const isRenewable = code !== undefined && endedCredentials.has(code) && credentials.discard(current)
+    // The rest of an error may repeat the request, with its session token.
+    const said = code === undefined ? text : `${code}: ${textOf(text, "Message") ?? ""}`
+    throw new S3Failure(
+      `${method} failed with status ${status}: ${said.slice(0, reasonMax)}`,
+      status >= 500 || status === 429 || code === "RequestTimeout" || isRenewable,
+      { refusal: { status, code } }
+    )
+  }
+}
+
+export const asker = (settings: Settings): Ask => {
+  const send = sender(settings)
+  const breaker = Breaker.make("media")
+  return (operation, request) =>
+    Effect.tryPromise({
+      try: (signal) => send(request, signal),
+      catch: (cause) =>
+        cause instanceof S3Failure ? cause : new S3Failure("the object store did not answer", true, { cause })
+    }).pipe(
+      Effect.timeoutOrElse({
+        duration: attemptMillisMax,
+        orElse: () => Effect.fail(new S3Failure("the object store took too long", true))
+      }),
+      (attempt) => breaker.guard(attempt, (failure) => failure.isTemporary),
+      Effect.retry({
+        while: (failure) => failure instanceof S3Failure && failure.isTemporary,
+        times: retriesMax,
+        schedule: backoff
+      }),
+      Effect.timeoutOrElse({
+        duration: operationMillisMax,
+        orElse: () => Effect.fail(new S3Failure("the object store took too long", false))
+      }),
+      Effect.mapError((cause) => new StoreError({ operation, cause }))
+    )
+}
+
+/** Cancels an unused response body, so that the connection can be used again. */
+export const discard = (response: Response): Effect.Effect<void> =>
+  Effect.promise(() => response.body?.cancel() ?? Promise.resolve())
+
+/** Deletes an object. A missing one is no error, but a missing bucket is. */
+export const remove = (ask: Ask, operation: string, key: string): Effect.Effect<void, StoreError> =>
+  ask(operation, { method: "DELETE", key }).pipe(
+    Effect.flatMap(discard),
+    Effect.catchIf((error) => refusalOf(error).code === "NoSuchKey", () => Effect.void)
+  )

@@ -1,0 +1,106 @@
+/**
+ * Asks a platform for the temporary credentials of a role. Amazon's SDK does this too, but it reads the environment
+ * itself, asks the instance metadata unless that is turned off, and would be a large part of the bundle.
+ */
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import { Option, Redacted, Schema } from "effect"
+import { readFile } from "node:fs/promises"
+import { textOf } from "./Xml.ts"
+
+/** Platforms replace the token files while we run, so they are read for each request. */
+export type Role =
+  /** Kubernetes with a service account: STS trades its token for credentials. */
+  | {
+    readonly kind: "web identity"
+    readonly url: string
+    readonly roleArn: string
+    readonly sessionName: string
+    readonly tokenFile: string
+  }
+  /** ECS, and EKS Pod Identity. */
+  | {
+    readonly kind: "container"
+    readonly url: string
+    readonly token?: Redacted.Redacted | undefined
+    readonly tokenFile?: string | undefined
+  }
+  /** EC2, with version 2 of the metadata service. */
+  | { readonly kind: "instance"; readonly url: string }
+
+export interface Temporary {
+  readonly accessKeyId: string
+  readonly secretAccessKey: string
+  readonly sessionToken: string
+  /** Milliseconds since 1970. */
+  readonly expiresAt: number
+}
+
+const requestMillisMax = 3_000
+const reasonMax = 300
+
+const call = async (url: string, request: RequestInit): Promise<string> => {
+  const response = await fetch(url, { ...request, redirect: "error", signal: AbortSignal.timeout(requestMillisMax) })
+  const text = await response.text()
+  if (response.ok) return text
+  throw new Error(`status ${response.status}: ${(textOf(text, "Message") ?? text).slice(0, reasonMax)}`)
+}
+
+const Answer = Schema.Struct({
+  AccessKeyId: Schema.NonEmptyString,
+  SecretAccessKey: Schema.NonEmptyString,
+  Token: Schema.NonEmptyString,
+  Expiration: Schema.String
+})
+type Answer = typeof Answer.Type
+
+/** These give no reason, since it would show the secrets. */
+const decode = Schema.decodeUnknownOption(Answer)
+const decodeJson = Schema.decodeUnknownOption(Schema.fromJsonString(Answer))
+
+const tokenIn = async (file: string): Promise<string> => (await readFile(file, "utf8")).trim()
+
+const ask = async (role: Role): Promise<Option.Option<Answer>> => {
+  switch (role.kind) {
+    case "web identity": {
+      const body = new URLSearchParams({
+        Action: "AssumeRoleWithWebIdentity",
+        Version: "2011-06-15",
+        RoleArn: role.roleArn,
+        RoleSessionName: role.sessionName,
+        WebIdentityToken: await tokenIn(role.tokenFile)
+      })
+      const xml = await call(role.url, { method: "POST", body })
+      return decode({
+        AccessKeyId: textOf(xml, "AccessKeyId"),
+        SecretAccessKey: textOf(xml, "SecretAccessKey"),
+        Token: textOf(xml, "SessionToken"),
+        Expiration: textOf(xml, "Expiration")
+      })
+    }
+    case "container": {
+      const { token, tokenFile } = role
+      const authorization = tokenFile === undefined ? token && Redacted.value(token) : await tokenIn(tokenFile)
+      return decodeJson(await call(role.url, { headers: authorization === undefined ? {} : { authorization } }))
+    }
+    case "instance": {
+      const lifetime = { "x-aws-ec2-metadata-token-ttl-seconds": "60" }
+      const token = await call(`${role.url}/latest/api/token`, { method: "PUT", headers: lifetime })
+      const headers = { "x-aws-ec2-metadata-token": token }
+      const roles = `${role.url}/latest/meta-data/iam/security-credentials/`
+      return decodeJson(await call(roles + (await call(roles, { headers })).trim(), { headers }))
+    }
+  }
+}
+
+/** Fails with an error that names the kind of role, the host that was asked, and the reason. */
+export const assume = (role: Role): Promise<Temporary> =>
+  ask(role).then((found) => {
+    const answer = Option.getOrUndefined(found)
+    const expiresAt = Date.parse(answer?.Expiration ?? "")
+    if (answer === undefined || Number.isNaN(expiresAt)) throw new Error("the answer contains none")
+    const { AccessKeyId: accessKeyId, SecretAccessKey: secretAccessKey, Token: sessionToken } = answer
+    return { accessKeyId, secretAccessKey, sessionToken, expiresAt }
+  }).catch((cause: unknown) => {
+    // Without a `cause`, since logs show only the innermost error.
+    throw new Error(`no credentials for the ${role.kind} role from ${new URL(role.url).host}: ${reasonOf(cause)}`)
+  })
