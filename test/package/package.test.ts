@@ -28,7 +28,7 @@ import { publint } from "publint"
 import { inject } from "vitest"
 import { ask } from "../cluster/One.ts"
 import { typeAt, upload } from "../cluster/Pictures.ts"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 import { checkout, install, makeRepository, pack, plainPath } from "./Install.ts"
 
 const NOBODY = 65_534
@@ -55,7 +55,7 @@ const installation = (folder, [command, ...first], uid) => {
     PORT: "0"
   }
   const start = (args, env = {}) =>
-    program.startCommand(command, [...first, ...args], { ...own, ...env }, { cwd: folder, uid })
+    Program.startCommand(command, [...first, ...args], { ...own, ...env }, { cwd: folder, uid })
   const run = (args, env = {}, code = 0) =>
     Effect.scoped(Effect.gen(function*() {
       const ended = yield* (yield* start(args, env)).ended
@@ -224,7 +224,7 @@ describe("the tarball", () => {
         mkdirSync(tools)
         symlinkSync(findBinary("readlink"), join(tools, "readlink"))
         const env = { PATH: tools, DATABASE_URL: yield* emptyDatabase }
-        const { output } = yield* (yield* program.startCommand(join(own, "cluster/deploy/rookery"), ["status"], env))
+        const { output } = yield* (yield* Program.startCommand(join(own, "cluster/deploy/rookery"), ["status"], env))
           .ended
         assert.include(output, 'run "rookery migrate" first')
       })),

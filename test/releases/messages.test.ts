@@ -6,7 +6,7 @@ import type * as Gossip from "@rookery/datacenters/messages/GossipMessage"
 import type * as Contents from "@rookery/datacenters/messages/PostContentCodec"
 import type * as Histories from "@rookery/datacenters/messages/PostHistoryCodec"
 import type { ReplicatedChange } from "@rookery/datacenters/messages/ReplicatedChange"
-import * as Copies from "@rookery/datacenters/posts/RemotePostCache"
+import * as RemotePostCache from "@rookery/datacenters/posts/RemotePostCache"
 import type * as CopiesRedis from "@rookery/datacenters/redis/RemotePostCacheRedis"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { entryBytes } from "@rookery/domain/timelines/EntryBytes"
@@ -276,7 +276,7 @@ describe(`cfd37728 and the current code (seed ${seed})`, () => {
   it.live("the release reads copies with parts in Redis", () =>
     Effect.gen(function*() {
       const settings = {
-        ...Copies.defaults,
+        ...RemotePostCache.defaults,
         url: Redacted.make(inject("redisUrl")),
         keyPrefix: `${crypto.randomUUID()}:`
       }
@@ -284,8 +284,11 @@ describe(`cfd37728 and the current code (seed ${seed})`, () => {
         load<typeof CopiesRedis>("@rookery/datacenters/redis/RemotePostCacheRedis").layer(settings)
       const content = makeValues().content()
       const withParts = { ...content, parts: PartsBlob.ofJson({ later: 1 })! }
-      yield* Effect.provide(Copies.RemotePostCache.use((cache) => cache.put([withParts])), cacheOf(current))
-      const read = yield* Effect.provide(Copies.RemotePostCache.use((cache) => cache.get([content.id])), cacheOf(old))
+      yield* Effect.provide(RemotePostCache.RemotePostCache.use((cache) => cache.put([withParts])), cacheOf(current))
+      const read = yield* Effect.provide(
+        RemotePostCache.RemotePostCache.use((cache) => cache.get([content.id])),
+        cacheOf(old)
+      )
       assert.deepStrictEqual(read.get(content.id), content)
     }))
 

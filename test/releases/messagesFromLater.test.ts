@@ -3,13 +3,13 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Envelope from "@rookery/bus/nats/Envelope"
 import * as SingleProcessFile from "@rookery/cluster/local/SingleProcessFile"
 import * as Datacenters from "@rookery/datacenters/Datacenters"
-import * as Bytes from "@rookery/datacenters/messages/ByteCodec"
+import * as ByteCodec from "@rookery/datacenters/messages/ByteCodec"
 import * as Extensions from "@rookery/datacenters/messages/Extensions"
-import * as Gossip from "@rookery/datacenters/messages/GossipMessage"
-import * as Contents from "@rookery/datacenters/messages/PostContentCodec"
-import * as Histories from "@rookery/datacenters/messages/PostHistoryCodec"
+import * as GossipMessage from "@rookery/datacenters/messages/GossipMessage"
+import * as PostContentCodec from "@rookery/datacenters/messages/PostContentCodec"
+import * as PostHistoryCodec from "@rookery/datacenters/messages/PostHistoryCodec"
 import type { ReplicatedChange } from "@rookery/datacenters/messages/ReplicatedChange"
-import * as ChangeCodec from "@rookery/datacenters/messages/ReplicatedChangeCodec"
+import * as ReplicatedChangeCodec from "@rookery/datacenters/messages/ReplicatedChangeCodec"
 import * as ReplicationRequests from "@rookery/datacenters/messages/ReplicationRequests"
 import * as VoteRequests from "@rookery/datacenters/messages/VoteRequests"
 import * as Cursor from "@rookery/front/features/streaming/Cursor"
@@ -21,33 +21,33 @@ import * as Relationships from "@rookery/protocol/Relationships"
 import { Effect, Schema } from "effect"
 import { writeFile } from "node:fs/promises"
 import { join } from "node:path"
-import * as program from "../cluster/Program.ts"
+import * as Program from "../cluster/Program.ts"
 import { blocks, makeValues, seed } from "./MessageValues.ts"
 
 const south = Datacenters.make(blocks, "south")
 
 /** Adds a field to the whole message, and one to its first item. */
 const extended = (message: Uint8Array) => {
-  const out = Bytes.writer()
+  const out = ByteCodec.writer()
   Extensions.put(out, { field: 77, item: Extensions.wholeMessage, value: Uint8Array.of(1, 2, 3) })
   Extensions.put(out, { field: 1_000, item: 1, value: new Uint8Array(300).fill(255) })
-  return Buffer.concat([message, Bytes.bytesOf(out)])
+  return Buffer.concat([message, ByteCodec.bytesOf(out)])
 }
 
 /** A gossip message in which each `"later"` is a change of a new kind. */
 const gossipOf = (origin: string, changes: ReadonlyArray<ReplicatedChange | "later">) => {
-  const out = Bytes.writer()
-  Bytes.putByte(out, Gossip.version)
-  Bytes.putText(out, origin)
-  Bytes.putNumber(out, changes.length)
+  const out = ByteCodec.writer()
+  ByteCodec.putByte(out, GossipMessage.version)
+  ByteCodec.putText(out, origin)
+  ByteCodec.putNumber(out, changes.length)
   for (const change of changes) {
-    if (change !== "later") ChangeCodec.put(out, change)
+    if (change !== "later") ReplicatedChangeCodec.put(out, change)
     else {
-      Bytes.putByte(out, 200)
-      Bytes.putBlock(out, new Uint8Array(150).fill(3))
+      ByteCodec.putByte(out, 200)
+      ByteCodec.putBlock(out, new Uint8Array(150).fill(3))
     }
   }
-  return Bytes.bytesOf(out)
+  return ByteCodec.bytesOf(out)
 }
 
 const words = (...values: ReadonlyArray<number>) => new Uint8Array(Uint32Array.from(values).buffer)
@@ -58,41 +58,42 @@ describe(`between datacenters (seed ${seed})`, () => {
     const [sent, id, revisions] = [changes(), north(), [revision(), revision()]]
     const [wants, answer] = [[{ id, version: 1 }], { contents: [content(), content()], later: [id] }]
     for (const later of [extended, (message: Uint8Array) => Buffer.concat([message, Uint8Array.of(255, 0, 9)])]) {
-      assert.deepStrictEqual(Gossip.decode(south, 0, later(Gossip.encode("north", sent))), {
+      assert.deepStrictEqual(GossipMessage.decode(south, 0, later(GossipMessage.encode("north", sent))), {
         _tag: "Changes",
         changes: sent
       })
-      assert.deepStrictEqual(Contents.decodeRequest(later(Contents.encodeWants(wants))), {
+      assert.deepStrictEqual(PostContentCodec.decodeRequest(later(PostContentCodec.encodeWants(wants))), {
         wants,
         readsLongTexts: true,
         readsParts: true
       })
-      assert.deepStrictEqual(Contents.decodeAnswer(later(Contents.encodeAnswer(answer))), answer)
+      assert.deepStrictEqual(PostContentCodec.decodeAnswer(later(PostContentCodec.encodeAnswer(answer))), answer)
       assert.deepStrictEqual(
-        Contents.decodeOwnerAnswer(south, 0, later(Contents.encodeOwnerAnswer("north", sent, answer))).answer,
+        PostContentCodec.decodeOwnerAnswer(south, 0, later(PostContentCodec.encodeOwnerAnswer("north", sent, answer)))
+          .answer,
         answer
       )
-      assert.strictEqual(Histories.decodeRequest(later(Histories.encodeRequest(id))), id)
-      assert.deepStrictEqual(Histories.decodeAnswer(later(Histories.encodeAnswer(revisions))), revisions)
+      assert.strictEqual(PostHistoryCodec.decodeRequest(later(PostHistoryCodec.encodeRequest(id))), id)
+      assert.deepStrictEqual(PostHistoryCodec.decodeAnswer(later(PostHistoryCodec.encodeAnswer(revisions))), revisions)
     }
   })
 
   it("a later version finds its field by item", () => {
-    const found = Extensions.take(Bytes.reader(extended(new Uint8Array())), 1_000)
+    const found = Extensions.take(ByteCodec.reader(extended(new Uint8Array())), 1_000)
     assert.deepStrictEqual([...found].map(([item, value]) => [item, value.length]), [[1, 300]])
   })
 
   it("new flags are ignored", () => {
     const { changes, revision } = makeValues()
     for (const change of changes().filter(({ _tag }) => ["Follow", "Block", "Like"].includes(_tag))) {
-      const bytes = Gossip.encode("north", [change])
+      const bytes = GossipMessage.encode("north", [change])
       bytes[bytes.length - 1]! |= 0xf0
-      assert.deepStrictEqual(Gossip.decode(south, 0, bytes), { _tag: "Changes", changes: [change] })
+      assert.deepStrictEqual(GossipMessage.decode(south, 0, bytes), { _tag: "Changes", changes: [change] })
     }
     const revisions = [{ ...revision(), at: 1 }]
-    const bytes = Histories.encodeAnswer(revisions)
+    const bytes = PostHistoryCodec.encodeAnswer(revisions)
     bytes[2]! |= 0xf0
-    assert.deepStrictEqual(Histories.decodeAnswer(bytes), revisions)
+    assert.deepStrictEqual(PostHistoryCodec.decodeAnswer(bytes), revisions)
   })
 
   it("an unknown visibility or verdict shows a post to nobody new", () => {
@@ -100,7 +101,7 @@ describe(`between datacenters (seed ${seed})`, () => {
     const [hidden, answer] = [post(), { _tag: "Answer", follower: own(), followee: north(), version: 1 }]
     const later = [{ ...hidden, visibility: 4 }, { ...answer, verdict: 4 }] as Array<ReplicatedChange>
     const narrowest = [{ ...hidden, visibility: 3 }, { ...answer, verdict: 3 }] as Array<ReplicatedChange>
-    assert.deepStrictEqual(Gossip.decode(south, 0, Gossip.encode("north", later)), {
+    assert.deepStrictEqual(GossipMessage.decode(south, 0, GossipMessage.encode("north", later)), {
       _tag: "Changes",
       changes: narrowest
     })
@@ -109,13 +110,13 @@ describe(`between datacenters (seed ${seed})`, () => {
   it("a change of a new kind is skipped, but the limits of a message still hold", () => {
     const changes = makeValues().changes()
     const message = gossipOf("north", ["later", ...changes, "later"])
-    assert.deepStrictEqual(Gossip.decode(south, 0, message), { _tag: "Changes", changes, unknown: 2 })
+    assert.deepStrictEqual(GossipMessage.decode(south, 0, message), { _tag: "Changes", changes, unknown: 2 })
     const length = Buffer.alloc(4)
     length.writeUInt32BE(message.length)
     const page = ReplicationRequests.decodeChanges(south, 0, Buffer.concat([length, message]))
     assert.deepStrictEqual(page, { _tag: "Changes", changes, unknown: 2 })
-    for (const wrong of [message.subarray(0, -1), Buffer.concat([message, new Uint8Array(Gossip.bytesMax)])]) {
-      assert.deepStrictEqual(Gossip.decode(south, 0, wrong), { _tag: "Refused", reason: "malformed" })
+    for (const wrong of [message.subarray(0, -1), Buffer.concat([message, new Uint8Array(GossipMessage.bytesMax)])]) {
+      assert.deepStrictEqual(GossipMessage.decode(south, 0, wrong), { _tag: "Refused", reason: "malformed" })
     }
   })
 
@@ -188,7 +189,7 @@ describe("inside a cluster", () => {
 
   it.live("a state file may have new fields", () =>
     Effect.gen(function*() {
-      const folder = yield* program.folder
+      const folder = yield* Program.folder
       const entry = { pid: process.pid, postgresUrl: "postgres://localhost/rookery", url: "http://localhost:3000" }
       yield* Effect.promise(() => writeFile(join(folder, "one.json"), JSON.stringify({ ...entry, later: 1 })))
       assert.deepStrictEqual(yield* Effect.promise(() => SingleProcessFile.read(folder)), entry)

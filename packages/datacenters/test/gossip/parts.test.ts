@@ -13,19 +13,19 @@ import * as ContentAnswers from "../../src/posts/ContentAnswers.ts"
 import * as Histories from "../../src/posts/Histories.ts"
 import { withContent } from "../../src/posts/PostContents.ts"
 import * as RemoteContents from "../../src/posts/RemoteContents.ts"
-import * as Fixture from "./GossipFixture.ts"
+import * as GossipFixture from "./GossipFixture.ts"
 
 const parts = PartsBlob.ofJson({ later: "🐦" })!
-const change = Fixture.post(0)
+const change = GossipFixture.post(0)
 const { id } = change
 const content = { id, version: change.version, text: "text", spoiler: "", language: null, mentions: [], media: [] }
 const version: PostEdit = { text: "text", spoiler: "", sensitive: false, at: 1, media: [], poll: null }
 const postOf = (fields: Partial<Post>) => ({ ...content, editedAt: 1, ...fields }) as Post
 
 const datacenters = Effect.gen(function*() {
-  const links = LinksMemory.make(Fixture.names)
-  const east = yield* Fixture.make(links, 0, { postsOf: () => Effect.succeed([change]) })
-  return { east, west: yield* Fixture.make(links, 1, { apply: Fixture.applied().apply }) }
+  const links = LinksMemory.make(GossipFixture.names)
+  const east = yield* GossipFixture.make(links, 0, { postsOf: () => Effect.succeed([change]) })
+  return { east, west: yield* GossipFixture.make(links, 1, { apply: GossipFixture.applied().apply }) }
 })
 
 describe("parts of a remote post", () => {
@@ -35,7 +35,7 @@ describe("parts of a remote post", () => {
       const versions = [{ ...version, parts }, version, { ...version, parts }]
       const posts = { byIds: () => Effect.succeed([postOf({ parts })]), history: () => Effect.succeed(versions) }
       yield* ContentAnswers.start(east, posts as unknown as PostStore["Service"])
-      const fetcher = yield* RemoteContents.make(west, Fixture.noListener)
+      const fetcher = yield* RemoteContents.make(west, GossipFixture.noListener)
       assert.deepStrictEqual(yield* fetcher.fetch(0, [content]), [{ ...content, parts }])
       assert.deepStrictEqual((yield* west.copies.get([id])).get(id), { ...content, parts })
       assert.strictEqual(withContent(postOf({ absent: true }), { ...content, parts }).parts, parts)

@@ -4,19 +4,20 @@ import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { Effect, type Layer, Redacted, Schedule } from "effect"
 import { randomBytes } from "node:crypto"
 import { inject } from "vitest"
-import * as Memory from "../../src/memory/RemotePostCacheMemory.ts"
+import * as RemotePostCacheMemory from "../../src/memory/RemotePostCacheMemory.ts"
 import type { PostContent } from "../../src/posts/PostContent.ts"
 import { defaults, RemotePostCache, type RemotePostCacheSettings } from "../../src/posts/RemotePostCache.ts"
-import * as InRedis from "../../src/redis/RemotePostCacheRedis.ts"
+import * as RemotePostCacheRedis from "../../src/redis/RemotePostCacheRedis.ts"
 
 const inRedis = (settings: Partial<RemotePostCacheSettings> = {}) =>
-  InRedis.layer({
+  RemotePostCacheRedis.layer({
     ...defaults,
     ...settings,
     url: Redacted.make(inject("redisUrl")),
     keyPrefix: `test ${randomBytes(6).toString("hex")} `
   })
-const inMemory = (settings: Partial<RemotePostCacheSettings> = {}) => Memory.layer({ ...defaults, ...settings })
+const inMemory = (settings: Partial<RemotePostCacheSettings> = {}) =>
+  RemotePostCacheMemory.layer({ ...defaults, ...settings })
 
 const idOf = (n: number): PostId => (0x7000_0000_0000_0000n + BigInt(n)) as PostId
 const content = (n: number, version = 1, text = `text ${n} of version ${version} ✓`): PostContent => ({

@@ -11,7 +11,7 @@
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as TimelinePage from "@rookery/domain/timelines/TimelinePage"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { feedCacheHits, feedCacheLoads } from "@rookery/observe/Metrics"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
@@ -29,9 +29,9 @@ export const timelinesMax = 100
 const wholeMillis = 15_000
 
 interface CachedTimeline {
-  window: Window.TimelineWindow | undefined
+  window: TimelineWindow.TimelineWindow | undefined
   /** During a load, new posts go in here. */
-  arriving: Window.TimelineWindow | undefined
+  arriving: TimelineWindow.TimelineWindow | undefined
   loading: Deferred.Deferred<void, StoreError> | undefined
   /** Start of the last read from Postgres, and of the last one that read the whole timeline. Milliseconds. */
   readAt: number
@@ -57,8 +57,8 @@ export const make = (most = timelinesMax): PublicTimelineCache => ({ byTimeline:
 
 export const clear = (cache: PublicTimelineCache): void => cache.byTimeline.clear()
 
-const insert = (window: Window.TimelineWindow | undefined, id: bigint): void => {
-  if (window !== undefined) Window.insert(window, Snowflake.high(id), Snowflake.low(id), 0)
+const insert = (window: TimelineWindow.TimelineWindow | undefined, id: bigint): void => {
+  if (window !== undefined) TimelineWindow.insert(window, Snowflake.high(id), Snowflake.low(id), 0)
 }
 
 /** Adds a new or changed post to the given timelines, where they are cached. Repeats are harmless. */
@@ -75,7 +75,7 @@ export const remove = (cache: PublicTimelineCache, timelines: ReadonlyArray<stri
   for (const timeline of timelines) {
     const cached = cache.byTimeline.get(timeline)
     for (const window of [cached?.arriving, cached?.window]) {
-      if (window !== undefined) Window.remove(window, Snowflake.high(id), Snowflake.low(id))
+      if (window !== undefined) TimelineWindow.remove(window, Snowflake.high(id), Snowflake.low(id))
     }
   }
 }
@@ -95,12 +95,12 @@ const load = (options: CacheOptions, timeline: string, cached: CachedTimeline) =
   Effect.gen(function*() {
     feedCacheLoads.value++
     const startedAt = options.now()
-    const arriving = Window.make(entriesMax)
+    const arriving = TimelineWindow.make(entriesMax)
     cached.arriving = arriving
     const ids = yield* options.page(timeline, { maxId: undefined, sinceId: 0n, minId: 0n, limit: entriesMax })
     for (const id of ids) insert(arriving, id)
     const floor = ids.length < entriesMax ? 0n : ids[ids.length - 1]!
-    Window.raiseFloor(arriving, Snowflake.high(floor), Snowflake.low(floor))
+    TimelineWindow.raiseFloor(arriving, Snowflake.high(floor), Snowflake.low(floor))
     cached.window = arriving
     cached.readAt = startedAt
     cached.wholeAt = startedAt
@@ -111,7 +111,7 @@ const renew = (
   options: CacheOptions,
   timeline: string,
   cached: CachedTimeline,
-  window: Window.TimelineWindow
+  window: TimelineWindow.TimelineWindow
 ): Effect.Effect<void, StoreError> =>
   Effect.gen(function*() {
     const startedAt = options.now()
@@ -150,7 +150,7 @@ const refresh = (options: CacheOptions, timeline: string, cached: CachedTimeline
 const complete = (
   options: CacheOptions,
   timeline: string,
-  window: Window.TimelineWindow,
+  window: TimelineWindow.TimelineWindow,
   query: TimelinePage.PageQuery
 ) => {
   const { complete: isWhole, entries, floor } = TimelinePage.read([window], query)
@@ -169,7 +169,7 @@ export const windowOf = (
   cache: PublicTimelineCache,
   options: CacheOptions,
   timeline: string
-): Window.TimelineWindow | undefined => {
+): TimelineWindow.TimelineWindow | undefined => {
   const cached = touch(cache, timeline)
   if (cached.window === undefined) return undefined
   feedCacheHits.value++

@@ -4,7 +4,7 @@ import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { Effect, Layer, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { step } from "../../src/archive/Archive.ts"
-import * as dump from "../../src/backup/Dump.ts"
+import * as Dump from "../../src/backup/Dump.ts"
 import { runAll } from "../../src/backup/Layout.ts"
 import { load } from "../../src/backup/Load.ts"
 import { migrate, migrateTo } from "../../src/db/Migrate.ts"
@@ -24,13 +24,13 @@ const values = (text: string) =>
 /** `meanwhile` runs after the snapshot, before the first row is read. */
 const save = <E, R>(meanwhile: Effect.Effect<unknown, E, R>) =>
   Effect.scoped(Effect.gen(function*() {
-    const { layout, rows } = yield* dump.open
+    const { layout, rows } = yield* Dump.open
     yield* meanwhile
     return { layout, rows: Stream.fromIterable(yield* Stream.runCollect(rows)) }
   }))
 
 const restore = <E>(
-  { layout, rows }: { layout: dump.Dump["layout"]; rows: Stream.Stream<Stream.Success<dump.Dump["rows"]>, E> }
+  { layout, rows }: { layout: Dump.Dump["layout"]; rows: Stream.Stream<Stream.Success<Dump.Dump["rows"]>, E> }
 ) => Effect.flatMap(SqlClient.SqlClient, (sql) => sql.withTransaction(load(layout, rows, () => {})))
 
 /** All rows of all tables and partitions, without what a restore changes on purpose. */

@@ -3,7 +3,7 @@
  * are merged, and none is lost.
  */
 import { AccountId } from "@rookery/domain/ids/Ids"
-import * as Window from "@rookery/domain/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { residentTimelines, windowEvictions, windowExtensions, windowsOfAwayPeople } from "@rookery/observe/Metrics"
 import { NotFound } from "@rookery/protocol/Errors"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -12,7 +12,7 @@ import type { Runtime } from "../../Runtime.ts"
 import * as PendingLiveEvents from "../../streaming/PendingLiveEvents.ts"
 import * as SessionTable from "../../streaming/SessionTable.ts"
 import * as PulledAuthors from "../PulledAuthors.ts"
-import * as Resident from "./ResidentWindow.ts"
+import * as ResidentWindow from "./ResidentWindow.ts"
 import * as ShardWindows from "./ShardWindows.ts"
 import type { TimelineMemory } from "./TimelineMemory.ts"
 
@@ -21,27 +21,27 @@ type Needs = Runtime & TimelineMemory
 /** How often a load runs again because the follow set changed meanwhile. */
 const loadsMax = 5
 
-export const LoadAbandoned = Resident.LoadAbandoned
-export type LoadAbandoned = Resident.LoadAbandoned
+export const LoadAbandoned = ResidentWindow.LoadAbandoned
+export type LoadAbandoned = ResidentWindow.LoadAbandoned
 
 /** Shortest time until a window is loaded again because a mute ends. Milliseconds. */
 const hiddenMillisMin = 250
 
 /** Records when a mute ends. An earlier end stays. */
-export const hideUntil = (runner: Needs, resident: Resident.ResidentWindow, millis: number | null): void => {
+export const hideUntil = (runner: Needs, resident: ResidentWindow.ResidentWindow, millis: number | null): void => {
   if (millis === null) return
   resident.hiddenUntil = Math.min(resident.hiddenUntil, runner.now() + Math.max(millis, hiddenMillisMin))
 }
 
 /** Whether a mute has ended since the load. Then the window lacks posts of the account that was muted. */
-export const isOutdated = (runner: Needs, resident: Resident.ResidentWindow): boolean =>
+export const isOutdated = (runner: Needs, resident: ResidentWindow.ResidentWindow): boolean =>
   resident.hiddenUntil <= runner.now()
 
 /** Remembers loaded posts whose fan-out has not arrived, so that online readers still get the live event. */
 const addPendingEvents = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
-  resident: Resident.ResidentWindow,
+  resident: ResidentWindow.ResidentWindow,
   parts: ReadonlyArray<Uint8Array>
 ): void => {
   const { readerNo, alreadySent, window } = resident
@@ -57,7 +57,7 @@ const addPendingEvents = (
   }
 }
 
-const loadOnce = (runner: Needs, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow) =>
+const loadOnce = (runner: Needs, shard: ShardWindows.ShardWindows, resident: ResidentWindow.ResidentWindow) =>
   Effect.gen(function*() {
     const loaded = yield* runner.loader.load(
       AccountId.make(resident.reader),
@@ -69,14 +69,14 @@ const loadOnce = (runner: Needs, shard: ShardWindows.ShardWindows, resident: Res
     for (const row of loaded.modes) PulledAuthors.enter(runner.pulled, row)
     resident.followVersion = loaded.followVersion
     addPendingEvents(runner, shard, resident, loaded.entries)
-    Resident.mergeLoaded(resident, loaded)
+    ResidentWindow.mergeLoaded(resident, loaded)
     ShardWindows.addTagReader(shard, resident)
     if (resident.tags.length > 0) runner.followedTags.isNeeded.openUnsafe()
     hideUntil(runner, resident, loaded.hiddenMillis)
     return true
   })
 
-const load = (runner: Needs, shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow) =>
+const load = (runner: Needs, shard: ShardWindows.ShardWindows, resident: ResidentWindow.ResidentWindow) =>
   loadOnce(runner, shard, resident).pipe(
     Effect.repeat({ until: (isLoaded) => isLoaded, times: loadsMax }),
     Effect.flatMap((isLoaded) => (isLoaded ? Effect.void : Effect.fail(new LoadAbandoned())))
@@ -88,10 +88,10 @@ const retryMillis = 250
 const startLoad = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
-  resident: Resident.ResidentWindow,
+  resident: ResidentWindow.ResidentWindow,
   pauseMillis = 0
 ): void => {
-  const loading = Deferred.makeUnsafe<void, Resident.LoadError>()
+  const loading = Deferred.makeUnsafe<void, ResidentWindow.LoadError>()
   resident.loading = loading
   const loaded = load(runner, shard, resident)
   const loadAndReport = (pauseMillis === 0 ? loaded : Effect.delay(loaded, pauseMillis)).pipe(
@@ -116,8 +116,8 @@ const startLoad = (
 const failed = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
-  resident: Resident.ResidentWindow,
-  cause: Cause.Cause<Resident.LoadError>
+  resident: ResidentWindow.ResidentWindow,
+  cause: Cause.Cause<ResidentWindow.LoadError>
 ): void => {
   const isEnd = Cause.hasInterrupts(cause) ||
     Option.exists(Cause.findErrorOption(cause), (error) => error instanceof NotFound)
@@ -125,12 +125,12 @@ const failed = (
   else reload(runner, shard, resident, retryMillis)
 }
 
-const isHeld = (shard: ShardWindows.ShardWindows, { loading, readerNo }: Resident.ResidentWindow): boolean =>
+const isHeld = (shard: ShardWindows.ShardWindows, { loading, readerNo }: ResidentWindow.ResidentWindow): boolean =>
   loading !== undefined || SessionTable.isOnline(shard.sessions, readerNo)
 
 /** Evicts the least recently read windows, down to 90 % of the limit. Windows of online readers stay. */
 const evict = (runner: Needs): void => {
-  const candidates: Array<[shard: ShardWindows.ShardWindows, resident: Resident.ResidentWindow]> = []
+  const candidates: Array<[shard: ShardWindows.ShardWindows, resident: ResidentWindow.ResidentWindow]> = []
   for (const shard of runner.shards.values()) {
     for (const resident of shard.byNo.values()) {
       if (!isHeld(shard, resident)) candidates.push([shard, resident])
@@ -147,10 +147,10 @@ const evict = (runner: Needs): void => {
 const register = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
-  { reader, readerNo }: Pick<Resident.ResidentWindow, "reader" | "readerNo">,
+  { reader, readerNo }: Pick<ResidentWindow.ResidentWindow, "reader" | "readerNo">,
   pauseMillis?: number
-): Resident.ResidentWindow => {
-  const resident = Resident.make(readerNo, reader, runner.settings.windowEntriesMax, runner.now(), shard.slab)
+): ResidentWindow.ResidentWindow => {
+  const resident = ResidentWindow.make(readerNo, reader, runner.settings.windowEntriesMax, runner.now(), shard.slab)
   shard.byNo.set(readerNo, resident)
   residentTimelines.value++
   startLoad(runner, shard, resident, pauseMillis)
@@ -166,7 +166,7 @@ export const touch = (
   shard: ShardWindows.ShardWindows,
   readerNo: number,
   reader: bigint
-): Resident.ResidentWindow => {
+): ResidentWindow.ResidentWindow => {
   const present = shard.byNo.get(readerNo)
   if (present !== undefined && isOutdated(runner, present)) ShardWindows.forget(shard, readerNo)
   else if (present !== undefined) {
@@ -183,22 +183,22 @@ export const touch = (
 export const extend = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
-  resident: Resident.ResidentWindow
+  resident: ResidentWindow.ResidentWindow
 ): Effect.Effect<void, StoreError> =>
   Effect.suspend(() => {
     if (!resident.isPartial || resident.latePosts !== undefined) return Effect.void
     const { followVersion, window } = resident
-    const floor = Resident.floorOf(window)
-    const latePosts = resident.latePosts = Window.make(window.capacityMax)
+    const floor = ResidentWindow.floorOf(window)
+    const latePosts = resident.latePosts = TimelineWindow.make(window.capacityMax)
     return runner.loader.loadWhole(AccountId.make(resident.reader)).pipe(
       Effect.map((rows) => {
         // A window that was dropped has another floor too.
         if (
           rows?.followVersion !== followVersion || resident.followVersion !== followVersion ||
-          Resident.floorOf(window) !== floor
+          ResidentWindow.floorOf(window) !== floor
         ) return
         addPendingEvents(runner, shard, resident, [rows.entries])
-        Resident.extend(resident, rows.entries, rows.floor, latePosts)
+        ResidentWindow.extend(resident, rows.entries, rows.floor, latePosts)
         windowExtensions.value++
       }),
       Effect.ensuring(Effect.sync(() => void (resident.latePosts = undefined)))
@@ -212,7 +212,7 @@ export const extend = (
 export const reload = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
-  resident: Resident.ResidentWindow,
+  resident: ResidentWindow.ResidentWindow,
   pauseMillis?: number
 ): void => {
   const alreadySent = new Set([...resident.alreadySent ?? [], ...PendingLiveEvents.newestOf(resident.window)])
@@ -272,5 +272,5 @@ export const dropAwayPeople = <R>(runner: Needs, mustSave: Effect.Effect<boolean
 }
 
 /** Waits until the window is loaded. */
-export const ready = (resident: Resident.ResidentWindow): Effect.Effect<void, Resident.LoadError> =>
+export const ready = (resident: ResidentWindow.ResidentWindow): Effect.Effect<void, ResidentWindow.LoadError> =>
   resident.loading === undefined ? Effect.void : Deferred.await(resident.loading)
