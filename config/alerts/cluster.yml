@@ -93,6 +93,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} waits for connections to Postgres"
           description: "If Postgres has CPU to spare, raise `DATABASE_POOL_MAX`. Otherwise the dashboard shows which operations take its time."
+      - alert: RookeryReplicaUnused
+        expr: min by (replica) (avg_over_time(rookery_postgres_replica_up[5m])) < 0.5
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "Read replica {{ $labels.replica }} lags, is down or is refused"
+          description: "`rookery status` says why. The primary takes its reads meanwhile, so watch the primary's CPU."
       - alert: RookeryHeapFull
         expr: rookery_process_heap_bytes / rookery_process_heap_limit_bytes > 0.85
         for: 10m

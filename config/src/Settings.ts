@@ -6,6 +6,7 @@ import type { Types } from "effect"
 import { isIP } from "node:net"
 import { logs } from "./LogSettings.ts"
 import { media, roles } from "./MediaSettings.ts"
+import { replicas } from "./ReplicaSettings.ts"
 import { natsStreamReplicas, natsUrl, redisUrl } from "./ServerSettings.ts"
 import { boolean, fraction, integer, list, optional, origin, path, prime, type Setting, text, url } from "./Setting.ts"
 
@@ -189,6 +190,7 @@ const dependencies = {
   }),
   redisUrl,
   natsUrl,
+  ...replicas,
   databasePoolMax: integer("DATABASE_POOL_MAX", 2, 500, {
     fallback: 10,
     doc: "Size of each process's Postgres connection pool"

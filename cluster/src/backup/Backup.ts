@@ -86,20 +86,18 @@ export const backup = Effect.fnUntraced(
     const draft = `${path}.${Date.now()}.part`
     const file = yield* Effect.acquireRelease(
       // It has private posts and hashes of passwords.
-      attempt(() => open(draft, "wx", 0o600)),
+      attempt(() => open(draft, "ax", 0o600)),
       (file) => Effect.ensuring(Effect.promise(() => file.close()), Effect.promise(() => rm(draft, { force: true })))
     )
-    const counts: Counts = { rows: 0, pictures: 0, deleted: 0, missing: 0 }
-    yield* Effect.scoped(
-      Effect.flatMap(
-        dump.open,
-        (source) =>
-          Stream.runForEach(
-            BackupFile.encode(entriesOf(source, options.withPictures, counts, options.onStep)),
-            (bytes) => attempt(() => file.appendFile(bytes))
-          )
+    const counts = yield* dump.read(Effect.fnUntraced(function*(source) {
+      yield* attempt(() => file.truncate())
+      const counted: Counts = { rows: 0, pictures: 0, deleted: 0, missing: 0 }
+      yield* Stream.runForEach(
+        BackupFile.encode(entriesOf(source, options.withPictures, counted, options.onStep)),
+        (bytes) => attempt(() => file.appendFile(bytes))
       )
-    )
+      return counted
+    }))
     yield* attempt(() => file.sync())
     yield* BackupFile.check(draft, (share) => options.onStep("check", share))
     const target = counts.missing === 0 ? path : `${path}.incomplete`

@@ -10,6 +10,7 @@ import * as adminLayer from "../admin/AdminLayer.ts"
 import { bytes, count } from "../admin/Figures.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
 import { withSteps } from "../admin/ProgressBar.ts"
+import { withReplicas } from "../admin/ReadReplicas.ts"
 import * as Backup from "../backup/Backup.ts"
 import * as Restore from "../backup/Restore.ts"
 
@@ -32,6 +33,7 @@ export const backup = Command.make(
   },
   Effect.fnUntraced(function*({ file, withoutPictures }) {
     const written = yield* withSteps((onStep) => Backup.backup(file, { withPictures: !withoutPictures, onStep })).pipe(
+      withReplicas,
       adminLayer.withMedia,
       adminLayer.withAnySchema({ mustExist: true })
     )

@@ -14,6 +14,7 @@ import * as exportGraph from "../admin/graph/ExportGraph.ts"
 import * as graphJob from "../admin/graph/GraphJob.ts"
 import { importScores } from "../admin/graph/ImportScores.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
+import { withReplicas } from "../admin/ReadReplicas.ts"
 import * as derive from "../programs/Derive.ts"
 
 const count = (value: number): string => value.toLocaleString("en-US")
@@ -64,6 +65,7 @@ const run = Command.make("run", {}, () =>
   load.pipe(
     Effect.flatMap((configuration) => graphJob.run(derive.graphJob(configuration))),
     Effect.andThen(show),
+    withReplicas,
     adminLayer.withStores
   )).pipe(
     Command.withDescription(
@@ -97,6 +99,7 @@ const exportCommand = Command.make(
   (options) =>
     exportGraph.exportGraph({ ...options, folder: resolve(options.folder) }).pipe(
       Effect.tap((paths) => Console.log(`read the files with:\n${usage(options.format, paths)}`)),
+      withReplicas,
       adminLayer.withStores
     )
 ).pipe(

@@ -3,6 +3,7 @@ import { load } from "@rookery/config/Load"
 import { Console, Effect } from "effect"
 import { Command } from "effect/cli"
 import * as adminLayer from "../admin/AdminLayer.ts"
+import * as ReadReplicas from "../admin/ReadReplicas.ts"
 import * as status from "../admin/Status.ts"
 
 const number = (value: number | undefined): string => value === undefined ? "?" : value.toLocaleString("en-US")
@@ -56,6 +57,7 @@ const show = Effect.gen(function*() {
   const totals = yield* status.totals
   yield* Console.log([
     ...(lines.length === 0 ? ["nothing serves this database"] : lines),
+    ...(yield* ReadReplicas.describe),
     `fan-out backlog: ${number(backlog.rows)} rows, the oldest ${(backlog.oldestMillis / 1000).toFixed(1)} s old`,
     `${number(totals.accounts)} accounts, ${number(totals.posts)} posts`
   ].join("\n"))

@@ -8,6 +8,7 @@ import * as postgres from "@rookery/store/db/AllStores"
 import * as client from "@rookery/store/db/Client"
 import { checkShardCount, requireSchema } from "@rookery/store/db/Migrate"
 import * as LeasedIds from "@rookery/store/ids/LeasedIds"
+import * as Replicas from "@rookery/store/replicas/Replicas"
 import { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
 import * as SnapshotStoreMemory from "@rookery/store/timelines/SnapshotStoreMemory"
 import { Effect, Layer, Redacted } from "effect"
@@ -21,6 +22,8 @@ import { PREFIX } from "./Prefix.ts"
 export interface Options {
   readonly postgresUrl: string
   readonly connectionsMax: number
+  /** Standbys for heavy reads. None by default. */
+  readonly replicaUrls?: ReadonlyArray<string>
   /** If undefined, snapshots stay in this process. */
   readonly redisUrl: string | undefined
   /** Without Redis, this file keeps the snapshots from one run to the next. */
@@ -70,7 +73,12 @@ export const layerPostgres = (options: Options) => {
       breaker: Outages.breakers.Postgres,
       meanwhile: "writes, and reads that are not in memory, get status 503"
     })))
-  return Layer.provideMerge(watch, Layer.provideMerge(check, pool))
+  const replicas = Replicas.layer({
+    urls: (options.replicaUrls ?? []).map((url) => Redacted.make(url)),
+    maxConnections: options.connectionsMax,
+    applicationName: options.processName
+  })
+  return Layer.provideMerge(Layer.merge(watch, replicas), Layer.provideMerge(check, pool))
 }
 
 const layerIds = (options: Options) =>

@@ -71,6 +71,7 @@ export const storage = (
 ): Omit<Storage.Options, "postgresUrl" | "redisUrl" | "natsUrl"> => ({
   processName,
   connectionsMax: configuration.databasePoolMax,
+  replicaUrls: configuration.databaseReplicaUrls,
   machineBlock: configuration.machines,
   shardsPerGroup: configuration.shardsPerGroup,
   retryPolicy: retryPolicy(configuration),

@@ -2,6 +2,7 @@
 import { type Dashboard, hitShare, quantile, rate } from "./Build.ts"
 
 const homeSeconds = `rookery_http_seconds_bucket{route="/api/v1/timelines/home"}`
+const heavyReads = "rookery_postgres_heavy_reads_total"
 
 const cluster: Dashboard = {
   name: "cluster",
@@ -63,7 +64,16 @@ const cluster: Dashboard = {
       ["Operations that wait for a connection", "short", {
         "{{instance}}": rate("rookery_postgres_pool_wait_seconds_total", "instance")
       }],
-      ["Outbox", "short", { rows: "max(rookery_outbox_rows)" }]
+      ["Outbox", "short", { rows: "max(rookery_outbox_rows)" }],
+      ["Heavy reads, by the server that answered", "percentunit", {
+        "{{server}}: {{reason}}": `${rate(heavyReads, "server", "reason")} / scalar(${rate(heavyReads)})`
+      }],
+      ["Lag of read replicas", "s", {
+        "replica {{replica}}": "max by (replica) (rookery_postgres_replica_lag_seconds)"
+      }],
+      ["Processes that use a read replica", "percentunit", {
+        "replica {{replica}}": "avg by (replica) (rookery_postgres_replica_up)"
+      }]
     ],
     Failures: [
       ["Processes that cannot reach a dependency", "short", {

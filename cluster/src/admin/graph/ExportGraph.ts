@@ -3,7 +3,9 @@ import * as Paths from "@rookery/config/Paths"
 import { lineOf } from "@rookery/domain/tables/CsvWriter"
 import { exportFollows } from "@rookery/store/graph/FollowExport"
 import { makeFolder } from "@rookery/store/media/MakeFolder"
+import { longRead } from "@rookery/store/replicas/Routing"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import { once } from "node:events"
 import { createWriteStream } from "node:fs"
 import { rename, rm, stat } from "node:fs/promises"
@@ -80,8 +82,7 @@ const requireReplaceable = (path: string) =>
 const accountLines = (lines: string): string =>
   lines.replaceAll(/^(\d+),(.*)\n/gm, (_, id: string, username: string) => lineOf([id, username]))
 
-/** Returns the paths of both files. */
-export const exportGraph = ({ folder, format, gzip }: Options) =>
+const writeFiles = ({ folder, format, gzip }: Options) =>
   Effect.scoped(Effect.gen(function*() {
     yield* trying(folder, () => makeFolder(folder))
     const paths = {
@@ -109,3 +110,7 @@ export const exportGraph = ({ folder, format, gzip }: Options) =>
     yield* edges.finish
     return paths
   }))
+
+/** Returns the paths of both files. */
+export const exportGraph = (options: Options) =>
+  Effect.flatMap(SqlClient.SqlClient, (sql) => longRead(sql, writeFiles(options)))

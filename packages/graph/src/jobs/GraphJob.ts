@@ -51,12 +51,16 @@ const read = (thread: GraphThread.GraphThread, { followsMax }: Settings, progres
     const { readEdges } = yield* GraphRunStore
     const tooMany = yield* Deferred.make<never, TooManyFollows>()
     let count = 0
+    const discard = Effect.sync(() => {
+      count = 0
+      thread.discard()
+    })
     const suspended = readEdges((edges, share) => {
       count += edges.length / 2
       if (count > followsMax) return Effect.asVoid(Deferred.fail(tooMany, new TooManyFollows({ followsMax })))
       progress.share = share
       return Effect.sync(() => thread.add(edges))
-    })
+    }, discard)
     return yield* Effect.raceFirst(suspended, Deferred.await(tooMany))
   })
 

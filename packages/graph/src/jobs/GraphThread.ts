@@ -5,7 +5,9 @@ import { Worker } from "node:worker_threads"
 import type { Computed, Report } from "./Compute.ts"
 
 /** Follows may come in any number of messages. The last message starts the computation. */
-export type ToThread = { readonly edges: Int32Array } | { readonly suspended: ReadonlyArray<number> }
+export type ToThread = { readonly edges: Int32Array } | { readonly discard: true } | {
+  readonly suspended: ReadonlyArray<number>
+}
 export type FromThread = { readonly phase: GraphPhase; readonly share: number } | { readonly computed: Computed }
 
 /** The thread ended without a result, for example because there is not enough memory. */
@@ -14,6 +16,8 @@ export class ComputeFailed extends Data.TaggedError("ComputeFailed")<{ readonly 
 export interface GraphThread {
   /** Passes on pairs `follower, followee`. The thread takes over their memory. */
   readonly add: (edges: Int32Array) => void
+  /** Forgets the follows that were added. */
+  readonly discard: () => void
   /** Computes the result. Can be called once. */
   readonly finish: (suspended: ReadonlyArray<number>) => Effect.Effect<Computed, ComputeFailed>
 }
@@ -40,6 +44,7 @@ export const make = (report: Report): Effect.Effect<GraphThread, never, Scope.Sc
     const send = (message: ToThread, transfer: ReadonlyArray<ArrayBuffer> = []) => thread.postMessage(message, transfer)
     return {
       add: (edges) => send({ edges }, edges.buffer instanceof ArrayBuffer ? [edges.buffer] : []),
+      discard: () => send({ discard: true }),
       finish: (suspended) =>
         Effect.andThen(
           Effect.sync(() => send({ suspended })),

@@ -22,6 +22,7 @@ const send = (message: FromThread, transfer: ReadonlyArray<ArrayBufferLike> = []
 
 parentPort!.on("message", (message: ToThread) => {
   if ("edges" in message) return void chunks.push(message.edges)
+  if ("discard" in message) return void (chunks.length = 0)
   const computed = compute(chunks, message.suspended, (phase, share) => {
     if (performance.now() - reported < reportMillis) return
     reported = performance.now()

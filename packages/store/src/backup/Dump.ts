@@ -1,9 +1,10 @@
 /** Reads a whole database as it is at one moment, while servers use it. */
 import { Effect, Option, Stream } from "effect"
-import { SqlClient, type SqlError } from "effect/sql"
+import { SqlClient, type SqlConnection, type SqlError } from "effect/sql"
 import { SchemaMismatch, schemaOf } from "../db/Migrate.ts"
 import { schemaLock } from "../db/Partitions.ts"
 import { states } from "../media/MediaRows.ts"
+import { hasReplicas, tryLongRead } from "../replicas/Routing.ts"
 import { isOurs, type Layout, quoted, readLayout, type Rows, runAll, sessionSettings } from "./Layout.ts"
 
 /** A batch aims at this many characters. The size of the previous batch says how many rows that are. */
@@ -62,28 +63,31 @@ export const isPictureStored = (id: bigint) =>
       Effect.map(sql`SELECT 1 FROM (${sql.literal(storedObjects)}) o WHERE id = ${id}`, (rows) => rows.length > 0)
   )
 
+const unlock = "SELECT pg_advisory_unlock_all()"
+
 /**
- * Takes the snapshot. It uses one connection until the scope closes. Fails with `SchemaMismatch` if the database is
- * empty.
+ * Prepares the current session, and takes the schema lock. Migrations, new partitions and the archive wait for this
+ * lock. If they waited for a table instead, all queries would queue behind them. It comes before the snapshot, since a
+ * partition that was replaced later would seem incomplete.
  */
-export const open = Effect.gen(function*() {
-  const sql = yield* SqlClient.SqlClient
-  const session = [yield* sql.reserve, 0] as const
+const lockSchema = Effect.andThen(
+  // If this fails, the connection is lost, and Postgres does the same by itself.
+  Effect.addFinalizer(() => Effect.ignore(runAll(["ROLLBACK", "CLOSE ALL", "RESET ALL", unlock]))),
+  runAll([...sessionSettings.map((setting) => `SET ${setting}`), `SELECT pg_advisory_lock_shared(${schemaLock})`])
+)
+
+const openOn = (
+  sql: SqlClient.SqlClient,
+  connection: SqlConnection.Connection,
+  afterRows: Effect.Effect<void, SqlError.SqlError, SqlClient.SqlClient>
+) => {
+  const session = [connection, 0] as const
   const inSession = <A>(stream: Stream.Stream<A, SqlError.SqlError, SqlClient.SqlClient>) =>
     stream.pipe(Stream.provideService(sql.transactionService, session), Stream.provideService(SqlClient.SqlClient, sql))
-  const unlock = "SELECT pg_advisory_unlock_all()"
 
-  return yield* Effect.gen(function*() {
-    // If this fails, the connection is lost, and Postgres does the same by itself.
-    yield* Effect.addFinalizer(() => Effect.ignore(runAll(["ROLLBACK", "CLOSE ALL", "RESET ALL", unlock])))
-    yield* runAll([
-      ...sessionSettings.map((setting) => `SET ${setting}`),
-      // Migrations, new partitions and the archive wait for this lock. If they waited for a table instead, all queries
-      // would queue behind them. It comes before the snapshot, since a partition that was replaced later would seem
-      // incomplete.
-      `SELECT pg_advisory_lock_shared(${schemaLock})`,
-      "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"
-    ])
+  return Effect.gen(function*() {
+    yield* lockSchema
+    yield* runAll(["BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"])
     const schema = yield* schemaOf
     if (schema === undefined) return yield* new SchemaMismatch({ found: undefined, isNewer: false })
     const layout = yield* readLayout(schema)
@@ -101,8 +105,42 @@ export const open = Effect.gen(function*() {
     return {
       ...sizes!,
       layout,
-      rows: inSession(Stream.onEnd(rows, runAll(["COMMIT", unlock]))),
+      rows: inSession(Stream.onEnd(rows, Effect.andThen(runAll(["COMMIT", unlock]), afterRows))),
       pictures: inSession(Stream.flattenIterable(fetchAll(sql, "backup_pictures")))
     } satisfies Dump
   }).pipe(Effect.provideService(sql.transactionService, session))
+}
+
+/**
+ * Takes the snapshot on the primary. It uses one connection until the scope closes. Fails with `SchemaMismatch` if the
+ * database is empty.
+ */
+export const open = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  return yield* openOn(sql, yield* sql.reserve, Effect.void)
 })
+
+/**
+ * Advisory locks are not replicated, so a session on the primary holds the schema lock. If that session was lost
+ * meanwhile, unlocking fails, and the dump with it.
+ */
+const tryReplica = <A, E, R>(sql: SqlClient.SqlClient, use: (dump: Dump) => Effect.Effect<A, E, R>) =>
+  Effect.scoped(Effect.gen(function*() {
+    const onPrimary = Effect.provideService(sql.transactionService, [yield* sql.reserve, 0])
+    yield* onPrimary(lockSchema)
+    return yield* tryLongRead(
+      sql,
+      (connection) => Effect.scoped(Effect.flatMap(openOn(sql, connection, onPrimary(runAll([unlock]))), use))
+    )
+  }))
+
+/**
+ * Passes a dump to `use`, from a replica if possible. If the replica fails, `use` is called again with a dump from the
+ * primary, and must discard what it has written.
+ */
+export const read = <A, E, R>(use: (dump: Dump) => Effect.Effect<A, E, R>) =>
+  Effect.gen(function*() {
+    const sql = yield* SqlClient.SqlClient
+    const done = hasReplicas(sql) ? yield* tryReplica(sql, use) : Option.none()
+    return Option.isSome(done) ? done.value : yield* Effect.scoped(Effect.flatMap(open, use))
+  })

@@ -31,3 +31,7 @@ export const measured = (name: string) => <A, E, R>(effect: Effect.Effect<A, E, 
       postgresOperations.at(name).value++
       postgresSeconds.at(name).value += (changeActive(-1) - since) / 1_000
     }))
+
+/** Marks a part of an operation in which it needs no connection of the pool, so that it does not count as waiting. */
+export const outsidePool = <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
+  Effect.acquireUseRelease(Effect.sync(() => changeActive(-1)), () => effect, () => Effect.sync(() => changeActive(1)))

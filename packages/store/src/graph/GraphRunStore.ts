@@ -82,10 +82,12 @@ export class GraphRunStore extends Context.Service<GraphRunStore, {
   readonly fail: (id: bigint, problem: string) => Effect.Effect<void, StoreError>
   /**
    * Reads all follows as they are at one moment. `onEdges` gets pairs `follower, followee` of local numbers, and the
-   * share that has been read. Returns the local numbers of suspended accounts.
+   * share that has been read. Returns the local numbers of suspended accounts. With `discard` it may use a replica.
+   * It may then have to start again, and runs `discard` before each start.
    */
   readonly readEdges: (
-    onEdges: (edges: Int32Array, share: number) => Effect.Effect<void>
+    onEdges: (edges: Int32Array, share: number) => Effect.Effect<void>,
+    discard?: Effect.Effect<void>
   ) => Effect.Effect<ReadonlyArray<number>, StoreError>
   /** Saves scores for an attempt. At most 20,000 accounts. Returns false if another attempt has replaced this one. */
   readonly save: (id: bigint, scores: GraphScores) => Effect.Effect<boolean, StoreError>

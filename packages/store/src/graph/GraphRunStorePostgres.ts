@@ -3,6 +3,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { float8s, int4s, operation, storable } from "../db/Statement.ts"
+import { longRead } from "../replicas/Routing.ts"
 import { StoreError } from "../StoreError.ts"
 import { atOneMoment, eachRange } from "./FollowSnapshot.ts"
 import type {
@@ -165,9 +166,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): GraphRunStore["Servic
         } WHERE id = ${id} AND published_at IS NULL`)
       ),
     // Without the time limit of other operations: a large table takes minutes.
-    readEdges: (onEdges) =>
+    readEdges: (onEdges, discard) =>
       Effect.mapError(
-        readEdges(sql, onEdges),
+        discard === undefined
+          ? readEdges(sql, onEdges)
+          : longRead(sql, Effect.andThen(discard, readEdges(sql, onEdges))),
         (cause) => new StoreError({ operation: "GraphRunStore.readEdges", cause })
       ),
     save: (id, scores) => operation("GraphRunStore.save", isTrue(save(id, scores))),

@@ -4,6 +4,7 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int4s, int8s, operation, texts } from "../db/Statement.ts"
+import { heavyRead } from "../replicas/Routing.ts"
 import {
   dismissedMax,
   type GraphList,
@@ -110,7 +111,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): GraphStore["Service"]
     numbersOf: (ids) => operation("GraphStore.numbersOf", numbersOf(ids)),
     remoteAmong: (nos) => operation("GraphStore.remoteAmong", remoteAmong(nos)),
     latestFollowees: (ids, limit) => operation("GraphStore.latestFollowees", latestFollowees(ids, limit)),
-    popular: (limit) => operation("GraphStore.popular", popular(limit)),
+    popular: (limit) => heavyRead(sql, "GraphStore.popular", popular(limit)),
     publishedRun: operation("GraphStore.publishedRun", publishedRun),
     authorsOf: (tags, limit) => operation("GraphStore.authorsOf", authorsOf(tags, limit)),
     dismiss: (account, target) => operation("GraphStore.dismiss", Effect.asVoid(dismiss(account, target)))

@@ -6,6 +6,7 @@ import { SqlClient, type SqlError } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operation, storable } from "../db/Statement.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
+import { heavyRead } from "../replicas/Routing.ts"
 import { reloadWindow } from "../timelines/WindowReload.ts"
 import type { List, ListSettings, ListStore, ListWritten, MemberRefusal } from "./ListStore.ts"
 import * as ListPages from "./ListTimelinePages.ts"
@@ -165,6 +166,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): ListStore["Service"] 
       ),
     members: (list, query) => operation("ListStore.members", members(list, query)),
     withMembers: (wanted) => operation("ListStore.withMembers", withMembers(wanted)),
-    page: (list, query) => operation("ListStore.page", ListPages.page(sql, list, query))
+    page: (list, query) => heavyRead(sql, "ListStore.page", ListPages.page(sql, list, query))
   }
 })

@@ -5,6 +5,7 @@ import * as SearchText from "@rookery/domain/search/SearchText"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { operation, storable } from "../db/Statement.ts"
+import { heavyRead } from "../replicas/Routing.ts"
 import { index } from "./SearchIndex.ts"
 import type { PostHit, PostHits, PostSearch, SearchStore } from "./SearchStore.ts"
 import { recentTags, spellingsOf, tagsBeginning } from "./SearchTags.ts"
@@ -130,23 +131,23 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): SearchStore["Service"
   const idsOf = (rows: ReadonlyArray<IdRow>) => rows.map((row) => row.id)
 
   return {
-    posts: (search) => operation("SearchStore.posts", posts(search)),
+    posts: (search) => heavyRead(sql, "SearchStore.posts", posts(search)),
     accounts: (words, limit) =>
       words.length === 0
         ? Effect.succeed([])
-        : operation("SearchStore.accounts", Effect.map(bounded(accounts(words, limit)), idsOf)),
+        : heavyRead(sql, "SearchStore.accounts", Effect.map(bounded(accounts(words, limit)), idsOf)),
     followees: (viewer, words, limit) =>
       words.length === 0
         ? Effect.succeed([])
-        : operation("SearchStore.followees", Effect.map(bounded(followees(viewer, words, limit)), idsOf)),
+        : heavyRead(sql, "SearchStore.followees", Effect.map(bounded(followees(viewer, words, limit)), idsOf)),
     named: (name, limit) => {
       const words = SearchText.namesOf(name)
       return words.length === 0
         ? Effect.succeed([])
-        : operation("SearchStore.named", Effect.map(bounded(named(storable(name), words, limit)), idsOf))
+        : heavyRead(sql, "SearchStore.named", Effect.map(bounded(named(storable(name), words, limit)), idsOf))
     },
-    tags: (prefix, limit) => operation("SearchStore.tags", tagsBeginning(sql, prefix, limit)),
-    recentTags: (prefix, limit) => operation("SearchStore.recentTags", recentTags(sql, prefix, limit)),
+    tags: (prefix, limit) => heavyRead(sql, "SearchStore.tags", tagsBeginning(sql, prefix, limit)),
+    recentTags: (prefix, limit) => heavyRead(sql, "SearchStore.recentTags", recentTags(sql, prefix, limit)),
     spellings: (tags) =>
       tags.length === 0 ? Effect.succeed([]) : operation("SearchStore.spellings", spellingsOf(sql, tags)),
     hasTag: (tag) =>

@@ -5,9 +5,10 @@ import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Clock, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { boundsOf } from "../db/Paging.ts"
-import { operation, texts } from "../db/Statement.ts"
+import { texts } from "../db/Statement.ts"
 import { tagUsages } from "../hashtags/TagUsage.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
+import { heavyRead } from "../replicas/Routing.ts"
 import type { PublicTimelinePageQuery, PublicTimelineStore, TagQuery } from "./PublicTimelineStore.ts"
 import type { AuthorQuery } from "./TimelineStore.ts"
 
@@ -82,16 +83,18 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): PublicTimelineStore["
   return {
     page: (timeline, query) => {
       const tag = PublicTimelines.tagOf(timeline)
-      return operation(
+      return heavyRead(
+        sql,
         "PublicTimelineStore.page",
         newestFirst(query, tag === undefined ? publicPage(query) : singleTagPage(tag, query))
       )
     },
-    tagPage: (query) => operation("PublicTimelineStore.tagPage", newestFirst(query, tagPage(query))),
+    tagPage: (query) => heavyRead(sql, "PublicTimelineStore.tagPage", newestFirst(query, tagPage(query))),
     authorTagPage: (author, tag, query) =>
-      operation("PublicTimelineStore.authorTagPage", newestFirst(query, authorTagPage(author, tag, query))),
+      heavyRead(sql, "PublicTimelineStore.authorTagPage", newestFirst(query, authorTagPage(author, tag, query))),
     tagUsage: (tags) =>
-      operation(
+      heavyRead(
+        sql,
         "PublicTimelineStore.tagUsage",
         Effect.flatMap(Clock.currentTimeMillis, (now) => tagUsages(sql, tags, now))
       )

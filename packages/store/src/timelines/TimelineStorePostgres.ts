@@ -8,6 +8,7 @@ import { bools, int4s, int8s, operation, texts } from "../db/Statement.ts"
 import type { ShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import { blockedBetween, inExclusiveListText, mutedText } from "../relations/RelationRules.ts"
+import { heavyRead } from "../replicas/Routing.ts"
 import { type AuthorPageRequest, type AuthorQuery, type HomeQuery, type TimelineStore } from "./TimelineStore.ts"
 import { loadWindows } from "./WindowLoad.ts"
 
@@ -188,16 +189,17 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TimelineStore["Servic
 
   return {
     loadWindows: loadWindows(sql),
-    homePage: (reader, query) => operation("TimelineStore.homePage", homePage(reader, query)),
+    homePage: (reader, query) => heavyRead(sql, "TimelineStore.homePage", homePage(reader, query)),
     authorPage: (author, query) =>
-      operation(
+      heavyRead(
+        sql,
         "TimelineStore.authorPage",
         query.shownTo === undefined
           ? Effect.map(authorPages(query.minId > 0n, [{ author, query }]), ([ids]) => ids!)
           : authorPageFor(author, query, query.shownTo)
       ),
-    authorPages: (requests) => operation("TimelineStore.authorPages", authorPages(false, requests)),
-    newestOf: (authors, limit) => operation("TimelineStore.newestOf", newestOf(authors, limit)),
+    authorPages: (requests) => heavyRead(sql, "TimelineStore.authorPages", authorPages(false, requests)),
+    newestOf: (authors, limit) => heavyRead(sql, "TimelineStore.newestOf", newestOf(authors, limit)),
     followVersions: (readers) => operation("TimelineStore.followVersions", followVersions(readers))
   }
 })

@@ -4,8 +4,9 @@
  */
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
-import { int8s, operation } from "../db/Statement.ts"
+import { int8s } from "../db/Statement.ts"
 import { isMuteActive } from "../relations/RelationRules.ts"
+import { heavyRead } from "../replicas/Routing.ts"
 import * as NewestPosts from "./NewestPosts.ts"
 import { blockersMax, type TimelineStore, type WindowRows } from "./TimelineStore.ts"
 import { type PackedWindow, windowOf } from "./WindowRows.ts"
@@ -151,7 +152,8 @@ const byScan = Effect.fnUntraced(
 /** Implements `TimelineStore.loadWindows`. */
 export const loadWindows =
   (sql: SqlClient.SqlClient): TimelineStore["Service"]["loadWindows"] => (readers, entriesMax, perAuthorMax) =>
-    operation(
+    heavyRead(
+      sql,
       "TimelineStore.loadWindows",
       (readers.length < scanReadersMin ? byLookups : byScan)(sql, readers, entriesMax, perAuthorMax)
     )

@@ -6,6 +6,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { float8s, int4s, int8s, operation, texts } from "../db/Statement.ts"
 import { tagUsages } from "../hashtags/TagUsage.ts"
+import { hasReplicas, preferReplica } from "../replicas/Routing.ts"
 import type { TrendingPost, TrendingTag, TrendRules, TrendStore } from "./TrendStore.ts"
 
 /** Maximum number of stored trends of each kind. */
@@ -184,13 +185,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TrendStore["Service"]
   const refresh = (now: number, rules: TrendRules) =>
     sql.withTransaction(Effect.gen(function*() {
       if (!(yield* claim(now, rules.everyMillis))) return false
+      // This transaction is idle while a replica computes. Its own time limit still holds.
+      if (hasReplicas(sql)) yield* sql`SET LOCAL idle_in_transaction_session_timeout = 0`
       const posts = Trends.rank(
-        yield* scoredPosts(sql, now, rules),
+        yield* preferReplica(sql, scoredPosts(sql, now, rules)),
         ({ author }) => author,
         postsPerAuthorMax,
         allCandidatesMax
       )
-      yield* save(sql, yield* scoredTags(sql, now, rules), posts.slice(0, trendsMax))
+      yield* save(sql, yield* preferReplica(sql, scoredTags(sql, now, rules)), posts.slice(0, trendsMax))
       yield* saveCommunities(sql, posts)
       yield* sql`UPDATE trend_progress SET computed_at = to_timestamp(${now / 1_000}::float8)`
       return true
