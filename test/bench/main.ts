@@ -25,6 +25,7 @@ import { clientChild, runClientChild } from "./neighbours/Client.ts"
 import { neighbours } from "./neighbours/Neighbours.ts"
 import { notify } from "./notify/Notify.ts"
 import { relations } from "./relations/Relations.ts"
+import { replicas } from "./replicas/Replicas.ts"
 import { restart } from "./restart/Restart.ts"
 import { scale } from "./scale/Scale.ts"
 import { start as startTime } from "./start/Start.ts"
@@ -52,6 +53,7 @@ const benches: ReadonlyArray<Bench> = [
   relations,
   surge,
   failover,
+  replicas,
   restart,
   startTime,
   scale,

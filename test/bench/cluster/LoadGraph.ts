@@ -25,6 +25,8 @@ export interface LoadOptions {
   readonly postsPerAccount: (index: number) => number
   /** Access token for the account with this index. Undefined for none. */
   readonly token?: (index: number) => string | undefined
+  /** Makes the text of a post. By default all have nearly the same. */
+  readonly text?: (random: Seeded.Seeded) => string
   readonly seed: number
 }
 
@@ -100,7 +102,8 @@ const insertPosts = ({ ids, nos }: LoadedGraph, options: LoadOptions) => {
         id: idAt(start + Math.floor(i * step), i) as PostId,
         author: ids[authors[i]!] as AccountId,
         authorNo: nos[authors[i]!] as LocalNo,
-        text: `old post ${i} `.padEnd(textBytes, "the quick brown fox jumps over the lazy dog ")
+        text: options.text?.(random) ??
+          `old post ${i} `.padEnd(textBytes, "the quick brown fox jumps over the lazy dog ")
       }))
     ))
 }
