@@ -1,15 +1,17 @@
 /** Provides servers for the tests. `npm test` has already started them. If vitest runs directly, this starts them. */
 import { findTests, makeFinder, SHARED_SERVERS } from "@rookery/scripts/testing/Needs"
 import * as Servers from "@rookery/scripts/testing/Servers"
+import * as OutsideData from "@rookery/testkit/OutsideData"
 import { Effect, Exit, Scope } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import type { TestProject } from "vitest/node"
-import type {} from "./Provided.ts"
+import type { TestServers } from "./Provided.ts"
 
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   provideRandomRun(project)
+  for (const path of OutsideData.missing()) console.log(`SKIPPED: all checks that read ${path}, which is missing`)
   const started = process.env[Servers.SERVERS_VARIABLE]
   if (started !== undefined) {
     provideAll(project, JSON.parse(started))
@@ -26,7 +28,7 @@ export default async function setup(project: TestProject): Promise<() => Promise
   }
 }
 
-const provideAll = (project: TestProject, addresses: Servers.Addresses): void => {
+const provideAll = (project: TestProject, addresses: Partial<TestServers>): void => {
   for (const key of SHARED_SERVERS) if (addresses[key] !== undefined) project.provide(key, addresses[key])
 }
 

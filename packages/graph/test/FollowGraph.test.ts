@@ -6,6 +6,7 @@ import { Effect } from "effect"
 import * as FollowGraph from "../src/FollowGraph.ts"
 import { bounds } from "../src/Suggestions.ts"
 import * as Model from "./Model.ts"
+import { samples } from "./SampleGraphs.ts"
 
 const bytesMax = 4 * 1024 * 1024
 
@@ -155,13 +156,11 @@ describe("the follow graph equals the model", () => {
       }
     }))
 
-  // Parts of two data sets: who reposted whom on Twitter (SNAP, higgs-twitter), and friends at a college (Network
-  // Repository, socfb-Reed98).
-  for (const file of ["higgs-sample.edges.gz", "reed98.edges.gz"]) {
-    it.effect(`on ${file}`, () =>
+  for (const { edges, isThere, name } of samples) {
+    it.effect.runIf(isThere)(`on ${name}`, () =>
       Effect.scoped(Effect.gen(function*() {
         const random = Seeded.make(seedOf())
-        const model = Model.read(random, file)
+        const model = Model.fromEdges(random, edges())
         const answers = yield* Effect.provide(
           Effect.flatMap(FollowGraph.make(bytesMax), (graph) => compare(graph, model, random, 150)),
           Model.layerOf(model)

@@ -6,9 +6,8 @@ import { facts, isFollowVisible } from "@rookery/domain/graph/FollowVisibility"
 import { type GraphListKind, GraphStore } from "@rookery/store/graph/GraphStore"
 import type * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Layer } from "effect"
-import { readFileSync } from "node:fs"
-import { gunzipSync } from "node:zlib"
 import type { ActorLists } from "../src/ActorLists.ts"
+import type { Edges } from "./SampleGraphs.ts"
 
 export interface Model {
   /** Whom each account follows. Accounts are numbered from 1. */
@@ -42,19 +41,14 @@ export const generate = (random: Seeded.Seeded, accounts: number, follows: numbe
   return withFacts(random, sets)
 }
 
-/** Reads a file of `jobs/graphs` with lines `follower followee`. */
-export const read = (random: Seeded.Seeded, file: string): Model => {
+export const fromEdges = (random: Seeded.Seeded, edges: Edges): Model => {
   const sets: Array<Set<number>> = [new Set()]
   const setOf = (no: number) => {
     while (sets.length <= no) sets.push(new Set())
     return sets[no]!
   }
-  for (
-    const line of gunzipSync(readFileSync(new URL(`jobs/graphs/${file}`, import.meta.url))).toString().trim().split(
-      "\n"
-    )
-  ) {
-    const [follower, followee] = line.split(" ").map((word) => Number(word) + 1) as [number, number]
+  for (const [from, to] of edges) {
+    const [follower, followee] = [from + 1, to + 1]
     setOf(followee)
     if (follower !== followee) setOf(follower).add(followee)
   }

@@ -2,6 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { problems } from "../fixtures/Contract.ts"
+import { hasContract } from "../fixtures/ContractFile.ts"
 import { type Client, type Someone, withFront } from "../fixtures/FrontFixture.ts"
 
 /** Checks each item of a list, since the schema describes only single items. */
@@ -91,7 +92,7 @@ const accounts = (client: Client, ann: Someone, bob: Someone) =>
     yield* check(client, "Relationship", "POST", `/api/v1/accounts/${ann.id}/unfollow`, bob.token)
   })
 
-describe("answers and the contract", () => {
+describe.runIf(hasContract)("answers and the contract", () => {
   it.live("statuses", () =>
     withFront((client) =>
       Effect.gen(function*() {

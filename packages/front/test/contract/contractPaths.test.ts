@@ -1,6 +1,7 @@
 /** Tests that docs/contract.md lists exactly the operations that we leave out, each with a reason. */
 import { assert, describe, it } from "@effect/vitest"
 import { readFileSync } from "node:fs"
+import { hasContract } from "../fixtures/ContractFile.ts"
 import { isAnswered, nameOf, operations } from "../fixtures/ContractPaths.ts"
 
 const page = readFileSync(new URL("../../../../docs/contract.md", import.meta.url), "utf8")
@@ -13,7 +14,7 @@ const explained = new Map<string, string>(
     )
 )
 
-describe("docs/contract.md", () => {
+describe.runIf(hasContract)("docs/contract.md", () => {
   it("names every path of the contract that the front does not answer, with the reason", () => {
     const missing = operations.filter((one) => !isAnswered(one)).map(nameOf)
     const unnamed = missing.filter((one) => (explained.get(one) ?? "") === "")

@@ -5,6 +5,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { answerProblems, problems } from "../fixtures/Contract.ts"
+import { hasContract } from "../fixtures/ContractFile.ts"
 import { isAnswered, isStream, nameOf, type Operation, operations } from "../fixtures/ContractPaths.ts"
 import { type Reply, withFront } from "../fixtures/FrontFixture.ts"
 import { serverSent } from "../fixtures/Streams.ts"
@@ -101,7 +102,7 @@ const walkOne = (fixture: WalkFixture.WalkFixture, operation: Operation, row: Ro
     return walked
   })
 
-describe("every operation of the contract", () => {
+describe.runIf(hasContract)("every operation of the contract", () => {
   it.live("is answered as the schema says, for every caller", () =>
     withFront((client) =>
       Effect.gen(function*() {

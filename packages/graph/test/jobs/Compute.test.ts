@@ -2,15 +2,11 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { execFileSync } from "node:child_process"
-import { readFileSync } from "node:fs"
-import { fileURLToPath } from "node:url"
-import { gunzipSync } from "node:zlib"
 import { compute } from "../../src/jobs/Compute.ts"
 import { leiden } from "../../src/jobs/Leiden.ts"
 import { pageRank } from "../../src/jobs/PageRank.ts"
 import { fromEdges, undirected } from "../../src/jobs/WholeGraph.ts"
-
-type Edges = ReadonlyArray<readonly [number, number]>
+import { type Edges, generated, groupSize, samples } from "../SampleGraphs.ts"
 
 const chunk = (edges: Edges): Int32Array => Int32Array.from(edges.flat())
 const graphOf = (edges: Edges) => fromEdges([chunk(edges)])
@@ -151,16 +147,40 @@ const python = ["python3", "/usr/bin/python3"].find((command) => {
   }
 })
 
-describe("a real graph", () => {
-  // Parts of the Twitter graph of the Higgs boson's discovery (De Domenico et al. 2013) and of Facebook in 2005 (Traud
-  // et al. 2012).
-  for (const name of ["higgs-sample", "reed98"]) {
-    it(`${name} has the same influential accounts and modularity as in igraph`, (test) => {
+describe("a generated graph", () => {
+  const seed = Date.now()
+  const edges = generated(seed)
+  const { scores } = compute([chunk(edges)], [], () => {})
+  const accounts = [...scores.accounts]
+
+  it(`has the influence that the definition of PageRank gives (seed ${seed})`, () => {
+    const follows = Map.groupBy(edges, ([follower]) => follower)
+    let influence = new Map(accounts.map((no) => [no, 1]))
+    for (let round = 0; round < 60; round++) {
+      const unspent = accounts.reduce((sum, no) => follows.has(no) ? sum : sum + influence.get(no), 0)
+      const next = new Map(accounts.map((no) => [no, 0.15 + 0.85 * unspent / accounts.length]))
+      for (const [from, to] of edges) next.set(to, next.get(to) + 0.85 * influence.get(from) / follows.get(from).length)
+      influence = next
+    }
+    accounts.forEach((no, node) => assert.closeTo(scores.influence[node] / influence.get(no), 1, 0.01))
+  })
+
+  it(`has its groups as communities (seed ${seed})`, () => {
+    const { count, of } = leiden(undirected(graphOf(edges)), 1)
+    const communityOf = new Map(accounts.map((no, node) => [no, of[node]]))
+    const withTheirGroup = accounts.filter((no) => communityOf.get(no) === communityOf.get(no - no % groupSize))
+    assert.isAbove(withTheirGroup.length / accounts.length, 0.95)
+    assert.isAtLeast(count, 20)
+  })
+})
+
+describe("compared with igraph", () => {
+  for (const { edges, isThere, name } of samples) {
+    it.runIf(isThere)(`${name} has the same influential accounts and modularity`, (test) => {
       if (python === undefined) {
         return test.skip('not compared: igraph is missing; "apt-get install python3-igraph" installs it')
       }
-      const text = gunzipSync(readFileSync(fileURLToPath(new URL(`graphs/${name}.edges.gz`, import.meta.url))))
-        .toString()
+      const text = edges().map((edge) => edge.join(" ")).join("\n")
       const expected = JSON.parse(execFileSync(python, ["-c", script], { input: text, encoding: "utf8" })) as {
         top: Array<number>
         modularity: number

@@ -1,7 +1,7 @@
 /** A request before it is sent. It follows its schema at first. Then `mutate` puts errors into it. */
 import * as SchemaValues from "@rookery/testkit/SchemaValues"
 import type { Seeded } from "@rookery/testkit/Seeded"
-import { readFileSync } from "node:fs"
+import { contract } from "../../fixtures/ContractFile.ts"
 import type { Target } from "./Targets.ts"
 
 /** Existing records and tokens. Requests with valid names reach more code. */
@@ -29,10 +29,6 @@ export interface Draft {
   /** Names of the errors that it contains. */
   readonly mutations: Array<string>
 }
-
-const { components } = JSON.parse(
-  readFileSync(new URL("../../fixtures/contract/entities.schema.json", import.meta.url), "utf8")
-)
 
 /** Patterns for names of fields, with likely values. The first match counts. */
 const meanings = (known: Known): ReadonlyArray<readonly [name: RegExp, values: ReadonlyArray<unknown>]> => [
@@ -63,7 +59,7 @@ const meanings = (known: Known): ReadonlyArray<readonly [name: RegExp, values: R
 export const values = (known: Known): SchemaValues.SchemaValues => {
   const all = meanings(known)
   return SchemaValues.make({
-    entities: components.schemas,
+    entities: contract.components.schemas,
     named: (random, name) => {
       const found = all.find(([pattern]) => pattern.test(name))
       return found === undefined ? undefined : random.pick(found[1])

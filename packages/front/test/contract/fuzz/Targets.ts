@@ -1,7 +1,8 @@
 /** All operations to test: those of the contract, of the served OpenAPI description, and all other routes. */
 import type { JsonSchema } from "@rookery/testkit/SchemaValues"
 import { Effect } from "effect"
-import { isAnswered, isStream, operations, type Parameter, routed } from "../../fixtures/ContractPaths.ts"
+import type { Parameter } from "../../fixtures/ContractFile.ts"
+import { isAnswered, isStream, operations, routed } from "../../fixtures/ContractPaths.ts"
 import type { Client } from "../../fixtures/FrontFixture.ts"
 
 export interface Target {

@@ -3,6 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import * as Scopes from "../../../src/features/auth/Scopes.ts"
 import { problems } from "../../fixtures/Contract.ts"
+import { hasContract } from "../../fixtures/ContractFile.ts"
 import { exampleOf, isAnswered, isStream, type Operation, operations, routed } from "../../fixtures/ContractPaths.ts"
 import { type Client, withFront } from "../../fixtures/FrontFixture.ts"
 
@@ -63,7 +64,7 @@ const withEach = (
 const call = (client: Client, { method, path }: Operation, token: string) =>
   client.call(method, exampleOf(path), method === "GET" ? { token } : { token, json: {} })
 
-describe("scopes", () => {
+describe.runIf(hasContract)("scopes of the contract", () => {
   it.live(
     "that do not fit are refused, with the contract's message",
     () =>
@@ -103,7 +104,9 @@ describe("scopes", () => {
       ),
     60_000
   )
+})
 
+describe("scopes", () => {
   it.live("are needed by Rookery's own routes and stream too", () =>
     withFront((client) =>
       Effect.gen(function*() {
