@@ -1,7 +1,7 @@
 /** `npm run test:quick [-- vitest arguments]`: the tests that need no server. `--watch` repeats them after changes. */
 import { fileURLToPath } from "node:url"
 import { parseCLI, startVitest } from "vitest/node"
-import { findTests, makeFinder, needsNothing } from "./testing/Needs.ts"
+import { findTests, makeFinder, needsNothing, TEST_FILES } from "./testing/Needs.ts"
 import { SERVERS_VARIABLE } from "./testing/Servers.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
@@ -11,5 +11,18 @@ const needsOf = makeFinder(root)
 const exclude = findTests(root).filter((test) => !needsNothing(needsOf([test])))
 
 process.env[SERVERS_VARIABLE] = "{}"
-const vitest = await startVitest("test", filter, { watch: false, isolate: false, ...options, root, exclude })
+const vitest = await startVitest("test", filter, {
+  config: false,
+  root,
+  include: TEST_FILES,
+  exclude,
+  globalSetup: ["test/setup/globalSetup.ts"],
+  watch: false,
+  // Loading the modules again for each file would take longer than the tests.
+  isolate: false,
+  maxWorkers: "100%",
+  testTimeout: 60_000,
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  ...options
+})
 if (!vitest.shouldKeepServer()) await vitest.exit()

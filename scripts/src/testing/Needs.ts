@@ -22,7 +22,7 @@ export interface Needs {
 
 const STARTERS = ["test/cluster/Program.ts", "cluster/src/local/LocalCluster.ts"]
 
-const TEST_FILES = ["{packages/*,cluster,config,scripts}/test/**/*.test.ts", "test/**/*.test.ts"]
+export const TEST_FILES = ["{packages/*,cluster,config,scripts}/test/**/*.test.ts", "test/**/*.test.ts"]
 
 /** Returns the test files that vitest chooses for `filters`, or all without any. Paths start at `root` and use `/`. */
 export const findTests = (root: string, filters: ReadonlyArray<string> = []): Array<string> => {
