@@ -14,6 +14,7 @@ import { fail, isWindows, launch } from "./launch.mjs"
 
 const PROGRAMS = {
   start: "cluster/src/singleProcess.ts",
+  dev: "scripts/src/dev.ts",
   build: "cluster/src/build.ts",
   prepare: "scripts/src/buildPackage.ts",
   test: "scripts/src/test.ts",

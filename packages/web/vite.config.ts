@@ -1,13 +1,20 @@
-/** Builds the app for browsers and, with `--ssr`, the renderer for the server. `src/Build.ts` runs both. */
+/**
+ * Builds the app for browsers and, with `--ssr`, the renderer for the server. `src/Build.ts` runs both, and
+ * `src/DevServer.ts` serves the sources.
+ */
 import { defineConfig } from "vite"
 import { emojiPlugin } from "./src/emoji/EmojiPlugin.ts"
 
-export default defineConfig(({ isSsrBuild = false }) => ({
+export default defineConfig(({ command, isSsrBuild = false }) => ({
   base: "/",
   plugins: [emojiPlugin],
   // Every build is for production, also if NODE_ENV has another value, as in tests.
-  define: { "process.env.NODE_ENV": '"production"' },
-  oxc: { jsx: { runtime: "automatic", development: false } },
+  ...(command === "build" && {
+    define: { "process.env.NODE_ENV": '"production"' },
+    oxc: { jsx: { runtime: "automatic", development: false } },
+    // The renderer is one file. It then loads fast, and needs no packages where it runs.
+    ssr: { noExternal: true }
+  }),
   publicDir: isSsrBuild ? false : "public",
   build: {
     target: "es2023",
@@ -27,7 +34,5 @@ export default defineConfig(({ isSsrBuild = false }) => ({
       // Then `boot.ts` needs no imports, and can run before the first paint.
       optimization: { inlineConst: { mode: "all", pass: 2 } }
     }
-  },
-  // The renderer is one file. It then loads fast, and needs no packages where it runs.
-  ssr: { noExternal: true }
+  }
 }))

@@ -149,7 +149,8 @@ const start = async (): Promise<void> => {
       <App locale={locale} />
     </StrictMode>
   )
-  await keepCopies()
+  // Copies of files would hide changes from a developer.
+  if (import.meta.hot === undefined) await keepCopies()
 }
 
 void start()
