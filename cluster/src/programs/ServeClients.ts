@@ -1,4 +1,5 @@
 /** Starts the front's HTTP server. If it cannot listen, the error names the settings to change. */
+import * as Processor from "@rookery/front/features/media/pictures/Processor"
 import * as Front from "@rookery/front/Front"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
@@ -10,6 +11,10 @@ const settings = { host: "HOST", port: "PORT" }
 /** Takes the arguments of `Front.serve`, except the level of overload, which it reads from Postgres. */
 export const serveClients = (...[own, others, endedProcesses, web]: Parameters<typeof Front.serve>) =>
   Effect.gen(function*() {
+    const reason = Processor.problem()
+    if (reason !== undefined) {
+      yield* Effect.annotateLogs(Effect.logWarning("uploads of pictures are refused"), { reason })
+    }
     const levels = Stream.provideService(OverloadLevel.stream, SqlClient.SqlClient, yield* SqlClient.SqlClient)
     return yield* Front.serve(own, others, endedProcesses, web, levels)
   }).pipe(

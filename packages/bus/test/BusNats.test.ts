@@ -4,6 +4,7 @@ import { Bus, type Delivery } from "@rookery/bus/Bus"
 import * as BusNats from "@rookery/bus/nats/BusNats"
 import * as Envelope from "@rookery/bus/nats/Envelope"
 import * as SequenceNumbers from "@rookery/bus/nats/SequenceNumbers"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as NatsServer from "@rookery/cluster/servers/NatsServer"
 import { Context, Effect, Exit, Layer, Schedule, Scope, Stream } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
@@ -56,6 +57,21 @@ describe("The bus over NATS", () => {
         Effect.timeout("10 seconds")
       )
       assert.strictEqual(rest.at(-1)!._tag, "Message")
+    }).pipe(Effect.scoped))
+
+  it.live("moves to another server of its URL when its own is killed", () =>
+    Effect.gen(function*() {
+      const first = yield* NatsServer.start({ folder: yield* folder })
+      const secondPort = yield* findFreePort
+      // Only the first server runs yet, so this connects to it.
+      const one = yield* open(`${first.url},nats://127.0.0.1:${secondPort}`, "x")
+      const atOne = yield* one.subscribe("s")
+      const second = yield* NatsServer.start({ folder: yield* folder, port: secondPort })
+      const two = yield* open(second.url, "x")
+      process.kill(first.pid, "SIGKILL")
+      assert.deepStrictEqual(tags(yield* next(atOne, 1)), ["reconnect"])
+      yield* two.publish("s", new Uint8Array([1]))
+      assert.deepStrictEqual(tags(yield* next(atOne, 1)), ["Message"])
     }).pipe(Effect.scoped))
 
   it.live("writes nothing to a closed socket, which would cause an unhandled error", () =>

@@ -147,6 +147,14 @@ describe("requests without a person's token", () => {
         ])
       }), { settings: only({ anonymous: 2 }) }))
 
+  it.live("are counted by address if the proxy adds the port", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const senders = ["203.0.113.1:1", "203.0.113.2:1", "[2001:db8::1]:1", "203.0.113.1:2"]
+        const replies = yield* Effect.forEach(senders, (address) => instance(client, address))
+        assert.deepStrictEqual(statusesOf(replies), [200, 200, 200, 429])
+      }), { settings: only({ anonymous: 1 }) }))
+
   it.live("do not use up the requests of logged-in people at the same address", () =>
     withFront((client) =>
       Effect.gen(function*() {

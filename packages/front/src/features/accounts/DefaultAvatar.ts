@@ -2,6 +2,7 @@
  * The avatar of somebody who has not chosen one: four quarter circles on a colour. It follows from the account's id, so
  * it is the same in every datacenter. It is a PNG, since native apps and link previews show no SVG.
  */
+import * as Png from "../media/pictures/Png.ts"
 
 const hues = 16
 /** Each of the four quarter circles has its centre in one of four corners. */
@@ -45,7 +46,7 @@ const coverAt = (shape: number, x: number, y: number): number => {
   return Math.max(0, Math.min(1, tile - distance + 0.5))
 }
 
-/** Returns the PNG of a design. */
+/** Returns the PNG of a design. It needs no image library, so it also works where that cannot run. */
 export const draw = async (design: number): Promise<Uint8Array> => {
   const hue = design % hues * 360 / hues
   const ground = rgbOf(hue, 0.45, 0.38)
@@ -55,6 +56,5 @@ export const draw = async (design: number): Promise<Uint8Array> => {
     const cover = coverAt(Math.floor(design / hues), i % size - margin, Math.floor(i / size) - margin)
     for (let c = 0; c < 3; c++) pixels[3 * i + c] = ground[c]! + cover * (figure[c]! - ground[c]!)
   }
-  const { default: sharp } = await import("sharp")
-  return sharp(pixels, { raw: { width: size, height: size, channels: 3 } }).png().toBuffer()
+  return await Png.ofRgb(pixels, size)
 }

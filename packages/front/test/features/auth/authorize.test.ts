@@ -12,7 +12,7 @@ const register = (client: Client, scopes = "read write") =>
   client.ok("POST", "/api/v1/apps", {
     json: {
       client_name: "<Bird>",
-      redirect_uris: [oob, callback, "bird:/cb"],
+      redirect_uris: [oob, callback, "bird:/cb", "http://127.0.0.1/cb", "http://[::1]:1/"],
       scopes,
       website: "https://bird.example/x"
     }
@@ -94,6 +94,45 @@ describe("the authorize page", () => {
         const again = yield* tokenFor(client, app, code, { code_verifier: verifier })
         assert.deepStrictEqual([again.status, again.body.error], [400, "invalid_grant"])
         assert.strictEqual((yield* client.call("GET", "/api/v1/timelines/home", { token })).status, 401)
+      })
+    ))
+
+  it.live("sends the code to any port on the person's own machine, and ignores empty parameters", () =>
+    withApp((client, app, browser) =>
+      Effect.gen(function*() {
+        const own = "http://127.0.0.1:51004/cb"
+        const ask = askOf(app, { redirect_uri: own, code_challenge: "", code_challenge_method: "", force_login: "" })
+        const back = yield* browser.press(yield* browser.logIn(yield* browser.visit(ask), "ann"), "allow")
+        assert.isTrue(back.location!.startsWith(`${own}?code=`))
+        assert.strictEqual(
+          (yield* tokenFor(client, app, paramsOf(back).get("code"), { redirect_uri: own })).status,
+          200
+        )
+        for (
+          const [uri, status] of [
+            ["http://[::1]:51004/", 200],
+            ["http://127.0.0.1:51004/other", 400],
+            ["http://127.0.0.1:99999/cb", 400],
+            ["http://127.0.0.2:51004/cb", 400],
+            ["https://client.example:8443/cb?from=rookery", 400]
+          ] as const
+        ) assert.strictEqual((yield* browser.visit(askOf(app, { redirect_uri: uri }))).status, status, uri)
+      })
+    ))
+
+  it.live("takes the program's secret from HTTP Basic, also beside its id in the body", () =>
+    withApp((client, app) =>
+      Effect.gen(function*() {
+        const ask = (secret: string, more: Record<string, string>) =>
+          client.call("POST", "/oauth/token", {
+            form: { grant_type: "client_credentials", ...more },
+            headers: { authorization: `Basic ${btoa(`${app.client_id}:${secret}`)}` }
+          }).pipe(Effect.map(({ headers, status }) => [status, headers.get("www-authenticate")]))
+        const encoded = Buffer.from(app.client_secret).toString("hex").replaceAll(/../g, "%$&")
+        assert.deepStrictEqual(yield* ask(app.client_secret, { client_id: app.client_id }), [200, null])
+        assert.deepStrictEqual(yield* ask(encoded, { client_id: "", client_secret: "" }), [200, null])
+        assert.deepStrictEqual(yield* ask("wrong", { client_id: app.client_id }), [401, 'Basic realm="Rookery"'])
+        assert.deepStrictEqual(yield* ask(app.client_secret, { client_id: "other" }), [401, 'Basic realm="Rookery"'])
       })
     ))
 

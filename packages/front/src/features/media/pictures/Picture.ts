@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import type * as Encoding from "./Encoding.ts"
 import { NotAPicture } from "./PictureLimits.ts"
+import * as Processor from "./Processor.ts"
 
 /** @public */
 export type { Cropped, Encoded, Prepared } from "./Encoding.ts"
@@ -14,12 +15,17 @@ export const mimeTypes: ReadonlyArray<string> = ["jpeg", "png", "apng", "gif", "
 
 const shapes = { avatar: { width: 400, height: 400 }, header: { width: 1_500, height: 500 } }
 
+const load = (): Promise<typeof Encoding> => {
+  if (Processor.problem() === undefined) return import("./Encoding.ts")
+  throw new NotAPicture({ reason: "This server cannot take pictures, since its processor lacks x86-64-v2" })
+}
+
 /**
  * Loads the image library with the first picture, since it slows down the start. A failure that is not the file's
  * fault is a defect.
  */
 const convert = <A>(run: (encoding: typeof Encoding) => Promise<A>): Effect.Effect<A, NotAPicture> =>
-  Effect.tryPromise({ try: async () => run(await import("./Encoding.ts")), catch: (cause) => cause }).pipe(
+  Effect.tryPromise({ try: async () => run(await load()), catch: (cause) => cause }).pipe(
     Effect.catch((cause) => cause instanceof NotAPicture ? Effect.fail(cause) : Effect.die(cause))
   )
 

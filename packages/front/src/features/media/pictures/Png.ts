@@ -1,5 +1,6 @@
 /** Reads and writes the chunks of PNG files. */
-import { crc32, deflateSync } from "node:zlib"
+import { promisify } from "node:util"
+import { crc32, deflate, deflateSync } from "node:zlib"
 
 export interface Chunk {
   readonly type: string
@@ -27,6 +28,21 @@ const written = ({ data, type }: Chunk): ReadonlyArray<Buffer> => {
 }
 
 export const fileOf = (chunks: ReadonlyArray<Chunk>): Buffer => Buffer.concat([signature, ...chunks.flatMap(written)])
+
+/** Encodes rows of `width` pixels with three bytes each. */
+export const ofRgb = async (pixels: Uint8Array, width: number): Promise<Buffer> => {
+  const rowBytes = 3 * width
+  const height = pixels.length / rowBytes
+  // Width and height follow; then 8 bits for each channel, and the type for RGB.
+  const header = Buffer.from([0, 0, 0, 0, 0, 0, 0, 0, 8, 2, 0, 0, 0])
+  header.writeUInt32BE(width, 0)
+  header.writeUInt32BE(height, 4)
+  // Each row starts with its filter, 0 for none.
+  const rows = Buffer.alloc(height * (1 + rowBytes))
+  for (let y = 0; y < height; y++) rows.set(pixels.subarray(y * rowBytes, (y + 1) * rowBytes), y * (1 + rowBytes) + 1)
+  const data = await promisify(deflate)(rows)
+  return fileOf([{ type: "IHDR", data: header }, { type: "IDAT", data }, { type: "IEND", data: Buffer.alloc(0) }])
+}
 
 /** Bytes of the signature and the first chunk, which is always `IHDR`. */
 const startBytes = 33
