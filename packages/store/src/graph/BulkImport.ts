@@ -100,6 +100,8 @@ const insertAccounts = (
         SELECT i.* FROM unnest(${ids}, ${int2s(accounts.map((account) => account.shard))}, ${texts(usernames)},
           ${texts(usernames.map(usernameKey))}) AS i (id, shard, username, key)
         WHERE (NOT ${begun} OR i.id IN (SELECT account FROM begun)) AND NOT EXISTS (SELECT FROM retired_usernames r WHERE r.key = i.key)
+          -- A conflict would use up a local number, so each repeat of an import would use as many as the first.
+          AND NOT EXISTS (SELECT FROM accounts a WHERE a.username_key = i.key)
         ON CONFLICT (username_key) DO NOTHING RETURNING id, no
       ), authors AS (INSERT INTO authors (account, no) SELECT id, no FROM made)
       INSERT INTO readers (account) SELECT id FROM made`

@@ -9,6 +9,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
+import * as OpenTransactions from "../db/OpenTransactions.ts"
 import { hasBacklog, reindexStep } from "./SearchReindex.ts"
 import { replace, type Row, rowsOf } from "./SearchRows.ts"
 import type { IndexProgress } from "./SearchStore.ts"
@@ -33,7 +34,8 @@ const lockProgress = (sql: SqlClient.SqlClient) =>
     sql<Progress>`
       SELECT posts_to AS "postsTo", changes_from::text AS "changesFrom",
         (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS now,
-        pg_snapshot_xmin(pg_current_snapshot())::text AS "oldestOpen", ${sql.literal(hasBacklog)} AS "hasBacklog"
+        ${sql.literal(OpenTransactions.oldest)}::text AS "oldestOpen",
+        ${sql.literal(hasBacklog)} AS "hasBacklog"
       FROM search_progress FOR UPDATE SKIP LOCKED`,
     ([row]) => row
   )

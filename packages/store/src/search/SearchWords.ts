@@ -37,6 +37,11 @@ const placesMax = 255
  * them.
  */
 const gap = 10
+/**
+ * Postgres refuses a vector of more than 1 MB, which would stop the index for all posts. Words beyond this size are
+ * left out. Only the longest posts that `POST_TEXT_MAX` allows can reach it.
+ */
+const wordBytesMax = 500_000
 
 const quoted = (word: string): string => `'${storable(word).replaceAll("\\", "\\\\").replaceAll("'", "''")}'`
 
@@ -58,7 +63,11 @@ const termsOf = (post: SearchedPost): ReadonlyArray<string> => [
 
 export const vectorOf = (post: SearchedPost): string => {
   const places = new Map<string, Array<number>>()
+  let bytes = 0
   const add = (word: string, place: number): void => {
+    // At most three bytes for a code unit, and five for the position and its header.
+    bytes += 3 * word.length + 5
+    if (bytes > wordBytesMax) return
     const known = places.get(word)
     if (known === undefined) places.set(word, [Math.min(place, placeMax)])
     else if (known.length < placesMax) known.push(Math.min(place, placeMax))

@@ -1,6 +1,6 @@
 /**
  * Stream events in Postgres. They are ordered by the transaction that wrote them (`arrived`), and end below the oldest
- * open transaction.
+ * open transaction of this database.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
@@ -8,6 +8,7 @@ import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Moments from "../db/Moments.ts"
+import * as OpenTransactions from "../db/OpenTransactions.ts"
 import { operation } from "../db/Statement.ts"
 import { visibleCondition } from "../notifications/NotificationRows.ts"
 import { changeKinds } from "../posts/PostChanges.ts"
@@ -44,8 +45,11 @@ interface StreamEventRow {
  */
 const lookBackMillis = 2 * Limits.overlapMillis
 
+const oldestOpen = `SELECT ${OpenTransactions.oldest} AS oldest`
+
+/** Needs `oldestOpen` as `s`. */
 const snapshotColumns = `
-  pg_snapshot_xmin(pg_current_snapshot())::text::bigint AS oldest,
+  s.oldest::text::bigint AS oldest,
   pg_snapshot_xmax(pg_current_snapshot())::text::bigint AS next,
   (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS millis`
 
@@ -68,7 +72,10 @@ const eventOf = (row: StreamEventRow): StreamEvent => ({
 })
 
 export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
-  const snapshot = Effect.map(sql<SnapshotRow>`SELECT ${sql.literal(snapshotColumns)}`, ([row]) => row!)
+  const snapshot = Effect.map(
+    sql<SnapshotRow>`SELECT ${sql.literal(snapshotColumns)} FROM (${sql.literal(oldestOpen)}) s`,
+    ([row]) => row!
+  )
 
   /**
    * `oldest` comes from the snapshot of this statement. All transactions below it have ended, so their rows are visible
@@ -79,7 +86,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
     const range = (column: string) => sql`${sql.literal(column)} >= ${since} AND ${sql.literal(column)} < s.oldest`
     const floor = Snowflake.floorAt(from.millis - lookBackMillis)
     return sql<StreamEventRow & { oldest: bigint; next: bigint; now: number; restoredAt: bigint }>`
-      WITH s AS MATERIALIZED (SELECT pg_snapshot_xmin(pg_current_snapshot()) AS oldest), authors AS MATERIALIZED (
+      WITH s AS MATERIALIZED (${sql.literal(oldestOpen)}), authors AS MATERIALIZED (
         SELECT followee AS author FROM follows WHERE follower = ${account} AND active UNION ALL SELECT ${account}
       ), tags AS MATERIALIZED (
         SELECT tag FROM followed_tags WHERE account = ${account}
@@ -114,7 +121,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
       )
       SELECT snap.oldest, snap.next, snap.millis AS now, page.kind, page.id, page.arrived::text::bigint AS transaction, page.millis,
         ${sql.literal(Moments.millisOf("restoredAt"))} AS "restoredAt"
-      FROM (SELECT ${sql.literal(snapshotColumns)}) snap LEFT JOIN page ON true
+      FROM (SELECT ${sql.literal(snapshotColumns)} FROM s) snap LEFT JOIN page ON true
       ORDER BY page.arrived, page.kind, page.id`
   }
 

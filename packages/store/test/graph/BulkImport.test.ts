@@ -18,6 +18,8 @@ layer(Database.layer, { excludeTestServices: true })("bulk import", (it) => {
       assert.deepStrictEqual(first.map((each) => each.username).sort(), names)
       assert.includeDeepMembers([...second], [...first])
       assert.strictEqual(second.length, 4)
+      const numbers = second.map(({ no }) => no)
+      assert.strictEqual(Math.max(...numbers) - Math.min(...numbers), 3, "the repeat used up no local numbers")
       yield* (yield* AccountStore).remove(first[0]!.id)
       const third = yield* BulkImport.importAccounts(wanted(names))
       assert.sameDeepMembers([...third], first.slice(1))

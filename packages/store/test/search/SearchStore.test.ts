@@ -131,6 +131,17 @@ layer(Database.layer, { excludeTestServices: true })("search of posts", (it) => 
       assert.deepStrictEqual(counted, [])
     }))
 
+  it.effect("indexes the beginning of a text with more words than a tsvector holds", () =>
+    Effect.gen(function*() {
+      const [ann] = yield* people(1)
+      const pairs = Array.from(
+        { length: 150_000 },
+        (_, i) => String.fromCharCode(0x4e00 + (i % 2 === 0 ? i % 997 : i % 991))
+      )
+      const post = yield* postAt(ann!, Date.now(), `quince ${pairs.join("")}`)
+      yield* eventuallyAnswers(found(ann!, "quince"), [post.id])
+    }))
+
   it.effect("indexes posts that become visible after younger ones, and edits that were not committed yet", () =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
