@@ -74,7 +74,9 @@ const readOne = (setting: Setting<unknown>, problems: Array<Problem>) =>
     if (given === undefined) return setting.fallback
     const value = setting.read(given.text.trim())
     if (value === undefined) {
-      problems.push(problem(given.name, setting.isSecret === true ? "…" : given.text, setting.allowed))
+      const reason = setting.explain?.(given.text.trim())
+      const allowed = reason === undefined ? setting.allowed : `${setting.allowed} (${reason})`
+      problems.push(problem(given.name, setting.isSecret === true ? "…" : given.text, allowed))
     }
     return value
   })

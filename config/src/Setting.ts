@@ -11,6 +11,8 @@ export interface Setting<A> {
   readonly fallback: A
   /** Parses a value. Returns undefined if it is not allowed. */
   readonly read: (text: string) => A | undefined
+  /** Says why a text is not allowed, where `allowed` cannot. */
+  readonly explain?: (text: string) => string | undefined
   /** Never show the value, not even a wrong one. */
   readonly isSecret?: true
   /** Formats a value for people, without passwords. */

@@ -6,6 +6,7 @@ import type { Types } from "effect"
 import { isIP } from "node:net"
 import { logs } from "./LogSettings.ts"
 import { media, roles } from "./MediaSettings.ts"
+import { postgresUrl } from "./PostgresSetting.ts"
 import { replicas } from "./ReplicaSettings.ts"
 import { natsStreamReplicas, natsUrl, redisUrl } from "./ServerSettings.ts"
 import { boolean, fraction, integer, list, optional, origin, path, prime, type Setting, text, url } from "./Setting.ts"
@@ -184,7 +185,7 @@ const dependencies = {
     lengthMax: 4_096,
     doc: "The folder for the embedded database and other local state"
   }),
-  databaseUrl: url("DATABASE_URL", ["postgres:", "postgresql:"], {
+  databaseUrl: postgresUrl("DATABASE_URL", {
     example: "postgres://user:password@host:5432/rookery",
     doc: "URL of the Postgres server. Default: an embedded server"
   }),

@@ -1,6 +1,8 @@
 /** Checks certificates and keys at the start. Otherwise a wrong file would only show as a link that never connects. */
-import { Effect, Schema } from "effect"
+import * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
+import { Effect, Result, Schema } from "effect"
 import { createPrivateKey, X509Certificate } from "node:crypto"
+import { existsSync } from "node:fs"
 import { readFile } from "node:fs/promises"
 import { warnOnce } from "./JsonFile.ts"
 import * as Paths from "./Paths.ts"
@@ -50,11 +52,13 @@ export const check = (given: TlsFiles): Effect.Effect<TlsFiles, string> =>
     return certificate.checkPrivateKey(key) ? files : yield* Effect.fail("tls.key is not the key of tls.cert")
   })
 
-/** Hosts of Postgres hand out URLs that name certificate files. Our driver ignores those without a word. */
+/** Warns of the parameters in the URL of Postgres that have no effect, also of files that do not exist. */
 export const warnOfIgnored = (databaseUrl: string | undefined): Effect.Effect<void> => {
-  const given = ["sslrootcert", "sslcert", "sslkey"].filter((name) =>
-    URL.parse(databaseUrl ?? "")?.searchParams.has(name)
-  )
-  if (given.length === 0) return Effect.void
-  return warnOnce(`DATABASE_URL: no file is read for ${given.join(", ")}; name your own CA in NODE_EXTRA_CA_CERTS`)
+  const url = Result.getOrUndefined(PostgresUrl.parse(databaseUrl ?? ""))
+  if (url === undefined) return Effect.void
+  const { cert, rootCert } = url.tls
+  const missing = Object.entries({ sslrootcert: rootCert === "system" ? undefined : rootCert, sslcert: cert })
+    .filter(([, path]) => path !== undefined && !existsSync(path))
+    .map(([name, path]) => `no file is read for ${name}, since ${path} does not exist`)
+  return Effect.forEach([...url.warnings, ...missing], (text) => warnOnce(`DATABASE_URL: ${text}`), { discard: true })
 }

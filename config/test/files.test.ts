@@ -129,7 +129,7 @@ describe("a file of credentials", () => {
 })
 
 describe("the URL of the database", () => {
-  it("gets a warning if it names a certificate", () => {
+  it("gets a warning if it names a certificate that does not exist", () => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
     for (const url of [undefined, "postgres://db/a?sslmode=require", "postgres://db/a?sslrootcert=ca.pem"]) {
       Effect.runSync(TlsFiles.warnOfIgnored(url))

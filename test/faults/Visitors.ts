@@ -78,6 +78,10 @@ export const post = (visitor: Visitor, front: string, status: string) =>
     (body) => (body as { readonly id: string }).id
   )
 
+/** Sends a write without a body that may be repeated, such as a like or a follow. */
+export const write = (visitor: Visitor, url: string) =>
+  sendWithRetries(visitor, url, { method: "POST", headers: { authorization: `Bearer ${visitor.token}` } })
+
 /** Reads the whole home timeline page by page, until a page is short. */
 export const home = (visitor: Visitor, front: string, limit: number) =>
   Effect.gen(function*() {

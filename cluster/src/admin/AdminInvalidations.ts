@@ -49,7 +49,7 @@ export const layerListener: Layer.Layer<never, never, Bus | PgClient.PgClient> =
     }))
     yield* listen.pipe(
       Effect.tapError((error) => Effect.logDebug("Listening for changes by the CLI failed; trying again", error)),
-      Effect.retry(Schedule.spaced("2 seconds")),
+      Effect.retry(Schedule.spaced("500 millis")),
       Effect.forkScoped
     )
   })

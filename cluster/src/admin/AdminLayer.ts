@@ -18,14 +18,18 @@ const NAME = "rookery cli"
 /** The database that the command works on. An embedded one is started if necessary. `prepare` runs when it answers. */
 const layerPool = <E>(
   mustExist: boolean,
-  prepare: (found: Database.Database) => Effect.Effect<unknown, E, SqlClient.SqlClient>
+  prepare: (found: Database.Database) => Effect.Effect<unknown, E, SqlClient.SqlClient>,
+  onlyReads = false
 ) =>
   Layer.unwrap(Effect.gen(function*() {
     const configuration = yield* load
     const found = yield* Database.find(configuration, mustExist)
     // No time limits: imports take long, and their query plans depend on the sizes of their arguments.
     const pool = Client.operatorLayer({ url: Redacted.make(found.url), applicationName: NAME })
-    const ready = Effect.andThen(awaitPostgres(found.url, Derive.retryPolicy(configuration), NAME), prepare(found))
+    const ready = Effect.andThen(
+      awaitPostgres(found.url, Derive.retryPolicy(configuration), NAME, { onlyReads }),
+      prepare(found)
+    )
     return Layer.provideMerge(Layer.effectDiscard(ready), pool)
   }))
 
@@ -76,9 +80,9 @@ export const withStores = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
 export const withAnyShardCount = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.provide(effect, layerPool(true, prepareSchema)).pipe(Effect.provide(layerLogs))
 
-/** For backup and restore: the database stays as it is, with any schema or none. */
+/** For backup and restore: the database stays as it is, with any schema or none. It may be a standby. */
 export const withAnySchema = (options: { readonly mustExist: boolean }) => <A, E, R>(effect: Effect.Effect<A, E, R>) =>
-  Effect.provide(effect, layerPool(options.mustExist, () => Effect.void)).pipe(Effect.provide(layerLogs))
+  Effect.provide(effect, layerPool(options.mustExist, () => Effect.void, true)).pipe(Effect.provide(layerLogs))
 
 /** Provides the store of pictures. */
 export const withMedia = <A, E, R>(effect: Effect.Effect<A, E, R>) =>

@@ -1,12 +1,13 @@
 /** Restores a backup. The database changes in one transaction, so a failure or Ctrl-C leaves it as it was. */
 import { hasData, load } from "@rookery/store/backup/Load"
 import { isKnownSchema } from "@rookery/store/db/Migrate"
+import { requireRights } from "@rookery/store/db/ServerChecks"
 import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"
 import type { OnStep } from "../admin/ProgressBar.ts"
-import { LOCK } from "../dependencies/DatabaseLock.ts"
+import { awaitReturningServers, LOCK } from "../dependencies/DatabaseLock.ts"
 import { PICTURES_AT_ONCE } from "./Backup.ts"
 import * as BackupFile from "./BackupFile.ts"
 
@@ -29,14 +30,20 @@ export const check = Effect.fnUntraced(function*(path: string, onStep: OnStep) {
 
 /** Runs `change` in a transaction. Fails if a server uses the database, and lets none start meanwhile. */
 export const whileStopped = <A, E, R>(change: Effect.Effect<A, E, R>) =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    sql.withTransaction(Effect.gen(function*() {
-      const [lock] = yield* sql<{ taken: boolean }>`SELECT pg_try_advisory_xact_lock(${LOCK}) AS taken`
-      if (lock?.taken !== true) {
-        return yield* new AdminError({ message: "Rookery runs on this database: stop all its processes first" })
-      }
-      return yield* change
-    })))
+  Effect.flatMap(
+    SqlClient.SqlClient,
+    (sql) =>
+      Effect.andThen(
+        awaitReturningServers,
+        sql.withTransaction(Effect.gen(function*() {
+          const [lock] = yield* sql<{ taken: boolean }>`SELECT pg_try_advisory_xact_lock(${LOCK}) AS taken`
+          if (lock?.taken !== true) {
+            return yield* new AdminError({ message: "Rookery runs on this database: stop all its processes first" })
+          }
+          return yield* change
+        }))
+      )
+  )
 
 /**
  * Replaces the database, and adds the pictures to the media store. Returns the tables and columns that are not
@@ -45,6 +52,7 @@ export const whileStopped = <A, E, R>(change: Effect.Effect<A, E, R>) =>
 export const restore = Effect.fnUntraced(
   function*({ header, path }: Checked, options: { readonly replace: boolean; readonly onStep: OnStep }) {
     const { onStep, replace } = options
+    yield* requireRights
     if (!replace && (yield* hasData)) {
       return yield* new AdminError({
         message:

@@ -8,7 +8,7 @@ import { Argument, Command } from "effect/cli"
 import { AdminError } from "../admin/AdminError.ts"
 import * as AdminLayer from "../admin/AdminLayer.ts"
 import * as ProgressBar from "../admin/ProgressBar.ts"
-import { LOCK } from "../dependencies/DatabaseLock.ts"
+import { awaitReturningServers, LOCK } from "../dependencies/DatabaseLock.ts"
 import * as Derive from "../programs/Derive.ts"
 import * as LocalSharding from "../sharding/LocalSharding.ts"
 
@@ -17,6 +17,7 @@ const name = settings.shardsPerGroup.name
 const change = Effect.fnUntraced(function*(count: number) {
   const knobs = Derive.knobs({ ...(yield* load), shardsPerGroup: count })
   const { shardOf } = yield* Effect.provide(ShardDirectory.make, LocalSharding.layer(knobs))
+  yield* awaitReturningServers
   const progress = ProgressBar.start("accounts", 1, 0)
   const isDone = yield* changeShardCount({
     count,

@@ -1,10 +1,12 @@
 /** Waits for a server that may still be starting. It logs each attempt and gives up after the last. */
 import * as NatsUrl from "@rookery/domain/servers/NatsUrl"
+import * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
 import * as SentinelUrl from "@rookery/domain/servers/SentinelUrl"
 import * as UrlParts from "@rookery/domain/servers/UrlParts"
 import * as Logs from "@rookery/observe/Logs"
 import { reasonOf } from "@rookery/observe/ReasonOf"
-import { Data, Effect, Schedule } from "effect"
+import { ServerUnsuitable } from "@rookery/store/db/ServerChecks"
+import { Data, Effect, Result, Schedule } from "effect"
 
 /** A server did not answer in time, or answered with an error. The reason says which. */
 export class DependencyError extends Data.TaggedError("DependencyError")<{
@@ -13,12 +15,13 @@ export class DependencyError extends Data.TaggedError("DependencyError")<{
   readonly address: string
   readonly attempts: number
   readonly reason: string
+  /** From the probe's error, if it has some. */
+  readonly advice?: string | undefined
 }> {
   override get message(): string {
     const { address, attempts, name, reason, setting } = this
-    return `${name} at ${address} could not be used in ${attempts} attempts: ${reason}; ${
-      whatToDo(reason, name, setting)
-    }`
+    const advice = this.advice ?? whatToDo(reason, name, setting)
+    return `${name} at ${address} could not be used in ${attempts} attempts: ${reason}; ${advice}`
   }
 }
 
@@ -27,6 +30,17 @@ const whatToDo = (reason: string, name: string, setting: string): string => {
   if (/database "[^"]*" does not exist/i.test(reason)) return `create the database, or name another in ${setting}`
   if (/NoSuchBucket/.test(reason)) return `create the bucket, or correct ${setting}`
   if (/No such master/.test(reason)) return `correct the name of the primary in ${setting}`
+  if (name === "Postgres") {
+    if (/no encryption/.test(reason)) {
+      return `allow TLS with sslmode=require in ${setting}, or add a line for this machine to pg_hba.conf`
+    }
+    if (/client certificate|certificate authentication|sslkey/.test(reason)) {
+      return `correct sslcert, sslkey and sslpassword in ${setting}`
+    }
+    if (/certificate/.test(reason)) {
+      return `name the server's CA with sslrootcert in ${setting}, and use the host name that its certificate has`
+    }
+  }
   if (/password|authenti|authoriz|noauth|noperm|wrongpass|role "|sasl|pg_hba/i.test(reason)) {
     return `correct the user or the password in ${setting}`
   }
@@ -72,15 +86,20 @@ export const awaitDependency = <R>(dependency: Dependency<R>): Effect.Effect<voi
     Effect.timeout(ATTEMPT_LIMIT_MS),
     Effect.tapError(say),
     Effect.retry({ times: retryPolicy.attemptsMax - 1, schedule: Schedule.spaced(retryPolicy.pauseMillis) }),
-    Effect.mapError((cause) =>
-      new DependencyError({ name, setting, address, attempts: retryPolicy.attemptsMax, reason: reasonOf(cause) })
-    ),
+    Effect.mapError((cause) => {
+      const found = cause instanceof ServerUnsuitable
+        ? { reason: cause.problem, advice: cause.advice }
+        : { reason: reasonOf(cause) }
+      return new DependencyError({ name, setting, address, attempts: retryPolicy.attemptsMax, ...found })
+    }),
     Effect.asVoid
   )
 }
 
 /** Host and port of a server's URL, or of all servers that it names. */
 export const addressOf = (url: string): string => {
+  const postgres = Result.getOrUndefined(PostgresUrl.parse(url))
+  if (postgres !== undefined) return postgres.hosts.map(PostgresUrl.describeHost).join(",")
   const several = /^(nats|tls):/i.test(url) ? NatsUrl.parse(url)?.addresses : SentinelUrl.parse(url)?.sentinels
   return several?.map(UrlParts.format).join(",") ?? URL.parse(url)?.host ?? "an invalid URL"
 }

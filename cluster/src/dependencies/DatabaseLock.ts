@@ -2,6 +2,7 @@
  * Makes sure that a database serves either a single process or a cluster, never both. Otherwise each would act as the
  * owner of every timeline. A single process holds an exclusive lock. Members of a cluster share it.
  */
+import { schemaOf, shardCountSetting } from "@rookery/store/db/Migrate"
 import { Data, Deferred, Effect, Layer, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 
@@ -10,7 +11,11 @@ export class DatabaseInUse extends Data.TaggedError("DatabaseInUse")<{ readonly 
 
 /** Any number that no other advisory lock uses. */
 export const LOCK = 7_215_030_002n
-const LOOK_INTERVAL = "2 seconds"
+const LOOK_INTERVAL = "1 second"
+/** The pool closes the connections to a lost primary much sooner. This is for one that alone falls silent. */
+const ANSWER_LIMIT = "10 seconds"
+/** After a failover, running servers have their lock again within this time. */
+const RETURN_LIMIT = "5 seconds"
 
 const kinds = {
   alone: {
@@ -25,9 +30,22 @@ const kinds = {
   }
 }
 
+const sessionId = "concat(pid, ' ', extract(epoch FROM backend_start))"
+
+/** Changes when a command has run that needs all servers to be stopped. */
+const readGeneration = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  if ((yield* schemaOf) === undefined) return ""
+  const rows = yield* sql<{ value: string }>`
+    SELECT value FROM cluster_settings WHERE name IN (${shardCountSetting}, 'restoredAt') ORDER BY name`
+  return rows.map(({ value }) => value).join()
+})
+
+const changedMeanwhile = "the database was restored or got other shards while this process could not reach it"
+
 /**
  * Fails if the database is in use. After a lost connection it takes the lock again. Calls `onLost` if another process
- * took it meanwhile.
+ * took it meanwhile, or a command that needed it.
  */
 export const layer = (
   kind: keyof typeof kinds,
@@ -37,14 +55,28 @@ export const layer = (
     const sql = yield* SqlClient.SqlClient
     const first = yield* Deferred.make<void, DatabaseInUse>()
     const { giveBack, refusal, take } = kinds[kind]
+    let earlier: { readonly session: unknown; readonly generation: string } | undefined
     /** Holds the lock until the connection is lost. */
     const hold = Effect.scoped(Effect.gen(function*() {
       const connection = yield* sql.reserve
-      yield* Effect.addFinalizer(() => Effect.ignore(connection.executeRaw(giveBack, [])))
-      const [row] = yield* connection.executeValues(take, [])
-      if (row?.[0] !== true) return yield* new DatabaseInUse({ message: refusal })
+      const run = (text: string, ...values: ReadonlyArray<unknown>) =>
+        Effect.map(Effect.timeout(connection.executeValues(text, values), ANSWER_LIMIT), ([row]) => row?.[0])
+      yield* Effect.addFinalizer(() => Effect.ignore(run(giveBack)))
+      // If only the network failed, the server may still keep our earlier session and its lock.
+      if (earlier !== undefined) {
+        yield* run(`SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE ${sessionId} = $1`, earlier.session)
+      }
+      if ((yield* run(take)) !== true) return yield* new DatabaseInUse({ message: refusal })
+      const session = yield* run(`SELECT ${sessionId} FROM pg_stat_activity WHERE pid = pg_backend_pid()`)
+      const generation = yield* Effect.provideService(readGeneration, sql.transactionService, [connection, 0]).pipe(
+        Effect.timeout(ANSWER_LIMIT)
+      )
+      if (generation !== (earlier?.generation ?? generation)) {
+        return yield* new DatabaseInUse({ message: changedMeanwhile })
+      }
+      earlier = { session, generation }
       yield* Deferred.succeed(first, undefined)
-      yield* Effect.repeat(connection.executeRaw("SELECT 1", []), Schedule.spaced(LOOK_INTERVAL))
+      yield* Effect.repeat(run("SELECT 1"), Schedule.spaced(LOOK_INTERVAL))
     }))
     const keep = hold.pipe(
       // Postgres may notice only after a moment that a killed predecessor is gone. Until then its lock remains.
@@ -53,7 +85,7 @@ export const layer = (
         schedule: Schedule.spaced("250 millis"),
         times: 12
       }),
-      Effect.retry({ while: (error) => error._tag !== "DatabaseInUse", schedule: Schedule.spaced("500 millis") }),
+      Effect.retry({ while: (error) => error._tag !== "DatabaseInUse", schedule: Schedule.spaced("250 millis") }),
       Effect.catchTag("DatabaseInUse", (error) => Effect.andThen(Deferred.fail(first, error), onLost(error)))
     )
     yield* Effect.forkScoped(keep)
@@ -75,3 +107,19 @@ export const singleProcessSession = Effect.map(holders("ExclusiveLock"), ([row])
 
 /** Session ids of the cluster's members. A session ends with its process or its connection. */
 export const memberSessions = Effect.map(holders("ShareLock"), (rows) => new Set(rows.map(({ session }) => session)))
+
+/**
+ * For commands that need all servers to be stopped, before they take the lock. Locks do not survive a failover or a
+ * restart of Postgres, but leases of machine numbers do, and a server that stops returns its lease. So if one is left,
+ * this gives its holder time to take the lock again.
+ */
+export const awaitReturningServers = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  if ((yield* schemaOf) === undefined) return
+  const leases = yield* sql`SELECT FROM machine_leases WHERE holder NOT LIKE 'rookery cli/%' LIMIT 1`
+  if (leases.length === 0) return
+  yield* Effect.zipWith(holders("ExclusiveLock"), holders("ShareLock"), (one, many) => one.length + many.length).pipe(
+    Effect.repeat({ until: (count) => count > 0, schedule: Schedule.spaced("100 millis") }),
+    Effect.timeoutOption(RETURN_LIMIT)
+  )
+})

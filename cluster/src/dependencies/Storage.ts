@@ -1,4 +1,5 @@
 /** Connects a process to everything outside it: Postgres, snapshots, the bus, media files, and the source of ids. */
+import { PgClient } from "@effect/sql-pg"
 import { Bus } from "@rookery/bus/Bus"
 import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import * as Outages from "@rookery/observe/Outages"
@@ -53,9 +54,9 @@ const REDIS_SLOW_MS = 250
 const lazily = <A, E, R>(load: () => Promise<Layer.Layer<A, E, R>>): Layer.Layer<A, E, R> =>
   Layer.unwrap(Effect.promise(load))
 
-/** Connection pool. It is ready when Postgres answers and the database belongs to this cluster. */
+/** Connection pool. It is ready when Postgres takes writes and the database belongs to this cluster. */
 export const layerPostgres = (options: Options) => {
-  const pool = client.layer({
+  const pool = client.makeWatched({
     url: Redacted.make(options.postgresUrl),
     maxConnections: options.connectionsMax,
     applicationName: options.processName
@@ -64,21 +65,25 @@ export const layerPostgres = (options: Options) => {
     awaitPostgres(options.postgresUrl, options.retryPolicy, options.processName),
     Effect.andThen(requireSchema, checkShardCount(options.shardsPerGroup))
   ))
-  const watch = Layer.unwrap(Effect.map(SqlClient.SqlClient, (sql) =>
+  const watch = (probe: client.WatchedPool["probe"]) =>
     DependencyWatch.layer({
       name: "Postgres",
       part: "postgres",
       url: options.postgresUrl,
-      probe: sql`SELECT 1`,
+      probe,
       breaker: Outages.breakers.Postgres,
       meanwhile: "writes, and reads that are not in memory, get status 503"
-    })))
+    })
   const replicas = Replicas.layer({
     urls: (options.replicaUrls ?? []).map((url) => Redacted.make(url)),
     maxConnections: options.connectionsMax,
     applicationName: options.processName
   })
-  return Layer.provideMerge(Layer.merge(watch, replicas), Layer.provideMerge(check, pool))
+  return Layer.unwrap(Effect.map(pool, ({ probe, sql }) =>
+    Layer.merge(watch(probe), replicas).pipe(
+      Layer.provideMerge(check),
+      Layer.provideMerge(PgClient.layerFrom(Effect.succeed(sql)))
+    )))
 }
 
 const layerIds = (options: Options) =>

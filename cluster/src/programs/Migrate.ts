@@ -2,7 +2,8 @@
 import { load } from "@rookery/config/Load"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import * as Client from "@rookery/store/db/Client"
-import { checkShardCount, migrate, replaceSharedSettings, requireSchema } from "@rookery/store/db/Migrate"
+import { checkShardCount, migrate, replaceSharedSettings, requireSchema, schemaOf } from "@rookery/store/db/Migrate"
+import { requireRights } from "@rookery/store/db/ServerChecks"
 import { Console, Effect, Redacted } from "effect"
 import type { SqlClient } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"
@@ -44,6 +45,8 @@ export const on = <E = never>(
 ) =>
   Effect.gen(function*() {
     yield* awaitPostgres(url, retryPolicy, "rookery migrate")
+    // The migrator hides the error if it cannot create its own table.
+    if ((yield* schemaOf) === undefined) yield* requireRights
     yield* Effect.catchTag(migrate, "MigrationError", cannotMigrate)
     // Warns if the schema is newer.
     yield* requireSchema

@@ -16,10 +16,10 @@ import { findBinary } from "./Binaries.ts"
 import { ServerError } from "./ServerProcess.ts"
 
 /**
- * Tests use HAProxy as the load balancer in front of fronts, Chromium for the web app, and Prometheus for the
- * `promtool` beside it.
+ * Tests use HAProxy as the load balancer in front of fronts, PgBouncer as a pooler, Chromium for the web app, and
+ * Prometheus for the `promtool` beside it.
  */
-export const serverNames = ["redis-server", "nats-server", "haproxy", "chromium", "prometheus"] as const
+export const serverNames = ["redis-server", "nats-server", "haproxy", "chromium", "prometheus", "pgbouncer"] as const
 export type ServerName = typeof serverNames[number]
 
 /** A binary and the environment variables that it needs. */

@@ -54,6 +54,9 @@ const connectionOf = (session: Session, wrap: <A>(text: string, statement: Outco
   }
 }
 
+/** The session behind a connection from `reserve`. */
+export const sessionOf = (connection: SqlConnection.Connection): Session => (connection as Connection).session
+
 /** Connections open on first use. */
 export const make = Effect.fnUntraced(function*(options: Options) {
   const { commitMillisMax, gate, isSynchronous } = options
