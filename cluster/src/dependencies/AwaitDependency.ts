@@ -26,7 +26,7 @@ export class DependencyError extends Data.TaggedError("DependencyError")<{
 }
 
 /** Advice for an operator, chosen by the error text of the server or its client library. */
-const whatToDo = (reason: string, name: string, setting: string): string => {
+export const whatToDo = (reason: string, name: string, setting: string): string => {
   if (/database "[^"]*" does not exist/i.test(reason)) return `create the database, or name another in ${setting}`
   if (/NoSuchBucket/.test(reason)) return `create the bucket, or correct ${setting}`
   if (/No such master/.test(reason)) return `correct the name of the primary in ${setting}`
