@@ -20,8 +20,8 @@ import * as Paths from "@rookery/config/Paths"
 import { Deferred, Effect, Schema } from "effect"
 import { Command, Flag } from "effect/cli"
 import { join, resolve } from "node:path"
-import * as localDatacenters from "./localDatacenters.ts"
-import { memberEntry, say, startConsole } from "./operatorConsole.ts"
+import * as Datacenters from "./local/Datacenters.ts"
+import { memberEntry, say, startConsole } from "./local/OperatorConsole.ts"
 
 const count = (name: string, initial: number, what: string) =>
   Flag.Int(name).pipe(
@@ -56,7 +56,7 @@ const flags = {
   )
 }
 
-const run = Effect.fnUntraced(function*(options: localDatacenters.Options) {
+const run = Effect.fnUntraced(function*(options: Datacenters.Options) {
   const folder = resolve(Paths.expand(options.folder))
   yield* DataFolder.lock(folder)
   yield* ensureServers(["redis-server", "nats-server"], say)
@@ -64,12 +64,12 @@ const run = Effect.fnUntraced(function*(options: localDatacenters.Options) {
   const onGivenUp = (error: ServerError) => Effect.andThen(Main.exitWithError(error), Deferred.fail(lost, error))
   const supervised = { ...options, folder, supervision: { attemptsMax: 10, pauseMillis: 500, onGivenUp } }
   yield* Effect.raceFirst(
-    options.datacenters > 1 ? localDatacenters.run(supervised) : runOne(supervised),
+    options.datacenters > 1 ? Datacenters.run(supervised) : runOne(supervised),
     Deferred.await(lost)
   )
 })
 
-const runOne = Effect.fnUntraced(function*(options: localDatacenters.Supervised) {
+const runOne = Effect.fnUntraced(function*(options: Datacenters.Supervised) {
   const { folder } = options
   say("Starting PostgreSQL, Redis and NATS …")
   const cluster = yield* LocalCluster.make({

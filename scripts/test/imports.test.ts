@@ -1,6 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { existsSync } from "node:fs"
 import { checkManifest, checkSource } from "../src/imports/Check.ts"
+import { folderProblems } from "../src/imports/Layout.ts"
 import { PACKAGES } from "../src/imports/Rules.ts"
 
 const isRefused = (path: string, text: string) => checkSource(path, text).length > 0
@@ -112,6 +113,30 @@ describe("the import rules", () => {
     assert.deepStrictEqual(checkManifest("packages/front/package.json", manifest), [])
     assert.deepStrictEqual(checkManifest("packages/newcomer/package.json", "{}"), [
       "packages/newcomer/package.json: package newcomer has no rule"
+    ])
+  })
+})
+
+describe("the layout", () => {
+  const paths = new Set(
+    ["posts/Post.ts", "posts/postText.ts", "posts/useText.ts"].map((one) => `packages/domain/src/${one}`)
+  )
+  const problemsOf = (name) =>
+    checkSource("cluster/src/A.ts", `import * as A from "@rookery/domain/${name}"`, paths).join()
+
+  it("has modules in PascalCase, and hooks as React names them", () => {
+    assert.deepStrictEqual(["posts/Post", "posts/useText"].map(problemsOf), ["", ""])
+    assert.include(problemsOf("posts/postText"), "the names of modules are in PascalCase")
+  })
+
+  it("keeps the old names of modules for other programs", () => {
+    assert.include(problemsOf("Post"), "no module has this path")
+  })
+
+  it("has no large folder of sources, except the migrations", () => {
+    const filesIn = (folder) => Array.from({ length: 30 }, (_, index) => `packages/store/src/${folder}/F${index}.ts`)
+    assert.deepStrictEqual(folderProblems([...filesIn("posts"), ...filesIn("db/migrations")]), [
+      "packages/store/src/posts: 30 files; split it into folders of about 20"
     ])
   })
 })

@@ -2,6 +2,7 @@
 import { readdir, readFile } from "node:fs/promises"
 import { dirname, join, posix, relative, sep } from "node:path"
 import { datacenterProblems } from "./Datacenters.ts"
+import { fileOf, folderProblems, targetProblem } from "./Layout.ts"
 import { importProblem, mayReadEnvironment, PACKAGES, type Place, relativeProblem } from "./Rules.ts"
 import { readFacts } from "./SourceFile.ts"
 
@@ -15,15 +16,20 @@ const placeOf = (path: string): Place | undefined => {
   return top === "test" ? { packageName: "test", isTest: true } : undefined
 }
 
-/** Returns the problems of one file, each as `path:line: problem`. */
-export const checkSource = (path: string, text: string): Array<string> => {
+/**
+ * Returns the problems of one file, each as `path:line: problem`. With `paths`, all files of the project, it also
+ * checks the names of the modules that the file imports.
+ */
+export const checkSource = (path: string, text: string, paths?: ReadonlySet<string>): Array<string> => {
   const place = placeOf(path)
   if (place === undefined) return []
   const facts = readFacts(path, text)
   const wrongImports = facts.imports.flatMap(({ line, text: specifier }) => {
-    const problem = specifier.startsWith(".")
-      ? relativeProblem(place, placeOf(posix.join(posix.dirname(path), specifier)))
-      : importProblem(place, specifier)
+    const file = fileOf(path, specifier)
+    if (file === undefined) return []
+    const problem =
+      (specifier.startsWith(".") ? relativeProblem(place, placeOf(file)) : importProblem(place, specifier)) ??
+        (paths && targetProblem(specifier, file, paths))
     return problem === undefined ? [] : [`${path}:${line}: ${problem} (${specifier})`]
   })
   const reads = mayReadEnvironment(place) ? [] : facts.environmentReads
@@ -50,10 +56,11 @@ export const checkManifest = (path: string, text: string): Array<string> => {
 /** Returns all problems of the project under `root`, and the number of checked files. */
 export const checkProject = async (root: string): Promise<{ files: number; problems: Array<string> }> => {
   const files = await readProject(root)
+  const paths = new Set(files.map(({ path }) => path))
   const problems = files.map(({ path, text }) =>
-    posix.basename(path) === "package.json" ? checkManifest(path, text) : checkSource(path, text)
+    posix.basename(path) === "package.json" ? checkManifest(path, text) : checkSource(path, text, paths)
   )
-  return { files: files.length, problems: problems.flat() }
+  return { files: files.length, problems: [...problems.flat(), ...folderProblems([...paths])] }
 }
 
 /** Reads every source file and package.json of the project, sorted by path. Paths start at `root` and use `/`. */

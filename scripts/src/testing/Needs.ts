@@ -5,6 +5,7 @@
 import { type ServerName, serverNames } from "@rookery/cluster/servers/Debian"
 import { existsSync, globSync, readFileSync } from "node:fs"
 import { join, posix, sep } from "node:path"
+import { fileOf } from "../imports/Layout.ts"
 
 /** The servers that all tests of a run share, by the name under which a test gets them from `inject`. */
 export const SHARED_SERVERS = ["postgresUrl", "redisUrl", "natsUrl"] as const
@@ -68,21 +69,13 @@ const readFacts = (root: string, path: string): FileFacts => {
     .flatMap((line) => /(?:from |import\(|^import )"([^"]{1,200})"/.exec(line)?.[1] ?? [])
   const isTestCode = /(?:^|\/)(?:test|testkit)\//.test(path)
   return {
-    imports: specifiers.flatMap((specifier) => pathOf(path, specifier) ?? [])
+    imports: specifiers.flatMap((specifier) => fileOf(path, specifier) ?? [])
       .filter((file) => existsSync(join(root, file))),
     servers: SHARED_SERVERS.filter((name) => text.includes(`inject("${name}")`)),
     programs: serverNames.filter((name) => text.includes(`requireServer("${name}")`)),
     startsProcesses: path.startsWith("cluster/src/servers/") ||
       (isTestCode && specifiers.includes("node:child_process"))
   }
-}
-
-/** Undefined for libraries. */
-const pathOf = (from: string, specifier: string): string | undefined => {
-  if (specifier.startsWith(".")) return posix.join(posix.dirname(from), specifier)
-  const [scope, name = "", ...path] = specifier.split("/")
-  if (scope !== "@rookery") return undefined
-  return `${["cluster", "config", "scripts"].includes(name) ? "" : "packages/"}${name}/src/${path.join("/")}.ts`
 }
 
 /** True for a test that runs within its own process. */

@@ -10,7 +10,7 @@ import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
 import type { Supervision } from "@rookery/cluster/servers/Supervise"
 import { Effect } from "effect"
 import { join } from "node:path"
-import { memberEntry, say, startConsole } from "./operatorConsole.ts"
+import { memberEntry, say, startConsole } from "./OperatorConsole.ts"
 
 export interface Options {
   readonly runners: number
