@@ -43,7 +43,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "A process cannot reach {{ $labels.name }}"
-          description: "Start Redis (`snapshots`), NATS (`bus`) or the runners, or repair the network. Processes reconnect by themselves."
+          description: "Repair Redis (`snapshots`), NATS (`bus`), the bucket (`media`), the runners or the network. The log line `a dependency is gone` has the reason. Processes reconnect by themselves."
       - alert: RookeryRequestsFail
         expr: sum(rate(rookery_http_requests_total{status=~"5.."}[5m])) / sum(rate(rookery_http_requests_total[5m])) > 0.02
         for: 5m
