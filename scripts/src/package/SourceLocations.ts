@@ -23,7 +23,7 @@ export const sourceLocations = (root: string, shipped: ReadonlyArray<string>, th
   return {
     name: "source-locations",
     transform: {
-      filter: { id: { include: /\.ts$/, exclude: /packaged\.ts$/ }, code: "import.meta." },
+      filter: { id: { include: /\.ts$/, exclude: /Packaged\.ts$/ }, code: "import.meta." },
       handler(code, id) {
         for (const [, literal] of code.matchAll(LITERAL_URL)) {
           const path = pathOf(join(dirname(id), literal!))
