@@ -2,6 +2,7 @@
 import { assert, inject, layer } from "@effect/vitest"
 import * as Metrics from "@rookery/observe/Metrics"
 import * as Client from "@rookery/store/db/Client"
+import * as GuardedConnection from "@rookery/store/replicas/GuardedConnection"
 import * as LogPosition from "@rookery/store/replicas/LogPosition"
 import * as Replica from "@rookery/store/replicas/Replica"
 import * as Replicas from "@rookery/store/replicas/Replicas"
@@ -121,7 +122,7 @@ layer(servers, { excludeTestServices: true })("heavy reads", (it) => {
         assert.strictEqual(yield* onReplica(writeAndRead), first.port)
       }).pipe(Effect.provide(pools(primary.url, [first.url])))))
 
-  it.effect("leave a replica that hangs, and keep no old snapshot on it", () =>
+  it.effect("leave a replica that hangs, and return to it", () =>
     Effect.flatMap(Servers, ({ first, primary }) =>
       Effect.gen(function*() {
         let frozen: ReadonlyArray<number> = []
@@ -137,6 +138,24 @@ layer(servers, { excludeTestServices: true })("heavy reads", (it) => {
         }).pipe(Effect.ensuring(signal("SIGCONT")))
         for (let i = 0; i < 10; i++) assert.strictEqual(yield* onReplica(writeAndRead), first.port)
       }).pipe(Effect.provide(pools(primary.url, [first.url], 2)))))
+
+  it.effect("leave no transaction open on a connection that they gave up", () =>
+    Effect.gen(function*() {
+      const url = Redacted.make((yield* Servers).first.url)
+      const pool = yield* Client.makeStandby({ url, maxConnections: 1, applicationName })
+      // The answer arrives just as the user gives up. Nothing is cancelled then, so the session stays in the pool.
+      const giveUp = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300) === "timed-out"
+      const read = Effect.scoped(Effect.gen(function*() {
+        let isInTransaction = false
+        const connection = yield* GuardedConnection.reserve(pool.reserve, () => isInTransaction && giveUp())
+        yield* connection.execute("BEGIN ISOLATION LEVEL REPEATABLE READ", [], undefined)
+        isInTransaction = true
+        yield* connection.execute("SELECT FROM pg_sleep(0.1)", [], undefined)
+      }))
+      assert.include((yield* Effect.flip(Effect.forever(read))).message, "no answer")
+      const rows = yield* pool`SELECT current_setting('transaction_isolation') AS isolation`
+      assert.deepStrictEqual(rows, [{ isolation: "read committed" }])
+    }))
 
   it.effect("go to the primary while all connections of the replica are in use", () =>
     Effect.flatMap(Servers, ({ first, primary }) =>

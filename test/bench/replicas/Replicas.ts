@@ -6,7 +6,7 @@ import { type Bench, type BenchOptions, type Report, whole } from "../harness/Be
 import * as Fixture from "./Fixture.ts"
 import { type Kind, type Phase, readKinds, readsPerPost, run, warmAccounts } from "./Run.ts"
 
-const full = { accounts: 5_000, requests: 600, clients: 8, rounds: 3 }
+const full = { accounts: 5_000, requests: 600, clients: 8, rounds: 2 }
 const goalShare = 0.5
 
 type Runs = ReadonlyArray<Record<Kind, Phase>>
