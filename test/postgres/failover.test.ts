@@ -47,7 +47,7 @@ const start = Effect.gen(function*() {
   const cluster = yield* LocalCluster.make({
     folder,
     servers: { postgresUrl, redisUrl: redis.url, natsUrl: nats.url },
-    env: { RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", RATE_LIMIT_EXEMPT: "127.0.0.1" },
+    env: { WEB_APP: "false", RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", RATE_LIMIT_EXEMPT: "127.0.0.1" },
     onLine: (member, line) => void lines.push(`${member}: ${line}`)
   })
   const people = yield* Effect.provide(makePeople, TestCluster.withoutActors(primary.url))
