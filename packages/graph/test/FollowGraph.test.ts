@@ -161,10 +161,10 @@ describe("the follow graph equals the model", () => {
       Effect.scoped(Effect.gen(function*() {
         const random = Seeded.make(seedOf())
         const model = Model.fromEdges(random, edges())
-        const answers = yield* Effect.provide(
-          Effect.flatMap(FollowGraph.make(bytesMax), (graph) => compare(graph, model, random, 150)),
-          Model.layerOf(model)
-        )
+        const graph = yield* Effect.provide(FollowGraph.make(bytesMax), Model.layerOf(model))
+        let answers = 0
+        // In a sparse graph, most questions have no answer.
+        for (let round = 0; round < 5 && answers <= 20; round++) answers += yield* compare(graph, model, random, 150)
         assert.isAbove(answers, 20, "the questions are too easy")
       })))
   }

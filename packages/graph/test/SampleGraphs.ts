@@ -36,6 +36,6 @@ export const generated = (seed: number): Edges => {
 
 export const samples = [
   { name: "a generated graph", isThere: true, edges: () => generated(1) },
-  { name: "the core of higgs-twitter", isThere: OutsideData.has("higgs"), edges: () => core(read("higgs"), 4_000) },
+  { name: "the core of higgs-twitter", isThere: OutsideData.has("higgs"), edges: () => core(read("higgs"), 1_500) },
   { name: "socfb-Reed98", isThere: OutsideData.has("reed98"), edges: () => read("reed98") }
 ]

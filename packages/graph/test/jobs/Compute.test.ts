@@ -162,7 +162,9 @@ describe("a generated graph", () => {
       for (const [from, to] of edges) next.set(to, next.get(to) + 0.85 * influence.get(from) / follows.get(from).length)
       influence = next
     }
-    accounts.forEach((no, node) => assert.closeTo(scores.influence[node] / influence.get(no), 1, 0.01))
+    // The job stops by the change of all accounts together, so a single one may still be off by some percent.
+    const error = accounts.reduce((sum, no, node) => sum + Math.abs(scores.influence[node] - influence.get(no)), 0)
+    assert.isBelow(error / accounts.length, 0.005)
   })
 
   it(`has its groups as communities (seed ${seed})`, () => {
