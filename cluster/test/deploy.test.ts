@@ -32,7 +32,7 @@ const matches = (text: string, pattern: RegExp): Array<string> => {
   return found
 }
 
-const manifests = find("kubernetes/{base,autoscaling,monitoring,example}/*.yaml")
+const manifests = find("kubernetes/{base,autoscaling,monitoring,postgres-ca,example}/*.yaml")
 const allFiles = [
   ...manifests,
   ...find("systemd/**/*.{service,conf}", "systemd/{rookery,await-ready}", "*{file,.yaml,.conf}")

@@ -56,9 +56,15 @@ export const check = (given: TlsFiles): Effect.Effect<TlsFiles, string> =>
 export const warnOfIgnored = (databaseUrl: string | undefined): Effect.Effect<void> => {
   const url = Result.getOrUndefined(PostgresUrl.parse(databaseUrl ?? ""))
   if (url === undefined) return Effect.void
-  const { cert, rootCert } = url.tls
+  const { cert, mode, rootCert } = url.tls
+  // Earlier releases checked the certificate in this mode, and told operators to name their CA in this variable.
+  const unchecked = mode === "require" && rootCert === undefined && process.env["NODE_EXTRA_CA_CERTS"]
+    ? ["sslmode=require does not check the server's certificate; verify-full does"]
+    : []
   const missing = Object.entries({ sslrootcert: rootCert === "system" ? undefined : rootCert, sslcert: cert })
     .filter(([, path]) => path !== undefined && !existsSync(path))
     .map(([name, path]) => `no file is read for ${name}, since ${path} does not exist`)
-  return Effect.forEach([...url.warnings, ...missing], (text) => warnOnce(`DATABASE_URL: ${text}`), { discard: true })
+  return Effect.forEach([...url.warnings, ...missing, ...unchecked], (text) => warnOnce(`DATABASE_URL: ${text}`), {
+    discard: true
+  })
 }

@@ -131,10 +131,19 @@ describe("a file of credentials", () => {
 describe("the URL of the database", () => {
   it("gets a warning if it names a certificate that does not exist", () => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
+    vi.stubEnv("NODE_EXTRA_CA_CERTS", "")
     for (const url of [undefined, "postgres://db/a?sslmode=require", "postgres://db/a?sslrootcert=ca.pem"]) {
       Effect.runSync(TlsFiles.warnOfIgnored(url))
     }
     expect(warn.mock.calls).toEqual([[expect.stringContaining("no file is read for sslrootcert")]])
+  })
+
+  it("gets a warning if an earlier release checked its certificate with an own CA", () => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
+    vi.stubEnv("NODE_EXTRA_CA_CERTS", "ca.pem")
+    Effect.runSync(TlsFiles.warnOfIgnored("postgres://db/a?sslmode=require"))
+    vi.unstubAllEnvs()
+    expect(warn).toHaveBeenLastCalledWith(expect.stringContaining("verify-full"))
   })
 })
 

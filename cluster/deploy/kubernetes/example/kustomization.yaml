@@ -3,6 +3,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: rookery
 resources: [namespace.yaml, ../base, ingress.yaml]
+# If Postgres has a CA of its own, add ../postgres-ca here and its ConfigMap below.
 components: [../monitoring, ../autoscaling]
 images:
   - { name: rookery, newName: registry.example/rookery, newTag: your-build }
@@ -17,6 +18,7 @@ configMapGenerator:
       - MEDIA_STORE=s3
       - S3_ENDPOINT=https://s3.example
       - S3_BUCKET=rookery
+  # - { name: postgres-ca, files: [ca.crt] }
 secretGenerator:
   - name: rookery
     envs: [secrets.env]
