@@ -35,6 +35,10 @@ export const incidents: Readonly<Record<string, ReadonlyArray<Series>>> = {
   RookeryNeedsRunners: [gauge("rookery_runners_needed", 0.9, 1.2), gauge(role("runner"), 1)],
   RookeryDeliveryLate: [gauge("rookery_outbox_oldest_seconds", 2, 60)],
   RookeryPoolFull: [counter("rookery_postgres_pool_wait_seconds_total", 5, 200)],
+  RookeryReplicaUnused: [
+    gauge(`rookery_postgres_replica_up{replica="1"}`, 1),
+    gauge(`rookery_postgres_replica_up{replica="2"}`, 1, 0)
+  ],
   RookeryHeapFull: [gauge("rookery_process_heap_bytes", 50, 90), gauge("rookery_process_heap_limit_bytes", 100)],
   RookeryBreakerOpen: [counter(`rookery_breaker_refused_total{dependency="media"}`, 0, 3)],
   RookeryRunnerSilent: [

@@ -2,6 +2,9 @@
 import { assert, layer } from "@effect/vitest"
 import { exportGraph } from "@rookery/cluster/admin/graph/ExportGraph"
 import { backup } from "@rookery/cluster/backup/Backup"
+import * as Storage from "@rookery/cluster/dependencies/Storage"
+import * as Derive from "@rookery/cluster/programs/Derive"
+import { load } from "@rookery/config/Load"
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { work } from "@rookery/graph/jobs/GraphJob"
 import * as Metrics from "@rookery/observe/Metrics"
@@ -16,12 +19,21 @@ import { RelationStore } from "@rookery/store/relations/RelationStore"
 import { SearchStore } from "@rookery/store/search/SearchStore"
 import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { TrendStore } from "@rookery/store/trends/TrendStore"
-import { Context, Effect, Layer, Redacted, References, Stream } from "effect"
+import { ConfigProvider, Context, Effect, Layer, Redacted, References, Stream } from "effect"
 import { readFile } from "node:fs/promises"
 import { join } from "node:path"
 import * as Program from "../cluster/Program.ts"
 import * as PostgresGroup from "../postgres/PostgresGroup.ts"
-import { applicationName, conflict, onReplica, pools, readCounts, sessionsOn, untilUsed } from "./ReplicaFixture.ts"
+import {
+  answeringPort,
+  applicationName,
+  conflict,
+  onReplica,
+  pools,
+  readCounts,
+  sessionsOn,
+  untilUsed
+} from "./ReplicaFixture.ts"
 
 class Servers extends Context.Service<Servers, Record<"primary" | "replica", PostgresGroup.Server>>()("test/Servers") {}
 
@@ -42,6 +54,9 @@ const setUp = [
   "GRANT SELECT ON ALL SEQUENCES IN SCHEMA public TO reader"
 ]
 
+const asReader = ({ url }: PostgresGroup.Server) =>
+  Object.assign(new URL(url), { username: "reader", password: "secret" }).href
+
 const site = Layer.unwrap(Effect.gen(function*() {
   const settings = { max_standby_streaming_delay: "0", autovacuum: "off" }
   const { primary, standbys } = yield* PostgresGroup.start({ standbys: ["replica"], settings })
@@ -49,12 +64,11 @@ const site = Layer.unwrap(Effect.gen(function*() {
   yield* Effect.provide(migrate, Client.operatorLayer({ url: Redacted.make(primary.url), applicationName }))
   yield* Effect.forEach(setUp, (text) => primary.query(text))
   yield* PostgresGroup.caughtUp(replica, primary)
-  const readerUrl = Object.assign(new URL(replica.url), { username: "reader", password: "secret" }).href
   return Layer.mergeAll(
     Layer.succeed(Servers, { primary, replica }),
     Layer.succeed(References.MinimumLogLevel, "Error"),
     MediaStoreFolder.layer(yield* Program.folder),
-    Layer.provideMerge(Stores.layer, pools(primary.url, [readerUrl], 2))
+    Layer.provideMerge(Stores.layer, pools(primary.url, [asReader(replica)], 2))
   )
 }))
 
@@ -141,6 +155,35 @@ layer(site, { excludeTestServices: true })("with a replica", (it) => {
         return backup(path, { withPictures: true, onStep })
       })
       assert.strictEqual((yield* afterFailure(disturbed)).rows, whole.rows)
+    }))
+
+  it.effect("the pool of a server process uses the replicas of its settings", () =>
+    Effect.gen(function*() {
+      const { primary, replica } = yield* Servers
+      const env = ConfigProvider.fromEnv({ env: { DATABASE_REPLICA_URLS: replica.url } })
+      const storage = Derive.storage(yield* Effect.provideService(load, ConfigProvider.ConfigProvider, env), "server")
+      const pool = Storage.layerPostgres({
+        ...storage,
+        postgresUrl: primary.url,
+        redisUrl: undefined,
+        natsUrl: undefined
+      })
+      assert.strictEqual(yield* Effect.provide(onReplica(answeringPort), pool), replica.port)
+    }))
+
+  it.effect("rookery backup tries the replica, and says why it starts again", () =>
+    Effect.gen(function*() {
+      const { primary, replica } = yield* Servers
+      const folder = yield* Program.folder
+      const env = { DATABASE_URL: primary.url, DATABASE_REPLICA_URLS: asReader(replica), DATA_DIR: folder }
+      yield* primary.query("DROP TABLE a_filler")
+      yield* primary.query("REVOKE SELECT ON follows FROM reader")
+      const { code, output } = yield* Effect.repeat(Program.run("rookery", ["backup", join(folder, "backup")], env), {
+        until: ({ output }) => output.includes("failed on a replica"),
+        times: 2
+      })
+      assert.strictEqual(code, 0, output)
+      assert.include(output, "permission denied for table follows")
     }))
 
   it.effect("rookery status describes each replica, without its password", () =>
