@@ -10,12 +10,43 @@ import { password } from "./Seed.ts"
  */
 const args = ["--no-sandbox", "--disable-gpu", "--disable-software-rasterizer"]
 
+/**
+ * For each new profile, Chromium would start three processes that tests never use. This list replaces Playwright's, so
+ * it repeats the features that contact the internet or disturb automation.
+ */
+const unwantedFeatures = [
+  "WebUIOmniboxPopup",
+  "WebUIOmniboxAimPopup",
+  "SpareRendererForSitePerProcess",
+  // From Playwright's list.
+  "AimEnabled",
+  "AvoidCorsURLLoaderRestartOnRedirect",
+  "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "DestroyProfileOnBrowserClose",
+  "HttpsFirstBalancedModeAutoEnable",
+  "HttpsUpgrades",
+  "LensOverlay",
+  "MediaRouter",
+  "NetworkTimeServiceQuerying",
+  "OptimizationHints",
+  "PaintHolding",
+  "PreconnectToSearch",
+  "SuppressFullscreenFromUnfocusedView",
+  "ThirdPartyStoragePartitioning"
+]
+
+const launch = (flags: Array<string>) =>
+  Effect.flatMap(requireServer("chromium"), ({ env, file }) =>
+    Effect.acquireRelease(
+      Effect.promise(() => chromium.launch({ executablePath: file, env: { ...process.env, ...env }, args: flags })),
+      (running) => Effect.promise(() => running.close())
+    ))
+
 /** Starts Chromium, and closes it with the scope. */
-export const startBrowser = Effect.flatMap(requireServer("chromium"), ({ env, file }) =>
-  Effect.acquireRelease(
-    Effect.promise(() => chromium.launch({ executablePath: file, env: { ...process.env, ...env }, args })),
-    (running) => Effect.promise(() => running.close())
-  ))
+export const startBrowser = launch(args)
+
+/** The same for tests, which open many profiles. */
+export const startTestBrowser = launch([...args, `--disable-features=${unwantedFeatures.join(",")}`])
 
 /** Sends the open log-in form as a person of `People.ts`, and waits for the app. */
 export const logIn = async (page: Page, name: string): Promise<void> => {

@@ -5,7 +5,7 @@ import { Effect, Exit, Scope } from "effect"
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core"
 import { startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
-import { logIn, startBrowser } from "./Browser.ts"
+import { logIn, startTestBrowser } from "./Browser.ts"
 import { makeCall, seed, type Seeded } from "./Seed.ts"
 
 export interface Site {
@@ -23,7 +23,7 @@ const nobody: Seeded = { people: new Map(), posts: [] }
 const start = Effect.fnUntraced(function*(isEmpty: boolean) {
   const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
   const { url } = yield* startOne(yield* Program.folder, { ...settings, DATABASE_URL: databaseUrl })
-  const browser = yield* startBrowser
+  const browser = yield* startTestBrowser
   return { url, databaseUrl, browser, seeded: isEmpty ? nobody : yield* Effect.promise(() => seed(url)) }
 })
 

@@ -6,7 +6,7 @@ import type { Browser } from "playwright-core"
 import { makeToken, startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
 import { seriousProblems } from "./Accessibility.ts"
-import { startBrowser } from "./Browser.ts"
+import { startTestBrowser } from "./Browser.ts"
 import { password } from "./Seed.ts"
 
 const setUp = async (browser: Browser, url: string, link: string): Promise<void> => {
@@ -60,7 +60,7 @@ it.live(
       const { one, url } = yield* startOne(yield* Program.folder, env)
       const [link] = yield* one.says(/http:\S+\/setup\?key=\S+/)
       yield* makeToken(env, "ann")
-      const browser = yield* startBrowser
+      const browser = yield* startTestBrowser
       yield* Effect.promise(() => setUp(browser, url, link))
 
       const read = (path: string) => Effect.promise(async () => (await fetch(url + path)).text())
