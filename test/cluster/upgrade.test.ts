@@ -3,6 +3,7 @@ import { assert, describe, inject, it } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
 import * as NatsServer from "@rookery/cluster/servers/NatsServer"
+import * as RedisServer from "@rookery/cluster/servers/RedisServer"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect } from "effect"
 import { join } from "node:path"
@@ -59,12 +60,13 @@ describe("a cluster of the previous version", () => {
         template: "empty",
         migrate: () => Effect.void
       })
+      const redis = yield* RedisServer.start({ folder: join(folder, "redis") })
       const nats = yield* NatsServer.start({ folder: join(folder, "nats") })
       const lines: Array<string> = []
       yield* Effect.addFinalizer((exit) => Effect.sync(() => exit._tag === "Failure" && console.log(lines.join("\n"))))
       const optionsOf = (version: string): LocalCluster.Options => ({
         folder,
-        servers: { postgresUrl, redisUrl: inject("redisUrl"), natsUrl: nats.url },
+        servers: { postgresUrl, redisUrl: redis.url, natsUrl: nats.url },
         env,
         onLine: (member, line) => lines.push(`${version} ${member}: ${line}`)
       })
