@@ -1,10 +1,13 @@
 /** Helpers that start the single process, and use it like people and operators. */
 import { assert } from "@effect/vitest"
+import { embeddedFolder } from "@rookery/cluster/admin/Database"
 import { Effect } from "effect"
 import * as Program from "./Program.ts"
+import { preparePostgres } from "./Templates.ts"
 
 /** Starts it on a folder with its own database, and returns its address. */
 export const startOne = Effect.fnUntraced(function*(dataDir: string, env: Readonly<Record<string, string>> = {}) {
+  if (env["DATABASE_URL"] === undefined) yield* preparePostgres(embeddedFolder(dataDir))
   const one = yield* Program.start("one", [], { DATA_DIR: dataDir, PORT: "0", ...env })
   const [, url] = yield* one.says(/is running at (http:\S+)/, 120_000)
   const [, opsUrl] = yield* one.says(/Metrics, for operators: (http:\S+)\/metrics/)

@@ -5,7 +5,7 @@ import { cp, mkdir, readdir, symlink } from "node:fs/promises"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
-import * as program from "./Program.ts"
+import { sharedFolder } from "./Templates.ts"
 
 /** The oldest commit from which a running cluster can be upgraded. Move it forward with each release. */
 export const commit = "cfd37728ea5f35b5add5600acf1f40d1bc535964"
@@ -20,7 +20,7 @@ export const hasCommit = (wanted: string) =>
 export const isInHistory = hasCommit(commit)
 
 /** Returns a folder with the version of a commit. It uses the libraries of this version, so nothing is downloaded. */
-export const checkoutOf = (wanted: string) => Effect.tap(program.folder, (folder) =>
+export const checkoutOf = (wanted: string) => sharedFolder(`release-${wanted}`, (folder) =>
   Effect.promise(async () => {
     const archive = join(folder, "source.tar")
     await run("git", "archive", "--output", archive, wanted, "package.json", "cluster", "config", "packages")

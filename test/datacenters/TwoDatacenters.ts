@@ -1,16 +1,21 @@
 /** Two complete datacenters for tests, with a latency of 20 ms between them. */
 import type { LocalDatacenter } from "@rookery/cluster/local/LocalDatacenter"
 import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import { Effect } from "effect"
+import { join } from "node:path"
 import * as Program from "../cluster/Program.ts"
+import { preparePostgres } from "../cluster/Templates.ts"
 
 /** Starts both with one runner and one front each, and waits until their links are up. */
 export const twoDatacenters = Effect.gen(function*() {
   const folder = yield* Program.folder
   const names = LocalDatacenters.namesOf(2)
+  for (const name of names) yield* preparePostgres(join(folder, name, "postgres"))
   const datacenters = yield* LocalDatacenters.make({
     folder,
     datacenters: names,
+    postgresSettings: UNSAFE_BUT_FAST,
     latencyMillis: 20,
     env: {
       LOG_LEVEL: "Warn",

@@ -19,6 +19,7 @@ import { type Context, Effect, Exit, Latch, Layer, References, Scope } from "eff
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join as joinPath } from "node:path"
+import { preparePostgres } from "../cluster/Templates.ts"
 
 /** A server that can restart on its port with its data. */
 export interface Server<A> {
@@ -70,6 +71,7 @@ const linesKept = 400
 export const make = (env: Readonly<Record<string, string>>) =>
   Effect.gen(function*() {
     const path = yield* folder
+    yield* preparePostgres(joinPath(path, "postgres"))
     const postgres = yield* restartable((port) =>
       EmbeddedPostgres.start({ folder: joinPath(path, "postgres"), port, settings: UNSAFE_BUT_FAST })
     )

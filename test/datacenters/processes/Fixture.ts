@@ -8,6 +8,8 @@ import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
 import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
+import { join } from "node:path"
+import { preparePostgres } from "../../cluster/Templates.ts"
 
 export interface Fixture extends LocalDatacenters.LocalDatacenters {
   readonly names: ReadonlyArray<string>
@@ -55,6 +57,7 @@ export const make = (folder: string, size: Size, random: Seeded) =>
     const names = LocalDatacenters.namesOf(size.datacenters)
     const lines: Array<string> = []
     const latencyMillis = random.int(latencyMillisMax)
+    for (const name of names) yield* preparePostgres(join(folder, name, "postgres"))
     const datacenters = yield* LocalDatacenters.make({
       folder,
       datacenters: names,
