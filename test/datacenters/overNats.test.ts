@@ -9,7 +9,7 @@ import { inject } from "vitest"
 import * as OverNats from "./inProcess/OverNats.ts"
 
 const seed = inject("oracleSeed")
-const millis = inject("oracleSeconds") * 500
+const millis = inject("oracleSeconds") * 1_000
 
 describe("datacenters joined by NATS", () => {
   it.live("agree with the oracle after cut links, restarts and lost streams", () =>

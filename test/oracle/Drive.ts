@@ -29,6 +29,9 @@ export interface Report {
   readonly retries: Readonly<Record<string, number>>
 }
 
+/** A slow machine runs longer, instead of testing less than this. */
+const operationsMin = 60
+
 const check = (scenario: Scenario, drive: Drive, random: Seeded.Seeded) =>
   Effect.andThen(quiesce(drive.quiesceMillis), verify(scenario, random))
 
@@ -59,7 +62,8 @@ export const drive = (scenario: Scenario, options: Drive) => {
     report.checks++
     yield* check(scenario, options, checks)
   })
-  const run = Effect.whileLoop({ while: () => Date.now() < deadline, body: () => batch, step: () => {} }).pipe(
+  const isGoing = () => Date.now() < deadline || report.operations < operationsMin
+  const run = Effect.whileLoop({ while: isGoing, body: () => batch, step: () => {} }).pipe(
     Effect.andThen(Effect.suspend(() => Fiber.joinAll(disturbing))),
     Effect.andThen(check(scenario, options, checks)),
     Effect.map((): Report => ({ ...report, retries: Object.fromEntries(scenario.client.retries) }))

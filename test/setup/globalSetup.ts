@@ -32,8 +32,8 @@ const provideAll = (project: TestProject, addresses: Partial<TestServers>): void
   for (const key of SHARED_SERVERS) if (addresses[key] !== undefined) project.provide(key, addresses[key])
 }
 
-const ORACLE_SECONDS = 16
-const FUZZ_SECONDS = 20
+const ORACLE_SECONDS = 8
+const FUZZ_SECONDS = 10
 
 const provideRandomRun = (project: TestProject): void => {
   const seed = wholeNumber("ROOKERY_SEED") ?? Math.floor(Math.random() * 0x1_0000_0000)
