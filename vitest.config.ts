@@ -1,9 +1,10 @@
 import { defineConfig } from "vitest/config"
+import { LongestFirst } from "./test/setup/LongestFirst.ts"
 
 const shared = {
   pool: "forks",
-  // Tests of the cluster start processes of their own: more workers only make timings noisy.
-  maxWorkers: 2,
+  // For two cores: one of three files is usually waiting. More workers only make timings noisy.
+  maxWorkers: 3,
   testTimeout: 60_000,
   hookTimeout: 60_000,
   teardownTimeout: 30_000,
@@ -14,7 +15,8 @@ const shared = {
 export default defineConfig({
   test: {
     globalSetup: ["./test/setup/globalSetup.ts"],
-    // Projects run in the order of their names, so the longest files start first: those that start whole clusters.
+    sequence: { sequencer: LongestFirst },
+    // Projects run in the order of their names, so the short files of the packages come last.
     projects: [
       {
         test: {

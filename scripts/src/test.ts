@@ -55,9 +55,8 @@ const runTests = Effect.fnUntraced(function*(folder: string) {
   return yield* runVitest(root, folder, args, {
     ...program,
     [Servers.SERVERS_VARIABLE]: JSON.stringify(addresses),
-    // Tests start many Node processes with the same modules. They start with less CPU time if they share the compiled
-    // code.
-    NODE_COMPILE_CACHE: join(folder, "compiled"),
+    // A full run would fill the checkout's cache of compiled code with files from temporary folders.
+    ...(args.length === 0 ? { NODE_COMPILE_CACHE: join(folder, "compiled") } : {}),
     TMPDIR: join(folder, "tmp")
   })
 })
