@@ -5,7 +5,7 @@
  * id, and a runner then confuses their requests. So every member gets its number from the row that it registers. If a
  * living member already has the number (the row numbers differ by a multiple of 1,024), the new member registers again.
  */
-import { Effect, type Latch, Layer } from "effect"
+import { Effect, type Latch, Layer, Semaphore } from "effect"
 import { MachineId, RunnerStorage, type ShardingConfig, SqlRunnerStorage } from "effect/cluster"
 import { PersistenceError } from "effect/cluster/ClusterError"
 import { SqlClient, type SqlError } from "effect/sql"
@@ -14,6 +14,7 @@ import { MEMBERS_PREFIX } from "../dependencies/Prefix.ts"
 const MACHINES = 1024
 /** We do not run clusters with more living members than machine numbers. */
 const ATTEMPTS_MAX = 32
+const RELEASES_AT_ONCE = 4
 
 /** `registered` opens when this process has its machine number. It must not send anything before. */
 export const layer = (
@@ -36,10 +37,34 @@ export const layer = (
       )
       return RunnerStorage.RunnerStorage.of({
         ...storage,
+        ...queuedReleases(storage),
         register: (runner, healthy) => Effect.tap(register(runner, healthy), () => registered.open)
       })
     })
   )
+
+/**
+ * Effect releases all departing shards at once, on the one connection that holds the locks, and the time limit of each
+ * release includes the wait for the others. With a slow database or a busy machine they would time out together, again
+ * at each retry, and each timeout closes that connection with all its locks. So releases wait here instead.
+ */
+const queuedReleases = (
+  storage: RunnerStorage.RunnerStorage["Service"]
+): Pick<RunnerStorage.RunnerStorage["Service"], "release" | "releaseAll"> => {
+  const turns = Semaphore.makeUnsafe(RELEASES_AT_ONCE)
+  let timesAllReleased = 0
+  return {
+    release: (address, shard) =>
+      Effect.suspend(() => {
+        const before = timesAllReleased
+        // After `releaseAll` the lock is gone, and the runner may have taken it again.
+        return turns.withPermit(
+          Effect.suspend(() => timesAllReleased === before ? storage.release(address, shard) : Effect.void)
+        )
+      }),
+    releaseAll: (address) => Effect.map(storage.releaseAll(address), () => void timesAllReleased++)
+  }
+}
 
 const isShared = (sql: SqlClient.SqlClient, machine: number): Effect.Effect<boolean, PersistenceError> =>
   sql`
