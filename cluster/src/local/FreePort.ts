@@ -9,6 +9,15 @@ const FIRST_PORT = 12_000
 const LAST_PORT = 19_999
 const ATTEMPTS_MAX = 50
 
+/**
+ * A port looks free until its member listens, a second later. So each worker of the tests, with the programs that it
+ * starts, has its own part of the range.
+ */
+const worker = process.env["VITEST_POOL_ID"]
+const parts = worker === undefined ? 1 : 4
+const portsOfPart = (LAST_PORT - FIRST_PORT + 1) / parts
+const firstOfPart = FIRST_PORT + Number(worker ?? 0) % parts * portsOfPart
+
 export const isFree = (port: number): Promise<boolean> =>
   new Promise((resolve) => {
     const probe = createServer()
@@ -21,7 +30,7 @@ const usedPorts = new Set<number>()
 
 const find = async (): Promise<number> => {
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-    const port = FIRST_PORT + Math.floor(Math.random() * (LAST_PORT - FIRST_PORT + 1))
+    const port = firstOfPart + Math.floor(Math.random() * portsOfPart)
     if (usedPorts.has(port)) continue
     usedPorts.add(port)
     if (await isFree(port)) return port
