@@ -139,7 +139,7 @@ describe("import-graph", () => {
       const { counts, file, run, url } = yield* setUp("graph.txt", lines.join("\n"))
       const first = yield* Program.start("rookery", ["import-graph", file], { DATABASE_URL: url })
       const some = Effect.flatMap(counts, ({ edges }) => edges! > 0 ? Effect.void : Effect.fail("none yet"))
-      yield* Effect.retry(some, { times: 600 })
+      yield* Effect.retry(some, { schedule: Schedule.spaced(20), times: 3_000 })
       first.kill("SIGKILL")
       yield* first.ended
       const resumed = yield* run()
@@ -159,7 +159,7 @@ describe("import-graph", () => {
         const flags = ["--posts-per-account", "12", "--post-text-bytes", "30"]
         const first = yield* Program.start("rookery", ["import-graph", file, ...flags], { DATABASE_URL: url })
         const some = Effect.flatMap(counts, ({ posts }) => posts! > 0 ? Effect.void : Effect.fail("none yet"))
-        yield* Effect.retry(some, { times: 3_000 })
+        yield* Effect.retry(some, { schedule: Schedule.spaced(20), times: 3_000 })
         first.kill("SIGKILL")
         yield* first.ended
         const written = (yield* counts)["posts"]!
