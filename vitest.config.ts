@@ -8,9 +8,14 @@ const shared = {
   testTimeout: 60_000,
   hookTimeout: 60_000,
   teardownTimeout: 30_000,
+  // Files run one after the other in the same processes. Otherwise loading the modules for each file takes as long as
+  // many tests.
+  isolate: false,
   // Node loads the modules itself, as in production, and uses its cache of compiled code. So there is no `vi.mock`.
   experimental: { viteModuleRunner: false, nodeLoader: false }
 } as const
+
+const CLUSTERS = "test/{clients,cluster,datacenters,faults,oracle,package,web}/**/*.test.ts"
 
 export default defineConfig({
   test: {
@@ -18,23 +23,18 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     // Projects run in the order of their names, so the short files of the packages come last.
     projects: [
+      { test: { ...shared, name: "clusters", include: [CLUSTERS] } },
       {
         test: {
           ...shared,
-          name: "clusters",
-          include: ["{cluster,config,scripts}/test/**/*.test.ts", "test/**/*.test.ts"]
+          name: "isolated",
+          include: ["{cluster,config,scripts}/test/**/*.test.ts", "test/**/*.test.ts"],
+          exclude: [CLUSTERS],
+          // Some of these list all metrics of their process, load other releases into it, or time its parsers.
+          isolate: true
         }
       },
-      {
-        test: {
-          ...shared,
-          name: "packages",
-          include: ["packages/*/test/**/*.test.ts"],
-          // Files run one after the other in the same processes. Otherwise loading the modules for each file takes as
-          // long as many tests.
-          isolate: false
-        }
-      }
+      { test: { ...shared, name: "packages", include: ["packages/*/test/**/*.test.ts"] } }
     ]
   }
 })
