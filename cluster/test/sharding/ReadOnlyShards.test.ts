@@ -26,7 +26,8 @@ describe("a runner that cannot refresh its locks", () => {
         )
         isAway = false
         Outages.answered("Postgres")
-        assert.deepStrictEqual([shardAccess(), yield* refresh(address, shards)], ["none", []])
+        assert.deepStrictEqual([shardAccess(), yield* Effect.isFailure(refresh(address, shards))], ["none", true])
+        yield* refresh(address, [])
         assert.deepStrictEqual([yield* refresh(address, shards), shardAccess()], [shards, "all"])
       })
   )
