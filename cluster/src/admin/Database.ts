@@ -29,8 +29,8 @@ export const embeddedFolder = (dataDir: string): string => join(dataDir, "postgr
 export const clusterFolder = (dataDir: string): string => join(dataDir, "cluster")
 export const datacentersFolder = (dataDir: string): string => join(dataDir, "datacenters")
 
-/** With `mustExist`, it fails instead of creating an embedded database. */
-export const find = Effect.fnUntraced(function*(configuration: Configuration, mustExist: boolean = false) {
+/** Starts nothing. Undefined if the database is the embedded one, and no server runs it. */
+export const findRunning = Effect.fnUntraced(function*(configuration: Configuration) {
   const { dataDir, databaseUrl } = configuration
   if (databaseUrl !== undefined) return { url: databaseUrl, what: "the database of DATABASE_URL", isOurs: false }
   const cluster = yield* stateOf(() => ClusterFile.read(dataDir))
@@ -39,8 +39,12 @@ export const find = Effect.fnUntraced(function*(configuration: Configuration, mu
     return { url: cluster.postgresUrl, what: "the local cluster's database", isOurs: false }
   }
   const one = yield* stateOf(() => SingleProcessFile.read(dataDir))
-  if (one !== undefined) return { url: one.postgresUrl, what: "the running server's database", isOurs: false }
-  return yield* startEmbedded(dataDir, mustExist)
+  return one && { url: one.postgresUrl, what: "the running server's database", isOurs: false }
+})
+
+/** With `mustExist`, it fails instead of creating an embedded database. */
+export const find = Effect.fnUntraced(function*(configuration: Configuration, mustExist: boolean = false) {
+  return (yield* findRunning(configuration)) ?? (yield* startEmbedded(configuration.dataDir, mustExist))
 })
 
 const severalMessage = (datacenters: ReadonlyArray<{ readonly name: string; readonly envFile: string }>): string =>
@@ -53,6 +57,12 @@ const severalMessage = (datacenters: ReadonlyArray<{ readonly name: string; read
 export const findNats = Effect.fnUntraced(function*({ dataDir, databaseUrl, natsUrl }: Configuration) {
   if (natsUrl !== undefined || databaseUrl !== undefined) return natsUrl
   return (yield* stateOf(() => ClusterFile.read(dataDir)))?.natsUrl
+})
+
+/** The same for Redis. */
+export const findRedis = Effect.fnUntraced(function*({ dataDir, databaseUrl, redisUrl }: Configuration) {
+  if (redisUrl !== undefined || databaseUrl !== undefined) return redisUrl
+  return (yield* stateOf(() => ClusterFile.read(dataDir)))?.redisUrl
 })
 
 /**

@@ -14,6 +14,7 @@ const loaders = {
   "import-graph": async () => (await import("./ImportGraph.ts")).command,
   "graph": async () => (await import("./Graph.ts")).command,
   "status": async () => (await import("./Status.ts")).command,
+  "doctor": async () => (await import("./Doctor.ts")).command,
   "backup": async () => (await import("./Backup.ts")).backup,
   "restore": async () => (await import("./Backup.ts")).restore,
   "recovered": async () => (await import("./Backup.ts")).recovered,

@@ -22,10 +22,13 @@ const ROOT_CACHE = "/var/cache/rookery"
 export const findPostgres = async (folder: string, uid: number | undefined): Promise<PostgresBinaries> => {
   const source = packageFolder()
   if ((await isReachable(source, uid)) && (await makeLinks(source, packaged === undefined))) return binariesIn(source)
-  const version: string = JSON.parse(await readFile(join(source, "package.json"), "utf8")).version
   const base = (await isReachable(folder, uid)) ? folder : ROOT_CACHE
-  return binariesIn(await copyTo(join(base, `postgres-${version}`), source))
+  return binariesIn(await copyTo(join(base, `postgres-${await packageVersion()}`), source))
 }
+
+/** Starts with the version of PostgreSQL. Rejects if this platform has no package. */
+export const packageVersion = async (): Promise<string> =>
+  JSON.parse(await readFile(join(packageFolder(), "package.json"), "utf8")).version
 
 const packageFolder = (): string => {
   const platform = process.platform === "win32" ? "windows" : process.platform

@@ -18,6 +18,7 @@ const MAY_KNOW = [
   "cluster/src/admin/datacenters/Rejoin.ts",
   "cluster/src/admin/datacenters/LinkStatus.ts",
   "cluster/src/commands/Datacenters.ts",
+  "cluster/src/doctor/LinkChecks.ts",
   // Runs several datacenters on one machine.
   "cluster/src/local/",
   "cluster/src/admin/Database.ts",

@@ -62,7 +62,7 @@ export const make = (deps: Deps, { instance, isDraining, web }: Host) =>
     const lists = yield* ListFeature.make(deps)
     const timelines = yield* TimelineFeature.make({ ...deps, ...search.shared })
     const streaming = yield* StreamingFeature.make({ ...deps, ...lists.shared })
-    const operations = OperationsFeature.make(deps, isDraining)
+    const operations = OperationsFeature.make({ ...deps, instance }, isDraining)
 
     const features: ReadonlyArray<Feature> = [
       mail,

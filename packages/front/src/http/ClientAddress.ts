@@ -37,6 +37,10 @@ const withoutPort = (hop: string): string => {
   return found?.[1] ?? found?.[2] ?? hop
 }
 
+/** Returns the last entries of `X-Forwarded-For`, the client first. They need not be addresses. */
+export const hopsOf = (header: string | ReadonlyArray<string>): Array<string> =>
+  String(header).split(",").slice(-hopsMax).map((hop) => unmapIpv4(withoutPort(hop.trim())))
+
 const knownAddressesMax = 1_000
 
 /**
@@ -67,11 +71,10 @@ export const make = (trusted: ReadonlyArray<string>): ClientAddress => {
     let address = unmapIpv4(request.socket.remoteAddress ?? "")
     const header = request.headers["x-forwarded-for"]
     if (header === undefined || !isProxy(address)) return address
-    const hops = String(header).split(",").slice(-hopsMax)
+    const hops = hopsOf(header)
     for (let hop = hops.pop(); hop !== undefined && isProxy(address); hop = hops.pop()) {
-      const next = unmapIpv4(withoutPort(hop.trim()))
-      if (isIP(next) === 0) break
-      address = next
+      if (isIP(hop) === 0) break
+      address = hop
     }
     return address
   }

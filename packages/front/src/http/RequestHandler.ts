@@ -114,6 +114,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         params,
         headers: request.headers,
         address: () => addressOf(request),
+        peer: request.socket,
         isGone: () => request.socket.destroyed,
         fields,
         files,
@@ -167,7 +168,8 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
       })
     const names = fileNamesOf(route, request)
     const hasTokenInHead = route.access.kind !== "open" && hasToken(request.headers, query)
-    return Effect.flatMap(throttle.enter(counted, hasTokenInHead), () => {
+    const entered = throttle.enter(counted, hasTokenInHead)
+    return Effect.flatMap(route.guard ? Effect.andThen(entered, route.guard(request.headers)) : entered, () => {
       if (names !== undefined) return handleFiles(names)
       if (body === undefined) return handle(query)
       return hasTokenInHead ? handleBodyOfCaller(body) : handleBody(body)

@@ -3,6 +3,7 @@ import type { RouteClass } from "@rookery/domain/admission/RequestLimits"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { Effect } from "effect"
 import type { IncomingHttpHeaders } from "node:http"
+import type { Socket } from "node:net"
 import type { Priority } from "../admission/Admission.ts"
 import type { Account, Identity } from "../features/auth/Identity.ts"
 import type { Answer } from "./Answer.ts"
@@ -21,6 +22,8 @@ export interface Request {
   readonly headers: IncomingHttpHeaders
   /** Returns the client's address. It is a function, since few routes need it. */
   readonly address: () => string
+  /** The other end of the connection: the client, or a proxy. */
+  readonly peer?: Pick<Socket, "remoteAddress" | "remotePort">
   /** Whether the client has disconnected, so that nobody waits for the answer. */
   readonly isGone: () => boolean
   /** Fields of the query and the body. If both have a field, the body's value counts. */
@@ -60,6 +63,8 @@ export interface Route {
    * check it before we read the body.
    */
   readonly files?: FileNames
+  /** Can refuse a request before its files are read. For routes that take files from callers without a token. */
+  readonly guard?: (headers: IncomingHttpHeaders) => Effect.Effect<void, ApiError | StoreError>
   /** Description for the served OpenAPI page, for a route that is not part of the contract. */
   readonly doc?: RouteDoc
 }

@@ -29,6 +29,8 @@ export class InstanceStore extends Context.Service<InstanceStore, {
   /** Returns false and adds nothing if there is an owner. Earlier links stay valid, since each front prints its own. */
   readonly addSetupLink: (keyHash: string, validMillis: number) => Effect.Effect<boolean, StoreError>
   readonly isSetupLink: (keyHash: string) => Effect.Effect<boolean, StoreError>
+  /** Whether a `rookery doctor` on this database holds this key now (`DoctorKey.ts`). */
+  readonly isDoctorKey: (key: string) => Effect.Effect<boolean, StoreError>
   /** Keeps other set-ups out for a while, so that only the one that succeeds creates an account. */
   readonly reserveSetup: (keyHash: string, millis: number) => Effect.Effect<Reservation, StoreError>
   readonly releaseSetup: (keyHash: string) => Effect.Effect<void, StoreError>

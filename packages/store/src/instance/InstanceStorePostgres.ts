@@ -5,6 +5,7 @@ import type { InstanceSettings } from "@rookery/domain/instance/InstanceSettings
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { operation } from "../db/Statement.ts"
+import * as DoctorKey from "./DoctorKey.ts"
 import type { InstanceStore, Reservation, SavedSettings } from "./InstanceStore.ts"
 
 export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Service"] => {
@@ -89,6 +90,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Servic
     setRole: (account, role) => inTurn("InstanceStore.setRole", Effect.asVoid(setRole(account, role))),
     addSetupLink: (keyHash, validMillis) => inTurn("InstanceStore.addSetupLink", addSetupLink(keyHash, validMillis)),
     isSetupLink: (keyHash) => operation("InstanceStore.isSetupLink", isSetupLink(keyHash)),
+    isDoctorKey: (key) => operation("InstanceStore.isDoctorKey", DoctorKey.isHeld(sql, key)),
     reserveSetup: (keyHash, millis) => inTurn<Reservation>("InstanceStore.reserveSetup", reserveSetup(keyHash, millis)),
     releaseSetup: (keyHash) =>
       operation(

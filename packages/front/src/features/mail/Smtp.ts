@@ -3,6 +3,7 @@ import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
 import { Effect, Schema } from "effect"
 import { isIP } from "node:net"
 import { createTransport } from "nodemailer"
+import SMTPConnection from "nodemailer/lib/smtp-connection"
 
 export interface MailSettings {
   /** `smtp://user:password@host:port`, or `smtps:` for TLS from the start. */
@@ -75,11 +76,11 @@ const badAddress = new MailFailed({
 })
 
 /** A password is only sent over TLS, unless the mail server runs on this machine. */
-const transportOf = ({ host: ownHost, smtpUrl }: MailSettings) => {
+const optionsOf = ({ host: ownHost, smtpUrl }: MailSettings) => {
   const { hostname, password, port, protocol, username } = new URL(smtpUrl)
   const host = withoutBrackets(hostname)
   const isSecure = protocol === "smtps:"
-  return createTransport({
+  return {
     host,
     port: port === "" ? (isSecure ? 465 : 587) : Number(port),
     secure: isSecure,
@@ -94,17 +95,64 @@ const transportOf = ({ host: ownHost, smtpUrl }: MailSettings) => {
     socketTimeout: stepMillisMax,
     disableFileAccess: true,
     disableUrlAccess: true
-  })
+  }
 }
 
-/** Connects, greets, starts TLS and logs in as for a mail, but sends none. */
-export const verify = (settings: MailSettings): Effect.Effect<void, MailFailed> =>
-  Effect.asVoid(Effect.tryPromise({ try: () => transportOf(settings).verify(), catch: failureOf }))
+/** Reserved for examples, so no mail server takes it for one of its own. */
+const outsider = "postmaster@example.org"
+
+/** The address of the sender, without its name. */
+export const senderAddress = ({ from }: MailSettings): string =>
+  typeof from === "string" ? from.slice(from.lastIndexOf("<") + 1).replace(/>$/, "") : from.address
+
+export interface Rehearsal {
+  readonly isEncrypted: boolean
+  /** Undefined if the server would take the mail. */
+  readonly refusal: { readonly of: "sender" | "recipient"; readonly response: string } | undefined
+}
+
+/**
+ * Greets and logs in as for a mail, and asks whether the server would relay a mail of our sender. It stops before
+ * `DATA`, so nothing is sent.
+ */
+export const rehearse = (settings: MailSettings): Effect.Effect<Rehearsal, MailFailed> =>
+  Effect.callback((resume, signal) => {
+    const { auth, ...options } = optionsOf(settings)
+    let refusal: Rehearsal["refusal"]
+    // Only the handler of a login method may send commands of its own.
+    const connection = new SMTPConnection({
+      ...options,
+      customAuth: {
+        ENVELOPE: async ({ sendCommand }) => {
+          const sender = await sendCommand(`MAIL FROM:<${senderAddress(settings)}>`)
+          if (!sender.response.startsWith("2")) return void (refusal = { of: "sender", response: sender.response })
+          const { response } = await sendCommand(`RCPT TO:<${outsider}>`)
+          const wouldRelay = response.startsWith("2") || isFinal({ command: "RCPT TO", response })
+          if (!wouldRelay) refusal = { of: "recipient", response }
+        }
+      }
+    })
+    const fail = (error: unknown) => {
+      resume(Effect.fail(failureOf(error)))
+      connection.close()
+    }
+    const then = (next: () => void) => (error?: unknown) => error ? fail(error) : next()
+    const end = () => {
+      resume(Effect.succeed({ isEncrypted: connection.secure, refusal }))
+      connection.quit()
+    }
+    const ask = () => connection.login({ method: "ENVELOPE" }, then(end))
+    signal.addEventListener("abort", () => connection.close())
+    connection.on("error", fail)
+    connection.connect(
+      then(() => auth !== undefined && connection.allowsAuth ? connection.login(auth, then(ask)) : ask())
+    )
+  })
 
 /** Returns a function that sends one mail. */
 export const make = (settings: MailSettings) => {
   const { from } = settings
-  const transport = transportOf(settings)
+  const transport = createTransport(optionsOf(settings))
   const headers = { "Auto-Submitted": "auto-generated" }
   const named = (server?: string) => typeof from === "string" ? from : { ...from, name: server ?? from.name }
   return ({ server, subject, text, to }: Mail): Effect.Effect<void, MailFailed> =>

@@ -1,9 +1,10 @@
-/** Health checks, the server's status, and figures for administrators. */
+/** Health checks, the server's status, figures for administrators, and the route for `rookery doctor`. */
 import type { State } from "@rookery/observe/Dependencies"
 import type { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
 import * as AdminFigureRoutes from "./AdminFigureRoutes.ts"
+import * as DoctorRoutes from "./DoctorRoutes.ts"
 import * as HealthRoutes from "./HealthRoutes.ts"
 import * as Readiness from "./Readiness.ts"
 import * as ServerStatusRoutes from "./ServerStatusRoutes.ts"
@@ -13,11 +14,16 @@ interface Operations extends Feature {
   readonly readiness: Effect.Effect<State>
 }
 
-export const make = (deps: Deps, isDraining: () => boolean): Operations => {
+export const make = (deps: Deps & DoctorRoutes.Needs, isDraining: () => boolean): Operations => {
   const readiness = Readiness.make({ ...deps, isDraining })
   const needs = { ...deps, readiness }
   return {
-    routes: [...HealthRoutes.routes(needs), ...ServerStatusRoutes.routes(needs), ...AdminFigureRoutes.routes(needs)],
+    routes: [
+      ...HealthRoutes.routes(needs),
+      ...ServerStatusRoutes.routes(needs),
+      ...AdminFigureRoutes.routes(needs),
+      ...DoctorRoutes.routes(needs)
+    ],
     readiness
   }
 }

@@ -1,6 +1,7 @@
 /** Streams over WebSocket and server-sent events, and presence. */
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { ConversationStore } from "@rookery/store/conversations/ConversationStore"
+import { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
 import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import { PollStore } from "@rookery/store/polls/PollStore"
@@ -26,6 +27,7 @@ export type StartStreams = (
 
 type Stores =
   | ConversationStore
+  | InstanceStore
   | NotificationPolicyStore
   | NotificationStore
   | OAuthStore
@@ -42,6 +44,7 @@ export const make = (
       ...deps,
       conversations: yield* ConversationStore,
       homePage: (yield* TimelineStore).homePage,
+      isDoctorKey: (yield* InstanceStore).isDoctorKey,
       notificationPolicies: yield* NotificationPolicyStore,
       notifications: yield* NotificationStore,
       oauth: yield* OAuthStore,

@@ -47,6 +47,7 @@ interface Needs extends
 {
   readonly conversations: ConversationStore["Service"]
   readonly homePage: TimelineStore["Service"]["homePage"]
+  readonly isDoctorKey?: WebSockets.WebSocketDeps["isDoctorKey"]
   readonly listFeeds: ListFeeds
   readonly notifications: NotificationStore["Service"]
   readonly oauth: OAuthStore["Service"]
@@ -177,6 +178,7 @@ export const make = (
       bufferMax: clients.limits.socketBufferMax
     })
     const { blocksAndMutes, homePage, hydration, notifications, posts, reader, skeleton, streamEvents } = deps
+    const { isDoctorKey } = deps
     const { pingMillis, socketBufferMax } = clients.limits
     const home = { blocksAndMutes, homePage, reader, skeleton }
     const resume = {
@@ -197,7 +199,7 @@ export const make = (
         resume,
         run: (effect, options) => run(effect, options)
       }),
-      attach: attach(clients, WebSockets.onUpgrade({ clients, authorize, forwarder, run })),
+      attach: attach(clients, WebSockets.onUpgrade({ clients, authorize, forwarder, isDoctorKey, run })),
       check,
       lists: clients.lists,
       sendFiltersChanged: (account) =>

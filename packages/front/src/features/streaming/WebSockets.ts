@@ -1,10 +1,13 @@
 /** WebSocket streams: upgrade, messages and close. */
+import * as RoundTrip from "@rookery/domain/instance/RoundTrip"
+import type { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { Cause, Effect, Exit } from "effect"
 import type { IncomingMessage } from "node:http"
 import type { Duplex } from "node:stream"
 import { type RawData, type WebSocket, WebSocketServer } from "ws"
-import { badRequest, unavailable } from "../../http/Errors.ts"
+import { badRequest, unauthorized, unavailable } from "../../http/Errors.ts"
 import type { RequestForwarder } from "../../http/RequestForwarder.ts"
+import { open } from "../../http/Route.ts"
 import * as RequestLog from "../../http/telemetry/RequestLog.ts"
 import * as Client from "./Client.ts"
 import * as ClientMessages from "./ClientMessages.ts"
@@ -48,6 +51,7 @@ export interface WebSocketDeps {
   readonly clients: Streams.Streams
   readonly authorize: StreamRequest.AuthorizeStream
   readonly forwarder: Pick<RequestForwarder, "tryForwardUpgrade">
+  readonly isDoctorKey?: InstanceStore["Service"]["isDoctorKey"] | undefined
   readonly run: (
     effect: Effect.Effect<void, Refusable>,
     options: { onExit: (exit: Exit.Exit<void, Refusable>) => void }
@@ -55,7 +59,7 @@ export interface WebSocketDeps {
 }
 
 /** Makes the server's listener for upgrades. */
-export const onUpgrade = ({ authorize, clients, forwarder, run }: WebSocketDeps) => {
+export const onUpgrade = ({ authorize, clients, forwarder, isDoctorKey, run }: WebSocketDeps) => {
   const server = makeServer()
   RequestLog.watchUpgrades(server)
   const { people } = clients
@@ -111,6 +115,14 @@ export const onUpgrade = ({ authorize, clients, forwarder, run }: WebSocketDeps)
       )
     })
 
+  /** `rookery doctor` gets a WebSocket that closes at once. That shows whether a proxy lets it through. */
+  const admitDoctor = Effect.fnUntraced(function*(request: IncomingMessage, socket: Duplex, head: Buffer) {
+    yield* authorize(request, open, {})
+    const key = String(request.headers[RoundTrip.keyHeader])
+    if (isDoctorKey === undefined || !(yield* isDoctorKey(key))) return yield* Effect.fail(unauthorized())
+    server.handleUpgrade(request, socket, head, (webSocket) => webSocket.on("error", onError).close())
+  })
+
   // The library finds errors in the handshake late, and would answer them in its own format.
   server.on(
     "wsClientError",
@@ -122,7 +134,7 @@ export const onUpgrade = ({ authorize, clients, forwarder, run }: WebSocketDeps)
     if (!clients.isClosed && forwarder.tryForwardUpgrade(request, socket, head)) return
     if (clients.isClosed || Streams.isFull(clients)) return refuse(request, socket, unavailable())
     clients.entering++
-    run(admit(request, socket, head), {
+    run((RoundTrip.keyHeader in request.headers ? admitDoctor : admit)(request, socket, head), {
       onExit: (exit) => {
         clients.entering--
         if (Exit.isFailure(exit)) refuse(request, socket, refusalOf(exit.cause))

@@ -63,8 +63,11 @@ describe("a mail server on this machine", () => {
   it.live("can be checked without a mail", () =>
     Effect.scoped(Effect.gen(function*() {
       const { address, sessions } = yield* serverWith()
-      yield* Smtp.verify({ smtpUrl: `smtp://ann:p%40ss@${address}`, from })
-      assert.include((yield* Effect.flip(Smtp.verify({ smtpUrl: `smtp://ann:wrong@${address}`, from }))).reason, "535")
+      yield* Smtp.rehearse({ smtpUrl: `smtp://ann:p%40ss@${address}`, from })
+      assert.include(
+        (yield* Effect.flip(Smtp.rehearse({ smtpUrl: `smtp://ann:wrong@${address}`, from }))).reason,
+        "535"
+      )
       assert.isEmpty(sessions)
     })))
 })

@@ -1,0 +1,89 @@
+/** Chooses the checks that a configuration needs, and runs them. */
+import { type Configuration, load, type Problem } from "@rookery/config/Load"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import { Effect } from "effect"
+import * as Database from "../admin/Database.ts"
+import * as Derive from "../programs/Derive.ts"
+import { describeVersion } from "../programs/Version.ts"
+import { failure, type Group, ok } from "./Check.ts"
+import * as FolderChecks from "./FolderChecks.ts"
+import * as LinkChecks from "./LinkChecks.ts"
+import * as MailChecks from "./MailChecks.ts"
+import * as MediaChecks from "./MediaChecks.ts"
+import * as NatsChecks from "./NatsChecks.ts"
+import * as PostgresChecks from "./PostgresChecks.ts"
+import * as PublicUrlChecks from "./PublicUrlChecks.ts"
+import * as RedisChecks from "./RedisChecks.ts"
+import * as RunChecks from "./RunChecks.ts"
+import { makeHider } from "./Secrets.ts"
+
+export interface Options {
+  /** Gets each result as soon as all before it are known. */
+  readonly onResult?: (result: RunChecks.Result) => Effect.Effect<void>
+  /** The usual time limit of a check. */
+  readonly millisMax?: number
+}
+
+const name = "Settings"
+
+/** It leaves the value out: nobody can tell where the password is in a URL that is not valid. */
+const resultOf = (problem: Problem): RunChecks.Result => ({
+  name,
+  ...failure(`${problem.name} is ${problem.value === "" ? "not set" : "not valid"}`, `set it to ${problem.allowed}`)
+})
+
+const groupsOf = Effect.fnUntraced(function*(configuration: Configuration) {
+  const { databaseUrl } = configuration
+  const postgresUrl = (yield* Database.findRunning(configuration))?.url
+  const [redisUrl, natsUrl] = [yield* Database.findRedis(configuration), yield* Database.findNats(configuration)]
+  const isCluster = ![postgresUrl, redisUrl, natsUrl].includes(undefined)
+  const groups: ReadonlyArray<Group> = [
+    // Runners and fronts have no data folder.
+    isCluster ? [] : FolderChecks.dataFolder(configuration.dataDir, postgresUrl === undefined),
+    ...(postgresUrl === undefined ? [] : PostgresChecks.make(configuration, postgresUrl, isCluster)),
+    redisUrl === undefined ? [] : RedisChecks.make(redisUrl),
+    natsUrl === undefined ? [] : NatsChecks.make(natsUrl),
+    ...LinkChecks.make(configuration),
+    MediaChecks.storage(yield* Database.findMedia(configuration)),
+    [MediaChecks.processing()],
+    MailChecks.make(Derive.front(configuration, "doctor").mail),
+    PublicUrlChecks.make(
+      yield* Database.findPublicUrl(configuration),
+      configuration.publicUrl !== undefined,
+      postgresUrl
+    )
+  ]
+  const purpose = isCluster
+    ? "a cluster"
+    : `one process${databaseUrl === undefined ? " with the embedded database" : ""}`
+  return { groups, purpose }
+})
+
+const start = Effect.fnUntraced(
+  function*(millisMax: number) {
+    const configuration = yield* load
+    const { groups, purpose } = yield* groupsOf(configuration)
+    const hide = makeHider(configuration)
+    const results = yield* RunChecks.start(groups, millisMax)
+    return [
+      Effect.succeed({ name, ...ok(`valid for ${purpose}; Rookery ${describeVersion()}`) }),
+      ...results.map(Effect.map((result) => ({ ...result, message: hide(result.message) })))
+    ]
+  },
+  Effect.catch((error) => {
+    const results = error._tag === "ConfigurationError"
+      ? error.problems.map(resultOf)
+      : [{ name, ...failure(reasonOf(error), "correct DATA_DIR, or set DATABASE_URL as for the server") }]
+    const rest = { name: "All other checks", status: "skipped", message: `needs "${name}"` } as const
+    return Effect.succeed([...results, rest].map((result) => Effect.succeed<RunChecks.Result>(result)))
+  })
+)
+
+/** Checks the configuration of the `ConfigProvider`. It ends when all checks have cleaned up. */
+export const run = (options: Options = {}): Effect.Effect<ReadonlyArray<RunChecks.Result>> => {
+  const { millisMax = 10_000, onResult = () => Effect.void } = options
+  return Effect.scoped(Effect.flatMap(
+    start(millisMax),
+    (results) => Effect.forEach(results, (result: Effect.Effect<RunChecks.Result>) => Effect.tap(result, onResult))
+  ))
+}

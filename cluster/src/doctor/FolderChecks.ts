@@ -1,0 +1,66 @@
+/** Checks folders, and the embedded database while it does not run. It creates neither. */
+import { Effect } from "effect"
+import { randomUUID } from "node:crypto"
+import { existsSync } from "node:fs"
+import { open, readFile, rm, statfs } from "node:fs/promises"
+import { dirname, join, resolve } from "node:path"
+import { embeddedFolder } from "../admin/Database.ts"
+import { packageVersion } from "../servers/PostgresBinaries.ts"
+import { readPassword } from "../servers/PostgresFolder.ts"
+import { type Check, failure, type Finding, type Group, ok, sizeOf, warning } from "./Check.ts"
+
+const freeBytesMin = 1_024 ** 3
+
+const nearestExisting = (path: string): string => existsSync(path) ? path : nearestExisting(dirname(path))
+
+/** The file loses its name before anything is written, so it cannot stay behind. */
+const writeAndRead = async (folder: string): Promise<void> => {
+  const path = join(folder, `.rookery-check-${randomUUID()}`)
+  await using file = await open(path, "wx+", 0o600)
+  await rm(path)
+  await file.write("x")
+  await file.sync()
+  if ((await file.read({ position: 0 })).bytesRead !== 1) throw new Error(`a file in ${folder} lost its content`)
+}
+
+const examine = async (folder: string): Promise<Finding> => {
+  const existing = nearestExisting(folder)
+  await writeAndRead(existing)
+  const { bavail, bsize } = await statfs(existing)
+  const message = `${folder} can be ${existing === folder ? "written" : "created"}; ${sizeOf(bavail * bsize)} free`
+  return bavail * bsize < freeBytesMin ? warning(message, "free some space, or use a larger disk") : ok(message)
+}
+
+export const folder = (name: string, setting: string, path: string): Check => ({
+  name,
+  run: Effect.uninterruptible(Effect.tryPromise(() => examine(resolve(path)))),
+  advise: (reason) =>
+    reason.includes("ENOSPC")
+      ? `free some space, or name a folder on another disk in ${setting}`
+      : `name a folder in ${setting} that this user may write to`
+})
+
+const examineEmbedded = async (dataDir: string): Promise<Finding> => {
+  const major = Number.parseInt(await packageVersion())
+  const home = embeddedFolder(dataDir)
+  if (!existsSync(join(home, "data"))) return ok(`PostgreSQL ${major}; the first start creates the database`)
+  await readPassword(home)
+  const stored = Number.parseInt(await readFile(join(home, "data", "PG_VERSION"), "utf8"))
+  return stored === major ? ok(`PostgreSQL ${major}; not running`) : failure(
+    `the data is from PostgreSQL ${stored}, and this Rookery has ${major}`,
+    'see "A new major version of Postgres" in docs/operations/backup.md'
+  )
+}
+
+export const dataFolder = (dataDir: string, withEmbedded: boolean): Group => {
+  const embedded: Check = {
+    name: "Embedded database",
+    needs: ["Data folder"],
+    run: Effect.tryPromise(() => examineEmbedded(dataDir)),
+    advise: (reason) =>
+      reason.includes("Cannot find")
+        ? "install Rookery with its optional dependencies, or set DATABASE_URL"
+        : "run this command as the user of the server; if files are missing, restore a backup"
+  }
+  return [folder("Data folder", "DATA_DIR", dataDir), ...(withEmbedded ? [embedded] : [])]
+}
