@@ -72,7 +72,7 @@ const serving = {
   trustedProxies: list("TRUSTED_PROXIES", isNetwork, {
     countMax: 64,
     allowed: "at most 64 IP addresses or networks such as 10.0.0.0/8, separated by commas",
-    doc: "Proxies that may set X-Forwarded-For and X-Forwarded-Proto"
+    doc: "Proxies that may set X-Forwarded-For"
   }),
   shutdownDelayMillis: integer("SHUTDOWN_DELAY_MILLIS", 0, 10_000, {
     fallback: 5_000,
