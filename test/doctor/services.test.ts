@@ -31,7 +31,10 @@ const relay = (port: number, change: (text: string) => string | Promise<string>)
   listen((socket) => {
     const server = connect(port, "127.0.0.1").setEncoding("latin1").on("error", () => socket.destroy())
     socket.on("close", () => server.destroy()).pipe(server)
-    server.on("data", (text: string) => void Promise.resolve(change(text)).then((changed) => socket.write(changed, "latin1")))
+    server.on(
+      "data",
+      (text: string) => void Promise.resolve(change(text)).then((changed) => socket.write(changed, "latin1"))
+    )
   })
 
 const startRedis = Effect.fnUntraced(function*() {
