@@ -23,6 +23,7 @@ export interface Options {
 }
 
 export type Server = Effect.Success<ReturnType<typeof makeServer>>
+export type Group = Effect.Success<ReturnType<typeof start>>
 
 const NOBODY = 65_534
 const SETTINGS: Texts = { fsync: "off", wal_keep_size: "256MB", wal_retrieve_retry_interval: "50ms" }
