@@ -26,6 +26,7 @@ import * as BatchingServer from "./BatchingServer.ts"
 import * as FairScheduler from "./FairScheduler.ts"
 import * as GuardedRunners from "./GuardedRunners.ts"
 import * as Handover from "./Handover.ts"
+import * as LostShards from "./LostShards.ts"
 import * as MemberStorage from "./MemberStorage.ts"
 import * as ReadOnlyShards from "./ReadOnlyShards.ts"
 import * as RunnerConnections from "./RunnerConnections.ts"
@@ -57,7 +58,7 @@ export const layer = (knobs: Knobs, member: Member, registered: Latch.Latch) => 
   // Runners repeat their messages from the outbox, and send one delivery at a time to each shard. So they need no
   // breakers.
   const guards: Layer.Layer<never, never, Runners.Runners | RunnerStorage.RunnerStorage> = member.holdsShards
-    ? ReadOnlyShards.layer(knobs)
+    ? Layer.provide(LostShards.layer, ReadOnlyShards.layer(knobs))
     : GuardedRunners.layer(knobs)
   const sharding = FairScheduler.sharding.pipe(
     Layer.provide([Handover.layerClock, RunnerWeights.layer]),

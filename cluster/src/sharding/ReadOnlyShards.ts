@@ -1,12 +1,12 @@
 /**
  * Lets a runner keep its shards while Postgres is away, so that it can still answer reads from memory (decision 155).
  *
- * Effect's cluster drops all shards as soon as it cannot refresh their locks. This layer reports that failure only when
+ * Effect's cluster drops all shards as soon as it cannot refresh their locks. This layer reports their loss only when
  * Postgres is back.
  */
 import * as ClusterHealth from "@rookery/observe/ClusterHealth"
 import { Effect, Layer, Schedule } from "effect"
-import { ClusterError, RunnerStorage } from "effect/cluster"
+import { RunnerStorage } from "effect/cluster"
 import type { Knobs } from "./ShardingSettings.ts"
 
 type Refresh = RunnerStorage.RunnerStorage["Service"]["refresh"]
@@ -18,11 +18,7 @@ const retries = Schedule.spaced("100 millis")
 /**
  * Effect replaces a lost lock connection only after an operation has waited for it in vain. So one waits this briefly.
  */
-const reconnectMillis = 50
-
-const locksLost = new ClusterError.PersistenceError({
-  cause: new Error("the shard locks were lost while Postgres was away")
-})
+const reconnectMillis = 100
 
 /** Wraps the refresh of locks. `millisMax` is the cluster's time limit for it. */
 export const keepInOutage = (refresh: Refresh, millisMax: number): Refresh => (address, shardIds) =>
@@ -39,14 +35,17 @@ export const keepInOutage = (refresh: Refresh, millisMax: number): Refresh => (a
       state.locksLostAt ??= performance.now()
       return shards
     })
-    const reconnect = Effect.suspend(() => Effect.ignore(Effect.timeout(refresh(address, shards), reconnectMillis)))
+    // Another runner may have had the shards meanwhile, so they must start anew. After a failure, Effect would wait
+    // for its next refresh before it locks them again.
+    const giveUp = Effect.map(Effect.ignore(Effect.timeout(refresh(address, shards), reconnectMillis)), () => {
+      state.locksLostAt = undefined
+      return []
+    })
     const attempt = state.locksLostAt === undefined
       // A short restart of Postgres costs no shards: this runner's heartbeat is valid for longer than these retries
       // take.
       ? Effect.retry(refresh(address, shards), retries)
-      // Another runner may have had the shards meanwhile, so they must start anew. Only a failure ends their actors at
-      // once. Otherwise an author would wait for its own shard, which is not locked again until that author has ended.
-      : Effect.retry(probe, retries).pipe(Effect.andThen(reconnect), Effect.andThen(Effect.fail(locksLost)))
+      : Effect.andThen(Effect.retry(probe, retries), giveUp)
     return Effect.timeoutOrElse(attempt, { duration: millisMax * timeShare, orElse: () => keep })
   })
 

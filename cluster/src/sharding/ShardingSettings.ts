@@ -1,6 +1,7 @@
 /** Settings of `effect/cluster`, tuned so that users of a killed runner are served again within seconds. */
 import { Duration, Option } from "effect"
 import { RunnerAddress, type ShardingConfig } from "effect/cluster"
+import * as LostShards from "./LostShards.ts"
 import * as RunnerWeights from "./RunnerWeights.ts"
 
 /** Address and role of a process in the cluster. */
@@ -55,7 +56,7 @@ const common = (knobs: Knobs): Partial<Config> => ({
   shardsPerGroup: knobs.shardsPerGroup,
   maxResidentEntities: knobs.residentEntitiesMax,
   entityMaxIdleTime: knobs.entityIdleMillis,
-  entityTerminationTimeout: "5 seconds",
+  entityTerminationTimeout: LostShards.terminationTimeout,
   // It costs 4 µs a message and only helps tests.
   simulateRemoteSerialization: false
 })

@@ -26,8 +26,7 @@ describe("a runner that cannot refresh its locks", () => {
         )
         isAway = false
         Outages.answered("Postgres")
-        assert.deepStrictEqual([shardAccess(), yield* Effect.isFailure(refresh(address, shards))], ["none", true])
-        yield* refresh(address, [])
+        assert.deepStrictEqual([shardAccess(), yield* refresh(address, shards)], ["none", []])
         assert.deepStrictEqual([yield* refresh(address, shards), shardAccess()], [shards, "all"])
       })
   )
