@@ -11,7 +11,7 @@ import * as Metrics from "@rookery/observe/Metrics"
 import * as Outages from "@rookery/observe/Outages"
 import * as Tracing from "@rookery/observe/Tracing"
 import { Author } from "@rookery/protocol/Author"
-import { type NotFound, NotSent, type Refused, type Unavailable } from "@rookery/protocol/Errors"
+import { awaitingLocks, type NotFound, NotSent, type Refused, type Unavailable } from "@rookery/protocol/Errors"
 import { ifActorIsUnknown } from "@rookery/protocol/IfActorIsUnknown"
 import { PostOwner } from "@rookery/protocol/PostOwner"
 import { type People, Relationships, type Suggestion } from "@rookery/protocol/Relationships"
@@ -34,11 +34,11 @@ export type Refusal =
 
 type CallError = Refusal | Unavailable | NotFound | Refused
 
-/** Whether a retry may help. While Postgres is down it does not. */
+/** Whether a retry may help. While Postgres is down it does not, unless the runner has seen its return first. */
 const isRetryable = (error: CallError): boolean => {
   if (
     error._tag === "NotFound" || error._tag === "Refused" || error instanceof NotSent ||
-    Outages.isDownForLong("Postgres")
+    Outages.isDownForLong("Postgres") && !(error._tag === "Unavailable" && error.reason === awaitingLocks)
   ) return false
   Metrics.retries.at(error._tag).value++
   return true

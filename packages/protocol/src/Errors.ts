@@ -10,6 +10,12 @@ export class Unavailable extends Schema.TaggedError<Unavailable>()("Unavailable"
   reason: Schema.String
 }) {}
 
+/**
+ * The reason for refusing a read that memory could answer. The runner has reached Postgres again, or was paused, and
+ * will lock its shards in a moment.
+ */
+export const awaitingLocks = "this runner must confirm its shard locks before it reads"
+
 /** The post or account does not exist, or the caller may not see it. */
 export class NotFound extends Schema.TaggedError<NotFound>()("NotFound", {
   what: Schema.String

@@ -1,5 +1,5 @@
 /** Implements the `TimelineShard` actor, which gives other processes access to the windows of one shard. */
-import { Unavailable } from "@rookery/protocol/Errors"
+import { awaitingLocks, Unavailable } from "@rookery/protocol/Errors"
 import * as EventBatch from "@rookery/protocol/EventBatch"
 import * as PageBatch from "@rookery/protocol/PageBatch"
 import { type PublicTimelineQuery, TimelineShard } from "@rookery/protocol/TimelineShard"
@@ -44,10 +44,12 @@ const feedOpened = new Uint8Array(0)
 const publicTimelinePagesMax = 16
 
 const untrusted = new Unavailable({ reason: "this runner's shard locks are uncertain" })
+const unreadable = new Unavailable({ reason: awaitingLocks })
 
 const onlyIf =
-  (isAllowed: () => boolean) => <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E | Unavailable, R> =>
-    Effect.suspend((): Effect.Effect<A, E | Unavailable, R> => isAllowed() ? effect : Effect.fail(untrusted))
+  (isAllowed: () => boolean, refusal: Unavailable) =>
+  <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E | Unavailable, R> =>
+    Effect.suspend((): Effect.Effect<A, E | Unavailable, R> => isAllowed() ? effect : Effect.fail(refusal))
 
 export const TimelineShardLive = (runner: Needs) =>
   TimelineShard.toLayer(
@@ -57,8 +59,8 @@ export const TimelineShardLive = (runner: Needs) =>
       const publicTimelineStore = yield* PublicTimelineStore
       const shard = yield* acquire(runner, runner.directory.shardOf(entityId))
 
-      const whenTrusted = onlyIf(runner.guard.trusted)
-      const whenReadable = onlyIf(runner.guard.mayRead)
+      const whenTrusted = onlyIf(runner.guard.trusted, untrusted)
+      const whenReadable = onlyIf(runner.guard.mayRead, unreadable)
 
       const options: PublicTimelineCache.CacheOptions = {
         page: publicTimelineStore.page,

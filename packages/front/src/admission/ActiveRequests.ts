@@ -23,6 +23,8 @@ export interface Entry {
   account: number
   /** Sends an error because the request took too long. */
   onTimeout: () => void
+  /** Runs at each sweep, before the time limit is checked. */
+  onSweep: (() => void) | undefined
   interrupt: () => void
 }
 
@@ -143,6 +145,7 @@ export const make = (limits: FrontLimits, peers: Peers): ActiveRequests => {
         bodyBytes: 0,
         account: 0,
         onTimeout: nothing,
+        onSweep: undefined,
         interrupt: nothing
       }
       entries.add(entry)
@@ -166,6 +169,8 @@ export const make = (limits: FrontLimits, peers: Peers): ActiveRequests => {
     },
     takeAccount: (entry, account) => {
       if (!entries.has(entry)) return false
+      // A restarted read is already counted.
+      if (entry.account !== 0) return true
       const others = accounts.get(account) ?? 0
       if (others >= limits.requestsPerAccountMax && entry.peer.isLimited) return false
       accounts.set(account, others + 1)
@@ -188,9 +193,10 @@ export const make = (limits: FrontLimits, peers: Peers): ActiveRequests => {
       const now = performance.now()
       const isAway = Outages.isDownForLong("Postgres")
       for (const entry of entries) {
+        entry.onSweep?.()
         const { onTimeout, interrupt, millisMax, since } = entry
         const most = isAway && millisMax === limits.requestMillisMax ? limits.requestMillisMaxInOutage : millisMax
-        if (now - since <= most) continue
+        if (now - since <= most || !entries.has(entry)) continue
         onTimeout()
         interrupt()
       }

@@ -8,6 +8,7 @@ import * as ClientQueues from "../admission/ClientQueues.ts"
 import type { Overload } from "../admission/Overload.ts"
 import type { Peer, Peers } from "../admission/Peers.ts"
 import * as RequestBatcher from "../admission/RequestBatcher.ts"
+import * as RestartedReads from "../admission/RestartedReads.ts"
 import * as Throttle from "../admission/Throttle.ts"
 import type { Identity } from "../features/auth/Identity.ts"
 import * as WithoutDatabase from "../read/WithoutDatabase.ts"
@@ -213,8 +214,13 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     const begin = (body: Buffer | undefined) =>
       startInBatch(() => {
         if (!active.isOpen(entry)) return
-        const interrupt = run(RequestLog.within(request, answer(routed, entry, counted, body)), { onExit: end })
-        if (active.isOpen(entry)) entry.interrupt = interrupt
+        const attempt = (onExit: typeof end) => {
+          if (WithoutDatabase.isActive() && !response.headersSent) response.setHeader(degradedHeader, "database")
+          const interrupt = run(RequestLog.within(request, answer(routed, entry, counted, body)), { onExit })
+          if (active.isOpen(entry)) entry.interrupt = interrupt
+        }
+        if (request.method === "GET" && isRead(route)) RestartedReads.run(entry, attempt, end)
+        else attempt(end)
       })
     // With files, `answer` reads the body, and takes a slot when it has arrived.
     if (hasFiles) return begin(undefined)
