@@ -1,5 +1,7 @@
 /** People who use a front like client apps: they send HTTP requests, retry when asked to, and read a stream. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Data, Effect, type Scope } from "effect"
 import { createHash, randomBytes } from "node:crypto"
@@ -14,8 +16,8 @@ export interface Visitor {
 export class UnexpectedAnswer extends Data.TaggedError("UnexpectedAnswer")<{ readonly message: string }> {}
 
 const requestMillis = 15_000
-/** Maximum attempts of a client that gets status 503. */
-const attemptsMax = 60
+/** Maximum attempts of a client that gets status 503. They outlast a failover of Patroni. */
+const attemptsMax = 200
 const pauseMillis = 300
 
 /** Creates an access token for `account`, as OAuth does. */
@@ -36,6 +38,17 @@ export const signIn = (account: AccountId) =>
     const visitor: Visitor = { token, answers: new Map() }
     return visitor
   })
+
+/** Creates the accounts 1 to `accounts`, and signs in the first `visitors` of them. */
+export const populate = Effect.fnUntraced(function*(accounts: number, visitors: number) {
+  const [store, { shardOf }] = [yield* AccountStore, yield* ShardDirectory.make]
+  const ids = Array.from({ length: accounts }, (_, i) => BigInt(i + 1) as AccountId)
+  for (const id of ids) {
+    const shard = shardOf(`${id}`)
+    yield* store.create({ id, shard, username: `user${id}`, email: null, passwordHash: null, admin: false })
+  }
+  return yield* Effect.forEach(ids.slice(0, visitors), signIn)
+})
 
 interface Answer {
   readonly status: number

@@ -11,6 +11,10 @@
  *
  *   npm run soak -- --datacenters 3 --processes --minutes 60 [--seed N]
  *
+ * One pass through failovers of a real Patroni group:
+ *
+ *   npm run soak -- --patroni [--only frozen]
+ *
  * Ends with exit code 1 at the first violated promise. It prints a command that repeats the round, and the output of
  * the members.
  */
@@ -27,6 +31,7 @@ import * as Soak from "../datacenters/processes/Soak.ts"
 import { env, faults, underFault } from "./Faults.ts"
 import * as Fixture from "./Fixture.ts"
 import { killDuringFanout, prepare, type Stage, warm } from "./KillDuringFanout.ts"
+import * as Failovers from "./patroni/Failovers.ts"
 
 const minutesDefault = 10
 const crowdSize = 10_000
@@ -34,12 +39,14 @@ const killShare = 0.2
 const inProcessRoundMillis = 60_000
 
 const usage = `npm run soak -- [--minutes N] [--seed N] [--only TEXT] [--datacenters N [--processes]]
+npm run soak -- --patroni [--only TEXT]
 
   --minutes      duration (${minutesDefault})
   --seed         seed of the first round (random)
   --only         only faults under load whose names contain this text; with one datacenter only
   --datacenters  number of datacenters, all in one process (a real cluster without them)
-  --processes    complete datacenters with two runners and two fronts each, tested only over HTTP`
+  --processes    complete datacenters with two runners and two fronts each, tested only over HTTP
+  --patroni      one pass through failovers of Postgres with Patroni, in about three minutes`
 
 const refuse = (message: string): never => {
   console.error(message)
@@ -49,8 +56,9 @@ const refuse = (message: string): never => {
 const readArguments = () => {
   const text = { type: "string" } as const
   try {
-    const [processes, help] = [{ type: "boolean" }, { type: "boolean", short: "h" }] as const
-    return parseArgs({ options: { minutes: text, seed: text, only: text, datacenters: text, processes, help } }).values
+    const [flag, help] = [{ type: "boolean" }, { type: "boolean", short: "h" }] as const
+    const options = { minutes: text, seed: text, only: text, datacenters: text, processes: flag, patroni: flag, help }
+    return parseArgs({ options }).values
   } catch (cause) {
     return refuse(`${cause instanceof Error ? cause.message : String(cause)}\n\n${usage}`)
   }
@@ -75,11 +83,11 @@ const seed = Math.floor(numberOf("seed", values.seed, Math.random() * 0x1_0000_0
 const say = (text: string): void => console.log(`${new Date().toISOString()} ${text}`)
 
 const { only } = values
-const names = Object.keys(faults).filter((name) =>
-  only === undefined || name.toLowerCase().includes(only.toLowerCase())
-)
+const isPatroni = values.patroni === true
+const allNames = Object.keys(isPatroni ? Failovers.faults : faults)
+const names = allNames.filter((name) => only === undefined || name.toLowerCase().includes(only.toLowerCase()))
 if (names.length === 0) {
-  refuse(`--only is "${only}"; there are ${Object.keys(faults).map((name) => `"${name}"`).join(", ")}`)
+  refuse(`--only is "${only}"; there are ${allNames.map((name) => `"${name}"`).join(", ")}`)
 }
 
 /** Returns the command that starts with the round of this seed. */
@@ -163,13 +171,17 @@ const processesSoak = Effect.gen(function*() {
 
 if (only !== undefined && datacenters > 1) refuse("--only cannot be used with --datacenters")
 if (values.processes === true && datacenters < 2) refuse("--processes needs --datacenters 2 or more")
+if (isPatroni && [values.minutes, values.seed, values.datacenters].some((value) => value !== undefined)) {
+  refuse("--patroni runs one fixed pass, and can be used only with --only")
+}
 const several = Effect.suspend(() => values.processes === true ? processesSoak : inProcessSoak(datacenters))
-const chosen: Effect.Effect<void, unknown> = datacenters > 1 ? Effect.scoped(several) : soak
+const rounds: Effect.Effect<void, unknown> = datacenters > 1 ? Effect.scoped(several) : soak
+const chosen: Effect.Effect<void, unknown> = isPatroni ? Failovers.pass(names, say) : rounds
 
 const program = chosen.pipe(
   Effect.catchCause((cause) =>
     Effect.sync(() => {
-      console.error(`the soak with --seed ${seed} failed:\n${Cause.pretty(cause)}`)
+      console.error(`the soak with ${isPatroni ? "--patroni" : `--seed ${seed}`} failed:\n${Cause.pretty(cause)}`)
       process.exitCode = 1
     })
   )
@@ -177,5 +189,5 @@ const program = chosen.pipe(
 
 const stop = new AbortController()
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => stop.abort())
-say(`soak for ${minutes} min, seed ${seed}`)
+say(isPatroni ? "soak with Patroni" : `soak for ${minutes} min, seed ${seed}`)
 await Effect.runPromiseExit(program, { signal: stop.signal })

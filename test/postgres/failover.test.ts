@@ -3,9 +3,6 @@ import { assert, it } from "@effect/vitest"
 import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
 import * as NatsServer from "@rookery/cluster/servers/NatsServer"
 import * as RedisServer from "@rookery/cluster/servers/RedisServer"
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
-import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Fiber } from "effect"
 import { join } from "node:path"
@@ -17,22 +14,6 @@ import * as Group from "./PostgresGroup.ts"
 
 /** More than the clients can follow during the test. */
 const accounts = 200
-
-const makePeople = Effect.gen(function*() {
-  const [store, { shardOf }] = [yield* AccountStore, yield* ShardDirectory.make]
-  const ids = Array.from({ length: accounts }, (_, i) => BigInt(i + 1) as AccountId)
-  for (const id of ids) {
-    yield* store.create({
-      id,
-      shard: shardOf(`${id}`),
-      username: `user${id}`,
-      email: null,
-      passwordHash: null,
-      admin: false
-    })
-  }
-  return yield* Effect.forEach(ids.slice(0, 4), Visitors.signIn)
-})
 
 const start = Effect.gen(function*() {
   const folder = yield* Program.folder
@@ -50,7 +31,7 @@ const start = Effect.gen(function*() {
     env: { WEB_APP: "false", RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", RATE_LIMIT_EXEMPT: "127.0.0.1" },
     onLine: (member, line) => void lines.push(`${member}: ${line}`)
   })
-  const people = yield* Effect.provide(makePeople, TestCluster.withoutActors(primary.url))
+  const people = yield* Effect.provide(Visitors.populate(accounts, 4), TestCluster.withoutActors(primary.url))
   yield* primary.set({ synchronous_standby_names: "s1" })
   const [, front] = yield* Effect.all([cluster.startRunner(), cluster.startFront()], { concurrency: 2 })
   return { address, front, people, postgresUrl, primary, standby }

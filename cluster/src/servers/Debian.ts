@@ -43,7 +43,7 @@ const locateServer = async (name: ServerName): Promise<Program | undefined> => {
   const file = findBinary(name, BINARY_FOLDERS) ?? (name === "chromium" ? MAC_BROWSERS.find(existsSync) : undefined)
   if (file === undefined) return undefined
   return file.startsWith(CACHE)
-    ? { file, env: { LD_LIBRARY_PATH: (await libraryFolders()).join(":") } }
+    ? { file, env: { LD_LIBRARY_PATH: (await libraryFolders(CACHE)).join(":") } }
     : { file, env: {} }
 }
 
@@ -51,10 +51,10 @@ const locateServer = async (name: ServerName): Promise<Program | undefined> => {
  * Packages put some libraries into folders of their own, such as `x86_64-linux-gnu/pulseaudio`. Installed programs know
  * these by absolute paths.
  */
-const libraryFolders = async (): Promise<ReadonlyArray<string>> => {
+export const libraryFolders = async (root: string): Promise<ReadonlyArray<string>> => {
   const files = await Promise.all(
     ["usr/lib", "lib"].map((base) =>
-      readdir(join(CACHE, base), { recursive: true, withFileTypes: true }).catch(() => [])
+      readdir(join(root, base), { recursive: true, withFileTypes: true }).catch(() => [])
     )
   )
   const folders = new Set(
@@ -89,7 +89,7 @@ export const ensureServers = Effect.fnUntraced(function*(
   say(`Fetching ${absent.join(" and ")} from Debian (nothing is installed on the system)`)
   yield* Effect.tryPromise({
     // The cache folder is replaced, so what it has is fetched again.
-    try: () => fetchPackages([...absent, ...serverNames.filter(isCached)]),
+    try: () => fetchPackages([...absent, ...serverNames.filter(isCached)], CACHE),
     catch: (cause) =>
       missing(absent, `not on this machine, and Debian's packages could not be fetched: ${describe(cause)}`)
   })
@@ -119,8 +119,9 @@ const missing = (names: ReadonlyArray<ServerName>, reason: string): ServerError 
     reason: `${reason}. Install with: ${installAdvice(names, process.platform)}, then run this again`
   })
 
-const fetchPackages = async (names: ReadonlyArray<ServerName>): Promise<void> => {
-  const work = `${CACHE}.new-${process.pid}`
+/** Replaces the folder `root` with these packages and those of their dependencies that the system lacks. */
+export const fetchPackages = async (names: ReadonlyArray<string>, root: string): Promise<void> => {
+  const work = `${root}.new-${process.pid}`
   try {
     const archives = join(work, "cache", "archives")
     await Promise.all(
@@ -130,8 +131,8 @@ const fetchPackages = async (names: ReadonlyArray<ServerName>): Promise<void> =>
     await apt("update")
     await apt("install", "--download-only", "--yes", "--no-install-recommends", ...names)
     await unpack(archives, join(work, "root"))
-    await rm(CACHE, { recursive: true, force: true })
-    await rename(join(work, "root"), CACHE)
+    await rm(root, { recursive: true, force: true })
+    await rename(join(work, "root"), root)
   } finally {
     await rm(work, { recursive: true, force: true })
   }
