@@ -44,7 +44,8 @@ const awayMillisMax = 1_000
 const millisMax = (): number => Outages.isDownForLong("Postgres") ? awayMillisMax : Limits.transactionMillisMax
 
 const storeError = (name: string) => (cause: SqlError.SqlError | Cause.TimeoutError | BreakerOpen): StoreError => {
-  if (cause._tag === "SqlError" && cause.reason._tag === "ConnectionError") Outages.requestCheck("Postgres")
+  // A server that shuts down in order, as in a switchover, answers with an error instead of breaking the connection.
+  if (cause._tag === "SqlError" && Outages.isCausedByOutage(cause)) Outages.requestCheck("Postgres")
   return new StoreError({ operation: name, cause })
 }
 
