@@ -8,8 +8,11 @@ import { type Duration, Effect, Layer } from "effect"
 import { RunnerStorage } from "effect/cluster"
 
 const orderlyMillis = 5_000
-/** Effect begins to end the actors right after the refresh. This is ample, in milliseconds. */
-const afterLossMillis = 1_000
+/**
+ * Milliseconds after the loss in which this holds. The first runner that returns also takes the shards of the others,
+ * and must hand them back as quickly.
+ */
+const afterLossMillis = 10_000
 
 let lostAt = Number.NEGATIVE_INFINITY
 
