@@ -133,6 +133,7 @@ const classes: Record<RouteClass, Array<string>> = {
     "POST /api/x/admin/accounts/:id/unsuspend",
     "POST /api/x/admin/reports/:id/reopen",
     "POST /api/x/admin/reports/:id/resolve",
+    "POST /api/x/doctor",
     "POST /log-out",
     "POST /oauth/revoke",
     "POST /oauth/userinfo",
