@@ -64,14 +64,17 @@ describe("The bus over NATS", () => {
       const first = yield* NatsServer.start({ folder: yield* folder })
       const secondPort = yield* findFreePort
       // Only the first server runs yet, so this connects to it.
-      const one = yield* open(`${first.url},nats://127.0.0.1:${secondPort}`, "x")
-      const atOne = yield* one.subscribe("s")
+      // Each client tries the servers in a random order, so some of these fail to reach the second one first.
+      const inboxes = yield* Effect.replicateEffect(
+        Effect.flatMap(open(`${first.url},nats://127.0.0.1:${secondPort}`, "x"), (one) => one.subscribe("s")),
+        10
+      )
       const second = yield* NatsServer.start({ folder: yield* folder, port: secondPort })
       const two = yield* open(second.url, "x")
       process.kill(first.pid, "SIGKILL")
-      assert.deepStrictEqual(tags(yield* next(atOne, 1)), ["reconnect"])
+      for (const inbox of inboxes) assert.deepStrictEqual(tags(yield* next(inbox, 1)), ["reconnect"])
       yield* two.publish("s", new Uint8Array([1]))
-      assert.deepStrictEqual(tags(yield* next(atOne, 1)), ["Message"])
+      for (const inbox of inboxes) assert.deepStrictEqual(tags(yield* next(inbox, 1)), ["Message"])
     }).pipe(Effect.scoped))
 
   it.live("writes nothing to a closed socket, which would cause an unhandled error", () =>

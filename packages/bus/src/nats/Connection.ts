@@ -69,7 +69,16 @@ const logIn = (options: ConnectionOptions, url: NatsUrl.NatsUrl, login: NatsUrl.
     ...(login === undefined || "token" in login ? login : { user: login.user, pass: login.password }),
     ...(options.inboxPrefix === undefined ? {} : { inboxPrefix: options.inboxPrefix }),
     ...tlsOf(url, options.tls)
-  })
+  }).then((connection) => keepAllServers(connection, url))
+
+/** The client forgets a server that did not answer its first attempt, and would never reconnect to it. */
+const keepAllServers = (connection: NatsConnection, { addresses }: NatsUrl.NatsUrl): NatsConnection => {
+  if (addresses.length > 1) {
+    const known = connection.getServers().map(({ listen }) => listen)
+    connection.setServers([...new Set([...known, ...addresses.map(UrlParts.format)])])
+  }
+  return connection
+}
 
 const open = async (options: ConnectionOptions): Promise<NatsConnection> => {
   const url = NatsUrl.parse(options.url)
