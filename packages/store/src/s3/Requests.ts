@@ -118,7 +118,11 @@ export const asker = (settings: Settings): Ask => {
         duration: attemptMillisMax,
         orElse: () => Effect.fail(new S3Failure("the object store took too long", true))
       }),
-      (attempt) => breaker.guard(attempt, (failure) => failure.isTemporary),
+      // A refusal such as "no such key" shows that the store works, so it closes the breaker too.
+      Effect.map(Effect.succeed),
+      Effect.catchIf((failure) => !failure.isTemporary, (failure) => Effect.succeed(Effect.fail(failure))),
+      (attempt) =>
+        Effect.flatten(breaker.guard<Effect.Effect<Response, S3Failure>, S3Failure, never>(attempt, () => true)),
       Effect.retry({
         while: (failure) => failure instanceof S3Failure && failure.isTemporary,
         times: retriesMax,

@@ -1,6 +1,7 @@
 /** Storage of picture bytes. The folder and the bucket behave in the same way. */
 import { assert, describe, it } from "@effect/vitest"
 import * as Media from "@rookery/domain/media/Media"
+import * as Metrics from "@rookery/observe/Metrics"
 import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Effect, Exit, Layer, Redacted, Stream } from "effect"
 import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises"
@@ -142,6 +143,21 @@ describe("the bucket", () => {
         const failure = yield* Effect.flip(store.get(keyOf(7n)))
         assert.strictEqual(failure.operation, "MediaStore.get")
         assert.strictEqual((yield* store.get(keyOf(7n)))!.total, 1)
+      })
+    ))
+
+  it.live("closes its breaker when the store says that an object is missing", () =>
+    withServer((server) =>
+      Effect.gen(function*() {
+        const missing = (yield* MediaStore).get(keyOf(8n))
+        const open = Metrics.breakersOpen.at("media")
+        const before = open.value
+        server.failNext(Number.POSITIVE_INFINITY)
+        yield* Effect.replicateEffect(Effect.flip(missing), 2)
+        assert.strictEqual(open.value, before + 1)
+        server.failNext(0)
+        assert.isUndefined(yield* missing)
+        assert.strictEqual(open.value, before)
       })
     ))
 
