@@ -23,8 +23,8 @@ type Fault = (group: Patroni.Patroni, primary: Machine, synchronous: Machine) =>
 
 export const faults: Readonly<Record<string, Fault>> = {
   "killed": (_, primary) => ({ cause: primary.kill, repair: primary.boot }),
-  // It wakes as a second primary, until its Patroni notices.
-  "frozen": (_, primary) => ({ cause: primary.freeze, repair: primary.thaw }),
+  // Its watchdog resets it. If it woke instead, Patroni 3.0 might keep it as a second primary.
+  "frozen": (_, primary) => ({ cause: primary.freeze, repair: Effect.andThen(primary.kill, primary.boot) }),
   "switchover": (group, primary, synchronous) => ({
     cause: group.switchOver(primary, synchronous),
     repair: Effect.void

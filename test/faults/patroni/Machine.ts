@@ -80,7 +80,7 @@ export const make = Effect.fnUntraced(function*(name: Name, example: Example, pr
       name: `etcd of ${name}`,
       file: programs.etcd.file,
       args: [],
-      env: parseEnv(example.fill("etcd.env", name)) as Record<string, string>
+      env: parseEnv(example.fill("etcd.conf", name)) as Record<string, string>
     }),
     spawn({
       ...common,
@@ -100,7 +100,6 @@ export const make = Effect.fnUntraced(function*(name: Name, example: Example, pr
     data,
     /** Its ports stay open, but nothing answers. */
     freeze,
-    thaw,
     /** Ends all its processes at the same moment. Its ports then refuse connections. */
     kill: Effect.flatMap(freeze, () => {
       const pids = frozen
