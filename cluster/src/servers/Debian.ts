@@ -38,9 +38,16 @@ const BINARY_FOLDERS = ["usr/lib/chromium", "usr/bin", "usr/sbin"].map((folder) 
 /** On macOS, browsers are not in PATH. */
 const MAC_BROWSERS = ["Chromium", "Google Chrome"].map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`)
 
+/** The name of the package, and of its program. Chromium without its windows needs a third less CPU time. */
+const packageOf = (name: ServerName): string => name === "chromium" ? "chromium-headless-shell" : name
+
+const findProgram = (name: ServerName): string | undefined =>
+  findBinary(packageOf(name), BINARY_FOLDERS) ?? findBinary(name, BINARY_FOLDERS) ??
+    (name === "chromium" ? MAC_BROWSERS.find(existsSync) : undefined)
+
 /** Finds a server's binary without installing anything. */
 const locateServer = async (name: ServerName): Promise<Program | undefined> => {
-  const file = findBinary(name, BINARY_FOLDERS) ?? (name === "chromium" ? MAC_BROWSERS.find(existsSync) : undefined)
+  const file = findProgram(name)
   if (file === undefined) return undefined
   return file.startsWith(CACHE)
     ? { file, env: { LD_LIBRARY_PATH: (await libraryFolders(CACHE)).join(":") } }
@@ -89,14 +96,14 @@ export const ensureServers = Effect.fnUntraced(function*(
   say(`Fetching ${absent.join(" and ")} from Debian (nothing is installed on the system)`)
   yield* Effect.tryPromise({
     // The cache folder is replaced, so what it has is fetched again.
-    try: () => fetchPackages([...absent, ...serverNames.filter(isCached)], CACHE),
+    try: () => fetchPackages([...absent, ...serverNames.filter(isCached)].map(packageOf), CACHE),
     catch: (cause) =>
       missing(absent, `not on this machine, and Debian's packages could not be fetched: ${describe(cause)}`)
   })
   yield* Effect.forEach(absent, requireServer, { discard: true })
 })
 
-const isCached = (name: ServerName): boolean => findBinary(name, BINARY_FOLDERS)?.startsWith(CACHE) === true
+const isCached = (name: ServerName): boolean => findProgram(name)?.startsWith(CACHE) === true
 
 /** Homebrew's names, where they differ from Debian's. */
 const FORMULAS: Partial<Record<ServerName, string>> = { "redis-server": "redis" }
