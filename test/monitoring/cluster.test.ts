@@ -56,14 +56,14 @@ describe("a watched cluster", () => {
         const home = yield* traced("/api/v1/timelines/home")
         yield* awaitPath(
           post,
-          /^rookery-front: POST \/api\/v1\/statuses > message > rookery-runner: Author\.Publish > batch .*> postgres$/m
+          /^rookery-front: POST \/api\/v1\/statuses > message > rookery-runner: Author\.Publish > batch .*> postgresql$/m
         )
         yield* awaitPath(post, /Author\.Publish > fan-out$/m)
         yield* awaitPath(
           home,
-          /^rookery-front: GET \/api\/v1\/timelines\/home > batch .*> rookery-runner: TimelineShard\.Read.*> postgres$/m
+          /^rookery-front: GET \/api\/v1\/timelines\/home > batch .*> rookery-runner: TimelineShard\.Read.*> postgresql$/m
         )
-        yield* awaitPath(home, /home > cache miss .*> postgres$/m)
+        yield* awaitPath(home, /home > cache miss .*> postgresql$/m)
         assert.sameMembers([...new Set(collector.spans.map(({ traceId }) => traceId))], [post, home])
         assert.include(front.logs(), `"traceId":"${home}"`)
         const exported = JSON.stringify(collector.spans)
