@@ -62,6 +62,8 @@ const untilLoss = Effect.gen(function*() {
   // West drops its copy of a post when a message about the post arrives. So all messages must have arrived first.
   const readInWest = Effect.fnUntraced(function*(ids: ReadonlyArray<PostId>) {
     yield* agreed({ ...deployment, all: [east, west] })
+    // Repair may have been faster than the messages.
+    yield* until("east has sent all messages", east.running()!.replication.gossip.backlog, ({ rows }) => rows === 0)
     yield* until(
       "west has applied all messages",
       Effect.sync(() => links.state("east").pending),
