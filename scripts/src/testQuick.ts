@@ -1,4 +1,5 @@
 /** `npm run test:quick [-- vitest arguments]`: the tests that need no server. `--watch` repeats them after changes. */
+import { availableParallelism } from "node:os"
 import { fileURLToPath } from "node:url"
 import { parseCLI, startVitest } from "vitest/node"
 import { findTests, makeFinder, needsNothing, TEST_FILES } from "./testing/Needs.ts"
@@ -20,7 +21,10 @@ const vitest = await startVitest("test", filter, {
   watch: false,
   // Loading the modules again for each file would take longer than the tests.
   isolate: false,
-  maxWorkers: "100%",
+  // Some files mostly wait.
+  maxWorkers: availableParallelism() + 1,
+  // With the machine's own value, one file would use up a warning that another expects.
+  env: { NODE_EXTRA_CA_CERTS: "" },
   testTimeout: 60_000,
   experimental: { viteModuleRunner: false, nodeLoader: false },
   ...options
