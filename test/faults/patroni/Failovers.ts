@@ -31,7 +31,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   })
 }
 
-/** From the promotion until writes work again. */
+/** From the promotion until writes work again, after a loss. In a switchover Patroni attaches the standby later. */
 const goalMillis = 3_000
 const logFile = fileURLToPath(new URL("../../../bench-results/patroni.log", import.meta.url))
 
@@ -88,7 +88,9 @@ const round = Effect.fnUntraced(function*(
         `repeated while the old primary returned; cached home: ${describeReads(cachedReads)}; ` +
         `changing home: ${describeReads(changingReads)}`
     )
-    if (millis > goalMillis) missed.push(`${title}: writes took more than ${seconds(goalMillis)}`)
+    if (name !== "switchover" && millis > goalMillis) {
+      missed.push(`${title}: writes took more than ${seconds(goalMillis)}`)
+    }
     const refused = cachedReads.filter(({ status }) => status !== 200).map(({ begunAt }) =>
       seconds(begunAt - promotedAt)
     )
