@@ -55,7 +55,8 @@ it.live("a process follows an address through silence, a failover and a read-onl
     )
     assert.isFalse(yield* Deferred.isDone(lost))
 
-    // A command uses the time without a lock.
+    // A command uses the time without a lock. The session of the lock may notice later than the pool.
+    yield* Group.until(standby.holds(`NOT EXISTS (SELECT ${lock})`))
     yield* Group.queryAt(
       `${standby.url}?options=-c%20default_transaction_read_only%3Doff`,
       "UPDATE cluster_settings SET value = '131' WHERE name = 'shardsPerGroup'"
