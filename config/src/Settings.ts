@@ -4,11 +4,13 @@ import { reservedByDefault } from "@rookery/domain/accounts/Usernames"
 import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
 import type { Types } from "effect"
 import { isIP } from "node:net"
+import { datacenters } from "./DatacenterSettings.ts"
+import { graph, searchAndTrends } from "./JobSettings.ts"
 import { logs } from "./LogSettings.ts"
 import { media, roles } from "./MediaSettings.ts"
 import { postgresUrl } from "./PostgresSetting.ts"
 import { replicas } from "./ReplicaSettings.ts"
-import { natsStreamReplicas, natsUrl, redisUrl } from "./ServerSettings.ts"
+import { natsUrl, redisUrl } from "./ServerSettings.ts"
 import { boolean, fraction, integer, list, optional, origin, path, prime, type Setting, text, url } from "./Setting.ts"
 
 const hostPattern = /^[A-Za-z0-9.:_-]+$/
@@ -231,57 +233,6 @@ const fanout = {
   })
 }
 
-const datacenters = {
-  topology: path("TOPOLOGY", {
-    fallback: "single",
-    allowed: "the name of a file in config/datacenters, without .json, or the absolute path of a .json file",
-    pattern: /^([\w-]+|([A-Za-z]:)?[\\/].+\.json)$/,
-    lengthMax: 4_096,
-    doc: "The file that lists all datacenters, with their machine ids, username slots and addresses"
-  }),
-  datacenter: text("DATACENTER", {
-    fallback: "home",
-    allowed: "the name of a datacenter of the topology",
-    pattern: /^[\w-]+$/,
-    lengthMax: 100,
-    doc: "The datacenter that this process runs in"
-  }),
-  linkCredentials: path("LINK_CREDENTIALS", {
-    fallback: "",
-    allowed: "the absolute path of a .json file, for a topology of several datacenters",
-    pattern: /^([A-Za-z]:)?[\\/].+\.json$/,
-    lengthMax: 4_096,
-    doc: "Users and passwords for the links between datacenters"
-  }),
-  natsStreamReplicas,
-  remoteContentCacheMax: integer("REMOTE_CONTENT_CACHE_MAX", 100, 100_000_000, {
-    fallback: 500_000,
-    doc:
-      "Maximum number of remote posts whose content is cached. Each takes about 500 bytes. The least read ones are removed first"
-  }),
-  remoteContentCacheDays: integer("REMOTE_CONTENT_CACHE_DAYS", 0, 36_500, {
-    fallback: 90,
-    doc: "Days after which the content of a remote post is no longer cached"
-  }),
-  remotePrefetchFollowers: integer("REMOTE_PREFETCH_FOLLOWERS", 1, 100_000_000, {
-    fallback: 100,
-    doc: "Local follower count at which the content of a remote author's posts is prefetched"
-  }),
-  remoteSearchDays: integer("REMOTE_SEARCH_DAYS", 0, 36_500, {
-    fallback: 90,
-    doc: "Days for which local search also finds remote posts; 0 means never"
-  }),
-  repairIntervalMillis: integer("REPAIR_INTERVAL_MILLIS", 1_000, 3_600_000, {
-    fallback: 15_000,
-    doc: "How often recent data is compared with each other datacenter, in milliseconds"
-  }),
-  tombstoneDays: integer("TOMBSTONE_DAYS", 7, 36_500, {
-    fallback: 40,
-    doc:
-      "Days for which deletions are remembered, so that no late message restores a post. Must be the same in all datacenters"
-  })
-}
-
 const cluster = {
   shardsPerGroup: prime("SHARDS_PER_GROUP", 2, 9_973, {
     fallback: 127,
@@ -326,46 +277,6 @@ const cluster = {
     fallback: 1_000,
     doc:
       "Longest pause of the loop that manages shards, in milliseconds. It limits the downtime after a restart of Postgres"
-  })
-}
-
-const searchAndTrends = {
-  searchIndexMillis: integer("SEARCH_INDEX_MILLIS", 50, 600_000, {
-    fallback: 1_000,
-    doc: "How often new posts are added to the search index, in milliseconds"
-  }),
-  searchMillisMax: integer("SEARCH_MILLIS_MAX", 100, 8_000, {
-    fallback: 2_000,
-    doc:
-      "Time limit for one page of search results, in milliseconds. Then the page shows the posts found so far, and the next page continues"
-  }),
-  trendsMillis: integer("TRENDS_MILLIS", 1_000, 86_400_000, {
-    fallback: 60_000,
-    doc: "How often trends are computed, in milliseconds"
-  }),
-  trendsHalfLifeMillis: integer("TRENDS_HALF_LIFE_MILLIS", 60_000, 604_800_000, {
-    fallback: 21_600_000,
-    doc:
-      "Half-life of trends, in milliseconds. After this time, the use of a tag and the score of a post count only half"
-  }),
-  trendsAccountsMin: integer("TRENDS_ACCOUNTS_MIN", 2, 1_000_000, {
-    fallback: 3,
-    doc: "Minimum number of accounts that must use a tag, or like or repost a post, to make it a trend"
-  })
-}
-
-const graph = {
-  graphRunAt: text("GRAPH_RUN_AT", {
-    fallback: "03:00",
-    allowed: "a time of day in UTC such as 03:00, or off",
-    pattern: /^(off|([01][0-9]|2[0-3]):[0-5][0-9])$/,
-    lengthMax: 5,
-    doc: "When influence and communities of all accounts are computed each day"
-  }),
-  graphFollowsMax: integer("GRAPH_FOLLOWS_MAX", 1_000, 1_000_000_000, {
-    fallback: 20_000_000,
-    doc:
-      "Maximum number of follows for which a runner computes influence and communities. The job needs up to 70 MB of memory per million"
   })
 }
 

@@ -1,0 +1,54 @@
+/** The settings of a server with several datacenters. */
+import { natsStreamReplicas } from "./ServerSettings.ts"
+import { integer, path, text } from "./Setting.ts"
+
+export const datacenters = {
+  topology: path("TOPOLOGY", {
+    fallback: "single",
+    allowed: "the name of a file in config/datacenters, without .json, or the absolute path of a .json file",
+    pattern: /^([\w-]+|([A-Za-z]:)?[\\/].+\.json)$/,
+    lengthMax: 4_096,
+    doc: "The file that lists all datacenters, with their machine ids, username slots and addresses"
+  }),
+  datacenter: text("DATACENTER", {
+    fallback: "home",
+    allowed: "the name of a datacenter of the topology",
+    pattern: /^[\w-]+$/,
+    lengthMax: 100,
+    doc: "The datacenter that this process runs in"
+  }),
+  linkCredentials: path("LINK_CREDENTIALS", {
+    fallback: "",
+    allowed: "the absolute path of a .json file, for a topology of several datacenters",
+    pattern: /^([A-Za-z]:)?[\\/].+\.json$/,
+    lengthMax: 4_096,
+    doc: "Users and passwords for the links between datacenters"
+  }),
+  natsStreamReplicas,
+  remoteContentCacheMax: integer("REMOTE_CONTENT_CACHE_MAX", 100, 100_000_000, {
+    fallback: 500_000,
+    doc:
+      "Maximum number of remote posts whose content is cached. Each takes about 500 bytes. The least read ones are removed first"
+  }),
+  remoteContentCacheDays: integer("REMOTE_CONTENT_CACHE_DAYS", 0, 36_500, {
+    fallback: 90,
+    doc: "Days after which the content of a remote post is no longer cached"
+  }),
+  remotePrefetchFollowers: integer("REMOTE_PREFETCH_FOLLOWERS", 1, 100_000_000, {
+    fallback: 100,
+    doc: "Local follower count at which the content of a remote author's posts is prefetched"
+  }),
+  remoteSearchDays: integer("REMOTE_SEARCH_DAYS", 0, 36_500, {
+    fallback: 90,
+    doc: "Days for which local search also finds remote posts; 0 means never"
+  }),
+  repairIntervalMillis: integer("REPAIR_INTERVAL_MILLIS", 1_000, 3_600_000, {
+    fallback: 15_000,
+    doc: "How often recent data is compared with each other datacenter, in milliseconds"
+  }),
+  tombstoneDays: integer("TOMBSTONE_DAYS", 7, 36_500, {
+    fallback: 40,
+    doc:
+      "Days for which deletions are remembered, so that no late message restores a post. Must be the same in all datacenters"
+  })
+}
