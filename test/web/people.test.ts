@@ -168,7 +168,7 @@ const allPaths = async (): Promise<ReadonlyArray<string>> => {
     "reports/:id": `reports/${report["id"]}`,
     "people/:id": `people/${kenji}`
   }
-  const sections = await namesIn("settings/SettingsPage.tsx", /\{\s+name: "(\w+)"/g)
+  const sections = await namesIn("settings/Sections.ts", /\{\s+name: "([\w-]+)"/g)
   const paths = (await namesIn("Routes.ts", /"(\/[^"]*)",\s+\(\) => import/g))
     .flatMap((pattern) => pattern.endsWith(":section") ? sections.map((name) => `/settings/${name}`) : [pattern])
     .map((pattern) => Object.entries(examples).reduce((path, [part, example]) => path.replace(part, example), pattern))

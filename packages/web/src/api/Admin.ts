@@ -2,6 +2,8 @@
  * Rookery's own routes for moderators and operators, which masto does not know. A running server describes them at
  * `/api/x`.
  */
+import type { Options } from "@rookery/domain/instance/Options"
+import type { ModerationAction } from "@rookery/domain/moderation/Moderation"
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
 import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
@@ -32,8 +34,9 @@ export interface LogEntry {
   readonly at: string
   /** Null for an operator at the terminal. */
   readonly by: string | null
-  readonly action: "delete_post" | "reopen" | "resolve" | "suspend" | "unsuspend"
-  readonly accountId: string
+  readonly action: ModerationAction
+  readonly accountId: string | null
+  readonly subject: string
   readonly reportId: string | null
   readonly reason: string
 }
@@ -42,7 +45,7 @@ const serializer = new SerializerNativeImpl()
 
 /** Calls a route below `/api/x/admin`. Throws masto's errors, like all other calls. */
 export type CallAdmin = (
-  method: "DELETE" | "GET" | "PATCH" | "POST",
+  method: "DELETE" | "GET" | "PATCH" | "POST" | "PUT",
   path: string,
   params?: object
 ) => Promise<{ readonly data: unknown; readonly headers: Headers }>
@@ -110,7 +113,12 @@ export const moderatedAccountQuery = (call: CallAdmin, id: string) =>
 
 export type ServerSetting = "contactEmail" | "description" | "title"
 
-export interface ServerSettings extends Readonly<Record<ServerSetting, string>> {
+/** masto renames the keys of a response in this way. */
+type CamelCase<Name> = Name extends `${infer First}_${infer Rest}` ? `${First}${Capitalize<CamelCase<Rest>>}` : Name
+
+type ReceivedOptions = { readonly [Name in keyof Options as CamelCase<Name>]: Options[Name] }
+
+export interface ServerSettings extends Readonly<Record<ServerSetting, string>>, ReceivedOptions {
   /** The environment variable that sets a value, so that the owner cannot change it. */
   readonly fixedBy: Readonly<Record<ServerSetting, string | null>>
 }

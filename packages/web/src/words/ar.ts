@@ -1,14 +1,25 @@
 /** The texts of the app in Arabic. Actions are nouns, so that they fit men and women. */
+import { community } from "./ar/community.ts"
 import { conversations } from "./ar/conversations.ts"
+import { forYou } from "./ar/forYou.ts"
+import { insights } from "./ar/insights.ts"
 import { lists } from "./ar/lists.ts"
+import { log } from "./ar/log.ts"
 import { moderation } from "./ar/moderation.ts"
 import { notified } from "./ar/notified.ts"
 import { operations } from "./ar/operations.ts"
 import { preferences } from "./ar/preferences.ts"
+import { push } from "./ar/push.ts"
+import { quotes } from "./ar/quotes.ts"
 import { relations } from "./ar/relations.ts"
+import { reports } from "./ar/reports.ts"
+import { sanctions } from "./ar/sanctions.ts"
+import { secondFactor } from "./ar/secondFactor.ts"
 import { setup } from "./ar/setup.ts"
+import { signUp } from "./ar/signUp.ts"
 import { threads } from "./ar/threads.ts"
 import { transfer } from "./ar/transfer.ts"
+import { video } from "./ar/video.ts"
 import { viewer } from "./ar/viewer.ts"
 import type { Words } from "./en.ts"
 import { counted, isolated } from "./Grammar.ts"
@@ -38,7 +49,7 @@ const fromPeople = counted("ar", {
   other: "من # شخص"
 })
 
-export const ar: Words = {
+export const ar: Required<Words> = {
   // Navigation
   home: "الرئيسية",
   explore: "استكشاف",
@@ -462,5 +473,6 @@ export const ar: Words = {
   setup,
   threads,
   transfer,
-  viewer
+  viewer,
+  areas: { community, forYou, insights, log, push, quotes, reports, sanctions, secondFactor, signUp, video }
 }

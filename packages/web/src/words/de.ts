@@ -2,16 +2,27 @@
  * The texts of the app in German. People are addressed with "du". Terms: post = Beitrag, repost = teilen, like =
  * Gefällt mir, notification = Mitteilung, mute = stummschalten, block = blockieren, report = melden, suspend = sperren.
  */
+import { community } from "./de/community.ts"
 import { conversations } from "./de/conversations.ts"
+import { forYou } from "./de/forYou.ts"
+import { insights } from "./de/insights.ts"
 import { lists } from "./de/lists.ts"
+import { log } from "./de/log.ts"
 import { moderation } from "./de/moderation.ts"
 import { notified } from "./de/notified.ts"
 import { operations } from "./de/operations.ts"
 import { preferences } from "./de/preferences.ts"
+import { push } from "./de/push.ts"
+import { quotes } from "./de/quotes.ts"
 import { relations } from "./de/relations.ts"
+import { reports } from "./de/reports.ts"
+import { sanctions } from "./de/sanctions.ts"
+import { secondFactor } from "./de/secondFactor.ts"
 import { setup } from "./de/setup.ts"
+import { signUp } from "./de/signUp.ts"
 import { threads } from "./de/threads.ts"
 import { transfer } from "./de/transfer.ts"
+import { video } from "./de/video.ts"
 import { viewer } from "./de/viewer.ts"
 import type { Words } from "./en.ts"
 import { counted } from "./Grammar.ts"
@@ -19,7 +30,7 @@ import { counted } from "./Grammar.ts"
 const posts = counted("de", { one: "# Beitrag", other: "# Beiträge" })
 const people = counted("de", { one: "# Person", other: "# Personen" })
 
-export const de: Words = {
+export const de: Required<Words> = {
   // Navigation
   home: "Startseite",
   explore: "Entdecken",
@@ -375,5 +386,6 @@ export const de: Words = {
   setup,
   threads,
   transfer,
-  viewer
+  viewer,
+  areas: { community, forYou, insights, log, push, quotes, reports, sanctions, secondFactor, signUp, video }
 }

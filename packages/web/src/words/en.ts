@@ -1,14 +1,25 @@
 /** The texts of the app in English. Other languages have the same fields. */
+import type { community } from "./en/community.ts"
 import { conversations } from "./en/conversations.ts"
+import type { forYou } from "./en/forYou.ts"
+import type { insights } from "./en/insights.ts"
 import { lists } from "./en/lists.ts"
+import type { log } from "./en/log.ts"
 import { moderation } from "./en/moderation.ts"
 import { notified } from "./en/notified.ts"
 import { operations } from "./en/operations.ts"
 import { preferences } from "./en/preferences.ts"
+import type { push } from "./en/push.ts"
+import type { quotes } from "./en/quotes.ts"
 import { relations } from "./en/relations.ts"
+import type { reports } from "./en/reports.ts"
+import type { sanctions } from "./en/sanctions.ts"
+import type { secondFactor } from "./en/secondFactor.ts"
 import { setup } from "./en/setup.ts"
+import type { signUp } from "./en/signUp.ts"
 import { threads } from "./en/threads.ts"
 import { transfer } from "./en/transfer.ts"
+import type { video } from "./en/video.ts"
 import { viewer } from "./en/viewer.ts"
 import { counted, type WordsOf } from "./Grammar.ts"
 
@@ -364,4 +375,19 @@ export const en = {
   viewer
 }
 
-export type Words = WordsOf<typeof en>
+/** The texts that load with their pages (Areas.ts). */
+export type AreaTexts = WordsOf<{
+  community: typeof community
+  forYou: typeof forYou
+  insights: typeof insights
+  log: typeof log
+  push: typeof push
+  quotes: typeof quotes
+  reports: typeof reports
+  sanctions: typeof sanctions
+  secondFactor: typeof secondFactor
+  signUp: typeof signUp
+  video: typeof video
+}>
+
+export type Words = WordsOf<typeof en> & { readonly areas?: AreaTexts }

@@ -4,23 +4,34 @@
  * a million on, Spanish says "1.000.000 de publicaciones": the form `many`.
  */
 import type { Words } from "./en.ts"
+import { community } from "./es/community.ts"
 import { conversations } from "./es/conversations.ts"
+import { forYou } from "./es/forYou.ts"
+import { insights } from "./es/insights.ts"
 import { lists } from "./es/lists.ts"
+import { log } from "./es/log.ts"
 import { moderation } from "./es/moderation.ts"
 import { notified } from "./es/notified.ts"
 import { operations } from "./es/operations.ts"
 import { preferences } from "./es/preferences.ts"
+import { push } from "./es/push.ts"
+import { quotes } from "./es/quotes.ts"
 import { relations } from "./es/relations.ts"
+import { reports } from "./es/reports.ts"
+import { sanctions } from "./es/sanctions.ts"
+import { secondFactor } from "./es/secondFactor.ts"
 import { setup } from "./es/setup.ts"
+import { signUp } from "./es/signUp.ts"
 import { threads } from "./es/threads.ts"
 import { transfer } from "./es/transfer.ts"
+import { video } from "./es/video.ts"
 import { viewer } from "./es/viewer.ts"
 import { counted } from "./Grammar.ts"
 
 const posts = counted("es", { one: "# publicación", many: "# de publicaciones", other: "# publicaciones" })
 const people = counted("es", { one: "# persona", many: "# de personas", other: "# personas" })
 
-export const es: Words = {
+export const es: Required<Words> = {
   // Navigation
   home: "Inicio",
   explore: "Explorar",
@@ -375,5 +386,6 @@ export const es: Words = {
   setup,
   threads,
   transfer,
-  viewer
+  viewer,
+  areas: { community, forYou, insights, log, push, quotes, reports, sanctions, secondFactor, signUp, video }
 }

@@ -1,22 +1,33 @@
 /** The texts of the app in Japanese. Names stand without `さん`, since a name can also be a group of people. */
 import type { Words } from "./en.ts"
 import { counted } from "./Grammar.ts"
+import { community } from "./ja/community.ts"
 import { conversations } from "./ja/conversations.ts"
+import { forYou } from "./ja/forYou.ts"
+import { insights } from "./ja/insights.ts"
 import { lists } from "./ja/lists.ts"
+import { log } from "./ja/log.ts"
 import { moderation } from "./ja/moderation.ts"
 import { notified } from "./ja/notified.ts"
 import { operations } from "./ja/operations.ts"
 import { preferences } from "./ja/preferences.ts"
+import { push } from "./ja/push.ts"
+import { quotes } from "./ja/quotes.ts"
 import { relations } from "./ja/relations.ts"
+import { reports } from "./ja/reports.ts"
+import { sanctions } from "./ja/sanctions.ts"
+import { secondFactor } from "./ja/secondFactor.ts"
 import { setup } from "./ja/setup.ts"
+import { signUp } from "./ja/signUp.ts"
 import { threads } from "./ja/threads.ts"
 import { transfer } from "./ja/transfer.ts"
+import { video } from "./ja/video.ts"
 import { viewer } from "./ja/viewer.ts"
 
 const posts = counted("ja", { other: "#件の投稿" })
 const people = counted("ja", { other: "#人" })
 
-export const ja: Words = {
+export const ja: Required<Words> = {
   // Navigation
   home: "ホーム",
   explore: "発見",
@@ -366,5 +377,6 @@ export const ja: Words = {
   setup,
   threads,
   transfer,
-  viewer
+  viewer,
+  areas: { community, forYou, insights, log, push, quotes, reports, sanctions, secondFactor, signUp, video }
 }

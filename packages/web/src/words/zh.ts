@@ -1,22 +1,33 @@
 /** The texts of the app in Simplified Chinese. */
 import type { Words } from "./en.ts"
 import { counted } from "./Grammar.ts"
+import { community } from "./zh/community.ts"
 import { conversations } from "./zh/conversations.ts"
+import { forYou } from "./zh/forYou.ts"
+import { insights } from "./zh/insights.ts"
 import { lists } from "./zh/lists.ts"
+import { log } from "./zh/log.ts"
 import { moderation } from "./zh/moderation.ts"
 import { notified } from "./zh/notified.ts"
 import { operations } from "./zh/operations.ts"
 import { preferences } from "./zh/preferences.ts"
+import { push } from "./zh/push.ts"
+import { quotes } from "./zh/quotes.ts"
 import { relations } from "./zh/relations.ts"
+import { reports } from "./zh/reports.ts"
+import { sanctions } from "./zh/sanctions.ts"
+import { secondFactor } from "./zh/secondFactor.ts"
 import { setup } from "./zh/setup.ts"
+import { signUp } from "./zh/signUp.ts"
 import { threads } from "./zh/threads.ts"
 import { transfer } from "./zh/transfer.ts"
+import { video } from "./zh/video.ts"
 import { viewer } from "./zh/viewer.ts"
 
 const posts = counted("zh", { other: "# 条帖子" })
 const people = counted("zh", { other: "# 人" })
 
-export const zh: Words = {
+export const zh: Required<Words> = {
   // Navigation
   home: "首页",
   explore: "发现",
@@ -360,5 +371,6 @@ export const zh: Words = {
   setup,
   threads,
   transfer,
-  viewer
+  viewer,
+  areas: { community, forYou, insights, log, push, quotes, reports, sanctions, secondFactor, signUp, video }
 }

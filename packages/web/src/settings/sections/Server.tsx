@@ -5,13 +5,10 @@ import { type ReactNode, type SubmitEvent, useState } from "react"
 import { type ServerSetting, type ServerSettings, serverSettingsQuery, useAdmin } from "../../api/Admin.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { instanceQuery } from "../../api/Queries.ts"
-import { isOwner } from "../../auth/Roles.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
 import { reasonOf } from "../../parts/ReasonOf.ts"
-import { Empty } from "../../parts/States.tsx"
 import { useWords } from "../../words/Words.ts"
-import { useOwnAccount } from "../useOwnAccount.ts"
 
 interface FieldProps {
   readonly settings: ServerSettings
@@ -90,17 +87,14 @@ const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactN
   )
 }
 
-const ForOwner = (): ReactNode => (
-  <Loaded query={useQuery(serverSettingsQuery(useAdmin()))}>
-    {(settings) => (
-      <section className="setting">
-        <ServerForm settings={settings} />
-      </section>
-    )}
-  </Loaded>
-)
-
 export default function ServerSection(): ReactNode {
-  const { ownerOnly } = useWords().setup.server
-  return <Loaded query={useOwnAccount()}>{(own) => isOwner(own) ? <ForOwner /> : <Empty title={ownerOnly} />}</Loaded>
+  return (
+    <Loaded query={useQuery(serverSettingsQuery(useAdmin()))}>
+      {(settings) => (
+        <section className="setting">
+          <ServerForm settings={settings} />
+        </section>
+      )}
+    </Loaded>
+  )
 }

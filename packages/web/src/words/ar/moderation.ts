@@ -52,13 +52,5 @@ export const moderation: Words["moderation"] = {
   noPeople: "لم يُعثر على أحد",
   person: "عرض الحساب",
   noLog: "لم يحدث شيء بعد",
-  terminal: "مشغّل الخادم عبر الطرفية",
-  // The account follows each text.
-  log: {
-    suspend: (who) => `${isolated(who)}: تعليق حساب`,
-    unsuspend: (who) => `${isolated(who)}: إنهاء تعليق حساب`,
-    delete_post: (who) => `${isolated(who)}: حذف منشور من`,
-    resolve: (who) => `${isolated(who)}: معالجة بلاغ عن`,
-    reopen: (who) => `${isolated(who)}: إعادة فتح بلاغ عن`
-  }
+  terminal: "مشغّل الخادم عبر الطرفية"
 }

@@ -38,12 +38,5 @@ export const moderation = {
   noPeople: "Niemand gefunden",
   person: "Konto ansehen",
   noLog: "Noch ist nichts passiert",
-  terminal: "Jemand am Terminal",
-  log: {
-    suspend: (who: string) => `${who} sperrte`,
-    unsuspend: (who: string) => `${who} entsperrte`,
-    delete_post: (who: string) => `${who} löschte einen Beitrag von`,
-    resolve: (who: string) => `${who} erledigte eine Meldung über`,
-    reopen: (who: string) => `${who} öffnete wieder eine Meldung über`
-  }
+  terminal: "Jemand am Terminal"
 }

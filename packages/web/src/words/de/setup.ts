@@ -25,9 +25,10 @@ export const setup = {
     contact: "Kontaktadresse",
     contactHint: "Alle können diese E-Mail-Adresse sehen.",
     fixed: (variable: string) =>
-      `Die Umgebungsvariable ${variable} legt das fest. Um es hier zu ändern, entferne die Variable und starte den Server neu.`,
-    ownerOnly: "Nur wem dieser Server gehört, kann seine Einstellungen ändern"
+      `Die Umgebungsvariable ${variable} legt das fest. Um es hier zu ändern, entferne die Variable und starte den Server neu.`
   },
+  administration: "Verwaltung",
+  notForRole: "Deine Rolle erlaubt diese Seite nicht",
   adminsOnly: "Nur Admins können diese Seite sehen",
   roles: { owner: "Inhaber", admin: "Admin", moderator: "Moderation" }
 }

@@ -38,12 +38,5 @@ export const moderation = {
   noPeople: "No accounts found",
   person: "View account",
   noLog: "No actions yet",
-  terminal: "An operator (command line)",
-  log: {
-    suspend: (who: string) => `${who} suspended`,
-    unsuspend: (who: string) => `${who} unsuspended`,
-    delete_post: (who: string) => `${who} deleted a post by`,
-    resolve: (who: string) => `${who} resolved a report about`,
-    reopen: (who: string) => `${who} reopened a report about`
-  }
+  terminal: "An operator (command line)"
 }

@@ -25,9 +25,10 @@ export const setup = {
     contact: "Contact address",
     contactHint: "Everybody can see this e-mail address.",
     fixed: (variable: string) =>
-      `The environment variable ${variable} sets this. To change it here, remove the variable and restart the server.`,
-    ownerOnly: "Only the owner of this server can change its settings"
+      `The environment variable ${variable} sets this. To change it here, remove the variable and restart the server.`
   },
+  administration: "Administration",
+  notForRole: "Your role does not allow this page",
   adminsOnly: "Only admins can see this page",
   roles: { owner: "Owner", admin: "Admin", moderator: "Moderator" }
 }

@@ -37,12 +37,5 @@ export const moderation = {
   noPeople: "No se encontró a nadie",
   person: "Ver la cuenta",
   noLog: "Aún no ha pasado nada",
-  terminal: "Alguien desde la consola",
-  log: {
-    suspend: (who: string) => `${who} suspendió a`,
-    unsuspend: (who: string) => `${who} levantó la suspensión de`,
-    delete_post: (who: string) => `${who} eliminó una publicación de`,
-    resolve: (who: string) => `${who} resolvió una denuncia sobre`,
-    reopen: (who: string) => `${who} reabrió una denuncia sobre`
-  }
+  terminal: "Alguien desde la consola"
 }

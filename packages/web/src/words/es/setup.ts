@@ -25,9 +25,10 @@ export const setup = {
     contact: "Dirección de contacto",
     contactHint: "Cualquiera puede ver esta dirección de correo.",
     fixed: (variable: string) =>
-      `Lo fija la variable de entorno ${variable}. Para cambiarlo aquí, quita la variable y reinicia el servidor.`,
-    ownerOnly: "Solo la persona propietaria de este servidor puede cambiar sus ajustes"
+      `Lo fija la variable de entorno ${variable}. Para cambiarlo aquí, quita la variable y reinicia el servidor.`
   },
+  administration: "Administración",
+  notForRole: "Tu rol no permite ver esta página",
   adminsOnly: "Solo la administración puede ver esta página",
   roles: { owner: "Propietario", admin: "Administración", moderator: "Moderación" }
 }

@@ -38,13 +38,5 @@ export const moderation: Words["moderation"] = {
   noPeople: "見つかりませんでした",
   person: "アカウントを見る",
   noLog: "操作履歴はまだありません",
-  terminal: "ターミナルの運営者",
-  // The account follows each text.
-  log: {
-    suspend: (who) => `${who}がアカウントを凍結:`,
-    unsuspend: (who) => `${who}がアカウントの凍結を解除:`,
-    delete_post: (who) => `${who}が投稿を削除:`,
-    resolve: (who) => `${who}が通報を解決済みに変更:`,
-    reopen: (who) => `${who}が通報を未解決に変更:`
-  }
+  terminal: "ターミナルの運営者"
 }

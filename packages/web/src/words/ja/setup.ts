@@ -24,9 +24,10 @@ export const setup = {
     contact: "連絡先アドレス",
     contactHint: "このメールアドレスはだれでも見られます。",
     fixed: (variable: string) =>
-      `環境変数 ${variable} で設定されています。ここで変更するには、変数を削除してサーバーを再起動してください。`,
-    ownerOnly: "サーバーの設定を変更できるのはオーナーだけです"
+      `環境変数 ${variable} で設定されています。ここで変更するには、変数を削除してサーバーを再起動してください。`
   },
+  administration: "管理",
+  notForRole: "あなたの役割ではこのページを表示できません",
   adminsOnly: "このページは管理者だけが見られます",
   roles: { owner: "オーナー", admin: "管理者", moderator: "モデレーター" }
 }

@@ -38,12 +38,5 @@ export const moderation: Words["moderation"] = {
   noPeople: "没有找到账号",
   person: "查看账号",
   noLog: "还没有操作记录",
-  terminal: "运维人员（命令行）",
-  log: {
-    suspend: (who) => `${who} 封禁了`,
-    unsuspend: (who) => `${who} 解封了`,
-    delete_post: (who) => `${who} 删除了一条帖子，作者是`,
-    resolve: (who) => `${who} 处理了一条举报，对象是`,
-    reopen: (who) => `${who} 重新打开了一条举报，对象是`
-  }
+  terminal: "运维人员（命令行）"
 }

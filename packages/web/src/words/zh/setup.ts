@@ -23,9 +23,10 @@ export const setup = {
     descriptionHint: "一两句话即可，访客和应用都能看到。",
     contact: "联系地址",
     contactHint: "所有人都能看到这个电子邮件地址。",
-    fixed: (variable: string) => `此项由环境变量 ${variable} 设定。如需在这里修改，请移除该变量并重启服务器。`,
-    ownerOnly: "只有服务器的所有者才能修改这些设置"
+    fixed: (variable: string) => `此项由环境变量 ${variable} 设定。如需在这里修改，请移除该变量并重启服务器。`
   },
+  administration: "管理",
+  notForRole: "你的角色无法查看此页面",
   adminsOnly: "只有管理员才能查看此页面",
   roles: { owner: "所有者", admin: "管理员", moderator: "版主" }
 }

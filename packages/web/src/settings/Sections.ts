@@ -1,0 +1,75 @@
+/** The sections of the settings. To add one, write its component and add it to `sections`. */
+import { type ComponentType, lazy } from "react"
+import { isOwner } from "../auth/Roles.ts"
+import type { Words } from "../words/Words.ts"
+import type { OwnAccount } from "./useOwnAccount.ts"
+
+export interface Section {
+  /** Its path is `/settings/NAME`. */
+  readonly name: string
+  readonly title: (words: Words) => string
+  /** One line that says what is in it. */
+  readonly hint: (words: Words) => string
+  readonly Content: ComponentType
+  /** For a section of the staff: whether a person's role allows it. The server checks each request, too. */
+  readonly may?: (own: OwnAccount | undefined) => boolean
+}
+
+/** In the order of the list. Each section's code loads when it is first opened. */
+export const sections: ReadonlyArray<Section> = [
+  {
+    name: "profile",
+    title: (words) => words.preferences.profile.title,
+    hint: (words) => words.preferences.profile.hint,
+    Content: lazy(() => import("./sections/Profile.tsx"))
+  },
+  {
+    name: "privacy",
+    title: (words) => words.preferences.privacy.title,
+    hint: (words) => words.preferences.privacy.hint,
+    Content: lazy(() => import("./sections/Privacy.tsx"))
+  },
+  {
+    name: "notifications",
+    title: (words) => words.preferences.notifications.title,
+    hint: (words) => words.preferences.notifications.short,
+    Content: lazy(() => import("./sections/Notifications.tsx"))
+  },
+  {
+    name: "filters",
+    title: (words) => words.preferences.filters.title,
+    hint: (words) => words.preferences.filters.hint,
+    Content: lazy(() => import("./sections/Filters.tsx"))
+  },
+  {
+    name: "mutes",
+    title: (words) => words.preferences.mutes.title,
+    hint: (words) => words.preferences.mutes.hint,
+    Content: lazy(() => import("./sections/Mutes.tsx"))
+  },
+  {
+    name: "blocks",
+    title: (words) => words.preferences.blocks.title,
+    hint: (words) => words.preferences.blocks.hint,
+    Content: lazy(() => import("./sections/Blocks.tsx"))
+  },
+  {
+    name: "appearance",
+    title: (words) => words.preferences.appearance.title,
+    hint: (words) => words.preferences.appearance.hint,
+    Content: lazy(() => import("./sections/Appearance.tsx"))
+  },
+  {
+    name: "account",
+    title: (words) => words.account.title,
+    hint: (words) => words.account.hint,
+    Content: lazy(() => import("./sections/Account.tsx"))
+  },
+  {
+    name: "server",
+    title: (words) => words.setup.server.title,
+    hint: (words) => words.setup.server.hint,
+    Content: lazy(() => import("./sections/Server.tsx")),
+    may: isOwner
+  }
+]

@@ -1,0 +1,2 @@
+/** Texts about charts, and the review of trends. */
+export const insights = {}

@@ -1,0 +1,2 @@
+/** Texts about second factors, passkeys and single sign-on. */
+export const secondFactor = {}

@@ -1,0 +1,2 @@
+/** Texts about the ranked timeline. */
+export const forYou = {}

@@ -1,0 +1,2 @@
+/** Texts about roles, sanctions and appeals. */
+export const sanctions = {}

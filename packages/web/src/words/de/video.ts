@@ -1,0 +1,2 @@
+/** Texts about video and audio. */
+export const video = {}

@@ -1,0 +1,2 @@
+/** Texts about push notifications. */
+export const push = {}

@@ -1,0 +1,2 @@
+/** Texts about rules, policies, announcements and custom emoji. */
+export const community = {}

@@ -1,0 +1,2 @@
+/** Texts about quotes. */
+export const quotes = {}

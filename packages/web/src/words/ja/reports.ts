@@ -1,0 +1,2 @@
+/** Texts about the handling of reports, and keyword rules. */
+export const reports = {}
