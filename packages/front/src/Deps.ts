@@ -8,6 +8,7 @@ import type { AccountStore } from "@rookery/store/accounts/AccountStore"
 import type { FollowStore } from "@rookery/store/relations/FollowStore"
 import type { ActorCalls } from "./ActorCalls.ts"
 import type { Overload } from "./admission/Overload.ts"
+import type { WatchedTables } from "./cache/WatchedTables.ts"
 import type { RemoteProfiles } from "./features/accounts/FeaturedProfiles.ts"
 import type { Registry } from "./features/auth/Registry.ts"
 import type { Tokens } from "./features/auth/Tokens.ts"
@@ -21,6 +22,7 @@ import type { FrontSettings } from "./Settings.ts"
 export interface Deps {
   readonly settings: FrontSettings
   readonly overload: Overload
+  readonly tables: WatchedTables
   readonly bus: Bus["Service"]
   readonly directory: ShardDirectory
   readonly calls: ActorCalls

@@ -18,6 +18,7 @@ import * as Overload from "./admission/Overload.ts"
 import * as Peers from "./admission/Peers.ts"
 import * as Throttle from "./admission/Throttle.ts"
 import * as Invalidations from "./cache/Invalidations.ts"
+import * as WatchedTables from "./cache/WatchedTables.ts"
 import type { Deps } from "./Deps.ts"
 import * as AllFeatures from "./features/AllFeatures.ts"
 import * as Tokens from "./features/auth/Tokens.ts"
@@ -43,7 +44,12 @@ import * as ViewerStates from "./read/ViewerStates.ts"
 import type { FrontSettings } from "./Settings.ts"
 
 /** Makes the parts that features share. */
-const makeDeps = (settings: FrontSettings, others: OtherDatacenters, overload: Overload.Overload) =>
+const makeDeps = (
+  settings: FrontSettings,
+  others: OtherDatacenters,
+  overload: Overload.Overload,
+  tables: WatchedTables.WatchedTables
+) =>
   Effect.gen(function*() {
     const { registry, remotePosts, remoteProfiles } = others
     const { limits } = settings
@@ -60,6 +66,7 @@ const makeDeps = (settings: FrontSettings, others: OtherDatacenters, overload: O
     const deps: Deps = {
       settings,
       overload,
+      tables,
       bus: yield* Bus,
       directory,
       calls,
@@ -109,12 +116,14 @@ export const serve = (
     const draining = { value: false }
     const { forwarder } = others
     const overload = yield* Overload.make(settings.limits.requestWaitMillisMax, levelsByHand)
+    const tables = yield* WatchedTables.start(yield* InstanceStore)
     const instance = yield* Instance.start(
       { ...settings, ...others.settings },
       yield* InstanceStore,
-      others.instances ?? OtherInstances.none
+      others.instances ?? OtherInstances.none,
+      tables
     )
-    const deps = yield* makeDeps(instance.settings, others, overload)
+    const deps = yield* makeDeps(instance.settings, others, overload, tables)
     const features = yield* AllFeatures.make(deps, { instance, web, isDraining: () => draining.value })
     const { limits, trustedProxies = [] } = settings
     const addressOf = ClientAddress.make(trustedProxies)

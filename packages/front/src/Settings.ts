@@ -2,6 +2,7 @@
 
 import type { RequestLimits } from "@rookery/domain/admission/RequestLimits"
 import type * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
+import * as Options from "@rookery/domain/instance/Options"
 import * as Limits from "@rookery/domain/Limits"
 import type { Bounds } from "./admission/FairQueue.ts"
 import type { MailSettings } from "./features/mail/Smtp.ts"
@@ -29,6 +30,8 @@ export interface FrontSettings extends Addresses {
   readonly contactEmail: string
   /** Those of the three that the owner cannot change, each with the environment variable that sets it. */
   readonly fixedBy?: Readonly<Partial<Record<InstanceSettings.Name, string>>>
+  /** Returns the owner's options as they are now. Read them with `optionsOf`. */
+  readonly options?: () => Options.Options
   readonly registrationsOpen: boolean
   /** Usernames that nobody may choose, in any form. The default list is in domain/accounts/Usernames.ts. */
   readonly reservedUsernames?: ReadonlyArray<string>
@@ -248,3 +251,6 @@ export const defaultLimits: FrontLimits = {
   codeMillis: 600_000,
   scheduleLeadMillis: Limits.scheduleLeadMillis
 }
+
+export const optionsOf = (settings: Pick<FrontSettings, "options">): Options.Options =>
+  settings.options?.() ?? Options.defaults

@@ -11,6 +11,9 @@ const noAnswer = Effect.fail(new ApiError({ status: 503, error: "No store is her
 /** Stands for every store and shared part. Each of its methods fails. */
 const standIn = new Proxy({}, { get: () => () => noAnswer }) as never
 
+/** Stands for a table in memory. */
+const watched = { current: () => standIn, reload: Effect.void }
+
 /** Runs `effect` with a stand-in for each service that it turns out to require, so that no list of stores is needed. */
 const runWithStandIns = <A>(effect: Effect.Effect<A, never, unknown>, keys: ReadonlyArray<string> = []): A => {
   const services = Context.makeUnsafe<unknown>(new Map(keys.map((key) => [key, standIn])))
@@ -30,6 +33,7 @@ export const make = (
   const deps = {
     settings,
     overload: standIn,
+    tables: { watch: () => Effect.succeed(watched) },
     bus: standIn,
     directory: standIn,
     calls: standIn,

@@ -21,6 +21,7 @@ import * as RemoteSearchText from "../posts/RemoteSearchText.ts"
 import * as Votes from "../posts/Votes.ts"
 import * as RemoteFollowees from "../profiles/RemoteFollowees.ts"
 import * as CopyAnswers from "../rejoin/CopyAnswers.ts"
+import * as TableReplication from "../tables/TableReplication.ts"
 import { others, remoteOwnerOf } from "../Topology.ts"
 import * as Applier from "./Applier.ts"
 import * as ApplyListener from "./ApplyListener.ts"
@@ -87,6 +88,7 @@ const start = ({ publicTimelines, wake }: ReplicationRunner, context: GossipCont
     yield* RemoteFollowees.answer(context, yield* GraphStore)
     yield* CopyAnswers.start(context)
     yield* Moves.serve(context)
+    yield* TableReplication.start(context)
     yield* Shipper.start(context, due)
     yield* Effect.forEach(others(context), (origin) => Applier.start(context, origin, { listener, askPosts }), {
       discard: true

@@ -5,7 +5,14 @@ export const categories = ["other", "spam", "legal", "violation"] as const
 export type ReportCategory = (typeof categories)[number]
 
 /** Names of the actions in the moderation log. */
-export const actions = ["suspend", "unsuspend", "delete_post", "resolve", "reopen"] as const
+export const actions = [
+  "suspend",
+  "unsuspend",
+  "delete_post",
+  "resolve",
+  "reopen",
+  "change_settings"
+] as const
 export type ModerationAction = (typeof actions)[number]
 
 /** Most characters of a report's comment, and of a moderator's reason. */

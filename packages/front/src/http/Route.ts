@@ -1,4 +1,5 @@
 /** A route of the API, and the request that its handler gets. */
+import type { Role } from "@rookery/domain/accounts/Roles"
 import type { RouteClass } from "@rookery/domain/admission/RequestLimits"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { Effect } from "effect"
@@ -57,6 +58,8 @@ export interface Route {
   /** Path with segments that begin with `:` as parameters. */
   readonly pattern: string
   readonly access: Access
+  /** The lowest role that the handler accepts, for a route of the staff. */
+  readonly role?: Role
   readonly handle: Handler
   /**
    * Names of files that a multipart body may contain. The token must then be in the headers or the query, since we

@@ -41,6 +41,7 @@ import accountMoves from "./migrations/0053_account_moves.ts"
 import scripts from "./migrations/0054_scripts.ts"
 import owner from "./migrations/0055_owner.ts"
 import optionalContent from "./migrations/0056_optional_content.ts"
+import replicatedTables from "./migrations/0057_replicated_tables.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -83,7 +84,8 @@ const migrations = {
   "0053_account_moves": accountMoves,
   "0054_scripts": scripts,
   "0055_owner": owner,
-  "0056_optional_content": optionalContent
+  "0056_optional_content": optionalContent,
+  "0057_replicated_tables": replicatedTables
 }
 
 const table = "rookery_migrations"

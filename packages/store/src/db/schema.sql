@@ -473,18 +473,19 @@ CREATE INDEX media_of_account ON media USING btree (account, expires_at);
 CREATE INDEX media_of_post ON media USING btree (post_id) WHERE post_id IS NOT NULL;
 
 CREATE TABLE moderation_log (
-  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  id bigint DEFAULT global_id() NOT NULL,
   at timestamp with time zone DEFAULT now() NOT NULL,
   actor bigint,
   action text NOT NULL,
-  account bigint NOT NULL,
+  account bigint,
   post_id bigint,
   report bigint,
-  reason text NOT NULL
+  reason text NOT NULL,
+  subject text DEFAULT ''::text NOT NULL
 );
-ALTER TABLE moderation_log ADD CONSTRAINT moderation_log_action_check CHECK ((action = ANY (ARRAY['suspend'::text, 'unsuspend'::text, 'delete_post'::text, 'resolve'::text, 'reopen'::text])));
 ALTER TABLE moderation_log ADD CONSTRAINT moderation_log_pkey PRIMARY KEY (id);
 CREATE INDEX moderation_log_of_account ON moderation_log USING btree (account, id DESC);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON moderation_log DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
 CREATE TABLE mutes (
   account bigint NOT NULL,
@@ -880,6 +881,30 @@ CREATE TABLE remote_likes (
 ALTER TABLE remote_likes ADD CONSTRAINT remote_likes_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX remote_likes_bucket ON remote_likes USING btree (bucket);
 
+CREATE TABLE replicated_cursors (
+  datacenter smallint NOT NULL,
+  table_name text NOT NULL,
+  "position" bigint NOT NULL
+);
+ALTER TABLE replicated_cursors ADD CONSTRAINT replicated_cursors_pkey PRIMARY KEY (datacenter, table_name);
+
+CREATE TABLE replicated_rows (
+  table_name text NOT NULL,
+  key jsonb NOT NULL,
+  changed_at bigint NOT NULL,
+  origin smallint NOT NULL,
+  "position" bigint NOT NULL
+);
+ALTER TABLE replicated_rows ADD CONSTRAINT replicated_rows_pkey PRIMARY KEY (table_name, key);
+CREATE INDEX replicated_rows_position ON replicated_rows USING btree (table_name, "position");
+
+CREATE TABLE replicated_tables (
+  name text NOT NULL,
+  key_columns text[] NOT NULL,
+  "position" bigint NOT NULL
+);
+ALTER TABLE replicated_tables ADD CONSTRAINT replicated_tables_pkey PRIMARY KEY (name);
+
 CREATE TABLE reports (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   reporter bigint,
@@ -957,6 +982,13 @@ CREATE TABLE search_reindex (
 );
 ALTER TABLE search_reindex ADD CONSTRAINT search_reindex_pkey PRIMARY KEY (subject);
 
+CREATE TABLE server_options (
+  name text NOT NULL,
+  value jsonb NOT NULL
+);
+ALTER TABLE server_options ADD CONSTRAINT server_options_pkey PRIMARY KEY (name);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON server_options DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('name');
+
 CREATE TABLE setup_links (
   key_hash text NOT NULL,
   expires_at timestamp with time zone NOT NULL,
@@ -1025,7 +1057,16 @@ CREATE TABLE write_keys (
 ALTER TABLE write_keys ADD CONSTRAINT write_keys_pkey PRIMARY KEY (account, key);
 CREATE INDEX write_keys_age ON write_keys USING btree (post_id);
 
+CREATE SEQUENCE global_ids AS bigint INCREMENT 1 MINVALUE 1 MAXVALUE 9223372036854775807;
+
 CREATE SEQUENCE gossip_versions AS bigint INCREMENT 1 MINVALUE 1 MAXVALUE 9223372036854775807;
+
+CREATE FUNCTION global_id()
+ RETURNS bigint
+ LANGUAGE sql
+AS $function$
+   SELECT ((floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint - 1735689600000) << 22)
+     | (own_datacenter()::bigint << 16) | (nextval('global_ids') & 65535) $function$;
 
 CREATE FUNCTION gossip_account(a accounts)
  RETURNS jsonb
@@ -1677,6 +1718,12 @@ AS $function$
      RETURN NULL;
    END $function$;
 
+CREATE FUNCTION own_datacenter()
+ RETURNS smallint
+ LANGUAGE sql
+ STABLE
+AS $function$SELECT coalesce((SELECT number FROM gossip_datacenters WHERE own), 0::smallint)$function$;
+
 CREATE FUNCTION parts_edited()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -1749,6 +1796,71 @@ BEGIN
     SELECT DISTINCT (m->>'id')::bigint, NEW.author, NEW.id FROM jsonb_array_elements(NEW.mentions) m ON CONFLICT DO NOTHING;
   END IF;
   RETURN NULL;
+END $function$;
+
+CREATE FUNCTION replicate_table(of_table text)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  id regclass := quote_ident(of_table);
+  columns text[] := ARRAY(
+    SELECT attname FROM pg_index JOIN pg_attribute ON attrelid = indrelid AND attnum = ANY (indkey)
+    WHERE indrelid = id AND indisprimary ORDER BY attnum);
+BEGIN
+  IF columns = '{}' OR EXISTS (SELECT FROM pg_attribute WHERE attrelid = id AND attname = ANY (columns)
+      AND (attidentity <> '' OR atttypid = 'timestamptz'::regtype)) THEN
+    RAISE EXCEPTION '% needs a primary key without identity columns and times', of_table;
+  END IF;
+  IF EXISTS (SELECT FROM pg_index WHERE indrelid = id AND indisunique AND NOT indisprimary)
+      OR EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND conrelid = id) THEN
+    RAISE EXCEPTION '% must have no foreign key and no second unique index', of_table;
+  END IF;
+  INSERT INTO replicated_tables VALUES (of_table, columns, 0);
+  EXECUTE format('CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR UPDATE OR DELETE ON %I
+    DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed(%s)',
+    of_table, (SELECT string_agg(quote_literal(c), ', ') FROM unnest(columns) c));
+  EXECUTE format('INSERT INTO replicated_rows
+    SELECT $1, (SELECT jsonb_object_agg(c, to_jsonb(t) -> c) FROM unnest($2) c), 0, own_datacenter(), row_number() OVER ()
+    FROM %I t', of_table) USING of_table, columns;
+  UPDATE replicated_tables SET position = (SELECT count(*) FROM replicated_rows WHERE table_name = of_table)
+  WHERE name = of_table;
+END $function$;
+
+CREATE FUNCTION replicated_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  version jsonb;
+BEGIN
+  IF current_setting('rookery.applying', true) = TG_TABLE_NAME OR to_jsonb(OLD) = to_jsonb(NEW) THEN RETURN NULL; END IF;
+  IF octet_length(to_jsonb(NEW)::text) > 250000 THEN
+    RAISE EXCEPTION 'a row of % is too large to replicate', TG_TABLE_NAME;
+  END IF;
+  FOR version IN
+    SELECT DISTINCT (SELECT jsonb_object_agg(c, whole -> c) FROM unnest(TG_ARGV) c)
+    FROM (VALUES (to_jsonb(OLD)), (to_jsonb(NEW))) v (whole) WHERE whole IS NOT NULL
+  LOOP
+    PERFORM replicated_record(TG_TABLE_NAME, version, NULL, own_datacenter());
+  END LOOP;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION replicated_record(of_table text, row_key jsonb, stamp bigint, source smallint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  micros bigint := extract(epoch FROM clock_timestamp()) * 1000000;
+  next_position bigint;
+BEGIN
+  PERFORM pg_advisory_xact_lock(1919905643, 57);
+  UPDATE replicated_tables SET position = greatest(position + 1, micros) WHERE name = of_table
+  RETURNING position INTO next_position;
+  INSERT INTO replicated_rows AS r VALUES (of_table, row_key, coalesce(stamp, micros), source, next_position)
+  ON CONFLICT (table_name, key) DO UPDATE SET
+    changed_at = coalesce(stamp, greatest(micros, r.changed_at + 1)), origin = source, position = next_position;
 END $function$;
 
 CREATE FUNCTION search_form(word text)

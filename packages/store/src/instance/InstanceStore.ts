@@ -2,7 +2,9 @@
 import type { Role } from "@rookery/domain/accounts/Roles"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { InstanceSettings, Name } from "@rookery/domain/instance/InstanceSettings"
+import type { Options } from "@rookery/domain/instance/Options"
 import { Context, type Effect } from "effect"
+import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import type { StoreError } from "../StoreError.ts"
 
 /** What an owner has saved. Null for a value that was never saved. */
@@ -16,8 +18,16 @@ export type Reservation = "Reserved" | "Busy" | "Invalid"
 
 export class InstanceStore extends Context.Service<InstanceStore, {
   readonly settings: Effect.Effect<SavedSettings | undefined, StoreError>
-  /** Missing values stay as they are. */
-  readonly saveSettings: (change: Partial<InstanceSettings>) => Effect.Effect<void, StoreError>
+  /** The options that were ever saved, by name. */
+  readonly options: Effect.Effect<Readonly<Record<string, unknown>>, StoreError>
+  /** Saves an owner's changes and logs them, in one transaction. Missing values stay as they are. */
+  readonly change: (
+    settings: Partial<InstanceSettings>,
+    options: Partial<Options>,
+    audit: AuditInfo
+  ) => Effect.Effect<void, StoreError>
+  /** For each replicated table, a number that changes with every commit to it. */
+  readonly tablePositions: Effect.Effect<ReadonlyMap<string, bigint>, StoreError>
   /** Stores the settings of another datacenter, if they are newer. */
   readonly adoptSettings: (settings: SavedSettings) => Effect.Effect<void, StoreError>
   /** Whether an account of this datacenter is an owner. */

@@ -2,9 +2,12 @@
 import * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { InstanceSettings } from "@rookery/domain/instance/InstanceSettings"
+import type { Options } from "@rookery/domain/instance/Options"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { operation } from "../db/Statement.ts"
+import * as ModerationLog from "../moderation/ModerationLog.ts"
+import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import * as DoctorKey from "./DoctorKey.ts"
 import type { InstanceStore, Reservation, SavedSettings } from "./InstanceStore.ts"
 
@@ -35,6 +38,29 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Servic
         description = coalesce(excluded.description, s.description),
         contact_email = coalesce(excluded.contact_email, s.contact_email),
         changed_at = greatest(excluded.changed_at, s.changed_at + interval '1 millisecond')`)
+
+  const options = Effect.map(
+    sql<{ name: string; value: string }>`SELECT name, value::text FROM server_options`,
+    (rows) => Object.fromEntries(rows.map(({ name, value }) => [name, JSON.parse(value) as unknown]))
+  )
+
+  const saveChanges = Effect.fnUntraced(
+    function*(texts: Partial<InstanceSettings>, chosen: Partial<Options>, audit: AuditInfo) {
+      const names = Object.keys(texts)
+      if (names.length > 0) yield* saveSettings(texts)
+      const changed = yield* sql<{ text: string }>`
+        INSERT INTO server_options AS o SELECT * FROM jsonb_each(${JSON.stringify(chosen)}::text::jsonb)
+        ON CONFLICT (name) DO UPDATE SET value = excluded.value WHERE o.value <> excluded.value
+        RETURNING name || ' = ' || value::text AS text`
+      const subject = [...names, ...changed.map(({ text }) => text)].join(", ")
+      if (subject !== "") yield* ModerationLog.record(sql, audit, "change_settings", { subject })
+    }
+  )
+
+  const tablePositions = Effect.map(
+    sql<{ name: string; position: bigint }>`SELECT name, position FROM replicated_tables`,
+    (rows) => new Map(rows.map(({ name, position }) => [name, position]))
+  )
 
   // Between changes of the same millisecond, all datacenters choose the same one.
   const adoptSettings = ({ changedAt, contactEmail, description, title }: SavedSettings) =>
@@ -84,7 +110,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Servic
 
   return {
     settings: operation("InstanceStore.settings", settings),
-    saveSettings: (change) => operation("InstanceStore.saveSettings", saveSettings(change)),
+    options: operation("InstanceStore.options", options),
+    change: (texts, chosen, audit) =>
+      operation("InstanceStore.change", sql.withTransaction(saveChanges(texts, chosen, audit))),
+    tablePositions: operation("InstanceStore.tablePositions", tablePositions),
     adoptSettings: (other) => operation("InstanceStore.adoptSettings", adoptSettings(other)),
     hasOwner: operation("InstanceStore.hasOwner", hasOwner),
     setRole: (account, role) => inTurn("InstanceStore.setRole", Effect.asVoid(setRole(account, role))),

@@ -51,7 +51,10 @@ export interface LogEntry {
   readonly at: number
   readonly by: AccountId | null
   readonly action: ModerationAction
-  readonly account: AccountId
+  /** Null for an action that concerns no account. */
+  readonly account: AccountId | null
+  /** What else the action concerns, such as a domain or the names of settings. It may be empty. */
+  readonly subject: string
   readonly post: PostId | null
   readonly report: bigint | null
   readonly reason: string

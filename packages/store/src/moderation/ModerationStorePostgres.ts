@@ -134,7 +134,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
     account: AccountId | undefined,
     query: CursorQuery
   ) => sql<Omit<LogEntry, "at" | "post"> & { readonly at: Date; readonly post: PostId | null }>`
-      SELECT l.id, l.at, l.actor AS by, l.action, l.account, l.post_id AS post, l.report, l.reason FROM moderation_log l
+      SELECT l.id, l.at, l.actor AS by, l.action, l.account, l.subject, l.post_id AS post, l.report, l.reason
+      FROM moderation_log l
       WHERE ${account === undefined ? sql`true` : sql`l.account = ${account}`} AND ${pageBy(sql, "l.id", query)}`
 
   return {

@@ -16,7 +16,7 @@ layer(Database.layer, { excludeTestServices: true })("InstanceStore", (it) => {
       }
       assert.deepStrictEqual(yield* store.settings, from("c", changedAt))
 
-      yield* store.saveSettings({ description: "Own" })
+      yield* store.change({ description: "Own" }, {}, { by: null, reason: "" })
       yield* store.adoptSettings(from("c", changedAt))
       assert.deepStrictEqual(yield* store.settings, { ...from("c", changedAt + 1), description: "Own" })
     }))

@@ -1,16 +1,18 @@
-/** Lets the owner read and change the server's name, description and contact address. */
+/** Lets the owner read and change the server's name, description, contact address and options. */
 import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
+import * as Options from "@rookery/domain/instance/Options"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Route } from "../../http/Route.ts"
+import { optionsOf } from "../../Settings.ts"
 import type { Detail } from "../auth/passwords/NewPassword.ts"
 import { forRole } from "../moderation/AdminAccess.ts"
 import type { Instance } from "./Instance.ts"
 import { contactOf } from "./InstanceJson.ts"
-import { fieldNames, read } from "./SettingsInput.ts"
+import { fieldNames, read, readOptions } from "./SettingsInput.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
   readonly instance: Instance
@@ -22,7 +24,8 @@ const decode = Input.decoder(Schema.Struct({
   contact_email: Schema.optionalKey(Input.Text)
 }))
 
-const answer = "`{title, description, contact_email, fixed_by}`. `fixed_by` has the same three fields: " +
+const answer =
+  "`{title, description, contact_email, fixed_by}` and the options. `fixed_by` has the first three fields: " +
   "the name of the environment variable that sets the value, or null"
 
 /** Reads the database first: another front may have saved a change a moment ago. */
@@ -32,6 +35,7 @@ const shown = ({ instance, settings }: Needs) =>
       title: settings.title,
       description: settings.description,
       contact_email: contactOf(settings),
+      ...optionsOf(settings),
       fixed_by: Object.fromEntries(
         InstanceSettings.names.map((name) => [fieldNames[name], settings.fixedBy?.[name] ?? null])
       )
@@ -48,10 +52,11 @@ const update = (deps: Needs) =>
     fields: {
       title: `The server's name, at most ${InstanceSettings.lengthMax.title} characters`,
       description: `What it is for, at most ${InstanceSettings.lengthMax.description} characters`,
-      contact_email: "A public e-mail address of the people who run it"
+      contact_email: "A public e-mail address of the people who run it",
+      ...Object.fromEntries(Options.names.map((name) => [name, Options.definitions[name].doc]))
     },
     answer: `${answer}. Status 422 names what is wrong in \`details\`, also a value that the environment sets`
-  }, (request) =>
+  }, (request, me) =>
     Effect.gen(function*() {
       const input = yield* decode(request.fields)
       const { change, problems } = read((name) => input[fieldNames[name]])
@@ -59,12 +64,16 @@ const update = (deps: Needs) =>
         const variable = deps.settings.fixedBy?.[name]
         return variable === undefined || change[name] === undefined ? [] : [{ name, detail: fixed(variable) }]
       })
-      const refused = [...problems, ...overridden].map(({ detail, name }) => [fieldNames[name], [detail]] as const)
+      const options = readOptions(request.fields)
+      const refused = [
+        ...[...problems, ...overridden].map(({ detail, name }) => [fieldNames[name], [detail]] as const),
+        ...options.problems.map(({ detail, name }) => [name, [detail]] as const)
+      ]
       if (refused.length > 0) {
         const sentences = refused.map(([field, [{ description }]]) => `${field} ${description}`)
         return yield* Effect.fail(invalid(`Validation failed: ${sentences.join(", ")}`, Object.fromEntries(refused)))
       }
-      yield* deps.instance.store.saveSettings(change)
+      yield* deps.instance.store.change(change, options.change, { by: me.id, reason: "" })
       return yield* shown(deps)
     }))
 

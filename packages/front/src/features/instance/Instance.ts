@@ -1,12 +1,14 @@
 /**
- * The server's name, description and contact address, as they are now. An environment variable that is set wins, then
- * what the owner has saved, then the default. Each front reads the saved values regularly, so a change needs no restart
- * and no message that could get lost.
+ * The server's name, description, contact address and options, as they are now. An environment variable that is set
+ * wins, then what the owner has saved, then the default. Each front reads the saved values regularly, so a change needs
+ * no restart and no message that could get lost.
  */
 import type * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
+import * as Options from "@rookery/domain/instance/Options"
 import type { InstanceStore, SavedSettings } from "@rookery/store/instance/InstanceStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schedule, type Scope } from "effect"
+import type { WatchedTables } from "../../cache/WatchedTables.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import type { OtherInstances } from "./OtherInstances.ts"
 
@@ -36,14 +38,17 @@ const orWarn = (step: Effect.Effect<void, StoreError>): Effect.Effect<void> =>
 export const start = (
   configured: FrontSettings,
   store: InstanceStore["Service"],
-  others: OtherInstances
+  others: OtherInstances,
+  tables: WatchedTables
 ): Effect.Effect<Instance, never, Scope.Scope> =>
   Effect.gen(function*() {
+    const options = yield* tables.watch(["server_options"], Effect.map(store.options, Options.ofStored))
     let saved: SavedSettings | undefined
     const current = (name: InstanceSettings.Name): string =>
       configured.fixedBy?.[name] === undefined ? saved?.[name] ?? configured[name] : configured[name]
     const settings: FrontSettings = {
       ...configured,
+      options: options.current,
       get title() {
         return current("title")
       },
@@ -67,5 +72,11 @@ export const start = (
     yield* orWarn(reload)
     yield* Effect.forkScoped(Effect.schedule(orWarn(reload), Schedule.spaced(reloadInterval)))
     yield* Effect.forkScoped(Effect.repeat(orWarn(exchange), Schedule.spaced(exchangeInterval)))
-    return { settings, changedAt: () => saved?.changedAt, reload, store, others }
+    return {
+      settings,
+      changedAt: () => saved?.changedAt,
+      reload: Effect.andThen(reload, options.reload),
+      store,
+      others
+    }
   })

@@ -1,5 +1,7 @@
 /** Reads and checks the server's settings, from the set-up page and from the API. */
 import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
+import * as Options from "@rookery/domain/instance/Options"
+import type { Fields } from "../../http/input/Fields.ts"
 import { blank, type Detail } from "../auth/passwords/NewPassword.ts"
 
 /** The names in forms and in the API. */
@@ -30,5 +32,21 @@ export const read = (typedFor: (name: InstanceSettings.Name) => string | undefin
     const problem = InstanceSettings.problemOf(name, value)
     return problem === undefined ? [] : [{ name, detail: detailOf(name, problem) }]
   })
+  return { change: Object.fromEntries(values), problems }
+}
+
+export interface OptionsInput {
+  readonly change: Partial<Options.Options>
+  readonly problems: ReadonlyArray<{ readonly name: Options.Name; readonly detail: Detail }>
+}
+
+export const readOptions = (fields: Fields): OptionsInput => {
+  const values = Options.names.filter((name) => fields[name] !== undefined).map((name) =>
+    [name, Options.definitions[name].read(fields[name])] as const
+  )
+  const problems = values.filter(([, value]) => value === undefined).map(([name]) => ({
+    name,
+    detail: { error: "ERR_INVALID", description: `must be ${Options.definitions[name].allowed}` }
+  }))
   return { change: Object.fromEntries(values), problems }
 }

@@ -15,9 +15,26 @@ type Handle = (request: Request, me: Account, role: Roles.Role) => ReturnType<Ha
 export const notAllowed = forbidden("This action is not allowed")
 
 /**
- * Makes routes for a role and those above it. They also need a scope. Each call reads the account's role from the
- * database. They are `core`, since the staff is needed most while many people come.
+ * Makes routes for a role and those above it, at any path. They also need a scope. Each call reads the account's role
+ * from the database. They are `core`, since the staff is needed most while many people come.
  */
+export const staffRoute = (
+  deps: Pick<Deps, "accounts">,
+  needed: Roles.Role,
+  method: Route["method"],
+  path: string,
+  scope: string,
+  handle: Handle
+): Route => ({
+  ...core(personal(method, path, scope, (request, me) =>
+    Effect.flatMap(deps.accounts.byIds([me.id]), ([row]) => {
+      const role = row === undefined ? "none" : Roles.of(row)
+      return Roles.isAtLeast(role, needed) ? handle(request, me, role) : Effect.fail(notAllowed)
+    }))),
+  role: needed
+})
+
+/** Makes Rookery's own routes for the staff, below `/api/x/admin/`. */
 export const forRole =
   (needed: Roles.Role) =>
   (
@@ -27,20 +44,7 @@ export const forRole =
     scope: string,
     doc: RouteDoc,
     handle: Handle
-  ): Route =>
-    core(documented(
-      personal(
-        method,
-        `/api/x/admin/${pattern}`,
-        scope,
-        (request, me) =>
-          Effect.flatMap(deps.accounts.byIds([me.id]), ([row]) => {
-            const role = row === undefined ? "none" : Roles.of(row)
-            return Roles.isAtLeast(role, needed) ? handle(request, me, role) : Effect.fail(notAllowed)
-          })
-      ),
-      doc
-    ))
+  ): Route => documented(staffRoute(deps, needed, method, `/api/x/admin/${pattern}`, scope, handle), doc)
 
 export const administrative = forRole("admin")
 

@@ -113,7 +113,8 @@ const logEntity = (entry: LogEntry) => ({
   at: new Date(entry.at).toISOString(),
   by: entry.by === null ? null : String(entry.by),
   action: entry.action,
-  account_id: String(entry.account),
+  account_id: entry.account === null ? null : String(entry.account),
+  subject: entry.subject,
   post_id: entry.post === null ? null : String(entry.post),
   report_id: entry.report === null ? null : String(entry.report),
   reason: entry.reason
@@ -127,7 +128,7 @@ const log = (deps: Needs) =>
       max_id: "Only entries below this id; `since_id`, `min_id` and `limit` work as everywhere"
     },
     answer:
-      "A list of `{id, at, by, action, account_id, post_id, report_id, reason}`; `by` is null for an operator at the terminal"
+      "A list of `{id, at, by, action, account_id, subject, post_id, report_id, reason}`; `by` is null for an operator at the terminal"
   }, (request) =>
     Effect.gen(function*() {
       const { account_id, ...paging } = yield* decodeFilter(request.fields)

@@ -2,6 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { Role } from "@rookery/domain/accounts/Roles"
 import { AccountId } from "@rookery/domain/ids/Ids"
+import { defaults as defaultOptions } from "@rookery/domain/instance/Options"
 import { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -156,6 +157,7 @@ describe("the server's settings", () => {
         yield* eventually(described(fixed), ({ description }) => description === server.description)
         assert.deepStrictEqual(yield* fixed.ok("GET", "/api/x/admin/settings", { token }), {
           ...server,
+          ...defaultOptions,
           title: "Fixed",
           fixed_by: { title: "INSTANCE_TITLE", description: null, contact_email: null }
         })

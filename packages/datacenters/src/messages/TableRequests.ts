@@ -1,0 +1,28 @@
+/** Requests with which a datacenter copies the replicated tables of another. */
+import { Schema } from "effect"
+import { Id, kind } from "./JsonMessage.ts"
+
+const Name = Schema.String.check(Schema.isMaxLength(63))
+
+export const rowsMax = 200
+
+/** `key` and `row` are JSON texts that only Postgres parses, since their numbers may exceed 2^53. */
+const Version = Schema.Struct({
+  key: Schema.String,
+  /** Null if the row was deleted. */
+  row: Schema.NullOr(Schema.String),
+  changedAt: Id,
+  origin: Schema.Int,
+  position: Id
+})
+export type Version = typeof Version.Type
+
+/** Asks for the position of the newest change of each table. */
+export const positions = kind("table-positions", {}, { positions: Schema.Record(Schema.String, Id) })
+
+/** Asks for the rows that have changed after a position, oldest change first. */
+export const changes = kind(
+  "table-changes",
+  { table: Name, after: Id },
+  { versions: Schema.Array(Version).check(Schema.isMaxLength(rowsMax)) }
+)

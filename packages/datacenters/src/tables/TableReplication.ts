@@ -1,0 +1,53 @@
+/** Copies the replicated tables of the other datacenters, and answers theirs (docs/replicated-tables.md). */
+import { Effect } from "effect"
+import * as Supervised from "../gossip/Supervised.ts"
+import { answer, ask } from "../links/DatacenterCalls.ts"
+import * as TableRequests from "../messages/TableRequests.ts"
+import * as Topology from "../Topology.ts"
+import * as TableRows from "./TableRows.ts"
+
+const idleMillis = 1_000
+
+/**
+ * Copies one page of each table that has changed in a datacenter, and returns the pause until the next round. A table
+ * that fails does not hold up the others.
+ */
+const round = (topology: Topology.Linked, rows: TableRows.TableRows, from: number) =>
+  Effect.gen(function*() {
+    const { positions } = yield* ask(topology, from, TableRequests.positions, {})
+    const behind = (yield* rows.cursors(from)).filter(({ name, position }) =>
+      BigInt(positions[name] ?? 0) > BigInt(position)
+    )
+    const results = yield* Effect.forEach(
+      behind,
+      ({ name, position }) =>
+        ask(topology, from, TableRequests.changes, { table: name, after: position }).pipe(
+          Effect.flatMap(({ versions }) => rows.apply(from, name, versions)),
+          Effect.exit
+        )
+    )
+    yield* Effect.all(results, { discard: true })
+    return behind.length > 0 ? 0 : idleMillis
+  }).pipe(
+    // The metrics of the links show a datacenter that is away. One of an earlier version does not answer either.
+    Effect.catchTag("DatacenterUnreachable", () => Effect.succeed(idleMillis))
+  )
+
+/** Runs until the scope closes. */
+export const start = (topology: Topology.Linked) =>
+  Effect.gen(function*() {
+    const rows = yield* TableRows.make
+    yield* answer(topology, TableRequests.positions, () => Effect.map(rows.positions, (positions) => ({ positions })))
+    yield* answer(
+      topology,
+      TableRequests.changes,
+      ({ after, table }) => Effect.map(rows.changes(table, after), (versions) => ({ versions }))
+    )
+    for (const from of Topology.others(topology)) {
+      const name = Topology.nameOf(topology, from)
+      yield* Supervised.singleton(
+        `tables-${name}`,
+        Supervised.forever(`copying the tables of ${name}`, round(topology, rows, from))
+      )
+    }
+  })

@@ -1,0 +1,119 @@
+/** Reads and applies the changes of replicated tables. The migration `0057_replicated_tables` records them. */
+import { quoted } from "@rookery/store/backup/Layout"
+import { operation } from "@rookery/store/db/Statement"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { rowsMax, type Version } from "../messages/TableRequests.ts"
+
+/** A page ends before the row that would begin after this many bytes. With the largest row, it fits into a message. */
+const pageBytesMax = 150_000
+
+export interface TableRows {
+  readonly positions: Effect.Effect<Readonly<Record<string, string>>, StoreError>
+  /** For each table of this version, the position up to which the changes of a datacenter are applied. */
+  readonly cursors: (datacenter: number) => Effect.Effect<ReadonlyArray<Cursor>, StoreError>
+  /** Empty for a table that this version lacks. */
+  readonly changes: (table: string, after: string) => Effect.Effect<ReadonlyArray<Version>, StoreError>
+  /** Applies the versions that are newer than ours and moves the cursor, in one transaction. */
+  readonly apply: (from: number, table: string, versions: ReadonlyArray<Version>) => Effect.Effect<void, StoreError>
+}
+
+export interface Cursor {
+  readonly name: string
+  readonly position: string
+}
+
+interface Table {
+  readonly name: string
+  readonly key: ReadonlyArray<string>
+  readonly columns: ReadonlyArray<string>
+}
+
+const listOf = (columns: ReadonlyArray<string>, prefix = ""): string =>
+  columns.map((column) => prefix + quoted(column)).join(", ")
+
+/** The condition that row `t` has the key of the record `k`. */
+const hasKey = ({ key }: Table): string => `(${listOf(key, "t.")}) = (${listOf(key, "k.")})`
+
+const recordOf = ({ name }: Table, json: string): string => `jsonb_populate_record(NULL::${quoted(name)}, ${json}) k`
+
+/** Writes only the columns that both versions of the program know. Others keep their value or get their default. */
+const writeOf = (table: Table, row: string | null): string => {
+  const from = recordOf(table, "$1::text::jsonb")
+  if (row === null) return `DELETE FROM ${quoted(table.name)} t USING ${from} WHERE ${hasKey(table)}`
+  const sent: object = JSON.parse(row)
+  const columns = table.columns.filter((column) => Object.hasOwn(sent, column))
+  return `INSERT INTO ${quoted(table.name)} (${listOf(columns)}) SELECT ${listOf(columns)} FROM ${from}
+    ON CONFLICT (${listOf(table.key)}) DO UPDATE SET (${listOf(columns)}) = ROW(${listOf(columns, "excluded.")})`
+}
+
+export const make = Effect.map(SqlClient.SqlClient, (sql): TableRows => {
+  const describe = (name: string) => sql<Table>`
+    SELECT name, key_columns AS key, ARRAY(
+      SELECT attname::text FROM pg_attribute
+      WHERE attrelid = to_regclass(quote_ident(name)) AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
+    ) AS columns FROM replicated_tables WHERE name = ${name}`
+
+  const changes = Effect.fnUntraced(function*(name: string, after: string) {
+    const [table] = yield* describe(name)
+    if (table === undefined) return []
+    return yield* sql.unsafe<Version>(
+      `SELECT key::text, "row", changed_at::text AS "changedAt", origin, position::text FROM (
+         SELECT *, sum(bytes) OVER (ORDER BY position) - bytes AS bytes_before FROM (
+           SELECT r.*, v."row", octet_length(r.key::text) + coalesce(octet_length(v."row"), 0) AS bytes
+           FROM replicated_rows r LEFT JOIN LATERAL (
+             SELECT to_jsonb(t)::text AS "row" FROM ${recordOf(table, "r.key")}, ${quoted(name)} t WHERE ${
+               hasKey(table)
+             }
+           ) v ON true
+           WHERE r.table_name = $1 AND r.position > $2::text::bigint ORDER BY r.position LIMIT ${rowsMax}
+         ) page
+       ) sized WHERE bytes_before < ${pageBytesMax} ORDER BY sized.position`,
+      [name, after]
+    )
+  })
+
+  const isNewer = (name: string, { changedAt, key, origin }: Version) =>
+    Effect.map(
+      sql`SELECT 1 FROM replicated_rows WHERE table_name = ${name} AND key = ${key}::text::jsonb
+            AND (changed_at, origin) >= (${changedAt}::text::bigint, ${origin}::smallint)`,
+      (found) => found.length === 0
+    )
+
+  const apply = Effect.fnUntraced(function*(from: number, name: string, versions: ReadonlyArray<Version>) {
+    const [table] = yield* describe(name)
+    if (table === undefined || versions.length === 0) return
+    // Waits for our own writers, whose versions are recorded only when they commit.
+    yield* sql.unsafe(`LOCK TABLE ${quoted(name)} IN SHARE ROW EXCLUSIVE MODE`)
+    yield* sql`SELECT set_config('rookery.applying', ${name}, true)`
+    const newer = yield* Effect.filter(versions, (version) => isNewer(name, version))
+    for (const { key, row } of newer) yield* sql.unsafe(writeOf(table, row), [row ?? key])
+    for (const { changedAt, key, origin } of newer) {
+      yield* sql`
+        SELECT 1 FROM replicated_record(${name}, ${key}::text::jsonb, ${changedAt}::text::bigint, ${origin}::smallint)`
+    }
+    yield* sql`
+      INSERT INTO replicated_cursors VALUES (${from}, ${name}, ${versions.at(-1)!.position}::text::bigint)
+      ON CONFLICT (datacenter, table_name) DO UPDATE SET position = excluded.position`
+  })
+
+  return {
+    positions: operation(
+      "TableRows.positions",
+      Effect.map(
+        sql<Cursor>`SELECT name, position::text FROM replicated_tables`,
+        (rows) => Object.fromEntries(rows.map(({ name, position }) => [name, position]))
+      )
+    ),
+    cursors: (datacenter) =>
+      operation(
+        "TableRows.cursors",
+        sql<Cursor>`
+          SELECT t.name, coalesce(c.position, 0)::text AS position FROM replicated_tables t
+          LEFT JOIN replicated_cursors c ON c.table_name = t.name AND c.datacenter = ${datacenter} ORDER BY t.name`
+      ),
+    changes: (table, after) => operation("TableRows.changes", changes(table, after)),
+    apply: (from, table, versions) => operation("TableRows.apply", sql.withTransaction(apply(from, table, versions)))
+  }
+})

@@ -1,0 +1,38 @@
+/** What the owner can switch while the server runs. The keys are the names in the API and in the database. */
+
+export interface Option<A> {
+  readonly doc: string
+  /** Completes the sentence "It must be …". */
+  readonly allowed: string
+  readonly fallback: A
+  /** Takes a JSON value or the text of a form. Undefined if the value is not allowed. */
+  readonly read: (value: unknown) => A | undefined
+}
+
+const flagWords = new Map([["true", true], ["1", true], ["on", true], ["false", false], ["0", false], ["off", false]])
+
+const flag = (fallback: boolean, doc: string): Option<boolean> => ({
+  doc,
+  allowed: "true or false",
+  fallback,
+  read: (value) => typeof value === "object" ? undefined : flagWords.get(String(value).toLowerCase())
+})
+
+export const definitions = {
+  members_only: flag(false, "Whether nothing is readable without logging in")
+} satisfies Record<string, Option<unknown>>
+
+export type Name = keyof typeof definitions
+
+export type Options = { readonly [N in Name]: (typeof definitions)[N]["fallback"] }
+
+export const names = Object.keys(definitions) as ReadonlyArray<Name>
+
+/** Ignores the options of later versions, and values that this version does not allow. */
+export const ofStored = (stored: Readonly<Record<string, unknown>>): Options =>
+  Object.fromEntries(names.map((name) => {
+    const { fallback, read } = definitions[name]
+    return [name, (stored[name] === undefined ? undefined : read(stored[name])) ?? fallback]
+  })) as Options
+
+export const defaults: Options = ofStored({})

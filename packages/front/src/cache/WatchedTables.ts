@@ -1,0 +1,80 @@
+/**
+ * Keeps small replicated tables in memory (docs/replicated-tables.md). One query a second finds the tables that have
+ * changed, on any front or in any datacenter, so no message can get lost.
+ */
+import type { InstanceStore } from "@rookery/store/instance/InstanceStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect, Schedule, type Scope, Semaphore } from "effect"
+
+const checkInterval = "1 second"
+
+/** A front must not serve without these values: the default of an option may be more open than the owner's choice. */
+const atStart = <A>(load: Effect.Effect<A, StoreError>): Effect.Effect<A> =>
+  Effect.orDie(Effect.retry(load, { times: 30, schedule: Schedule.spaced(checkInterval) }))
+
+export interface Watched<A> {
+  /** The last value stays in use while Postgres is away. */
+  readonly current: () => A
+  /** Loads the value now. Call it after a write, so that this front shows the change at once. */
+  readonly reload: Effect.Effect<void, StoreError>
+}
+
+export interface WatchedTables {
+  /** Loads a value now, and again whenever one of the tables has changed. `onChange` runs after each later load. */
+  readonly watch: <A>(
+    tables: ReadonlyArray<string>,
+    load: Effect.Effect<A, StoreError>,
+    onChange?: (now: A, before: A) => void
+  ) => Effect.Effect<Watched<A>>
+}
+
+interface Watcher {
+  readonly tables: ReadonlyArray<string>
+  readonly reload: Effect.Effect<void, StoreError>
+  /** The positions of the tables before the last load that the check asked for. */
+  loadedAt: string
+}
+
+/** Follows changes until the scope closes. */
+export const start = (
+  store: Pick<InstanceStore["Service"], "tablePositions">
+): Effect.Effect<WatchedTables, never, Scope.Scope> =>
+  Effect.gen(function*() {
+    const watchers: Array<Watcher> = []
+    let positions = yield* atStart(store.tablePositions)
+    const positionsOf = (tables: ReadonlyArray<string>): string => tables.map((name) => positions.get(name)).join()
+
+    const warn = (error: StoreError) => Effect.logWarning("changes of the staff could not be loaded", error)
+    const follow = (watcher: Watcher): Effect.Effect<void> => {
+      const now = positionsOf(watcher.tables)
+      return now === watcher.loadedAt
+        ? Effect.void
+        : Effect.matchEffect(watcher.reload, {
+          onSuccess: () => Effect.sync(() => void (watcher.loadedAt = now)),
+          onFailure: warn
+        })
+    }
+    const check = Effect.flatMap(store.tablePositions, (found) => {
+      positions = found
+      return Effect.forEach(watchers, follow, { discard: true })
+    })
+    yield* Effect.forkScoped(Effect.schedule(Effect.catch(check, warn), Schedule.spaced(checkInterval)))
+
+    return {
+      watch: (tables, load, onChange) =>
+        Effect.gen(function*() {
+          const unknown = tables.find((name) => !positions.has(name))
+          if (unknown !== undefined) return yield* Effect.die(new Error(`${unknown} is not a replicated table`))
+          const loadedAt = positionsOf(tables)
+          let value = yield* atStart(load)
+          // One at a time, so that a slow load cannot undo a later one.
+          const reload = Semaphore.makeUnsafe(1).withPermit(Effect.map(load, (now) => {
+            const before = value
+            value = now
+            onChange?.(now, before)
+          }))
+          watchers.push({ tables, reload, loadedAt })
+          return { current: () => value, reload }
+        })
+    }
+  })
