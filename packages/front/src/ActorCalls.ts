@@ -129,6 +129,11 @@ export interface ActorCalls {
       readonly basedOn?: number
     }
   ) => Effect.Effect<Post, ApiError>
+  /** Changes parts without an edit (docs/post-parts.md). */
+  readonly setParts: (
+    post: PostId,
+    change: { readonly parts: PartsBlob.Patch; readonly by?: AccountId; readonly basedOn?: number }
+  ) => Effect.Effect<Post, ApiError>
   readonly remove: (post: PostId, by: AccountId) => Effect.Effect<Post, ApiError>
   /** Removes a post as a moderator, with a reason. */
   readonly moderate: (post: PostId, by: AccountId, reason: string) => Effect.Effect<Post, ApiError>
@@ -222,6 +227,7 @@ export const make = (
       },
       publish: (id, requestKey, draft) => write(author(String(id)).Publish({ requestKey, draft })),
       edit: (id, change) => write(postOwner(String(id)).Edit(change)),
+      setParts: (id, change) => write(postOwner(String(id)).SetParts(change)),
       remove: (id, by) => write(trackRetries((again) => postOwner(String(id)).Delete({ by, again }))),
       moderate: (id, by, reason) =>
         write(trackRetries((again) => postOwner(String(id)).Moderate({ by, reason, again }))),

@@ -44,6 +44,23 @@ export const Edit = Rpc.make("Edit", {
   error: PostError
 })
 
+/**
+ * Changes parts without being an edit: `editedAt` and the history stay, nobody is notified, and there is no limit. It
+ * raises the version, so caches, open streams and other datacenters follow. A patch that changes nothing writes
+ * nothing. Fails with `NotFound` for a deleted post, a repost, and a post of another datacenter.
+ */
+export const SetParts = Rpc.make("SetParts", {
+  payload: {
+    parts: PartsBlob.Patch,
+    /** If given, anybody but the author gets `NotFound`. */
+    by: Schema.optionalKey(AccountId),
+    /** The version from which the patch was derived. If the post has another one, the change is refused. */
+    basedOn: Schema.optionalKey(Schema.Int)
+  },
+  success: Post,
+  error: PostError
+})
+
 /** Whether this repeats a call whose answer was lost. Then a post that is deleted already counts as success. */
 const again = Schema.optionalKey(Schema.Boolean)
 
@@ -77,5 +94,5 @@ export const Vote = Rpc.make("Vote", {
   error: PostError
 })
 
-export const PostOwner = Entity.make("PostOwner", [Edit, Delete, Moderate, SetLike, Vote])
+export const PostOwner = Entity.make("PostOwner", [Edit, SetParts, Delete, Moderate, SetLike, Vote])
   .annotate(ClusterSchema.ClientTracingEnabled, false)

@@ -13,7 +13,7 @@ import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
 import { editedMeanwhile, PostOwner } from "@rookery/protocol/PostOwner"
 import type { AuditInfo } from "@rookery/store/moderation/ModerationStore"
 import { type EditChange, PostStore } from "@rookery/store/posts/PostStore"
-import { Effect, Result, Semaphore } from "effect"
+import { Effect, Semaphore } from "effect"
 import { Entity } from "effect/cluster"
 import type { ActorClients } from "../ActorClients.ts"
 import * as Invalidations from "../Invalidations.ts"
@@ -41,11 +41,25 @@ const staleEdit = new Refused({ reason: editedMeanwhile })
 const tooManyEdits = new Refused({ reason: `Validation failed: A post can be edited ${Limits.editsMax} times at most` })
 
 /** Applies the changes of the parts to those that the post has now. */
+const partsAfter = (post: Post, patch: PartsBlob.Patch): Effect.Effect<PartsBlob.PartsBlob | undefined, Refused> =>
+  Effect.mapError(
+    Effect.fromResult(PartsBlob.patched(post.parts, patch)),
+    (reason) => new Refused({ reason: `Validation failed: ${reason}` })
+  )
+
 const changeOf = (post: Post, { parts, ...change }: RequestedEdit): Effect.Effect<EditChange, Refused> =>
-  parts === undefined ? Effect.succeed(change) : Result.match(PartsBlob.patched(post.parts, parts), {
-    onSuccess: (blob) => Effect.succeed(blob === post.parts ? change : { ...change, parts: blob ?? null }),
-    onFailure: (reason) => Effect.fail(new Refused({ reason: `Validation failed: ${reason}` }))
-  })
+  parts === undefined
+    ? Effect.succeed(change)
+    : Effect.map(partsAfter(post, parts), (blob) => blob === post.parts ? change : { ...change, parts: blob ?? null })
+
+/** Repeats a write that returns undefined, which means that another owner came first. */
+const untilWritten = <E>(write: Effect.Effect<Post | undefined, E>): Effect.Effect<Post, E | Unavailable> =>
+  write.pipe(
+    Effect.repeat({ while: (post) => post === undefined, times: staleMax }),
+    Effect.flatMap((post) =>
+      post === undefined ? Effect.fail(new Unavailable({ reason: "another owner is writing" })) : Effect.succeed(post)
+    )
+  )
 
 /** The error texts of Mastodon. */
 const voteRefusals = {
@@ -109,7 +123,10 @@ export const PostOwnerLive = (runner: Needs, interactions: InteractionBatches) =
           const change = yield* changeOf(post, requested)
           if (isSame(post, change)) return post
           if (basedOn !== undefined && basedOn !== post.version) return yield* Effect.fail(staleEdit)
-          if (post.version > Limits.editsMax) return yield* Effect.fail(tooManyEdits)
+          // Changes of parts raise the version too, so only the history tells the number of edits.
+          if (post.version > Limits.editsMax && (yield* posts.history(id)).length > Limits.editsMax) {
+            return yield* Effect.fail(tooManyEdits)
+          }
           const written = yield* Effect.catchTag(
             posts.edit(id, post.version, change),
             "NoMedia",
@@ -121,15 +138,17 @@ export const PostOwnerLive = (runner: Needs, interactions: InteractionBatches) =
           return written.post
         })
 
-      const edit = (by: AccountId, requested: RequestedEdit, basedOn: number | undefined) =>
-        editOnce(by, requested, basedOn).pipe(
-          Effect.repeat({ while: (post) => post === undefined, times: staleMax }),
-          Effect.flatMap((post) =>
-            post === undefined
-              ? Effect.fail(new Unavailable({ reason: "another owner is writing" }))
-              : Effect.succeed(post)
-          )
-        )
+      const setPartsOnce = (patch: PartsBlob.Patch, by: AccountId | undefined, basedOn: number | undefined) =>
+        Effect.gen(function*() {
+          const post = yield* (by === undefined ? load : owned(by))
+          if (post.repostOf !== null || post.absent === true) return yield* Effect.fail(gone)
+          const parts = yield* partsAfter(post, patch)
+          if (parts === post.parts) return post
+          if (basedOn !== undefined && basedOn !== post.version) return yield* Effect.fail(staleEdit)
+          const written = yield* posts.setParts(id, post.version, parts)
+          if (written !== undefined) yield* afterWrite("edit", written)
+          return written?.post
+        })
 
       const removeNow = (act?: AuditInfo) =>
         Effect.gen(function*() {
@@ -185,7 +204,9 @@ export const PostOwnerLive = (runner: Needs, interactions: InteractionBatches) =
 
       return PostOwner.of({
         Edit: ({ payload: { basedOn, by, ...change } }) =>
-          Effect.mapError(turn.withPermits(1)(edit(by, change, basedOn)), asAnswer),
+          Effect.mapError(turn.withPermits(1)(untilWritten(editOnce(by, change, basedOn))), asAnswer),
+        SetParts: ({ payload: { basedOn, by, parts } }) =>
+          Effect.mapError(turn.withPermits(1)(untilWritten(setPartsOnce(parts, by, basedOn))), asAnswer),
         Delete: ({ payload }) => Effect.mapError(turn.withPermits(1)(remove(payload)), asAnswer),
         Moderate: ({ payload }) => Effect.mapError(turn.withPermits(1)(moderate(payload)), asAnswer),
         SetLike: ({ payload }) => Effect.mapError(setLike(payload.by, payload.liked), asAnswer),

@@ -2,6 +2,7 @@
 import type { PgTypes } from "@effect/sql-pg"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { MediaEdit } from "@rookery/domain/media/Media"
+import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
@@ -144,6 +145,19 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
       ${insertOutboxRow(sql, taskKinds.Edited, changeKinds.edit, editPayload)}`
     if (queued !== undefined) return { post: yield* postById(sql, id), outboxId: queued.outboxId }
     return change.media !== undefined && (yield* isAt(sql, id, version)) ? mediaUnavailable : undefined
+  })
+
+/** Archived posts keep their parts in the row, so their text stays where it is. */
+export const setParts = (sql: SqlClient.SqlClient, id: PostId, version: number, parts: PartsBlob | undefined) =>
+  Effect.gen(function*() {
+    const [queued] = yield* sql<OutboxId>`
+      WITH changed AS (
+        UPDATE posts SET parts = ${parts ?? null}::text::jsonb, version = version + 1
+        WHERE id = ${id} AND version = ${version} AND deleted_at IS NULL AND repost_of IS NULL AND NOT is_remote(id)
+        RETURNING id, author, visibility
+      )
+      ${insertOutboxRow(sql, taskKinds.Edited, changeKinds.edit, editPayload)}`
+    return queued && { post: yield* postById(sql, id), outboxId: queued.outboxId }
   })
 
 /** Whether the post still has this version. If so, a failed edit was refused because of its pictures. */

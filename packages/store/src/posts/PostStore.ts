@@ -128,6 +128,15 @@ export class PostStore extends Context.Service<PostStore, {
     StoreError | NoMedia
   >
   /**
+   * Replaces all parts and raises the version, with an outbox row but without an entry in the history. Returns
+   * undefined if `version` is no longer the post's version, or if the post is deleted, remote or a repost.
+   */
+  readonly setParts: (
+    id: PostId,
+    version: number,
+    parts: PartsBlob | undefined
+  ) => Effect.Effect<{ readonly post: Post; readonly outboxId: bigint } | undefined, StoreError>
+  /**
    * Sets the tombstone, adjusts the related counters and writes the outbox row. Returns undefined if the post was
    * already deleted. With `audit`, a moderator deletes the post, and the log gets an entry.
    */

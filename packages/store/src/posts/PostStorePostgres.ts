@@ -130,6 +130,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): PostStore["Service"] 
         operation("PostStore.edit", editAnywhere(sql, id, version, change)),
         (written) => written === PostChanges.mediaUnavailable ? Effect.fail(new NoMedia()) : Effect.succeed(written)
       ),
+    setParts: (id, version, parts) => operation("PostStore.setParts", PostChanges.setParts(sql, id, version, parts)),
     remove: (id, audit) => operation("PostStore.remove", remove(id, audit)),
     deleted: (id) =>
       operation(

@@ -1,9 +1,10 @@
 /** Tests that fronts and actors keep parts whose keys they do not know, and never show them. */
 import { assert, it } from "@effect/vitest"
 import { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { Author } from "@rookery/protocol/Author"
-import { PostOwner } from "@rookery/protocol/PostOwner"
+import { editedMeanwhile, PostOwner } from "@rookery/protocol/PostOwner"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
 import * as Drafts from "@rookery/testkit/Drafts"
@@ -52,6 +53,16 @@ it.live("unknown parts survive publishing, scheduling and edits, and the API sho
       const refusal = yield* Effect.flip(patch({ large: "a".repeat(PartsBlob.bytesMax) }))
       assert.deepInclude(refusal, { reason: "Validation failed: The optional content exceeds 16384 bytes" })
       assert.notProperty(yield* patch({ added: null, later: null }), "parts")
+
+      const edited = yield* storedOf(id)
+      for (let n = 0; n <= Limits.editsMax; n++) yield* owner.SetParts({ parts: { n } })
+      const last = { parts: { n: Limits.editsMax }, basedOn: 1 }
+      const version = edited.version + Limits.editsMax + 1
+      assert.deepInclude(yield* owner.SetParts(last), { version, editedAt: edited.editedAt })
+      assert.deepInclude(yield* Effect.flip(owner.SetParts({ ...last, parts: { n: 0 } })), { reason: editedMeanwhile })
+      assert.strictEqual((yield* Effect.flip(owner.SetParts({ ...last, by: AccountId.make(1n) })))._tag, "NotFound")
+      yield* client.ok("PUT", `/api/v1/statuses/${id}`, { token, json: { status: "edits are left" } })
+      assert.lengthOf(yield* posts.history(id), 4)
 
       const draft = Drafts.draft("scheduled", { parts })
       yield* (yield* ScheduledPostStore).create({
