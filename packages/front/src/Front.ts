@@ -22,6 +22,7 @@ import * as WatchedTables from "./cache/WatchedTables.ts"
 import type { Deps } from "./Deps.ts"
 import * as AllFeatures from "./features/AllFeatures.ts"
 import * as Tokens from "./features/auth/Tokens.ts"
+import * as Community from "./features/community/Community.ts"
 import * as Instance from "./features/instance/Instance.ts"
 import * as OtherInstances from "./features/instance/OtherInstances.ts"
 import * as SetupLink from "./features/instance/SetupLink.ts"
@@ -117,8 +118,9 @@ export const serve = (
     const { forwarder } = others
     const overload = yield* Overload.make(settings.limits.requestWaitMillisMax, levelsByHand)
     const tables = yield* WatchedTables.start(yield* InstanceStore)
+    const community = yield* Community.load(tables)
     const instance = yield* Instance.start(
-      { ...settings, ...others.settings },
+      { ...settings, ...others.settings, ...community.settings },
       yield* InstanceStore,
       others.instances ?? OtherInstances.none,
       tables

@@ -1,6 +1,7 @@
 /** Settings and limits of a front. */
 
 import type { RequestLimits } from "@rookery/domain/admission/RequestLimits"
+import type { Rule } from "@rookery/domain/community/Rules"
 import type * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
 import * as Options from "@rookery/domain/instance/Options"
 import * as Limits from "@rookery/domain/Limits"
@@ -32,6 +33,8 @@ export interface FrontSettings extends Addresses {
   readonly fixedBy?: Readonly<Partial<Record<InstanceSettings.Name, string>>>
   /** Returns the owner's options as they are now. Read them with `optionsOf`. */
   readonly options?: () => Options.Options
+  /** Returns the rules as they are now, including deleted ones. Read them with features/community/Rules.ts. */
+  readonly rules?: () => ReadonlyArray<Rule>
   readonly registrationsOpen: boolean
   /** Usernames that nobody may choose, in any form. The default list is in domain/accounts/Usernames.ts. */
   readonly reservedUsernames?: ReadonlyArray<string>

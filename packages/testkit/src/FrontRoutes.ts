@@ -48,7 +48,7 @@ export const make = (
     remotePosts: standIn,
     remoteProfiles: standIn
   }
-  const host = { instance: standIn, web: web as WebApp | undefined, isDraining: () => false }
+  const host = { community: standIn, instance: standIn, web: web as WebApp | undefined, isDraining: () => false }
   const features = runWithStandIns(Effect.scoped(AllFeatures.make(deps, host)))
   return { api: features.routes, pages: features.pages(standIn) }
 }

@@ -11,6 +11,16 @@ export const actions = [
   "delete_post",
   "resolve",
   "reopen",
+  "save_rule",
+  "delete_rule",
+  "save_document",
+  "delete_document",
+  "save_logo",
+  "delete_logo",
+  "save_announcement",
+  "delete_announcement",
+  "save_emoji",
+  "delete_emoji",
   "change_settings"
 ] as const
 export type ModerationAction = (typeof actions)[number]

@@ -6,6 +6,8 @@ import { OAuthStore } from "../auth/OAuthStore.ts"
 import * as OAuthStorePostgres from "../auth/OAuthStorePostgres.ts"
 import { AuthorStore } from "../author/AuthorStore.ts"
 import * as AuthorStorePostgres from "../author/AuthorStorePostgres.ts"
+import { RuleStore } from "../community/RuleStore.ts"
+import * as RuleStorePostgres from "../community/RuleStorePostgres.ts"
 import { ConversationStore } from "../conversations/ConversationStore.ts"
 import * as ConversationStorePostgres from "../conversations/ConversationStorePostgres.ts"
 import { FilterStore } from "../filters/FilterStore.ts"
@@ -65,6 +67,7 @@ export const layer = Layer.mergeAll(
   Layer.effect(StreamEventStore, StreamEventStorePostgres.make),
   Layer.effect(AttachmentStore, AttachmentStorePostgres.make),
   Layer.effect(NotificationPolicyStore, NotificationPolicyStorePostgres.make),
+  Layer.effect(RuleStore, RuleStorePostgres.make),
   Layer.effect(AuthorStore, AuthorStorePostgres.make),
   Layer.effect(FilterStore, FilterStorePostgres.make),
   Layer.effect(FollowedTagStore, FollowedTagStorePostgres.make),

@@ -42,6 +42,7 @@ import scripts from "./migrations/0054_scripts.ts"
 import owner from "./migrations/0055_owner.ts"
 import optionalContent from "./migrations/0056_optional_content.ts"
 import replicatedTables from "./migrations/0057_replicated_tables.ts"
+import community from "./migrations/0058_community.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -85,7 +86,8 @@ const migrations = {
   "0054_scripts": scripts,
   "0055_owner": owner,
   "0056_optional_content": optionalContent,
-  "0057_replicated_tables": replicatedTables
+  "0057_replicated_tables": replicatedTables,
+  "0058_community": community
 }
 
 const table = "rookery_migrations"

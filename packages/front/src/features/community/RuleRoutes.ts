@@ -1,0 +1,92 @@
+/** Everybody reads the rules, and admins write them. */
+import { hintMax, type Rule, rulesMax, textMax } from "@rookery/domain/community/Rules"
+import type { RuleStore } from "@rookery/store/community/RuleStore"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import * as Input from "../../http/input/Input.ts"
+import { core, open, type Route, route } from "../../http/Route.ts"
+import { actOf, administrative } from "../moderation/AdminAccess.ts"
+import type { Community } from "./Community.ts"
+import { found, idIn, optionalText, refuse, requiredText } from "./CommunityInput.ts"
+import * as Rules from "./Rules.ts"
+
+interface Needs extends Pick<Deps, "accounts" | "settings"> {
+  readonly community: Community
+  readonly rules: RuleStore["Service"]
+}
+
+const decode = Input.decoder(Schema.Struct({
+  text: Schema.optionalKey(Input.Text),
+  hint: Schema.optionalKey(Input.Text),
+  position: Schema.optionalKey(Input.WholeNumber)
+}))
+
+const fields = {
+  text: `The rule, at most ${textMax} characters`,
+  hint: `An explanation, at most ${hintMax} characters`
+}
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => {
+  const { community, rules, settings } = deps
+  const list = () => Answer.json(Rules.inForce(settings).map(Rules.entity))
+  const saved = (rule: Rule) => Effect.as(community.rules.reload, Answer.json(Rules.entity(rule)))
+  return [
+    core(route("GET", "/api/v1/instance/rules", open, () => Effect.sync(list))),
+    administrative(deps, "GET", "rules", "admin:read", {
+      summary: "The rules, including changes that other fronts have saved a moment ago",
+      answer: "A list of `Rule`"
+    }, () => Effect.map(community.rules.reload, list)),
+    administrative(
+      deps,
+      "POST",
+      "rules",
+      "admin:write",
+      {
+        summary: "Add a rule after the others",
+        fields,
+        answer: "The `Rule`"
+      },
+      Effect.fnUntraced(function*(request, me) {
+        const input = yield* decode(request.fields)
+        const text = yield* requiredText("Text", input.text ?? "", textMax)
+        const hint = yield* optionalText("Hint", input.hint ?? "", hintMax)
+        const rule = yield* rules.add({ text, hint }, yield* actOf(request, me))
+        return yield* rule === undefined ? refuse(`There can be at most ${rulesMax} rules`) : saved(rule)
+      })
+    ),
+    administrative(
+      deps,
+      "PATCH",
+      "rules/:id",
+      "admin:write",
+      {
+        summary: "Change or move a rule. Fields that are left out stay as they are",
+        fields: { ...fields, position: "Its place in the list, from 0" },
+        answer: "The `Rule`"
+      },
+      Effect.fnUntraced(function*(request, me) {
+        const { hint, position, text } = yield* decode(request.fields)
+        const change = {
+          ...(text === undefined ? {} : { text: yield* requiredText("Text", text, textMax) }),
+          ...(hint === undefined ? {} : { hint: yield* optionalText("Hint", hint, hintMax) }),
+          ...(position === undefined ? {} : { position: Math.max(0, Number(position)) })
+        }
+        return yield* saved(yield* found(yield* rules.change(yield* idIn(request), change, yield* actOf(request, me))))
+      })
+    ),
+    administrative(
+      deps,
+      "DELETE",
+      "rules/:id",
+      "admin:write",
+      {
+        summary: "Delete a rule. Reports that cite it still name it",
+        answer: "The `Rule`"
+      },
+      Effect.fnUntraced(function*(request, me) {
+        return yield* saved(yield* found(yield* rules.remove(yield* idIn(request), yield* actOf(request, me))))
+      })
+    )
+  ]
+}
