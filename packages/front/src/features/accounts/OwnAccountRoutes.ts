@@ -11,13 +11,14 @@ import { Effect, Schema } from "effect"
 import type { FairQueue } from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { type ApiError, invalid, notFound, tooMany } from "../../http/Errors.ts"
+import { type ApiError, notFound, tooMany } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
-import { logIn, rememberNetwork } from "../auth/passwords/LogIn.ts"
+import { confirm } from "../auth/passwords/Confirmation.ts"
+import { rememberNetwork } from "../auth/passwords/LogIn.ts"
 import type { LoginThrottle } from "../auth/passwords/LoginThrottle.ts"
-import { type Detail, hashFor } from "../auth/passwords/NewPassword.ts"
+import { hashFor } from "../auth/passwords/NewPassword.ts"
 import type { MailSender } from "../mail/MailSender.ts"
 import { languageOf } from "../mail/MailTexts.ts"
 import { activeAccount } from "../RouteSteps.ts"
@@ -40,29 +41,6 @@ const decodePasswords = Input.decoder(Schema.Struct({
   password: Schema.optionalKey(Schema.String),
   new_password: Schema.optionalKey(Schema.String)
 }))
-
-const wrong: Detail = { error: "ERR_WRONG", description: "is wrong" }
-
-/**
- * Checks the person's password again, since somebody else may hold their device or token. Wrong ones count like those
- * of a log-in. Returns the account's credentials.
- */
-const confirm = (deps: Needs, request: Request, me: Account, password: string | undefined) =>
-  Effect.gen(function*() {
-    const { username } = yield* activeAccount(deps, me.id)
-    const account = yield* logIn(deps, {
-      way: "confirmation",
-      address: request.address(),
-      name: username,
-      password: password ?? "",
-      device: request.identity!.tokenHash,
-      isGone: request.isGone
-    })
-    const found = yield* deps.accounts.credentials(username)
-    return account === undefined || found === undefined
-      ? yield* Effect.fail(invalid("The password is wrong", { password: [wrong] }))
-      : found
-  })
 
 /** Each change sends a mail. Addresses are not confirmed, so somebody could flood a stranger with these mails. */
 export const changesPerHour = 5
