@@ -3,9 +3,11 @@
  * paint.
  */
 import { dehydrate, QueryClient, QueryClientProvider } from "@tanstack/react-query"
+import type { ReactNode } from "react"
 import { renderToString } from "react-dom/server"
 import type { Api } from "./api/Api.ts"
 import { ApiContext } from "./api/ApiContext.ts"
+import { LogInFirst } from "./auth/LogInFirst.tsx"
 import { Missing } from "./navigation/MissingPage.tsx"
 import { findRoute, loadPage, type Match } from "./Routes.ts"
 import { documentOf } from "./server/Document.ts"
@@ -30,12 +32,19 @@ interface Rendering {
   readonly api: Api
 }
 
-const appOf = async ({ api, match, path, prepared, queries, query }: Rendering): Promise<string> => {
-  const Page = match === undefined || prepared.status === 404 ? undefined : await loadPage(match.route)
+const contentOf = async ({ match, path, prepared, query }: Rendering): Promise<ReactNode> => {
+  if (match === undefined || prepared.status === 404) return <Missing />
+  if (prepared.needsLogIn === true) return <LogInFirst next={query.size === 0 ? path : `${path}?${query.toString()}`} />
+  const Page = await loadPage(match.route)
+  return <Page params={match.params} query={query} />
+}
+
+const appOf = async (rendering: Rendering): Promise<string> => {
+  const { api, path, queries } = rendering
   return renderToString(
     <QueryClientProvider client={queries}>
       <ApiContext value={api}>
-        <Shell path={path}>{Page === undefined ? <Missing /> : <Page params={match!.params} query={query} />}</Shell>
+        <Shell path={path}>{await contentOf(rendering)}</Shell>
       </ApiContext>
     </QueryClientProvider>
   )

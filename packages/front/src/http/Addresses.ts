@@ -7,4 +7,6 @@ export interface Addresses {
   readonly pictureUrls?: ReadonlyArray<string>
   /** Returns the prefix for a picture of another datacenter, by the picture's id. Undefined for own pictures. */
   readonly remoteMediaUrl?: (id: bigint) => string | undefined
+  /** Returns the query that the URL of an object needs while the server is for members only. */
+  readonly mediaQuery?: (key: string) => string | undefined
 }

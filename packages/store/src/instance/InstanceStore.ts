@@ -26,6 +26,11 @@ export class InstanceStore extends Context.Service<InstanceStore, {
     options: Partial<Options>,
     audit: AuditInfo
   ) => Effect.Effect<void, StoreError>
+  /**
+   * Returns the server's keys for one purpose, oldest first, and stores one from `make` if there is none. Datacenters
+   * that start apart each make one. Once they are linked, all have the same list.
+   */
+  readonly secrets: (name: string, make: () => string) => Effect.Effect<ReadonlyArray<string>, StoreError>
   /** For each replicated table, a number that changes with every commit to it. */
   readonly tablePositions: Effect.Effect<ReadonlyMap<string, bigint>, StoreError>
   /** Stores the settings of another datacenter, if they are newer. */

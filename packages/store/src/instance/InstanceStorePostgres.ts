@@ -57,6 +57,24 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Servic
     }
   )
 
+  const storedSecrets = (name: string) =>
+    Effect.map(
+      sql<{ value: string }>`SELECT value FROM server_secrets WHERE name = ${name} ORDER BY id`,
+      (rows) => rows.map(({ value }) => value)
+    )
+
+  const secrets = Effect.fnUntraced(function*(name: string, makeOne: () => string) {
+    const found = yield* storedSecrets(name)
+    if (found.length > 0) return found
+    // Processes that start together must not each use a key that the others do not know yet.
+    yield* sql.withTransaction(Effect.andThen(
+      sql`LOCK TABLE server_secrets IN SHARE ROW EXCLUSIVE MODE`,
+      sql`INSERT INTO server_secrets (name, value) SELECT ${name}, ${makeOne()}
+          WHERE NOT EXISTS (SELECT FROM server_secrets WHERE name = ${name})`
+    ))
+    return yield* storedSecrets(name)
+  })
+
   const tablePositions = Effect.map(
     sql<{ name: string; position: bigint }>`SELECT name, position FROM replicated_tables`,
     (rows) => new Map(rows.map(({ name, position }) => [name, position]))
@@ -113,6 +131,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Servic
     options: operation("InstanceStore.options", options),
     change: (texts, chosen, audit) =>
       operation("InstanceStore.change", sql.withTransaction(saveChanges(texts, chosen, audit))),
+    secrets: (name, makeOne) => operation("InstanceStore.secrets", secrets(name, makeOne)),
     tablePositions: operation("InstanceStore.tablePositions", tablePositions),
     adoptSettings: (other) => operation("InstanceStore.adoptSettings", adoptSettings(other)),
     hasOwner: operation("InstanceStore.hasOwner", hasOwner),

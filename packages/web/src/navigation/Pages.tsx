@@ -16,12 +16,11 @@ import {
 import { renewSubject } from "../api/Freshness.ts"
 import type { TimelineName } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { LogInFirst } from "../auth/LogInFirst.tsx"
+import { isForVisitors, useIsShutOut } from "../auth/MembersOnly.ts"
 import { Guard } from "../parts/Late.tsx"
-import { PageHeader } from "../parts/PageHeader.tsx"
-import { Empty, Failed, Loading } from "../parts/States.tsx"
-import { logInPath } from "../posts/Addresses.ts"
+import { Failed, Loading } from "../parts/States.tsx"
 import { findRoute, loadPage, type Match, pageOf } from "../Routes.ts"
-import { useWords } from "../words/Words.ts"
 import { type Entry, startPage, useDialogPage, useEntry } from "./History.ts"
 import { overlays } from "./Keys.ts"
 import { VisitContext } from "./Visit.ts"
@@ -33,19 +32,6 @@ const pagesMax = 8
 interface Place {
   readonly scroll: number
   readonly focused: Element | null
-}
-
-/** Shown to visitors instead of a page that belongs to somebody. */
-const LogInFirst = (): ReactNode => {
-  const words = useWords()
-  return (
-    <>
-      <PageHeader title={words.notSignedIn} />
-      <Empty title={words.logInFirst}>
-        <a className="button button-main" href={logInPath(location.pathname + location.search)}>{words.logIn}</a>
-      </Empty>
-    </>
-  )
 }
 
 /** A link shows the newest state. Back shows the page as it was, and the first page has just been read. */
@@ -65,12 +51,15 @@ const LoadedPage = ({ match, search }: { readonly match: Match; readonly search:
   const [hasFailed, setFailed] = useState(false)
   const page = pageOf(match.route)
   const me = useMe()
+  const isShutOut = useIsShutOut()
   useFreshSubject(match)
   useEffect(() => {
     if (pageOf(match.route) !== undefined || hasFailed) return
     loadPage(match.route).then(() => update((count) => count + 1), () => setFailed(true))
   }, [match.route, hasFailed])
-  if (match.route.isPersonal && me === undefined) return <LogInFirst />
+  if ((match.route.isPersonal && me === undefined) || (isShutOut && !isForVisitors(match.route))) {
+    return <LogInFirst next={location.pathname + location.search} />
+  }
   if (page !== undefined) return createElement(page, { params: match.params, query: new URLSearchParams(search) })
   // After an update of the server, only a new start finds the code.
   return hasFailed ? <Failed onRetry={() => location.reload()} /> : <Loading />

@@ -14,6 +14,7 @@ import {
   timelineQuery,
   trendingTagsQuery
 } from "../api/Queries.ts"
+import { isForVisitors, isMembersOnly } from "../auth/MembersOnly.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
 import { plainText } from "../posts/PlainText.ts"
 import { type Reaction, reactionsQuery } from "../posts/Reactions.ts"
@@ -28,6 +29,8 @@ export interface Prepared {
   readonly head: Head
   /** Where the page is now. */
   readonly location?: string
+  /** Whether only members may see the page. */
+  readonly needsLogIn?: boolean
 }
 
 interface Context {
@@ -206,9 +209,11 @@ export const prepare = async (
   const page = pages[match.route.name]
   try {
     await common
-    if (page !== undefined) return await page({ params: match.params, query, server, queries, api })
+    const needsLogIn = isMembersOnly(queries.getQueryData(instanceQuery(api).queryKey)) && !isForVisitors(match.route)
+    if (page !== undefined && !needsLogIn) return await page({ params: match.params, query, server, queries, api })
     return {
       status: 200,
+      needsLogIn,
       head: { title: server.title, description: server.description, canonical: "", isHidden: true }
     }
   } catch (error) {

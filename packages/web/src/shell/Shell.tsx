@@ -5,6 +5,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import { AccountButton } from "../auth/AccountButton.tsx"
 import { useMe } from "../auth/Accounts.ts"
+import { useIsShutOut } from "../auth/MembersOnly.ts"
 import { useChats } from "../conversations/Queries.ts"
 import { WhoToFollow } from "../graph/Suggestions.tsx"
 import { navigate } from "../navigation/History.ts"
@@ -27,10 +28,9 @@ interface MenuItem {
 
 const item = (icon: IconName, label: string, path: string, isMain = false): MenuItem => ({ icon, label, path, isMain })
 
-const visitorMenu = (words: Words): ReadonlyArray<MenuItem> => [
+const visitorMenu = (words: Words, isShutOut: boolean): ReadonlyArray<MenuItem> => [
   item("house", words.home, "/", true),
-  item("compass", words.explore, "/explore", true),
-  item("search", words.search, "/search", true),
+  ...isShutOut ? [] : [item("compass", words.explore, "/explore", true), item("search", words.search, "/search", true)],
   item("info", words.about, "/about", true),
   item("signIn", words.logIn, "/log-in", true)
 ]
@@ -65,7 +65,8 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
   const words = useWords()
   const me = useMe()
   const { data: instance } = useQuery(instanceQuery(useApi()))
-  const items = me === undefined ? visitorMenu(words) : memberMenu(words)
+  const isShutOut = useIsShutOut()
+  const items = me === undefined ? visitorMenu(words, isShutOut) : memberMenu(words)
   return (
     <nav className="menu" aria-label={words.mainMenu}>
       <a className="menu-title" href="/" aria-label={instance?.title ?? words.home}>
@@ -140,12 +141,13 @@ const skipMenu = (event: MouseEvent): void => {
 /** `path` is the path of the current page. */
 export const Shell = ({ children, path }: { readonly children: ReactNode; readonly path: string }): ReactNode => {
   const words = useWords()
+  const isShutOut = useIsShutOut()
   return (
     <div className="shell">
       <a className="skip" href="#main" onClick={skipMenu}>{words.skipToContent}</a>
       <Menu path={path} />
       <main id="main" className="main" tabIndex={-1}>{children}</main>
-      <Aside />
+      {!isShutOut && <Aside />}
     </div>
   )
 }

@@ -35,7 +35,7 @@ const clientOf = (basic: ReturnType<typeof basicOf>, fields: ClientFields): read
 }
 
 export const sameHash = (a: string, b: string): boolean =>
-  a.length === b.length && timingSafeEqual(Buffer.from(a), Buffer.from(b))
+  Buffer.byteLength(a) === Buffer.byteLength(b) && timingSafeEqual(Buffer.from(a), Buffer.from(b))
 
 /** @public */
 export const invalidClient = oauthError(

@@ -10,6 +10,7 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schedule, type Scope } from "effect"
 import type { WatchedTables } from "../../cache/WatchedTables.ts"
 import type { FrontSettings } from "../../Settings.ts"
+import * as MediaLinks from "../membersOnly/MediaLinks.ts"
 import type { OtherInstances } from "./OtherInstances.ts"
 
 /** How soon a change reaches other fronts, and other datacenters. */
@@ -26,6 +27,9 @@ export interface Instance {
   readonly changedAt: () => number | undefined
   /** Reads the saved values now. */
   readonly reload: Effect.Effect<void, StoreError>
+  /** Calls `listener` after each change of the option `members_only`. */
+  readonly onMembersOnlyChange: (listener: () => void) => void
+  readonly mediaLinks: MediaLinks.MediaLinks
   readonly store: InstanceStore["Service"]
   readonly others: OtherInstances
 }
@@ -42,13 +46,24 @@ export const start = (
   tables: WatchedTables
 ): Effect.Effect<Instance, never, Scope.Scope> =>
   Effect.gen(function*() {
-    const options = yield* tables.watch(["server_options"], Effect.map(store.options, Options.ofStored))
+    const listeners: Array<() => void> = []
+    const options = yield* tables.watch(
+      ["server_options"],
+      Effect.map(store.options, Options.ofStored),
+      (now, before) => {
+        if (now.members_only !== before.members_only) {
+          listeners.forEach((listener) => listener())
+        }
+      }
+    )
+    const mediaLinks = yield* MediaLinks.make(store, tables)
     let saved: SavedSettings | undefined
     const current = (name: InstanceSettings.Name): string =>
       configured.fixedBy?.[name] === undefined ? saved?.[name] ?? configured[name] : configured[name]
     const settings: FrontSettings = {
       ...configured,
       options: options.current,
+      mediaQuery: (key) => options.current().members_only ? mediaLinks.queryFor(key) : undefined,
       get title() {
         return current("title")
       },
@@ -76,6 +91,8 @@ export const start = (
       settings,
       changedAt: () => saved?.changedAt,
       reload: Effect.andThen(reload, options.reload),
+      onMembersOnlyChange: (listener) => void listeners.push(listener),
+      mediaLinks,
       store,
       others
     }

@@ -2,7 +2,7 @@
 import * as Limits from "@rookery/domain/Limits"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { WeekActivity } from "@rookery/store/accounts/AccountStore"
-import type { FrontSettings } from "../../Settings.ts"
+import { type FrontSettings, optionsOf } from "../../Settings.ts"
 import { headerPath } from "../accounts/AccountJson.ts"
 import { mimeTypes } from "../media/pictures/Picture.ts"
 import * as TextHtml from "../posts/TextHtml.ts"
@@ -109,6 +109,7 @@ export const v2 = (settings: FrontSettings, totals: Totals) => ({
     min_age: null,
     url: null
   },
+  members_only: optionsOf(settings).members_only,
   api_versions: { mastodon: 1 },
   contact: { email: contactOf(settings), account: null },
   rules: []

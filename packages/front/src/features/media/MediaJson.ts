@@ -12,9 +12,13 @@ const detail = ({ height, width }: Media.Size) => ({
 /** The route under which fronts serve pictures. */
 export const path = "/media/:folder/:name"
 
-/** The URL of an object. The object at a URL never changes. */
-export const urlOf = (key: string, { remoteMediaUrl, mediaUrl, publicUrl }: Addresses): string =>
-  `${remoteMediaUrl?.(Media.idOf(key)) ?? mediaUrl ?? `${publicUrl}/media`}/${key}`
+/** The URL of an object. The object at a URL never changes. Signed URLs avoid the CDN, which would not check them. */
+export const urlOf = (key: string, { mediaQuery, mediaUrl, publicUrl, remoteMediaUrl }: Addresses): string => {
+  const query = mediaQuery?.(key)
+  return query === undefined
+    ? `${remoteMediaUrl?.(Media.idOf(key)) ?? mediaUrl ?? `${publicUrl}/media`}/${key}`
+    : `${publicUrl}/media/${key}?${query}`
+}
 
 /** The `MediaAttachment` entity. Animations are of type `image` too, because they are not stored as video. */
 export const entity = (media: Media.Media, addresses: Addresses) => {

@@ -21,7 +21,7 @@ const addKey = (pictures: Pictures, key: string): void => {
 /** The key is the end of a picture's address. */
 const addPictures = (pictures: Pictures, posts: ReadonlyArray<WithPictures>): void => {
   for (const { url } of posts.flatMap((post) => post.media_attachments)) {
-    addKey(pictures, url.split("/").slice(-2).join("/"))
+    addKey(pictures, new URL(url).pathname.split("/").slice(-2).join("/"))
   }
 }
 

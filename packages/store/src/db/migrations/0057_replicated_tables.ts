@@ -1,6 +1,6 @@
 /**
- * Tables of which every datacenter has all rows (docs/replicated-tables.md), and the first two of them: the owner's
- * options and the moderation log.
+ * Tables of which every datacenter has all rows (docs/replicated-tables.md), and the first of them: the owner's
+ * options, the server's keys and the moderation log.
  */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -107,7 +107,9 @@ END $$`
 
 const options = [
   "CREATE TABLE server_options (name text PRIMARY KEY, value jsonb NOT NULL)",
-  "SELECT replicate_table('server_options')"
+  "SELECT replicate_table('server_options')",
+  "CREATE TABLE server_secrets (id bigint PRIMARY KEY DEFAULT global_id(), name text NOT NULL, value text NOT NULL)",
+  "SELECT replicate_table('server_secrets')"
 ]
 
 /**

@@ -1,6 +1,6 @@
-/** The server's name, description and contact address, for its owner. */
+/** The server's name, description, contact address and who may read it, for its owner. */
 import { lengthMax } from "@rookery/domain/instance/InstanceSettings"
-import { useQuery, useQueryClient } from "@tanstack/react-query"
+import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import { type ServerSetting, type ServerSettings, serverSettingsQuery, useAdmin } from "../../api/Admin.ts"
 import { useApi } from "../../api/ApiContext.ts"
@@ -8,7 +8,9 @@ import { instanceQuery } from "../../api/Queries.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
 import { reasonOf } from "../../parts/ReasonOf.ts"
+import { Switch } from "../../parts/Switch.tsx"
 import { useWords } from "../../words/Words.ts"
+import { useOptions } from "../useOptions.ts"
 
 interface FieldProps {
   readonly settings: ServerSettings
@@ -88,12 +90,24 @@ const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactN
 }
 
 export default function ServerSection(): ReactNode {
+  const texts = useWords().setup.server
+  const { query, save } = useOptions()
   return (
-    <Loaded query={useQuery(serverSettingsQuery(useAdmin()))}>
+    <Loaded query={query}>
       {(settings) => (
-        <section className="setting">
-          <ServerForm settings={settings} />
-        </section>
+        <>
+          <section className="setting">
+            <ServerForm settings={settings} />
+          </section>
+          <section className="setting">
+            <Switch
+              label={texts.membersOnly}
+              hint={texts.membersOnlyHint}
+              isOn={settings.membersOnly}
+              onChange={(isOn) => void save({ members_only: isOn })}
+            />
+          </section>
+        </>
       )}
     </Loaded>
   )

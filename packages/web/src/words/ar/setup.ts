@@ -24,10 +24,13 @@ export const setup = {
     description: "الوصف",
     descriptionHint: "جملة أو جملتان. يراهما الزوار والتطبيقات.",
     contact: "عنوان التواصل",
+    membersOnly: "للأعضاء فقط",
+    membersOnlyHint: "لا يمكن قراءة شيء دون تسجيل الدخول. ما دام التسجيل مفتوحًا، يمكن لأي شخص أن يصبح عضوًا.",
     contactHint: "يمكن للجميع رؤية عنوان البريد هذا.",
     fixed: (variable: string) =>
       `يحدّد متغير البيئة ${isolated(variable)} هذه القيمة. لتغييرها هنا، يلزم حذف المتغير وإعادة تشغيل الخادم.`
   },
+  membersOnly: "هذا الخادم للأعضاء فقط",
   administration: "الإدارة",
   notForRole: "دورك لا يسمح بعرض هذه الصفحة",
   adminsOnly: "هذه الصفحة للإدارة فقط",

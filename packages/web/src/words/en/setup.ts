@@ -23,10 +23,14 @@ export const setup = {
     description: "Description",
     descriptionHint: "One or two sentences. Visitors and apps see them.",
     contact: "Contact address",
+    membersOnly: "Members only",
+    membersOnlyHint:
+      "Nothing is readable without logging in. While sign-up is open, anybody can still become a member.",
     contactHint: "Everybody can see this e-mail address.",
     fixed: (variable: string) =>
       `The environment variable ${variable} sets this. To change it here, remove the variable and restart the server.`
   },
+  membersOnly: "This server is for members only",
   administration: "Administration",
   notForRole: "Your role does not allow this page",
   adminsOnly: "Only admins can see this page",

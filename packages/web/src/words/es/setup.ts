@@ -23,10 +23,14 @@ export const setup = {
     description: "Descripción",
     descriptionHint: "Una o dos frases. Las ven los visitantes y las aplicaciones.",
     contact: "Dirección de contacto",
+    membersOnly: "Solo para miembros",
+    membersOnlyHint:
+      "No se puede leer nada sin iniciar sesión. Mientras el registro esté abierto, cualquiera puede hacerse miembro.",
     contactHint: "Cualquiera puede ver esta dirección de correo.",
     fixed: (variable: string) =>
       `Lo fija la variable de entorno ${variable}. Para cambiarlo aquí, quita la variable y reinicia el servidor.`
   },
+  membersOnly: "Este servidor es solo para miembros",
   administration: "Administración",
   notForRole: "Tu rol no permite ver esta página",
   adminsOnly: "Solo la administración puede ver esta página",

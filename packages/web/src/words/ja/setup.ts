@@ -22,10 +22,13 @@ export const setup = {
     description: "説明",
     descriptionHint: "1〜2文で書いてください。訪問者やアプリに表示されます。",
     contact: "連絡先アドレス",
+    membersOnly: "メンバー限定",
+    membersOnlyHint: "ログインしないと何も読めません。新規登録を受け付けている間は、誰でもメンバーになれます。",
     contactHint: "このメールアドレスはだれでも見られます。",
     fixed: (variable: string) =>
       `環境変数 ${variable} で設定されています。ここで変更するには、変数を削除してサーバーを再起動してください。`
   },
+  membersOnly: "このサーバーはメンバー限定です",
   administration: "管理",
   notForRole: "あなたの役割ではこのページを表示できません",
   adminsOnly: "このページは管理者だけが見られます",
