@@ -12,6 +12,7 @@ import type { WatchedTables } from "./cache/WatchedTables.ts"
 import type { RemoteProfiles } from "./features/accounts/FeaturedProfiles.ts"
 import type { Registry } from "./features/auth/Registry.ts"
 import type { Tokens } from "./features/auth/Tokens.ts"
+import type { NotificationSubjects } from "./features/notifications/NotificationSubjects.ts"
 import type { Hydration } from "./read/Hydration.ts"
 import type { Reader } from "./read/Reader.ts"
 import type { RemotePosts } from "./read/RemotePosts.ts"
@@ -29,6 +30,7 @@ export interface Deps {
   readonly accounts: AccountStore["Service"]
   readonly follows: FollowStore["Service"]
   readonly tokens: Tokens
+  readonly notificationSubjects: NotificationSubjects
 
   // The read pipeline.
   readonly skeleton: Skeleton

@@ -26,6 +26,7 @@ import * as Community from "./features/community/Community.ts"
 import * as Instance from "./features/instance/Instance.ts"
 import * as OtherInstances from "./features/instance/OtherInstances.ts"
 import * as SetupLink from "./features/instance/SetupLink.ts"
+import * as NotificationSubjects from "./features/notifications/NotificationSubjects.ts"
 import type { WebApp } from "./features/pages/WebApp.ts"
 import { isStream } from "./features/streaming/EventStreams.ts"
 import * as ClientAddress from "./http/ClientAddress.ts"
@@ -74,6 +75,7 @@ const makeDeps = (
       accounts,
       follows,
       tokens: yield* Tokens.make(oauth, limits.tokensCached, limits.tokenMillis, isLimited),
+      notificationSubjects: NotificationSubjects.make(),
       skeleton: yield* Skeleton.make(calls),
       hydration,
       blocksAndMutes: context,

@@ -40,6 +40,7 @@ export const make = (
     accounts: standIn,
     follows: standIn,
     tokens: standIn,
+    notificationSubjects: { provide: () => {}, loaders: new Map() },
     skeleton: standIn,
     hydration: standIn,
     blocksAndMutes: standIn,

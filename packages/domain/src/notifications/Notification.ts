@@ -1,13 +1,25 @@
 /** Kinds of notifications, and how they are grouped and filtered. */
 
 /** The database stores the index, so never reorder these. */
-export const kinds = ["favourite", "reblog", "follow", "follow_request", "mention", "update", "status", "poll"] as const
+export const kinds = [
+  "favourite",
+  "reblog",
+  "follow",
+  "follow_request",
+  "mention",
+  "update",
+  "status",
+  "poll",
+  "admin.report",
+  "admin.sign_up",
+  "moderation_warning"
+] as const
 export type NotificationKind = (typeof kinds)[number]
 
 export const numberOf = (kind: NotificationKind): number => kinds.indexOf(kind)
 
 /** Kinds that are shown as one group if they are about the same post, or in the same period. */
-export const groupable: ReadonlyArray<NotificationKind> = ["favourite", "reblog", "follow"]
+export const groupable: ReadonlyArray<NotificationKind> = ["favourite", "reblog", "follow", "admin.sign_up"]
 
 /** Length of a period, in hours. */
 export const groupHours = 12

@@ -9,7 +9,7 @@ import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { idMax } from "../db/Paging.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
-import { kindNumbers, matchesFilter, objectOf, visibleCondition } from "./NotificationRows.ts"
+import { kindNumbers, matchesFilter, objectOf, subjectOf, visibleCondition } from "./NotificationRows.ts"
 import { type NotificationFilter, type NotificationGroup, samplesMax } from "./NotificationStore.ts"
 
 interface GroupRow {
@@ -28,6 +28,7 @@ const groupOf = (row: GroupRow): NotificationGroup => ({
   ...row,
   kind: Notification.kinds[row.kind]!,
   object: objectOf(row.object),
+  ...subjectOf(row.object),
   count: Number(row.count),
   pageNewestAt: row.pageNewestAt.getTime()
 })

@@ -21,7 +21,10 @@ export const notificationColumns = `
   n.id, n.account, n.kind, n.from_account AS "from",
   (SELECT w.no FROM authors w WHERE w.account = n.from_account) AS "fromNo", n.object, n.group_key AS "groupKey", n.created_at AS "createdAt"`
 
-export const objectOf = (object: bigint): PostId | null => object === 0n ? null : object as PostId
+export const objectOf = (object: bigint): PostId | null => object <= 0n ? null : object as PostId
+
+/** What is no post is stored with its id negated. Earlier versions then find no post, and hide the notification. */
+export const subjectOf = (object: bigint): { readonly subject?: bigint } => object < 0n ? { subject: -object } : {}
 
 export const notificationOf = (row: StoredNotification): NotificationRow => ({
   id: row.id,
@@ -30,6 +33,7 @@ export const notificationOf = (row: StoredNotification): NotificationRow => ({
   from: row.from,
   fromNo: row.fromNo,
   object: objectOf(row.object),
+  ...subjectOf(row.object),
   groupKey: row.groupKey ?? `ungrouped-${row.id}`,
   createdAt: row.createdAt.getTime()
 })
@@ -45,9 +49,11 @@ const hasObject =
 
 /**
  * The sender of `n` is neither blocked nor muted, and its post still exists. People are also notified of the end of
- * their own polls.
+ * their own polls. Blocks and mutes do not apply to notifications for or from the staff (`0061_reports`).
  */
-export const allowedCondition = `(n.account = n.from_account OR hears(n.account, n.from_account)) AND ${hasObject}`
+export const allowedCondition =
+  `CASE WHEN n.object < 0 THEN shows_staff_notification(n.account, n.kind, -n.object, n.from_account)
+  ELSE (n.account = n.from_account OR hears(n.account, n.from_account)) AND ${hasObject} END`
 
 /** The person may see `n` in their list. */
 export const visibleCondition = `NOT n.dismissed AND ${allowedCondition}`

@@ -18,6 +18,8 @@ export interface NotificationRow {
   readonly fromNo: LocalNo
   /** The post that the notification is about. */
   readonly object: PostId | null
+  /** The id of the report, warning or new account that it is about. */
+  readonly subject?: bigint
   readonly groupKey: string
   readonly createdAt: number
 }
@@ -38,6 +40,7 @@ export interface NotificationGroup {
   readonly groupKey: string
   readonly kind: NotificationKind
   readonly object: PostId | null
+  readonly subject?: bigint
   /** Of the whole group, not only of the page. */
   readonly newestId: bigint
   readonly count: number

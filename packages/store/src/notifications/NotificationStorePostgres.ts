@@ -35,7 +35,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
             ${
               query.shownTo === undefined
                 ? sql``
-                : sql`AND (n.object = 0 OR (true ${onlyVisible(sql, query.shownTo, "n.object")}))`
+                : sql`AND (n.object <= 0 OR (true ${onlyVisible(sql, query.shownTo, "n.object")}))`
             }
             AND ${pageBy(sql, "n.id", query)}`,
         (rows) => newestFirst(query, rows).map(notificationOf)

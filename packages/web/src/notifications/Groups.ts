@@ -7,21 +7,27 @@ import type { Page } from "../api/Pages.ts"
 
 export type Kind = "favourite" | "reblog" | "follow" | "follow_request" | "mention" | "update" | "status" | "poll"
 
-export interface Group {
+/** Notifications for or from the staff. */
+export const staffKinds = ["admin.report", "admin.sign_up", "moderation_warning"] as const
+export type StaffKind = (typeof staffKinds)[number]
+
+export interface Group<K = Kind | StaffKind> {
   readonly id: string
-  readonly kind: Kind
+  readonly kind: K
   /** How many people did this. `people` has the newest of them. */
   readonly count: number
   readonly people: ReadonlyArray<Account>
   /** The post that it is about. */
   readonly postId: string | undefined
+  readonly report?: mastodon.v1.Report
   readonly newestId: string
   readonly at: string
 }
 
 export type GroupPages = InfiniteData<Page<Group>>
 
-const kinds: ReadonlySet<string> = new Set<Kind>([
+const kinds: ReadonlySet<string> = new Set<Kind | StaffKind>([
+  ...staffKinds,
   "favourite",
   "reblog",
   "follow",
@@ -40,10 +46,11 @@ export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNo
     const people = [...group.sampleAccountIds].flatMap((id) => byId.get(id) ?? [])
     return people.length === 0 ? [] : [{
       id: group.groupKey,
-      kind: group.type as Kind,
+      kind: group.type as Kind | StaffKind,
       count: Math.max(group.notificationsCount, people.length),
       people,
       postId: "statusId" in group ? group.statusId ?? undefined : undefined,
+      ...(group.type === "admin.report" ? { report: group.report } : {}),
       newestId: group.pageMaxId!,
       at: group.latestPageNotificationAt!
     }]

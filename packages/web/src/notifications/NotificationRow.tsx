@@ -15,7 +15,8 @@ import { excerpt } from "../posts/PlainText.ts"
 import { PostView } from "../posts/PostView.tsx"
 import { RequestButtons } from "../relations/RequestButtons.tsx"
 import { useWords } from "../words/Words.ts"
-import type { Group, Kind } from "./Groups.ts"
+import { type Group, type Kind, staffKinds } from "./Groups.ts"
+import { StaffRow } from "./StaffRow.tsx"
 
 const icons: Readonly<Record<Kind, IconName>> = {
   favourite: "heartFill",
@@ -64,7 +65,7 @@ const usePost = (group: Group): Post | undefined =>
   }).data
 
 /** Likes, reposts and follows: small, since the people are the news. */
-const Summary = ({ group }: { readonly group: Group }): ReactNode => {
+const Summary = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
   const words = useWords()
   const post = usePost(group)
   return (
@@ -91,7 +92,7 @@ const Summary = ({ group }: { readonly group: Group }): ReactNode => {
 }
 
 /** Somebody wrote something: the post itself, with a reason above unless it is plain. */
-const WithPost = ({ group }: { readonly group: Group }): ReactNode => {
+const WithPost = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
   const words = useWords()
   const post = usePost(group)
   if (post === undefined) return null
@@ -114,6 +115,8 @@ const WithPost = ({ group }: { readonly group: Group }): ReactNode => {
 
 const showsPost: ReadonlySet<Kind> = new Set(["mention", "update", "status", "poll"])
 
+const isOrdinary = (group: Group): group is Group<Kind> => !staffKinds.some((kind) => kind === group.kind)
+
 interface NotificationRowProps {
   readonly group: Group
   readonly isUnread: boolean
@@ -126,6 +129,7 @@ export const NotificationRow = ({ group, isUnread }: NotificationRowProps): Reac
       <span className="hidden">{words.notified.unread(1)}</span>
     </span>
   )
+  if (!isOrdinary(group)) return <StaffRow group={group} who={<Who group={group} />}>{mark}</StaffRow>
   if (showsPost.has(group.kind)) {
     return (
       <div className="notification-with-post">

@@ -16,8 +16,9 @@ import type { Account } from "../auth/Identity.ts"
 import { accountList, addressOf } from "../RouteSteps.ts"
 import { countLimit, FilterFields, filterOf, kindsOf, pageOf } from "./NotificationRoutes.ts"
 import * as Notifications from "./Notifications.ts"
+import * as NotificationSubjects from "./NotificationSubjects.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "hydration" | "reader" | "settings"> {
+interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "settings">, Notifications.NotificationDeps {
   readonly notifications: NotificationStore["Service"]
 }
 
@@ -125,10 +126,14 @@ const results = (
     const rest = new Set(shown.flatMap((group) => group.sample).filter((id) => !full.has(id)))
     const fullList = yield* accountList(deps, [...full])
     const restList = yield* accountList(deps, [...rest])
+    const fieldsOf = yield* NotificationSubjects.load(deps.notificationSubjects, shown)
     const body = {
       accounts: fullList,
       ...(options.partial ? { partial_accounts: restList.map(partial) } : {}),
-      notification_groups: shown.map((group) => entity(group, options.withPage))
+      notification_groups: shown.flatMap((group) => {
+        const fields = fieldsOf(group)
+        return fields === undefined ? [] : [{ ...entity(group, options.withPage), ...fields }]
+      })
     }
     const texts = [...statuses.values()].map((status) => status.toString("utf8"))
     return `${JSON.stringify(body).slice(0, -1)},"statuses":[${texts.join(",")}]}`

@@ -17,10 +17,13 @@ import * as JsonBytes from "../../read/JsonBytes.ts"
 import type { Reader } from "../../read/Reader.ts"
 import type { RenderedAccount } from "../../read/RenderedAccounts.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as NotificationSubjects from "./NotificationSubjects.ts"
 
 export interface NotificationDeps {
   readonly hydration: Hydration
   readonly reader: Reader
+  /** Without it, notifications about reports and warnings are left out. */
+  readonly notificationSubjects?: NotificationSubjects.NotificationSubjects | undefined
 }
 
 /** A notification that can be shown. */
@@ -29,6 +32,8 @@ export interface VisibleNotification {
   readonly from: RenderedAccount
   /** The `Status` entity, as JSON. */
   readonly status: Buffer | undefined
+  /** The `report` or `moderation_warning`. */
+  readonly fields?: object
 }
 
 /**
@@ -69,22 +74,25 @@ export const show = (
   Effect.gen(function*() {
     const senders = yield* deps.hydration.accounts(rows.map((row) => row.fromNo))
     const posts = yield* statuses(deps, viewer, rows.flatMap((row) => row.object ?? []), filterContext)
+    const fieldsOf = yield* NotificationSubjects.load(deps.notificationSubjects, rows)
     return rows.flatMap((row, i): ReadonlyArray<VisibleNotification> => {
       const from = senders[i]
       const status = row.object === null ? undefined : posts.get(row.object)
-      return from === undefined || from.row.disabledAt !== null || (row.object !== null && status === undefined)
-        ? []
-        : [{ row, from, status }]
+      const fields = fieldsOf(row)
+      if (from === undefined || fields === undefined || (row.object !== null && status === undefined)) return []
+      // The staff still needs to know of a report whose sender was suspended since.
+      return from.row.disabledAt !== null && row.subject === undefined ? [] : [{ row, from, status, fields }]
     })
   })
 
 /** The `Notification` entity. */
-export const json = ({ from, row, status }: VisibleNotification): string => {
+export const json = ({ fields, from, row, status }: VisibleNotification): string => {
   const own = JSON.stringify({
     id: String(row.id),
     type: row.kind,
     created_at: new Date(row.createdAt).toISOString(),
-    group_key: row.groupKey
+    group_key: row.groupKey,
+    ...fields
   })
   return `${own.slice(0, -1)},"account":${JsonBytes.textOf(from.json)},"status":${status?.toString("utf8") ?? "null"}}`
 }

@@ -2,7 +2,7 @@
 import * as EventBatch from "@rookery/protocol/EventBatch"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import type { Hydrated, Hydration } from "../../read/Hydration.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
 import type { ViewerStateByPost } from "../../read/ViewerState.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import * as NotificationLoader from "../notifications/NotificationLoader.ts"
@@ -13,9 +13,8 @@ import * as Frames from "./Frames.ts"
 import * as People from "./People.ts"
 import * as Subscriptions from "./Subscriptions.ts"
 
-export interface DispatchDeps extends HomeEvents.HomeEventDeps {
+export interface DispatchDeps extends HomeEvents.HomeEventDeps, Notifications.NotificationDeps {
   readonly people: People.People
-  readonly hydration: Hydration
   readonly notificationLoader: NotificationLoader.NotificationLoader
   readonly viewerStates: ViewerStates
   /** Whether the author has reposted the same post shortly before (HomeEvents.ts). */

@@ -26,6 +26,7 @@ import * as Frames from "./Frames.ts"
 export interface ResumableStreamDeps extends HomeEvents.HomeEventDeps {
   readonly streamEvents: StreamEventStore["Service"]
   readonly notifications: NotificationStore["Service"]
+  readonly notificationSubjects?: Notifications.NotificationDeps["notificationSubjects"]
   readonly posts: PostStore["Service"]
   readonly hydration: Hydration
   readonly viewerStates: ViewerStates

@@ -48,6 +48,7 @@ interface Needs extends
   readonly conversations: ConversationStore["Service"]
   readonly homePage: TimelineStore["Service"]["homePage"]
   readonly isDoctorKey?: WebSockets.WebSocketDeps["isDoctorKey"]
+  readonly notificationSubjects?: Deps["notificationSubjects"]
   readonly listFeeds: ListFeeds
   readonly notifications: NotificationStore["Service"]
   readonly oauth: OAuthStore["Service"]
@@ -82,6 +83,7 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
       hydration: deps.hydration,
       reader: deps.reader,
       skeleton: deps.skeleton,
+      notificationSubjects: deps.notificationSubjects,
       notificationLoader: yield* NotificationLoader.make(deps.notifications),
       isRepostedAgain: HomeEvents.makeRepostedAgain(),
       viewerStates,
@@ -185,6 +187,7 @@ export const make = (
       ...home,
       streamEvents,
       notifications,
+      notificationSubjects: deps.notificationSubjects,
       posts,
       hydration,
       viewerStates,

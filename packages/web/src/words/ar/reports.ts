@@ -1,2 +1,42 @@
 /** Texts about the handling of reports, and keyword rules. */
-export const reports = {}
+import { isolated } from "../Grammar.ts"
+
+export const reports = {
+  newReport: (name: string) => `بلاغ جديد عن ${name}`,
+  signedUp: (who: string) => `تسجيل جديد: ${who}`,
+  warned: "لديك رسالة من المشرفين بشأن حسابك",
+  breaksRules: "يخالف قواعد الخادم",
+  whichRules: "أي القواعد؟",
+  rules: "القواعد",
+  category: "الفئة",
+  change: "تغيير الفئة",
+  flagged: "رصدته قاعدة كلمات مفتاحية",
+  assignedTo: (name: string) => `مُسند إلى ${isolated(name)}`,
+  assign: "أسنده إليّ",
+  unassign: "إلغاء الإسناد",
+  onlyMine: "المسندة إليّ",
+  select: (name: string) => `تحديد البلاغ عن ${isolated(name)}`,
+  selectAll: "تحديد الكل",
+  resolveSelected: (count: number) => `حل المحدد (${count})`,
+  higherRole: "هذا البلاغ عن شخص ذي دور أعلى، لذا لا يمكنك التصرف فيه.",
+  notes: "الملاحظات",
+  newNote: "ملاحظة للمشرفين الآخرين",
+  addNote: "إضافة ملاحظة",
+  remove: "إزالة",
+  profile: "الملف الشخصي وقت البلاغ",
+  deleted: "حُذف لاحقًا",
+  edited: "عُدّل لاحقًا",
+  earlier: "النسخ السابقة",
+  openPost: "فتح المنشور",
+  attachment: "مرفق",
+  keptFor: (days: number) => `لا يرى هذه النسخة إلا المشرفون. عدد الأيام حتى محوها بعد حل البلاغ: ${days}.`,
+  keptUntil: (day: string) => `لا يرى هذه النسخة إلا المشرفون. ستُمحى في ${day}.`,
+  notKept: "لا توجد نسخة محفوظة. ترى ما هو موجود اليوم.",
+  keywordsAbout:
+    "يُنشأ بلاغ عن كل منشور جديد أو معدّل يحتوي على إحدى هذه الكلمات. يبقى المنشور ظاهرًا ولا يُخطر كاتبه. لا تُقرأ الرسائل المباشرة أبدًا.",
+  keyword: "كلمة أو عبارة",
+  wholeWord: "الكلمة كاملة فقط",
+  addKeyword: "إضافة كلمة",
+  noKeywords: "لا توجد كلمات بعد",
+  evidenceDays: "أيام الاحتفاظ بالمحتوى المبلغ عنه بعد حل البلاغ"
+}

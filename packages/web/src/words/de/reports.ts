@@ -1,2 +1,41 @@
 /** Texts about the handling of reports, and keyword rules. */
-export const reports = {}
+export const reports = {
+  newReport: (name: string) => `Neue Meldung zu ${name}`,
+  signedUp: (who: string, count: number) => `${who} ${count === 1 ? "hat" : "haben"} sich registriert`,
+  warned: "Die Moderation hat dir zu deinem Konto geschrieben",
+  breaksRules: "Es verstößt gegen die Serverregeln",
+  whichRules: "Welche Regeln?",
+  rules: "Regeln",
+  category: "Kategorie",
+  change: "Kategorie ändern",
+  flagged: "Von einer Stichwortregel gemeldet",
+  assignedTo: (name: string) => `Zugewiesen an ${name}`,
+  assign: "Mir zuweisen",
+  unassign: "Zuweisung aufheben",
+  onlyMine: "Mir zugewiesen",
+  select: (name: string) => `Meldung zu ${name} auswählen`,
+  selectAll: "Alle auswählen",
+  resolveSelected: (count: number) => `Auswahl erledigen (${count})`,
+  higherRole: "Diese Meldung betrifft jemanden mit einer höheren Rolle. Du kannst sie nicht bearbeiten.",
+  notes: "Notizen",
+  newNote: "Notiz für die Moderation",
+  addNote: "Notiz hinzufügen",
+  remove: "Entfernen",
+  profile: "Profil zum Zeitpunkt der Meldung",
+  deleted: "Inzwischen gelöscht",
+  edited: "Inzwischen bearbeitet",
+  earlier: "Frühere Fassungen",
+  openPost: "Beitrag öffnen",
+  attachment: "Anhang",
+  keptFor: (days: number) =>
+    `Nur die Moderation sieht diese Kopie. Tage bis zur Löschung, sobald die Meldung erledigt ist: ${days}.`,
+  keptUntil: (day: string) => `Nur die Moderation sieht diese Kopie. Sie wird am ${day} gelöscht.`,
+  notKept: "Es gibt keine Kopie. Du siehst den heutigen Stand.",
+  keywordsAbout:
+    "Ein neuer oder bearbeiteter Beitrag mit einem dieser Stichwörter wird gemeldet. Er bleibt sichtbar, und niemand außer der Moderation erfährt davon. Direktnachrichten werden nie gelesen.",
+  keyword: "Stichwort oder Wortfolge",
+  wholeWord: "Nur ganzes Wort",
+  addKeyword: "Stichwort hinzufügen",
+  noKeywords: "Noch keine Stichwörter",
+  evidenceDays: "Tage, die gemeldete Inhalte nach dem Erledigen aufbewahrt werden"
+}

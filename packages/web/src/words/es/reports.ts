@@ -1,2 +1,41 @@
 /** Texts about the handling of reports, and keyword rules. */
-export const reports = {}
+export const reports = {
+  newReport: (name: string) => `Nueva denuncia sobre ${name}`,
+  signedUp: (who: string, count: number) => `${who} se ${count === 1 ? "registró" : "registraron"}`,
+  warned: "Tienes un aviso de moderación sobre tu cuenta",
+  breaksRules: "Incumple las normas del servidor",
+  whichRules: "¿Qué normas?",
+  rules: "Normas",
+  category: "Categoría",
+  change: "Cambiar categoría",
+  flagged: "Marcada por una regla de palabras clave",
+  assignedTo: (name: string) => `Asignada a ${name}`,
+  assign: "Asignármela",
+  unassign: "Quitar asignación",
+  onlyMine: "Asignadas a mí",
+  select: (name: string) => `Seleccionar la denuncia sobre ${name}`,
+  selectAll: "Seleccionar todas",
+  resolveSelected: (count: number) => `Resolver las seleccionadas (${count})`,
+  higherRole: "Esta denuncia es sobre alguien con un rol superior, así que no puedes gestionarla.",
+  notes: "Notas",
+  newNote: "Nota para el equipo de moderación",
+  addNote: "Añadir nota",
+  remove: "Quitar",
+  profile: "Perfil en el momento de la denuncia",
+  deleted: "Eliminada después",
+  edited: "Editada después",
+  earlier: "Versiones anteriores",
+  openPost: "Abrir la publicación",
+  attachment: "Adjunto",
+  keptFor: (days: number) =>
+    `Solo el equipo de moderación ve esta copia. Días hasta que se borre, una vez resuelta la denuncia: ${days}.`,
+  keptUntil: (day: string) => `Solo el equipo de moderación ve esta copia. Se borrará el ${day}.`,
+  notKept: "No se conserva ninguna copia. Ves lo que existe hoy.",
+  keywordsAbout:
+    "Una publicación nueva o editada que contenga una de estas palabras genera una denuncia. Sigue visible y no se avisa a su autor. Los mensajes directos nunca se leen.",
+  keyword: "Palabra o frase",
+  wholeWord: "Solo la palabra completa",
+  addKeyword: "Añadir palabra",
+  noKeywords: "Aún no hay palabras clave",
+  evidenceDays: "Días que se conserva el contenido denunciado tras resolver la denuncia"
+}

@@ -1,0 +1,51 @@
+/** The entities in notifications that are not about a post. The feature that owns such an entity provides it. */
+import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+
+/** The key of the entity in a notification, for each kind that has one. */
+const keys = { "admin.report": "report", moderation_warning: "moderation_warning" } as const
+
+type Kind = keyof typeof keys
+
+/** Returns entities by id, without the missing ones. */
+type Load = (ids: ReadonlyArray<bigint>) => Effect.Effect<ReadonlyMap<bigint, object>, StoreError>
+
+export interface NotificationSubjects {
+  /** Call it while the front starts. */
+  readonly provide: (kind: Kind, load: Load) => void
+  readonly loaders: ReadonlyMap<Kind, Load>
+}
+
+export const make = (): NotificationSubjects => {
+  const loaders = new Map<Kind, Load>()
+  return { provide: (kind, load) => void loaders.set(kind, load), loaders }
+}
+
+/** A notification or a group. */
+interface About {
+  readonly kind: NotificationKind
+  readonly subject?: bigint
+}
+
+/** The fields that the subject adds to a notification. Undefined if it is missing, so that nothing can be shown. */
+export type FieldsOf = (about: About) => object | undefined
+
+const hasEntity = (kind: NotificationKind): kind is Kind => Object.hasOwn(keys, kind)
+
+export const load = (
+  subjects: NotificationSubjects | undefined,
+  rows: ReadonlyArray<About>
+): Effect.Effect<FieldsOf, StoreError> =>
+  Effect.gen(function*() {
+    const found = new Map<Kind, ReadonlyMap<bigint, object>>()
+    for (const [kind, loader] of subjects?.loaders ?? []) {
+      const ids = rows.flatMap((row) => row.kind === kind ? row.subject ?? [] : [])
+      if (ids.length > 0) found.set(kind, yield* loader(ids))
+    }
+    return ({ kind, subject = 0n }: About) => {
+      if (!hasEntity(kind)) return {}
+      const entity = found.get(kind)?.get(subject)
+      return entity && { [keys[kind]]: entity }
+    }
+  })

@@ -1,0 +1,44 @@
+/** A notification for or from the staff: a report, new members, or a warning. */
+import type { ReactNode } from "react"
+import { Icon } from "../parts/Icon.tsx"
+import { Sentence } from "../parts/Sentence.tsx"
+import { Time } from "../parts/Time.tsx"
+import { nameOf } from "../posts/Addresses.ts"
+import { useTexts } from "../words/Areas.ts"
+import { reports } from "../words/en/reports.ts"
+import type { Group } from "./Groups.ts"
+
+interface StaffRowProps {
+  readonly group: Group
+  /** The names of the group's people. */
+  readonly who: ReactNode
+  readonly children: ReactNode
+}
+
+const Text = ({ group: { count, kind, report }, who }: Omit<StaffRowProps, "children">): ReactNode => {
+  const texts = useTexts("reports", reports)
+  if (kind === "admin.sign_up") return <Sentence text={(names) => texts.signedUp(names, count)}>{who}</Sentence>
+  if (report === undefined) return <a href="/settings/sanctions">{texts.warned}</a>
+  return (
+    <a href={`/moderation/reports/${report.id}`}>
+      <Sentence text={texts.newReport}>
+        <bdi className="name">{nameOf(report.targetAccount)}</bdi>
+      </Sentence>
+    </a>
+  )
+}
+
+export const StaffRow = ({ children, group, who }: StaffRowProps): ReactNode => (
+  <article className="notification">
+    {children}
+    <Icon name={group.kind === "admin.sign_up" ? "userPlus" : group.kind === "admin.report" ? "flag" : "shield"} />
+    <div className="notification-body">
+      <p>
+        <Text group={group} who={who} />{" "}
+        <span className="post-time">
+          <Time at={group.at} />
+        </span>
+      </p>
+    </div>
+  </article>
+)
