@@ -1,6 +1,6 @@
 /**
- * Finds the binaries of Redis, NATS, HAProxy, Chromium and Prometheus on this machine, or else downloads Debian's
- * packages and unpacks them into a cache folder.
+ * Finds the binaries of Redis, NATS, HAProxy, Chromium, Prometheus and ffmpeg on this machine, or else downloads
+ * Debian's packages and unpacks them into a cache folder.
  *
  * Apt uses its own lists and archives in that folder, and `dpkg -x` unpacks them. This needs no root, changes nothing
  * in the system, and starts no services.
@@ -16,10 +16,10 @@ import { findBinary } from "./Binaries.ts"
 import { ServerError } from "./ServerProcess.ts"
 
 /**
- * Tests use HAProxy as the load balancer in front of fronts, PgBouncer as a pooler, Chromium for the web app, and
- * Prometheus for the `promtool` beside it.
+ * Tests use HAProxy as the load balancer in front of fronts, PgBouncer as a pooler, Chromium for the web app,
+ * Prometheus for the `promtool` beside it, and ffmpeg with its `ffprobe` for video.
  */
-export const serverNames = ["redis-server", "nats-server", "haproxy", "chromium", "prometheus", "pgbouncer"] as const
+export const serverNames = ["redis-server", "nats-server", "haproxy", "chromium", "prometheus", "pgbouncer", "ffmpeg"] as const
 export type ServerName = typeof serverNames[number]
 
 /** A binary and the environment variables that it needs. */
@@ -32,8 +32,11 @@ const run = promisify(execFile)
 const DOWNLOAD_LIMIT_MS = 300_000
 /** In `node_modules/.cache`, so that it is deleted with the dependencies. */
 const CACHE = fileURLToPath(new URL("../../../node_modules/.cache/rookery/debian", import.meta.url))
+/** ffmpeg brings about 90 libraries. In a folder of its own, the other programs do not load them. */
+const cacheOf = (name: ServerName): string => name === "ffmpeg" ? `${CACHE}-ffmpeg` : CACHE
 /** Chromium's file in `usr/bin` is a script that works only where the package is installed. */
-const BINARY_FOLDERS = ["usr/lib/chromium", "usr/bin", "usr/sbin"].map((folder) => join(CACHE, folder))
+const binaryFolders = (name: ServerName): ReadonlyArray<string> =>
+  ["usr/lib/chromium", "usr/bin", "usr/sbin"].map((folder) => join(cacheOf(name), folder))
 
 /** On macOS, browsers are not in PATH. */
 const MAC_BROWSERS = ["Chromium", "Google Chrome"].map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`)
@@ -42,7 +45,7 @@ const MAC_BROWSERS = ["Chromium", "Google Chrome"].map((name) => `/Applications/
 const packageOf = (name: ServerName): string => name === "chromium" ? "chromium-headless-shell" : name
 
 const findProgram = (name: ServerName): string | undefined =>
-  findBinary(packageOf(name), BINARY_FOLDERS) ?? findBinary(name, BINARY_FOLDERS) ??
+  findBinary(packageOf(name), binaryFolders(name)) ?? findBinary(name, binaryFolders(name)) ??
     (name === "chromium" ? MAC_BROWSERS.find(existsSync) : undefined)
 
 /** Finds a server's binary without installing anything. */
@@ -50,7 +53,7 @@ const locateServer = async (name: ServerName): Promise<Program | undefined> => {
   const file = findProgram(name)
   if (file === undefined) return undefined
   return file.startsWith(CACHE)
-    ? { file, env: { LD_LIBRARY_PATH: (await libraryFolders(CACHE)).join(":") } }
+    ? { file, env: { LD_LIBRARY_PATH: (await libraryFolders(cacheOf(name))).join(":") } }
     : { file, env: {} }
 }
 
@@ -95,8 +98,13 @@ export const ensureServers = Effect.fnUntraced(function*(
   }
   say(`Fetching ${absent.join(" and ")} from Debian (nothing is installed on the system)`)
   yield* Effect.tryPromise({
-    // The cache folder is replaced, so what it has is fetched again.
-    try: () => fetchPackages([...absent, ...serverNames.filter(isCached)].map(packageOf), CACHE),
+    try: async () => {
+      for (const cache of new Set(absent.map(cacheOf))) {
+        // The cache folder is replaced, so what it has is fetched again.
+        const wanted = [...absent, ...serverNames.filter(isCached)].filter((name) => cacheOf(name) === cache)
+        await fetchPackages(wanted.map(packageOf), cache)
+      }
+    },
     catch: (cause) =>
       missing(absent, `not on this machine, and Debian's packages could not be fetched: ${describe(cause)}`)
   })
