@@ -19,7 +19,15 @@ import { ServerError } from "./ServerProcess.ts"
  * Tests use HAProxy as the load balancer in front of fronts, PgBouncer as a pooler, Chromium for the web app,
  * Prometheus for the `promtool` beside it, and ffmpeg with its `ffprobe` for video.
  */
-export const serverNames = ["redis-server", "nats-server", "haproxy", "chromium", "prometheus", "pgbouncer", "ffmpeg"] as const
+export const serverNames = [
+  "redis-server",
+  "nats-server",
+  "haproxy",
+  "chromium",
+  "prometheus",
+  "pgbouncer",
+  "ffmpeg"
+] as const
 export type ServerName = typeof serverNames[number]
 
 /** A binary and the environment variables that it needs. */

@@ -80,10 +80,10 @@ const refuse = (response: ServerResponse, status: number, code: string): void =>
 }
 
 const send = (request: IncomingMessage, response: ServerResponse, { bytes, headers }: StoredObject): void => {
-  const range = /^bytes=(\d+)-(\d*)$/.exec(request.headers.range ?? "")
+  const range = /^bytes=(\d*)-(\d*)$/.exec(request.headers.range ?? "")
   if (range === null) return void response.writeHead(200, { ...headers, "content-length": bytes.length }).end(bytes)
-  const start = Number(range[1])
-  const end = Math.min(bytes.length - 1, range[2] === "" ? Infinity : Number(range[2]))
+  const start = range[1] === "" ? Math.max(0, bytes.length - Number(range[2])) : Number(range[1])
+  const end = Math.min(bytes.length - 1, range[1] === "" || range[2] === "" ? Infinity : Number(range[2]))
   if (start >= bytes.length) return refuse(response, 416, "InvalidRange")
   const part = bytes.subarray(start, end + 1)
   const where = { "content-length": part.length, "content-range": `bytes ${start}-${end}/${bytes.length}` }
@@ -137,6 +137,7 @@ const makeHandler =
       return refuse(response, 403, "AccessDenied")
     }
     if (request.method === "PUT") {
+      if (request.headers["content-length"] === undefined) return refuse(response, 411, "MissingContentLength")
       const headers = Object.fromEntries(storedHeaders.map((name) => [name, request.headers[name] ?? ""]))
       objects.set(key, { bytes: body, headers })
       return void response.writeHead(200).end()

@@ -1,4 +1,4 @@
-/** Pictures of posts and profiles, and the keys under which they are stored. */
+/** Pictures, videos and audio files of posts and profiles, and the keys under which they are stored. */
 import { Schema } from "effect"
 import { MediaId } from "../ids/Ids.ts"
 
@@ -12,17 +12,39 @@ export type Size = typeof Size.Type
 export const Focus = Schema.Struct({ x: Schema.Number, y: Schema.Number })
 export type Focus = typeof Focus.Type
 
-/** A picture of a post. {@link keyOf} gives the keys of its stored files. */
-export const Media = Schema.Struct({
-  id: MediaId,
+/** A video or an audio file. `gifv` is a video without sound. */
+export const Clip = Schema.Struct({
+  type: Schema.Literals(["video", "gifv", "audio"]),
+  key: Schema.String,
+  seconds: Schema.Finite,
+  /** Bits per second of the whole file. */
+  bitrate: Schema.Int,
+  /** The upright size, and the average number of frames per second. Left out for audio. */
+  frames: Schema.optionalKey(Schema.Struct({ ...Size.fields, rate: Schema.Finite }))
+})
+export type Clip = typeof Clip.Type
+
+/** The stored files of a picture. {@link keyOf} gives their keys. */
+export const Picture = Schema.Struct({
   /** The first part of the keys, without form and extension. It is random, so nobody can guess a key. */
   stem: Schema.String,
   extension: Schema.Literals(["jpg", "webp"]),
   original: Size,
   small: Size,
-  blurhash: Schema.String,
+  blurhash: Schema.String
+})
+export type Picture = typeof Picture.Type
+
+/**
+ * An attachment of a post. If it has a clip, the picture is the clip's preview. So versions that do not know clips show
+ * the preview.
+ */
+export const Media = Schema.Struct({
+  id: MediaId,
+  ...Picture.fields,
   description: Schema.NullOr(Schema.String),
-  focus: Schema.NullOr(Focus)
+  focus: Schema.NullOr(Focus),
+  clip: Schema.optionalKey(Clip)
 })
 export type Media = typeof Media.Type
 
@@ -33,7 +55,9 @@ export const unusable = "Validation failed: Media attachments must be yours, pro
 export const MediaEdit = Schema.Struct({
   id: MediaId,
   description: Schema.optionalKey(Schema.NullOr(Schema.String)),
-  focus: Schema.optionalKey(Schema.NullOr(Focus))
+  focus: Schema.optionalKey(Schema.NullOr(Focus)),
+  /** Another preview for a clip. Its files are stored already. */
+  preview: Schema.optionalKey(Picture)
 })
 export type MediaEdit = typeof MediaEdit.Type
 
@@ -42,8 +66,8 @@ const isSameFocus = (one: Focus | null, other: Focus | null): boolean => one?.x 
 /** Whether an edit changes nothing in a post's pictures. */
 export const isUnchanged = (media: ReadonlyArray<Media>, edits: ReadonlyArray<MediaEdit>): boolean =>
   media.length === edits.length && media.every((one, i) => {
-    const { description = one.description, focus = one.focus, id } = edits[i]!
-    return id === one.id && description === one.description && isSameFocus(focus, one.focus)
+    const { description = one.description, focus = one.focus, id, preview } = edits[i]!
+    return id === one.id && description === one.description && isSameFocus(focus, one.focus) && preview === undefined
   })
 
 /**
@@ -52,8 +76,19 @@ export const isUnchanged = (media: ReadonlyArray<Media>, edits: ReadonlyArray<Me
  */
 export type Form = "original" | "small" | "avatar" | "header"
 
+/** Content types by extension. `bin` is a clip as it was uploaded, until it is converted. */
+const types = {
+  jpg: "image/jpeg",
+  webp: "image/webp",
+  mp4: "video/mp4",
+  m4a: "audio/mp4",
+  mp3: "audio/mpeg",
+  bin: "application/octet-stream"
+} as const
+export type Extension = keyof typeof types
+
 const secret = /^[0-9a-f]{32}$/
-const key = /^[0-9a-f]{2}\/[0-9]{1,19}-[0-9a-f]{32}-(?:original|small|avatar|header)\.(jpg|webp)$/
+const key = /^[0-9a-f]{2}\/[0-9]{1,19}-[0-9a-f]{32}-(?:original|small|avatar|header)\.(jpg|webp|mp4|m4a|mp3|bin)$/
 
 /**
  * Makes a stem. `random` has 32 hexadecimal digits; the first two are the folder, which spreads the files over 256
@@ -65,7 +100,7 @@ export const stemOf = (id: bigint, random: string): string => {
 }
 
 /** The key under which a file is stored and served. */
-export const keyOf = (stem: string, form: Form, extension: Media["extension"]): string => `${stem}-${form}.${extension}`
+export const keyOf = (stem: string, form: Form, extension: Extension): string => `${stem}-${form}.${extension}`
 
 /** Returns the key of the still version of a profile picture. */
 export const stillKeyOf = (objectKey: string, which: "avatar" | "header"): string =>
@@ -78,7 +113,13 @@ export const isKey = (text: string): boolean => key.test(text)
 export const idOf = (objectKey: string): MediaId => BigInt(objectKey.slice(3, objectKey.indexOf("-"))) as MediaId
 
 /** The content type. It depends on our own extension only, never on what the client said about the file. */
-export const typeOf = (name: string): string => name.endsWith(".jpg") ? "image/jpeg" : "image/webp"
+export const typeOf = (name: string): string => types[name.slice(name.lastIndexOf(".") + 1) as Extension] ?? types.webp
+
+/** Whether a valid key or its name belongs to a picture. Other objects are too large to be held in memory. */
+export const isPicture = (name: string): boolean => typeOf(name).startsWith("image/")
+
+/** Whether the object is an upload that waits for its conversion. It may have location data, so it is never served. */
+export const isUnconverted = (name: string): boolean => name.endsWith(".bin")
 
 /** Clients may cache pictures for ever, since a stored file never changes. */
 export const cacheControl = "public, max-age=31536000, immutable"

@@ -1,6 +1,6 @@
 /** Pictures as JSON in the database, with ids as decimal strings. */
 import type { MediaId } from "@rookery/domain/ids/Ids"
-import type { Media } from "@rookery/domain/media/Media"
+import type { Media, MediaEdit } from "@rookery/domain/media/Media"
 import { storable } from "../db/Statement.ts"
 
 export type StoredMedium = Omit<Media, "id"> & { readonly id: string }
@@ -22,10 +22,9 @@ export const mediumText = (media: Media): string =>
   JSON.stringify({ ...media, description: storableOrNull(media.description), id: String(media.id) })
 
 /** Returns the changed details of a picture as JSON, to merge into the stored ones. */
-export const changeText = (
-  { description, focus }: { readonly description?: string | null; readonly focus?: Media["focus"] }
-): string =>
+export const changeText = ({ description, focus, preview }: Omit<MediaEdit, "id">): string =>
   JSON.stringify({
+    ...preview,
     ...(description === undefined ? {} : { description: storableOrNull(description) }),
     ...(focus === undefined ? {} : { focus })
   })

@@ -1,5 +1,5 @@
 /**
- * Port for storing the bytes of pictures. An object is written once, under a key that we choose
+ * Port for storing the bytes of pictures and clips. An object is written once, under a key that we choose
  * (domain/media/Media.ts), and never changes.
  */
 import { Context, type Effect, type Stream } from "effect"
@@ -21,6 +21,11 @@ export interface ByteRange {
   readonly end?: number
 }
 
+/** The last bytes of an object, or all of it if it is shorter. At least one. */
+export interface Suffix {
+  readonly last: number
+}
+
 export interface ListedObject {
   readonly key: string
   /** In bytes. */
@@ -30,8 +35,10 @@ export interface ListedObject {
 export class MediaStore extends Context.Service<MediaStore, {
   /** Stores the whole object or nothing. The key determines the content type. */
   readonly put: (key: string, bytes: Uint8Array) => Effect.Effect<void, StoreError>
+  /** Like `put`, for a file of any size. It is read piece by piece. */
+  readonly putFile: (key: string, path: string) => Effect.Effect<void, StoreError>
   /** Returns undefined if there is no such object. A range that starts beyond the end returns the whole object. */
-  readonly get: (key: string, range?: ByteRange) => Effect.Effect<MediaObject | undefined, StoreError>
+  readonly get: (key: string, range?: ByteRange | Suffix) => Effect.Effect<MediaObject | undefined, StoreError>
   /** Deletes objects. Missing ones are no error. */
   readonly remove: (keys: ReadonlyArray<string>) => Effect.Effect<void, StoreError>
   /** All objects with a valid key, ordered by the folder in their key. */

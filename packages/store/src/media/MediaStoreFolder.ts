@@ -1,11 +1,12 @@
 /** Stores pictures in a folder. The members of a cluster can share it on a network file system. */
 import * as Media from "@rookery/domain/media/Media"
 import { Effect, Layer, Stream } from "effect"
+import { createReadStream } from "node:fs"
 import { open, opendir, readdir, rename, rm, stat, writeFile } from "node:fs/promises"
 import { dirname, join } from "node:path"
 import { StoreError } from "../StoreError.ts"
 import { makeFolder } from "./MakeFolder.ts"
-import { type ByteRange, type ListedObject, type MediaObject, MediaStore } from "./MediaStore.ts"
+import { type ByteRange, type ListedObject, type MediaObject, MediaStore, type Suffix } from "./MediaStore.ts"
 
 /** Maximum number of files deleted at the same time. */
 const removalsAtOnce = 8
@@ -19,20 +20,26 @@ const attempt = <A>(operation: string, run: () => Promise<A>): Effect.Effect<A, 
   Effect.tryPromise({ try: run, catch: (cause) => new StoreError({ operation, cause }) })
 
 /** Opens the file before it returns, so that the file can be read to its end even if it is deleted meanwhile. */
-const read = async (path: string, range: ByteRange | undefined): Promise<MediaObject | undefined> => {
+const read = async (path: string, wanted: ByteRange | Suffix | undefined): Promise<MediaObject | undefined> => {
   const file = await open(path).catch(undefinedIfMissing)
   if (file === undefined) return undefined
   const { size: total } = await file.stat()
+  const range: ByteRange | undefined = wanted && "last" in wanted ? { start: Math.max(0, total - wanted.last) } : wanted
   const start = range === undefined || range.start >= total ? 0 : range.start
   const end = Math.min(total - 1, start === range?.start ? range.end ?? total - 1 : total - 1)
   return { total, start, end, bytes: file.createReadStream({ start, end }) }
 }
 
 /** Writes to a temporary file first. The object appears under its name only when it is complete and on disk. */
-const write = async (path: string, bytes: Uint8Array): Promise<void> => {
+const write = async (path: string, bytes: Uint8Array | AsyncIterable<Uint8Array>): Promise<void> => {
   await makeFolder(dirname(path))
   await writeFile(`${path}.part`, bytes, { flush: true })
   await rename(`${path}.part`, path)
+}
+
+/** Opens the file with the first read, so that nothing stays open if writing fails earlier. */
+async function* piecesOf(path: string): AsyncGenerator<Uint8Array> {
+  yield* createReadStream(path)
 }
 
 const remove = async (path: string): Promise<void> => {
@@ -63,6 +70,8 @@ export const layer = (folder: string): Layer.Layer<MediaStore, StoreError> => {
     MediaStore,
     Effect.as(attempt("MediaStore.open", () => makeFolder(folder)), {
       put: (key, bytes) => Effect.flatMap(demand(key), (path) => attempt("MediaStore.put", () => write(path, bytes))),
+      putFile: (key, from) =>
+        Effect.flatMap(demand(key), (path) => attempt("MediaStore.put", () => write(path, piecesOf(from)))),
       get: (key, range) => {
         const path = pathOf(key)
         return path === undefined ? Effect.succeed(undefined) : attempt("MediaStore.get", () => read(path, range))

@@ -6,7 +6,7 @@ import * as Probes from "../s3/Probes.ts"
 import * as Requests from "../s3/Requests.ts"
 import { textOf } from "../s3/Xml.ts"
 import { StoreError } from "../StoreError.ts"
-import { type ByteRange, type ListedObject, type MediaObject, MediaStore } from "./MediaStore.ts"
+import { type ByteRange, type ListedObject, type MediaObject, MediaStore, type Suffix } from "./MediaStore.ts"
 
 export type Settings = Requests.Settings
 
@@ -21,7 +21,9 @@ const objectOf = (response: Response): MediaObject => {
   return { total: total!, start: start!, end: end!, bytes }
 }
 
-const rangeHeader = ({ end, start }: ByteRange) => ({ range: `bytes=${start}-${end ?? ""}` })
+const rangeHeader = (range: ByteRange | Suffix) => ({
+  range: "last" in range ? `bytes=-${range.last}` : `bytes=${range.start}-${range.end ?? ""}`
+})
 
 const demand = (key: string): string => {
   if (!Media.isKey(key)) throw new Error("invalid object key")
@@ -42,7 +44,7 @@ const pageOf = (xml: string): readonly [ReadonlyArray<ListedObject>, Option.Opti
 }
 
 const storeOf = (ask: Requests.Ask, probes: Probes.Probes): MediaStore["Service"] => {
-  const get = (key: string, range?: ByteRange): Effect.Effect<MediaObject | undefined, StoreError> =>
+  const get = (key: string, range?: ByteRange | Suffix): Effect.Effect<MediaObject | undefined, StoreError> =>
     ask("MediaStore.get", { method: "GET", key, headers: range === undefined ? {} : rangeHeader(range) }).pipe(
       Effect.map(objectOf),
       Effect.catch((error) => {
@@ -53,11 +55,11 @@ const storeOf = (ask: Requests.Ask, probes: Probes.Probes): MediaStore["Service"
         return Effect.flatMap(probes.hidesMissingKeys, (hides) => hides ? Effect.undefined : Effect.fail(error))
       })
     )
-  const put = (key: string, bytes: Uint8Array) =>
+  const put = (key: string, body: Uint8Array<ArrayBuffer> | Requests.FileBody) =>
     ask("MediaStore.put", {
       method: "PUT",
       key: demand(key),
-      body: new Uint8Array(bytes),
+      body,
       // For a CDN that reads the bucket directly.
       headers: { "content-type": Media.typeOf(key), "cache-control": Media.cacheControl }
     }).pipe(Effect.flatMap(Requests.discard))
@@ -78,7 +80,9 @@ const storeOf = (ask: Requests.Ask, probes: Probes.Probes): MediaStore["Service"
     Effect.tapError(request, () => Effect.sync(probes.noteFailure))
   return {
     list: Stream.paginate("", listPage),
-    put: (key, bytes) => watched(Effect.suspend(() => put(key, bytes))),
+    put: (key, bytes) => watched(Effect.suspend(() => put(key, new Uint8Array(bytes)))),
+    putFile: (key, path) =>
+      Effect.flatMap(Requests.fileBody("MediaStore.put", path), (body) => watched(put(key, body))),
     get: (key, range) => Media.isKey(key) ? watched(get(key, range)) : Effect.undefined,
     remove: (keys) =>
       keys.length === 0 ? Effect.void : watched(Effect.andThen(

@@ -3,6 +3,7 @@ import * as Breaker from "@rookery/observe/Breaker"
 import { AwsClient } from "aws4fetch"
 import { Effect, Schedule } from "effect"
 import { createHash } from "node:crypto"
+import { createReadStream } from "node:fs"
 import { isIP } from "node:net"
 import { StoreError } from "../StoreError.ts"
 import * as Credentials from "./Credentials.ts"
@@ -22,6 +23,8 @@ export type Settings = Bucket & Credentials.Source
 /** Timeouts in milliseconds: until the response headers of one request arrive, and for the whole operation. */
 const attemptMillisMax = 10_000
 export const operationMillisMax = 30_000
+/** A request with a file gets more time: that of the file at this speed. */
+const slowestBytesPerMilli = 1_000
 const retriesMax = 2
 const backoff = Schedule.jittered(Schedule.exponential("100 millis"))
 
@@ -48,12 +51,31 @@ class S3Failure extends Error {
 
 export const refusalOf = ({ cause }: StoreError): Refusal => cause instanceof S3Failure ? cause.refusal : {}
 
+/** A file that is sent piece by piece. */
+export interface FileBody {
+  readonly path: string
+  readonly size: number
+  readonly sha256: string
+}
+
+/** Reads the file once, since the signature covers its hash. */
+export const fileBody = (operation: string, path: string): Effect.Effect<FileBody, StoreError> =>
+  Effect.tryPromise({
+    try: async (signal) => {
+      const hash = createHash("sha256")
+      const file = createReadStream(path, { signal })
+      for await (const piece of file) hash.update(piece)
+      return { path, size: file.bytesRead, sha256: hash.digest("hex") }
+    },
+    catch: (cause) => new StoreError({ operation, cause })
+  })
+
 interface S3Request {
   readonly method: "GET" | "PUT" | "DELETE"
   /** The key of an object, or a query about the bucket. */
   readonly key: string
   readonly headers?: Record<string, string>
-  readonly body?: Uint8Array<ArrayBuffer>
+  readonly body?: Uint8Array<ArrayBuffer> | FileBody
 }
 
 /** Fails unless the status means success. The caller must read or discard the body. */
@@ -70,6 +92,25 @@ export const urlOf = ({ bucket, endpoint, pathStyle }: Bucket): string => {
 
 const sha256 = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex")
 
+/** Returns the options of `fetch` that send a body. `signal` closes its file. */
+const sending = ({ body, headers }: S3Request, signal: AbortSignal): RequestInit => {
+  if (body === undefined || !("path" in body)) {
+    const hash = { "x-amz-content-sha256": sha256(body ?? new Uint8Array()) }
+    return { headers: { ...headers, ...hash }, ...(body === undefined ? {} : { body }) }
+  }
+  return {
+    headers: { ...headers, "x-amz-content-sha256": body.sha256, "content-length": String(body.size) },
+    // A failure of the file reaches `fetch` through the iterator.
+    body: ReadableStream.from(createReadStream(body.path, { signal }).on("error", () => {})),
+    duplex: "half",
+    // Otherwise `fetch` keeps a copy of the whole body, in case of a redirect.
+    redirect: "error"
+  }
+}
+
+const extraMillis = ({ body }: S3Request): number =>
+  body !== undefined && "path" in body ? body.size / slowestBytesPerMilli : 0
+
 /** Codes that say that temporary credentials have ended, possibly before their time. */
 const endedCredentials = new Set(["ExpiredToken", "InvalidToken", "TokenRefreshRequired", "InvalidAccessKeyId"])
 
@@ -78,18 +119,15 @@ const sender = (settings: Settings) => {
   const credentials = Credentials.make(settings)
   // A client keeps the signing keys that it derives.
   const clients = new WeakMap<Credentials.Credentials, AwsClient>()
-  return async ({ body, headers, key, method }: S3Request, signal: AbortSignal): Promise<Response> => {
+  return async (request: S3Request, signal: AbortSignal): Promise<Response> => {
+    const { key, method } = request
     const current = await credentials.get()
     const client = clients.get(current) ??
       new AwsClient({ ...current, region: settings.region, service: "s3", retries: 0 })
     clients.set(current, client)
-    const hash = { "x-amz-content-sha256": sha256(body ?? new Uint8Array()) }
-    const response = await client.fetch(`${base}/${key}`, {
-      method,
-      signal,
-      headers: { ...headers, ...hash },
-      ...(body === undefined ? {} : { body })
-    })
+    const ended = new AbortController()
+    const response = await client.fetch(`${base}/${key}`, { method, signal, ...sending(request, ended.signal) })
+      .finally(() => ended.abort())
     if (response.ok) return response
     const { status } = response
     const text = await response.text()
@@ -115,7 +153,7 @@ export const asker = (settings: Settings): Ask => {
         cause instanceof S3Failure ? cause : new S3Failure("the object store did not answer", true, { cause })
     }).pipe(
       Effect.timeoutOrElse({
-        duration: attemptMillisMax,
+        duration: attemptMillisMax + extraMillis(request),
         orElse: () => Effect.fail(new S3Failure("the object store took too long", true))
       }),
       // A refusal such as "no such key" shows that the store works, so it closes the breaker too.
@@ -129,7 +167,7 @@ export const asker = (settings: Settings): Ask => {
         schedule: backoff
       }),
       Effect.timeoutOrElse({
-        duration: operationMillisMax,
+        duration: operationMillisMax + extraMillis(request),
         orElse: () => Effect.fail(new S3Failure("the object store took too long", false))
       }),
       Effect.mapError((cause) => new StoreError({ operation, cause }))

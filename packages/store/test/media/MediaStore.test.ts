@@ -4,6 +4,7 @@ import * as Media from "@rookery/domain/media/Media"
 import * as Metrics from "@rookery/observe/Metrics"
 import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Effect, Exit, Layer, Redacted, Stream } from "effect"
+import { randomBytes } from "node:crypto"
 import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -67,7 +68,9 @@ for (const [name, layer] of [["a folder", folderLayer], ["a bucket", s3Layer]] a
           [{ start: 3 }, 3, 9],
           [{ start: 2, end: 4 }, 2, 4],
           [{ start: 8, end: 99 }, 8, 9],
-          [{ start: 10 }, 0, 9]
+          [{ start: 10 }, 0, 9],
+          [{ last: 3 }, 7, 9],
+          [{ last: 99 }, 0, 9]
         ] as const
         for (const [range, start, end] of ranges) {
           const part = (yield* store.get(key, range))!
@@ -79,6 +82,18 @@ for (const [name, layer] of [["a folder", folderLayer], ["a bucket", s3Layer]] a
         yield* store.remove([key])
         assert.isUndefined(yield* store.get(key))
         assert.strictEqual((yield* store.get(keyOf(8n, "small")))!.total, 1)
+      }).pipe(Effect.scoped, Effect.provide(layer)))
+
+    it.live("can come from a file", () =>
+      Effect.gen(function*() {
+        const store = yield* MediaStore
+        const [path, bytes] = [join(yield* tempFolder, "clip"), randomBytes(300_000)]
+        const key = keyOf(7n).replace(".webp", ".mp4")
+        assert.strictEqual((yield* Effect.flip(store.putFile(key, path))).operation, "MediaStore.put")
+        assert.isUndefined(yield* store.get(key))
+        yield* Effect.promise(() => writeFile(path, bytes))
+        yield* store.putFile(key, path)
+        assert.isTrue(bytes.equals(yield* bytesOf((yield* store.get(key))!.bytes)))
       }).pipe(Effect.scoped, Effect.provide(layer)))
 
     it.live("accept only valid object keys", () =>

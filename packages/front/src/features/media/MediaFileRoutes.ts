@@ -1,9 +1,9 @@
 /**
- * Serves picture files to browsers and to a CDN in front of this server. URLs cannot be guessed, so anybody who knows
- * one may load the picture. Pictures of suspended accounts and deleted posts are not served.
+ * Serves pictures and clips to browsers and to a CDN in front of this server. URLs cannot be guessed, so anybody who
+ * knows one may load the picture. Pictures of suspended accounts and deleted posts are not served.
  */
 import * as Media from "@rookery/domain/media/Media"
-import type { ByteRange, MediaObject, MediaStore } from "@rookery/store/media/MediaStore"
+import type { ByteRange, MediaObject, MediaStore, Suffix } from "@rookery/store/media/MediaStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
@@ -17,9 +17,10 @@ interface Needs extends Pick<Deps, "settings"> {
   readonly objects: MediaStore["Service"]
 }
 
-/** Parses a range with a start. For other ranges the answer is the whole file, as HTTP allows. */
-const rangeOf = (request: Request): ByteRange | undefined => {
-  const [, start, end] = /^bytes=(\d{1,12})-(\d{0,12})$/.exec(request.headers.range ?? "") ?? []
+/** Parses a single range. For other ranges the answer is the whole file, as HTTP allows. */
+const rangeOf = (request: Request): ByteRange | Suffix | undefined => {
+  const [, start, end] = /^bytes=(\d{0,12})-(\d{0,12})$/.exec(request.headers.range ?? "") ?? []
+  if (start === "") return Number(end) > 0 ? { last: Number(end) } : undefined
   if (start === undefined || (end !== "" && Number(end) < Number(start))) return undefined
   return { start: Number(start), ...(end === "" ? {} : { end: Number(end) }) }
 }
@@ -41,9 +42,11 @@ const headersOf = (name: string): ReadonlyArray<string> => [
   "cross-origin"
 ]
 
-const answerOf = (name: string, { bytes, end, start, total }: MediaObject): Answer => {
+const answerOf = (name: string, { bytes, end, start, total }: MediaObject, wanted?: ByteRange | Suffix): Answer => {
   const size = end - start + 1
-  const isWhole = size === total
+  // Players ask for `bytes=0-` first, and learn from a 206 that they can seek.
+  const isRangeOfClip = !Media.isPicture(name) && wanted !== undefined && ("last" in wanted || wanted.start < total)
+  const isWhole = size === total && !isRangeOfClip
   const range = isWhole ? [] : ["content-range", `bytes ${start}-${end}/${total}`]
   return {
     status: isWhole ? 200 : 206,
@@ -57,11 +60,8 @@ const answerOf = (name: string, { bytes, end, start, total }: MediaObject): Answ
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const streamsMax = deps.settings.limits.pictureStreamsMax
-  let streams = 0
-  const count = (found: MediaObject): void => {
-    streams++
-    found.bytes.once("close", () => void streams--)
-  }
+  // Players keep their streams for minutes, and must leave places for pictures.
+  const [pictures, clips] = [{ streams: 0 }, { streams: 0 }]
   return [
     // Pictures are a part of the home timeline.
     core(withRateClass(
@@ -70,16 +70,18 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
         Effect.gen(function*() {
           const [folder, name] = request.params
           const key = `${folder}/${name}`
-          if (!Media.isKey(key)) return yield* Effect.fail(notFound())
+          if (!Media.isKey(key) || Media.isUnconverted(key)) return yield* Effect.fail(notFound())
           if (!(yield* deps.mediaAccess.isAllowed(Media.idOf(key)))) return yield* Effect.fail(notFound())
           if (isUnchanged(request, tagOf(name!))) {
             return { status: 304, body: "", cache: Media.cacheControl, headers: headersOf(name!) }
           }
-          if (streams >= streamsMax) return yield* Effect.fail(unavailable())
-          const found = yield* deps.objects.get(key, rangeOf(request))
+          const [kind, range] = [Media.isPicture(key) ? pictures : clips, rangeOf(request)]
+          if (kind.streams >= streamsMax) return yield* Effect.fail(unavailable())
+          const found = yield* deps.objects.get(key, range)
           if (found === undefined) return yield* Effect.fail(notFound())
-          count(found)
-          return answerOf(name!, found)
+          kind.streams++
+          found.bytes.once("close", () => void kind.streams--)
+          return answerOf(name!, found, range)
         }))
     ))
   ]

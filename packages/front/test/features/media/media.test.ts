@@ -252,7 +252,7 @@ describe("a stored picture", () => {
           [206, `bytes 2-9/${whole.bytes.length}`]
         )
         assert.deepStrictEqual(part.bytes, whole.bytes.subarray(2, 10))
-        for (const range of ["bytes=-5", "bytes=9-2", "lines=1-2", "bytes=999999999-"]) {
+        for (const range of ["bytes=-0", "bytes=-", "bytes=9-2", "lines=1-2", "bytes=999999999-"]) {
           assert.deepStrictEqual((yield* fetched(client, url, { range })).status, 200, range)
         }
         assert.deepStrictEqual((yield* fetched(client, url, { "if-none-match": `W/"x", ${tag}` })).status, 304)
