@@ -22,6 +22,7 @@ import * as WatchedTables from "./cache/WatchedTables.ts"
 import type { Deps } from "./Deps.ts"
 import * as AllFeatures from "./features/AllFeatures.ts"
 import * as Tokens from "./features/auth/Tokens.ts"
+import * as AnnouncementEvents from "./features/community/AnnouncementEvents.ts"
 import * as Community from "./features/community/Community.ts"
 import * as Instance from "./features/instance/Instance.ts"
 import * as OtherInstances from "./features/instance/OtherInstances.ts"
@@ -120,7 +121,7 @@ export const serve = (
     const { forwarder } = others
     const overload = yield* Overload.make(settings.limits.requestWaitMillisMax, levelsByHand)
     const tables = yield* WatchedTables.start(yield* InstanceStore)
-    const community = yield* Community.load(tables)
+    const community = yield* Community.load(tables, settings.publicUrl)
     const instance = yield* Instance.start(
       { ...settings, ...others.settings, ...community.settings },
       yield* InstanceStore,
@@ -128,7 +129,7 @@ export const serve = (
       tables
     )
     const deps = yield* makeDeps(instance.settings, others, overload, tables)
-    const features = yield* AllFeatures.make(deps, { instance, web, isDraining: () => draining.value })
+    const features = yield* AllFeatures.make(deps, { community, instance, web, isDraining: () => draining.value })
     const { limits, trustedProxies = [] } = settings
     const addressOf = ClientAddress.make(trustedProxies)
     const peers = Peers.make({
@@ -162,6 +163,7 @@ export const serve = (
       })
     }, yield* Effect.context<never>())
     const live = yield* features.startStreams(Throttle.forStreams(throttle, peers.of), forwarder)
+    yield* AnnouncementEvents.start(community.announcements.current, instance.settings, live.sendToAll)
     const server = Server.make(handle, limits, peers, live.tryServe, record)
     const listening = yield* Server.listen(server, handle, settings.host, settings.port, limits)
     server.prependListener("upgrade", (request) => record(request))

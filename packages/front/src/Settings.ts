@@ -1,6 +1,7 @@
 /** Settings and limits of a front. */
 
 import type { RequestLimits } from "@rookery/domain/admission/RequestLimits"
+import type { Version } from "@rookery/domain/community/Documents"
 import type { Rule } from "@rookery/domain/community/Rules"
 import type * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
 import * as Options from "@rookery/domain/instance/Options"
@@ -35,6 +36,12 @@ export interface FrontSettings extends Addresses {
   readonly options?: () => Options.Options
   /** Returns the rules as they are now, including deleted ones. Read them with features/community/Rules.ts. */
   readonly rules?: () => ReadonlyArray<Rule>
+  /** Returns all versions of the about page, the privacy policy and the terms. */
+  readonly documents?: () => ReadonlyArray<Version>
+  /** Returns the addresses of their pages. Null for a document that the server does not have. */
+  readonly documentUrls?: () => { readonly privacy: string | null; readonly terms: string | null }
+  /** Returns what names the logo in URLs, or undefined if there is none. */
+  readonly logoKey?: () => string | undefined
   readonly registrationsOpen: boolean
   /** Usernames that nobody may choose, in any form. The default list is in domain/accounts/Usernames.ts. */
   readonly reservedUsernames?: ReadonlyArray<string>

@@ -101,6 +101,7 @@ export const tables: ReadonlyMap<string, Table> = new Map(Object.entries({
     "private_mentions",
     "limited_accounts"
   ]),
+  announcement_dismissals: plain("announcement_dismissals", "announcement", ["announcement"]),
   presence_hidden: plain("presence_hidden", "1", []),
   bookmarks,
   lists

@@ -18,7 +18,15 @@ const flag = (fallback: boolean, doc: string): Option<boolean> => ({
   read: (value) => typeof value === "object" ? undefined : flagWords.get(String(value).toLowerCase())
 })
 
+const colour = (doc: string): Option<string> => ({
+  doc,
+  allowed: "a colour such as #1a7f37, or empty",
+  fallback: "",
+  read: (value) => typeof value === "string" && /^(?:#[0-9a-f]{6})?$/i.test(value) ? value.toLowerCase() : undefined
+})
+
 export const definitions = {
+  accent_color: colour("The colour of links and buttons, such as #1a7f37. Empty for the default"),
   members_only: flag(false, "Whether nothing is readable without logging in")
 } satisfies Record<string, Option<unknown>>
 

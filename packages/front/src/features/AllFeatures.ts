@@ -7,6 +7,8 @@ import type { Route } from "../http/Route.ts"
 import { optionsOf } from "../Settings.ts"
 import * as AccountFeature from "./accounts/AccountFeature.ts"
 import * as AuthFeature from "./auth/AuthFeature.ts"
+import type { Community } from "./community/Community.ts"
+import * as CommunityFeature from "./community/CommunityFeature.ts"
 import * as ConversationFeature from "./conversations/ConversationFeature.ts"
 import type { ApiReaders, Feature } from "./Feature.ts"
 import * as FilterFeature from "./filters/FilterFeature.ts"
@@ -35,6 +37,7 @@ import * as TrendFeature from "./trends/TrendFeature.ts"
 
 /** What only a few features need to know of the front that runs them. */
 export interface Host {
+  readonly community: Community
   readonly instance: Instance
   /** Undefined if the front serves no web app. */
   readonly web: WebApp | undefined
@@ -51,7 +54,7 @@ export interface AllFeatures {
 }
 
 /** Makes all features. It requires every store that one of them takes; the compiler infers that long list. */
-export const make = (deps: Deps, { instance, isDraining, web }: Host) =>
+export const make = (deps: Deps, { community, instance, isDraining, web }: Host) =>
   Effect.gen(function*() {
     const hasWebApp = web !== undefined
 
@@ -77,6 +80,7 @@ export const make = (deps: Deps, { instance, isDraining, web }: Host) =>
       streaming,
       operations,
       yield* AccountFeature.make({ ...deps, ...auth.shared, ...mail.shared, ...media.shared, ...search.shared }),
+      yield* CommunityFeature.make({ ...deps, community }),
       yield* ConversationFeature.make(deps),
       yield* FilterFeature.make(deps),
       yield* GraphFeature.make({ ...deps, ...search.shared }),

@@ -1,3 +1,5 @@
+import type { CustomEmoji } from "@rookery/domain/community/CustomEmoji"
+
 /** Prefixes of absolute URLs, without a slash at the end. The front's settings contain both. */
 export interface Addresses {
   readonly publicUrl: string
@@ -9,4 +11,6 @@ export interface Addresses {
   readonly remoteMediaUrl?: (id: bigint) => string | undefined
   /** Returns the query that the URL of an object needs while the server is for members only. */
   readonly mediaQuery?: (key: string) => string | undefined
+  /** Returns the custom emoji as they are now, by shortcode. Entities list the URLs of those that they use. */
+  readonly customEmoji?: () => ReadonlyMap<string, CustomEmoji>
 }

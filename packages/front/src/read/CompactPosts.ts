@@ -78,7 +78,8 @@ class CompactPost implements StatusJson.RenderedPost {
 
 /** Returns the compact form of a rendering. A post that cannot be packed (PostBytes.ts) is returned unchanged. */
 export const compact = (rendered: StatusJson.RenderedPost): StatusJson.RenderedPost => {
-  if (rendered instanceof CompactPost) return rendered
+  // The compact form has only the shared tails.
+  if (rendered instanceof CompactPost || rendered.emojis !== undefined) return rendered
   const packed = PostBytes.pack(rendered.post, rendered.username)
   return packed === undefined ? rendered : new CompactPost(rendered.id, joined(packed, rendered.head), packed.length)
 }
@@ -104,4 +105,6 @@ const unpackedBytes = 600
 export const sizeOf = (rendered: StatusJson.RenderedPost): number =>
   rendered instanceof CompactPost
     ? rendered.bytes.length + objectBytes
-    : rendered.head.length + (rendered.post.text.length + (rendered.post.parts?.length ?? 0)) * 2 + unpackedBytes
+    : rendered.head.length + (rendered.post.text.length + (rendered.post.parts?.length ?? 0)) * 2 + unpackedBytes +
+      // Its own tail, and the objects of the emoji.
+      (rendered.emojis === undefined ? 0 : 3 * rendered.tail.length)

@@ -50,6 +50,8 @@ export interface Hydration {
   readonly dropAccountNo: (no: number) => void
   /** Updates the author's counts after a new post, without reading them again. */
   readonly published: (post: Post) => void
+  /** Drops the posts and accounts that contain one of these ASCII texts. It looks at all that are cached. */
+  readonly dropContaining: (texts: ReadonlyArray<string>) => void
   readonly clear: () => void
   /** Reloads cached posts little by little (Revalidation.ts), because announcements of changes may be lost. */
   readonly revalidatePosts: () => void
@@ -106,8 +108,23 @@ const makePosts = (
     onHit: (count) => void (Metrics.renderCacheHits.value += count),
     onMiss: (count) => void (Metrics.renderCacheMisses.value += count)
   })
-  return Effect.map(cache, (made): RemotePosts.PostCache => ({ ...made, unavailablePosts }))
+  return Effect.map(cache, (made) => ({ ...made, unavailablePosts }))
 }
+
+type Cache<K, V> = Pick<LoadingCache.LoadingCache<K, V>, "forEach" | "invalidate">
+
+/** `keyIfStale` returns the key of a value that must go. */
+const dropFrom = <K, V>(cache: Cache<K, V>, keyIfStale: (value: V) => K | false): void => {
+  const keys: Array<K> = []
+  cache.forEach((value) => {
+    const key = keyIfStale(value)
+    if (key !== false) keys.push(key)
+  })
+  for (const key of keys) cache.invalidate(key)
+}
+
+/** With more texts to look for, everything is dropped: each takes one pass over the caches. */
+const soughtMax = 8
 
 export const make = (
   stores: { readonly posts: PostStore["Service"]; readonly accounts: AccountStore["Service"] },
@@ -117,7 +134,9 @@ export const make = (
 ): Effect.Effect<Hydration> =>
   Effect.gen(function*() {
     const accounts = yield* RenderedAccounts.make(stores.accounts, addresses, limits)
-    const makeCache = (source: RemotePosts.PostSource) => makePosts(source, accounts, addresses, limits)
+    const postCaches: Array<Cache<bigint, StatusJson.RenderedPost>> = []
+    const makeCache = (source: RemotePosts.PostSource) =>
+      Effect.tap(makePosts(source, accounts, addresses, limits), (made) => Effect.sync(() => postCaches.push(made)))
     const posts = yield* remotePosts.addTo(yield* makeCache(ownPosts(stores.posts)), makeCache)
     const withAuthors = (outer: ReadonlyArray<StatusJson.RenderedPost | undefined>, inner: Targets) => {
       const nos: Array<number> = []
@@ -156,6 +175,13 @@ export const make = (
       dropAccountNo: accounts.invalidate,
       published: (post) => accounts.change(post.authorNo, ({ row }) => RenderedAccounts.withPost(row, post, addresses)),
       dropAccount: accounts.invalidateId,
+      dropContaining: (texts) => {
+        const has = (text: string): boolean => texts.length > soughtMax || texts.some((one) => text.includes(one))
+        for (const cache of postCaches) {
+          dropFrom(cache, (one) => (has(one.head) || one.poll?.options.some(has) === true) && one.id)
+        }
+        dropFrom<number, RenderedAccounts.RenderedAccount>(accounts, ({ json, row }) => has(json) && row.no)
+      },
       clear: () => {
         posts.clear()
         accounts.clear()

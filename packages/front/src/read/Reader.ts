@@ -167,10 +167,10 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
     present,
     presentOne: (viewer, item) => Effect.map(viewerStates.of(viewer, [item]), (own) => Presentation.one(item, own)),
     poll: (viewer, item) => {
-      const { id, poll } = item.rendered
+      const { emojis, id, poll } = item.rendered
       return poll === undefined
         ? Effect.succeed(undefined)
-        : Effect.map(viewerStates.of(viewer, [item]), (own) => PollJson.entity(id, poll, own.get(id)?.choices))
+        : Effect.map(viewerStates.of(viewer, [item]), (own) => PollJson.entity(id, poll, own.get(id)?.choices, emojis))
     },
     readPage,
     page: (viewer, query, skeleton, context = "offered", belongs, readsRepliesTo) =>

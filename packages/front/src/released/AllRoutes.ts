@@ -114,7 +114,7 @@ type Module = (typeof modules)[number] | typeof RecoveryRoutes | typeof SetupRou
 export type Needs = Module["routes"] extends (deps: infer All, hasWebApp: never) => unknown ? All : never
 
 const api = (deps: Needs): ReadonlyArray<Route> =>
-  modules.flatMap((module) => module.routes(deps)).concat(UnsupportedRoutes.routes)
+  modules.flatMap((module) => module.routes(deps)).concat(UnsupportedRoutes.routes, UnsupportedRoutes.withoutCommunity)
 
 /** @public `hasWebApp` says whether the web app has the page at the server's address. */
 export const routes = (deps: Needs, hasWebApp = false): ReadonlyArray<Route> => {

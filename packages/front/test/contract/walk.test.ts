@@ -11,6 +11,7 @@ import { type Reply, withFront } from "../fixtures/FrontFixture.ts"
 import { serverSent } from "../fixtures/Streams.ts"
 import * as Accounts from "./walk/Accounts.ts"
 import * as Around from "./walk/Around.ts"
+import * as Community from "./walk/Community.ts"
 import * as Filters from "./walk/Filters.ts"
 import * as Lists from "./walk/Lists.ts"
 import * as Media from "./walk/Media.ts"
@@ -23,6 +24,7 @@ const rows: Rows = {
   ...Around.rows,
   ...Accounts.rows,
   ...Statuses.rows,
+  ...Community.rows,
   ...Filters.rows,
   ...Lists.rows,
   ...Media.rows,
@@ -118,6 +120,7 @@ describe.runIf(hasContract)("every operation of the contract", () => {
         assert.deepStrictEqual(stale, [], "the front does not answer these: remove their rows")
 
         const fixture = yield* WalkFixture.make(client)
+        yield* Community.prepare(client)
         const walked = yield* Effect.forEach(answered, (one) => walkOne(fixture, one, rowOf(one)!))
         assert.deepStrictEqual(walked.flatMap(({ complaints }) => complaints), [])
         const nothing = walked.filter(({ isEmpty, isList }) => isList && isEmpty).map(({ name }) => name).filter((

@@ -203,6 +203,7 @@ const manyOf: ReadonlyArray<readonly [table: string, column: string, which?: str
   ["follows", "followee", "active"],
   ["follows", "followee", "NOT active"],
   ["pins", "account"],
+  ["announcement_reactions", "account"],
   ["post_mentions", "account"],
   ["private_mentions", "account"],
   ["conversations", "account"],

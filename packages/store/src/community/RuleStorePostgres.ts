@@ -8,7 +8,7 @@ import type { RuleStore } from "./RuleStore.ts"
 import { inTurn } from "./Writes.ts"
 
 export const make = Effect.map(SqlClient.SqlClient, (sql): RuleStore["Service"] => {
-  const write = inTurn(sql, "rules")
+  const write = inTurn(sql)
   const columns = sql`id, text, hint, deleted AS "isDeleted"`
 
   const move = Effect.fnUntraced(function*(id: bigint, position: number) {

@@ -4,8 +4,11 @@ import type { SqlClient, SqlError } from "effect/sql"
 import { operation } from "../db/Statement.ts"
 import type { StoreError } from "../StoreError.ts"
 
-/** Writes to `table` take turns, so that each can count its rows before it adds one. Reads do not wait. */
+/** These writes take turns, so that each can count the rows before it adds one. */
 export const inTurn =
-  (sql: SqlClient.SqlClient, table: string) =>
+  (sql: SqlClient.SqlClient) =>
   <A>(name: string, write: Effect.Effect<A, SqlError.SqlError>): Effect.Effect<A, StoreError> =>
-    operation(name, sql.withTransaction(Effect.andThen(sql`LOCK TABLE ${sql(table)} IN EXCLUSIVE MODE`, write)))
+    operation(
+      name,
+      sql.withTransaction(Effect.andThen(sql`SELECT 1 FROM pg_advisory_xact_lock(1919905643, 58)`, write))
+    )

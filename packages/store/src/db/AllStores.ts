@@ -6,6 +6,12 @@ import { OAuthStore } from "../auth/OAuthStore.ts"
 import * as OAuthStorePostgres from "../auth/OAuthStorePostgres.ts"
 import { AuthorStore } from "../author/AuthorStore.ts"
 import * as AuthorStorePostgres from "../author/AuthorStorePostgres.ts"
+import { AnnouncementStore } from "../community/AnnouncementStore.ts"
+import * as AnnouncementStorePostgres from "../community/AnnouncementStorePostgres.ts"
+import { ArtworkStore } from "../community/ArtworkStore.ts"
+import * as ArtworkStorePostgres from "../community/ArtworkStorePostgres.ts"
+import { DocumentStore } from "../community/DocumentStore.ts"
+import * as DocumentStorePostgres from "../community/DocumentStorePostgres.ts"
 import { RuleStore } from "../community/RuleStore.ts"
 import * as RuleStorePostgres from "../community/RuleStorePostgres.ts"
 import { ConversationStore } from "../conversations/ConversationStore.ts"
@@ -67,6 +73,9 @@ export const layer = Layer.mergeAll(
   Layer.effect(StreamEventStore, StreamEventStorePostgres.make),
   Layer.effect(AttachmentStore, AttachmentStorePostgres.make),
   Layer.effect(NotificationPolicyStore, NotificationPolicyStorePostgres.make),
+  Layer.effect(AnnouncementStore, AnnouncementStorePostgres.make),
+  Layer.effect(ArtworkStore, ArtworkStorePostgres.make),
+  Layer.effect(DocumentStore, DocumentStorePostgres.make),
   Layer.effect(RuleStore, RuleStorePostgres.make),
   Layer.effect(AuthorStore, AuthorStorePostgres.make),
   Layer.effect(FilterStore, FilterStorePostgres.make),

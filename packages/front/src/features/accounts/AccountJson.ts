@@ -4,6 +4,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { stillKeyOf } from "@rookery/domain/media/Media"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { Addresses } from "../../http/Addresses.ts"
+import * as Emoji from "../community/Emoji.ts"
 import { urlOf } from "../media/MediaJson.ts"
 import * as TextHtml from "../posts/TextHtml.ts"
 import * as DefaultAvatar from "./DefaultAvatar.ts"
@@ -55,6 +56,12 @@ const namesOf = ({ named }: AccountRow, publicUrl: string): TextHtml.Names => ({
   host: new URL(publicUrl).host,
   people: new Map(named.map((username) => [username.toLowerCase(), username]))
 })
+
+const textsOf = ({ displayName, fields, note }: AccountRow): ReadonlyArray<string> => [
+  displayName,
+  note,
+  ...fields.flatMap(({ name, value }) => [name, value])
+]
 
 /** Mastodon's permission bits. `administrator` includes all others. */
 const may = { administrator: 0x1, viewAuditLog: 0x4, manageReports: 0x10, manageUsers: 0x400 }
@@ -132,7 +139,7 @@ export const whole = (row: AccountRow, addresses: Addresses) => {
     last_status_at: row.lastStatusAt === null ? null : dayOf(row.lastStatusAt),
     moved: null,
     roles: badgesOf(row),
-    emojis: [],
+    emojis: Emoji.of(addresses, row, textsOf),
     fields: row.fields.map(({ name, value }) => ({ name, value: TextHtml.linkify(value, names), verified_at: null }))
   }
 }

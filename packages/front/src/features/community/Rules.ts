@@ -8,7 +8,7 @@ type Settings = Pick<FrontSettings, "rules">
 export const inForce = (settings: Settings): ReadonlyArray<Rule> =>
   settings.rules?.().filter(({ isDeleted }) => !isDeleted) ?? []
 
-/** @public Returns the rules with these ids, also deleted ones. Leaves out unknown ids. */
+/** Returns the rules with these ids, also deleted ones. Leaves out unknown ids. */
 export const named = (settings: Settings, ids: ReadonlyArray<bigint>): ReadonlyArray<Rule> =>
   settings.rules?.().filter(({ id }) => ids.includes(id)) ?? []
 

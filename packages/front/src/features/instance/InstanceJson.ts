@@ -4,6 +4,9 @@ import * as TextLength from "@rookery/domain/text/TextLength"
 import type { WeekActivity } from "@rookery/store/accounts/AccountStore"
 import { type FrontSettings, optionsOf } from "../../Settings.ts"
 import { headerPath } from "../accounts/AccountJson.ts"
+import * as Documents from "../community/Documents.ts"
+import * as Rules from "../community/Rules.ts"
+import * as Theme from "../community/Theme.ts"
 import { mimeTypes } from "../media/pictures/Picture.ts"
 import * as TextHtml from "../posts/TextHtml.ts"
 
@@ -21,6 +24,8 @@ const versionOf = (settings: FrontSettings): string => `4.4.0 (compatible; Rooke
 /** The contact address. Every host has a postmaster, so that is the default. */
 export const contactOf = (settings: FrontSettings): string =>
   settings.contactEmail === "" ? `postmaster@${new URL(settings.publicUrl).hostname}` : settings.contactEmail
+
+const thumbnailOf = (settings: FrontSettings): string => Theme.thumbnailOf(settings) ?? settings.publicUrl + headerPath
 
 const streamingUrl = (settings: FrontSettings): string => settings.publicUrl.replace(/^http/, "ws")
 
@@ -68,14 +73,14 @@ export const v1 = (settings: FrontSettings, totals: Totals) => ({
   version: versionOf(settings),
   urls: { streaming_api: streamingUrl(settings) },
   stats: { user_count: totals.accounts, status_count: totals.posts, domain_count: 0 },
-  thumbnail: settings.publicUrl + headerPath,
+  thumbnail: thumbnailOf(settings),
   languages: ["en"],
   registrations: settings.registrationsOpen,
   approval_required: false,
   invites_enabled: false,
   configuration: configuration(settings),
   contact_account: null,
-  rules: []
+  rules: Rules.inForce(settings).map(Rules.entity)
 })
 
 export const v2 = (settings: FrontSettings, totals: Totals) => ({
@@ -85,8 +90,8 @@ export const v2 = (settings: FrontSettings, totals: Totals) => ({
   source_url: settings.publicUrl,
   description: settings.description,
   usage: { users: { active_month: totals.activeMonth } },
-  thumbnail: { url: settings.publicUrl + headerPath, blurhash: null, versions: null, description: null },
-  icon: [],
+  thumbnail: { url: thumbnailOf(settings), blurhash: null, versions: null, description: null },
+  icon: Theme.iconsOf(settings).map(({ sizes, src }) => ({ src: settings.publicUrl + src, size: sizes })),
   languages: ["en"],
   configuration: {
     ...configuration(settings),
@@ -94,8 +99,8 @@ export const v2 = (settings: FrontSettings, totals: Totals) => ({
       streaming: streamingUrl(settings),
       status: null,
       about: null,
-      privacy_policy: null,
-      terms_of_service: null
+      privacy_policy: Documents.urlsOf(settings).privacy,
+      terms_of_service: Documents.urlsOf(settings).terms
     },
     vapid: { public_key: "" },
     translation: { enabled: false },
@@ -112,7 +117,7 @@ export const v2 = (settings: FrontSettings, totals: Totals) => ({
   members_only: optionsOf(settings).members_only,
   api_versions: { mastodon: 1 },
   contact: { email: contactOf(settings), account: null },
-  rules: []
+  rules: Rules.inForce(settings).map(Rules.entity)
 })
 
 /** The activity of each week. All values are texts, as in Mastodon; times are in seconds since 1970. */
@@ -125,13 +130,16 @@ export const activity = (weeks: ReadonlyArray<WeekActivity>) =>
   }))
 
 /**
- * The extended description. It repeats the short one, and its date is that of the owner's last change, or else the
- * start of this process.
+ * The about page. If there is none, it repeats the short description, and its date is that of the owner's last change,
+ * or else the start of this process.
  */
-export const extendedDescription = (settings: FrontSettings, changedAt?: number) => ({
-  updated_at: changedAt === undefined ? startedAt : new Date(changedAt).toISOString(),
-  content: TextHtml.toHtml(settings.description)
-})
+export const extendedDescription = (settings: FrontSettings, changedAt?: number) => {
+  const about = Documents.find(settings, "about")
+  return about !== undefined ? Documents.entity(about) : {
+    updated_at: changedAt === undefined ? startedAt : new Date(changedAt).toISOString(),
+    content: TextHtml.toHtml(settings.description)
+  }
+}
 
 export const nodeinfo = (settings: FrontSettings, totals: Totals) => ({
   version: "2.0",

@@ -7,14 +7,11 @@ import * as Answer from "../../http/Answer.ts"
 import { type Access, core, open, optional, person, type Route, route } from "../../http/Route.ts"
 
 const lists: ReadonlyArray<readonly [pattern: string, access: Access]> = [
-  ["/api/v1/custom_emojis", open],
-  ["/api/v1/announcements", optional()],
   ["/api/v1/accounts/:id/identity_proofs", optional()],
   ["/api/v1/domain_blocks", person("read:blocks")],
   ["/api/v1/trends/links", open],
   // Articles have no timelines, because links have no previews.
   ["/api/v1/timelines/link", optional("read:statuses")],
-  ["/api/v1/instance/rules", open],
   ["/api/v1/instance/peers", open],
   ["/api/v1/instance/domain_blocks", open]
 ]
@@ -27,8 +24,18 @@ const fixed: ReadonlyArray<readonly [pattern: string, access: Access, value: unk
   ["/api/v1/instance/translation_languages", open, {}]
 ]
 
+const emptyList = ([pattern, access]: (typeof lists)[number]): Route =>
+  core(route("GET", pattern, access, () => Effect.succeed(Answer.json([]))))
+
+/** For released/AllRoutes.ts, which lacks features/community. */
+export const withoutCommunity: ReadonlyArray<Route> = [
+  emptyList(["/api/v1/announcements", optional()]),
+  emptyList(["/api/v1/custom_emojis", open]),
+  emptyList(["/api/v1/instance/rules", open])
+]
+
 /** The lists are `core`. Apps ask for them when they start, and a refusal would cost as much as the answer. */
 export const routes: ReadonlyArray<Route> = [
-  ...lists.map(([pattern, access]) => core(route("GET", pattern, access, () => Effect.succeed(Answer.json([]))))),
+  ...lists.map(emptyList),
   ...fixed.map(([pattern, access, value]) => route("GET", pattern, access, () => Effect.succeed(Answer.json(value))))
 ]

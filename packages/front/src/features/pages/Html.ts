@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto"
 import type { Answer } from "../../http/Answer.ts"
 import type { Request } from "../../http/Route.ts"
+import { stylePath } from "../community/Theme.ts"
 import * as TextHtml from "../posts/TextHtml.ts"
 import { logo, style } from "./PageStyle.ts"
 
@@ -70,12 +71,13 @@ export const page = (
     `<!doctype html><html lang="${language.code}" dir="${language.direction}"><head><meta charset="utf-8"><title>${
       TextHtml.escape(title)
     }</title>` +
-    `<meta name="viewport" content="width=device-width, initial-scale=1"><style>${style}</style></head>` +
+    `<meta name="viewport" content="width=device-width, initial-scale=1"><style>${style}</style>` +
+    `<link rel="stylesheet" href="${stylePath}"></head>` +
     `<body><header>${logo}<bdi>${TextHtml.escape(server)}</bdi></header>` +
     `<main${wide ? ' class="wide"' : ""}>${body.markup}</main></body></html>`,
   headers: [
     "content-security-policy",
-    `default-src 'none'; style-src 'sha256-${styleHash}'; font-src 'self'; form-action ${formAction}; ` +
+    `default-src 'none'; style-src 'sha256-${styleHash}' 'self'; img-src 'self'; font-src 'self'; form-action ${formAction}; ` +
     "base-uri 'none'; frame-ancestors 'none'",
     "x-frame-options",
     "DENY",

@@ -23,6 +23,8 @@ export interface ServerFacts {
   readonly description: string
   readonly publicUrl: string
   readonly registrationsOpen: boolean
+  /** Paths of the style sheet with the owner's colour and logo, and of the logo. Undefined for the default look. */
+  readonly theme?: { readonly style: string; readonly icon: string | undefined } | undefined
 }
 
 export interface WebPage {

@@ -11,6 +11,7 @@ import { ApiError, notFound } from "../../http/Errors.ts"
 import { core, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as SecurityHeaders from "../../http/SecurityHeaders.ts"
 import type { FrontSettings } from "../../Settings.ts"
+import * as Theme from "../community/Theme.ts"
 import { wantsPage } from "./Html.ts"
 import type { PublicAnswer, ReadPublic, WebApp, WebFile, WebPage } from "./WebApp.ts"
 
@@ -37,9 +38,17 @@ const fileAnswer = (file: WebFile, policy: ReadonlyArray<string>): Answer => ({
 
 const manifestPath = "/manifest.webmanifest"
 
-/** Gives the installed app the server's name. */
-const manifestOf = (file: WebFile, { description, title }: FrontSettings): WebFile => {
-  const manifest = { ...JSON.parse(new TextDecoder().decode(file.body)), name: title, short_name: title, description }
+/** Gives the installed app the server's name and logo. */
+const manifestOf = (file: WebFile, settings: FrontSettings): WebFile => {
+  const { description, title } = settings
+  const icons = Theme.iconsOf(settings)
+  const manifest = {
+    ...JSON.parse(new TextDecoder().decode(file.body)),
+    name: title,
+    short_name: title,
+    description,
+    ...icons.length > 0 && { icons }
+  }
   return { ...file, body: new TextEncoder().encode(JSON.stringify(manifest)) }
 }
 
@@ -101,7 +110,8 @@ const makeRender = (web: WebApp, settings: FrontSettings, reader: (request: Requ
     const render = Effect.promise(async () => {
       const read = reader(request)
       let bytesRead = 0
-      const page = await web.page(request.path, request.rawQuery, settings, async (address) => {
+      const server = { ...settings, theme: Theme.linksOf(settings) }
+      const page = await web.page(request.path, request.rawQuery, server, async (address) => {
         const answer = await read(address)
         bytesRead += answer.body.length
         return answer.body.length <= readLengthMax ? answer : tooLarge

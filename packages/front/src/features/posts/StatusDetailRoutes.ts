@@ -14,6 +14,7 @@ import type { Hydrated } from "../../read/Hydration.ts"
 import * as JsonBytes from "../../read/JsonBytes.ts"
 import * as Presentation from "../../read/Presentation.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as Emoji from "../community/Emoji.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import { accountList, addressOf, targetOf, viewerOf } from "../RouteSteps.ts"
 import * as PartsJson from "./PartsJson.ts"
@@ -78,7 +79,7 @@ const editEntity = (edit: PostEdit, account: unknown, names: TextHtml.Names, add
   poll: edit.poll === null ? null : { options: edit.poll.map((title) => ({ title })) },
   ...PartsJson.ofVersion(edit.parts, addresses),
   media_attachments: edit.media.map((media) => MediaJson.entity(media, addresses)),
-  emojis: []
+  emojis: Emoji.of(addresses, edit, ({ poll, spoiler, text }) => [spoiler, text, ...poll ?? []])
 })
 
 const history = (deps: Needs) =>

@@ -11,6 +11,7 @@ import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { Addresses } from "../../http/Addresses.ts"
 import * as JsonBytes from "../../read/JsonBytes.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
+import * as Emoji from "../community/Emoji.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import * as PollJson from "../polls/PollJson.ts"
 import * as PartsJson from "./PartsJson.ts"
@@ -31,6 +32,8 @@ export interface RenderedPost {
   /** The app that sent the post. Only its author sees it. */
   readonly app: AppId | null
   readonly poll: Poll | undefined
+  /** Its custom emoji; undefined if it has none. With them, it has a tail of its own. */
+  readonly emojis?: ReadonlyArray<Emoji.Entity> | undefined
   /** The whole post. A cached post builds this object at every access, so pages read the fields above instead. */
   readonly post: Post
   /** The author's username, which never changes. */
@@ -209,7 +212,7 @@ const headOf = (post: Post, username: string, named: Named, addresses: Addresses
 const makeTail = (more: object, end: string): Buffer =>
   Buffer.from(
     `${viewerStateJson},${
-      JSON.stringify({ application: null, emojis: [], poll: null, ...more }).slice(1, -1)
+      JSON.stringify({ application: null, poll: null, emojis: [], ...more }).slice(1, -1)
     },"reblog":${end}`
   )
 
@@ -224,18 +227,26 @@ export const hasInteractions = ({ bookmarks, likes, reposts }: Post): boolean =>
 export const tailOf = (isRepost: boolean, hasParts = false): Buffer =>
   isRepost ? repostTail : hasParts ? tailBesideParts : plainTail
 
+const textsOf = ({ poll, spoiler, text }: Post): ReadonlyArray<string> => [spoiler, text, ...poll?.options ?? []]
+
+/** It has its own memory, since a part of Node's pool would keep the whole pool in the cache. */
+const tailWithEmojis = (post: Post, emojis: ReadonlyArray<Emoji.Entity>): Buffer => {
+  const tail = makeTail({ ...post.parts === undefined ? PartsJson.statusDefaults : {}, emojis }, "null}")
+  return Buffer.alloc(tail.length, tail)
+}
+
 const pollField = '"poll":'
 const pollAt = plainTail.indexOf(`${pollField}null`) + pollField.length
 
 /** The tail of a post with a poll, as one viewer sees it now. */
 export const tailWithPoll = (
-  { id, tail }: RenderedPost,
+  { emojis, id, tail }: RenderedPost,
   poll: Poll,
   choices: ReadonlyArray<number> | undefined
 ): Buffer =>
   Buffer.concat([
     tail.subarray(0, pollAt),
-    Buffer.from(JSON.stringify(PollJson.entity(id, poll, choices))),
+    Buffer.from(JSON.stringify(PollJson.entity(id, poll, choices, emojis))),
     tail.subarray(pollAt + "null".length)
   ])
 
@@ -243,6 +254,8 @@ export const render = (post: Post, username: string, addresses: Addresses): Rend
   const tokens = TextTokens.parse(post.text)
   const tags = TextTokens.tagsAmong(tokens)
   const { app, authorNo, id, pinned, replyToAuthor, repostOf, visibility } = post
+  const used = Emoji.of(addresses, post, textsOf)
+  const emojis = used.length === 0 || repostOf !== null ? undefined : used
   return {
     id,
     authorNo,
@@ -254,10 +267,11 @@ export const render = (post: Post, username: string, addresses: Addresses): Rend
     hasInteractions: hasInteractions(post),
     app,
     poll: post.poll,
+    emojis,
     post,
     username,
     tags,
     head: headOf(post, username, { tokens, tags }, addresses),
-    tail: tailOf(repostOf !== null, post.parts !== undefined)
+    tail: emojis === undefined ? tailOf(repostOf !== null, post.parts !== undefined) : tailWithEmojis(post, emojis)
   }
 }

@@ -7,7 +7,16 @@ import * as Presentation from "../../read/Presentation.ts"
 import type { ViewerStateByPost } from "../../read/ViewerState.ts"
 import * as StreamNames from "./StreamNames.ts"
 
-export type EventName = "update" | "status.update" | "delete" | "notification" | "conversation" | "filters_changed"
+export type EventName =
+  | "update"
+  | "status.update"
+  | "delete"
+  | "notification"
+  | "conversation"
+  | "filters_changed"
+  | "announcement"
+  | "announcement.reaction"
+  | "announcement.delete"
 
 export interface Frame {
   readonly event: EventName

@@ -21,6 +21,7 @@ import * as PublicTimelineStreams from "../timelines/PublicTimelineStreams.ts"
 import * as Client from "./Client.ts"
 import * as Dispatch from "./Dispatch.ts"
 import * as EventStreams from "./EventStreams.ts"
+import type { Frame } from "./Frames.ts"
 import * as LiveEvents from "./LiveEvents.ts"
 import * as People from "./People.ts"
 import type * as StreamRequest from "./StreamRequest.ts"
@@ -66,6 +67,8 @@ export interface StreamingServer {
   readonly check: TokenRecheck.StreamCheck
   /** Tells the streams of an account that its filters changed. */
   readonly sendFiltersChanged: (account: bigint) => void
+  /** Sends an event to the `user` streams of everybody at this front. */
+  readonly sendToAll: (frame: Frame) => void
   readonly lists: ListStreams.ListStreams
 }
 
@@ -205,6 +208,13 @@ export const make = (
       attach: attach(clients, WebSockets.onUpgrade({ clients, authorize, forwarder, isDoctorKey, run })),
       check,
       lists: clients.lists,
+      sendToAll: (frame) => {
+        for (const client of clients.open) {
+          if (client.wake === undefined && Subscriptions.listens(client, "user")) {
+            Client.send(client, frame, "user", socketBufferMax)
+          }
+        }
+      },
       sendFiltersChanged: (account) =>
         Dispatch.sendFiltersChanged({ people: clients.people, bufferMax: socketBufferMax }, account)
     }

@@ -63,12 +63,9 @@ export const rows: Rows = {
 /** Lists that are always empty in this test. */
 export const empty: ReadonlySet<string> = new Set([
   "GET /api/v1/accounts/{id}/identity_proofs",
-  "GET /api/v1/announcements",
-  "GET /api/v1/custom_emojis",
   "GET /api/v1/domain_blocks",
   "GET /api/v1/instance/domain_blocks",
   "GET /api/v1/instance/peers",
-  "GET /api/v1/instance/rules",
   "GET /api/v1/timelines/link",
   "GET /api/v1/trends/links"
 ])

@@ -277,10 +277,13 @@ describe("the authorize page", () => {
         const consent = yield* browser.logIn(login, "ann")
         const code = yield* browser.press(yield* browser.visit(askOf(app, { redirect_uri: oob })), "allow")
         for (const page of [login, wrong, consent, code, yield* browser.visit("/oauth/authorize")]) {
-          assert.notMatch(page.text, /<script|<img|<link|<iframe|javascript:|\son\w+=|src=/i)
+          assert.notMatch(
+            page.text,
+            /<script|<img|<link(?! rel="stylesheet" href="\/theme\.css">)|<iframe|javascript:|\son\w+=|src=/i
+          )
           assert.match(
             page.headers.get("content-security-policy")!,
-            /^default-src 'none'; style-src 'sha256-[^']+'; font-src 'self'; form-action [^;]+; base-uri 'none'; frame-ancestors 'none'$/
+            /^default-src 'none'; style-src 'sha256-[^']+' 'self'; img-src 'self'; font-src 'self'; form-action [^;]+; base-uri 'none'; frame-ancestors 'none'$/
           )
           assert.deepInclude(Object.fromEntries(page.headers), {
             "x-frame-options": "DENY",

@@ -17,7 +17,7 @@ describe("the description of /api/x/", () => {
         assert.deepInclude(document, { openapi: "3.1.0", servers: [{ url: "https://rookery.example" }] })
         const page = yield* client.call("GET", "/api/x/")
         assert.strictEqual(page.headers.get("content-type"), "text/html; charset=utf-8")
-        assert.notMatch(page.text, /<script|<img|<link|src=/)
+        assert.notMatch(page.text, /<script|<img|<link(?! rel="stylesheet" href="\/theme\.css">)|src=/)
         const paths: Record<string, Record<string, Operation>> = document.paths
         assert.containsAllKeys(paths, ["/api/x", "/api/x/openapi.json"])
         for (const [path, operations] of Object.entries(paths)) {

@@ -24,7 +24,8 @@ const allowed = [
   "/forgot-password",
   "/headers/missing.svg",
   "/health",
-  "/ready"
+  "/ready",
+  "/theme.css"
 ]
 
 it.live("no route shows anything of a member to a visitor or an app, on any front", () =>

@@ -16,7 +16,7 @@ describe("the root address", () => {
         const page = yield* client.call("GET", "/", { headers: browser })
         assert.deepStrictEqual([page.status, page.headers.get("content-type")], [200, "text/html; charset=utf-8"])
         assert.match(page.headers.get("content-security-policy")!, /default-src 'none'/)
-        assert.notMatch(page.text, /<script|<img|<link|src=/)
+        assert.notMatch(page.text, /<script|<img|<link(?! rel="stylesheet" href="\/theme\.css">)|src=/)
         for (const part of [
           "<h1>Test &lt;&amp;&gt;</h1>",
           "2 people, 1 post.",

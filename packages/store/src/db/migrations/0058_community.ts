@@ -45,9 +45,10 @@ const tables = [
     PRIMARY KEY (announcement, account, name)
   )`,
   "CREATE INDEX announcement_reactions_account ON announcement_reactions (account)",
+  "CREATE INDEX custom_emoji_key ON custom_emoji (key)",
   // Only the datacenter that owns the account has these.
   `CREATE TABLE announcement_dismissals (
-    account bigint NOT NULL,
+    account bigint NOT NULL REFERENCES accounts (id) ON DELETE CASCADE,
     announcement bigint NOT NULL,
     PRIMARY KEY (account, announcement)
   )`

@@ -28,12 +28,12 @@ export interface Cropped {
 const quality = { still: 86, animated: 75 }
 const hashPixels = 32
 
-const open = ({ channels, data, frames, height, width }: Pixels): Sharp => {
+export const open = ({ channels, data, frames, height, width }: Pixels): Sharp => {
   const raw = { width, height: height * frames, channels, ...(frames > 1 ? { pageHeight: height } : {}) }
   return sharp(data, { raw, animated: frames > 1 }).timeout({ seconds: secondsMax })
 }
 
-const firstFrameOf = (pixels: Pixels): Pixels => ({
+export const firstFrameOf = (pixels: Pixels): Pixels => ({
   ...pixels,
   data: pixels.data.subarray(0, pixels.data.length / pixels.frames),
   frames: 1
@@ -55,7 +55,7 @@ const asJpeg = (picture: Sharp, size: Size): Sharp => {
 const asWebp = (picture: Sharp, { frames, timing }: Pixels): Sharp =>
   picture.webp(frames > 1 ? { ...timing, quality: quality.animated, effort: 2 } : { quality: quality.still, effort: 4 })
 
-const bytesOf = (picture: Sharp): Promise<Buffer> => orRefuse(() => picture.toBuffer())
+export const bytesOf = (picture: Sharp): Promise<Buffer> => orRefuse(() => picture.toBuffer())
 
 const hashOf = async (pixels: Pixels): Promise<string> => {
   const { data, info } = await open(firstFrameOf(pixels)).resize(hashPixels, hashPixels, { fit: "fill" }).ensureAlpha()

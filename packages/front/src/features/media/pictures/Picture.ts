@@ -1,5 +1,7 @@
 /** Converts uploaded pictures to the form that is stored. It decodes, rotates, scales and encodes them again. */
+import type { EmojiPictures } from "@rookery/store/community/ArtworkStore"
 import { Effect } from "effect"
+import type { Logo } from "./Artwork.ts"
 import type * as Encoding from "./Encoding.ts"
 import { NotAPicture } from "./PictureLimits.ts"
 import * as Processor from "./Processor.ts"
@@ -42,3 +44,9 @@ export const crop = (
   pixelsMax: number,
   which: "avatar" | "header"
 ): Effect.Effect<Encoding.Cropped, NotAPicture> => convert((encoding) => encoding.crop(input, pixelsMax, shapes[which]))
+
+export const logo = (input: Uint8Array, pixelsMax: number): Effect.Effect<Logo, NotAPicture> =>
+  convert(async () => (await import("./Artwork.ts")).logo(input, pixelsMax))
+
+export const emoji = (input: Uint8Array, pixelsMax: number): Effect.Effect<EmojiPictures, NotAPicture> =>
+  convert(async () => (await import("./Artwork.ts")).emoji(input, pixelsMax))

@@ -1,0 +1,102 @@
+/** Admins write announcements. */
+import { type Announcement, announcementsMax, textMax } from "@rookery/domain/community/Announcements"
+import type { AnnouncementDraft, AnnouncementStore } from "@rookery/store/community/AnnouncementStore"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import * as Input from "../../http/input/Input.ts"
+import type { Request, Route } from "../../http/Route.ts"
+import { actOf, administrative } from "../moderation/AdminAccess.ts"
+import * as AnnouncementJson from "./AnnouncementJson.ts"
+import type { Community } from "./Community.ts"
+import { found, idIn, refuse, requiredText } from "./CommunityInput.ts"
+
+interface Needs extends Pick<Deps, "accounts" | "settings"> {
+  readonly announcements: AnnouncementStore["Service"]
+  readonly community: Community
+}
+
+const Time = Input.maybe(Schema.Union([Schema.Literal(""), Input.Instant]))
+
+const decode = Input.decoder(Schema.Struct({ text: Schema.optionalKey(Input.Text), starts_at: Time, ends_at: Time }))
+
+const timeOf = (given: string | null | undefined, before: number | null): number | null =>
+  given === undefined ? before : Input.instantOf(given ?? "") ?? null
+
+const read = Effect.fnUntraced(function*(request: Request, before: AnnouncementDraft) {
+  const input = yield* decode(request.fields)
+  const text = yield* requiredText("Text", input.text ?? before.text, textMax)
+  const [startsAt, endsAt] = [timeOf(input.starts_at, before.startsAt), timeOf(input.ends_at, before.endsAt)]
+  if (startsAt !== null && endsAt !== null && endsAt <= startsAt) {
+    return yield* refuse("The end must be after the start")
+  }
+  return { text, startsAt, endsAt }
+})
+
+const fields = {
+  text: `Plain text, at most ${textMax} characters`,
+  starts_at: "From when members see it. Null: at once",
+  ends_at: "Until when they see it. Null: until it is deleted"
+}
+
+const answer = "The `Announcement`, with its `text`"
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => {
+  const { announcements, community: { announcements: board }, settings } = deps
+  const entity = (one: Announcement) => ({ ...AnnouncementJson.entity(one, board.current(), settings), text: one.text })
+  const saved = (one: Announcement) => Effect.map(board.reload, () => Answer.json(entity(one)))
+  return [
+    administrative(deps, "GET", "announcements", "admin:read", {
+      summary: "All announcements, also those that have not started or have ended",
+      answer: "A list of `Announcement`, each with its `text`, newest first"
+    }, () => Effect.map(board.reload, () => Answer.json(board.current().all.map(entity).toReversed()))),
+    administrative(
+      deps,
+      "POST",
+      "announcements",
+      "admin:write",
+      {
+        summary: "Add an announcement",
+        fields,
+        answer
+      },
+      Effect.fnUntraced(function*(request, me) {
+        const draft = yield* read(request, { text: "", startsAt: null, endsAt: null })
+        if (draft.endsAt !== null && draft.endsAt <= Date.now()) return yield* refuse("The end must be in the future")
+        const added = yield* announcements.add(draft, yield* actOf(request, me))
+        return yield* added === undefined
+          ? refuse(`There can be at most ${announcementsMax} announcements: delete old ones`)
+          : saved(added)
+      })
+    ),
+    administrative(
+      deps,
+      "PATCH",
+      "announcements/:id",
+      "admin:write",
+      {
+        summary: "Change an announcement. Fields that are left out stay as they are",
+        fields,
+        answer
+      },
+      Effect.fnUntraced(function*(request, me) {
+        const id = yield* idIn(request)
+        const draft = yield* read(request, yield* found((yield* announcements.all).find((one) => one.id === id)))
+        return yield* saved(yield* found(yield* announcements.change(id, draft, yield* actOf(request, me))))
+      })
+    ),
+    administrative(
+      deps,
+      "DELETE",
+      "announcements/:id",
+      "admin:write",
+      {
+        summary: "Delete an announcement with its reactions",
+        answer
+      },
+      Effect.fnUntraced(function*(request, me) {
+        return yield* saved(yield* found(yield* announcements.remove(yield* idIn(request), yield* actOf(request, me))))
+      })
+    )
+  ]
+}

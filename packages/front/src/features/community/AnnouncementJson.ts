@@ -1,0 +1,56 @@
+/** Renders announcements. */
+import { type Announcement, isShown, type Reaction } from "@rookery/domain/community/Announcements"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
+import type { ViewerAction } from "@rookery/store/community/AnnouncementStore"
+import type { Addresses } from "../../http/Addresses.ts"
+import { namesOf } from "../posts/StatusJson.ts"
+import * as TextHtml from "../posts/TextHtml.ts"
+import * as Emoji from "./Emoji.ts"
+
+/** All announcements, as a front has them in memory. */
+export interface Board {
+  readonly all: ReadonlyArray<Announcement>
+  readonly reactions: ReadonlyArray<Reaction>
+}
+
+export const shownOn = ({ all }: Board): ReadonlyArray<Announcement> => all.filter((one) => isShown(one, Date.now()))
+
+const timeOf = (millis: number | null): string | null => millis === null ? null : new Date(millis).toISOString()
+
+const reactionsOf = (id: bigint, { reactions }: Board, own: ReadonlyArray<string | null>, addresses: Addresses) => {
+  const counts = new Map(reactions.filter((one) => one.announcement === id).map(({ count, name }) => [name, count]))
+  // Another front may have saved the viewer's reaction a moment ago.
+  for (const name of own) if (name !== null && !counts.has(name)) counts.set(name, 1)
+  return Array.from(counts, ([name, count]) => {
+    const [custom] = Emoji.of(addresses, name, () => [`:${name}:`])
+    return { name, count, me: own.includes(name), ...(custom && { url: custom.url, static_url: custom.static_url }) }
+  })
+}
+
+/** The `Announcement` entity. Without `actions`, it is the same for everybody. */
+export const entity = (
+  announcement: Announcement,
+  board: Board,
+  addresses: Addresses,
+  actions?: ReadonlyArray<ViewerAction>
+) => {
+  const { endsAt, id, startsAt, text, updatedAt } = announcement
+  const { publicUrl } = addresses
+  const own = actions?.filter((one) => one.announcement === id).map(({ name }) => name)
+  return {
+    id: String(id),
+    content: TextHtml.toHtml(text, namesOf({ mentions: [] }, publicUrl)),
+    starts_at: timeOf(startsAt),
+    ends_at: timeOf(endsAt),
+    all_day: false,
+    published_at: timeOf(Math.max(startsAt ?? 0, Snowflake.millisOf(id))),
+    updated_at: timeOf(updatedAt),
+    ...(own && { read: own.includes(null) }),
+    mentions: [],
+    statuses: [],
+    tags: TextTokens.tagsOf(text).map((name) => ({ name, url: TextHtml.tagUrl(publicUrl, name) })),
+    emojis: Emoji.of(addresses, [text], (texts) => texts),
+    reactions: reactionsOf(id, board, own ?? [], addresses)
+  }
+}

@@ -1,0 +1,76 @@
+/** Members read announcements, dismiss them and react to them. */
+import { reactionsMax } from "@rookery/domain/community/Announcements"
+import { shortcodeMax } from "@rookery/domain/community/CustomEmoji"
+import type { AnnouncementStore } from "@rookery/store/community/AnnouncementStore"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { notFound } from "../../http/Errors.ts"
+import { core, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
+import * as AnnouncementJson from "./AnnouncementJson.ts"
+import type { Community } from "./Community.ts"
+import { found, idIn, refuse } from "./CommunityInput.ts"
+
+interface Needs extends Pick<Deps, "settings"> {
+  readonly announcements: AnnouncementStore["Service"]
+  readonly community: Community
+}
+
+const isEmoji = (text: string): boolean => text.length <= shortcodeMax && /^\p{RGI_Emoji}$/v.test(text)
+
+/** Clients send some emoji with the selector for colour, and some without. Both count as one. */
+const emojiOf = (text: string): string | undefined =>
+  [text, `${text}\ufe0f`, text.replaceAll("\ufe0f", "")].find(isEmoji)
+
+const reactionPath = "/api/v1/announcements/:id/reactions/:name"
+
+export const routes = ({ announcements, community, settings }: Needs): ReadonlyArray<Route> => {
+  const board = community.announcements
+  const shownIn = (request: Request) =>
+    Effect.tap(idIn(request), (id) => found(AnnouncementJson.shownOn(board.current()).find((one) => one.id === id)))
+  const nameIn = ({ params: [, name] }: Request) => {
+    const known = community.emoji.current().byShortcode.has(name!) ? name : emojiOf(name!)
+    return known === undefined ? refuse("Name is not a recognized emoji") : Effect.succeed(known)
+  }
+  const done = Answer.json({})
+  return [
+    // Apps ask when they start, some of them before the log-in. Only members get announcements.
+    core(route("GET", "/api/v1/announcements", optional(), ({ identity }) => {
+      const now = board.current()
+      const shown = AnnouncementJson.shownOn(now)
+      if (!identity?.account || shown.length === 0) return Effect.succeed(Answer.json([]))
+      return Effect.map(
+        announcements.actionsOf(identity.account.id),
+        (actions) => Answer.json(shown.map((one) => AnnouncementJson.entity(one, now, settings, actions)))
+      )
+    })),
+    personal(
+      "POST",
+      "/api/v1/announcements/:id/dismiss",
+      "write:accounts",
+      (request, me) => Effect.as(Effect.flatMap(shownIn(request), (id) => announcements.dismiss(me.id, id)), done)
+    ),
+    personal(
+      "PUT",
+      reactionPath,
+      "write:favourites",
+      Effect.fnUntraced(function*(request, me) {
+        const result = yield* announcements.react(me.id, yield* shownIn(request), yield* nameIn(request))
+        if (result === "NotFound") return yield* Effect.fail(notFound())
+        if (result === "Full") {
+          return yield* refuse(`An announcement can have at most ${reactionsMax} different reactions`)
+        }
+        return yield* Effect.as(board.reload, done)
+      })
+    ),
+    personal(
+      "DELETE",
+      reactionPath,
+      "write:favourites",
+      Effect.fnUntraced(function*(request, me) {
+        yield* announcements.unreact(me.id, yield* shownIn(request), yield* nameIn(request))
+        return yield* Effect.as(board.reload, done)
+      })
+    )
+  ]
+}

@@ -1,0 +1,116 @@
+/** The privacy policy and the terms in the API, and the routes with which admins write all documents. */
+import { dayOf, kinds, textMax, type Version, versionsMax } from "@rookery/domain/community/Documents"
+import type { DocumentStore } from "@rookery/store/community/DocumentStore"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { notFound } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import { open, type Request, type Route, route } from "../../http/Route.ts"
+import { actOf, administrative } from "../moderation/AdminAccess.ts"
+import type { Community } from "./Community.ts"
+import { found, refuse } from "./CommunityInput.ts"
+import * as Documents from "./Documents.ts"
+import * as Markdown from "./Markdown.ts"
+
+interface Needs extends Pick<Deps, "accounts" | "settings"> {
+  readonly community: Community
+  readonly documents: DocumentStore["Service"]
+}
+
+/** Of the Markdown and the HTML together, as JSON. A replicated row cannot hold much more. */
+const bytesMax = 240_000
+
+const decode = Input.decoder(Schema.Struct({ text: Input.Text, effective_date: Input.maybe(Input.Text) }))
+
+const isDay = (text: string): boolean => text.length === 10 && Input.instantOf(`${text}T00:00Z`) !== undefined
+
+const kindIn = ({ params }: Request) => found(kinds.find((kind) => kind === params[0]))
+
+const read = Effect.fnUntraced(function*(request: Request) {
+  const kind = yield* kindIn(request)
+  const input = yield* decode(request.fields)
+  const today = dayOf(Date.now())
+  const day = kind === "about" ? today : input.effective_date || today
+  if (!isDay(day)) return yield* refuse("Effective date must be a date such as 2026-01-31")
+  if (day < today) {
+    return yield* refuse(`Effective date must be ${today} or later, since earlier versions cannot change`)
+  }
+  const text = input.text.replaceAll(/\r\n?/g, "\n").trim()
+  if (text === "") return yield* refuse("Text can't be blank")
+  if (text.length > textMax) return yield* refuse(`Text is too long (maximum is ${textMax} characters)`)
+  const html = yield* Markdown.toHtml(text)
+  if (Buffer.byteLength(JSON.stringify([text, html])) > bytesMax) {
+    return yield* refuse(`Text is too large (maximum is ${bytesMax / 1_000} kB together with its HTML)`)
+  }
+  return { kind, day, text, html }
+})
+
+const adminEntity = (version: Version) => ({
+  effective_date: version.day,
+  text: version.text,
+  ...Documents.entity(version)
+})
+
+const answer = "The document's versions, newest first: `{effective_date, text, content, updated_at}`"
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => {
+  const { community, documents, settings } = deps
+  const terms = ({ params: [day] }: Request) =>
+    Effect.map(
+      found(Documents.find(settings, "terms", day)),
+      (version) => Answer.json(Documents.termsEntity(settings, version))
+    )
+  const versions = Effect.fnUntraced(function*(request: Request) {
+    const kind = yield* kindIn(request)
+    yield* community.documents.reload
+    return Answer.json(Documents.versionsOf(settings, kind).map(adminEntity))
+  })
+  return [
+    route(
+      "GET",
+      "/api/v1/instance/privacy_policy",
+      open,
+      () => Effect.map(found(Documents.find(settings, "privacy")), (version) => Answer.json(Documents.entity(version)))
+    ),
+    route("GET", "/api/v1/instance/terms_of_service", open, terms),
+    route("GET", "/api/v1/instance/terms_of_service/:date", open, terms),
+    administrative(deps, "GET", "documents/:kind", "admin:read", {
+      summary: "A document: `about`, `privacy` or `terms`",
+      answer
+    }, versions),
+    administrative(
+      deps,
+      "POST",
+      "documents/:kind",
+      "admin:write",
+      {
+        summary: "Publish a version of a document. It replaces one with the same date. `about` has only one version",
+        fields: {
+          text: `Markdown, at most ${textMax} characters`,
+          effective_date: "The day from which it applies, in UTC. Default: today"
+        },
+        answer
+      },
+      Effect.fnUntraced(function*(request, me) {
+        const isSaved = yield* documents.save(yield* read(request), yield* actOf(request, me))
+        return yield* isSaved ? versions(request) : refuse(`A document can have at most ${versionsMax} versions`)
+      })
+    ),
+    administrative(
+      deps,
+      "DELETE",
+      "documents/:kind/:date",
+      "admin:write",
+      {
+        summary: "Delete a version of a document",
+        answer
+      },
+      Effect.fnUntraced(function*(request, me) {
+        const day = yield* found(request.params.find(isDay))
+        const isRemoved = yield* documents.remove(yield* kindIn(request), day, yield* actOf(request, me))
+        return yield* isRemoved ? versions(request) : Effect.fail(notFound())
+      })
+    )
+  ]
+}

@@ -1,0 +1,35 @@
+/** Converts the Markdown of a document to HTML. HTML in it stays text, and it can neither run nor load anything. */
+import { Effect } from "effect"
+import type { ApiError } from "../../http/Errors.ts"
+import { refuse } from "./CommunityInput.ts"
+
+/** The parser's time grows with the square of these signs in one paragraph, and of the nesting of lists and quotes. */
+const signsPerParagraphMax = 500
+const nestingCharactersMax = 40
+
+const problemOf = (text: string): string | undefined => {
+  let signs = 0
+  for (const line of text.split("\n")) {
+    signs = /^[ \t]*$/.test(line) ? 0 : signs + (line.match(/[*_`[\]<]/g)?.length ?? 0)
+    if (signs > signsPerParagraphMax) {
+      return `Text has more than ${signsPerParagraphMax} formatting signs in one paragraph`
+    }
+    const nesting = /^[ \t>*+0-9.)-]*/.exec(line)![0].match(/[ \t>]/g)?.length ?? 0
+    if (nesting > nestingCharactersMax) return "Text has a line that is nested too deeply"
+  }
+  return undefined
+}
+
+const options = { extensions: [{ disable: { null: ["htmlFlow", "htmlText", "labelStartImage"] } }] }
+
+/**
+ * `text` has only `\n` for line breaks. A picture becomes a link to it. micromark empties the address of a link with an
+ * unsafe scheme. The page's title is the only heading of the first level.
+ */
+export const toHtml = (text: string): Effect.Effect<string, ApiError> => {
+  const problem = problemOf(text)
+  return problem !== undefined ? refuse(problem) : Effect.promise(async () => {
+    const { micromark } = await import("micromark")
+    return micromark(text, options).replaceAll("h1>", "h2>").replaceAll('<a href=""', "<a")
+  })
+}

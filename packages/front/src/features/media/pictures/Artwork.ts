@@ -1,0 +1,62 @@
+/** Makes the stored forms of the server's logo and of custom emoji. Each must fit into a row of the database. */
+import type { Size } from "@rookery/domain/media/Media"
+import { type EmojiPictures, rowBytesMax } from "@rookery/store/community/ArtworkStore"
+import type { Sharp } from "sharp"
+import { decode } from "./Decoding.ts"
+import { bytesOf, firstFrameOf, open } from "./Encoding.ts"
+import { NotAPicture } from "./PictureLimits.ts"
+
+export interface Logo {
+  /** PNG, 192 × 192. */
+  readonly icon: Uint8Array
+  /** WebP, 512 × 512. */
+  readonly large: Uint8Array
+  /** JPEG, 1200 × 630, with the logo in the middle. */
+  readonly banner: Uint8Array
+}
+
+const within = (box: Size) => ({ height, width }: Size): Size => {
+  const scale = Math.min(1, box.width / width, box.height / height)
+  return { width: Math.max(1, Math.round(width * scale)), height: Math.max(1, Math.round(height * scale)) }
+}
+
+/** Tries the settings in order, and returns the first result that is small enough. */
+const firstFitting = async <A>(settings: ReadonlyArray<A>, encode: (setting: A) => Sharp, bytesMax = rowBytesMax) => {
+  for (const setting of settings) {
+    const bytes = await bytesOf(encode(setting))
+    if (bytes.length <= bytesMax) return bytes
+  }
+  throw new NotAPicture({
+    reason: `It does not fit into ${rowBytesMax / 1_000} kB. Use fewer frames or a simpler picture`
+  })
+}
+
+const qualities = [90, 60, 20]
+const clear = { r: 0, g: 0, b: 0, alpha: 0 }
+
+export const logo = async (file: Uint8Array, pixelsMax: number): Promise<Logo> => {
+  const pixels = firstFrameOf(await decode(file, pixelsMax, within({ width: 1_024, height: 512 })))
+  const fitted = (width: number, height: number, background: string | typeof clear = clear) =>
+    open(pixels).resize(width, height, { fit: "contain", background })
+  const background = "#faf8f4"
+  const margins = { top: 115, bottom: 115, left: 200, right: 200, background }
+  return {
+    icon: await firstFitting([false, true], (palette) => fitted(192, 192).png({ palette })),
+    large: await firstFitting(qualities, (quality) => fitted(512, 512).webp({ quality })),
+    banner: await firstFitting(
+      qualities,
+      (quality) => fitted(800, 400, background).flatten({ background }).extend(margins).jpeg({ quality })
+    )
+  }
+}
+
+/** An emoji keeps its shape. An animated one gets smaller until it fits. */
+export const emoji = async (file: Uint8Array, pixelsMax: number): Promise<EmojiPictures> => {
+  const boxOf = (height: number) => within({ width: 3 * height, height })
+  const pixels = await decode(file, pixelsMax, boxOf(128))
+  const still = await firstFitting(qualities, (quality) => open(firstFrameOf(pixels)).webp({ quality }))
+  if (pixels.frames === 1) return { still, animated: null }
+  const moving = (height: number) =>
+    open(pixels).resize({ ...boxOf(height)(pixels), fit: "fill" }).webp({ ...pixels.timing, quality: 70, effort: 2 })
+  return { still, animated: await firstFitting([128, 72, 48], moving, rowBytesMax - still.length) }
+}
