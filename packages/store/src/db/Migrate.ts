@@ -43,6 +43,7 @@ import owner from "./migrations/0055_owner.ts"
 import optionalContent from "./migrations/0056_optional_content.ts"
 import replicatedTables from "./migrations/0057_replicated_tables.ts"
 import community from "./migrations/0058_community.ts"
+import signUp from "./migrations/0059_sign_up.ts"
 import reports from "./migrations/0061_reports.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
@@ -89,6 +90,7 @@ const migrations = {
   "0056_optional_content": optionalContent,
   "0057_replicated_tables": replicatedTables,
   "0058_community": community,
+  "0059_sign_up": signUp,
   "0061_reports": reports
 }
 
