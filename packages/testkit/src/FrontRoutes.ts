@@ -8,8 +8,14 @@ import { Cause, Context, Effect, Exit } from "effect"
 
 const noAnswer = Effect.fail(new ApiError({ status: 503, error: "No store is here" }))
 
+/** Stands for a method, or for a part of a store that has methods. Effect's own keys do not begin with a letter. */
+const member: unknown = new Proxy(() => noAnswer, {
+  get: (target, key) =>
+    typeof key === "string" && /^[a-z]/.test(key) && !(key in target) ? member : Reflect.get(target, key)
+})
+
 /** Stands for every store and shared part. Each of its methods fails. */
-const standIn = new Proxy({}, { get: () => () => noAnswer }) as never
+const standIn = new Proxy({}, { get: () => member }) as never
 
 /** Stands for a table in memory. */
 const watched = { current: () => standIn, reload: Effect.void }

@@ -10,6 +10,7 @@ import * as ResetLink from "@rookery/front/features/auth/passwords/ResetLink"
 import { tokenPath } from "@rookery/front/features/auth/WebLogInRoutes"
 import * as SetupLink from "@rookery/front/features/instance/SetupLink"
 import * as MediaJson from "@rookery/front/features/media/MediaJson"
+import * as StatusLink from "@rookery/front/features/signUp/StatusLink"
 import { downloadPath } from "@rookery/front/features/transfer/DownloadRoutes"
 import { tokenOf } from "@rookery/front/http/Authorize"
 import { type ApiError, unavailable } from "@rookery/front/http/Errors"
@@ -49,7 +50,7 @@ const ofPicture = (topology: Topology.Topology, url: string): Destination => {
 }
 
 /** Pages that a link with a `key` opens. */
-const keyPaths = new Set([ResetLink.path, SetupLink.path])
+const keyPaths = new Set([ResetLink.path, SetupLink.path, StatusLink.path, StatusLink.confirmPath])
 
 /** Returns the datacenter that made a link. */
 const ofKey = (topology: Topology.Topology, { key }: Fields.Fields): Destination =>

@@ -3,10 +3,12 @@ import type { Registry } from "@rookery/front/features/auth/Registry"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { MailStore } from "@rookery/store/mail/MailStore"
+import { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import { Effect } from "effect"
 import * as UsernameReservationStorePostgres from "../postgres/UsernameReservationStorePostgres.ts"
 import type { Linked } from "../Topology.ts"
 import * as AccountMails from "./AccountMails.ts"
+import * as InvitationUses from "./InvitationUses.ts"
 import * as RemoteApps from "./RemoteApps.ts"
 import * as UsernameReservations from "./UsernameReservations.ts"
 
@@ -15,7 +17,9 @@ export const make = (topology: Linked) =>
     const accounts = yield* AccountStore
     const oauth = yield* OAuthStore
     const reservations = { topology, usernameReservations: yield* UsernameReservationStorePostgres.make }
+    const { invitations } = yield* SignUpStore
     const registry: Registry = {
+      setInvitationUse: (use) => InvitationUses.set(invitations, topology, use),
       createAccount: (account) => UsernameReservations.createAccount(reservations, account),
       app: (clientId) => RemoteApps.find(oauth, topology, clientId),
       passMail: (mail) => AccountMails.pass(accounts, topology, mail)
@@ -23,11 +27,14 @@ export const make = (topology: Linked) =>
     return registry
   })
 
-/** Answers other datacenters' questions about usernames, apps and e-mail addresses, until the scope closes. */
+/**
+ * Answers other datacenters' questions about usernames, apps, invitations and e-mail addresses, until the scope closes.
+ */
 export const serve = (topology: Linked) =>
   Effect.gen(function*() {
     yield* UsernameReservations.serve({ topology, usernameReservations: yield* UsernameReservationStorePostgres.make })
     const accounts = yield* AccountStore
     yield* RemoteApps.serve({ accounts, oauth: yield* OAuthStore }, topology)
+    yield* InvitationUses.serve((yield* SignUpStore).invitations, topology)
     yield* AccountMails.serve({ accounts, mails: yield* MailStore }, topology)
   })

@@ -44,6 +44,13 @@ export const reservedAccounts = {
   answer: Answers
 }
 
+/** Takes a use of an invitation or gives it back, in the datacenter that made the invitation. Safe to repeat. */
+export const invitationUse = {
+  name: "invitation",
+  request: Schema.fromJsonString(Schema.Struct({ invitation: Id, account: Id, isUsed: Schema.Boolean })),
+  answer: Schema.fromJsonString(Schema.Struct({ isValid: Schema.Boolean }))
+}
+
 /** Fetches a client app from the datacenter where it was registered. Apps never change. */
 export const oauthApp = {
   name: "program",

@@ -1,4 +1,5 @@
 /** What the owner can switch while the server runs. The keys are the names in the API and in the database. */
+import * as SignUp from "../signUp/SignUp.ts"
 
 export interface Option<A> {
   readonly doc: string
@@ -25,7 +26,17 @@ const colour = (doc: string): Option<string> => ({
   read: (value) => typeof value === "string" && /^(?:#[0-9a-f]{6})?$/i.test(value) ? value.toLowerCase() : undefined
 })
 
+const oneOf = <A extends string>(values: ReadonlyArray<A>, fallback: A, doc: string): Option<A> => ({
+  doc: `${doc}: ${values.join(", ")}`,
+  allowed: `one of ${values.join(", ")}`,
+  fallback,
+  read: (value) => values.find((one) => one === value)
+})
+
 export const definitions = {
+  sign_up: oneOf(SignUp.modes, "open", "How people get an account"),
+  invitations_by: oneOf(SignUp.inviters, "moderator", "The lowest role that may make invitations"),
+  confirm_emails: flag(true, "Whether people must confirm their e-mail address, if there is a mail server"),
   accent_color: colour("The colour of links and buttons, such as #1a7f37. Empty for the default"),
   members_only: flag(false, "Whether nothing is readable without logging in")
 } satisfies Record<string, Option<unknown>>

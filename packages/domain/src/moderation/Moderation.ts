@@ -21,6 +21,17 @@ export const actions = [
   "delete_announcement",
   "save_emoji",
   "delete_emoji",
+  "approve_sign_up",
+  "reject_sign_up",
+  "create_invitation",
+  "revoke_invitation",
+  "block_email_domain",
+  "unblock_email_domain",
+  "block_email",
+  "unblock_email",
+  "block_network",
+  "change_network_block",
+  "unblock_network",
   "change_settings"
 ] as const
 export type ModerationAction = (typeof actions)[number]

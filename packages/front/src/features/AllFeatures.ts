@@ -30,6 +30,7 @@ import * as PollFeature from "./polls/PollFeature.ts"
 import * as PostFeature from "./posts/PostFeature.ts"
 import * as RelationFeature from "./relations/RelationFeature.ts"
 import * as SearchFeature from "./search/SearchFeature.ts"
+import * as SignUpFeature from "./signUp/SignUpFeature.ts"
 import * as StreamingFeature from "./streaming/StreamingFeature.ts"
 import * as TimelineFeature from "./timelines/TimelineFeature.ts"
 import * as TransferFeature from "./transfer/TransferFeature.ts"
@@ -51,6 +52,7 @@ export interface AllFeatures {
   readonly listeners: ReadonlyArray<Listener>
   readonly startStreams: StreamingFeature.StartStreams
   readonly readiness: Effect.Effect<State>
+  readonly isDenied: SignUpFeature.IsDenied
 }
 
 /** Makes all features. It requires every store that one of them takes; the compiler infers that long list. */
@@ -62,6 +64,7 @@ export const make = (deps: Deps, { community, instance, isDraining, web }: Host)
     const mail = yield* MailFeature.make(deps)
     const auth = yield* AuthFeature.make({ ...deps, ...mail.shared }, hasWebApp)
     const server = yield* InstanceFeature.make({ ...deps, ...auth.shared, instance }, hasWebApp)
+    const signUp = yield* SignUpFeature.make({ ...deps, ...auth.shared }, hasWebApp)
     const media = yield* MediaFeature.make(deps)
     const search = yield* SearchFeature.make(deps)
     const lists = yield* ListFeature.make(deps)
@@ -73,6 +76,7 @@ export const make = (deps: Deps, { community, instance, isDraining, web }: Host)
       mail,
       auth,
       server,
+      signUp,
       media,
       search,
       lists,
@@ -107,6 +111,7 @@ export const make = (deps: Deps, { community, instance, isDraining, web }: Host)
       pages: (api) => features.flatMap((feature) => feature.pages?.(api) ?? []),
       listeners: features.flatMap((feature) => feature.listener ?? []),
       startStreams: streaming.startStreams,
+      isDenied: signUp.isDenied,
       readiness: operations.readiness
     }
     return all

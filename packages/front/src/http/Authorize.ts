@@ -8,6 +8,7 @@ import type { IncomingHttpHeaders } from "node:http"
 import type { Identity } from "../features/auth/Identity.ts"
 import * as Scopes from "../features/auth/Scopes.ts"
 import type { Tokens } from "../features/auth/Tokens.ts"
+import * as StatusLink from "../features/signUp/StatusLink.ts"
 import { type ApiError, forbidden, invalid, unauthorized } from "./Errors.ts"
 import type { Fields } from "./input/Fields.ts"
 import type { Access } from "./Route.ts"
@@ -29,7 +30,9 @@ export const hasToken = (headers: IncomingHttpHeaders, query: Fields): boolean =
 const judge = (access: Access, identity: Identity | undefined): ApiError | undefined => {
   if (access.kind === "open") return undefined
   if (identity === undefined) return unauthorized()
-  if (identity.suspended) return forbidden("Your login is currently disabled")
+  if (identity.waitsFor !== undefined) {
+    if (!("admitsPending" in access)) return StatusLink.refusals[identity.waitsFor]
+  } else if (identity.suspended) return forbidden("Your login is currently disabled")
   if (access.kind === "person" && identity.account === undefined) {
     return invalid("This method requires an authenticated user")
   }

@@ -2,6 +2,7 @@
 import type * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import type { Visibility } from "@rookery/domain/posts/Post"
+import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
 import { Context, type Effect } from "effect"
 import type { StoreError } from "../StoreError.ts"
 import type { OwnRecord, RecordQuery } from "../transfer/OwnRecords.ts"
@@ -65,7 +66,7 @@ export interface AccountRow extends ProfileSettings, Roles.Stored {
    * Another datacenter owns the account. This row is a copy of what that datacenter last sent, and is read-only here.
    */
   readonly remote: boolean
-  /** When the account was suspended (ModerationStore.ts); null if it is not. */
+  /** When the account was suspended (ModerationStore.ts); null if it is not. Also set while it is pending. */
   readonly disabledAt: number | null
   readonly followers: number
   readonly following: number
@@ -81,6 +82,18 @@ export interface NewAccount {
   /** Hash as a PHC string. Null for an account without a login. */
   readonly passwordHash: string | null
   readonly admin: boolean
+  /** Left out for accounts that an operator makes. */
+  readonly signUp?: SignUpFacts
+}
+
+/** Unless both `isApproved` and `isConfirmed` are true, the account is pending: hidden, and unable to do anything. */
+export interface SignUpFacts {
+  readonly isApproved: boolean
+  readonly isConfirmed: boolean
+  readonly reason: string
+  readonly invitedBy: AccountId | null
+  readonly ip: string | null
+  readonly locale: string
 }
 
 export interface Credentials {
@@ -89,6 +102,8 @@ export interface Credentials {
   readonly email: string | null
   readonly passwordHash: string | null
   readonly disabledAt: number | null
+  /** Set for a pending account. */
+  readonly waitsFor?: WaitsFor | null
 }
 
 /** The settings that a person may change. Missing fields stay as they are. */

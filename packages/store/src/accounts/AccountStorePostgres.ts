@@ -5,6 +5,7 @@ import { SqlClient, type SqlError } from "effect/sql"
 import { int4s, int8s, operation, storable, texts } from "../db/Statement.ts"
 import { activityOf } from "../instance/Activity.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
+import { waitsForSql } from "../signUp/Applications.ts"
 import { ownRecords } from "../transfer/OwnRecordsPostgres.ts"
 import { removeAccount } from "./AccountRemoval.ts"
 import type { AccountRow, AccountStore, Credentials, NewAccount, TakenField } from "./AccountStore.ts"
@@ -46,7 +47,7 @@ const accountOf = (row: Row): AccountRow => ({
 /** Normalises a username for comparison: NFKC, lower case. */
 export const usernameKey = (username: string): string => storable(username).normalize("NFKC").toLowerCase()
 
-const emailKey = (email: string): string => storable(email).trim().toLowerCase()
+export const emailKey = (email: string): string => storable(email).trim().toLowerCase()
 
 const takenBy = (error: SqlError.SqlError): TakenField | undefined => {
   if (error.reason._tag !== "UniqueViolation") return undefined
@@ -59,14 +60,26 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): AccountStore["Service
   const byIds = (ids: ReadonlyArray<AccountId>) =>
     Effect.map(sql<Row>`${from} WHERE a.id = ANY(${int8s(ids)})`, (rows) => rows.map(accountOf))
 
-  const insert = (account: NewAccount) => sql`
+  const insert = ({ email, signUp, ...account }: NewAccount) => {
+    const isPending = signUp !== undefined && !(signUp.isApproved && signUp.isConfirmed)
+    const signedUp = signUp === undefined ? sql.literal("") : sql`, signed_up AS (
+        INSERT INTO sign_ups (account, approved, confirmed, username, email, reason, invited_by, ip, locale)
+        SELECT id, ${signUp.isApproved}, ${signUp.isConfirmed}, username, CASE WHEN ${isPending} THEN email END,
+          ${storable(signUp.reason)}, ${signUp.invitedBy}::bigint, ${signUp.ip}::text::inet, ${signUp.locale} FROM made
+      ), mailed AS (
+        INSERT INTO mails (kind, login, language, recipient)
+        SELECT 'confirm-address', username, ${signUp.locale}, email FROM made WHERE NOT ${signUp.isConfirmed}
+      )`
+    return sql`
       WITH made AS (
-        INSERT INTO accounts (id, shard, username, username_key, email, password_hash, admin)
+        INSERT INTO accounts (id, shard, username, username_key, email, password_hash, admin, disabled_at)
         VALUES (${account.id}, ${account.shard}, ${storable(account.username)}, ${usernameKey(account.username)},
-          ${account.email === null ? null : emailKey(account.email)}, ${account.passwordHash}, ${account.admin})
-        RETURNING id, no
-      ), author AS (INSERT INTO authors (account, no) SELECT id, no FROM made)
+          ${email === null ? null : emailKey(email)}, ${account.passwordHash}, ${account.admin},
+          CASE WHEN ${isPending} THEN now() END)
+        RETURNING id, no, username, email
+      ), author AS (INSERT INTO authors (account, no, disabled) SELECT id, no, ${isPending} FROM made)${signedUp}
       INSERT INTO readers (account) SELECT id FROM made`
+  }
 
   const create = (account: NewAccount) =>
     insert(account).pipe(
@@ -122,7 +135,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): AccountStore["Service
   const credentials = (login: string) =>
     Effect.map(
       sql<Omit<Credentials, "disabledAt"> & { disabledAt: Date | null }>`
-        SELECT id, username, email, password_hash AS "passwordHash", disabled_at AS "disabledAt" FROM accounts
+        SELECT id, username, email, ${sql.literal(waitsForSql("accounts.id"))} AS "waitsFor",
+          password_hash AS "passwordHash", disabled_at AS "disabledAt" FROM accounts
         WHERE NOT remote AND (username_key = ${usernameKey(login)} OR email = ${emailKey(login)})
         ORDER BY username_key = ${usernameKey(login)} DESC LIMIT 1`,
       ([row]): Credentials | undefined => row && { ...row, disabledAt: row.disabledAt?.getTime() ?? null }
@@ -132,7 +146,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): AccountStore["Service
     sql<{ accounts: bigint; posts: bigint; activeMonth: bigint }>`
       SELECT count(*) AS accounts, coalesce(sum(statuses), 0)::bigint AS posts,
         count(*) FILTER (WHERE last_status_at > now() - interval '30 days') AS "activeMonth"
-      FROM authors WHERE NOT is_remote(account)`,
+      FROM authors w
+      WHERE NOT is_remote(account) AND NOT EXISTS (SELECT FROM sign_ups u WHERE u.account = w.account AND u.pending)`,
     ([row]) => ({
       accounts: Number(row!.accounts),
       posts: Number(row!.posts),

@@ -1,5 +1,6 @@
 /** Registered client apps and their tokens. Secrets are stored as hashes. */
 import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
 import { Context, type Effect } from "effect"
 import type { StoreError } from "../StoreError.ts"
 
@@ -34,6 +35,8 @@ export interface TokenInUse extends OAuthToken {
     readonly shard: number
     readonly username: string
     readonly isSuspended: boolean
+    /** Set for a pending account, which also counts as suspended. */
+    readonly waitsFor?: WaitsFor | null
   } | null
 }
 

@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operation, storable, texts } from "../db/Statement.ts"
+import { waitsForSql } from "../signUp/Applications.ts"
 import * as KnownPlaces from "./KnownPlaces.ts"
 import * as Logins from "./Logins.ts"
 import * as OAuthCodes from "./OAuthCodes.ts"
@@ -29,7 +30,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): OAuthStore["Service"]
     Effect.map(
       sql<TokenRow>`
         SELECT t.token_hash AS "tokenHash", t.app_id AS "appId", t.account, t.scopes, t.created_at AS "createdAt", t.used_at AS "usedAt",
-          (SELECT json_build_object('no', no, 'shard', shard, 'username', username, 'isSuspended', disabled_at IS NOT NULL) FROM accounts WHERE id = t.account) AS owner
+          (SELECT json_build_object('no', no, 'shard', shard, 'username', username,
+            'waitsFor', CASE WHEN disabled_at IS NOT NULL THEN ${sql.literal(waitsForSql("accounts.id"))} END,
+            'isSuspended', disabled_at IS NOT NULL) FROM accounts WHERE id = t.account) AS owner
         FROM oauth_tokens t WHERE t.token_hash = ANY(${texts(tokenHashes)}) AND t.revoked_at IS NULL`,
       (rows) =>
         rows.map((row) => ({ ...row, createdAt: row.createdAt.getTime(), usedAt: row.usedAt?.getTime() ?? null }))

@@ -58,6 +58,8 @@ import { RelationStore } from "../relations/RelationStore.ts"
 import * as RelationStorePostgres from "../relations/RelationStorePostgres.ts"
 import { SearchStore } from "../search/SearchStore.ts"
 import * as SearchStorePostgres from "../search/SearchStorePostgres.ts"
+import { SignUpStore } from "../signUp/SignUpStore.ts"
+import * as SignUpStorePostgres from "../signUp/SignUpStorePostgres.ts"
 import { StreamEventStore } from "../streaming/StreamEventStore.ts"
 import * as StreamEventStorePostgres from "../streaming/StreamEventStorePostgres.ts"
 import { PublicTimelineStore } from "../timelines/PublicTimelineStore.ts"
@@ -99,6 +101,7 @@ export const layer = Layer.mergeAll(
   Layer.effect(ConversationStore, ConversationStorePostgres.make),
   Layer.effect(SavedPostStore, SavedPostStorePostgres.make),
   Layer.effect(ScheduledPostStore, ScheduledPostStorePostgres.make),
+  Layer.effect(SignUpStore, SignUpStorePostgres.make),
   Layer.effect(SearchStore, SearchStorePostgres.make),
   Layer.effect(TrendStore, TrendStorePostgres.make),
   Layer.effect(PublicTimelineStore, PublicTimelineStorePostgres.make)

@@ -11,6 +11,7 @@ import { sweepMails } from "../mail/MailStorePostgres.ts"
 import { removeReposts } from "../posts/PostChanges.ts"
 import { sweepRefused } from "../posts/ScheduledPostStorePostgres.ts"
 import { convertLetters } from "../search/SearchLetters.ts"
+import { sweepSignUps } from "../signUp/SignUpStorePostgres.ts"
 import type { StoreError } from "../StoreError.ts"
 import { ensurePartitions } from "./Partitions.ts"
 import { recountPrivate } from "./PrivateRecount.ts"
@@ -172,6 +173,7 @@ export const sweep = (
   yield* drain(operation("sweep.scheduled", sweepRefused(sql, rowsPerStep)))
   yield* drain(operation("sweep.letters", convertLetters(sql)))
   yield* drain(operation("sweep.activity", countActivity(sql)))
+  yield* drain(operation("sweep.signUps", sweepSignUps(sql, rowsPerStep)))
   const mutes = yield* drain(sweepMutes(sql))
   const notifications = yield* drain(sweepNotifications(sql, notificationDays))
   return { changes, keys, reposts, expired, mutes, notifications }

@@ -79,7 +79,10 @@ ${hint === undefined ? html`` : html`<p class="hint" id="${name}-hint">${hint}</
 ${problem === undefined ? html`` : html`<p class="error" id="${name}-problem">${problem}</p>`}`
 }
 
-interface SignUpPage extends FormPage {
+export interface SignUpPage extends FormPage {
+  /** Stand above the form, and above its checkbox. */
+  readonly intro?: Markup
+  readonly more?: Markup
   /** Why nobody can sign up at the moment, or another problem that belongs to no field. */
   readonly problem?: string
   readonly problems?: Problems
@@ -91,7 +94,7 @@ export const signUp = (
   server: Server,
   words: Words,
   browser: BrowserSession,
-  { email = "", headers = [], next, problem, problems = {}, status = 200, username = "" }: SignUpPage
+  { email = "", headers = [], intro, more, next, problem, problems = {}, status = 200, username = "" }: SignUpPage
 ): Answer =>
   page({
     server: server.title,
@@ -100,7 +103,7 @@ export const signUp = (
     status,
     formAction: "'self'",
     headers: [...browser.headers, ...headers],
-    body: html`<h1>${words.join(server.title)}</h1>
+    body: html`<h1>${words.join(server.title)}</h1>${intro}
 ${AuthorizePages.problemLine(problem)}
 <form method="post" action="${signUpPath}">${formFields(browser, next)}
 ${
@@ -122,6 +125,7 @@ ${
     autocomplete: "new-password"
   }, problems)
 }
+${more}
 <label class="check"><input name="agreement" type="checkbox" value="1" required> ${words.agreement}</label>
 ${
   problems["agreement"] ===

@@ -2,11 +2,13 @@
 import { RateLimits } from "@rookery/store/admission/RateLimits"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { IdSource } from "@rookery/store/ids/IdSource"
+import type { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import { Effect } from "effect"
 import * as FairQueue from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
 import type * as MailFeature from "../mail/MailFeature.ts"
+import * as Joining from "../signUp/Joining.ts"
 import { logInPath } from "./AccountPages.ts"
 import * as AppRoutes from "./AppRoutes.ts"
 import * as AuthChanges from "./AuthChanges.ts"
@@ -19,6 +21,7 @@ import * as WebLogInRoutes from "./WebLogInRoutes.ts"
 
 /** What every route needs that checks or sets a password. */
 export interface Shared {
+  readonly joining: Joining.Joining
   readonly oauth: OAuthStore["Service"]
   /** Queues for password hashes: one for log-ins, one for sign-ups. */
   readonly loginHashes: FairQueue.FairQueue
@@ -29,12 +32,13 @@ export interface Shared {
 export const make = (
   deps: Deps & MailFeature.Shared,
   hasWebApp: boolean
-): Effect.Effect<Feature & { readonly shared: Shared }, never, IdSource | OAuthStore | RateLimits> =>
+): Effect.Effect<Feature & { readonly shared: Shared }, never, IdSource | OAuthStore | RateLimits | SignUpStore> =>
   Effect.gen(function*() {
     const { limits } = deps.settings
     const rateLimits = yield* RateLimits
     const hashes = { waitingMax: limits.hashesWaiting, waitingPerKey: limits.hashesWaitingPerNetwork }
     const shared = {
+      joining: yield* Joining.make(deps),
       oauth: yield* OAuthStore,
       loginHashes: FairQueue.make({ ...hashes, atOnce: limits.loginHashesAtOnce }),
       signUpHashes: FairQueue.make({ ...hashes, atOnce: limits.signUpHashesAtOnce }),

@@ -69,8 +69,11 @@ export const textOf = (value: unknown): string => typeof value === "string" ? va
 export const problemOf = (words: Words, { error, status }: ApiError): string =>
   status === 429 ? words.tooManyGuesses : words.failed(error)
 
-export const headersOf = ({ retryAfter }: ApiError): ReadonlyArray<string> =>
-  retryAfter === undefined ? [] : ["retry-after", String(retryAfter)]
+/** Returns the headers of a page that shows the error. An error with status 303 leads on to a page of its own. */
+export const headersOf = ({ headers = [], retryAfter, status }: ApiError): ReadonlyArray<string> => {
+  if (status === 303) return headers
+  return retryAfter === undefined ? [] : ["retry-after", String(retryAfter)]
+}
 
 const enter = (
   deps: Needs,

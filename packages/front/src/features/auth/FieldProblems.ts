@@ -1,5 +1,7 @@
 /** Says in the reader's language what is wrong with the fields of a sign-up, or with a new password. */
+import { reasonMax } from "@rookery/domain/signUp/SignUp"
 import type { ApiError } from "../../http/Errors.ts"
+import { signUpWordsFor } from "../signUp/words/Words.ts"
 import type { Problems } from "./AccountPages.ts"
 import type { Detail } from "./passwords/NewPassword.ts"
 import * as PasswordRules from "./passwords/PasswordRules.ts"
@@ -10,10 +12,11 @@ const sentenceOf = (words: Words, field: string, { description, error }: Detail)
   ({
     ERR_BLANK: words.blank,
     ERR_TAKEN: words.taken,
+    ERR_BLOCKED: signUpWordsFor(words).blockedEmail,
     ERR_RESERVED: words.reserved,
     ERR_ACCEPTED: words.notAccepted,
     ERR_TOO_SHORT: words.tooShort(PasswordRules.lengthMin),
-    ERR_TOO_LONG: words.tooLong(field === "username" ? usernameMax : PasswordRules.lengthMax),
+    ERR_TOO_LONG: words.tooLong({ username: usernameMax, reason: reasonMax }[field] ?? PasswordRules.lengthMax),
     ERR_INVALID: { username: words.badUsername, email: words.badEmail, password: words.badPassword }[field]
   })[error] ?? `This ${description}.`
 

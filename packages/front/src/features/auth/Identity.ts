@@ -1,5 +1,6 @@
 /** The caller of a request, as the token proves it. */
 import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
 
 /** The account of a token's owner. */
 export interface Account {
@@ -16,6 +17,8 @@ export interface Identity {
   readonly account: Account | undefined
   /** Whether the person is suspended. The token then allows nothing. */
   readonly suspended: boolean
+  /** Set for a pending account. `suspended` is then true, too. */
+  readonly waitsFor?: WaitsFor | undefined
   /** False for accounts that the settings exempt from rate limits. */
   readonly isLimited: boolean
 }

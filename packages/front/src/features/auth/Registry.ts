@@ -2,6 +2,7 @@
 import type { AccountRow, AccountStore, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
 import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { NewMail } from "@rookery/store/mail/MailStore"
+import type { InvitationUse } from "@rookery/store/signUp/Invitations"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 
@@ -19,6 +20,8 @@ export interface Registry {
   readonly createAccount: (
     account: NewAccount
   ) => Effect.Effect<AccountRow | TakenField, DatacenterUnreachable | StoreError>
+  /** Like the store's `setUse`, in the datacenter that made the invitation. Left out for a single datacenter. */
+  readonly setInvitationUse?: (use: InvitationUse) => Effect.Effect<boolean, DatacenterUnreachable | StoreError>
   /** Finds an app by its client id, even if it was registered in another datacenter. */
   readonly app: (clientId: string) => Effect.Effect<OAuthApp | undefined, DatacenterUnreachable | StoreError>
   /**

@@ -203,6 +203,7 @@ const identityOf = (
     scopes: new Set(scopes.split(" ")),
     account: undefined,
     suspended: false,
+    waitsFor: undefined,
     isLimited: true
   }
   if (id === null) return ofApp
@@ -211,6 +212,7 @@ const identityOf = (
     ...ofApp,
     account: { id, no: owner.no, shard: owner.shard },
     suspended: owner.isSuspended,
+    waitsFor: owner.waitsFor ?? undefined,
     isLimited: isLimited(id, owner.username)
   }
 }

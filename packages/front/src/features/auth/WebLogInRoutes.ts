@@ -11,20 +11,21 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, forbidden, unauthorized } from "../../http/Errors.ts"
 import { core, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import type { Joining } from "../signUp/Joining.ts"
+import * as SignUpPageRoutes from "../signUp/SignUpPageRoutes.ts"
 import * as AccountPages from "./AccountPages.ts"
 import * as AuthChanges from "./AuthChanges.ts"
 import { goTo, headersOf, problemOf, textOf } from "./AuthorizeRoutes.ts"
 import * as BrowserSession from "./BrowserSession.ts"
 import { deviceName } from "./DeviceName.ts"
-import { problemsOf } from "./FieldProblems.ts"
 import { logIn } from "./passwords/LogIn.ts"
 import type { LoginThrottle } from "./passwords/LoginThrottle.ts"
-import { makeSignUp } from "./SignUpRoutes.ts"
 import { giveToken } from "./TokenRoutes.ts"
 import { wordsFor } from "./words/Words.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "bus" | "directory" | "registry" | "settings"> {
   readonly ids: IdSource["Service"]
+  readonly joining?: Joining | undefined
   readonly loginHashes: FairQueue
   readonly loginThrottle: LoginThrottle
   readonly oauth: OAuthStore["Service"]
@@ -96,55 +97,6 @@ const logInPages = (deps: Needs): ReadonlyArray<Route> => [
   )
 ]
 
-const signUpPages = (deps: Needs): ReadonlyArray<Route> => {
-  const signUp = makeSignUp(deps)
-  const { registrationsOpen } = deps.settings
-  return [
-    route("GET", AccountPages.signUpPath, open, (request) =>
-      registrationsOpen
-        ? Effect.map(
-          BrowserSession.read(deps, request),
-          (browser) => AccountPages.signUp(deps.settings, wordsFor(request), browser, { next: nextOf(request) })
-        )
-        : Effect.succeed(AccountPages.signUpClosed(deps.settings, wordsFor(request)))),
-    withRateClass(
-      "sign-up",
-      route("POST", AccountPages.signUpPath, open, (request) =>
-        Effect.gen(function*() {
-          const words = wordsFor(request)
-          if (!registrationsOpen) return AccountPages.signUpClosed(deps.settings, words)
-          const browser = yield* BrowserSession.read(deps, request)
-          const input = {
-            username: textOf(request.fields["username"]).trim(),
-            email: textOf(request.fields["email"]).trim(),
-            password: textOf(request.fields["password"]),
-            agreement: request.fields["agreement"] === "1"
-          }
-          const form = { next: nextOf(request), username: input.username, email: input.email }
-          const again = (error: ApiError) => {
-            const problems = problemsOf(words, error)
-            const isAboutFields = Object.keys(problems).length > 0
-            return AccountPages.signUp(deps.settings, words, browser, {
-              ...form,
-              status: error.status,
-              headers: headersOf(error),
-              problems,
-              ...(isAboutFields ? {} : { problem: words.failed(error.error) })
-            })
-          }
-          if (!BrowserSession.hasCsrfToken(browser, request)) {
-            return AccountPages.signUp(deps.settings, words, browser, { ...form, status: 403, problem: words.outdated })
-          }
-          return yield* signUp(request, input).pipe(
-            Effect.flatMap((account) => BrowserSession.logIn(deps, browser, account)),
-            Effect.map((headers) => enter(firstSteps(nextOf(request)), headers)),
-            Effect.catchTag("ApiError", (error) => Effect.succeed(again(error)))
-          )
-        }))
-    )
-  ]
-}
-
 /**
  * Whether a script of this server's own pages sent the request. Browsers set `Origin` with every POST, and scripts
  * cannot change it.
@@ -187,7 +139,7 @@ const logOut = (deps: Needs) => personal("POST", "/log-out", "read", (request) =
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   ...logInPages(deps).map(core),
-  ...signUpPages(deps),
+  ...SignUpPageRoutes.routes(deps, { nextOf, welcome: (next, headers) => enter(firstSteps(next), headers) }),
   core(withRateClass("log-in", exchange(deps))),
   logOut(deps)
 ]

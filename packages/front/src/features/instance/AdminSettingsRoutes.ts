@@ -1,6 +1,7 @@
 /** Lets the owner read and change the server's name, description, contact address and options. */
 import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
 import * as Options from "@rookery/domain/instance/Options"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -10,6 +11,7 @@ import type { Route } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
 import type { Detail } from "../auth/passwords/NewPassword.ts"
 import { forRole } from "../moderation/AdminAccess.ts"
+import { modeOf } from "../signUp/Joining.ts"
 import type { Instance } from "./Instance.ts"
 import { contactOf } from "./InstanceJson.ts"
 import { fieldNames, read, readOptions } from "./SettingsInput.ts"
@@ -26,7 +28,8 @@ const decode = Input.decoder(Schema.Struct({
 
 const answer =
   "`{title, description, contact_email, fixed_by}` and the options. `fixed_by` has the first three fields: " +
-  "the name of the environment variable that sets the value, or null"
+  "the name of the environment variable that sets the value, or null. `sign_up_limited`: whether " +
+  "`REGISTRATIONS_OPEN` allows only `invitation` and `closed`. `sends_mail`: whether there is a mail server"
 
 /** Reads the database first: another front may have saved a change a moment ago. */
 const shown = ({ instance, settings }: Needs) =>
@@ -36,6 +39,9 @@ const shown = ({ instance, settings }: Needs) =>
       description: settings.description,
       contact_email: contactOf(settings),
       ...optionsOf(settings),
+      sign_up: modeOf(settings),
+      sign_up_limited: instance.isSignUpLimited === true,
+      sends_mail: settings.mail !== undefined,
       fixed_by: Object.fromEntries(
         InstanceSettings.names.map((name) => [fieldNames[name], settings.fixedBy?.[name] ?? null])
       )
@@ -65,7 +71,10 @@ const update = (deps: Needs) =>
         return variable === undefined || change[name] === undefined ? [] : [{ name, detail: fixed(variable) }]
       })
       const options = readOptions(request.fields)
+      const isTooOpen = deps.instance.isSignUpLimited === true &&
+        SignUp.admitsStrangers(options.change.sign_up ?? "closed")
       const refused = [
+        ...isTooOpen ? [["sign_up", [fixed("REGISTRATIONS_OPEN")]] as const] : [],
         ...[...problems, ...overridden].map(({ detail, name }) => [fieldNames[name], [detail]] as const),
         ...options.problems.map(({ detail, name }) => [name, [detail]] as const)
       ]

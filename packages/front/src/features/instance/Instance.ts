@@ -5,6 +5,7 @@
  */
 import type * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
 import * as Options from "@rookery/domain/instance/Options"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
 import type { InstanceStore, SavedSettings } from "@rookery/store/instance/InstanceStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schedule, type Scope } from "effect"
@@ -19,12 +20,14 @@ const exchangeInterval = "5 seconds"
 
 export interface Instance {
   /**
-   * The front's settings. `title`, `description` and `contactEmail` are getters: a copy of the object would not follow
-   * changes.
+   * The front's settings. `title`, `description`, `contactEmail` and `registrationsOpen` are getters: a copy of the
+   * object would not follow changes.
    */
   readonly settings: FrontSettings
   /** When the owner last saved the settings, in milliseconds since 1970. */
   readonly changedAt: () => number | undefined
+  /** Whether `REGISTRATIONS_OPEN` forbids the modes that admit strangers. */
+  readonly isSignUpLimited?: boolean
   /** Reads the saved values now. */
   readonly reload: Effect.Effect<void, StoreError>
   /** Calls `listener` after each change of the option `members_only`. */
@@ -64,6 +67,9 @@ export const start = (
       ...configured,
       options: options.current,
       mediaQuery: (key) => options.current().members_only ? mediaLinks.queryFor(key) : undefined,
+      get registrationsOpen() {
+        return SignUp.admitsStrangers(SignUp.modeOf(options.current().sign_up, configured.registrationsOpen))
+      },
       get title() {
         return current("title")
       },
@@ -89,6 +95,7 @@ export const start = (
     yield* Effect.forkScoped(Effect.repeat(orWarn(exchange), Schedule.spaced(exchangeInterval)))
     return {
       settings,
+      isSignUpLimited: !configured.registrationsOpen,
       changedAt: () => saved?.changedAt,
       reload: Effect.andThen(reload, options.reload),
       onMembersOnlyChange: (listener) => void listeners.push(listener),

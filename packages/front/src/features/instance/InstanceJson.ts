@@ -9,6 +9,7 @@ import * as Rules from "../community/Rules.ts"
 import * as Theme from "../community/Theme.ts"
 import { mimeTypes } from "../media/pictures/Picture.ts"
 import * as TextHtml from "../posts/TextHtml.ts"
+import { modeOf } from "../signUp/Joining.ts"
 
 export interface Totals {
   readonly accounts: number
@@ -76,8 +77,8 @@ export const v1 = (settings: FrontSettings, totals: Totals) => ({
   thumbnail: thumbnailOf(settings),
   languages: ["en"],
   registrations: settings.registrationsOpen,
-  approval_required: false,
-  invites_enabled: false,
+  approval_required: modeOf(settings) === "approval",
+  invites_enabled: modeOf(settings) !== "closed" && optionsOf(settings).invitations_by === "member",
   configuration: configuration(settings),
   contact_account: null,
   rules: Rules.inForce(settings).map(Rules.entity)
@@ -108,9 +109,9 @@ export const v2 = (settings: FrontSettings, totals: Totals) => ({
   },
   registrations: {
     enabled: settings.registrationsOpen,
-    approval_required: false,
+    approval_required: modeOf(settings) === "approval",
     reason_required: false,
-    message: null,
+    message: modeOf(settings) === "invitation" ? "<p>You need an invitation to sign up here.</p>" : null,
     min_age: null,
     url: null
   },

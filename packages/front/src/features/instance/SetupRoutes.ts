@@ -52,13 +52,14 @@ const formOf = ({ fields }: Request): SetupPages.Form => ({
   email: textOf(fields["email"]).trim()
 })
 
-/** Whoever has the link runs the server, so neither closed sign-ups nor reserved names apply. */
+/** Whoever has the link runs the server, so the mode of sign-up, blocks and reserved names do not apply. */
 const createOwner = (deps: Needs, request: Request, { email, username }: SetupPages.Form) =>
-  makeSignUp({ ...deps, settings: { ...deps.settings, registrationsOpen: true, reservedUsernames: [] } })(request, {
+  makeSignUp({ ...deps, joining: undefined, settings: { ...deps.settings, reservedUsernames: [] } })(request, {
     username,
     email,
     password: textOf(request.fields["password"]),
-    agreement: true
+    agreement: true,
+    isVouchedFor: true
   })
 
 /** Fails with 422 and a sentence for the page. */

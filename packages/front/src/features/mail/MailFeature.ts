@@ -1,6 +1,7 @@
 /** Mails that the server sends. Other features queue them. */
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { MailStore } from "@rookery/store/mail/MailStore"
+import { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
@@ -14,10 +15,11 @@ export interface Shared {
 
 export const make = (
   deps: Deps
-): Effect.Effect<Feature & { readonly shared: Shared }, never, MailStore | OAuthStore | Scope.Scope> =>
+): Effect.Effect<Feature & { readonly shared: Shared }, never, MailStore | OAuthStore | Scope.Scope | SignUpStore> =>
   Effect.gen(function*() {
     const { mail } = deps.settings
     const mails = yield* MailStore
-    const mailSender = mail && (yield* MailSender.start({ ...deps, mails, oauth: yield* OAuthStore }, mail))
+    const signUps = yield* SignUpStore
+    const mailSender = mail && (yield* MailSender.start({ ...deps, mails, signUps, oauth: yield* OAuthStore }, mail))
     return { shared: { mails, mailSender } }
   })

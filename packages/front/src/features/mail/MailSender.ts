@@ -6,18 +6,21 @@ import * as Logs from "@rookery/observe/Logs"
 import type { Credentials } from "@rookery/store/accounts/AccountStore"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { DueMail, MailStore } from "@rookery/store/mail/MailStore"
+import type { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Latch, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { forgotPath } from "../auth/AuthorizePages.ts"
 import * as ResetLink from "../auth/passwords/ResetLink.ts"
 import type { DatacenterUnreachable } from "../auth/Registry.ts"
+import * as SignUpMails from "../signUp/SignUpMails.ts"
 import { textOf } from "./MailTexts.ts"
 import type * as Smtp from "./Smtp.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> {
   readonly oauth: OAuthStore["Service"]
   readonly mails: MailStore["Service"]
+  readonly signUps?: SignUpStore["Service"]
 }
 
 export interface MailSender {
@@ -63,8 +66,13 @@ const deliver = (
     return found.disabledAt === null ? write(deps, send, mail, found) : Effect.void
   })
 
+const deliverAnyKind = (deps: Needs, send: Send, mail: DueMail): ReturnType<typeof deliver> =>
+  deps.signUps !== undefined && SignUpMails.isAboutSignUp(mail.kind)
+    ? Effect.flatMap(SignUpMails.write(deps.signUps, deps.settings, mail), (made) => made ? send(made) : Effect.void)
+    : deliver(deps, send, mail)
+
 const process = (deps: Needs, send: Send, mail: DueMail): Effect.Effect<void> =>
-  deliver(deps, send, mail).pipe(
+  deliverAnyKind(deps, send, mail).pipe(
     Effect.matchEffect({
       onSuccess: () => deps.mails.complete(mail.id),
       onFailure: (error) => {
@@ -88,7 +96,7 @@ export const start = (deps: Needs, settings: Smtp.MailSettings): Effect.Effect<M
       yield* isDue.close
       const mails = yield* deps.mails.claim(mailsAtOnce, claimMillis)
       yield* Effect.forEach(mails, (mail) => process(deps, send, mail), { concurrency: mailsAtOnce, discard: true })
-      if (mails.length < mailsAtOnce) {
+      if (mails.length === 0) {
         yield* Effect.timeoutOrElse(isDue.await, { duration: pauseMillis, orElse: () => Effect.void })
       }
     })

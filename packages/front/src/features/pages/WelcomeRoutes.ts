@@ -28,7 +28,7 @@ const totalsText = (totals: InstanceJson.Totals | undefined): Markup | undefined
 const signUpText = (settings: FrontSettings): string =>
   settings.registrationsOpen
     ? "Sign up or log in there."
-    : "Log in there. Only the operator of this server creates new accounts."
+    : "Log in there. Only the operator of this server creates new accounts, or invites people."
 
 const pageOf = (settings: FrontSettings, totals: InstanceJson.Totals | undefined): Answer =>
   page({

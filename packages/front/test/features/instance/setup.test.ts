@@ -158,6 +158,8 @@ describe("the server's settings", () => {
         assert.deepStrictEqual(yield* fixed.ok("GET", "/api/x/admin/settings", { token }), {
           ...server,
           ...defaultOptions,
+          sends_mail: false,
+          sign_up_limited: false,
           title: "Fixed",
           fixed_by: { title: "INSTANCE_TITLE", description: null, contact_email: null }
         })

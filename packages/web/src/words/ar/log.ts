@@ -17,5 +17,16 @@ export const log = {
   delete_announcement: (who: string) => `${isolated(who)}: حذف إعلان`,
   save_emoji: (who: string) => `${isolated(who)}: حفظ رمز تعبيري`,
   delete_emoji: (who: string) => `${isolated(who)}: حذف رمز تعبيري`,
+  approve_sign_up: (who: string) => `${who} وافق على`,
+  reject_sign_up: (who: string) => `${who} رفض طلب`,
+  create_invitation: (who: string) => `${who} أنشأ دعوة`,
+  revoke_invitation: (who: string) => `${who} ألغى دعوة من`,
+  block_email_domain: (who: string) => `${who} حظر نطاق البريد`,
+  unblock_email_domain: (who: string) => `${who} ألغى حظر نطاق البريد`,
+  block_email: (who: string) => `${who} حظر عنوان بريد`,
+  unblock_email: (who: string) => `${who} ألغى حظر عنوان بريد`,
+  block_network: (who: string) => `${who} حظر الشبكة`,
+  change_network_block: (who: string) => `${who} عدّل حظر الشبكة`,
+  unblock_network: (who: string) => `${who} ألغى حظر الشبكة`,
   change_settings: (who: string) => `${isolated(who)}: تغيير الإعدادات`
 }

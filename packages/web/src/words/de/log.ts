@@ -15,5 +15,16 @@ export const log = {
   delete_announcement: (who: string) => `${who} löschte eine Ankündigung`,
   save_emoji: (who: string) => `${who} speicherte ein Emoji`,
   delete_emoji: (who: string) => `${who} löschte ein Emoji`,
+  approve_sign_up: (who: string) => `${who} gab frei:`,
+  reject_sign_up: (who: string) => `${who} lehnte eine Anfrage ab:`,
+  create_invitation: (who: string) => `${who} erstellte eine Einladung`,
+  revoke_invitation: (who: string) => `${who} widerrief eine Einladung von`,
+  block_email_domain: (who: string) => `${who} sperrte die E-Mail-Domain`,
+  unblock_email_domain: (who: string) => `${who} entsperrte die E-Mail-Domain`,
+  block_email: (who: string) => `${who} sperrte eine E-Mail-Adresse`,
+  unblock_email: (who: string) => `${who} entsperrte eine E-Mail-Adresse`,
+  block_network: (who: string) => `${who} sperrte das Netzwerk`,
+  change_network_block: (who: string) => `${who} änderte die Sperre des Netzwerks`,
+  unblock_network: (who: string) => `${who} entsperrte das Netzwerk`,
   change_settings: (who: string) => `${who} hat die Einstellungen geändert`
 }

@@ -15,5 +15,16 @@ export const log = {
   delete_announcement: (who: string) => `${who} deleted an announcement`,
   save_emoji: (who: string) => `${who} saved an emoji`,
   delete_emoji: (who: string) => `${who} deleted an emoji`,
+  approve_sign_up: (who: string) => `${who} approved`,
+  reject_sign_up: (who: string) => `${who} rejected the application of`,
+  create_invitation: (who: string) => `${who} made an invitation`,
+  revoke_invitation: (who: string) => `${who} revoked an invitation by`,
+  block_email_domain: (who: string) => `${who} blocked the mail domain`,
+  unblock_email_domain: (who: string) => `${who} unblocked the mail domain`,
+  block_email: (who: string) => `${who} blocked an e-mail address`,
+  unblock_email: (who: string) => `${who} unblocked an e-mail address`,
+  block_network: (who: string) => `${who} blocked the network`,
+  change_network_block: (who: string) => `${who} changed the block of the network`,
+  unblock_network: (who: string) => `${who} unblocked the network`,
   change_settings: (who: string) => `${who} changed the settings`
 }

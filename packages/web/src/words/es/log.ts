@@ -15,5 +15,16 @@ export const log = {
   delete_announcement: (who: string) => `${who} eliminó un anuncio`,
   save_emoji: (who: string) => `${who} guardó un emoji`,
   delete_emoji: (who: string) => `${who} eliminó un emoji`,
+  approve_sign_up: (who: string) => `${who} aprobó a`,
+  reject_sign_up: (who: string) => `${who} rechazó la solicitud de`,
+  create_invitation: (who: string) => `${who} creó una invitación`,
+  revoke_invitation: (who: string) => `${who} revocó una invitación de`,
+  block_email_domain: (who: string) => `${who} bloqueó el dominio de correo`,
+  unblock_email_domain: (who: string) => `${who} desbloqueó el dominio de correo`,
+  block_email: (who: string) => `${who} bloqueó una dirección de correo`,
+  unblock_email: (who: string) => `${who} desbloqueó una dirección de correo`,
+  block_network: (who: string) => `${who} bloqueó la red`,
+  change_network_block: (who: string) => `${who} cambió el bloqueo de la red`,
+  unblock_network: (who: string) => `${who} desbloqueó la red`,
   change_settings: (who: string) => `${who} cambió los ajustes`
 }

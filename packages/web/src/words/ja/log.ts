@@ -15,5 +15,16 @@ export const log = {
   delete_announcement: (who: string) => `${who}がお知らせを削除:`,
   save_emoji: (who: string) => `${who}が絵文字を保存:`,
   delete_emoji: (who: string) => `${who}が絵文字を削除:`,
+  approve_sign_up: (who: string) => `${who} が承認しました：`,
+  reject_sign_up: (who: string) => `${who} が申請を却下しました：`,
+  create_invitation: (who: string) => `${who} が招待を作成しました`,
+  revoke_invitation: (who: string) => `${who} が招待を取り消しました：`,
+  block_email_domain: (who: string) => `${who} がメールドメインをブロックしました：`,
+  unblock_email_domain: (who: string) => `${who} がメールドメインのブロックを解除しました：`,
+  block_email: (who: string) => `${who} がメールアドレスをブロックしました：`,
+  unblock_email: (who: string) => `${who} がメールアドレスのブロックを解除しました：`,
+  block_network: (who: string) => `${who} がネットワークをブロックしました：`,
+  change_network_block: (who: string) => `${who} がネットワークのブロックを変更しました：`,
+  unblock_network: (who: string) => `${who} がネットワークのブロックを解除しました：`,
   change_settings: (who: string) => `${who}が設定を変更:`
 }

@@ -15,5 +15,16 @@ export const log = {
   delete_announcement: (who: string) => `${who} 删除了一条公告`,
   save_emoji: (who: string) => `${who} 保存了一个表情`,
   delete_emoji: (who: string) => `${who} 删除了一个表情`,
+  approve_sign_up: (who: string) => `${who} 批准了`,
+  reject_sign_up: (who: string) => `${who} 拒绝了申请：`,
+  create_invitation: (who: string) => `${who} 创建了邀请`,
+  revoke_invitation: (who: string) => `${who} 撤销了邀请：`,
+  block_email_domain: (who: string) => `${who} 屏蔽了邮箱域名`,
+  unblock_email_domain: (who: string) => `${who} 解除屏蔽了邮箱域名`,
+  block_email: (who: string) => `${who} 屏蔽了邮箱地址`,
+  unblock_email: (who: string) => `${who} 解除屏蔽了邮箱地址`,
+  block_network: (who: string) => `${who} 屏蔽了网络`,
+  change_network_block: (who: string) => `${who} 修改了网络屏蔽`,
+  unblock_network: (who: string) => `${who} 解除屏蔽了网络`,
   change_settings: (who: string) => `${who} 更改了设置`
 }

@@ -8,11 +8,12 @@ import type { FairQueue } from "../../../admission/FairQueue.ts"
 import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
 import type { ApiError } from "../../../http/Errors.ts"
+import * as StatusLink from "../../signUp/StatusLink.ts"
 import * as Secrets from "../Secrets.ts"
 import type { LoginThrottle } from "./LoginThrottle.ts"
 import * as Passwords from "./Passwords.ts"
 
-interface Needs extends Pick<Deps, "accounts"> {
+interface Needs extends Pick<Deps, "accounts">, StatusLink.OptionalNeeds {
   readonly loginHashes: FairQueue
   readonly loginThrottle: LoginThrottle
   readonly oauth: OAuthStore["Service"]
@@ -97,6 +98,10 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
     const isRight = yield* Effect.onError(loginHashes(device ?? network, check, login.isGone), () => counted.giveBack)
     if (found === undefined) return yield* refuse("no such account")
     if (!isRight) return yield* refuse("wrong password")
+    if (found.waitsFor) {
+      yield* Effect.andThen(counted.giveBack, refuse(`waits for ${found.waitsFor}`))
+      return yield* StatusLink.refuseLogIn(deps, found.id, found.waitsFor, login.way === "page")
+    }
     if (found.disabledAt !== null) return yield* refuse("suspended")
     yield* counted.succeed
     yield* oauth.rememberPlaces(found.id, Object.values(places))

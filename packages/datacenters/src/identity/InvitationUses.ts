@@ -1,0 +1,34 @@
+/** Counts the uses of an invitation in the datacenter that made it, so that their number is exact. */
+import { AccountId } from "@rookery/domain/ids/Ids"
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import type { Invitations, InvitationUse } from "@rookery/store/signUp/Invitations"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect, type Scope } from "effect"
+import { answer, ask } from "../links/DatacenterCalls.ts"
+import type { LinkError } from "../links/Links.ts"
+import * as IdentityRequests from "../messages/IdentityRequests.ts"
+import type * as Topology from "../Topology.ts"
+
+export const set = (
+  invitations: Invitations,
+  topology: Topology.Linked,
+  use: InvitationUse
+): Effect.Effect<boolean, DatacenterUnreachable | StoreError> => {
+  const { account, invitation: { datacenter, id }, isUsed } = use
+  if (datacenter === topology.datacenters.own) return invitations.setUse(use)
+  const question = { invitation: String(id), account: String(account), isUsed }
+  return Effect.map(ask(topology, datacenter, IdentityRequests.invitationUse, question), ({ isValid }) => isValid)
+}
+
+/** Answers other datacenters until the scope closes. */
+export const serve = (
+  invitations: Invitations,
+  topology: Topology.Linked
+): Effect.Effect<void, LinkError, Scope.Scope> =>
+  answer(topology, IdentityRequests.invitationUse, ({ account, invitation: id, isUsed }) => {
+    const invitation = { id: BigInt(id), datacenter: topology.datacenters.own }
+    return Effect.map(
+      invitations.setUse({ invitation, account: AccountId.make(BigInt(account)), isUsed }),
+      (isValid) => ({ isValid })
+    )
+  })

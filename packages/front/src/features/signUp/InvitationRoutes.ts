@@ -1,0 +1,163 @@
+/** Makes, lists and revokes invitation links. Mastodon has no API for them. */
+import * as Roles from "@rookery/domain/accounts/Roles"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import type { Invitation } from "@rookery/store/signUp/Invitations"
+import { Effect, Schema } from "effect"
+import { randomBytes } from "node:crypto"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { forbidden, invalid, notFound } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import { documented, open, personal, type Request, type Route, route } from "../../http/Route.ts"
+import { optionsOf } from "../../Settings.ts"
+import { signUpPath } from "../auth/AccountPages.ts"
+import { goTo } from "../auth/AuthorizeRoutes.ts"
+import type { Account } from "../auth/Identity.ts"
+import { moderating, notAllowed } from "../moderation/AdminAccess.ts"
+import { wantsPage } from "../pages/Html.ts"
+import { anyAccount, found } from "../RouteSteps.ts"
+import * as Joining from "./Joining.ts"
+import * as Lists from "./Lists.ts"
+
+interface Needs extends Pick<Deps, "accounts" | "settings"> {
+  readonly joining: Joining.Joining
+}
+
+const path = "/api/x/invitations"
+const linkPath = "/invite"
+
+/** Shown as hexadecimal digits: chat programs cut other characters off the end of a link. */
+const codeBytes = 12
+
+const answer =
+  "`{id, code, url, note, state, uses, max_uses, created_at, expires_at, account_id, username}`. `state` is `valid`, `revoked`, `expired`, `used_up`, or `suspended` if its maker is"
+
+const entityOf = ({ settings }: Needs, invitation: Invitation) => ({
+  id: String(invitation.id),
+  code: invitation.code,
+  url: `${settings.publicUrl}${linkPath}/${invitation.code}`,
+  note: invitation.note,
+  state: invitation.state,
+  uses: invitation.uses,
+  max_uses: invitation.maxUses,
+  created_at: invitation.createdAt.toISOString(),
+  expires_at: invitation.expiresAt?.toISOString() ?? null,
+  account_id: String(invitation.account),
+  username: invitation.username
+})
+
+const roleOf = (deps: Needs, me: Account) => Effect.map(anyAccount(deps, me.id), Roles.of)
+
+/** Only the staff's actions go into the log. */
+const auditOf = (me: Account, role: Roles.Role) => role === "none" ? undefined : { by: me.id, reason: "" }
+
+const refusalFor = ({ settings }: Needs, role: Roles.Role) => {
+  if (Joining.modeOf(settings) === "closed") return forbidden("Sign-up is closed, also for invitations")
+  const lowest = optionsOf(settings).invitations_by
+  return SignUp.mayInvite(role, lowest) ? undefined : forbidden(`Invitations need at least the role ${lowest}`)
+}
+
+const decode = Input.decoder(Schema.Struct({ expires_in: Lists.Limit, max_uses: Lists.Limit, note: Lists.Note }))
+
+const create = (deps: Needs) =>
+  documented(
+    personal("POST", path, "write:accounts", (request, me) =>
+      Effect.gen(function*() {
+        const role = yield* roleOf(deps, me)
+        const refusal = refusalFor(deps, role)
+        if (refusal !== undefined) return yield* Effect.fail(refusal)
+        const input = yield* decode(request.fields)
+        const made = yield* deps.joining.store.invitations.create({
+          account: me.id,
+          code: randomBytes(codeBytes).toString("hex"),
+          note: input.note?.trim() ?? "",
+          maxUses: yield* Lists.limitOf("max_uses", input.max_uses, SignUp.invitationUsesMax),
+          expirySeconds: yield* Lists.limitOf("expires_in", input.expires_in, SignUp.expirySecondsMax)
+        }, auditOf(me, role))
+        if (made !== undefined) return Answer.json(entityOf(deps, made))
+        return yield* Effect.fail(invalid(`You have ${SignUp.invitationsMax} valid invitations: revoke one first`))
+      })),
+    {
+      summary: "Make an invitation link, if the owner allows it for my role",
+      fields: {
+        expires_in: "Seconds until it expires. Default: never",
+        max_uses: "How many people can sign up with it. Default: any number",
+        note: `What it is for, at most ${SignUp.noteMax} characters`
+      },
+      answer
+    }
+  )
+
+const list = (deps: Needs, request: Request, maker: Account | undefined) =>
+  Lists.pageAnswer(
+    deps,
+    request,
+    (query) => deps.joining.store.invitations.list(maker?.id, query),
+    (invitation) => entityOf(deps, invitation)
+  )
+
+const revoke = (deps: Needs, request: Request, me: Account, role: Roles.Role, mayRevokeOthers: boolean) =>
+  Effect.gen(function*() {
+    const { invitations } = deps.joining.store
+    const load = Effect.flatMap(Effect.flatMap(Lists.idIn(request), invitations.byId), found)
+    const { account, id } = yield* load
+    if (account !== me.id) {
+      if (!mayRevokeOthers) return yield* Effect.fail(notFound())
+      if (!Roles.isAtLeast(role, Roles.of(yield* anyAccount(deps, account)))) return yield* Effect.fail(notAllowed)
+    }
+    yield* invitations.revoke(id, auditOf(me, role))
+    return Answer.json(entityOf(deps, yield* load))
+  })
+
+/** Apps read the link as JSON, and pass the code to `POST /api/v1/accounts`. */
+const link = (deps: Needs, hasWebApp: boolean) =>
+  route("GET", `${linkPath}/:code`, open, (request) => {
+    const inviteCode = request.params[0]!
+    if (hasWebApp && wantsPage(request)) {
+      return Effect.succeed(goTo(`${signUpPath}?${new URLSearchParams({ invite_code: inviteCode }).toString()}`))
+    }
+    return Effect.as(
+      Joining.termsFor(deps, { address: request.address(), inviteCode }),
+      Answer.json({ invite_code: inviteCode, instance_api_url: `${deps.settings.publicUrl}/api/v2/instance` })
+    )
+  })
+
+export const routes = (deps: Needs, hasWebApp: boolean): ReadonlyArray<Route> => [
+  link(deps, hasWebApp),
+  create(deps),
+  documented(
+    personal("GET", path, "read:accounts", (request, me) => list(deps, request, me)),
+    { summary: "My invitations, newest first", answer: `A list. Each: ${answer}` }
+  ),
+  documented(
+    personal(
+      "GET",
+      `${path}/permission`,
+      "read:accounts",
+      (_, me) =>
+        Effect.map(
+          roleOf(deps, me),
+          (role) =>
+            Answer.json({ allowed: refusalFor(deps, role) === undefined, sign_up: Joining.modeOf(deps.settings) })
+        )
+    ),
+    { summary: "Whether I may make invitations", answer: "`{allowed, sign_up}`. The second is the mode of sign-up" }
+  ),
+  documented(
+    personal(
+      "POST",
+      `${path}/:id/revoke`,
+      "write:accounts",
+      (request, me) => Effect.flatMap(roleOf(deps, me), (role) => revoke(deps, request, me, role, false))
+    ),
+    { summary: "Revoke one of my invitations", answer }
+  ),
+  moderating(deps, "GET", "invitations", "admin:read:accounts", {
+    summary: "Everybody's invitations, newest first",
+    answer: `A list. Each: ${answer}`
+  }, (request) => list(deps, request, undefined)),
+  moderating(deps, "POST", "invitations/:id/revoke", "admin:write:accounts", {
+    summary: "Revoke an invitation, unless its maker has a higher role",
+    answer
+  }, (request, me, role) => revoke(deps, request, me, role, true))
+]

@@ -1,0 +1,116 @@
+/** Decides who may join, and on which terms. Every way of signing up goes through `makeJoin` (auth/SignUpRoutes.ts). */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import type { Invitation } from "@rookery/store/signUp/Invitations"
+import { SignUpStore } from "@rookery/store/signUp/SignUpStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Watched } from "../../cache/WatchedTables.ts"
+import type { Deps } from "../../Deps.ts"
+import { networkOf } from "../../http/ClientAddress.ts"
+import { type ApiError, forbidden, unavailable } from "../../http/Errors.ts"
+import { type FrontSettings, optionsOf } from "../../Settings.ts"
+import type { DatacenterUnreachable } from "../auth/Registry.ts"
+import * as Secrets from "../auth/Secrets.ts"
+import type { MailSender } from "../mail/MailSender.ts"
+import * as BlockedNetworks from "./BlockedNetworks.ts"
+import * as EmailForms from "./EmailForms.ts"
+
+export interface Joining {
+  readonly store: SignUpStore["Service"]
+  readonly networks: Watched<BlockedNetworks.BlockedNetworks>
+  /** Sends queued mails now. */
+  readonly sendMails: () => void
+}
+
+export const make = (
+  { mailSender, tables }: Pick<Deps, "tables"> & { readonly mailSender: MailSender | undefined }
+): Effect.Effect<Joining, never, SignUpStore> =>
+  Effect.gen(function*() {
+    const store = yield* SignUpStore
+    const load = Effect.map(store.ipBlocks.all, (blocks) => BlockedNetworks.make(blocks))
+    return { store, networks: yield* tables.watch(["ip_blocks"], load), sendMails: () => mailSender?.wake() }
+  })
+
+export const modeOf = (settings: FrontSettings): SignUp.Mode =>
+  SignUp.modeOf(optionsOf(settings).sign_up, settings.registrationsOpen)
+
+export const needsConfirmation = (settings: FrontSettings): boolean =>
+  settings.mail !== undefined && optionsOf(settings).confirm_emails
+
+export const refusals = {
+  Closed: forbidden("Registrations are closed"),
+  NeedsInvitation: forbidden("You need an invitation to sign up here"),
+  BadInvitation: forbidden("This invitation has expired, was used up or was revoked"),
+  Blocked: forbidden("Sign-ups from your network are not allowed")
+}
+
+export interface Visitor {
+  readonly address: string
+  readonly inviteCode?: string | undefined
+  readonly isVouchedFor?: boolean | undefined
+}
+
+export interface Terms {
+  readonly needsApproval: boolean
+  readonly invitation: Invitation | undefined
+}
+
+/** Fails with one of the `refusals`. Without `joining` there are no invitations and no blocks. */
+export const termsFor = (
+  { joining, settings }: Pick<Deps, "settings"> & { readonly joining?: Joining | undefined },
+  { address, inviteCode = "", isVouchedFor = false }: Visitor
+): Effect.Effect<Terms, ApiError | StoreError> =>
+  Effect.gen(function*() {
+    const isInvited = inviteCode !== ""
+    const network = joining?.networks.current().severityOf(address)
+    const verdict = SignUp.verdictOf(modeOf(settings), { isInvited, isVouchedFor, network })
+    if (verdict !== "Admitted" && verdict !== "NeedsApproval") return yield* Effect.fail(refusals[verdict])
+    const invitation = isInvited && joining ? yield* joining.store.invitations.byCode(inviteCode) : undefined
+    if (isInvited && invitation?.state !== "valid") return yield* Effect.fail(refusals.BadInvitation)
+    return { needsApproval: verdict === "NeedsApproval", invitation }
+  })
+
+/** Compares a valid e-mail address with the blocks. `address` is the client's, for the history of a domain's block. */
+export const judgeEmail = (
+  { store: { emailBlocks } }: Joining,
+  email: string,
+  address: string
+): Effect.Effect<"Admitted" | "Blocked" | "NeedsApproval", StoreError> =>
+  Effect.gen(function*() {
+    if ((yield* emailBlocks.ofHash(EmailForms.canonicalHashOf(email))).length > 0) return "Blocked"
+    const block = yield* emailBlocks.ofDomains(EmailForms.domainsOf(email))
+    if (block === undefined) return "Admitted"
+    if (block.allowsWithApproval) return "NeedsApproval"
+    yield* emailBlocks.countRefusal(block.id, Secrets.digest(`${block.id} ${networkOf(address)}`))
+    return "Blocked"
+  })
+
+/**
+ * Takes a use of the invitation, then runs `create`. The use is given back only if it is certain that no account was
+ * made: after a crash, an invitation admits too few people, and never too many.
+ */
+export const withInvitation = <A extends object, Taken extends string>(
+  { joining, registry }: Pick<Deps, "registry"> & { readonly joining: Joining },
+  invitation: Invitation,
+  account: AccountId,
+  create: Effect.Effect<A | Taken, ApiError | StoreError>
+): Effect.Effect<A | Taken, ApiError | StoreError> => {
+  const setUse = (isUsed: boolean): Effect.Effect<boolean, DatacenterUnreachable | StoreError> =>
+    (registry.setInvitationUse ?? joining.store.invitations.setUse)({ invitation, account, isUsed })
+  const giveBack = Effect.catch(setUse(false), (error) => Effect.logWarning("a use of an invitation is lost", error))
+  return Effect.gen(function*() {
+    const isValid = yield* setUse(true).pipe(
+      Effect.tapError(() => giveBack),
+      Effect.catchTag(
+        "DatacenterUnreachable",
+        ({ datacenter }) =>
+          Effect.fail(unavailable(`The datacenter ${datacenter}, which made this invitation, cannot be reached`, 5))
+      )
+    )
+    if (!isValid) return yield* Effect.fail(refusals.BadInvitation)
+    const created = yield* Effect.tapError(create, (error) => error._tag === "ApiError" ? giveBack : Effect.void)
+    if (typeof created === "string") yield* giveBack
+    return created
+  })
+}

@@ -1,0 +1,139 @@
+/** The sign-up page, in each mode. */
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Answer } from "../../http/Answer.ts"
+import type { ApiError } from "../../http/Errors.ts"
+import { type Handler, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import type { FrontSettings } from "../../Settings.ts"
+import * as AccountPages from "../auth/AccountPages.ts"
+import { hidden } from "../auth/AuthorizePages.ts"
+import { goTo, headersOf, textOf } from "../auth/AuthorizeRoutes.ts"
+import * as BrowserSession from "../auth/BrowserSession.ts"
+import { problemsOf } from "../auth/FieldProblems.ts"
+import { makeJoin, type Needs } from "../auth/SignUpRoutes.ts"
+import type { Words } from "../auth/words/en.ts"
+import { wordsFor } from "../auth/words/Words.ts"
+import * as Rules from "../community/Rules.ts"
+import { html, type Markup } from "../pages/Html.ts"
+import * as Joining from "./Joining.ts"
+import * as StatusLink from "./StatusLink.ts"
+import { notice } from "./StatusPages.ts"
+import type { SignUpWords } from "./words/en.ts"
+import { signUpWordsFor } from "./words/Words.ts"
+
+/** How the log-in pages lead on. */
+export interface Onward {
+  readonly nextOf: (request: Request) => string
+  /** Opens the app for a new member. `headers` set the cookies. */
+  readonly welcome: (next: string, headers: ReadonlyArray<string>) => Answer
+}
+
+const refusedPage = (settings: FrontSettings, words: Words, error: ApiError): Answer => {
+  if (error === Joining.refusals.Closed) return AccountPages.signUpClosed(settings, words)
+  const texts = signUpWordsFor(words)
+  const [title, hint] = error === Joining.refusals.Blocked
+    ? [texts.blockedNetwork, texts.blockedNetworkHint]
+    : [error === Joining.refusals.NeedsInvitation ? texts.byInvitation : texts.badInvitation, texts.askForInvitation]
+  const body = html`<p>${hint}</p><p><a href="/">${words.backTo(settings.title)}</a></p>`
+  return notice({ settings, words }, title, body, { status: 403 })
+}
+
+const introOf = (texts: SignUpWords, { invitation, needsApproval }: Joining.Terms): Markup =>
+  html`${invitation === undefined ? html`` : html`<p>${texts.invited}</p>`}${
+    needsApproval ? html`<p class="note">${texts.byApproval}</p>` : html``
+  }`
+
+const reasonField = (
+  texts: SignUpWords,
+  reason: string,
+  problem: string | undefined
+): Markup => html`<label for="reason">${texts.reason}</label>
+<textarea id="reason" name="reason" rows="3" dir="auto" maxlength="${SignUp.reasonMax}">${reason}</textarea>
+${problem === undefined ? html`` : html`<p class="error">${problem}</p>`}`
+
+/** Shows what the person agrees to. Undefined if the server has neither rules nor documents. */
+const conditionsOf = (settings: FrontSettings, texts: SignUpWords): Markup | undefined => {
+  const rules = Rules.inForce(settings).map(({ hint, text }) =>
+    html`<li dir="auto">${text}${hint === "" ? html`` : html`<p class="hint">${hint}</p>`}</li>`
+  )
+  const urls = settings.documentUrls?.()
+  const links = (["terms", "privacy"] as const).flatMap((name) =>
+    urls?.[name] ? [html`<p><a href="${urls[name]}" target="_blank">${texts[name]}</a></p>`] : []
+  )
+  if (rules.length + links.length === 0) return undefined
+  return html`${rules.length === 0 ? html`` : html`<h2>${texts.rules}</h2><ol>${rules}</ol>`}${links}`
+}
+
+const inputOf = ({ fields }: Request) => ({
+  username: textOf(fields["username"]).trim(),
+  email: textOf(fields["email"]).trim(),
+  password: textOf(fields["password"]),
+  agreement: fields["agreement"] === "1",
+  reason: textOf(fields["reason"]),
+  inviteCode: textOf(fields["invite_code"])
+})
+
+type Refusal = Pick<AccountPages.SignUpPage, "headers" | "problem" | "problems" | "status">
+
+const refusalOf = (words: Words, error: ApiError): Refusal => {
+  const problems = problemsOf(words, error)
+  const refusal = { status: error.status, headers: headersOf(error), problems }
+  return Object.keys(problems).length > 0 ? refusal : { ...refusal, problem: words.failed(error.error) }
+}
+
+interface Visit {
+  readonly request: Request
+  readonly words: Words
+  readonly browser: BrowserSession.BrowserSession
+  readonly form: (refusal?: Refusal) => Answer
+}
+
+/** Runs `step` if the visitor may sign up, and otherwise says why not. */
+const visit =
+  (deps: Needs, { nextOf }: Onward, step: (visit: Visit) => Effect.Effect<Answer, StoreError>): Handler => (request) =>
+    Effect.gen(function*() {
+      const words = wordsFor(request)
+      const texts = signUpWordsFor(words)
+      const { email, inviteCode, reason, username } = inputOf(request)
+      const terms = yield* Joining.termsFor(deps, { address: request.address(), inviteCode })
+      const browser = yield* BrowserSession.read(deps, request)
+      const conditions = conditionsOf(deps.settings, texts)
+      const form = (refusal: Refusal = {}) =>
+        AccountPages.signUp(deps.settings, conditions ? { ...words, agreement: texts.agreement } : words, browser, {
+          ...refusal,
+          ...request.method === "POST" ? { username, email } : {},
+          next: nextOf(request),
+          intro: introOf(texts, terms),
+          more: html`${inviteCode === "" ? html`` : hidden("invite_code", inviteCode)}${
+            terms.needsApproval ? reasonField(texts, reason, refusal.problems?.["reason"]) : html``
+          }${conditions}`
+        })
+      return yield* step({ request, words, browser, form })
+    }).pipe(
+      Effect.catchTag("ApiError", (error) => Effect.succeed(refusedPage(deps.settings, wordsFor(request), error)))
+    )
+
+export const routes = (deps: Needs, onward: Onward): ReadonlyArray<Route> => {
+  const join = makeJoin(deps)
+  const submit = ({ browser, form, request, words }: Visit) =>
+    Effect.gen(function*() {
+      if (!BrowserSession.hasCsrfToken(browser, request)) return form({ status: 403, problem: words.outdated })
+      const { id, waitsFor } = yield* join(request, inputOf(request))
+      const { joining, settings } = deps
+      if (waitsFor !== undefined && joining) return goTo(yield* StatusLink.make({ joining, settings }, id))
+      return onward.welcome(onward.nextOf(request), yield* BrowserSession.logIn(deps, browser, id))
+    }).pipe(
+      Effect.catchTag(
+        "ApiError",
+        (error) =>
+          Effect.succeed(
+            error.status === 403 ? refusedPage(deps.settings, words, error) : form(refusalOf(words, error))
+          )
+      )
+    )
+  return [
+    route("GET", AccountPages.signUpPath, open, visit(deps, onward, ({ form }) => Effect.succeed(form()))),
+    withRateClass("sign-up", route("POST", AccountPages.signUpPath, open, visit(deps, onward, submit)))
+  ]
+}

@@ -1,0 +1,48 @@
+/** The link to the page that tells a new person what their account waits for. It gives no access to the account. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
+import type { SignUpStore } from "@rookery/store/signUp/SignUpStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import { ApiError, forbidden } from "../../http/Errors.ts"
+import * as Secrets from "../auth/Secrets.ts"
+
+export const path = "/sign-up/status"
+
+/** The page of the links in mails. */
+export const confirmPath = "/confirm-email"
+
+interface Needs {
+  readonly settings: { readonly secretPrefix?: string }
+  readonly joining: { readonly store: SignUpStore["Service"] }
+}
+
+export type OptionalNeeds = { readonly [Name in keyof Needs]?: Needs[Name] | undefined }
+
+/** Returns a path with its query. */
+export const make = ({ joining, settings }: Needs, account: AccountId): Effect.Effect<string, StoreError> =>
+  Effect.suspend(() => {
+    const secret = Secrets.mint(settings.secretPrefix)
+    return Effect.as(joining.store.addresses.createStatusKey(Secrets.digest(secret), account), `${path}?key=${secret}`)
+  })
+
+/** For apps. They know Mastodon's sentences. */
+export const refusals: Readonly<Record<WaitsFor, ApiError>> = {
+  confirmation: forbidden("Your login is missing a confirmed e-mail address"),
+  approval: forbidden("Your login is currently pending approval")
+}
+
+/** Ends the log-in of a pending account. A browser is sent on to the status page. */
+export const refuseLogIn = (
+  { joining, settings }: OptionalNeeds,
+  account: AccountId,
+  waitsFor: WaitsFor,
+  isPage: boolean
+): Effect.Effect<never, ApiError | StoreError> =>
+  isPage && joining !== undefined && settings !== undefined
+    ? Effect.flatMap(
+      make({ joining, settings }, account),
+      (location) =>
+        Effect.fail(new ApiError({ status: 303, error: refusals[waitsFor].error, headers: ["location", location] }))
+    )
+    : Effect.fail(refusals[waitsFor])

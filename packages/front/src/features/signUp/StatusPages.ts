@@ -1,0 +1,92 @@
+/** Pages for people who wait, and for the links in their mails. They work without scripts. */
+import type { AddressState } from "@rookery/store/signUp/Addresses"
+import type { Answer } from "../../http/Answer.ts"
+import type { ApiError } from "../../http/Errors.ts"
+import type { FrontSettings } from "../../Settings.ts"
+import * as AccountPages from "../auth/AccountPages.ts"
+import { hidden, problemLine } from "../auth/AuthorizePages.ts"
+import { headersOf } from "../auth/AuthorizeRoutes.ts"
+import { problemsOf } from "../auth/FieldProblems.ts"
+import type { Words } from "../auth/words/en.ts"
+import { html, inSentence, type Markup, type Page, page } from "../pages/Html.ts"
+import * as StatusLink from "./StatusLink.ts"
+import { signUpWordsFor } from "./words/Words.ts"
+
+export interface View {
+  readonly settings: FrontSettings
+  readonly words: Words
+  readonly hasWebApp: boolean
+}
+
+export const notice = (
+  { settings, words }: Pick<View, "settings" | "words">,
+  title: string,
+  body: Markup,
+  more: Pick<Page, "headers" | "status"> = {}
+): Answer =>
+  page({
+    ...more,
+    server: settings.title,
+    language: words.language,
+    title: `${title} · ${settings.title}`,
+    formAction: "'self'",
+    body: html`<h1>${title}</h1>${body}`
+  })
+
+const address = (email: string | null): Markup => html`<strong class="address">${email ?? ""}</strong>`
+
+const logInLink = ({ hasWebApp, words }: View, next = ""): Markup =>
+  hasWebApp ? html`<p><a href="${AccountPages.logInPath}${next}">${words.logIn}</a></p>` : html``
+
+/** For an account whose address is confirmed. */
+export const confirmed = (view: View, { waitsFor }: AddressState): Answer => {
+  const texts = signUpWordsFor(view.words)
+  if (waitsFor === null) return notice(view, texts.ready, logInLink(view, "?next=%2Fwelcome"))
+  const hint = view.settings.mail === undefined ? texts.pendingHint : texts.pendingMailHint
+  return notice(view, texts.pending, html`<p>${hint}</p>`)
+}
+
+export const changed = (view: View, { email }: AddressState): Answer => {
+  const texts = signUpWordsFor(view.words)
+  return notice(
+    view,
+    texts.changed,
+    html`<p>${address(email)}</p>
+${view.hasWebApp ? html`<p><a href="/">${view.words.backTo(view.settings.title)}</a></p>` : html``}`
+  )
+}
+
+/** `email` is what the form shows, and `error` why it was refused. */
+export const unconfirmed = (view: View, state: AddressState, key: string, email: string, error?: ApiError): Answer => {
+  const { words } = view
+  const texts = signUpWordsFor(words)
+  const field = { name: "email", label: words.email, value: email, type: "email", autocomplete: "email" }
+  return notice(
+    view,
+    words.sent,
+    html`<p>${inSentence(texts.sentTo, address(state.unconfirmed))}</p><p>${words.nothingThere}</p>
+${problemLine(error?.status === 429 ? words.tooManyMails : undefined)}
+<form method="post" action="${StatusLink.path}">${hidden("key", key)}
+${AccountPages.field(field, error === undefined ? {} : problemsOf(words, error))}
+<button>${texts.sendAgain}</button></form>`,
+    error && { status: error.status, headers: headersOf(error) }
+  )
+}
+
+export const question = (view: View, { unconfirmed: email, username }: AddressState, key: string): Answer => {
+  const texts = signUpWordsFor(view.words)
+  return notice(
+    view,
+    texts.confirm,
+    html`<p><bdi><strong>@${username}</strong></bdi><br>${address(email)}</p>
+<form method="post" action="${StatusLink.confirmPath}">${hidden("key", key)}
+<button class="first">${texts.confirmButton}</button></form>`
+  )
+}
+
+export const expired = (view: View): Answer =>
+  notice(view, view.words.expired, html`<p>${signUpWordsFor(view.words).expiredHint}</p>${logInLink(view)}`, {
+    status: 410
+  })
+
+export const taken = (view: View): Answer => notice(view, signUpWordsFor(view.words).taken, html``, { status: 409 })

@@ -1,0 +1,118 @@
+/** Blocks of mail domains, and of single addresses by the hash of their canonical form. */
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import { operation, texts } from "../db/Statement.ts"
+import * as ModerationLog from "../moderation/ModerationLog.ts"
+import type { AuditInfo } from "../moderation/ModerationStore.ts"
+import type { StoreError } from "../StoreError.ts"
+import * as BlockList from "./BlockList.ts"
+
+export interface DomainBlock {
+  readonly id: bigint
+  readonly domain: string
+  readonly allowsWithApproval: boolean
+  readonly createdAt: Date
+  /** Refusals in this datacenter, today first. `day` is midnight (UTC) in seconds since 1970. */
+  readonly history: ReadonlyArray<{ readonly day: number; readonly networks: number; readonly uses: number }>
+}
+
+export interface CanonicalBlock {
+  readonly id: bigint
+  readonly hash: string
+}
+
+type Stored<A> = Effect.Effect<A, StoreError>
+
+/** Adding returns undefined if there is such a block already. */
+export interface EmailBlocks {
+  readonly domains: BlockList.BlockList<DomainBlock>
+  readonly addDomain: (domain: string, allowsWithApproval: boolean, audit: AuditInfo) => Stored<DomainBlock | undefined>
+  /** Returns the strongest block of any of these domains. */
+  readonly ofDomains: (
+    domains: ReadonlyArray<string>
+  ) => Stored<Pick<DomainBlock, "allowsWithApproval" | "id"> | undefined>
+  readonly countRefusal: (block: bigint, network: string) => Stored<void>
+  readonly canonical: BlockList.BlockList<CanonicalBlock>
+  readonly addCanonical: (hash: string, audit: AuditInfo) => Stored<CanonicalBlock | undefined>
+  readonly ofHash: (hash: string) => Stored<ReadonlyArray<CanonicalBlock>>
+}
+
+export const historyDays = 7
+
+const today = "(now() AT TIME ZONE 'UTC')::date"
+
+const domains: BlockList.Table = {
+  name: "email_domain_blocks",
+  columns: `b.id, b.domain, b.allow_with_approval AS "allowsWithApproval", b.created_at AS "createdAt", (
+    SELECT json_agg(h ORDER BY day DESC) FROM (
+      SELECT extract(epoch FROM ${today} - ago)::bigint AS day, count(r.uses) AS networks, coalesce(sum(r.uses), 0) AS uses
+      FROM generate_series(0, ${historyDays - 1}) ago
+      LEFT JOIN email_domain_refusals r ON r.block = b.id AND r.day = ${today} - ago GROUP BY ago
+    ) h) AS history`,
+  subject: "domain",
+  removal: "unblock_email_domain"
+}
+
+/** Digits of a hash that name it in the log. */
+const hashDigits = 12
+
+const canonical: BlockList.Table = {
+  name: "canonical_email_blocks",
+  columns: "b.id, b.hash",
+  subject: `left(hash, ${hashDigits})`,
+  removal: "unblock_email"
+}
+
+export const make = (sql: SqlClient.SqlClient): EmailBlocks => ({
+  domains: BlockList.make(sql, domains),
+  addDomain: (domain, allowsWithApproval, audit) =>
+    BlockList.changeAlone(
+      sql,
+      domains,
+      Effect.gen(function*() {
+        const [made] = yield* sql<DomainBlock>`
+          INSERT INTO email_domain_blocks AS b (domain, allow_with_approval) SELECT ${domain}, ${allowsWithApproval}
+          WHERE NOT EXISTS (SELECT FROM email_domain_blocks WHERE domain = ${domain})
+          RETURNING ${sql.literal(domains.columns)}`
+        if (made !== undefined) yield* ModerationLog.record(sql, audit, "block_email_domain", { subject: domain })
+        return made
+      })
+    ),
+  ofDomains: (names) =>
+    operation(
+      "SignUpStore.blockOfDomains",
+      Effect.map(
+        sql<Pick<DomainBlock, "allowsWithApproval" | "id">>`
+          SELECT id, allow_with_approval AS "allowsWithApproval" FROM email_domain_blocks
+          WHERE domain = ANY(${texts(names)}) ORDER BY allow_with_approval, id LIMIT 1`,
+        ([row]) => row
+      )
+    ),
+  countRefusal: (block, network) =>
+    operation(
+      "SignUpStore.countRefusal",
+      Effect.asVoid(sql`
+        INSERT INTO email_domain_refusals AS r (block, day, network) VALUES (${block}, ${
+          sql.literal(today)
+        }, ${network})
+        ON CONFLICT (block, day, network) DO UPDATE SET uses = r.uses + 1`)
+    ),
+  canonical: BlockList.make(sql, canonical),
+  addCanonical: (hash, audit) =>
+    BlockList.changeAlone(
+      sql,
+      canonical,
+      Effect.gen(function*() {
+        const [made] = yield* sql<CanonicalBlock>`
+          INSERT INTO canonical_email_blocks (hash) SELECT ${hash}
+          WHERE NOT EXISTS (SELECT FROM canonical_email_blocks WHERE hash = ${hash}) RETURNING id, hash`
+        if (made) yield* ModerationLog.record(sql, audit, "block_email", { subject: hash.slice(0, hashDigits) })
+        return made
+      })
+    ),
+  ofHash: (hash) =>
+    operation(
+      "SignUpStore.blocksOfHash",
+      sql<CanonicalBlock>`SELECT id, hash FROM canonical_email_blocks WHERE hash = ${hash} ORDER BY id DESC`
+    )
+})

@@ -1,0 +1,122 @@
+/** Invitation links and their uses. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import { newestFirst, pageBy } from "../db/Paging.ts"
+import { operation, storable } from "../db/Statement.ts"
+import * as ModerationLog from "../moderation/ModerationLog.ts"
+import type { AuditInfo } from "../moderation/ModerationStore.ts"
+import type { CursorQuery } from "../relations/FollowStore.ts"
+import type { StoreError } from "../StoreError.ts"
+
+export interface Invitation {
+  readonly id: bigint
+  readonly code: string
+  /** Number of the datacenter that counts its uses. */
+  readonly datacenter: number
+  /** Who made it. */
+  readonly account: AccountId
+  /** Null until the account has arrived from another datacenter. */
+  readonly username: string | null
+  readonly note: string
+  readonly uses: number
+  readonly maxUses: number | null
+  readonly createdAt: Date
+  readonly expiresAt: Date | null
+  /** `suspended` is about its maker. */
+  readonly state: "valid" | "revoked" | "expired" | "used_up" | "suspended"
+}
+
+export interface NewInvitation extends Pick<Invitation, "account" | "code" | "maxUses" | "note"> {
+  readonly expirySeconds: number | null
+}
+
+export interface InvitationUse {
+  readonly invitation: Pick<Invitation, "datacenter" | "id">
+  /** The new account. */
+  readonly account: AccountId
+  /** False gives the use back. */
+  readonly isUsed: boolean
+}
+
+type Stored<A> = Effect.Effect<A, StoreError>
+
+/** With `audit`, the action is one of the staff and goes into the log. */
+export interface Invitations {
+  /** Undefined if the account has `invitationsMax` valid ones. */
+  readonly create: (invitation: NewInvitation, audit?: AuditInfo) => Stored<Invitation | undefined>
+  readonly byId: (id: bigint) => Stored<Invitation | undefined>
+  readonly byCode: (code: string) => Stored<Invitation | undefined>
+  /** Returns those of one account or of all, newest first. */
+  readonly list: (account: AccountId | undefined, query: CursorQuery) => Stored<ReadonlyArray<Invitation>>
+  readonly revoke: (id: bigint, audit?: AuditInfo) => Stored<void>
+  /** Only for invitations of this datacenter. Safe to repeat. Returns false if the invitation is not valid. */
+  readonly setUse: (use: InvitationUse) => Stored<boolean>
+}
+
+const invitations = `
+  SELECT i.id, i.code, i.datacenter, i.account, a.username, i.note, c.uses, i.max_uses AS "maxUses",
+    i.created_at AS "createdAt", i.expires_at AS "expiresAt", CASE
+      WHEN i.revoked THEN 'revoked' WHEN c.uses >= i.max_uses THEN 'used_up' WHEN i.expires_at <= now() THEN 'expired'
+      WHEN a.disabled_at IS NOT NULL THEN 'suspended' ELSE 'valid' END AS state
+  FROM invitations i LEFT JOIN accounts a ON a.id = i.account,
+    LATERAL (SELECT count(*)::int AS uses FROM invitation_uses WHERE invitation = i.id) c`
+
+export const make = (sql: SqlClient.SqlClient): Invitations => {
+  const all = sql.literal(invitations)
+  const byId = (id: bigint) => Effect.map(sql<Invitation>`${all} WHERE i.id = ${id}`, ([row]) => row)
+
+  const create = Effect.fnUntraced(function*(wanted: NewInvitation, audit: AuditInfo | undefined) {
+    const { account, code, expirySeconds, maxUses, note } = wanted
+    yield* sql`SELECT 1 FROM accounts WHERE id = ${account} FOR NO KEY UPDATE`
+    const [made] = yield* sql<{ id: bigint }>`
+      INSERT INTO invitations (code, account, note, max_uses, expires_at)
+      SELECT ${code}, ${account}, ${
+        storable(note)
+      }, ${maxUses}::int, now() + ${expirySeconds}::int * interval '1 second'
+      WHERE (SELECT count(*) FROM (${all} WHERE i.account = ${account} AND NOT i.revoked) own WHERE state = 'valid')
+        < ${SignUp.invitationsMax}
+      RETURNING id`
+    if (made === undefined) return undefined
+    if (audit !== undefined) yield* ModerationLog.record(sql, audit, "create_invitation", { subject: note })
+    return yield* byId(made.id)
+  })
+
+  const revoke = Effect.fnUntraced(function*(id: bigint, audit: AuditInfo | undefined) {
+    const [changed] = yield* sql<{ account: AccountId; subject: string }>`
+      UPDATE invitations SET revoked = true WHERE id = ${id} AND NOT revoked RETURNING account, note AS subject`
+    if (changed && audit) yield* ModerationLog.record(sql, audit, "revoke_invitation", changed)
+  })
+
+  const setUse = Effect.fnUntraced(function*({ account, invitation: { id }, isUsed }: InvitationUse) {
+    // Sign-ups take turns here. Each later statement sees the uses of those before.
+    yield* sql`SELECT 1 FROM invitations WHERE id = ${id} FOR UPDATE`
+    yield* sql`DELETE FROM invitation_uses WHERE invitation = ${id} AND account = ${account}`
+    if (!isUsed) return true
+    if ((yield* byId(id))?.state !== "valid") return false
+    yield* sql`INSERT INTO invitation_uses VALUES (${id}, ${account})`
+    return true
+  })
+
+  return {
+    create: (wanted, audit) => operation("SignUpStore.createInvitation", sql.withTransaction(create(wanted, audit))),
+    byId: (id) => operation("SignUpStore.invitation", byId(id)),
+    byCode: (code) =>
+      operation(
+        "SignUpStore.invitationByCode",
+        Effect.map(sql<Invitation>`${all} WHERE i.code = ${storable(code)}`, ([row]) => row)
+      ),
+    list: (account, query) =>
+      operation(
+        "SignUpStore.invitations",
+        Effect.map(
+          sql<Invitation>`${all} WHERE ${account === undefined ? sql`true` : sql`i.account = ${account}`}
+            AND ${pageBy(sql, "i.id", query)}`,
+          (rows) => newestFirst(query, rows)
+        )
+      ),
+    revoke: (id, audit) => operation("SignUpStore.revokeInvitation", sql.withTransaction(revoke(id, audit))),
+    setUse: (use) => operation("SignUpStore.useInvitation", sql.withTransaction(setUse(use)))
+  }
+}

@@ -1,0 +1,70 @@
+/** Blocks of networks. An expired one counts as gone. */
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import { operation, storable } from "../db/Statement.ts"
+import * as ModerationLog from "../moderation/ModerationLog.ts"
+import type { AuditInfo } from "../moderation/ModerationStore.ts"
+import type { StoreError } from "../StoreError.ts"
+import * as BlockList from "./BlockList.ts"
+
+export interface NewIpBlock {
+  /** An address with the length of its prefix, such as `192.0.2.0/24`. Saving clears the bits after the prefix. */
+  readonly ip: string
+  readonly severity: SignUp.Severity
+  readonly comment: string
+  readonly expiresAt: Date | null
+}
+
+export interface IpBlock extends NewIpBlock {
+  readonly id: bigint
+  readonly createdAt: Date
+}
+
+export interface IpBlocks extends BlockList.BlockList<IpBlock> {
+  readonly all: Effect.Effect<ReadonlyArray<IpBlock>, StoreError>
+  /** Changes the block `id`, or adds one. `Taken`: another block has this network. `Full`: there are `ipBlocksMax`. */
+  readonly save: (
+    id: bigint | undefined,
+    block: NewIpBlock,
+    audit: AuditInfo
+  ) => Effect.Effect<IpBlock | "Full" | "Missing" | "Taken", StoreError>
+}
+
+const isInForce = "(expires_at IS NULL OR expires_at > now())"
+
+const table: BlockList.Table = {
+  name: "ip_blocks",
+  columns: `id, ip::text AS ip, severity, comment, created_at AS "createdAt", expires_at AS "expiresAt"`,
+  subject: "ip::text",
+  isInForce,
+  removal: "unblock_network"
+}
+
+export const make = (sql: SqlClient.SqlClient): IpBlocks => {
+  const columns = sql.literal(table.columns)
+  const inForce = sql.literal(`FROM ip_blocks WHERE ${isInForce}`)
+
+  const save = Effect.fnUntraced(function*(id: bigint | undefined, block: NewIpBlock, audit: AuditInfo) {
+    const network = sql`network(${block.ip}::text::inet)`
+    const [others] = yield* sql<{ count: number; isTaken: boolean | null }>`
+      SELECT count(*)::int AS count, bool_or(ip = ${network}) AS "isTaken" ${inForce} AND id <> ${id ?? 0n}`
+    if (others!.isTaken === true) return "Taken"
+    if (id === undefined && others!.count >= SignUp.ipBlocksMax) return "Full"
+    const values = sql`(${network}, ${block.severity}, ${storable(block.comment)}, ${block.expiresAt}::timestamptz)`
+    const [saved] = yield* id === undefined
+      ? sql<IpBlock>`INSERT INTO ip_blocks (ip, severity, comment, expires_at) VALUES ${values} RETURNING ${columns}`
+      : sql<IpBlock>`
+        UPDATE ip_blocks SET (ip, severity, comment, expires_at) = ${values} WHERE id = ${id} RETURNING ${columns}`
+    if (saved === undefined) return "Missing"
+    const action = id === undefined ? "block_network" : "change_network_block"
+    yield* ModerationLog.record(sql, audit, action, { subject: `${saved.ip} (${saved.severity})` })
+    return saved
+  })
+
+  return {
+    ...BlockList.make<IpBlock>(sql, table),
+    all: operation("SignUpStore.ipBlocks", sql<IpBlock>`SELECT ${columns} ${inForce}`),
+    save: (id, block, audit) => BlockList.changeAlone(sql, table, save(id, block, audit))
+  }
+}
