@@ -10,6 +10,7 @@ import * as ResetLink from "@rookery/front/features/auth/passwords/ResetLink"
 import { tokenPath } from "@rookery/front/features/auth/WebLogInRoutes"
 import * as SetupLink from "@rookery/front/features/instance/SetupLink"
 import * as MediaJson from "@rookery/front/features/media/MediaJson"
+import * as EvidenceLinks from "@rookery/front/features/reports/EvidenceLinks"
 import * as StatusLink from "@rookery/front/features/signUp/StatusLink"
 import { downloadPath } from "@rookery/front/features/transfer/DownloadRoutes"
 import { tokenOf } from "@rookery/front/http/Authorize"
@@ -43,7 +44,7 @@ export const ofHead = (
 
 /** Returns the datacenter that owns the picture. This datacenter refuses malformed keys. */
 const ofPicture = (topology: Topology.Topology, url: string): Destination => {
-  const [, key] = /^\/media\/([^?]*)/.exec(url) ?? []
+  const [, key] = /^\/(?:reported-)?media\/([^?]*)/.exec(url) ?? []
   return key === undefined || !Media.isKey(key)
     ? undefined
     : onlyRemote(topology, Datacenters.ownerOf(topology.datacenters, Media.idOf(key)))
@@ -63,7 +64,7 @@ export const ofRoute = (
   { headers, url }: IncomingMessage,
   rawQuery: string
 ): Destination => {
-  if (route.pattern === MediaJson.path) return ofPicture(topology, url ?? "")
+  if (route.pattern === MediaJson.path || route.pattern === EvidenceLinks.path) return ofPicture(topology, url ?? "")
   if (route.access.kind !== "open") return ofHead(topology, headers, rawQuery)
   if (keyPaths.has(route.pattern)) return ofKey(topology, Fields.ofQuery(rawQuery))
   if (route.pattern === downloadPath) return ofSecret(topology, (url ?? "").split(/[/?]/)[2])

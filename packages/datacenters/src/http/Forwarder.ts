@@ -1,5 +1,6 @@
 /** Implements the port `RequestForwarder` of fronts: decides which requests to forward, and to which datacenter. */
 import * as MediaJson from "@rookery/front/features/media/MediaJson"
+import * as EvidenceLinks from "@rookery/front/features/reports/EvidenceLinks"
 import * as EventStreams from "@rookery/front/features/streaming/EventStreams"
 import { networkOf } from "@rookery/front/http/ClientAddress"
 import { tooMany } from "@rookery/front/http/Errors"
@@ -41,6 +42,7 @@ const streamOwner = (topology: Topology.Topology, request: IncomingMessage): Sec
  */
 const isForAnybody = (route: Route, request: IncomingMessage): boolean =>
   (request.method === "GET" || request.method === "HEAD") && route.pattern !== MediaJson.path &&
+  route.pattern !== EvidenceLinks.path &&
   !Body.hasBody(request) &&
   (route.access.kind === "open" || (route.access.kind === "optional" && request.headers.authorization !== undefined))
 

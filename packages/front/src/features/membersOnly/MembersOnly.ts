@@ -43,6 +43,7 @@ const forVisitors: ReadonlySet<string> = new Set([
   "/archive/:key",
   "/confirm-email",
   "/invite/:code",
+  "/reported-media/:folder/:name",
   "/reset-password",
   "/setup",
   // Files that are the same on every server
