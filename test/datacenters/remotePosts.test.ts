@@ -47,6 +47,16 @@ interface Poll {
   readonly options: ReadonlyArray<{ readonly title: string; readonly votes_count: number }>
 }
 
+interface Quoting {
+  readonly quote: {
+    readonly state: string
+    readonly quoted_status: {
+      readonly quotes_count: number
+      readonly quote_approval: { readonly current_user: string }
+    } | null
+  }
+}
+
 const history = (reader: People.Person, id: string) =>
   Effect.map(
     People.call(`${reader.frontsUrl}/api/v1/statuses/${id}/history`, { token: reader.token }),
@@ -169,6 +179,33 @@ describe("a post of another datacenter", () => {
           assert.deepStrictEqual(poll.options, [{ title: "east", votes_count: 0 }, { title: "west", votes_count: 1 }])
         }
         yield* at(ann).remove(asked.id)
+
+        // A quote is counted, notified and revoked across datacenters.
+        const quoting = yield* at(bob).post("look", { quoted_status_id: post.id })
+        const quoteFor = (reader: People.Person) =>
+          Effect.map(at(reader).api<Quoting>(`/statuses/${quoting.id}`), ({ quote }) => quote)
+        const notified = (reader: People.Person, type: string) =>
+          until(
+            type,
+            at(reader).api<ReadonlyArray<unknown>>(`/notifications?types[]=${type}`),
+            (all) => all.length === 1
+          )
+        yield* until("the east counts it", quoteFor(ann), (quote) => quote.quoted_status?.quotes_count === 1)
+        yield* notified(ann, "quote")
+        yield* at(ann).api(`/statuses/${post.id}`, {
+          method: "PUT",
+          body: { sensitive: true, quote_approval_policy: "nobody" }
+        })
+        yield* notified(bob, "quoted_update")
+        yield* until(
+          "the west has the policy",
+          quoteFor(bob),
+          (quote) => quote.quoted_status?.quote_approval.current_user === "denied"
+        )
+        yield* at(ann).api(`/statuses/${post.id}/quotes/${quoting.id}/revoke`, { method: "POST" })
+        for (const reader of [ann, bob]) {
+          yield* until("it is revoked", quoteFor(reader), ({ state }) => state === "revoked")
+        }
 
         // While the link is cut, local data is available, and other requests get status 503.
         yield* cut(datacenters)

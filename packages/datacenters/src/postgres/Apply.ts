@@ -45,9 +45,9 @@ const within = (
     // Accounts that are new here have no earlier actions to notify about.
     const fresh = new Set(missing)
     const known = reappeared.filter((id) => !fresh.has(id))
-    yield* LocalNotifications.create(sql, posted.notifiable, relations, [
-      ...new Set([...known, ...relations.unblocking])
-    ])
+    const visibleAgain = [...new Set([...known, ...relations.unblocking])]
+    yield* LocalNotifications.ofQuotes(sql, set.Post.map((change) => change.id), visibleAgain)
+    yield* LocalNotifications.create(sql, posted.notifiable, relations, visibleAgain)
     const named = new Set(set.Account.map((change) => change.id))
     return {
       unknownOldPosts: posted.unknownOldPosts,

@@ -97,3 +97,19 @@ export const create = (
     yield* ofPairs(sql, settled)
     for (const account of visibleAgain) yield* notifyAgain(sql, account)
   })
+
+/**
+ * Notifies the people whom these posts quote, or the latest posts of these accounts. The rows of `quotes` travel on
+ * their own, and may have come first. Call it before `create`: it waits for a transaction that may notify the same
+ * people.
+ */
+export const ofQuotes = (
+  sql: SqlClient.SqlClient,
+  posts: ReadonlyArray<PostId>,
+  visibleAgain: ReadonlyArray<AccountId>
+): Sql<void> =>
+  posts.length + visibleAgain.length === 0 ? Effect.void : Effect.asVoid(sql`
+    SELECT 1 FROM notify_of_quotes(${int8s(posts)} || ARRAY(
+      SELECT p.id FROM unnest(${int8s(visibleAgain)}) AS a (id) CROSS JOIN LATERAL (
+        SELECT id FROM posts WHERE author = a.id AND deleted_at IS NULL ORDER BY id DESC LIMIT ${againMax}
+      ) p))`)

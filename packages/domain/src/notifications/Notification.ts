@@ -12,7 +12,9 @@ export const kinds = [
   "poll",
   "admin.report",
   "admin.sign_up",
-  "moderation_warning"
+  "moderation_warning",
+  "quote",
+  "quoted_update"
 ] as const
 export type NotificationKind = (typeof kinds)[number]
 

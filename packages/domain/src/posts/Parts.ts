@@ -3,13 +3,19 @@
  * field needs no change there. docs/post-parts.md has the steps.
  */
 import { Exit, Result, Schema } from "effect"
+import { PostId } from "../ids/Ids.ts"
 import * as PartsBlob from "./PartsBlob.ts"
 
 /**
  * One line for each field, as in `Schema.Struct`. Every field is optional by itself: do not use `Schema.optionalKey`.
  * The key is stored, so never rename one, or use it for another type.
  */
-const fields = {} satisfies Fields
+const fields = {
+  /** The post that this one quotes. It never changes. */
+  quote: PostId,
+  /** Who may quote this post besides its author. Without it, everybody may. */
+  quotePolicy: Schema.Literals(["followers", "nobody"])
+} satisfies Fields
 
 type Fields = Record<string, Schema.Codec<unknown, unknown>>
 

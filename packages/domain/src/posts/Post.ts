@@ -55,13 +55,19 @@ export const Post = Schema.Struct({
   replyToAuthor: Schema.NullOr(AccountId),
   repostOf: Schema.NullOr(PostId),
   editedAt: Schema.NullOr(Schema.Number),
-  /** Rises with every edit. An edit names the version that it changes, so a stale writer is refused. */
+  /**
+   * Rises with every edit and change of parts. A writer names the version that it changes, so a stale one is refused.
+   */
   version: Schema.Int,
   likes: Schema.Int,
   reposts: Schema.Int,
   replies: Schema.Int,
   /** Bookmarks and private reposts, which only the people who made them see. This number is never shown. */
   bookmarks: Schema.Int,
+  /** Public and unlisted quotes that are not revoked. Missing if there are none. */
+  quotes: Schema.optionalKey(Schema.Int),
+  /** Set if the author of the post that this one quotes has detached it. */
+  isQuoteRevoked: Schema.optionalKey(Schema.Literal(true)),
   pinned: Schema.Boolean,
   mentions: Schema.Array(Mention),
   media: Schema.Array(Media),

@@ -65,7 +65,7 @@ const judge = (result: PublishResult): Effect.Effect<Committed, Unavailable | No
     case "Stale":
       return Effect.fail(new Unavailable({ reason: "another owner is writing" }))
     case "NotFound":
-      return Effect.fail(new NotFound({ what: "the post replied to or reposted" }))
+      return Effect.fail(new NotFound({ what: "the post replied to, reposted or quoted" }))
     case "Unknown":
       return Effect.fail(new Refused({ reason: "the account is not there or is disabled" }))
     case "NoMedia":

@@ -28,6 +28,7 @@ import * as PageFeature from "./pages/PageFeature.ts"
 import type { WebApp } from "./pages/WebApp.ts"
 import * as PollFeature from "./polls/PollFeature.ts"
 import * as PostFeature from "./posts/PostFeature.ts"
+import * as QuoteFeature from "./quotes/QuoteFeature.ts"
 import * as RelationFeature from "./relations/RelationFeature.ts"
 import * as SearchFeature from "./search/SearchFeature.ts"
 import * as SignUpFeature from "./signUp/SignUpFeature.ts"
@@ -94,6 +95,7 @@ export const make = (deps: Deps, { community, instance, isDraining, web }: Host)
       PageFeature.make({ ...deps, ...server.shared }, web),
       PollFeature.make(deps),
       yield* PostFeature.make({ ...deps, ...lists.shared, ...timelines.shared }),
+      yield* QuoteFeature.make(deps),
       yield* RelationFeature.make(deps),
       yield* TransferFeature.make(deps),
       yield* TrendFeature.make({ ...deps, ...search.shared })

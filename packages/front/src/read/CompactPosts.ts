@@ -5,6 +5,7 @@
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Post, Visibility } from "@rookery/domain/posts/Post"
+import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import * as StatusJson from "../features/posts/StatusJson.ts"
 import * as PostBytes from "./PostBytes.ts"
@@ -51,6 +52,16 @@ class CompactPost implements StatusJson.RenderedPost {
   get app(): AppId | null {
     return PostBytes.appIn(this.bytes)
   }
+  get quoteOf(): PostId | null {
+    return PostBytes.quoteOfIn(this.bytes)
+  }
+  get quotePolicy(): QuotePolicy {
+    return PostBytes.quotePolicyIn(this.bytes)
+  }
+  /** Revoked quotes are not packed. */
+  get isQuoteRevoked(): boolean {
+    return false
+  }
   /** Posts with polls are not packed. */
   get poll(): undefined {
     return undefined
@@ -68,7 +79,7 @@ class CompactPost implements StatusJson.RenderedPost {
     return this.bytes.slice(this.headAt)
   }
   get tail(): Buffer {
-    return StatusJson.tailOf(PostBytes.isRepostIn(this.bytes), PostBytes.hasPartsIn(this.bytes))
+    return StatusJson.tailOf(PostBytes.isRepostIn(this.bytes), PostBytes.hasPartsIn(this.bytes), this.quotePolicy)
   }
 
   private unpacked() {

@@ -1,17 +1,20 @@
 /**
  * Packs posts into bytes, which the garbage collector does not search. A post of 140 characters takes some 200 bytes.
- * Posts with pictures or polls are not packed.
+ * Posts with pictures or polls, and revoked quotes, are not packed.
  */
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { type Post, visibilities, type Visibility, visibilityNumber } from "@rookery/domain/posts/Post"
+import { quotePolicies, type QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
+import * as Quotes from "@rookery/domain/quotes/Quotes"
 import * as StatusJson from "../features/posts/StatusJson.ts"
 
 /**
  * The layout is `flags | mentions | authorNo | version | likes | reposts | replies | bookmarks | author | replyTo? |
- * replyToAuthor? | repostOf? | editedAt? | app? | mentions × id | texts`. The texts are username, language, spoiler,
- * text, mentioned names and the blob of the parts if there is one, separated by NUL, which none of them contains.
+ * replyToAuthor? | repostOf? | editedAt? | app? | quoteOf? | quotes? | mentions × id | texts`. The texts are username,
+ * language, spoiler, text, mentioned names and the blob of the parts if there is one, separated by NUL, which none of
+ * them contains. `quoteOf` and the quote policy repeat the parts, so that pages need not parse these.
  */
 const bits = {
   sensitive: 1,
@@ -23,10 +26,13 @@ const bits = {
   editedAt: 64,
   hasInteractions: 512,
   app: 1024,
-  parts: 2048
+  parts: 2048,
+  quoteOf: 4096,
+  quotes: 8192
 } as const
-/** The visibility takes two bits of the flags. */
+/** The visibility and the quote policy take two bits of the flags each. */
 const visibilityShift = 7
+const quotePolicyShift = 14
 const authorNoAt = 4
 const authorAt = 28
 const fixedBytes = 36
@@ -41,7 +47,12 @@ const bytesMax = 64 * 1024
 const scratch = Buffer.alloc(bytesMax)
 const scratchView = new DataView(scratch.buffer, scratch.byteOffset, bytesMax)
 
+const quoteFlagsOf = (post: Post): number =>
+  (Quotes.quotedBy(post) === null ? 0 : bits.quoteOf) | (post.quotes === undefined ? 0 : bits.quotes) |
+  (quotePolicies.indexOf(Quotes.policyOf(post)) << quotePolicyShift)
+
 const flagsOf = (post: Post): number =>
+  quoteFlagsOf(post) |
   (post.sensitive ? bits.sensitive : 0) | (post.pinned ? bits.pinned : 0) |
   (post.language === null ? 0 : bits.language) |
   (post.replyTo === null ? 0 : bits.replyTo) | (post.replyToAuthor === null ? 0 : bits.replyToAuthor) |
@@ -49,14 +60,15 @@ const flagsOf = (post: Post): number =>
   (post.app === null ? 0 : bits.app) | (post.parts === undefined ? 0 : bits.parts) |
   (StatusJson.hasInteractions(post) ? bits.hasInteractions : 0) | (visibilityNumber(post.visibility) << visibilityShift)
 
-const isPlain = ({ absent, media, poll }: Post): boolean => media.length === 0 && poll === undefined && absent !== true
+const isPlain = ({ absent, isQuoteRevoked, media, poll }: Post): boolean =>
+  media.length === 0 && poll === undefined && absent !== true && isQuoteRevoked !== true
 
 /** An upper bound of the packed size, in bytes. */
 const sizeMax = (post: Post, username: string): number => {
   let units = username.length + (post.language?.length ?? 0) + post.spoiler.length + post.text.length + 3
   for (const mention of post.mentions) units += mention.username.length + 1
   if (post.parts !== undefined) units += post.parts.length + 1
-  return fixedBytes + (5 + post.mentions.length) * wordBytes + units * 3
+  return fixedBytes + (7 + post.mentions.length) * wordBytes + units * 3
 }
 
 /** Writes an id to `scratch` at `at` and returns where it ends. The functions below do the same for texts. */
@@ -93,7 +105,8 @@ export const pack = (post: Post, username: string): Buffer | undefined => {
   putNumbers(post)
   let at = putId(post.repostOf, putId(post.replyToAuthor, putId(post.replyTo, fixedBytes)))
   if (post.editedAt !== null) at = scratch.writeDoubleLE(post.editedAt, at)
-  at = putId(post.app, at)
+  at = putId(Quotes.quotedBy(post), putId(post.app, at))
+  if (post.quotes !== undefined) at = putId(BigInt(post.quotes), at)
   for (const { id } of post.mentions) at = putId(id, at)
   at = putText(username, at)
   at = putNextText(post.language ?? "", at)
@@ -121,6 +134,8 @@ export const unpack = (id: bigint, bytes: Buffer): { readonly post: Post; readon
   const editedAt = (flags & bits.editedAt) === 0 ? null : view.getFloat64(at, true)
   if (editedAt !== null) at += wordBytes
   const app = take(bits.app) as AppId | null
+  take(bits.quoteOf)
+  const quotes = take(bits.quotes)
   const idsAt = at
   const hasParts = (flags & bits.parts) !== 0
   const textsEnd = hasParts ? bytes.lastIndexOf(separator) : bytes.length
@@ -155,7 +170,8 @@ export const unpack = (id: bigint, bytes: Buffer): { readonly post: Post; readon
         username
       })),
     media: none,
-    app
+    app,
+    ...(quotes === null ? undefined : { quotes: Number(quotes) })
   }
   const parts = hasParts ? bytes.toString("utf8", textsEnd + 1) as PartsBlob.PartsBlob : undefined
   return { post: PartsBlob.attach(post, parts), username: texts.slice(0, languageAt - 1) }
@@ -204,10 +220,21 @@ export const appIn = (packed: string): AppId | null => {
     : idAt(packed, afterFields(flags, bits.replyTo, bits.replyToAuthor, bits.repostOf, bits.editedAt)) as AppId
 }
 
+export const quotePolicyIn = (packed: string): QuotePolicy => quotePolicies[flagsIn(packed) >> quotePolicyShift]!
+
+const afterApp = (flags: number): number =>
+  afterFields(flags, bits.replyTo, bits.replyToAuthor, bits.repostOf, bits.editedAt, bits.app)
+
+export const quoteOfIn = (packed: string): PostId | null => {
+  const flags = flagsIn(packed)
+  return (flags & bits.quoteOf) === 0 ? null : idAt(packed, afterApp(flags)) as PostId
+}
+
 /** Ids of the people whom the post mentions. */
 export const mentionedIn = (packed: string): ReadonlyArray<AccountId> => {
   const count = packed.charCodeAt(2) | (packed.charCodeAt(3) << 8)
   if (count === 0) return none
-  const from = afterFields(flagsIn(packed), bits.replyTo, bits.replyToAuthor, bits.repostOf, bits.editedAt, bits.app)
+  const flags = flagsIn(packed)
+  const from = afterApp(flags) + afterFields(flags, bits.quoteOf, bits.quotes) - fixedBytes
   return Array.from({ length: count }, (_, i) => idAt(packed, from + i * wordBytes) as AccountId)
 }

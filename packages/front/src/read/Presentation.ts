@@ -1,6 +1,7 @@
 /** Step four of a read: copies renderings, accounts and viewer states once, into the bytes of the answer. */
 import { hasPoll } from "../features/polls/PollVotes.ts"
 import * as StatusJson from "../features/posts/StatusJson.ts"
+import * as QuoteJson from "../features/quotes/QuoteJson.ts"
 import * as BufferPool from "../http/BufferPool.ts"
 import type { Hydrated } from "./Hydration.ts"
 import type { ViewerState, ViewerStateByPost } from "./ViewerState.ts"
@@ -13,9 +14,17 @@ const comma = 0x2c
 const applicationOf = ({ inner }: Hydrated, state: ViewerState | undefined): Buffer =>
   inner === undefined && state?.application !== undefined ? state.application : StatusJson.nullBytes
 
+/** The quote belongs to the reposted post too. */
+const quoteOf = ({ inner }: Hydrated, state: ViewerState | undefined): ViewerState["quote"] =>
+  inner === undefined ? state?.quote : undefined
+
 const sizeOf = (item: Hydrated, state: ViewerState | undefined): number => {
   const inserted = (state?.filtered?.length ?? 0) + applicationOf(item, state).length - StatusJson.nullBytes.length
-  const own = item.rendered.head.length + item.author.json.length + item.rendered.tail.length + inserted
+  const quote = quoteOf(item, state)
+  const head = quote === undefined
+    ? item.rendered.head.length
+    : quote.head.length + quote.json.length - StatusJson.nullBytes.length
+  const own = head + item.author.json.length + item.rendered.tail.length + inserted
   return item.inner === undefined ? own : own + sizeOf(item.inner, state) + StatusJson.repostEnd.length
 }
 
@@ -44,11 +53,26 @@ const insert = (
   return filtered === undefined ? withApp : replace(out, filteredAt, filteredAt, withApp, filtered)
 }
 
+/** Writes what the viewer may quote, and sees of a quote, into a tail that ends at `end`. Returns the new end. */
+const insertQuote = (out: Buffer, end: number, state: ViewerState | undefined, isAnonymous: boolean): number => {
+  if (isAnonymous) out.set(QuoteJson.denied, end - QuoteJson.currentUserFromEnd)
+  if (state?.mayQuote === true) out.set(QuoteJson.allowed, end - QuoteJson.currentUserFromEnd)
+  if (state?.quote === undefined) return end
+  const at = end - QuoteJson.quoteFromEnd
+  return replace(out, at, at + StatusJson.nullBytes.length, end, state.quote.json)
+}
+
 /** Writes one status to `out` at `start` and returns where it ends. */
-const copy = (out: Buffer, start: number, item: Hydrated, state: ViewerState | undefined): number => {
-  const { head, tail } = item.rendered
+const copy = (
+  out: Buffer,
+  start: number,
+  item: Hydrated,
+  state: ViewerState | undefined,
+  isAnonymous: boolean
+): number => {
+  const { tail } = item.rendered
   let at = start
-  at += out.write(head, at, "latin1")
+  at += out.write(quoteOf(item, state)?.head ?? item.rendered.head, at, "latin1")
   at += out.write(item.author.json, at, "latin1")
   out.set(tail, at)
   if (state?.liked === true) out.set(StatusJson.trueBytes, at + StatusJson.favouritedAt)
@@ -59,8 +83,8 @@ const copy = (out: Buffer, start: number, item: Hydrated, state: ViewerState | u
   at = state === undefined
     ? at + tail.length
     : insert(out, at, at + tail.length, applicationOf(item, state), state.filtered)
-  if (item.inner === undefined) return at
-  at = copy(out, at, item.inner, state)
+  if (item.inner === undefined) return insertQuote(out, at, state, isAnonymous)
+  at = copy(out, at, item.inner, state, isAnonymous)
   out.set(StatusJson.repostEnd, at)
   return at + StatusJson.repostEnd.length
 }
@@ -87,11 +111,11 @@ export const within = (items: ReadonlyArray<Hydrated>, bytesMax: number): Readon
 }
 
 /** Returns one `Status` as JSON. */
-export const one = (plain: Hydrated, states: ViewerStateByPost): Buffer => {
+export const one = (plain: Hydrated, states: ViewerStateByPost, isAnonymous = false): Buffer => {
   const state = viewerStateOf(plain, states)
   const item = hasPoll(plain) ? withPoll(plain, state) : plain
   const out = Buffer.allocUnsafe(sizeOf(item, state))
-  copy(out, 0, item, state)
+  copy(out, 0, item, state, isAnonymous)
   return out
 }
 
@@ -99,7 +123,7 @@ export const one = (plain: Hydrated, states: ViewerStateByPost): Buffer => {
  * Returns a JSON array of `Status`, in pooled memory. The route may say that the memory can be reused after sending
  * (http/Answer.ts).
  */
-export const list = (plain: ReadonlyArray<Hydrated>, states: ViewerStateByPost): Buffer => {
+export const list = (plain: ReadonlyArray<Hydrated>, states: ViewerStateByPost, isAnonymous = false): Buffer => {
   const items = plain.some(hasPoll) ? plain.map((item) => withPoll(item, viewerStateOf(item, states))) : plain
   let size = 2 + Math.max(0, items.length - 1)
   for (const item of items) size += sizeOf(item, viewerStateOf(item, states))
@@ -108,7 +132,7 @@ export const list = (plain: ReadonlyArray<Hydrated>, states: ViewerStateByPost):
   out[at++] = open
   items.forEach((item, i) => {
     if (i > 0) out[at++] = comma
-    at = copy(out, at, item, viewerStateOf(item, states))
+    at = copy(out, at, item, viewerStateOf(item, states), isAnonymous)
   })
   out[at] = close
   return out

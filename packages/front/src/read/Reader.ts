@@ -12,6 +12,7 @@ import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
 import { usualContexts } from "../features/filters/PostFilters.ts"
 import * as PollJson from "../features/polls/PollJson.ts"
+import * as QuoteStates from "../features/quotes/QuoteStates.ts"
 import { type ApiError, notFound, unavailable } from "../http/Errors.ts"
 import type { Hydrated, Hydration } from "./Hydration.ts"
 import * as Presentation from "./Presentation.ts"
@@ -102,6 +103,8 @@ export interface Page {
 const plainReadsMax = 2
 
 export const make = (hydration: Hydration, viewerStates: ViewerStates, relations: Rules.Relations): Reader => {
+  const withQuotes = QuoteStates.addTo(viewerStates, hydration, relations)
+
   /** Steps one to three. */
   const readOnce = Effect.fnUntraced(function*<E>(timeline: Timeline<E>, query: PageQuery, round: number) {
     const { belongs, context, readsRepliesTo, skeleton, viewer } = timeline
@@ -119,7 +122,7 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
 
   /** Step four. */
   const present: Reader["present"] = (viewer, items) =>
-    Effect.map(viewerStates.of(viewer, items), (own) => Presentation.list(items, own))
+    Effect.map(withQuotes.of(viewer, items), (own) => Presentation.list(items, own, viewer === undefined))
 
   const fillVisible = <E>(timeline: Timeline<E>, query: PageQuery) =>
     Refill.untilFull({ query, read: (part, round) => readOnce(timeline, part, round), expectsSmallGaps: false })
@@ -165,7 +168,8 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
             : Effect.succeed(item)
       ),
     present,
-    presentOne: (viewer, item) => Effect.map(viewerStates.of(viewer, [item]), (own) => Presentation.one(item, own)),
+    presentOne: (viewer, item) =>
+      Effect.map(withQuotes.of(viewer, [item]), (own) => Presentation.one(item, own, viewer === undefined)),
     poll: (viewer, item) => {
       const { emojis, id, poll } = item.rendered
       return poll === undefined

@@ -14,6 +14,10 @@ export interface ViewerState {
   readonly application?: Buffer
   /** `FilterResult` entities as JSON, separated by commas. Absent if no filter matches. */
   readonly filtered?: Buffer
+  /** Set if the viewer may quote the post, although strangers may not. */
+  readonly mayQuote?: true
+  /** For a quote: the value of its key `quote`, and the head that replaces the shared one. */
+  readonly quote?: { readonly json: Buffer; readonly head: string }
 }
 
 export const emptyState: ViewerState = { liked: false, reposted: false, bookmarked: false, pinned: false, muted: false }

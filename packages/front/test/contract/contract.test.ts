@@ -127,7 +127,7 @@ describe.runIf(hasContract)("answers and the contract", () => {
         const v2 = yield* check(client, "Instance", "GET", "/api/v2/instance/")
         assert.deepStrictEqual(
           [v1.version, v2.api_versions],
-          ["4.4.0 (compatible; Rookery 0.0.0-test)", { mastodon: 1 }]
+          ["4.5.0 (compatible; Rookery 0.0.0-test)", { mastodon: 7 }]
         )
         const nodeinfo = yield* client.ok("GET", "/nodeinfo/2.0")
         assert.strictEqual(nodeinfo.metadata.upstream.name, "mastodon")

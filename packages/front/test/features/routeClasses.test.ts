@@ -43,7 +43,8 @@ const classes: Record<RouteClass, Array<string>> = {
   post: [
     "POST /api/v1/statuses",
     "POST /api/v1/statuses/:id/reblog",
-    "PUT /api/v1/statuses/:id"
+    "PUT /api/v1/statuses/:id",
+    "PUT /api/v1/statuses/:id/interaction_policy"
   ],
   delete: [
     "DELETE /api/v1/statuses/:id",
@@ -131,6 +132,7 @@ const classes: Record<RouteClass, Array<string>> = {
     "POST /api/v1/statuses/:id/favourite",
     "POST /api/v1/statuses/:id/mute",
     "POST /api/v1/statuses/:id/pin",
+    "POST /api/v1/statuses/:id/quotes/:quoting_id/revoke",
     "POST /api/v1/statuses/:id/unbookmark",
     "POST /api/v1/statuses/:id/unfavourite",
     "POST /api/v1/statuses/:id/unmute",
@@ -240,6 +242,7 @@ const classes: Record<RouteClass, Array<string>> = {
     "GET /api/v1/statuses/:id/context",
     "GET /api/v1/statuses/:id/favourited_by",
     "GET /api/v1/statuses/:id/history",
+    "GET /api/v1/statuses/:id/quotes",
     "GET /api/v1/statuses/:id/reblogged_by",
     "GET /api/v1/statuses/:id/source",
     "GET /api/v1/suggestions",

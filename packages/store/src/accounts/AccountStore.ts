@@ -2,6 +2,7 @@
 import type * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import type { Visibility } from "@rookery/domain/posts/Post"
+import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
 import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
 import { Context, type Effect } from "effect"
 import type { StoreError } from "../StoreError.ts"
@@ -59,6 +60,8 @@ export interface AccountRow extends ProfileSettings, Roles.Stored {
   readonly defaultPrivacy: Visibility
   readonly defaultSensitive: boolean
   readonly defaultLanguage: string | null
+  /** Public if it is missing. */
+  readonly defaultQuotePolicy?: QuotePolicy
   /** Object keys of the pictures (domain/media/Media.ts). */
   readonly avatar: string | null
   readonly header: string | null
@@ -121,6 +124,7 @@ export type ProfileChange = Partial<
     | "defaultPrivacy"
     | "defaultSensitive"
     | "defaultLanguage"
+    | "defaultQuotePolicy"
   >
 >
 

@@ -29,6 +29,7 @@ const named = `CASE WHEN a.note !~ '[@\uff20]' AND a.fields::text !~ '[@\uff20]'
 const columns = `
   a.id, a.no, a.shard, a.username, a.display_name AS "displayName", a.note, a.locked, a.bot, a.admin, a.role, a.remote,
   a.discoverable, a.fields, a.default_privacy AS "defaultPrivacy", a.default_sensitive AS "defaultSensitive",
+  coalesce(a.default_quote_policy, 'public') AS "defaultQuotePolicy",
   a.default_language AS "defaultLanguage", a.avatar, a.header, a.disabled_at AS "disabledAt",
   a.indexable, a.hide_collections AS "hideCollections", a.show_media AS "showMedia", a.show_media_replies AS "showMediaReplies",
   a.show_featured AS "showFeatured", a.avatar_description AS "avatarDescription", a.header_description AS "headerDescription",
@@ -108,6 +109,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): AccountStore["Service
           }::jsonb, fields),
           default_privacy = coalesce(${change.defaultPrivacy ?? null}, default_privacy),
           default_sensitive = coalesce(${change.defaultSensitive ?? null}, default_sensitive),
+          default_quote_policy = coalesce(${change.defaultQuotePolicy ?? null}, default_quote_policy),
           indexable = coalesce(${change.indexable ?? null}, indexable),
           hide_collections = coalesce(${change.hideCollections ?? null}, hide_collections),
           show_media = coalesce(${change.showMedia ?? null}, show_media),

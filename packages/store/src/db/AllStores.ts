@@ -52,6 +52,8 @@ import { SavedPostStore } from "../posts/SavedPostStore.ts"
 import * as SavedPostStorePostgres from "../posts/SavedPostStorePostgres.ts"
 import { ScheduledPostStore } from "../posts/ScheduledPostStore.ts"
 import * as ScheduledPostStorePostgres from "../posts/ScheduledPostStorePostgres.ts"
+import { QuoteStore } from "../quotes/QuoteStore.ts"
+import * as QuoteStorePostgres from "../quotes/QuoteStorePostgres.ts"
 import { FollowStore } from "../relations/FollowStore.ts"
 import * as FollowStorePostgres from "../relations/FollowStorePostgres.ts"
 import { RelationStore } from "../relations/RelationStore.ts"
@@ -96,6 +98,7 @@ export const layer = Layer.mergeAll(
   Layer.effect(OutboxStore, OutboxStorePostgres.make),
   Layer.effect(PollStore, PollStorePostgres.make),
   Layer.effect(PostStore, PostStorePostgres.make),
+  Layer.effect(QuoteStore, QuoteStorePostgres.make),
   Layer.effect(RelationStore, RelationStorePostgres.make),
   Layer.effect(TimelineStore, TimelineStorePostgres.make),
   Layer.effect(ConversationStore, ConversationStorePostgres.make),

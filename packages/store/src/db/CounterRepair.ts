@@ -62,6 +62,13 @@ const all: ReadonlyArray<Counters> = [{
     private_reposts: countOf(`${ownReposts} AND r.private`)
   }
 }, {
+  kind: "post",
+  ids: "SELECT post_id AS id FROM quote_counts UNION SELECT quoted FROM quotes",
+  table: "quote_counts",
+  key: "post_id",
+  isSparse: true,
+  columns: { quotes: countOf("quotes q WHERE q.quoted = i.id AND q.is_open AND NOT q.revoked") }
+}, {
   kind: "poll",
   ids: "SELECT post_id AS id FROM polls WHERE NOT is_remote(post_id)",
   table: "polls",

@@ -45,6 +45,7 @@ import replicatedTables from "./migrations/0057_replicated_tables.ts"
 import community from "./migrations/0058_community.ts"
 import signUp from "./migrations/0059_sign_up.ts"
 import reports from "./migrations/0061_reports.ts"
+import quotes from "./migrations/0066_quotes.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -91,7 +92,8 @@ const migrations = {
   "0057_replicated_tables": replicatedTables,
   "0058_community": community,
   "0059_sign_up": signUp,
-  "0061_reports": reports
+  "0061_reports": reports,
+  "0066_quotes": quotes
 }
 
 const table = "rookery_migrations"

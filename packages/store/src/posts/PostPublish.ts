@@ -24,6 +24,7 @@ import { attachMedia, lockMedia } from "../media/PublishMedia.ts"
 import { insertNotifications, notificationKind, notifiedMax } from "../notifications/NotificationWrites.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { insertPolls } from "../polls/PollWrites.ts"
+import { forbiddenAmong, insertQuotes, isQuote } from "../quotes/QuoteWrites.ts"
 import { mentionsOf, type StoredMentions, unprunedMatch } from "./PostRows.ts"
 import type { PublishResult, PublishRow } from "./PostStore.ts"
 import { insertConversations, insertMentionsAndTags } from "./PublishMentionsAndTags.ts"
@@ -68,6 +69,8 @@ interface Rules {
   /** Joins the post `p` that the candidate `c` reposts. */
   readonly original: Statement.Fragment
   readonly mayRepost: string
+  /** Whether to add rows to `quotes`. */
+  readonly hasQuotes: boolean
 }
 
 const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules: Rules) => {
@@ -105,7 +108,9 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules
       UNION ALL
       SELECT c.*, NULL, NULL, r.id, NULL FROM candidate c
       JOIN (SELECT min(ord) AS ord, id FROM reposted GROUP BY author, id) r ON r.ord = c.ord
-    ), ${insertMentionsAndTags(sql, rows)}, ${attachMedia(sql, rows)} ${insertPolls(sql, rows)} posted AS (
+    ), ${insertMentionsAndTags(sql, rows)}, ${attachMedia(sql, rows)} ${insertPolls(sql, rows)} ${
+      rules.hasQuotes ? insertQuotes(sql) : sql``
+    } posted AS (
       INSERT INTO posts (id, author, author_no, visibility, sensitive, reply_to, reply_to_author, repost_of, text, spoiler, language,
         mentions, conversation, media, app, parts)
       SELECT id, author, no, visibility, sensitive, answered, answered_author, wrapped, text, spoiler, language, n.mentions, thread,
@@ -172,11 +177,11 @@ const publishedOf = (input: PublishRow, row: PublishedRow): PublishResult => {
     post: PartsBlob.attach(post, partsOf(input)),
     author: authorOf(row),
     outboxId: row.outboxId,
-    mayHaveNotified: row.mayHaveNotified
+    mayHaveNotified: row.mayHaveNotified || isQuote(input)
   }
 }
 
-export const publish = (
+const publishAllowed = (
   sql: SqlClient.SqlClient,
   rows: ReadonlyArray<PublishRow>
 ): Effect.Effect<ReadonlyArray<PublishResult>, SqlError.SqlError> =>
@@ -189,7 +194,8 @@ export const publish = (
       parent: sql.literal(target),
       mayReply,
       original: sql.literal(target),
-      mayRepost
+      mayRepost,
+      hasQuotes: rows.some(isQuote)
     }
     for (const row of yield* insert(sql, rows, rules)) {
       const at = Number(row.ord) - 1
@@ -199,6 +205,17 @@ export const publish = (
     const refusals = yield* refuse(sql, rows.filter((_, i) => results[i] === undefined), bumped)
     let next = 0
     return results.map((result) => result ?? refusals[next++]!)
+  })
+
+export const publish = (
+  sql: SqlClient.SqlClient,
+  rows: ReadonlyArray<PublishRow>
+): Effect.Effect<ReadonlyArray<PublishResult>, SqlError.SqlError> =>
+  Effect.gen(function*() {
+    const forbidden = yield* forbiddenAmong(sql, rows.filter(isQuote))
+    const results = yield* publishAllowed(sql, rows.filter((row) => !forbidden.has(row)))
+    let next = 0
+    return rows.map((row): PublishResult => forbidden.has(row) ? { _tag: "NotFound" } : results[next++]!)
   })
 
 /**
@@ -216,5 +233,7 @@ export const republish = (
       sql`CROSS JOIN LATERAL (SELECT c.reply_to AS id, ${thread.replyToAuthor}::bigint AS author, ${thread.conversation}::bigint AS conversation) p`,
     mayReply: "true",
     original: sql`JOIN posts p ON p.id = c.repost_of AND p.deleted_at IS NULL`,
-    mayRepost: "true"
+    mayRepost: "true",
+    // The row comes back with its table. A new one would undo a revocation.
+    hasQuotes: false
   }).pipe(Effect.map((published) => published.length > 0))

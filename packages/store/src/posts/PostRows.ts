@@ -39,6 +39,8 @@ interface PostRow {
   readonly app: AppId | null
   readonly poll: Poll | null
   readonly parts: unknown
+  readonly quotes: number | null
+  readonly isQuoteRevoked: boolean | null
   /** Where the text is (archive/Reader.ts). */
   readonly content: number
   readonly chunk: bigint | null
@@ -60,7 +62,10 @@ const postColumns = `
   p.edited_at AS "editedAt", p.version,
   coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts, coalesce(c.replies, 0) AS replies,
   coalesce(c.bookmarks + c.private_reposts, 0) AS bookmarks, coalesce(c.pinned, false) AS pinned, p.mentions, p.media, p.app, p.parts, p.content, ${chunkColumn},
-  CASE WHEN c.polled THEN (${pollOf}) END AS poll`
+  CASE WHEN c.polled THEN (${pollOf}) END AS poll,
+  (SELECT nullif(k.quotes, 0) FROM quote_counts k WHERE k.post_id = p.id) AS quotes,
+  CASE WHEN p.parts IS NOT NULL OR p.content = ${textLocations.remote}
+    THEN (SELECT k.revoked FROM quotes k WHERE k.post_id = p.id) END AS "isQuoteRevoked"`
 
 const selectPosts = `SELECT ${postColumns} FROM posts p LEFT JOIN post_counts c ON c.post_id = p.id`
 
@@ -89,8 +94,13 @@ const wholeOf = (row: PostRow): Post => ({
   app: row.app
 })
 
+const withQuotes = (post: Post, { isQuoteRevoked, quotes }: PostRow): Post => {
+  const counted = quotes === null ? post : { ...post, quotes }
+  return isQuoteRevoked === true ? { ...counted, isQuoteRevoked } : counted
+}
+
 const postOf = (row: PostRow): Post => {
-  const core = row.poll === null ? wholeOf(row) : { ...wholeOf(row), poll: row.poll }
+  const core = withQuotes(row.poll === null ? wholeOf(row) : { ...wholeOf(row), poll: row.poll }, row)
   const post = row.parts === null ? core : PartsBlob.attach(core, PartsBlob.ofJson(row.parts))
   return row.content === textLocations.remote && row.chunk === null ? { ...post, absent: true } : post
 }

@@ -154,6 +154,7 @@ export const credentials = (row: AccountRow, addresses: Addresses, followRequest
     privacy: row.defaultPrivacy,
     sensitive: row.defaultSensitive,
     language: row.defaultLanguage,
+    quote_policy: row.defaultQuotePolicy ?? "public",
     note: row.note,
     fields: rawFields(row),
     follow_requests_count: followRequests,
@@ -183,6 +184,9 @@ export const preferences = (row: AccountRow) => ({
   "posting:default:visibility": row.defaultPrivacy,
   "posting:default:sensitive": row.defaultSensitive,
   "posting:default:language": row.defaultLanguage,
+  "posting:default:quote_policy": row.defaultQuotePolicy ?? "public",
+  // Mastodon's documentation spells it this way.
+  "posting:default:quoted_policy": row.defaultQuotePolicy ?? "public",
   "reading:expand:media": "default",
   "reading:expand:spoilers": false
 })

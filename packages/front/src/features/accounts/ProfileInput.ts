@@ -1,5 +1,6 @@
 /** Parses and checks changes to a person's own account. */
 import * as Limits from "@rookery/domain/Limits"
+import { quotePolicies } from "@rookery/domain/quotes/QuotePolicy"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { ProfileChange, ProfileField } from "@rookery/store/accounts/AccountStore"
 import { Effect, Schema } from "effect"
@@ -46,6 +47,7 @@ export const decode = Input.decoder(Schema.Struct({
   source: Input.maybe(Schema.Struct({
     privacy: Input.maybe(Schema.Literals(["public", "unlisted", "private", "direct"])),
     sensitive: Flag,
+    quote_policy: Input.maybe(Schema.Literals(quotePolicies)),
     language: Input.maybe(Name)
   }))
 }))
@@ -118,7 +120,8 @@ const settingsOf = (input: ProfileInput): ProfileChange => ({
     showMediaReplies: input.show_media_replies,
     showFeatured: input.show_featured
   }),
-  ...present({ defaultPrivacy: input.source?.privacy, defaultSensitive: input.source?.sensitive })
+  ...present({ defaultPrivacy: input.source?.privacy, defaultSensitive: input.source?.sensitive }),
+  ...present({ defaultQuotePolicy: input.source?.quote_policy })
 })
 
 /** Checks the length of the texts and returns them. */

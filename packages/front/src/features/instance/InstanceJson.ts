@@ -20,7 +20,7 @@ export interface Totals {
 const startedAt = new Date().toISOString()
 
 /** The version string. Clients detect features by its first number. */
-const versionOf = (settings: FrontSettings): string => `4.4.0 (compatible; Rookery ${settings.version})`
+const versionOf = (settings: FrontSettings): string => `4.5.0 (compatible; Rookery ${settings.version})`
 
 /** The contact address. Every host has a postmaster, so that is the default. */
 export const contactOf = (settings: FrontSettings): string =>
@@ -116,7 +116,7 @@ export const v2 = (settings: FrontSettings, totals: Totals) => ({
     url: null
   },
   members_only: optionsOf(settings).members_only,
-  api_versions: { mastodon: 1 },
+  api_versions: { mastodon: 7 },
   contact: { email: contactOf(settings), account: null },
   rules: Rules.inForce(settings).map(Rules.entity)
 })

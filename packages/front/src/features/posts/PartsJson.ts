@@ -10,7 +10,7 @@ import type { Addresses } from "../../http/Addresses.ts"
 const shown = (_parts: Parts.Parts, _addresses: Addresses) => ({})
 
 /** Keys that every status has, with their values for a post without parts. */
-export const statusDefaults = { card: null, quote: null, quote_approval: null }
+export const statusDefaults = { card: null }
 
 /** Keeps a default unless the field has a value. */
 const over = (defaults: object) => (blob: PartsBlob | undefined, addresses: Addresses): object => {
@@ -20,5 +20,5 @@ const over = (defaults: object) => (blob: PartsBlob | undefined, addresses: Addr
 }
 
 export const ofStatus = over(statusDefaults)
-export const ofVersion = over({ quote: null })
-export const ofScheduled = over({ quoted_status_id: null })
+export const ofVersion = over({})
+export const ofScheduled = over({})

@@ -4,6 +4,7 @@
  */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
+import * as Quotes from "@rookery/domain/quotes/Quotes"
 import { Effect } from "effect"
 import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
@@ -14,11 +15,13 @@ import type { AuthorPages } from "../timelines/AuthorPages.ts"
 
 type Needs = Pick<Deps, "hydration">
 
-/** A reply or repost also changes the counters of the post that it refers to. */
+/** A reply, repost or quote also changes the counters of the post that it refers to. */
 const dropAround = ({ hydration }: Needs, post: Post): void => {
   hydration.dropPost(post.id)
   if (post.replyTo !== null) hydration.dropPost(post.replyTo)
   if (post.repostOf !== null) hydration.dropPost(post.repostOf)
+  const quoted = Quotes.quotedBy(post)
+  if (quoted !== null) hydration.dropPost(quoted)
 }
 
 export const published = (

@@ -1,5 +1,6 @@
 /** Scheduled posts as clients see them. */
 import type { PostDraft } from "@rookery/domain/posts/Post"
+import * as Quotes from "@rookery/domain/quotes/Quotes"
 import type { ScheduledPost } from "@rookery/store/posts/ScheduledPostStore"
 import type { Addresses } from "../../http/Addresses.ts"
 import * as MediaJson from "../media/MediaJson.ts"
@@ -23,6 +24,11 @@ const paramsOf = ({ app, language, media = [], poll, sensitive, spoiler, text, v
   with_rate_limit: false
 })
 
+const quoteParamsOf = (draft: PostDraft) => ({
+  quoted_status_id: Quotes.quotedBy(draft)?.toString() ?? null,
+  quote_approval_policy: Quotes.policyOf(draft)
+})
+
 /**
  * The `ScheduledStatus` entity as JSON. The contract wants `in_reply_to_id` as a number, which `JSON.stringify` would
  * round.
@@ -31,6 +37,6 @@ export const json = ({ draft, id, media, scheduledAt }: ScheduledPost, addresses
   JSON.stringify({
     id: String(id),
     scheduled_at: new Date(scheduledAt).toISOString(),
-    params: { ...paramsOf(draft), ...PartsJson.ofScheduled(draft.parts, addresses) },
+    params: { ...paramsOf(draft), ...quoteParamsOf(draft), ...PartsJson.ofScheduled(draft.parts, addresses) },
     media_attachments: media.map((one) => MediaJson.entity(one, addresses))
   }).replace('"in_reply_to_id":null', `"in_reply_to_id":${draft.replyTo}`)

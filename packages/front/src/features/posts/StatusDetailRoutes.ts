@@ -85,11 +85,16 @@ const editEntity = (edit: PostEdit, account: unknown, names: TextHtml.Names, add
 const history = (deps: Needs) =>
   route("GET", "/api/v1/statuses/:id/history", optional("read:statuses"), (request) =>
     Effect.gen(function*() {
-      const { author, rendered }: Hydrated = yield* targetOf(deps, request)
+      const item: Hydrated = yield* targetOf(deps, request)
+      const { author, rendered } = item
+      // All versions quote the same post.
+      const quote: unknown = rendered.quoteOf === null
+        ? null
+        : JSON.parse((yield* deps.reader.presentOne(viewerOf(request), item)).toString("utf8")).quote
       const account = JSON.parse(JsonBytes.textOf(author.json))
       const edits = yield* deps.remotePosts.history(rendered.post) ?? deps.posts.history(rendered.post.id)
       const names = namesOf(rendered.post, deps.settings.publicUrl)
-      return Answer.json(edits.map((edit) => editEntity(edit, account, names, deps.settings)))
+      return Answer.json(edits.map((edit) => ({ ...editEntity(edit, account, names, deps.settings), quote })))
     }))
 
 const source = (deps: Needs) =>

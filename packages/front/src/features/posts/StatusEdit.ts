@@ -2,6 +2,7 @@
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import type { Post } from "@rookery/domain/posts/Post"
+import * as Quotes from "@rookery/domain/quotes/Quotes"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { editedMeanwhile } from "@rookery/protocol/PostOwner"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -13,6 +14,7 @@ import * as Input from "../../http/input/Input.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import * as PollInput from "../polls/PollInput.ts"
+import * as QuoteInput from "../quotes/QuoteInput.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
 import * as PartsInput from "./PartsInput.ts"
 import * as PostChanges from "./PostChanges.ts"
@@ -21,10 +23,10 @@ import * as StatusInput from "./StatusInput.ts"
 type Needs = Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">
 
 /** Fills the missing fields from the post. Empty texts remove the content warning and the language. */
-const completed = (input: StatusInput.StatusInput, current: Post, hasMedia: boolean): StatusInput.StatusInput => {
+const completed = (input: StatusInput.StatusInput, current: Post, needsNoText: boolean): StatusInput.StatusInput => {
   const status = input.status ?? current.text
   // A content warning that is sent alone becomes the text. An old one must not.
-  const oldWarning = status.trim() === "" && !hasMedia ? "" : current.spoiler
+  const oldWarning = status.trim() === "" && !needsNoText ? "" : current.spoiler
   const warning = input.spoiler_text === undefined ? oldWarning : input.spoiler_text ?? ""
   return {
     ...input,
@@ -43,9 +45,10 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const media = yield* MediaInput.editsOf(input, current.media.map((one) => one.id))
   const hasMedia = (media ?? current.media).length > 0
   const poll = yield* PollInput.editOf(input.poll, current.poll, hasMedia, Date.now())
-  const parts = yield* PartsInput.patchOf(input)
-  const whole = completed(input, current, hasMedia)
-  const { language, sensitive, spoiler, text } = yield* StatusInput.contentOf(whole, postCharactersMax, hasMedia)
+  const parts = yield* PartsInput.patchOf(input, yield* QuoteInput.ofEdit(input, current))
+  const needsNoText = hasMedia || Quotes.quotedBy(current) !== null
+  const whole = completed(input, current, needsNoText)
+  const { language, sensitive, spoiler, text } = yield* StatusInput.contentOf(whole, postCharactersMax, needsNoText)
   // A name in the old text may belong to somebody by now, who must not become a recipient unasked.
   const mentions = typeof input.status === "string"
     ? TextTokens.namesAfterEdit(text, new URL(publicUrl).host, current)

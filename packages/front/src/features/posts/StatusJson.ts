@@ -7,6 +7,8 @@ import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Poll } from "@rookery/domain/polls/Poll"
 import type { Post, Visibility } from "@rookery/domain/posts/Post"
+import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
+import * as Quotes from "@rookery/domain/quotes/Quotes"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { Addresses } from "../../http/Addresses.ts"
 import * as JsonBytes from "../../read/JsonBytes.ts"
@@ -14,6 +16,7 @@ import * as AccountJson from "../accounts/AccountJson.ts"
 import * as Emoji from "../community/Emoji.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import * as PollJson from "../polls/PollJson.ts"
+import * as QuoteJson from "../quotes/QuoteJson.ts"
 import * as PartsJson from "./PartsJson.ts"
 import * as TextHtml from "./TextHtml.ts"
 
@@ -32,6 +35,10 @@ export interface RenderedPost {
   /** The app that sent the post. Only its author sees it. */
   readonly app: AppId | null
   readonly poll: Poll | undefined
+  /** The post that this one quotes. The JSON has nothing of it; QuoteStates.ts adds it for each viewer. */
+  readonly quoteOf: PostId | null
+  readonly isQuoteRevoked: boolean
+  readonly quotePolicy: QuotePolicy
   /** Its custom emoji; undefined if it has none. With them, it has a tail of its own. */
   readonly emojis?: ReadonlyArray<Emoji.Entity> | undefined
   /** The whole post. A cached post builds this object at every access, so pages read the fields above instead. */
@@ -126,7 +133,8 @@ const pieces = {
   replies: Buffer.from(`","replies_count":`),
   reposts: Buffer.from(`,"reblogs_count":`),
   likes: Buffer.from(`,"favourites_count":`),
-  editedAt: Buffer.from(`,"quotes_count":0,"edited_at":`),
+  quotes: Buffer.from(`,"quotes_count":`),
+  editedAt: Buffer.from(`,"edited_at":`),
   content: Buffer.from(`,"content":`),
   mentions: Buffer.from(`,"mentions":`),
   tags: Buffer.from(`,"tags":`),
@@ -167,13 +175,15 @@ const writeAddresses = (id: string, username: string, { uri, url }: Origin): voi
   JsonBytes.ascii(id)
 }
 
-const writeCounts = ({ editedAt, likes, replies, reposts }: Post): void => {
+const writeCounts = ({ editedAt, likes, quotes = 0, replies, reposts }: Post): void => {
   JsonBytes.bytes(pieces.replies)
   JsonBytes.ascii(String(replies))
   JsonBytes.bytes(pieces.reposts)
   JsonBytes.ascii(String(reposts))
   JsonBytes.bytes(pieces.likes)
   JsonBytes.ascii(String(likes))
+  JsonBytes.bytes(pieces.quotes)
+  JsonBytes.ascii(String(quotes))
   JsonBytes.bytes(pieces.editedAt)
   writeOrNull(editedAt === null ? null : new Date(editedAt).toISOString())
 }
@@ -211,32 +221,42 @@ const headOf = (post: Post, username: string, named: Named, addresses: Addresses
 /** `application`, which only the author sees, must follow the viewer state. `poll` has one place in all tails. */
 const makeTail = (more: object, end: string): Buffer =>
   Buffer.from(
-    `${viewerStateJson},${
-      JSON.stringify({ application: null, poll: null, emojis: [], ...more }).slice(1, -1)
-    },"reblog":${end}`
+    `${viewerStateJson},${JSON.stringify({ application: null, poll: null, emojis: [], ...more }).slice(1, -1)},${end}`
   )
 
-const plainTail = makeTail(PartsJson.statusDefaults, "null}")
-const repostTail = makeTail(PartsJson.statusDefaults, "")
+const makeTails = (more: object): Readonly<Record<QuotePolicy, Buffer>> => ({
+  public: makeTail(more, QuoteJson.tailEnd("public")),
+  followers: makeTail(more, QuoteJson.tailEnd("followers")),
+  nobody: makeTail(more, QuoteJson.tailEnd("nobody"))
+})
+
+const plainTails = makeTails(PartsJson.statusDefaults)
+const repostTail = makeTail(PartsJson.statusDefaults, QuoteJson.repostTailEnd)
 /** A post with parts has their keys in its head. So all posts still share their tails. */
-const tailBesideParts = makeTail({}, "null}")
+const tailsBesideParts = makeTails({})
 
 export const hasInteractions = ({ bookmarks, likes, reposts }: Post): boolean =>
   likes > 0 || reposts > 0 || bookmarks > 0
 
-export const tailOf = (isRepost: boolean, hasParts = false): Buffer =>
-  isRepost ? repostTail : hasParts ? tailBesideParts : plainTail
+export const tailOf = (isRepost: boolean, hasParts = false, policy: QuotePolicy = "public"): Buffer => {
+  if (isRepost) return repostTail
+  const tails = hasParts ? tailsBesideParts : plainTails
+  return policy === "public" ? tails.public : tails[policy]
+}
 
 const textsOf = ({ poll, spoiler, text }: Post): ReadonlyArray<string> => [spoiler, text, ...poll?.options ?? []]
 
 /** It has its own memory, since a part of Node's pool would keep the whole pool in the cache. */
 const tailWithEmojis = (post: Post, emojis: ReadonlyArray<Emoji.Entity>): Buffer => {
-  const tail = makeTail({ ...post.parts === undefined ? PartsJson.statusDefaults : {}, emojis }, "null}")
+  const tail = makeTail(
+    { ...post.parts === undefined ? PartsJson.statusDefaults : {}, emojis },
+    QuoteJson.tailEnd(Quotes.policyOf(post))
+  )
   return Buffer.alloc(tail.length, tail)
 }
 
 const pollField = '"poll":'
-const pollAt = plainTail.indexOf(`${pollField}null`) + pollField.length
+const pollAt = plainTails.public.indexOf(`${pollField}null`) + pollField.length
 
 /** The tail of a post with a poll, as one viewer sees it now. */
 export const tailWithPoll = (
@@ -254,6 +274,7 @@ export const render = (post: Post, username: string, addresses: Addresses): Rend
   const tokens = TextTokens.parse(post.text)
   const tags = TextTokens.tagsAmong(tokens)
   const { app, authorNo, id, pinned, replyToAuthor, repostOf, visibility } = post
+  const quotePolicy = Quotes.policyOf(post)
   const used = Emoji.of(addresses, post, textsOf)
   const emojis = used.length === 0 || repostOf !== null ? undefined : used
   return {
@@ -267,11 +288,16 @@ export const render = (post: Post, username: string, addresses: Addresses): Rend
     hasInteractions: hasInteractions(post),
     app,
     poll: post.poll,
+    quoteOf: Quotes.quotedBy(post),
+    isQuoteRevoked: post.isQuoteRevoked === true,
+    quotePolicy,
     emojis,
     post,
     username,
     tags,
     head: headOf(post, username, { tokens, tags }, addresses),
-    tail: emojis === undefined ? tailOf(repostOf !== null, post.parts !== undefined) : tailWithEmojis(post, emojis)
+    tail: emojis === undefined
+      ? tailOf(repostOf !== null, post.parts !== undefined, quotePolicy)
+      : tailWithEmojis(post, emojis)
   }
 }

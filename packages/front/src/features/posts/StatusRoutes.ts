@@ -14,6 +14,7 @@ import { core, optional, personal, type Request, type Route, route, withRateClas
 import type { ListFeeds } from "../lists/ListFeeds.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import { pollOf } from "../polls/PollInput.ts"
+import * as QuoteInput from "../quotes/QuoteInput.ts"
 import { statusAnswer, viewerOf } from "../RouteSteps.ts"
 import type { AuthorPages } from "../timelines/AuthorPages.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
@@ -24,7 +25,9 @@ import { editPost } from "./StatusEdit.ts"
 import * as StatusInput from "./StatusInput.ts"
 import type { Views } from "./Views.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings"> {
+interface Needs
+  extends Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">, Partial<Pick<Deps, "blocksAndMutes">>
+{
   readonly attachments: AttachmentStore["Service"]
   readonly authorPages: AuthorPages
   readonly listFeeds: ListFeeds
@@ -55,17 +58,21 @@ const create = (deps: Needs) =>
       const [ownAccount] = yield* deps.hydration.accounts([me.no])
       const input = StatusInput.withDefaults(yield* StatusInput.decodeStatus(request.fields), ownAccount?.row)
       const media = (yield* MediaInput.idsOf(input)) ?? []
-      const parts = yield* PartsInput.blobOf(input)
-      const text = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, media.length > 0)
+      const needsNoText = media.length > 0 || Input.idOf(input.quoted_status_id) !== undefined
+      const text = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, needsNoText)
+      const quoting = yield* QuoteInput.ofNew(deps, me, input, text.visibility, ownAccount?.row.defaultQuotePolicy)
+      const parts = yield* PartsInput.blobOf(input, quoting.parts)
       const poll = yield* pollOf(input.poll, media.length > 0)
       const parentId = Input.idOf(input.in_reply_to_id)
       const parent = parentId === undefined ? undefined : yield* deps.reader.one(me, parentId)
       const replyTo = parent === undefined ? null : (parent.inner ?? parent).rendered.id
       const mentions = TextTokens.namesOf(text.text, new URL(deps.settings.publicUrl).host)
+      yield* QuoteInput.checkMentions(quoting, mentions)
       const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
       if (refusal !== undefined) return refusal
       const draft: PostDraft = {
         ...text,
+        visibility: quoting.visibility,
         media,
         replyTo,
         repostOf: null,

@@ -76,7 +76,7 @@ export const undoTargetOf = (
   )
 
 const withoutContent = (post: Post): Post => {
-  const { absent: _absent, poll: _poll, ...rest } = post
+  const { absent: _absent, parts: _parts, poll: _poll, ...rest } = post
   return { ...rest, text: "", spoiler: "", language: null, mentions: [], media: [] }
 }
 

@@ -16,6 +16,7 @@ import * as ViewerStates from "../../read/ViewerStates.ts"
 import type { ListFeeds } from "../lists/ListFeeds.ts"
 import * as ListStreams from "../lists/ListStreams.ts"
 import * as NotificationLoader from "../notifications/NotificationLoader.ts"
+import * as QuoteStates from "../quotes/QuoteStates.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
 import * as PublicTimelineStreams from "../timelines/PublicTimelineStreams.ts"
 import * as Client from "./Client.ts"
@@ -168,7 +169,7 @@ export const make = (
   forwarder: RequestForwarder
 ): Effect.Effect<StreamingServer, never, Scope.Scope> =>
   Effect.gen(function*() {
-    const viewerStates = yield* ViewerStates.make(deps, deps.blocksAndMutes)
+    const viewerStates = QuoteStates.addTo(yield* ViewerStates.make(deps, deps.blocksAndMutes), deps.hydration, deps)
     const { check, clients } = yield* makeClients(deps, viewerStates)
     const run = Effect.runCallbackWith(yield* Effect.context<never>())
     yield* PublicTimelineStreams.listen(deps.bus, {

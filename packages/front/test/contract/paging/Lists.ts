@@ -46,7 +46,7 @@ export const make = (client: Client) =>
       yield* act(friend, `accounts/${hera.id}/follow`)
       for (const verb of ["favourite", "reblog"]) yield* act(friend, `statuses/${post}/${verb}`)
       yield* client.post(friend, "@mona shall we walk?", { visibility: "direct" })
-      yield* client.post(friend, "@hera shall we walk?")
+      yield* client.post(friend, "@hera shall we walk?", { quoted_status_id: post })
       for (const verb of ["mute", "block"]) yield* act(sam, `accounts/${friend.id}/${verb}`)
       yield* act(hera, "reports", { account_id: friend.id })
     }
@@ -88,6 +88,7 @@ export const make = (client: Client) =>
       },
       "GET /api/v2/search": { ...monas("/api/v2/search?q=walk&type=statuses"), itemsOf: (body) => body["statuses"]! },
       "GET /api/v1/statuses/{id}/favourited_by": monas(`/api/v1/statuses/${post}/favourited_by`),
+      "GET /api/v1/statuses/{id}/quotes": monas(`/api/v1/statuses/${post}/quotes`),
       "GET /api/v1/statuses/{id}/reblogged_by": monas(`/api/v1/statuses/${post}/reblogged_by`),
       "GET /api/v1/timelines/direct": monas("/api/v1/timelines/direct"),
       "GET /api/v1/timelines/home": monas("/api/v1/timelines/home"),

@@ -21,6 +21,11 @@ const edited = ({ author, client, post }: WalkFixture) =>
 
 const replied = ({ client, fan, post }: WalkFixture) => client.post(fan, "wait for me", { in_reply_to_id: post })
 
+const quoted = (fixture: WalkFixture, id: string) =>
+  Effect.map(own(fixture, fixture.fan, { quoted_status_id: id }), (quoting) => ({
+    path: { id, quoting_status_id: quoting }
+  }))
+
 const talking = (fixture: WalkFixture, me: Person) => Effect.map(conversation(fixture, me), (id) => ({ path: { id } }))
 
 /** Creates a scheduled post of the caller. */
@@ -44,6 +49,13 @@ export const rows: Rows = {
   "GET /api/v1/statuses/{id}/source": personal(onesOwn),
   "GET /api/v1/statuses/{id}/favourited_by": open(thePost),
   "GET /api/v1/statuses/{id}/reblogged_by": open(thePost),
+  "GET /api/v1/statuses/{id}/quotes": personal((fixture) => quoted(fixture, fixture.post)),
+  "POST /api/v1/statuses/{id}/quotes/{quoting_status_id}/revoke": personal((fixture, me) =>
+    Effect.flatMap(own(fixture, me), (id) => quoted(fixture, id))
+  ),
+  "PUT /api/v1/statuses/{id}/interaction_policy": personal((fixture, me) =>
+    Effect.map(onesOwn(fixture, me), (given) => ({ ...given, json: { quote_approval_policy: "followers" } }))
+  ),
   "POST /api/v1/statuses/{id}/favourite": personal(thePost),
   "POST /api/v1/statuses/{id}/unfavourite": personal(thePost),
   "POST /api/v1/statuses/{id}/reblog": personal(thePost),

@@ -34,10 +34,6 @@ it.live("unknown parts survive publishing, scheduling and edits, and the API sho
         assert.deepStrictEqual([Object.keys(body).toSorted(), problems("Status", body)], [plainKeys, []])
         assert.strictEqual(body.poll === null, !("poll" in more))
         assert.lengthOf(text.match(/"card":/g)!, 1)
-        for (const [method, to] of [["POST", "/api/v1/statuses"], ["PUT", path]] as const) {
-          const quoting = yield* client.call(method, to, { token, json: { status: "a", quoted_status_id: String(id) } })
-          assert.deepInclude(quoting.body, { error: "Validation failed: Quotes are not supported" })
-        }
         yield* client.ok("PUT", path, { token, json: { status: "second" } })
         assert.deepInclude(yield* storedOf(id), { text: "second", parts })
         assert.notInclude((yield* client.call("GET", `${path}/history`, { token })).text, "unknown here")

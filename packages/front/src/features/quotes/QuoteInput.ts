@@ -1,0 +1,78 @@
+/** Checks what a new or edited post says about quotes. */
+import type * as Parts from "@rookery/domain/posts/Parts"
+import type { Post, Visibility } from "@rookery/domain/posts/Post"
+import { quotePolicies, type QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
+import * as Quotes from "@rookery/domain/quotes/Quotes"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import { type ApiError, invalid } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import type { Account } from "../auth/Identity.ts"
+
+export const Policy = Schema.Literals(quotePolicies)
+
+export const parameters = {
+  quoted_status_id: Input.MaybeId,
+  quote_approval_policy: Input.maybe(Schema.Union([Policy, Schema.Literal("")]))
+}
+
+type Given = Schema.Struct.Type<typeof parameters>
+
+const refuse = (reason: string) => Effect.fail(invalid(`Validation failed: ${reason}`))
+
+/** What the other fields of a new post need to know. */
+interface Quoting {
+  readonly visibility: Visibility
+  readonly parts: Parts.Changes
+  /** The username of the quoted author in lower case, if the post must mention them. */
+  readonly mustMention: string | undefined
+}
+
+/** For a new or scheduled post. A repost stands for its original. Fails with 404 if the author may not see that. */
+export const ofNew = Effect.fnUntraced(function*(
+  deps: Pick<Deps, "reader"> & Partial<Pick<Deps, "blocksAndMutes">>,
+  me: Account,
+  given: Given,
+  wanted: Visibility,
+  defaultPolicy: QuotePolicy = "public"
+): Effect.fn.Return<Quoting, ApiError | StoreError> {
+  const policy = given.quote_approval_policy || defaultPolicy
+  const id = Input.idOf(given.quoted_status_id)
+  if (id === undefined) {
+    return { visibility: wanted, parts: { quotePolicy: Quotes.storedPolicy(policy, wanted) }, mustMention: undefined }
+  }
+  const item = yield* deps.reader.one(me, id)
+  const { author: { row }, rendered } = item.inner ?? item
+  const self = row.id === me.id
+  const isFollowed = rendered.quotePolicy === "followers" && deps.blocksAndMutes !== undefined
+    ? yield* deps.blocksAndMutes.followees(me.id)
+    : undefined
+  if (!Quotes.mayQuote(rendered.quotePolicy, rendered.visibility, { self, follows: isFollowed?.(row.id) === true })) {
+    return yield* refuse(
+      rendered.visibility === "direct"
+        ? "Direct posts cannot be quoted"
+        : "The author of this post does not allow you to quote it"
+    )
+  }
+  const visibility = Quotes.visibilityOf(wanted, rendered.visibility)
+  return {
+    visibility,
+    parts: { quote: rendered.id, quotePolicy: Quotes.storedPolicy(policy, visibility) },
+    mustMention: visibility === "direct" && !self ? row.username.toLowerCase() : undefined
+  }
+})
+
+/** Otherwise people could pass a post around where its author cannot see or revoke the quote. */
+export const checkMentions = ({ mustMention }: Quoting, names: ReadonlyArray<string>): Effect.Effect<void, ApiError> =>
+  mustMention === undefined || names.includes(mustMention)
+    ? Effect.void
+    : refuse("A direct post must mention the author whom it quotes")
+
+/** An edit may change the policy, but not what the post quotes. */
+export const ofEdit = (given: Given, post: Post): Effect.Effect<Parts.Changes, ApiError> => {
+  const id = Input.idOf(given.quoted_status_id)
+  if (id !== undefined && id !== Quotes.quotedBy(post)) return refuse("An edit cannot change what a post quotes")
+  const policy = given.quote_approval_policy
+  return Effect.succeed(policy ? { quotePolicy: Quotes.storedPolicy(policy, post.visibility) } : {})
+}

@@ -1,0 +1,86 @@
+/** Lists and revokes the quotes of a status, and changes who may quote it. */
+import * as Parts from "@rookery/domain/posts/Parts"
+import * as Quotes from "@rookery/domain/quotes/Quotes"
+import type { PostStore } from "@rookery/store/posts/PostStore"
+import type { QuoteStore } from "@rookery/store/quotes/QuoteStore"
+import { Effect, Result, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { forbidden, notFound, unavailable } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import * as LinkHeader from "../../http/LinkHeader.ts"
+import { personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
+import type { Account } from "../auth/Identity.ts"
+import * as PostChanges from "../posts/PostChanges.ts"
+import { undoneAnswer } from "../posts/Undoing.ts"
+import { addressOf, statusAnswer, targetOf } from "../RouteSteps.ts"
+import * as QuoteChanges from "./QuoteChanges.ts"
+import { Policy } from "./QuoteInput.ts"
+
+interface Needs extends Pick<Deps, "bus" | "calls" | "hydration" | "reader" | "settings"> {
+  readonly posts: PostStore["Service"]
+  readonly quotes: QuoteStore["Service"]
+}
+
+const decodePage = Input.decoder(Schema.Struct(Input.Paging))
+const decodePolicy = Input.decoder(Schema.Struct({ quote_approval_policy: Input.maybe(Policy) }))
+
+const list = (deps: Needs) =>
+  personal("GET", "/api/v1/statuses/:id/quotes", "read:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const { id } = (yield* targetOf(deps, request)).rendered
+      const page = yield* deps.reader.readPage(
+        { viewer: me, context: "offered", skeleton: (query) => deps.quotes.page(id, query) },
+        Input.pageBounds(yield* decodePage(request.fields))
+      )
+      const bytes = yield* deps.reader.present(me, page.items)
+      return Answer.bytes(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))
+    }))
+
+/** Returns the status in the path; 403 if it is somebody else's. */
+const ownTargetOf = (deps: Needs, request: Request, me: Account) =>
+  Effect.flatMap(targetOf(deps, request), ({ author, rendered }) =>
+    author.row.id === me.id
+      ? Effect.succeed(rendered)
+      : Effect.fail(forbidden("This action is not allowed")))
+
+const notArrived = unavailable("The quote has not reached this datacenter yet, try again shortly", 1)
+
+/** Works also if the author may not see the quote, as after a block. The answer then has no content. */
+const revoke = (deps: Needs) =>
+  personal(
+    "POST",
+    "/api/v1/statuses/:id/quotes/:quoting_id/revoke",
+    "write:statuses",
+    (request, me) =>
+      Effect.gen(function*() {
+        const quoted = (yield* ownTargetOf(deps, request, me)).id
+        const id = yield* Input.postId(request.params[1]!)
+        const isRevoked = yield* deps.quotes.revoke(quoted, id)
+        if (isRevoked) yield* QuoteChanges.revoked(deps, quoted, id)
+        const [item] = yield* deps.reader.visible(me, [id], "named")
+        if (!isRevoked) return yield* Effect.fail(item?.rendered.quoteOf === quoted ? notArrived : notFound())
+        return yield* item === undefined ? undoneAnswer(deps, me, { id, item }) : statusAnswer(deps, me, item)
+      })
+  )
+
+/** Without a policy in the request, the account's default applies. Earlier quotes stay. */
+const setPolicy = (deps: Needs) =>
+  personal("PUT", "/api/v1/statuses/:id/interaction_policy", "write:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const { quote_approval_policy: given } = yield* decodePolicy(request.fields)
+      const { id, visibility } = yield* ownTargetOf(deps, request, me)
+      const [account] = yield* deps.hydration.accounts([me.no])
+      const quotePolicy = Quotes.storedPolicy(given ?? account?.row.defaultQuotePolicy ?? "public", visibility)
+      const parts = Result.getOrThrow(Parts.patchOf({ quotePolicy }))
+      const post = yield* deps.calls.setParts(id, { by: me.id, parts })
+      PostChanges.edited(deps, id)
+      return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))
+    }))
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  list(deps),
+  revoke(deps),
+  // A new policy is delivered to all followers, like a post.
+  withRateClass("post", setPolicy(deps))
+]

@@ -1,0 +1,45 @@
+/** The part of publishing that concerns quotes. A batch without any pays nothing for it. */
+import * as Quotes from "@rookery/domain/quotes/Quotes"
+import { Effect } from "effect"
+import type { SqlClient, SqlError, Statement } from "effect/sql"
+import { int8s, storable, texts } from "../db/Statement.ts"
+import type { PublishRow } from "../posts/PostStore.ts"
+import { mayReply } from "../posts/PublishRows.ts"
+
+export const isQuote = ({ draft }: PublishRow): boolean => draft.repostOf === null && Quotes.quotedBy(draft) !== null
+
+/**
+ * Condition: `c.author` may quote the post `p` (domain/quotes/Quotes.ts). The policy of a remote post is unknown here;
+ * the front has checked it.
+ */
+const mayQuote =
+  `${mayReply} AND p.repost_of IS NULL AND p.visibility < 3 AND (p.author = c.author OR (p.visibility <= 1
+  AND CASE coalesce(p.parts ->> 'quotePolicy', 'public') WHEN 'public' THEN true WHEN 'followers' THEN
+    EXISTS (SELECT FROM follows f WHERE f.follower = c.author AND f.followee = p.author AND f.active) ELSE false END))`
+
+/**
+ * Returns the rows that must not be published, because their author may not quote that post now. A scheduled post was
+ * checked long ago. Repeated requests pass, so that they get their first result.
+ */
+export const forbiddenAmong = (
+  sql: SqlClient.SqlClient,
+  quotes: ReadonlyArray<PublishRow>
+): Effect.Effect<ReadonlySet<PublishRow>, SqlError.SqlError> =>
+  quotes.length === 0 ? Effect.succeed(new Set()) : Effect.map(
+    sql<{ ord: bigint }>`
+      SELECT ord FROM unnest(${int8s(quotes.map((row) => row.author))}, ${
+        int8s(quotes.map((row) => Quotes.quotedBy(row.draft)))
+      }, ${texts(quotes.map((row) => storable(row.requestKey)))}) WITH ORDINALITY AS c (author, quoted, key, ord)
+      WHERE NOT EXISTS (SELECT FROM write_keys k WHERE k.account = c.author AND k.key = c.key) AND (
+        SELECT ${sql.literal(mayQuote)} FROM posts p JOIN authors o ON o.account = p.author AND NOT o.disabled
+        WHERE p.id = c.quoted AND p.deleted_at IS NULL
+      ) IS NOT TRUE`,
+    (found) => new Set(found.map(({ ord }) => quotes[Number(ord) - 1]!))
+  )
+
+/** A CTE, with its comma, that records the quotes in `accepted`. Its triggers lock their counts in this order. */
+export const insertQuotes = (sql: SqlClient.SqlClient): Statement.Fragment => sql`quoting AS (
+      INSERT INTO quotes (post_id, quoted, is_open)
+      SELECT id, (parts::jsonb ->> 'quote')::bigint, visibility <= 1 FROM accepted
+      WHERE parts::jsonb ->> 'quote' IS NOT NULL ORDER BY 2
+    ),`
