@@ -96,7 +96,7 @@ it("a visitor with a Chinese phone finds About, and a log-in page in the app's f
     )
   await page.getByRole("link", { name: "关于" }).click()
   await page.getByText(/^Rookery \d+\.\d+\.\d+$/).waitFor()
-  await page.getByText("兼容 Mastodon 4.4 API").waitFor()
+  await page.getByText("兼容 Mastodon 4.5 API").waitFor()
   assert.strictEqual(await page.locator("html").getAttribute("lang"), "zh-CN")
   const ofApp = await fonts()
   await page.getByRole("link", { name: "登录" }).click()

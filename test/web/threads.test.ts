@@ -88,6 +88,41 @@ describe("an opened post", () => {
   })
 })
 
+describe("a quote", () => {
+  it("is written from the menu, reads without scripts and in the feed, and loses its post when that is revoked", async () => {
+    const original = await write("lena", "Rooks remember faces")
+    const kenji = await visitAs(site(), "kenji", `/@lena/${original}`)
+    await postWith(kenji.page, "Rooks remember").getByRole("button", { name: "More" }).click()
+    await kenji.page.getByRole("menuitem", { name: "Quote", exact: true }).click()
+    await kenji.page.locator(".draft-quote").getByText("Rooks remember faces").waitFor()
+    await kenji.page.getByLabel("Text of the post").fill("So do I")
+    await kenji.page.getByRole("combobox", { name: "Who can quote" }).selectOption("followers")
+    assert.deepStrictEqual(await seriousProblems(kenji.page), [])
+    /*SHOT1*/
+    const quote = await sentBy(kenji.page, () => button(kenji.page, "Post").click())
+    assert.deepStrictEqual([quote.quote.quoted_status.id, quote.quote_approval.automatic], [original, ["followers"]])
+    await kenji.page.getByRole("link", { name: "1 quote" }).waitFor()
+    await kenji.close()
+
+    for (const path of [`/@kenji/${quote.id}`, "/@kenji.rss"]) {
+      assert.match(await (await fetch(site().url + path)).text(), /blockquote.{0,900}Rooks remember faces/, path)
+    }
+
+    const { close, page, problems } = await visitAs(site(), "lena", `/@lena/${original}/quotes`)
+    const shown = postWith(page, "So do I")
+    await shown.locator("blockquote").getByText("Rooks remember faces").waitFor()
+    assert.notInclude(await shown.innerText(), "RE:")
+    assert.deepStrictEqual(await seriousProblems(page), [])
+    /*SHOT2*/
+    await shown.getByRole("button", { name: "More" }).click()
+    await page.getByRole("menuitem", { name: "Remove my post from this quote" }).click()
+    await button(page, "Remove my post from this quote").click()
+    await page.getByText("No quotes yet").waitFor()
+    assert.deepStrictEqual(problems, [])
+    await close()
+  })
+})
+
 describe("a private post", () => {
   it("stays out of Home, goes to somebody, and only to those whom its author confirms", async () => {
     const question = await write("ada", "Lunch at noon?")

@@ -47,6 +47,7 @@ const routes: ReadonlyArray<Route> = [
   open("likes", "/@:name/:id/likes", () => import("./posts/ReactionsPage.tsx").then(({ likes }) => likes)),
   open("reposts", "/@:name/:id/reposts", () => import("./posts/ReactionsPage.tsx").then(({ reposts }) => reposts)),
   open("signed-in", "/signed-in", () => import("./auth/SignedInPage.tsx")),
+  personal("quotes", "/@:name/:id/quotes", () => import("./posts/ReactionsPage.tsx").then(({ quotes }) => quotes)),
   personal("bookmarks", "/bookmarks", () => import("./posts/BookmarksPage.tsx")),
   personal("community", "/explore/community", () => import("./trends/CommunityPage.tsx")),
   personal("conversations", "/conversations", () => import("./conversations/ConversationsPage.tsx")),

@@ -1,5 +1,6 @@
 /** Changes posts in all loaded timelines at once, so that a like shows everywhere. */
 import type { InfiniteData, QueryClient, QueryFilters } from "@tanstack/react-query"
+import { quotedIn } from "../quotes/Quoted.ts"
 import type { Post, SearchResults, Thread } from "./Api.ts"
 import type { Page } from "./Pages.ts"
 import type { TimelineName } from "./Queries.ts"
@@ -14,11 +15,18 @@ type Holder = Post | Array<Post> | Thread | SearchResults | Timeline | { readonl
 
 type Matches = (post: Post) => boolean
 
+const innerOf = (post: Post): Post | undefined => post.reblog ?? quotedIn(post)
+
+const contains = (post: Post | undefined, matches: Matches): boolean =>
+  post !== undefined && (matches(post) || contains(innerOf(post), matches))
+
 const changed = (post: Post, matches: Matches, change: Change): Post | undefined => {
   if (matches(post)) return change(post)
-  if (!post.reblog || !matches(post.reblog)) return post
-  const reblog = change(post.reblog)
-  return reblog === undefined ? undefined : { ...post, reblog }
+  const inner = innerOf(post)
+  if (inner === undefined || !contains(inner, matches)) return post
+  const after = changed(inner, matches, change)
+  if (post.reblog) return after && { ...post, reblog: after }
+  return { ...post, quote: after ? { ...post.quote!, quotedStatus: after } : { state: "deleted" } }
 }
 
 /**
@@ -26,8 +34,7 @@ const changed = (post: Post, matches: Matches, change: Change): Post | undefined
  * fresh.
  */
 const changedHolder = (holder: Holder, matches: Matches, change: Change): Holder | undefined => {
-  const has = (posts: Array<Post>): boolean =>
-    posts.some((post) => matches(post) || (post.reblog && matches(post.reblog)))
+  const has = (posts: Array<Post>): boolean => posts.some((post) => contains(post, matches))
   const list = (posts: Array<Post>): Array<Post> => posts.flatMap((post) => changed(post, matches, change) ?? [])
   if (Array.isArray(holder)) return has(holder) ? list(holder) : undefined
   if ("pages" in holder) {
@@ -67,7 +74,7 @@ const changeAll = (
   }
 }
 
-/** Changes a post in every loaded list, also inside reposts. */
+/** Changes a post in every loaded list, also inside reposts and quotes. */
 export const changePost = (queries: QueryClient, id: string, change: Change, isIdempotent = false): void =>
   changeAll(queries, { queryKey: ["posts"] }, (post) => post.id === id, change, isIdempotent)
 

@@ -4,6 +4,7 @@
  */
 import { onlineManager, type QueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
+import { quotedIn } from "../quotes/Quoted.ts"
 import type { Account, Post } from "./Api.ts"
 import { changePost } from "./Cache.ts"
 
@@ -73,6 +74,15 @@ export const renewSubject = (queries: QueryClient, { id, name }: Readonly<Record
   for (const queryKey of keys) void queries.invalidateQueries({ queryKey, refetchType: "none" })
 }
 
+/** Copies the count and the text of the post that `post` quotes into all lists. */
+export const showQuoted = (queries: QueryClient, post: Post): void => {
+  const quoted = quotedIn(post)
+  if (quoted === undefined) return
+  // Its own quote is shallow here.
+  const { filtered: _filtered, pinned: _pinned, quote: _quote, ...fresh } = quoted
+  changePost(queries, quoted.id, (before) => ({ ...before, ...fresh }))
+}
+
 /** Renews what a notification makes stale: the counts of a post, or who follows the viewer. */
 export const renewAfter = (queries: QueryClient, { account, status, type }: mastodon.v1.Notification): void => {
   if (type === "follow" || type === "follow_request") {
@@ -83,5 +93,7 @@ export const renewAfter = (queries: QueryClient, { account, status, type }: mast
     const count = type === "favourite" ? "favouritesCount" : "reblogsCount"
     // Events can overtake each other, and this one means that the count has grown.
     changePost(queries, status.id, (post) => ({ ...post, [count]: Math.max(post[count], status[count]) }), true)
+  } else if (type === "quote" || type === "quoted_update") {
+    showQuoted(queries, status)
   }
 }

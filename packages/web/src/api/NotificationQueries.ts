@@ -14,7 +14,7 @@ export type Show = (typeof shows)[number]
 
 const kindsOf: Readonly<Record<Show, ReadonlyArray<Kind> | undefined>> = {
   all: undefined,
-  mentions: ["mention"],
+  mentions: ["mention", "quote"],
   likes: ["favourite"],
   reposts: ["reblog"],
   follows: ["follow", "follow_request"]

@@ -12,6 +12,7 @@ import { nameOf, pathOfPost } from "../posts/Addresses.ts"
 import { directionOfHtml } from "../posts/Direction.ts"
 import { excerpt } from "../posts/PlainText.ts"
 import { Content } from "../posts/PostView.tsx"
+import { withoutQuoteLink } from "../quotes/Quoted.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
 import { withoutAddress } from "./Chats.ts"
@@ -52,7 +53,7 @@ export const Message = ({ before, isInGroup, isParentShown, post }: MessageProps
   const isAfterPause = before === undefined || time - Date.parse(before.createdAt) >= pauseMillis
   const startsTurn = isAfterPause || before.account.id !== account.id
   // A message of nothing but names would be empty.
-  const content = withoutAddress(post.content) || (mediaAttachments.length > 0 ? "" : post.content)
+  const content = withoutAddress(withoutQuoteLink(post.content)) || (mediaAttachments.length > 0 ? "" : post.content)
   return (
     <>
       {isAfterPause && (

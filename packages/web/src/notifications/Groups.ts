@@ -5,7 +5,17 @@ import type { Account } from "../api/Api.ts"
 import { isNewer } from "../api/Ids.ts"
 import type { Page } from "../api/Pages.ts"
 
-export type Kind = "favourite" | "reblog" | "follow" | "follow_request" | "mention" | "update" | "status" | "poll"
+export type Kind =
+  | "favourite"
+  | "reblog"
+  | "follow"
+  | "follow_request"
+  | "mention"
+  | "update"
+  | "status"
+  | "poll"
+  | "quote"
+  | "quoted_update"
 
 /** Notifications for or from the staff. */
 export const staffKinds = ["admin.report", "admin.sign_up", "moderation_warning"] as const
@@ -35,7 +45,9 @@ const kinds: ReadonlySet<string> = new Set<Kind | StaffKind>([
   "mention",
   "update",
   "status",
-  "poll"
+  "poll",
+  "quote",
+  "quoted_update"
 ])
 
 /** Reads the groups of an answer. Kinds that this app does not know are left out. */

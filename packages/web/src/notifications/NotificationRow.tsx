@@ -26,7 +26,9 @@ const icons: Readonly<Record<Kind, IconName>> = {
   mention: "chat",
   update: "pencil",
   status: "bell",
-  poll: "chart"
+  poll: "chart",
+  quote: "quotes",
+  quoted_update: "pencil"
 }
 
 /** Most characters of a post. */
@@ -113,7 +115,7 @@ const WithPost = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
   )
 }
 
-const showsPost: ReadonlySet<Kind> = new Set(["mention", "update", "status", "poll"])
+const showsPost: ReadonlySet<Kind> = new Set(["mention", "update", "status", "poll", "quote", "quoted_update"])
 
 const isOrdinary = (group: Group): group is Group<Kind> => !staffKinds.some((kind) => kind === group.kind)
 

@@ -39,6 +39,7 @@ import prohibit from "@phosphor-icons/core/assets/regular/prohibit.svg?raw"
 import pulse from "@phosphor-icons/core/assets/regular/pulse.svg?raw"
 import pin from "@phosphor-icons/core/assets/regular/push-pin.svg?raw"
 import question from "@phosphor-icons/core/assets/regular/question.svg?raw"
+import quotes from "@phosphor-icons/core/assets/regular/quotes.svg?raw"
 import repost from "@phosphor-icons/core/assets/regular/repeat.svg?raw"
 import shield from "@phosphor-icons/core/assets/regular/shield.svg?raw"
 import signIn from "@phosphor-icons/core/assets/regular/sign-in.svg?raw"
@@ -86,6 +87,7 @@ const icons = {
   prohibit,
   pulse,
   question,
+  quotes,
   redraft,
   repost,
   repostFill,

@@ -3,11 +3,12 @@
  * and five entities.
  */
 import * as TextLength from "@rookery/domain/text/TextLength"
+import { withoutQuoteLink } from "../quotes/Quoted.ts"
 
 const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', "#39": "'" }
 
 export const plainText = (html: string): string =>
-  html.replaceAll(/<\/p><p>|<br ?\/?>/g, "\n").replaceAll(/<[^<>]*>/g, "").replaceAll(
+  withoutQuoteLink(html).replaceAll(/<\/p><p>|<br ?\/?>/g, "\n").replaceAll(/<[^<>]*>/g, "").replaceAll(
     /&(amp|lt|gt|quot|#39);/g,
     (_, name: string) => entities[name]!
   )

@@ -4,6 +4,7 @@ import { useAuthorItems } from "../accounts/AccountActions.tsx"
 import type { Post } from "../api/Api.ts"
 import Menu from "../parts/Menu.tsx"
 import type { MenuFrame } from "../parts/MenuButton.tsx"
+import { useQuoteItems } from "../quotes/QuoteItems.tsx"
 import { usePostItems } from "./PostItems.ts"
 
 interface PostMenuProps extends MenuFrame {
@@ -14,6 +15,6 @@ interface PostMenuProps extends MenuFrame {
 
 export default function PostMenu({ entry, post, ...frame }: PostMenuProps): ReactNode {
   // Those about the author come late, and stand below, so that nothing moves under the finger.
-  const items = [...usePostItems(post, entry), ...useAuthorItems(post)]
+  const items = [...useQuoteItems(post), ...usePostItems(post, entry), ...useAuthorItems(post)]
   return <Menu {...frame} items={items} />
 }

@@ -2,6 +2,7 @@
 import { type ReactNode, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { isServer } from "../Platform.ts"
+import { withoutQuoteLink } from "../quotes/Quoted.ts"
 import { useWords } from "../words/Words.ts"
 import { directionOfHtml, withDirections } from "./Direction.ts"
 
@@ -19,16 +20,17 @@ const linesOf = (html: string): number =>
 export const PostText = ({ isWhole = false, post }: { readonly post: Post; readonly isWhole?: boolean }): ReactNode => {
   const words = useWords()
   const [isOpen, setOpen] = useState(isWhole || isServer)
-  const isLong = !isOpen && linesOf(post.content) > linesMax + 2
+  const html = withoutQuoteLink(post.content)
+  const isLong = !isOpen && linesOf(html) > linesMax + 2
   const language = post.language ?? undefined
-  if (post.content === "") return null
+  if (html === "") return null
   return (
     <>
       <div
         className={isLong ? "post-text folded" : "post-text"}
         lang={language}
-        dir={directionOfHtml(post.content)}
-        dangerouslySetInnerHTML={{ __html: withDirections(post.content) }}
+        dir={directionOfHtml(html)}
+        dangerouslySetInnerHTML={{ __html: withDirections(html) }}
       />
       {isLong && <button type="button" className="button-quiet" onClick={() => setOpen(true)}>{words.showMore}</button>}
     </>

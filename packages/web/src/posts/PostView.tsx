@@ -6,19 +6,35 @@ import { Avatar } from "../parts/Avatar.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { Time } from "../parts/Time.tsx"
 import { PollView } from "../polls/PollView.tsx"
+import { QuoteView } from "../quotes/QuoteView.tsx"
 import { useWords } from "../words/Words.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "./Addresses.ts"
 import { directionOf } from "./Direction.ts"
 import { PostActions } from "./PostActions.tsx"
 import { PostText } from "./PostText.tsx"
 
-export const Content = ({ isMain, post }: { readonly post: Post; readonly isMain: boolean }): ReactNode => {
+interface ContentProps {
+  readonly post: Post
+  readonly isMain: boolean
+  /** Whether it stands inside a post that quotes it. */
+  readonly isQuoted?: boolean
+}
+
+const renderQuoted = (post: Post): ReactNode => (
+  <>
+    <Byline post={post} />
+    <Content post={post} isMain={false} isQuoted />
+  </>
+)
+
+export const Content = ({ isMain, isQuoted, post }: ContentProps): ReactNode => {
   const words = useWords()
   const content = (
     <>
       <PostText post={post} isWhole={isMain} />
       <Pictures post={post} />
       <PollView post={post} />
+      <QuoteView post={post} render={isQuoted ? undefined : renderQuoted} />
     </>
   )
   const { spoilerText } = post
@@ -84,14 +100,15 @@ const ReplyNote = ({ post }: { readonly post: Post }): ReactNode => {
   )
 }
 
-/** Links to the people who liked the post, and to those who reposted it. */
+/** Links to the people who liked and reposted the post, and to its quotes. */
 const ReactionLinks = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
-  const { favouritesCount, reblogsCount } = post
-  return favouritesCount + reblogsCount > 0 && (
+  const { favouritesCount, quotesCount, reblogsCount } = post
+  return favouritesCount + reblogsCount + quotesCount > 0 && (
     <p className="post-reactions">
       {favouritesCount > 0 && <a href={`${pathOfPost(post)}/likes`}>{words.likedBy(favouritesCount)}</a>}
       {reblogsCount > 0 && <a href={`${pathOfPost(post)}/reposts`}>{words.repostedBy(reblogsCount)}</a>}
+      {quotesCount > 0 && <a href={`${pathOfPost(post)}/quotes`}>{words.quote.count(quotesCount)}</a>}
     </p>
   )
 }

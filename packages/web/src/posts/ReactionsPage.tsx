@@ -1,14 +1,16 @@
-/** Who liked a post, or who reposted it. */
+/** Who liked a post, who reposted it, or its quotes. */
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { postQuery } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
+import { QuoteList } from "../quotes/QuoteList.tsx"
 import type { PageProps } from "../Routes.ts"
 import { useWords } from "../words/Words.ts"
 import { nameOf, pathOfPost } from "./Addresses.ts"
@@ -28,14 +30,17 @@ const List = ({ kind, post }: { readonly post: Post; readonly kind: Reaction }):
   )
 }
 
-const makePage = (kind: Reaction) =>
+type Tab = Reaction | "quotes"
+
+const makePage = (kind: Tab) =>
   function ReactionsPage({ params }: PageProps): ReactNode {
     const words = useWords()
+    const me = useMe()
     const { data, error, refetch } = useQuery({ ...postQuery(useApi(), params["id"]!), staleTime: 0 })
     if (isMissing(error)) return <Missing />
     if (data === undefined) return error === null ? <Loading /> : <Failed onRetry={() => void refetch()} />
     const post = data.reblog ?? data
-    const tab = (name: Reaction, label: string): ReactNode => (
+    const tab = (name: Tab, label: string): ReactNode => (
       <a href={`${pathOfPost(post)}/${name}`} aria-current={name === kind ? "page" : undefined}>{label}</a>
     )
     const title = words.threads.postBy(nameOf(post.account))
@@ -45,11 +50,13 @@ const makePage = (kind: Reaction) =>
         <nav className="tabs" aria-label={title}>
           {tab("likes", words.likedBy(post.favouritesCount))}
           {tab("reposts", words.repostedBy(post.reblogsCount))}
+          {me !== undefined && tab("quotes", words.quote.count(post.quotesCount))}
         </nav>
-        <List post={post} kind={kind} />
+        {kind === "quotes" ? <QuoteList post={post} /> : <List post={post} kind={kind} />}
       </>
     )
   }
 
 export const likes = { default: makePage("likes") }
 export const reposts = { default: makePage("reposts") }
+export const quotes = { default: makePage("quotes") }

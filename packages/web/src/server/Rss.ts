@@ -1,5 +1,6 @@
 /** Writes RSS 2.0. Titles are plain text. The description of an item is HTML, so its texts are escaped twice. */
 import type { Post } from "../api/Api.ts"
+import { quotedIn, withoutQuoteLink } from "../quotes/Quoted.ts"
 import { escape } from "./Escape.ts"
 import { hasWarning, headlineOf, picturesLabel, shownPictures, titleOf } from "./Summary.ts"
 
@@ -37,10 +38,22 @@ const pollHtml = ({ poll, url }: Post): string =>
     ? `<ul>${poll.options.map(({ title }) => element("li", title)).join("")}</ul>${linkTo(url ?? "", "Open the poll")}`
     : ""
 
+const quotedMax = 300
+
+const quoteHtml = (post: Post): string => {
+  if (!post.quote) return ""
+  const quoted = quotedIn(post)
+  return quoted === undefined
+    ? element("p", "The quoted post is not available.")
+    : `<blockquote>${linkTo(quoted.url ?? "", titleOf(quoted.account))}${
+      element("p", headlineOf(quoted, quotedMax))
+    }</blockquote>`
+}
+
 const htmlOf = (post: Post, origin: string): string =>
   replyHtml(post, origin) + (hasWarning(post)
     ? `<p><strong>Content warning:</strong> ${escape(post.spoilerText)}</p>${linkTo(post.url ?? "", "Show the post")}`
-    : post.content + picturesHtml(post) + pollHtml(post))
+    : withoutQuoteLink(post.content) + picturesHtml(post) + pollHtml(post) + quoteHtml(post))
 
 const itemOf = (post: Post, origin: string): string =>
   [

@@ -11,7 +11,9 @@ import { updateProfile } from "../auth/Accounts.ts"
 export type OwnAccount = mastodon.v1.CredentialAccount
 
 /** masto's type lacks what newer servers accept. */
-export type OwnChange = mastodon.rest.v1.UpdateCredentialsParams & { readonly indexable?: boolean }
+export type OwnChange = mastodon.rest.v1.UpdateCredentialsParams & { readonly indexable?: boolean } | {
+  readonly source: Pick<OwnAccount["source"], "quotePolicy">
+}
 
 /** Forms read the account again when they open, since another client may have changed it. */
 export const useOwnAccount = (): UseQueryResult<OwnAccount> =>
@@ -48,5 +50,6 @@ export const useChangeOwn = (): (send: () => Promise<OwnAccount>) => Promise<voi
 export const useSaveOwn = (): (change: OwnChange) => Promise<void> => {
   const api = useApi()
   const changeOwn = useChangeOwn()
-  return (change) => changeOwn(() => api.v1.accounts.updateCredentials(change))
+  return (change) =>
+    changeOwn(() => api.v1.accounts.updateCredentials(change as mastodon.rest.v1.UpdateCredentialsParams))
 }

@@ -159,6 +159,20 @@ export const ar: Required<Words> = {
     many: "# إعادة نشر",
     other: "# إعادة نشر"
   }),
+  quote: {
+    count: counted("ar", {
+      zero: "لا اقتباسات",
+      one: "اقتباس واحد",
+      two: "اقتباسان",
+      few: "# اقتباسات",
+      many: "# اقتباسًا",
+      other: "# اقتباس"
+    }),
+    link: "المنشور المقتبس",
+    missing: "المنشور المقتبس غير متاح.",
+    revoked: "أزال الكاتب منشوره من هذا الاقتباس.",
+    muted: "اقتباس من شخص كتمته"
+  },
   noReplies: "لا توجد ردود بعد",
   earlierMissing: "حُذف منشور سابق، أو لا يمكنك رؤيته.",
   replyCount: counted("ar", { one: "رد واحد", two: "ردّان", few: "# ردود", many: "# ردًا", other: "# رد" }),

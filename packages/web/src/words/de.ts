@@ -110,6 +110,13 @@ export const de: Required<Words> = {
   replies: "Antworten",
   likedBy: counted("de", { other: "# Gefällt mir" }),
   repostedBy: counted("de", { other: "# Mal geteilt" }),
+  quote: {
+    count: counted("de", { one: "# Zitat", other: "# Zitate" }),
+    link: "Zitierter Beitrag",
+    missing: "Der zitierte Beitrag ist nicht verfügbar.",
+    revoked: "Der zitierte Beitrag wurde aus diesem Zitat zurückgezogen.",
+    muted: "Zitat einer stummgeschalteten Person"
+  },
   noReplies: "Noch keine Antworten",
   earlierMissing: "Ein früherer Beitrag wurde gelöscht oder ist für dich nicht sichtbar.",
   replyCount: counted("de", { one: "# Antwort", other: "# Antworten" }),

@@ -98,6 +98,13 @@ export const en = {
   replies: "Replies",
   likedBy: counted("en", { one: "# like", other: "# likes" }),
   repostedBy: counted("en", { one: "# repost", other: "# reposts" }),
+  quote: {
+    count: counted("en", { one: "# quote", other: "# quotes" }),
+    link: "Quoted post",
+    missing: "The quoted post isn’t available.",
+    revoked: "The author removed the quoted post from this quote.",
+    muted: "Quote of a person you muted"
+  },
   noReplies: "No replies yet",
   earlierMissing: "An earlier post was deleted or isn’t visible to you.",
   replyCount: counted("en", { one: "# reply", other: "# replies" }),

@@ -111,6 +111,13 @@ export const es: Required<Words> = {
   replies: "Respuestas",
   likedBy: counted("es", { many: "# de Me gusta", other: "# Me gusta" }),
   repostedBy: counted("es", { one: "Republicado # vez", many: "Republicado # de veces", other: "Republicado # veces" }),
+  quote: {
+    count: counted("es", { one: "# cita", many: "# de citas", other: "# citas" }),
+    link: "Publicación citada",
+    missing: "La publicación citada no está disponible.",
+    revoked: "Su autor retiró la publicación de esta cita.",
+    muted: "Cita de una persona que silenciaste"
+  },
   noReplies: "Aún no hay respuestas",
   earlierMissing: "Una publicación anterior se eliminó o no puedes verla.",
   replyCount: counted("es", { one: "# respuesta", other: "# respuestas" }),

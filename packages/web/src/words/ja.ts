@@ -104,6 +104,13 @@ export const ja: Required<Words> = {
   replies: "返信",
   likedBy: counted("ja", { other: "いいね#件" }),
   repostedBy: counted("ja", { other: "リポスト#件" }),
+  quote: {
+    count: counted("ja", { other: "引用#件" }),
+    link: "引用元の投稿",
+    missing: "引用元の投稿は表示できません。",
+    revoked: "引用元の投稿は投稿者によって取り下げられました。",
+    muted: "ミュート中のユーザーの投稿の引用"
+  },
   noReplies: "返信はまだありません",
   earlierMissing: "前の投稿は削除されたか、表示できません。",
   replyCount: counted("ja", { other: "#件の返信" }),

@@ -99,6 +99,13 @@ export const zh: Required<Words> = {
   replies: "回复",
   likedBy: counted("zh", { other: "# 个赞" }),
   repostedBy: counted("zh", { other: "# 次转发" }),
+  quote: {
+    count: counted("zh", { other: "# 次引用" }),
+    link: "被引用的帖子",
+    missing: "被引用的帖子无法查看。",
+    revoked: "作者已从这条引用中撤回帖子。",
+    muted: "引用了你已静音的人的帖子"
+  },
   noReplies: "还没有回复",
   earlierMissing: "之前的帖子已被删除，或对你不可见。",
   replyCount: counted("zh", { other: "# 条回复" }),

@@ -12,6 +12,7 @@ import { leave } from "../navigation/History.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { useNow } from "../parts/Time.tsx"
 import { nameOf } from "../posts/Addresses.ts"
+import { DraftQuote, PolicyChoice, useQuoteVisibility } from "../quotes/DraftQuote.tsx"
 import { randomKey } from "../RandomKey.ts"
 import { useWords, type Words } from "../words/Words.ts"
 import { LanguageChoice, TimeField, VisibilityChoice } from "./Choices.tsx"
@@ -77,7 +78,7 @@ export const Composer = (
   // The pictures of a published post count as gone.
   const mayBeGone = isRestored && !isPublished && !wasAttempted
   const pictures = usePictures({ draft, update, token: me.token, limits, mayBeGone })
-  const whole = withDefaults(draft, useDefaults(parent, isTargetGone))
+  const whole = useQuoteVisibility(withDefaults(draft, useDefaults(parent, isTargetGone)))
   const parts = partsOf(whole)
   const [currentId, setCurrent] = useState(parts.at(-1)!.id)
   const current = parts.find(({ id }) => id === currentId) ?? parts[0]!
@@ -176,6 +177,7 @@ export const Composer = (
             onRemove={parts.length > 1 ? () => remove(part, i) : undefined}
           >
             <PictureList {...pictures.listOf(part)} />
+            {i === 0 && <DraftQuote draft={draft} isPublished={isPublished} onChange={change} />}
           </PartFields>
         ))}
         {draft.scheduledAt !== undefined && (
@@ -191,7 +193,7 @@ export const Composer = (
             onChange={(visibility) => change({ visibility })}
           />
           <LanguageChoice value={whole.language!} onChange={(language) => change({ language })} />
-          {isInline && button}
+          {isInline ? button : <PolicyChoice draft={whole} onChange={change} />}
         </div>
         <Toolbar
           draft={draft}

@@ -1,14 +1,16 @@
-/** The post that a reply answers, in short. */
+/** The post that a draft answers or quotes, in short. */
 import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { directionOf, directionOfHtml, withDirections } from "../posts/Direction.ts"
+import { withoutQuoteLink } from "../quotes/Quoted.ts"
 import { useWords } from "../words/Words.ts"
 
 export const Parent = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
-  const { account, content, language, mediaAttachments, spoilerText } = post
+  const { account, language, mediaAttachments, spoilerText } = post
+  const content = withoutQuoteLink(post.content)
   return (
     <div className="parent">
       <Avatar account={account} />

@@ -45,6 +45,8 @@ const readBack = async (api: Api, post: Post): Promise<Draft | undefined> => {
 
 const after = (draft: Draft, post: Post): Draft => ({
   ...draft,
+  // Only the first post of a thread quotes.
+  quote: undefined,
   published: { count: (draft.published?.count ?? 0) + 1, last: post.id }
 })
 

@@ -83,6 +83,8 @@ interface ScheduledParams {
   readonly visibility: Visibility
   readonly language: string | null
   readonly inReplyToId: string | null
+  readonly quotedStatusId: string | null
+  readonly quoteApprovalPolicy: Draft["quotePolicy"]
   readonly poll: {
     readonly options: ReadonlyArray<string>
     readonly expiresIn: number
@@ -97,7 +99,8 @@ export const rescheduledQuery = (api: Api, id: string) =>
     queryKey: ["rescheduled", id],
     queryFn: async (): Promise<Draft> => {
       const { mediaAttachments, params, scheduledAt } = await api.v1.scheduledStatuses.$select(id).fetch()
-      const { language, poll, sensitive, spoilerText, text, visibility } = params as unknown as ScheduledParams
+      const { language, poll, quoteApprovalPolicy, quotedStatusId, sensitive, spoilerText, text, visibility } =
+        params as unknown as ScheduledParams
       return {
         text,
         warning: spoilerText === "" ? undefined : spoilerText,
@@ -105,6 +108,8 @@ export const rescheduledQuery = (api: Api, id: string) =>
         isSensitive: mediaAttachments.length === 0 ? undefined : sensitive,
         visibility,
         language: language ?? undefined,
+        quote: quotedStatusId ?? undefined,
+        quotePolicy: quoteApprovalPolicy,
         poll: poll === null
           ? undefined
           : { options: poll.options, seconds: poll.expiresIn, isMultiple: poll.multiple, hidesTotals: poll.hideTotals },

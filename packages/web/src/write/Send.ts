@@ -6,6 +6,7 @@ import type { QueryClient } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
 import type { Api, Post } from "../api/Api.ts"
 import { addNewest, addReply, changePost } from "../api/Cache.ts"
+import { showQuoted } from "../api/Freshness.ts"
 import { randomKey } from "../RandomKey.ts"
 import { addOwnPost } from "../timelines/CatchUp.ts"
 import type { Words } from "../words/Words.ts"
@@ -95,13 +96,15 @@ export const showPublished = (queries: QueryClient, post: Post, isAnswer = Boole
   addReply(queries, post)
   if (post.visibility === "direct") void queries.invalidateQueries({ queryKey: ["notifications", "conversations"] })
   countReply(queries, post, 1)
+  showQuoted(queries, post)
 }
 
 /** Deletes a post. It disappears from all lists when the server has confirmed it. */
 export const remove = async (api: Api, queries: QueryClient, post: Post): Promise<void> => {
-  await api.v1.statuses.$select(post.id).remove()
+  const deleted = await api.v1.statuses.$select(post.id).remove()
   changePost(queries, post.id, () => undefined)
   countReply(queries, post, -1)
+  showQuoted(queries, deleted)
 }
 
 /** Says what went wrong, and what to do. */

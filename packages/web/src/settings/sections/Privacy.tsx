@@ -3,6 +3,7 @@ import type { ReactNode } from "react"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
 import { Switch } from "../../parts/Switch.tsx"
+import { PolicyField } from "../../quotes/PolicyField.tsx"
 import { useWords } from "../../words/Words.ts"
 import { type OwnAccount, type OwnChange, useOwnAccount, useSaveOwn } from "../useOwnAccount.ts"
 
@@ -54,6 +55,7 @@ const Choices = ({ own }: { readonly own: OwnAccount }): ReactNode => {
             </label>
           ))}
         </fieldset>
+        <PolicyField value={source.quotePolicy} onChange={(quotePolicy) => set({ source: { quotePolicy } })} />
         <Switch
           label={texts.sensitive}
           hint={texts.sensitiveHint}

@@ -29,6 +29,8 @@ export const notified: Words["notified"] = {
     mention: (who) => `إشارة إليك من ${who}`,
     update: (who) => `تعديل من ${who} على منشور أعدت نشره`,
     status: (who) => `منشور جديد من ${who}`,
+    quote: (who) => `اقتباس من ${who} لمنشورك`,
+    quoted_update: (who) => `تعديل من ${who} على منشور اقتبسته`,
     poll: () => "انتهى استطلاع"
   },
   show: { all: "الكل", mentions: "إشارات", likes: "إعجابات", reposts: "إعادات نشر", follows: "متابعات" },

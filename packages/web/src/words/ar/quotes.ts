@@ -1,2 +1,15 @@
 /** Texts about quotes. */
-export const quotes = {}
+export const quotes = {
+  quote: "اقتباس",
+  remove: "إزالة المنشور المقتبس",
+  policy: "من يمكنه الاقتباس",
+  newPosts: "من يمكنه اقتباس المنشورات الجديدة",
+  thisPost: "يمكن اقتباس هذا المنشور من قِبل",
+  earlierStay: "تبقى الاقتباسات الموجودة. يمكنك إزالة منشورك من كل منها.",
+  revoke: "إزالة منشوري من هذا الاقتباس",
+  revokeQuestion: "هل تريد إزالة منشورك من هذا الاقتباس؟ لا يمكن التراجع عن ذلك.",
+  none: "لا اقتباسات بعد",
+  hidden: "الاقتباسات مخفية عنك",
+  policies: { public: "الجميع", followers: "متابعيّ", nobody: "أنا فقط" },
+  choices: { public: "الاقتباس للجميع", followers: "الاقتباس للمتابعين", nobody: "بلا اقتباس" }
+}

@@ -15,6 +15,8 @@ export const notified = {
     mention: (who: string) => `${who} hat dich erwähnt`,
     update: (who: string) => `${who} hat einen Beitrag bearbeitet, den du geteilt hast`,
     status: (who: string) => `${who} hat etwas gepostet`,
+    quote: (who: string) => `${who} hat deinen Beitrag zitiert`,
+    quoted_update: (who: string) => `${who} hat einen Beitrag bearbeitet, den du zitiert hast`,
     poll: () => "Eine Umfrage ist beendet"
   },
   show: { all: "Alle", mentions: "Erwähnt", likes: "Gefällt mir", reposts: "Geteilt", follows: "Follower" },

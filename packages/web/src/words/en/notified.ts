@@ -14,6 +14,8 @@ const what: Readonly<Record<Kind, (who: string, count: number) => string>> = {
   mention: (who) => `${who} mentioned you`,
   update: (who) => `${who} edited a post you reposted`,
   status: (who) => `${who} posted`,
+  quote: (who: string) => `${who} quoted your post`,
+  quoted_update: (who: string) => `${who} edited a post you quoted`,
   poll: () => "A poll has ended"
 }
 

@@ -1,2 +1,15 @@
 /** Texts about quotes. */
-export const quotes = {}
+export const quotes = {
+  quote: "Quote",
+  remove: "Remove the quoted post",
+  policy: "Who can quote",
+  newPosts: "Who can quote new posts",
+  thisPost: "This post can be quoted by",
+  earlierStay: "Quotes that exist already stay. You can remove your post from each of them.",
+  revoke: "Remove my post from this quote",
+  revokeQuestion: "Remove your post from this quote? This can’t be undone.",
+  none: "No quotes yet",
+  hidden: "The quotes are hidden from you",
+  policies: { public: "Anyone", followers: "My followers", nobody: "Only me" },
+  choices: { public: "Anyone can quote", followers: "Followers can quote", nobody: "No quotes" }
+}

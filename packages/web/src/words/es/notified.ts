@@ -15,6 +15,8 @@ export const notified = {
     mention: (who: string) => `${who} te mencionó`,
     update: (who: string) => `${who} editó una publicación que republicaste`,
     status: (who: string) => `${who} publicó algo`,
+    quote: (who: string) => `${who} citó tu publicación`,
+    quoted_update: (who: string) => `${who} editó una publicación que citaste`,
     poll: () => "Terminó una encuesta"
   },
   show: { all: "Todo", mentions: "Menciones", likes: "Me gusta", reposts: "Republicado", follows: "Seguidores" },

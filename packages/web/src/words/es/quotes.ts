@@ -1,2 +1,15 @@
 /** Texts about quotes. */
-export const quotes = {}
+export const quotes = {
+  quote: "Citar",
+  remove: "Quitar la publicación citada",
+  policy: "Quién puede citar",
+  newPosts: "Quién puede citar las publicaciones nuevas",
+  thisPost: "Pueden citar esta publicación",
+  earlierStay: "Las citas que ya existen se mantienen. Puedes retirar tu publicación de cada una.",
+  revoke: "Retirar mi publicación de esta cita",
+  revokeQuestion: "¿Retirar tu publicación de esta cita? No se puede deshacer.",
+  none: "Aún no hay citas",
+  hidden: "Las citas están ocultas para ti",
+  policies: { public: "Cualquiera", followers: "Mis seguidores", nobody: "Solo yo" },
+  choices: { public: "Cualquiera puede citar", followers: "Seguidores pueden citar", nobody: "Sin citas" }
+}

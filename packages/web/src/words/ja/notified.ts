@@ -16,6 +16,8 @@ export const notified: Words["notified"] = {
     mention: (who) => `${who}があなたをメンションしました`,
     update: (who) => `${who}があなたのリポストした投稿を編集しました`,
     status: (who) => `${who}が投稿しました`,
+    quote: (who) => `${who}があなたの投稿を引用しました`,
+    quoted_update: (who) => `${who}があなたの引用した投稿を編集しました`,
     poll: () => "アンケートが終了しました"
   },
   show: { all: "すべて", mentions: "メンション", likes: "いいね", reposts: "リポスト", follows: "フォロー" },

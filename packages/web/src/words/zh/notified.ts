@@ -15,6 +15,8 @@ export const notified: Words["notified"] = {
     mention: (who) => `${who} 提到了你`,
     update: (who) => `${who} 编辑了你转发过的帖子`,
     status: (who) => `${who} 发布了新帖子`,
+    quote: (who) => `${who} 引用了你的帖子`,
+    quoted_update: (who) => `${who} 编辑了你引用过的帖子`,
     poll: () => "投票已结束"
   },
   show: { all: "全部", mentions: "提及", likes: "赞", reposts: "转发", follows: "关注" },

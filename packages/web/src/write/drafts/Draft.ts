@@ -1,6 +1,7 @@
 /** What somebody is writing, and how it is sent to the API. */
 import type { mastodon } from "masto"
 import type { Post } from "../../api/Api.ts"
+import { policyOf, quotedIdIn, type QuotePolicy } from "../../quotes/Quoted.ts"
 
 export type Visibility = mastodon.v1.StatusVisibility
 
@@ -46,6 +47,9 @@ export interface Draft extends Part {
   /** Undefined until the author chooses one. The defaults apply until then. */
   readonly visibility?: Visibility | undefined
   readonly language?: string | undefined
+  readonly quotePolicy?: QuotePolicy | undefined
+  /** The id of the post that the first post quotes. */
+  readonly quote?: string | undefined
   /** Local time, as in a `datetime-local` field. */
   readonly scheduledAt?: string | undefined
 }
@@ -112,6 +116,8 @@ export const draftOf = (post: Post, text: string): Draft => ({
   visibility: post.visibility,
   recipients: post.visibility === "direct" ? post.mentions.map(({ id }) => id) : undefined,
   language: post.language ?? undefined,
+  quote: quotedIdIn(post),
+  quotePolicy: policyOf(post),
   poll: post.poll ? pollOf(post.poll) : undefined
 })
 
@@ -122,7 +128,7 @@ export const writtenOptions = ({ options }: DraftPoll): ReadonlyArray<string> =>
 
 /** Returns the fields that new and edited posts share. */
 export const fieldsOf = (
-  { isSensitive, language, pictures, poll, recipients = [], text, visibility, warning = "" }: Draft,
+  { isSensitive, language, pictures, poll, quote, quotePolicy, recipients = [], text, visibility, warning = "" }: Draft,
   now: number
 ) => ({
   status: text,
@@ -131,6 +137,8 @@ export const fieldsOf = (
   ...(visibility === undefined ? {} : { visibility }),
   ...(visibility === "direct" ? { allowedMentions: recipients } : {}),
   ...(language === undefined ? {} : { language }),
+  ...(quote === undefined ? {} : { quotedStatusId: quote }),
+  ...(quotePolicy === undefined ? {} : { quoteApprovalPolicy: quotePolicy }),
   ...(pictures.length === 0 ? {} : { mediaIds: pictures.map(({ id }) => id) }),
   ...(poll === undefined
     ? {}

@@ -1,0 +1,78 @@
+/** The items of a post's menu that concern quotes. */
+import { useQueryClient } from "@tanstack/react-query"
+import type { ReactNode, SubmitEvent } from "react"
+import type { Api, Post } from "../api/Api.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { changePost } from "../api/Cache.ts"
+import { useMe } from "../auth/Accounts.ts"
+import { ask } from "../parts/Ask.tsx"
+import { openDialog } from "../parts/Dialogs.tsx"
+import type { MenuItem } from "../parts/MenuButton.tsx"
+import { say } from "../parts/Messages.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { quotes } from "../words/en/quotes.ts"
+import { useWords } from "../words/Words.ts"
+import { PolicyField } from "./PolicyField.tsx"
+import { policyOf, quotedIn, type QuotePolicy } from "./Quoted.ts"
+
+/** Routes that the types of the client lack. */
+interface QuoteRoutes {
+  readonly interactionPolicy: { readonly update: (change: { quoteApprovalPolicy: QuotePolicy }) => Promise<Post> }
+  readonly quotes: { readonly $select: (id: string) => { readonly revoke: () => Promise<Post> } }
+}
+
+const routesOf = (api: Api, { id }: Post): QuoteRoutes => api.v1.statuses.$select(id) as unknown as QuoteRoutes
+
+const PolicyForm = ({ onClose, post }: { readonly post: Post; readonly onClose: () => void }): ReactNode => {
+  const api = useApi()
+  const queries = useQueryClient()
+  const words = useWords()
+  const texts = useTexts("quotes", quotes)
+  const save = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    const quoteApprovalPolicy = new FormData(event.currentTarget).get("quote-policy") as QuotePolicy
+    routesOf(api, post).interactionPolicy.update({ quoteApprovalPolicy }).then(({ quoteApproval }) => {
+      changePost(queries, post.id, (current) => ({ ...current, quoteApproval }), true)
+      say(words.saved)
+    }, () => say(words.notDone))
+    onClose()
+  }
+  return (
+    <form className="dialog-body" onSubmit={save}>
+      <PolicyField legend={texts.thisPost} value={policyOf(post)} />
+      <p className="quiet">{texts.earlierStay}</p>
+      <p className="form-actions">
+        <button className="button button-main">{words.save}</button>
+        <button type="button" className="button" onClick={onClose}>{words.cancel}</button>
+      </p>
+    </form>
+  )
+}
+
+export const useQuoteItems = (post: Post): ReadonlyArray<MenuItem> => {
+  const api = useApi()
+  const queries = useQueryClient()
+  const words = useWords()
+  const texts = useTexts("quotes", quotes)
+  const me = useMe()?.id
+  const quoted = quotedIn(post)
+  const revoke = async (from: Post): Promise<void> => {
+    await routesOf(api, from).quotes.$select(post.id).revoke()
+    changePost(queries, post.id, (current) => ({ ...current, quote: { state: "revoked" } }), true)
+    for (const kind of ["one", "quotes"]) void queries.invalidateQueries({ queryKey: ["posts", kind, from.id] })
+  }
+  const items: Array<MenuItem> = []
+  if (post.quoteApproval?.currentUser === "automatic") {
+    items.push({ id: "quote", icon: "quotes", label: texts.quote, href: `/write?quote=${post.id}` })
+  }
+  if (post.account.id === me && (post.visibility === "public" || post.visibility === "unlisted")) {
+    const run = () => openDialog(texts.policy, (close) => <PolicyForm post={post} onClose={close} />)
+    items.push({ id: "quote-policy", icon: "lock", label: texts.policy, run })
+  }
+  if (quoted !== undefined && quoted.account.id === me && post.account.id !== me) {
+    const question = { text: texts.revokeQuestion, yes: texts.revoke, no: words.cancel }
+    const run = () => ask(question, () => void revoke(quoted).catch(() => say(words.notDone)))
+    items.push({ id: "revoke-quote", icon: "minus", label: texts.revoke, isDangerous: true, run })
+  }
+  return items
+}

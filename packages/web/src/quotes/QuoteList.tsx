@@ -1,0 +1,31 @@
+/** The posts that quote a post. */
+import { useInfiniteQuery } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import type { Post } from "../api/Api.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { type Cursor, readPage } from "../api/Pages.ts"
+import { PagedList } from "../parts/LongList.tsx"
+import { Empty } from "../parts/States.tsx"
+import { PostView } from "../posts/PostView.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { quotes } from "../words/en/quotes.ts"
+
+type ReadPosts = Parameters<typeof readPage<Post>>[0]
+
+export const QuoteList = ({ post: { id, quotesCount } }: { readonly post: Post }): ReactNode => {
+  const texts = useTexts("quotes", quotes)
+  // The types of the client lack the parameters for pages.
+  const list = useApi().v1.statuses.$select(id).quotes.list.$raw as unknown as ReadPosts
+  const query = useInfiniteQuery({
+    queryKey: ["posts", "quotes", id],
+    queryFn: ({ pageParam }) => readPage(list, pageParam),
+    initialPageParam: undefined as Cursor | undefined,
+    getNextPageParam: (page) => page.next,
+    staleTime: 0
+  })
+  return (
+    <PagedList query={query} empty={<Empty title={quotesCount > 0 ? texts.hidden : texts.none} />}>
+      {(quote) => <PostView key={quote.id} post={quote} />}
+    </PagedList>
+  )
+}

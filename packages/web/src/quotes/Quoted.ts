@@ -1,0 +1,20 @@
+/** What a post says about quotes. */
+import type { mastodon } from "masto"
+import type { Post } from "../api/Api.ts"
+
+export type QuotePolicy = mastodon.rest.v1.QuoteApprovalPolicy
+
+/** The quoted post. Undefined if the viewer does not get it, and inside another quote. */
+export const quotedIn = ({ quote }: Pick<Post, "quote">): Post | undefined =>
+  quote && "quotedStatus" in quote ? quote.quotedStatus ?? undefined : undefined
+
+export const quotedIdIn = ({ quote }: Post): string | undefined =>
+  quote && "quotedStatusId" in quote ? quote.quotedStatusId ?? undefined : quotedIn({ quote: quote ?? null })?.id
+
+/** Copies that a browser kept from an earlier version have no `quoteApproval`. */
+export const policyOf = ({ quoteApproval }: Partial<Post>): QuotePolicy | undefined =>
+  quoteApproval ? quoteApproval.automatic.find((one) => one === "public" || one === "followers") ?? "nobody" : undefined
+
+/** Removes the link that the server puts before a quote's text, for apps that do not know quotes. */
+export const withoutQuoteLink = (html: string): string =>
+  html.startsWith('<p class="quote-inline">') ? html.slice(html.indexOf("</p>") + "</p>".length) : html
