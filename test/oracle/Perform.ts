@@ -1,6 +1,8 @@
 /** Performs one planned operation on an actor, then on the oracle. Then checks what the person must see at once. */
 import type { PostId } from "@rookery/domain/ids/Ids"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import type { PostDraft } from "@rookery/domain/posts/Post"
+import { storedPolicy } from "@rookery/domain/quotes/Quotes"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as Oracle from "@rookery/testkit/Oracle"
@@ -19,6 +21,17 @@ export const textOf = (
 ): string =>
   [`post ${post}`, ...(tag === null ? [] : [`#${tag}`]), ...(mentioned === null ? [] : [`@${people[mentioned]!.name}`])]
     .join(" ")
+
+/** Adds the planned quote and policy to a draft. */
+export const withQuote = (
+  draft: PostDraft,
+  { quotePolicy, visibility }: Of<"Publish">,
+  quoteOf: PostId | null
+): PostDraft =>
+  PartsBlob.attach(
+    draft,
+    PartsBlob.ofJson({ quote: quoteOf?.toString() ?? null, quotePolicy: storedPolicy(quotePolicy, visibility) })
+  )
 
 const draftOf = (
   operation: Of<"Publish">,
@@ -40,11 +53,11 @@ const draftOf = (
 const postOf = (scenario: Scenario, post: number | null): PostId | null | undefined =>
   post === null ? null : scenario.posts[post]
 
-/** Whether a reply or repost is allowed depends on the relation between the two people. */
+/** Whether a reply, repost or quote is allowed depends on the relation between the two people. */
 const publish = (scenario: Scenario, operation: Of<"Publish">) =>
   Effect.suspend(() => {
     const by = scenario.people[operation.by]!
-    const about = authorOf(scenario, operation.replyTo ?? operation.repostOf)
+    const about = authorOf(scenario, operation.replyTo ?? operation.repostOf ?? operation.quoteOf)
     return about === undefined || about === by.id
       ? publishNow(scenario, operation)
       : withPair(scenario, by.id, about, publishNow(scenario, operation))
@@ -60,12 +73,21 @@ const publishNow = (scenario: Scenario, operation: Of<"Publish">) =>
     const by = scenario.people[operation.by]!
     const replyTo = postOf(scenario, operation.replyTo)
     const repostOf = postOf(scenario, operation.repostOf)
-    if (replyTo === undefined || repostOf === undefined) return
+    const quoteOf = postOf(scenario, operation.quoteOf)
+    if (replyTo === undefined || repostOf === undefined || quoteOf === undefined) return
+    const isForbidden = isQuoteForbidden(scenario, operation)
     const key = `${scenario.run}:${operation.post}`
-    const draft = draftOf(operation, repostOf === null ? textOf(operation, scenario.people) : "", replyTo, repostOf)
+    const draft = withQuote(
+      draftOf(operation, repostOf === null ? textOf(operation, scenario.people) : "", replyTo, repostOf),
+      operation,
+      quoteOf
+    )
     const post = yield* scenario.client.publish(by.id, key, draft)
+    if (isForbidden) yield* violated("people quote only what they may", { by: by.id, quoteOf })
     // If the repost already exists, the actor returns the existing one.
-    if (!scenario.oracle.posts.has(post.id)) Oracle.publish(scenario.oracle, { ...post, repostOf, replyTo })
+    if (!scenario.oracle.posts.has(post.id)) {
+      Oracle.publish(scenario.oracle, { ...post, repostOf, replyTo, quoteOf, quotePolicy: operation.quotePolicy })
+    }
     scenario.posts[operation.post] = post.id
     if (operation.again) {
       const repeated = yield* scenario.client.publish(by.id, key, draft)
@@ -85,15 +107,26 @@ const publishNow = (scenario: Scenario, operation: Of<"Publish">) =>
     }
   }).pipe(
     Effect.catchTag("NotFound", (error) => {
-      const missing = [operation.replyTo, operation.repostOf].some((about) =>
+      const missing = [operation.replyTo, operation.repostOf, operation.quoteOf].some((about) =>
         about !== null && isBeingDeleted(scenario, scenario.posts[about])
       )
       const about = authorOf(scenario, operation.replyTo ?? operation.repostOf)
       const isBarred = about !== undefined &&
         Oracle.isBlocked(scenario.oracle, scenario.people[operation.by]!.id, about)
-      return missing || isBarred ? Effect.void : Effect.fail(error)
+      return missing || isBarred || isQuoteForbidden(scenario, operation) ? Effect.void : Effect.fail(error)
     })
   )
+
+const isQuoteForbidden = ({ oracle, people, posts }: Scenario, { by, quoteOf }: Of<"Publish">): boolean =>
+  quoteOf !== null && !Oracle.mayQuote(oracle, people[by]!.id, oracle.posts.get(posts[quoteOf]!)!)
+
+const revoke = (scenario: Scenario, operation: Of<"Revoke">) =>
+  Effect.gen(function*() {
+    const id = scenario.posts[operation.post]
+    if (id === undefined) return
+    if (yield* scenario.client.revoke(scenario.posts[operation.quoted]!, id)) Oracle.revoke(scenario.oracle, id)
+    else if (!isBeingDeleted(scenario, id)) yield* violated("a quote can be revoked", { id })
+  })
 
 /** True if the post or its original is being deleted. */
 const isBeingDeleted = (scenario: Scenario, id: bigint | undefined): boolean => {
@@ -264,6 +297,8 @@ export const perform = (scenario: Scenario, operation: Operation) => {
       return remove(scenario, operation)
     case "Edit":
       return edit(scenario, operation)
+    case "Revoke":
+      return revoke(scenario, operation)
     case "Like":
       return like(scenario, operation)
     case "Override":

@@ -3,10 +3,13 @@
  * answer, so a seed always gives the same run, whatever the timing.
  */
 import type { Visibility } from "@rookery/domain/posts/Post"
+import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
 import type { Override } from "@rookery/domain/timelines/FanoutMode"
 import * as Seeded from "@rookery/testkit/Seeded"
 
-/** `by`, `followee` and `other` are numbers of people. `post`, `replyTo` and `repostOf` are numbers of posts. */
+/**
+ * `by`, `followee` and `other` are numbers of people. `post`, `replyTo`, `repostOf` and `quoteOf` are numbers of posts.
+ */
 export type Operation =
   | {
     readonly _tag: "Publish"
@@ -15,6 +18,8 @@ export type Operation =
     readonly visibility: Visibility
     readonly replyTo: number | null
     readonly repostOf: number | null
+    readonly quoteOf: number | null
+    readonly quotePolicy: QuotePolicy
     /** The text ends with this hashtag. */
     readonly tag: string | null
     /** The person whom the text mentions. */
@@ -35,6 +40,8 @@ export type Operation =
     readonly listed: boolean
   }
   | { readonly _tag: "Delete"; readonly by: number; readonly post: number }
+  /** `post` quotes `quoted`, which is by this person. */
+  | { readonly _tag: "Revoke"; readonly by: number; readonly post: number; readonly quoted: number }
   | { readonly _tag: "Edit"; readonly by: number; readonly post: number; readonly text: string }
   | { readonly _tag: "Like"; readonly by: number; readonly post: number; readonly liked: boolean }
   | { readonly _tag: "Override"; readonly by: number; readonly override: Override }
@@ -53,6 +60,7 @@ interface PlannedPost {
   readonly author: number
   readonly visibility: Visibility
   readonly repostOf: number | null
+  readonly quoteOf: number | null
   deleted: boolean
 }
 
@@ -109,13 +117,16 @@ const someTag = ({ random, tags }: Plan): string | null => random.chance(0.25) ?
 
 const publish = (plan: Plan, by: number, before: number): Operation => {
   const { random } = plan
-  const how = random.weighted({ plain: 6, reply: 2, repost: 2 })
-  const about = how === "plain" ? null : livingPost(plan, before, isOpen)
+  const how = random.weighted({ plain: 6, reply: 2, repost: 2, quote: 2 })
+  // People also try to quote what they must not.
+  const fits = how === "quote" ? (post: PlannedPost) => post.repostOf === null : isOpen
+  const about = how === "plain" ? null : livingPost(plan, before, fits)
+  const quoteOf = how === "quote" ? about : null
   const repostOf = how === "repost" ? about : null
   const visibility: Visibility = repostOf === null
     ? random.weighted(visibilityWeights)
     : random.weighted({ public: 4, private: 1 })
-  const post = plan.posts.push({ author: by, visibility, repostOf, deleted: false }) - 1
+  const post = plan.posts.push({ author: by, visibility, repostOf, quoteOf, deleted: false }) - 1
   const mentioned = random.chance(0.15) ? random.int(plan.people) : null
   return {
     _tag: "Publish",
@@ -124,6 +135,8 @@ const publish = (plan: Plan, by: number, before: number): Operation => {
     visibility,
     replyTo: how === "reply" ? about : null,
     repostOf,
+    quoteOf,
+    quotePolicy: random.weighted({ public: 6, followers: 2, nobody: 1 }),
     tag: someTag(plan),
     mentioned,
     again: random.chance(0.1)
@@ -164,6 +177,11 @@ const edit = (plan: Plan, by: number, before: number): Operation => {
   if (post === null) return publish(plan, by, before)
   const tag = someTag(plan)
   return { _tag: "Edit", by, post, text: `edited ${plan.random.int(1_000_000)}${tag === null ? "" : ` #${tag}`}` }
+}
+
+const revoke = (plan: Plan, by: number, before: number): Operation => {
+  const post = livingPost(plan, before, ({ quoteOf }) => quoteOf !== null && plan.posts[quoteOf]!.author === by)
+  return post === null ? read(plan, by) : { _tag: "Revoke", by, post, quoted: plan.posts[post]!.quoteOf! }
 }
 
 const like = (plan: Plan, by: number, before: number): Operation => {
@@ -234,6 +252,7 @@ const weights = {
   list: 2,
   remove: 2,
   edit: 1,
+  revoke: 2,
   like: 3,
   override: 0.5,
   read: 8
@@ -257,6 +276,8 @@ const operation = (plan: Plan, by: number, before: number): Operation => {
       return remove(plan, by, before)
     case "edit":
       return edit(plan, by, before)
+    case "revoke":
+      return revoke(plan, by, before)
     case "like":
       return like(plan, by, before)
     case "override":

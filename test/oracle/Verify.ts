@@ -152,6 +152,44 @@ const counters = (scenario: Scenario) =>
     }
   })
 
+interface Status {
+  readonly id: string
+  readonly quotes_count: number
+  readonly quote_approval: { readonly current_user: string }
+  readonly quote: { readonly state: string; readonly quoted_status: { readonly content: string } | null } | null
+}
+
+/**
+ * Checks what the reader gets of the newest posts: their quoted posts, their counts, and whether they can quote them.
+ */
+const quotes = ({ client, oracle }: Scenario, reader: TestPerson) =>
+  Effect.gen(function*() {
+    const posts = [...oracle.posts.values()].filter((post) => post.repostOf === null).slice(-100)
+    const statuses: ReadonlyArray<Status> = JSON.parse(yield* client.statuses(reader, posts.map(({ id }) => id)))
+    // A text is the words before its hashtag or mention, whose HTML differs.
+    const wordsOf = (text: string | undefined) => text && /(?:post|edited) [0-9]+/.exec(text)?.[0]
+    const actual = statuses.map(({ id, quote, quote_approval, quotes_count }) =>
+      [
+        id,
+        quotes_count,
+        quote_approval.current_user === "automatic",
+        quote?.state,
+        wordsOf(quote?.quoted_status?.content)
+      ].join()
+    )
+    const expected = posts.filter((post) => Oracle.maySee(oracle, reader.id, post)).map((post) => {
+      const quote = Oracle.quoteFor(oracle, reader.id, post)
+      const mayQuote = Oracle.mayQuote(oracle, reader.id, post)
+      return [post.id, Oracle.quoteCount(oracle, post.id), mayQuote, quote?.state, wordsOf(quote?.text)].join()
+    })
+    if (same(expected, actual)) return
+    yield* violated("quotes equal the oracle's", {
+      reader: reader.id,
+      expected: expected.filter((one) => !actual.includes(one)),
+      actual: actual.filter((one) => !expected.includes(one))
+    })
+  })
+
 /** Returns the modes that an author may have now. Temporary modes during a change are not allowed. */
 const modesOf = (scenario: Scenario, author: TestPerson): ReadonlyArray<Mode> => {
   const override = scenario.overrides.get(author.id) ?? "auto"
@@ -185,6 +223,7 @@ export const verify = (scenario: Scenario, random: Seeded) =>
         yield* walk(scenario, person, own)
         yield* skeletonIsClean(scenario, person)
         yield* pages(scenario, person, own)
+        yield* quotes(scenario, person)
         yield* authorTimelines(scenario, person, own)
         for (const list of [person.list, person.exclusiveList]) yield* listTimeline(scenario, person, list, own)
       }), { concurrency: 4, discard: true })

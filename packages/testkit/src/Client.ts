@@ -17,6 +17,7 @@ import { UserTimeline } from "@rookery/protocol/UserTimeline"
 import { FollowedTagStore } from "@rookery/store/hashtags/FollowedTagStore"
 import { ListStore } from "@rookery/store/lists/ListStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
+import { QuoteStore } from "@rookery/store/quotes/QuoteStore"
 import { Cause, Data, Effect, Schedule } from "effect"
 import * as HomeReader from "./HomeReader.ts"
 
@@ -81,6 +82,7 @@ export const make = Effect.fnUntraced(function*(options: Options) {
   const posts = yield* PostStore
   const followedTags = yield* FollowedTagStore
   const lists = yield* ListStore
+  const quotes = yield* QuoteStore
   const author = yield* Author.client
   const userTimeline = yield* UserTimeline.client
   const timelineShard = yield* TimelineShard.client
@@ -224,13 +226,16 @@ export const make = Effect.fnUntraced(function*(options: Options) {
     publish,
     remove,
     retries,
+    revoke: (quoted: PostId, quoting: PostId) =>
+      withRetries(`revocation of ${quoting}`, quotes.revoke(quoted, quoting)),
     setBlock,
     setFollow,
     setLike,
     setListed,
     setMute,
     setOverride,
-    skeleton
+    skeleton,
+    statuses: (viewer: Person, ids: ReadonlyArray<bigint>) => withRetries("statuses", reader.statuses(viewer, ids))
   }
 })
 

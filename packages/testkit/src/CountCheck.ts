@@ -28,6 +28,12 @@ const all = [
     "SELECT count(*) FROM posts q WHERE q.reply_to = c.post_id AND q.deleted_at IS NULL AND q.visibility <= 1"
   ),
   ofPosts("bookmarks", "SELECT count(*) FROM bookmarks b WHERE b.post_id = c.post_id"),
+  `SELECT 'post quotes', coalesce(c.post_id, q.id)::text, coalesce(c.quotes, 0), coalesce(q.quotes, 0)::integer
+   FROM quote_counts c FULL JOIN (
+     SELECT (parts ->> 'quote')::bigint AS id, count(*) AS quotes FROM posts p
+     WHERE parts ->> 'quote' IS NOT NULL AND deleted_at IS NULL AND visibility <= 1
+       AND NOT EXISTS (SELECT FROM quotes r WHERE r.post_id = p.id AND r.revoked) GROUP BY 1
+   ) q ON q.id = c.post_id`,
   ofAuthors("followers", "SELECT count(*) FROM follows f WHERE f.followee = a.account AND f.active"),
   ofAuthors(
     "statuses",

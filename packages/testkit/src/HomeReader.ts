@@ -29,6 +29,8 @@ const limits = { ...defaultLimits, postMillis: 0, accountMillis: 0, missingMilli
 export interface HomeReader<E> {
   readonly home: (reader: Person, query: PageQuery) => Effect.Effect<ReadonlyArray<Post>, E | StoreError>
   readonly list: (owner: Person, list: bigint, query: PageQuery) => Effect.Effect<ReadonlyArray<Post>, StoreError>
+  /** Returns the JSON array of the statuses among `ids` that the person may open. */
+  readonly statuses: (viewer: Person, ids: ReadonlyArray<bigint>) => Effect.Effect<string, StoreError>
 }
 
 /** `skeleton` reads the ids of a page from the actors. */
@@ -57,13 +59,14 @@ export const make = <E>(skeleton: (reader: Person, query: PageQuery) => Effect.E
     }
 
     /** Loads that started before a read may lack the person's last change. */
+    const clear = Effect.sync(() => {
+      blocksAndMutes.clear()
+      hydration.clear()
+      listFeeds.clear()
+    })
+
     const withoutCaches = <F>(read: Effect.Effect<Reader.Page, F>) =>
-      Effect.suspend(() => {
-        blocksAndMutes.clear()
-        hydration.clear()
-        listFeeds.clear()
-        return Effect.map(read, ({ items }) => items.map(({ rendered }) => rendered.post))
-      })
+      Effect.map(Effect.andThen(clear, read), ({ items }) => items.map(({ rendered }) => rendered.post))
 
     const readList = (me: Person, list: bigint, query: PageQuery) =>
       Effect.flatMap(
@@ -74,7 +77,12 @@ export const make = <E>(skeleton: (reader: Person, query: PageQuery) => Effect.E
     const made: HomeReader<E> = {
       home: (me, query) =>
         withoutCaches(reader.readPage({ viewer: accountOf(me), context: "home", skeleton: idsOf(me) }, query)),
-      list: (me, list, query) => withoutCaches(readList(me, list, query))
+      list: (me, list, query) => withoutCaches(readList(me, list, query)),
+      statuses: (me, ids) =>
+        Effect.andThen(clear, reader.visible(accountOf(me), ids, "named")).pipe(
+          Effect.flatMap((items) => reader.present(accountOf(me), items)),
+          Effect.map(String)
+        )
     }
     return made
   })

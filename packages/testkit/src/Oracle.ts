@@ -5,6 +5,7 @@
  */
 import type { RepliesPolicy } from "@rookery/domain/lists/Lists"
 import { isVisibleToAnyone, reachesFollowers, type Visibility } from "@rookery/domain/posts/Post"
+import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 
@@ -14,6 +15,11 @@ export interface OraclePost {
   readonly visibility: Visibility
   readonly replyTo: bigint | null
   readonly repostOf: bigint | null
+  readonly quoteOf?: bigint | null
+  /** As the author asked for it. Public if it is missing. */
+  readonly quotePolicy?: QuotePolicy
+  /** Whether the author of the quoted post has detached it. */
+  revoked?: boolean
   text: string
   deleted: boolean
 }
@@ -294,6 +300,42 @@ export const postCounts = (oracle: Oracle, id: bigint): PostCounts => ({
   reposts: countPosts(oracle, (post) => post.repostOf === id),
   replies: countPosts(oracle, (post) => post.replyTo === id)
 })
+
+export const revoke = (oracle: Oracle, id: bigint): void => {
+  oracle.posts.get(id)!.revoked = true
+}
+
+export const quoteCount = (oracle: Oracle, id: bigint): number =>
+  countPosts(oracle, (post) => post.quoteOf === id && post.revoked !== true)
+
+/** Whether the reader may open a post that is no repost. */
+export const maySee = (oracle: Oracle, reader: bigint, post: OraclePost): boolean => {
+  if (post.deleted || isBlocked(oracle, reader, post.author)) return false
+  return post.author === reader || isVisibleToAnyone(post.visibility) || mentionedIn(oracle, post).includes(reader) ||
+    (post.visibility === "private" && oracle.follows.get(reader)!.has(post.author))
+}
+
+export const mayQuote = (oracle: Oracle, reader: bigint, post: OraclePost): boolean => {
+  if (!maySee(oracle, reader, post) || post.visibility === "direct") return false
+  if (post.author === reader) return true
+  if (post.visibility === "private" || post.quotePolicy === "nobody") return false
+  return post.quotePolicy !== "followers" || oracle.follows.get(reader)!.has(post.author)
+}
+
+/** What the reader gets of the post that `post` quotes: its state, and its text if they may see it. */
+export const quoteFor = (
+  oracle: Oracle,
+  reader: bigint,
+  post: OraclePost
+): { readonly state: string; readonly text?: string } | undefined => {
+  const quoted = oracle.posts.get(post.quoteOf ?? 0n)
+  if (quoted === undefined) return undefined
+  if (post.revoked === true) return { state: "revoked" }
+  if (quoted.deleted) return { state: "deleted" }
+  if (oracle.blocks.get(reader)!.has(quoted.author)) return { state: "blocked_account" }
+  if (!maySee(oracle, reader, quoted)) return { state: "unauthorized" }
+  return { state: oracle.mutes.get(reader)!.has(quoted.author) ? "muted_account" : "accepted", text: quoted.text }
+}
 
 export const accountCounts = (oracle: Oracle, account: bigint): AccountCounts => ({
   followers: [...oracle.follows.values()].filter((followees) => followees.has(account)).length,

@@ -13,7 +13,7 @@ import * as Oracle from "@rookery/testkit/Oracle"
 import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { newest } from "../../oracle/Perform.ts"
+import { newest, withQuote } from "../../oracle/Perform.ts"
 import type { Operation } from "../../oracle/Plan.ts"
 import { violated } from "../../oracle/Scenario.ts"
 import type { Datacenter, Deployment } from "./Deployment.ts"
@@ -103,10 +103,11 @@ const isKnown = (datacenter: Datacenter, id: AccountId) =>
 const idOf = (scenario: Scenario, post: number | null): PostId | null | undefined =>
   post === null ? null : scenario.posts[post]
 
-const publish = (scenario: Scenario, { by, post: number, replyTo, repostOf, visibility }: Of<"Publish">) =>
+const publish = (scenario: Scenario, operation: Of<"Publish">) =>
   Effect.gen(function*() {
+    const { by, post: number, quoteOf, replyTo, repostOf, visibility } = operation
     const { datacenter, id: author } = scenario.people[by]!
-    const about = [idOf(scenario, replyTo), idOf(scenario, repostOf)] as const
+    const about = [idOf(scenario, replyTo), idOf(scenario, repostOf), idOf(scenario, quoteOf)] as const
     if (about.includes(undefined)) return
     if (!(yield* areHere(datacenter, about.filter((id): id is PostId => typeof id === "bigint")))) return
     const draft = {
@@ -116,13 +117,13 @@ const publish = (scenario: Scenario, { by, post: number, replyTo, repostOf, visi
       visibility,
       language: null
     }
-    const made = yield* datacenter.running()!.client.publish(author, `union:${number}`, {
-      ...draft,
-      replyTo: about[0]!,
-      repostOf: about[1]!
-    })
+    const made = yield* datacenter.running()!.client.publish(
+      author,
+      `union:${number}`,
+      withQuote({ ...draft, replyTo: about[0]!, repostOf: about[1]! }, operation, about[2]!)
+    )
     if (!scenario.oracle.posts.has(made.id)) {
-      Oracle.publish(scenario.oracle, { ...made, replyTo: about[0]!, repostOf: about[1]! })
+      Oracle.publish(scenario.oracle, { ...made, replyTo: about[0]!, repostOf: about[1]!, quoteOf: about[2]! })
     }
     scenario.posts[number] = made.id
     const [first] = yield* datacenter.running()!.client.home(scenario.people[by]!, {
@@ -192,6 +193,13 @@ const like = (scenario: Scenario, { by, liked, post }: Of<"Like">) =>
     Oracle.setLike(scenario.oracle, liker.id, id, liked)
   })
 
+const revoke = (scenario: Scenario, { by, post, quoted }: Of<"Revoke">) =>
+  Effect.gen(function*() {
+    const id = scenario.posts[post]
+    const { client } = scenario.people[by]!.datacenter.running()!
+    if (id !== undefined && (yield* client.revoke(scenario.posts[quoted]!, id))) Oracle.revoke(scenario.oracle, id)
+  })
+
 const performTagged = (scenario: Scenario, operation: Operation): Effect.Effect<unknown, unknown> => {
   switch (operation._tag) {
     case "Publish":
@@ -206,6 +214,8 @@ const performTagged = (scenario: Scenario, operation: Operation): Effect.Effect<
       return remove(scenario, operation)
     case "Edit":
       return edit(scenario, operation)
+    case "Revoke":
+      return revoke(scenario, operation)
     case "Like":
       return like(scenario, operation)
     // Only fronts fetch the text of remote posts, which has the hashtags. So the test over HTTP covers followed

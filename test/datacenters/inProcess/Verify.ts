@@ -170,6 +170,23 @@ const counters = (scenario: Scenario, at: Datacenter) =>
     }
   }))
 
+/** Quotes travel in a replicated table, which `agreement` does not wait for. */
+const quotes = ({ oracle }: Scenario, at: Datacenter) =>
+  at.run(Effect.gen(function*() {
+    const ids = [...oracle.posts.keys()].slice(-1_000).map((id) => id as PostId)
+    for (const { id, isQuoteRevoked, quotes = 0 } of yield* (yield* PostStore).byIds(ids)) {
+      const expected = { quotes: Oracle.quoteCount(oracle, id), revoked: oracle.posts.get(id)!.revoked }
+      if (quotes === expected.quotes && isQuoteRevoked === expected.revoked) continue
+      yield* violated("all datacenters agree on quotes (I5, I10)", {
+        at: at.name,
+        id,
+        expected,
+        quotes,
+        isQuoteRevoked
+      })
+    }
+  })).pipe(Effect.retry(Schedule.upTo(Schedule.spaced("200 millis"), { duration: contentMillis })))
+
 const later = "contents of remote posts are available after a repair"
 
 /** Checks that remote posts have the text of their last edit. */
@@ -208,7 +225,7 @@ export const verify = (scenario: Scenario, random: Seeded) =>
     })
     yield* Effect.forEach(
       scenario.deployment.all,
-      (at) => Effect.andThen(counters(scenario, at), contents(scenario, at)),
+      (at) => Effect.all([counters(scenario, at), contents(scenario, at), quotes(scenario, at)]),
       { discard: true }
     )
   })

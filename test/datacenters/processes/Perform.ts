@@ -209,7 +209,9 @@ const performTagged = (scenario: Scenario, operation: Operation, send: Send): Ef
   if (operation._tag === "FollowTag") return followTag(scenario, operation, send)
   if (operation._tag === "Block") return block(scenario, operation, send)
   if (operation._tag === "Mute") return mute(scenario, operation, send)
-  if (operation._tag === "Override" || operation._tag === "List") return readHome(20, send)
+  if (operation._tag === "Override" || operation._tag === "List" || operation._tag === "Revoke") {
+    return readHome(20, send)
+  }
   if (operation._tag === "Read") return readHome(operation.limit, send)
   const id = scenario.posts[operation.post]
   if (id === undefined) return Effect.succeed("refused")
