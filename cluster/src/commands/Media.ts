@@ -16,6 +16,7 @@ const labels: Readonly<Record<Use, string>> = {
   post: "in posts",
   profile: "in profiles",
   unused: "unused, deleted soon",
+  reported: "kept for reports",
   orphan: "orphans",
   remote: "of other datacenters"
 }

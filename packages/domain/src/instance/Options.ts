@@ -33,7 +33,18 @@ const oneOf = <A extends string>(values: ReadonlyArray<A>, fallback: A, doc: str
   read: (value) => values.find((one) => one === value)
 })
 
+const wholeNumber = (fallback: number, max: number, doc: string): Option<number> => ({
+  doc,
+  allowed: `a whole number from 0 to ${max}`,
+  fallback,
+  read: (value) => {
+    const number = typeof value === "string" && value.trim() !== "" ? Number(value) : value
+    return typeof number === "number" && Number.isInteger(number) && number >= 0 && number <= max ? number : undefined
+  }
+})
+
 export const definitions = {
+  report_evidence_days: wholeNumber(90, 3_650, "Days that reported content is kept after its report is resolved"),
   sign_up: oneOf(SignUp.modes, "open", "How people get an account"),
   invitations_by: oneOf(SignUp.inviters, "moderator", "The lowest role that may make invitations"),
   confirm_emails: flag(true, "Whether people must confirm their e-mail address, if there is a mail server"),

@@ -30,6 +30,7 @@ import * as PollFeature from "./polls/PollFeature.ts"
 import * as PostFeature from "./posts/PostFeature.ts"
 import * as QuoteFeature from "./quotes/QuoteFeature.ts"
 import * as RelationFeature from "./relations/RelationFeature.ts"
+import * as ReportFeature from "./reports/ReportFeature.ts"
 import * as SearchFeature from "./search/SearchFeature.ts"
 import * as SignUpFeature from "./signUp/SignUpFeature.ts"
 import * as StreamingFeature from "./streaming/StreamingFeature.ts"
@@ -97,6 +98,7 @@ export const make = (deps: Deps, { community, instance, isDraining, web }: Host)
       yield* PostFeature.make({ ...deps, ...lists.shared, ...timelines.shared }),
       yield* QuoteFeature.make(deps),
       yield* RelationFeature.make(deps),
+      yield* ReportFeature.make(deps),
       yield* TransferFeature.make(deps),
       yield* TrendFeature.make({ ...deps, ...search.shared })
     ]

@@ -58,6 +58,8 @@ import { FollowStore } from "../relations/FollowStore.ts"
 import * as FollowStorePostgres from "../relations/FollowStorePostgres.ts"
 import { RelationStore } from "../relations/RelationStore.ts"
 import * as RelationStorePostgres from "../relations/RelationStorePostgres.ts"
+import { KeywordStore } from "../reports/KeywordStore.ts"
+import * as KeywordStorePostgres from "../reports/KeywordStorePostgres.ts"
 import { SearchStore } from "../search/SearchStore.ts"
 import * as SearchStorePostgres from "../search/SearchStorePostgres.ts"
 import { SignUpStore } from "../signUp/SignUpStore.ts"
@@ -89,6 +91,7 @@ export const layer = Layer.mergeAll(
   Layer.effect(GraphStore, GraphStorePostgres.make),
   Layer.effect(GraphRunStore, GraphRunStorePostgres.make),
   Layer.effect(InstanceStore, InstanceStorePostgres.make),
+  Layer.effect(KeywordStore, KeywordStorePostgres.make),
   Layer.effect(LeaseStore, LeaseStorePostgres.make),
   Layer.effect(ListStore, ListStorePostgres.make),
   Layer.effect(MailStore, MailStorePostgres.make),

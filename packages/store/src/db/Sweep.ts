@@ -10,6 +10,7 @@ import { countActivity } from "../instance/Activity.ts"
 import { sweepMails } from "../mail/MailStorePostgres.ts"
 import { removeReposts } from "../posts/PostChanges.ts"
 import { sweepRefused } from "../posts/ScheduledPostStorePostgres.ts"
+import { eraseEvidence, releaseCopies } from "../reports/EvidenceSweep.ts"
 import { convertLetters } from "../search/SearchLetters.ts"
 import { sweepSignUps } from "../signUp/SignUpStorePostgres.ts"
 import type { StoreError } from "../StoreError.ts"
@@ -174,6 +175,8 @@ export const sweep = (
   yield* drain(operation("sweep.letters", convertLetters(sql)))
   yield* drain(operation("sweep.activity", countActivity(sql)))
   yield* drain(operation("sweep.signUps", sweepSignUps(sql, rowsPerStep)))
+  yield* drain(operation("sweep.evidence", eraseEvidence(sql)))
+  yield* drain(operation("sweep.keptFiles", releaseCopies(sql)))
   const mutes = yield* drain(sweepMutes(sql))
   const notifications = yield* drain(sweepNotifications(sql, notificationDays))
   return { changes, keys, reposts, expired, mutes, notifications }

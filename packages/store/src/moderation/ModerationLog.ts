@@ -4,7 +4,12 @@ import type { ModerationAction } from "@rookery/domain/moderation/Moderation"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { storable } from "../db/Statement.ts"
-import type { AuditInfo } from "./ModerationStore.ts"
+
+/** Who acts, and why. `by` is null for an operator at the terminal. */
+export interface AuditInfo {
+  readonly by: AccountId | null
+  readonly reason: string
+}
 
 /** What an action concerns. `subject` is a short text for what is no account, post or report, such as a domain. */
 export interface About {

@@ -4,40 +4,14 @@
  * ends.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import type { ModerationAction, ReportCategory } from "@rookery/domain/moderation/Moderation"
+import type { ModerationAction } from "@rookery/domain/moderation/Moderation"
 import { Context, type Effect } from "effect"
 import type { CursorQuery } from "../relations/FollowStore.ts"
+import type { NewReport, Report, ReportFilter, ReportStore } from "../reports/ReportStore.ts"
 import type { StoreError } from "../StoreError.ts"
+import type { AuditInfo } from "./ModerationLog.ts"
 
-/** Who acts, and why. `by` is null for an operator at the terminal. */
-export interface AuditInfo {
-  readonly by: AccountId | null
-  readonly reason: string
-}
-
-export interface NewReport {
-  readonly reporter: AccountId
-  readonly target: AccountId
-  readonly category: ReportCategory
-  readonly comment: string
-  readonly posts: ReadonlyArray<PostId>
-}
-
-/** Times are milliseconds since 1970. */
-export interface Report extends Omit<NewReport, "reporter"> {
-  readonly id: bigint
-  /** Null if the reporter's account was deleted. */
-  readonly reporter: AccountId | null
-  readonly createdAt: number
-  readonly resolvedAt: number | null
-  readonly resolvedBy: AccountId | null
-}
-
-export interface ReportFilter {
-  readonly resolved: boolean
-  readonly target: AccountId | undefined
-  readonly reporter: AccountId | undefined
-}
+export type { AuditInfo, NewReport, Report, ReportFilter }
 
 /** Account details that only moderators see. */
 export interface ModeratedAccount {
@@ -63,36 +37,29 @@ export interface LogEntry {
 /** `Same`: the account already had this state, and nothing was logged. */
 export type SuspensionResult = "Changed" | "Same" | "NotFound"
 
-export class ModerationStore extends Context.Service<ModerationStore, {
-  /** Returns undefined if the reporter already has `openReportsMax` open reports. */
-  readonly report: (report: NewReport) => Effect.Effect<Report | undefined, StoreError>
-  /** Newest first. */
-  readonly reports: (filter: ReportFilter, query: CursorQuery) => Effect.Effect<ReadonlyArray<Report>, StoreError>
-  readonly reportById: (id: bigint) => Effect.Effect<Report | undefined, StoreError>
-  /** Idempotent. Returns the updated report, or undefined if there is none. */
-  readonly setResolved: (
-    id: bigint,
-    resolved: boolean,
-    audit: AuditInfo
-  ) => Effect.Effect<Report | undefined, StoreError>
-  /**
-   * Suspends the account or ends its suspension. Leaves an outbox row that informs every front soon. The caller should
-   * also inform them at once.
-   */
-  readonly setSuspended: (
-    account: AccountId,
-    suspended: boolean,
-    audit: AuditInfo
-  ) => Effect.Effect<SuspensionResult, StoreError>
-  /** Returns the newest account first. `suspended` selects suspended accounts, the others, or (undefined) all. */
-  readonly accounts: (suspended: boolean | undefined, query: CursorQuery) => Effect.Effect<
-    ReadonlyArray<ModeratedAccount>,
-    StoreError
-  >
-  readonly account: (id: AccountId) => Effect.Effect<ModeratedAccount | undefined, StoreError>
-  /** Returns the newest entry first, for one account or for all. */
-  readonly log: (
-    account: AccountId | undefined,
-    query: CursorQuery
-  ) => Effect.Effect<ReadonlyArray<LogEntry>, StoreError>
-}>()("rookery/store/ModerationStore") {}
+export class ModerationStore extends Context.Service<
+  ModerationStore,
+  ReportStore & {
+    /**
+     * Suspends the account or ends its suspension. Leaves an outbox row that informs every front soon. The caller
+     * should also inform them at once.
+     */
+    readonly setSuspended: (
+      account: AccountId,
+      suspended: boolean,
+      audit: AuditInfo
+    ) => Effect.Effect<SuspensionResult, StoreError>
+    /** Returns the newest account first. `suspended` selects suspended accounts, the others, or (undefined) all. */
+    readonly accounts: (suspended: boolean | undefined, query: CursorQuery) => Effect.Effect<
+      ReadonlyArray<ModeratedAccount>,
+      StoreError
+    >
+    readonly account: (id: AccountId) => Effect.Effect<ModeratedAccount | undefined, StoreError>
+    /** Returns the newest entry first, for one account or for all. A `reader` gets none on the reports about them. */
+    readonly log: (
+      account: AccountId | undefined,
+      query: CursorQuery,
+      reader?: AccountId
+    ) => Effect.Effect<ReadonlyArray<LogEntry>, StoreError>
+  }
+>()("rookery/store/ModerationStore") {}

@@ -1,100 +1,24 @@
 /** Moderation in Postgres. */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import * as Moderation from "@rookery/domain/moderation/Moderation"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
-import { int8s, operation, storable } from "../db/Statement.ts"
+import { operation, storable } from "../db/Statement.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
-import type {
-  LogEntry,
-  ModeratedAccount,
-  ModerationStore,
-  NewReport,
-  Report,
-  SuspensionResult
-} from "./ModerationStore.ts"
+import * as ReportStorePostgres from "../reports/ReportStorePostgres.ts"
+import type { LogEntry, ModeratedAccount, ModerationStore, SuspensionResult } from "./ModerationStore.ts"
 
 type Store = ModerationStore["Service"]
-
-interface ReportRow extends Omit<Report, "category" | "createdAt" | "resolvedAt"> {
-  readonly category: number
-  readonly createdAt: Date
-  readonly resolvedAt: Date | null
-}
 
 interface AccountRow extends Omit<ModeratedAccount, "openReports"> {
   readonly openReports: bigint
 }
 
-const reportColumns = `
-  r.id, r.reporter, r.target, r.category, r.comment, r.posts, r.created_at AS "createdAt", r.resolved_at AS "resolvedAt",
-  r.resolved_by AS "resolvedBy"`
-
 const accountColumns = `
   a.id, a.email, (SELECT count(*) FROM reports r WHERE r.target = a.id AND r.resolved_at IS NULL) AS "openReports"`
 
-const reportOf = (row: ReportRow): Report => ({
-  ...row,
-  category: Moderation.categories[row.category]!,
-  createdAt: row.createdAt.getTime(),
-  resolvedAt: row.resolvedAt?.getTime() ?? null
-})
-
 const accountOf = (row: AccountRow): ModeratedAccount => ({ ...row, openReports: Number(row.openReports) })
-
-const makeReports = (sql: SqlClient.SqlClient): Pick<Store, "report" | "reports" | "reportById" | "setResolved"> => {
-  const columns = sql.literal(reportColumns)
-
-  const report = ({ category, comment, posts, reporter, target }: NewReport) => sql<ReportRow>`
-      INSERT INTO reports AS r (reporter, target, category, comment, posts)
-      SELECT ${reporter}, id, ${Moderation.categories.indexOf(category)}, ${storable(comment)}, ${int8s(posts)}
-      FROM accounts WHERE id = ${target} AND ${Moderation.openReportsMax} > (
-        SELECT count(*) FROM reports o WHERE o.reporter = ${reporter} AND o.resolved_at IS NULL
-      )
-      RETURNING ${columns}`
-
-  const reports: Store["reports"] = ({ reporter, resolved, target }, query) =>
-    operation(
-      "ModerationStore.reports",
-      Effect.map(
-        sql<ReportRow>`
-          SELECT ${columns} FROM reports r
-          WHERE ${sql.literal(resolved ? "r.resolved_at IS NOT NULL" : "r.resolved_at IS NULL")}
-            AND ${target === undefined ? sql`true` : sql`r.target = ${target}`}
-            AND ${reporter === undefined ? sql`true` : sql`r.reporter = ${reporter}`} AND ${
-              pageBy(sql, "r.id", query)
-            }`,
-        (rows) => newestFirst(query, rows.map(reportOf))
-      )
-    )
-
-  const reportById = (id: bigint) =>
-    Effect.map(sql<ReportRow>`SELECT ${columns} FROM reports r WHERE r.id = ${id}`, ([row]) => row && reportOf(row))
-
-  const setResolved: Store["setResolved"] = (id, resolved, { by, reason }) =>
-    operation(
-      "ModerationStore.setResolved",
-      sql`
-        WITH changed AS (
-          UPDATE reports SET resolved_at = CASE WHEN ${resolved} THEN now() END,
-            resolved_by = CASE WHEN ${resolved} THEN ${by}::bigint END
-          WHERE id = ${id} AND (resolved_at IS NULL) = ${resolved} RETURNING id, target
-        )
-        INSERT INTO moderation_log (actor, action, account, report, reason)
-        SELECT ${by}::bigint, ${resolved ? "resolve" : "reopen"}, target, id, ${storable(reason)} FROM changed`.pipe(
-        Effect.andThen(reportById(id))
-      )
-    )
-
-  return {
-    report: (input) => operation("ModerationStore.report", Effect.map(report(input), ([row]) => row && reportOf(row))),
-    reports,
-    reportById: (id) => operation("ModerationStore.reportById", reportById(id)),
-    setResolved
-  }
-}
 
 const makeSuspension = (sql: SqlClient.SqlClient): Store["setSuspended"] => (account, suspended, { by, reason }) =>
   operation(
@@ -132,14 +56,17 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
 
   const log = (
     account: AccountId | undefined,
-    query: CursorQuery
+    query: CursorQuery,
+    reader: AccountId | undefined
   ) => sql<Omit<LogEntry, "at" | "post"> & { readonly at: Date; readonly post: PostId | null }>`
       SELECT l.id, l.at, l.actor AS by, l.action, l.account, l.subject, l.post_id AS post, l.report, l.reason
       FROM moderation_log l
-      WHERE ${account === undefined ? sql`true` : sql`l.account = ${account}`} AND ${pageBy(sql, "l.id", query)}`
+      WHERE ${account === undefined ? sql`true` : sql`l.account = ${account}`}
+        AND ${reader === undefined ? sql`true` : sql`(l.report IS NULL OR l.account IS DISTINCT FROM ${reader})`}
+        AND ${pageBy(sql, "l.id", query)}`
 
   return {
-    ...makeReports(sql),
+    ...ReportStorePostgres.make(sql),
     setSuspended: makeSuspension(sql),
     accounts: (suspended, query) =>
       operation(
@@ -154,11 +81,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
           ([row]) => row && accountOf(row)
         )
       ),
-    log: (account, query) =>
+    log: (account, query, reader) =>
       operation(
         "ModerationStore.log",
         Effect.map(
-          log(account, query),
+          log(account, query, reader),
           (rows) => newestFirst(query, rows.map((row) => ({ ...row, at: row.at.getTime() })))
         )
       )

@@ -90,7 +90,7 @@ layer(Database.layer, { excludeTestServices: true })("ModerationStore", (it) => 
       assert.deepInclude(yield* store.account(bob!.id), { openReports: Moderation.openReportsMax })
     }))
 
-  it.effect("keeps a report when the reporter is deleted, but not when the reported account is", () =>
+  it.effect("keeps a report when the reporter or the reported account is deleted", () =>
     Effect.gen(function*() {
       const store = yield* ModerationStore
       const accounts = yield* AccountStore
@@ -100,7 +100,7 @@ layer(Database.layer, { excludeTestServices: true })("ModerationStore", (it) => 
       yield* accounts.remove(ann!.id)
       assert.deepInclude(yield* store.reportById(id), { reporter: null })
       yield* accounts.remove(bob!.id)
-      assert.isUndefined(yield* store.reportById(id))
+      assert.deepInclude(yield* store.reportById(id), { target: bob!.id })
     }))
 
   it.effect("creates one outbox row for waiting follow requests when an account is unlocked", () =>

@@ -8,6 +8,7 @@
  */
 import * as Filters from "@rookery/domain/filters/Filters"
 import * as Limits from "@rookery/domain/Limits"
+import type { Post } from "@rookery/domain/posts/Post"
 import type { DisplayContext } from "@rookery/domain/posts/VisibilityRules"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
@@ -34,16 +35,19 @@ const texts = new WeakMap<Hydrated, string>()
 const shortened = (description: string): string =>
   description.normalize("NFKD").slice(0, 3 * Limits.mediaDescriptionMax)
 
-const textOf = (item: Hydrated): string => {
-  const known = texts.get(item)
-  if (known !== undefined) return known
-  const { media, poll, spoiler, text } = item.rendered.post
-  const made = Filters.textOf([
+/** All texts of a post, as `Filters.matchesOf` needs them. */
+export const textOfPost = ({ media, poll, spoiler, text }: Post): string =>
+  Filters.textOf([
     spoiler,
     text,
     ...(poll?.options ?? []),
     ...media.map(({ description }) => shortened(description ?? ""))
   ])
+
+const textOf = (item: Hydrated): string => {
+  const known = texts.get(item)
+  if (known !== undefined) return known
+  const made = textOfPost(item.rendered.post)
   texts.set(item, made)
   return made
 }

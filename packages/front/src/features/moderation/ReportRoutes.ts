@@ -2,18 +2,21 @@
 import { AccountId, type PostId } from "@rookery/domain/ids/Ids"
 import * as Moderation from "@rookery/domain/moderation/Moderation"
 import * as TextLength from "@rookery/domain/text/TextLength"
-import type { ModerationStore, Report } from "@rookery/store/moderation/ModerationStore"
+import type { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { forbidden, invalid, notFound } from "../../http/Errors.ts"
+import { forbidden, invalid, notFound, unavailable } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { personal, type Route, withRateClass } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as Evidence from "../reports/Evidence.ts"
+import * as ReportInput from "../reports/ReportInput.ts"
+import * as ReportJson from "../reports/ReportJson.ts"
 import { activeAccount } from "../RouteSteps.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "reader" | "settings"> {
+interface Needs extends Evidence.Needs, Pick<Deps, "accounts"> {
   readonly moderation: ModerationStore["Service"]
 }
 
@@ -22,38 +25,30 @@ const decodeReport = Input.decoder(Schema.Struct({
   account_id: Input.MaybeId,
   status_ids: Input.maybe(Input.listOf(Input.Id, Moderation.reportedPostsMax)),
   comment: Input.maybe(Input.Text),
-  category: Input.maybe(Schema.Literals([...Moderation.categories, ""])),
-  rule_ids: Input.maybe(Input.listOf(Input.Text, Moderation.reportedPostsMax)),
+  ...ReportInput.fields,
   forward: Input.maybe(Input.Flag)
 }))
 
-/** The `Report` entity without its accounts and posts. */
-export const entity = (report: Report) => ({
-  id: String(report.id),
-  action_taken: report.resolvedAt !== null,
-  action_taken_at: report.resolvedAt === null ? null : new Date(report.resolvedAt).toISOString(),
-  category: report.category,
-  comment: report.comment,
-  forwarded: false,
-  created_at: new Date(report.createdAt).toISOString(),
-  status_ids: report.posts.map(String),
-  rule_ids: null,
-  collection_ids: null
-})
+/** @public The `Report` entity without its accounts and posts. */
+export const entity = ReportJson.entity
 
-/** Checks the reported posts. Each must be by the reported account and visible to the caller. */
-const postsOf = (deps: Needs, me: Account, target: AccountId, ids: ReadonlyArray<bigint>) =>
-  Effect.flatMap(deps.reader.visible(me, ids, "named"), (items) => {
-    const posts: ReadonlyArray<PostId> = items.map((item) => item.rendered.post).filter((post) =>
-      post.author === target
-    ).map((post) => post.id)
-    return posts.length === ids.length ? Effect.succeed(posts) : Effect.fail(notFound())
-  })
+/**
+ * Finds the reported posts. Each must be by the reported account, and written for the caller. Its author cannot escape
+ * by deleting it or blocking the caller a moment earlier. `items` lacks deleted posts of other datacenters.
+ */
+const postsOf = Effect.fnUntraced(function*(deps: Needs, me: Account, target: AccountId, ids: ReadonlyArray<bigint>) {
+  const visible = (yield* deps.reader.visible(me, ids, "named")).filter(({ author }) => author.row.id === target)
+  const missing = ids.filter((id) => !visible.some(({ rendered }) => rendered.id === id))
+  if (missing.some((id) => deps.hydration?.isUnavailable(id) === true)) return yield* Effect.fail(unavailable())
+  const hidden = missing.length === 0 ? [] : yield* deps.moderation.reportablePosts(target, missing, me.id)
+  if (hidden.length < missing.length) return yield* Effect.fail(notFound())
+  return { posts: ids as ReadonlyArray<PostId>, items: [...visible, ...(yield* Evidence.hydrate(deps, hidden))] }
+})
 
 const create = (deps: Needs) =>
   personal("POST", "/api/v1/reports", "write:reports", (request, me) =>
     Effect.gen(function*() {
-      const { account_id, category, comment, rule_ids, status_ids } = yield* decodeReport(request.fields)
+      const { account_id, comment, status_ids, ...input } = yield* decodeReport(request.fields)
       const id = Input.idOf(account_id)
       if (id === undefined) return yield* Effect.fail(notFound())
       const target = yield* activeAccount(deps, AccountId.make(id))
@@ -63,18 +58,13 @@ const create = (deps: Needs) =>
           invalid(`Validation failed: Comment is too long (maximum is ${Moderation.commentMax} characters)`)
         )
       }
-      // This server has no rules, so a report cannot name one.
-      if (category === "violation" || Input.asList<string>(rule_ids ?? undefined).length > 0) {
-        return yield* Effect.fail(invalid("Validation failed: Rules do not refer to valid rules"))
-      }
-      const posts = yield* postsOf(deps, me, target.id, [...new Set(Input.asList<bigint>(status_ids ?? undefined))])
-      const report = yield* deps.moderation.report({
-        reporter: me.id,
-        target: target.id,
-        category: category || "other",
-        comment: comment ?? "",
-        posts
-      })
+      const classification = yield* ReportInput.classificationOf(deps.settings, input)
+      const ids = [...new Set(Input.asList<bigint>(status_ids ?? undefined))]
+      const { items, posts } = yield* postsOf(deps, me, target.id, ids)
+      const report = yield* deps.moderation.report(
+        { reporter: me.id, target: target.id, ...classification, comment: comment ?? "", posts },
+        yield* Evidence.capture(deps, target, items)
+      )
       return report === undefined
         ? yield* Effect.fail(invalid(`Validation failed: You already have ${Moderation.openReportsMax} open reports`))
         : Answer.json({ ...entity(report), target_account: AccountJson.entity(target, deps.settings) })

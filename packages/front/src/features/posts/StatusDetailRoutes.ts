@@ -70,7 +70,8 @@ const context = (deps: Needs) =>
       ]))
     }))
 
-const editEntity = (edit: PostEdit, account: unknown, names: TextHtml.Names, addresses: Addresses) => ({
+/** The `StatusEdit` entity. */
+export const editEntity = (edit: PostEdit, account: unknown, names: TextHtml.Names, addresses: Addresses) => ({
   content: TextHtml.toHtml(edit.text, names),
   spoiler_text: edit.spoiler,
   sensitive: edit.sensitive,

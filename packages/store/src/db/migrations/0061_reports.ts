@@ -120,7 +120,10 @@ const notifications = [
        'admin.sign_up-' || floor(extract(epoch FROM now()) / 43200));
      RETURN NULL;
    END $$`,
-  // SIGNUP
+  `CREATE TRIGGER notify_of_sign_up AFTER INSERT ON sign_ups FOR EACH ROW WHEN (NOT NEW.pending)
+   EXECUTE FUNCTION notify_of_sign_up()`,
+  `CREATE TRIGGER notify_of_late_sign_up AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (OLD.pending AND NOT NEW.pending)
+   EXECUTE FUNCTION notify_of_sign_up()`,
   `CREATE FUNCTION shows_staff_notification(hearer bigint, what smallint, subject bigint, sender bigint) RETURNS boolean
    LANGUAGE plpgsql STABLE AS $$
    BEGIN

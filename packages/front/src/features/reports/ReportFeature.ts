@@ -1,0 +1,40 @@
+/** The work on reports, their kept content, and keyword rules. The routes of earlier releases are in `moderation/`. */
+import { MediaStore } from "@rookery/store/media/MediaStore"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import { KeywordStore } from "@rookery/store/reports/KeywordStore"
+import { Effect, type Scope } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Feature } from "../Feature.ts"
+import * as AdminReportRoutes from "../moderation/AdminReportRoutes.ts"
+import * as ReportRoutes from "../moderation/ReportRoutes.ts"
+import * as EvidenceFileRoutes from "./EvidenceFileRoutes.ts"
+import * as KeywordRoutes from "./KeywordRoutes.ts"
+import * as ReportJobs from "./ReportJobs.ts"
+import * as ReportJson from "./ReportJson.ts"
+import * as ReportQueueRoutes from "./ReportQueueRoutes.ts"
+
+type Stores = KeywordStore | MediaStore | ModerationStore | PostStore
+
+export const make = (deps: Deps): Effect.Effect<Feature, never, Scope.Scope | Stores> =>
+  Effect.gen(function*() {
+    const keywords = yield* KeywordStore
+    const needs = {
+      ...deps,
+      keywords,
+      matcher: yield* deps.tables.watch(["keyword_rules"], Effect.map(keywords.all, ReportJobs.matcherOf)),
+      moderation: yield* ModerationStore,
+      objects: yield* MediaStore,
+      posts: yield* PostStore
+    }
+    deps.notificationSubjects.provide("admin.report", (ids) => ReportJson.byIds(needs, ids))
+    yield* ReportJobs.start(needs)
+    const modules = [
+      ReportRoutes,
+      AdminReportRoutes,
+      ReportQueueRoutes,
+      EvidenceFileRoutes,
+      KeywordRoutes
+    ]
+    return { routes: modules.flatMap(({ routes }) => routes(needs)) }
+  })
