@@ -1,8 +1,9 @@
 /** A person in a list. */
 import type { ReactNode } from "react"
 import type { Account } from "../api/Api.ts"
+import { Name } from "../community/CustomEmoji.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
-import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
+import { pathOfAccount } from "../posts/Addresses.ts"
 import { FollowButton } from "../relations/FollowButton.tsx"
 
 interface PersonRowProps {
@@ -17,7 +18,9 @@ export const PersonRow = ({ account, children, reason }: PersonRowProps): ReactN
   <div className="person" data-href={pathOfAccount(account)}>
     <Avatar account={account} />
     <a className="person-name" href={pathOfAccount(account)}>
-      <bdi className="name">{nameOf(account)}</bdi>
+      <bdi className="name">
+        <Name account={account} />
+      </bdi>
       <span className="handle">@{account.acct}</span>
     </a>
     {children ?? <FollowButton account={account} />}

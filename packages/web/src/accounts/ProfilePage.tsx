@@ -5,6 +5,8 @@ import type { Account, Relationship } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { accountQuery, pinnedQuery, relationshipQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { Name, WithEmoji } from "../community/CustomEmoji.tsx"
+import { withEmoji } from "../community/EmojiHtml.ts"
 import { pathOfChat } from "../conversations/Chats.ts"
 import { Familiar } from "../graph/Familiar.tsx"
 import { isMissing, Missing } from "../navigation/MissingPage.tsx"
@@ -28,8 +30,10 @@ const Fields = ({ account }: { readonly account: Account }): ReactNode =>
     <dl className="profile-fields">
       {account.fields.map(({ name, value }) => (
         <div key={name}>
-          <dt dir="auto">{name}</dt>
-          <dd dir={directionOfHtml(value)} dangerouslySetInnerHTML={{ __html: value }} />
+          <dt dir="auto">
+            <WithEmoji text={name} emojis={account.emojis} />
+          </dt>
+          <dd dir={directionOfHtml(value)} dangerouslySetInnerHTML={{ __html: withEmoji(value, account.emojis) }} />
         </div>
       ))}
     </dl>
@@ -110,7 +114,9 @@ const Card = ({ account }: { readonly account: Account }): ReactNode => {
         </div>
       </div>
       <h1 dir="auto">
-        <bdi>{nameOf(account)}</bdi>
+        <bdi>
+          <Name account={account} />
+        </bdi>
       </h1>
       <p className="handle">
         <bdi>@{account.acct}</bdi>
@@ -126,7 +132,7 @@ const Card = ({ account }: { readonly account: Account }): ReactNode => {
         <div
           className="post-text"
           dir={directionOfHtml(account.note)}
-          dangerouslySetInnerHTML={{ __html: account.note }}
+          dangerouslySetInnerHTML={{ __html: withEmoji(account.note, account.emojis) }}
         />
       )}
       <Fields account={account} />

@@ -52,11 +52,12 @@ export type CallAdmin = (
 
 const makeCall = (token: string): CallAdmin => async (method, path, params = {}) => {
   const isRead = method === "GET"
+  const isForm = params instanceof FormData
   const query = isRead ? `?${serializer.serialize("querystring", params)}` : ""
   const answer = await fetch(`/api/x/admin/${path}${query}`, {
     method,
-    headers: { authorization: `Bearer ${token}`, ...(isRead ? {} : { "content-type": "application/json" }) },
-    ...(isRead ? {} : { body: serializer.serialize("json", params) })
+    headers: { authorization: `Bearer ${token}`, ...(isRead || isForm ? {} : { "content-type": "application/json" }) },
+    ...(isRead ? {} : { body: isForm ? params : serializer.serialize("json", params) })
   })
   const data = serializer.deserialize<unknown>("json", await answer.text())
   if (!answer.ok) {

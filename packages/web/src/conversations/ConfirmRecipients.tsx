@@ -1,9 +1,9 @@
 /** Asks the writer of a message whether the people whom its text mentions should get it. It stands inside the form. */
+import { Name } from "../community/CustomEmoji.tsx"
 import "../styles/recipients.css"
 import { type ReactNode, useEffect, useId, useRef } from "react"
 import type { Account } from "../api/Api.ts"
 import { Avatar } from "../parts/Avatar.tsx"
-import { nameOf } from "../posts/Addresses.ts"
 import { useLocale } from "../words/Words.ts"
 
 interface ConfirmRecipientsProps {
@@ -29,7 +29,9 @@ export const ConfirmRecipients = ({ accounts, onCancel, onInclude, onLeaveOut }:
         {accounts.map((account) => (
           <li key={account.id}>
             <Avatar account={account} size={32} />
-            <bdi className="name">{nameOf(account)}</bdi>
+            <bdi className="name">
+              <Name account={account} />
+            </bdi>
             <span className="handle">@{account.acct}</span>
           </li>
         ))}

@@ -5,6 +5,7 @@ import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { postQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { Name } from "../community/CustomEmoji.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { MenuButton } from "../parts/MenuButton.tsx"
@@ -68,7 +69,9 @@ export const Message = ({ before, isInGroup, isParentShown, post }: MessageProps
         {isInGroup && !isOwn && startsTurn && (
           <p className="chat-author">
             <Avatar account={account} size={20} />
-            <bdi>{nameOf(account)}</bdi>
+            <bdi>
+              <Name account={account} />
+            </bdi>
           </p>
         )}
         <div

@@ -1,4 +1,5 @@
 /** Chooses who gets a message, and then opens the chat with them. */
+import { Name } from "../community/CustomEmoji.tsx"
 import "../styles/chat.css"
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import { type ReactNode, useDeferredValue, useEffect, useRef, useState } from "react"
@@ -37,7 +38,9 @@ const Candidates = ({ chosen, onChoose, text }: CandidatesProps): ReactNode => {
     <button key={account.id} type="button" className="person candidate" onClick={() => onChoose(account)}>
       <Avatar account={account} />
       <span className="person-name">
-        <bdi className="name">{nameOf(account)}</bdi>
+        <bdi className="name">
+          <Name account={account} />
+        </bdi>
         <span className="handle">@{account.acct}</span>
       </span>
     </button>
@@ -76,7 +79,9 @@ export default function NewMessagePage(): ReactNode {
             onClick={() => change(chosen.filter((one) => one !== account))}
           >
             <Avatar account={account} size={24} />
-            <bdi>{nameOf(account)}</bdi>
+            <bdi>
+              <Name account={account} />
+            </bdi>
             <Icon name="x" />
           </button>
         ))}

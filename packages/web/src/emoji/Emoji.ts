@@ -24,7 +24,9 @@ export interface Emoji {
   readonly alias?: string | undefined
   /** More words that find it, with spaces between them. */
   readonly words: string
-  readonly group: Group
+  readonly group: Group | "custom"
+  /** The picture of a custom emoji, whose `text` is its shortcode between colons. Its `words` are its category. */
+  readonly url?: string
   /** The version of the emoji standard that added it. */
   readonly version: number
   /** Its five skin tones, the lightest first. */

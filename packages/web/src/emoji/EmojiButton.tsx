@@ -17,14 +17,19 @@ const insert = (field: Field, text: string): void => {
   field.dispatchEvent(new Event("input", { bubbles: true }))
 }
 
-export const EmojiButton = ({ field }: { readonly field: RefObject<Field | null> }): ReactNode => {
-  const words = useWords().threads.emoji
+interface EmojiChooserProps {
+  readonly label: string
+  /** Gets an emoji, or the shortcode of a custom one between colons. */
+  readonly onChoose: (emoji: string) => void
+}
+
+export const EmojiChooser = ({ label, onChoose }: EmojiChooserProps): ReactNode => {
   const trigger = useRef<HTMLButtonElement>(null)
   const [isOpen, setOpen] = useState(false)
   const close = (): void => setOpen(false)
   const choose = (emoji: string): void => {
     close()
-    if (field.current !== null) insert(field.current, emoji)
+    onChoose(emoji)
   }
   return (
     <>
@@ -32,8 +37,8 @@ export const EmojiButton = ({ field }: { readonly field: RefObject<Field | null>
         ref={trigger}
         type="button"
         className="button-icon tool"
-        aria-label={words.add}
-        title={words.add}
+        aria-label={label}
+        title={label}
         aria-haspopup="dialog"
         aria-expanded={isOpen}
         onClick={() => setOpen(true)}
@@ -48,3 +53,10 @@ export const EmojiButton = ({ field }: { readonly field: RefObject<Field | null>
     </>
   )
 }
+
+export const EmojiButton = ({ field }: { readonly field: RefObject<Field | null> }): ReactNode => (
+  <EmojiChooser
+    label={useWords().threads.emoji.add}
+    onChoose={(emoji) => field.current && insert(field.current, emoji)}
+  />
+)

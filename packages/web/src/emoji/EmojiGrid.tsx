@@ -48,7 +48,7 @@ export const EmojiGrid = ({ label, onAbove, onChoose, ref, shown, tone }: EmojiG
           onKeyDown={(event) => move(event, i)}
           onClick={() => onChoose(emoji)}
         >
-          {inTone(emoji, tone)}
+          {emoji.url === undefined ? inTone(emoji, tone) : <img src={emoji.url} alt="" loading="lazy" />}
         </button>
       ))}
     </div>

@@ -1,4 +1,8 @@
 /** Lets somebody choose an emoji: by searching, from a group, or from those that they used last. */
+import { useApi } from "../api/ApiContext.ts"
+import { customEmojiQuery } from "../community/Queries.ts"
+import { useTexts } from "../words/Areas.ts"
+import { community } from "../words/en/community.ts"
 import "../styles/emoji.css"
 import { useQuery } from "@tanstack/react-query"
 import { type KeyboardEvent, type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from "react"
@@ -11,10 +15,11 @@ import { EmojiGrid } from "./EmojiGrid.tsx"
 import { emojiQuery } from "./EmojiQuery.ts"
 import { loadHabits, saveHabits, withUsed } from "./Habits.ts"
 
-type Section = Group | "recent"
+type Section = Group | "custom" | "recent"
 
 const signs: Readonly<Record<Section, string>> = {
   recent: "🕘",
+  custom: "⭐",
   smileys: "🙂",
   people: "👋",
   nature: "🐦",
@@ -49,6 +54,37 @@ const ToneChoice = (
   )
 }
 
+const useCustomEmoji = (): ReadonlyArray<Emoji> => {
+  const { data } = useQuery(customEmojiQuery(useApi()))
+  return useMemo(() =>
+    (data ?? []).map(({ category, shortcode, staticUrl }): Emoji => (
+      { text: `:${shortcode}:`, name: shortcode, words: category ?? "", group: "custom", version: 0, url: staticUrl }
+    )).sort((a, b) => a.words.localeCompare(b.words)), [data])
+}
+
+interface CategoryChoiceProps {
+  readonly custom: ReadonlyArray<Emoji>
+  /** Empty for all. */
+  readonly category: string
+  readonly onChange: (category: string) => void
+}
+
+const CategoryChoice = ({ category, custom, onChange }: CategoryChoiceProps): ReactNode => {
+  const texts = useTexts("community", community).emoji
+  const categories = [...new Set(custom.map(({ words }) => words))]
+  return categories.length > 1 && (
+    <select
+      className="input"
+      aria-label={texts.category}
+      value={category}
+      onChange={({ target }) => onChange(target.value)}
+    >
+      <option value="">{texts.allCategories}</option>
+      {categories.map((one) => one !== "" && <option key={one} value={one}>{one}</option>)}
+    </select>
+  )
+}
+
 interface ChoiceProps {
   readonly onChoose: (emoji: string) => void
   readonly onClose: () => void
@@ -56,10 +92,18 @@ interface ChoiceProps {
 
 const Choice = ({ onChoose, onClose }: ChoiceProps): ReactNode => {
   const { code, words: { close, loading, threads: { emoji: words } } } = useLocale()
-  const { data: all = none, isError, isPending } = useQuery(emojiQuery(code))
+  const { data: standard = none, isError, isPending } = useQuery(emojiQuery(code))
+  const custom = useCustomEmoji()
+  const all = useMemo(() => [...custom, ...standard], [custom, standard])
+  const names = { ...words.groups, recent: words.recent, custom: useTexts("community", community).emoji.title }
+  const [category, setCategory] = useState("")
   const search = useMemo(() => makeSearch(all), [all])
   const [habits, setHabits] = useState(() => loadHabits(localStorage))
-  const sections: ReadonlyArray<Section> = habits.recent.length > 0 ? ["recent", ...groups] : groups
+  const sections: ReadonlyArray<Section> = [
+    ...habits.recent.length > 0 ? ["recent" as const] : [],
+    ...custom.length > 0 ? ["custom" as const] : [],
+    ...groups
+  ]
   const [section, setSection] = useState(sections[0]!)
   const [typed, setTyped] = useState("")
   const field = useRef<HTMLInputElement>(null)
@@ -69,10 +113,11 @@ const Choice = ({ onChoose, onClose }: ChoiceProps): ReactNode => {
   const inSection = (): ReadonlyArray<Emoji> =>
     section === "recent"
       ? habits.recent.flatMap((text) => all.find((emoji) => emoji.text === text) ?? [])
-      : all.filter(({ group }) => group === section)
+      : all.filter((one) =>
+        one.group === section && (section !== "custom" || category === "" || one.words === category)
+      )
   const shown = isSearching ? search(typed).slice(0, resultsMax) : inSection()
-  const nameOf = (one: Section): string => one === "recent" ? words.recent : words.groups[one]
-  const title = isSearching ? words.title : nameOf(section)
+  const title = isSearching ? words.title : names[section]
 
   const choose = (emoji: Emoji): void => {
     saveHabits(localStorage, withUsed(habits, emoji.text))
@@ -111,8 +156,8 @@ const Choice = ({ onChoose, onClose }: ChoiceProps): ReactNode => {
           <button
             key={one}
             type="button"
-            aria-label={nameOf(one)}
-            title={nameOf(one)}
+            aria-label={names[one]}
+            title={names[one]}
             aria-pressed={!isSearching && one === section}
             onClick={() => (setTyped(""), setSection(one))}
           >
@@ -125,8 +170,11 @@ const Choice = ({ onChoose, onClose }: ChoiceProps): ReactNode => {
       <output className="quiet">
         {!isError && (isPending ? loading : shown.length === 0 ? words.nothing : title)}
       </output>
+      {section === "custom" && !isSearching && (
+        <CategoryChoice custom={custom} category={category} onChange={setCategory} />
+      )}
       <EmojiGrid
-        key={`${section} ${typed}`}
+        key={`${section} ${category} ${typed}`}
         ref={grid}
         shown={shown}
         tone={habits.tone}

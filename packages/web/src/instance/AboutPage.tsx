@@ -3,6 +3,9 @@ import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
+import { Announcements } from "../community/Announcements.tsx"
+import { AboutText, RulesAndPolicies } from "../community/ServerTexts.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { english, useWords } from "../words/Words.ts"
@@ -26,6 +29,7 @@ const Version = ({ reported }: { readonly reported: string }): ReactNode => {
 
 export default function AboutPage(): ReactNode {
   const words = useWords()
+  const me = useMe()
   const query = useQuery(instanceQuery(useApi()))
   return (
     <>
@@ -34,7 +38,8 @@ export default function AboutPage(): ReactNode {
         {({ contact, description, domain, title, version }) => (
           <div className="prose">
             <h2 dir="auto">{title}</h2>
-            {description.split(/\n+/).map((paragraph, i) => paragraph !== "" && <p key={i} dir="auto">{paragraph}</p>)}
+            <AboutText description={description} />
+            <RulesAndPolicies instance={query.data!} />
             {contact.email !== "" && (
               <p>
                 {words.contact}: <a href={`mailto:${contact.email}`}>{contact.email}</a>
@@ -48,6 +53,7 @@ export default function AboutPage(): ReactNode {
           </div>
         )}
       </Loaded>
+      {me !== undefined && <Announcements withDismissed />}
     </>
   )
 }

@@ -1,4 +1,5 @@
 /** Reports, people, and the log of what moderators did. */
+import { Name } from "../community/CustomEmoji.tsx"
 import "../styles/forms.css"
 import "../styles/moderation.css"
 import { useInfiniteQuery } from "@tanstack/react-query"
@@ -8,7 +9,6 @@ import { Avatar } from "../parts/Avatar.tsx"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
-import { nameOf } from "../posts/Addresses.ts"
 import type { PageProps } from "../Routes.ts"
 import { useWords } from "../words/Words.ts"
 import { ForModerators } from "./ForModerators.tsx"
@@ -38,7 +38,9 @@ const Person = ({ found }: { readonly found: ModeratedAccount }): ReactNode => {
     <a className="line-link" href={`/moderation/people/${found.id}`}>
       <Avatar account={found.account} />
       <span>
-        <bdi className="name">{nameOf(found.account)}</bdi>
+        <bdi className="name">
+          <Name account={found.account} />
+        </bdi>
         <span className="handle">@{found.username}</span>
       </span>
       {found.openReports > 0 && <span className="tag">{texts.openReports(found.openReports)}</span>}

@@ -5,6 +5,7 @@ import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { wasDeleted } from "../api/Cache.ts"
 import { postQuery } from "../api/Queries.ts"
+import { Name } from "../community/CustomEmoji.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Icon, type IconName } from "../parts/Icon.tsx"
 import { Sentence } from "../parts/Sentence.tsx"
@@ -43,7 +44,9 @@ const Who = ({ group }: { readonly group: Group }): ReactNode => {
   const [first] = group.people
   const link = (
     <a href={pathOfAccount(first!)}>
-      <bdi className="name">{nameOf(first!)}</bdi>
+      <bdi className="name">
+        <Name account={first!} />
+      </bdi>
     </a>
   )
   return group.count === 1
@@ -105,7 +108,9 @@ const WithPost = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
           <Icon name={icons[group.kind]} />
           <span>
             <Sentence text={(who) => words.notified.what[group.kind](who, 1)}>
-              <bdi>{nameOf(group.people[0]!)}</bdi>
+              <bdi>
+                <Name account={group.people[0]!} />
+              </bdi>
             </Sentence>
           </span>
         </p>

@@ -5,6 +5,7 @@ import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { WithEmoji } from "../community/CustomEmoji.tsx"
 import { say } from "../parts/Messages.tsx"
 import { useNow } from "../parts/Time.tsx"
 import { isServer } from "../Platform.ts"
@@ -14,7 +15,7 @@ import { useLocale } from "../words/Words.ts"
 
 type Poll = NonNullable<Post["poll"]>
 
-const Results = ({ poll }: { readonly poll: Poll }): ReactNode => {
+const Results = ({ emojis, poll }: Pick<Post, "emojis"> & { readonly poll: Poll }): ReactNode => {
   const { code } = useLocale()
   const share = new Intl.NumberFormat(code, { style: "percent" })
   const total = poll.votersCount ?? poll.votesCount
@@ -25,7 +26,10 @@ const Results = ({ poll }: { readonly poll: Poll }): ReactNode => {
         return (
           <li key={i} className="poll-option">
             <progress max={1} value={part} aria-hidden="true" />
-            <span dir={directionOf(title)}>{title}{poll.ownVotes?.includes(i) === true && " ✓"}</span>
+            <span dir={directionOf(title)}>
+              <WithEmoji text={title} emojis={emojis} />
+              {poll.ownVotes?.includes(i) === true && " ✓"}
+            </span>
             <span className="poll-share">{votesCount === null ? "" : share.format(part)}</span>
           </li>
         )
@@ -72,13 +76,15 @@ export const PollView = ({ post }: { readonly post: Post }): ReactNode => {
             {poll.options.map(({ title }, i) => (
               <label key={i} className="poll-choice">
                 <input type={poll.multiple ? "checkbox" : "radio"} name="choice" value={i} />
-                <span dir={directionOf(title)}>{title}</span>
+                <span dir={directionOf(title)}>
+                  <WithEmoji text={title} emojis={post.emojis} />
+                </span>
               </label>
             ))}
             <button className="button" disabled={isSending}>{words.vote}</button>
           </form>
         )
-        : <Results poll={poll} />}
+        : <Results poll={poll} emojis={post.emojis} />}
       <p className="quiet">
         {words.votes(poll.votesCount)} ·{" "}
         {poll.expired || !poll.expiresAt ? words.pollEnded : <Ends at={poll.expiresAt} />}

@@ -1,6 +1,7 @@
 /** The text of a post. Long texts in lists are folded. */
 import { type ReactNode, useState } from "react"
 import type { Post } from "../api/Api.ts"
+import { withEmoji } from "../community/EmojiHtml.ts"
 import { isServer } from "../Platform.ts"
 import { withoutQuoteLink } from "../quotes/Quoted.ts"
 import { useWords } from "../words/Words.ts"
@@ -30,7 +31,7 @@ export const PostText = ({ isWhole = false, post }: { readonly post: Post; reado
         className={isLong ? "post-text folded" : "post-text"}
         lang={language}
         dir={directionOfHtml(html)}
-        dangerouslySetInnerHTML={{ __html: withDirections(html) }}
+        dangerouslySetInnerHTML={{ __html: withEmoji(withDirections(html), post.emojis) }}
       />
       {isLong && <button type="button" className="button-quiet" onClick={() => setOpen(true)}>{words.showMore}</button>}
     </>

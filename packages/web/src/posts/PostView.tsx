@@ -1,6 +1,7 @@
 /** One post, as in all lists and threads. */
 import { memo, type ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
+import { Name, WithEmoji } from "../community/CustomEmoji.tsx"
 import { Pictures } from "../media/Pictures.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Icon } from "../parts/Icon.tsx"
@@ -42,7 +43,9 @@ export const Content = ({ isMain, isQuoted, post }: ContentProps): ReactNode => 
     ? content
     : (
       <details className="post-warning">
-        <summary dir={directionOf(spoilerText)}>{spoilerText}</summary>
+        <summary dir={directionOf(spoilerText)}>
+          <WithEmoji text={spoilerText} emojis={post.emojis} />
+        </summary>
         {content}
       </details>
     )
@@ -71,7 +74,10 @@ const Byline = ({ post }: { readonly post: Post }): ReactNode => {
   return (
     <header className="post-byline">
       <a className="post-author" href={pathOfAccount(account)}>
-        <bdi className="name">{nameOf(account)}</bdi> <span className="handle">@{account.acct}</span>
+        <bdi className="name">
+          <Name account={account} />
+        </bdi>{" "}
+        <span className="handle">@{account.acct}</span>
       </a>
       {(visibility === "private" || visibility === "direct") && (
         <span role="img" aria-label={words.visibility[visibility]} title={words.visibility[visibility]}>

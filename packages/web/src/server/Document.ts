@@ -1,6 +1,6 @@
 /** The HTML document around a page from the server. */
 import { escape } from "./Escape.ts"
-import type { Assets } from "./Renderer.ts"
+import type { Assets, ServerFacts } from "./Renderer.ts"
 
 export { escape }
 
@@ -20,7 +20,7 @@ export interface Head {
 
 interface DocumentParts {
   readonly assets: Assets
-  readonly server: { readonly title: string }
+  readonly server: Pick<ServerFacts, "theme" | "title">
   readonly head: Head
   /** The rendered app. */
   readonly app: string
@@ -57,12 +57,17 @@ const preview = ({ canonical, description, image, kind = "website", publishedAt,
     )
   ].join("")
 
+const icons = (logo: string | undefined): string =>
+  (logo === undefined ? link("icon", "/icon.svg", ' type="image/svg+xml"') : link("icon", logo, ' type="image/png"')) +
+  link("apple-touch-icon", logo ?? "/icon-192.png")
+
 export const documentOf = ({ app, assets, head, server, state }: DocumentParts): string =>
   '<!doctype html><html lang="en"><head><meta charset="utf-8">' +
   '<meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover">' +
   `<title>${escape(head.title)}</title>` +
   `<script src="${assets.boot}"></script>` +
   assets.styles.map((file) => link("stylesheet", file)).join("") +
+  (server.theme === undefined ? "" : link("stylesheet", server.theme.style)) +
   assets.fonts.map((file) => link("preload", file, ' as="font" type="font/woff2" crossorigin')).join("") +
   [assets.script, ...assets.preloads].map((file) => link("modulepreload", file)).join("") +
   `<script type="module" src="${assets.script}"></script>` +
@@ -71,7 +76,7 @@ export const documentOf = ({ app, assets, head, server, state }: DocumentParts):
   (head.feed === undefined
     ? ""
     : link("alternate", head.feed, ` type="application/rss+xml" title="${escape(head.title)}"`)) +
-  link("icon", "/icon.svg", ' type="image/svg+xml"') + link("apple-touch-icon", "/icon-192.png") +
+  icons(server.theme?.icon) +
   link("manifest", "/manifest.webmanifest") +
   '<meta name="theme-color" content="#faf8f4" media="(prefers-color-scheme: light)"><meta name="theme-color" content="#12141d" media="(prefers-color-scheme: dark)">' +
   `</head><body><div id="app">${app}</div><script type="application/json" id="state">${state}</script></body></html>`

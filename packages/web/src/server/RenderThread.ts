@@ -61,7 +61,7 @@ export const make = (workerData: ThreadData, millisMax = 30_000): RenderPage => 
     return started
   }
 
-  return (path, search, { description, publicUrl, title }, read) => {
+  return (path, search, { description, publicUrl, theme, title }, read) => {
     const { port1: port, port2: threadPort } = new MessageChannel()
     const page = new Promise<WebPage | undefined>((resolve, reject) => {
       port.on("message", (message: FromThread) => {
@@ -81,7 +81,7 @@ export const make = (workerData: ThreadData, millisMax = 30_000): RenderPage => 
       void current.terminate()
     }, millisMax)
     current.postMessage(
-      { path, search, server: { description, publicUrl, title }, port: threadPort } satisfies PageRequest,
+      { path, search, server: { description, publicUrl, theme, title }, port: threadPort } satisfies PageRequest,
       [threadPort]
     )
     return page.finally(() => {

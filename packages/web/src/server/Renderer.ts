@@ -16,6 +16,8 @@ export interface ServerFacts {
   readonly title: string
   readonly description: string
   readonly publicUrl: string
+  /** Paths of the style sheet with the owner's colour and logo, and of the logo. Undefined for the default look. */
+  readonly theme?: { readonly style: string; readonly icon: string | undefined } | undefined
 }
 
 /** Reads the public API. `address` is a path with its query. */

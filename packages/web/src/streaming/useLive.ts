@@ -9,6 +9,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { addReply, changePost, removePost } from "../api/Cache.ts"
 import { renewAfter } from "../api/Freshness.ts"
 import { home } from "../api/Queries.ts"
+import { receiveAnnouncement } from "../community/Queries.ts"
 import { reloadMessages } from "../conversations/Queries.ts"
 import { breakMillis } from "../timelines/Away.ts"
 import { catchUp } from "../timelines/CatchUp.ts"
@@ -48,6 +49,8 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
     // The event for the conversation comes by another way, on which it can be lost.
     if (payload.type === "mention" && payload.status.visibility === "direct") void reloadMessages(queries)
     reloadNotifications(queries)
+  } else if (event.event?.startsWith("announcement")) {
+    receiveAnnouncement(queries, event)
   } else if (event.event === "filters_changed") {
     reopenHome(queries)
   }

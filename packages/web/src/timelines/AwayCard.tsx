@@ -2,8 +2,9 @@
 import { skipToken, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { home } from "../api/Queries.ts"
+import { Name } from "../community/CustomEmoji.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
-import { nameOf, pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
+import { pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
 import { directionOfHtml } from "../posts/Direction.ts"
 import { excerpt } from "../posts/PlainText.ts"
 import { useWords } from "../words/Words.ts"
@@ -33,7 +34,10 @@ export const AwayCard = (): ReactNode => {
           <li key={account.id}>
             <a href={pathOfAccount(account)}>
               <Avatar account={account} size={36} />
-              <bdi className="name">{nameOf(account)}</bdi> <span className="quiet">{words.serverPosts(count)}</span>
+              <bdi className="name">
+                <Name account={account} />
+              </bdi>{" "}
+              <span className="quiet">{words.serverPosts(count)}</span>
             </a>
           </li>
         ))}
@@ -41,7 +45,9 @@ export const AwayCard = (): ReactNode => {
       {mostAnswered(items).slice(0, postsMax).map(({ friends, post }) => (
         <a key={post.id} className="away-post" href={pathOfPost(post)}>
           <span>
-            <bdi className="name">{nameOf(post.account)}</bdi>{" "}
+            <bdi className="name">
+              <Name account={post.account} />
+            </bdi>{" "}
             <bdi dir={directionOfHtml(post.spoilerText || post.content)}>
               {post.spoilerText || excerpt(post.content, 90) || words.picture}
             </bdi>

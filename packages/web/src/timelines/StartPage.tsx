@@ -6,6 +6,7 @@ import { type ReactNode, useEffect } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { Announcements } from "../community/Announcements.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { setTitle } from "../parts/Title.ts"
 import { SuggestionsAboveHome } from "../welcome/FirstPeople.tsx"
@@ -18,6 +19,7 @@ const Home = (): ReactNode => {
   return (
     <>
       <PageHeader title={words.home} />
+      <Announcements />
       <SuggestionsAboveHome />
       <HomeTimeline />
     </>

@@ -1,8 +1,9 @@
 /** The post that a draft answers or quotes, in short. */
 import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
+import { Name } from "../community/CustomEmoji.tsx"
+import { withEmoji } from "../community/EmojiHtml.ts"
 import { Avatar } from "../parts/Avatar.tsx"
-import { nameOf } from "../posts/Addresses.ts"
 import { directionOf, directionOfHtml, withDirections } from "../posts/Direction.ts"
 import { withoutQuoteLink } from "../quotes/Quoted.ts"
 import { useWords } from "../words/Words.ts"
@@ -16,7 +17,10 @@ export const Parent = ({ post }: { readonly post: Post }): ReactNode => {
       <Avatar account={account} />
       <div>
         <p className="parent-byline">
-          <bdi className="name">{nameOf(account)}</bdi> <span className="handle">@{account.acct}</span>
+          <bdi className="name">
+            <Name account={account} />
+          </bdi>{" "}
+          <span className="handle">@{account.acct}</span>
         </p>
         {spoilerText === ""
           ? (
@@ -25,7 +29,7 @@ export const Parent = ({ post }: { readonly post: Post }): ReactNode => {
               lang={language ?? undefined}
               dir={directionOfHtml(content)}
               inert
-              dangerouslySetInnerHTML={{ __html: withDirections(content) }}
+              dangerouslySetInnerHTML={{ __html: withEmoji(withDirections(content), post.emojis) }}
             />
           )
           : <p className="parent-text" dir={directionOf(spoilerText)}>{spoilerText}</p>}

@@ -1,4 +1,4 @@
-/** The field for the text of a post. It grows with the text, and completes names and hashtags. */
+/** The field for the text of a post. It grows with the text, and completes names, hashtags and shortcodes. */
 import {
   type KeyboardEvent,
   type ReactNode,
@@ -10,8 +10,8 @@ import {
   useRef,
   useState
 } from "react"
+import { Name } from "../community/CustomEmoji.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
-import { nameOf } from "../posts/Addresses.ts"
 import { directionOfField } from "../posts/Direction.ts"
 import { useWords } from "../words/Words.ts"
 import { complete, typedAt } from "./Completion.ts"
@@ -55,12 +55,19 @@ const Suggestions = ({ id, onChoose, selected, suggestions }: SuggestionsProps):
           onPointerDown={(event) => event.preventDefault()}
           onClick={() => onChoose(suggestion)}
         >
+          {suggestion.emojiUrl !== undefined && <img className="custom-emoji" src={suggestion.emojiUrl} alt="" />}
           {suggestion.account === undefined
-            ? <bdi className="name">#{suggestion.value}</bdi>
+            ? (
+              <bdi className="name">
+                {suggestion.emojiUrl === undefined ? `#${suggestion.value}` : `:${suggestion.value}:`}
+              </bdi>
+            )
             : (
               <>
                 <Avatar account={suggestion.account} size={32} />
-                <bdi className="name">{nameOf(suggestion.account)}</bdi>
+                <bdi className="name">
+                  <Name account={suggestion.account} />
+                </bdi>
                 <span className="handle">@{suggestion.account.acct}</span>
               </>
             )}

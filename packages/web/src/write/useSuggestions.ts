@@ -1,14 +1,16 @@
-/** Finds people and hashtags for what somebody is typing. */
+/** Finds people, hashtags and custom emoji for what somebody is typing. */
 import { keepPreviousData, queryOptions, useQuery } from "@tanstack/react-query"
 import { useEffect, useState } from "react"
 import type { Account, Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
+import { customEmojiQuery } from "../community/Queries.ts"
 import type { Typed } from "./Completion.ts"
 
 export interface Suggestion {
-  /** What the text gets, without `@` or `#`. */
+  /** What the text gets, without `@`, `#` or colons. */
   readonly value: string
   readonly account?: Account
+  readonly emojiUrl?: string
 }
 
 const suggestionsMax = 5
@@ -53,7 +55,7 @@ export const stillFitting = (found: ReadonlyArray<Suggestion>, { kind, text }: T
 const none: ReadonlyArray<Suggestion> = []
 
 /** Returns nothing for a name or hashtag that is complete already. */
-export const useSuggestions = (typed: Typed | undefined): ReadonlyArray<Suggestion> => {
+const useSearched = (typed: Typed | undefined): ReadonlyArray<Suggestion> => {
   const key = usePaused(typed === undefined ? undefined : `${typed.kind}:${typed.text}`)
   const asked = typed !== undefined && key !== undefined
     ? { ...typed, text: key.slice(key.indexOf(":") + 1) }
@@ -63,4 +65,14 @@ export const useSuggestions = (typed: Typed | undefined): ReadonlyArray<Suggesti
   // Until the answer for this text is there, Enter must not choose what was found for another.
   const data = isPlaceholderData || asked?.text !== typed.text ? stillFitting(found, typed) : found
   return data.length === 1 && data[0]!.value.toLowerCase() === typed.text.toLowerCase() ? none : data
+}
+
+export const useSuggestions = (typed: Typed | undefined): ReadonlyArray<Suggestion> => {
+  const isEmoji = typed?.kind === "emoji"
+  const searched = useSearched(isEmoji ? undefined : typed)
+  const { data: emoji = [] } = useQuery({ ...customEmojiQuery(useApi()), enabled: isEmoji })
+  if (!isEmoji) return searched
+  const placeIn = ({ value }: Suggestion): number => value.toLowerCase().indexOf(typed.text.toLowerCase())
+  return emoji.map(({ shortcode, staticUrl }) => ({ value: shortcode, emojiUrl: staticUrl }))
+    .filter((one) => placeIn(one) >= 0).sort((a, b) => placeIn(a) - placeIn(b)).slice(0, suggestionsMax)
 }

@@ -6,16 +6,22 @@ import { refuse } from "./CommunityInput.ts"
 /** The parser's time grows with the square of these signs in one paragraph, and of the nesting of lists and quotes. */
 const signsPerParagraphMax = 500
 const nestingCharactersMax = 40
+/** It also grows with the square of the lines, list items and quotes of the whole text. */
+const piecesMax = 3_000
+
+const countOf = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0
 
 const problemOf = (text: string): string | undefined => {
-  let signs = 0
+  let [signs, pieces] = [0, 0]
   for (const line of text.split("\n")) {
-    signs = /^[ \t]*$/.test(line) ? 0 : signs + (line.match(/[*_`[\]<]/g)?.length ?? 0)
+    signs = /^[ \t]*$/.test(line) ? 0 : signs + countOf(line, /[*_`[\]<]/g)
     if (signs > signsPerParagraphMax) {
       return `Text has more than ${signsPerParagraphMax} formatting signs in one paragraph`
     }
-    const nesting = /^[ \t>*+0-9.)-]*/.exec(line)![0].match(/[ \t>]/g)?.length ?? 0
-    if (nesting > nestingCharactersMax) return "Text has a line that is nested too deeply"
+    const [start] = /^[ \t>*+0-9.)-]*/.exec(line)!
+    if (countOf(start, /[ \t>]/g) > nestingCharactersMax) return "Text has a line that is nested too deeply"
+    pieces += 1 + countOf(start, />|[*+.)-][ \t]/g)
+    if (pieces > piecesMax) return `Text has more than ${piecesMax} lines, list items and quotes`
   }
   return undefined
 }

@@ -103,6 +103,7 @@ it.live("rules and documents: their order, versions and limits", () =>
           [{ text: "a".repeat(50_001) }, /too long/],
           [{ text: '"'.repeat(50_000) }, /too large/],
           [{ text: "*a".repeat(600) }, /formatting signs/],
+          [{ text: "> a\n\n".repeat(1_500) }, /more than 3000 lines/],
           [{ text: "- ".repeat(600) + "a" }, /nested too deeply/]
         ]
       ) assert.match(yield* owner.refusal("POST", "documents/terms", json), error)

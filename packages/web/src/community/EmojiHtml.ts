@@ -1,0 +1,33 @@
+/** Finds the server's custom emoji in texts, and puts their pictures into HTML. */
+import { split } from "@rookery/domain/community/CustomEmoji"
+import type { mastodon } from "masto"
+import { isServer } from "../Platform.ts"
+
+export type Emoji = Pick<mastodon.v1.CustomEmoji, "shortcode" | "staticUrl" | "url">
+
+export const urlOf = ({ staticUrl, url }: Emoji): string =>
+  isServer || document.documentElement.dataset["motion"] === "less" ||
+    matchMedia("(prefers-reduced-motion: reduce)").matches
+    ? staticUrl
+    : url
+
+/** Returns the parts of a text, with `show` for each emoji. */
+export const partsOf = <A>(text: string, emojis: ReadonlyArray<Emoji>, show: (emoji: Emoji, at: number) => A) =>
+  split(text).map((part, i) => {
+    if (i % 2 === 0) return part
+    const emoji = emojis.find(({ shortcode }) => shortcode === part)
+    return emoji === undefined ? `:${part}:` : show(emoji, i)
+  })
+
+const tagOf = (emoji: Emoji): string =>
+  `<img class="custom-emoji" src="${urlOf(emoji).replaceAll('"', "%22")}" alt=":${emoji.shortcode}:" loading="lazy">`
+
+/** For HTML from the server. Links and attributes stay as they are. */
+export const withEmoji = (html: string, emojis: ReadonlyArray<Emoji>): string => {
+  if (emojis.length === 0) return html
+  let isInLink = false
+  return html.split(/(<[^<>]*>)/).map((part, i) => {
+    if (part.startsWith("<a ") || part === "</a>") isInLink = part !== "</a>"
+    return i % 2 === 1 || isInLink ? part : partsOf(part, emojis, tagOf).join("")
+  }).join("")
+}

@@ -1,0 +1,75 @@
+/** Admins write the about page, the privacy policy and the terms. */
+import { dayOf, type Kind, kinds, paths } from "@rookery/domain/community/Documents"
+import type { ReactNode } from "react"
+import { Loaded } from "../../parts/Loaded.tsx"
+import { useNow } from "../../parts/Time.tsx"
+import { useTexts } from "../../words/Areas.ts"
+import { community } from "../../words/en/community.ts"
+import { useLocale } from "../../words/Words.ts"
+import { DeleteButton, Field, Form, useAdminList, useChange } from "./Editing.tsx"
+
+interface Version {
+  readonly effectiveDate: string
+  readonly text: string
+  readonly updatedAt: string
+}
+
+/** The form begins with the newest version. One that does not apply yet keeps its date. */
+const Editor = ({ kind, versions }: { readonly kind: Kind; readonly versions: ReadonlyArray<Version> }): ReactNode => {
+  const texts = useTexts("community", community).documents
+  const dates = new Intl.DateTimeFormat(useLocale().code, { dateStyle: "long", timeZone: "UTC" })
+  const change = useChange()
+  const today = dayOf(useNow())
+  const [newest] = versions
+  const day = newest !== undefined && newest.effectiveDate > today ? newest.effectiveDate : today
+  const path = `documents/${kind}`
+  return (
+    <>
+      <Form action={texts.publish} save={(fields) => change("POST", path, Object.fromEntries(fields))}>
+        <Field
+          key={newest?.updatedAt}
+          name="text"
+          label={texts[kind]}
+          hint={texts.markdown}
+          type="textarea"
+          defaultValue={newest?.text}
+          required
+        />
+        {kind !== "about" && (
+          <Field
+            key={day}
+            name="effectiveDate"
+            label={texts.from}
+            hint={texts.fromHint}
+            type="date"
+            min={today}
+            defaultValue={day}
+            required
+          />
+        )}
+      </Form>
+      <ul className="staff-versions">
+        {versions.map(({ effectiveDate }) => (
+          <li key={effectiveDate}>
+            <a href={kind === "about" ? paths.about : `${paths[kind]}/${effectiveDate}`}>
+              {texts.version(dates.format(new Date(effectiveDate)))}
+            </a>
+            <DeleteButton path={`${path}/${effectiveDate}`} question={texts.confirm} />
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}
+
+const Document = ({ kind }: { readonly kind: Kind }): ReactNode => (
+  <section className="setting">
+    <Loaded query={useAdminList<Version>(`documents/${kind}`)}>
+      {(versions) => <Editor kind={kind} versions={versions} />}
+    </Loaded>
+  </section>
+)
+
+export default function DocumentsSection(): ReactNode {
+  return kinds.map((kind) => <Document key={kind} kind={kind} />)
+}

@@ -1,0 +1,138 @@
+/** What the staff's sections for the community share. */
+import "../../styles/community.css"
+import { useQuery, useQueryClient, type UseQueryResult } from "@tanstack/react-query"
+import { type ReactNode, type SubmitEvent, useId, useState } from "react"
+import { type CallAdmin, useAdmin } from "../../api/Admin.ts"
+import { ask } from "../../parts/Ask.tsx"
+import { openDialog } from "../../parts/Dialogs.tsx"
+import { Icon, type IconName } from "../../parts/Icon.tsx"
+import { say } from "../../parts/Messages.tsx"
+import { reasonOf } from "../../parts/ReasonOf.ts"
+import { useTexts } from "../../words/Areas.ts"
+import { community } from "../../words/en/community.ts"
+import { useWords } from "../../words/Words.ts"
+
+export const useAdminList = <A,>(path: string): UseQueryResult<ReadonlyArray<A>> => {
+  const call = useAdmin()
+  return useQuery({
+    queryKey: ["admin", "community", path],
+    queryFn: async () => (await call("GET", path)).data as ReadonlyArray<A>,
+    staleTime: 0
+  })
+}
+
+/** Returns a function that sends a change, and then loads again what it may have changed. */
+export const useChange = (): CallAdmin => {
+  const call = useAdmin()
+  const queries = useQueryClient()
+  return async (...request) => {
+    const answer = await call(...request)
+    await Promise.all([["admin", "community"], ["instance"]].map((queryKey) => queries.invalidateQueries({ queryKey })))
+    return answer
+  }
+}
+
+interface FormProps {
+  /** The text of the button. */
+  readonly action: string
+  readonly save: (fields: FormData) => Promise<unknown>
+  readonly onSaved?: () => void
+  readonly children: ReactNode
+}
+
+/** Keeps what was typed if the server refuses it, and says why. */
+export const Form = ({ action, children, onSaved, save }: FormProps): ReactNode => {
+  const words = useWords()
+  const [isSaving, setSaving] = useState(false)
+  const [problem, setProblem] = useState<string>()
+  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    const form = event.currentTarget
+    const done = (): void => {
+      form.reset()
+      onSaved?.()
+      say(words.saved)
+    }
+    setSaving(true)
+    setProblem(undefined)
+    save(new FormData(form)).then(done, (error: unknown) => setProblem(reasonOf(error) ?? words.notDone))
+      .finally(() => setSaving(false))
+  }
+  return (
+    <form className="form" onSubmit={submit}>
+      {children}
+      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
+      <p className="form-actions">
+        <button className="button button-main" disabled={isSaving}>{action}</button>
+      </p>
+    </form>
+  )
+}
+
+interface FieldProps {
+  readonly name: string
+  readonly label: string
+  readonly hint?: string
+  /** `textarea`, or a type of `<input>`. */
+  readonly type?: string
+  readonly defaultValue?: string | undefined
+  readonly required?: boolean
+  readonly min?: string
+  readonly accept?: string
+}
+
+export const Field = ({ hint, label, type = "text", ...rest }: FieldProps): ReactNode => {
+  const id = useId()
+  const shared = { ...rest, id, className: "input", autoComplete: "off", "aria-describedby": hint && `${id}-hint` }
+  return (
+    <div className="field">
+      <label htmlFor={id}>{label}</label>
+      {type === "textarea"
+        ? <textarea {...shared} dir="auto" />
+        : <input {...shared} type={type} dir={type === "text" ? "auto" : undefined} />}
+      {hint !== undefined && <p className="field-hint" id={`${id}-hint`}>{hint}</p>}
+    </div>
+  )
+}
+
+export const pictureTypes = "image/png,image/jpeg,image/gif,image/webp,image/avif"
+
+interface ToolProps {
+  readonly icon: IconName
+  readonly label: string
+  readonly onClick: () => void
+}
+
+export const Tool = ({ icon, label, onClick }: ToolProps): ReactNode => (
+  <button type="button" className="button-icon" aria-label={label} title={label} onClick={onClick}>
+    <Icon name={icon} />
+  </button>
+)
+
+/** Returns a function that says why a request has failed. */
+export const useSayProblem = (): (error: unknown) => void => {
+  const words = useWords()
+  return (error) => void say(reasonOf(error) ?? words.notDone)
+}
+
+/** Opens a form with the fields in a dialog. */
+export const EditButton = ({ children, save }: Pick<FormProps, "children" | "save">): ReactNode => {
+  const words = useWords()
+  const { edit } = useTexts("community", community)
+  const open = (): void =>
+    openDialog(edit, (close) => (
+      <div className="dialog-body">
+        <Form action={words.save} save={save} onSaved={close}>{children}</Form>
+      </div>
+    ))
+  return <Tool icon="pencil" label={edit} onClick={open} />
+}
+
+export const DeleteButton = ({ path, question }: { readonly path: string; readonly question: string }): ReactNode => {
+  const words = useWords()
+  const { remove } = useTexts("community", community)
+  const [change, sayProblem] = [useChange(), useSayProblem()]
+  const confirm = (): void =>
+    ask({ text: question, yes: remove, no: words.cancel }, () => void change("DELETE", path).catch(sayProblem))
+  return <Tool icon="trash" label={remove} onClick={confirm} />
+}
