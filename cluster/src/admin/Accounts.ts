@@ -142,6 +142,15 @@ export const setPassword = Effect.fnUntraced(function*(username: string, passwor
   return account
 })
 
+/** Removes all second factors and ends all log-ins. The result also says whether there was one. */
+export const resetSecondFactors = Effect.fnUntraced(function*(username: string, reason: string) {
+  const account = yield* find(username)
+  const result = yield* (yield* OAuthStore).resetFactors({ account: account.id, by: null, reason })
+  return result === "NotFound"
+    ? yield* new AdminError({ message: `the account ${username} belongs to another datacenter: run the command there` })
+    : { account, changed: result === "Done" }
+})
+
 /** Changes a role. The result also has the role before, and whether this datacenter still has an owner. */
 export const setRole = Effect.fnUntraced(function*(username: string, role: Roles.Role) {
   const account = yield* find(username)

@@ -105,6 +105,25 @@ const password = Command.make(
   )
 )
 
+const resetSecondFactors = Command.make(
+  "reset-second-factors",
+  { name, reason },
+  (input) =>
+    Accounts.resetSecondFactors(input.name, input.reason).pipe(
+      Effect.tap(({ account }) => notifyServers(account)),
+      Effect.tap(({ account: { username }, changed }) =>
+        Console.log(
+          changed
+            ? `${username} needs no second factor now, and is logged out everywhere`
+            : `${username} has no second factor`
+        )
+      ),
+      AdminLayer.withStores
+    )
+).pipe(
+  Command.withDescription("Remove an account's authenticator app, passkeys and recovery codes, and end its log-ins")
+)
+
 const list = Command.make(
   "list",
   {},
@@ -180,5 +199,16 @@ const describe = (account: AccountRow): string =>
 
 export const command = Command.make("accounts").pipe(
   Command.withDescription("Create, list, suspend and delete accounts, and change their roles"),
-  Command.withSubcommands([create, role, password, token, list, suspend, unsuspend, remove, freeName])
+  Command.withSubcommands([
+    create,
+    role,
+    password,
+    resetSecondFactors,
+    token,
+    list,
+    suspend,
+    unsuspend,
+    remove,
+    freeName
+  ])
 )

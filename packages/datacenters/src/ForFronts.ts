@@ -8,6 +8,7 @@ import * as ForwardingLimits from "./http/ForwardingLimits.ts"
 import * as SecretOwner from "./http/SecretOwner.ts"
 import * as Instances from "./identity/Instances.ts"
 import * as Registry from "./identity/Registry.ts"
+import * as RemoteLogIns from "./identity/RemoteLogIns.ts"
 import * as RemotePosts from "./posts/RemotePosts.ts"
 import * as RemoteProfiles from "./profiles/RemoteProfiles.ts"
 import { remoteOwnerOf, type Topology } from "./Topology.ts"
@@ -30,6 +31,7 @@ export const connect = (
 ) =>
   Effect.gen(function*() {
     yield* Registry.serve(topology)
+    yield* RemoteLogIns.serve(topology)
     yield* Instances.serve(topology)
     const others: OtherDatacenters = {
       forwarder: yield* Forwarder.make(topology, {
@@ -38,7 +40,7 @@ export const connect = (
         addressesMax: limits.loginFailuresPerAddress,
         addressesSeconds: limits.loginWindowSeconds
       }),
-      registry: yield* Registry.make(topology),
+      registry: { ...(yield* Registry.make(topology)), logIns: RemoteLogIns.make(topology) },
       instances: Instances.make(topology),
       remotePosts: yield* RemotePosts.make(topology),
       remoteProfiles: yield* RemoteProfiles.make(topology),

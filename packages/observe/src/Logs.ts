@@ -100,6 +100,7 @@ export const names = {
   proxyNotTrusted: "an address is over a limit, and may be a proxy: if it is yours, name it in TRUSTED_PROXIES",
   loggedIn: "somebody logged in",
   logInFailed: "a log-in failed",
+  logInMethodChanged: "somebody changed how they log in",
   mailFailed: "a mail could not be sent; trying again",
   mailLost: "a mail could not be sent, and nobody will try again",
   catchUpFailed: "missed live events could not be loaded",

@@ -9,6 +9,7 @@ import * as BrowserSession from "@rookery/front/features/auth/BrowserSession"
 import * as ResetLink from "@rookery/front/features/auth/passwords/ResetLink"
 import { tokenPath } from "@rookery/front/features/auth/WebLogInRoutes"
 import * as SetupLink from "@rookery/front/features/instance/SetupLink"
+import * as LogInPaths from "@rookery/front/features/logIn/Paths"
 import * as MediaJson from "@rookery/front/features/media/MediaJson"
 import * as EvidenceLinks from "@rookery/front/features/reports/EvidenceLinks"
 import * as StatusLink from "@rookery/front/features/signUp/StatusLink"
@@ -51,7 +52,7 @@ const ofPicture = (topology: Topology.Topology, url: string): Destination => {
 }
 
 /** Pages that a link with a `key` opens. */
-const keyPaths = new Set([ResetLink.path, SetupLink.path, StatusLink.path, StatusLink.confirmPath])
+const keyPaths = new Set([...LogInPaths.keyed, ResetLink.path, SetupLink.path, StatusLink.path, StatusLink.confirmPath])
 
 /** Returns the datacenter that made a link. */
 const ofKey = (topology: Topology.Topology, { key }: Fields.Fields): Destination =>
@@ -67,6 +68,7 @@ export const ofRoute = (
   if (route.pattern === MediaJson.path || route.pattern === EvidenceLinks.path) return ofPicture(topology, url ?? "")
   if (route.access.kind !== "open") return ofHead(topology, headers, rawQuery)
   if (keyPaths.has(route.pattern)) return ofKey(topology, Fields.ofQuery(rawQuery))
+  if (route.pattern === LogInPaths.ssoCallback) return ofSecret(topology, Fields.ofQuery(rawQuery)["state"])
   if (route.pattern === downloadPath) return ofSecret(topology, (url ?? "").split(/[/?]/)[2])
   const isForBrowserLogin = (route.pattern === AuthorizePages.path && route.method === "GET") ||
     route.pattern === tokenPath

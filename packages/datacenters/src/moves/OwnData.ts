@@ -86,6 +86,15 @@ const lists: Table = {
 /** What moves, by the name of its table. */
 export const tables: ReadonlyMap<string, Table> = new Map(Object.entries({
   accounts: profile,
+  login_methods: plain("login_methods", "id", [
+    "kind",
+    "secret",
+    "name",
+    "public_key",
+    "handle",
+    "counter",
+    "created_at"
+  ]),
   blocks: aboutOthers("blocks", "id", [], bothNumbers),
   mutes: aboutOthers("mutes", "id", ["notifications", "expires_at"], bothNumbers),
   endorsements: aboutOthers("endorsements", "id", [], bothNumbers),

@@ -44,6 +44,7 @@ const wholeNumber = (fallback: number, max: number, doc: string): Option<number>
 })
 
 export const definitions = {
+  staff_second_factor: flag(false, "Whether the staff needs a second factor to use its routes"),
   report_evidence_days: wholeNumber(90, 3_650, "Days that reported content is kept after its report is resolved"),
   sign_up: oneOf(SignUp.modes, "open", "How people get an account"),
   invitations_by: oneOf(SignUp.inviters, "moderator", "The lowest role that may make invitations"),

@@ -8,6 +8,7 @@ export type ReportCategory = (typeof categories)[number]
 export const actions = [
   "suspend",
   "unsuspend",
+  "reset_second_factors",
   "delete_post",
   "resolve",
   "reopen",

@@ -18,6 +18,7 @@ import type { Instance } from "./instance/Instance.ts"
 import * as InstanceFeature from "./instance/InstanceFeature.ts"
 import * as OpenApiRoutes from "./instance/OpenApiRoutes.ts"
 import * as ListFeature from "./lists/ListFeature.ts"
+import * as LogInFeature from "./logIn/LogInFeature.ts"
 import * as MailFeature from "./mail/MailFeature.ts"
 import * as MediaFeature from "./media/MediaFeature.ts"
 import * as MembersOnly from "./membersOnly/MembersOnly.ts"
@@ -91,6 +92,7 @@ export const make = (deps: Deps, { community, instance, isDraining, web }: Host)
       yield* FilterFeature.make(deps),
       yield* GraphFeature.make({ ...deps, ...search.shared }),
       yield* HashtagFeature.make({ ...deps, ...search.shared }),
+      yield* LogInFeature.make({ ...deps, ...auth.shared }),
       yield* ModerationFeature.make(deps),
       yield* NotificationFeature.make(deps),
       PageFeature.make({ ...deps, ...server.shared }, web),

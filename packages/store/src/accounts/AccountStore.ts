@@ -5,6 +5,7 @@ import type { Visibility } from "@rookery/domain/posts/Post"
 import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
 import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
 import { Context, type Effect } from "effect"
+import type { SecondFactorState } from "../logIn/SecondFactorState.ts"
 import type { StoreError } from "../StoreError.ts"
 import type { OwnRecord, RecordQuery } from "../transfer/OwnRecords.ts"
 
@@ -152,6 +153,7 @@ export class AccountStore extends Context.Service<AccountStore, {
   readonly byUsername: (username: string) => Effect.Effect<AccountRow | undefined, StoreError>
   /** Finds credentials by username or e-mail address. */
   readonly credentials: (login: string) => Effect.Effect<Credentials | undefined, StoreError>
+  readonly secondFactor: (id: AccountId) => Effect.Effect<SecondFactorState, StoreError>
   /** Returns undefined for unknown accounts and for those of other datacenters. */
   readonly update: (id: AccountId, change: ProfileChange) => Effect.Effect<AccountRow | undefined, StoreError>
   /**

@@ -4,6 +4,7 @@ import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { int4s, int8s, operation, storable, texts } from "../db/Statement.ts"
 import { activityOf } from "../instance/Activity.ts"
+import * as SecondFactorState from "../logIn/SecondFactorState.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { waitsForSql } from "../signUp/Applications.ts"
 import { ownRecords } from "../transfer/OwnRecordsPostgres.ts"
@@ -171,6 +172,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): AccountStore["Service
         Effect.map(sql<Row>`${from} WHERE a.username_key = ${usernameKey(username)}`, ([row]) => row && accountOf(row))
       ),
     credentials: (login) => operation("AccountStore.credentials", credentials(login)),
+    secondFactor: (id) => operation("AccountStore.secondFactor", SecondFactorState.read(sql, id)),
     update,
     remove: (id) => removeAccount(sql, id),
     records: (id, query) => ownRecords(sql, id, query),

@@ -39,10 +39,27 @@ const setPassword = (sql: SqlClient.SqlClient, account: AccountId, passwordHash:
       ),
       codes AS (DELETE FROM oauth_codes c USING changed WHERE c.account = changed.id),
       logins AS (DELETE FROM oauth_logins l USING changed WHERE l.account = changed.id),
+      pending AS (DELETE FROM pending_logins p USING changed WHERE p.account = changed.id),
       places AS (DELETE FROM known_places p USING changed WHERE p.account = changed.id),
       keys AS (DELETE FROM account_keys k USING changed WHERE k.account = changed.id)
       SELECT 1 FROM changed`,
     (rows) => rows.length > 0
+  )
+
+export const endLogins = (
+  sql: SqlClient.SqlClient,
+  account: AccountId,
+  { except, only }: Parameters<Part["endLogins"]>[1]
+): Effect.Effect<number, SqlError.SqlError> =>
+  Effect.map(
+    sql`
+      WITH codes AS (DELETE FROM oauth_codes WHERE account = ${account}),
+      logins AS (DELETE FROM oauth_logins WHERE account = ${account}),
+      pending AS (DELETE FROM pending_logins WHERE account = ${account} AND holder_hash <> ${except}),
+      keys AS (DELETE FROM account_keys WHERE account = ${account} AND purpose = 'archive')
+      UPDATE oauth_tokens SET revoked_at = now() WHERE account = ${account} AND revoked_at IS NULL
+        AND token_hash <> ${except} AND starts_with(token_hash, ${only ?? ""}) RETURNING 1`,
+    (rows) => rows.length
   )
 
 const owner = (sql: SqlClient.SqlClient, keyHash: string, purpose: string) =>
@@ -56,20 +73,7 @@ const owner = (sql: SqlClient.SqlClient, keyHash: string, purpose: string) =>
 
 export const make = (sql: SqlClient.SqlClient): Part => ({
   logins: (account) => operation("OAuthStore.logins", list(sql, account)),
-  endLogins: (account, { except, only }) =>
-    operation(
-      "OAuthStore.endLogins",
-      Effect.map(
-        sql`
-          WITH codes AS (DELETE FROM oauth_codes WHERE account = ${account}), logins AS (DELETE FROM oauth_logins WHERE account = ${account}),
-          keys AS (DELETE FROM account_keys WHERE account = ${account} AND purpose = 'archive')
-          UPDATE oauth_tokens SET revoked_at = now() WHERE account = ${account} AND revoked_at IS NULL
-            AND token_hash <> ${except} AND (${only ?? null}::text IS NULL OR starts_with(token_hash, ${
-              only ?? null
-            }::text)) RETURNING 1`,
-        (rows) => rows.length
-      )
-    ),
+  endLogins: (account, which) => operation("OAuthStore.endLogins", endLogins(sql, account, which)),
   markUsed: (tokenHashes) =>
     operation(
       "OAuthStore.markUsed",

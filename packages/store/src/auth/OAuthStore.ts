@@ -2,6 +2,9 @@
 import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
 import { Context, type Effect } from "effect"
+import type { LoginMethods } from "../logIn/LoginMethods.ts"
+import type { PendingLogins } from "../logIn/PendingLogins.ts"
+import type { SsoProvider } from "../logIn/SsoProvider.ts"
 import type { StoreError } from "../StoreError.ts"
 
 export interface OAuthApp {
@@ -113,7 +116,7 @@ export const webAppClientId = "web"
 export const knownPlacesMax = 40
 export const knownPlaceDays = 180
 
-export class OAuthStore extends Context.Service<OAuthStore, {
+interface Service extends LoginMethods, PendingLogins, SsoProvider {
   readonly createApp: (app: Omit<OAuthApp, "id">) => Effect.Effect<OAuthApp, StoreError>
   /** Saves an app that was registered in another datacenter. Does nothing if the app is known. */
   readonly saveRemoteApp: (app: Omit<OAuthApp, "id">) => Effect.Effect<void, StoreError>
@@ -167,4 +170,6 @@ export class OAuthStore extends Context.Service<OAuthStore, {
     places: ReadonlyArray<string>
   ) => Effect.Effect<ReadonlySet<string>, StoreError>
   readonly rememberPlaces: (account: AccountId, places: ReadonlyArray<string>) => Effect.Effect<void, StoreError>
-}>()("rookery/store/OAuthStore") {}
+}
+
+export class OAuthStore extends Context.Service<OAuthStore, Service>()("rookery/store/OAuthStore") {}

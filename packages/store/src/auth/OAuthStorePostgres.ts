@@ -2,6 +2,9 @@
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operation, storable, texts } from "../db/Statement.ts"
+import * as LoginMethodsPostgres from "../logIn/LoginMethodsPostgres.ts"
+import * as PendingLogins from "../logIn/PendingLogins.ts"
+import * as SsoProvider from "../logIn/SsoProvider.ts"
 import { waitsForSql } from "../signUp/Applications.ts"
 import * as KnownPlaces from "./KnownPlaces.ts"
 import * as Logins from "./Logins.ts"
@@ -75,6 +78,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): OAuthStore["Service"]
       ),
     ...OAuthCodes.make(sql),
     ...KnownPlaces.make(sql),
+    ...LoginMethodsPostgres.make(sql),
+    ...PendingLogins.make(sql),
+    ...SsoProvider.make(sql),
     ...Logins.make(sql)
   }
 })

@@ -44,6 +44,7 @@ import optionalContent from "./migrations/0056_optional_content.ts"
 import replicatedTables from "./migrations/0057_replicated_tables.ts"
 import community from "./migrations/0058_community.ts"
 import signUp from "./migrations/0059_sign_up.ts"
+import loginMethods from "./migrations/0060_login_methods.ts"
 import reports from "./migrations/0061_reports.ts"
 import quotes from "./migrations/0066_quotes.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
@@ -92,6 +93,7 @@ const migrations = {
   "0057_replicated_tables": replicatedTables,
   "0058_community": community,
   "0059_sign_up": signUp,
+  "0060_login_methods": loginMethods,
   "0061_reports": reports,
   "0066_quotes": quotes
 }

@@ -7,6 +7,7 @@ import { sweepPlaces } from "../auth/KnownPlaces.ts"
 import { sweepKeys as sweepAccountKeys } from "../auth/Logins.ts"
 import { sweepExpired } from "../auth/OAuthCodes.ts"
 import { countActivity } from "../instance/Activity.ts"
+import { sweepPending } from "../logIn/PendingLogins.ts"
 import { sweepMails } from "../mail/MailStorePostgres.ts"
 import { removeReposts } from "../posts/PostChanges.ts"
 import { sweepRefused } from "../posts/ScheduledPostStorePostgres.ts"
@@ -167,6 +168,7 @@ export const sweep = (
   yield* drain(sweepPolls(sql))
   const expired = (yield* drain(operation("sweep.expired", sweepExpired(sql, rowsPerStep)))) +
     (yield* drain(operation("sweep.places", sweepPlaces(sql, rowsPerStep)))) +
+    (yield* drain(operation("sweep.pendingLogins", sweepPending(sql, rowsPerStep)))) +
     (yield* drain(operation("sweep.accountKeys", sweepAccountKeys(sql, rowsPerStep)))) +
     (yield* drain(operation("sweep.mails", sweepMails(sql, rowsPerStep))))
   const changes = yield* drain(sweepChanges(sql))

@@ -31,7 +31,7 @@ export const logIn = (
   server: Server,
   words: Words,
   browser: BrowserSession,
-  options: FormPage & { readonly problem?: string; readonly name?: string }
+  options: FormPage & { readonly problem?: string; readonly name?: string; readonly ways?: Markup }
 ): Answer =>
   page({
     server: server.title,
@@ -44,7 +44,7 @@ export const logIn = (
 ${AuthorizePages.problemLine(options.problem)}
 <form method="post" action="${logInPath}">${formFields(browser, options.next)}
 ${AuthorizePages.loginFields(words, options.name ?? "")}
-<button class="first">${words.logIn}</button></form>
+<button class="first">${words.logIn}</button></form>${options.ways}
 ${
   server.registrationsOpen
     ? html`<p>${words.newHere} <a href="${linkTo(signUpPath, options.next)}">${words.signUp}</a></p>`

@@ -2,9 +2,11 @@
 import { RateLimits } from "@rookery/store/admission/RateLimits"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { IdSource } from "@rookery/store/ids/IdSource"
+import type { Provider } from "@rookery/store/logIn/SsoProvider"
 import type { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import { Effect } from "effect"
 import * as FairQueue from "../../admission/FairQueue.ts"
+import type { Watched } from "../../cache/WatchedTables.ts"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
 import type * as MailFeature from "../mail/MailFeature.ts"
@@ -27,6 +29,7 @@ export interface Shared {
   readonly loginHashes: FairQueue.FairQueue
   readonly signUpHashes: FairQueue.FairQueue
   readonly loginThrottle: LoginThrottle.LoginThrottle
+  readonly ssoProvider: Watched<Provider | undefined>
 }
 
 export const make = (
@@ -37,9 +40,11 @@ export const make = (
     const { limits } = deps.settings
     const rateLimits = yield* RateLimits
     const hashes = { waitingMax: limits.hashesWaiting, waitingPerKey: limits.hashesWaitingPerNetwork }
+    const oauth = yield* OAuthStore
     const shared = {
       joining: yield* Joining.make(deps),
-      oauth: yield* OAuthStore,
+      oauth,
+      ssoProvider: yield* deps.tables.watch(["sso_provider"], oauth.provider),
       loginHashes: FairQueue.make({ ...hashes, atOnce: limits.loginHashesAtOnce }),
       signUpHashes: FairQueue.make({ ...hashes, atOnce: limits.signUpHashesAtOnce }),
       loginThrottle: LoginThrottle.make(rateLimits, limits)

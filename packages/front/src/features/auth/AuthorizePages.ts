@@ -78,6 +78,8 @@ export const loginFields = (words: Words, name: string): Markup => html`<label f
 <p class="hint"><a href="${forgotPath}">${words.forgot}</a></p>`
 
 interface LoginPage {
+  /** Links to the ways that need no password. */
+  readonly ways?: Markup
   readonly status?: number
   readonly problem?: string
   readonly name?: string
@@ -102,7 +104,7 @@ ${recipientOf(request, words)}
 ${problemLine(options.problem)}
 <form method="post" action="${path}">${hiddenFieldsOf(request, browser)}
 ${loginFields(words, options.name ?? "")}
-<button class="first" name="step" value="log_in">${words.logIn}</button></form>`
+<button class="first" name="step" value="log_in">${words.logIn}</button></form>${options.ways}`
   })
 
 /** Broad scopes have a description. The names of narrow scopes explain themselves. */

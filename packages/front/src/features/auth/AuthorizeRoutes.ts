@@ -8,6 +8,9 @@ import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, oauthError } from "../../http/Errors.ts"
 import { core, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as OtherWays from "../logIn/OtherWays.ts"
+import * as SecondFactor from "../logIn/SecondFactor.ts"
+import * as Steps from "../logIn/Steps.ts"
 import { wantsPage } from "../pages/Html.ts"
 import { activeAccount } from "../RouteSteps.ts"
 import * as AuthorizePages from "./AuthorizePages.ts"
@@ -19,7 +22,7 @@ import * as Secrets from "./Secrets.ts"
 import type { Words } from "./words/en.ts"
 import { wordsFor } from "./words/Words.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> {
+interface Needs extends Pick<Deps, "accounts" | "registry" | "settings">, OtherWays.Needs {
   readonly loginHashes: FairQueue
   readonly loginThrottle: LoginThrottle
   readonly oauth: OAuthStore["Service"]
@@ -54,13 +57,21 @@ const withAuthRequest = (
     return yield* step(outcome.request, yield* BrowserSession.read(deps, request))
   })
 
-const show = (deps: Needs, words: Words, authRequest: AuthRequest, browser: BrowserSession.BrowserSession): Answering =>
-  browser.account === undefined || authRequest.forceLogin
-    ? Effect.succeed(AuthorizePages.login(deps.settings, authRequest, browser, {}, words))
+const show = (
+  deps: Needs,
+  request: Request,
+  authRequest: AuthRequest,
+  browser: BrowserSession.BrowserSession
+): Answering => {
+  const words = wordsFor(request)
+  const ways = OtherWays.links(deps, request, AuthorizePages.addressOf(authRequest))
+  return browser.account === undefined || authRequest.forceLogin
+    ? Effect.succeed(AuthorizePages.login(deps.settings, authRequest, browser, { ways }, words))
     : Effect.map(
       activeAccount(deps, browser.account),
       (row) => AuthorizePages.consent(deps.settings, authRequest, browser, row.username, words)
     )
+}
 
 /** Returns a field of a form as text. */
 export const textOf = (value: unknown): string => typeof value === "string" ? value.replaceAll("\0", "") : ""
@@ -84,8 +95,10 @@ const enter = (
   const words = wordsFor(request)
   const name = textOf(request.fields["username"]).trim()
   const password = textOf(request.fields["password"])
+  const to = AuthorizePages.addressOf(authRequest)
+  const ways = OtherWays.links(deps, request, to)
   const again = (status: number, problem: string, headers: ReadonlyArray<string> = []) =>
-    AuthorizePages.login(deps.settings, authRequest, browser, { status, problem, name, headers }, words)
+    AuthorizePages.login(deps.settings, authRequest, browser, { status, problem, name, headers, ways }, words)
   return logIn(deps, {
     way: "page",
     address: request.address(),
@@ -99,12 +112,15 @@ const enter = (
         ? Effect.succeed(again(422, words.wrongPassword))
         : Effect.map(
           BrowserSession.logIn(deps, browser, account),
-          (headers) => goTo(AuthorizePages.addressOf(authRequest), headers)
+          (headers) => goTo(to, headers)
         )
     ),
     Effect.catchTag(
       "ApiError",
-      (error) => Effect.succeed(again(error.status, problemOf(words, error), headersOf(error)))
+      (error) =>
+        error instanceof SecondFactor.Missing
+          ? Effect.map(Steps.afterPassword(deps, browser, error.account, to), goTo)
+          : Effect.succeed(again(error.status, problemOf(words, error), headersOf(error)))
     )
   )
 }
@@ -154,7 +170,7 @@ const act = (
   }
   if (step === "deny") return Effect.succeed(deny(deps, words, authRequest))
   // The login may have expired while the page was open.
-  if (step !== "allow" || browser.account === undefined) return show(deps, words, authRequest, browser)
+  if (step !== "allow" || browser.account === undefined) return show(deps, request, authRequest, browser)
   return allow(deps, words, authRequest, browser.account)
 }
 
@@ -164,8 +180,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       "GET",
       AuthorizePages.path,
       open,
-      (request) =>
-        withAuthRequest(deps, request, (authRequest, browser) => show(deps, wordsFor(request), authRequest, browser))
+      (request) => withAuthRequest(deps, request, (authRequest, browser) => show(deps, request, authRequest, browser))
     )
   ),
   core(

@@ -1,6 +1,9 @@
 /** Port: reserves usernames and finds apps across datacenters. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { AccountRow, AccountStore, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
 import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { Reset, ResetResult } from "@rookery/store/logIn/LoginMethods"
+import type { Pending } from "@rookery/store/logIn/PendingLogins"
 import type { NewMail } from "@rookery/store/mail/MailStore"
 import type { InvitationUse } from "@rookery/store/signUp/Invitations"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -12,7 +15,18 @@ export class DatacenterUnreachable extends Schema.TaggedError<DatacenterUnreacha
   reason: Schema.String
 }) {}
 
+/** Reaches the second factors, passkeys and identities that other datacenters store. */
+export interface RemoteLogIns {
+  /** Asks all of them. Fails if none has the handle and one did not answer. */
+  readonly methodOwner: (handle: string) => Effect.Effect<AccountId | undefined, DatacenterUnreachable>
+  /** Saves a step in the datacenter of the account, and returns its key. */
+  readonly saveStep: (account: AccountId, pending: Pending) => Effect.Effect<string, DatacenterUnreachable>
+  readonly resetFactors: (reset: Reset) => Effect.Effect<ResetResult, DatacenterUnreachable>
+}
+
 export interface Registry {
+  /** Left out for a single datacenter. */
+  readonly logIns?: RemoteLogIns
   /**
    * Creates an account, or returns which of its fields is taken. The datacenter that decides about the username must
    * reserve it first.

@@ -37,7 +37,8 @@ const decodeToken = Input.decoder(Schema.Struct({
   redirect_uri: Schema.optionalKey(Schema.NullOr(Input.Text)),
   code_verifier: Schema.optionalKey(Schema.NullOr(Input.Text)),
   username: Schema.optionalKey(Input.Text),
-  password: Schema.optionalKey(Schema.String)
+  password: Schema.optionalKey(Schema.String),
+  otp: Schema.optionalKey(Input.Text)
 }))
 
 type TokenInput = Effect.Success<ReturnType<typeof decodeToken>>
@@ -128,6 +129,7 @@ const byPassword = (deps: Needs, app: OAuthApp, fields: TokenInput, { address: a
       address,
       name: fields.username ?? "",
       password: fields.password ?? "",
+      otp: fields.otp,
       device: `${app.clientId} ${networkOf(address)}`,
       isGone
     })

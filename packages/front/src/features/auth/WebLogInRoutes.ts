@@ -11,6 +11,9 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, forbidden, unauthorized } from "../../http/Errors.ts"
 import { core, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as OtherWays from "../logIn/OtherWays.ts"
+import * as SecondFactor from "../logIn/SecondFactor.ts"
+import * as Steps from "../logIn/Steps.ts"
 import type { Joining } from "../signUp/Joining.ts"
 import * as SignUpPageRoutes from "../signUp/SignUpPageRoutes.ts"
 import * as AccountPages from "./AccountPages.ts"
@@ -23,7 +26,7 @@ import type { LoginThrottle } from "./passwords/LoginThrottle.ts"
 import { giveToken } from "./TokenRoutes.ts"
 import { wordsFor } from "./words/Words.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "bus" | "directory" | "registry" | "settings"> {
+interface Needs extends Pick<Deps, "accounts" | "bus" | "directory" | "registry" | "settings">, OtherWays.Needs {
   readonly ids: IdSource["Service"]
   readonly joining?: Joining | undefined
   readonly loginHashes: FairQueue
@@ -45,13 +48,25 @@ const nextOf = (request: Request): string => {
   return next.length <= nextMax && /^\/(?![/\\])[^\s\\]*$/.test(next) ? next : "/"
 }
 
+const entranceTo = (next: string): string => `${signedInPath}?${new URLSearchParams({ next }).toString()}`
+
 /** Opens the app for a browser that has just logged in. */
-export const enter = (next: string, headers: ReadonlyArray<string>): Answer.Answer =>
-  goTo(`${signedInPath}?${new URLSearchParams({ next }).toString()}`, headers)
+export const enter = (next: string, headers: ReadonlyArray<string>): Answer.Answer => goTo(entranceTo(next), headers)
 
 /** The app's page that leads a new member through the first steps, and then opens `next`. */
 export const firstSteps = (next: string): string =>
   next === "/" ? "/welcome" : `/welcome?${new URLSearchParams({ next }).toString()}`
+
+/** Puts the first steps before `to`, if that opens the app. */
+export const afterSignUp = (to: string): string =>
+  to.startsWith(`${signedInPath}?`)
+    ? entranceTo(firstSteps(new URLSearchParams(to.slice(signedInPath.length)).get("next") ?? "/"))
+    : to
+
+const logInForm = (deps: Needs, request: Request) => {
+  const next = nextOf(request)
+  return { next, ways: OtherWays.links(deps, request, entranceTo(next)) }
+}
 
 const logInPages = (deps: Needs): ReadonlyArray<Route> => [
   route(
@@ -61,7 +76,7 @@ const logInPages = (deps: Needs): ReadonlyArray<Route> => [
     (request) =>
       Effect.map(
         BrowserSession.read(deps, request),
-        (browser) => AccountPages.logIn(deps.settings, wordsFor(request), browser, { next: nextOf(request) })
+        (browser) => AccountPages.logIn(deps.settings, wordsFor(request), browser, logInForm(deps, request))
       )
   ),
   withRateClass(
@@ -72,7 +87,13 @@ const logInPages = (deps: Needs): ReadonlyArray<Route> => [
         const browser = yield* BrowserSession.read(deps, request)
         const name = textOf(request.fields["username"]).trim()
         const again = (status: number, problem: string, headers: ReadonlyArray<string> = []) =>
-          AccountPages.logIn(deps.settings, words, browser, { next: nextOf(request), name, status, problem, headers })
+          AccountPages.logIn(deps.settings, words, browser, {
+            ...logInForm(deps, request),
+            name,
+            status,
+            problem,
+            headers
+          })
         if (!BrowserSession.hasCsrfToken(browser, request)) return again(403, words.outdated)
         const password = textOf(request.fields["password"])
         return yield* logIn(deps, {
@@ -90,7 +111,10 @@ const logInPages = (deps: Needs): ReadonlyArray<Route> => [
           ),
           Effect.catchTag(
             "ApiError",
-            (error) => Effect.succeed(again(error.status, problemOf(words, error), headersOf(error)))
+            (error) =>
+              error instanceof SecondFactor.Missing
+                ? Effect.map(Steps.afterPassword(deps, browser, error.account, entranceTo(nextOf(request))), goTo)
+                : Effect.succeed(again(error.status, problemOf(words, error), headersOf(error)))
           )
         )
       }))

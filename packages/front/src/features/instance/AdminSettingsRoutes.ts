@@ -82,6 +82,9 @@ const update = (deps: Needs) =>
         const sentences = refused.map(([field, [{ description }]]) => `${field} ${description}`)
         return yield* Effect.fail(invalid(`Validation failed: ${sentences.join(", ")}`, Object.fromEntries(refused)))
       }
+      if (options.change.staff_second_factor === true && !(yield* deps.accounts.secondFactor(me.id)).exists) {
+        return yield* Effect.fail(invalid("Add a second factor to your own account before you require one"))
+      }
       yield* deps.instance.store.change(change, options.change, { by: me.id, reason: "" })
       return yield* shown(deps)
     }))

@@ -6,6 +6,7 @@ import { field, type Problems } from "../auth/AccountPages.ts"
 import * as AuthorizePages from "../auth/AuthorizePages.ts"
 import * as PasswordRules from "../auth/passwords/PasswordRules.ts"
 import type { Words } from "../auth/words/en.ts"
+import { codeField } from "../logIn/StepPages.ts"
 import { html, type Markup, page } from "../pages/Html.ts"
 import { fieldNames } from "./SettingsInput.ts"
 import { path } from "./SetupLink.ts"
@@ -27,6 +28,8 @@ export interface Refusal {
   /** A problem that belongs to no field. */
   readonly problem?: string
   readonly problems?: Problems
+  /** Whether the account has a second factor. */
+  readonly needsCode?: boolean
 }
 
 const titled = (settings: FrontSettings, words: Words, title: string, body: Markup, refusal: Refusal = {}): Answer =>
@@ -89,7 +92,7 @@ export const form = (
 ${AuthorizePages.problemLine(refusal.problem)}
 <form method="post" action="${path}">${AuthorizePages.hidden("key", values.key)}
 <h2>${texts.account}</h2>
-${accountFields(words, values, problems)}
+${accountFields(words, values, problems)}${refusal.needsCode === true ? codeField(words, true) : undefined}
 <h2>${texts.server}</h2>
 ${setting("title")}${setting("description")}${setting("contactEmail")}
 <button class="first">${texts.finish}</button></form>`,

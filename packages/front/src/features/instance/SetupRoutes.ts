@@ -24,6 +24,8 @@ import { makeSignUp } from "../auth/SignUpRoutes.ts"
 import { enter, firstSteps } from "../auth/WebLogInRoutes.ts"
 import type { Words } from "../auth/words/en.ts"
 import { wordsFor } from "../auth/words/Words.ts"
+import * as SecondFactor from "../logIn/SecondFactor.ts"
+import { textsFor } from "../logIn/words/Texts.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import type { Instance } from "./Instance.ts"
 import * as SettingsInput from "./SettingsInput.ts"
@@ -70,11 +72,15 @@ const findOwner = (deps: Needs, request: Request, words: Words, name: string, de
     }
     const password = textOf(request.fields["password"])
     const attempt = { way: "page", address: request.address(), name, password, device, isGone: request.isGone } as const
-    return (yield* logIn(deps, attempt)) ?? (yield* Effect.fail(invalid(words.wrongPassword)))
+    const otp = textOf(request.fields["otp"])
+    return (yield* logIn(deps, { ...attempt, otp })) ?? (yield* Effect.fail(invalid(words.wrongPassword)))
   })
 
 /** Says what is wrong with the account: beside its fields, or above the form. */
-const refusalOf = (words: Words, error: ApiError): SetupPages.Refusal => {
+const refusalOf = (words: Words, error: ApiError, hasCode: boolean): SetupPages.Refusal => {
+  if (error instanceof SecondFactor.Missing) {
+    return { status: 422, problem: textsFor(words)[hasCode ? "wrongCode" : "secondStep"], needsCode: true }
+  }
   const problems = problemsOf(words, error)
   const refusal = { status: error.status, headers: headersOf(error), problems }
   if (Object.keys(problems).length > 0) return refusal
@@ -125,7 +131,7 @@ const submit = (deps: Needs, hasWebApp: boolean) => (request: Request): Effect.E
     const owner = yield* Effect.catchTag(claim(deps, form.key, input.change, getOwner), "ApiError", Effect.succeed)
     if (owner === "Invalid") return SetupPages.expired(settings, words)
     if (owner === "Busy") return again({ status: 409, problem: setupWordsFor(words).busy })
-    if (typeof owner === "object") return again(refusalOf(words, owner))
+    if (typeof owner === "object") return again(refusalOf(words, owner, "otp" in request.fields))
 
     yield* instance.reload
     yield* AccountChanges.access(deps, yield* anyAccount(deps, owner))

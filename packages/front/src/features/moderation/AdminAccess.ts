@@ -14,6 +14,10 @@ type Handle = (request: Request, me: Account, role: Roles.Role) => ReturnType<Ha
 
 export const notAllowed = forbidden("This action is not allowed")
 
+const needsSecondFactor = forbidden(
+  "The staff of this server needs a second factor: add a passkey or an authenticator app at /settings/security"
+)
+
 /**
  * Makes routes for a role and those above it, at any path. They also need a scope. Each call reads the account's role
  * from the database. They are `core`, since the staff is needed most while many people come.
@@ -29,7 +33,11 @@ export const staffRoute = (
   ...core(personal(method, path, scope, (request, me) =>
     Effect.flatMap(deps.accounts.byIds([me.id]), ([row]) => {
       const role = row === undefined ? "none" : Roles.of(row)
-      return Roles.isAtLeast(role, needed) ? handle(request, me, role) : Effect.fail(notAllowed)
+      if (!Roles.isAtLeast(role, needed)) return Effect.fail(notAllowed)
+      return Effect.flatMap(
+        deps.accounts.secondFactor(me.id),
+        ({ exists, isRequired }) => isRequired && !exists ? Effect.fail(needsSecondFactor) : handle(request, me, role)
+      )
     }))),
   role: needed
 })

@@ -1,4 +1,4 @@
-/** Makes pages for browsers. They run no scripts and load nothing from other servers. */
+/** Makes pages for browsers. They load nothing from other servers, and only passkeys need a script. */
 import { createHash } from "node:crypto"
 import type { Answer } from "../../http/Answer.ts"
 import type { Request } from "../../http/Route.ts"
@@ -44,6 +44,8 @@ export interface Page {
   /** `lang` and `dir` of the page. English unless set. */
   readonly language?: { readonly code: string; readonly direction: string }
   readonly wide?: boolean
+  /** A constant. No other script can run. */
+  readonly script?: string
   /** More headers: name, value, name, value. */
   readonly headers?: ReadonlyArray<string>
 }
@@ -51,7 +53,8 @@ export interface Page {
 const english = { code: "en", direction: "ltr" }
 
 /**
- * Returns a whole page. Its headers forbid scripts, frames and foreign content, and hide its address from other sites.
+ * Returns a whole page. Its headers forbid other scripts, frames and foreign content, and hide its address from other
+ * sites.
  */
 export const page = (
   {
@@ -59,6 +62,7 @@ export const page = (
     formAction = "'none'",
     headers = [],
     language = english,
+    script,
     server = "",
     status = 200,
     title,
@@ -74,10 +78,12 @@ export const page = (
     `<meta name="viewport" content="width=device-width, initial-scale=1"><style>${style}</style>` +
     `<link rel="stylesheet" href="${stylePath}"></head>` +
     `<body><header>${logo}<bdi>${TextHtml.escape(server)}</bdi></header>` +
-    `<main${wide ? ' class="wide"' : ""}>${body.markup}</main></body></html>`,
+    `<main${wide ? ' class="wide"' : ""}>${body.markup}</main>` +
+    `${script === undefined ? "" : `<script type="module">${script}</script>`}</body></html>`,
   headers: [
     "content-security-policy",
     `default-src 'none'; style-src 'sha256-${styleHash}' 'self'; img-src 'self'; font-src 'self'; form-action ${formAction}; ` +
+    (script === undefined ? "" : `script-src 'sha256-${createHash("sha256").update(script).digest("base64")}'; `) +
     "base-uri 'none'; frame-ancestors 'none'",
     "x-frame-options",
     "DENY",

@@ -4,6 +4,7 @@ import { isolated } from "../Grammar.ts"
 export const log = {
   suspend: (who: string) => `${isolated(who)}: تعليق حساب`,
   unsuspend: (who: string) => `${isolated(who)}: إنهاء تعليق حساب`,
+  reset_second_factors: (who: string) => `${who} أعاد ضبط العوامل الثانية لحساب`,
   delete_post: (who: string) => `${isolated(who)}: حذف منشور من`,
   resolve: (who: string) => `${isolated(who)}: معالجة بلاغ عن`,
   reopen: (who: string) => `${isolated(who)}: إعادة فتح بلاغ عن`,

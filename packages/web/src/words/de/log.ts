@@ -2,6 +2,7 @@
 export const log = {
   suspend: (who: string) => `${who} sperrte`,
   unsuspend: (who: string) => `${who} entsperrte`,
+  reset_second_factors: (who: string) => `${who} hat die zweiten Faktoren zurückgesetzt von`,
   delete_post: (who: string) => `${who} löschte einen Beitrag von`,
   resolve: (who: string) => `${who} erledigte eine Meldung über`,
   reopen: (who: string) => `${who} öffnete wieder eine Meldung über`,

@@ -2,6 +2,7 @@
 export const log = {
   suspend: (who: string) => `${who} suspended`,
   unsuspend: (who: string) => `${who} unsuspended`,
+  reset_second_factors: (who: string) => `${who} reset the second factors of`,
   delete_post: (who: string) => `${who} deleted a post by`,
   resolve: (who: string) => `${who} resolved a report about`,
   reopen: (who: string) => `${who} reopened a report about`,

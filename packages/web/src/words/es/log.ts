@@ -2,6 +2,7 @@
 export const log = {
   suspend: (who: string) => `${who} suspendió a`,
   unsuspend: (who: string) => `${who} levantó la suspensión de`,
+  reset_second_factors: (who: string) => `${who} restableció los segundos factores de`,
   delete_post: (who: string) => `${who} eliminó una publicación de`,
   resolve: (who: string) => `${who} resolvió una denuncia sobre`,
   reopen: (who: string) => `${who} reabrió una denuncia sobre`,

@@ -2,6 +2,7 @@
 export const log = {
   suspend: (who: string) => `${who}がアカウントを凍結:`,
   unsuspend: (who: string) => `${who}がアカウントの凍結を解除:`,
+  reset_second_factors: (who: string) => `${who}が2段階認証をリセット:`,
   delete_post: (who: string) => `${who}が投稿を削除:`,
   resolve: (who: string) => `${who}が通報を解決済みに変更:`,
   reopen: (who: string) => `${who}が通報を未解決に変更:`,

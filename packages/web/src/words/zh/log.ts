@@ -2,6 +2,7 @@
 export const log = {
   suspend: (who: string) => `${who} 封禁了`,
   unsuspend: (who: string) => `${who} 解封了`,
+  reset_second_factors: (who: string) => `${who} 重置了两步验证：`,
   delete_post: (who: string) => `${who} 删除了一条帖子，作者是`,
   resolve: (who: string) => `${who} 处理了一条举报，对象是`,
   reopen: (who: string) => `${who} 重新打开了一条举报，对象是`,

@@ -4,6 +4,7 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { type ApiError, invalid } from "../../../http/Errors.ts"
 import type { Request } from "../../../http/Route.ts"
+import * as Steps from "../../logIn/Steps.ts"
 import { activeAccount } from "../../RouteSteps.ts"
 import type { Account } from "../Identity.ts"
 import { logIn } from "./LogIn.ts"
@@ -11,11 +12,16 @@ import type { Detail } from "./NewPassword.ts"
 
 export type Needs = Parameters<typeof logIn>[0]
 
-const wrong: Detail = { error: "ERR_WRONG", description: "is wrong" }
+export const wrong: Detail = { error: "ERR_WRONG", description: "is wrong" }
+
+const unconfirmed = invalid("This account has no password: confirm who you are at your provider first", {
+  password: [{ error: "ERR_UNCONFIRMED", description: "is replaced by a confirmation, which is missing" }]
+})
 
 /**
  * Checks the person's password again, since somebody else may hold their device or token. Wrong ones count like those
- * of a log-in. Returns the account's credentials.
+ * of a log-in. An account without a password must have just logged in at its provider again. Returns the account's
+ * credentials.
  */
 export const confirm = (
   deps: Needs,
@@ -25,6 +31,11 @@ export const confirm = (
 ): Effect.Effect<Credentials, ApiError | StoreError> =>
   Effect.gen(function*() {
     const { username } = yield* activeAccount(deps, me.id)
+    const found = yield* deps.accounts.credentials(username)
+    if (found?.passwordHash === null) {
+      const confirmed = yield* Steps.findForToken(deps.oauth, "confirmed", request.identity!.tokenHash)
+      return confirmed === undefined ? yield* Effect.fail(unconfirmed) : found
+    }
     const account = yield* logIn(deps, {
       way: "confirmation",
       address: request.address(),
@@ -33,7 +44,6 @@ export const confirm = (
       device: request.identity!.tokenHash,
       isGone: request.isGone
     })
-    const found = yield* deps.accounts.credentials(username)
     return account === undefined || found === undefined
       ? yield* Effect.fail(invalid("The password is wrong", { password: [wrong] }))
       : found

@@ -8,6 +8,7 @@ import type { FairQueue } from "../../../admission/FairQueue.ts"
 import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
 import type { ApiError } from "../../../http/Errors.ts"
+import * as SecondFactor from "../../logIn/SecondFactor.ts"
 import * as StatusLink from "../../signUp/StatusLink.ts"
 import * as Secrets from "../Secrets.ts"
 import type { LoginThrottle } from "./LoginThrottle.ts"
@@ -33,6 +34,8 @@ export interface Login {
   /** A username or an e-mail address. */
   readonly name: string
   readonly password: string
+  /** A code of the authenticator app or a recovery code, if the client sends it with the password. */
+  readonly otp?: string | undefined
   /** Identifies the device: a secret of the browser, or the app after it has proved its identity. */
   readonly device: string
   /** Whether the client has disconnected. */
@@ -71,7 +74,7 @@ const record = ({ address, way }: Login, account: AccountId | undefined, reason?
 
 /**
  * Returns the account. Undefined if the name or password is wrong, or the account is suspended. Logs attempts with a
- * name and a password.
+ * name and a password. Fails with `SecondFactor.Missing` if the password is not enough.
  */
 export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | undefined, ApiError | StoreError> =>
   Effect.gen(function*() {
@@ -104,6 +107,13 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
     }
     if (found.disabledAt !== null) return yield* refuse("suspended")
     yield* counted.succeed
+    // Whoever confirms a change has a token, and gets no other.
+    if (login.way !== "confirmation") {
+      yield* Effect.tapError(
+        SecondFactor.check(oauth, found.id, login.otp),
+        () => refuse(login.otp ? "wrong second factor" : "second factor needed")
+      )
+    }
     yield* oauth.rememberPlaces(found.id, Object.values(places))
     yield* record(login, found.id)
     return found.id

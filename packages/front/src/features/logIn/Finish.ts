@@ -1,0 +1,88 @@
+/** The end of a log-in in several steps, and what its pages share. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Logs from "@rookery/observe/Logs"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Answer } from "../../http/Answer.ts"
+import type { ApiError } from "../../http/Errors.ts"
+import { core, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import { goTo, textOf } from "../auth/AuthorizeRoutes.ts"
+import * as BrowserSession from "../auth/BrowserSession.ts"
+import type { Words } from "../auth/words/en.ts"
+import { wordsFor } from "../auth/words/Words.ts"
+import { anyAccount } from "../RouteSteps.ts"
+import type { Joining } from "../signUp/Joining.ts"
+import * as StatusLink from "../signUp/StatusLink.ts"
+import * as StepPages from "./StepPages.ts"
+import * as Steps from "./Steps.ts"
+
+export interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> {
+  readonly joining: Joining
+  readonly oauth: OAuthStore["Service"]
+}
+
+export interface Visit {
+  readonly request: Request
+  readonly words: Words
+  readonly browser: BrowserSession.BrowserSession
+}
+
+export type Answering = Effect.Effect<Answer, ApiError | StoreError>
+
+/** Makes a route for browsers. Errors that `handle` leaves become a page. */
+export const pageRoute = (
+  deps: Needs,
+  method: "GET" | "POST",
+  path: string,
+  handle: (visit: Visit) => Answering
+): Route =>
+  core(withRateClass(
+    "log-in",
+    route(method, path, open, (request) => {
+      const words = wordsFor(request)
+      return BrowserSession.read(deps, request).pipe(
+        Effect.flatMap((browser) => handle({ request, words, browser })),
+        Effect.catchTag(
+          "ApiError",
+          ({ error, status }) => Effect.succeed(StepPages.stopped(deps.settings, words, status, words.failed(error)))
+        )
+      )
+    })
+  ))
+
+/** An authorization request has up to 4,096 characters of state, and they are percent-encoded. */
+const toMax = 15_000
+
+/** Returns the path to open at the end. Addresses of other sites are replaced by the start page. */
+export const destinationOf = ({ fields }: Request): string => {
+  const to = textOf(fields["to"])
+  return to.length <= toMax && /^\/(?![/\\])[!-~]*$/.test(to) ? to : "/"
+}
+
+export const logFailure = (request: Request, way: string, reason: string, account?: AccountId): Effect.Effect<void> =>
+  Effect.annotateLogs(Effect.logInfo(Logs.names.logInFailed), {
+    way,
+    address: request.address(),
+    reason,
+    ...(account === undefined ? {} : { account: String(account) })
+  })
+
+/** Uses up the step, and logs the browser in. Call it only when the account has given all proofs that it needs. */
+export const logIn = (
+  deps: Needs,
+  { browser, request, words }: Visit,
+  step: { readonly key: string; readonly data: { readonly to: string } },
+  account: AccountId,
+  way: string
+): Answering =>
+  Effect.gen(function*() {
+    if (!(yield* Steps.end(deps, step))) return StepPages.expired(deps.settings, words)
+    const found = yield* deps.accounts.credentials((yield* anyAccount(deps, account)).username)
+    if (found?.waitsFor) return goTo(yield* StatusLink.make(deps, account))
+    const headers = yield* BrowserSession.logIn(deps, browser, account)
+    const facts = { way, address: request.address(), account: String(account) }
+    yield* Effect.annotateLogs(Effect.logInfo(Logs.names.loggedIn), facts)
+    return goTo(step.data.to, headers)
+  })

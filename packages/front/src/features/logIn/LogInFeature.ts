@@ -1,0 +1,20 @@
+/** Second factors, passkeys and single sign-on (docs/log-in.md). */
+import { IdSource } from "@rookery/store/ids/IdSource"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type * as AuthFeature from "../auth/AuthFeature.ts"
+import type { Feature } from "../Feature.ts"
+import * as MethodRoutes from "./MethodRoutes.ts"
+import * as ResetRoutes from "./ResetRoutes.ts"
+import * as OpenId from "./sso/OpenId.ts"
+import * as ProviderRoutes from "./sso/ProviderRoutes.ts"
+import * as SsoRoutes from "./sso/SsoRoutes.ts"
+import * as StepRoutes from "./StepRoutes.ts"
+
+export const make = (deps: Deps & AuthFeature.Shared): Effect.Effect<Feature, never, IdSource> =>
+  Effect.map(IdSource, (ids) => {
+    const needs = { ...deps, ids, openId: OpenId.make(deps.settings) }
+    return {
+      routes: [MethodRoutes, ProviderRoutes, ResetRoutes, SsoRoutes, StepRoutes].flatMap(({ routes }) => routes(needs))
+    }
+  })

@@ -1,0 +1,213 @@
+/** Lets people add and remove their own second factors and passkeys. */
+import * as TextLength from "@rookery/domain/text/TextLength"
+import * as Logs from "@rookery/observe/Logs"
+import { type Method, type NewMethod, passkeysMax } from "@rookery/store/logIn/LoginMethods"
+import { pendingMinutes } from "@rookery/store/logIn/PendingLogins"
+import type { Provider } from "@rookery/store/logIn/SsoProvider"
+import { Effect, Schema } from "effect"
+import type { Watched } from "../../cache/WatchedTables.ts"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { invalid, notFound } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import { documented, personal, type Request, type Route, type RouteDoc, withRateClass } from "../../http/Route.ts"
+import * as AccountChanges from "../accounts/AccountChanges.ts"
+import { textOf } from "../auth/AuthorizeRoutes.ts"
+import type { Account } from "../auth/Identity.ts"
+import * as Confirmation from "../auth/passwords/Confirmation.ts"
+import { activeAccount } from "../RouteSteps.ts"
+import * as Codes from "./Codes.ts"
+import * as Passkeys from "./Passkeys.ts"
+import * as Steps from "./Steps.ts"
+
+type Needs = Confirmation.Needs & Pick<Deps, "accounts" | "bus" | "hydration" | "settings" | "tokens"> & {
+  readonly ssoProvider: Watched<Provider | undefined>
+}
+
+const path = "/api/x/account/log-in"
+
+const nameMax = 60
+
+const decodePasskey = Input.decoder(Schema.Struct({ name: Input.Text, credential: Input.Text }))
+
+const passwordField = { password: "The current password, if the account has one" }
+
+const added = "`recovery_codes`: ten codes if this is the first second factor, which also ends all other log-ins. " +
+  "Otherwise null"
+
+const change = (pattern: string, doc: RouteDoc, handle: Parameters<typeof personal>[3]): Route =>
+  documented(withRateClass("log-in", personal("POST", `${path}/${pattern}`, "write", handle)), doc)
+
+const tokenOf = (request: Request): string => request.identity!.tokenHash
+
+const confirm = (deps: Needs, request: Request, me: Account) =>
+  Confirmation.confirm(deps, request, me, textOf(request.fields["password"]))
+
+const logChange = (request: Request, me: Account, what: string): Effect.Effect<void> =>
+  Effect.annotateLogs(Effect.logInfo(Logs.names.logInMethodChanged), {
+    account: String(me.id),
+    address: request.address(),
+    change: what
+  })
+
+const entityOf = ({ createdAt, id, kind, name, usedAt }: Method) => ({
+  id: String(id),
+  type: kind,
+  name,
+  created_at: new Date(createdAt).toISOString(),
+  last_used_at: usedAt === null ? null : new Date(usedAt).toISOString()
+})
+
+const read = (deps: Needs): Route =>
+  documented(
+    personal("GET", path, "read", (request, me) =>
+      Effect.gen(function*() {
+        const methods = yield* deps.oauth.methods(me.id)
+        const found = yield* deps.accounts.credentials((yield* activeAccount(deps, me.id)).username)
+        const provider = deps.ssoProvider.current()
+        return Answer.json({
+          methods: methods.filter(({ kind }) => kind !== "recovery").map(entityOf),
+          recovery_codes_left: methods.filter(({ kind }) => kind === "recovery").length,
+          second_factor_required: (yield* deps.accounts.secondFactor(me.id)).isRequired,
+          has_password: typeof found?.passwordHash === "string",
+          confirmed: (yield* Steps.findForToken(deps.oauth, "confirmed", tokenOf(request))) !== undefined,
+          passkey_origin: Passkeys.partyOf(deps.settings)?.origin ?? null,
+          provider: provider === undefined ? null : { name: provider.name, issuer: provider.issuer }
+        })
+      })),
+    {
+      summary: "How I can log in",
+      answer: "`methods`: a list of `{id, type, name, created_at, last_used_at}`, where `type` is `totp`, `passkey` " +
+        "or `sso`. Also `recovery_codes_left`, `second_factor_required`, `has_password`, `confirmed` (whether the " +
+        "provider has just confirmed me), `passkey_origin` (where passkeys work, or null), and `provider`: " +
+        "`{name, issuer}` or null"
+    }
+  )
+
+const notBegun = invalid(`This was not begun, or more than ${pendingMinutes} minutes ago: start again`)
+
+const add = (deps: Needs, request: Request, me: Account, step: "new passkey" | "new totp", method: NewMethod) =>
+  Effect.gen(function*() {
+    if (!(yield* Steps.endForToken(deps.oauth, step, tokenOf(request)))) return yield* Effect.fail(notBegun)
+    const { codes, hashes } = Codes.newRecoveryCodes()
+    const result = yield* deps.oauth.addMethod(me.id, method, { recoveryHashes: hashes, keep: tokenOf(request) })
+    if (result === "Taken") return yield* Effect.fail(invalid("Another account has this passkey"))
+    if (result === "TooMany") return yield* Effect.fail(invalid(`An account can have at most ${passkeysMax} passkeys`))
+    yield* AccountChanges.access(deps, me)
+    yield* logChange(request, me, `added ${method.kind}`)
+    return Answer.json({ recovery_codes: result === "First" ? codes : null })
+  })
+
+const totpRoutes = (deps: Needs): ReadonlyArray<Route> => [
+  change("totp/new", {
+    summary: "Begin to add an authenticator app. Nothing changes until one of its codes is sent",
+    fields: passwordField,
+    answer: "`secret` in Base32, the `uri` for the app, and that as a `qr_code`: the data URL of a picture"
+  }, (request, me) =>
+    Effect.gen(function*() {
+      const { username } = yield* confirm(deps, request, me)
+      const totp = yield* Codes.newTotp(deps.settings.title, username)
+      yield* Steps.saveForToken(deps.oauth, "new totp", tokenOf(request), me.id, { secret: totp.secret })
+      return Answer.json(totp)
+    })),
+  change("totp", {
+    summary: "Add the authenticator app, in place of an earlier one",
+    fields: { otp: "The code that it shows now" },
+    answer: added
+  }, (request, me) =>
+    Effect.gen(function*() {
+      const begun = yield* Steps.findForToken(deps.oauth, "new totp", tokenOf(request))
+      if (begun === undefined) return yield* Effect.fail(notBegun)
+      const counter = yield* Codes.stepOf(begun.secret, textOf(request.fields["otp"]))
+      if (counter === undefined) return yield* Effect.fail(invalid("The code is wrong", { otp: [Confirmation.wrong] }))
+      const method = { kind: "totp", secret: begun.secret, name: "", counter, publicKey: null, handle: null } as const
+      return yield* add(deps, request, me, "new totp", method)
+    }))
+]
+
+const noPasskeys = invalid("Passkeys need a server with a host name and an https address")
+
+const passkeyRoutes = (deps: Needs): ReadonlyArray<Route> => [
+  change("passkeys/new", {
+    summary: "Begin to add a passkey",
+    fields: passwordField,
+    answer: "The options for `navigator.credentials.create`, as JSON"
+  }, (request, me) =>
+    Effect.gen(function*() {
+      const party = Passkeys.partyOf(deps.settings)
+      if (party === undefined) return yield* Effect.fail(noPasskeys)
+      const found = yield* confirm(deps, request, me)
+      const options = yield* Passkeys.creationOptions(
+        party,
+        deps.settings.title,
+        found,
+        yield* deps.oauth.methods(me.id)
+      )
+      yield* Steps.saveForToken(deps.oauth, "new passkey", tokenOf(request), me.id, { challenge: options.challenge })
+      return Answer.json(options)
+    })),
+  change("passkeys", {
+    summary: `Add the passkey. An account can have ${passkeysMax}`,
+    fields: { name: `What I call it, at most ${nameMax} characters`, credential: "The new credential, as a JSON text" },
+    answer: added
+  }, (request, me) =>
+    Effect.gen(function*() {
+      const { credential, name } = yield* decodePasskey(request.fields)
+      if (name.trim() === "" || !TextLength.fits(name, nameMax)) {
+        return yield* Effect.fail(invalid(`Validation failed: Name must have 1 to ${nameMax} characters`))
+      }
+      const party = Passkeys.partyOf(deps.settings)
+      const begun = yield* Steps.findForToken(deps.oauth, "new passkey", tokenOf(request))
+      if (party === undefined || begun === undefined) return yield* Effect.fail(notBegun)
+      const passkey = yield* Effect.mapError(
+        Passkeys.register(party, me.id, begun.challenge, credential),
+        (reason) => invalid(`The passkey is refused: ${reason}`)
+      )
+      return yield* add(deps, request, me, "new passkey", { ...passkey, name: name.trim() })
+    }))
+]
+
+const renewCodes = (deps: Needs): Route =>
+  change("recovery-codes", {
+    summary: "Replace my recovery codes. Each works once, in place of a second factor",
+    fields: passwordField,
+    answer: "`recovery_codes`. They are not shown again"
+  }, (request, me) =>
+    Effect.gen(function*() {
+      yield* confirm(deps, request, me)
+      const { codes, hashes } = Codes.newRecoveryCodes()
+      if (!(yield* deps.oauth.replaceRecoveryCodes(me.id, hashes))) {
+        return yield* Effect.fail(invalid("Add a second factor first"))
+      }
+      yield* logChange(request, me, "replaced recovery codes")
+      return Answer.json({ recovery_codes: codes })
+    }))
+
+const remove = (deps: Needs): Route =>
+  change("methods/:id/delete", {
+    summary: "Remove an authenticator app, a passkey or the link to the provider",
+    fields: passwordField,
+    answer: "An empty object. Status 422 for a second factor that I must keep, or the provider if I have no password"
+  }, (request, me) =>
+    Effect.gen(function*() {
+      const method = (yield* deps.oauth.methods(me.id)).find(({ id }) => String(id) === request.params[0])
+      if (method === undefined) return yield* Effect.fail(notFound())
+      const { passwordHash } = yield* confirm(deps, request, me)
+      if (method.kind === "sso" && passwordHash === null) return yield* Effect.fail(invalid("Choose a password first"))
+      const { isRequired } = yield* deps.accounts.secondFactor(me.id)
+      const result = yield* deps.oauth.removeMethod(me.id, method.id, isRequired)
+      if (result === "NotFound") return yield* Effect.fail(notFound())
+      if (result === "Last") {
+        return yield* Effect.fail(invalid("The staff of this server must have a second factor: add another one first"))
+      }
+      yield* logChange(request, me, `removed ${method.kind}`)
+      return Answer.json({})
+    }))
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  read(deps),
+  ...totpRoutes(deps),
+  ...passkeyRoutes(deps),
+  renewCodes(deps),
+  remove(deps)
+]

@@ -1,0 +1,25 @@
+/** The links of a log-in page to the ways that need no password. */
+import type { Provider } from "@rookery/store/logIn/SsoProvider"
+import type { Watched } from "../../cache/WatchedTables.ts"
+import type { Deps } from "../../Deps.ts"
+import type { Request } from "../../http/Route.ts"
+import { wordsFor } from "../auth/words/Words.ts"
+import { html, type Markup } from "../pages/Html.ts"
+import * as Passkeys from "./Passkeys.ts"
+import * as Paths from "./Paths.ts"
+import { textsFor } from "./words/Texts.ts"
+
+export interface Needs extends Pick<Deps, "settings"> {
+  readonly ssoProvider?: Watched<Provider | undefined>
+}
+
+/** `to` is the path that opens after the log-in. */
+export const links = ({ settings, ssoProvider }: Needs, request: Request, to: string): Markup => {
+  const texts = textsFor(wordsFor(request))
+  const provider = ssoProvider?.current()
+  const link = (path: string, text: string): Markup =>
+    html`<p><a class="way" href="${Paths.withQuery(path, { to })}">${text}</a></p>`
+  return html`${provider && link(Paths.sso, texts.withProvider(provider.name))}${
+    Passkeys.areOffered(settings, request) ? link(Paths.passkey, texts.withPasskey) : undefined
+  }`
+}

@@ -1,0 +1,126 @@
+/** Makes an account for somebody who comes from the provider for the first time. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { Provider } from "@rookery/store/logIn/SsoProvider"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Watched } from "../../../cache/WatchedTables.ts"
+import type { ApiError } from "../../../http/Errors.ts"
+import type { Route } from "../../../http/Route.ts"
+import { goTo, textOf } from "../../auth/AuthorizeRoutes.ts"
+import { problemsOf } from "../../auth/FieldProblems.ts"
+import { makeJoin, usernameMax } from "../../auth/SignUpRoutes.ts"
+import { afterSignUp } from "../../auth/WebLogInRoutes.ts"
+import * as Finish from "../Finish.ts"
+import * as Owners from "../Owners.ts"
+import * as Paths from "../Paths.ts"
+import * as StepPages from "../StepPages.ts"
+import * as Steps from "../Steps.ts"
+import { textsFor } from "../words/Texts.ts"
+import * as OpenId from "./OpenId.ts"
+
+export type Needs = Finish.Needs & Parameters<typeof makeJoin>[0] & {
+  readonly ssoProvider: Watched<Provider | undefined>
+}
+
+type Identity = Pick<OpenId.Person, "issuer" | "subject">
+
+/** Returns false if another account of this datacenter has the identity. */
+export const link = ({ oauth }: Needs, account: AccountId, person: Identity): Effect.Effect<boolean, StoreError> =>
+  Effect.map(
+    oauth.addMethod(account, {
+      kind: "sso",
+      name: person.issuer,
+      secret: person.subject,
+      handle: OpenId.handleOf(person),
+      counter: 0,
+      publicKey: null
+    }),
+    (result) => result === "Added"
+  )
+
+const suggestionOf = ({ email, username }: OpenId.Profile): string =>
+  (username || email).split("@")[0]!.normalize("NFKD").replaceAll(/\p{M}/gu, "").replaceAll(/\W+/g, "_")
+    .slice(0, usernameMax)
+
+/** Opens the page on which the person confirms a username. */
+export const begin = (
+  deps: Needs,
+  { browser }: Finish.Visit,
+  { issuer, subject }: Identity,
+  profile: OpenId.Profile,
+  to: string
+): Finish.Answering => {
+  const { email, isEmailVerified } = profile
+  const data = { to, issuer, subject, username: suggestionOf(profile), email, isEmailVerified: String(isEmailVerified) }
+  return Effect.map(
+    Steps.save(deps, Steps.make("username", browser, null, data)),
+    (key) => goTo(Paths.withQuery(Paths.ssoSignUp, { key }))
+  )
+}
+
+type Take = (visit: Finish.Visit, step: Steps.Step<"username">, provider: Provider) => Finish.Answering
+
+const create = (deps: Needs): Take => {
+  const join = makeJoin(deps)
+  return Effect.fnUntraced(function*(visit, step, provider) {
+    const { request, words } = visit
+    const { data, key } = step
+    // The person may have joined in another tab.
+    if ((yield* Owners.ofHandle(deps, OpenId.handleOf(data))) !== undefined) {
+      return StepPages.expired(deps.settings, words)
+    }
+    const username = textOf(request.fields["username"]).trim()
+    const again = (error: ApiError) => {
+      const problems = problemsOf(words, error)
+      const isAboutForm = "username" in problems || "agreement" in problems
+      const problem = "email" in problems
+        ? textsFor(words).addressRefused(data.email, problems["email"]!)
+        : words.failed(error.error)
+      const refusal = { status: error.status, ...(isAboutForm ? {} : { problem }) }
+      return StepPages.username(deps.settings, words, { key, provider: provider.name, username, problems }, refusal)
+    }
+    const joined = yield* Effect.catchTag(
+      join(request, {
+        username,
+        email: data.email,
+        password: null,
+        agreement: request.fields["agreement"] === "1",
+        isVouchedFor: provider.admitsEverybody,
+        isEmailVerified: data.isEmailVerified === "true"
+      }),
+      "ApiError",
+      Effect.succeed
+    )
+    if ("_tag" in joined) return again(joined)
+    // Nobody could ever log in to an account without its identity.
+    const remove = deps.accounts.requestRemoval(joined.id)
+    if (!(yield* Effect.tapError(link(deps, joined.id, data), () => remove))) {
+      return yield* Effect.as(remove, StepPages.expired(deps.settings, words))
+    }
+    return yield* Finish.logIn(deps, visit, { key, data: { to: afterSignUp(data.to) } }, joined.id, "single sign-on")
+  })
+}
+
+const stepRoute = (deps: Needs, method: "GET" | "POST", take: Take): Route =>
+  Finish.pageRoute(
+    deps,
+    method,
+    Paths.ssoSignUp,
+    (visit) =>
+      Effect.flatMap(Steps.find(deps, "username", visit.browser, visit.request.fields["key"]), (step) => {
+        const provider = deps.ssoProvider.current()
+        return step === undefined || provider?.issuer !== step.data.issuer
+          ? Effect.succeed(StepPages.expired(deps.settings, visit.words))
+          : take(visit, step, provider)
+      })
+  )
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  stepRoute(
+    deps,
+    "GET",
+    ({ words }, { data: { username }, key }, { name }) =>
+      Effect.succeed(StepPages.username(deps.settings, words, { key, provider: name, username }))
+  ),
+  stepRoute(deps, "POST", create(deps))
+]

@@ -1,0 +1,116 @@
+/** Lets the owner choose the provider for single sign-on. No answer contains the client secret. */
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { Provider } from "@rookery/store/logIn/SsoProvider"
+import { Effect, Schema } from "effect"
+import type { Watched } from "../../../cache/WatchedTables.ts"
+import type { Deps } from "../../../Deps.ts"
+import * as Answer from "../../../http/Answer.ts"
+import { invalid } from "../../../http/Errors.ts"
+import * as Input from "../../../http/input/Input.ts"
+import type { Route } from "../../../http/Route.ts"
+import { forRole } from "../../moderation/AdminAccess.ts"
+import * as OpenId from "./OpenId.ts"
+
+interface Needs extends Pick<Deps, "accounts" | "settings"> {
+  readonly oauth: OAuthStore["Service"]
+  readonly openId: OpenId.OpenId
+  readonly ssoProvider: Watched<Provider | undefined>
+}
+
+const decode = Input.decoder(Schema.Struct({
+  name: Input.Text,
+  issuer: Input.Text,
+  client_id: Input.Text,
+  client_secret: Schema.optionalKey(Input.Text),
+  admits_everybody: Schema.optionalKey(Input.Flag)
+}))
+
+const nameMax = 50
+const textMax = 1_000
+
+const answer = "`redirect_uri`, which the provider must know, and `provider`: " +
+  "`{name, issuer, client_id, admits_everybody}` or null"
+
+const shown = ({ settings, ssoProvider }: Needs) =>
+  Effect.map(ssoProvider.reload, () => {
+    const provider = ssoProvider.current()
+    return Answer.json({
+      redirect_uri: OpenId.redirectUriOf(settings),
+      provider: provider === undefined ? null : {
+        name: provider.name,
+        issuer: provider.issuer,
+        client_id: provider.clientId,
+        admits_everybody: provider.admitsEverybody
+      }
+    })
+  })
+
+/** As for redirect URIs, only a server without TLS may use an address without it. */
+const isIssuer = ({ settings }: Needs, text: string): boolean => {
+  const url = URL.parse(text)
+  return url !== null && ["https:", new URL(settings.publicUrl).protocol].includes(url.protocol) &&
+    url.href === url.origin + url.pathname && !url.pathname.includes("/.well-known/")
+}
+
+const problemOf = (deps: Needs, { clientId, clientSecret, issuer, name }: Provider): string | undefined => {
+  const fields = [
+    ["name", name, nameMax],
+    ["issuer", issuer, textMax],
+    ["client_id", clientId, textMax],
+    ["client_secret", clientSecret, textMax]
+  ] as const
+  const wrong = fields.find(([, value, max]) => value === "" || value.length > max)
+  if (wrong !== undefined) return `${wrong[0]} must have 1 to ${wrong[2]} characters`
+  return isIssuer(deps, issuer) ? undefined : "issuer must be an https address, without a query and /.well-known/"
+}
+
+const save = (deps: Needs): Route =>
+  forRole("owner")(deps, "PUT", "sso", "admin:write", {
+    summary: "Turn single sign-on on, or change its OpenID provider. The provider must answer",
+    fields: {
+      name: `What the log-in page calls it, at most ${nameMax} characters`,
+      issuer: "Its issuer, such as `https://id.example.org`",
+      client_id: "The id of this server there",
+      client_secret: "The secret of this server there. It can be left out while `issuer` and `client_id` stay the same",
+      admits_everybody: "Whether its people get an account whatever the sign-up mode is. Blocks still apply"
+    },
+    answer
+  }, (request, me) =>
+    Effect.gen(function*() {
+      const input = yield* decode(request.fields)
+      const [issuer, clientId] = [input.issuer.trim(), input.client_id.trim()]
+      const before = yield* deps.oauth.provider
+      // Another issuer must not get the stored secret.
+      const kept = before?.issuer === issuer && before.clientId === clientId ? before.clientSecret : ""
+      const provider = {
+        name: input.name.trim(),
+        issuer,
+        clientId,
+        clientSecret: input.client_secret?.trim() || kept,
+        admitsEverybody: input.admits_everybody ?? false
+      }
+      const problem = problemOf(deps, provider)
+      if (problem !== undefined) return yield* Effect.fail(invalid(`Validation failed: ${problem}`))
+      const exact = yield* Effect.mapError(
+        deps.openId.discover(provider),
+        (reason) => invalid(`No OpenID provider answers at ${issuer} (${reason})`)
+      )
+      yield* deps.oauth.setProvider({ ...provider, issuer: exact }, { by: me.id, reason: "" })
+      return yield* shown(deps)
+    }))
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  forRole("owner")(
+    deps,
+    "GET",
+    "sso",
+    "admin:read",
+    { summary: "The settings of single sign-on", answer },
+    () => shown(deps)
+  ),
+  save(deps),
+  forRole("owner")(deps, "DELETE", "sso", "admin:write", {
+    summary: "Turn single sign-on off. Accounts without a password or a passkey then need a link to choose a password",
+    answer
+  }, (_, me) => Effect.andThen(deps.oauth.setProvider(undefined, { by: me.id, reason: "" }), shown(deps)))
+]

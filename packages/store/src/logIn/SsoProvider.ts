@@ -1,0 +1,55 @@
+/** The OpenID provider that the owner has chosen for single sign-on. A part of `OAuthStore`. */
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import { operation } from "../db/Statement.ts"
+import * as ModerationLog from "../moderation/ModerationLog.ts"
+import type { AuditInfo } from "../moderation/ModerationStore.ts"
+import type { StoreError } from "../StoreError.ts"
+
+export interface Provider {
+  /** What people call it. The log-in page shows it. */
+  readonly name: string
+  readonly issuer: string
+  readonly clientId: string
+  readonly clientSecret: string
+  /** Whether its people get an account whatever the sign-up mode is. */
+  readonly admitsEverybody: boolean
+}
+
+export interface SsoProvider {
+  readonly provider: Effect.Effect<Provider | undefined, StoreError>
+  /** Undefined turns single sign-on off. Identities stay, and work again with the same issuer. */
+  readonly setProvider: (provider: Provider | undefined, audit: AuditInfo) => Effect.Effect<void, StoreError>
+}
+
+const replace = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, provider: Provider | undefined, audit: AuditInfo) {
+    if (provider === undefined) {
+      if ((yield* sql`DELETE FROM sso_provider RETURNING 1`).length === 0) return
+    } else {
+      const { admitsEverybody, clientId, clientSecret, issuer, name } = provider
+      yield* sql`
+      INSERT INTO sso_provider (name, issuer, client_id, client_secret, admits_everybody)
+      VALUES (${name}, ${issuer}, ${clientId}, ${clientSecret}, ${admitsEverybody})
+      ON CONFLICT (single) DO UPDATE SET name = excluded.name, issuer = excluded.issuer, client_id = excluded.client_id,
+        client_secret = excluded.client_secret, admits_everybody = excluded.admits_everybody`
+    }
+    const value = provider === undefined ? "off" : `${provider.issuer}, admits_everybody = ${provider.admitsEverybody}`
+    yield* ModerationLog.record(sql, audit, "change_settings", { subject: `sso = ${value}` })
+  }
+)
+
+export const make = (sql: SqlClient.SqlClient): SsoProvider => ({
+  provider: operation(
+    "OAuthStore.provider",
+    Effect.map(
+      sql<Provider>`
+        SELECT name, issuer, client_id AS "clientId", client_secret AS "clientSecret",
+          admits_everybody AS "admitsEverybody"
+        FROM sso_provider`,
+      ([row]) => row
+    )
+  ),
+  setProvider: (provider, audit) =>
+    operation("OAuthStore.setProvider", sql.withTransaction(replace(sql, provider, audit)))
+})
