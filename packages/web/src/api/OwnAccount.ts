@@ -33,13 +33,13 @@ export class Refused extends Error {
   }
 }
 
-/** Calls a route below `/api/x/account`. Throws `Refused`. */
+/** Calls a route below `/api/x/account`, or another base. Throws `Refused`. */
 export type CallOwnAccount = <T>(method: "DELETE" | "GET" | "POST", path: string, body?: object) => Promise<T>
 
-export const useOwnAccount = (): CallOwnAccount => {
+export const useOwnAccount = (base = "/api/x/account"): CallOwnAccount => {
   const token = useMe()?.token ?? ""
   return async <T>(method: string, path: string, body?: object) => {
-    const answer = await fetch(`/api/x/account${path}`, {
+    const answer = await fetch(base + path, {
       method,
       headers: {
         authorization: `Bearer ${token}`,

@@ -1,6 +1,7 @@
 /** Shows a page only to people whose role allows it. The server checks each request, too. */
 import type { ReactNode } from "react"
 import { isAdmin, isModerator } from "../auth/Roles.ts"
+import { WithSecondFactor } from "../logIn/WithSecondFactor.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { Empty } from "../parts/States.tsx"
 import { type OwnAccount, useOwnAccount } from "../settings/useOwnAccount.ts"
@@ -20,7 +21,7 @@ const Only = ({ children, may, refusal }: OnlyProps): ReactNode => {
   return (
     <Loaded query={useOwnAccount()}>
       {(own) =>
-        may(own) ? children : (
+        may(own) ? <WithSecondFactor>{children}</WithSecondFactor> : (
           <Empty title={refusal}>
             <a className="button" href="/">{words.toStart}</a>
           </Empty>

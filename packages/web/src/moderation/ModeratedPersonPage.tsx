@@ -1,4 +1,5 @@
 /** What moderators see of an account: details, reports about it, and what happened to it. */
+import { ResetFactors } from "../logIn/ResetFactors.tsx"
 import "../styles/forms.css"
 import "../styles/moderation.css"
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
@@ -71,6 +72,7 @@ const Details = ({ found }: { readonly found: ModeratedAccount }): ReactNode => 
             )
           )}
         </dl>
+        <ResetFactors id={id} />
       </section>
       <History id={id} />
     </>

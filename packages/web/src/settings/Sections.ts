@@ -1,6 +1,8 @@
 /** The sections of the settings. To add one, write its component and add it to `sections`. */
 import { type ComponentType, lazy } from "react"
 import { isOwner } from "../auth/Roles.ts"
+import { textsOf } from "../words/Areas.ts"
+import { secondFactor } from "../words/en/secondFactor.ts"
 import type { Words } from "../words/Words.ts"
 import type { OwnAccount } from "./useOwnAccount.ts"
 
@@ -66,10 +68,23 @@ export const sections: ReadonlyArray<Section> = [
     Content: lazy(() => import("./sections/Account.tsx"))
   },
   {
+    name: "security",
+    title: (words) => textsOf(words, "secondFactor", secondFactor).title,
+    hint: (words) => textsOf(words, "secondFactor", secondFactor).hint,
+    Content: lazy(() => import("../logIn/SecuritySection.tsx"))
+  },
+  {
     name: "server",
     title: (words) => words.setup.server.title,
     hint: (words) => words.setup.server.hint,
     Content: lazy(() => import("./sections/Server.tsx")),
+    may: isOwner
+  },
+  {
+    name: "log-in",
+    title: (words) => textsOf(words, "secondFactor", secondFactor).logIn,
+    hint: (words) => textsOf(words, "secondFactor", secondFactor).logInHint,
+    Content: lazy(() => import("../logIn/LogInSection.tsx")),
     may: isOwner
   }
 ]

@@ -1,5 +1,6 @@
 /** The settings: a list of sections, and the frame around each of them. */
 import { type ReactNode, Suspense } from "react"
+import { WithSecondFactor } from "../logIn/WithSecondFactor.tsx"
 import "../styles/forms.css"
 import "../styles/settings.css"
 import { useMe } from "../auth/Accounts.ts"
@@ -55,7 +56,18 @@ const List = (): ReactNode => {
 /** Shows a section of the staff only to those who may use it. */
 const ForStaff = ({ section: { Content, may } }: { readonly section: Section }): ReactNode => {
   const { notForRole } = useWords().setup
-  return <Loaded query={useOwnAccount()}>{(own) => may?.(own) ? <Content /> : <Empty title={notForRole} />}</Loaded>
+  return (
+    <Loaded query={useOwnAccount()}>
+      {(own) =>
+        may?.(own)
+          ? (
+            <WithSecondFactor>
+              <Content />
+            </WithSecondFactor>
+          )
+          : <Empty title={notForRole} />}
+    </Loaded>
+  )
 }
 
 export default function SettingsPage({ params }: PageProps): ReactNode {

@@ -1,5 +1,7 @@
 /** A field for a password, with the problem that the server found. */
 import { type ReactNode, useId } from "react"
+import { useMethods } from "../../logIn/useMethods.ts"
+import { WithoutPassword } from "../../logIn/WithoutPassword.tsx"
 
 interface PasswordFieldProps {
   readonly name: string
@@ -11,6 +13,8 @@ interface PasswordFieldProps {
 
 export const PasswordField = ({ hint, isNew = false, label, name, problem }: PasswordFieldProps): ReactNode => {
   const id = useId()
+  const { data } = useMethods()
+  if (!isNew && data?.has_password === false) return <WithoutPassword state={data} isRefused={problem !== undefined} />
   return (
     <div className="field">
       <label htmlFor={id}>{label}</label>

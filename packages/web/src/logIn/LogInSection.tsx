@@ -1,0 +1,112 @@
+/** The owner's choices about logging in: a second factor for the staff, and the provider for single sign-on. */
+import { useQuery, useQueryClient } from "@tanstack/react-query"
+import { type ReactNode, type SubmitEvent, useState } from "react"
+import "../styles/account.css"
+import { useAdmin } from "../api/Admin.ts"
+import { ask } from "../parts/Ask.tsx"
+import { Loaded } from "../parts/Loaded.tsx"
+import { say } from "../parts/Messages.tsx"
+import { reasonOf } from "../parts/ReasonOf.ts"
+import { Switch } from "../parts/Switch.tsx"
+import { useOptions } from "../settings/useOptions.ts"
+import { useTexts } from "../words/Areas.ts"
+import { secondFactor } from "../words/en/secondFactor.ts"
+import { useWords } from "../words/Words.ts"
+
+interface Sso {
+  readonly redirectUri: string
+  readonly provider: {
+    readonly name: string
+    readonly issuer: string
+    readonly clientId: string
+    readonly admitsEverybody: boolean
+  } | null
+}
+
+const queryKey = ["admin", "sso"]
+
+const ProviderForm = ({ provider, redirectUri }: Sso): ReactNode => {
+  const words = useWords()
+  const texts = useTexts("secondFactor", secondFactor)
+  const call = useAdmin()
+  const queries = useQueryClient()
+  const [isSaving, setSaving] = useState(false)
+  const [problem, setProblem] = useState<string>()
+  const send = (method: "DELETE" | "PUT", change?: object): void => {
+    setSaving(true)
+    setProblem(undefined)
+    call(method, "sso", change).then(({ data }) => {
+      queries.setQueryData(queryKey, data)
+      say(words.saved)
+    }, (error: unknown) => setProblem(reasonOf(error) ?? words.notDone)).finally(() => setSaving(false))
+  }
+  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    send("PUT", Object.fromEntries(new FormData(event.currentTarget)))
+  }
+  const fields = [
+    ["name", texts.providerName, { defaultValue: provider?.name, maxLength: 50, dir: "auto" }],
+    ["issuer", texts.issuer, { defaultValue: provider?.issuer, type: "url", placeholder: "https://id.example.org" }],
+    ["clientId", texts.clientId, { defaultValue: provider?.clientId }],
+    ["clientSecret", texts.clientSecret, {
+      type: "password",
+      autoComplete: "new-password",
+      ...(provider === null ? {} : { required: false, placeholder: texts.unchanged })
+    }]
+  ] as const
+  const turnOff = (): void =>
+    ask({ text: texts.offMeaning, yes: texts.turnOff, no: texts.cancel }, () => send("DELETE"))
+  return (
+    <form className="form" onSubmit={submit}>
+      <div className="field">
+        <p className="quiet">{texts.register}</p>
+        <p className="secret" dir="ltr">{redirectUri}</p>
+      </div>
+      {fields.map(([name, label, more]) => (
+        <div className="field" key={name}>
+          <label htmlFor={`sso-${name}`}>{label}</label>
+          <input id={`sso-${name}`} name={name} className="input" autoComplete="off" dir="ltr" required {...more} />
+        </div>
+      ))}
+      <label className="choice">
+        <input type="checkbox" name="admitsEverybody" defaultChecked={provider?.admitsEverybody} />
+        <span>
+          {texts.admits}
+          <span className="field-hint">{texts.admitsHint}</span>
+        </span>
+      </label>
+      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
+      <p className="form-actions">
+        <button className="button button-main" disabled={isSaving}>{words.save}</button>
+        {provider !== null && <button type="button" className="button" onClick={turnOff}>{texts.turnOff}</button>}
+      </p>
+    </form>
+  )
+}
+
+export default function LogInSection(): ReactNode {
+  const texts = useTexts("secondFactor", secondFactor)
+  const call = useAdmin()
+  const { query, save } = useOptions()
+  const sso = useQuery({ queryKey, queryFn: async () => (await call("GET", "sso")).data as Sso })
+  return (
+    <>
+      <section className="setting">
+        <Loaded query={query}>
+          {({ staffSecondFactor }) => (
+            <Switch
+              label={texts.require}
+              hint={texts.requireHint}
+              isOn={staffSecondFactor}
+              onChange={(isOn) => void save({ staff_second_factor: isOn })}
+            />
+          )}
+        </Loaded>
+      </section>
+      <section className="setting">
+        <h2>{texts.sso}</h2>
+        <Loaded query={sso}>{(found) => <ProviderForm key={JSON.stringify(found)} {...found} />}</Loaded>
+      </section>
+    </>
+  )
+}

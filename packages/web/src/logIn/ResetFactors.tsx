@@ -1,0 +1,32 @@
+/** Lets an admin help somebody who has lost all second factors. */
+import { useQueryClient } from "@tanstack/react-query"
+import { MastoHttpError } from "masto"
+import type { ReactNode } from "react"
+import { useAdmin } from "../api/Admin.ts"
+import { useMe } from "../auth/Accounts.ts"
+import { isAdmin } from "../auth/Roles.ts"
+import { ask } from "../parts/Ask.tsx"
+import { say } from "../parts/Messages.tsx"
+import { useOwnAccount } from "../settings/useOwnAccount.ts"
+import { useTexts } from "../words/Areas.ts"
+import { secondFactor } from "../words/en/secondFactor.ts"
+import { useWords } from "../words/Words.ts"
+
+export const ResetFactors = ({ id }: { readonly id: string }): ReactNode => {
+  const texts = useTexts("secondFactor", secondFactor)
+  const { notDone, setup } = useWords()
+  const call = useAdmin()
+  const queries = useQueryClient()
+  const me = useMe()
+  if (!isAdmin(useOwnAccount().data) || me?.id === id) return null
+  const reset = (): void =>
+    void call("POST", `accounts/${id}/reset_second_factors`).then(
+      ({ data }) => {
+        say((data as { readonly changed: boolean }).changed ? texts.wasReset : texts.hadNone)
+        return queries.invalidateQueries({ queryKey: ["admin"] })
+      },
+      (error: unknown) => say(error instanceof MastoHttpError && error.statusCode === 403 ? setup.notForRole : notDone)
+    )
+  const question = { text: texts.resetMeaning, yes: texts.reset, no: texts.cancel }
+  return <button type="button" className="button" onClick={() => ask(question, reset)}>{texts.reset}</button>
+}
