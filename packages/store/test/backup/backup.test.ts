@@ -69,6 +69,11 @@ describe("a restored database", () => {
       }
       yield* catchUp
       yield* runAll(["INSERT INTO write_keys SELECT 1, 'key ' || n, n FROM generate_series(1, 4500) n"])
+      const picture = "decode(repeat('00ff5c0a', 15000), 'hex')"
+      yield* runAll([
+        `INSERT INTO logo_files VALUES ('icon.png', 'key', ${picture})`,
+        `INSERT INTO custom_emoji VALUES ('rook', 'key', NULL, true, ${picture}, ${picture})`
+      ])
       const state = Effect.all([contents, structure, readPosts([old.id])])
       const original = yield* state
 

@@ -95,7 +95,8 @@ const answerTo = (event: FetchEvent): Promise<Response> | undefined => {
   if (url.origin === location.origin && url.pathname.startsWith("/api/")) {
     return keyOf(request).then((key) => networkFirst(caches.answers, event, key))
   }
-  return request.destination === "image" && url.pathname.startsWith("/media/")
+  if (url.pathname === "/theme.css") return networkFirst(caches.files, event, url.href)
+  return request.destination === "image" && /^\/(?:emoji|logo|media)\//.test(url.pathname)
     ? storedFirst(caches.pictures, event)
     : undefined
 }

@@ -15,6 +15,7 @@ import {
   trendingTagsQuery
 } from "../api/Queries.ts"
 import { isForVisitors, isMembersOnly } from "../auth/MembersOnly.ts"
+import { aboutQuery } from "../community/Queries.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
 import { plainText } from "../posts/PlainText.ts"
 import { type Reaction, reactionsQuery } from "../posts/Reactions.ts"
@@ -160,6 +161,11 @@ const preparePublic = async (context: Context): Promise<Prepared> => {
   return plain("/public", "Explore")(context)
 }
 
+const prepareAbout = async (context: Context): Promise<Prepared> => {
+  await context.queries.prefetchQuery(aboutQuery(context.api))
+  return plain("/about", "About")(context)
+}
+
 const prepareSearch = async (context: Context): Promise<Prepared> => {
   const text = (context.query.get("q") ?? "").trim()
   await (text === "" ? readPopular(context) : context.queries.prefetchQuery(searchQuery(context.api, text)))
@@ -183,7 +189,7 @@ const pages: Readonly<Record<string, (context: Context) => Prepared | Promise<Pr
   tag: prepareTag,
   public: preparePublic,
   search: prepareSearch,
-  about: plain("/about", "About")
+  about: prepareAbout
 }
 
 const missing = (server: ServerFacts, status = 404): Prepared => ({

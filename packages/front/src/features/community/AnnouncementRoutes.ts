@@ -1,6 +1,6 @@
 /** Members read announcements, dismiss them and react to them. */
 import { reactionsMax } from "@rookery/domain/community/Announcements"
-import { shortcodeMax } from "@rookery/domain/community/CustomEmoji"
+import * as TextLength from "@rookery/domain/text/TextLength"
 import type { AnnouncementStore } from "@rookery/store/community/AnnouncementStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -16,11 +16,22 @@ interface Needs extends Pick<Deps, "settings"> {
   readonly community: Community
 }
 
-const isEmoji = (text: string): boolean => text.length <= shortcodeMax && /^\p{RGI_Emoji}$/v.test(text)
+/** In UTF-16 code units. The longest emoji has 15. */
+const emojiLengthMax = 20
 
-/** Clients send some emoji with the selector for colour, and some without. Both count as one. */
-const emojiOf = (text: string): string | undefined =>
-  [text, `${text}\ufe0f`, text.replaceAll("\ufe0f", "")].find(isEmoji)
+/** One character that has only parts of emoji. Digits are such parts, but need a keycap. */
+const isEmoji = (text: string): boolean =>
+  text.length <= emojiLengthMax && TextLength.cut(text, 1) === text &&
+  !/[^\p{Extended_Pictographic}\p{Emoji_Component}]/u.test(text) &&
+  /\p{Extended_Pictographic}|\p{RI}|\u20e3/u.test(text)
+
+/** Clients send a simple emoji with the selector for colour, or without it. Both count as one. */
+const emojiOf = (text: string): string | undefined => {
+  if (!isEmoji(text)) return undefined
+  const bare = text.replaceAll("\ufe0f", "")
+  if (!/^\p{Extended_Pictographic}$/u.test(bare)) return text
+  return /\p{Emoji_Presentation}/u.test(bare) ? bare : `${bare}\ufe0f`
+}
 
 const reactionPath = "/api/v1/announcements/:id/reactions/:name"
 

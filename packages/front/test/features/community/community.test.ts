@@ -188,7 +188,8 @@ it.live("announcements start and end, take reactions, and reach the streams of a
       const counted = JSON.stringify({ name: "❤️", count: 2, announcement_id: id })
       yield* eventually(Streams.events(stream, "announcement.reaction", 1), (all) => all.at(-1).payload === counted)
       assert.deepStrictEqual([yield* react(ann, "hello"), yield* react(ann, "👍", "PUT", later.id)], [422, 404])
-      for (const name of "🍎🍐🍊🍋🍌🍉🍇") yield* react(bob, name)
+      for (const name of ["1", "👍👍", "👍\u0301"]) assert.strictEqual(yield* react(ann, name), 422, name)
+      for (const name of ["🍎", "🇯🇵", "#️⃣", "👍🏽", "👩‍🚀", "🍉", "🍇"]) yield* react(bob, name)
       assert.deepStrictEqual(
         [yield* react(ann, "👍"), yield* react(ann, "🍎"), yield* react(ann, "❤", "DELETE")],
         [422, 200, 200]
