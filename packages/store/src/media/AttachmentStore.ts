@@ -45,6 +45,8 @@ export interface OwnMedia {
 export interface ExpiredMedia {
   readonly id: MediaId
   readonly objects: ReadonlyArray<string>
+  /** Objects that a report shows, and the keys to copy them to before they are deleted. */
+  readonly copies?: ReadonlyArray<{ readonly key: string; readonly copy: string }>
 }
 
 export class AttachmentStore extends Context.Service<AttachmentStore, {
@@ -75,9 +77,9 @@ export class AttachmentStore extends Context.Service<AttachmentStore, {
   ) => Effect.Effect<boolean, StoreError>
   /**
    * Marks expired pictures, so that nothing can use them again. Returns them, and those marked earlier but not deleted
-   * yet; at most `limit`.
+   * yet; at most `limit`. With `minutes`, only those that expired so long ago.
    */
-  readonly markExpired: (limit: number) => Effect.Effect<ReadonlyArray<ExpiredMedia>, StoreError>
+  readonly markExpired: (limit: number, minutes?: number) => Effect.Effect<ReadonlyArray<ExpiredMedia>, StoreError>
   /** Deletes the rows of expired pictures. Call it after their objects are deleted. */
   readonly deleteExpired: (ids: ReadonlyArray<MediaId>) => Effect.Effect<void, StoreError>
 }>()("rookery/store/AttachmentStore") {}

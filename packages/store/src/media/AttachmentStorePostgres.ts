@@ -6,6 +6,7 @@ import type { AccountId, LocalNo, MediaId, PostId } from "@rookery/domain/ids/Id
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int8s, operation, texts } from "../db/Statement.ts"
+import { withCopies } from "../reports/EvidenceSweep.ts"
 import {
   type AttachmentStore,
   detachedMinutes,
@@ -102,9 +103,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
       return true
     })).pipe((effect) => operation("AttachmentStore.setProfilePicture", effect))
 
-  const markExpired = (limit: number) => sql<ExpiredMedia>`
+  const markExpired = (limit: number, minutes: number) => sql<ExpiredMedia>`
       UPDATE media SET state = ${states.expired}, post_id = NULL WHERE id = ANY(ARRAY(
-        SELECT id FROM media WHERE expires_at <= now() ORDER BY expires_at LIMIT ${limit} FOR UPDATE SKIP LOCKED
+        SELECT id FROM media WHERE expires_at <= now() - ${minutes}::int * interval '1 minute'
+        ORDER BY expires_at LIMIT ${limit} FOR UPDATE SKIP LOCKED
       )) RETURNING id, objects`
 
   const deleteExpired = (ids: ReadonlyArray<MediaId>) =>
@@ -118,7 +120,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
     updateDetails,
     discardUnused: (account, ids) => operation("AttachmentStore.discardUnused", discardUnused(account, ids)),
     setProfilePicture,
-    markExpired: (limit) => operation("AttachmentStore.markExpired", markExpired(limit)),
+    markExpired: (limit, minutes = 0) =>
+      operation(
+        "AttachmentStore.markExpired",
+        Effect.flatMap(markExpired(limit, minutes), (rows) => withCopies(sql, rows))
+      ),
     deleteExpired: (ids) => operation("AttachmentStore.deleteExpired", deleteExpired(ids))
   }
 })
